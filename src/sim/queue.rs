@@ -1,6 +1,12 @@
 //! What is going to happen, in order.
 
+use std::mem;
+
 use crate::theory::time::Micros;
+
+/// So many events are passed one by one. Among more, a place is found by halving them, and made by moving memory,
+/// which in WebAssembly is a call out of the program.
+const FEW: usize = 32;
 
 /// Future events of a world, each at a microsecond of its own, and the present moment.
 ///
@@ -12,7 +18,7 @@ use crate::theory::time::Micros;
 #[derive(Clone, Debug)]
 pub struct Queue<E> {
     /// The last one first, so that the next one is taken from the end. Tens are planned at a time,
-    /// seldom hundreds: moving the few that lie behind a place costs less than a tree, as long as what
+    /// seldom thousands: moving the few that lie behind a place costs less than a tree, as long as what
     /// is large in an event lies elsewhere.
     order: Vec<Planned<E>>,
     /// The first microsecond that is still to come.
@@ -62,43 +68,92 @@ impl<E> Queue<E> {
     /// Plans work for the first free microsecond at or after `at` that has not passed yet.
     /// Returns that microsecond.
     pub fn schedule(&mut self, at: Micros, event: E) -> Micros {
-        let free = self.put(at, event, Duty::Work);
-        self.last_work = self.last_work.max(free);
-        free
+        self.plan(at, event, Duty::Work)
     }
 
     /// Plans routine in the same way.
     pub fn schedule_routine(&mut self, at: Micros, event: E) -> Micros {
-        self.put(at, event, Duty::Routine)
+        self.plan(at, event, Duty::Routine)
     }
 
-    fn put(&mut self, at: Micros, event: E, duty: Duty) -> Micros {
-        let mut at = at.max(self.open);
-        let mut next = self.count_from(at);
-        while let Some(before) = next.checked_sub(1)
-            && self.planned(before, at).is_some()
+    /// Plans either.
+    #[inline]
+    pub fn plan(&mut self, at: Micros, event: E, duty: Duty) -> Micros {
+        let mut free = at.max(self.open);
+        let mut place = self.count_from(free);
+        while let Some(later) = self.order.get(place.wrapping_sub(1))
+            && later.at == free
         {
-            at = at.next();
-            next = before;
+            free = free.next();
+            place -= 1;
         }
-        self.order.insert(next, Planned { at, event, duty });
-        at
+        let at = free;
+        self.insert(place, Planned { at, event, duty });
+        if duty == Duty::Work {
+            self.last_work = self.last_work.max(free);
+        }
+        free
     }
 
-    /// How many events are planned for a moment or later. A few are asked one and all: that takes less
-    /// time than to halve them, where each look has to wait for the one before.
+    /// How many events are planned for a moment or later.
+    #[inline]
     fn count_from(&self, at: Micros) -> usize {
-        let is_later = |planned: &Planned<E>| planned.at >= at;
-        if self.order.len() > 32 {
-            return self.order.partition_point(is_later);
+        if self.order.len() > FEW {
+            return self.order.partition_point(|planned| planned.at >= at);
         }
-        let order = self.order.iter();
-        order.map(|planned| usize::from(is_later(planned))).sum()
+        let last = self.order.iter().rposition(|planned| planned.at >= at);
+        last.map_or(0, |last| last + 1)
     }
 
-    /// What stands there in the order, if it is planned for that moment.
-    fn planned(&self, place: usize, at: Micros) -> Option<&Planned<E>> {
-        self.order.get(place).filter(|planned| planned.at == at)
+    #[inline]
+    fn insert(&mut self, place: usize, mut planned: Planned<E>) {
+        if self.order.len() > FEW {
+            return self.order.insert(place, planned);
+        }
+        for sooner in self.order.iter_mut().skip(place) {
+            mem::swap(sooner, &mut planned);
+        }
+        self.order.push(planned);
+    }
+
+    /// Plans the routine of the microsecond `from` anew, as if it were cancelled and planned for `at`: a timer
+    /// that is set again and again stays where it is in the order, or nearly. Nothing is done or returned
+    /// unless it is the event that is meant, routine, and one of few.
+    pub fn replan_routine(
+        &mut self,
+        (from, at): (Micros, Micros),
+        is_it: impl FnOnce(&E) -> bool,
+    ) -> Option<Micros> {
+        if self.order.len() > FEW {
+            return None;
+        }
+        let mut order = self.order.iter().enumerate();
+        let (place, planned) = order.find(|(_, planned)| planned.at == from)?;
+        if planned.duty == Duty::Work || !is_it(&planned.event) {
+            return None;
+        }
+        Some(self.bring_to(place, at))
+    }
+
+    /// Gives the event at that place the first free microsecond from `at` on, and the place that goes with it.
+    fn bring_to(&mut self, mut place: usize, at: Micros) -> Micros {
+        let mut at = at.max(self.open);
+        let order = self.order.as_mut_slice();
+        while order.get(place + 1).is_some_and(|next| next.at >= at) {
+            order.swap(place, place + 1);
+            place += 1;
+        }
+        while let Some(later) = order.get(place.wrapping_sub(1))
+            && later.at <= at
+        {
+            at = at.max(later.at.next());
+            order.swap(place - 1, place);
+            place -= 1;
+        }
+        if let Some(planned) = order.get_mut(place) {
+            planned.at = at;
+        }
+        at
     }
 
     /// Takes an event back. Returns it, or nothing when none is planned for that microsecond.
@@ -108,10 +163,10 @@ impl<E> Queue<E> {
 
     /// The same, if it is the event that is meant.
     pub fn cancel_if(&mut self, at: Micros, is_it: impl FnOnce(&E) -> bool) -> Option<(E, Duty)> {
-        let found = self.count_from(at).checked_sub(1)?;
-        self.planned(found, at)
-            .filter(|planned| is_it(&planned.event))?;
-        let Planned { event, duty, .. } = self.order.remove(found);
+        let place = self.count_from(at).checked_sub(1)?;
+        let found = self.order.get(place);
+        found.filter(|planned| planned.at == at && is_it(&planned.event))?;
+        let Planned { event, duty, .. } = self.order.remove(place);
         if at == self.last_work {
             let mut planned = self.order.iter();
             let work = planned.find(|planned| planned.duty == Duty::Work);
@@ -164,6 +219,36 @@ mod tests {
             .map(|(_, event, _)| event)
             .collect();
         assert_eq!(order, ['a', 'b', 'c']);
+    }
+
+    #[test]
+    fn routine_that_is_planned_anew_is_where_it_would_be_had_it_been_cancelled_first() {
+        let mut queue = Queue::new();
+        for (at, event) in [(3, 'a'), (4, 'b'), (5, 'c'), (8, 'd'), (9, 'e')] {
+            queue.schedule_routine(Micros(at), event);
+        }
+        for (from, at) in [3, 5, 9]
+            .into_iter()
+            .flat_map(|from| (0..12).map(move |at| (from, at)))
+        {
+            let (from, at) = (Micros(from), Micros(at));
+            let (mut one, mut other) = (queue.clone(), queue.clone());
+            let (event, _) = other.cancel(from).unwrap();
+            let free = other.schedule_routine(at, event);
+            assert_eq!(one.replan_routine((from, at), |_| true), Some(free));
+            assert!(one.iter().eq(other.iter()), "from {from} to {at}");
+        }
+    }
+
+    #[test]
+    fn many_events_keep_their_order_as_few_do() {
+        let mut queue = Queue::new();
+        for event in 0..100 {
+            queue.schedule(Micros(100 * (event % 2)), event);
+        }
+        assert_eq!(queue.cancel(Micros(149)), Some((99, Duty::Work)));
+        let (even, odd) = ((0..100).step_by(2), (1..99).step_by(2));
+        assert!(queue.iter().map(|(_, event)| *event).eq(even.chain(odd)));
     }
 
     #[test]

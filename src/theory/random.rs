@@ -32,22 +32,31 @@ impl Random {
     }
 
     /// A whole number from 0 to `bound − 1`, each as likely (Lemire 2019); 0 when `bound` is 0.
+    #[inline]
     pub fn below(&mut self, bound: u64) -> u64 {
         if bound == 0 {
             return 0;
         }
-        let (mut high, mut low) = product(self.next_u64(), bound);
-        // Only here can the number be an unfair one: the division is seldom needed.
+        let (high, low) = product(self.next_u64(), bound);
+        // Only then can the number be an unfair one: the division is seldom needed.
         if low < bound {
-            let unfair = bound.wrapping_neg() % bound;
-            while low < unfair {
-                (high, low) = product(self.next_u64(), bound);
-            }
+            return self.fairly_below(bound, (high, low));
+        }
+        high
+    }
+
+    /// Draws again for as long as what was drawn is one of the few that would make some numbers likelier.
+    #[cold]
+    fn fairly_below(&mut self, bound: u64, (mut high, mut low): (u64, u64)) -> u64 {
+        let unfair = bound.wrapping_neg() % bound;
+        while low < unfair {
+            (high, low) = product(self.next_u64(), bound);
         }
         high
     }
 
     /// A whole number from `low` to `high`, both included; `low` when `high` is not above it.
+    #[inline]
     pub fn between(&mut self, low: i64, high: i64) -> i64 {
         if high <= low {
             return low;
@@ -59,6 +68,7 @@ impl Random {
     }
 
     /// True in `percent` of 100 cases. Draws one number whatever the percentage.
+    #[inline]
     pub fn chance(&mut self, percent: i64) -> bool {
         self.below(100).cast_signed() < percent
     }
@@ -80,6 +90,7 @@ impl Random {
     clippy::cast_possible_truncation,
     reason = "each cast keeps the half that it is for"
 )]
+#[inline]
 fn product(a: u64, b: u64) -> (u64, u64) {
     // Nearly all bounds are short. WebAssembly has no wide product, and makes one at some length.
     if b >> 32 == 0 {

@@ -53,7 +53,12 @@ impl<T: Clone> Blocks<T> {
     pub fn push(&mut self, item: T) {
         match self.0.last_mut() {
             Some(block) if block.len() < BLOCK => Arc::make_mut(block).push(item),
-            _ => self.0.push(Arc::new(vec![item])),
+            last => {
+                // Most lists stay short; one that has filled a block is going to fill the next.
+                let mut block = Vec::with_capacity(last.map_or(1, |_| BLOCK));
+                block.push(item);
+                self.0.push(Arc::new(block));
+            }
         }
     }
 

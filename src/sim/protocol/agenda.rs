@@ -42,16 +42,36 @@ impl<P: Protocol> Agenda<P> {
     }
 
     /// Plans something, or keeps it while everything is held. Returns when it would happen.
+    #[inline]
     pub(super) fn plan(&mut self, at: Micros, planned: Planned<P>, duty: Duty) -> Micros {
         let stood = self.stood_still();
-        match (&mut self.held, duty) {
-            (Some(held), _) => {
-                held.planned.push((at.minus(stood), planned, duty));
-                at
-            }
-            (None, Duty::Work) => self.queue.schedule(at, planned),
-            (None, Duty::Routine) => self.queue.schedule_routine(at, planned),
+        let Some(held) = &mut self.held else {
+            return self.queue.plan(at, planned, duty);
+        };
+        held.planned.push((at.minus(stood), planned, duty));
+        at
+    }
+
+    /// Sets a node's timer, anew if it runs.
+    pub(super) fn set(
+        &mut self,
+        (node, member): (NodeId, &mut Member<P>),
+        timer: P::Timer,
+        (at, duty): (Micros, Duty),
+    ) {
+        // What most turns do: to put off the timer that was set last.
+        if let Some((name, due)) = member.timers.last_mut()
+            && *name == timer
+            && duty == Duty::Routine
+            && self.held.is_none()
+            && let Some(at) = self.queue.replan_routine((*due, at), is_timer(node, timer))
+        {
+            *due = at;
+            return;
         }
+        self.stop(node, member, timer);
+        let at = self.plan(at, Planned::Timer(node, timer), duty);
+        member.timers.push((timer, at));
     }
 
     /// Takes back a node's timer, if it runs.
@@ -61,7 +81,7 @@ impl<P: Protocol> Agenda<P> {
             return;
         };
         let (_, at) = member.timers.remove(place);
-        let is_it = |planned: &Planned<P>| matches!(planned, Planned::Timer(who, what) if *who == node && *what == timer);
+        let is_it = is_timer(node, timer);
         if let Some(held) = &mut self.held {
             held.planned.retain(|(_, planned, _)| !is_it(planned));
         } else {
@@ -81,4 +101,9 @@ impl<P: Protocol> Agenda<P> {
             .map(|(_, planned, duty)| (planned, duty))
             .collect()
     }
+}
+
+/// Tells that timer of that node from all else that is planned.
+fn is_timer<P: Protocol>(node: NodeId, timer: P::Timer) -> impl Fn(&Planned<P>) -> bool + Copy {
+    move |planned| matches!(planned, Planned::Timer(who, what) if *who == node && *what == timer)
 }

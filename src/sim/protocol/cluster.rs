@@ -8,7 +8,7 @@ use serde::Serialize;
 use super::agenda::{Agenda, Held};
 use super::event::{Event, What, Why, refused};
 use super::network::Network;
-use super::node::{Member, Status};
+use super::node::{Member, Status, one_of};
 use super::turn::{Effects, Turn};
 use super::{NodeId, Protocol, causes};
 use crate::sim::action::{Action, On};
@@ -156,10 +156,8 @@ impl<P: Protocol> Cluster<P> {
     /// was; nothing if there is no more.
     pub fn go_on(&mut self) -> Option<Micros> {
         let (at, planned, duty) = self.agenda.queue.pop()?;
-        if let Some(event) = &self.last
-            && let What::Received(flight) = &event.what
-        {
-            self.effects.spare.push(Arc::clone(flight));
+        if let Some(What::Received(flight)) = self.last.take().map(|event| event.what) {
+            self.effects.spare.push(flight);
         }
         self.carry_out(planned, duty);
         Some(at)
@@ -260,15 +258,16 @@ impl<P: Protocol> Cluster<P> {
         );
         rule(&self.protocol, member, &mut turn);
         for (timer, after) in self.effects.timers.drain(..) {
-            self.agenda.stop(node, member, timer);
-            let Some(after) = after else { continue };
+            let Some(after) = after else {
+                self.agenda.stop(node, member, timer);
+                continue;
+            };
             let duty = match self.protocol.is_routine(timer) {
                 true => Duty::Routine,
                 false => duty,
             };
             let at = now.plus(member.clock.true_length(after));
-            let at = self.agenda.plan(at, Planned::Timer(node, timer), duty);
-            member.timers.push((timer, at));
+            self.agenda.set((node, member), timer, (at, duty));
         }
         // Taken and put back, so that the next turn need not allocate.
         let mut sends = mem::take(&mut self.effects.sends);
@@ -276,9 +275,17 @@ impl<P: Protocol> Cluster<P> {
             self.send(flight, duty);
         }
         self.effects.sends = sends;
+        if !self.effects.faults.is_empty() {
+            self.plan_faults(node, duty);
+        }
+    }
+
+    /// Plans the faults that a turn of this node has asked for.
+    #[cold]
+    fn plan_faults(&mut self, node: NodeId, duty: Duty) {
         for (kind, after) in mem::take(&mut self.effects.faults) {
             let fault = Action {
-                at: now.plus(after),
+                at: self.now().plus(after),
                 kind,
                 on: On::Node(node),
                 amount: 0,
@@ -380,6 +387,8 @@ impl<P: Protocol> Cluster<P> {
         });
     }
 
+    /// Apart from the way of messages, of which there are five times as many.
+    #[inline(never)]
     fn run_out(&mut self, node: NodeId, timer: P::Timer, duty: Duty) {
         self.last = None;
         match self.member(node).map(|member| member.status) {
@@ -419,6 +428,7 @@ impl<P: Protocol> Cluster<P> {
     }
 
     /// A node begins; what its rule says.
+    #[cold]
     pub(super) fn begin(&mut self, node: NodeId, duty: Duty) -> Option<P::Note> {
         self.turn(node, duty, What::Started, |protocol, member, turn| {
             protocol.on_start(&mut member.state, turn);
@@ -433,12 +443,6 @@ impl<P: Protocol> Cluster<P> {
             protocol.forget(&mut member.state);
         }
     }
-}
-
-/// The node of that number, to be changed.
-fn one_of<P: Protocol>(members: &mut [Arc<Member<P>>], node: NodeId) -> Option<&mut Member<P>> {
-    let member = members.get_mut(usize::from(node).checked_sub(1)?)?;
-    Some(Arc::make_mut(member))
 }
 
 impl<P: Protocol> World for Cluster<P> {

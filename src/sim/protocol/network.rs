@@ -147,13 +147,15 @@ impl Network {
         };
         let lost = random.chance(loss);
         let twice = random.chance(duplicates);
-        let mut draw = || {
-            let length = own(random).unwrap_or_else(|| {
-                Micros::from_signed(random.between(delay - spread, delay + spread))
-            });
-            now.plus(length.max(Micros(1)))
-        };
-        let (mut arrives, mut copy) = (draw(), draw());
+        let mut moments = [now; 2];
+        for moment in &mut moments {
+            let length = match own(random) {
+                Some(length) => length,
+                None => Micros::from_signed(random.between(delay - spread, delay + spread)),
+            };
+            *moment = now.plus(length.max(Micros(1)));
+        }
+        let [mut arrives, mut copy] = moments;
         let lost = match (lost, passes) {
             (_, false) => Some(Why::Partition),
             (true, true) => Some(Why::Network),

@@ -1,8 +1,10 @@
 //! A node as the world sees it: its state, whether it runs, its timers and its clock.
 
+use std::sync::Arc;
+
 use serde::Serialize;
 
-use super::Protocol;
+use super::{NodeId, Protocol};
 use crate::theory::clocks::Clock;
 use crate::theory::time::Micros;
 
@@ -39,4 +41,23 @@ pub enum Status {
     Paused,
     /// It is down: what reaches it is lost, and its timers are gone.
     Crashed,
+}
+
+/// The node of that number, to be changed.
+#[inline]
+pub(super) fn one_of<P: Protocol>(
+    members: &mut [Arc<Member<P>>],
+    node: NodeId,
+) -> Option<&mut Member<P>> {
+    let member = members.get_mut(usize::from(node).checked_sub(1)?)?;
+    if Arc::strong_count(member) > 1 {
+        unshare(member);
+    }
+    Arc::get_mut(member)
+}
+
+/// Gives a world its own copy of a node. Apart from [`one_of`], which every turn calls and few for this.
+#[cold]
+fn unshare<P: Protocol>(member: &mut Arc<Member<P>>) {
+    Arc::make_mut(member);
 }

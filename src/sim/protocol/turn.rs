@@ -85,17 +85,16 @@ impl<'a, P: Protocol> Turn<'a, P> {
 
     /// Sends a message. One to a node that does not exist is not sent; one to the node itself
     /// arrives like any other.
+    #[inline]
     pub fn send(&mut self, to: NodeId, message: P::Message) {
         let flight = Flight::new((self.me, to), message);
-        let mut spare = self.effects.spare.pop();
-        let flight = match spare.as_mut().and_then(Arc::get_mut) {
-            Some(place) => {
-                *place = flight;
-                spare
-            }
-            None => Some(Arc::new(flight)),
-        };
-        self.effects.sends.extend(flight);
+        if let Some(mut spare) = self.effects.spare.pop()
+            && let Some(place) = Arc::get_mut(&mut spare)
+        {
+            *place = flight;
+            return self.effects.sends.push(spare);
+        }
+        self.effects.sends.push(Arc::new(flight));
     }
 
     /// Sets a timer, by the node's own clock; one of the same name is set anew.
