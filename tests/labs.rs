@@ -6,8 +6,8 @@
     reason = "a test fails by panicking"
 )]
 
-use happens_before::labs::LABS;
-use happens_before::sim::{Kind, Lab, Run, Scale, link};
+use happens_before::labs::{LABS, raft};
+use happens_before::sim::{Action, Kind, Lab, Micros, On, Run, Scale, Upshot, link};
 
 /// Checks that nothing is left out of what a lab says of one thing.
 fn assert_said(lab: &Lab, id: &str, parts: &[&str]) {
@@ -206,4 +206,78 @@ fn a_control_shows_the_value_that_is_in_force() {
         }
     }
     assert!(overruled > 0, "nothing was looked at");
+}
+
+/// Plays a run to its end, and checks that there are words for its last event and for what came of it.
+fn assert_told(run: &Run, what: &str) {
+    let told = (run.lab.engine.told)(run);
+    let upshot = Upshot::at(run.lab, told.as_ref(), told.end());
+    // A run in which nothing happens has nothing to tell.
+    if let Some(last) = told.count().checked_sub(1) {
+        let sentence = told.sentence(last).unwrap();
+        let outcome = upshot.breach.or(upshot.standing).unwrap_or_default();
+        assert_said(run.lab, what, &[sentence.as_str(), outcome.as_str()]);
+    }
+}
+
+/// Does the same to all these in the first run of every lab that has that fault, soon after it has begun.
+fn assert_told_after(kind: &'static str, all: fn(u16) -> Vec<On>) {
+    let mut played = 0;
+    for lab in LABS.iter().filter(|lab| lab.action(kind).is_some()) {
+        let at = Micros::from_millis(1);
+        let mut run = Run::of(lab).fork(at);
+        for on in all((lab.nodes)(&run.config)) {
+            let action = Action {
+                at,
+                kind,
+                on,
+                amount: 0,
+            };
+            assert!(run.act(action), "{}: too many actions", lab.id);
+        }
+        assert_told(&run, kind);
+        played += 1;
+    }
+    assert!(played > 0, "nothing was looked at");
+}
+
+#[test]
+fn a_run_in_which_everybody_crashes_ends_and_is_told() {
+    assert_told_after("crash", |nodes| (1..=nodes).map(On::Node).collect());
+}
+
+#[test]
+fn a_run_in_which_all_links_are_cut_ends_and_is_told() {
+    assert_told_after("cut", |nodes| {
+        let links = (1..=nodes).flat_map(|from| (1..=nodes).map(move |to| On::Link(from, to)));
+        links.filter(|link| link.is_within(nodes)).collect()
+    });
+}
+
+#[test]
+fn a_run_with_any_parameter_at_either_of_its_ends_is_told() {
+    for lab in LABS {
+        let first = Run::of(lab);
+        for parameter in lab.parameters {
+            let (least, most) = parameter.range();
+            for value in [least, most] {
+                if value != lab.in_force(&first.config, parameter.id) {
+                    let run = first.with_in_force(parameter.id, value);
+                    assert_told(&run, &format!("{} = {value}", parameter.id));
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn a_run_with_an_action_after_an_hour_of_heartbeats_says_that_it_is_cut_short() {
+    let text = "scenario=election;do=3600s:crash:n3";
+    let run = link::exact(&raft::LAB, text).unwrap();
+    let transcript = raft::LAB.engine.transcript(&run);
+    let last = transcript.lines().next_back().unwrap();
+    assert!(
+        last.ends_with("the run is stopped here: it has too many events to show"),
+        "{last}"
+    );
 }

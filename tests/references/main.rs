@@ -19,6 +19,7 @@ mod outbox;
 mod paxos;
 mod quorum;
 mod raft;
+mod raft_storms;
 mod retry_storm;
 mod saga;
 mod two_generals;

@@ -37,13 +37,19 @@ fn with_a_broken_rule_the_shortest_run_that_chooses_two_values_is_found() {
         crashes: 1,
         ..Limits::EVERYTHING
     };
-    for (settings, limits) in [
-        ("tries=1;adopts=own", Limits::EVERYTHING),
-        ("tries=1;keeps=off", Limits::EVERYTHING),
-        ("tries=1;durable=off", crash),
+    for (settings, limits, steps) in [
+        ("tries=1;adopts=own", Limits::EVERYTHING, 12),
+        ("tries=1;keeps=off", Limits::EVERYTHING, 12),
+        ("tries=1;durable=off", crash, 14),
     ] {
         match search(settings, limits).finding() {
-            Finding::Broken(found) => assert_eq!(found.property, "one-value", "{settings}"),
+            Finding::Broken(found) => {
+                assert_eq!(
+                    (found.property, found.steps),
+                    ("one-value", steps),
+                    "{settings}"
+                );
+            }
             finding => panic!("{settings}: {finding:?}"),
         }
     }

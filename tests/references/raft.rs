@@ -1,19 +1,19 @@
-//! `raft`: how long elections take, what a majority has, and what no fault may break.
+//! `raft`: how long elections take, what a majority has, and how logs are mended.
 
 use happens_before::labs::raft::members::{Tally, Voters};
 use happens_before::labs::raft::{Deed, LAB, Message, Node, Note, Raft};
-use happens_before::sim::protocol::{Cluster, Event, Protocol as _, Status, What, faults};
+use happens_before::sim::protocol::{Cluster, Event, What};
 use happens_before::sim::{Action, Config, Micros, On, Random, World as _};
 
 /// A cluster that is driven by hand: quicker than a history, since nothing is kept.
-struct Driven {
-    world: Cluster<Raft>,
+pub(super) struct Driven {
+    pub(super) world: Cluster<Raft>,
 }
 
-const S1: u16 = 3;
+pub(super) const S1: u16 = 3;
 
 impl Driven {
-    fn start(values: &[(&str, &str)], seed: u64) -> Self {
+    pub(super) fn start(values: &[(&str, &str)], seed: u64) -> Self {
         let mut config = Config::defaults(LAB.parameters);
         for (id, text) in values {
             config.set_text(id, text).unwrap();
@@ -23,12 +23,12 @@ impl Driven {
     }
 
     /// What happens next.
-    fn step(&mut self) -> Option<Event<Raft>> {
+    pub(super) fn step(&mut self) -> Option<Event<Raft>> {
         let (_, planned, duty) = self.world.queue_mut().pop().unwrap();
         self.world.happen(planned, duty)
     }
 
-    fn act(&mut self, kind: &'static str, on: On, amount: i64) {
+    pub(super) fn act(&mut self, kind: &'static str, on: On, amount: i64) -> Option<Event<Raft>> {
         let at = self.world.now().next();
         self.world.queue_mut().pass(at);
         self.world.act(&Action {
@@ -36,24 +36,7 @@ impl Driven {
             kind,
             on,
             amount,
-        });
-    }
-
-    fn broken(&self) -> Option<(&'static str, String)> {
-        Raft::properties().iter().find_map(|property| {
-            let broken = (property.check)(&self.world).err()?;
-            Some((property.id, broken.sentence))
         })
-    }
-
-    /// How many operations of clients have been answered.
-    fn answered(&self) -> usize {
-        let records = self.world.states().filter_map(|node| match node {
-            Node::Client(client) => Some(client.record.iter()),
-            Node::Server(_) => None,
-        });
-        let operations = records.flatten();
-        operations.filter(|one| one.outcome.is_some()).count()
     }
 
     /// Lets all servers begin, and S1 crash at once.
@@ -281,158 +264,6 @@ fn a_vote_stands_as_etcds_cases_say() {
         assert_eq!(found, expected, "{asked}");
     }
     assert_eq!(cases.len(), 22);
-}
-
-/// Faults that come at random, about one every 20 ms, and clients that go on writing and reading.
-struct Storm {
-    driven: Driven,
-    random: Random,
-}
-
-impl Storm {
-    const SETTINGS: [&[(&str, &str)]; 6] = [
-        &[],
-        &[("servers", "3"), ("snapshot", "3")],
-        &[("prevote", "on"), ("check", "on"), ("read", "lease")],
-        &[("batch", "1"), ("skip", "off"), ("keys", "3")],
-        &[("spares", "2"), ("change", "joint"), ("snapshot", "7")],
-        &[("servers", "4"), ("spares", "1"), ("check", "on")],
-    ];
-
-    fn new(own: &[(&str, &str)], seed: u64) -> Self {
-        let mut values = vec![
-            ("writes", "20ms"),
-            ("reads", "20ms"),
-            ("patience", "50ms"),
-            ("reorder", "on"),
-        ];
-        values.extend(Self::SETTINGS[(seed % 6) as usize]);
-        values.extend(own);
-        Self {
-            driven: Driven::start(&values, seed),
-            random: Random::stream(seed, 7),
-        }
-    }
-
-    fn below(&mut self, bound: usize) -> usize {
-        usize::try_from(self.random.below(bound as u64)).unwrap()
-    }
-
-    fn fault(&mut self) {
-        let world = &self.driven.world;
-        let servers = world.members().len() - 2;
-        let messages: Vec<u32> = world.in_flight().map(|(_, flight)| flight.id).collect();
-        let down: Vec<u16> = (1..)
-            .zip(world.members())
-            .filter(|(_, member)| member.status != Status::Up)
-            .map(|(node, _)| node)
-            .collect();
-        let server = S1 + u16::try_from(self.below(servers)).unwrap();
-        let other = 1 + u16::try_from(self.below(servers + 2)).unwrap();
-        let message = (!messages.is_empty()).then(|| messages[self.below(messages.len())]);
-        let on_message = message.map_or(On::World, On::Message);
-        let side = self.random.below((1 << (servers + 2)) - 2) + 1;
-        let (kind, on, amount) = match self.below(24) {
-            0..=2 => ("crash", On::Node(server), 0),
-            3 => ("pause", On::Node(server), 0),
-            4..=8 => match down.first() {
-                Some(node) => {
-                    let crashed = world_status(&self.driven.world, *node) == Status::Crashed;
-                    (
-                        if crashed { "restart" } else { "resume" },
-                        On::Node(*node),
-                        0,
-                    )
-                }
-                None => ("timeout", On::Node(server), 0),
-            },
-            9..=11 => ("drop", on_message, 0),
-            12 => ("delay", on_message, 40_000),
-            13 => ("duplicate", on_message, 0),
-            14 | 15 => ("reorder", on_message, 0),
-            16 => ("partition", On::Nodes(side), 0),
-            17 => ("partition-out", On::Nodes(side), 0),
-            18 if other != server => ("cut", On::Link(server, other), 0),
-            19 | 20 => ("timeout", On::Node(server), 0),
-            21 => (
-                "members",
-                On::Node(server),
-                [123, 1_234, 12_345, 234, 12, 1_235][self.below(6)],
-            ),
-            _ => (faults::HEAL.id, On::World, 0),
-        };
-        self.driven.act(kind, on, amount);
-    }
-
-    /// Goes on for so many faults, or until a promise is broken.
-    fn rages(&mut self, faults: u32) -> Option<(&'static str, String)> {
-        for _ in 0..faults {
-            let until = self
-                .driven
-                .world
-                .now()
-                .plus(Micros(self.random.below(40_000)));
-            while self.driven.world.queue().next_at() < Some(until) {
-                self.driven.step();
-                if let Some(broken) = self.driven.broken() {
-                    return Some(broken);
-                }
-            }
-            self.fault();
-        }
-        None
-    }
-}
-
-fn world_status(world: &Cluster<Raft>, node: u16) -> Status {
-    world.members()[usize::from(node) - 1].status
-}
-
-#[test]
-fn no_promise_is_broken_by_150_000_random_faults() {
-    const SEEDS: u64 = 1_000;
-    let (mut messages, mut answered) = (0, 0);
-    for seed in 0..SEEDS {
-        let mut storm = Storm::new(&[], seed);
-        assert_eq!(storm.rages(150), None, "seed {seed}");
-        messages += storm.driven.world.messages_sent();
-        answered += storm.driven.answered();
-    }
-    println!(
-        "raft: {SEEDS} seeds, {} faults, {messages} messages, {answered} answers",
-        SEEDS * 150
-    );
-    assert!(
-        answered > 10_000,
-        "something is done in spite of the faults"
-    );
-}
-
-/// What the test before this one looks for is found where it is. Changes of the members before the first
-/// commit take more luck than storms have: `scenario=two-changes` breaks the promise.
-#[test]
-fn with_any_one_rule_off_a_promise_is_broken() {
-    let off: [&[(&str, &str)]; 6] = [
-        &[("vote-once", "off")],
-        // Two have to stand in the same term, and their voter to crash in between.
-        &[
-            ("keep-vote", "off"),
-            ("timeout", "50ms"),
-            ("spread", "20ms"),
-        ],
-        &[("up-to-date", "off")],
-        &[("own-term", "off"), ("logs", "figure-8")],
-        &[("sessions", "off")],
-        &[("read", "memory")],
-    ];
-    for values in off {
-        let found = (0..2_000).find_map(|seed| {
-            let (promise, _) = Storm::new(values, seed).rages(150)?;
-            Some((seed, promise))
-        });
-        println!("raft: {values:?}: {found:?}");
-        assert!(found.is_some(), "{values:?}");
-    }
 }
 
 /// Figure 7: the leader for term 8 finds with every follower the last entry that both have. The eight

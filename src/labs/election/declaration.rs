@@ -48,6 +48,9 @@ const REFERENCES: &[Reference] = &[
     Reference::new("Messages with ids on a ring of 3, 4, 5 and 6 nodes that all start, averaged over every order of the ring; and the best and the worst order up to 16 nodes")
         .source("Chang and Roberts 1979")
         .published("n(1 + 1/2 + … + 1/n) on average; n(n + 1)/2 at worst"),
+    Reference::new("Messages of a bully election among 2 to 16 nodes whose highest is dead, whoever notices it")
+        .source("Garcia-Molina 1982, the algorithm; counted in chapter 11")
+        .published("n − 1 at best, when the second-highest notices; n² − n − 1 at worst, when the lowest does"),
     Reference::new("States of a ring election among 3 nodes, whoever starts it, and the longest way to one of them")
         .source("TLA+ examples, ChangRoberts (Merz), as explored by TLC")
         .published("137 states, depth 10")

@@ -145,6 +145,11 @@ const PROBES: &[Probe] = &[
 ];
 
 const REFERENCES: &[Reference] = &[
+    Reference::new("What becomes of an order when a service that writes to its database and to the broker dies after any of its lines")
+        .source("Debezium documentation, Outbox Event Router")
+        .published("without an outbox, a service's state and its events can disagree")
+        .reached("database first: no message after two lines of eight; broker first: a message without an order after four")
+        .tolerance("found"),
     Reference::new("What reaches the broker when the relay, or the connector that reads the log, dies after any of its lines")
         .source("Debezium documentation, exactly once delivery, 2025")
         .published("at least once: a crash may repeat a message and loses none")

@@ -96,7 +96,7 @@ const REFERENCES: &[Reference] = &[
     Reference::new("An entry on a majority that is overwritten, as in figure 8, with and without the rule of section 5.4.2")
         .source("Ongaro and Ousterhout 2014 (extended version), figure 8")
         .published("it is lost; committed only without the rule"),
-    Reference::new("The paper's five safety properties and fresh reads, after every event of 1,000 runs with 150,000 random faults; then with each rule off")
+    Reference::new("The paper's five safety properties and fresh reads, after every event of 1,000 runs with 150,000 random crashes, restarts, drops, reorderings and partitions; then with each rule off")
         .source("Ongaro and Ousterhout 2014 (extended version), figure 3")
         .published("they always hold")
         .reached("no violation; with any rule off there is one")
