@@ -2,6 +2,7 @@
 
 use leptos::prelude::*;
 use leptos_router::components::{FlatRoutes, Route, Router};
+use leptos_router::hooks::use_location;
 use leptos_router::path;
 
 use crate::kit::arrival::Arrival;
@@ -53,6 +54,7 @@ pub fn App(
     provide_context(LabsProgram::new());
     view! {
         <Router base=base>
+            {slices::follow_anchors(use_location().hash)}
             <Header />
             <main id="main" tabindex="-1">
                 <StrayRun />
@@ -81,38 +83,29 @@ pub fn App(
 /// Attaches the app to the page that the prerenderer wrote. Without such a page it does
 /// nothing: the text stays readable. Where somebody else has changed the page meanwhile, it is
 /// fetched once more.
+///
+/// To start the program, to read the page's data and to attach are a task each: together they are a long one.
 #[cfg(feature = "hydrate")]
-pub fn hydrate() {
-    use crate::kit::as_written::{fetch_again, is_as_written};
-
-    let Some(root) = document().get_element_by_id(ROOT) else {
-        return;
-    };
-    if is_as_written(&root) {
-        return attach(root);
-    }
-    wasm_bindgen_futures::spawn_local(async move {
-        if let Some(root) = fetch_again(&root).await {
-            attach(root);
-        }
-    });
-}
-
-#[cfg(feature = "hydrate")]
-fn attach(root: web_sys::Element) {
+pub async fn hydrate() {
     use wasm_bindgen::JsCast;
 
+    use crate::kit::as_written::{fetch_again, is_as_written};
     use crate::kit::browser;
-    use crate::kit::take_over::take_over;
+    use crate::kit::take_over::{next_task, take_over};
 
-    let Ok(root) = root.dyn_into::<web_sys::HtmlElement>() else {
-        return;
-    };
+    next_task().await;
     let data = document()
         .get_element_by_id(PAGE_DATA)
-        .and_then(|element| element.text_content())
-        .unwrap_or_default();
-    let Ok(data) = serde_json::from_str(&data) else {
+        .and_then(|element| element.text_content());
+    let Some(data) = data.and_then(|data| serde_json::from_str(&data).ok()) else {
+        return;
+    };
+    next_task().await;
+    let root = match document().get_element_by_id(ROOT) {
+        Some(root) if !is_as_written(&root) => fetch_again(&root).await,
+        root => root,
+    };
+    let Some(root) = root.and_then(|root| root.dyn_into().ok()) else {
         return;
     };
     let base = browser::site_path();

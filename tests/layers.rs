@@ -61,6 +61,7 @@ const LAYERS: &[Layer] = &[
             "leptos_router",
             // Where Leptos runs effects: what `take_over` puts off.
             "any_spawner",
+            "futures",
             "web_sys",
             "wasm_bindgen",
             "wasm_bindgen_futures",

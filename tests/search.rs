@@ -168,6 +168,7 @@ fn a_trouble_finds_the_lab_that_shows_it_among_the_first() {
         ("two leaders", "election"),
         ("lost write", "clock-skew"),
         ("lock expired", "fencing"),
+        ("raft", "raft"),
     ] {
         let found = find(query);
         let labs = found.groups.iter().position(|one| one.kind == Kind::Lab);

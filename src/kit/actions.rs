@@ -91,12 +91,15 @@ fn by_target(kinds: Vec<&'static ActionKind>) -> Vec<(Target, Vec<&'static Actio
 #[component]
 fn ActionButton(deck: Deck, targets: Targets, kind: &'static ActionKind) -> impl IntoView {
     let amount = RwSignal::new(first_amount(kind));
-    let act = move |_| match targets.on(kind.on) {
-        Ok(on) => {
-            let amount = untrack(|| named::among(kind, amount.get(), deck.nodes()));
-            deck.act(kind, untrack(|| deck.who_does(kind, on, amount)), amount);
+    let act = move |_| {
+        let amount = untrack(|| named::among(kind, amount.get(), deck.nodes()));
+        if kind.on == Target::Node && !faults::is_fault(kind.id) && !kind.finds_doer {
+            targets.prefer(|| untrack(|| deck.able_to(kind, amount)));
         }
-        Err(missing) => deck.say(missing),
+        match targets.on(kind.on) {
+            Ok(on) => deck.act(kind, untrack(|| deck.who_does(kind, on, amount)), amount),
+            Err(missing) => deck.say(missing),
+        }
     };
     let button = view! {
         <button type="button" data-act=kind.id title=kind.help on:click=act>

@@ -11,8 +11,8 @@ use super::shared::Shared;
 use super::tape::Tape;
 use crate::sim::Micros;
 
-/// So many milliseconds of the reader's time pass from one beat to the next.
-const BEAT: f64 = 45.0;
+/// So many milliseconds of the reader's time pass from one beat to the next: six frames.
+const BEAT: f64 = 95.0;
 
 /// A moment that follows the cursor by beats while the run plays.
 #[derive(Clone, Copy, Debug)]
@@ -108,14 +108,14 @@ mod tests {
             let beat = Beat::of(cursor, deck.playing, deck.tape);
             deck.playing.set(true);
             let mut seen = Vec::new();
-            for (at, now) in [(10, 1_000.0), (20, 1_016.0), (30, 1_050.0), (5, 1_051.0)] {
+            for (at, now) in [(10, 1_000.0), (20, 1_016.0), (30, 1_100.0), (5, 1_101.0)] {
                 cursor.set(Micros(at));
                 beat.hear(Micros(at), Some(now));
                 seen.push(beat.at().0);
             }
             assert_eq!(seen, [10, 10, 30, 5]);
             cursor.set(Micros(40));
-            beat.hear(Micros(40), Some(1_060.0));
+            beat.hear(Micros(40), Some(1_110.0));
             assert_eq!(beat.at(), Micros(5));
             deck.playing.set(false);
             assert_eq!(beat.at(), Micros(40));

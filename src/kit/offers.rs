@@ -110,6 +110,19 @@ impl Deck {
         offers(self.lab, self.picked.get(), self.nodes(), takes)
     }
 
+    /// The nodes on which anything would come of an action now.
+    #[must_use]
+    pub fn able_to(&self, kind: &'static ActionKind, amount: i64) -> Vec<u16> {
+        let action = |node| Action {
+            amount,
+            ..Offer::new(kind, On::Node(node)).action()
+        };
+        let actions: Vec<Action> = (1..=self.nodes()).map(action).collect();
+        let taken = self.tape.with(|tape| tape.takes(self.at(), &actions));
+        let able = (1..).zip(taken).filter(|(_, is_taken)| *is_taken);
+        able.map(|(node, _)| node).collect()
+    }
+
     /// Who does one of the lab's own actions: the node that is wanted. Where a server is to do what only
     /// clients do, or a client what only servers do, the first node of which anything comes does it.
     #[must_use]

@@ -10,6 +10,25 @@ use super::offers::Offer;
 use super::targets::Targets;
 use crate::sim::On;
 
+impl Deck {
+    /// Picks what the next action is done to; picking it again lets go of it.
+    pub fn pick(&self, on: On) {
+        self.picked.update(|picked| {
+            *picked = if *picked == on { On::World } else { on };
+        });
+    }
+
+    /// The same if this key presses what has the focus.
+    pub fn pick_by_key(&self, on: On, event: &leptos::ev::KeyboardEvent) {
+        if matches!(event.key().as_str(), "Enter" | " ") {
+            event.prevent_default();
+            // The space bar would also start the player.
+            event.stop_propagation();
+            self.pick(on);
+        }
+    }
+}
+
 /// The lab's own actions or, while something is picked, what can be done to that.
 #[component]
 pub fn Acts(

@@ -5,15 +5,15 @@ use leptos::prelude::*;
 
 use super::browser;
 
-/// What may scroll sideways. What is folded has no size yet: to ask for it would have the browser lay
+/// What may scroll sideways. What is folded, or waits to be laid out, has no size yet: to ask for it would have the browser lay
 /// it out.
 const MAY: &str = "main :is(figure [role=img], math, p.math, .math-long, pre, .formula-math, \
-    .concept-map):not(details:not([open]) *)";
+    .concept-map):not(details:not([open]) *, .chapter-body > :not([data-laid]) *)";
 /// Says that the stop is ours.
 const MARK: &str = "data-scrolls";
 
-/// Looks after the page when its window changes, and when something is unfolded. When another page
-/// has come, and all of it is laid out, [`mark_all`] is for others to call.
+/// Looks after the page when its window changes, and when something is unfolded. When more of
+/// a page has been laid out, [`mark_all`] is for others to call.
 pub fn watch() {
     Effect::new(move |_| {
         let resize = window_event_listener(leptos::ev::resize, |_| browser::when_idle(mark_all));

@@ -12,6 +12,8 @@ const MOST_TOGETHER: u16 = 64;
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Chosen {
     node: u16,
+    /// Whether it is the reader who has chosen the node.
+    is_meant: bool,
     from: u16,
     to: u16,
     /// Bit 0 stands for n1.
@@ -23,6 +25,7 @@ impl Default for Chosen {
     fn default() -> Self {
         Self {
             node: 1,
+            is_meant: false,
             from: 1,
             to: 2,
             side: 1,
@@ -37,7 +40,7 @@ impl Chosen {
         match on {
             On::World => {}
             On::Node(node) => {
-                self.node = node;
+                (self.node, self.is_meant) = (node, true);
                 self.side = bit(node);
                 self.from = node;
             }
@@ -133,6 +136,17 @@ impl Targets {
         }
     }
 
+    /// As long as the reader has chosen no node: takes the first of which anything comes in the place of one of
+    /// which nothing would. A button that is tried before its menu has been seen does something.
+    pub fn prefer(&self, able: impl FnOnce() -> Vec<u16>) {
+        self.chosen.update(|chosen| {
+            let able = if chosen.is_meant { Vec::new() } else { able() };
+            if let Some(first) = able.first().filter(|_| !able.contains(&chosen.node)) {
+                chosen.node = *first;
+            }
+        });
+    }
+
     /// What an action is to be done to now, or what has to be chosen first.
     ///
     /// # Errors
@@ -176,7 +190,7 @@ pub fn Chooser(
                 targets
                 label=format!("{actions}: on which node")
                 get=|chosen| chosen.node
-                set=|chosen, node| chosen.node = node
+                set=|chosen, node| (chosen.node, chosen.is_meant) = (node, true)
             />
         }
         .into_any(),

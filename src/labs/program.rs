@@ -25,7 +25,7 @@ use crate::kit::edition::{Missing, why_missing};
 use crate::kit::lab_places::{self, ALONE, ANSWER, ASKED, FIGURE, LAB, OPENS, PROBE, READY, heard};
 use crate::kit::share::Asked;
 use crate::kit::shell::AsWhole;
-use crate::kit::take_over::take_over;
+use crate::kit::take_over::{next_task, take_over};
 use crate::kit::{browser, lab_wait, run_address};
 use crate::sim::{Lab, link};
 
@@ -159,6 +159,8 @@ impl Program {
         let program = self.clone();
         spawn_local(async move {
             let parts = program.parts.for_place(&place).await;
+            // To start the part has been work enough for one task.
+            next_task().await;
             // It may have gone meanwhile, or gone and come again.
             let Some(asked) = program.waiting(&place) else {
                 return;

@@ -258,7 +258,7 @@ fn what_is_shown() -> Option<Look> {
     let (_, height) = browser::window_size();
     // Where the text ends: at what follows it.
     let end = document().query_selector(".chapter-body > .callout-insight");
-    let end = end.ok().flatten()?.get_bounding_client_rect().top();
+    let end = slices::top_of(&end.ok().flatten()?);
     let headings = headings();
     let place = last_passed(&tops(&headings), height).and_then(|at| headings.get(at));
     let place = place.filter(|_| !is_at_a_lab(height));
@@ -312,8 +312,7 @@ fn words_under(heading: &web_sys::Element) -> u64 {
 
 /// How far below the window's top they are.
 fn tops(headings: &[web_sys::Element]) -> Vec<f64> {
-    let top = |heading: &web_sys::Element| heading.get_bounding_client_rect().top();
-    headings.iter().map(top).collect()
+    headings.iter().map(slices::top_of).collect()
 }
 
 /// The last heading that is above the upper part of the window, by its place.

@@ -40,6 +40,12 @@ pub struct Visit {
 /// fetch the whole book, and what a page asks for would not always come from the server.
 const KEEP_NOTHING: &str = "delete Navigator.prototype.serviceWorker;";
 
+/// Lays out the slices that wait for the reader to come near, and has the program look after them.
+const LAY_ALL: &str =
+    "const waiting = document.querySelectorAll('.chapter-body > :not([data-laid])');
+    waiting.forEach(slice => slice.toggleAttribute('data-laid'));
+    if (waiting.length) dispatchEvent(new Event('resize'));";
+
 /// An ordinary browser; the site is at the root of its host.
 pub fn visit() -> Visit {
     Visit {
@@ -225,9 +231,11 @@ impl Reader {
         done(address, self.client.goto(address).await);
     }
 
-    /// Waits until the program has taken over, touches each lab, and waits until it can be moved.
+    /// Waits until the program has taken over, touches each lab, and waits until it can be moved. All of the
+    /// page is laid out then, as for somebody who has scrolled through it.
     pub async fn until_ready(&self) {
         self.until_page_ready().await;
+        self.run(LAY_ALL).await;
         // Again and again: the page listens a little after it has been taken over.
         let waiting = "[...document.querySelectorAll('.lab-place:not([data-ready])')]";
         let touch = "lab.dispatchEvent(new Event('focusin', { bubbles: true }))";

@@ -27,6 +27,32 @@ async fn until_at_the_last_heading(reader: &Reader) {
     reader.until("the heading is at the top", &is_there).await;
 }
 
+/// Opens the chapter, and leaves it to the program what is laid out.
+async fn arrive(reader: &Reader) {
+    reader.go_to(&reader.address(&site::chapter())).await;
+    reader.until_page_ready().await;
+}
+
+#[test]
+fn a_chapter_is_laid_out_ahead_of_the_reader_and_what_is_leapt_over_moves_nothing() {
+    visit().read(|reader| async move {
+        arrive(&reader).await;
+        let next = "document.querySelector('.chapter-body > :not([data-laid])')?.getBoundingClientRect().top";
+        let is_ahead = format!("{next} > 2 * innerHeight");
+        reader.expect("the far part waits", &is_ahead).await;
+        // As in a browser that does not keep the place by itself.
+        reader.run("document.documentElement.style.overflowAnchor = 'none'").await;
+        let leap = "window.place = [...document.querySelectorAll('.chapter-body > .prose')].at(-12);
+            scrollBy(0, place.getBoundingClientRect().top + 1);";
+        reader.run(leap).await;
+        // The browser itself lays out what comes into the window.
+        reader.until_drawn().await;
+        reader.run("window.before = place.getBoundingClientRect().top").await;
+        reader.until("all up to there is laid out", &format!("!({next} <= 2 * innerHeight)")).await;
+        reader.expect("the place is where it was", "Math.abs(place.getBoundingClientRect().top - before) < 2").await;
+    });
+}
+
 #[test]
 fn a_chapter_ends_up_as_high_as_one_that_was_laid_out_at_once() {
     visit().read(|reader| async move {
@@ -52,7 +78,7 @@ fn an_anchor_is_where_it_has_to_be_however_one_comes_there() {
         reader.open("/about/").await;
         reader.open(&address).await;
         until_at_the_last_heading(&reader).await;
-        reader.open(&site::chapter()).await;
+        arrive(&reader).await;
         reader
             .click(&format!(".outline a[href$='#{anchor}']"))
             .await;

@@ -103,7 +103,6 @@ impl<'a> Passage<'a> {
 
     /// The same places with another text of the same length.
     pub(super) fn with_text(&self, text: String) -> Self {
-        debug_assert_eq!(text.len(), self.text.len());
         Self {
             file: self.file,
             text,

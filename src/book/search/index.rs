@@ -152,7 +152,12 @@ impl Index {
         let has = |kind, fits: fn(&Place, &rank::Marks, usize) -> bool| {
             first(kind).is_some_and(|place| fits(place, &marks, meant.len()))
         };
+        let names_a_lab = first(Kind::Lab).is_some_and(|lab| {
+            let name = lab.address.split('/').nth(1);
+            name.is_some_and(|name| marks.contains_key(name))
+        });
         groups.sort_by_key(|group| match group.kind {
+            Kind::Lab if names_a_lab => 1,
             Kind::Lab if meant.len() > 1 && has(Kind::Lab, rank::is_in_title) => 1,
             Kind::Section | Kind::Term if has(group.kind, rank::is_exact) => 0,
             kind if is_named && is_behind(kind) => 0,

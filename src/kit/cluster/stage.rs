@@ -200,8 +200,8 @@ fn NodeFigure(deck: Deck, film: Film, plan: Memo<Plan>, node: NodeId) -> impl In
             data-node=node
             aria-label=move || view.with(words::node)
             aria-pressed=move || (deck.picked.get() == on).to_string()
-            on:click=move |_| pick(deck, on)
-            on:keydown=move |event| pick_by_key(deck, on, &event)
+            on:click=move |_| deck.pick(on)
+            on:keydown=move |event| deck.pick_by_key(on, &event)
         >
             {move || boxes(square.get())}
             <NodeDial deck scene=film.scene square node />
@@ -333,7 +333,7 @@ fn MessageFigure(deck: Deck, film: Film, plan: Memo<Plan>, message: MessageView)
     };
     let turn = move || plan.with(|plan| plan.spot(from, to, 0.0, 0).turn);
     view! {
-        <g class=class transform=transform aria-hidden="true" data-message=id on:click=move |_| pick(deck, on)>
+        <g class=class transform=transform aria-hidden="true" data-message=id on:click=move |_| deck.pick(on)>
             <title>{full}</title>
             {move || text.with(|text| letter(text, turn(), is_short))}
         </g>
@@ -478,27 +478,11 @@ fn Line(deck: Deck, scene: Memo<Shared<Scene>>, message: MessageView) -> impl In
             <button
                 type="button"
                 aria-pressed=move || (deck.picked.get() == on).to_string()
-                on:click=move |_| pick(deck, on)
+                on:click=move |_| deck.pick(on)
             >
                 {told}
             </button>
         </li>
-    }
-}
-
-/// Picks what the next action is done to; picking it again lets go of it.
-fn pick(deck: Deck, on: On) {
-    deck.picked.update(|picked| {
-        *picked = if *picked == on { On::World } else { on };
-    });
-}
-
-fn pick_by_key(deck: Deck, on: On, event: &leptos::ev::KeyboardEvent) {
-    if matches!(event.key().as_str(), "Enter" | " ") {
-        event.prevent_default();
-        // The space bar would also start the player.
-        event.stop_propagation();
-        pick(deck, on);
     }
 }
 

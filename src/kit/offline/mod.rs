@@ -44,6 +44,9 @@ impl News {
     }
 }
 
+/// At the first visit the page and its first figure have line and processor to themselves for so long.
+const HEAD_START: std::time::Duration = std::time::Duration::from_secs(2);
+
 /// The panel for the footer, and the bar at the window's lower edge.
 #[component]
 pub fn Offline() -> impl IntoView {
@@ -114,10 +117,13 @@ impl Keeper {
         self.had_edition.set_value(workers.controller().is_some());
         self.listen(&workers);
         spawn_local(async move {
-            if browser::saves_data() && !is_registered(&workers).await {
+            if is_registered(&workers).await {
+                self.register(&workers).await;
+            } else if browser::saves_data() {
                 self.standing.set(Standing::Asks(megabytes));
             } else {
-                self.register(&workers).await;
+                let register = async move { self.register(&workers).await };
+                set_timeout(move || spawn_local(register), HEAD_START);
             }
         });
     }

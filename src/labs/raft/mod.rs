@@ -25,6 +25,7 @@ mod note;
 mod parameters;
 mod polls;
 mod promises;
+pub mod reach;
 mod renaming;
 mod replication;
 pub mod report;

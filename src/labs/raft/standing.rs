@@ -7,6 +7,7 @@
 use super::Raft;
 use super::log::{Index, Log};
 use super::polls;
+use super::reach::{is_cut_off, waiting};
 use super::report::{is_up, leaders, servers};
 use super::roster::name;
 use super::server::{Role, Server};
@@ -15,8 +16,12 @@ use super::vacancy::{Vacancy, rounded};
 use super::words::these_are;
 use crate::sim::protocol::{Cluster, NodeId};
 
-/// Who leads, what is safe, and for how long nobody led.
+/// Who leads, what is safe, for how long nobody led, and who gets no answer.
 pub(super) fn standing(world: &Cluster<Raft>, vacancy: &Vacancy) -> String {
+    lead(world, vacancy) + &waiting(world)
+}
+
+fn lead(world: &Cluster<Raft>, vacancy: &Vacancy) -> String {
     let mut leading: Vec<_> = leaders(world).collect();
     leading.sort_by_key(|(_, server)| server.term);
     match leading.as_slice() {
@@ -24,6 +29,11 @@ pub(super) fn standing(world: &Cluster<Raft>, vacancy: &Vacancy) -> String {
             "Nobody has led for {}{}.",
             rounded(vacancy.length),
             candidate(world)
+        ),
+        [(node, server)] if is_cut_off(world, (*node, server)) => format!(
+            "{} still leads term {}, but is cut off from the majority.",
+            name(*node),
+            server.term
         ),
         [(node, server)] => format!(
             "{}{} leads term {}: {}.{}",

@@ -144,6 +144,27 @@ fn a_command_that_was_committed_and_not_answered_stands_twice_and_counts_once() 
 }
 
 #[test]
+fn a_write_is_answered_and_stays_after_whichever_of_its_events_the_leader_crashes() {
+    // With jitter no two events are neighbours, so that there is room for a crash after each.
+    let begun = "scenario=writes;jitter=20%;timeout=150ms;heartbeat=50ms;patience=100ms;do=10ms:timeout:n3,100ms:write:n1";
+    let calm = history(begun);
+    let under_way = Micros::from_millis(100)..Micros::from_millis(150);
+    let moments = calm.entries().iter().map(|entry| entry.at);
+    let moments: Vec<Micros> = moments.filter(|at| under_way.contains(at)).collect();
+    // The request and its arrival, four copies, four answers to them, and the answer to the client.
+    assert!(moments.len() >= 11, "{moments:?}");
+    for Micros(at) in moments {
+        // What the leader has sent still arrives, or is lost with it.
+        for cut in [String::new(), format!(",{at}us:partition:n3")] {
+            let text = format!("{begun},{at}us:crash:n3{cut},900ms:read:n2");
+            assert_eq!(broken(&text), Vec::<&str>::new(), "{text}");
+            let found = (LAB.engine.probes)(&run(&text), &["writes", "last-read"]);
+            assert_eq!(found, [Some(1), Some(1)], "{text}");
+        }
+    }
+}
+
+#[test]
 fn a_server_that_comes_back_with_a_higher_term_deposes_the_leader_unless_it_asks_first() {
     assert_eq!(probe("scenario=prevote", "term"), 1);
     assert!(probe("scenario=returning", "term") > 2);
@@ -294,7 +315,7 @@ fn the_outcome_says_who_leads_and_what_is_safe_or_lost() {
         ),
         (
             "scenario=partition",
-            "S3 leads term 2, and S1 still believes that it leads term 1.",
+            "S3 leads term 2, and S1 still believes that it leads term 1. No answer to “write x = 101”: client 2 waits for S1, which has no majority.",
         ),
         (
             "scenario=lost;at=end",

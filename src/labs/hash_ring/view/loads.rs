@@ -4,13 +4,13 @@ use leptos::prelude::*;
 
 use super::controls::in_percent;
 use super::moment::{Moment, colour};
-use super::stage::pick;
 use super::work::Work;
 use crate::kit::data_table::DataTable;
 use crate::kit::deck::Deck;
 use crate::kit::measure::width_of;
 use crate::kit::shared::Shared;
 use crate::labs::hash_ring::{Load, Row, Tally, grouped};
+use crate::sim::On;
 use crate::theory::hashing::Popularity;
 
 const HEIGHT: f64 = 210.0;
@@ -136,7 +136,7 @@ impl Chart {
             <g
                 class=format!("ring-bar ring-{}", colour(id))
                 class:lit=move || deck.picked.get().node() == id
-                on:click=move |_| pick(deck, id)
+                on:click=move |_| deck.pick(On::Node(id))
             >
                 <title>{title}</title>
                 <rect class="ring-bar-place" x=format!("{x:.1}") width=format!("{step:.1}") y=TOP height=BOTTOM - TOP />

@@ -137,7 +137,7 @@ fn of_node(deck: Deck, lit: Memo<u16>, id: u16, track: Track, dashes: Option<Str
     if dashes.is_none() {
         return ().into_any();
     }
-    let pick = move |_| pick(deck, id);
+    let pick = move |_| deck.pick(On::Node(id));
     let classes = format!(
         "{} ring-{} ring-round-{}",
         track.class,
@@ -197,13 +197,6 @@ fn lit(deck: Deck, moment: &Moment) -> u16 {
     } else {
         winner.unwrap_or(0)
     }
-}
-
-/// Picks a node, or lets go of it when it was picked.
-pub fn pick(deck: Deck, id: u16) {
-    let again = deck.picked.get_untracked().node() == id;
-    deck.picked
-        .set(if again { On::World } else { On::Node(id) });
 }
 
 fn names(stretches: &[Stretch]) -> Option<impl IntoView + use<>> {

@@ -111,8 +111,9 @@ fn Picture(hand: Hand, is_wide: Memo<bool>, label: Signal<String>) -> impl IntoV
             .map(|place| place.and_then(|place| desk.number(place)));
         desk.world.with(|world| Light::of(world, picked))
     });
-    let now = move || format!("{:.1}", plot.get().x(deck.at()));
-    let is_running = move || deck.tape.with(|tape| deck.at() < tape.end);
+    // By beats: it goes a pixel or two in one, and each step has the diagram painted anew.
+    let now = move || format!("{:.1}", plot.get().x(deck.at_beat()));
+    let is_running = move || deck.tape.with(|tape| deck.at_beat() < tape.end);
     let lanes = Memo::new(move |_| desk.world.with(|world| world.names().len()));
     let drawn = move || {
         desk.world
@@ -128,7 +129,7 @@ fn Picture(hand: Hand, is_wide: Memo<bool>, label: Signal<String>) -> impl IntoV
     };
     let travelling = move || {
         desk.world
-            .with(|world| diagram::travelling(&plot.get(), world, deck.at()))
+            .with(|world| diagram::travelling(&plot.get(), world, deck.at_beat()))
     };
     let ghost = move || {
         hand.ghost.get().map(|((x1, y1), (x2, y2))| {

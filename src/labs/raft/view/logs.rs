@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::labs::raft::log::{Command, Entry, Index, Term};
 use crate::labs::raft::members::{Members, Voters};
+use crate::labs::raft::reach::is_cut_off;
 use crate::labs::raft::report::{leader, servers};
 use crate::labs::raft::roster::{command, key_name, name, numbers};
 use crate::labs::raft::sheet::{members, standing};
@@ -69,7 +70,7 @@ pub struct Row {
     pub state: &'static str,
     /// The same in words, or for whom it has voted.
     pub role: String,
-    /// Its term.
+    /// Its term, and whether it is cut off from the majority.
     pub about: String,
     /// All of it in words.
     pub words: String,
@@ -241,14 +242,18 @@ impl Logs {
                 let status = member(world, node).map_or(Status::Up, |member| member.status);
                 let follows = leader.filter(|(who, _)| *who != node);
                 let state = state(server, status, standing(members, node));
+                let cut = match is_cut_off(world, (node, server)) {
+                    true => ", cut off",
+                    false => "",
+                };
                 Row {
                     node,
                     y: TOP + f64::from(place) * ROW,
                     name: name(node),
                     state,
                     role: role(server, state),
-                    about: format!("term {}", server.term),
-                    words: words(server, node, status),
+                    about: format!("term {}{cut}", server.term),
+                    words: words(server, node, status) + cut,
                     cells: cells(world, (node, server), &columns, members),
                     covered: covered(server, &columns),
                     holds: server.snapshot.machine.text().replace(" = ", "="),

@@ -189,7 +189,7 @@ pub fn ShortLog(
             on:click=click
             on:keydown=move |event| if is_press(&event) { show() }
         >
-            <rect class="raft-touch" x="-4" y="2" width="132" height="36" rx="6" />
+            <rect class="raft-touch" x="-4" y="2" width="146" height="36" rx="6" />
             <text x="2" y="24">{format!("◂ its log ends at {index}: {}", end.text)}</text>
         </g>
     }

@@ -158,7 +158,7 @@ fn RowPicture(
         format!("raft-row is-{state}{picked}")
     };
     view! {
-        <g class=class transform=place on:click=move |_| if !older.is_pulled() { pick(deck, on) }>
+        <g class=class transform=place on:click=move |_| if !older.is_pulled() { deck.pick(on) }>
             <g
                 class="raft-head"
                 role="button"
@@ -166,7 +166,7 @@ fn RowPicture(
                 data-node=node
                 aria-label=move || text(|row| row.words.clone())
                 aria-pressed=move || (deck.picked.get() == on).to_string()
-                on:keydown=move |event| pick_by_key(deck, on, &event)
+                on:keydown=move |event| deck.pick_by_key(on, &event)
             >
                 <rect class="raft-touch" x="0" y="0" width="92" height="44" rx="6" />
                 <text class="raft-name" x="4" y="16">{move || text(|row| row.name.clone())}</text>
@@ -330,20 +330,4 @@ fn marks(marks: Marks) -> impl IntoView {
 
 fn px(length: f64) -> String {
     format!("{length:.1}")
-}
-
-/// Picks what the next action is done to; picking it again lets go of it.
-fn pick(deck: Deck, on: On) {
-    deck.picked.update(|picked| {
-        *picked = if *picked == on { On::World } else { on };
-    });
-}
-
-fn pick_by_key(deck: Deck, on: On, event: &leptos::ev::KeyboardEvent) {
-    if matches!(event.key().as_str(), "Enter" | " ") {
-        event.prevent_default();
-        // The space bar would also start the player.
-        event.stop_propagation();
-        pick(deck, on);
-    }
 }

@@ -1,5 +1,5 @@
 //! A line for each node, and on it the time in which others wait for its row. The crash is pulled along
-//! the lines, or put where one of them is pressed.
+//! the lines, or put where one of them is pressed. In the workbench a node is picked by its name.
 
 use std::sync::Arc;
 
@@ -11,6 +11,7 @@ use super::scale::{LEFT, RIGHT, Scale};
 use crate::kit::axis::{TimeAxis, ratio};
 use crate::kit::browser;
 use crate::kit::deck::Deck;
+use crate::kit::figure::Figure;
 use crate::kit::grip::{self, Grip, Rail, WIDTH};
 use crate::kit::hatch::hatch;
 use crate::kit::shared::Shared;
@@ -19,7 +20,7 @@ use crate::labs::two_phase_commit::locks::{Row, Stretch, checkout, last, rows};
 use crate::labs::two_phase_commit::report::{in_millis, standing};
 use crate::labs::two_phase_commit::{CHECKOUT, Hold, Setting, TwoPhaseCommit};
 use crate::sim::protocol::{Cluster, Member, NodeId, Status};
-use crate::sim::{History, Micros};
+use crate::sim::{History, Micros, On};
 
 /// The first node's place from above, and the distance from one to the next.
 const TOP: f64 = 24.0;
@@ -30,6 +31,8 @@ const LINE: f64 = 33.0;
 const BAR: f64 = 10.0;
 /// Below the last line there are the moments.
 const FOOT: f64 = 26.0;
+/// How wide the button over a name is.
+const PICK: f64 = 84.0;
 /// A letter on a bar takes about so much.
 const LETTER: f64 = 6.4;
 const MILLI: i64 = 1_000;
@@ -99,10 +102,37 @@ pub fn Locks(
                     <path class="lock-later" d=later />
                     {move || lanes.with(|lanes| names(lanes))}
                 </g>
+                {use_context::<Figure>().is_none().then(|| view! { <Picks deck /> })}
                 <CrashMark deck setting scale at=crash />
             </svg>
         </figure>
     }
+}
+
+/// Over each node's name a button that picks it.
+#[component]
+fn Picks(deck: Deck) -> impl IntoView {
+    let button = move |node: NodeId| {
+        let on = On::Node(node);
+        view! {
+            <rect
+                class="lock-pick"
+                x=LEFT - 4.0
+                y=lane_top(node) - 5.0
+                width=PICK
+                height="28"
+                rx="6"
+                role="button"
+                tabindex="0"
+                data-node=node
+                aria-label=move || deck.node_name(node)
+                aria-pressed=move || (deck.picked.get() == on).to_string()
+                on:click=move |_| deck.pick(on)
+                on:keydown=move |event| deck.pick_by_key(on, &event)
+            />
+        }
+    };
+    view! { <For each=move || CHECKOUT..=deck.nodes() key=|node| *node children=button /> }
 }
 
 /// Where a node's lane begins, from above.

@@ -19,7 +19,8 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
     let player = Player::<Cluster<TwoPhaseCommit>>::open(run);
     let locks = Picture::new("locks", "Locks", move || {
         view! { <Locks player /> }.into_any()
-    });
+    })
+    .with_nodes();
     cluster::with(player, caption, [locks])
 }
 
