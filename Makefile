@@ -27,10 +27,10 @@ help: ## this list
 setup: ## install what building needs and this machine lacks
 	@tools/setup build
 
-serve: dist ## build the site if it changed, serve it and print the address (PORT=8080)
+serve: ## build the site if it changed, serve it and print the address (PORT=8080)
 	@tools/site serve $(PORT)
 
-dev: setup ## build and serve, again after each save (PORT=8080)
+dev: ## build and serve, again after each save (PORT=8080)
 	@tools/site dev $(PORT)
 
 dist: $(built) ## the finished static site, in dist/

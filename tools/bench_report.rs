@@ -18,7 +18,7 @@ use serde_json::{Value, json};
 
 type Failure = Box<dyn Error>;
 
-/// Workbenches whose labs are played, each with a run that lasts.
+/// Workbenches and figures that are played, each with a run that lasts.
 const PLAYED: &[(&str, &str)] = &[
     (
         "clock-skew, lost update",
@@ -33,6 +33,11 @@ const PLAYED: &[(&str, &str)] = &[
     ("raft", "lab/raft/#run=raft"),
     ("hash-ring", "lab/hash-ring/#run=hash-ring"),
     ("saga", "lab/saga/#run=saga"),
+    ("a figure of logs", "chapter/consensus/#three-of-five"),
+    (
+        "a figure of nodes",
+        "chapter/leader-election/#crash-the-winner",
+    ),
 ];
 
 #[expect(clippy::print_stdout, reason = "it is what the program is for")]
@@ -140,9 +145,14 @@ async fn frame(
     slowed: u32,
 ) -> Result<Option<Value>, Failure> {
     ready(client, address).await?;
-    let id = address.split("#run=").nth(1).unwrap_or_default();
-    let id = id.split(';').next().unwrap_or_default();
-    let play = format!("#lab-{id} [data-do=play]");
+    let (_, place) = address.split_once('#').unwrap_or_default();
+    let lab_place = match place.starts_with("run=") {
+        true => ".lab-place[data-ready]".to_owned(),
+        false => format!("#{place} > [data-ready]"),
+    };
+    let wait = client.wait().at_most(Duration::from_secs(60));
+    wait.for_element(Locator::Css(&lab_place)).await?;
+    let play = format!("{lab_place} [data-do=play]");
     if client.find_all(Locator::Css(&play)).await?.is_empty() {
         return Ok(None);
     }
@@ -159,7 +169,7 @@ async fn frame(
         window.frames_seen = 0;
         const count = () => { window.frames_seen += 1; requestAnimationFrame(count); };
         requestAnimationFrame(count);";
-    let home = format!("#lab-{id} [data-do=start]");
+    let home = format!("{lab_place} [data-do=start]");
     let before = {
         client
             .execute(start, vec![json!(play), json!(home)])

@@ -57,6 +57,26 @@ limited() {
   if have timeout; then timeout "$@"; else "${@:2}"; fi
 }
 
+# timed WORDS COMMAND…: says how long it has taken.
+timed() {
+  local words=$1 begun=$SECONDS
+  shift
+  "$@"
+  say "$words: $((SECONDS - begun)) s"
+}
+
+# together "COMMAND" "COMMAND"…: at the same time, since a compiler often has work for one processor only. Fails if
+# one of them does, when all have ended.
+together() {
+  local command process processes=() failed=0
+  for command in "$@"; do
+    $command &
+    processes+=($!)
+  done
+  for process in "${processes[@]}"; do wait "$process" || failed=1; done
+  return "$failed"
+}
+
 # The version of a crate in Cargo.lock.
 locked_version() {
   awk -v want="name = \"$1\"" '$0 == want { getline; gsub(/version = |"/, ""); print; exit }' "$repo/Cargo.lock"
@@ -94,6 +114,9 @@ tools_path() {
 # with other flags, in one folder would keep undoing each other's work.
 target=${HAPPENS_BEFORE_HOST_TARGET:-${CARGO_TARGET_DIR:-$repo/target}}
 wasm_target=$target/wasm
+
+# What all programs of a draft are built with.
+draft_features=hydrate,worker,search
 
 # Trunk hands its `offline = true` on to cargo, which then needs every crate to be here already.
 fetch_crates() {

@@ -2,16 +2,12 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use sha2::{Digest as _, Sha256, Sha384};
+use sha2::{Digest as _, Sha256};
 
-/// As a Content-Security-Policy names inline text: `sha256-…`.
+/// As a Content-Security-Policy names inline text, and the attribute `integrity` a file: `sha256-…`. Browsers check a
+/// program on the page's thread, and this hash is the one that phones have instructions for.
 pub fn sha256(bytes: &[u8]) -> String {
     format!("sha256-{}", STANDARD.encode(Sha256::digest(bytes)))
-}
-
-/// As the attribute `integrity` names a file: `sha384-…`.
-pub fn sha384(bytes: &[u8]) -> String {
-    format!("sha384-{}", STANDARD.encode(Sha384::digest(bytes)))
 }
 
 /// For the name of a file: 16 digits that change with what is in it.
@@ -34,10 +30,6 @@ mod tests {
         assert_eq!(
             sha256(b"abc"),
             "sha256-ungWv48Bz+pBQUDeXa4iI7ADYaOWF3qctBD/YfIAFa0="
-        );
-        assert_eq!(
-            sha384(b"abc"),
-            "sha384-ywB1P0WjXou1oD1pmsZQBycsMqsO3tFjGotgWkP/W+2AhgcroefMI1i67KE0yCWn"
         );
         assert_eq!(short(b"abc"), "ba7816bf8f01cfea");
     }

@@ -58,10 +58,10 @@ mod tests {
         };
         let script = Script {
             file: "labs-1.js".into(),
-            integrity: "sha384-1".into(),
+            integrity: "sha256-1".into(),
         };
         let html = html(&lab, &script);
-        assert!(html.contains("src=\"labs-1.js\" integrity=\"sha384-1\""));
+        assert!(html.contains("src=\"labs-1.js\" integrity=\"sha256-1\""));
         assert!(html.contains("data-lab=\"quorum\" data-alone"), "{html}");
         assert!(html.contains("data-elements=\"1\""), "{html}");
         assert!(html.contains("href=\"lab/quorum/\""));

@@ -1,12 +1,12 @@
 //! What a system wants to know of the book to put it on a home screen: the manifest, and icons.
 
-use std::fs;
 use std::path::Path;
 
 use happens_before::book::Contents;
 use serde_json::json;
 
 use crate::picture;
+use crate::site::put;
 
 const ICON: &str = include_str!("../../../style/icon.svg");
 const TOKENS: &str = include_str!("../../../style/tokens.css");
@@ -24,14 +24,14 @@ const TOUCH_ICON: &str = "apple-touch-icon.png";
 pub fn write(contents: &Contents, folder: &Path) -> Result<(), String> {
     let whole = whole_square(ICON, &token("--accent")?);
     put(folder, "icon.svg", ICON.as_bytes())?;
-    put(folder, "icon-192.png", &picture::png(ICON, 192, 192)?)?;
-    put(folder, "icon-512.png", &picture::png(ICON, 512, 512)?)?;
+    put(folder, "icon-192.png", picture::png(ICON, 192, 192)?)?;
+    put(folder, "icon-512.png", picture::png(ICON, 512, 512)?)?;
     put(
         folder,
         "icon-whole-512.png",
-        &picture::png(&whole, 512, 512)?,
+        picture::png(&whole, 512, 512)?,
     )?;
-    put(folder, TOUCH_ICON, &picture::png(&whole, 180, 180)?)?;
+    put(folder, TOUCH_ICON, picture::png(&whole, 180, 180)?)?;
     put(folder, MANIFEST, manifest(contents)?.as_bytes())
 }
 
@@ -77,13 +77,10 @@ fn whole_square(icon: &str, colour: &str) -> String {
     )
 }
 
-fn put(folder: &Path, name: &str, bytes: &[u8]) -> Result<(), String> {
-    fs::write(folder.join(name), bytes)
-        .map_err(|error| format!("{name} could not be written: {error}"))
-}
-
 #[cfg(test)]
 mod tests {
+    use std::fs;
+
     use super::*;
 
     #[test]

@@ -1,6 +1,9 @@
 //! What the book's own build cannot write, because it does not know how labs look: the figures in the
 //! text, the workbench of each lab, the shelf of all labs, and the figure of the start page.
 
+use std::collections::BTreeMap;
+use std::sync::{Mutex, PoisonError};
+
 use happens_before::book::{
     Book, Chapter, ChapterCard, LiveFigure, Markup, Page, PageCard, Segment,
 };
@@ -12,6 +15,7 @@ use happens_before::sim::Lab;
 
 use crate::document::escape;
 use crate::shelf;
+use crate::side_by_side::side_by_side;
 
 /// The figure with which the book begins: two clocks, and a write that is lost.
 fn opening() -> LiveFigure {
@@ -29,35 +33,76 @@ fn opening() -> LiveFigure {
     }
 }
 
-/// The book with all of its labs drawn, each in the first state of its run.
-///
-/// # Errors
-/// A sentence when a figure asks for a picture that its lab has not got.
-pub fn drawn(book: &Book) -> Result<Book, String> {
-    let mut book = book.clone();
-    for chapter in &mut book.chapters {
-        let page = chapter_address(&chapter.card.slug);
-        for segment in &mut chapter.segments {
-            if let Segment::Live(figure) = segment {
-                draw_figure(figure, &page)?;
-            }
-        }
+/// The labs as they have been drawn, by all that went into each: a draft draws none of them twice.
+#[derive(Debug, Default)]
+pub struct Drawings(Mutex<BTreeMap<String, String>>);
+
+impl Drawings {
+    /// Draws all labs of a book, each in the first state of its run.
+    ///
+    /// # Errors
+    /// A sentence when a figure asks for a picture that its lab has not got.
+    pub fn draw(&self, book: &mut Book) -> Result<(), String> {
+        let mut opening = opening();
+        let figures = book.chapters.iter_mut().flat_map(|chapter| {
+            let page = chapter_address(&chapter.card.slug);
+            let segments = chapter.segments.iter_mut();
+            segments.filter_map(move |segment| match segment {
+                Segment::Live(figure) => Some((figure, page.clone())),
+                _ => None,
+            })
+        });
+        let figures = figures.chain([(&mut opening, String::new())]);
+        side_by_side(figures, |(figure, page)| self.figure(figure, &page))?;
+        book.home = page("home", "", "", text::live(&opening).into_string());
+        let benches = LABS.iter().map(|lab| self.bench(lab, &book.chapters));
+        book.labs = benches.collect();
+        let cards = LABS.iter().map(|lab| shelf::Card {
+            lab,
+            picture: self.once(lab.id.to_owned(), || draw::picture(lab.id)),
+        });
+        let shelf = shelf::html(&cards.collect::<Vec<_>>());
+        let shelf = page(shelf::SLUG, shelf::TITLE, shelf::DESCRIPTION, shelf);
+        book.pages.insert(0, shelf);
+        Ok(())
     }
-    book.labs = LABS.iter().map(|lab| bench(lab, &book.chapters)).collect();
-    let mut opening = opening();
-    draw_figure(&mut opening, "")?;
-    book.home = page("home", "", "", text::live(&opening).into_string());
-    let cards = LABS.iter().map(|lab| shelf::Card {
-        lab,
-        picture: draw::picture(lab.id),
-    });
-    let cards: Vec<_> = cards.collect();
-    let shelf = shelf::html(&cards);
-    book.pages.insert(
-        0,
-        page(shelf::SLUG, shelf::TITLE, shelf::DESCRIPTION, shelf),
-    );
-    Ok(book)
+
+    fn figure(&self, figure: &mut LiveFigure, page: &str) -> Result<(), String> {
+        let caption = figure.caption.0.as_deref().unwrap_or_default();
+        let html = self.once(format!("{page} {figure:?}"), || {
+            let form = Some(text::form(figure));
+            draw::html(&figure.lab, &figure.run, form, page, caption)
+        });
+        let shown = format!("data-picture=\"{}\"", figure.shows);
+        if !figure.shows.is_empty() && !html.contains(&shown) {
+            return Err(format!(
+                "{page}#{}: the lab `{}` has no picture `{}`",
+                figure.id, figure.lab, figure.shows
+            ));
+        }
+        figure.picture = Markup(Some(html));
+        Ok(())
+    }
+
+    /// The page of a lab's workbench.
+    fn bench(&self, lab: &'static Lab, chapters: &[Chapter]) -> Page {
+        let (address, caption) = (workbench_of(lab.id), caption(lab, chapters));
+        let html = self.once(format!("{address} {caption}"), || {
+            draw::html(lab.id, "", None, &address, &caption)
+        });
+        let html = text::workbench(lab.id, &Markup(Some(html)));
+        page(lab.id, lab.title, lab.about, html)
+    }
+
+    fn once(&self, of: String, draw: impl FnOnce() -> String) -> String {
+        let known = || self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(html) = known().get(&of) {
+            return html.clone();
+        }
+        let html = draw();
+        known().insert(of, html.clone());
+        html
+    }
 }
 
 fn page(slug: &str, title: &str, description: &str, html: String) -> Page {
@@ -71,39 +116,6 @@ fn page(slug: &str, title: &str, description: &str, html: String) -> Page {
         text: Markup(Some(html)),
         ..Page::default()
     }
-}
-
-fn draw_figure(figure: &mut LiveFigure, page: &str) -> Result<(), String> {
-    let caption = figure.caption.0.clone().unwrap_or_default();
-    let html = draw::html(
-        &figure.lab,
-        &figure.run,
-        Some(text::form(figure)),
-        page,
-        &caption,
-    );
-    let shown = format!("data-picture=\"{}\"", figure.shows);
-    if !figure.shows.is_empty() && !html.contains(&shown) {
-        return Err(format!(
-            "{page}#{}: the lab `{}` has no picture `{}`",
-            figure.id, figure.lab, figure.shows
-        ));
-    }
-    figure.picture = Markup(Some(html));
-    Ok(())
-}
-
-/// The page of a lab's workbench.
-fn bench(lab: &'static Lab, chapters: &[Chapter]) -> Page {
-    let address = workbench_of(lab.id);
-    let caption = caption(lab, chapters);
-    let picture = Markup(Some(draw::html(lab.id, "", None, &address, &caption)));
-    page(
-        lab.id,
-        lab.title,
-        lab.about,
-        text::workbench(lab.id, &picture),
-    )
 }
 
 /// What the lab shows, and where the book explains it.
@@ -154,12 +166,30 @@ mod tests {
     }
 
     #[test]
+    fn a_figure_that_has_been_changed_is_drawn_anew() {
+        let drawings = Drawings::default();
+        let drawn = |run: &str| {
+            let mut figure = LiveFigure {
+                run: run.to_owned(),
+                ..opening()
+            };
+            drawings.figure(&mut figure, "").unwrap();
+            figure.picture
+        };
+        let first = drawn("scenario=two-writes");
+        assert_ne!(drawn("scenario=two-writes;offset=3ms"), first);
+        assert_eq!(drawn("scenario=two-writes"), first);
+    }
+
+    #[test]
     fn a_figure_with_an_unknown_picture_is_refused() {
         let mut figure = LiveFigure {
             shows: "nothing".into(),
             ..opening()
         };
-        let why = draw_figure(&mut figure, "chapter/x/").unwrap_err();
+        let why = Drawings::default()
+            .figure(&mut figure, "chapter/x/")
+            .unwrap_err();
         assert!(why.contains("no picture `nothing`"), "{why}");
     }
 }

@@ -2,11 +2,13 @@
 //!
 //! Trunk runs it after each build, with the built `index.html` in the folder that
 //! `TRUNK_STAGING_DIR` names; `content/` is read from the working directory. Wrong content stops
-//! it: every problem is printed, with its place and how to mend it.
+//! it: every problem is printed, with its place and how to mend it. With `--follow` it stays, and
+//! writes a draft anew after each save.
 
 mod address;
 mod card;
 mod cards;
+mod data;
 mod digest;
 mod document;
 mod embed;
@@ -22,10 +24,13 @@ mod picture;
 mod policy;
 mod programs;
 mod shelf;
+mod side_by_side;
 mod site;
 mod start;
+mod stopwatch;
 mod style;
 mod tags;
+mod text_only;
 mod whole_book;
 
 use std::path::PathBuf;
@@ -35,19 +40,11 @@ use happens_before::book::{self, Book, Files};
 use happens_before::labs::catalog::Labs;
 
 use offline::Edition;
+use site::Site;
+use stopwatch::Stopwatch;
 
 fn main() -> ExitCode {
-    let folder = std::env::var_os("TRUNK_STAGING_DIR").map_or_else(|| "dist".into(), PathBuf::from);
-    let profile = std::env::var("TRUNK_PROFILE").ok();
-    let edition = Edition::of_profile(profile.as_deref());
-    let done = read_book().and_then(|book| {
-        site::write(&book, &folder, edition)?;
-        install::write(&book.contents, &folder)?;
-        // Last: it takes down what every file is.
-        offline::write(&folder, edition)?;
-        follow::name_build(&folder, edition)
-    });
-    match done {
+    match write() {
         Ok(()) => ExitCode::SUCCESS,
         Err(message) => {
             eprintln!("{message}");
@@ -56,11 +53,35 @@ fn main() -> ExitCode {
     }
 }
 
-/// The book from `content/`.
-fn read_book() -> Result<Book, String> {
-    let files = Files::read("content".as_ref())
-        .map_err(|error| format!("content/ could not be read: {error}"))?;
-    let (book, problems) = book::build(&files, &Labs);
+fn write() -> Result<(), String> {
+    let folder = std::env::var_os("TRUNK_STAGING_DIR").map_or_else(|| "dist".into(), PathBuf::from);
+    let profile = std::env::var("TRUNK_PROFILE").ok();
+    let edition = Edition::of_profile(profile.as_deref());
+    let mut watch = Stopwatch::start();
+    let site = Site::begin(&folder, edition)?;
+    if edition == Edition::Draft && std::env::args().any(|word| word == "--follow") {
+        offline::write(&folder, edition)?;
+        follow::follow(&site);
+    }
+    let book = build(&read_content()?)?;
+    watch.say("the text");
+    let pages = site.with(&book)?;
+    watch.say("figures and previews");
+    pages.write_all(|| true)?;
+    watch.say("pages");
+    // Last: it takes down what every file is.
+    offline::write(&folder, edition)?;
+    watch.say("what is kept for reading without network");
+    Ok(())
+}
+
+fn read_content() -> Result<Files, String> {
+    Files::read("content".as_ref()).map_err(|error| format!("content/ could not be read: {error}"))
+}
+
+/// The book of these files.
+fn build(files: &Files) -> Result<Book, String> {
+    let (book, problems) = book::build(files, &Labs);
     if problems.is_empty() {
         return Ok(book);
     }

@@ -67,11 +67,10 @@ impl Edition {
 /// A sentence when a file cannot be read or written, or has a name that no address can have.
 pub fn write(folder: &Path, edition: Edition) -> Result<(), String> {
     if edition == Edition::Draft {
-        mark_pages(folder, None)?;
         return put(folder, WORKER, LEAVE.as_bytes());
     }
     let bytes: usize = kept(&read(folder)?).values().map(Vec::len).sum();
-    mark_pages(folder, Some(bytes.div_ceil(1_000_000)))?;
+    mark_pages(folder, bytes.div_ceil(1_000_000))?;
     write_worker(folder)
 }
 
@@ -225,10 +224,8 @@ fn hash(bytes: &[u8]) -> String {
 }
 
 /// Replaces the mark in each page.
-fn mark_pages(folder: &Path, megabytes: Option<usize>) -> Result<(), String> {
-    let meta = megabytes.map_or_else(String::new, |megabytes| {
-        format!("<meta name=\"{META}\" content=\"{megabytes}\" />")
-    });
+fn mark_pages(folder: &Path, megabytes: usize) -> Result<(), String> {
+    let meta = format!("<meta name=\"{META}\" content=\"{megabytes}\" />");
     for (name, bytes) in read(folder)? {
         let is_page = name.is_empty() || name.ends_with('/') || name.ends_with(".html");
         let Some(text) = String::from_utf8(bytes).ok().filter(|_| is_page) else {
@@ -287,7 +284,7 @@ mod tests {
             home.contains("<meta name=\"offline\" content=\"1\" />"),
             edition == Edition::Finished
         );
-        assert!(!home.contains("<!--"), "{home}");
+        assert_eq!(home.contains("<!--"), edition == Edition::Draft, "{home}");
         let worker = fs::read_to_string(folder.join(WORKER)).unwrap();
         fs::remove_dir_all(folder).unwrap();
         worker

@@ -7,7 +7,7 @@ use std::path::Path;
 use happens_before::kit::lab_places::{ALONE, FIGURE, LAB, WANTED};
 
 use crate::digest;
-use crate::programs::{hashed, read, read_text, rename};
+use crate::programs::{read, read_text, rename};
 
 /// What fetches the parts.
 const LOADER: &str = "__wasm_split.js";
@@ -87,9 +87,9 @@ fn name_parts(program: &str, parts: Parts, from: &Path, to: &Path) -> Result<Str
         let old = from.join(format!("split_{part}.wasm"));
         let bytes = read(&old)?;
         let part = part.replace('_', "-");
-        let name = format!("{program}-{part}-{}.wasm", hashed(&bytes));
+        let name = format!("{program}-{part}-{}.wasm", digest::short(&bytes));
         rename(&old, &to.join(&name))?;
-        let hash = digest::sha384(&bytes);
+        let hash = digest::sha256(&bytes);
         files += &format!("\n  \"{part}\": [\"{name}\", \"{hash}\"],");
         loader += &format!("part(\"{part}\"){rest}");
     }
@@ -156,10 +156,10 @@ mod tests {
         fs::write(folder.join(LOADER), LOADER_TEXT).unwrap();
         fs::write(folder.join("split_hash_ring.wasm"), b"ring").unwrap();
         let script = join("labs", IN_THE_PAGE, &folder, &folder, JOINT).unwrap();
-        let name = format!("labs-hash-ring-{}.wasm", hashed(b"ring"));
+        let name = format!("labs-hash-ring-{}.wasm", digest::short(b"ring"));
         let file = format!(
             "\"hash-ring\": [\"{name}\", \"{}\"],",
-            digest::sha384(b"ring")
+            digest::sha256(b"ring")
         );
         assert!(script.contains(&file), "{script}");
         assert!(

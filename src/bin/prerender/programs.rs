@@ -3,13 +3,13 @@
 //! meets a program of another.
 
 use std::fs;
-use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::Path;
 
 use happens_before::kit::lab_places::FAILED;
 
 use crate::digest;
 use crate::parts::{self, Parts};
+use crate::start::AS_BYTES;
 
 /// A program: its name, and what its script does when it could not be started.
 #[derive(Clone, Copy, Debug)]
@@ -56,12 +56,7 @@ pub struct Script {
 /// # Errors
 /// A sentence when a file is missing or cannot be written.
 pub fn name_files(folder: &Path, program: Program) -> Result<Script, String> {
-    let own = folder.join(format!("{}.parts", program.name));
-    let from = if program.parts.is_some() {
-        &own
-    } else {
-        folder
-    };
+    let from = &folder.join(format!("{}.parts", program.name));
     // What has been built: what joins script and program, and the program.
     let joint_file = from.join(format!("{}.js", program.name));
     let wasm_file = from.join(format!("{}_bg.wasm", program.name));
@@ -69,19 +64,17 @@ pub fn name_files(folder: &Path, program: Program) -> Result<Script, String> {
     if let Some(parts) = program.parts {
         joint = parts::join(program.name, parts, from, folder, &joint)?;
     }
-    let wasm = read(&wasm_file)?;
-    let name = format!("{}-{}", program.name, hashed(&(&joint, &wasm)));
+    let wasm_hash = digest::sha256(&read(&wasm_file)?);
+    let both = digest::short(format!("{joint}{wasm_hash}").as_bytes());
+    let name = format!("{}-{both}", program.name);
     let file = format!("{name}.js");
-    let script = starting(&joint, &name, &digest::sha384(&wasm), program);
+    let script = starting(&joint, &name, &wasm_hash, program);
     write(&folder.join(&file), script.as_bytes())?;
     rename(&wasm_file, &folder.join(format!("{name}.wasm")))?;
-    if program.parts.is_some() {
-        remove(fs::remove_dir_all(from), from)?;
-    } else {
-        remove(fs::remove_file(&joint_file), &joint_file)?;
-    }
+    fs::remove_dir_all(from)
+        .map_err(|error| format!("{} could not be removed: {error}", from.display()))?;
     Ok(Script {
-        integrity: digest::sha384(script.as_bytes()),
+        integrity: digest::sha256(script.as_bytes()),
         file,
     })
 }
@@ -91,22 +84,15 @@ pub fn name_files(folder: &Path, program: Program) -> Result<Script, String> {
 fn starting(joint: &str, name: &str, wasm_hash: &str, program: Program) -> String {
     let on_failure = (program.on_failure)();
     format!(
-        "(() => {{\n{joint}\nconst program = fetch(\"{name}.wasm\", {{ integrity: \"{wasm_hash}\" }});\n\
+        "(() => {{\n{joint}\nconst program = fetch(\"{name}.wasm\", {{ integrity: \"{wasm_hash}\" }}){AS_BYTES};\n\
          wasm_bindgen({{ module_or_path: program }}).catch(why => {on_failure});\n}})();\n"
     )
-}
-
-/// The hash of what is in a file, for its name.
-pub fn hashed<T: Hash + ?Sized>(contents: &T) -> String {
-    let mut hasher = DefaultHasher::new();
-    contents.hash(&mut hasher);
-    format!("{:016x}", hasher.finish())
 }
 
 pub fn read(file: &Path) -> Result<Vec<u8>, String> {
     fs::read(file).map_err(|error| {
         format!(
-            "{} could not be read ({error}); Trunk makes it for index.html, or tools/parts",
+            "{} could not be read ({error}); tools/parts makes it",
             file.display()
         )
     })
@@ -136,10 +122,6 @@ pub fn rename(from: &Path, to: &Path) -> Result<(), String> {
     })
 }
 
-fn remove(done: std::io::Result<()>, what: &Path) -> Result<(), String> {
-    done.map_err(|error| format!("{} could not be removed: {error}", what.display()))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -147,9 +129,10 @@ mod tests {
     /// A folder with a program in it, for one test.
     fn folder(test: &str, program: &[u8]) -> std::path::PathBuf {
         let folder = std::env::temp_dir().join(format!("programs-{}-{test}", std::process::id()));
-        fs::create_dir_all(&folder).unwrap();
-        fs::write(folder.join("search.js"), "let wasm_bindgen;").unwrap();
-        fs::write(folder.join("search_bg.wasm"), program).unwrap();
+        let built = folder.join("search.parts");
+        fs::create_dir_all(&built).unwrap();
+        fs::write(built.join("search.js"), "let wasm_bindgen;").unwrap();
+        fs::write(built.join("search_bg.wasm"), program).unwrap();
         folder
     }
 
@@ -164,11 +147,11 @@ mod tests {
         let script = fs::read_to_string(one.join(&first.file)).unwrap();
         let fetched = format!(
             "(\"{wasm}\", {{ integrity: \"{}\" }})",
-            digest::sha384(b"one")
+            digest::sha256(b"one")
         );
         assert!(script.contains(&fetched), "{script}");
-        assert_eq!(first.integrity, digest::sha384(script.as_bytes()));
-        assert!(!one.join("search.js").exists() && !one.join("search_bg.wasm").exists());
+        assert_eq!(first.integrity, digest::sha256(script.as_bytes()));
+        assert!(!one.join("search.parts").exists());
         for folder in [one, other] {
             fs::remove_dir_all(folder).unwrap();
         }
@@ -183,7 +166,7 @@ mod tests {
     fn a_build_without_a_program_is_refused_in_a_sentence() {
         let why = name_files(Path::new("no/such/folder"), SEARCH).unwrap_err();
         assert!(
-            why.starts_with("no/such/folder/search.js could not be read"),
+            why.starts_with("no/such/folder/search.parts/search.js could not be read"),
             "{why}"
         );
     }

@@ -24,6 +24,12 @@ pub struct Card {
 #[must_use]
 pub fn html(cards: &[Card]) -> String {
     let html = html! {
+        // On a phone the shelf is eight windows long.
+        nav.shelf-names aria-label="The labs by name" {
+            @for Card { lab, .. } in cards {
+                a href=(workbench_of(lab.id)) { (lab.id.replace('-', " ")) }
+            }
+        }
         ul.shelf {
             @for Card { lab, picture } in cards {
                 li {

@@ -10,6 +10,17 @@ use crate::{digest, tags};
 /// Where the start goes.
 const PLACE: &str = "<!-- start -->";
 
+/// JavaScript: a promise that the text has been painted. Not every browser tells, and none of a page that began
+/// unseen: there it is taken to be so a while after a frame.
+pub const PAINTED: &str = "new Promise(go => {
+        new PerformanceObserver(go).observe({ type: \"paint\", buffered: true });
+        requestAnimationFrame(() => setTimeout(go, 300));
+      })";
+
+/// JavaScript, behind the `fetch` of a program. What is held to a hash comes in one piece, and as a stream the
+/// browser would read all of it on the page's thread; bytes it reads on another.
+pub const AS_BYTES: &str = ".then(answer => answer.arrayBuffer())";
+
 /// The page with the start of its program in it; without one, for a page that runs none.
 pub fn put(page: &str, start: Option<&str>) -> String {
     page.replacen(PLACE, start.unwrap_or_default(), 1)
@@ -31,9 +42,9 @@ pub fn take(shell: &mut String, folder: &Path) -> Result<String, String> {
     let wasm = between(trunk, "module_or_path: '", "'").ok_or_else(unknown)?;
     let own = start(
         joint,
-        &digest::sha384(&read(folder, joint)?),
+        &digest::sha256(&read(folder, joint)?),
         wasm,
-        &digest::sha384(&read(folder, wasm)?),
+        &digest::sha256(&read(folder, wasm)?),
     );
     let element = format!("<script type=\"module\">{trunk}</script>");
     let files = [joint.to_owned(), wasm.to_owned()];
@@ -48,18 +59,18 @@ pub fn take(shell: &mut String, folder: &Path) -> Result<String, String> {
     Ok(own)
 }
 
-/// Two frames on, the text has been painted. An import has no place for a hash of its own: the
+/// An import has no place for a hash of its own: the
 /// import map holds it. Safari resolves the address of an import against the page's and not against its
 /// `<base>`; so the whole address is given.
 fn start(joint: &str, joint_hash: &str, wasm: &str, wasm_hash: &str) -> String {
     format!(
         "<script type=\"importmap\">{{\"integrity\":{{\"{joint}\":\"{joint_hash}\"}}}}</script>
     <script type=\"module\">
-      requestAnimationFrame(() => setTimeout(async () => {{
-        const program = fetch(\"{wasm}\", {{ integrity: \"{wasm_hash}\" }});
+      {PAINTED}.then(async () => {{
+        const program = fetch(\"{wasm}\", {{ integrity: \"{wasm_hash}\" }}){AS_BYTES};
         const {{ default: start }} = await import(new URL(\"{joint}\", document.baseURI).href);
         await start({{ module_or_path: program }});
-      }}));
+      }});
     </script>"
     )
 }
@@ -96,8 +107,8 @@ mod tests {
             !shell.contains("preload") && !shell.contains("bindings"),
             "{shell}"
         );
-        assert!(shell.contains(&format!("\"./a-1.js\":\"{}\"", digest::sha384(b"joint"))));
-        assert!(shell.contains(&format!("integrity: \"{}\"", digest::sha384(b"program"))));
+        assert!(shell.contains(&format!("\"./a-1.js\":\"{}\"", digest::sha256(b"joint"))));
+        assert!(shell.contains(&format!("integrity: \"{}\"", digest::sha256(b"program"))));
         fs::remove_dir_all(folder).unwrap();
     }
 

@@ -14,6 +14,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use self::faces::Faces;
 pub use self::needed::classes;
 use self::needed::needed;
+use crate::start::PAINTED;
 use crate::{digest, tags};
 
 /// What stands in index.html before the labs' sheets.
@@ -65,7 +66,7 @@ impl Styles {
         let place = place.ok_or("index.html links no style sheet")?;
         shell.insert_str(place, PLACE);
         let sheet = styles.all();
-        styles.hash = digest::sha384(sheet.as_bytes());
+        styles.hash = digest::sha256(sheet.as_bytes());
         styles.file = format!("style-{}.css", digest::short(sheet.as_bytes()));
         fs::write(folder.join(&styles.file), sheet)
             .map_err(|error| format!("{} could not be written: {error}", styles.file))?;
@@ -116,10 +117,10 @@ impl Styles {
         let Self { file, hash, .. } = self;
         format!(
             "<script type=\"module\">
-      requestAnimationFrame(() => setTimeout(() => {{
+      {PAINTED}.then(() => {{
         const style = document.createElement(\"link\");
         document.head.append(Object.assign(style, {{ rel: \"stylesheet\", integrity: \"{hash}\", href: \"{file}\" }}));
-      }}));
+      }});
     </script>
     <noscript><link rel=\"stylesheet\" href=\"{file}\" integrity=\"{hash}\" /></noscript>"
         )
@@ -279,7 +280,7 @@ mod tests {
         assert!(page.contains(&without_script) && page.contains(&styles.hash));
         let file = fs::read_to_string(folder.join(&styles.file)).unwrap();
         assert_eq!(file, "p{top:0}.lab{top:1px}p{top:2px}");
-        assert_eq!(styles.hash, digest::sha384(file.as_bytes()));
+        assert_eq!(styles.hash, digest::sha256(file.as_bytes()));
         assert!(!folder.join("page-1.css").exists());
         fs::remove_dir_all(folder).unwrap();
     }
