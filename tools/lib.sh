@@ -70,7 +70,8 @@ timed() {
 together() {
   local command process processes=() failed=0
   for command in "$@"; do
-    $command &
+    # What runs in the background would not hear Ctrl-C.
+    (trap - INT && $command) &
     processes+=($!)
   done
   for process in "${processes[@]}"; do wait "$process" || failed=1; done
