@@ -4,7 +4,7 @@ use crate::sim::{Scenario, Symptom};
 
 /// All of them; the lab opens with the first.
 pub(super) const ALL: &[Scenario] = &[
-    Scenario::new("in-doubt", "The checkout is lost in between")
+    Scenario::new("in-doubt", "The coordinator dies in between")
         .run("moment=30ms;back=never")
         .try_first("All have voted yes, and the checkout dies at 30 ms with “commit” on its disk and nobody told. Move the crash: look when the locks end, and when they do not."),
     Scenario::new("back-again", "It comes back, and reads its log")
