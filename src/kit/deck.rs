@@ -7,8 +7,8 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 
-use super::beat::Beat;
 use super::browser;
+use super::cursor::{Course, Cursor};
 use super::deed::{Deed, remember_set};
 use super::done;
 use super::figure::Figure;
@@ -51,19 +51,18 @@ impl<W: World> Player<W> {
         let plan = RwSignal::new(run.clone());
         let history = Memo::new(move |_| Shared::new(plan.with(History::<W>::of)));
         let tape = Memo::new(move |_| Shared::new(Tape::of(history.get().arc())));
-        let (cursor, playing) = (RwSignal::new(run.cursor), RwSignal::new(false));
+        let cursor = Cursor::new(run.cursor, tape);
         let opened = RwSignal::new(run);
         Self {
             deck: Deck {
                 lab: W::lab(),
                 place: StoredValue::new(place_of(W::lab())),
                 cursor,
-                beat: Beat::of(cursor, playing, tape),
                 opened,
                 plan,
                 own: RwSignal::new(Vec::new()),
                 tape,
-                playing,
+                playing: RwSignal::new(false),
                 chosen_speed: RwSignal::new(None),
                 usual_speed: usual_speed(W::lab(), opened, tape),
                 notices: RwSignal::new(Vec::new()),
@@ -90,9 +89,9 @@ impl<W: World> Player<W> {
         Self { deck, history }
     }
 
-    /// The world at the moment that the reader looks at, by beats while the run plays.
+    /// The world at the moment that the reader looks at.
     pub fn world(&self) -> W {
-        self.history.get().world_at(self.deck.at_beat())
+        self.history.get().world_at(self.deck.at())
     }
 }
 
@@ -127,10 +126,8 @@ pub struct Deck {
     plan: RwSignal<Run>,
     /// What the reader has done since the run was opened, in the order of doing.
     own: RwSignal<Vec<Deed>>,
-    /// Where the reader looks; apart from the plan, because it moves with every frame.
-    cursor: RwSignal<Micros>,
-    /// The same for what does not move with it.
-    beat: Beat,
+    /// Where the reader looks; apart from the plan, because it moves while the run plays.
+    pub(super) cursor: Cursor,
     /// What the history says.
     pub tape: Memo<Shared<Tape>>,
     /// Whether it plays.
@@ -175,7 +172,7 @@ impl Deck {
             opened: RwSignal::new(plan.get_untracked()),
             plan,
             own: RwSignal::new(Vec::new()),
-            beat: first.beat.beside(tape),
+            cursor: first.cursor.beside(tape),
             tape,
             notices: RwSignal::new(Vec::new()),
             note: RwSignal::new(String::new()),
@@ -196,11 +193,10 @@ impl Deck {
             .with_value(|place| format!("{place}{twin}-{name}"))
     }
 
-    /// The moment that the reader looks at. Only what moves follows it, with every frame: for all else there
-    /// are [`Self::at_beat`] and [`Self::at_events`].
+    /// The moment that the reader looks at. While the run plays it goes on by beats, eight a second.
     #[must_use]
     pub fn at(&self) -> Micros {
-        self.cursor.get().min(self.tape.with(|tape| tape.end))
+        self.cursor.at()
     }
 
     /// The same, without following it.
@@ -209,31 +205,38 @@ impl Deck {
         untrack(|| self.at())
     }
 
-    /// The reader's moment for words and numbers that go with time: while the run plays they change a few
-    /// times a second.
+    /// The same for what glides: it is not followed while the browser moves that by itself.
     #[must_use]
-    pub fn at_beat(&self) -> Micros {
-        self.beat.at()
+    pub fn at_rest(&self) -> Micros {
+        match self.course() {
+            Some(_) => self.at_untracked(),
+            None => self.at(),
+        }
+    }
+
+    /// Where the cursor is going, while the run plays and things may move.
+    pub(super) fn course(&self) -> Option<Course> {
+        self.cursor.course.get()
     }
 
     /// The reader's moment, for what changes with events only: what calls the result is done anew when an
     /// event comes or goes.
     pub fn at_events(&self) -> impl Fn() -> Micros + Copy + Send + Sync + 'static {
-        let beat = self.beat;
-        move || beat.at_events()
+        let cursor = self.cursor;
+        move || cursor.at_events()
     }
 
-    /// How many events have happened, by beats while the run plays.
+    /// How many events have happened by then.
     #[must_use]
     pub fn count(&self) -> usize {
-        self.beat.count()
+        self.cursor.count()
     }
 
     /// The run as a value.
     #[must_use]
     pub fn run(&self) -> Run {
         Run {
-            cursor: self.cursor.get(),
+            cursor: self.cursor.wanted.get(),
             ..self.plan.get()
         }
     }
@@ -471,9 +474,7 @@ impl Deck {
 
     /// Looks at a moment.
     pub fn go_to(&self, at: Micros) {
-        self.cursor.set(at);
-        let now = self.playing.get_untracked().then(browser::milliseconds);
-        self.beat.hear(at, now);
+        self.cursor.go_to(at);
     }
 
     /// Looks at the beginning.
@@ -532,6 +533,8 @@ impl Deck {
     /// Plays, from the beginning if the end is shown; or pauses.
     pub fn toggle(&self) {
         if self.playing.get_untracked() {
+            self.cursor.catch_up(browser::milliseconds);
+            self.cursor.leave_course();
             self.playing.set(false);
             self.say_current();
             return;

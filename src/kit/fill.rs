@@ -1,6 +1,8 @@
 //! Pictures on the stage are as large as their place, whatever they are made of: what is drawn in pixels, or
 //! is text, is laid out as usual and made larger as a whole.
 
+use std::cell::Cell;
+
 use leptos::html::Div;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
@@ -102,7 +104,14 @@ fn watch(place: web_sys::Element) {
         });
     };
     // In the next frame: what is observed may not change while it is told.
-    let seen = Closure::<dyn Fn()>::new(move || request_animation_frame(fit.clone()));
+    let (around, was_stage) = (place.clone(), Cell::new(false));
+    let seen = Closure::<dyn Fn()>::new(move || {
+        let is_stage = browser::closest(&around, ".on-stage").is_some();
+        // Off the stage a picture may become higher with every beat, and nothing follows from it.
+        if was_stage.replace(is_stage) || is_stage {
+            request_animation_frame(fit.clone());
+        }
+    });
     let Ok(observer) = web_sys::ResizeObserver::new(seen.as_ref().unchecked_ref()) else {
         return;
     };

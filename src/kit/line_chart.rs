@@ -49,7 +49,6 @@ pub fn LineChart(
         left: LEFT,
         right: width.get() - RIGHT,
     });
-    let now = Signal::derive(move || axis.get().x(deck.at()));
     view! {
         <div class="chart-frame" node_ref=frame style:height=format!("{HEIGHT}px")>
             <svg translate="no"
@@ -61,7 +60,7 @@ pub fn LineChart(
             >
                 {move || series.with(|series| picture(series, &axis.get()))}
             </svg>
-            <NowLine x=now width />
+            <NowLine deck axis width />
         </div>
     }
 }

@@ -32,7 +32,7 @@ pub fn EventLog(
     let is_shown = move |tape: &Tape, place: usize| {
         with_routine.get() || tape.weight(place) != Weight::Routine
     };
-    // The cursor moves with every frame, this only with an event: up to the newest that is listed.
+    // The cursor moves with every beat, this only with an event: up to the newest that is listed.
     let count = Memo::new(move |_| {
         let to = listed.get().to;
         let newest = deck

@@ -48,7 +48,7 @@ pub fn OnPaper(
         });
         on_cleanup(move || printing.remove());
     });
-    // Not with every frame: while it plays nobody reads it.
+    // Not with every beat: while it plays nobody reads it.
     let run = Memo::new(move |before: Option<&Run>| match before {
         Some(before) if deck.playing.get() => before.clone(),
         _ => deck.run(),

@@ -14,7 +14,7 @@ pub fn OutcomeLine(
 ) -> impl IntoView {
     // With time and not with events alone: it also says for how long something has been so.
     let upshot = Memo::new(move |_| {
-        let at = deck.at_beat();
+        let at = deck.at();
         deck.tape.with(|tape| tape.upshot_at(deck.lab, at))
     });
     let state = move || match upshot.with(|upshot| upshot.breach.is_some()) {

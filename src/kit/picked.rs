@@ -38,7 +38,7 @@ pub fn Acts(
     targets: Targets,
 ) -> impl IntoView {
     let at = deck.at_events();
-    // With events, and not with every frame: the buttons stay the same under the reader's finger.
+    // With events, and not with every beat: the buttons stay the same under the reader's finger.
     let offers = Memo::new(move |_| match deck.picked.get() {
         On::World => Vec::new(),
         _ => deck.offers(at()),

@@ -55,7 +55,7 @@ fn step(deck: Deck) {
 
 #[component]
 fn Scrubber(deck: Deck) -> impl IntoView {
-    let at = move || deck.at_beat().0.to_string();
+    let at = move || deck.at().0.to_string();
     let end = move || deck.tape.with(|tape| tape.end.0.to_string());
     let change = move |event: leptos::ev::Event| {
         if let Ok(at) = event_target_value(&event).parse() {
@@ -75,7 +75,7 @@ fn Scrubber(deck: Deck) -> impl IntoView {
             step="1"
             value=untrack(at)
             prop:value=at
-            aria-valuetext=move || deck.at_beat().rounded().to_string()
+            aria-valuetext=move || deck.at().rounded().to_string()
             on:input=change
             on:pointerdown=move |_| touched.set_value(untrack(|| deck.at()))
             on:pointercancel=move |_| deck.go_to(touched.get_value())
@@ -92,7 +92,7 @@ fn Place(deck: Deck) -> impl IntoView {
     };
     view! {
         <p class="lab-moment">
-            <span class="lab-clock">{move || deck.at_beat().rounded().to_string()}</span>
+            <span class="lab-clock">{move || deck.at().rounded().to_string()}</span>
             " "
             <span class="muted">{events}</span>
         </p>

@@ -5,6 +5,7 @@ use std::time::Duration;
 use leptos::prelude::*;
 
 use super::browser;
+use super::cursor::{BEAT, Course};
 use super::deck::Deck;
 use crate::sim::Micros;
 
@@ -40,105 +41,69 @@ impl Stretch {
     }
 }
 
-/// What plays a deck.
-#[derive(Clone, Copy)]
-struct Clock {
-    deck: Deck,
-    /// Where it stops. What it takes to know that is done once, and not with each frame.
-    stops: Memo<Vec<Micros>>,
-    /// How often playing was begun: of two that play at once the earlier one ends.
-    times: StoredValue<u32>,
-}
-
 /// Moves the run while it plays. To be called once for a deck.
 pub fn drive(deck: Deck) {
-    let clock = Clock {
-        deck,
-        stops: Memo::new(move |_| deck.stops()),
-        times: StoredValue::new(0),
-    };
+    let stops = Memo::new(move |_| deck.stops());
+    let cursor = deck.cursor;
+    // Again whenever the way ahead is another.
     Effect::new(move |_| {
+        cursor.catch_up(browser::milliseconds);
         if !deck.playing.get() {
-            return;
+            return cursor.leave_course();
         }
-        clock
-            .times
-            .update_value(|times| *times = times.wrapping_add(1));
-        let time = clock.times.get_value();
+        cursor.sent.track();
+        // A stop that has come since the last beat, or while something is pulled and no beat gets its turn.
+        if let Some(course) = cursor.course.get_untracked()
+            && cursor.wanted.get_untracked() >= course.to
+        {
+            return rest(deck, course.to);
+        }
+        let (from, end) = (deck.at_untracked(), deck.tape.with(|tape| tape.end));
+        let Stretch { to, pace } = stops.with(|stops| Stretch::at(from, stops, end));
         if browser::wants_less_motion() {
-            clock.calm_step(time);
-        } else {
-            clock.frame(time, browser::milliseconds());
+            cursor.leave_course();
+            return every(CALM_STEP, move || calm_step(deck, to));
         }
+        cursor.course.set(Some(Course {
+            from,
+            since: browser::milliseconds(),
+            to,
+            speed: deck.speed(),
+            pace,
+        }));
+        every(Duration::from_secs_f64(BEAT / 1e3), move || beat(deck, to));
     });
 }
 
-impl Clock {
-    /// Whether the run plays, and is still played by this one. The lab may have left the page meanwhile.
-    fn goes_on(self, time: u32) -> bool {
-        self.deck.playing.try_get_untracked() == Some(true)
-            && self.times.try_get_value() == Some(time)
-    }
-
-    fn stretch(self) -> Stretch {
-        let now = self.deck.at_untracked();
-        let end = self.deck.tape.with_untracked(|tape| tape.end);
-        self.stops
-            .with_untracked(|stops| Stretch::at(now, stops, end))
-    }
-
-    /// One frame, and the next one after it.
-    fn frame(self, time: u32, before: f64) {
-        request_animation_frame(move || {
-            if !self.goes_on(time) {
-                return;
-            }
-            let now = browser::milliseconds();
-            if advance(self.deck, self.stretch(), now - before) {
-                self.frame(time, now);
-            } else {
-                self.deck.playing.set(false);
-            }
-        });
-    }
-
-    /// One event, and the next one after a while.
-    fn calm_step(self, time: u32) {
-        let step = move || {
-            if !self.goes_on(time) {
-                return;
-            }
-            let (deck, to) = (self.deck, self.stretch().to);
-            let now = deck.at_untracked();
-            let next = deck
-                .tape
-                .with_untracked(|tape| tape.when(tape.count_until(now)));
-            if next.is_some_and(|next| next <= to) && deck.step() {
-                self.calm_step(time);
-            } else {
-                rest(deck, to);
-                deck.playing.set(false);
-            }
-        };
-        set_timeout(step, CALM_STEP);
+/// Calls back again and again, until the calling effect runs anew or goes.
+fn every(pause: Duration, call: impl Fn() + 'static) {
+    if let Ok(timer) = set_interval_with_handle(call, pause) {
+        on_cleanup(move || timer.clear());
     }
 }
 
-/// Moves the cursor by so many milliseconds of the reader's time; false where playing stops.
-fn advance(deck: Deck, stretch: Stretch, milliseconds: f64) -> bool {
-    let passed = untrack(|| deck.speed()).passes(stretch.pace, milliseconds);
-    // At least a microsecond, or a very short way would never end.
-    let at = deck.at_untracked().plus(passed.max(Micros(1)));
-    if at < stretch.to {
-        deck.go_to(at);
-        return true;
+/// Brings the cursor to where its course is by now.
+fn beat(deck: Deck, to: Micros) {
+    deck.cursor.catch_up(browser::milliseconds);
+    if deck.at_untracked() >= to {
+        rest(deck, to);
     }
-    rest(deck, stretch.to);
-    false
 }
 
-/// Looks at the moment at which playing stops.
+/// Goes to the next event.
+fn calm_step(deck: Deck, to: Micros) {
+    let now = deck.at_untracked();
+    let next = deck
+        .tape
+        .with_untracked(|tape| tape.when(tape.count_until(now)));
+    if !(next.is_some_and(|next| next < to) && deck.step()) {
+        rest(deck, to);
+    }
+}
+
+/// Stops playing, at that moment.
 fn rest(deck: Deck, at: Micros) {
+    deck.playing.set(false);
     if at >= deck.tape.with_untracked(|tape| tape.end) {
         deck.go_to(Micros::END);
     } else {

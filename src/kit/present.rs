@@ -37,25 +37,11 @@ impl<W: World> Present<W> {
     }
 }
 
-/// The player's present, by beats while the run plays: what is drawn from this is drawn anew with events
-/// only, and of those that come close after each other together.
+/// The player's present: what is drawn from this is drawn anew with events only.
 #[must_use]
 pub fn present<W: World>(player: Player<W>) -> Memo<Shared<Present<W>>> {
-    follow(player, move || player.deck.at_beat())
-}
-
-/// The same to the frame, for pictures in which something moves from one event to the next.
-#[must_use]
-pub fn present_in_motion<W: World>(player: Player<W>) -> Memo<Shared<Present<W>>> {
-    follow(player, move || player.deck.at())
-}
-
-fn follow<W: World>(
-    player: Player<W>,
-    moment: impl Fn() -> Micros + Send + Sync + 'static,
-) -> Memo<Shared<Present<W>>> {
     Memo::new(move |before: Option<&Shared<Present<W>>>| {
-        let (history, at) = (player.history.get(), moment());
+        let (history, at) = (player.history.get(), player.deck.at());
         match before {
             Some(before) if before.is_still(&history, at) => before.clone(),
             _ => Shared::new(Present::at(history, at)),

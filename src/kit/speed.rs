@@ -72,6 +72,12 @@ impl Speed {
         #[expect(clippy::cast_possible_truncation, reason = "rounded")]
         Micros::from_signed((self.in_a_millisecond(end) * milliseconds).round() as i64)
     }
+
+    /// How many of the reader's milliseconds it takes until so much of a run of this length has passed.
+    #[must_use]
+    pub fn takes(self, end: Micros, length: Micros) -> f64 {
+        micros(length) / self.in_a_millisecond(end.max(Micros(1)))
+    }
 }
 
 #[expect(clippy::cast_precision_loss, reason = "a position on the screen")]

@@ -162,7 +162,7 @@ impl Targets {
     }
 }
 
-/// While the run plays, messages are looked at from event to event and not with every frame.
+/// While the run plays, messages are looked at from event to event and not with every beat.
 fn moment_of_messages(deck: Deck) -> Micros {
     if !deck.playing.get() {
         return deck.at();

@@ -20,7 +20,7 @@ pub fn Verdicts(
 
 /// How many promises are broken at the moment that the reader looks at.
 pub fn count_broken(deck: Deck) -> usize {
-    let at = deck.at_beat();
+    let at = deck.at();
     deck.tape.with(|tape| {
         let broken = tape.verdicts.iter();
         broken
@@ -36,7 +36,7 @@ fn VerdictLine(deck: Deck, index: usize) -> impl IntoView {
     let promise = move || verdict.get().map(|verdict| verdict.promise);
     let id = verdict.get_untracked().map(|verdict| verdict.id);
     let broken = Memo::new(move |_| {
-        let at = deck.at_beat();
+        let at = deck.at();
         verdict.with(|verdict| breach(verdict.as_ref()?, at))
     });
     let unjudged = Memo::new(move |_| verdict.with(|verdict| verdict.as_ref()?.unjudged));

@@ -40,6 +40,7 @@ mod embed;
 mod every_page;
 mod figures;
 mod files;
+mod glide;
 mod group;
 mod lab_arrives;
 mod lab_controls;

@@ -44,7 +44,7 @@ pub fn NodeDial(
     let votes = Memo::new(move |_| scene.with(|scene| of(scene, node).votes));
     let runs = Memo::new(move |_| timer.get().is_some());
     let asks = Memo::new(move |_| votes.with(|votes| !votes.is_empty()));
-    // The one thing that moves with every frame.
+    // The one thing that goes with time, and not with events.
     let left = move || {
         let (at, longest) = timer.get().unwrap_or((Micros::ZERO, Micros(1)));
         let left = at.minus(deck.at()).signed();

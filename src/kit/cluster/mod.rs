@@ -15,7 +15,7 @@ use leptos::prelude::*;
 
 use super::deck::Player;
 use super::pictures::Picture;
-use super::present::{present, present_in_motion};
+use super::present::present;
 use super::shared::Shared;
 use super::sheet::PickedSheet;
 use super::shell::Shell;
@@ -72,7 +72,7 @@ pub fn pictures<P: Protocol>(player: Player<Cluster<P>>) -> [Picture; 2] {
 /// Nodes, and messages travelling between them, at the moment of the cursor.
 #[must_use]
 pub fn stage<P: Protocol>(player: Player<Cluster<P>>) -> AnyView {
-    let present = present_in_motion(player);
+    let present = present(player);
     let story = story(player);
     let links = Memo::new(move |_| Shared::new(story.with(|story| story.links())));
     let film = Film {

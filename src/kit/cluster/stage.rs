@@ -1,6 +1,6 @@
 //! Nodes, and messages travelling between them, at the moment of the cursor.
 //!
-//! While a run plays, a frame moves the messages and nothing else: all that changes with events is
+//! While a run plays, the messages glide. All else is
 //! drawn from the scene, which changes with events only.
 
 use leptos::prelude::*;
@@ -11,6 +11,7 @@ use super::place::{self, Cut, Plan, Spot, Square};
 use super::words;
 use crate::kit::deck::Deck;
 use crate::kit::figure::Figure;
+use crate::kit::glide::{glide, shift};
 use crate::kit::hatch::hatch;
 use crate::kit::measure::width_of;
 use crate::kit::shared::Shared;
@@ -159,7 +160,7 @@ fn NodeFigure(deck: Deck, film: Film, plan: Memo<Plan>, node: NodeId) -> impl In
     let view = Memo::new(move |_| film.scene.with(|scene| node_view(scene, node)));
     let square = Memo::new(move |_| plan.with(|plan| plan.square(node)));
     let is_fresh = Memo::new(move |_| {
-        let (at, moment) = (deck.at_beat(), deck.half_a_second());
+        let (at, moment) = (deck.at(), deck.half_a_second());
         let restarted = |(who, when): &(NodeId, Micros)| {
             *who == node && *when <= at && at.minus(*when) < moment
         };
@@ -310,7 +311,12 @@ fn MessageFigure(deck: Deck, film: Film, plan: Memo<Plan>, message: MessageView)
         })
     };
     let (full, is_short) = (message.label.text.clone(), message.label.mark.is_some());
-    let transform = move || spot(deck.at()).map(moved);
+    let transform = move || spot(deck.at_rest()).map(moved);
+    let mark = NodeRef::<leptos::svg::G>::new();
+    let times = |(message, _): &(MessageView, u32)| (message.sent, message.arrives);
+    let lasts = move || now.with(|now| now.as_ref().map(times).unwrap_or_default());
+    let place = move |at| spot(at).map_or_else(String::new, |spot| shift(spot.at.x, spot.at.y));
+    glide(deck, mark, lasts, place);
     let class = move || {
         let kind = now.with(|now| {
             let message = now.as_ref().map_or(&message, |(message, _)| message);
@@ -333,7 +339,7 @@ fn MessageFigure(deck: Deck, film: Film, plan: Memo<Plan>, message: MessageView)
     };
     let turn = move || plan.with(|plan| plan.spot(from, to, 0.0, 0).turn);
     view! {
-        <g class=class transform=transform aria-hidden="true" data-message=id on:click=move |_| deck.pick(on)>
+        <g class=class node_ref=mark transform=transform aria-hidden="true" data-message=id on:click=move |_| deck.pick(on)>
             <title>{full}</title>
             {move || text.with(|text| letter(text, turn(), is_short))}
         </g>
@@ -402,7 +408,7 @@ fn letter(text: &str, turn: f64, is_short: bool) -> impl IntoView + use<> {
 #[component]
 fn Losses(deck: Deck, film: Film, plan: Memo<Plan>) -> impl IntoView {
     let shown = Memo::new(move |_| {
-        let (at, moment) = (deck.at_beat(), deck.half_a_second());
+        let (at, moment) = (deck.at(), deck.half_a_second());
         film.losses.with(|losses| {
             let recent = losses.iter().filter(|loss| at.minus(loss.at) < moment);
             recent.cloned().collect::<Vec<Loss>>()
@@ -466,7 +472,7 @@ fn OnTheirWay(deck: Deck, scene: Memo<Shared<Scene>>) -> impl IntoView {
 fn Line(deck: Deck, scene: Memo<Shared<Scene>>, message: MessageView) -> impl IntoView {
     let on = On::Message(message.id);
     let told = move || {
-        // While the run plays, a countdown would change with every frame.
+        // While the run plays, a countdown would change with every beat.
         let now = (!deck.playing.get()).then(|| deck.at());
         scene.with(|scene| {
             let found = scene.messages.iter().find(|found| found.id == message.id);

@@ -8,6 +8,7 @@ use leptos::prelude::*;
 
 use super::axis::ratio;
 use super::deck::Deck;
+use super::glide::{glide, shift};
 use super::measure::width_of;
 use super::now_line::{NowLine, Past};
 use super::shared::Shared;
@@ -168,11 +169,10 @@ pub fn SpaceTime(
     let bottom = Memo::new(move |_| diagram.with(|diagram| grid.get().bottom(diagram.lanes.len())));
     let height = move || bottom.get() + FOOT;
     let size = move || format!("0 0 {} {}", width.get(), height());
-    let now = Signal::derive(move || grid.get().axis.x(deck.at()));
-    let past = Signal::derive(move || now.get() + 10.0);
+    let axis = Signal::derive(move || grid.get().axis);
     view! {
         <div class="space-time-frame" node_ref=frame style:height=move || format!("{}px", height())>
-            <NowLine x=now width />
+            <NowLine deck axis width />
             <svg translate="no"
                 class="space-time"
                 role="img"
@@ -183,7 +183,7 @@ pub fn SpaceTime(
                 <g>{move || time_marks(&grid.get().axis, bottom.get())}</g>
                 <g>{move || diagram.with(|diagram| draw::lanes(diagram, &grid.get()))}</g>
             </svg>
-            <Past x=past width>
+            <Past deck axis width ahead=10.0>
                 <svg translate="no" class="space-time" aria-hidden="true" viewBox=size preserveAspectRatio="xMinYMin meet">
                     <g>{move || diagram.with(|diagram| draw::bands(diagram, &grid.get()))}</g>
                     <g>{move || diagram.with(|diagram| draw::spans(diagram, &grid.get()))}</g>
@@ -248,19 +248,42 @@ fn Travelling(deck: Deck, diagram: Memo<Shared<Diagram>>, grid: Memo<Grid>) -> i
                 .collect::<Vec<_>>()
         })
     });
-    let place = move |index: usize| {
-        let at = deck.at();
-        let (x, y) = diagram.with(|diagram| {
-            let arrow = diagram.arrows.get(index);
-            arrow.map_or((0.0, 0.0), |arrow| head(arrow, &grid.get(), at))
-        });
-        format!("translate({x:.1} {y:.1})")
-    };
     view! {
         <For each=move || under_way.get() key=|index| *index let:index>
-            <circle class="message-head" r="5" transform=move || place(index) />
+            <Head deck diagram grid index />
         </For>
     }
+}
+
+/// The head of the arrow of that number.
+#[component]
+fn Head(
+    deck: Deck,
+    diagram: Memo<Shared<Diagram>>,
+    grid: Memo<Grid>,
+    index: usize,
+) -> impl IntoView {
+    let place = move |at: Micros| {
+        diagram.with(|diagram| {
+            let arrow = diagram.arrows.get(index);
+            arrow.map_or((0.0, 0.0), |arrow| head(arrow, &grid.get(), at))
+        })
+    };
+    let lasts = move || {
+        let times = |arrow: &Arrow| (arrow.from.1, arrow.to.1.min(grid.get().axis.to));
+        diagram.with(|diagram| diagram.arrows.get(index).map(times).unwrap_or_default())
+    };
+    let dot = NodeRef::<leptos::svg::Circle>::new();
+    let moved = move |at| {
+        let (x, y) = place(at);
+        shift(x, y)
+    };
+    glide(deck, dot, lasts, moved);
+    let transform = move || {
+        let (x, y) = place(deck.at_rest());
+        format!("translate({x:.1} {y:.1})")
+    };
+    view! { <circle class="message-head" node_ref=dot r="5" transform=transform /> }
 }
 
 #[component]

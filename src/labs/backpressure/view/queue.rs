@@ -8,6 +8,7 @@ use leptos::prelude::*;
 use super::Run;
 use crate::kit::axis::{TimeAxis, ratio};
 use crate::kit::grip::WIDTH;
+use crate::kit::now_line::ToCome;
 use crate::kit::shared::Shared;
 use crate::kit::time_marks::time_marks;
 use crate::labs::backpressure::{Backpressure, Fate, Request};
@@ -173,11 +174,8 @@ pub fn Queue(
             .history
             .with(|history| Shared::new(Chart::of(history.last())))
     });
-    let now = Memo::new(move |_| chart.with(|chart| chart.now(deck.at_beat())));
-    let later = move || {
-        let now = chart.with(|chart| chart.axis.x(deck.at())).min(RIGHT);
-        format!("M{now:.1} {}H{RIGHT}V{BOTTOM}H{now:.1}z", TOP - 10.0)
-    };
+    let now = Memo::new(move |_| chart.with(|chart| chart.now(deck.at())));
+    let x = move |at| chart.with(|chart| chart.axis.x(at));
     view! {
         <figure class="panel">
             <svg
@@ -191,7 +189,7 @@ pub fn Queue(
                 {move || row(now.get())}
                 <path class="busy-area" d=move || chart.with(|chart| chart.area()) />
                 <path class="busy-refused" d=move || chart.with(|chart| chart.refusals()) />
-                <path class="busy-later" d=later />
+                <ToCome deck x right=RIGHT rows=vec![(TOP - 10.0, BOTTOM)] />
                 <text class="tick-label" x=LEFT y=TOP + 12.0>
                     {move || chart.with(|chart| format!("up to {} wait", grouped(chart.most)))}
                 </text>

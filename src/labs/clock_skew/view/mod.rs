@@ -80,7 +80,7 @@ impl Log {
     fn of(player: Run) -> Self {
         Self {
             entries: Memo::new(move |_| {
-                let at = player.deck.at_beat();
+                let at = player.deck.at();
                 player.history.with(|history| {
                     let log = history.last().log().iter();
                     log.filter(|entry| entry.done <= at).cloned().collect()

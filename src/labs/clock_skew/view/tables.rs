@@ -169,7 +169,7 @@ fn log_row(entry: &LogEntry) -> impl IntoView + use<> {
 #[component]
 pub fn Exchanges(player: Run) -> impl IntoView {
     let answers = Memo::new(move |_| {
-        let at = player.deck.at_beat();
+        let at = player.deck.at();
         let mut answers = player.history.with(|history| report::exchanges(history));
         answers.retain(|answer| answer.answered <= at);
         answers.split_off(answers.len().saturating_sub(LINES))

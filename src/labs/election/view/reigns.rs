@@ -65,12 +65,11 @@ pub fn ReignsFigure(
         left: LEFT,
         right: width.get() - RIGHT,
     });
-    let now = Signal::derive(move || axis.get().x(deck.at()));
     let size = move || format!("0 0 {} {}", width.get(), height());
     view! {
         <figure class="panel">
             <div class="chart-frame" node_ref=frame style:height=move || format!("{}px", height())>
-                <NowLine x=now width />
+                <NowLine deck axis width />
                 <svg translate="no"
                     class="chart"
                     role="img"
@@ -81,7 +80,7 @@ pub fn ReignsFigure(
                     <g>{move || time_marks(&axis.get(), Lines(lines.get()).bottom())}</g>
                     <g>{move || reigns.with(|reigns| nodes(reigns, &axis.get()))}</g>
                 </svg>
-                <Past x=now width>
+                <Past deck axis width>
                     <svg translate="no" class="chart" aria-hidden="true" viewBox=size preserveAspectRatio="xMinYMin meet">
                         {move || reigns.with(|reigns| past(reigns, &axis.get()))}
                     </svg>

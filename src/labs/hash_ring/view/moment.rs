@@ -88,7 +88,7 @@ impl Moment {
     }
 }
 
-/// The moment that the reader looks at. It changes with the events, not with every frame.
+/// The moment that the reader looks at. It changes with the events, not with every beat.
 pub fn at_cursor(player: Player<HashRing>) -> Memo<Shared<Moment>> {
     let count = Memo::new(move |_| player.deck.count());
     Memo::new(move |previous: Option<&Shared<Moment>>| {

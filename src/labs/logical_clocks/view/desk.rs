@@ -290,6 +290,15 @@ pub fn focus(place: Place) {
     focus_on(mark_id(place));
 }
 
+/// Gives the focus back to the event that has it now: drawn anew, for another width say, it loses it.
+pub fn keep_focus() {
+    let holder = cfg!(feature = "hydrate").then(|| document().active_element());
+    let is_event = |holder: &web_sys::Element| holder.class_list().contains("clock-event");
+    if let Some(event) = holder.flatten().filter(is_event) {
+        focus_on(event.id());
+    }
+}
+
 /// Puts the focus on the mark of that id, once it is drawn.
 pub fn focus_on(id: String) {
     request_animation_frame(move || {

@@ -4,7 +4,7 @@ use leptos::ev;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 
-use super::desk::{Desk, focus, place_in};
+use super::desk::{Desk, focus, keep_focus, place_in};
 use super::diagram::{self, Light, in_words};
 use super::geometry::{Gesture, Grip, LANE, Plot, SNAP, gesture};
 use crate::kit::measure::width_of;
@@ -111,15 +111,15 @@ fn Picture(hand: Hand, is_wide: Memo<bool>, label: Signal<String>) -> impl IntoV
             .map(|place| place.and_then(|place| desk.number(place)));
         desk.world.with(|world| Light::of(world, picked))
     });
-    // By beats: it goes a pixel or two in one, and each step has the diagram painted anew.
-    let now = move || format!("{:.1}", plot.get().x(deck.at_beat()));
-    let is_running = move || deck.tape.with(|tape| deck.at_beat() < tape.end);
+    let now = move || format!("{:.1}", plot.get().x(deck.at()));
+    let is_running = move || deck.tape.with(|tape| deck.at() < tape.end);
     let lanes = Memo::new(move |_| desk.world.with(|world| world.names().len()));
     let drawn = move || {
         desk.world
             .with(|world| diagram::messages(desk, &plot.get(), world))
     };
     let marks = move || {
+        keep_focus();
         desk.world
             .with(|world| diagram::marks(desk, &plot.get(), world))
     };
@@ -129,7 +129,7 @@ fn Picture(hand: Hand, is_wide: Memo<bool>, label: Signal<String>) -> impl IntoV
     };
     let travelling = move || {
         desk.world
-            .with(|world| diagram::travelling(&plot.get(), world, deck.at_beat()))
+            .with(|world| diagram::travelling(&plot.get(), world, deck.at()))
     };
     let ghost = move || {
         hand.ghost.get().map(|((x1, y1), (x2, y2))| {

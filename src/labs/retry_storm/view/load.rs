@@ -7,6 +7,7 @@ use super::Run;
 use crate::kit::axis::{TimeAxis, ratio};
 use crate::kit::deck::Deck;
 use crate::kit::grip::{Grip, Rail, WIDTH};
+use crate::kit::now_line::ToCome;
 use crate::kit::shared::Shared;
 use crate::kit::time_marks::time_marks;
 use crate::labs::retry_storm::setting::{STEP, TENTH, TROUBLE};
@@ -156,14 +157,11 @@ pub fn Load(
     });
     // The tenth of a second that the reader looks at: the numbers beside the lines are its own.
     let place = Memo::new(move |_| {
-        let passed = deck.at_beat().signed() / POINT;
+        let passed = deck.at().signed() / POINT;
         let last = chart.with(|chart| chart.tenths.len()).saturating_sub(1);
         usize::try_from(passed - 1).unwrap_or_default().min(last)
     });
-    let later = move || {
-        let now = chart.with(|chart| chart.axis.x(deck.at())).min(RIGHT);
-        format!("M{now:.1} {TOP}H{RIGHT}V{BOTTOM}H{now:.1}z")
-    };
+    let x = move |at| chart.with(|chart| chart.axis.x(at));
     view! {
         <figure class="panel">
             <svg
@@ -174,7 +172,7 @@ pub fn Load(
                 viewBox=format!("0 0 {WIDTH} {}", BOTTOM + 26.0)
             >
                 {move || chart.with(|chart| lines(chart))}
-                <path class="load-later" d=later />
+                <ToCome deck x right=RIGHT rows=vec![(TOP - 2.0, BOTTOM + 2.0)] />
                 {move || chart.with(|chart| time_marks(&chart.axis, BOTTOM))}
                 {move || chart.with(|chart| names(chart, place.get()))}
                 <Trouble deck chart />

@@ -11,7 +11,7 @@ pub fn Flows(
     /// The run on the page.
     player: Run,
 ) -> impl IntoView {
-    // The cursor moves with every frame, this only with an event.
+    // The cursor moves with every beat, this only with an event.
     let at = player.deck.at_events();
     let flows = Memo::new(move |_| {
         player

@@ -14,6 +14,7 @@ use crate::kit::deck::Deck;
 use crate::kit::figure::Figure;
 use crate::kit::grip::{self, Grip, Rail, WIDTH};
 use crate::kit::hatch::hatch;
+use crate::kit::now_line::ToCome;
 use crate::kit::shared::Shared;
 use crate::kit::time_marks::{close_marks, time_marks};
 use crate::labs::two_phase_commit::locks::{Row, Stretch, checkout, last, rows};
@@ -75,12 +76,7 @@ pub fn Locks(
         _ => String::new(),
     };
     let size = move || format!("0 0 {WIDTH} {}", bottom.get() + FOOT);
-    let later = move || {
-        later(
-            scale.get().x(deck.at()),
-            setting.with(|setting| setting.databases),
-        )
-    };
+    let rows = Signal::derive(move || strips(setting.with(|setting| setting.databases)));
     let press = move |event: MouseEvent| {
         let databases = setting.with_untracked(|setting| setting.databases);
         crash_at(deck, &scale.get_untracked().order, databases, &event);
@@ -99,7 +95,7 @@ pub fn Locks(
                     {move || marks(&scale.get(), bottom.get())}
                     <path class="lock-crash" d=crash_line />
                     {move || lanes.with(|lanes| bars(lanes, &scale.get()))}
-                    <path class="lock-later" d=later />
+                    <ToCome deck x=move |at| covered_from(scale.get().x(at)) right=WIDTH rows />
                     {move || lanes.with(|lanes| names(lanes))}
                 </g>
                 {use_context::<Figure>().is_none().then(|| view! { <Picks deck /> })}
@@ -301,20 +297,15 @@ fn placed(words: &'static str, parts: &[(f64, f64)]) -> Option<(&'static str, f6
     })
 }
 
-/// What has not happened yet is covered.
-fn later(now: f64, databases: NodeId) -> String {
-    let width = (WIDTH - now).max(0.0);
-    let covers = (CHECKOUT..=CHECKOUT + databases).map(|node| {
-        let top = lane_top(node) + LINE - BAR - 1.0;
-        format!(
-            "M{now:.1} {top}h{width:.1}v{}h-{width:.1}z",
-            2.0 * BAR + 2.0
-        )
-    });
-    match now < RIGHT {
-        true => covers.collect(),
-        false => String::new(),
-    }
+/// Where the bars of each node are, from top to bottom.
+fn strips(databases: NodeId) -> Vec<(f64, f64)> {
+    let lines = (CHECKOUT..=CHECKOUT + databases).map(|node| lane_top(node) + LINE);
+    lines.map(|y| (y - BAR - 2.0, y + BAR + 1.0)).collect()
+}
+
+/// At the end nothing is covered: not the tips of bars that go on, either.
+fn covered_from(now: f64) -> f64 {
+    if now < RIGHT { now } else { WIDTH }
 }
 
 /// Where the setting has somebody crash, and what pulls it.
