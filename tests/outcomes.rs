@@ -112,9 +112,9 @@ fn said(lab: &str, run: &str) -> (String, String) {
 #[test]
 fn what_was_broken_earlier_is_said_with_how_and_before_what_is_well_now() {
     let (breach, standing) = said("two-phase-commit", "scenario=back-again");
-    let why = "Rows stayed locked for 310 ms because the checkout was down. Then all was";
-    assert!(breach.starts_with(why), "{breach}");
-    assert_eq!(standing, "");
+    assert!(breach.contains(" asks, and "), "{breach}");
+    let well = "All is committed now. Rows were locked for 310 ms: the checkout was down.";
+    assert_eq!(standing, well);
     let (breach, standing) = said("quorum", "scenario=partial;do=100ms:read:n2");
     assert!(breach.starts_with("At 2."), "{breach}");
     assert!(

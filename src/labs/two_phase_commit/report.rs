@@ -173,10 +173,9 @@ pub(super) fn told(
         Outcome::Abort => "rolled back",
     };
     let length = longest(&rows(history), at);
-    (
-        format!("Rows stayed locked for {length} ms because {why}. Then all was {then}."),
-        &["nobody-is-stuck"],
-    )
+    // It has ended well, and is no bad news any more: that somebody was stuck, the page says besides.
+    let said = format!("All is {then} now. Rows were locked for {length} ms: {why}.");
+    (said, &[])
 }
 
 /// Who is up, has voted yes and does not know how the order ends.

@@ -206,7 +206,7 @@ fn what_came_of_an_order_is_said_in_a_sentence() {
     );
     check(
         "scenario=back-again",
-        "Rows stayed locked for 310 ms because the checkout was down. Then all was committed.",
+        "All is committed now. Rows were locked for 310 ms: the checkout was down.",
     );
     check(
         "scenario=guess",
