@@ -7,6 +7,7 @@ use leptos_router::path;
 
 use crate::kit::arrival::Arrival;
 use crate::kit::lab_places::LabsProgram;
+use crate::kit::later::Later;
 use crate::kit::{scrollable, slices};
 use crate::pages::about::AboutPage;
 use crate::pages::bank::BankPage;
@@ -57,25 +58,29 @@ pub fn App(
             {slices::follow_anchors(use_location().hash)}
             <Header />
             <main id="main" tabindex="-1">
-                <StrayRun />
-                <FlatRoutes fallback=NotFoundPage>
-                    <Route path=path!("/") view=HomePage />
-                    <Route path=path!("/chapter/:slug") view=ChapterPage />
-                    <Route path=path!("/glossary") view=GlossaryPage />
-                    <Route path=path!("/about") view=AboutPage />
-                    <Route path=path!("/your-data") view=YourDataPage />
-                    <Route path=path!("/questions") view=BankPage />
-                    <Route path=path!("/review") view=ReviewPage />
-                    <Route path=path!("/interview") view=InterviewPage />
-                    <Route path=path!("/group") view=GroupPage />
-                    <Route path=path!("/question/:id") view=QuestionPage />
-                    <Route path=path!("/lab/:lab") view=LabPage />
-                    <Route path=path!("/:page") view=SheetPage />
-                </FlatRoutes>
+                <Later>
+                    <StrayRun />
+                    <FlatRoutes fallback=NotFoundPage>
+                        <Route path=path!("/") view=HomePage />
+                        <Route path=path!("/chapter/:slug") view=ChapterPage />
+                        <Route path=path!("/glossary") view=GlossaryPage />
+                        <Route path=path!("/about") view=AboutPage />
+                        <Route path=path!("/your-data") view=YourDataPage />
+                        <Route path=path!("/questions") view=BankPage />
+                        <Route path=path!("/review") view=ReviewPage />
+                        <Route path=path!("/interview") view=InterviewPage />
+                        <Route path=path!("/group") view=GroupPage />
+                        <Route path=path!("/question/:id") view=QuestionPage />
+                        <Route path=path!("/lab/:lab") view=LabPage />
+                        <Route path=path!("/:page") view=SheetPage />
+                    </FlatRoutes>
+                </Later>
             </main>
-            <Footer />
-            <TermCard />
-            <KeptNotice />
+            <Later>
+                <Footer />
+                <TermCard />
+                <KeptNotice />
+            </Later>
         </Router>
     }
 }
@@ -87,11 +92,7 @@ pub fn App(
 /// To start the program, to read the page's data and to attach are a task each: together they are a long one.
 #[cfg(feature = "hydrate")]
 pub async fn hydrate() {
-    use wasm_bindgen::JsCast;
-
-    use crate::kit::as_written::{fetch_again, is_as_written};
-    use crate::kit::browser;
-    use crate::kit::take_over::{next_task, take_over};
+    use crate::kit::take_over::next_task;
 
     next_task().await;
     let data = document()
@@ -100,15 +101,54 @@ pub async fn hydrate() {
     let Some(data) = data.and_then(|data| serde_json::from_str(&data).ok()) else {
         return;
     };
+    let library = Library::from_page(data);
     next_task().await;
-    let root = match document().get_element_by_id(ROOT) {
-        Some(root) if !is_as_written(&root) => fetch_again(&root).await,
-        root => root,
-    };
-    let Some(root) = root.and_then(|root| root.dyn_into().ok()) else {
+    if let Some(root) = document().get_element_by_id(ROOT) {
+        take_page(root, library).await;
+    }
+}
+
+/// Takes the page over in pieces. If it is not as the host has written it, or does not stay so, it is fetched again
+/// and taken over at once: whoever has changed it would do so again.
+#[cfg(feature = "hydrate")]
+async fn take_page(root: web_sys::Element, library: Library) {
+    use crate::kit::as_written::{fetch_again, is_as_written};
+    use crate::kit::take_over::Pace;
+
+    if is_as_written(&root) && attach(&root, library.clone(), Pace::InPieces).await {
         return;
+    }
+    if let Some(root) = fetch_again(&root).await {
+        attach(&root, library, Pace::AtOnce).await;
+    }
+}
+
+/// Attaches the app for as long as the page lives; says whether that could be done.
+#[cfg(feature = "hydrate")]
+async fn attach(
+    root: &web_sys::Element,
+    library: Library,
+    pace: crate::kit::take_over::Pace,
+) -> bool {
+    use wasm_bindgen::JsCast;
+
+    use crate::kit::browser::{mark_ready, site_path};
+    use crate::kit::take_over::take_over;
+
+    let owner = std::rc::Rc::new(std::cell::Cell::new(None));
+    let noted = owner.clone();
+    let app = move || {
+        noted.set(Owner::current());
+        view! { <App library base=site_path() /> }
     };
-    let base = browser::site_path();
-    let app = move || view! { <App library=Library::from_page(data) base=base /> };
-    take_over(move || hydrate_from(root, app), browser::mark_ready).forget();
+    // Never dropped: it would take the text with it.
+    let elements = || hydrate_from(root.clone().unchecked_into(), app).forget();
+    let ((), taken) = take_over(root, pace, elements);
+    let is_taken = taken.await.is_ok();
+    match is_taken {
+        true => mark_ready(),
+        // Its router would go on catching all links.
+        false => owner.take().iter().for_each(Owner::cleanup),
+    }
+    is_taken
 }

@@ -5,6 +5,7 @@ use leptos::prelude::*;
 use serde::{Deserialize, Serialize};
 
 use super::deck::Deck;
+use super::later::Later;
 use super::outcome::OutcomeLine;
 use super::parameters::Knobs;
 use super::pictures::{Picture, named};
@@ -48,31 +49,34 @@ pub fn view(figure: &Figure, deck: Deck, caption: AnyView, pictures: &[Picture])
         Some(says) => view! { <p class="lab-outcome" aria-live="polite">{says}</p> }.into_any(),
         None => view! { <OutcomeLine deck /> }.into_any(),
     };
-    let picture = picture.map(Picture::draw);
+    let picture = picture.cloned();
     let knobs = match figure.knobs.is_empty() {
         true => deck.lab.knobs.iter().map(|id| (*id).to_owned()).collect(),
         false => figure.knobs.clone(),
     };
-    // Not with every frame: nobody follows the link while it plays.
+    // Not with every beat: nobody follows the link while it plays.
     let run = Memo::new(move |_| deck.whole_run());
     let bench = move || {
         let address = run.with(workbench);
         name.map_or(address.clone(), |name| format!("{address};picture={name}"))
     };
+    let can_again = figure.again;
     let again = move |_| deck.reseed(untrack(|| deck.seed()).wrapping_add(1));
     view! {
         <figure class="lab live" data-lab=deck.lab.id>
-            <div class="lab-stage" data-picture=name>{picture}</div>
-            {outcome}
-            <Knobs deck ids=knobs />
-            {figure.plays.then(|| view! { <PlayerBar deck /> })}
-            <div class="live-ways">
-                {figure
-                    .again
-                    .then(|| view! { <button type="button" class="needs-program" data-do="reseed" on:click=again>"Another run"</button> })}
-                <a href=bench>"Open in the workbench"</a>
+            <div class="lab-stage" data-picture=name>
+                <Later>{picture.as_ref().map(Picture::draw)}</Later>
             </div>
-            <figcaption class="live-caption">{caption}</figcaption>
+            <Later>{outcome}</Later>
+            <Later><Knobs deck ids=knobs /></Later>
+            {figure.plays.then(|| view! { <Later><PlayerBar deck /></Later> })}
+            <Later>
+                <div class="live-ways">
+                    {can_again.then(|| view! { <button type="button" class="needs-program" data-do="reseed" on:click=again>"Another run"</button> })}
+                    <a href=bench>"Open in the workbench"</a>
+                </div>
+                <figcaption class="live-caption">{caption}</figcaption>
+            </Later>
         </figure>
     }
     .into_any()

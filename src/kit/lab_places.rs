@@ -61,8 +61,8 @@ const ANSWERED: &str = "lab-answered";
 /// program's script.
 pub const FAILED: &str = "labs-failed";
 
-/// How far outside of the window a lab is taken over: half a window's height. More would load the
-/// program for many who only look at a chapter's beginning.
+/// How far outside of the window a lab is taken over: half a window's height, for who scrolls. Who only looks at
+/// a chapter's beginning needs no lab.
 const NEAR: &str = "50% 0px";
 
 /// How far the labs' program is.
@@ -189,7 +189,7 @@ fn send(event: &str, to: &web_sys::EventTarget) {
 pub fn attend(place: web_sys::Element, lab: &str) -> RwSignal<bool> {
     let near = RwSignal::new(false);
     let program = expect_context::<LabsProgram>();
-    near::watch(&place, NEAR, near);
+    watch(place.clone(), near);
     Effect::new(move |_| {
         if near.get() {
             untrack(|| program.ask());
@@ -217,6 +217,14 @@ pub fn attend(place: web_sys::Element, lab: &str) -> RwSignal<bool> {
         follow_links(place, lab.to_owned(), near);
     }
     near
+}
+
+/// Sets `near` when the place is in the window and, once the reader has begun to scroll, before it is.
+fn watch(place: web_sys::Element, near: RwSignal<bool>) {
+    let is_reading = RwSignal::new(false);
+    let scroll = window_event_listener(leptos::ev::scroll, move |_| near::come(is_reading));
+    on_cleanup(move || scroll.remove());
+    Effect::new(move |_| near::watch(&place, if is_reading.get() { NEAR } else { "0px" }, near));
 }
 
 /// Shows a run in a lab's place; `run` begins with the lab's name.

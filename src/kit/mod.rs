@@ -28,6 +28,7 @@ pub mod keys;
 pub mod lab_places;
 pub mod lab_wait;
 pub mod last_run;
+pub mod later;
 pub mod line_chart;
 pub mod log;
 pub mod many_runs;
@@ -62,7 +63,6 @@ pub mod space_time;
 pub mod speed;
 pub mod storage;
 pub mod study;
-#[cfg(feature = "hydrate")]
 pub mod take_over;
 pub mod tape;
 pub mod targets;

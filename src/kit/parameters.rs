@@ -4,6 +4,7 @@ use leptos::prelude::*;
 
 use super::deck::Deck;
 use super::figure::Figure;
+use super::later::Later;
 use crate::sim::{Choice, CloseUp, Kind, Lab, Parameter, Scale};
 
 /// The few that carry the idea, at the picture that they change.
@@ -42,7 +43,7 @@ pub fn Parameters(
     let others = deck.lab.parameters.iter();
     let groups = grouped(others.filter(|parameter| !knobs.contains(&parameter.id)))
         .into_iter()
-        .map(|(name, parameters)| view! { <Group deck name parameters /> })
+        .map(|(name, parameters)| view! { <Later><Group deck name parameters /></Later> })
         .collect_view();
     view! {
         <form class="lab-parameters needs-program" aria-label=format!("Parameters of {}", deck.lab.title) on:submit=|event| event.prevent_default()>

@@ -7,6 +7,7 @@ use leptos::prelude::*;
 use super::browser;
 use super::deck::Deck;
 use super::fill::fill;
+use super::later::Later;
 use super::measure::width_of;
 
 /// From this width on there is room for two pictures, in pixels.
@@ -171,7 +172,7 @@ pub fn Pictures(
         let is_drawn = Memo::new(move |before| before == Some(&true) || is_chosen.get());
         view! {
             <div class="lab-picture" data-picture=id hidden=move || !is_chosen.get()>
-                {move || is_drawn.get().then(|| picture.draw())}
+                <Later>{move || is_drawn.get().then(|| picture.draw())}</Later>
             </div>
         }
     });

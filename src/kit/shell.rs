@@ -16,6 +16,7 @@ use super::figure::{self, Figure};
 use super::full_screen::{FullScreen, FullScreenButton, StageButtons};
 use super::keys::{Keys, press};
 use super::last_run::LastRun;
+use super::later::Later;
 use super::log::{EventLog, Said};
 use super::many_runs::ManyRuns;
 use super::near;
@@ -32,6 +33,7 @@ use super::playing;
 use super::predictions::Predictions;
 use super::share::{CopyLink, Note, Notices, follow_asked};
 use super::sheet::SheetLine;
+use super::take_over::put_off;
 use super::targets::Targets;
 use super::verdicts::{Verdicts, count_broken};
 
@@ -52,6 +54,8 @@ pub fn Shell(
     if use_context::<ForPaper>().is_some() {
         return on_paper::figure(deck, caption, &pictures);
     }
+    // To play the run is work enough for one task.
+    put_off(move || deck.tape.try_with_untracked(|_| ()).unwrap_or_default());
     match use_context::<Figure>() {
         Some(figure) => figure::view(&figure, deck, caption, &pictures),
         None => use_context::<AsWhole>()
@@ -77,17 +81,7 @@ fn Workbench(deck: Deck, caption: AnyView, pictures: Vec<Picture>) -> impl IntoV
     follow_asked(deck);
     let full = FullScreen::new();
     let lab = deck.lab;
-    let anchor = format!("lab-{}", lab.id);
-    let title_id = format!("{anchor}-title");
-    let labelled_by = title_id.clone();
     let targets = Targets::of(deck);
-    let side = NodeRef::<leptos::html::Div>::new();
-    let is_read = RwSignal::new(false);
-    Effect::new(move |_| {
-        if let Some(side) = side.get() {
-            near::follow(&side, READ, is_read);
-        }
-    });
     let knobs = lab.knobs.iter().map(|id| (*id).to_owned()).collect();
     view! {
         <section
@@ -95,55 +89,94 @@ fn Workbench(deck: Deck, caption: AnyView, pictures: Vec<Picture>) -> impl IntoV
             class:lab-full=move || full.is_on()
             class:on-stage=move || full.is_stage()
             node_ref=full.element
-            id=anchor
+            id=format!("lab-{}", lab.id)
             data-lab=lab.id
-            aria-labelledby=labelled_by
+            aria-labelledby=title_id(deck)
             on:keydown=move |event| press(deck, full, &event, true)
             on:focusout=move |event| full.keep_focus(&event)
         >
-            <header class="lab-head">
-                <h1 class="lab-title" id=title_id tabindex="-1">{lab.title}</h1>
-                <div class="lab-tools needs-program">
-                    <LastRun deck />
-                    <Undo deck />
-                    <button type="button" data-do="reset" on:click=move |_| deck.reset()>"Reset"</button>
-                    <CopyLink deck />
-                    <StageButtons full />
-                    <FullScreenButton full />
-                </div>
-            </header>
-            <Notices deck />
-            <Note deck />
-            <Scenarios deck />
+            <Later><Head deck full /></Later>
+            <Later>
+                <Notices deck />
+                <Note deck />
+                <Scenarios deck />
+            </Later>
             <div class="lab-main">
-                <Pictures deck pictures />
-                <OutcomeLine deck />
-                <Acts deck targets />
-                <SheetLine />
-                <Knobs deck ids=knobs />
-                <PlayerBar deck />
-                <OnPaper deck />
+                <Later><Pictures deck pictures /></Later>
+                <Later>
+                    <OutcomeLine deck />
+                    <Acts deck targets />
+                    <SheetLine />
+                </Later>
+                <Later><Knobs deck ids=knobs /></Later>
+                <Later><PlayerBar deck /></Later>
+                <Later><OnPaper deck /></Later>
             </div>
-            <div class="lab-side" class:is-read=move || is_read.get() node_ref=side on:click=|event| show_name(&event)>
-                <details class="lab-fold lab-happened" name=SIDE open>
-                    <summary>"What happened"</summary>
-                    <EventLog deck />
-                </details>
-                <Promises deck />
+            <Side deck targets />
+            <Later><Parameters deck /></Later>
+            <Later>
+                <p class="lab-caption">{caption}</p>
+                <Said deck />
+                <Keys deck full />
+            </Later>
+        </section>
+    }
+}
+
+/// The lab's name, and what can be done with the run as a whole.
+#[component]
+fn Head(deck: Deck, full: FullScreen) -> impl IntoView {
+    view! {
+        <header class="lab-head">
+            <h1 class="lab-title" id=title_id(deck) tabindex="-1">{deck.lab.title}</h1>
+            <div class="lab-tools needs-program">
+                <LastRun deck />
+                <Undo deck />
+                <button type="button" data-do="reset" on:click=move |_| deck.reset()>"Reset"</button>
+                <CopyLink deck />
+                <StageButtons full />
+                <FullScreenButton full />
+            </div>
+        </header>
+    }
+}
+
+fn title_id(deck: Deck) -> String {
+    format!("lab-{}-title", deck.lab.id)
+}
+
+/// Folds, of which one is open at a time.
+#[component]
+fn Side(deck: Deck, targets: Targets) -> impl IntoView {
+    let side = NodeRef::<leptos::html::Div>::new();
+    let is_read = RwSignal::new(false);
+    Effect::new(move |_| {
+        if let Some(side) = side.get() {
+            near::follow(&side, READ, is_read);
+        }
+    });
+    view! {
+        <div class="lab-side" class:is-read=move || is_read.get() node_ref=side on:click=|event| show_name(&event)>
+            <details class="lab-fold lab-happened" name=SIDE open>
+                <summary>"What happened"</summary>
+                <Later><EventLog deck /></Later>
+            </details>
+            <Later><Promises deck /></Later>
+            <Later>
                 <Palette deck targets />
                 <Done deck />
+            </Later>
+            <Later>
                 <Challenges deck />
                 <Predictions deck />
                 <Compare deck />
+            </Later>
+            <Later>
                 <ManyRuns deck />
                 <BreakIt deck />
                 <Export deck />
-            </div>
-            <Parameters deck />
-            <p class="lab-caption">{caption}</p>
-            <Said deck />
-            <Keys deck full />
-        </section>
+            </Later>
+        </div>
     }
 }
 

@@ -20,12 +20,12 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlElement;
 
 use super::draw::{CAPTION, Form, View, caption, view};
-use crate::kit::as_written::is_as_written;
+use crate::kit::as_written::{ELEMENTS, is_as_written};
 use crate::kit::edition::{Missing, why_missing};
 use crate::kit::lab_places::{self, ALONE, ANSWER, ASKED, FIGURE, LAB, OPENS, PROBE, READY, heard};
 use crate::kit::share::Asked;
 use crate::kit::shell::AsWhole;
-use crate::kit::take_over::{next_task, take_over};
+use crate::kit::take_over::{Changed, Pace, next_task, take_over};
 use crate::kit::{browser, lab_wait, run_address};
 use crate::sim::{Lab, link};
 
@@ -168,11 +168,8 @@ impl Program {
             match parts {
                 Ok((part, form)) => {
                     lab_wait::say_here(&place);
-                    let view = draw(&place, part, form, asked, done);
-                    let mut taken = program.taken.borrow_mut();
-                    if let Some(taken) = taken.iter_mut().find(|taken| taken.place == place) {
-                        taken.view = Some(view);
-                    }
+                    program.draw(&place, part, form, asked).await;
+                    done();
                 }
                 Err(NotHere) => {
                     program.close(&place);
@@ -180,6 +177,35 @@ impl Program {
                 }
             }
         });
+    }
+
+    /// Draws the lab in its place; ends when it can be moved. Where somebody else changes the place meanwhile, what
+    /// there is of the view goes with its elements, and the lab is drawn anew.
+    async fn draw(&self, place: &HtmlElement, part: Part, form: Form, asked: Asked) {
+        // The page's own words, perhaps in another language by now.
+        let said = place.query_selector(CAPTION).ok().flatten();
+        let said = said.map_or_else(String::new, |caption| caption.inner_html());
+        let run = told(place, OPENS);
+        let app = move || {
+            provide_context(asked);
+            view(part.view, &run, form, caption(said))
+        };
+        while self.waiting(place).is_some() {
+            let (view, taken) = take_over(place, Pace::InPieces, || attach(place, app.clone()));
+            self.keep(place, Some(view));
+            match taken.await {
+                Ok(()) => return place.set_attribute(READY, "").unwrap_or_default(),
+                Err(Changed) => self.keep(place, None),
+            }
+        }
+    }
+
+    /// Keeps the view of a place, and lets go of the one before.
+    fn keep(&self, place: &HtmlElement, mut view: Option<Box<dyn Any>>) {
+        let mut taken = self.taken.borrow_mut();
+        if let Some(taken) = taken.iter_mut().find(|taken| taken.place == *place) {
+            std::mem::swap(&mut taken.view, &mut view);
+        }
     }
 
     /// What a place that waits for its lab is asked to show; none if it does not wait.
@@ -252,31 +278,13 @@ fn ask_from_address(place: &HtmlElement) {
     }
 }
 
-/// Draws the lab in its place, and calls back when it can be moved.
-fn draw(place: &HtmlElement, part: Part, form: Form, asked: Asked, done: fn()) -> Box<dyn Any> {
-    let run = told(place, OPENS);
-    // The page's own words, perhaps in another language by now.
-    let said = place.query_selector(CAPTION).ok().flatten();
-    let said = said.map_or_else(String::new, |caption| caption.inner_html());
-    let app = move || {
-        provide_context(asked);
-        view(part.view, &run, form, caption(said))
-    };
-    let taken = place.clone();
-    take_over(
-        || attach(place, app),
-        move || {
-            let _ = taken.set_attribute(READY, "");
-            done();
-        },
-    )
-}
-
 /// Attaches the view to what the host has drawn; draws it anew where somebody else has changed that.
 fn attach(place: &HtmlElement, app: impl FnOnce() -> AnyView + 'static) -> Box<dyn Any> {
     if is_as_written(place) {
         return Box::new(hydrate_from(place.clone(), app));
     }
     place.set_inner_html("");
+    // Nothing of the host's is left that could be found changed.
+    let _ = place.remove_attribute(ELEMENTS);
     Box::new(mount_to(place.clone(), app))
 }

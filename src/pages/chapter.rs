@@ -19,6 +19,7 @@ use super::text;
 use super::whereabouts::{Return, follow};
 use crate::book::{Chapter, ChapterCard, Need};
 use crate::kit::arrival::arrive;
+use crate::kit::later::Later;
 use crate::kit::{browser, near};
 
 /// What comes after a chapter's text: anchors and words.
@@ -101,20 +102,22 @@ fn ChapterView(chapter: Arc<Chapter>) -> impl IntoView {
         <div class="chapter">
             <Outline listed=outline />
             <article class="chapter-text">
-                <ChapterHead card=chapter.card.clone() />
-                <Return chapter=slug.clone() />
-                <Needs needs=chapter.needs.clone() />
-                <div
-                    class="chapter-body"
-                    node_ref=body
-                    inner_html=text::chapter(&chapter)
-                    on:change=move |event| tasks.choose(&event)
-                    on:focusin=move |event| tasks.focus(&event)
-                ></div>
-                <ChapterMark chapter=slug.clone() />
-                <Block markup=chapter.notes.clone() class="notes" />
-                <PrintPiece title=format!("{}. {}", chapter.card.number, chapter.card.title) />
-                <Neighbours slug />
+                <Later>
+                    <ChapterHead card=chapter.card.clone() />
+                    <Return chapter=slug.clone() />
+                    <Needs needs=chapter.needs.clone() />
+                    <div
+                        class="chapter-body"
+                        node_ref=body
+                        inner_html=text::chapter(&chapter)
+                        on:change=move |event| tasks.choose(&event)
+                        on:focusin=move |event| tasks.focus(&event)
+                    ></div>
+                    <ChapterMark chapter=slug.clone() />
+                    <Block markup=chapter.notes.clone() class="notes" />
+                    <PrintPiece title=format!("{}. {}", chapter.card.number, chapter.card.title) />
+                    <Neighbours slug />
+                </Later>
             </article>
         </div>
     }

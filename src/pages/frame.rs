@@ -11,6 +11,7 @@ use super::tasks::labs_in;
 use super::text;
 use crate::kit::arrival::Arrival;
 use crate::kit::browser;
+use crate::kit::later::Later;
 use crate::kit::offline::Offline;
 use crate::kit::projector::Projector;
 use crate::kit::run_address::{is_stray, lab_of, run_in, workbench_of};
@@ -27,7 +28,9 @@ pub fn chapter_address(slug: &str) -> String {
 pub fn Header() -> impl IntoView {
     let library = expect_context::<Library>();
     let contents = library.contents.clone();
-    let listed = text::contents(&contents).into_string() + &text::around(&contents).into_string();
+    let title = contents.title.clone();
+    let listed =
+        move || text::contents(&contents).into_string() + &text::around(&contents).into_string();
     let path = use_location().pathname;
     let menu = NodeRef::<leptos::html::Details>::new();
     let close = move |_| {
@@ -61,22 +64,24 @@ pub fn Header() -> impl IntoView {
             "Skip to the text"
         </a>
         <header class="site-header">
-            <a class="site-title" href="./">{contents.title.clone()}</a>
-            <Search />
-            <nav class="site-nav" aria-label="Book">
-                <details class="menu" node_ref=menu>
-                    <summary>"Contents"</summary>
-                    <div class="menu-panel" on:click=close inner_html=listed></div>
-                </details>
-                // On a phone they stand among the contents.
-                <a class="wider-only" href="labs/">"Labs"</a>
-                <a class="wide-only" href=super::bank::ADDRESS>"Questions"</a>
-                <a class="wide-only" href="glossary/">"Glossary"</a>
-                <a class="wide-only" href="about/">"About"</a>
-                <ToMeeting words="Meeting" />
-                <Projector />
-                <ThemeButton />
-            </nav>
+            <a class="site-title" href="./">{title}</a>
+            <Later>
+                <Search />
+                <nav class="site-nav" aria-label="Book">
+                    <details class="menu" node_ref=menu>
+                        <summary>"Contents"</summary>
+                        <div class="menu-panel" on:click=close inner_html=listed()></div>
+                    </details>
+                    // On a phone they stand among the contents.
+                    <a class="wider-only" href="labs/">"Labs"</a>
+                    <a class="wide-only" href=super::bank::ADDRESS>"Questions"</a>
+                    <a class="wide-only" href="glossary/">"Glossary"</a>
+                    <a class="wide-only" href="about/">"About"</a>
+                    <ToMeeting words="Meeting" />
+                    <Projector />
+                    <ThemeButton />
+                </nav>
+            </Later>
         </header>
     }
 }

@@ -14,6 +14,7 @@ use super::text;
 use super::whereabouts::Continue;
 use crate::book::Page;
 use crate::kit::arrival::arrive;
+use crate::kit::later::Later;
 use crate::kit::study;
 
 /// `/`
@@ -36,10 +37,12 @@ pub fn HomePage() -> impl IntoView {
                     <h1 tabindex="-1">{contents.title.clone()}</h1>
                     <p class="lead">{contents.subtitle.clone()}</p>
                     <nav class="ways-in" aria-label="Ways in">
-                        <Continue />
-                        {begin}
-                        <a class="to-review" href=review::ADDRESS>"Review"<Due /></a>
-                        <a href="labs/">"Open a lab"</a>
+                        <Later>
+                            <Continue />
+                            {begin}
+                            <a class="to-review" href=review::ADDRESS>"Review"<Due /></a>
+                            <a href="labs/">"Open a lab"</a>
+                        </Later>
                     </nav>
                     <InterviewPlan />
                 </div>

@@ -67,6 +67,25 @@ fn a_figure_can_be_moved_when_a_reader_comes_near_and_nothing_is_fetched_before(
 }
 
 #[test]
+fn a_figure_just_below_the_window_comes_when_the_reader_begins_to_scroll() {
+    visit().read(|reader| async move {
+        far_away(&reader).await;
+        let top =
+            format!("Math.round(document.querySelector('{FIGURE}').getBoundingClientRect().top)");
+        let top = reader.see(&top).await.as_u64().expect("a place");
+        reader
+            .set_size(360, u32::try_from(top).unwrap() - 100)
+            .await;
+        reader.until_drawn().await;
+        reader
+            .expect("nothing is asked for", &format!("!({ASKED})"))
+            .await;
+        reader.run("scrollTo(0, 5)").await;
+        reader.until("the figure can be moved", READY).await;
+    });
+}
+
+#[test]
 fn a_link_to_a_run_fetches_the_lab_and_opens_the_run() {
     visit().read(|reader| async move {
         reader.open("/about/").await;

@@ -1,9 +1,9 @@
 //! Pages that somebody else has changed: a browser that translates them, a password manager that puts
 //! something beside each field. Before the program starts, and while it runs.
 
-use crate::kinds;
-use crate::lab::labs_move;
+use crate::lab::{self, labs_move};
 use crate::reader::{Reader, visit};
+use crate::{kinds, site};
 
 /// Each text becomes two elements, as Chromium's and Edge's translators do it; and a button stands beside
 /// each field.
@@ -31,6 +31,15 @@ macro_rules! touch {
 }
 
 const BEFORE: &str = touch!("addEventListener('DOMContentLoaded', touch);");
+/// After the first piece of the page has been taken over, or of its lab: each begins by listening for all that a
+/// reader may do.
+const AMID_THE_PAGE: &str = touch!("window.begun = 1;");
+const AMID_THE_LAB: &str = touch!("window.begun = 2;");
+const AT_A_TAKE_OVER: &str = "const listen = window.addEventListener;
+    window.addEventListener = (type, heard, first) => {
+        if (type === 'toggle' && first === true && --window.begun === 0) setTimeout(() => setTimeout(touch));
+        listen.call(window, type, heard, first);
+    };";
 const NEVER: &str = touch!("");
 
 /// What the program does on any page: search opens. That it finds is asked on one.
@@ -61,7 +70,8 @@ async fn search_opens(reader: &Reader, page: &str) {
 #[test]
 fn a_page_that_was_changed_before_the_program_came_works() {
     visit().with_script(BEFORE).read(|reader| async move {
-        for page in kinds::pages() {
+        // It is fetched anew, and is then like any other: which chapter or lab it is makes no difference.
+        for page in kinds::one_of_each() {
             reader.open(&page).await;
             reader
                 .expect(
@@ -86,6 +96,27 @@ fn a_lab_alone_that_was_changed_before_its_program_came_works() {
 }
 
 #[test]
+fn what_is_changed_while_it_is_taken_over_is_taken_over_anew() {
+    for (when, take_overs) in [(AMID_THE_PAGE, 1), (AMID_THE_LAB, 2)] {
+        let script = format!("{when}{AT_A_TAKE_OVER}").leak();
+        visit().with_script(script).read(|reader| async move {
+            let page = lab::page(lab::NAME);
+            reader.go_to(&reader.address(&page)).await;
+            // Untouched: whatever a reader does would have all pieces taken over at once.
+            let ready = "document.querySelector('.lab-place[data-ready]')";
+            reader.until("the lab can be moved", ready).await;
+            let again = format!("window.begun === {take_overs} - 3");
+            reader.expect("one was begun twice", &again).await;
+            search_opens(&reader, &page).await;
+            labs_move(&reader, &page).await;
+            reader.click(".site-nav > a[href*='glossary']").await;
+            let there = "document.querySelector('.glossary')";
+            reader.until("a link leads on", there).await;
+        });
+    }
+}
+
+#[test]
 fn a_page_that_is_changed_while_the_program_runs_goes_on_working() {
     visit().with_script(NEVER).read(|reader| async move {
         for page in kinds::pages() {
@@ -100,7 +131,8 @@ fn a_page_that_is_changed_while_the_program_runs_goes_on_working() {
 #[test]
 fn a_lab_that_nobody_has_come_near_starts_after_the_page_was_translated() {
     visit().with_script(NEVER).read(|reader| async move {
-        for page in kinds::pages() {
+        // That each lab can be drawn anew, the labs alone show.
+        for page in ["/".to_owned(), site::chapter(), lab::page(lab::NAME)] {
             reader.go_to(&reader.address(&page)).await;
             reader.until_page_ready().await;
             reader.run("touch()").await;
@@ -113,7 +145,7 @@ fn a_lab_that_nobody_has_come_near_starts_after_the_page_was_translated() {
 #[test]
 fn what_a_view_says_anew_is_seen_instead_of_the_translation_of_what_it_said_before() {
     visit().with_script(NEVER).read(|reader| async move {
-        reader.open(&crate::site::chapter()).await;
+        reader.open(&site::chapter()).await;
         reader.run("touch()").await;
         let button = "document.querySelector('[data-do=mark-chapter]').textContent";
         reader

@@ -188,7 +188,7 @@ fn Patience(deck: Deck, present: Now, node: NodeId) -> impl IntoView {
     let timer = Memo::new(move |_| present.with(|present| patience(&present.world, node)));
     let left = move || {
         let (at, longest) = timer.get().unwrap_or((Micros::ZERO, Micros(1)));
-        let left = at.minus(deck.at_beat()).signed();
+        let left = at.minus(deck.at()).signed();
         let share = ratio(left, longest.signed().max(1)).clamp(0.0, 1.0);
         format!("translate(4 37) scale({share:.3} 1)")
     };
