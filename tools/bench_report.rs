@@ -137,7 +137,10 @@ async fn work(client: &Client) -> Result<(f64, f64), Failure> {
     Ok((figure("TaskDuration"), figure("ScriptDuration")))
 }
 
-/// What a frame costs the main thread while a lab plays for three seconds.
+/// What a frame costs the main thread, on average, while a lab plays for three seconds or until it stops.
+///
+/// Frames are sixtieths of a second. To count them by `requestAnimationFrame` would give the main thread work in
+/// each, and most of them are made without it.
 async fn frame(
     client: &Client,
     address: &str,
@@ -165,31 +168,25 @@ async fn frame(
     .await?;
     let start = "document.querySelector(arguments[0]).scrollIntoView({block: 'end'});
         document.querySelector(arguments[1]).click();
-        document.querySelector(arguments[0]).click();
-        window.frames_seen = 0;
-        const count = () => { window.frames_seen += 1; requestAnimationFrame(count); };
-        requestAnimationFrame(count);";
+        document.querySelector(arguments[0]).click();";
     let home = format!("{lab_place} [data-do=start]");
-    let before = {
-        client
-            .execute(start, vec![json!(play), json!(home)])
-            .await?;
-        work(client).await?
-    };
-    let seen = client
-        .execute_async(
-            "const done = arguments[0]; const from = window.frames_seen;
-             setTimeout(() => done(window.frames_seen - from), 3000);",
-            vec![],
-        )
+    client
+        .execute(start, vec![json!(play), json!(home)])
         .await?;
+    let before = work(client).await?;
+    let wait = "const [play, done] = [document.querySelector(arguments[0]), arguments[1]];
+        const since = performance.now();
+        const end = () => done(performance.now() - since);
+        setTimeout(end, 3000);
+        new MutationObserver(end).observe(play, { attributeFilter: ['aria-label'] });";
+    let played = client.execute_async(wait, vec![json!(play)]).await?;
     let after = work(client).await?;
     command(client, "Emulation.setCPUThrottlingRate", json!({"rate": 1})).await?;
-    let frames = seen.as_f64().unwrap_or(1.0).max(1.0);
+    let frames = (played.as_f64().unwrap_or_default() * 0.06).max(1.0);
     Ok(Some(json!({
         "lab": lab,
         "slowed": slowed,
-        "frames": frames,
+        "frames": frames.round(),
         "task_ms": (after.0 - before.0) * 1_000.0 / frames,
         "script_ms": (after.1 - before.1) * 1_000.0 / frames,
     })))

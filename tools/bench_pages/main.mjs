@@ -8,7 +8,7 @@ import { readFileSync, readdirSync, statSync } from "node:fs";
 import { cpus, loadavg } from "node:os";
 import { join } from "node:path";
 import { lighthouse } from "./lighthouse.mjs";
-import { nextChapter, untilReadable } from "./reader.mjs";
+import { firstFigure, nextChapter, untilReadable } from "./reader.mjs";
 import { sizes } from "./sizes.mjs";
 import { table } from "./table.mjs";
 
@@ -36,6 +36,7 @@ const report = {
   missing: ["mdbook", "vitepress"].filter((site) => !readdirSync(join(work, "site")).includes(site)),
   pages: [],
   next: [],
+  figure: [],
   sizes: sizes(join(work, `served-${served.at(-1)[1]}`, "book")),
 };
 for (const [site, encoding, address] of served) {
@@ -48,6 +49,7 @@ for (const [site, encoding, address] of served) {
   say(`${site}, ${encoding}: from the click on the next chapter to its heading (${tools.runs} runs)`);
   const next = chapters[chapters.indexOf(second) + 1];
   report.next.push({ site, encoding, ...(await nextChapter(tools, address + chapterPath(site, second), next.title)) });
+  if (site === "book") report.figure.push({ encoding, ...(await firstFigure(tools, address + chapterPath(site, second))) });
 }
 report.machine.load_at_the_end = loadavg()[0];
 table(report, say);

@@ -31,11 +31,35 @@ export async function nextChapter(tools, url, title) {
   return { hover: HOVER, times, ...spread(times) };
 }
 
-async function follow(page, url, title) {
+/** Milliseconds from a leap to a chapter's first figure until it can be moved, with nothing of the labs fetched before. */
+export async function firstFigure(tools, url) {
+  const times = [];
+  for (let run = 0; run < tools.runs; run += 1) times.push(await withPage(tools, (page) => leap(page, url)));
+  return { times, ...spread(times) };
+}
+
+async function leap(page, url) {
+  await page.setViewport({ width: 360, height: 740 });
+  // Otherwise the book is kept meanwhile, and the labs with it.
+  await page.evaluateOnNewDocument(() => delete Navigator.prototype.serviceWorker);
+  await page.goto(url, { waitUntil: "networkidle0" });
+  await slowDown(page);
+  return page.evaluate(() => new Promise((done) => {
+    const [place, begun] = [document.querySelector(".lab-place"), performance.now()];
+    new MutationObserver(() => done(performance.now() - begun)).observe(place, { attributeFilter: ["data-ready"] });
+    place.scrollIntoView({ behavior: "instant" });
+  }));
+}
+
+async function slowDown(page) {
   const devtools = await page.createCDPSession();
   await devtools.send("Network.enable");
   await devtools.send("Network.emulateNetworkConditions", NETWORK);
   await devtools.send("Emulation.setCPUThrottlingRate", PROCESSOR);
+}
+
+async function follow(page, url, title) {
+  await slowDown(page);
   await page.evaluateOnNewDocument(timeHeading, title);
   // The chapter has been read to its end: all that it loads is there.
   await page.goto(url, { waitUntil: "networkidle0" });

@@ -26,6 +26,8 @@ export function table(report, say) {
   const kinds = new Set(report.pages.map(({ page, encoding }) => `${page}, ${encoding}`));
   for (const kind of kinds) lighthouse(report.pages.filter(({ page, encoding }) => kind === `${page}, ${encoding}`), kind, say);
   next(report.next, say);
+  say("\nFrom the moment a figure comes into view until it can be moved");
+  for (const { encoding, median, min, max } of report.figure) say(`  ${encoding}: ${seconds(median)} (${seconds(min)}–${seconds(max)})`);
   for (const [kind, files] of Object.entries(report.sizes)) sizes(kind, files, say);
   failed(report.pages, say);
 }

@@ -138,9 +138,9 @@ pub const ALL: &[Case] = &[
 /// Measures a case, the best of three times, as a JSON line. Other figures are the largest of the
 /// three: memory is taken the first time only.
 pub fn measure(case: &Case, size: u64) -> String {
-    let mut best = (case.work)(size);
+    let mut best = mean(case, size);
     for _ in 0..2 {
-        let again = (case.work)(size);
+        let again = mean(case, size);
         best.milliseconds = best.milliseconds.min(again.milliseconds);
         for ((_, largest), (_, figure)) in best.also.iter_mut().zip(again.also) {
             *largest = largest.max(figure);
@@ -158,6 +158,17 @@ pub fn measure(case: &Case, size: u64) -> String {
         line[name] = (*figure).into();
     }
     line.to_string()
+}
+
+/// A case once; one that is over within a few ticks of the clock so often that its mean says something.
+fn mean(case: &Case, size: u64) -> Done {
+    let (mut done, mut times) = ((case.work)(size), 1.0);
+    while done.milliseconds < 100.0 && times < 200.0 {
+        done.milliseconds += (case.work)(size).milliseconds;
+        times += 1.0;
+    }
+    done.milliseconds /= times;
+    done
 }
 
 fn timed(work: impl FnOnce() -> u64) -> Done {
