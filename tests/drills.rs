@@ -29,12 +29,16 @@ struct Case {
 }
 
 impl Case {
-    /// The run has to be right as it stands.
-    fn of(run: &OpenRun, seed: u64) -> Self {
+    /// The run has to be right as it stands. Many seeds ask the same: what came of it is `known` then.
+    fn of(run: &OpenRun, seed: u64, known: &mut BTreeMap<String, i64>) -> Self {
         let at = format!("{}/{} under seed {seed}", run.lab, run.id);
         let asked = run.under(seed);
-        let came_out = Labs.probe(&run.lab, &asked.run, &asked.probe);
-        let came_out = came_out.unwrap_or_else(|refusal| panic!("{at}: {refusal:?}"));
+        let play = || {
+            let came_out = Labs.probe(&run.lab, &asked.run, &asked.probe);
+            came_out.unwrap_or_else(|refusal| panic!("{at}: {refusal:?}"))
+        };
+        let question = format!("{} {}", asked.probe, asked.run);
+        let came_out = *known.entry(question).or_insert_with(play);
         Self {
             at,
             asked,
@@ -49,7 +53,11 @@ impl Case {
 
 /// All questions under all seeds.
 static ALL: LazyLock<Vec<Vec<Case>>> = LazyLock::new(|| {
-    let cases = |run: &OpenRun| (1..=SEEDS).map(|seed| Case::of(run, seed)).collect();
+    let cases = |run: &OpenRun| {
+        let mut known = BTreeMap::new();
+        let seeds = 1..=SEEDS;
+        seeds.map(|seed| Case::of(run, seed, &mut known)).collect()
+    };
     open_runs().iter().map(cases).collect()
 });
 

@@ -10,6 +10,8 @@
     reason = "how long to go on is a matter of the clock"
 )]
 
+use std::cell::RefCell;
+use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
 use happens_before::labs::LABS;
@@ -110,13 +112,17 @@ fn a_damaged_link_gives_a_run_that_plays_and_is_written_as_it_is() {
 #[test]
 fn what_a_damaged_link_sets_can_be_played_to_its_end() {
     for lab in LABS {
+        // Most harm leaves a run that has been played already.
+        let played = RefCell::new(BTreeSet::new());
         try_texts(lab.id, damaged(scenario_links(lab)), |text| {
             // The longest runs are cut: what is looked for here comes early.
             let mut run = link::decode(lab, &text).run;
             run.actions.truncate(20);
             run.actions
                 .retain(|action| action.at < Micros::from_secs(600));
-            assert!((lab.engine.export)(&run, Format::Text).is_some());
+            if played.borrow_mut().insert(link::encode(&run)) {
+                assert!((lab.engine.export)(&run, Format::Text).is_some());
+            }
         });
     }
 }

@@ -28,9 +28,13 @@ const ALL: &str =
     "{ runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'] }";
 /// Of what is well nothing is told. Not held: the rule wants all that is seen in a button within its name,
 /// as one text. The buttons in a picture show several texts, and their names say each of them in a sentence.
-const NOT: &str =
-    "{ resultTypes: ['violations'], rules: { 'label-content-name-mismatch': { enabled: false } } }";
-/// The contrast alone: what the other theme may have otherwise.
+const NOT: &str = "(options => ({ ...options, resultTypes: ['violations'],
+    rules: { ...options.rules, 'label-content-name-mismatch': { enabled: false } } }))";
+/// The same without the contrast, which takes longer than all the rest; see [`Looks`].
+const BUT_CONTRAST: &str =
+    "{ runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'],
+    rules: { 'color-contrast': { enabled: false } } }";
+/// The contrast alone.
 const CONTRAST: &str = "{ runOnly: { type: 'rule', values: ['color-contrast'] } }";
 
 /// What axe finds within a selector or a list of elements, given as an expression; a line for each rule.
@@ -40,7 +44,7 @@ async fn violations(reader: &Reader, within: &str, options: &str) -> Vec<String>
     }
     let script = format!(
         "const done = arguments[0];
-        axe.run({within}, Object.assign({options}, {NOT})).then(found => done(found.violations.map(rule =>
+        axe.run({within}, {NOT}({options})).then(found => done(found.violations.map(rule =>
             `${{rule.id}}: ${{rule.help}}: ` + rule.nodes.slice(0, 6).map(node =>
                 `${{node.target}} (${{node.any.concat(node.all, node.none).map(check => check.message).join('; ').slice(0, 160)}})`
             ).join(' | '))), why => done([`axe failed: ${{why}}`]));"
@@ -95,28 +99,27 @@ const UNSEEN: &str = "((known, within) => {
 })(arguments[0], arguments[1])";
 
 impl Looks {
-    /// What axe finds in the dark theme, where only the contrast can be another: in looks not seen before.
-    async fn in_the_dark(&mut self, reader: &Reader, selector: &str) -> Vec<String> {
+    /// What axe finds within a selector; of the contrast in both themes, in looks not seen before.
+    pub async fn violations(&mut self, reader: &Reader, selector: &str) -> Vec<String> {
+        let mut found = violations(reader, &json!(selector).to_string(), BUT_CONTRAST).await;
+        found.extend(self.contrast(reader, selector).await);
         choose_theme(reader, "dark").await;
-        let words = vec![json!(self.0), json!(selector)];
-        let looks = reader.see_with(UNSEEN, words).await;
-        let looks: Vec<String> = serde_json::from_value(looks).expect("looks are texts");
-        let found = if looks.is_empty() {
-            Vec::new()
-        } else {
-            violations(reader, "{ include: window.unseen }", CONTRAST).await
-        };
-        self.0.extend(looks);
+        let dark = self.contrast(reader, selector).await;
+        found.extend(dark.iter().map(|words| format!("dark: {words}")));
         choose_theme(reader, "light").await;
         found
     }
-}
 
-/// What axe finds on the page that is open, and in the dark theme too.
-pub async fn on_this_page(reader: &Reader, looks: &mut Looks) -> Vec<String> {
-    let mut found = violations(reader, "'html'", ALL).await;
-    found.extend(looks.in_the_dark(reader, "body").await);
-    found
+    async fn contrast(&mut self, reader: &Reader, selector: &str) -> Vec<String> {
+        let words = vec![json!(self.0), json!(selector)];
+        let looks = reader.see_with(UNSEEN, words).await;
+        let looks: Vec<String> = serde_json::from_value(looks).expect("looks are texts");
+        if looks.is_empty() {
+            return Vec::new();
+        }
+        self.0.extend(looks);
+        violations(reader, "{ include: window.unseen }", CONTRAST).await
+    }
 }
 
 #[test]
@@ -144,27 +147,32 @@ fn axe_finds_nothing_on_a_phone() {
 #[test]
 fn axe_finds_nothing_in_a_lab_that_has_been_played_and_unfolded() {
     visit().read(|reader| async move {
-        // So high that nothing unfolded is half hidden at the edge of what scrolls.
-        reader.set_size(1280, 7000).await;
         let mut looks = Looks::default();
         for lab in LABS.iter().map(|lab| lab.id) {
             reader.open(&lab::page(lab)).await;
             let root = format!("#lab-{lab}");
-            for _ in 0..5 {
-                reader.click(&format!("{root} [data-do='step']")).await;
-            }
+            let step = "document.querySelector('[data-do=step]').click();";
+            reader.run(&step.repeat(5)).await;
             reader.unfold_all(&root).await;
-            let which = format!("{lab}, a few steps on and unfolded");
-            expect_none(&reader, &which, &root, ALL).await;
-            // Of what changes with the picture only that is looked at again.
+            // So high that nothing unfolded is half hidden at the edge of what scrolls.
+            reader.set_size(1280, 7000).await;
+            reader.until_drawn().await;
+            let found = looks.violations(&reader, &root).await;
+            assert!(found.is_empty(), "{lab}, unfolded: {found:#?}");
+            // Of what changes with the picture only that is looked at again. axe goes through all of the page
+            // whatever it is asked about, so the rest is taken out of it.
+            let rest = "document.querySelectorAll('.site-header, .site-footer, .lab-side, .lab-parameters')";
+            reader
+                .run(&format!("{rest}.forEach(part => part.replaceChildren())"))
+                .await;
+            reader.set_size(1280, 2000).await;
+            reader.until_drawn().await;
             let place = format!("{root} .lab-picture:not([hidden])");
-            for picture in lab::pictures(&reader, lab).await {
-                lab::look_at(&reader, lab, &picture).await;
+            for picture in lab::pictures(&reader, lab).await.iter().skip(1) {
+                lab::look_at(&reader, lab, picture).await;
                 reader.until_drawn().await;
-                let which = format!("{picture} of {lab}");
-                expect_none(&reader, &which, &place, ALL).await;
-                let dark = looks.in_the_dark(&reader, &place).await;
-                assert!(dark.is_empty(), "{which}, dark: {dark:#?}");
+                let found = looks.violations(&reader, &place).await;
+                assert!(found.is_empty(), "{picture} of {lab}: {found:#?}");
             }
         }
     });

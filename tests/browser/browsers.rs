@@ -101,11 +101,24 @@ fn start_chromium(wishes: Wishes) -> Value {
         arguments.push("--blink-settings=scriptEnabled=false");
     }
     let network = if wishes.network { "ALL" } else { "OFF" };
+    let mut options = json!({ "args": arguments });
+    // Who keeps the book needs a whole browser: the shell does not look for a new edition as that does.
+    if let Some(shell) = headless_shell().filter(|_| !wishes.alone) {
+        options["binary"] = json!(shell);
+    }
     json!({
         "browserName": "chrome",
         "goog:loggingPrefs": { "browser": "ALL", "performance": network },
-        "goog:chromeOptions": { "args": arguments },
+        "goog:chromeOptions": options,
     })
+}
+
+/// Chromium without tabs and address field, where the system has it: to draw these is much of what a test costs.
+fn headless_shell() -> Option<PathBuf> {
+    let path = std::env::var_os("PATH")?;
+    let mut found =
+        std::env::split_paths(&path).map(|folder| folder.join("chromium-headless-shell"));
+    found.find(|file| file.is_file())
 }
 
 /// A browser with WebKit.

@@ -45,27 +45,6 @@ async fn expect_same(lab: &Lab, run: &Run, what: &str) {
 }
 
 #[test]
-fn every_scenario_goes_in_the_browser_as_it_goes_on_the_host() {
-    visit().read(|reader| async move {
-        let lab = Lab::open(reader).await;
-        for scenario in labs::lab(NAME).unwrap().scenarios.iter().rev() {
-            lab.choose(scenario.id).await;
-            lab.until(
-                "it is open",
-                &format!(
-                    "lab.querySelector('[data-set=scenario]').value === '{}'",
-                    scenario.id
-                ),
-            )
-            .await;
-            lab.press("end").await;
-            let run = Run::scenario(labs::lab(NAME).unwrap(), scenario.id).unwrap();
-            expect_same(&lab, &run, scenario.id).await;
-        }
-    });
-}
-
-#[test]
 fn runs_with_random_delays_go_in_the_browser_as_they_go_on_the_host() {
     visit().read(|reader| async move {
         for seed in [0, 7, 4711, u64::MAX] {
@@ -92,9 +71,11 @@ const LISTED_SENTENCES: &str =
 fn every_scenario_of_every_lab_goes_in_the_browser_as_it_goes_on_the_host() {
     visit().read(|reader| async move {
         for lab in labs::LABS {
+            reader.open(&lab::page(lab.id)).await;
             for scenario in lab.scenarios {
                 let link = format!("scenario={};at=end", scenario.id);
-                lab::open_run(&reader, lab.id, &link).await;
+                let address = format!("location.hash = 'run={};{link}'", lab.id);
+                reader.run(&address).await;
                 let about = |expression: &str| {
                     format!(
                         "(lab => {expression})(document.querySelector('#lab-{}'))",
@@ -122,6 +103,9 @@ fn every_scenario_of_every_lab_goes_in_the_browser_as_it_goes_on_the_host() {
                     .await;
                 let found = reader.texts(&about(LISTED_SENTENCES)).await;
                 assert_eq!(found, wanted, "{link} of {}", lab.id);
+                let end = reader.text(&about("lab.querySelector('.scrub').max")).await;
+                let on_the_host = (lab.engine.end)(&run).0.to_string();
+                assert_eq!(end, on_the_host, "the end of {link} of {}", lab.id);
             }
         }
     });

@@ -54,8 +54,10 @@ async fn until_offered(reader: &Reader) {
         .await;
 }
 
-fn reads_without_network(path: &'static str) {
-    let mut host = Host::at(path);
+/// Below a path, which asks more than the root; all other stories here are at the root.
+#[test]
+fn after_one_visit_the_whole_book_can_be_read_without_network() {
+    let mut host = Host::at("/a/b");
     visit_to(&host).read(|reader| async move {
         reader.open("/about/").await;
         until_kept(&reader).await;
@@ -116,16 +118,6 @@ fn reads_without_network(path: &'static str) {
 }
 
 #[test]
-fn after_one_visit_the_whole_book_can_be_read_without_network() {
-    reads_without_network("/");
-}
-
-#[test]
-fn below_a_path_it_can_be_read_without_network_as_well() {
-    reads_without_network("/a/b");
-}
-
-#[test]
 fn every_file_of_the_site_is_kept() {
     let mut host = Host::at("/");
     visit_to(&host).read(|reader| async move {
@@ -160,6 +152,11 @@ fn a_new_edition_is_taken_when_the_reader_agrees_and_not_before() {
         reader.reload().await;
         until_offered(&reader).await;
         expect_edition(&reader, OLD).await;
+        // The reader may put it off.
+        reader.click("[data-do=later]").await;
+        let gone = format!("!document.querySelector('{BAR}')");
+        reader.until("the bar is gone", &gone).await;
+        expect_edition(&reader, OLD).await;
         // Loading a page is no agreement.
         reader.open("/about/").await;
         until_offered(&reader).await;
@@ -179,27 +176,6 @@ fn a_new_edition_is_taken_when_the_reader_agrees_and_not_before() {
                 &format!("!document.querySelector('{BAR}')"),
             )
             .await;
-    });
-}
-
-#[test]
-fn a_reader_may_put_it_off() {
-    let host = Host::at("/");
-    visit_to(&host).read(|reader| async move {
-        reader.open("/").await;
-        until_kept(&reader).await;
-        host.change(PAGE, OLD, NEW);
-        host.publish();
-        reader.reload().await;
-        until_offered(&reader).await;
-        reader.click("[data-do=later]").await;
-        reader
-            .until(
-                "the bar is gone",
-                &format!("!document.querySelector('{BAR}')"),
-            )
-            .await;
-        expect_edition(&reader, OLD).await;
     });
 }
 

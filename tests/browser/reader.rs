@@ -177,6 +177,11 @@ impl Visit {
             program: self.program,
         };
         if self.engine == Engine::Chromium {
+            // Otherwise a window without a screen has it only now and then.
+            let focus = json!({ "enabled": true });
+            reader
+                .devtools("Emulation.setFocusEmulationEnabled", focus)
+                .await;
             let keep_nothing = (!self.keeps_the_book).then_some(KEEP_NOTHING);
             for source in keep_nothing.into_iter().chain(self.before) {
                 let wish = json!({ "source": source });

@@ -7,7 +7,7 @@ use serde_json::json;
 
 use crate::accessible::Looks;
 use crate::reader::{Reader, visit};
-use crate::{accessible, figures, lab, pointer, print, site};
+use crate::{figures, lab, pointer, print, site};
 
 /// What is looked for on every page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -215,7 +215,7 @@ impl Walker<'_> {
         self.reader.run(to_the_end).await;
         self.reader.until_drawn().await;
         self.look((Sight::Refused, "refused")).await;
-        let found = accessible::on_this_page(self.reader, &mut self.looks).await;
+        let found = self.looks.violations(self.reader, "html").await;
         self.note(Sight::Axe, found);
         self.reader.set_width(1440).await;
         self.reader.until_drawn().await;

@@ -8,7 +8,8 @@ use crate::program::{call, file, json, printed};
 #[test]
 fn a_trace_is_the_engines_own() {
     for lab in LABS {
-        for scenario in lab.scenarios {
+        // The last: it is not what the command takes where none is named.
+        if let Some(scenario) = lab.scenarios.last() {
             let run = Run::scenario(lab, scenario.id).unwrap();
             for format in Format::ALL {
                 let arguments = [

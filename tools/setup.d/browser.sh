@@ -6,6 +6,8 @@ need_browser() {
   if have apt-get; then
     step "Chromium and ChromeDriver: installing the browser that the tests drive (1 min)"
     apt_install chromium chromium-driver || true
+    # The tests take less time with it, and do without it.
+    apt_install chromium-headless-shell || true
   fi
   chromium_ready || die "Chromium and ChromeDriver could not be installed; try: apt-get install chromium chromium-driver"
 }
