@@ -134,9 +134,11 @@ impl Lab {
         self.reader.text(&Self::about(expression)).await
     }
 
-    /// Waits until something is true of the element `lab`.
+    /// Waits until something is true of the element `lab`, and all of that has been taken over: until then some of
+    /// its parts may show the run of a link, and others not yet.
     pub async fn until(&self, what: &str, expression: &str) {
-        self.reader.until(what, &Self::about(expression)).await;
+        let ready = format!("lab.closest('.lab-place[data-ready]') && ({expression})");
+        self.reader.until(what, &Self::about(&ready)).await;
     }
 
     /// Asserts that something is true of the element `lab`.

@@ -357,12 +357,8 @@ fn a_run_that_was_opened_by_a_link_is_there_after_another_page() {
             )
             .await;
         lab.reader.back().await;
-        lab.reader
-            .until(
-                "the lab is back",
-                "document.querySelector('#lab-clock-skew [data-set=scenario]')?.value === ''",
-            )
-            .await;
+        let own = "lab.querySelector('[data-set=scenario]').value === ''";
+        lab.until("the lab is back", own).await;
         assert_same(&opened, &lab.everything().await, "after the way back");
     });
 }
