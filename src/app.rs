@@ -89,7 +89,7 @@ pub fn App(
 /// nothing: the text stays readable. Where somebody else has changed the page meanwhile, it is
 /// fetched once more.
 ///
-/// To start the program, to read the page's data and to attach are a task each: together they are a long one.
+/// To start the program and to read the page's data are a task each, and attaching is several.
 #[cfg(feature = "hydrate")]
 pub async fn hydrate() {
     use crate::kit::take_over::next_task;

@@ -102,7 +102,7 @@ fn start_chromium(wishes: Wishes) -> Value {
     }
     let network = if wishes.network { "ALL" } else { "OFF" };
     let mut options = json!({ "args": arguments });
-    // Who keeps the book needs a whole browser: the shell does not look for a new edition as that does.
+    // Who keeps the book gets a whole browser: in the shell, stories of new editions have failed.
     if let Some(shell) = headless_shell().filter(|_| !wishes.alone) {
         options["binary"] = json!(shell);
     }

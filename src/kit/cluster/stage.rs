@@ -1,7 +1,6 @@
 //! Nodes, and messages travelling between them, at the moment of the cursor.
 //!
-//! While a run plays, the messages glide. All else is
-//! drawn from the scene, which changes with events only.
+//! While a run plays, the messages glide. All else is drawn from the scene, which changes with events only.
 
 use leptos::prelude::*;
 
