@@ -23,6 +23,7 @@ pub struct Picture {
     draw: Arc<dyn Fn() -> AnyView + Send + Sync>,
     says: Option<Signal<String>>,
     has_nodes: bool,
+    stays: bool,
     signs: Option<fn() -> AnyView>,
     beside: Option<&'static str>,
 }
@@ -41,6 +42,7 @@ impl Picture {
             draw,
             says: None,
             has_nodes: false,
+            stays: true,
             signs: None,
             beside: None,
         }
@@ -51,6 +53,16 @@ impl Picture {
     pub fn with_nodes(self) -> Self {
         Self {
             has_nodes: true,
+            ..self
+        }
+    }
+
+    /// Says that it holds nothing that the reader has made. Then it goes when another is chosen, and costs nothing
+    /// while that one plays; it comes back as it is at first.
+    #[must_use]
+    pub fn only_while_shown(self) -> Self {
+        Self {
+            stays: false,
             ..self
         }
     }
@@ -166,10 +178,10 @@ pub fn Pictures(
         view! { <div class="lab-pictures needs-program" node_ref=row role="group" aria-label="Picture">{names.collect_view()}</div> }
     });
     let frames = pictures.iter().cloned().map(|picture| {
-        let id = picture.id;
+        let (id, stays) = (picture.id, picture.stays);
         let is_chosen = Memo::new(move |_| chosen.get() == id || partner.get() == Some(id));
-        // Once drawn it stays: it may hold what the reader has begun in it.
-        let is_drawn = Memo::new(move |before| before == Some(&true) || is_chosen.get());
+        // Once drawn most stay: they may hold what the reader has begun in them.
+        let is_drawn = Memo::new(move |before| (stays && before == Some(&true)) || is_chosen.get());
         view! {
             <div class="lab-picture" data-picture=id hidden=move || !is_chosen.get()>
                 <Later>{move || is_drawn.get().then(|| picture.draw())}</Later>

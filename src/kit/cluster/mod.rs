@@ -6,6 +6,7 @@
 
 mod dial;
 mod height;
+mod node;
 mod place;
 mod record;
 mod stage;
@@ -64,7 +65,8 @@ pub fn pictures<P: Protocol>(player: Player<Cluster<P>>) -> [Picture; 2] {
     [
         Picture::new("nodes", "Nodes", move || stage(player))
             .with_nodes()
-            .explained(signs),
+            .explained(signs)
+            .only_while_shown(),
         Picture::new("whole-run", "The whole run", move || diagram(player)),
     ]
 }

@@ -1,6 +1,6 @@
 //! A cluster's whole run as a space-time diagram.
 
-use super::stage::colour;
+use super::node::colour;
 use super::words::short;
 use crate::kit::space_time::{Arrow, Band, Diagram, Lane, Mark, Span, SpanKind};
 use crate::sim::Micros;

@@ -4,23 +4,22 @@
 
 use leptos::prelude::*;
 
-use super::dial::{self, NodeDial};
 use super::height::Height;
-use super::place::{self, Cut, Plan, Spot, Square};
+use super::node::{NodeFigure, NodeWords, colour};
+use super::place::{self, Cut, Plan, Point, Spot};
 use super::words;
 use crate::kit::deck::Deck;
 use crate::kit::figure::Figure;
 use crate::kit::glide::{glide, shift};
-use crate::kit::hatch::hatch;
 use crate::kit::measure::width_of;
 use crate::kit::shared::Shared;
-use crate::sim::protocol::{Loss, MessageView, NodeId, NodeView, Scene, Status};
+use crate::sim::protocol::{Loss, MessageView, NodeId, NodeView, Scene};
 use crate::sim::{Micros, On};
 
-/// Nodes have so many colours.
-const COLOURS: u16 = 6;
 /// So many messages are listed below the picture.
 const LISTED: usize = 12;
+/// The name of a lost message needs so much room around its cross, in pixels.
+const ROOM_FOR_A_NAME: f64 = 64.0;
 
 /// What the picture shows, as it changes.
 #[derive(Clone, Copy, Debug)]
@@ -33,11 +32,6 @@ pub struct Film {
     pub restarts: Memo<Shared<Vec<(NodeId, Micros)>>>,
     /// The messages lost last.
     pub losses: Memo<Shared<Vec<Loss>>>,
-}
-
-/// Which of the nodes' colours a node has, from 1.
-pub fn colour(node: NodeId) -> u16 {
-    node.saturating_sub(1) % COLOURS + 1
 }
 
 /// The picture, and below it what is on its way, as a list. A figure in the text has only the picture,
@@ -74,13 +68,18 @@ pub fn Stage(
                 >
                     <path class="way" d=move || film.links.with(|links| plan.with(|plan| ways(plan, links))) />
                     <g>{move || cuts.with(|cuts| cuts.iter().map(cut_view).collect_view())}</g>
+                    <Losses deck film plan />
+                    <g aria-hidden="true">
+                        <For each=nodes key=|node| *node let:node>
+                            <NodeWords film plan node />
+                        </For>
+                    </g>
                     <For each=move || scene.with(|scene| scene.messages.clone()) key=message_key let:message>
                         <MessageFigure deck film plan message />
                     </For>
                     <For each=nodes key=|node| *node let:node>
                         <NodeFigure deck film plan node />
                     </For>
-                    <Losses deck film plan />
                 </svg>
             </div>
             <p class="stage-parted">{move || parted.get()}</p>
@@ -151,143 +150,6 @@ fn cut_view(cut: &Cut) -> impl IntoView + use<> {
             y2=format!("{:.1}", to.y)
         />
         {arrow}
-    }
-}
-
-#[component]
-fn NodeFigure(deck: Deck, film: Film, plan: Memo<Plan>, node: NodeId) -> impl IntoView {
-    let view = Memo::new(move |_| film.scene.with(|scene| node_view(scene, node)));
-    let square = Memo::new(move |_| plan.with(|plan| plan.square(node)));
-    let is_fresh = Memo::new(move |_| {
-        let (at, moment) = (deck.at(), deck.half_a_second());
-        let restarted = |(who, when): &(NodeId, Micros)| {
-            *who == node && *when <= at && at.minus(*when) < moment
-        };
-        film.restarts
-            .with(|restarts| restarts.iter().any(restarted))
-    });
-    let is_touched = Memo::new(move |_| film.scene.with(|scene| scene.touched == Some(node)));
-    let on = On::Node(node);
-    let class = move || {
-        view.with(|view| {
-            node_class(
-                view,
-                is_touched.get(),
-                is_fresh.get(),
-                deck.picked.get() == on,
-            )
-        })
-    };
-    let most = move || square.with(|square| square.letters);
-    let text =
-        move |line: fn(&NodeView) -> String| view.with(|view| words::short(&line(view), most()));
-    let standing = Memo::new(move |_| film.scene.with(|scene| dial::of(scene, node).standing));
-    let role = move || {
-        let role = view.with(|view| view.role).or_else(|| standing.get());
-        words::short(role.unwrap_or_default(), most())
-    };
-    let place = move || {
-        let middle = square.get().middle;
-        format!("translate({:.1} {:.1})", middle.x, middle.y)
-    };
-    let below = move || square.get().half_height;
-    view! {
-        <g
-            class=class
-            transform=place
-            tabindex="0"
-            role="button"
-            data-node=node
-            aria-label=move || view.with(words::node)
-            aria-pressed=move || (deck.picked.get() == on).to_string()
-            on:click=move |_| deck.pick(on)
-            on:keydown=move |event| deck.pick_by_key(on, &event)
-        >
-            {move || boxes(square.get())}
-            <NodeDial deck scene=film.scene square node />
-            <text class="node-name" text-anchor="middle" y="5">{move || view.with(|view| view.name.clone())}</text>
-            <text class="node-role" text-anchor="middle" y=move || -below() - 9.0>
-                {role}
-            </text>
-            <text class="node-state" text-anchor="middle" y=move || below() + 19.0>
-                {move || text(|view| view.state.clone())}
-            </text>
-            <text class="node-clock" text-anchor="middle" y=move || below() + 35.0>
-                {move || text(last_line)}
-            </text>
-        </g>
-    }
-}
-
-fn node_view(scene: &Scene, node: NodeId) -> NodeView {
-    let index = usize::from(node).saturating_sub(1);
-    scene.nodes.get(index).cloned().unwrap_or(NodeView {
-        node,
-        name: String::new(),
-        state: String::new(),
-        role: None,
-        status: Status::Up,
-        clock: None,
-        waiting: 0,
-    })
-}
-
-fn node_class(view: &NodeView, touched: bool, fresh: bool, picked: bool) -> String {
-    let mut class = format!("node lane-{}", colour(view.node));
-    let marks = [
-        (view.status == Status::Paused, " is-paused"),
-        (view.status == Status::Crashed, " is-down"),
-        (view.role.is_some(), " is-leading"),
-        (touched, " is-touched"),
-        (fresh, " is-fresh"),
-        (picked, " is-picked"),
-    ];
-    for (_, name) in marks.iter().filter(|(is_so, _)| *is_so) {
-        class.push_str(name);
-    }
-    class
-}
-
-/// What waits for the node, and its clock.
-fn last_line(view: &NodeView) -> String {
-    let waiting = (view.waiting > 0).then(|| format!("{} waiting", view.waiting));
-    let parts: Vec<String> = waiting.into_iter().chain(view.clock.clone()).collect();
-    parts.join(" · ")
-}
-
-/// A node's square with all that may be drawn on it; the style shows what applies.
-fn boxes(square: Square) -> impl IntoView {
-    let (w, h) = (square.half_width, square.half_height);
-    let rect = move |class: &'static str, grow: f64| {
-        // A node that is about to go has no place, and no size.
-        let length = |half: f64| format!("{:.1}", (2.0 * (half + grow)).max(0.0));
-        view! {
-            <rect
-                class=class
-                x=format!("{:.1}", -w - grow)
-                y=format!("{:.1}", -h - grow)
-                width=length(w)
-                height=length(h)
-                rx=format!("{:.1}", 8.0 + grow)
-            />
-        }
-    };
-    let cross = format!(
-        "M{0:.1} {1:.1}L{2:.1} {3:.1}M{0:.1} {3:.1}L{2:.1} {1:.1}",
-        -w, -h, w, h
-    );
-    let pause = format!("translate({w:.1} {:.1})", -h);
-    view! {
-        {rect("node-touch", 8.0)}
-        {rect("node-fresh", 5.0)}
-        {rect("node-box", 0.0)}
-        {rect("node-double", -4.0)}
-        <path class="node-hatch" d=hatch(2.0 * w, 2.0 * h) transform=format!("translate({:.1} {:.1})", -w, -h) />
-        <path class="node-cross" d=cross />
-        <g class="node-pause" transform=pause>
-            <circle r="10" />
-            <path d="M-3 -4V4M3 -4V4" />
-        </g>
     }
 }
 
@@ -413,32 +275,40 @@ fn Losses(deck: Deck, film: Film, plan: Memo<Plan>) -> impl IntoView {
             recent.cloned().collect::<Vec<Loss>>()
         })
     });
-    let crosses = move || {
-        shown.with(|losses| {
-            plan.with(|plan| {
-                let cross = |loss: &Loss| {
-                    let message = &loss.message;
-                    let share = place::share(message, loss.at);
-                    let spot = plan.spot(message.from, message.to, share, 0);
-                    let text = words::short(&letter_text(message), letters(plan.width));
-                    view! {
-                        <g class=letter_class(message) transform=moved(spot)>
-                            <path class="lost" d="M-7 -7L7 7M-7 7L7 -7" />
-                            <text class="lost-text" text-anchor="middle" y="22">{text}</text>
-                        </g>
-                    }
-                };
-                losses.iter().map(cross).collect_view()
-            })
-        })
-    };
+    let crosses = move || shown.with(|losses| plan.with(|plan| crosses(losses, plan)));
     view! { <g aria-hidden="true">{crosses}</g> }
+}
+
+/// A cross has its message's name where that can be read: not at a node, and not beside another name.
+fn crosses(losses: &[Loss], plan: &Plan) -> impl IntoView + use<> {
+    let mut taken: Vec<Point> = plan.squares.iter().map(|square| square.middle).collect();
+    let cross = |loss: &Loss| {
+        let message = &loss.message;
+        let spot = plan.spot(message.from, message.to, place::share(message, loss.at), 0);
+        let is_far = |other: &Point| other.distance(spot.at) >= ROOM_FOR_A_NAME;
+        let name = taken.iter().all(is_far).then(|| {
+            taken.push(spot.at);
+            let text = words::short(&letter_text(message), letters(plan.width));
+            view! { <text class="lost-text" text-anchor="middle" y="22">{text}</text> }
+        });
+        view! {
+            <g class=letter_class(message) transform=moved(spot)>
+                <path class="lost" d="M-7 -7L7 7M-7 7L7 -7" />
+                {name}
+            </g>
+        }
+    };
+    losses.iter().map(cross).collect_view()
 }
 
 /// The messages on their way, in words.
 #[component]
 fn OnTheirWay(deck: Deck, scene: Memo<Shared<Scene>>) -> impl IntoView {
     let listed = move || {
+        // Nobody reads a list that is another one with every beat.
+        if deck.playing.get() {
+            return Vec::new();
+        }
         scene.with(|scene| {
             let messages = scene.messages.iter().take(LISTED);
             messages.cloned().collect::<Vec<_>>()
@@ -447,10 +317,14 @@ fn OnTheirWay(deck: Deck, scene: Memo<Shared<Scene>>) -> impl IntoView {
     let count = Memo::new(move |_| scene.with(|scene| scene.messages.len()));
     let more = move || {
         let more = count.get().saturating_sub(LISTED);
-        (more > 0).then(|| view! { <li class="muted">{format!("and {more} more")}</li> })
+        (more > 0 && !deck.playing.get())
+            .then(|| view! { <li class="muted">{format!("and {more} more")}</li> })
     };
     let title = move || match count.get() {
         0 => "Nothing is on its way.".to_owned(),
+        count if deck.playing.get() => {
+            format!("Messages on their way: {count}. Pause to read them.")
+        }
         1 => "On its way, 1 message:".to_owned(),
         count => format!("On their way, {count} messages:"),
     };
@@ -471,8 +345,7 @@ fn OnTheirWay(deck: Deck, scene: Memo<Shared<Scene>>) -> impl IntoView {
 fn Line(deck: Deck, scene: Memo<Shared<Scene>>, message: MessageView) -> impl IntoView {
     let on = On::Message(message.id);
     let told = move || {
-        // While the run plays, a countdown would change with every beat.
-        let now = (!deck.playing.get()).then(|| deck.at());
+        let now = deck.at();
         scene.with(|scene| {
             let found = scene.messages.iter().find(|found| found.id == message.id);
             words::message(&scene.nodes, found.unwrap_or(&message), now)
@@ -488,39 +361,5 @@ fn Line(deck: Deck, scene: Memo<Shared<Scene>>, message: MessageView) -> impl In
                 {told}
             </button>
         </li>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_node_keeps_its_colour_and_the_colours_come_around() {
-        let colours: Vec<u16> = (1..=8).map(colour).collect();
-        assert_eq!(colours, [1, 2, 3, 4, 5, 6, 1, 2]);
-    }
-
-    #[test]
-    fn what_is_the_matter_with_a_node_is_in_its_class() {
-        let view = NodeView {
-            status: Status::Crashed,
-            role: Some("leader"),
-            ..node_view(
-                &Scene {
-                    layout: crate::sim::protocol::Layout::Circle,
-                    nodes: Vec::new(),
-                    dials: Vec::new(),
-                    messages: Vec::new(),
-                    cuts: Vec::new(),
-                    touched: None,
-                },
-                2,
-            )
-        };
-        assert_eq!(
-            node_class(&view, true, false, false),
-            "node lane-2 is-down is-leading is-touched"
-        );
     }
 }

@@ -13,20 +13,17 @@ pub fn name(nodes: &[NodeView], node: NodeId) -> String {
     found.map_or_else(|| format!("n{node}"), |view| view.name.clone())
 }
 
-/// A message on its way: `m7 write x = 7 from n1 to n3, arrives at 34 ms`. `now`, where it is
-/// given, adds how long that still takes.
-pub fn message(nodes: &[NodeView], message: &MessageView, now: Option<Micros>) -> String {
+/// A message on its way: `m7 write x = 7 from n1 to n3, arrives at 34 ms (in 4 ms)`.
+pub fn message(nodes: &[NodeView], message: &MessageView, now: Micros) -> String {
     let attempt = match message.label.attempt {
         0 | 1 => String::new(),
         attempt => format!(", attempt {attempt}"),
     };
     let copy = if message.copy { " (a copy)" } else { "" };
     let ends = if message.lost { "is lost" } else { "arrives" };
-    let rest = now.map_or_else(String::new, |now| {
-        format!(" (in {})", span(message.arrives.minus(now).signed()))
-    });
+    let rest = span(message.arrives.minus(now).signed());
     format!(
-        "m{} {}{attempt}{copy} from {} to {}, {ends} at {}{rest}",
+        "m{} {}{attempt}{copy} from {} to {}, {ends} at {} (in {rest})",
         message.id,
         message.label.text,
         name(nodes, message.from),
@@ -93,6 +90,15 @@ pub fn sides(count: usize, cuts: &[(NodeId, NodeId)]) -> Option<Sides> {
     })
 }
 
+/// Of so many nodes those to which no message passes, and from which none does. Of two, neither is the one.
+pub fn alone(count: usize, cuts: &[(NodeId, NodeId)]) -> Vec<NodeId> {
+    let is_alone = |node: &NodeId| {
+        let its = cuts.iter().filter(|(from, to)| from == node || to == node);
+        count > 2 && its.count() == 2 * (count - 1)
+    };
+    (1..).take(count).filter(is_alone).collect()
+}
+
 /// Where no message passes, one sentence; nothing where all pass.
 pub fn cuts(nodes: &[NodeView], cuts: &[(NodeId, NodeId)]) -> Option<String> {
     if cuts.is_empty() {
@@ -121,14 +127,7 @@ fn many_cuts(nodes: &[NodeView], cuts: &[(NodeId, NodeId)]) -> String {
     if cuts.len() == count * count.saturating_sub(1) {
         return "No message passes: all links are cut.".to_owned();
     }
-    let is_off = |node: NodeId| {
-        let its = cuts
-            .iter()
-            .filter(|(from, to)| [*from, *to].contains(&node));
-        its.count() == 2 * count.saturating_sub(1)
-    };
-    let off: Vec<NodeId> = nodes.iter().map(|view| view.node).collect();
-    let off: Vec<NodeId> = off.into_iter().filter(|node| is_off(*node)).collect();
+    let off = alone(count, cuts);
     let others = cuts
         .iter()
         .filter(|(from, to)| !off.contains(from) && !off.contains(to));
@@ -192,8 +191,7 @@ mod tests {
             lost: false,
         };
         let told = "m7 write x = 7, attempt 2 (a copy) from n1 to n3, arrives at 34 ms";
-        assert_eq!(message(&nodes(), &view, None), told);
-        let now = Some(Micros(30_000));
+        let now = Micros(30_000);
         assert_eq!(message(&nodes(), &view, now), format!("{told} (in 4 ms)"));
     }
 

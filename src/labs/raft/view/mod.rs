@@ -22,6 +22,7 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
     })
     .with_nodes()
     .explained(signs)
+    .only_while_shown()
     .beside("nodes");
     let [nodes, whole_run] = cluster::pictures(player);
     let nodes = nodes.explained(node_signs);
@@ -33,6 +34,7 @@ fn node_signs() -> AnyView {
     view! {
         {cluster::signs()}
         <ul>
+            <li><b>"+6"</b>" Entry 6, for a follower’s log. "<b>"ok 6"</b>": it has all up to 6. "<b>"no: 6"</b>": its log does not fit there. "<b>"♥"</b>" A heartbeat."</li>
             <li><svg class="sign" viewBox="0 0 16 16" aria-hidden="true"><rect class="node-timer" x="2" y="2" width="12" height="12" rx="3" /></svg>" The line around a server: how long it still waits for a leader."</li>
             <li><b>"●"</b>" In a candidate: a vote for it, "<b>"○"</b>" one that it has not heard of, "<b class="sign-lost">"✕"</b>" one against it. They stand in the order S1, S2, S3."</li>
         </ul>
