@@ -20,18 +20,25 @@ pub struct Offer {
     pub on: On,
     /// What the button says.
     pub label: &'static str,
+    /// Whether something comes of it; if not, it only keeps its place in the row.
+    pub is_possible: bool,
 }
 
 impl PartialEq for Offer {
     fn eq(&self, other: &Self) -> bool {
-        (self.kind.id, self.on) == (other.kind.id, other.on)
+        (self.kind.id, self.on, self.is_possible) == (other.kind.id, other.on, other.is_possible)
     }
 }
 
 impl Offer {
     const fn new(kind: &'static ActionKind, on: On) -> Self {
         let label = kind.label;
-        Self { kind, on, label }
+        Self {
+            kind,
+            on,
+            label,
+            is_possible: true,
+        }
     }
 
     const fn action(&self) -> Action {
@@ -82,6 +89,22 @@ fn offers(
     }
 }
 
+/// The offers of now, with those of the lab's own actions that were offered before in their places: otherwise
+/// the button that was just pressed would go, and the next one slide under the finger.
+pub fn in_place(lab: &'static Lab, before: &[Offer], now: Vec<Offer>) -> Vec<Offer> {
+    let find = |offers: &[Offer], id| offers.iter().find(|offer| offer.kind.id == id).copied();
+    let is_own = |offer: &Offer| own(lab).any(|kind| kind.id == offer.kind.id);
+    let kept = own(lab).filter_map(|kind| {
+        let gone = find(before, kind.id).map(|offer| Offer {
+            is_possible: false,
+            ..offer
+        });
+        find(&now, kind.id).or(gone)
+    });
+    let faults = now.iter().copied().filter(|offer| !is_own(offer));
+    faults.chain(kept).collect()
+}
+
 /// To cut a node off, and to let messages pass again between it and the others.
 fn ways(lab: &'static Lab, node: u16) -> Vec<Offer> {
     let side = node
@@ -89,8 +112,10 @@ fn ways(lab: &'static Lab, node: u16) -> Vec<Offer> {
         .and_then(|place| 1_u64.checked_shl(u32::from(place)));
     let to_it = |(id, label)| {
         let (kind, side) = lab.action(id).zip(side)?;
-        let on = On::Nodes(side);
-        Some(Offer { kind, on, label })
+        Some(Offer {
+            label,
+            ..Offer::new(kind, On::Nodes(side))
+        })
     };
     let both = [("partition", "Cut off"), ("rejoin", "Reconnect")];
     both.into_iter().filter_map(to_it).collect()
@@ -187,6 +212,25 @@ mod tests {
         };
         assert_eq!(of(3), ["restart", "partition"]);
         assert_eq!(of(4), ["crash", "pause", "partition", "timeout"]);
+    }
+
+    #[test]
+    fn an_action_that_is_no_longer_possible_keeps_its_place_and_a_fault_gives_it_up() {
+        let offer = |id| Offer::new(raft::LAB.action(id).unwrap(), On::Node(4));
+        let before = ["crash", "write", "timeout"].map(offer);
+        let row = in_place(
+            &raft::LAB,
+            &before,
+            vec![offer("restart"), offer("timeout")],
+        );
+        let row: Vec<_> = row
+            .iter()
+            .map(|one| (one.kind.id, one.is_possible))
+            .collect();
+        assert_eq!(
+            row,
+            [("restart", true), ("write", false), ("timeout", true)]
+        );
     }
 
     #[test]

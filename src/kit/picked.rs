@@ -6,7 +6,7 @@ use leptos::prelude::*;
 use super::actions::Actions;
 use super::browser;
 use super::deck::Deck;
-use super::offers::Offer;
+use super::offers::{Offer, in_place};
 use super::targets::Targets;
 use crate::sim::On;
 
@@ -39,10 +39,16 @@ pub fn Acts(
 ) -> impl IntoView {
     let at = deck.at_events();
     // With events, and not with every beat: the buttons stay the same under the reader's finger.
-    let offers = Memo::new(move |_| match deck.picked.get() {
-        On::World => Vec::new(),
-        _ => deck.offers(at()),
+    let row = Memo::new(move |before: Option<&(On, Vec<Offer>)>| {
+        let on = deck.picked.get();
+        let offers = match before {
+            _ if on == On::World => Vec::new(),
+            Some((same, before)) if *same == on => in_place(deck.lab, before, deck.offers(at())),
+            _ => deck.offers(at()),
+        };
+        (on, offers)
     });
+    let offers = Memo::new(move |_| row.get().1);
     let is_empty = Memo::new(move |_| offers.with(Vec::is_empty));
     let can_act = !deck.lab.actions.is_empty();
     can_act.then(|| {
@@ -55,7 +61,7 @@ pub fn Acts(
     })
 }
 
-/// What has just been done may be possible no more, and its button is gone: then the focus
+/// What has just been done may be possible no more, and a fault's button is gone: then the focus
 /// stays with what is picked.
 fn keep_focus() {
     let holder = document().active_element();
@@ -69,13 +75,21 @@ fn keep_focus() {
 fn Picked(deck: Deck, offers: Memo<Vec<Offer>>) -> impl IntoView {
     let name = move || deck.on_in_words(deck.picked.get());
     let buttons = move || {
-        let button = |Offer { kind, on, label }| {
+        let button = |Offer {
+                          kind,
+                          on,
+                          label,
+                          is_possible,
+                      }| {
             let act = move |_| {
-                deck.act(kind, on, 0);
-                request_animation_frame(keep_focus);
+                if is_possible {
+                    deck.act(kind, on, 0);
+                    request_animation_frame(keep_focus);
+                }
             };
+            // Not `disabled`, which would take the focus from it.
             view! {
-                <button type="button" data-picked=kind.id title=kind.help on:click=act>
+                <button type="button" data-picked=kind.id title=kind.help aria-disabled=(!is_possible).then_some("true") on:click=act>
                     {label}
                 </button>
             }

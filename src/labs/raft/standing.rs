@@ -11,38 +11,43 @@ use super::reach::{is_cut_off, waiting};
 use super::report::{is_up, leaders, servers};
 use super::roster::name;
 use super::server::{Role, Server};
+use super::sheet::patience;
 use super::survival;
-use super::vacancy::{Vacancy, rounded};
+use super::vacancy::{SOON, Vacancy, rounded};
 use super::words::these_are;
+use crate::sim::Micros;
 use crate::sim::protocol::{Cluster, NodeId};
 
-/// Who leads, what is safe, for how long nobody led, and who gets no answer.
+/// Who leads, and the one thing that matters most besides, since a phone has three lines for it: who gets no
+/// answer, else what became of the write that was under way, else what is safe.
 pub(super) fn standing(world: &Cluster<Raft>, vacancy: &Vacancy) -> String {
-    lead(world, vacancy) + &waiting(world)
+    let waiting = waiting(world);
+    lead(world, vacancy, !waiting.is_empty()) + &waiting
 }
 
-fn lead(world: &Cluster<Raft>, vacancy: &Vacancy) -> String {
+fn lead(world: &Cluster<Raft>, vacancy: &Vacancy, is_brief: bool) -> String {
     let mut leading: Vec<_> = leaders(world).collect();
     leading.sort_by_key(|(_, server)| server.term);
     match leading.as_slice() {
         [] => format!(
             "Nobody has led for {}{}.",
             rounded(vacancy.length),
-            candidate(world)
+            candidate(world, vacancy)
         ),
         [(node, server)] if is_cut_off(world, (*node, server)) => format!(
             "{} still leads term {}, but is cut off from the majority.",
             name(*node),
             server.term
         ),
-        [(node, server)] => format!(
-            "{}{} leads term {}: {}.{}",
-            survival::told(world, vacancy),
-            name(*node),
-            server.term,
-            committed(world, (*node, *server)),
-            vacancy.told(world)
-        ),
+        [(node, server)] => {
+            let leads = format!("{} leads term {}", name(*node), server.term);
+            let before = vacancy.told(world);
+            match survival::told(world, vacancy).as_str() {
+                _ if is_brief => format!("{leads}."),
+                "" => format!("{leads}: {}.{before}", committed(world, (*node, *server))),
+                write => format!("{write}{leads}.{before}"),
+            }
+        }
         [(old, former), .., (node, server)] => format!(
             "{} leads term {}, and {} still believes that it leads term {}.",
             name(*node),
@@ -54,13 +59,20 @@ fn lead(world: &Cluster<Raft>, vacancy: &Vacancy) -> String {
 }
 
 /// Who is about to be elected.
-fn candidate(world: &Cluster<Raft>) -> String {
+fn candidate(world: &Cluster<Raft>, vacancy: &Vacancy) -> String {
+    let now = vacancy.from.plus(vacancy.length);
     let standing = servers(world).filter_map(|(node, server)| match server.role {
         Role::Candidate(votes) if is_up(world, node) => Some((node, server, votes)),
         _ => None,
     });
     match standing.max_by_key(|(_, server, votes)| (server.term, votes.yes.count())) {
-        None => ", and nobody stands for election yet".to_owned(),
+        None => match next_timeout(world).map(|at| at.minus(now)) {
+            Some(left) if left > SOON && !vacancy.ends_soon => format!(
+                ", and the next timeout is {} away, unless a server is told to time out",
+                rounded(left)
+            ),
+            _ => ", and nobody stands for election yet".to_owned(),
+        },
         Some((node, server, votes)) => format!(
             ": {} stands in term {} and has {}",
             name(node),
@@ -68,6 +80,12 @@ fn candidate(world: &Cluster<Raft>) -> String {
             polls::votes_so_far(votes.yes, server.members)
         ),
     }
+}
+
+/// When the first election timer runs out.
+fn next_timeout(world: &Cluster<Raft>) -> Option<Micros> {
+    let timers = servers(world).filter_map(|(node, _)| patience(world, node));
+    timers.map(|(at, _)| at).min()
 }
 
 /// What the leader knows to be committed and, of what comes after that, the first thing to be told.

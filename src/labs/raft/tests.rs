@@ -294,6 +294,22 @@ fn the_outcome_says_who_leads_and_what_is_safe_or_lost() {
             "Nobody has led for 6 ms, and nobody stands for election yet.",
         ),
         (
+            "scenario=writes;jitter=0%;spread=0ms;do=10ms:timeout:n3,100ms:crash:n3;at=140ms",
+            "Nobody has led for 40 ms, and the next timeout is 1.92 s away, unless a server is told to time out.",
+        ),
+        (
+            "scenario=before-commit",
+            "Nobody has led for 10 ms, and nobody stands for election yet.",
+        ),
+        (
+            "scenario=crash;at=500ms",
+            "x = 5 is written: it survived the change of leader. S3 leads term 2. Before that nobody led for 178 ms; the vote took 21 ms.",
+        ),
+        (
+            "scenario=writes;do=10ms:timeout:n3,100ms:partition:n6,110ms:write:n6;at=115ms",
+            "S1 leads term 1. No answer to “write x = 1”: client 1 cannot reach S4.",
+        ),
+        (
             "scenario=election;at=170ms",
             "Nobody has led for 170 ms: S2 stands in term 1 and has 1 of the 3 votes that it needs.",
         ),

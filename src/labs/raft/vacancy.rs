@@ -8,6 +8,9 @@ use crate::sim::protocol::{Cluster, What};
 use crate::sim::{History, Micros};
 use crate::theory::time::span;
 
+/// What is further away than this is worth a word: it would look as if nothing were to come.
+pub(super) const SOON: Micros = Micros(500_000);
+
 /// A stretch of time in which no server that runs believed that it led.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Vacancy {
@@ -19,6 +22,8 @@ pub(super) struct Vacancy {
     pub election: Micros,
     /// Whether there had been a leader before.
     pub has_predecessor: bool,
+    /// Whether somebody is about to stand for election, by its timer or by the run's script.
+    pub ends_soon: bool,
 }
 
 impl Vacancy {
@@ -47,8 +52,15 @@ impl Vacancy {
                 leading.insert(event.node);
             }
         }
-        since.map_or(last, |since| {
-            Self::between(since, stood, at, has_predecessor)
+        let mut to_come = history
+            .entries()
+            .iter()
+            .skip(history.count_until(at))
+            .take_while(|entry| entry.at <= at.plus(SOON));
+        let begins = |note: &Note| matches!(note.deed, Deed::Stands(..) | Deed::AsksFirst(..));
+        since.map_or(last, |since| Self {
+            ends_soon: to_come.any(|entry| entry.event.note.as_ref().is_some_and(begins)),
+            ..Self::between(since, stood, at, has_predecessor)
         })
     }
 
@@ -58,6 +70,7 @@ impl Vacancy {
             length: now.minus(since),
             election: now.minus(stood.unwrap_or(now).max(since)),
             has_predecessor,
+            ends_soon: false,
         }
     }
 

@@ -6,7 +6,7 @@ use crate::sim::{Scenario, Symptom};
 pub(super) const ALL: &[Scenario] = &[
     Scenario::new("in-doubt", "The coordinator dies in between")
         .run("moment=30ms;back=never")
-        .try_first("All have voted yes, and the checkout dies at 30 ms with “commit” on its disk and nobody told. Move the crash: look when the locks end, and when they do not."),
+        .try_first("All have voted yes, and the checkout, which coordinates, dies with “commit” on its disk and nobody told. Move the crash: look when the locks end."),
     Scenario::new("back-again", "It comes back, and reads its log")
         .run("moment=30ms")
         .try_first("The same crash, and the checkout is up again at 305 ms: look what it reads, and for how long the rows were locked."),
