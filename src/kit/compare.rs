@@ -7,7 +7,7 @@ use super::actions::amounts;
 use super::data_table::DataTable;
 use super::deck::{Deck, Twin};
 use super::fold::Fold;
-use crate::sim::{Difference, Micros, Parameter, Run, Verdict};
+use crate::sim::{Difference, Lab, Micros, Parameter, Run, Verdict};
 
 /// As a context: draws the lab, for a second picture of it. Views that are made under a
 /// [`Twin`] show the second run, and of the shell nothing but the picture.
@@ -26,6 +26,41 @@ enum Change {
     Parameter(&'static str, i64),
 }
 
+impl Change {
+    /// What [`Change::write`] has written, if the lab has it; of a parameter only a value that its menu offers.
+    fn read(lab: &Lab, text: &str) -> Option<Self> {
+        match text.split(':').collect::<Vec<_>>()[..] {
+            ["scenario", id] => Some(Self::Scenario(lab.scenario(id)?.id)),
+            ["parameter", id, value] => {
+                let (parameter, value) = (parameter_of(lab, id)?, value.parse().ok()?);
+                let is_offered = amounts(parameter).contains(&value);
+                is_offered.then_some(Self::Parameter(parameter.id, value))
+            }
+            _ => None,
+        }
+    }
+
+    /// As it stands in a link.
+    fn write(self) -> String {
+        match self {
+            Self::Scenario(_) => self.in_menu(),
+            Self::Parameter(_, value) => format!("{}:{value}", self.in_menu()),
+        }
+    }
+
+    /// The value of its item in the menu.
+    fn in_menu(self) -> String {
+        match self {
+            Self::Scenario(id) => format!("scenario:{id}"),
+            Self::Parameter(id, _) => format!("parameter:{id}"),
+        }
+    }
+}
+
+fn parameter_of(lab: &Lab, id: &str) -> Option<&'static Parameter> {
+    lab.parameters.iter().find(|parameter| parameter.id == id)
+}
+
 /// The second run. With another value of a parameter it has the same seed and the same actions, as far as
 /// their nodes are there; a scenario is what it is when it is opened.
 fn changed(run: &Run, change: Change) -> Run {
@@ -41,44 +76,42 @@ pub fn Compare(
     /// The run on the page.
     deck: Deck,
 ) -> impl IntoView {
+    let change = Memo::new(move |_| deck.compare.with(|text| Change::read(deck.lab, text)));
+    let opens = Signal::derive(move || change.get().is_some());
     view! {
-        <Fold class="lab-fold lab-compare needs-program" summary=|| "Compare">
-            <Comparison deck />
+        <Fold class="lab-fold lab-compare needs-program" summary=|| "Compare" opens>
+            <Comparison deck change />
         </Fold>
     }
 }
 
 #[component]
-fn Comparison(deck: Deck) -> impl IntoView {
+fn Comparison(deck: Deck, change: Memo<Option<Change>>) -> impl IntoView {
     let picture = use_context::<DrawLab>();
-    let change = RwSignal::new(None::<Change>);
     let choose = move |event: leptos::ev::Event| {
-        change.set(read_choice(deck, &event_target_value(&event)));
+        let chosen = read_choice(deck, &event_target_value(&event));
+        deck.compare
+            .set(chosen.map(Change::write).unwrap_or_default());
     };
-    let scenarios = deck
-        .lab
-        .scenarios
-        .iter()
-        .map(|scenario| view! { <option value=format!("scenario:{}", scenario.id)>{scenario.name}</option> })
+    let item = move |item: Change, name: &'static str| {
+        let is_chosen = move || change.get().map(Change::in_menu) == Some(item.in_menu());
+        view! { <option value=item.in_menu() prop:selected=is_chosen>{name}</option> }
+    };
+    let scenarios = deck.lab.scenarios.iter();
+    let scenarios = scenarios
+        .map(|one| item(Change::Scenario(one.id), one.name))
         .collect_view();
-    let parameters = deck
-        .lab
-        .parameters
-        .iter()
-        .map(|parameter| view! { <option value=format!("parameter:{}", parameter.id)>{parameter.label}</option> })
+    let parameters = deck.lab.parameters.iter();
+    let parameters = parameters
+        .map(|one| item(Change::Parameter(one.id, 0), one.label))
         .collect_view();
     let parameter = Memo::new(move |_| match change.get() {
         Some(Change::Parameter(id, _)) => Some(id),
         _ => None,
     });
     let value_menu = move || {
-        let id = parameter.get()?;
-        let found = deck
-            .lab
-            .parameters
-            .iter()
-            .find(|parameter| parameter.id == id)?;
-        Some(view! { <ValueMenu parameter=found change /> })
+        let parameter = parameter_of(deck.lab, parameter.get()?)?;
+        Some(view! { <ValueMenu deck parameter change /> })
     };
     let beside = move || {
         let change = change.get()?;
@@ -102,25 +135,21 @@ fn Comparison(deck: Deck) -> impl IntoView {
 
 /// `scenario:drift` or `parameter:offset`; a parameter begins at the first value that differs.
 fn read_choice(deck: Deck, text: &str) -> Option<Change> {
-    let (kind, id) = text.split_once(':')?;
-    if kind == "scenario" {
-        return deck
-            .lab
-            .scenario(id)
-            .map(|scenario| Change::Scenario(scenario.id));
-    }
-    let parameter = deck
-        .lab
-        .parameters
-        .iter()
-        .find(|parameter| parameter.id == id)?;
+    let Some(id) = text.strip_prefix("parameter:") else {
+        return Change::read(deck.lab, text);
+    };
+    let parameter = parameter_of(deck.lab, id)?;
     let now = untrack(|| deck.value(id));
     let other = amounts(parameter).into_iter().find(|value| *value != now);
     Some(Change::Parameter(parameter.id, other.unwrap_or(now)))
 }
 
 #[component]
-fn ValueMenu(parameter: &'static Parameter, change: RwSignal<Option<Change>>) -> impl IntoView {
+fn ValueMenu(
+    deck: Deck,
+    parameter: &'static Parameter,
+    change: Memo<Option<Change>>,
+) -> impl IntoView {
     let items = amounts(parameter)
         .into_iter()
         .map(|value| {
@@ -130,7 +159,8 @@ fn ValueMenu(parameter: &'static Parameter, change: RwSignal<Option<Change>>) ->
         .collect_view();
     let choose = move |event: leptos::ev::Event| {
         if let Ok(value) = event_target_value(&event).parse() {
-            change.set(Some(Change::Parameter(parameter.id, value)));
+            deck.compare
+                .set(Change::Parameter(parameter.id, value).write());
         }
     };
     view! {
@@ -319,6 +349,24 @@ mod tests {
         let other = changed(&run, Change::Parameter("offset", 0));
         assert_eq!(other.config.get("offset"), 0);
         assert_eq!(other.actions, run.actions);
+    }
+
+    #[test]
+    fn a_comparison_is_read_as_it_was_written_and_nonsense_is_none() {
+        for change in [
+            Change::Scenario("drift"),
+            Change::Parameter("offset", 10_000),
+        ] {
+            assert_eq!(Change::read(&LAB, &change.write()), Some(change));
+        }
+        for nonsense in [
+            "",
+            "scenario:none",
+            "parameter:offset",
+            "parameter:offset:999999999999",
+        ] {
+            assert_eq!(Change::read(&LAB, nonsense), None, "{nonsense}");
+        }
     }
 
     #[test]

@@ -68,6 +68,7 @@ impl<W: World> Player<W> {
                 notices: RwSignal::new(Vec::new()),
                 note: RwSignal::new(String::new()),
                 picture: RwSignal::new(String::new()),
+                compare: RwSignal::new(String::new()),
                 said: RwSignal::new(String::new()),
                 picked: RwSignal::new(On::World),
                 watched: RwSignal::new(None),
@@ -142,6 +143,8 @@ pub struct Deck {
     pub note: RwSignal<String>,
     /// Which picture the reader looks at; empty, or a name that the lab has not got, for the first.
     pub picture: RwSignal<String>,
+    /// What the run is compared with, as a link has it; empty for nothing.
+    pub compare: RwSignal<String>,
     /// What the live region says.
     pub said: RwSignal<String>,
     /// What the reader has picked in the picture, for the next action to be done to.
@@ -177,6 +180,7 @@ impl Deck {
             notices: RwSignal::new(Vec::new()),
             note: RwSignal::new(String::new()),
             picture: RwSignal::new(String::new()),
+            compare: RwSignal::new(String::new()),
             said: RwSignal::new(String::new()),
             picked: RwSignal::new(On::World),
             is_twin: true,
@@ -324,6 +328,9 @@ impl Deck {
         self.note.set(decoded.note);
         if !decoded.picture.is_empty() {
             self.picture.set(decoded.picture);
+        }
+        if !decoded.compare.is_empty() {
+            self.compare.set(decoded.compare);
         }
         self.load(decoded.run);
     }

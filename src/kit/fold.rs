@@ -20,6 +20,9 @@ pub fn Fold(
     /// Not to be seen at all, as long as this says so.
     #[prop(optional, into)]
     hidden: Signal<bool>,
+    /// It opens by itself whenever this comes to say so.
+    #[prop(optional, into)]
+    opens: Signal<bool>,
     /// Told whether it is open, whenever it is opened or folded.
     #[prop(optional)]
     toggled: Option<Callback<bool>>,
@@ -40,6 +43,11 @@ pub fn Fold(
     };
     // Whoever opened it before the program was there does not have to do so again.
     Effect::new(move |_| look());
+    Effect::new(move |_| {
+        if let Some(details) = place.get().filter(|_| opens.get()) {
+            details.set_open(true);
+        }
+    });
     let content = move || is_made.get().then(|| children());
     view! {
         <details class=class name=SIDE node_ref=place hidden=move || hidden.get() on:toggle=move |_| look()>

@@ -1,5 +1,7 @@
 //! The run as a link: made, copied, and opened when the page asks for it.
 
+use std::time::Duration;
+
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use wasm_bindgen::JsCast;
@@ -9,11 +11,14 @@ use super::deck::Deck;
 use super::run_address::{FRAGMENT, Watch};
 use crate::sim::{Lab, link};
 
+/// For so long it is said that something was copied: the next time is to be noticed, too.
+const SAID: Duration = Duration::from_secs(4);
+
 /// What was copied last, to be seen where the clipboard is refused.
 #[derive(Clone, Copy, Debug)]
 pub struct Copied {
     text: RwSignal<String>,
-    /// Nothing before the first copy; then whether the clipboard took it.
+    /// Whether the clipboard took it, while that is said.
     done: RwSignal<Option<bool>>,
 }
 
@@ -39,6 +44,9 @@ impl Copied {
         spawn_local(async move {
             let done = browser::copy(&text).await;
             self.done.set(Some(done));
+            if done {
+                set_timeout(move || _ = self.done.try_set(None), SAID);
+            }
         });
     }
 }
@@ -55,7 +63,7 @@ pub fn Told(
         Some(false) => "Copy it from here:",
     };
     view! {
-        <span role="status">{words}</span>
+        <span role="status" class:is-said=move || copied.done.get() == Some(true)>{words}</span>
         <span class="lab-link" hidden=move || copied.done.get() != Some(false)>
             <input
                 type="text"
@@ -72,11 +80,15 @@ pub fn Told(
 fn fragment(deck: Deck) -> String {
     let run = untrack(|| deck.run());
     let link = link::encode_with_note(&run, &deck.note.get_untracked());
-    let picture = match deck.picture.get_untracked() {
-        picture if picture.is_empty() => picture,
-        picture => format!(";picture={picture}"),
+    let part = |key, word: RwSignal<String>| match word.get_untracked().as_str() {
+        "" => String::new(),
+        word => format!(";{key}={word}"),
     };
-    format!("{FRAGMENT}{link}{picture}")
+    let picture = part("picture", deck.picture);
+    // A comparison that was left is no part of what the reader looks at.
+    let is_compared = !browser::all(".lab-compare[open]").is_empty();
+    let compare = is_compared.then(|| part("beside", deck.compare));
+    format!("{FRAGMENT}{link}{picture}{}", compare.unwrap_or_default())
 }
 
 /// Copies the run's link.

@@ -408,3 +408,26 @@ fn where_the_clipboard_is_refused_the_link_can_be_copied_by_hand() {
         .await;
     });
 }
+
+#[test]
+fn a_copied_link_keeps_the_comparison() {
+    visit().read(|reader| async move {
+        let lab = Lab::open(reader).await;
+        lab.reader.click(".lab-compare > summary").await;
+        lab.reader
+            .set("[data-set=compare]", "parameter:offset")
+            .await;
+        lab.reader.set("[data-set=compare-value]", "10000").await;
+        let link = lab.copy_link().await;
+        lab.reader.go_to("about:blank").await;
+        lab.reader.go_to(&link).await;
+        let chosen =
+            "[...lab.querySelectorAll('.lab-compare[open] .lab-tools select')].map(e => e.value)";
+        lab.until(
+            "the same is compared",
+            &format!("{chosen}.join() === 'parameter:offset,10000'"),
+        )
+        .await;
+        assert_eq!(lab.notices().await, [""; 0]);
+    });
+}

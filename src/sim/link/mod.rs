@@ -25,8 +25,8 @@ use crate::theory::time::Micros;
 pub const LONGEST: usize = 16 * 1024;
 
 /// What a link says besides the lab's parameters; no parameter may have one of these names.
-pub const KEYS: [&str; 8] = [
-    "v", "scenario", "seed", "do", "at", "picture", "note", "watch",
+pub const KEYS: [&str; 9] = [
+    "v", "scenario", "seed", "do", "at", "picture", "beside", "note", "watch",
 ];
 
 /// What a link says, as far as it makes sense.
@@ -42,6 +42,9 @@ pub struct Decoded {
     /// Which of the lab's pictures is to be shown: a name as in `picture=truth`, which the lab may not
     /// know; empty for the one that is shown anyway.
     pub picture: String,
+    /// What the run is to be compared with, as in `beside=scenario:drift` or `beside=parameter:offset:10000`, which
+    /// the lab may not know either; empty for nothing.
+    pub compare: String,
 }
 
 /// The link of a run with a note to it: `…;note=look%20at%20n2`. Without a note it is [`encode`]'s.
@@ -105,7 +108,10 @@ pub fn decode(lab: &'static Lab, text: &str) -> Decoded {
         run,
         notices: notices.finish(),
         note,
-        picture: picture_in(text).to_owned(),
+        picture: word_in(text, "picture=", |c| c.is_ascii_lowercase() || c == '-'),
+        compare: word_in(text, "beside=", |c| {
+            c.is_ascii_alphanumeric() || "-:".contains(c)
+        }),
     }
 }
 
@@ -121,12 +127,12 @@ pub fn exact(lab: &'static Lab, text: &str) -> Result<Run, Vec<Notice>> {
     }
 }
 
-/// The name after `picture=`, if it could be one.
-fn picture_in(text: &str) -> &str {
+/// What stands after a key, if all its letters may stand there.
+fn word_in(text: &str, key: &str, may_be: fn(char) -> bool) -> String {
     let mut parts = bare(text).split(';');
-    let name = parts.find_map(|part| part.trim().strip_prefix("picture="));
-    let could_be = |name: &&str| name.chars().all(|c| c.is_ascii_lowercase() || c == '-');
-    name.filter(could_be).unwrap_or_default()
+    let word = parts.find_map(|part| part.trim().strip_prefix(key));
+    let word = word.filter(|word| word.chars().all(may_be));
+    word.unwrap_or_default().to_owned()
 }
 
 fn read(lab: &'static Lab, text: &str, notices: &mut Notices) -> (Run, String) {
