@@ -149,13 +149,22 @@ fn a_workbench_fills_the_window_of_a_desk_and_the_page_does_not_scroll() {
                     const faults = [];
                     if (document.documentElement.scrollHeight > innerHeight) faults.push('the page scrolls');
                     if (Math.abs(bench.bottom - innerHeight) > 2) faults.push(`it ends at ${bench.bottom}`);
-                    if (picture.height < innerHeight / 4) faults.push(`the picture is ${picture.height} px high`);
+                    if (picture.height < innerHeight / 2 - 20) faults.push(`the picture is ${picture.height} px high`);
                     for (const part of document.querySelectorAll('.lab-main > *'))
                         if (part.getBoundingClientRect().bottom > main.bottom + 1) faults.push(`${part.className} is cut off`);
                     return faults;
                 })()";
                 let faults = reader.texts(faults).await;
                 assert!(faults.is_empty(), "{} at {width} × {height}: {faults:#?}", lab.id);
+            }
+            // Words below a drawing are scrolled to; a drawing of which a part is hidden says something else.
+            reader.set_size(1280, 720).await;
+            for picture in lab::pictures(&reader, lab.id).await {
+                lab::look_at(&reader, lab.id, &picture).await;
+                let is_whole = "(stage => [...stage.querySelectorAll('.lab-picture:not([hidden]) svg[role]')].slice(0, 1)
+                    .every(drawing => drawing.getBoundingClientRect().bottom <= stage.getBoundingClientRect().bottom + 1)
+                )(document.querySelector('.lab-stage'))";
+                reader.until(&format!("{picture} of {} is seen whole", lab.id), is_whole).await;
             }
         }
     });

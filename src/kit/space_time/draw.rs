@@ -247,7 +247,7 @@ fn mark_view(
     let waits = mark.until > mark.at;
     let length = axis.x(mark.until) - x;
     let at = format!("{x:.1}");
-    let note_y = y + if grid.is_close { 16.0 } else { 26.0 };
+    let note_y = y + (grid.lane / 2.0 - 4.0).clamp(15.0, 26.0);
     let note = room.note.map(|ends| {
         view! {
             <text class="event-note" x=format!("{ends:.1}") y=note_y text-anchor="end">{mark.note.clone()}</text>

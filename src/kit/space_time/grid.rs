@@ -8,10 +8,10 @@ use crate::sim::Micros;
 const NARROW: f64 = 480.0;
 /// From one line to the next where there is room.
 const LANE: f64 = 64.0;
-/// In a narrow place all lines together have so much height, and each of them something between these: a phone
-/// shows the picture in less than half of its window.
-const TOGETHER: f64 = 200.0;
-const CLOSE: (f64, f64) = (34.0, 48.0);
+/// All lines together have so much height, and each of them at least and at most so much: a laptop shows the
+/// picture in half of its window, and a phone in less.
+const AT_A_DESK: (f64, f64, f64) = (260.0, 37.0, LANE);
+const ON_A_PHONE: (f64, f64, f64) = (200.0, 34.0, 48.0);
 /// Room for a line's name beside it: at least so much, and more for a long one.
 const LEFT: f64 = 40.0;
 const NAME_LETTER: f64 = 8.5;
@@ -35,10 +35,12 @@ impl Grid {
     /// For these lines, in a place of that width, with the stretch of time that is shown.
     pub fn of(lanes: &[Lane], width: f64, (from, to): (Micros, Micros)) -> Self {
         // A clock's own time takes the place over its line.
-        let is_close = width < NARROW && lanes.iter().all(|lane| lane.ticks.is_empty());
-        let (top, lane, left) = match is_close {
-            true => (16.0, close(lanes.len()), 14.0),
-            false => (30.0, LANE, left(lanes)),
+        let has_clocks = lanes.iter().any(|lane| !lane.ticks.is_empty());
+        let is_close = width < NARROW && !has_clocks;
+        let (top, lane, left) = match (has_clocks, is_close) {
+            (true, _) => (30.0, LANE, left(lanes)),
+            (false, true) => (16.0, shared(lanes.len(), ON_A_PHONE), 14.0),
+            (false, false) => (20.0, shared(lanes.len(), AT_A_DESK), left(lanes)),
         };
         let axis = TimeAxis {
             from,
@@ -65,10 +67,10 @@ impl Grid {
     }
 }
 
-/// The height of each of so many lines where there is little room.
-fn close(lanes: usize) -> f64 {
+/// The height of each of so many lines.
+fn shared(lanes: usize, (together, least, most): (f64, f64, f64)) -> f64 {
     let count = f64::from(u32::try_from(lanes).unwrap_or(u32::MAX)).max(1.0);
-    (TOGETHER / count).clamp(CLOSE.0, CLOSE.1)
+    (together / count).clamp(least, most)
 }
 
 /// Room for the lines' names beside them.
@@ -102,7 +104,12 @@ pub mod tests {
     fn five_lines_fit_into_less_than_half_of_a_phone() {
         let names = ["client", "orchestrator", "inventory", "payment", "shipping"];
         assert!(grid(&names, 336.0).bottom(5) < 230.0);
-        assert!(grid(&names, 700.0).bottom(5) > 300.0);
+    }
+
+    #[test]
+    fn seven_lines_fit_into_half_of_a_laptop_and_three_have_all_the_room_they_can_use() {
+        assert!(grid(&["n"; 7], 700.0).bottom(7) < 300.0);
+        assert!((grid(&["n"; 3], 700.0).lane - LANE).abs() < 1e-9);
     }
 
     #[test]

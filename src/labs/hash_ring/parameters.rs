@@ -62,13 +62,13 @@ pub(super) const ACTIONS: &[ActionKind] = &[
     ActionKind::new("add", "Add a node", Target::None)
         .help("A node with the next free name joins.")
         .by(weight(25, "its size in percent of an ordinary node")),
-    ActionKind::new("remove", "Take off", Target::Node)
+    ActionKind::new("remove", "Remove", Target::Node)
         .help("The node leaves for good, and its points with it."),
     ActionKind::new("fail", "Let fail", Target::Node)
         .help("The node stops; it keeps its place, and others serve its keys."),
     ActionKind::new("recover", "Bring back", Target::Node)
         .help("A node that has failed serves its keys again."),
-    ActionKind::new("weigh", "Weigh", Target::Node)
+    ActionKind::new("weigh", "Resize", Target::Node)
         .help("The node becomes larger or smaller; at 0 % it is drained.")
         .by(weight(0, "its new size in percent of an ordinary node")),
 ];

@@ -182,11 +182,12 @@ fn written(write: &Written, lines: Lines, axis: &TimeAxis) -> impl IntoView + us
         false => ("✗ not done", "reign-write reign-undone"),
     };
     let text = format!("x = {} {word}", write.value);
-    let begin = (axis.right - letters(&text)).min(x + 4.0).max(0.0);
+    // Before its mark: what stands after it is covered until the cursor has gone on.
+    let ends = (x - 4.0).max(letters(&text));
     view! {
         <g class=class>
             <line x1=px(x) x2=px(x) y1=px(y - BAR) y2=px(y + BAR + 12.0) />
-            <text x=px(begin) y=px(y + BAR + 12.0)>{text}</text>
+            <text x=px(ends) y=px(y + BAR + 12.0) text-anchor="end">{text}</text>
         </g>
     }
 }

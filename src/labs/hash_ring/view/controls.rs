@@ -47,7 +47,7 @@ pub fn Controls(deck: Deck, moment: Memo<Shared<Moment>>) -> impl IntoView {
         <div class="ring-controls needs-program" role="group" aria-label="The ring">
             <button type="button" data-do="ring-add" on:click=add>"Add a node"</button>
             <NodeMenu deck moment />
-            <button type="button" data-do="ring-remove" disabled=none on:click=move |_| act("remove", 0)>"Take off"</button>
+            <button type="button" data-do="ring-remove" disabled=none on:click=move |_| act("remove", 0)>"Remove"</button>
             <button type="button" data-do="ring-fail" disabled=none on:click=fail>{fail_word}</button>
             <button type="button" data-do="ring-heavier" disabled=none on:click=move |_| weigh(true)>"Weight × 2"</button>
             <button type="button" data-do="ring-lighter" disabled=none on:click=move |_| weigh(false)>"Weight ÷ 2"</button>

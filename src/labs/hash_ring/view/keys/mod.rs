@@ -93,7 +93,7 @@ fn band(deck: Deck, moment: &Moment) -> AnyView {
     let arcs = nodes.clone().filter_map(|node| {
         let own = stretches.iter().filter(|stretch| stretch.node == node.id);
         let dashes = circle::dashes(own.map(|own| (own.from + gap, own.to - gap)))?;
-        let class = format!("keys-arc ring-{}", colour(node.id));
+        let class = format!("keys-arc {}", colours(node.id));
         Some(view! { <g on:click=move |_| press(deck, node)>{arc(class, BAND, dashes)}</g> })
     });
     let names = nodes.filter_map(|node| name(&stretches, node.id).filter(|_| is_few));
@@ -223,7 +223,7 @@ fn NodeBucket(
     };
     view! {
         <g
-            class=format!("keys-node ring-{}", colour(id))
+            class=format!("keys-node {}", colours(id))
             data-up=move || bucket.with(|bucket| bucket.node.up.to_string())
             data-node=id
             role="button"
@@ -303,6 +303,16 @@ fn node_in_words(node: Node, dozen: &Dozen) -> String {
         keys(|key| key.by_modulo),
         dozen.serving
     )
+}
+
+/// The classes that give a node its colour.
+fn colours(node: u16) -> String {
+    let again = if colour(node) == node {
+        ""
+    } else {
+        " is-again"
+    };
+    format!("ring-{}{again}", colour(node))
 }
 
 #[cfg(test)]
