@@ -1,9 +1,9 @@
 //! The places of labs in a page, and the program that takes them over.
 //!
 //! The host has drawn each lab in its first state, as part of the text. What moves it is a
-//! program of its own, several times as large as the page's: it is loaded when a reader comes
-//! near a lab, follows a link to a run or answers a prediction, and then fetches the part with that
-//! lab. The two programs share no memory; they talk by events on the element in question, and by its
+//! program of its own, several times as large as the page's: it is loaded when a reader begins to
+//! scroll a page that has a lab, follows a link to a run or answers a prediction, and fetches the part with a
+//! lab when they come near that. The two programs share no memory; they talk by events on the element in question, and by its
 //! attributes.
 
 use leptos::prelude::*;
@@ -20,6 +20,10 @@ use super::{browser, lab_wait, near, run_address};
 pub const LABS: &str = "labs";
 /// The name of the `<meta>` with the script's hash.
 pub const LABS_INTEGRITY: &str = "labs-integrity";
+/// The name of the `<meta>` with the hash of the program itself, whose file has the script's name.
+pub const LABS_PROGRAM: &str = "labs-program";
+/// The property of the script's element in which the script finds the program on its way.
+pub const COMING: &str = "program";
 
 /// Attribute: the lab's name.
 pub const LAB: &str = "data-lab";
@@ -36,7 +40,8 @@ pub const PROBE: &str = "data-probe";
 pub const ANSWER: &str = "data-answer";
 /// Attribute: the lab stands alone, in a page without the page's program.
 pub const ALONE: &str = "data-alone";
-/// Attribute: somebody is near. The labs' script fetches the lab's part while the program comes.
+/// Attribute: somebody is near. If that is so when the labs' script runs, it fetches the lab's part beside the
+/// program.
 pub const WANTED: &str = "data-wanted";
 /// Attribute: the lab has been taken over.
 pub const READY: &str = "data-ready";
@@ -147,11 +152,24 @@ fn load(again: &str) -> Option<()> {
     script
         .set_attribute("integrity", &browser::meta(LABS_INTEGRITY)?)
         .ok()?;
+    fetch_beside(&script, &source)?;
     let failed = Closure::once_into_js(|| send(FAILED, &document()));
     script
         .add_event_listener_with_callback("error", failed.unchecked_ref())
         .ok()?;
     document().body()?.append_child(&script).ok()?;
+    Some(())
+}
+
+/// Asks for the program together with its script: to wait for that would cost a slow line half a second.
+fn fetch_beside(script: &web_sys::Element, source: &str) -> Option<()> {
+    let options = web_sys::RequestInit::new();
+    options.set_integrity(&browser::meta(LABS_PROGRAM)?);
+    let file = format!("{}.wasm", source.strip_suffix(".js")?);
+    let coming = window().fetch_with_str_and_init(&file, &options);
+    js_sys::Reflect::set(script, &COMING.into(), &coming).ok()?;
+    // If it fails the script says so, and the browser need not.
+    spawn_local(async move { drop(JsFuture::from(coming).await) });
     Some(())
 }
 
@@ -189,9 +207,11 @@ fn send(event: &str, to: &web_sys::EventTarget) {
 pub fn attend(place: web_sys::Element, lab: &str) -> RwSignal<bool> {
     let near = RwSignal::new(false);
     let program = expect_context::<LabsProgram>();
-    watch(place.clone(), near);
+    let is_reading = watch(place.clone(), near);
+    // Who reads on is going to come here: what all labs have in common is fetched meanwhile.
+    let is_expected = Memo::new(move |_| is_reading.get() && !browser::saves_data());
     Effect::new(move |_| {
-        if near.get() {
+        if near.get() || is_expected.get() {
             untrack(|| program.ask());
         }
     });
@@ -219,12 +239,14 @@ pub fn attend(place: web_sys::Element, lab: &str) -> RwSignal<bool> {
     near
 }
 
-/// Sets `near` when the place is in the window and, once the reader has begun to scroll, before it is.
-fn watch(place: web_sys::Element, near: RwSignal<bool>) {
+/// Sets `near` when the place is in the window and, once the reader has begun to scroll, before it is. What it
+/// returns says whether they have begun.
+fn watch(place: web_sys::Element, near: RwSignal<bool>) -> RwSignal<bool> {
     let is_reading = RwSignal::new(false);
     let scroll = window_event_listener(leptos::ev::scroll, move |_| near::come(is_reading));
     on_cleanup(move || scroll.remove());
     Effect::new(move |_| near::watch(&place, if is_reading.get() { NEAR } else { "0px" }, near));
+    is_reading
 }
 
 /// Shows a run in a lab's place; `run` begins with the lab's name.

@@ -1,4 +1,4 @@
-//! The labs' program: it comes when a reader comes near a figure or a lab, and not before.
+//! The labs' program: it comes when a reader begins to scroll, a lab when they come near, and nothing before.
 
 use serde_json::json;
 
@@ -86,6 +86,28 @@ fn a_figure_just_below_the_window_comes_when_the_reader_begins_to_scroll() {
 }
 
 #[test]
+fn who_begins_to_read_gets_what_all_labs_share_once_and_no_lab_that_is_far() {
+    visit().read(|reader| async move {
+        far_away(&reader).await;
+        reader.run("scrollTo(0, 5)").await;
+        let fetched = |name: &str| {
+            format!(
+                "performance.getEntriesByType('resource').filter(e => /{name}/.test(e.name)).length"
+            )
+        };
+        let (common, own) = (fetched("labs-[0-9a-f]+\\.wasm"), fetched("labs-clock-skew"));
+        reader.until("the common part is here", &common).await;
+        reader
+            .expect("the lab is not", &format!("{own} === 0"))
+            .await;
+        come_near(&reader).await;
+        reader.until("the figure can be moved", READY).await;
+        let once = format!("{common} === 1 && {own} === 1");
+        reader.expect("each has come once", &once).await;
+    });
+}
+
+#[test]
 fn a_link_to_a_run_fetches_the_lab_and_opens_the_run() {
     visit().read(|reader| async move {
         reader.open("/about/").await;
@@ -142,6 +164,8 @@ fn a_lab_of_an_edition_that_is_gone_offers_the_new_one_at_the_same_place() {
             // What a newly published folder looks like to a page that was opened before.
             let next = script.replace("labs-", "labs-0");
             host.rename(&script, &next);
+            let program = |script: &str| script.replace(".js", ".wasm");
+            host.rename(&program(&script), &program(&next));
             let page = format!("{}index.html", site::chapter().trim_start_matches('/'));
             host.change(&page, &script, &next);
             come_near(&reader).await;

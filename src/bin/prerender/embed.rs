@@ -59,6 +59,7 @@ mod tests {
         let script = Script {
             file: "labs-1.js".into(),
             integrity: "sha256-1".into(),
+            program: "sha256-2".into(),
         };
         let html = html(&lab, &script);
         assert!(html.contains("src=\"labs-1.js\" integrity=\"sha256-1\""));

@@ -5,7 +5,7 @@
 use std::fs;
 use std::path::Path;
 
-use happens_before::kit::lab_places::FAILED;
+use happens_before::kit::lab_places::{COMING, FAILED};
 
 use crate::digest;
 use crate::parts::{self, Parts};
@@ -49,6 +49,8 @@ pub struct Script {
     pub file: String,
     /// Its hash, as the attribute `integrity` has it.
     pub integrity: String,
+    /// That of the program which it starts.
+    pub program: String,
 }
 
 /// Gives the files their names, and returns the script to start.
@@ -75,16 +77,18 @@ pub fn name_files(folder: &Path, program: Program) -> Result<Script, String> {
         .map_err(|error| format!("{} could not be removed: {error}", from.display()))?;
     Ok(Script {
         integrity: digest::sha256(script.as_bytes()),
+        program: wasm_hash,
         file,
     })
 }
 
-/// The script that starts the program, if that has this hash. It keeps its names to itself: a page
-/// that tries again after a failure runs it twice.
+/// The script that starts the program, if that has this hash; a page may have asked for it already. It keeps its names to
+/// itself: a page that tries again after a failure runs it twice.
 fn starting(joint: &str, name: &str, wasm_hash: &str, program: Program) -> String {
     let on_failure = (program.on_failure)();
     format!(
-        "(() => {{\n{joint}\nconst program = fetch(\"{name}.wasm\", {{ integrity: \"{wasm_hash}\" }}){AS_BYTES};\n\
+        "(() => {{\n{joint}\nconst asked = self.document?.currentScript?.{COMING};\n\
+         const program = (asked ?? fetch(\"{name}.wasm\", {{ integrity: \"{wasm_hash}\" }})){AS_BYTES};\n\
          wasm_bindgen({{ module_or_path: program }}).catch(why => {on_failure});\n}})();\n"
     )
 }

@@ -6,7 +6,7 @@ use std::sync::{Arc, OnceLock};
 
 use happens_before::app::App;
 use happens_before::book::{Book, add_notes};
-use happens_before::kit::lab_places::{LABS, LABS_INTEGRITY};
+use happens_before::kit::lab_places::{LABS, LABS_INTEGRITY, LABS_PROGRAM};
 use happens_before::kit::worker::WORKER;
 use happens_before::pages::frame::chapter_address;
 use happens_before::pages::head::{Head, all_pages};
@@ -263,6 +263,7 @@ fn with_programs(mut shell: String, folder: &Path) -> Result<(String, programs::
     }
     let labs = programs::name_files(folder, programs::LABS)?;
     shell = with_program(&shell, LABS, &labs.file)?;
+    let shell = with_program(&shell, LABS_PROGRAM, &labs.program)?;
     Ok((with_program(&shell, LABS_INTEGRITY, &labs.integrity)?, labs))
 }
 
