@@ -8,6 +8,12 @@ use leptos::prelude::*;
 
 use super::{browser, slices};
 
+/// Attribute of the root, for faces that come after the first page: [`COMING`], then `fetched`, and `here` from the
+/// next page on, where they can be used without moving a text (`style/tokens.css`).
+pub const FACES: &str = "data-faces";
+/// See [`FACES`].
+pub const COMING: &str = "coming";
+
 /// Outlives the page whose link was followed, as no [`Callback`] does.
 type Then = Arc<dyn Fn() + Send + Sync>;
 
@@ -51,6 +57,11 @@ impl Arrival {
         if self.first.get_value() {
             self.first.set_value(false);
             return;
+        }
+        let root = document().document_element();
+        if let Some(root) = root.filter(|root| root.get_attribute(FACES).as_deref() != Some(COMING))
+        {
+            let _ = root.set_attribute(FACES, "here");
         }
         let by_history = self.by_history.get_value();
         let there = self.there.try_update_value(Option::take).flatten();

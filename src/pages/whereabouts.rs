@@ -16,6 +16,9 @@ use crate::study::{Look, Reading, Register, Section, age, heading_and_piece};
 /// On the root where there is something to go on with; index.html sets it before the first paint.
 const RETURNING: &str = "data-returning";
 
+/// On the link of the outline that leads to where the reader is.
+const CURRENT: &str = "aria-current";
+
 /// The window is looked at so often while somebody reads.
 const LOOK: Duration = Duration::from_secs(1);
 
@@ -248,12 +251,31 @@ fn look(follower: &mut Follower) {
     }
 }
 
+/// Has the outline say under which heading the reader is, and show that where it is longer than the window.
+fn mark_in_outline(heading: Option<&web_sys::Element>) {
+    let anchor = format!("#{}", heading.map(web_sys::Element::id).unwrap_or_default());
+    for link in browser::all(".outline a") {
+        let is_here = link
+            .get_attribute("href")
+            .is_some_and(|to| to.ends_with(&anchor));
+        if !is_here {
+            let _ = link.remove_attribute(CURRENT);
+        } else if !link.has_attribute(CURRENT) {
+            let _ = link.set_attribute(CURRENT, "location");
+            if let Some(outline) = browser::closest(&link, ".outline") {
+                let from_middle = slices::top_of(&link) - browser::window_size().1 / 2.0;
+                outline.scroll_by_with_x_and_y(0.0, from_middle);
+            }
+        }
+    }
+}
+
 /// The headings of the text, down to the third level.
 fn headings() -> Vec<web_sys::Element> {
     browser::all(".chapter-body > .prose > :is(h2, h3)[id]")
 }
 
-/// Where the window is in the chapter's text.
+/// Where the window is in the chapter's text; the outline is told.
 fn what_is_shown() -> Option<Look> {
     let (_, height) = browser::window_size();
     // Where the text ends: at what follows it.
@@ -261,6 +283,7 @@ fn what_is_shown() -> Option<Look> {
     let end = slices::top_of(&end.ok().flatten()?);
     let headings = headings();
     let place = last_passed(&tops(&headings), height).and_then(|at| headings.get(at));
+    mark_in_outline(place);
     let place = place.filter(|_| !is_at_a_lab(height));
     let is_seen = |piece: web_sys::Element| piece.get_bounding_client_rect().bottom() > READ;
     let piece = place.and_then(|heading| pieces(heading.clone()).position(is_seen));

@@ -162,7 +162,8 @@ fn a_citation_says_what_it_cites() {
     check(
         "Really[^lamport1978].",
         "<sup class=\"cite\"><a href=\"chapter/words/#source-lamport1978\" \
-         id=\"cite-lamport1978\" aria-label=\"source 2: Leslie Lamport, 1978\">2</a></sup>",
+         id=\"cite-lamport1978\" aria-label=\"source 2: Leslie Lamport, 1978\" \
+         data-by=\"2 · Leslie Lamport, 1978\" data-title=\"",
     );
     check("Again[^ntp].", "id=\"cite-ntp-2\"");
 }

@@ -129,9 +129,18 @@ impl<'a> Writer<'a> {
             uses => format!("-{uses}"),
         };
         let label = label(&listed.source);
+        // For the margin of a wide page, where a source is named once.
+        let named = match uses {
+            1 => format!(
+                " data-by=\"{number} · {}\" data-title=\"{}\"",
+                escape(&label),
+                escape(&listed.source.title)
+            ),
+            _ => String::new(),
+        };
         format!(
             "<sup class=\"cite\"><a href=\"{}#source-{key}\" id=\"cite-{key}{again}\" \
-             aria-label=\"source {number}: {}\">{number}</a></sup>",
+             aria-label=\"source {number}: {}\"{named}>{number}</a></sup>",
             self.address,
             escape(&label),
         )
