@@ -8,11 +8,9 @@ use leptos::prelude::*;
 
 use super::{browser, slices};
 
-/// Attribute of the root, for faces that come after the first page: [`COMING`], then `fetched`, and `here` from the
-/// next page on, where they can be used without moving a text (`style/tokens.css`).
-pub const FACES: &str = "data-faces";
-/// See [`FACES`].
-pub const COMING: &str = "coming";
+/// On the root from the second page on: faces that came too late for the first can be used there without moving a
+/// text (`style/tokens.css`).
+const LATE_FACES: &str = "data-late-faces";
 
 /// Outlives the page whose link was followed, as no [`Callback`] does.
 type Then = Arc<dyn Fn() + Send + Sync>;
@@ -58,10 +56,8 @@ impl Arrival {
             self.first.set_value(false);
             return;
         }
-        let root = document().document_element();
-        if let Some(root) = root.filter(|root| root.get_attribute(FACES).as_deref() != Some(COMING))
-        {
-            let _ = root.set_attribute(FACES, "here");
+        if let Some(root) = document().document_element() {
+            let _ = root.set_attribute(LATE_FACES, "");
         }
         let by_history = self.by_history.get_value();
         let there = self.there.try_update_value(Option::take).flatten();

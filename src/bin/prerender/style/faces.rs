@@ -6,17 +6,12 @@ use std::fmt::Write as _;
 use std::fs;
 use std::path::Path;
 
-use happens_before::kit::arrival::{COMING, FACES};
-
 use crate::digest;
-use crate::start::PAINTED;
 
 /// Where the faces are in the project, and what stands before their names in a sheet.
 const FOLDER: &str = "style/fonts";
 const NAMED: &str = "url(fonts/";
 const RULE: &str = "@font-face{";
-/// A line on which the page was answered after more milliseconds than these brings no face in time.
-const SLOW: u32 = 150;
 
 /// The faces of the book.
 #[derive(Debug, Default)]
@@ -64,25 +59,16 @@ impl Faces {
         Ok(rule)
     }
 
-    /// The script that asks for them. On a quick line, and from a book that is kept, they come with the page.
-    /// On a slow one the text is painted
-    /// first, and they are fetched for the next page: see `style/tokens.css`.
+    /// Asks for them together with the page: a face that is late is not used on it, so that no text moves.
     pub fn early(&self) -> String {
-        let files = &self.files;
-        format!(
-            "<script>{{
-      const faces = {files:?}, [visit] = performance.getEntriesByType(\"navigation\");
-      if (visit?.responseStart - visit?.requestStart > {SLOW} && !navigator.serviceWorker?.controller) {{
-        const say = how => document.documentElement.setAttribute(\"{FACES}\", how);
-        const get = href => fetch(href, {{ priority: \"low\" }}).then(face => face.blob());
-        say(\"{COMING}\");
-        {PAINTED}.then(() => Promise.all(faces.map(get))).then(() => say(\"fetched\"), () => {{}});
-      }} else for (const href of faces) {{
-        const face = {{ rel: \"preload\", as: \"font\", type: \"font/woff2\", crossOrigin: \"anonymous\", href }};
-        document.head.append(Object.assign(document.createElement(\"link\"), face));
-      }}
-    }}</script>\n    "
-        )
+        let mut out = String::new();
+        for file in &self.files {
+            let _ = write!(
+                out,
+                "<link rel=\"preload\" as=\"font\" type=\"font/woff2\" href=\"{file}\" crossorigin />\n    "
+            );
+        }
+        out
     }
 }
 
