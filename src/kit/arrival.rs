@@ -8,10 +8,6 @@ use leptos::prelude::*;
 
 use super::{browser, slices};
 
-/// On the root from the second page on: faces that came too late for the first can be used there without moving a
-/// text (`style/tokens.css`).
-const LATE_FACES: &str = "data-late-faces";
-
 /// Outlives the page whose link was followed, as no [`Callback`] does.
 type Then = Arc<dyn Fn() + Send + Sync>;
 
@@ -55,9 +51,6 @@ impl Arrival {
         if self.first.get_value() {
             self.first.set_value(false);
             return;
-        }
-        if let Some(root) = document().document_element() {
-            let _ = root.set_attribute(LATE_FACES, "");
         }
         let by_history = self.by_history.get_value();
         let there = self.there.try_update_value(Option::take).flatten();

@@ -38,7 +38,6 @@ mod break_it;
 mod choices;
 mod embed;
 mod every_page;
-mod faces;
 mod figures;
 mod files;
 mod glide;

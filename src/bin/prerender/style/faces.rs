@@ -53,13 +53,11 @@ impl Faces {
         fs::write(folder.join(&file), bytes)
             .map_err(|error| format!("{file} could not be written: {error}"))?;
         let rule = format!("{before}url({file}){after}");
-        if !self.files.contains(&file) {
-            self.files.push(file);
-        }
+        self.files.push(file);
         Ok(rule)
     }
 
-    /// Asks for them together with the page: a face that is late is not used on it, so that no text moves.
+    /// Asks for them together with the page: a face that is late is not used, so that no text moves.
     pub fn early(&self) -> String {
         let mut out = String::new();
         for file in &self.files {
