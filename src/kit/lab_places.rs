@@ -1,10 +1,9 @@
 //! The places of labs in a page, and the program that takes them over.
 //!
 //! The host has drawn each lab in its first state, as part of the text. What moves it is a
-//! program of its own, several times as large as the page's: it is loaded when a reader begins to
-//! scroll a page that has a lab, follows a link to a run or answers a prediction, and fetches the part with a
-//! lab when they come near that. The two programs share no memory; they talk by events on the element in question, and by its
-//! attributes.
+//! program of its own: it is loaded when a reader begins to scroll a page that has a lab, follows a
+//! link to a run or answers a prediction, and fetches the part with a lab when they come near that. The
+//! two programs share no memory; they talk by events on the element in question, and by its attributes.
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
@@ -73,7 +72,7 @@ const NEAR: &str = "50% 0px";
 /// How far the labs' program is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Program {
-    /// No lab has come near.
+    /// Nobody has wanted it yet.
     NotAsked,
     /// It has been asked for.
     Coming,
@@ -161,7 +160,7 @@ fn load(again: &str) -> Option<()> {
     Some(())
 }
 
-/// Asks for the program together with its script: to wait for that would cost a slow line half a second.
+/// Asks for the program together with its script: to wait for that would cost a slow line a round trip and more.
 fn fetch_beside(script: &web_sys::Element, source: &str) -> Option<()> {
     let options = web_sys::RequestInit::new();
     options.set_integrity(&browser::meta(LABS_PROGRAM)?);

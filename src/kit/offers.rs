@@ -1,4 +1,5 @@
-//! What can be done just now to something in a lab's picture: only that of which something comes.
+//! What can be done just now to something in a lab's picture: that of which something comes, and what only
+//! keeps its place in the row.
 
 use leptos::prelude::*;
 

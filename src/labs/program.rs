@@ -1,4 +1,4 @@
-//! The labs' program, loaded when a reader comes near a lab: it waits for the page to hand it
+//! The labs' program, loaded when a reader is about to need it: it waits for the page to hand it
 //! places in which the host has drawn a lab, fetches that lab's part, and where the lab stands as a whole
 //! the workbench, and takes the place over.
 //!
