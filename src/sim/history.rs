@@ -478,6 +478,11 @@ impl<W: World> Checkpoints<W> {
         if !tape.steps.is_multiple_of(self.stride) {
             return;
         }
+        // Each is a copy of all that is planned: in a storm of messages they would fill the memory.
+        let since = tape.steps - self.kept.last().map_or(0, |last| last.steps);
+        if tape.world.queue().count() > since {
+            return;
+        }
         if self.kept.len() >= Self::MOST {
             self.stride *= 2;
             let stride = self.stride;

@@ -79,20 +79,30 @@ impl<E> Queue<E> {
     /// Plans either.
     #[inline]
     pub fn plan(&mut self, at: Micros, event: E, duty: Duty) -> Micros {
-        let mut free = at.max(self.open);
-        let mut place = self.count_from(free);
-        while let Some(later) = self.order.get(place.wrapping_sub(1))
-            && later.at == free
-        {
-            free = free.next();
-            place -= 1;
-        }
-        let at = free;
+        let (place, at) = self.first_free(at.max(self.open));
         self.insert(place, Planned { at, event, duty });
         if duty == Duty::Work {
-            self.last_work = self.last_work.max(free);
+            self.last_work = self.last_work.max(at);
         }
-        free
+        at
+    }
+
+    /// The first microsecond from `at` on that no event has, and the place that goes with it.
+    #[inline]
+    fn first_free(&self, mut at: Micros) -> (usize, Micros) {
+        let mut place = self.count_from(at);
+        // In a storm of messages thousands stand shoulder to shoulder: they are passed in leaps.
+        let mut leap = 1;
+        while leap > 0 {
+            let last = self.order.get(place.wrapping_sub(leap));
+            let after = at.plus(Micros(leap as u64));
+            if last.is_some_and(|last| last.at.next() == after) {
+                (place, at, leap) = (place - leap, after, leap * 2);
+            } else {
+                leap /= 2;
+            }
+        }
+        (place, at)
     }
 
     /// How many events are planned for a moment or later.
@@ -188,6 +198,11 @@ impl<E> Queue<E> {
         self.open = self.open.max(at.next());
     }
 
+    /// How many events are planned.
+    pub fn count(&self) -> usize {
+        self.order.len()
+    }
+
     /// When the next event is.
     pub fn next_at(&self) -> Option<Micros> {
         self.order.last().map(|planned| planned.at)
@@ -249,6 +264,17 @@ mod tests {
         assert_eq!(queue.cancel(Micros(149)), Some((99, Duty::Work)));
         let (even, odd) = ((0..100).step_by(2), (1..99).step_by(2));
         assert!(queue.iter().map(|(_, event)| *event).eq(even.chain(odd)));
+    }
+
+    #[test]
+    fn an_event_gets_the_first_microsecond_that_is_free_however_many_are_taken() {
+        let mut queue = Queue::new();
+        let mut taken = std::collections::BTreeSet::new();
+        for wanted in (0..600).map(|count| count * 37 % 11 * 40) {
+            let free = (wanted..).find(|at| taken.insert(*at)).unwrap();
+            assert_eq!(queue.schedule(Micros(wanted), ()), Micros(free));
+        }
+        assert!(queue.iter().map(|(at, ())| at.0).eq(taken));
     }
 
     #[test]

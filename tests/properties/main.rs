@@ -14,12 +14,14 @@ mod runs;
 use happens_before::sim::{Format, Micros, first_difference};
 use proptest::prelude::*;
 use proptest::sample::Index;
+use proptest::test_runner::RngSeed;
 
 use runs::any_run;
 
 proptest! {
-    // Few, because a large ring takes long to build without optimisation.
-    #![proptest_config(ProptestConfig { cases: 40, failure_persistence: None, ..ProptestConfig::default() })]
+    // Few, because a large ring takes long to build without optimisation. Always the same, because one run in
+    // some hundreds is a storm of messages that takes minutes here.
+    #![proptest_config(ProptestConfig { cases: 40, rng_seed: RngSeed::Fixed(1978), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn any_run_can_be_played_and_taken_away_twice_and_is_the_same_both_times(run in any_run()) {

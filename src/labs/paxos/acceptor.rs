@@ -1,6 +1,6 @@
 //! Acceptors: they promise, accept, and remember (Lamport 2001, section 2.2).
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::protocol::{Message, Paxos};
 use super::{Ballot, Note, Position, Value, Vote, Votes};
@@ -73,21 +73,16 @@ impl Paxos {
 
 /// The values that were ever accepted by a majority in one ballot, at one position.
 pub fn chosen<'a>(
-    acceptors: impl Iterator<Item = &'a Acceptor> + Clone,
+    acceptors: impl Iterator<Item = &'a Acceptor>,
     position: Position,
     majority: usize,
 ) -> BTreeSet<Value> {
-    let votes: BTreeSet<Vote> = acceptors
-        .clone()
-        .flat_map(|acceptor| &acceptor.votes)
-        .filter(|(at, _)| *at == position)
-        .map(|(_, vote)| *vote)
-        .collect();
-    let has_majority = |vote: &Vote| {
-        let voters = acceptors.clone();
-        let voters = voters.filter(|acceptor| acceptor.votes.contains(&(position, *vote)));
-        voters.count() >= majority
-    };
-    let chosen = votes.into_iter().filter(has_majority);
-    chosen.map(|vote| vote.value).collect()
+    let mut voters = BTreeMap::<Vote, usize>::new();
+    for acceptor in acceptors {
+        for (_, vote) in acceptor.votes.iter().filter(|(at, _)| *at == position) {
+            *voters.entry(*vote).or_default() += 1;
+        }
+    }
+    let chosen = voters.into_iter().filter(|(_, count)| *count >= majority);
+    chosen.map(|(vote, _)| vote.value).collect()
 }

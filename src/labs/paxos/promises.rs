@@ -1,6 +1,6 @@
 //! What Paxos promises, looked at after every event (Lamport 2001, section 2.1).
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use super::protocol::{Node, Paxos};
 use super::{Position, Value, report};
@@ -32,6 +32,7 @@ fn one_value(world: &Cluster<Paxos>) -> Result<(), Broken> {
 
 fn learned_is_chosen(world: &Cluster<Paxos>) -> Result<(), Broken> {
     let setting = world.protocol().setting();
+    let mut chosen = BTreeMap::new();
     for (node, state) in (1..).zip(world.states()) {
         let learned = match state {
             Node::Proposer(proposer) => &proposer.chosen,
@@ -39,8 +40,10 @@ fn learned_is_chosen(world: &Cluster<Paxos>) -> Result<(), Broken> {
             Node::Acceptor(_) => continue,
         };
         let is_wrong = |(position, value): &(&Position, &Value)| {
-            let chosen: BTreeSet<Value> = report::chosen(world, **position);
-            !chosen.contains(value)
+            let known = chosen.entry(**position);
+            !known
+                .or_insert_with(|| report::chosen(world, **position))
+                .contains(*value)
         };
         if let Some((position, value)) = learned.iter().find(is_wrong) {
             return broken(format!(
