@@ -38,6 +38,7 @@ mod break_it;
 mod choices;
 mod embed;
 mod every_page;
+mod faces;
 mod figures;
 mod files;
 mod glide;
