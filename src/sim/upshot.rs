@@ -42,7 +42,7 @@ impl Upshot {
                 standing: None,
             },
             own => Self {
-                breach: Some(format!("At {when}: {how}.")),
+                breach: Some(format!("At {}: {how}.", when.rounded())),
                 standing: own,
             },
         }

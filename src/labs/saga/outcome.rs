@@ -1,8 +1,8 @@
 //! What came of an order, in one sentence and in the words of the picture.
 
-use super::protocol::Saga;
+use super::protocol::{ORCHESTRATOR, Saga};
 use super::report::{Cell, Flow, Standing, euros, flows, ledger};
-use crate::sim::protocol::Cluster;
+use crate::sim::protocol::{Cluster, Status};
 use crate::sim::{World, capital};
 
 /// What has come of the order so far; of several orders how each stands.
@@ -26,12 +26,16 @@ pub(super) fn outcome(world: &Cluster<Saga>) -> String {
         "committed" => committed(world, flow),
         "compensated" => compensated(flow),
         "stuck" => stuck(world, flow),
-        _ => under_way(flow, world.queue().next_at().is_none()),
+        _ => under_way(world, flow),
     }
 }
 
-/// How far an order is that has not ended. `is_over` says that nothing is planned any more.
-fn under_way(flow: &Flow, is_over: bool) -> String {
+/// How far an order is that has not ended.
+fn under_way(world: &Cluster<Saga>, flow: &Flow) -> String {
+    let is_over = world.queue().next_at().is_none();
+    let orchestrator = world.members().get(usize::from(ORCHESTRATOR) - 1);
+    let is_down = !world.protocol().setting().choreography
+        && orchestrator.is_some_and(|member| member.status == Status::Crashed);
     let done = named(flow, Cell::forth, |cell| cell.forward.0 == Standing::Done);
     let failed = named(flow, Cell::forth, |cell| cell.forward.0 == Standing::Failed);
     let is = if done.len() == 1 { "is" } else { "are" };
@@ -39,6 +43,7 @@ fn under_way(flow: &Flow, is_over: bool) -> String {
         ("", Some(failed)) => format!("{failed} failed, and nothing is left of the order."),
         ("", None) if is_over => "Nobody has heard of the order, and nobody asks again.".to_owned(),
         ("", None) => "The order is on its way, and nothing is done yet.".to_owned(),
+        (done, _) if is_down => format!("{done} {is} done, and the orchestrator is down."),
         (done, _) if is_over => format!("{done} {is} done, and nobody waits for the rest."),
         (done, Some(failed)) => format!("{failed} failed, and {done} {is} to be taken back."),
         (done, None) => format!("{done} {is} done, and the rest is to follow."),

@@ -126,6 +126,13 @@ fn forward(record: &Record, asked: bool) -> Standing {
     match record {
         Record { undone: 1.., .. } => Standing::Compensated,
         Record { done: 1.., .. } => Standing::Done,
+        // Taken back before anybody asked for it: its turn never came.
+        Record {
+            barred: true,
+            refused: false,
+            asked: 0,
+            ..
+        } if !asked => Standing::Pending,
         Record { refused: true, .. } | Record { barred: true, .. } => Standing::Failed,
         Record { asked: 1.., .. } => Standing::Asked,
         _ if asked => Standing::Asked,

@@ -46,7 +46,7 @@ fn Knowledge(player: Run) -> impl IntoView {
                 <strong>"B"</strong>
             </div>
             <ol class="ladder" aria-label="Messages between A and B">
-                {move || steps.with(|steps| ladder(steps))}
+                {move || steps.with(|steps| ladder(steps, player.deck.value("copies")))}
             </ol>
             <ul class="cells-rows" aria-label="What each knows of the other">
                 {move || levels.with(|levels| levels.iter().map(|one| level(one, scale.get())).collect_view())}
@@ -57,19 +57,23 @@ fn Knowledge(player: Run) -> impl IntoView {
 
 /// The rungs, from the first message to the last. Only of the last one that was sent does its sender
 /// hear nothing: all before it were answered.
-fn ladder(steps: &[Step]) -> impl IntoView + use<> {
+fn ladder(steps: &[Step], messengers: i64) -> impl IntoView + use<> {
     let sent = steps.iter().filter(|step| step.fate != Fate::Unsent);
     let last = sent.map(|step| step.number).max();
     let rungs = steps.iter();
     rungs
-        .map(|step| rung(step, last == Some(step.number)))
+        .map(|step| rung(step, last == Some(step.number), messengers))
         .collect_view()
 }
 
-fn rung(step: &Step, is_last: bool) -> impl IntoView + use<> {
+fn rung(step: &Step, is_last: bool, messengers: i64) -> impl IntoView + use<> {
     let (way, arrow) = match step.doubts {
         "A" => ("right", "→"),
         _ => ("left", "←"),
+    };
+    let arrows = match messengers {
+        1 => arrow.to_owned(),
+        many => format!("{arrow}×{many}"),
     };
     let (fate, word) = match step.fate {
         Fate::Unsent => ("unsent", "not sent"),
@@ -87,7 +91,7 @@ fn rung(step: &Step, is_last: bool) -> impl IntoView + use<> {
         <li class="rung" data-way=way data-fate=fate>
             <span class="rung-sender">{doubt}</span>
             <span class="rung-way">
-                <strong>{format!("{} {arrow}", step.number)}</strong>
+                <strong>{format!("{} {arrows}", step.number)}</strong>
                 " "
                 {word}
             </span>

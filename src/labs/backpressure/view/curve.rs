@@ -172,7 +172,7 @@ fn axes() -> impl IntoView {
     let full = x(100);
     view! {
         <path class="busy-over" d=format!("M{full} {TOP}H{RIGHT}V{BOTTOM}H{full}z") />
-        <text class="tick-label" x=(full + RIGHT) / 2.0 y=TOP - 8.0 text-anchor="middle">"too much"</text>
+        <text class="tick-label" x=(full + RIGHT) / 2.0 y=BOTTOM - 8.0 text-anchor="middle">"too much"</text>
         {times.collect_view()}
         {shares.collect_view()}
         <path class="axis" d=format!("M{LEFT} {BOTTOM}H{RIGHT}") />

@@ -114,8 +114,8 @@ fn sentence(places: &Places) -> String {
     match places.wrong.len() {
         0 if places.writes.len() < 2 => "One write alone cannot be in the wrong order.".to_owned(),
         0 => "All of these are in the right order.".to_owned(),
-        1 => "One pair is in the wrong order.".to_owned(),
-        pairs => format!("{pairs} pairs are in the wrong order."),
+        1 => "One pair of writes is in the wrong order.".to_owned(),
+        pairs => format!("{pairs} pairs of writes are in the wrong order."),
     }
 }
 

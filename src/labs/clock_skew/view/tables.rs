@@ -223,7 +223,7 @@ pub fn Comparison(player: Run) -> impl IntoView {
             .collect_view()
     };
     view! {
-        <DataTable label="The same history under other stamps" columns=&["Ordered by", "Wrong pairs", "… cause and effect", "Lost updates", "Mean wait"]>
+        <DataTable label="The same history under other stamps" columns=&["Ordered by", "Wrong pairs, with copies", "… cause and effect", "Lost updates", "Mean wait"]>
             {rows}
         </DataTable>
     }

@@ -165,11 +165,12 @@ fn bar(stretch: &Stretch, lines: Lines, axis: &TimeAxis) -> impl IntoView + use<
         _ => "away",
     };
     let word = stretch.kind.word();
-    let has_room = letters(word) < width;
+    let first = word.split(' ').next().unwrap_or(word);
+    let word = [word, first].into_iter().find(|word| letters(word) < width);
     view! {
         <g class=format!("reign {}", colour(stretch.node)) data-kind=kind>
             <rect x=px(x) y=px(y - BAR) width=px(width) height=2.0 * BAR rx="3" />
-            {has_room.then(|| view! { <text x=px(x + 6.0) y=px(y + 4.0)>{word}</text> })}
+            {word.map(|word| view! { <text x=px(x + 6.0) y=px(y + 4.0)>{word}</text> })}
         </g>
     }
 }
@@ -186,7 +187,7 @@ fn written(write: &Written, lines: Lines, axis: &TimeAxis) -> impl IntoView + us
     let ends = (x - 4.0).max(letters(&text));
     view! {
         <g class=class>
-            <line x1=px(x) x2=px(x) y1=px(y - BAR) y2=px(y + BAR + 12.0) />
+            <line x1=px(x) x2=px(x) y1=px(y + BAR - 3.0) y2=px(y + BAR + 12.0) />
             <text x=px(ends) y=px(y + BAR + 12.0) text-anchor="end">{text}</text>
         </g>
     }

@@ -9,6 +9,8 @@ use crate::labs::fencing::glance::{Glance, Ledger};
 /// Where they begin and end, from above.
 pub const TOP: f64 = 112.0;
 pub const BOTTOM: f64 = 238.0;
+/// Writes end at a line above them, which leads to all three.
+pub const RAIL: f64 = TOP - 9.0;
 const WIDTH: f64 = 116.0;
 const GAP: f64 = 4.0;
 /// So many lines have room.
@@ -17,10 +19,20 @@ const MOST: usize = 3;
 /// All three.
 pub fn draw(seen: &Glance) -> AnyView {
     let accounts = (0_u32..).zip(&seen.ledgers);
-    accounts
-        .map(|(place, ledger)| account(place, ledger))
-        .collect_view()
-        .into_any()
+    let accounts = accounts.map(|(place, ledger)| account(place, ledger));
+    let down = |place: f64| {
+        format!(
+            "M{} {RAIL}V{TOP}",
+            2.0 + WIDTH / 2.0 + place * (WIDTH + GAP)
+        )
+    };
+    let rail = format!("M12 {RAIL}H348{}", [0.0, 1.0, 2.0].map(down).concat());
+    view! {
+        <path class="fencing-rail" d=rail />
+        <text class="tick-label" x="12" y=RAIL - 5.0>"to all three"</text>
+        {accounts.collect_view()}
+    }
+    .into_any()
 }
 
 /// How many lines have no room: where there are any, one line says so and takes the place of another.

@@ -48,7 +48,12 @@ pub fn draw(seen: &Glance) -> AnyView {
     });
     let locks = seen.held.iter().map(|held| {
         let token = seen.setting.token(held.token);
-        lock(held, &token, &axis)
+        let earlier = seen
+            .held
+            .iter()
+            .filter(|other| other.client == held.client && other.from < held.from);
+        let free_from = earlier.map(|other| other.to).max().unwrap_or_default();
+        lock(held, &token, free_from, &axis)
     });
     let still = seen.still.iter().map(|still| stands_still(*still, &axis));
     let writes = seen.writes.iter().map(|write| arrow(write, &axis));
@@ -84,14 +89,21 @@ fn stretch(from: Micros, to: Micros, axis: &TimeAxis) -> (f64, f64) {
     (from, (to - from).max(1.5))
 }
 
-fn lock(held: &Held, token: &str, axis: &TimeAxis) -> impl IntoView + use<> {
+/// Its name stands in it or, where there is no room, before it: the line is free from that moment on.
+fn lock(held: &Held, token: &str, free_from: Micros, axis: &TimeAxis) -> impl IntoView + use<> {
     let (x, width) = stretch(held.from, held.to, axis);
     let y = line_of(held.client);
-    let name = (width >= WORD).then(|| format!("lock {token}"));
+    let is_inside = width >= WORD;
+    let name = (is_inside || x - axis.x(free_from) >= WORD).then(|| format!("lock {token}"));
+    let (name_x, anchor) = if is_inside {
+        (x + 9.0, "start")
+    } else {
+        (x - 5.0, "end")
+    };
     view! {
         <g class=format!("lane-{}", held.client)>
             <rect class="fencing-lock" x=format!("{x:.1}") y=y - BAR width=format!("{width:.1}") height=2.0 * BAR rx="3" />
-            <text x=format!("{:.1}", x + 7.0) y=y + 4.5>{name}</text>
+            <text class=(!is_inside).then_some("fencing-paused") x=format!("{name_x:.1}") y=y + 4.5 text-anchor=anchor>{name}</text>
         </g>
     }
 }
@@ -112,7 +124,7 @@ fn stands_still(
 /// A write on its way down to the accounts.
 fn arrow(write: &Written, axis: &TimeAxis) -> impl IntoView + use<> {
     let (from, to) = (axis.x(write.sent), axis.x(write.at));
-    let (top, end) = (line_of(write.client) + BAR, accounts::TOP - 2.0);
+    let (top, end) = (line_of(write.client) + BAR, accounts::RAIL - 1.0);
     let (left, right, head) = (to - 4.5, to + 4.5, end - 8.0);
     let way =
         format!("M{from:.1} {top}L{to:.1} {end}M{left:.1} {head}L{to:.1} {end}L{right:.1} {head}");

@@ -25,7 +25,11 @@ pub fn Loads(deck: Deck, moment: Memo<Shared<Moment>>, work: Work) -> impl IntoV
     let frame = NodeRef::<leptos::html::Div>::new();
     let width = width_of(frame);
     let skewed = move || moment.with(|moment| moment.setting.popularity != Popularity::Uniform);
-    let label = move || work.tally.with(|tally| in_words(tally));
+    let label = move || {
+        work.tally.with(|tally| {
+            in_words(tally) + &hottest(tally).filter(|_| skewed()).unwrap_or_default()
+        })
+    };
     let bars = move || {
         let chart = work
             .tally
@@ -219,6 +223,17 @@ fn in_words(tally: &Tally) -> String {
         in_percent_of_any(row.keys.variation),
         expected_in_words(row)
     )
+}
+
+/// The sentence that follows where keys are unevenly popular.
+fn hottest(tally: &Tally) -> Option<String> {
+    let loads = tally.loads.iter();
+    let load = loads.max_by(|one, other| one.requests.total_cmp(&other.requests))?;
+    let share = in_percent_of_any(load.requests);
+    Some(format!(
+        " n{} is the hottest, with {share} of all requests.",
+        load.node.id
+    ))
 }
 
 fn expected_in_words(row: &Row) -> String {
