@@ -73,6 +73,8 @@ async fn open(driver: &str) -> Result<Client, Failure> {
     let options = json!({"goog:chromeOptions": {"args": [
         "--headless", "--no-sandbox", "--disable-gpu", "--no-first-run", "--disable-quic",
         "--disable-background-networking", "--disable-component-update", "--disable-sync",
+        // As phones and most laptops have it: with one dot to the pixel Chromium moves more by itself than for readers.
+        "--force-device-scale-factor=2",
     ]}});
     let client = ClientBuilder::new(HttpConnector::new())
         .capabilities(options.as_object().cloned().unwrap_or_default())

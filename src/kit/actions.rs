@@ -98,7 +98,7 @@ fn ActionButton(deck: Deck, targets: Targets, kind: &'static ActionKind) -> impl
         }
         match targets.on(kind.on) {
             Ok(on) => deck.act(kind, untrack(|| deck.who_does(kind, on, amount)), amount),
-            Err(missing) => deck.say(missing),
+            Err(missing) => deck.refuse(missing),
         }
     };
     let button = view! {

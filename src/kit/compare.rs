@@ -32,7 +32,7 @@ impl Change {
         match text.split(':').collect::<Vec<_>>()[..] {
             ["scenario", id] => Some(Self::Scenario(lab.scenario(id)?.id)),
             ["parameter", id, value] => {
-                let (parameter, value) = (parameter_of(lab, id)?, value.parse().ok()?);
+                let (parameter, value) = (lab.parameter(id)?, value.parse().ok()?);
                 let is_offered = amounts(parameter).contains(&value);
                 is_offered.then_some(Self::Parameter(parameter.id, value))
             }
@@ -55,10 +55,6 @@ impl Change {
             Self::Parameter(id, _) => format!("parameter:{id}"),
         }
     }
-}
-
-fn parameter_of(lab: &Lab, id: &str) -> Option<&'static Parameter> {
-    lab.parameters.iter().find(|parameter| parameter.id == id)
 }
 
 /// The second run. With another value of a parameter it has the same seed and the same actions, as far as
@@ -110,7 +106,7 @@ fn Comparison(deck: Deck, change: Memo<Option<Change>>) -> impl IntoView {
         _ => None,
     });
     let value_menu = move || {
-        let parameter = parameter_of(deck.lab, parameter.get()?)?;
+        let parameter = deck.lab.parameter(parameter.get()?)?;
         Some(view! { <ValueMenu deck parameter change /> })
     };
     let beside = move || {
@@ -138,7 +134,7 @@ fn read_choice(deck: Deck, text: &str) -> Option<Change> {
     let Some(id) = text.strip_prefix("parameter:") else {
         return Change::read(deck.lab, text);
     };
-    let parameter = parameter_of(deck.lab, id)?;
+    let parameter = deck.lab.parameter(id)?;
     let now = untrack(|| deck.value(id));
     let other = amounts(parameter).into_iter().find(|value| *value != now);
     Some(Change::Parameter(parameter.id, other.unwrap_or(now)))

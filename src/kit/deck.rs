@@ -12,6 +12,7 @@ use super::cursor::{Course, Cursor};
 use super::deed::{Deed, remember_set};
 use super::done;
 use super::figure::Figure;
+use super::said::Answer;
 use super::shared::Shared;
 pub use super::speed::Speed;
 use super::speed::usual_speed;
@@ -69,7 +70,7 @@ impl<W: World> Player<W> {
                 note: RwSignal::new(String::new()),
                 picture: RwSignal::new(String::new()),
                 compare: RwSignal::new(String::new()),
-                said: RwSignal::new(String::new()),
+                said: RwSignal::default(),
                 picked: RwSignal::new(On::World),
                 watched: RwSignal::new(None),
                 is_twin: false,
@@ -146,7 +147,7 @@ pub struct Deck {
     /// What the run is compared with, as a link has it; empty for nothing.
     pub compare: RwSignal<String>,
     /// What the live region says.
-    pub said: RwSignal<String>,
+    pub(super) said: RwSignal<Answer>,
     /// What the reader has picked in the picture, for the next action to be done to.
     pub picked: RwSignal<On>,
     /// The moment for the sake of which the run was opened, if it was opened to be watched.
@@ -181,7 +182,7 @@ impl Deck {
             note: RwSignal::new(String::new()),
             picture: RwSignal::new(String::new()),
             compare: RwSignal::new(String::new()),
-            said: RwSignal::new(String::new()),
+            said: RwSignal::default(),
             picked: RwSignal::new(On::World),
             is_twin: true,
             ..first
@@ -439,7 +440,9 @@ impl Deck {
                 self.playing.set(true);
             }
         } else {
-            self.say("This run has as many actions as a run may have; reset it, or take one back.");
+            self.refuse(
+                "This run has as many actions as a run may have; reset it, or take one back.",
+            );
         }
     }
 
@@ -551,21 +554,6 @@ impl Deck {
             self.go_to(Micros::ZERO);
         }
         self.playing.set(true);
-    }
-
-    /// Says aloud what has just happened.
-    pub(super) fn say_current(&self) {
-        let now = self.at_untracked();
-        let sentence = self.tape.with_untracked(|tape| {
-            let last = tape.count_until(now).checked_sub(1)?;
-            Some(format!("{}: {}", tape.when(last)?, tape.sentence(last)?))
-        });
-        self.said.set(sentence.unwrap_or_default());
-    }
-
-    /// Says something aloud.
-    pub fn say(&self, sentence: &str) {
-        self.said.set(sentence.to_owned());
     }
 }
 

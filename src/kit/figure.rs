@@ -6,13 +6,14 @@ use serde::{Deserialize, Serialize};
 
 use super::deck::Deck;
 use super::later::Later;
-use super::outcome::OutcomeLine;
+use super::outcome::{OutcomeLine, unbroken};
 use super::parameters::Knobs;
 use super::pictures::{Picture, named};
 use super::player_bar::PlayerBar;
 use super::playing;
 use super::run_address::workbench;
 use super::share::follow_asked;
+use super::steady::steady;
 use crate::sim::{On, Run};
 
 /// What a figure shows of its lab. As a context: the lab is drawn as this figure.
@@ -46,7 +47,10 @@ pub fn view(figure: &Figure, deck: Deck, caption: AnyView, pictures: &[Picture])
     let picture = named(pictures, &figure.picture);
     let name = picture.map(|picture| picture.id);
     let outcome = match picture.and_then(Picture::says) {
-        Some(says) => view! { <p class="lab-outcome" aria-live="polite">{says}</p> }.into_any(),
+        Some(says) => {
+            view! { <p class="lab-outcome" aria-live="polite">{move || unbroken(says.get())}</p> }
+                .into_any()
+        }
         None => view! { <OutcomeLine deck /> }.into_any(),
     };
     let picture = picture.cloned();
@@ -62,8 +66,10 @@ pub fn view(figure: &Figure, deck: Deck, caption: AnyView, pictures: &[Picture])
     };
     let can_again = figure.again;
     let again = move |_| deck.reseed(untrack(|| deck.seed()).wrapping_add(1));
+    let element = NodeRef::<leptos::html::Figure>::new();
+    steady(element);
     view! {
-        <figure class="lab live" data-lab=deck.lab.id>
+        <figure class="lab live" data-lab=deck.lab.id node_ref=element>
             <div class="lab-stage" data-picture=name>
                 <Later>{picture.as_ref().map(Picture::draw)}</Later>
             </div>

@@ -19,7 +19,7 @@ const SMALLEST: f64 = 0.75;
 /// A smaller change than this is not worth a layout.
 const ENOUGH: f64 = 0.02;
 /// What fits itself into its place, or measures the pointer in pixels.
-const BY_ITSELF: &str = ".drawing, .keys, .causality, .hash-ring, .clock-editor";
+const BY_ITSELF: &str = ".drawing, .keys, .causality, .hash-ring, .clock-editor, .stage";
 
 /// How much larger a picture is to be than it is by itself, in a place of so many pixels. `most` is how much
 /// it may be: where it became higher by growing, it is not to grow again.

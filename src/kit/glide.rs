@@ -4,7 +4,7 @@
 //! for it: it moves smoothly on a slow phone, and also while words are being laid out.
 
 use js_sys::{Array, Function, Object, Reflect};
-use leptos::html::ElementType;
+use leptos::html::Div;
 use leptos::prelude::*;
 use wasm_bindgen::{JsCast, JsValue};
 
@@ -19,11 +19,13 @@ const PIECES: (u32, u32) = (4, 64);
 /// beat has taken most things away.
 const STANDS: f64 = 4.0 * BEAT;
 
-/// Has an element go its way while the run plays. `lasts` says from when until when it moves, and `place` gives its
+/// Has a box go its way while the run plays. `lasts` says from when until when it moves, and `place` gives its
 /// `transform` at a moment, as CSS has it. Where it stands otherwise is up to the view: see [`Deck::at_rest`].
-pub fn glide<E: ElementType<Output: JsCast + Clone> + 'static>(
+///
+/// Boxes only: no browser can be relied on to move a part of a drawing by itself ([`super::overlay`]).
+pub fn glide(
     deck: Deck,
-    element: NodeRef<E>,
+    element: NodeRef<Div>,
     lasts: impl Fn() -> (Micros, Micros) + 'static,
     place: impl Fn(Micros) -> String + 'static,
 ) {
@@ -39,12 +41,6 @@ pub fn glide<E: ElementType<Output: JsCast + Clone> + 'static>(
         });
         Some(())
     });
-}
-
-/// The `transform` that brings something from the origin of a drawing to a place.
-#[must_use]
-pub fn shift(x: f64, y: f64) -> String {
-    format!("translate({x:.1}px, {y:.1}px)")
 }
 
 /// What is left of a way.

@@ -123,7 +123,7 @@ pub fn Grip(
             event.stop_propagation();
         }
     };
-    let known = deck.lab.parameters.iter().find(|one| one.id == parameter);
+    let known = deck.lab.parameter(parameter);
     let shown = move || known.map(|parameter| parameter.show(value()));
     view! {
         <g

@@ -149,17 +149,6 @@ fn LineView(deck: Deck, count: Memo<usize>, line: Line) -> impl IntoView {
     }
 }
 
-/// What a screen reader hears when the reader steps.
-#[component]
-pub fn Said(
-    /// The run on the page.
-    deck: Deck,
-) -> impl IntoView {
-    view! {
-        <p class="lab-said visually-hidden" role="status">{move || deck.said.get()}</p>
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -2,12 +2,13 @@
 //!
 //! While a run plays they glide: by transforms, so that no picture is laid out or painted anew for them.
 
+use leptos::html::Div;
 use leptos::prelude::*;
-use leptos::{html, svg};
 
 use super::axis::TimeAxis;
 use super::deck::Deck;
 use super::glide::glide;
+use super::overlay::{Size, shape, view_box};
 use crate::sim::Micros;
 
 /// A vertical line over a picture, at the cursor.
@@ -21,12 +22,7 @@ pub fn NowLine(
     /// The width that the picture is drawn for, in pixels.
     width: Signal<f64>,
 ) -> impl IntoView {
-    let ruler = Ruler {
-        deck,
-        axis,
-        width,
-        ahead: 0.0,
-    };
+    let ruler = Ruler::along(deck, axis, width, 0.0);
     let (line, transform) = ruler.moves(|x| format!("translateX({x})"));
     view! { <div class="now-line" node_ref=line style:transform=transform></div> }
 }
@@ -47,72 +43,93 @@ pub fn Past(
     /// The picture.
     children: Children,
 ) -> impl IntoView {
-    let ruler = Ruler {
-        deck,
-        axis,
-        width,
-        ahead,
-    };
-    // The frame moves to the left, and what is in it to the right by as much: it stays in place.
-    let (frame, to_the_left) = ruler.moves(|x| format!("translateX(calc({x} - 100%))"));
-    let (inside, to_the_right) = ruler.moves(|x| format!("translateX(calc(100% - {x}))"));
-    view! {
-        <div class="past" node_ref=frame style:transform=to_the_left>
-            <div class="past-inside" node_ref=inside style:transform=to_the_right>{children()}</div>
-        </div>
-    }
+    Ruler::along(deck, axis, width, ahead).up_to_now(children())
 }
 
-/// The same within a drawing: paper over what has been drawn, from the cursor on.
+/// A drawing of which a part is shown only up to the cursor. It is as large as its place allows.
 #[component]
-pub fn ToCome(
+pub fn Revealed(
     /// The run on the page.
     deck: Deck,
-    /// Where a moment is in the drawing.
+    /// The drawing's size.
+    #[prop(into)]
+    size: Size,
+    /// Where a moment is in it.
     #[prop(into)]
     x: Callback<(Micros,), f64>,
-    /// Where the cover ends.
-    right: f64,
-    /// The rows that it covers, each from its top to its bottom.
-    #[prop(into)]
-    rows: Signal<Vec<(f64, f64)>>,
+    /// What lies under the part, and is always seen.
+    #[prop(optional)]
+    ground: Option<AnyView>,
+    /// The part.
+    past: AnyView,
+    /// What lies over it: an `svg` of that size.
+    children: Children,
 ) -> impl IntoView {
-    let row = move |(top, bottom): &(f64, f64)| format!("M0 {top}H{right}V{bottom}H0z");
-    let shape = move || rows.with(|rows| rows.iter().map(row).collect::<String>());
-    // It is drawn as wide as all, and pressed towards its right edge.
-    let place = move |at: Micros, unit: &str| {
-        let x = x.run((at,)).min(right);
-        format!("translate({x:.1}{unit}) scale({:.4}, 1)", 1.0 - x / right)
+    let share = move |at| (x.run((at,)) / size.get().0).clamp(0.0, 1.0);
+    let ruler = Ruler {
+        deck,
+        from_left: Callback::new(move |at| format!("{:.2}%", 100.0 * share(at))),
+        until: Micros::END.into(),
     };
-    let cover = NodeRef::<svg::Path>::new();
-    let always = || (Micros::ZERO, Micros::END);
-    glide(deck, cover, always, move |at| place(at, "px"));
-    view! { <path class="to-come" node_ref=cover d=shape transform=move || place(deck.at_rest(), "") /> }
+    let layer = move |drawn: AnyView| {
+        view! { <svg translate="no" aria-hidden="true" viewBox=view_box(size)>{drawn}</svg> }
+    };
+    view! {
+        <div class="drawing revealed" style:aspect-ratio=shape(size)>
+            {ground.map(layer)}
+            {ruler.up_to_now(layer(past).into_any())}
+            {children()}
+        </div>
+    }
 }
 
 /// Where the cursor is over a picture.
 #[derive(Clone, Copy)]
 struct Ruler {
     deck: Deck,
-    axis: Signal<TimeAxis>,
-    width: Signal<f64>,
-    ahead: f64,
+    /// How far a moment is from the left, as a length of CSS.
+    from_left: Callback<Micros, String>,
+    /// The last moment that the picture has.
+    until: Signal<Micros>,
 }
 
 impl Ruler {
+    /// Over a picture that is drawn in pixels, and so many of them ahead.
+    fn along(deck: Deck, axis: Signal<TimeAxis>, width: Signal<f64>, ahead: f64) -> Self {
+        Self {
+            deck,
+            from_left: Callback::new(move |at| from_left(axis.get().x(at) + ahead, width.get())),
+            until: Signal::derive(move || axis.get().to),
+        }
+    }
+
+    /// A picture, cut off at the cursor.
+    fn up_to_now(self, picture: AnyView) -> impl IntoView {
+        // The frame moves to the left, and what is in it to the right by as much: it stays in place.
+        let (frame, to_the_left) = self.moves(|x| format!("translateX(calc({x} - 100%))"));
+        let (inside, to_the_right) = self.moves(|x| format!("translateX(calc(100% - {x}))"));
+        view! {
+            <div class="past" node_ref=frame style:transform=to_the_left>
+                <div class="past-inside" node_ref=inside style:transform=to_the_right>{picture}</div>
+            </div>
+        }
+    }
+
     /// An element that goes with the cursor, and its transform while it does not glide. `transform` makes one of a
     /// length from the left.
     fn moves(
         self,
         transform: fn(&str) -> String,
-    ) -> (NodeRef<html::Div>, impl Fn() -> String + Send + Sync) {
-        let Self { deck, axis, .. } = self;
-        let place =
-            move |at| transform(&from_left(axis.get().x(at) + self.ahead, self.width.get()));
-        let element = NodeRef::<html::Div>::new();
-        let lasts = move || (Micros::ZERO, axis.get().to);
-        glide(deck, element, lasts, place);
-        (element, move || place(deck.at_rest()))
+    ) -> (NodeRef<Div>, impl Fn() -> String + Send + Sync) {
+        let place = move |at| transform(&self.from_left.run(at));
+        let element = NodeRef::<Div>::new();
+        glide(
+            self.deck,
+            element,
+            move || (Micros::ZERO, self.until.get()),
+            place,
+        );
+        (element, move || place(self.deck.at_rest()))
     }
 }
 

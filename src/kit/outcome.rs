@@ -3,6 +3,11 @@
 use leptos::prelude::*;
 
 use super::deck::Deck;
+use crate::sim::Upshot;
+
+/// As a context: what a lab has to say in the place of that sentence, while the reader asks about something else.
+#[derive(Clone, Copy, Debug)]
+pub struct Asked(pub Memo<Option<String>>);
 
 /// How things stand, and what is broken, with its mark. What was broken earlier is said in smaller letters: the
 /// reader looks for what came of their last doing. It is heard when they have changed something, not while the
@@ -13,7 +18,14 @@ pub fn OutcomeLine(
     deck: Deck,
 ) -> impl IntoView {
     // With time and not with events alone: it also says for how long something has been so.
+    let asked = use_context::<Asked>();
     let upshot = Memo::new(move |_| {
+        if let standing @ Some(_) = asked.and_then(|Asked(asked)| asked.get()) {
+            return Upshot {
+                standing,
+                breach: None,
+            };
+        }
         let at = deck.at();
         deck.tape.with(|tape| tape.upshot_at(deck.lab, at))
     });
@@ -42,9 +54,32 @@ pub fn OutcomeLine(
     };
     view! {
         <p class="lab-outcome" data-state=state data-past=move || is_past().to_string() class:is-whole=move || is_whole.get() aria-live=loudness on:click=move |_| is_whole.update(|is_whole| *is_whole = !*is_whole)>
-            <span>{standing}</span>
+            <span>{move || unbroken(standing())}</span>
             " "
-            <span class="lab-breach">{breach}</span>
+            <span class="lab-breach">{move || unbroken(breach())}</span>
         </p>
+    }
+}
+
+/// No line ends between a number and its unit.
+#[must_use]
+pub fn unbroken(sentence: String) -> String {
+    let units = [" %", " €", " µs", " ms", " s ", " s.", " s,", " s:", " s;"];
+    units.iter().fold(sentence, |sentence, unit| {
+        sentence.replace(unit, &unit.replacen(' ', "\u{a0}", 1))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_unit_stays_with_its_number_and_a_word_that_begins_like_one_does_not() {
+        let said = unbroken("At 3 s: 80.2 % stay for 10 ms.".to_owned());
+        assert_eq!(
+            said.replace('\u{a0}', "~"),
+            "At 3~s: 80.2~% stay for 10~ms."
+        );
     }
 }

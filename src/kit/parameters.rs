@@ -16,7 +16,7 @@ pub fn Knobs(
     ids: Vec<String>,
 ) -> impl IntoView {
     let lab = deck.lab;
-    let named = |knob: &String| lab.parameters.iter().find(|one| one.id == knob);
+    let named = |knob: &String| lab.parameter(knob);
     let knobs: Vec<_> = ids
         .iter()
         .filter_map(named)
@@ -322,7 +322,7 @@ fn Seed(deck: Deck) -> impl IntoView {
     let change = move |event: leptos::ev::Event| match event_target_value(&event).trim().parse() {
         Ok(seed) => deck.reseed(seed),
         Err(_) => {
-            deck.say("A seed is a whole number from 0 on; the run keeps the one it has.");
+            deck.refuse("A seed is a whole number from 0 on; the run keeps the one it has.");
             if let Some(field) = field.get_untracked() {
                 field.set_value(&deck.seed().to_string());
             }

@@ -85,6 +85,12 @@ fn Picked(deck: Deck, offers: Memo<Vec<Offer>>) -> impl IntoView {
                 if is_possible {
                     deck.act(kind, on, 0);
                     request_animation_frame(keep_focus);
+                } else if kind.by_client {
+                    deck.refuse(
+                        "No client can do that just now: it waits for an answer, or does not run.",
+                    );
+                } else {
+                    deck.refuse(&format!("Nothing would come of “{label}” just now."));
                 }
             };
             // Not `disabled`, which would take the focus from it.

@@ -292,6 +292,11 @@ impl Engine {
 }
 
 impl Lab {
+    /// The parameter of that name.
+    pub fn parameter(&self, id: &str) -> Option<&'static Parameter> {
+        self.parameters.iter().find(|parameter| parameter.id == id)
+    }
+
     /// The scenario of that name.
     pub fn scenario(&self, id: &str) -> Option<&'static Scenario> {
         self.scenarios.iter().find(|scenario| scenario.id == id)

@@ -191,3 +191,70 @@ fn the_shelf_leads_to_each_lab() {
             .await;
     });
 }
+
+/// Presses something, and tells by how many pixels it has moved in the window some frames later, and the picture grown.
+const PRESSED: &str = "new Promise(async done => {
+    const frames = async () => { for (let count = 0; count < 4; count++) await new Promise(requestAnimationFrame); };
+    const button = document.querySelector(arguments[0]);
+    button.scrollIntoView({ block: 'end' });
+    await frames();
+    const now = () => [button.getBoundingClientRect().top, button.closest('.lab').querySelector('.lab-stage').offsetHeight];
+    const before = now();
+    button.click();
+    await frames();
+    done(now().map((value, place) => Math.round(value - before[place])));
+})";
+
+async fn expect_steady_controls(reader: Reader) {
+    let longer = ".lab-knobs .parameter .nudge:last-of-type";
+    for page in [
+        "/lab/two-generals/",
+        "/chapter/what-is-a-distributed-system/",
+    ] {
+        reader.open(page).await;
+        reader.come_to(".lab-place").await;
+        let is_there = "document.querySelector('.lab-place[data-ready]')";
+        reader.until("the lab is there", is_there).await;
+        let seen = reader.see_with(PRESSED, vec![longer.into()]).await;
+        assert!(seen[1].as_i64() > Some(10), "{page} has not grown: {seen}");
+        assert!(
+            seen[0].as_i64().is_some_and(|moved| moved.abs() <= 1),
+            "{page}: {seen}"
+        );
+    }
+    // At its start the run has no ballots yet.
+    lab::open_run(&reader, "paxos", "at=end").await;
+    let seen = reader
+        .see_with(PRESSED, vec!["[data-do=start]".into()])
+        .await;
+    assert_eq!(seen, json!([0, 0]), "the player has moved");
+}
+
+#[test]
+fn what_is_pressed_stays_under_the_finger_while_the_picture_grows_or_empties() {
+    visit().read(|reader| async move {
+        reader.set_width(360).await;
+        expect_steady_controls(reader).await;
+    });
+}
+
+#[test]
+fn it_stays_there_in_webkit_too() {
+    visit().in_webkit().read(|reader| async move {
+        reader.set_window(360, 740).await;
+        expect_steady_controls(reader).await;
+    });
+}
+
+#[test]
+fn the_shelf_leads_from_a_trouble_to_the_run_that_shows_it() {
+    visit().read(|reader| async move {
+        reader.open("/labs/").await;
+        reader.click(".shelf-symptoms summary").await;
+        reader
+            .click(".shelf-symptoms a[href$='unfinished-write']")
+            .await;
+        let is_open = "document.querySelector('[data-set=scenario]')?.value === 'unfinished-write'";
+        reader.until("its run is open", is_open).await;
+    });
+}

@@ -5,10 +5,10 @@ use crate::reader::{Reader, visit};
 
 /// A run in each kind of picture that moves, and what moves in it.
 const MOVING: [(&str, &str, &str); 4] = [
-    ("quorum", "nodes", ".letter"),
+    ("quorum", "nodes", ".stage-frame .glider"),
     ("quorum", "whole-run", ".now-line"),
-    ("quorum", "whole-run", ".message-head"),
-    ("retry-storm", "load", ".to-come"),
+    ("quorum", "whole-run", ".space-time-frame .glider"),
+    ("retry-storm", "load", ".revealed .past"),
 ];
 
 const PLAY: &str = "document.querySelector('[data-do=play]').click();";
@@ -109,5 +109,46 @@ fn with_reduced_motion_nothing_glides() {
         reader.until("the run goes on", on).await;
         let still = "document.getAnimations().length === 0";
         reader.expect("nothing is animated", still).await;
+    });
+}
+
+/// By how many pixels the box of what glides lies beside the drawing under it, at the most.
+const BESIDE: &str = "(overlay => {
+    if (!overlay) return Infinity;
+    const drawing = overlay.parentElement.querySelector(':scope > svg');
+    const { width, height } = drawing.viewBox.baseVal;
+    const [from, to] = [[0, 0], [width, height]].map(([x, y]) => new DOMPoint(x, y).matrixTransform(drawing.getScreenCTM()));
+    const box = overlay.getBoundingClientRect();
+    return Math.max(...[box.left - from.x, box.top - from.y, box.right - to.x, box.bottom - to.y].map(Math.abs));
+})(document.querySelector('.lab-picture:not([hidden]) .overlay'))";
+
+/// Windows in which a drawing is shown smaller than it is drawn, and larger.
+const WINDOWS: [(u32, u32); 2] = [(360, 740), (1_920, 1_080)];
+
+async fn expect_overlays_in_place(reader: &Reader, width: u32) {
+    for picture in ["nodes", "whole-run"] {
+        lab::open_run(reader, "raft", &format!("scenario=crash;picture={picture}")).await;
+        let what = format!("messages lie over {picture} at {width} px");
+        reader.until(&what, &format!("{BESIDE} < 1.5")).await;
+    }
+}
+
+#[test]
+fn what_glides_lies_just_over_its_drawing_however_large_that_is_shown() {
+    visit().read(|reader| async move {
+        for (width, height) in WINDOWS {
+            reader.set_size(width, height).await;
+            expect_overlays_in_place(&reader, width).await;
+        }
+    });
+}
+
+#[test]
+fn it_lies_there_in_webkit_too() {
+    visit().in_webkit().read(|reader| async move {
+        for (width, height) in WINDOWS {
+            reader.set_window(width, height).await;
+            expect_overlays_in_place(&reader, width).await;
+        }
     });
 }

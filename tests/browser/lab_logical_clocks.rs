@@ -119,7 +119,7 @@ impl Diagram {
     /// What is said of the two events that are picked.
     async fn until_said(&self, words: &str) {
         let said = format!(
-            "lab.querySelector('.clock-pair').textContent.includes({})",
+            "[...lab.querySelectorAll('.lab-outcome, .clock-pair')].some(e => e.textContent.includes({}))",
             json!(words)
         );
         self.until(&format!("it says {words:?}"), &said).await;

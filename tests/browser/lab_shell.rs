@@ -336,8 +336,8 @@ fn a_seed_that_is_none_is_refused_and_said() {
         let lab = Lab::open(reader).await;
         lab.set("seed", "many").await;
         lab.until(
-            "it is said",
-            "lab.querySelector('.lab-said').textContent.includes('whole number')",
+            "it is said, and seen",
+            "(said => said.textContent.includes('whole number') && said.offsetWidth > 100)(lab.querySelector('.lab-said'))",
         )
         .await;
         lab.until(

@@ -64,7 +64,7 @@ pub async fn cut_off(reader: &Reader) -> Vec<String> {
     let wider = reader
         .texts(&format!(
             "[...document.querySelectorAll('main *')]
-                .filter(e => e.checkVisibility() && !e.closest('.visually-hidden, svg, math, .now-line, .past') && e.getBoundingClientRect().right > {PAPER} + 1)
+                .filter(e => e.checkVisibility() && !e.closest('.visually-hidden, svg, math, .now-line, .past, .overlay') && e.getBoundingClientRect().right > {PAPER} + 1)
                 .map(e => e.outerHTML.slice(0, 160))"
         ))
         .await;

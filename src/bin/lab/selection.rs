@@ -176,9 +176,8 @@ fn read_link(lab: &'static Lab, text: &str) -> Result<Run, Problem> {
 }
 
 fn set(run: &mut Run, id: &str, text: &str) -> Result<(), Problem> {
-    let parameters = run.lab.parameters;
-    let Some(parameter) = parameters.iter().find(|parameter| parameter.id == id) else {
-        let known = parameters.iter().map(|parameter| parameter.id);
+    let Some(parameter) = run.lab.parameter(id) else {
+        let known = run.lab.parameters.iter().map(|parameter| parameter.id);
         return Err(Problem::unknown("parameter", id, known));
     };
     match run.config.set_text(id, text) {

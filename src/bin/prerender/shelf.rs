@@ -1,6 +1,7 @@
 //! The shelf: all labs by their first picture, with their question and what the reader has met there.
 
-use happens_before::kit::run_address::workbench_of;
+use happens_before::kit::outcome::unbroken;
+use happens_before::kit::run_address::{FRAGMENT, workbench_of};
 use happens_before::sim::Lab;
 use maud::{PreEscaped, html};
 
@@ -28,6 +29,17 @@ pub fn html(cards: &[Card]) -> String {
         nav.shelf-names aria-label="The labs by name" {
             @for Card { lab, .. } in cards {
                 a href=(workbench_of(lab.id)) { (lab.id.replace('-', " ")) }
+            }
+        }
+        // Who has a trouble does not know the name of its cure.
+        details.shelf-symptoms {
+            summary { "By what goes wrong: old data, two leaders, paid twice …" }
+            ul {
+                @for Card { lab, .. } in cards {
+                    @for symptom in lab.symptoms {
+                        li { a href={ (workbench_of(lab.id)) "#" (FRAGMENT) (lab.id) ";" (symptom.run) } { (unbroken(symptom.name.to_owned())) } }
+                    }
+                }
             }
         }
         ul.shelf {

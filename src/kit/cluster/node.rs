@@ -88,7 +88,7 @@ pub fn NodeWords(
     let square = Memo::new(move |_| plan.with(|plan| plan.square(node)));
     let said = Memo::new(move |_| film.scene.with(|scene| Said::of(scene, node)));
     let line = move |line: fn(&Said) -> &str| {
-        move || said.with(|said| words::short(line(said), square.get().letters))
+        move || said.with(|said| words::close(line(said), square.get().letters))
     };
     let below = move |more: f64| move || square.get().half_height + more;
     let above = below(12.0);

@@ -10,14 +10,16 @@ use super::place::{self, Cut, Plan, Point, Spot};
 use super::words;
 use crate::kit::deck::Deck;
 use crate::kit::figure::Figure;
-use crate::kit::glide::{glide, shift};
 use crate::kit::measure::width_of;
+use crate::kit::overlay::{Overlay, Size, glider, shape, view_box};
 use crate::kit::shared::Shared;
 use crate::sim::protocol::{Loss, MessageView, NodeId, NodeView, Scene};
 use crate::sim::{Micros, On};
 
 /// So many messages are listed below the picture.
 const LISTED: usize = 12;
+/// The picture is drawn for no more pixels than these. At a desk and on a projector it is shown larger, and its words with it.
+const WIDEST: f64 = 640.0;
 /// The name of a lost message needs so much room around its cross, in pixels.
 const ROOM_FOR_A_NAME: f64 = 64.0;
 
@@ -46,7 +48,8 @@ pub fn Stage(
     let is_figure = use_context::<Figure>().is_some();
     let most = if is_figure { Height::Low } else { Height::Free };
     let frame = NodeRef::<leptos::html::Div>::new();
-    let width = width_of(frame);
+    let room = width_of(frame);
+    let width = Memo::new(move |_| room.get().min(WIDEST));
     let scene = film.scene;
     let names = Memo::new(move |_| scene.with(|scene| names(&scene.nodes)));
     let layout = Memo::new(move |_| scene.with(|scene| scene.layout.clone()));
@@ -55,28 +58,25 @@ pub fn Stage(
     });
     let parted = Memo::new(move |_| scene.with(|scene| words::cuts(&scene.nodes, &scene.cuts)));
     let cuts = Memo::new(move |_| scene.with(|scene| plan.with(|plan| plan.cuts(&scene.cuts))));
-    let height = move || plan.with(|plan| plan.height);
+    let size = Signal::derive(move || plan.with(|plan| (plan.width, plan.height)));
     let nodes = move || (1..).take(names.with(Vec::len)).collect::<Vec<NodeId>>();
     view! {
         <figure class="panel">
-            <div class="stage-frame" node_ref=frame style:height=move || format!("{}px", height())>
-                <svg translate="no"
-                    class="stage"
-                    role="group"
-                    aria-label="Nodes, and messages on their way"
-                    viewBox=move || format!("0 0 {} {}", width.get(), height())
-                >
+            <div class="stage-frame" node_ref=frame style:height=move || format!("{}px", size.get().1) style=("--shape", shape(size))>
+                <svg translate="no" class="stage-ground" aria-hidden="true" viewBox=view_box(size)>
                     <path class="way" d=move || film.links.with(|links| plan.with(|plan| ways(plan, links))) />
                     <g>{move || cuts.with(|cuts| cuts.iter().map(cut_view).collect_view())}</g>
                     <Losses deck film plan />
-                    <g aria-hidden="true">
-                        <For each=nodes key=|node| *node let:node>
-                            <NodeWords film plan node />
-                        </For>
-                    </g>
-                    <For each=move || scene.with(|scene| scene.messages.clone()) key=message_key let:message>
-                        <MessageFigure deck film plan message />
+                    <For each=nodes key=|node| *node let:node>
+                        <NodeWords film plan node />
                     </For>
+                </svg>
+                <Overlay size>
+                    <For each=move || scene.with(|scene| scene.messages.clone()) key=message_key let:message>
+                        <MessageFigure deck film plan size message />
+                    </For>
+                </Overlay>
+                <svg translate="no" class="stage" role="group" aria-label="Nodes, and messages on their way" viewBox=view_box(size)>
                     <For each=nodes key=|node| *node let:node>
                         <NodeFigure deck film plan node />
                     </For>
@@ -154,7 +154,13 @@ fn cut_view(cut: &Cut) -> impl IntoView + use<> {
 }
 
 #[component]
-fn MessageFigure(deck: Deck, film: Film, plan: Memo<Plan>, message: MessageView) -> impl IntoView {
+fn MessageFigure(
+    deck: Deck,
+    film: Film,
+    plan: Memo<Plan>,
+    size: Size,
+    message: MessageView,
+) -> impl IntoView {
     let (id, from, to) = (message.id, message.from, message.to);
     let on = On::Message(id);
     // Its times may change on the way, and its neighbours.
@@ -172,12 +178,9 @@ fn MessageFigure(deck: Deck, film: Film, plan: Memo<Plan>, message: MessageView)
         })
     };
     let (full, is_short) = (message.label.text.clone(), message.label.mark.is_some());
-    let transform = move || spot(deck.at_rest()).map(moved);
-    let mark = NodeRef::<leptos::svg::G>::new();
     let times = |(message, _): &(MessageView, u32)| (message.sent, message.arrives);
     let lasts = move || now.with(|now| now.as_ref().map(times).unwrap_or_default());
-    let place = move |at| spot(at).map_or_else(String::new, |spot| shift(spot.at.x, spot.at.y));
-    glide(deck, mark, lasts, place);
+    let place = move |at| spot(at).map_or((0.0, 0.0), |spot| (spot.at.x, spot.at.y));
     let class = move || {
         let kind = now.with(|now| {
             let message = now.as_ref().map_or(&message, |(message, _)| message);
@@ -199,12 +202,13 @@ fn MessageFigure(deck: Deck, film: Film, plan: Memo<Plan>, message: MessageView)
         Memo::new(move |_| words::short(&label, letters(plan.with(|plan| plan.width))))
     };
     let turn = move || plan.with(|plan| plan.spot(from, to, 0.0, 0).turn);
-    view! {
-        <g class=class node_ref=mark transform=transform aria-hidden="true" data-message=id on:click=move |_| deck.pick(on)>
+    let mark = view! {
+        <g class=class data-message=id on:click=move |_| deck.pick(on)>
             <title>{full}</title>
             {move || text.with(|text| letter(text, turn(), is_short))}
         </g>
-    }
+    };
+    glider(deck, size, lasts, place, mark)
 }
 
 /// How many letters a message's mark may have in a picture of this width.
@@ -276,7 +280,7 @@ fn Losses(deck: Deck, film: Film, plan: Memo<Plan>) -> impl IntoView {
         })
     });
     let crosses = move || shown.with(|losses| plan.with(|plan| crosses(losses, plan)));
-    view! { <g aria-hidden="true">{crosses}</g> }
+    view! { <g>{crosses}</g> }
 }
 
 /// A cross has its message's name where that can be read: not at a node, and not beside another name.

@@ -156,6 +156,14 @@ pub fn short(text: &str, most: usize) -> String {
     format!("{}…", kept.trim_end())
 }
 
+/// The same, after values have moved up to their names: `x=5`.
+pub fn close(text: &str, most: usize) -> String {
+    if text.chars().count() <= most {
+        return text.to_owned();
+    }
+    short(&text.replace(" = ", "="), most)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

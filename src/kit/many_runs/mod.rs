@@ -162,7 +162,7 @@ impl Runs {
         };
         self.opened.set(Some(link::encode(&whole)));
         deck.open_link(run);
-        deck.said.set(format!(
+        deck.say(&format!(
             "The run with seed {} is in the player.",
             whole.seed
         ));

@@ -8,9 +8,9 @@ use leptos::prelude::*;
 
 use super::axis::ratio;
 use super::deck::Deck;
-use super::glide::{glide, shift};
 use super::measure::width_of;
 use super::now_line::{NowLine, Past};
+use super::overlay::{Overlay, Size, glider, view_box};
 use super::shared::Shared;
 use super::time_marks::time_marks;
 use crate::sim::Micros;
@@ -168,7 +168,7 @@ pub fn SpaceTime(
     });
     let bottom = Memo::new(move |_| diagram.with(|diagram| grid.get().bottom(diagram.lanes.len())));
     let height = move || bottom.get() + FOOT;
-    let size = move || format!("0 0 {} {}", width.get(), height());
+    let size = Signal::derive(move || (width.get(), height()));
     let axis = Signal::derive(move || grid.get().axis);
     view! {
         <div class="space-time-frame" node_ref=frame style:height=move || format!("{}px", height())>
@@ -177,14 +177,14 @@ pub fn SpaceTime(
                 class="space-time"
                 role="img"
                 aria-label=label
-                viewBox=size
+                viewBox=view_box(size)
                 preserveAspectRatio="xMinYMin meet"
             >
                 <g>{move || time_marks(&grid.get().axis, bottom.get())}</g>
                 <g>{move || diagram.with(|diagram| draw::lanes(diagram, &grid.get()))}</g>
             </svg>
             <Past deck axis width ahead=10.0>
-                <svg translate="no" class="space-time" aria-hidden="true" viewBox=size preserveAspectRatio="xMinYMin meet">
+                <svg translate="no" class="space-time" aria-hidden="true" viewBox=view_box(size) preserveAspectRatio="xMinYMin meet">
                     <g>{move || diagram.with(|diagram| draw::bands(diagram, &grid.get()))}</g>
                     <g>{move || diagram.with(|diagram| draw::spans(diagram, &grid.get()))}</g>
                     <g>{move || diagram.with(|diagram| draw::arrows(diagram, &grid.get()))}</g>
@@ -192,12 +192,12 @@ pub fn SpaceTime(
                 </svg>
             </Past>
             // Over the messages, which would cross them out.
-            <svg translate="no" class="space-time-names" aria-hidden="true" viewBox=size preserveAspectRatio="xMinYMin meet">
+            <svg translate="no" class="space-time-names" aria-hidden="true" viewBox=view_box(size) preserveAspectRatio="xMinYMin meet">
                 {move || diagram.with(|diagram| draw::names(diagram, &grid.get()))}
             </svg>
-            <svg translate="no" class="space-time-heads" aria-hidden="true" viewBox=size preserveAspectRatio="xMinYMin meet">
-                <Travelling deck diagram grid />
-            </svg>
+            <Overlay size>
+                <Travelling deck diagram grid size />
+            </Overlay>
         </div>
         <Show when=move || has_more.get()>
             <ZoomMenu zoom chosen />
@@ -237,7 +237,12 @@ fn head(arrow: &Arrow, grid: &Grid, at: Micros) -> (f64, f64) {
 
 /// The heads of messages that are on their way at this moment.
 #[component]
-fn Travelling(deck: Deck, diagram: Memo<Shared<Diagram>>, grid: Memo<Grid>) -> impl IntoView {
+fn Travelling(
+    deck: Deck,
+    diagram: Memo<Shared<Diagram>>,
+    grid: Memo<Grid>,
+    size: Size,
+) -> impl IntoView {
     let under_way = Memo::new(move |_| {
         let now = deck.at();
         diagram.with(|diagram| {
@@ -250,7 +255,7 @@ fn Travelling(deck: Deck, diagram: Memo<Shared<Diagram>>, grid: Memo<Grid>) -> i
     });
     view! {
         <For each=move || under_way.get() key=|index| *index let:index>
-            <Head deck diagram grid index />
+            <Head deck diagram grid size index />
         </For>
     }
 }
@@ -261,6 +266,7 @@ fn Head(
     deck: Deck,
     diagram: Memo<Shared<Diagram>>,
     grid: Memo<Grid>,
+    size: Size,
     index: usize,
 ) -> impl IntoView {
     let place = move |at: Micros| {
@@ -273,17 +279,8 @@ fn Head(
         let times = |arrow: &Arrow| (arrow.from.1, arrow.to.1.min(grid.get().axis.to));
         diagram.with(|diagram| diagram.arrows.get(index).map(times).unwrap_or_default())
     };
-    let dot = NodeRef::<leptos::svg::Circle>::new();
-    let moved = move |at| {
-        let (x, y) = place(at);
-        shift(x, y)
-    };
-    glide(deck, dot, lasts, moved);
-    let transform = move || {
-        let (x, y) = place(deck.at_rest());
-        format!("translate({x:.1} {y:.1})")
-    };
-    view! { <circle class="message-head" node_ref=dot r="5" transform=transform /> }
+    let dot = view! { <circle class="message-head" r="5" /> };
+    glider(deck, size, lasts, place, dot)
 }
 
 #[component]

@@ -27,9 +27,12 @@ const NARROWEST: f64 = 42.0;
 #[must_use]
 pub fn view(run: &str, caption: AnyView) -> AnyView {
     let player = Player::<Cache>::open(run);
-    let pictures = vec![Picture::new("shelves", "Two shelves", move || {
-        view! { <Shelves player /> }.into_any()
-    })];
+    let pictures = vec![
+        Picture::new("shelves", "Two shelves", move || {
+            view! { <Shelves player /> }.into_any()
+        })
+        .explained(signs),
+    ];
     view! { <Shell deck=player.deck caption pictures /> }.into_any()
 }
 
@@ -87,7 +90,7 @@ impl Seen {
 
     /// Where the requests begin.
     fn table(&self) -> f64 {
-        BOOKS + NEXT * whole(self.room.div_ceil(ROW)) + 2.0
+        BOOKS + NEXT * whole(self.room.div_ceil(ROW)) + 12.0
     }
 }
 
@@ -116,12 +119,20 @@ fn Shelves(player: Player<Cache>) -> impl IntoView {
                     sides.map(|(side, x)| draw(seen, side, x)).collect_view()
                 })}
             </svg>
-            <figcaption>
-                "A triangle stands over the book that goes next. LFU has its counts below the shelf, SIEVE and CLOCK their marks. "
-                "Then the requests, row by row: filled where the book was there."
-            </figcaption>
         </figure>
     }
+}
+
+/// What the signs of the picture mean.
+fn signs() -> AnyView {
+    view! {
+        <ul>
+            <li><b class="sign-lost">"▼"</b>" This book goes next."</li>
+            <li><b>"5"</b>" Below LFU’s shelf: how often the book was asked for."</li>
+            <li><b>"✓"</b>" SIEVE and CLOCK have marked it at a hit."</li>
+        </ul>
+    }
+    .into_any()
 }
 
 /// A shelf with its name, its hits, its books and its requests.
@@ -154,7 +165,7 @@ fn draw(seen: &Seen, side: &Side, x: f64) -> AnyView {
         view! {
             <g transform=format!("translate({x:.1} {y:.1})") data-hit=hit.to_string()>
                 <rect x="0.75" y="0.75" width=cell - 1.5 height=LINE - 1.5 class="shelf-request" />
-                <text x=cell / 2.0 y="14" text-anchor="middle">{short(*book, 0.0)}</text>
+                <text class="shelf-asked" x=cell / 2.0 y="14" text-anchor="middle">{short(*book, 0.0)}</text>
             </g>
         }
     });
@@ -168,6 +179,7 @@ fn draw(seen: &Seen, side: &Side, x: f64) -> AnyView {
             <rect class="shelf-part" y="24" width=bar height="12" />
             {boards.collect_view()}
             {books.collect_view()}
+            <text class="tick-label" y=table - 5.0>"asked for; filled: a hit"</text>
             {requests.collect_view()}
         </g>
     }

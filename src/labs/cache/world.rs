@@ -127,7 +127,7 @@ impl World for Cache {
         let [left, right] = &self.shelves;
         self.last?;
         Some(format!(
-            "{} has the book for {} of {} requests, {} for {}.",
+            "{} has a hit for {} of {} requests, {} for {}.",
             left.policy().name(),
             left.hits(),
             left.asked(),

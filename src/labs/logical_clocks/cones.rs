@@ -171,8 +171,7 @@ mod tests {
 
     #[test]
     fn every_event_with_a_letter_of_its_own_can_be_asked_about() {
-        let mut all = LAB.parameters.iter();
-        let event = all.find(|parameter| parameter.id == "event").unwrap();
+        let event = LAB.parameter("event").unwrap();
         let last = i64::try_from(MOST_ASKED).unwrap();
         assert_eq!(event.range().1, last);
         assert_eq!(event.show(last), letter(MOST_ASKED - 1));

@@ -8,6 +8,7 @@ pub static LAB: Lab = Lab {
     parameters: super::parameters::ALL,
     actions: super::parameters::ACTIONS,
     scenarios: super::scenarios::ALL,
+    symptoms: super::scenarios::SYMPTOMS,
     challenges: super::tasks::CHALLENGES,
     predictions: super::tasks::PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]

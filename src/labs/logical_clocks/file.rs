@@ -62,9 +62,7 @@ pub fn load(log: &[u8], like: &Run) -> Result<Loaded, String> {
     let computation = &log.computation;
     let hosts = computation.names().to_vec();
     let (fewest, most) = LAB
-        .parameters
-        .iter()
-        .find(|parameter| parameter.id == "processes")
+        .parameter("processes")
         .map_or((2, 6), |parameter| parameter.range());
     let count = i64::try_from(hosts.len()).unwrap_or(i64::MAX);
     if count > most {

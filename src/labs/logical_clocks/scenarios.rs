@@ -1,6 +1,6 @@
 //! Named runs of the lab; their transcripts are in `tests/transcripts/`.
 
-use crate::sim::Scenario;
+use crate::sim::{Scenario, Symptom};
 
 /// All of them; the lab opens with the first.
 pub(super) const ALL: &[Scenario] = &[
@@ -26,3 +26,11 @@ pub(super) const ALL: &[Scenario] = &[
         .run("seed=7;processes=4;stamp=lamport;random=12")
         .try_first("Twelve events and messages, drawn from the seed: compare in the table what each kind of stamp says of the concurrent pairs."),
 ];
+
+/// The troubles that they show, as search finds them.
+pub(super) const SYMPTOMS: &[Symptom] =
+    &[
+        Symptom::new("Timestamps do not tell which event caused which")
+            .run("scenario=smaller-not-first")
+            .seen("The larger Lamport stamp belongs to the earlier event."),
+    ];

@@ -10,6 +10,7 @@ pub static LAB: Lab = Lab {
     parameters: parameters::ALL,
     knobs: &["adopts", "wait"],
     scenarios: scenarios::ALL,
+    symptoms: scenarios::SYMPTOMS,
     challenges: tasks::CHALLENGES,
     predictions: tasks::PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]

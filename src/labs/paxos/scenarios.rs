@@ -2,7 +2,7 @@
 //!
 //! With two proposers and three acceptors, p1 is n1, a1 is n3, and the learner is n6.
 
-use crate::sim::Scenario;
+use crate::sim::{Scenario, Symptom};
 
 /// All of them; the lab opens with the first.
 pub(super) const ALL: &[Scenario] = &[
@@ -35,3 +35,11 @@ pub(super) const ALL: &[Scenario] = &[
         .run("scenario=new-leader;numbered=on;positions=8;do=25ms:drop:m13,25ms:drop:m14,25ms:drop:m15,25ms:crash:n1,75ms:restart:n1")
         .try_first("The same loss, but the commands can be told apart, and p1 is back at 75 ms: look at which position red-3 ends up, and what has become of p2’s commands."),
 ];
+
+/// The troubles that they show, as search finds them.
+pub(super) const SYMPTOMS: &[Symptom] =
+    &[
+        Symptom::new("Livelock: two proposers keep each other from deciding")
+            .run("scenario=duel")
+            .seen("Nobody is faulty, and nothing is chosen."),
+    ];

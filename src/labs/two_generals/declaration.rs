@@ -4,7 +4,7 @@ use super::protocol::Generals;
 use super::report;
 use crate::sim::protocol::network;
 use crate::sim::{
-    Challenge, Choice, Lab, Outcome, Parameter, Prediction, Probe, Reference, Scenario,
+    Challenge, Choice, Lab, Outcome, Parameter, Prediction, Probe, Reference, Scenario, Symptom,
 };
 
 /// The lab.
@@ -12,6 +12,7 @@ pub static LAB: Lab = Lab {
     parameters: PARAMETERS,
     knobs: &["length", "taken", "copies"],
     scenarios: SCENARIOS,
+    symptoms: SYMPTOMS,
     challenges: CHALLENGES,
     predictions: PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
@@ -47,6 +48,13 @@ const WAYS: &[Choice] = &[
     Choice::new("secret", "a secret number")
         .help("For some rounds both report how much they know; who knows more than a secret number attacks."),
 ];
+
+const SYMPTOMS: &[Symptom] =
+    &[
+        Symptom::new("No answer: was the request lost, or only its acknowledgement?")
+            .run("scenario=last-messenger")
+            .seen("Whoever sent the last message cannot tell whether it arrived."),
+    ];
 
 /// All of them; the lab opens with the first.
 const SCENARIOS: &[Scenario] = &[

@@ -191,8 +191,8 @@ fn read_run(text: &str, labs: &[&'static Lab]) -> Result<Run, String> {
 
 fn read_sweep(base: &Run, id: &str) -> Result<Sweep, String> {
     let parameters = base.lab.parameters;
-    let found = parameters.iter().find(|parameter| parameter.id == id);
-    found
+    base.lab
+        .parameter(id)
         .map(|parameter| Sweep::over(parameter, MOST_VALUES))
         .ok_or_else(|| {
             let known: Vec<&str> = parameters.iter().map(|parameter| parameter.id).collect();

@@ -8,7 +8,8 @@ use leptos::prelude::*;
 use super::Run;
 use crate::kit::axis::{TimeAxis, ratio};
 use crate::kit::grip::WIDTH;
-use crate::kit::now_line::ToCome;
+use crate::kit::now_line::Revealed;
+use crate::kit::overlay::view_box;
 use crate::kit::shared::Shared;
 use crate::kit::time_marks::time_marks;
 use crate::labs::backpressure::{Backpressure, Fate, Request};
@@ -17,6 +18,7 @@ use crate::sim::words::grouped;
 
 const TOP: f64 = 84.0;
 const BOTTOM: f64 = 196.0;
+const SIZE: (f64, f64) = (WIDTH, BOTTOM + 26.0);
 const LEFT: f64 = 16.0;
 const RIGHT: f64 = 342.0;
 /// So many columns has the chart.
@@ -176,25 +178,24 @@ pub fn Queue(
     });
     let now = Memo::new(move |_| chart.with(|chart| chart.now(deck.at())));
     let x = move |at| chart.with(|chart| chart.axis.x(at));
+    let past = view! {
+        <g class="busy">
+            <path class="busy-area" d=move || chart.with(|chart| chart.area()) />
+            <path class="busy-refused" d=move || chart.with(|chart| chart.refusals()) />
+        </g>
+    };
     view! {
         <figure class="panel">
-            <svg
-                translate="no"
-                class="drawing busy"
-                role="img"
-                aria-label=move || chart.with(|chart| chart.in_words(now.get()))
-                viewBox=format!("0 0 {WIDTH} {}", BOTTOM + 26.0)
-            >
-                <text class="busy-value" x=LEFT y="16">{move || said(now.get())}</text>
-                {move || row(now.get())}
-                <path class="busy-area" d=move || chart.with(|chart| chart.area()) />
-                <path class="busy-refused" d=move || chart.with(|chart| chart.refusals()) />
-                <ToCome deck x right=RIGHT rows=vec![(TOP - 10.0, BOTTOM)] />
-                <text class="tick-label" x=LEFT y=TOP + 12.0>
-                    {move || chart.with(|chart| format!("up to {} wait", grouped(chart.most)))}
-                </text>
-                {move || chart.with(|chart| time_marks(&chart.axis, BOTTOM))}
-            </svg>
+            <Revealed deck size=SIZE x past=past.into_any()>
+                <svg translate="no" class="busy" role="img" aria-label=move || chart.with(|chart| chart.in_words(now.get())) viewBox=view_box(SIZE.into())>
+                    <text class="busy-value" x=LEFT y="16">{move || said(now.get())}</text>
+                    {move || row(now.get())}
+                    <text class="tick-label" x=LEFT y=TOP + 12.0>
+                        {move || chart.with(|chart| format!("up to {} wait", grouped(chart.most)))}
+                    </text>
+                    {move || chart.with(|chart| time_marks(&chart.axis, BOTTOM))}
+                </svg>
+            </Revealed>
             <figcaption>
                 "Above, who waits at this moment, next to the worker. Below, how many waited over the run; a red mark above it: somebody was refused."
             </figcaption>

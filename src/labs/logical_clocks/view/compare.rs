@@ -8,46 +8,38 @@ use crate::labs::logical_clocks::Place;
 use crate::labs::logical_clocks::event::letter;
 use crate::labs::logical_clocks::report::{self, Account, between};
 
-/// How the two picked events stand to each other, and what the stamps say of it.
+/// How the picked events stand to each other, and what their stamps say of it; nothing while none is picked.
+pub fn relation(desk: Desk) -> Option<(String, String)> {
+    match desk.picked.get().map(|place| desk.number(place?)) {
+        [Some(a), Some(b)] => desk.world.with(|world| {
+            let computation = report::computation(world)?;
+            let between = between(world, &computation, a, b)?;
+            Some((between.sentence, between.stamps))
+        }),
+        [Some(a), None] => {
+            let shaded = format!(
+                "Shaded is what {0} could know of, and what could know of {0}; the rest is concurrent with it.",
+                letter(a)
+            );
+            Some((shaded, "Pick a second event to compare.".to_owned()))
+        }
+        _ => None,
+    }
+}
+
+/// What the stamps say of the two picked events, and menus to pick them by.
 #[component]
 pub fn Pair(
     /// The lab on the page.
     desk: Desk,
 ) -> impl IntoView {
-    let sentences = Memo::new(move |_| {
-        let [one, other] = desk.picked.get().map(|place| desk.number(place?));
-        match (one, other) {
-            (Some(a), Some(b)) => desk.world.with(|world| {
-                let computation = report::computation(world)?;
-                let between = between(world, &computation, a, b)?;
-                Some((between.sentence, between.stamps))
-            }),
-            (Some(a), None) => Some((
-                format!(
-                    "Shaded is what {0} could know of, and what could know of {0}; the rest is concurrent with it. Pick a second event to compare.",
-                    letter(a)
-                ),
-                String::new(),
-            )),
-            _ => None,
-        }
-    });
-    let relation = move || {
-        sentences.get().map_or(
-            "Pick two events, in the diagram or here.".to_owned(),
-            |(relation, _)| relation,
-        )
-    };
-    let stamps = move || {
-        let filling = desk.filling.get();
-        sentences
-            .get()
-            .filter(|_| !filling)
-            .map(|(_, stamps)| stamps)
+    let stamps = move || match relation(desk) {
+        None => "Pick two events, in the diagram or here.".to_owned(),
+        Some(_) if desk.filling.get() => String::new(),
+        Some((_, stamps)) => stamps,
     };
     view! {
         <div class="clock-pair">
-            <p class="clock-relation">{relation}</p>
             <p class="muted">{stamps}</p>
             <p class="needs-program clock-menus">
                 <Menu desk which=0 label="Compare" />

@@ -15,10 +15,11 @@ mod past;
 use leptos::prelude::*;
 
 use crate::kit::deck::Player;
+use crate::kit::outcome::Asked;
 use crate::kit::pictures::Picture;
 use crate::kit::shell::Shell;
 use crate::labs::logical_clocks::LogicalClocks;
-use compare::{Pair, Pairs};
+use compare::{Pair, Pairs, relation};
 use desk::Desk;
 use editor::Editor;
 use fill_in::FillIn;
@@ -30,6 +31,14 @@ use past::Past;
 #[must_use]
 pub fn view(run: &str, caption: AnyView) -> AnyView {
     let desk = Desk::of(Player::<LogicalClocks>::open(run));
+    provide_context(Asked(Memo::new(move |_| {
+        let is_shown = !matches!(
+            &*desk.deck().picture.get(),
+            "past" | "stamps" | "by-hand" | "logs"
+        );
+        let (sentence, _) = relation(desk).filter(|_| is_shown)?;
+        Some(sentence)
+    })));
     let pictures = vec![
         Picture::new("events", "Events", move || {
             view! { <Stage desk /> }.into_any()

@@ -4,6 +4,8 @@ use leptos::prelude::*;
 
 use super::Run;
 use super::ballots::Ballots;
+use crate::kit::browser;
+use crate::kit::figure::Figure;
 use crate::labs::paxos::Setting;
 use crate::sim::On;
 use crate::sim::protocol::MessageView;
@@ -40,11 +42,28 @@ pub fn Network(
         });
         columns.collect_view()
     };
+    // In a text the figure has its own run, and keeps it.
+    let has_scenarios = use_context::<Figure>().is_none();
+    let is_idle = Memo::new(move |_| {
+        let is_held = deck.actions().iter().any(|action| action.kind == "hold");
+        !is_held && letters.with(|columns| columns.iter().all(Vec::is_empty))
+    });
+    let begin = move |_| {
+        deck.open_scenario("you-are-the-network");
+        deck.picture.set("network".to_owned());
+        request_animation_frame(|| browser::focus_on(".paxos-network"));
+    };
+    let invitation = move || {
+        (has_scenarios && is_idle.get()).then(|| {
+            view! { <button type="button" data-do="be-the-network" on:click=begin>"Begin a run in which every message waits for you"</button> }
+        })
+    };
     view! {
         <figure class="panel">
             <Ballots player />
             <div class="paxos-network needs-program" role="group" aria-label="Press a message to deliver it">
                 {columns}
+                {invitation}
             </div>
             <button
                 type="button"

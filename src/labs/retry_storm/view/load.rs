@@ -7,7 +7,8 @@ use super::Run;
 use crate::kit::axis::{TimeAxis, ratio};
 use crate::kit::deck::Deck;
 use crate::kit::grip::{Grip, Rail, WIDTH};
-use crate::kit::now_line::ToCome;
+use crate::kit::now_line::Revealed;
+use crate::kit::overlay::view_box;
 use crate::kit::shared::Shared;
 use crate::kit::time_marks::time_marks;
 use crate::labs::retry_storm::setting::{STEP, TENTH, TROUBLE};
@@ -17,6 +18,7 @@ use crate::sim::words::grouped;
 
 const TOP: f64 = 30.0;
 const BOTTOM: f64 = 190.0;
+const SIZE: (f64, f64) = (WIDTH, BOTTOM + 26.0);
 const LEFT: f64 = 12.0;
 const RIGHT: f64 = 252.0;
 /// From the name of one line to the next, at the least.
@@ -162,21 +164,19 @@ pub fn Load(
         usize::try_from(passed - 1).unwrap_or_default().min(last)
     });
     let x = move |at| chart.with(|chart| chart.axis.x(at));
+    let past = view! { <g class="load">{move || chart.with(|chart| lines(chart))}</g> };
     view! {
         <figure class="panel">
-            <svg
-                translate="no"
-                class="drawing load"
-                role="group"
-                aria-label=move || chart.with(|chart| chart.in_words())
-                viewBox=format!("0 0 {WIDTH} {}", BOTTOM + 26.0)
-            >
-                {move || chart.with(|chart| lines(chart))}
-                <ToCome deck x right=RIGHT rows=vec![(TOP - 2.0, BOTTOM + 2.0)] />
-                {move || chart.with(|chart| time_marks(&chart.axis, BOTTOM))}
-                {move || chart.with(|chart| names(chart, place.get()))}
-                <Trouble deck chart />
-            </svg>
+            <Revealed deck size=SIZE x past=past.into_any()>
+                <svg translate="no" class="load" role="group" aria-label=move || chart.with(|chart| chart.in_words()) viewBox=view_box(SIZE.into())>
+                    {move || chart.with(|chart| time_marks(&chart.axis, BOTTOM))}
+                    <text class="tick-label" x=RIGHT y=TOP + 14.0 text-anchor="end">
+                        {move || chart.with(|chart| format!("up to {} a second", grouped(chart.most)))}
+                    </text>
+                    {move || chart.with(|chart| names(chart, place.get()))}
+                    <Trouble deck chart />
+                </svg>
+            </Revealed>
         </figure>
     }
 }

@@ -14,7 +14,8 @@ use crate::kit::deck::Deck;
 use crate::kit::figure::Figure;
 use crate::kit::grip::{self, Grip, Rail, WIDTH};
 use crate::kit::hatch::hatch;
-use crate::kit::now_line::ToCome;
+use crate::kit::now_line::Revealed;
+use crate::kit::overlay::view_box;
 use crate::kit::shared::Shared;
 use crate::kit::time_marks::{close_marks, time_marks};
 use crate::labs::two_phase_commit::locks::{Row, Stretch, checkout, last, rows};
@@ -75,32 +76,30 @@ pub fn Locks(
         x if x > LEFT => format!("M{x:.1} {TOP}V{}", bottom.get()),
         _ => String::new(),
     };
-    let size = move || format!("0 0 {WIDTH} {}", bottom.get() + FOOT);
-    let rows = Signal::derive(move || strips(setting.with(|setting| setting.databases)));
+    let size = Signal::derive(move || (WIDTH, bottom.get() + FOOT));
+    let ground = view! {
+        <g class="locks">
+            {move || marks(&scale.get(), bottom.get())}
+            <path class="lock-crash" d=crash_line />
+        </g>
+    };
+    let past = move || lanes.with(|lanes| bars(lanes, &scale.get()));
     let press = move |event: MouseEvent| {
         let databases = setting.with_untracked(|setting| setting.databases);
         crash_at(deck, &scale.get_untracked().order, databases, &event);
     };
     view! {
         <figure class="panel">
-            <svg
-                translate="no"
-                class="drawing"
-                role="group"
-                aria-label=move || lanes.with(|lanes| in_words(lanes))
-                viewBox=size
-            >
-                <g class="locks" on:click=press>
-                    <rect class="locks-ground" width=WIDTH height=move || bottom.get() />
-                    {move || marks(&scale.get(), bottom.get())}
-                    <path class="lock-crash" d=crash_line />
-                    {move || lanes.with(|lanes| bars(lanes, &scale.get()))}
-                    <ToCome deck x=move |at| covered_from(scale.get().x(at)) right=WIDTH rows />
-                    {move || lanes.with(|lanes| names(lanes))}
-                </g>
-                {use_context::<Figure>().is_none().then(|| view! { <Picks deck /> })}
-                <CrashMark deck setting scale at=crash />
-            </svg>
+            <Revealed deck size x=move |at| shown_until(scale.get().x(at)) ground=ground.into_any() past=past.into_any()>
+                <svg translate="no" role="group" aria-label=move || lanes.with(|lanes| in_words(lanes)) viewBox=view_box(size)>
+                    <g class="locks" on:click=press>
+                        <rect class="locks-ground" width=WIDTH height=move || bottom.get() />
+                        {move || lanes.with(|lanes| names(lanes))}
+                    </g>
+                    {use_context::<Figure>().is_none().then(|| view! { <Picks deck /> })}
+                    <CrashMark deck setting scale at=crash />
+                </svg>
+            </Revealed>
         </figure>
     }
 }
@@ -297,14 +296,8 @@ fn placed(words: &'static str, parts: &[(f64, f64)]) -> Option<(&'static str, f6
     })
 }
 
-/// Where the bars of each node are, from top to bottom.
-fn strips(databases: NodeId) -> Vec<(f64, f64)> {
-    let lines = (CHECKOUT..=CHECKOUT + databases).map(|node| lane_top(node) + LINE);
-    lines.map(|y| (y - BAR - 2.0, y + BAR + 1.0)).collect()
-}
-
 /// At the end nothing is covered: not the tips of bars that go on, either.
-fn covered_from(now: f64) -> f64 {
+fn shown_until(now: f64) -> f64 {
     if now < RIGHT { now } else { WIDTH }
 }
 

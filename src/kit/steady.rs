@@ -1,0 +1,64 @@
+//! What is pressed stays under the finger.
+//!
+//! Knobs stand below a picture and a sentence, which may become higher or lower by what they set. Then the window goes
+//! along, before anything is painted.
+
+use leptos::html::ElementType;
+use leptos::prelude::*;
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+
+use super::browser;
+
+/// What keeps its place in the window.
+const CONTROL: &str = ".parameter, .lab-player, .lab-stage [role='group']";
+
+/// Keeps the controls of a lab where they are while they are used.
+pub fn steady<E: ElementType<Output: JsCast + Clone> + 'static>(lab: NodeRef<E>) {
+    Effect::new(move |_| {
+        if let Some(lab) = lab.get() {
+            listen(&lab.unchecked_into());
+        }
+    });
+}
+
+fn listen(lab: &Element) {
+    for name in ["click", "input", "change"] {
+        let lab = lab.clone();
+        browser::before(name, move |event| {
+            let Some(used) = browser::target(event).filter(|used| lab.contains(Some(used))) else {
+                return;
+            };
+            let control = browser::closest(&used, CONTROL);
+            let top = control.as_ref().map(top_of);
+            keep_height(&lab, browser::closest(&used, ".lab-player").is_some());
+            if let Some((control, top)) = control.zip(top) {
+                request_animation_frame(move || bring_back(&control, top));
+            }
+        });
+    }
+}
+
+/// A picture that fills up while its run plays stays as high as it was, until something else is done.
+fn keep_height(lab: &Element, is_played: bool) {
+    for stage in browser::all_in(lab, ".lab-stage") {
+        let height = stage.get_bounding_client_rect().height();
+        let style = stage.unchecked_into::<web_sys::HtmlElement>().style();
+        let _ = style.set_property(
+            "--kept",
+            &format!("{}px", if is_played { height } else { 0.0 }),
+        );
+    }
+}
+
+/// Scrolls so that a control is as far from the top of the window as it was.
+fn bring_back(control: &Element, top: f64) {
+    let moved = top_of(control) - top;
+    if control.is_connected() && moved.abs() >= 1.0 {
+        window().scroll_by_with_x_and_y(0.0, moved);
+    }
+}
+
+fn top_of(element: &Element) -> f64 {
+    element.get_bounding_client_rect().top()
+}
