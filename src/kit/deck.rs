@@ -180,7 +180,6 @@ impl Deck {
             tape,
             notices: RwSignal::new(Vec::new()),
             note: RwSignal::new(String::new()),
-            picture: RwSignal::new(String::new()),
             compare: RwSignal::new(String::new()),
             said: RwSignal::default(),
             picked: RwSignal::new(On::World),

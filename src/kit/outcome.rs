@@ -61,10 +61,11 @@ pub fn OutcomeLine(
     }
 }
 
-/// No line ends between a number and its unit.
+/// No line ends between a number and its unit, or a name and its value.
 #[must_use]
 pub fn unbroken(sentence: String) -> String {
     let units = [" %", " €", " µs", " ms", " s ", " s.", " s,", " s:", " s;"];
+    let sentence = sentence.replace(" = ", "\u{a0}=\u{a0}");
     units.iter().fold(sentence, |sentence, unit| {
         sentence.replace(unit, &unit.replacen(' ', "\u{a0}", 1))
     })

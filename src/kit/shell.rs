@@ -27,7 +27,7 @@ use super::outcome::OutcomeLine;
 use super::palette::Palette;
 use super::parameters::{Knobs, Parameters};
 use super::picked::Acts;
-use super::pictures::{Picture, PictureOnly, Pictures};
+use super::pictures::{Picture, PictureOnly, Pictures, named};
 use super::player_bar::PlayerBar;
 use super::playing;
 use super::predictions::Predictions;
@@ -49,7 +49,11 @@ pub fn Shell(
     /// What the run can be seen in; the first is what the lab opens with.
     pictures: Vec<Picture>,
 ) -> impl IntoView {
-    if use_context::<Twin>().is_some() || use_context::<PictureOnly>().is_some() {
+    if use_context::<Twin>().is_some() {
+        let chosen = move || deck.picture.with(|id| named(&pictures, id).cloned());
+        return (move || chosen().as_ref().map(Picture::draw)).into_any();
+    }
+    if use_context::<PictureOnly>().is_some() {
         return pictures.first().map(Picture::draw).into_any();
     }
     #[cfg(feature = "ssr")]
@@ -246,6 +250,10 @@ fn Scenarios(deck: Deck) -> impl IntoView {
             format!("changed: {}", scenario.name)
         })
     };
+    let when = move || match begun_with().is_some() && is_own() {
+        true => "Before:",
+        false => "Here:",
+    };
     view! {
         <div class="lab-scenario">
             <label class="needs-program">
@@ -255,7 +263,7 @@ fn Scenarios(deck: Deck) -> impl IntoView {
                     <option value="" disabled selected=untrack(is_own) prop:selected=is_own>{own}</option>
                 </select>
             </label>
-            <p class="lab-try">{look_for}</p>
+            <p class="lab-try" data-when=when>{look_for}</p>
         </div>
     }
 }

@@ -195,7 +195,7 @@ pub fn Chooser(
         }
         .into_any(),
         Target::Link => view! {
-            <span class="lab-way">
+            <span>
                 "from "
                 <NodeMenu
                     targets

@@ -189,7 +189,7 @@ fn passed(length: Micros, tally: &Tally) -> String {
 /// What came of it, in a sentence.
 fn outcome(setting: &Setting, tally: &Tally) -> String {
     let (Some(mean), Some(wait)) = (tally.mean(), tally.mean_wait()) else {
-        return "Nobody has been answered yet.".to_owned();
+        return "The first answers are still being counted.".to_owned();
     };
     let refused = match tally.refused {
         0 => String::new(),

@@ -77,11 +77,11 @@ pub(super) fn outcome(world: &RetryStorm) -> String {
     }
     if now.is_bad() {
         let in_time = match second.in_time {
-            0 => "none is".to_owned(),
-            count => format!("{} are", grouped(count)),
+            0 => "none was".to_owned(),
+            count => format!("{} were", grouped(count)),
         };
         return format!(
-            "The trouble has been over for {}, and {arrive} requests a second arrive where {} are meant: {in_time} answered in time.",
+            "{} after the trouble: in the last second {arrive} requests came from {} customers, and {in_time} answered in time.",
             since(world),
             grouped(second.meant)
         );
@@ -89,7 +89,7 @@ pub(super) fn outcome(world: &RetryStorm) -> String {
     match outage(world.tenths()) {
         Micros::ZERO => "Most customers were answered in time throughout.".to_owned(),
         outage => format!(
-            "Customers were without answers for {outage}; now {arrive} requests a second arrive, and {} are answered in time.",
+            "Customers were without answers for {outage}; in the last second {arrive} requests came, and {} were answered in time.",
             grouped(second.in_time)
         ),
     }

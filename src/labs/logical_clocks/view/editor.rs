@@ -177,9 +177,11 @@ impl Hand {
     fn point(&self, event: &ev::PointerEvent) -> Option<(f64, f64)> {
         let picture: web_sys::Element = self.picture.get_untracked()?.unchecked_into();
         let rect = picture.get_bounding_client_rect();
+        // On a projector it is shown larger than it is drawn.
+        let scale = self.plot.get_untracked().width() / rect.width().max(1.0);
         Some((
-            f64::from(event.client_x()) - rect.left(),
-            f64::from(event.client_y()) - rect.top(),
+            (f64::from(event.client_x()) - rect.left()) * scale,
+            (f64::from(event.client_y()) - rect.top()) * scale,
         ))
     }
 

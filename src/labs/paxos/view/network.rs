@@ -93,16 +93,16 @@ fn by_acceptor(setting: &Setting, messages: Vec<MessageView>) -> Vec<Vec<Letter>
     let mut columns: Vec<Vec<Letter>> = vec![Vec::new(); setting.acceptors.into()];
     let first = setting.proposers.saturating_add(1);
     for message in messages {
-        let (arrow, proposer, acceptor) = match message.from < first {
-            true => ("↓", message.from, message.to),
-            false => ("↑", message.to, message.from),
+        let (way, proposer, acceptor) = match message.from < first {
+            true => ("from", message.from, message.to),
+            false => ("to", message.to, message.from),
         };
         let place = acceptor.checked_sub(first).map(usize::from);
         let column = place.and_then(|place| columns.get_mut(place));
         if let Some(column) = column.filter(|_| proposer < first) {
             column.push(Letter {
                 id: message.id,
-                words: format!("{arrow} p{proposer} {}", message.label.text),
+                words: format!("{way} p{proposer}:\n{}", message.label.text),
             });
         }
     }
@@ -124,7 +124,7 @@ mod tests {
         let columns = by_acceptor(world.protocol().setting(), world.scene().messages);
         for column in columns {
             let words: Vec<&str> = column.iter().map(|letter| letter.words.as_str()).collect();
-            assert_eq!(words, ["↓ p1 prepare 1", "↓ p2 prepare 2"]);
+            assert_eq!(words, ["from p1:\nprepare 1", "from p2:\nprepare 2"]);
         }
     }
 }

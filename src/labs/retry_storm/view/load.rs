@@ -170,7 +170,7 @@ pub fn Load(
             <Revealed deck size=SIZE x past=past.into_any()>
                 <svg translate="no" class="load" role="group" aria-label=move || chart.with(|chart| chart.in_words()) viewBox=view_box(SIZE.into())>
                     {move || chart.with(|chart| time_marks(&chart.axis, BOTTOM))}
-                    <text class="tick-label" x=RIGHT y=TOP + 14.0 text-anchor="end">
+                    <text class="tick-label" x=RIGHT - 12.0 y=TOP + 14.0 text-anchor="end">
                         {move || chart.with(|chart| format!("up to {} a second", grouped(chart.most)))}
                     </text>
                     {move || chart.with(|chart| names(chart, place.get()))}
