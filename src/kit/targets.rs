@@ -195,7 +195,7 @@ pub fn Chooser(
         }
         .into_any(),
         Target::Link => view! {
-            <span>
+            <span class="lab-ends">
                 "from "
                 <NodeMenu
                     targets
