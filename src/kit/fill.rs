@@ -18,7 +18,7 @@ const LOWEST: f64 = 250.0;
 const SMALLEST: f64 = 0.75;
 /// A smaller change than this is not worth a layout.
 const ENOUGH: f64 = 0.02;
-/// What fits itself into its place, or measures the pointer in pixels.
+/// What fits itself into its place, or is made larger by the style sheet.
 const BY_ITSELF: &str = ".drawing, .keys, .causality, .hash-ring, .clock-editor, .stage";
 
 /// How much larger a picture is to be than it is by itself, in a place of so many pixels. `most` is how much

@@ -17,8 +17,8 @@ pub fn OutcomeLine(
     /// The run on the page.
     deck: Deck,
 ) -> impl IntoView {
-    // With time and not with events alone: it also says for how long something has been so.
     let asked = use_context::<Asked>();
+    // With time and not with events alone: it also says for how long something has been so.
     let upshot = Memo::new(move |_| {
         if let standing @ Some(_) = asked.and_then(|Asked(asked)| asked.get()) {
             return Upshot {

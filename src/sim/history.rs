@@ -480,7 +480,7 @@ impl<W: World> Checkpoints<W> {
         }
         // Each is a copy of all that is planned: in a storm of messages they would fill the memory.
         let since = tape.steps - self.kept.last().map_or(0, |last| last.steps);
-        if tape.world.queue().count() > since {
+        if tape.world.backlog() > since {
             return;
         }
         if self.kept.len() >= Self::MOST {

@@ -35,6 +35,11 @@ pub trait World: Clone + Debug + Send + Sync + 'static {
     /// The same, for the one who takes the next event out of it.
     fn queue_mut(&mut self) -> &mut Queue<Self::Planned>;
 
+    /// How many events are still to come, wherever they wait: a copy of the world holds them all.
+    fn backlog(&self) -> usize {
+        self.queue().count()
+    }
+
     /// Lets what was planned for now happen and says what it was; nothing if, as things are now,
     /// nothing comes of it. `duty` is what it was planned as.
     fn happen(&mut self, planned: Self::Planned, duty: Duty) -> Option<Self::Event>;

@@ -35,6 +35,12 @@ impl<P: Protocol> Agenda<P> {
         }
     }
 
+    /// How much is planned, held or waiting.
+    pub(super) fn count(&self) -> usize {
+        let held = self.held.as_ref().map_or(0, |held| held.planned.len());
+        self.queue.count() + held + self.waiting.len()
+    }
+
     /// For how long everything has been held.
     pub(super) fn stood_still(&self) -> Micros {
         let held = self.held.as_ref();

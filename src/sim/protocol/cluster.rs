@@ -486,6 +486,10 @@ impl<P: Protocol> World for Cluster<P> {
         &mut self.agenda.queue
     }
 
+    fn backlog(&self) -> usize {
+        self.agenda.count()
+    }
+
     fn happen(&mut self, planned: Planned<P>, duty: Duty) -> Option<Event<P>> {
         self.carry_out(planned, duty);
         self.last.clone()

@@ -165,8 +165,7 @@ fn bar(stretch: &Stretch, lines: Lines, axis: &TimeAxis) -> impl IntoView + use<
         _ => "away",
     };
     let word = stretch.kind.word();
-    let first = word.split(' ').next().unwrap_or(word);
-    let word = [word, first].into_iter().find(|word| letters(word) < width);
+    let word = [word, kind].into_iter().find(|word| letters(word) < width);
     view! {
         <g class=format!("reign {}", colour(stretch.node)) data-kind=kind>
             <rect x=px(x) y=px(y - BAR) width=px(width) height=2.0 * BAR rx="3" />
