@@ -31,7 +31,7 @@ const LAYERS: &[Layer] = &[
     Layer {
         name: "sim",
         siblings: &["theory"],
-        crates: &["libm", "serde", "serde_json"],
+        crates: &["libm", "percent_encoding", "serde", "serde_json"],
     },
     Layer {
         name: "book",
@@ -51,7 +51,7 @@ const LAYERS: &[Layer] = &[
     Layer {
         name: "study",
         siblings: &["book"],
-        crates: &["serde", "serde_json", "rs_fsrs"],
+        crates: &["serde", "serde_json", "rs_fsrs", "chrono", "fnv"],
     },
     Layer {
         name: "kit",
@@ -69,6 +69,7 @@ const LAYERS: &[Layer] = &[
             "plotters",
             "plotters_canvas",
             "qrcodegen",
+            "base64",
             "serde",
             "serde_json",
         ],

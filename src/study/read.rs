@@ -8,6 +8,8 @@
 //! between tokens: a file that was only laid out anew is as good as before. It guards against
 //! accidents, not against forgery.
 
+use std::hash::Hasher as _;
+
 use serde_json::{Map, Value};
 
 use super::Document;
@@ -225,9 +227,9 @@ pub(super) fn sum_of(bytes: impl Iterator<Item = u8>) -> u64 {
 }
 
 fn fnv(bytes: impl Iterator<Item = u8>) -> u64 {
-    bytes.fold(0xcbf2_9ce4_8422_2325, |sum, byte| {
-        (sum ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3)
-    })
+    let mut sum = fnv::FnvHasher::default();
+    bytes.for_each(|byte| sum.write_u8(byte));
+    sum.finish()
 }
 
 /// JSON without the white space between its tokens.

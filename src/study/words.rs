@@ -1,5 +1,7 @@
 //! Times in words. The moment and the place on earth are arguments, so that a test can fix them.
 
+use chrono::{DateTime, Datelike as _, NaiveDate};
+
 const MINUTE: u64 = 60_000;
 const HOUR: u64 = 60 * MINUTE;
 const DAY: u64 = 24 * HOUR;
@@ -59,22 +61,13 @@ pub fn day(at: u64, ahead: i32) -> String {
     format!("{year:04}-{month:02}-{day:02}")
 }
 
-/// The day that a date such as `2026-11-21` names, counted from 1970; none if there is no such day. The
-/// reverse of `civil` below.
+/// The day that a date such as `2026-11-21` names, counted from 1970; none if there is no such day.
 #[must_use]
 pub fn day_number(date: &str) -> Option<i64> {
-    let mut parts = date.splitn(3, '-').map(|part| part.parse::<i64>().ok());
+    let mut parts = date.splitn(3, '-').map(|part| part.parse::<u16>().ok());
     let (year, month, day_of_month) = (parts.next()??, parts.next()??, parts.next()??);
-    if !(1970..=9999).contains(&year) || !(1..=12).contains(&month) {
-        return None;
-    }
-    let (year, month) = if month > 2 {
-        (year, month - 3)
-    } else {
-        (year - 1, month + 9)
-    };
-    let days = year * 365 + year / 4 - year / 100 + year / 400 - 719_468;
-    let number = days + (153 * month + 2) / 5 + day_of_month - 1;
+    let named = NaiveDate::from_ymd_opt(year.into(), month.into(), day_of_month.into());
+    let number = i64::from(named.filter(|_| year <= 9999)?.to_epoch_days());
     let at = u64::try_from(number).ok()? * DAY;
     (day(at, 0) == date).then_some(number)
 }
@@ -110,25 +103,15 @@ pub fn counted(count: usize, what: &str) -> String {
     format!("{count} {first}{plural}{rest}")
 }
 
-/// Year, month and day, and the minutes since midnight. The days are those of Howard Hinnant,
-/// “chrono-Compatible Low-Level Date Algorithms”, `civil_from_days`.
-fn civil(at: u64, ahead: i32) -> ((i64, i64, i64), i64) {
+/// Year, month and day, and the minutes since midnight. A moment beyond all calendars is their last day.
+fn civil(at: u64, ahead: i32) -> ((i32, u32, u32), i64) {
     let minutes = i64::try_from(at / MINUTE).unwrap_or(0) + i64::from(ahead);
-    let days = minutes.div_euclid(24 * 60) + 719_468;
-    let era = days.div_euclid(146_097);
-    let day_of_era = days.rem_euclid(146_097);
-    let year_of_era =
-        (day_of_era - day_of_era / 1_460 + day_of_era / 36_524 - day_of_era / 146_096) / 365;
-    let day_of_year = day_of_era - (365 * year_of_era + year_of_era / 4 - year_of_era / 100);
-    let month_from_march = (5 * day_of_year + 2) / 153;
-    let day = day_of_year - (153 * month_from_march + 2) / 5 + 1;
-    let month = if month_from_march < 10 {
-        month_from_march + 3
-    } else {
-        month_from_march - 9
-    };
-    let year = year_of_era + era * 400 + i64::from(month <= 2);
-    ((year, month, day), minutes.rem_euclid(24 * 60))
+    let moment = DateTime::from_timestamp(minutes * 60, 0);
+    let day = moment.map_or(NaiveDate::MAX, |moment| moment.date_naive());
+    (
+        (day.year(), day.month(), day.day()),
+        minutes.rem_euclid(24 * 60),
+    )
 }
 
 #[cfg(test)]

@@ -20,7 +20,8 @@ pub(super) fn escape(text: &str) -> Cow<'_, str> {
     Cow::Owned(out)
 }
 
-/// An address as it may stand in `href`: what no address may hold is percent-encoded.
+/// An address as it may stand in `href`: what no address may hold is percent-encoded. Not by
+/// `percent-encoding`, which cannot tell a `%` that begins an escape from one that stands alone.
 pub(super) fn escape_address(address: &str) -> String {
     let mut out = String::with_capacity(address.len());
     for (at, byte) in address.bytes().enumerate() {

@@ -11,7 +11,7 @@ use super::standing::standing;
 use super::vacancy::Vacancy;
 use super::{Node, Raft};
 use crate::sim::protocol::{Cluster, Event, NodeId, Status, What};
-use crate::sim::{History, Micros};
+use crate::sim::{History, Micros, capital};
 use crate::theory::clocks::Reading;
 use crate::theory::histories::{self, Returned, register};
 
@@ -155,12 +155,6 @@ fn stale(world: &Cluster<Raft>) -> Option<String> {
             known.wish.text()
         ))
     })
-}
-
-fn capital(text: &str) -> String {
-    let mut letters = text.chars();
-    let first = letters.next().into_iter().flat_map(char::to_uppercase);
-    first.chain(letters).collect()
 }
 
 fn moment(reading: Reading) -> Micros {

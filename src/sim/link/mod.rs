@@ -13,6 +13,7 @@ use actions::{read_actions, write_action, write_time};
 pub use note::{LONGEST_NOTE, clean_note};
 use notices::Notices;
 pub use notices::{MOST_NOTICES, Notice};
+use percent_encoding::percent_decode_str;
 
 use super::declaration::Scenario;
 use super::lab::Lab;
@@ -341,25 +342,7 @@ fn read_cursor(run: &mut Run, text: &str, notices: &mut Notices) {
 /// `%3B` as `;` and so on, since some programs escape more of an address than they must. What is
 /// not a valid escape stays as it is.
 fn unescape(text: &str) -> String {
-    let mut bytes = Vec::with_capacity(text.len());
-    let mut rest = text.as_bytes();
-    while let Some((first, after)) = rest.split_first() {
-        let escaped = after.get(..2).filter(|_| *first == b'%').and_then(hex);
-        bytes.push(escaped.unwrap_or(*first));
-        rest = if escaped.is_some() {
-            after.get(2..).unwrap_or_default()
-        } else {
-            after
-        };
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
-}
-
-fn hex(digits: &[u8]) -> Option<u8> {
-    let text = std::str::from_utf8(digits)
-        .ok()
-        .filter(|text| text.bytes().all(|b| b.is_ascii_hexdigit()))?;
-    u8::from_str_radix(text, 16).ok()
+    percent_decode_str(text).decode_utf8_lossy().into_owned()
 }
 
 #[cfg(test)]

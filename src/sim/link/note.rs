@@ -1,5 +1,7 @@
 //! The note in a link: what one reader writes to another, percent-encoded, shown as plain text.
 
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+
 use super::notices::Notices;
 use super::unescape;
 
@@ -24,15 +26,12 @@ pub fn clean_note(text: &str) -> String {
 /// Every byte but letters, digits and `-._~` as `%41` (RFC 3986, section 2.3), so that nothing in a
 /// note can end it.
 pub(super) fn escape(note: &str) -> String {
-    let mut text = String::with_capacity(note.len());
-    for byte in note.bytes() {
-        if byte.is_ascii_alphanumeric() || b"-._~".contains(&byte) {
-            text.push(char::from(byte));
-        } else {
-            text.push_str(&format!("%{byte:02X}"));
-        }
-    }
-    text
+    const RESERVED: &AsciiSet = &NON_ALPHANUMERIC
+        .remove(b'-')
+        .remove(b'.')
+        .remove(b'_')
+        .remove(b'~');
+    utf8_percent_encode(note, RESERVED).collect()
 }
 
 /// The link without its note, unescaped, and the note.

@@ -6,14 +6,14 @@
 const GAMMA: u64 = 0x9E37_79B9_7F4A_7C15;
 
 /// The mixer alone (the finaliser). 0 stays 0; [`nth`] has no such point.
-pub fn mix(value: u64) -> u64 {
+pub const fn mix(value: u64) -> u64 {
     let value = (value ^ (value >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);
     let value = (value ^ (value >> 27)).wrapping_mul(0x94D0_49BB_1331_11EB);
     value ^ (value >> 31)
 }
 
 /// The `n`-th number, counted from 0, of the generator with this seed: a hash of `n`.
-pub fn nth(seed: u64, n: u64) -> u64 {
+pub const fn nth(seed: u64, n: u64) -> u64 {
     mix(seed.wrapping_add(n.wrapping_add(1).wrapping_mul(GAMMA)))
 }
 

@@ -10,6 +10,7 @@ use super::histogram::{Histogram, Summed};
 use super::model::Delays;
 use super::wars::{MOST, Sampler, Trial, needed};
 use crate::theory::Random;
+use crate::theory::hashing::splitmix;
 
 /// Which quorums a study measures.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -311,8 +312,5 @@ fn base(seed: u64) -> u64 {
 /// study share a seed. It is mixed before [`Random::from_seed`] mixes it again; without that, the
 /// generators of neighbouring trials would begin with three of four words in common.
 const fn seed_of(base: u64, trial: u64) -> u64 {
-    let z = base.wrapping_add(trial.wrapping_mul(0x9E37_79B9_7F4A_7C15));
-    let z = (z ^ (z >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);
-    let z = (z ^ (z >> 27)).wrapping_mul(0x94D0_49BB_1331_11EB);
-    z ^ (z >> 31)
+    splitmix::nth(base, trial.wrapping_sub(1))
 }

@@ -1,5 +1,7 @@
 //! A vector clock as it stands in a log: a JSON object of names and whole numbers, or a dictionary as
 //! Python prints it, with single quotation marks.
+//!
+//! Read here because no reader of JSON takes the second.
 
 use std::collections::BTreeMap;
 use std::iter::Peekable;

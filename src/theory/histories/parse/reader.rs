@@ -1,4 +1,6 @@
 //! Reads EDN values one after the other, counting lines.
+//!
+//! Read here because a history needs a small part of EDN, and messages that name the line of each operation.
 
 use super::{Malformed, excerpt};
 use crate::theory::histories::value::Value;
