@@ -194,11 +194,14 @@ fn worker(
     (bundle, json): &(String, Vec<u8>),
     pages: &BTreeMap<String, Vec<u8>>,
 ) -> String {
-    let line = |name: &str, bytes: &[u8]| format!("[{name:?}, {:?}, {}", hash(bytes), bytes.len());
+    let line =
+        |name: &str, bytes: &[u8], kept: usize| format!("[{name:?}, {:?}, {kept}", hash(bytes));
     let files: String = files
         .iter()
-        .map(|(name, bytes)| format!("\n  {}],", line(name, bytes)))
+        .map(|(name, bytes)| format!("\n  {}],", line(name, bytes, bytes.len())))
         .collect();
+    // What is kept of the bundle are its pages, each with its style.
+    let unpacked = pages.values().map(Vec::len).sum();
     let pages: String = pages
         .keys()
         .map(|name| format!("\n    {name:?},"))
@@ -206,7 +209,7 @@ fn worker(
     let bundles = if pages.is_empty() {
         String::new()
     } else {
-        format!("\n  {}, [{pages}\n  ]],\n", line(bundle, json))
+        format!("\n  {}, [{pages}\n  ]],\n", line(bundle, json, unpacked))
     };
     let filled = TEMPLATE
         .replace("/* paper */", PAPER)

@@ -14,7 +14,7 @@
 const EDITION = "/* edition */";
 // [name, hash, bytes]; a name that ends with a slash, or is empty, is the page of that folder.
 const FILES = [/* files */];
-// [name, hash, bytes, the pages in it]: many small pages that are fetched as one file.
+// [name, hash, bytes that are kept, the pages in it]: many small pages that are fetched as one file.
 const BUNDLES = [/* bundles */];
 // The page that is not kept.
 const PAPER = "/* paper */";
