@@ -244,6 +244,11 @@ impl Protocol for TwoPhaseCommit {
         })
     }
 
+    /// Long enough for those in doubt to ask around once more, and to write down what they hear.
+    fn aftermath(&self) -> Micros {
+        self.0.patience.plus(self.0.patience)
+    }
+
     fn is_within_bounds(&self, cluster: &Cluster<Self>) -> bool {
         cluster.in_flight().count() <= MOST_UNDER_WAY
     }

@@ -37,6 +37,14 @@ const COMMIT: &str = "commit";
 const ABORT: &str = "abort";
 
 #[test]
+fn a_run_goes_on_until_the_others_have_asked_about_what_was_done_by_hand() {
+    check(
+        "scenario=by-hand;back=never",
+        [(30, COMMIT), (335, ABORT), (200, ABORT), (335, ABORT)],
+    );
+}
+
+#[test]
 fn an_order_that_goes_well_is_over_after_45_ms() {
     check(
         "scenario=commit",
