@@ -4,9 +4,9 @@ PORT ?= 8080
 
 # What the programs are made of, and what the pages are; folders too, so that a removed file counts
 # as a change.
-for_pages := src/bin/prerender src/bin/lab src/bin/bench
+for_pages := src/bin/prerender src/bin/lab src/bin/bench style/labs
 programs := $(shell find src style tools/parts index.html Trunk.toml Cargo.toml Cargo.lock $(for_pages:%=-path '%' -prune -o) -print 2>/dev/null)
-pages := $(shell find content src/bin/prerender tools/prerender 2>/dev/null)
+pages := $(shell find content style/labs src/bin/prerender tools/prerender 2>/dev/null)
 # Set when dist/ has been built; without dist/ it means nothing.
 built := target/site-built
 ifeq ($(wildcard dist/index.html),)

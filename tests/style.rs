@@ -8,7 +8,8 @@ use std::path::Path;
 fn every_rule_that_is_opened_is_closed() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("style");
     let mut sheets = 0;
-    for entry in fs::read_dir(folder).unwrap() {
+    let folders = [folder.join("labs"), folder].map(|folder| fs::read_dir(folder).unwrap());
+    for entry in folders.into_iter().flatten() {
         let path = entry.unwrap().path();
         if path.extension().is_none_or(|end| end != "css") {
             continue;
@@ -29,4 +30,14 @@ fn every_rule_that_is_opened_is_closed() {
         assert_eq!(open, 0, "{}: a rule is not closed", path.display());
     }
     assert!(sheets > 0, "there are style sheets");
+}
+
+#[test]
+fn each_sheet_of_a_lab_has_the_name_of_one() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("style/labs");
+    for entry in fs::read_dir(folder).unwrap() {
+        let file = entry.unwrap().file_name().into_string().unwrap();
+        let name = file.strip_suffix(".css");
+        assert!(name.and_then(happens_before::labs::lab).is_some(), "{file}");
+    }
 }

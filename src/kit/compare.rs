@@ -7,6 +7,7 @@ use super::actions::amounts;
 use super::data_table::DataTable;
 use super::deck::{Deck, Twin};
 use super::fold::Fold;
+use super::outcome::{Asked, OutcomeLine};
 use crate::sim::{Difference, Lab, Micros, Parameter, Run, Verdict};
 
 /// As a context: draws the lab, for a second picture of it. Views that are made under a
@@ -193,15 +194,16 @@ fn Beside(deck: Deck, change: Change, picture: Option<DrawLab>) -> impl IntoView
         }
     });
     view! {
+        <section class="compare-picture" aria-label="Picture of the second run">
+            <h2 class="visually-hidden">"The second run"</h2>
+            <Provider value=Asked(Memo::new(|_| None))><OutcomeLine deck=other /></Provider>
+            {second}
+        </section>
         <p class="compare-parting">
             <span role="status">{parting}</span>
             " "
             <button type="button" data-do="go-difference" hidden=move || difference.get().is_none() on:click=go>"Go there"</button>
         </p>
-        <section class="compare-picture" aria-label="Picture of the second run">
-            <h2>"The second run"</h2>
-            {second}
-        </section>
         <div class="compare-logs">
             <Column deck difference title="This run" />
             <Column deck=other difference title="The second run" />
@@ -323,6 +325,7 @@ fn probe_rows(one: &Run, two: &Run) -> Vec<Row> {
 
 fn verdict_rows(one: &[Verdict], two: &[Verdict]) -> Vec<Row> {
     let said = |verdict: &Verdict| match &verdict.broken {
+        _ if verdict.unjudged.is_some() => "not judged".to_owned(),
         None => "✓ holds".to_owned(),
         Some((at, _)) => format!("✗ broken at {at}"),
     };

@@ -373,6 +373,19 @@ impl Deck {
         self.opened.set(run);
     }
 
+    /// What brings the run back as it is now, with its note and what can be taken back.
+    pub fn put_aside(self) -> impl FnOnce() + Send + Sync {
+        let (opened, plan) = untrack(|| (self.opened.get(), self.run()));
+        let (own, note) = untrack(|| (self.own.get(), self.note.get()));
+        move || {
+            self.load(opened);
+            self.go_to(plan.cursor);
+            self.plan.set(plan);
+            self.own.set(own);
+            self.note.set(note);
+        }
+    }
+
     /// Goes back to the run that was opened.
     pub fn reset(&self) {
         self.load(self.opened.get_untracked());

@@ -90,7 +90,7 @@ pub fn view(figure: &Figure, deck: Deck, caption: AnyView, pictures: &[Picture])
 
 /// What has happened so far. The page may ask for a later moment.
 fn told(deck: Deck) -> AnyView {
-    follow_asked(deck);
+    follow_asked(deck, None);
     let count = Memo::new(move |_| deck.count());
     let lines = move || {
         deck.tape.with(|tape| {

@@ -12,6 +12,8 @@ use super::browser;
 
 /// No picture is laid out narrower than this to be larger, in pixels.
 const LEAST: f64 = 420.0;
+/// Nor a table narrower than this: it would lose its last columns.
+const LEAST_FOR_A_TABLE: f64 = 800.0;
 /// A picture that is lower than this may become higher while the run plays, and counts as so high.
 const LOWEST: f64 = 250.0;
 /// A picture that is too high is made smaller, but no smaller than this; then it scrolls.
@@ -55,7 +57,11 @@ impl Frame {
             let _ = self.element.style().remove_property("zoom");
             return;
         };
-        let wanted = scale((drawn.width(), height), drawn.height() / zoom, self.most);
+        let table = self.element.query_selector(".table").ok().flatten();
+        let most = table.map_or(self.most, |_| {
+            self.most.min((drawn.width() / LEAST_FOR_A_TABLE).max(1.0))
+        });
+        let wanted = scale((drawn.width(), height), drawn.height() / zoom, most);
         if (wanted - zoom).abs() < ENOUGH {
             return;
         }

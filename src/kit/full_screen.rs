@@ -18,6 +18,8 @@ pub struct FullScreen {
     is_on: RwSignal<bool>,
     /// Whether the book is in projector mode.
     is_projected: RwSignal<bool>,
+    /// Whether it was opened by a link for a group.
+    is_together: RwSignal<bool>,
     /// Whether the reader wants to see everything that the lab has all the same.
     has_all: RwSignal<bool>,
     button: NodeRef<leptos::html::Button>,
@@ -38,6 +40,7 @@ impl FullScreen {
             keys: NodeRef::new(),
             is_on: RwSignal::new(false),
             is_projected: RwSignal::new(false),
+            is_together: RwSignal::new(false),
             has_all: RwSignal::new(false),
             button: NodeRef::new(),
         };
@@ -48,7 +51,7 @@ impl FullScreen {
 
     /// Whether the lab is for a group to look at.
     fn is_shown(&self) -> bool {
-        self.is_on.get() || self.is_projected.get()
+        self.is_on.get() || self.is_projected.get() || self.is_together.get()
     }
 
     /// Whether only that is shown which a group needs.
@@ -67,6 +70,13 @@ impl FullScreen {
     #[must_use]
     pub fn is_on(&self) -> bool {
         self.is_on.get()
+    }
+
+    /// Makes it a stage that covers the window. The screen itself is given only to somebody who presses for it.
+    pub fn cover(&self) {
+        self.has_all.set(false);
+        self.is_together.set(true);
+        focus_on_title();
     }
 
     /// Fills the screen, or leaves it.
@@ -97,11 +107,14 @@ impl FullScreen {
 
     /// Escape leaves; true if it did.
     pub fn escape(&self, event: &leptos::ev::KeyboardEvent) -> bool {
-        let leaves = event.key() == "Escape" && self.is_on.get_untracked();
-        if leaves {
-            self.leave();
+        if event.key() != "Escape" {
+            return false;
         }
-        leaves
+        if self.is_on.get_untracked() {
+            self.leave();
+            return true;
+        }
+        self.is_together.try_update(std::mem::take) == Some(true)
     }
 
     /// What lies behind the lab is covered, so the focus comes back before it goes there.
@@ -171,9 +184,10 @@ pub fn StageButtons(
         if let Some(button) = full.button.get_untracked() {
             let _ = button.focus();
         }
+        full.is_together.set(false);
         projector::leave_by_button();
     };
-    let can_leave = move || full.is_projected.get() && !full.is_on.get();
+    let can_leave = move || full.is_shown() && !full.is_on.get();
     view! {
         <Show when=move || full.is_shown()>
             <button type="button" data-do="all" on:click=toggle>{word}</button>

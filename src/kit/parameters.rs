@@ -287,8 +287,10 @@ fn Menu(deck: Deck, parameter: &'static Parameter, options: &'static [Choice]) -
         .enumerate()
         .map(|(index, option)| {
             let is_chosen = move || chosen() == index;
+            let last = move || usize::try_from(deck.value(parameter.up_to?)).ok();
+            let is_beyond = move || !is_chosen() && last().is_some_and(|last| index > last);
             view! {
-                <option value=option.id selected=untrack(is_chosen) prop:selected=is_chosen>
+                <option value=option.id hidden=is_beyond disabled=is_beyond selected=untrack(is_chosen) prop:selected=is_chosen>
                     {option.label}
                 </option>
             }

@@ -2,9 +2,32 @@
 
 use leptos::prelude::*;
 
+use super::browser;
 use super::deck::Deck;
 use super::fold::Fold;
-use crate::sim::{Prediction, link};
+use crate::sim::{Prediction, Run, link};
+
+/// As a context: the question that was asked last, and its run. Before a group it stands over the picture.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Posed(RwSignal<Option<(&'static str, Run)>>);
+
+impl Posed {
+    /// The question, for as long as its run is the one that was opened last.
+    #[must_use]
+    pub fn question(self, deck: Deck) -> Option<&'static str> {
+        let (question, run) = self.0.get()?;
+        (run == deck.opened()).then_some(question)
+    }
+
+    /// What a group is asked: the run's note, and without one that question.
+    #[must_use]
+    pub fn or_note(self, deck: Deck) -> String {
+        match deck.note.get() {
+            note if note.is_empty() => self.question(deck).unwrap_or_default().to_owned(),
+            note => note,
+        }
+    }
+}
 
 /// The lab's questions, folded; nothing for a lab that has none.
 #[component]
@@ -32,6 +55,9 @@ fn Asking(deck: Deck) -> impl IntoView {
     let chosen = RwSignal::new(0_usize);
     // Another asking of the same question begins anew, so it has a number of its own.
     let asking = RwSignal::new(None::<(usize, u32)>);
+    let posed = use_context::<Posed>().unwrap_or_default();
+    // A question has a run of its own; the reader's is put aside for it.
+    let aside = StoredValue::new(None::<Box<dyn FnOnce() + Send + Sync>>);
     let items = all
         .iter()
         .enumerate()
@@ -55,9 +81,24 @@ fn Asking(deck: Deck) -> impl IntoView {
         let Some(prediction) = all.get(index) else {
             return;
         };
+        if untrack(|| posed.question(deck)).is_none() {
+            aside.set_value(Some(Box::new(deck.put_aside())));
+        }
         deck.open_link(prediction.run);
+        posed
+            .0
+            .set(Some((prediction.question, untrack(|| deck.opened()))));
         deck.say("The run stands still. Answer the question, then let it play on.");
         asking.update(|asking| *asking = Some((index, asking.map_or(0, |(_, times)| times + 1))));
+    };
+    let back = move |_| {
+        browser::focus_on("[data-do=predict]");
+        asking.set(None);
+        posed.0.set(None);
+        if let Some(bring_back) = aside.try_update_value(Option::take).flatten() {
+            bring_back();
+            deck.say("Your run is open again.");
+        }
     };
     let question = move || {
         let (index, _) = asking.get()?;
@@ -68,6 +109,7 @@ fn Asking(deck: Deck) -> impl IntoView {
         <div class="lab-tools">
             <select data-set="prediction" aria-label="Which question" on:change=choose>{items}</select>
             <button type="button" data-do="predict" on:click=ask>"Ask me"</button>
+            <button type="button" data-do="own-run" hidden=move || posed.question(deck).is_none() on:click=back>"Back to your run"</button>
         </div>
         {question}
     }

@@ -120,12 +120,18 @@ pub fn is_on() -> bool {
     root.is_some_and(|root| root.has_attribute(MARK))
 }
 
+/// Switches it on from where the button in the page's head is far away.
+pub fn enter_by_button() {
+    click(".projector-button");
+}
+
 /// Leaves it from a lab that covers its own button.
 pub fn leave_by_button() {
-    let button = document()
-        .query_selector("[data-do=leave-projector]")
-        .ok()
-        .flatten();
+    click("[data-do=leave-projector]");
+}
+
+fn click(selector: &str) {
+    let button = document().query_selector(selector).ok().flatten();
     if let Some(button) = button.and_then(|button| button.dyn_into::<web_sys::HtmlElement>().ok()) {
         button.click();
     }

@@ -20,27 +20,30 @@ pub fn workbench(run: &Run) -> String {
     format!("{address}#{FRAGMENT}{}", link::encode(run))
 }
 
-/// How a run plays by itself when its address is opened.
+/// How a run is watched when its address is opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Watch {
     /// Up to the moment that matters, which is where the address looks.
     Until,
     /// On from where the address looks: what comes next was asked about.
     From,
+    /// By a group: it fills the window with its note as the question, and stands where the address looks.
+    Together,
 }
 
 impl Watch {
-    const ALL: [Self; 2] = [Self::Until, Self::From];
+    const ALL: [Self; 3] = [Self::Until, Self::From, Self::Together];
 
     /// What the address ends with.
     const fn mark(self) -> &'static str {
         match self {
             Self::Until => ";watch=until",
             Self::From => ";watch=from",
+            Self::Together => ";watch=together",
         }
     }
 
-    /// How a run is to play, if it is to do that by itself.
+    /// How a run is to be watched, if it says so.
     #[must_use]
     pub fn of(run: &str) -> Option<Self> {
         let mut all = Self::ALL.into_iter();

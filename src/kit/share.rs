@@ -8,8 +8,10 @@ use wasm_bindgen::JsCast;
 
 use super::browser;
 use super::deck::Deck;
+use super::full_screen::FullScreen;
+use super::predictions::Posed;
 use super::run_address::{FRAGMENT, Watch};
-use crate::sim::{Lab, link};
+use crate::sim::{Lab, Micros, link};
 
 /// For so long it is said that something was copied: the next time is to be noticed, too.
 const SAID: Duration = Duration::from_secs(4);
@@ -78,8 +80,12 @@ pub fn Told(
 
 /// The run on the page as a fragment, with its note.
 fn fragment(deck: Deck) -> String {
+    with_note(deck, &deck.note.get_untracked())
+}
+
+fn with_note(deck: Deck, note: &str) -> String {
     let run = untrack(|| deck.run());
-    let link = link::encode_with_note(&run, &deck.note.get_untracked());
+    let link = link::encode_with_note(&run, note);
     let part = |key, word: RwSignal<String>| match word.get_untracked().as_str() {
         "" => String::new(),
         word => format!(";{key}={word}"),
@@ -107,7 +113,7 @@ pub fn CopyLink(
     }
 }
 
-/// A note that goes with the link, and the lab as a frame for another page.
+/// A question or note that goes with the link, the link for a group, and the lab as a frame for another page.
 #[component]
 pub fn ShareMore(
     /// The run on the page.
@@ -118,10 +124,20 @@ pub fn ShareMore(
         let site = browser::site_address().unwrap_or_default();
         copied.copy(frame(&site, deck.lab, &fragment(deck)));
     };
+    let posed = use_context::<Posed>().unwrap_or_default();
+    let for_a_group = move |_| {
+        // It is to stop where it is seen to stand.
+        if deck.playing.get_untracked() {
+            deck.toggle();
+        }
+        let fragment = with_note(deck, &untrack(|| posed.or_note(deck)));
+        copied.copy(Watch::Together.at(&browser::address_with_fragment(&fragment)));
+    };
+    let stops = move || stop_in_words(deck.at(), deck.tape.with(|tape| tape.end));
     view! {
         <div class="lab-share">
             <label class="lab-note-field">
-                "Note "
+                "Your question, or a note"
                 <input
                     type="text"
                     data-do="note"
@@ -131,9 +147,22 @@ pub fn ShareMore(
                     on:change=move |event| deck.note.set(link::clean_note(&event_target_value(&event)))
                 />
             </label>
+            <p class="muted">"A group gets question, picture and player, large. " {stops}</p>
+            <button type="button" data-do="copy-together" on:click=for_a_group>"Copy for a group"</button>
             <button type="button" data-do="copy-frame" on:click=copy>"Copy as a frame"</button>
             <Told copied />
         </div>
+    }
+}
+
+/// Where the run stops for those who get its link.
+fn stop_in_words(at: Micros, end: Micros) -> String {
+    match at < end {
+        true => format!(
+            "The run stops for them where it stands now, at {}.",
+            at.rounded()
+        ),
+        false => "The run is at its end: first go back to before the answer.".to_owned(),
     }
 }
 
@@ -180,16 +209,18 @@ pub fn Notices(
     }
 }
 
-/// What somebody wrote to the run that is open, as plain text.
+/// What somebody wrote to the run that is open, as plain text; or what the lab has asked about it.
 #[component]
 pub fn Note(
     /// The run on the page.
     deck: Deck,
 ) -> impl IntoView {
+    let posed = use_context::<Posed>().unwrap_or_default();
+    let words = Memo::new(move |_| posed.or_note(deck));
     view! {
-        <p class="lab-note" role="note" hidden=move || deck.note.with(String::is_empty)>
+        <p class="lab-note" class:is-posed=move || deck.note.with(String::is_empty) role="note" hidden=move || words.with(String::is_empty)>
             <strong>"Note to this run: "</strong>
-            <span>{move || deck.note.get()}</span>
+            <span>{words}</span>
         </p>
     }
 }
@@ -212,15 +243,20 @@ impl Asked {
 }
 
 /// Opens the runs that the page asks for, and plays those that are to be watched; somebody who wants nothing to
-/// move by itself sees the moment that matters. To be called once for a deck.
-pub fn follow_asked(deck: Deck) {
+/// move by itself sees the moment that matters. `full` is its screen, where it has one. To be called once for a deck.
+pub fn follow_asked(deck: Deck, full: Option<FullScreen>) {
     let Some(Asked(asked)) = use_context::<Asked>() else {
         return;
     };
     Effect::new(move |_| {
         let Some(run) = asked.get() else { return };
-        match Watch::of(&run).filter(|_| !browser::wants_less_motion()) {
+        match Watch::of(&run) {
+            Some(Watch::Together) => {
+                deck.open_link(&run);
+                return full.iter().for_each(FullScreen::cover);
+            }
             None => return deck.open_link(&run),
+            Some(_) if browser::wants_less_motion() => return deck.open_link(&run),
             Some(Watch::Until) => untrack(|| deck.watch(&run, None)),
             Some(Watch::From) => {
                 deck.open_link(&run);

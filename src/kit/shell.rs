@@ -30,7 +30,7 @@ use super::picked::Acts;
 use super::pictures::{Picture, PictureOnly, Pictures, named};
 use super::player_bar::PlayerBar;
 use super::playing;
-use super::predictions::Predictions;
+use super::predictions::{Posed, Predictions};
 use super::said::Said;
 use super::share::{CopyLink, Note, Notices, follow_asked};
 use super::sheet::SheetLine;
@@ -84,8 +84,9 @@ pub const WORKBENCH: AsWhole =
 #[component]
 fn Workbench(deck: Deck, caption: AnyView, pictures: Vec<Picture>) -> impl IntoView {
     playing::drive(deck);
-    follow_asked(deck);
     let full = FullScreen::new();
+    follow_asked(deck, Some(full));
+    provide_context(Posed::default());
     steady(full.element);
     let lab = deck.lab;
     let targets = Targets::of(deck);

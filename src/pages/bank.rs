@@ -1,5 +1,6 @@
 //! The question bank: the questions of all chapters, to be chosen by level, chapter and concept.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use leptos::prelude::*;
@@ -25,6 +26,8 @@ pub const LEVELS: [Level; 3] = [Level::Foundation, Level::Senior, Level::Staff];
 
 /// The name under which the window keeps what was chosen.
 const CHOICE: &str = "questions";
+/// And which answers are unfolded: without them the page is shorter, and the way back leads elsewhere.
+const UNFOLDED: &str = "questions-unfolded";
 
 /// What the reader wants to see; empty means all.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -97,6 +100,16 @@ fn All(bank: Arc<Bank>) -> impl IntoView {
         }
         Some(()) => storage::keep_for_visit(CHOICE, &choice.with(Choice::written)),
     });
+    let unfolded = RwSignal::new(BTreeSet::<String>::new());
+    Effect::new(move |before: Option<()>| match before {
+        None => {
+            unfolded.track();
+            if let Some(kept) = storage::read_for_visit(UNFOLDED) {
+                unfolded.set(kept.split_whitespace().map(str::to_owned).collect());
+            }
+        }
+        Some(()) => storage::keep_for_visit(UNFOLDED, &Vec::from_iter(unfolded.get()).join(" ")),
+    });
     let all = bank.questions.len();
     let shown = {
         let bank = bank.clone();
@@ -109,7 +122,7 @@ fn All(bank: Arc<Bank>) -> impl IntoView {
         .questions
         .iter()
         .cloned()
-        .map(|card| view! { <Entry card choice /> })
+        .map(|card| view! { <Entry card choice unfolded /> })
         .collect_view();
     view! {
         <p class="lead">
@@ -204,9 +217,20 @@ fn Menu(
 
 /// A question; its answer is fetched with its chapter when it is unfolded.
 #[component]
-fn Entry(card: QuestionCard, choice: RwSignal<Choice>) -> impl IntoView {
-    let opened = RwSignal::new(false);
+fn Entry(
+    card: QuestionCard,
+    choice: RwSignal<Choice>,
+    unfolded: RwSignal<BTreeSet<String>>,
+) -> impl IntoView {
     let (id, chapter, level) = (card.id.clone(), card.chapter.clone(), card.level);
+    let name = StoredValue::new(id.clone());
+    let opened = Memo::new(move |_| name.with_value(|id| unfolded.with(|all| all.contains(id))));
+    let toggle = move |event| {
+        unfolded.update(|all| match is_open(&event) {
+            true => _ = all.insert(name.get_value()),
+            false => _ = all.remove(&name.get_value()),
+        });
+    };
     let ask = card.ask.clone();
     let hidden = move || !choice.with(|choice| choice.takes(&card));
     let answer = {
@@ -218,7 +242,8 @@ fn Entry(card: QuestionCard, choice: RwSignal<Choice>) -> impl IntoView {
             class="question"
             id=id.clone()
             hidden=hidden
-            on:toggle=move |event| opened.set(is_open(&event))
+            open=opened
+            on:toggle=toggle
         >
             <summary>
                 <span class="level">{word(level)}</span>

@@ -20,6 +20,7 @@ use super::whereabouts::{Return, follow};
 use crate::book::{Chapter, ChapterCard, Need};
 use crate::kit::arrival::arrive;
 use crate::kit::later::Later;
+use crate::kit::projector;
 use crate::kit::{browser, near};
 
 /// What comes after a chapter's text: anchors and words.
@@ -160,6 +161,7 @@ pub fn Outline(
 ) -> impl IntoView {
     view! {
         <nav class="outline" aria-label="On this page">
+            <button type="button" class="outline-projector needs-program" on:click=|_| projector::enter_by_button()>"Projector from here"</button>
             <details>
                 <summary>"On this page"</summary>
                 <ol inner_html=listed></ol>

@@ -72,7 +72,7 @@ pub fn Header() -> impl IntoView {
                         <summary>"Contents"</summary>
                         <div class="menu-panel" on:click=close inner_html=listed()></div>
                     </details>
-                    // On a phone they stand among the contents.
+                    // Where there is no room they stand among the contents.
                     <a class="wider-only" href="labs/">"Labs"</a>
                     <a class="wide-only" href=super::bank::ADDRESS>"Questions"</a>
                     <a class="wide-only" href="glossary/">"Glossary"</a>

@@ -90,14 +90,20 @@ fn mark_step(kept: &Document, step: &web_sys::Element) {
     });
 }
 
-/// On the shelf: how many of a lab's challenges are met. Nothing is said where there are none yet.
+/// On the shelf: how many of a lab's challenges are met; before the first, whether the reader has been at work there.
 fn mark_lab(kept: &Document, line: &web_sys::Element) {
     let said = |name: &str| line.get_attribute(name).unwrap_or_default();
     let (lab, challenges) = (said("data-lab"), said("data-challenges"));
     let challenges: Vec<&str> = challenges.split_whitespace().collect();
     let met = challenges.iter().filter(|id| kept.is_met(&lab, id)).count();
-    let words = format!("{met} of {} challenges met", challenges.len());
-    line.set_text_content((met > 0).then_some(&words));
+    let words = match met {
+        0 => kept
+            .runs
+            .text(&lab)
+            .map(|_| "You have a run of your own here".to_owned()),
+        met => Some(format!("{met} of {} challenges met", challenges.len())),
+    };
+    line.set_text_content(words.as_deref());
 }
 
 /// Gives an element a last child of this class, or takes it away.

@@ -31,6 +31,8 @@ pub struct Lab {
     pub version: u16,
     /// What values were called in links of earlier versions, where the same word now means another rule.
     pub former: &'static [Former],
+    /// The question that it answers, as it stands on the shelf; without one, what it shows stands there.
+    pub question: &'static str,
     /// What it shows, one or two sentences.
     pub about: &'static str,
     /// What it can be set to, in the order of the page.
@@ -113,6 +115,7 @@ impl Lab {
             title,
             version: 1,
             former: &[],
+            question: "",
             about,
             parameters: &[],
             slowed: 100,

@@ -44,7 +44,7 @@ pub struct Parameter {
     pub group: &'static str,
     /// What values it takes.
     pub kind: Kind,
-    /// The parameter that it is never above: more means as much, and a slider ends there.
+    /// The parameter that it is never above: a slider or a menu ends there.
     pub up_to: Option<&'static str>,
 }
 

@@ -72,6 +72,23 @@ fn an_answer_of_the_bank_comes_when_its_question_is_unfolded() {
 }
 
 #[test]
+fn the_way_back_to_the_bank_leads_to_the_answer_that_was_unfolded() {
+    visit().read(|reader| async move {
+        let question = ".bank .question:nth-child(40)";
+        reader.open("/questions/").await;
+        reader.click(&format!("{question} summary")).await;
+        reader.find(&format!("{question} .answer")).await;
+        reader.click(&format!("{question} a[href^='question/']")).await;
+        reader.until("the bank is left", "!document.querySelector('.bank')").await;
+        reader.back().await;
+        let in_sight = format!(
+            "(r => r && r.height > 0 && r.bottom > 0 && r.top < innerHeight)(document.querySelector('{question}[open] .answer')?.getBoundingClientRect())"
+        );
+        reader.until("the answer is in sight again", &in_sight).await;
+    });
+}
+
+#[test]
 fn a_question_has_a_page_of_its_own_with_its_answer_folded() {
     visit().read(|reader| async move {
         let question = &site::book().bank.questions[0];

@@ -258,3 +258,16 @@ fn the_shelf_leads_from_a_trouble_to_the_run_that_shows_it() {
         reader.until("its run is open", is_open).await;
     });
 }
+
+#[test]
+fn on_a_phone_the_header_leads_to_the_shelf_and_has_the_whole_title() {
+    visit().read(|reader| async move {
+        // With the room that a desk's scroll bar takes.
+        reader.set_width(375).await;
+        reader.open("/").await;
+        let is_whole = "(title => title.scrollWidth <= title.clientWidth)(document.querySelector('.site-title'))";
+        reader.expect("the title is whole", is_whole).await;
+        reader.click(".site-nav > a[href='labs/']").await;
+        reader.until("the shelf is there", "document.querySelector('.shelf')").await;
+    });
+}

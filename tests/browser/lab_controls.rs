@@ -306,3 +306,14 @@ fn what_to_look_for_stays_when_something_is_changed() {
         assert_eq!(reader.text(task).await, before);
     });
 }
+
+#[test]
+fn a_fold_says_what_is_set_at_the_picture_too() {
+    visit().read(|reader| async move {
+        let lab = Lab::open(reader).await;
+        lab.set("offset", "30000").await;
+        let said =
+            "/Clock offset \\+30\\sms/.test(lab.querySelector('.lab-group summary').textContent)";
+        lab.until("the fold says so", said).await;
+    });
+}

@@ -134,11 +134,14 @@ fn a_quorum_that_was_set_is_said_and_can_be_taken_back() {
         open(&reader, "scenario=old-value").await;
         until_read_is(&reader, "stale").await;
         reader.click(&format!("{LAB} [data-nudge=more]")).await;
-        let said = "lab.querySelector('.lab-group summary').textContent.includes('write quorum 2')";
-        reader.until("the fold says so", &about(said)).await;
+        let w_is = |w: u8| {
+            about(&format!(
+                "lab.querySelector('.lab-knobs output').textContent === '{w}'"
+            ))
+        };
+        reader.until("the knob says so", &w_is(2)).await;
         reader.click(&format!("{LAB} [data-do=take-back]")).await;
-        let usual = "lab.querySelector('.lab-group summary').textContent.includes('as usual')";
-        reader.until("it is as before", &about(usual)).await;
+        reader.until("it is as before", &w_is(1)).await;
         let nothing = "lab.querySelector('[data-do=take-back]').disabled";
         reader
             .expect("nothing is left to take back", &about(nothing))

@@ -63,6 +63,7 @@ mod offline;
 mod pointer;
 mod print;
 mod projector;
+mod question_for_a_group;
 mod questions;
 mod safety;
 mod search;

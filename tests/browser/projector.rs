@@ -39,6 +39,20 @@ fn the_type_grows_and_what_stands_beside_the_text_goes() {
 }
 
 #[test]
+fn it_is_switched_on_in_the_middle_of_a_chapter_which_stays_where_it_is() {
+    visit().read(|reader| async move {
+        reader.open(&format!("{}#hlc", site::chapter())).await;
+        let in_window = |selector: &str| {
+            format!("(r => r.top >= -1 && r.top < innerHeight / 2)(document.querySelector('{selector}').getBoundingClientRect())")
+        };
+        reader.until("the button is in sight", &in_window(".outline-projector")).await;
+        reader.run("document.querySelector('.outline-projector').click()").await;
+        reader.until("it is on", ON).await;
+        reader.until("the place is the same", &in_window("#hlc")).await;
+    });
+}
+
+#[test]
 fn a_page_that_is_loaded_again_is_still_on_the_projector() {
     visit().read(|reader| async move {
         switch_on(&reader).await;
@@ -142,7 +156,7 @@ const SHOWN: &str = "[...document.querySelectorAll('.workbench :is(.lab-outcome,
     .filter(e => e.checkVisibility()).map(e => e.classList[0]).sort()";
 
 #[test]
-fn before_a_group_a_lab_is_its_sentence_picture_actions_and_player() {
+fn before_a_group_a_lab_is_its_sentence_picture_actions_knobs_and_player() {
     visit().read(|reader| async move {
         reader.open(&lab::page("raft")).await;
         let all = reader.texts(SHOWN).await;
@@ -151,7 +165,7 @@ fn before_a_group_a_lab_is_its_sentence_picture_actions_and_player() {
         reader
             .until("it is a stage", "document.querySelector('.on-stage')")
             .await;
-        let stage = ["lab-acts", "lab-outcome", "lab-player", "lab-stage"];
+        let stage = ["lab-acts", "lab-knobs", "lab-outcome", "lab-player", "lab-stage"];
         assert_eq!(reader.texts(SHOWN).await, stage);
         reader
             .until(

@@ -100,7 +100,7 @@ const LOOKS: &[Look] = &[
                 .filter(e => !named(e) && !hidden(e) && !e.parentElement.closest('svg'))
                 .map(e => e.outerHTML.slice(0, 160));
         })()"),
-    (Sight::Missing, "['html[lang]', 'header', 'main#main', 'footer', 'a.skip', 'title', 'meta[http-equiv=Content-Security-Policy]']
+    (Sight::Missing, "['html[lang]', 'header', 'main#main', 'footer', 'a.skip', 'title', 'meta[http-equiv=Content-Security-Policy]', 'link[rel=manifest]']
             .filter(s => !document.querySelector(s))"),
     (Sight::ForeignResource, "[...document.querySelectorAll('script[src], link[href], img[src], iframe[src], source[src], use[href]')]
             .filter(e => e.rel !== 'canonical').map(e => e.src || e.href.baseVal || e.href)

@@ -11,8 +11,8 @@ use crate::site::put;
 const ICON: &str = include_str!("../../../style/icon.svg");
 const TOKENS: &str = include_str!("../../../style/tokens.css");
 
-/// The manifest's file; index.html names it.
-const MANIFEST: &str = "manifest.webmanifest";
+/// The manifest's file; the start of the program names it (`start.rs`).
+pub const MANIFEST: &str = "manifest.webmanifest";
 /// The icon of iOS, which rounds the corners itself; index.html names it.
 const TOUCH_ICON: &str = "apple-touch-icon.png";
 
@@ -122,9 +122,8 @@ mod tests {
     }
 
     #[test]
-    fn the_head_of_each_page_names_the_manifest_the_icon_and_the_colour_of_the_paper() {
+    fn the_head_of_each_page_names_the_icon_and_the_colour_of_the_paper() {
         let shell = include_str!("../../../index.html");
-        assert!(shell.contains(&format!("rel=\"manifest\" href=\"./{MANIFEST}\"")));
         assert!(shell.contains(&format!("rel=\"apple-touch-icon\" href=\"./{TOUCH_ICON}\"")));
         let dark = TOKENS.split_once("prefers-color-scheme: dark").unwrap().1;
         let dark = dark

@@ -48,7 +48,7 @@ pub fn html(cards: &[Card]) -> String {
                     // To be looked at only: what is in it cannot be reached.
                     div.shelf-picture.lab inert { (PreEscaped(picture)) }
                     h2 { a href=(workbench_of(lab.id)) { (lab.title) } }
-                    p { (lab.about) }
+                    p.shelf-question { @if lab.question.is_empty() { (lab.about) } @else { (lab.question) } }
                     p.shelf-met.muted data-lab=(lab.id) data-challenges=(challenges(lab)) {}
                 }
             }

@@ -5,6 +5,7 @@
 use std::fs;
 use std::path::Path;
 
+use crate::install::MANIFEST;
 use crate::{digest, tags};
 
 /// Where the start goes.
@@ -67,13 +68,15 @@ pub fn take(shell: &mut String, folder: &Path) -> Result<String, String> {
 
 /// An import has no place for a hash of its own: the
 /// import map holds it. Safari resolves the address of an import against the page's and not against its
-/// `<base>`; so the whole address is given.
+/// `<base>`; so the whole address is given. The manifest is named only now: a browser fetches it, and then its
+/// icons, as soon as it reads of it.
 fn start(joint: &str, joint_hash: &str, wasm: &str, wasm_hash: &str) -> String {
     format!(
         "<script type=\"importmap\">{{\"integrity\":{{\"{joint}\":\"{joint_hash}\"}}}}</script>
     <script type=\"module\">
       {PAINTED}.then(async () => {{
         {LATE_FACES}
+        document.head.append(Object.assign(document.createElement(\"link\"), {{ rel: \"manifest\", href: \"{MANIFEST}\" }}));
         const program = fetch(\"{wasm}\", {{ integrity: \"{wasm_hash}\" }}){AS_BYTES};
         const {{ default: start }} = await import(new URL(\"{joint}\", document.baseURI).href);
         await start({{ module_or_path: program }});

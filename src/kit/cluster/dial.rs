@@ -118,6 +118,7 @@ mod tests {
             half_width: 25.0,
             half_height: 25.0,
             letters: 9,
+            is_topmost: false,
         };
         let votes = [Some(true), None, Some(false)];
         let at = |wanted| marks(&votes, wanted, "!", square);

@@ -15,10 +15,19 @@ impl Height {
         let more = f64::from(u32::try_from(count).unwrap_or(64)) - 6.0;
         match (count, self) {
             (0..=2, _) => 30.0,
-            (3..=5, Self::Low) => 172.0,
-            (6, Self::Low) => 208.0,
-            (3..=6, Self::Free) => 236.0,
-            _ => (236.0 + 14.0 * more).min(420.0),
+            (3..=5, Self::Low) => 158.0,
+            (6, Self::Low) => 194.0,
+            (3..=6, Self::Free) => 222.0,
+            _ => (222.0 + 14.0 * more).min(406.0),
+        }
+    }
+
+    /// From one of so many rows of nodes to the next. Two leave room for the messages between them.
+    pub fn row(self, rows: usize) -> f64 {
+        match (rows, self) {
+            (0..=2, Self::Free) => 160.0,
+            (0..=2, Self::Low) => 130.0,
+            _ => 103.0,
         }
     }
 }

@@ -75,7 +75,7 @@ pub fn NodeFigure(
     }
 }
 
-/// Its role above the square, its state and clock below, and a fence around it while it is cut off.
+/// Its role above the square, its state and clock below (or the state above, too), and a fence around it while it is cut off.
 #[component]
 pub fn NodeWords(
     /// What is shown.
@@ -90,8 +90,14 @@ pub fn NodeWords(
     let line = move |line: fn(&Said) -> &str| {
         move || said.with(|said| words::close(line(said), square.get().letters))
     };
-    let below = move |more: f64| move || square.get().half_height + more;
-    let above = below(12.0);
+    // How far a line stands from the square: at the topmost nodes, and at all others. Upwards is less than 0.
+    let beyond = move |topmost: f64, other: f64| {
+        move || {
+            let square = square.get();
+            let way = if square.is_topmost { topmost } else { other };
+            way + square.half_height.copysign(way)
+        }
+    };
     let fence = move || {
         said.with(|said| said.is_alone)
             .then(|| rect(square.get(), "cut", 8.0))
@@ -99,9 +105,9 @@ pub fn NodeWords(
     view! {
         <g class=format!("lane-{}", colour(node)) transform=move || place(square.get())>
             {fence}
-            <text class="node-role" text-anchor="middle" y=move || -above()>{line(|said| &said.role)}</text>
-            <text class="node-state" text-anchor="middle" y=below(21.0)>{line(|said| &said.state)}</text>
-            <text class="node-clock" text-anchor="middle" y=below(36.0)>{line(|said| &said.last)}</text>
+            <text class="node-role" text-anchor="middle" y=beyond(-26.0, -12.0)>{line(|said| &said.role)}</text>
+            <text class="node-state" text-anchor="middle" y=beyond(-11.0, 21.0)>{line(|said| &said.state)}</text>
+            <text class="node-clock" text-anchor="middle" y=beyond(21.0, 36.0)>{line(|said| &said.last)}</text>
         </g>
     }
 }

@@ -135,13 +135,23 @@ fn ways(plan: &Plan, links: &[(NodeId, NodeId)]) -> String {
 }
 
 fn cut_view(cut: &Cut) -> impl IntoView + use<> {
-    let Cut { from, to, open } = *cut;
+    let Cut {
+        from,
+        to,
+        open,
+        way,
+    } = *cut;
+    let way = way.map(|(from, to)| {
+        let line = format!("M{:.1} {:.1}L{:.1} {:.1}", from.x, from.y, to.x, to.y);
+        view! { <path class="cut-way" d=line /> }
+    });
     let (x, y) = ((from.x + to.x) / 2.0, (from.y + to.y) / 2.0);
     let arrow = open.map(|turn| {
         let place = format!("translate({x:.1} {y:.1}) rotate({turn:.1})");
-        view! { <path class="cut-open" d="M-16 0H12M4 -7L14 0L4 7" transform=place /> }
+        view! { <path class="cut-open" d="M-11 0H10M5 -5L11 0L5 5" transform=place /> }
     });
     view! {
+        {way}
         <line
             class="cut"
             x1=format!("{:.1}", from.x)

@@ -158,10 +158,19 @@ pub fn SpaceTime(
     let frame = NodeRef::<leptos::html::Div>::new();
     let width = width_of(frame);
     let chosen = RwSignal::new(None::<u64>);
-    let usual = Memo::new(move |_| diagram.with(|diagram| usual_zoom(diagram.marks.len())));
+    let end = move || deck.tape.with(|tape| tape.end);
+    let is_crowded =
+        Memo::new(move |_| diagram.with(|diagram| begins_crowded(&diagram.marks, end())));
+    let usual = Memo::new(move |_| {
+        // The rest of the line is empty as yet, and the beginning needs its room.
+        let is_close = is_crowded.get() && deck.at().0 < end().0 / 4;
+        let by_marks = diagram.with(|diagram| usual_zoom(diagram.marks.len()));
+        by_marks.max(if is_close { 4 } else { 1 })
+    });
     let zoom = Signal::derive(move || chosen.get().unwrap_or_else(|| usual.get()));
-    let has_more =
-        Memo::new(move |_| zoom.get() > 1 || diagram.with(|diagram| diagram.marks.len() > FEW));
+    let has_more = Memo::new(move |_| {
+        zoom.get() > 1 || is_crowded.get() || diagram.with(|diagram| diagram.marks.len() > FEW)
+    });
     let window = Memo::new(move |_| page(deck, zoom.get()));
     let grid = Memo::new(move |_| {
         diagram.with(|diagram| Grid::of(&diagram.lanes, width.get(), window.get()))
@@ -216,6 +225,12 @@ fn usual_zoom(marks: usize) -> u64 {
         .find(shows_few)
         .or(ZOOMS.last())
         .map_or(1, |(zoom, _)| *zoom)
+}
+
+/// Whether the first eighth of a run has more than a few marks, and twice its share of all.
+fn begins_crowded(marks: &[Mark], end: Micros) -> bool {
+    let early = marks.iter().filter(|mark| mark.at.0 < end.0 / 8).count();
+    early > FEW / 4 && 4 * early > marks.len()
 }
 
 /// The stretch of the run that is shown: the page of it that the cursor is on.
@@ -318,6 +333,22 @@ mod tests {
         for (marks, zoom) in cases {
             assert_eq!(usual_zoom(marks), zoom, "{marks} marks");
         }
+    }
+
+    #[test]
+    fn a_run_begins_crowded_when_much_of_it_happens_at_once() {
+        let mark = |at| Mark {
+            at: Micros(at),
+            ..Mark::default()
+        };
+        let every = |step: u64, count| {
+            (0..count)
+                .map(|place| mark(place * step))
+                .collect::<Vec<_>>()
+        };
+        assert!(begins_crowded(&every(1, 8), Micros(100)));
+        assert!(!begins_crowded(&every(1, 4), Micros(100)));
+        assert!(!begins_crowded(&every(1, 100), Micros(100)));
     }
 
     #[test]

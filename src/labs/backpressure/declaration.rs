@@ -7,6 +7,7 @@ use crate::sim::{Lab, Probe, Reference, Scenario, Symptom};
 
 /// The lab.
 pub static LAB: Lab = Lab {
+    question: "The worker still has time left. Why do answers take five times as long as the work?",
     parameters: PARAMETERS,
     slowed: 1,
     knobs: &["load"],

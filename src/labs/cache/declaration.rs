@@ -6,6 +6,7 @@ use crate::sim::{ActionKind, Choice, Lab, Parameter, Probe, Reference, Scenario,
 
 /// The lab.
 pub static LAB: Lab = Lab {
+    question: "The shelf is full. Which book should go, so that the next one asked for is there?",
     parameters: PARAMETERS,
     knobs: &["room", "left", "right"],
     slowed: 40,

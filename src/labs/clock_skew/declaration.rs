@@ -5,6 +5,7 @@ use crate::sim::{CloseUp, Config, Lab, Probe, Reference};
 
 /// The lab.
 pub static LAB: Lab = Lab {
+    question: "Can the later write lose, only because another machine’s clock is fast?",
     parameters: super::parameters::ALL,
     slowed: 30,
     knobs: &["offset"],
@@ -45,7 +46,7 @@ const PROBES: &[Probe] = &[
         .help("Pairs of log entries that the log puts in the wrong order."),
     Probe::new("wrong-causal-pairs", "Wrong causal pairs")
         .help("Those of them in which the first caused the second."),
-    Probe::new("largest-error-ms", "Largest clock error")
+    Probe::new("largest-error-ms", "Largest clock error (ms)")
         .help("The farthest that any clock was from true time, in whole milliseconds."),
 ];
 

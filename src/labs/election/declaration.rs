@@ -6,6 +6,7 @@ use crate::sim::{CloseUp, Lab, Probe, Reference};
 
 /// The lab.
 pub static LAB: Lab = Lab {
+    question: "Can two nodes both be sure that they lead?",
     parameters: parameters::ALL,
     knobs: &["algorithm", "lease"],
     close_ups: &[

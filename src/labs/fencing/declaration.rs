@@ -7,6 +7,7 @@ use crate::sim::{CloseUp, Lab, Probe, Reference};
 
 /// The lab.
 pub static LAB: Lab = Lab {
+    question: "You hold the lock, and then you write. What can go wrong in between?",
     parameters: parameters::ALL,
     overruled: parameters::overruled,
     slowed: 1,
@@ -39,13 +40,13 @@ pub static LAB: Lab = Lab {
 };
 
 const PROBES: &[Probe] = &[
-    Probe::new("trusting", "Trusting account")
+    Probe::new("trusting", "Trusting account (€)")
         .help("What the account that trusts everybody holds at the end, in euros."),
-    Probe::new("fenced", "Fenced account")
+    Probe::new("fenced", "Fenced account (€)")
         .help("What the account that compares tokens holds at the end, in euros."),
-    Probe::new("comparing", "Comparing account")
+    Probe::new("comparing", "Comparing account (€)")
         .help("What the account that compares versions holds at the end, in euros."),
-    Probe::new("lost", "Lost money")
+    Probe::new("lost", "Lost money (€)")
         .help("What the trusting account has taken and does not hold, in euros."),
     Probe::new("after-expiry", "Writes after expiry")
         .help("Writes that some account took after their writer’s lock had run out."),

@@ -8,6 +8,7 @@ use crate::sim::{Lab, Probe, Reference};
 
 /// The lab.
 pub static LAB: Lab = Lab {
+    question: "One node of five fails. How many keys have to move?",
     parameters: parameters::ALL,
     slowed: 3,
     knobs: &["nodes", "vnodes"],

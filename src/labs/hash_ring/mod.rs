@@ -11,7 +11,7 @@ pub mod dozen;
 mod drills;
 pub mod effect;
 pub mod event;
-mod outcome;
+pub mod outcome;
 mod parameters;
 mod promises;
 mod scenarios;

@@ -12,23 +12,28 @@ use crate::theory::hashing::{Ring, Scheme};
 pub fn outcome(world: &HashRing) -> Option<String> {
     let (event, before) = (world.last()?, world.before()?);
     event.extremes?;
-    let own = world.setting().scheme;
-    let other = match own {
-        Scheme::Modulo => Scheme::Ring,
-        _ => Scheme::Modulo,
-    };
+    let [own, other] = compared(world.setting());
     let lost = match event.without_copy {
         Share::NONE => String::new(),
         lost => format!("; {lost} have no copy left on a node that is up"),
     };
+    let moved = |scheme| moved(world.setting(), event, (before, world.ring()), scheme);
     Some(format!(
         "{}: of all keys, {} move {}, {} {}{lost}.",
         event.deed(),
-        moved(world, event, before, own),
+        moved(own),
         how(own, world.ring()),
-        moved(world, event, before, other),
+        moved(other),
         how(other, world.ring()),
     ))
+}
+
+/// The two schemes that it names: that of the run, and the one that it is held against.
+pub const fn compared(setting: &Setting) -> [Scheme; 2] {
+    match setting.scheme {
+        Scheme::Modulo => [Scheme::Modulo, Scheme::Ring],
+        own => [own, Scheme::Modulo],
+    }
 }
 
 /// The broken promises that it is about.
@@ -47,21 +52,20 @@ pub(super) fn tells_of(world: &HashRing) -> &'static [&'static str] {
     }
 }
 
-/// What part of the keys the last change moves under a scheme.
-fn moved(world: &HashRing, event: &Event, before: &Ring, scheme: Scheme) -> Share {
-    let setting = Setting {
-        scheme,
-        ..*world.setting()
-    };
-    let (was, is) = (sample(&setting, before), sample(&setting, world.ring()));
+/// What part of the keys a change moves under a scheme, from the ring before it to the one after it.
+pub fn moved(
+    setting: &Setting,
+    event: &Event,
+    (before, ring): (&Ring, &Ring),
+    scheme: Scheme,
+) -> Share {
+    let setting = Setting { scheme, ..*setting };
+    let (was, is) = (sample(&setting, before), sample(&setting, ring));
     let before = Placed {
         ring: before,
         keys: &was,
     };
-    let after = Placed {
-        ring: world.ring(),
-        keys: &is,
-    };
+    let after = Placed { ring, keys: &is };
     Effect::of(scheme, before, after, event.node, event.what).moved
 }
 

@@ -7,6 +7,7 @@ use crate::sim::{Choice, Lab, Parameter, Probe, Reference, Scenario, Symptom, in
 
 /// The lab.
 pub static LAB: Lab = Lab {
+    question: "No answer came. Is it safe to pay again?",
     parameters: PARAMETERS,
     knobs: &["key"],
     scenarios: SCENARIOS,
@@ -115,7 +116,7 @@ const SYMPTOMS: &[Symptom] = &[
 
 const PROBES: &[Probe] = &[
     Probe::new("payments", "Payments").help("How often the bank has moved the money."),
-    Probe::new("balance", "Ada’s account").help("What is left of 100 €."),
+    Probe::new("balance", "Ada’s account (€)").help("What is left of 100 €."),
     Probe::new("twice", "Paid more than once")
         .help("1 if the money has moved more than once; the mean over many runs is the risk."),
     Probe::new("untrue", "“Done”, and it is not")

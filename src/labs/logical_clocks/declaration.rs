@@ -5,6 +5,7 @@ use crate::sim::{Config, Lab, Probe, Reference};
 
 /// The lab.
 pub static LAB: Lab = Lab {
+    question: "Without a clock to trust, which of two events came first?",
     parameters: super::parameters::ALL,
     actions: super::parameters::ACTIONS,
     scenarios: super::scenarios::ALL,

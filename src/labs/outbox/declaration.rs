@@ -9,6 +9,7 @@ use crate::sim::{
 
 /// The lab.
 pub static LAB: Lab = Lab {
+    question: "The order is committed. Will anybody ever hear of it?",
     parameters: PARAMETERS,
     knobs: &["line", "way", "inbox"],
     scenarios: SCENARIOS,

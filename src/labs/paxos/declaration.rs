@@ -7,6 +7,7 @@ use crate::sim::{Lab, Probe, Reference};
 
 /// The lab.
 pub static LAB: Lab = Lab {
+    question: "You are the network. Can you get two values chosen?",
     parameters: parameters::ALL,
     knobs: &["adopts", "wait"],
     scenarios: scenarios::ALL,
@@ -33,7 +34,7 @@ const PROBES: &[Probe] = &[
     Probe::new("chosen", "Chosen").help(
         "0: nothing; 1: red; 2: blue; 3: green; 4: two values. In a log: at the first position.",
     ),
-    Probe::new("decided", "Chosen after")
+    Probe::new("decided", "Chosen after (ms)")
         .help("How many milliseconds it took until a value was chosen."),
     Probe::new("ballots", "Ballots").help("How many ballots were begun."),
     Probe::new("informed", "Informed")

@@ -5,9 +5,10 @@ use crate::sim::{Lab, Probe, Reference};
 
 /// The lab.
 pub static LAB: Lab = Lab {
+    question: "The write was acknowledged. Can the next read still return the old value?",
     parameters: super::parameters::ALL,
     slowed: 1_000,
-    knobs: &["w", "r"],
+    knobs: &["w", "r", "n"],
     actions: super::parameters::ACTIONS,
     scenarios: super::scenarios::ALL,
     opens: Some(super::scenarios::OPENS),
@@ -41,9 +42,9 @@ const PROBES: &[Probe] = &[
         .help("What the last finished read returned; 0 for nothing."),
     Probe::new("acknowledged-writes", "Acknowledged writes")
         .help("Writes that got their W acknowledgements."),
-    Probe::new("write-latency-us", "Write latency")
+    Probe::new("write-latency-us", "Write latency (µs)")
         .help("How long the first finished write took, in microseconds."),
-    Probe::new("read-latency-us", "Read latency")
+    Probe::new("read-latency-us", "Read latency (µs)")
         .help("How long the first finished read took, in microseconds."),
     Probe::new("repairs", "Repairs").help("Repairs that reached a replica."),
     Probe::new("hints", "Hints").help("Versions that a spare kept for a replica."),

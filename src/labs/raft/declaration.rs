@@ -6,6 +6,7 @@ use crate::sim::{Former, Lab, Probe, Reference};
 
 /// The lab.
 pub static LAB: Lab = Lab {
+    question: "The leader dies in the middle of a write. What becomes of the write?",
     version: 2,
     former: FORMER,
     parameters: parameters::ALL,
@@ -47,12 +48,12 @@ const PROBES: &[Probe] = &[
         .help("How many servers believe at the end that they lead."),
     Probe::new("term", "Term").help("The highest term that a server has reached."),
     Probe::new("elected", "Elections won").help("How often a server became leader."),
-    Probe::new("elected-us", "Elected after")
+    Probe::new("elected-us", "Elected after (µs)")
         .help("When the last leader was elected, in microseconds; 0 if there was none."),
     Probe::new("committed", "Committed entries")
         .help("Up to where a server knows the log to be committed at the end."),
     Probe::new("writes", "Answered writes").help("Writes whose clients heard that they are done."),
-    Probe::new("slowest-us", "Slowest answer")
+    Probe::new("slowest-us", "Slowest answer (µs)")
         .help("The longest time that an answered operation took, in microseconds."),
     Probe::new("last-read", "Last value read")
         .help("What the last finished read returned; 0 for nothing."),

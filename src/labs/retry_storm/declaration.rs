@@ -6,6 +6,7 @@ use crate::sim::{Lab, Probe, Reference, Scenario, Symptom};
 
 /// The lab.
 pub static LAB: Lab = Lab {
+    question: "The trouble lasted one second. Why is the service still down?",
     parameters: parameters::ALL,
     slowed: 1,
     knobs: &["tries"],

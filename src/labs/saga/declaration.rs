@@ -6,6 +6,7 @@ use crate::sim::{CloseUp, Lab, Probe, Reference};
 
 /// The lab.
 pub static LAB: Lab = Lab {
+    question: "Flight and hotel are booked, and there is no car. Who takes back what?",
     parameters: parameters::ALL,
     knobs: &["t2", "t3"],
     close_ups: &[
@@ -36,7 +37,7 @@ const PROBES: &[Probe] = &[
         .help("The same of the second order; 0 where there is none."),
     Probe::new("refunds", "Refunds").help("How often money was paid back."),
     Probe::new("compensations", "Compensations").help("How often a compensation took effect."),
-    Probe::new("kept", "Money kept")
+    Probe::new("kept", "Money kept (€)")
         .help("What all services together hold of the customer's money at the end, in euros."),
     Probe::new("messages", "Messages").help("How many messages were sent."),
     Probe::new("stuck", "Given up").help("How many things were given up and wait for people."),

@@ -1,5 +1,6 @@
 //! What came of an order, in one sentence and in the words of the picture.
 
+use super::promises::services;
 use super::protocol::{ORCHESTRATOR, Saga};
 use super::report::{Cell, Flow, Standing, euros, flows, ledger};
 use crate::sim::protocol::{Cluster, Status};
@@ -138,6 +139,19 @@ fn stuck(world: &Cluster<Saga>, flow: &Flow) -> String {
     let books = ledger(world);
     let mut books = books.iter();
     let holds = books.find(|holding| holding.service == cell.service && holding.balance > 0);
+    let setting = world.protocol().setting();
+    let is_its = |step| {
+        setting
+            .step(step)
+            .is_some_and(|step| step.service == cell.service)
+    };
+    if services(world).any(|service| service.repaired && is_its(service.step)) {
+        return format!(
+            "{} is repaired, but {} was given up: somebody has to try it again.",
+            cell.service,
+            cell.back()
+        );
+    }
     match holds {
         Some(holding) => format!(
             "{} keeps failing: {} still has the customer’s {}.",
@@ -198,6 +212,14 @@ mod tests {
         check(
             "scenario=stuck-refund",
             "“refund 80” keeps failing: payment still has the customer’s 80 €.",
+        );
+    }
+
+    #[test]
+    fn a_repair_is_told_though_nothing_comes_of_it_by_itself() {
+        check(
+            "scenario=stuck-refund;do=600ms:repair:n4;at=end",
+            "payment is repaired, but “refund 80” was given up: somebody has to try it again.",
         );
     }
 

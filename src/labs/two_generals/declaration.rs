@@ -9,6 +9,7 @@ use crate::sim::{
 
 /// The lab.
 pub static LAB: Lab = Lab {
+    question: "How many acknowledgements does it take until both are sure?",
     parameters: PARAMETERS,
     knobs: &["length", "taken", "copies"],
     scenarios: SCENARIOS,

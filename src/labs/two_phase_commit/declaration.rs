@@ -7,6 +7,7 @@ use crate::sim::{CloseUp, Lab, Probe, Reference};
 
 /// The lab.
 pub static LAB: Lab = Lab {
+    question: "All have voted yes, and the coordinator dies. Who may decide?",
     parameters: parameters::ALL,
     knobs: &["moment", "who", "protocol"],
     close_ups: &[
@@ -37,7 +38,7 @@ pub static LAB: Lab = Lab {
 const PROBES: &[Probe] = &[
     Probe::new("outcome", "Outcome")
         .help("0: nobody knows; 1: committed; 2: rolled back; 3: committed here and rolled back there."),
-    Probe::new("locked", "Longest lock")
+    Probe::new("locked", "Longest lock (ms)")
         .help("For how long others had to wait for a row, in milliseconds; the row that was locked longest."),
     Probe::new("in-doubt", "In doubt at the end")
         .help("Databases that are up and may neither commit nor roll back."),

@@ -44,6 +44,7 @@ pub(super) const ALL: &[Parameter] = &in_groups([
         .group("Protocol"),
     Parameter::choice("who", "Who crashes", NODES, 0)
         .help("The node that goes down.")
+        .up_to("databases")
         .group("Crash"),
     Parameter::time("moment", "Crash at", (0, 100), 0, 1)
         .zero("never")
@@ -58,7 +59,8 @@ pub(super) const ALL: &[Parameter] = &in_groups([
         .help("How many databases the order changes.")
         .group("Order"),
     Parameter::choice("no", "Votes no", REFUSERS, 0)
-        .help("The database that cannot commit its part."),
+        .help("The database that cannot commit its part.")
+        .up_to("databases"),
     Parameter::count("readers", "Only read", (0, 5), 0).help(
         "So many databases, the last ones, have nothing to write and drop out after the vote.",
     ),

@@ -8,7 +8,7 @@ mod needed;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use self::faces::Faces;
@@ -19,6 +19,8 @@ use crate::{digest, tags};
 
 /// What stands in index.html before the labs' sheets.
 const LABS: &str = "<!-- labs:";
+/// What stands there in the place of the labs' own sheets, and their folder: a new one needs no link.
+const EACH_LAB: (&str, &str) = ("<!-- each lab:", "style/labs");
 /// What stands there before the sheets that every page ends with.
 const LAST: &str = "<!-- last:";
 /// Where the style goes.
@@ -51,6 +53,7 @@ impl Styles {
         let is_sheet = |tag: &str| tags::attribute(tag, "rel") == Some("stylesheet");
         let mut styles = Self::default();
         let mut place = None;
+        link_labs(shell, folder)?;
         while let Some((begin, _)) = tags::find(shell, "<link ", is_sheet) {
             place.get_or_insert(begin);
             let (labs, last) = (mark(shell, LABS)?, mark(shell, LAST)?);
@@ -125,6 +128,27 @@ impl Styles {
     <noscript><link rel=\"stylesheet\" href=\"{file}\" integrity=\"{hash}\" /></noscript>"
         )
     }
+}
+
+/// Does for the labs' own sheets what Trunk has done for the others: puts them into the folder, and links them.
+fn link_labs(shell: &mut String, folder: &Path) -> Result<(), String> {
+    const FILE: &str = "each-lab.css";
+    let (mark, from) = EACH_LAB;
+    let Some(place) = shell.find(mark) else {
+        return Ok(());
+    };
+    let failed = |error: std::io::Error| format!("the sheets in {from}: {error}");
+    let entries = fs::read_dir(from).map_err(failed)?.flatten();
+    let files: BTreeSet<_> = entries.map(|entry| entry.path()).collect();
+    let is_sheet = |file: &&PathBuf| file.extension().is_some_and(|end| end == "css");
+    let sheets = files.iter().filter(is_sheet).map(fs::read_to_string);
+    let sheets: String = sheets.collect::<Result<_, _>>().map_err(failed)?;
+    fs::write(folder.join(FILE), sheets).map_err(failed)?;
+    shell.insert_str(
+        place,
+        &format!("<link rel=\"stylesheet\" href=\"{FILE}\"/>"),
+    );
+    Ok(())
 }
 
 /// Whether a lab is drawn in the page.
@@ -249,7 +273,7 @@ mod tests {
     }
 
     /// A shell with three sheets, in a folder for one test.
-    fn shell(test: &str) -> (String, std::path::PathBuf) {
+    fn shell(test: &str) -> (String, PathBuf) {
         let folder = std::env::temp_dir().join(format!("style-{}-{test}", std::process::id()));
         fs::create_dir_all(&folder).unwrap();
         fs::write(folder.join("page-1.css"), "p { top: 0 }").unwrap();
@@ -295,6 +319,16 @@ mod tests {
             "{page}"
         );
         assert!(!page.contains("stylesheet"), "{page}");
+        fs::remove_dir_all(folder).unwrap();
+    }
+
+    #[test]
+    fn the_labs_own_sheets_need_no_link() {
+        let (shell, folder) = shell("each");
+        let mut shell = shell.replace("<!-- last:", "<!-- each lab: --><!-- last:");
+        let styles = Styles::take(&mut shell, &folder).unwrap();
+        assert!(styles.labs.starts_with(".lab{top:1px}") && styles.labs.contains(".raft-row{"));
+        assert!(!shell.contains("stylesheet"), "{shell}");
         fs::remove_dir_all(folder).unwrap();
     }
 

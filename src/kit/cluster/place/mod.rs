@@ -12,8 +12,8 @@ use crate::sim::protocol::{Layout, MessageView, NodeId};
 /// Room above and below the middle of the outermost nodes: for the role, and for state and clock.
 const ABOVE: f64 = 52.0;
 const BELOW: f64 = 70.0;
-/// From one row of nodes to the next.
-const ROW: f64 = 110.0;
+/// So much more where the topmost nodes have their state above them.
+const STATE: f64 = 14.0;
 /// A letter of a node's state takes about so much.
 const LETTER: f64 = 6.2;
 /// Nodes stand no closer in a row.
@@ -30,6 +30,8 @@ const CLOSE: f64 = 0.16;
 /// A line between two sides is looked for in so many directions, and needs so much room.
 const DIRECTIONS: u16 = 72;
 const ROOM_FOR_A_CUT: f64 = 44.0;
+/// A line across one way reaches so far to either side.
+const ACROSS: f64 = 12.0;
 
 /// A point of the picture.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -94,6 +96,8 @@ pub struct Square {
     pub half_height: f64,
     /// How many letters there is room for below it.
     pub letters: usize,
+    /// Whether its state stands above it: all its messages leave it downwards, and would cover the words.
+    pub is_topmost: bool,
 }
 
 /// Where all nodes stand.
@@ -125,21 +129,26 @@ pub struct Cut {
     pub to: Point,
     /// Where the way is open in one direction: its direction in degrees, clockwise from the right.
     pub open: Option<f64>,
+    /// The ends of the one way that it crosses; nothing for a line between two sides.
+    pub way: Option<(Point, Point)>,
 }
 
 impl Plan {
     /// Places nodes of these names in a picture of this width.
     pub fn of(layout: &Layout, names: &[String], width: f64, height: Height) -> Self {
         let count = names.len();
-        let middles = match layout {
+        let mut middles = match layout {
             Layout::Circle if count <= MOST_ON_A_CIRCLE => circle(count, width, height),
-            Layout::Circle => in_rows(&[], count, width),
+            Layout::Circle => in_rows(&[], count, width, height),
             Layout::Ring(order) if count <= MOST_ON_A_CIRCLE => {
                 in_order(&circle(count, width, height), order)
             }
-            Layout::Ring(order) => in_rows(slice::from_ref(order), count, width),
-            Layout::Rows(rows) => in_rows(rows, count, width),
+            Layout::Ring(order) => in_rows(slice::from_ref(order), count, width, height),
+            Layout::Rows(rows) => in_rows(rows, count, width, height),
         };
+        if (0..count).any(|index| is_topmost(&middles, index)) {
+            middles.iter_mut().for_each(|middle| middle.y += STATE);
+        }
         let lowest = middles.iter().map(|middle| middle.y).fold(ABOVE, f64::max);
         let squares = (0..middles.len())
             .zip(names)
@@ -161,6 +170,7 @@ impl Plan {
             half_width: 0.0,
             half_height: 0.0,
             letters: 0,
+            is_topmost: false,
         })
     }
 
@@ -174,6 +184,7 @@ impl Plan {
         // Where there is no room between the squares, it goes along their row: below their states, or above them.
         let (begin, arrive, aside) = match self.is_blocked(start, end) {
             true if direction.x > 0.0 => (start.middle, end.middle, start.half_height + 34.0),
+            true if start.is_topmost => (start.middle, end.middle, -start.half_height - 13.0),
             true => (start.middle, end.middle, start.half_height + 13.0),
             false => (
                 start.middle.plus(direction, edge(start, direction)),
@@ -205,11 +216,12 @@ impl Plan {
             return vec![line];
         }
         let is_first = |(from, to): (NodeId, NodeId)| from < to || !cuts.contains(&(to, from));
+        let mut taken = Vec::new();
         cuts.iter()
             .copied()
             .filter(|(from, to)| !alone.contains(from) && !alone.contains(to))
             .filter(|cut| is_first(*cut))
-            .filter_map(|(from, to)| self.across(from, to, cuts.contains(&(to, from))))
+            .filter_map(|(from, to)| self.across(from, to, cuts.contains(&(to, from)), &mut taken))
             .collect()
     }
 
@@ -243,17 +255,29 @@ impl Plan {
             from: end(farthest(&all, along, f64::min) - 30.0),
             to: end(farthest(&all, along, f64::max) + 30.0),
             open: sides.one_way.then(|| degrees(direction) + 180.0),
+            way: None,
         })
     }
 
-    /// A short line across the way between two nodes.
-    fn across(&self, from: NodeId, to: NodeId, both: bool) -> Option<Cut> {
+    /// A short line across the way between two nodes: in its middle, unless another line has `taken` that place.
+    fn across(&self, from: NodeId, to: NodeId, both: bool, taken: &mut Vec<Point>) -> Option<Cut> {
         let (start, end) = (self.square(from).middle, self.square(to).middle);
         let direction = start.direction(end)?;
-        let middle = start.towards(end, 0.5);
+        let places = [0.5, 0.68, 0.32].map(|share| start.towards(end, share));
+        let is_free = |place: &Point| {
+            taken
+                .iter()
+                .all(|other| other.distance(*place) >= 2.0 * ACROSS)
+        };
+        let middle = places
+            .into_iter()
+            .find(is_free)
+            .unwrap_or(start.towards(end, 0.5));
+        taken.push(middle);
         Some(Cut {
-            from: middle.plus(direction.right(), -26.0),
-            to: middle.plus(direction.right(), 26.0),
+            from: middle.plus(direction.right(), -ACROSS),
+            to: middle.plus(direction.right(), ACROSS),
+            way: Some((start, end)),
             open: (!both).then(|| degrees(direction) + 180.0),
         })
     }
@@ -330,7 +354,7 @@ fn in_order(places: &[Point], order: &[NodeId]) -> Vec<Point> {
 
 /// In rows from the top; a row that is too long goes on in the next, and nodes that stand in no row
 /// stand in the last.
-fn in_rows(rows: &[Vec<NodeId>], count: usize, width: f64) -> Vec<Point> {
+fn in_rows(rows: &[Vec<NodeId>], count: usize, width: f64, height: Height) -> Vec<Point> {
     let placed: Vec<NodeId> = rows.iter().flatten().copied().collect();
     let rest: Vec<NodeId> = (1..)
         .take(count)
@@ -359,7 +383,7 @@ fn in_rows(rows: &[Vec<NodeId>], count: usize, width: f64) -> Vec<Point> {
             }
             x += each;
         }
-        y += ROW;
+        y += height.row(lines.len());
     }
     points
 }
@@ -395,7 +419,14 @@ fn square(middles: &[Point], index: usize, name: &str, width: f64) -> Square {
             .min((nearest * 0.46).max(9.0)),
         half_height,
         letters: letters_below,
+        is_topmost: is_topmost(middles, index),
     }
+}
+
+/// Whether a node has none above it, and some below.
+fn is_topmost(middles: &[Point], index: usize) -> bool {
+    let y = middles.get(index).map_or(0.0, |middle| middle.y);
+    middles.iter().all(|other| other.y > y - 1.0) && middles.iter().any(|other| other.y > y + 1.0)
 }
 
 /// How far it is from a square's middle to just outside of its edge.

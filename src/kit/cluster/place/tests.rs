@@ -220,3 +220,35 @@ fn a_message_within_a_close_row_passes_beside_all_its_squares() {
         assert!(at.y >= 10.0, "{at:?} is outside of the picture");
     }
 }
+
+#[test]
+fn only_nodes_with_all_others_below_have_their_state_above_them() {
+    let above = |plan: Plan| -> Vec<bool> {
+        plan.squares
+            .iter()
+            .map(|square| square.is_topmost)
+            .collect()
+    };
+    let rows = Layout::Rows(vec![vec![1, 2], vec![3]]);
+    assert_eq!(
+        above(Plan::of(&rows, &names(3), 336.0, Height::Low)),
+        [true, true, false]
+    );
+    assert_eq!(above(on_circle(3, 336.0)), [true, false, false]);
+    assert_eq!(above(on_circle(2, 336.0)), [false, false]);
+}
+
+#[test]
+fn two_cut_ways_that_cross_have_their_lines_apart() {
+    let rows = Layout::Rows(vec![vec![1, 2], vec![3, 4]]);
+    let plan = Plan::of(&rows, &names(4), 336.0, Height::Low);
+    let middles: Vec<Point> = plan
+        .cuts(&[(1, 4), (2, 3)])
+        .iter()
+        .map(|cut| cut.from.towards(cut.to, 0.5))
+        .collect();
+    assert!(
+        middles[0].distance(middles[1]) >= 2.0 * ACROSS,
+        "{middles:?}"
+    );
+}

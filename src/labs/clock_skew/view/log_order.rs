@@ -113,7 +113,7 @@ pub fn LogOrder(log: Log) -> impl IntoView {
 fn sentence(places: &Places) -> String {
     match places.wrong.len() {
         0 if places.writes.len() < 2 => "One write alone cannot be in the wrong order.".to_owned(),
-        0 => "All of these are in the right order.".to_owned(),
+        0 => "The writes are in the right order; their copies are not drawn.".to_owned(),
         1 => "One pair of writes is in the wrong order.".to_owned(),
         pairs => format!("{pairs} pairs of writes are in the wrong order."),
     }

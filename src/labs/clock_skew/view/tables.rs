@@ -182,9 +182,11 @@ pub fn Exchanges(player: Run) -> impl IntoView {
     let rows = move || answers.with(|answers| answers.iter().map(exchange_row).collect_view());
     view! {
         <p class="muted">{none}</p>
-        <DataTable label="NTP exchanges" columns=&["Machine", "t₀ sent", "t₁ received", "t₂ answered", "t₃ back", "Estimate θ", "Truth", "Error", "Bound δ/2"]>
-            {rows}
-        </DataTable>
+        <div hidden=move || answers.with(Vec::is_empty)>
+            <DataTable label="NTP exchanges" columns=&["Machine", "t₀ sent", "t₁ received", "t₂ answered", "t₃ back", "Estimate θ", "Truth", "Error", "Bound δ/2"]>
+                {rows}
+            </DataTable>
+        </div>
     }
 }
 

@@ -52,7 +52,14 @@ pub fn draw(seen: &Glance) -> AnyView {
             .held
             .iter()
             .filter(|other| other.client == held.client && other.from < held.from);
-        let free_from = earlier.map(|other| other.to).max().unwrap_or_default();
+        let pauses = seen
+            .still
+            .iter()
+            .filter(|(who, from, _)| *who == held.client && *from < held.from);
+        let ends = earlier
+            .map(|other| other.to)
+            .chain(pauses.map(|(_, _, to)| *to));
+        let free_from = ends.max().unwrap_or_default();
         lock(held, &token, free_from, &axis)
     });
     let still = seen.still.iter().map(|still| stands_still(*still, &axis));

@@ -7,15 +7,32 @@ use super::moment::Moment;
 use super::work::Work;
 use crate::kit::data_table::DataTable;
 use crate::kit::shared::Shared;
+use crate::labs::hash_ring::outcome::{compared, moved};
 use crate::labs::hash_ring::setting::{scheme_name, schemes};
-use crate::labs::hash_ring::{Row, grouped};
+use crate::labs::hash_ring::{Row, Share, grouped};
 use crate::theory::hashing::Scheme;
 
 /// The table, and how far the counting is.
 #[component]
 pub fn Comparison(moment: Memo<Shared<Moment>>, work: Work) -> impl IntoView {
+    // For the two schemes that the sentence above the table names, its numbers: counting gives a tenth more or less.
+    let moves = Memo::new(move |_| {
+        moment.with(|moment| {
+            let under = |scheme| {
+                let rings = (&**moment.before.as_ref()?, &*moment.ring);
+                Some((
+                    scheme,
+                    moved(&moment.setting, moment.event.as_ref()?, rings, scheme),
+                ))
+            };
+            compared(&moment.setting)
+                .into_iter()
+                .filter_map(under)
+                .collect::<Vec<_>>()
+        })
+    });
     let rows = move || {
-        let (setting, changed) = moment.with(|moment| (moment.setting, moment.before.is_some()));
+        let setting = moment.with(|moment| moment.setting);
         let times = work.times.get();
         work.tally.with(|tally| {
             let lines = schemes(setting.slack).into_iter().map(|scheme| {
@@ -29,7 +46,11 @@ pub fn Comparison(moment: Memo<Shared<Moment>>, work: Work) -> impl IntoView {
                     row.copied(),
                     time,
                     scheme == setting.scheme,
-                    changed,
+                    moves
+                        .get()
+                        .into_iter()
+                        .find(|(of, _)| *of == scheme)
+                        .map(|(_, share)| share),
                 )
             });
             lines.collect_view()
@@ -51,12 +72,13 @@ fn line(
     row: Option<Row>,
     time: Option<f64>,
     current: bool,
-    changed: bool,
+    said: Option<Share>,
 ) -> impl IntoView {
     let cell = |text: Option<String>| text.unwrap_or_else(|| "…".to_owned());
-    let moved = row.map(|row| match row.moved {
-        Some(share) if changed => in_percent_of_any(share),
-        _ => "–".to_owned(),
+    let moved = row.map(|row| match (said, row.moved) {
+        (Some(share), _) => share.to_string(),
+        (None, Some(share)) => in_percent_of_any(share),
+        (None, None) => "–".to_owned(),
     });
     let theory = row.map(|row| row.expected.map_or("–".to_owned(), in_percent_of_any));
     view! {

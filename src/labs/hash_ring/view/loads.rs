@@ -25,11 +25,7 @@ pub fn Loads(deck: Deck, moment: Memo<Shared<Moment>>, work: Work) -> impl IntoV
     let frame = NodeRef::<leptos::html::Div>::new();
     let width = width_of(frame);
     let skewed = move || moment.with(|moment| moment.setting.popularity != Popularity::Uniform);
-    let label = move || {
-        work.tally.with(|tally| {
-            in_words(tally) + &hottest(tally).filter(|_| skewed()).unwrap_or_default()
-        })
-    };
+    let label = move || work.tally.with(|tally| in_words(tally));
     let bars = move || {
         let chart = work
             .tally
@@ -175,16 +171,17 @@ impl Chart {
 
     fn mean_line(&self) -> impl IntoView + use<> {
         let y = format!("{:.1}", self.y(1.0));
-        let label = self.y(1.0 + self.expected.unwrap_or(0.0)) - 4.0;
+        // Over the chart, where no bar is.
+        let label = TOP - 3.0;
         let right = self.width - RIGHT;
         let theory = self.expected.map(|expected| {
-            let words = format!("theory: ± {}", in_percent(expected));
+            let words = format!("┄ theory: ± {}", in_percent(expected));
             view! { <text class="tick-label" x=LEFT + 4.0 y=format!("{label:.1}")>{words}</text> }
         });
         view! {
             {theory}
             <line class="ring-mean" x1=LEFT x2=right y1=y.clone() y2=y.clone() />
-            <text class="tick-label" x=right y=format!("{label:.1}") text-anchor="end">{format!("mean: {} keys", whole(self.mean))}</text>
+            <text class="tick-label" x=right y=format!("{label:.1}") text-anchor="end">{format!("― mean: {} keys", whole(self.mean))}</text>
         }
     }
 
@@ -225,13 +222,13 @@ fn in_words(tally: &Tally) -> String {
     )
 }
 
-/// The sentence that follows where keys are unevenly popular.
-fn hottest(tally: &Tally) -> Option<String> {
+/// What matters where keys are unevenly popular.
+pub fn hottest(tally: &Tally) -> Option<String> {
     let loads = tally.loads.iter();
     let load = loads.max_by(|one, other| one.requests.total_cmp(&other.requests))?;
     let share = in_percent_of_any(load.requests);
     Some(format!(
-        " n{} is the hottest, with {share} of all requests.",
+        "n{} is the hottest, with {share} of all requests.",
         load.node.id
     ))
 }

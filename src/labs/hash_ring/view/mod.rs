@@ -13,10 +13,13 @@ mod work;
 use leptos::prelude::*;
 
 use crate::kit::deck::{Deck, Player};
+use crate::kit::figure::Figure;
+use crate::kit::outcome::Asked;
 use crate::kit::pictures::Picture;
 use crate::kit::shared::Shared;
 use crate::kit::shell::Shell;
 use crate::labs::hash_ring::HashRing;
+use crate::theory::hashing::Popularity;
 use comparison::Comparison;
 use controls::{Controls, KeyField};
 use keys::Keys;
@@ -32,7 +35,13 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
     let deck = player.deck;
     let moment = moment::at_cursor(player);
     let work = counted(moment);
-    let same_work = work.clone();
+    let (same_work, counting) = (work.clone(), work.clone());
+    let of_figure = use_context::<Figure>().map(|figure| figure.picture);
+    provide_context(Asked(Memo::new(move |_| {
+        let is_shown = of_figure.clone().unwrap_or_else(|| deck.picture.get()) == "loads";
+        let is_skewed = moment.with(|moment| moment.setting.popularity != Popularity::Uniform);
+        (is_shown && is_skewed).then(|| counting().tally.with(|tally| loads::hottest(tally)))?
+    })));
     let pictures = vec![
         Picture::new("keys", "Twelve keys", move || {
             view! { <Keys deck moment /> }.into_any()

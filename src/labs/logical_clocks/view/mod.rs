@@ -16,7 +16,7 @@ use leptos::prelude::*;
 
 use crate::kit::deck::Player;
 use crate::kit::outcome::Asked;
-use crate::kit::pictures::Picture;
+use crate::kit::pictures::{Picture, PictureOnly};
 use crate::kit::shell::Shell;
 use crate::labs::logical_clocks::LogicalClocks;
 use compare::{Pair, Pairs, relation};
@@ -39,7 +39,7 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
         let (sentence, _) = relation(desk).filter(|_| is_shown)?;
         Some(sentence)
     })));
-    let pictures = vec![
+    let mut pictures = vec![
         Picture::new("events", "Events", move || {
             view! { <Stage desk /> }.into_any()
         }),
@@ -62,6 +62,10 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
             view! { <section class="panel"><Logs desk /></section> }.into_any()
         }),
     ];
+    // The editor is no picture to be made small.
+    if use_context::<PictureOnly>().is_some() {
+        pictures.swap(0, 1);
+    }
     view! { <Shell deck=desk.deck() caption pictures /> }.into_any()
 }
 

@@ -115,6 +115,7 @@ fn node(seen: &Seen, write: Place, read: Place) -> impl IntoView + use<> {
             format!("hint for {}", names.join(", "))
         }
     });
+    let is_later = seen.answered.is_some_and(|said| said < seen.version);
     let answered = seen.answered.map(|version| match version {
         0 => "nothing".to_owned(),
         version => format!("said v{version}"),
@@ -128,6 +129,7 @@ fn node(seen: &Seen, write: Place, read: Place) -> impl IntoView + use<> {
                 <strong>{seen.name.clone()}</strong>
                 <span class=chip_class>{short(seen.version)}</span>
                 {keeps_for.map(|words| view! { <span class="quorum-word">{words}</span> })}
+                {is_later.then(|| view! { <span class="quorum-word">"came after it answered"</span> })}
                 {(seen.is_behind).then(|| view! { <span class="quorum-word">"behind"</span> })}
                 {status.map(|status| view! { <span class="quorum-word">{status}</span> })}
             </span>

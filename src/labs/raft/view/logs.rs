@@ -17,6 +17,8 @@ const TOP: f64 = 22.0;
 const ROW: f64 = 48.0;
 /// Room for what is folded.
 const FOLD: f64 = 18.0;
+/// Room behind the last column, for the mark of what is sent next.
+const NEXT: f64 = 12.0;
 /// A column that has room for a term and no more.
 const SLIM: f64 = 18.0;
 /// The key has room for so many colours.
@@ -162,7 +164,7 @@ impl Columns {
                 newest: last,
             };
         }
-        let shown = fit(width - left - FOLD, each);
+        let shown = fit(width - left - FOLD - NEXT, each);
         let first = last.saturating_sub(shown).saturating_add(1);
         Self {
             first,

@@ -42,12 +42,12 @@ fn row(holding: &Holding, in_full: bool) -> impl IntoView + use<> {
     };
     view! {
         <li class=class>
-            {holding.service}
+            <span class="saga-holder">{holding.service}</span>
             " "
             <span class="chip">{held(holding)}</span>
             {(holding.balance != holding.right)
                 .then(|| format!(" and should hold {}", euros(holding.right)))}
-            {in_full.then(|| moved(holding)).flatten().map(|moved| format!(" {moved}"))}
+            {in_full.then(|| view! { <span class="saga-sums">{sums(holding).into_iter().map(sum).collect_view()}</span> })}
         </li>
     }
 }
@@ -60,17 +60,35 @@ fn held(holding: &Holding) -> String {
     parts.join(" · ")
 }
 
-/// `charged 80 €, refunded 80 €`: that nothing is left does not tell that nothing happened.
-fn moved(holding: &Holding) -> Option<String> {
-    match holding.moved {
-        (0, 0) => None,
-        (charged, 0) => Some(format!("charged {}", euros(charged))),
-        (charged, refunded) => Some(format!(
-            "charged {}, refunded {}",
-            euros(charged),
-            euros(refunded)
-        )),
-    }
+/// So many times one thing is drawn; of more, the last says how many there are.
+const MOST_SUMS: i64 = 3;
+
+/// Each time that money has moved, with the word for it: that nothing is left does not tell that nothing happened.
+fn sums(holding: &Holding) -> Vec<(&'static str, String)> {
+    let of = |word: &'static str, all: i64| {
+        let times = all.checked_div(holding.price).unwrap_or_default();
+        (1..=times.min(MOST_SUMS)).map(move |time| {
+            let rest = if time == MOST_SUMS {
+                times - time + 1
+            } else {
+                1
+            };
+            let often = if rest > 1 {
+                format!("{rest} × ")
+            } else {
+                String::new()
+            };
+            (word, format!("{often}{}", euros(holding.price)))
+        })
+    };
+    let (charged, refunded) = holding.moved;
+    of("charged", charged)
+        .chain(of("refunded", refunded))
+        .collect()
+}
+
+fn sum((word, amount): (&'static str, String)) -> impl IntoView {
+    view! { " " <span class="saga-sum" data-way=word>{word} " " <strong>{amount}</strong></span> }
 }
 
 /// The log at the moment of the cursor.
@@ -147,20 +165,20 @@ mod tests {
 
     #[test]
     fn money_that_came_and_went_is_told() {
+        let told = |moved| {
+            let sums = sums(&Holding { moved, ..PAYMENT }).into_iter();
+            sums.map(|(word, amount)| format!("{word} {amount}"))
+                .collect::<Vec<_>>()
+        };
         assert_eq!(
-            moved(&PAYMENT).as_deref(),
-            Some("charged 80 €, refunded 160 €")
+            told((80, 160)),
+            ["charged 80 €", "refunded 80 €", "refunded 80 €"]
         );
-        let paid = Holding {
-            moved: (80, 0),
-            ..PAYMENT
-        };
-        assert_eq!(moved(&paid).as_deref(), Some("charged 80 €"));
-        let untouched = Holding {
-            moved: (0, 0),
-            ..PAYMENT
-        };
-        assert_eq!(moved(&untouched), None);
+        assert_eq!(
+            told((400, 0)),
+            ["charged 80 €", "charged 80 €", "charged 3 × 80 €"]
+        );
+        assert_eq!(told((0, 0)), [""; 0]);
     }
 
     #[test]

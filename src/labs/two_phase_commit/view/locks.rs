@@ -7,6 +7,7 @@ use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 
 use super::Run;
+use super::cuts::{Cut, cuts};
 use super::scale::{LEFT, RIGHT, Scale};
 use crate::kit::axis::{TimeAxis, ratio};
 use crate::kit::browser;
@@ -83,7 +84,12 @@ pub fn Locks(
             <path class="lock-crash" d=crash_line />
         </g>
     };
-    let past = move || lanes.with(|lanes| bars(lanes, &scale.get()));
+    let cuts = Memo::new(move |_| player.history.with(|history| cuts(history)));
+    let past = view! {
+        {move || lanes.with(|lanes| bars(lanes, &scale.get()))}
+        <path class="lock-cut" d=move || cuts.with(|cuts| cut_lines(cuts, &scale.get())) />
+    };
+    let is_cut = Signal::derive(move || cuts.with(|cuts| !cuts.is_empty()));
     let press = move |event: MouseEvent| {
         let databases = setting.with_untracked(|setting| setting.databases);
         crash_at(deck, &scale.get_untracked().order, databases, &event);
@@ -97,7 +103,7 @@ pub fn Locks(
                         {move || lanes.with(|lanes| names(lanes))}
                     </g>
                     {use_context::<Figure>().is_none().then(|| view! { <Picks deck /> })}
-                    <CrashMark deck setting scale at=crash />
+                    <CrashMark deck setting scale at=crash is_cut />
                 </svg>
             </Revealed>
         </figure>
@@ -231,6 +237,15 @@ fn bars(lanes: &[Lane], scale: &Scale) -> impl IntoView + use<> {
     bars.collect_view()
 }
 
+/// A dashed line between two lanes for as long as no message passes there.
+fn cut_lines(cuts: &[Cut], scale: &Scale) -> String {
+    let line = |cut: &Cut| {
+        let [from, to] = [cut.from, cut.to].map(|at| scale.x(at.min(scale.to())));
+        format!("M{from:.1} {}H{to:.1}", lane_top(cut.above) + 1.0)
+    };
+    cuts.iter().map(line).collect()
+}
+
 /// A stretch of time in which a row is held in one way. It points out of the picture if it never ends.
 fn bar(stretch: &Stretch, node: NodeId, never_ends: bool, scale: &Scale) -> impl IntoView + use<> {
     let from = scale.x(stretch.from);
@@ -308,6 +323,7 @@ fn CrashMark(
     setting: Memo<Setting>,
     scale: Memo<Scale>,
     at: Memo<(f64, f64)>,
+    is_cut: Signal<bool>,
 ) -> impl IntoView {
     let rail = Signal::derive(move || {
         let axis = scale.get().order;
@@ -326,8 +342,13 @@ fn CrashMark(
                 setting.name(crash.node),
                 in_millis(crash.at)
             ),
-            None => "Nobody crashes: pull the cross, or press a line".to_owned(),
+            None if is_cut.get() => "Nobody crashes; the network is cut at the dashes".to_owned(),
+            None => "Nobody crashes".to_owned(),
         })
+    };
+    let advice = move || {
+        let is_calm = !is_cut.get() && setting.with(|setting| setting.crash.is_none());
+        is_calm.then_some(": pull the cross, or press a line")
     };
     view! {
         <text
@@ -337,6 +358,7 @@ fn CrashMark(
             text-anchor=move || if is_right() { "end" } else { "start" }
         >
             {words}
+            <tspan class="lock-advice">{advice}</tspan>
         </text>
         <Grip deck parameter="moment" label="The moment of the crash" rail at>
             <g class="lock-grip">

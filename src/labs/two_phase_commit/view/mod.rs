@@ -1,6 +1,7 @@
 //! The pictures of the lab `two-phase-commit`: who keeps which row from others and until when, and what
 //! all clusters have.
 
+mod cuts;
 mod locks;
 mod scale;
 
