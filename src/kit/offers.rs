@@ -150,7 +150,8 @@ impl Deck {
     }
 
     /// Who does one of the lab's own actions: the node that is wanted. Where a server is to do what only
-    /// clients do, or a client what only servers do, the first node of which anything comes does it.
+    /// clients do, or a client what only servers do, the first node of which anything comes does it; and
+    /// what only one node can do, that one does.
     #[must_use]
     pub fn who_does(&self, kind: &'static ActionKind, wanted: On, amount: i64) -> On {
         let at = self.at();
@@ -175,13 +176,19 @@ fn who_does(
     let does = |kind: &'static ActionKind| takes(kind, &[wanted]).contains(&true);
     let is_client = || own(lab).any(|kind| kind.by_client && does(kind));
     let is_own = kind.on == Target::Node && !faults::is_fault(kind.id);
-    if !is_own || kind.finds_doer || does(kind) || !(kind.by_client || is_client()) {
+    if !is_own || kind.finds_doer || does(kind) {
         return wanted;
     }
     let all: Vec<On> = (1..=nodes).map(On::Node).collect();
-    let taken = takes(kind, &all).into_iter();
-    let first = all.into_iter().zip(taken).find(|(_, is_taken)| *is_taken);
-    first.map_or(wanted, |(on, _)| on)
+    let taken = all.iter().zip(takes(kind, &all));
+    let able: Vec<On> = taken
+        .filter_map(|(on, is_taken)| is_taken.then_some(*on))
+        .collect();
+    match able[..] {
+        [only] => only,
+        [first, ..] if kind.by_client || is_client() => first,
+        _ => wanted,
+    }
 }
 
 #[cfg(test)]
@@ -286,6 +293,25 @@ mod tests {
         assert_eq!(done_by("timeout", "client 1"), "S1");
         assert_eq!(done_by("timeout", "S4"), "S4");
         assert_eq!(done_by("crash", "client 1"), "client 1");
+    }
+
+    #[test]
+    fn what_only_one_node_can_do_is_done_by_it() {
+        let lab = &crate::labs::saga::LAB;
+        let told = (lab.engine.told)(&Run::scenario(lab, "stuck-refund").unwrap());
+        let (orchestrator, payment) = (On::Node(2), On::Node(4));
+        let who = who_does(
+            lab,
+            lab.action("redrive").unwrap(),
+            payment,
+            5,
+            |kind, on| {
+                let actions: Vec<Action> =
+                    on.iter().map(|on| Offer::new(kind, *on).action()).collect();
+                told.takes(Micros::from_millis(600), &actions)
+            },
+        );
+        assert_eq!(who, orchestrator);
     }
 
     #[test]

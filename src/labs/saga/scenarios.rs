@@ -28,7 +28,7 @@ pub(super) const ALL: &[Scenario] = &[
         .try_first("Shipping refuses, the refund is made, and the answer to it gets lost: look at what payment holds when the refund is tried again. Then switch the keys on."),
     Scenario::new("stuck-refund", "A refund that keeps failing")
         .run("saga=checkout;jitter=0%;t3=refuses;c2=fails")
-        .try_first("Shipping refuses and so does every refund: look where the saga stands after the last attempt, and what is not taken back because of it."),
+        .try_first("Shipping refuses and so does every refund: look what is not taken back. Then choose payment, repair it, and try again by hand."),
     Scenario::new("last-item", "The last item")
         .run("saga=checkout;jitter=0%;stock=1;second=30ms;t3=refuses-first")
         .try_first("Two orders want the last item. Order 2 is refused for the sake of order 1, which then gives it back: look at the stock at the end. Then switch the semantic lock on."),
