@@ -15,7 +15,7 @@ use crate::theory::hashing::Scheme;
 /// The table, and how far the counting is.
 #[component]
 pub fn Comparison(moment: Memo<Shared<Moment>>, work: Work) -> impl IntoView {
-    // For the two schemes that the sentence above the table names, its numbers: counting gives a tenth more or less.
+    // For the two schemes that the sentence above the table names, its numbers: counted keys differ a little from them.
     let moves = Memo::new(move |_| {
         moment.with(|moment| {
             let under = |scheme| {

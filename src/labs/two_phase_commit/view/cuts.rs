@@ -8,7 +8,7 @@ use crate::sim::{History, Micros};
 /// A stretch of time in which messages do not pass between a node and the one below it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cut {
-    /// The lower of the two.
+    /// The node above whose line it lies: the lower of the two.
     pub above: NodeId,
     /// From when.
     pub from: Micros,
