@@ -1,5 +1,5 @@
-//! The two things that most drawings are made of. One function for all labs, so that none brings a view of its
-//! own for them.
+//! What most drawings are made of: paths, words and rectangles. One function for all labs, so that none brings
+//! its own for them.
 
 use leptos::prelude::*;
 
@@ -20,4 +20,41 @@ pub fn label(
 ) -> AnyView {
     let (x, y) = (format!("{x:.1}"), format!("{y:.1}"));
     svg! { <text class=class x=x y=y text-anchor=anchor>{words}</text> }.into_any()
+}
+
+/// A rectangle between two opposite corners, for the `d` of a path.
+#[must_use]
+pub fn rectangle((left, top): (f64, f64), (right, bottom): (f64, f64)) -> String {
+    format!("M{left:.1} {top:.1}H{right:.1}V{bottom:.1}H{left:.1}z")
+}
+
+/// A rectangle with round corners of radius `r`, by its upper left corner and its size.
+#[must_use]
+pub fn rounded((x, y): (f64, f64), (width, height): (f64, f64), r: f64) -> String {
+    let (across, down) = (width - 2.0 * r, height - 2.0 * r);
+    format!(
+        "M{:.1} {y:.1}h{across:.1}q{r} 0 {r} {r}v{down:.1}q0 {r} -{r} {r}h-{across:.1}q-{r} 0 -{r} -{r}v-{down:.1}q0 -{r} {r} -{r}z",
+        x + r
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_rectangle_goes_through_both_of_its_corners() {
+        assert_eq!(
+            rectangle((1.0, 2.0), (30.04, 4.0)),
+            "M1.0 2.0H30.0V4.0H1.0z"
+        );
+    }
+
+    #[test]
+    fn round_corners_are_taken_from_the_sides() {
+        assert_eq!(
+            rounded((1.0, 2.0), (30.0, 20.0), 4.0),
+            "M5.0 2.0h22.0q4 0 4 4v12.0q0 4 -4 4h-22.0q-4 0 -4 -4v-12.0q0 -4 4 -4z"
+        );
+    }
 }

@@ -5,6 +5,7 @@ use leptos::prelude::*;
 use super::deck::Deck;
 use super::figure::Figure;
 use super::later::Later;
+use super::pictures::{self, Picture};
 use crate::sim::{Choice, CloseUp, Kind, Lab, Parameter, Scale};
 
 /// The few that carry the idea, at the picture that they change.
@@ -14,14 +15,27 @@ pub fn Knobs(
     deck: Deck,
     /// Their names, in the order of the page.
     ids: Vec<String>,
+    /// The pictures to choose from: a knob is there while the chosen one shows what it does.
+    #[prop(optional)]
+    pictures: Vec<Picture>,
 ) -> impl IntoView {
     let lab = deck.lab;
     let named = |knob: &String| lab.parameter(knob);
-    let knobs: Vec<_> = ids
-        .iter()
-        .filter_map(named)
-        .map(|parameter| view! { <Control deck parameter is_knob=true /> })
-        .collect();
+    let pictures = StoredValue::new(pictures);
+    let knob = |parameter: &'static Parameter| {
+        let is_seen = Memo::new(move |_| {
+            let chosen = deck.picture.get();
+            pictures.with_value(|all| {
+                pictures::named(all, &chosen).is_none_or(|one| one.shows(parameter.id))
+            })
+        });
+        move || {
+            is_seen
+                .get()
+                .then(|| view! { <Control deck parameter is_knob=true /> })
+        }
+    };
+    let knobs: Vec<_> = ids.iter().filter_map(named).map(knob).collect();
     let name = format!("What to try in {}", lab.title);
     (!knobs.is_empty()).then(|| {
         view! {
@@ -227,13 +241,19 @@ fn Slider(
             </button>
         }
     };
+    let mut ends = [("less", "−", -1), ("more", "+", 1)];
+    if parameter.grows_left {
+        ends.reverse();
+    }
+    let [left, right] = ends.map(|(what, sign, way)| is_knob.then(|| nudge(what, sign, way)));
     view! {
-        <div class="parameter" hidden=move || !deck.heeds(parameter)>
+        <div class="parameter parameter-slider" hidden=move || !deck.heeds(parameter)>
             <label for=id.clone()>{label}</label>
             <output for=id.clone()>{shown}</output>
-            {is_knob.then(|| nudge("less", "−", -1))}
+            {left}
             <input
                 type="range"
+                dir=parameter.grows_left.then_some("rtl")
                 id=id
                 data-parameter=parameter.id
                 min=least.to_string()
@@ -247,7 +267,7 @@ fn Slider(
                 on:pointerdown=touch
                 on:pointercancel=let_go
             />
-            {is_knob.then(|| nudge("more", "+", 1))}
+            {right}
             <p class="parameter-help" id=help>{parameter.help}</p>
         </div>
     }

@@ -26,6 +26,7 @@ pub struct Picture {
     stays: bool,
     signs: Option<fn() -> AnyView>,
     beside: Option<&'static str>,
+    without: &'static [&'static str],
 }
 
 impl Picture {
@@ -45,6 +46,7 @@ impl Picture {
             stays: true,
             signs: None,
             beside: None,
+            without: &[],
         }
     }
 
@@ -83,6 +85,18 @@ impl Picture {
             beside: Some(other),
             ..self
         }
+    }
+
+    /// Names those of the lab's knobs that change nothing in it: they do not stand below it.
+    #[must_use]
+    pub fn without_knobs(self, without: &'static [&'static str]) -> Self {
+        Self { without, ..self }
+    }
+
+    /// Whether one sees in it what that knob does.
+    #[must_use]
+    pub fn shows(&self, knob: &str) -> bool {
+        !self.without.contains(&knob)
     }
 
     /// Gives it a sentence of its own, which stands below it in a text instead of the run's outcome:
@@ -240,4 +254,17 @@ fn Below(
             </div>
         }
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_picture_shows_all_knobs_but_those_that_it_is_without() {
+        let picture = Picture::new("lamps", "Lamps", || ().into_any());
+        assert!(picture.shows("timeout"));
+        let picture = picture.without_knobs(&["timeout"]);
+        assert!(picture.shows("window") && !picture.shows("timeout"));
+    }
 }

@@ -91,6 +91,7 @@ fn Workbench(deck: Deck, caption: AnyView, pictures: Vec<Picture>) -> impl IntoV
     let lab = deck.lab;
     let targets = Targets::of(deck);
     let knobs = lab.knobs.iter().map(|id| (*id).to_owned()).collect();
+    let above_knobs = pictures.clone();
     view! {
         <section
             class="lab workbench"
@@ -116,7 +117,7 @@ fn Workbench(deck: Deck, caption: AnyView, pictures: Vec<Picture>) -> impl IntoV
                     <Acts deck targets />
                     <SheetLine />
                 </Later>
-                <Later><Knobs deck ids=knobs /></Later>
+                <Later><Knobs deck ids=knobs pictures=above_knobs /></Later>
                 <Later><PlayerBar deck /></Later>
                 <Later><OnPaper deck /></Later>
             </div>
@@ -252,7 +253,7 @@ fn Scenarios(deck: Deck) -> impl IntoView {
         })
     };
     let when = move || match begun_with().is_some() && is_own() {
-        true => "Before:",
+        true => "At first:",
         false => "Here:",
     };
     view! {

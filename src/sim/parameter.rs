@@ -51,6 +51,8 @@ pub struct Parameter {
     pub up_to: Option<&'static str>,
     /// A menu, and those of its choices with which this parameter does anything: with others it is not offered.
     pub only_with: Option<(&'static str, &'static [&'static str])>,
+    /// Whether its slider has the largest value on the left.
+    pub grows_left: bool,
 }
 
 /// What values a parameter takes.
@@ -246,6 +248,7 @@ impl Parameter {
             kind,
             up_to: None,
             only_with: None,
+            grows_left: false,
         }
     }
 
@@ -260,6 +263,15 @@ impl Parameter {
     pub const fn only_with(self, menu: &'static str, choices: &'static [&'static str]) -> Self {
         Self {
             only_with: Some((menu, choices)),
+            ..self
+        }
+    }
+
+    /// Turns its slider round, for a value that grows to the left in the picture.
+    #[must_use]
+    pub const fn growing_left(self) -> Self {
+        Self {
+            grows_left: true,
             ..self
         }
     }
@@ -488,6 +500,7 @@ mod tests {
         group: "",
         up_to: None,
         only_with: None,
+        grows_left: false,
         kind: Kind::Number {
             unit: Unit::Time,
             min: -500_000,

@@ -94,6 +94,13 @@ fn the_picture_stays_in_sight_while_any_parameter_is_set() {
             let parameters = lab.parameters.iter();
             for parameter in parameters.filter(|parameter| lab.heeds(&opening, parameter)) {
                 let control = format!("#lab-{} [data-parameter='{}']", lab.id, parameter.id);
+                if lab.knobs.contains(&parameter.id) {
+                    let offered = format!(
+                        "!!(document.querySelector({}) ?? document.querySelector('[data-choose][aria-pressed=false]').click())",
+                        serde_json::json!(control)
+                    );
+                    reader.until("a picture has the knob", &offered).await;
+                }
                 reader.come_to(&control).await;
                 let both = format!(
                     "((picture, control) => picture.top > -1 && picture.height > 100
@@ -116,6 +123,20 @@ fn only_what_does_something_in_this_run_is_offered() {
             .filter(knob => knob.offsetWidth).map(knob => knob.dataset.parameter).join()";
         for (data, knob) in [("likes", "counter"), ("cart", "cart")] {
             let page = format!("{}#run=crdt;data={data}", lab::page("crdt"));
+            reader.open(&page).await;
+            let alone = format!("{knobs} === '{knob}'");
+            reader.until("one knob is offered", &alone).await;
+        }
+    });
+}
+
+#[test]
+fn a_knob_stands_only_below_a_picture_that_it_changes() {
+    visit().read(|reader| async move {
+        let knobs = "[...document.querySelectorAll('.lab-knobs [data-parameter]')]
+            .map(knob => knob.dataset.parameter).join()";
+        for (picture, knob) in [("silence", "timeout"), ("lamps", "window")] {
+            let page = format!("{}#run=presence;picture={picture}", lab::page("presence"));
             reader.open(&page).await;
             let alone = format!("{knobs} === '{knob}'");
             reader.until("one knob is offered", &alone).await;

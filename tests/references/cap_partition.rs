@@ -80,10 +80,10 @@ fn a_payment_and_a_look_that_sees_it_take_at_least_one_message_together() {
     let (mut runs, mut too_quick) = (0, 0);
     for trip in (2..=100).step_by(2) {
         for bank in under_all_rules(&format!("scenario=whole;pause=0ms;trip={trip}ms")) {
-            let (payment, look) = (&bank.turns[0], &bank.turns[1]);
-            assert!(payment.got(Reply::Paid) && look.got(Reply::Shown));
-            if waited(payment).plus(waited(look)) < Micros(trip * 500) {
-                assert!(look.is_wrong(), "{bank:?}");
+            let (payment, read) = (&bank.turns[0], &bank.turns[1]);
+            assert!(payment.got(Reply::Paid) && read.got(Reply::Shown));
+            if waited(payment).plus(waited(read)) < Micros(trip * 500) {
+                assert!(read.is_wrong(), "{bank:?}");
                 too_quick += 1;
             }
             runs += 1;

@@ -12,6 +12,9 @@ pub const TITLE: &str = "Labs";
 /// What search engines and previews say of it.
 pub const DESCRIPTION: &str = "Simulations of distributed systems that run in your browser: pull a slider, crash a machine, cut a network.";
 
+/// The labs of the troubles that the fold names: who opens it for one of them finds it at once.
+const NAMED: [&str; 3] = ["quorum", "election", "idempotency"];
+
 /// A lab on the shelf.
 #[derive(Clone, Debug)]
 pub struct Card {
@@ -24,12 +27,19 @@ pub struct Card {
 /// All of them.
 #[must_use]
 pub fn html(cards: &[Card]) -> String {
+    let mut troubled: Vec<&Lab> = cards.iter().map(|card| card.lab).collect();
+    troubled.sort_by_key(|lab| {
+        NAMED
+            .iter()
+            .position(|id| *id == lab.id)
+            .unwrap_or(NAMED.len())
+    });
     let html = html! {
         // Who has a trouble does not know the name of its cure.
         details.shelf-index.shelf-symptoms {
             summary { "By what goes wrong: old data, two leaders, paid twice …" }
             ul {
-                @for Card { lab, .. } in cards {
+                @for lab in troubled {
                     @for symptom in lab.symptoms {
                         li { a href={ (workbench_of(lab.id)) "#" (FRAGMENT) (lab.id) ";" (symptom.run) } { (unbroken(symptom.name.to_owned())) } }
                     }

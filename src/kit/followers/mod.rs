@@ -6,7 +6,7 @@ mod way;
 use leptos::prelude::*;
 
 use super::deck::Player;
-use super::drawing::{label, path};
+use super::drawing::{label, path, rounded};
 use super::present::present;
 use crate::kit::shape::svg;
 use crate::sim::Micros;
@@ -35,12 +35,7 @@ impl std::fmt::Debug for Sketch {
 impl Sketch {
     /// Adds a rectangle with round corners.
     pub fn card(&mut self, class: &'static str, (x, y, width, height): Place, r: f64) {
-        let (across, down) = (width - 2.0 * r, height - 2.0 * r);
-        let d = format!(
-            "M{} {y}h{across}q{r} 0 {r} {r}v{down}q0 {r} -{r} {r}h-{across}q-{r} 0 -{r} -{r}v-{down}q0 -{r} {r} -{r}z",
-            x + r
-        );
-        self.shape(class, d);
+        self.shape(class, rounded((x, y), (width, height), r));
     }
 
     /// Adds words around a place.

@@ -1,5 +1,5 @@
 //! The rules of the sites: a request reads from as many copies as its rule needs, and a payment then writes to
-//! as many. These are the two rounds of a quorum register (Attiya, Bar-Noy and Dolev 1995); a look does without
+//! as many. These are the two rounds of a quorum register (Attiya, Bar-Noy and Dolev 1995); a read does without
 //! the second, which only requests that overlap need.
 
 use super::account::{Account, PRICE};

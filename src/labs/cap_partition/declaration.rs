@@ -22,7 +22,7 @@ pub static LAB: Lab = Lab {
     ..Lab::of::<Bank>(
         "cap-partition",
         "Three phones and a pair of scissors",
-        "One account has a copy in each of three sites. Cut the links between them, and choose whom a payment and a look at the balance wait for: somebody gets an old answer, or none.",
+        "One account has a copy in each of three sites. Cut the links between them, and choose whom a payment and a read of the balance wait for: somebody gets an old answer, or none.",
     )
 };
 
@@ -35,7 +35,7 @@ const SCENARIOS: &[Scenario] = &[
         .try_first("Nobody is told anything wrong, and East is told nothing: cut the last link too, and then mend them one by one."),
     Scenario::new("half", "A majority, and still stale")
         .run("writes=majority")
-        .try_first("Two of three sites have confirmed the payment, and East shows the old balance all the same: look whom a look waits for."),
+        .try_first("Two of three sites have confirmed the payment, and East shows the old balance all the same: see whom a read waits for."),
     Scenario::new("one-link", "One link of three")
         .run("writes=majority;reads=majority;north-east=whole")
         .try_first("West and East cannot talk, and each has a majority with North: let North–East pass messages one way only."),
@@ -66,7 +66,7 @@ const SYMPTOMS: &[Symptom] = &[
 const PROBES: &[Probe] = &[
     Probe::new("wrong", "Wrong answers").help("Answers that a single copy would not have given."),
     Probe::new("errors", "Errors").help("Requests for which too few sites replied in time."),
-    Probe::new("looks", "Balances shown").help("Looks that were answered, rightly or not."),
+    Probe::new("shown", "Balances shown").help("Reads that were answered, rightly or not."),
     Probe::new("payments", "Payments made").help("The account covers one."),
     Probe::new("longest", "Longest wait (ms)").help("From a request to its answer or error."),
     Probe::new("east", "East’s copy at the end ($)").help("The balance that is stored there."),
@@ -77,11 +77,11 @@ const REFERENCES: &[Reference] = &[
         .source("Gilbert and Lynch 2002, theorem 1")
         .published("none")
         .reached("none of 384"),
-    Reference::new("Runs without a cut in which a look right after a payment is right, though both together take less than one message: all 16 pairs of rules, at round trips from 2 to 100 ms")
+    Reference::new("Runs without a cut in which a read right after a payment is right, though both together take less than one message: all 16 pairs of rules, at round trips from 2 to 100 ms")
         .source("Lipton and Sandberg 1988; Golab 2018, “Proving PACELC”")
         .published("none")
         .reached("none of 800"),
-    Reference::new("A payment and a look that need a majority, with a round trip of 60 ms and 2 ms of work")
+    Reference::new("A payment and a read that need a majority, with a round trip of 60 ms and 2 ms of work")
         .source("Closed form: the work and two round trips, the work and one")
         .published("122 ms; 62 ms"),
 ];

@@ -24,7 +24,7 @@ pub enum Reply {
 pub struct Turn {
     /// Whose phone asks.
     pub site: Site,
-    /// Whether it pays, and does not only look.
+    /// Whether it pays, and does not only read.
     pub pays: bool,
     /// When it asked.
     pub began: Micros,

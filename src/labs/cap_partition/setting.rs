@@ -79,7 +79,7 @@ impl Rule {
 /// The settings of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Setting {
-    /// The rule for a look at the balance.
+    /// The rule for a read of the balance.
     pub reads: Rule,
     /// The rule for a payment.
     pub writes: Rule,
@@ -93,7 +93,7 @@ pub struct Setting {
     pub pause: Micros,
     /// Whether East pays as well.
     pub second: bool,
-    /// Whether the links come back, and everybody looks again.
+    /// Whether the links come back, and everybody reads again.
     pub heals: bool,
     /// Whether copies are merged by their payments, and not by which is newer.
     pub adds_up: bool,
@@ -160,7 +160,7 @@ pub(super) const PARAMETERS: &[Parameter] = &in_groups([
     Parameter::choice("writes", "A payment needs", RULES, 0)
         .group("The choice")
         .help("Whom a site waits for, first to read the balance and then to store the new one."),
-    Parameter::choice("reads", "A look needs", RULES, 0)
+    Parameter::choice("reads", "A read needs", RULES, 0)
         .help("Whom a site waits for before it shows the balance."),
     Parameter::time("timeout", "Timeout", (10, 300), 100, 10)
         .help("How long a site waits for the replies to one question."),
@@ -178,7 +178,7 @@ pub(super) const PARAMETERS: &[Parameter] = &in_groups([
         .help("Another $200, if the balance that East finds covers them."),
     Parameter::switch("heals", "The links heal", false)
         .group("Afterwards")
-        .help("Then the sites exchange their copies, and everybody looks again."),
+        .help("Then the sites exchange their copies, and everybody reads again."),
     Parameter::choice("merge", "A merge keeps", MERGES, 0)
         .help("What a site does with a copy that differs from its own."),
 ]);

@@ -43,9 +43,9 @@ fn right_in_the_cut(run: &Outcome<'_>) -> Result<(), String> {
     if run.choice("west-north") != "whole" {
         return Err("The link between West and North is to stay whole.".to_owned());
     }
-    match (run.number("looks"), run.number("wrong")) {
+    match (run.number("shown"), run.number("wrong")) {
         (2.., 0) => Ok(()),
-        (_, 0) => Err("A look ends in an error.".to_owned()),
+        (_, 0) => Err("A read ends in an error.".to_owned()),
         _ => Err("An answer goes by an old balance.".to_owned()),
     }
 }

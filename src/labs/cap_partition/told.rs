@@ -105,7 +105,7 @@ pub(super) fn probe(bank: &Bank, probe: &str) -> Option<i64> {
     Some(match probe {
         "wrong" => count(Turn::is_wrong),
         "errors" => count(|turn| turn.got(Reply::Error)),
-        "looks" => count(|turn| turn.got(Reply::Shown)),
+        "shown" => count(|turn| turn.got(Reply::Shown)),
         "payments" => count(|turn| turn.got(Reply::Paid)),
         "longest" => longest(bank)?.signed() / 1_000,
         "east" => bank.copies[Site::East.place()].balance(),

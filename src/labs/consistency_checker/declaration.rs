@@ -25,7 +25,7 @@ pub static LAB: Lab = Lab {
     references: REFERENCES,
     ..Lab::of::<Checker>(
         "consistency-checker",
-        "Is there an order?",
+        "Linearizable: is there an order?",
         "Reads and writes of a few clients are bars on a line of time. Pull them, and press a read to change its answer: four models say whether they allow it, with the order that proves it or the circle that rules it out.",
     )
 };
@@ -56,7 +56,7 @@ const SYMPTOMS: &[Symptom] = &[
     Symptom::new("A test says that the history is not linearizable")
         .run("scenario=stale-read")
         .seen("Two operations are enough: a write that has returned, and a later read that misses it."),
-    Symptom::new("A reply is shown before the message that it answers")
+    Symptom::new("Not causal: a history in which the reply comes before its message")
         .run("scenario=reply-first")
         .seen("Each writer’s own order is kept, and a chain through a second client is not."),
 ];

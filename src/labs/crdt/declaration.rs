@@ -81,7 +81,7 @@ const AMOUNT: Parameter = Parameter::count("amount", "Amount", (1, 100), 1).help
 const ACTIONS: &[ActionKind] = &[
     ActionKind::new("send", "Send", Target::Link)
         .help("One message gets through, even where the line is cut."),
-    ActionKind::new("repeat", "Again", Target::Link)
+    ActionKind::new("repeat", "Resend", Target::Link)
         .help("The last message that went this way arrives once more, as it was then."),
     ActionKind::new("line", "Cut or mend the line", Target::None)
         .help("On a whole line each edit is sent at once, and when it is mended all phones send."),
@@ -103,7 +103,7 @@ const ACTIONS: &[ActionKind] = &[
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("likes", "Fifteen likes")
         .run("do=10ms:line,20ms:add:n1:3,30ms:add:n2:2,40ms:line")
-        .try_first("Ten likes, then three at n1 and two at n2 while the line was cut: find a merge that gives 15, and still does after Again."),
+        .try_first("Ten likes, then three at n1 and two at n2 on a cut line: choose a merge below that gives 15, even if you resend the last message."),
     Scenario::new("twice", "A message arrives twice")
         .run("counter=increments;do=10ms:line,20ms:add:n1:3,30ms:add:n2:2,40ms:line,50ms:repeat:n1-n2")
         .picture("steps")

@@ -14,7 +14,7 @@ mod tasks;
 mod tests;
 #[cfg(feature = "app")]
 pub mod view;
-mod words;
+pub mod words;
 pub mod world;
 
 pub use declaration::LAB;

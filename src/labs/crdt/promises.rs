@@ -3,7 +3,7 @@
 use super::cart::names;
 use super::counter::WHOLE;
 use super::state::{Data, Edit, Value, Vector};
-use super::words::who_shows;
+use super::words::{side_by_side, who_shows};
 use super::world::Crdt;
 use crate::sim::{Property, broken, listed};
 
@@ -65,8 +65,9 @@ pub fn due(first: Value, edits: &[Made], heard: Vector) -> Value {
 /// The worst that is wrong just now: the promise, and how it is broken.
 pub fn trouble(world: &Crdt) -> Option<(&'static [&'static str], String)> {
     let named = |ids: &'static [&'static str], how: Option<String>| Some((ids, how?));
+    let miscounted = || wrong(world).map(|how| side_by_side(world).unwrap_or(how));
     named(&["converges"], apart(world))
-        .or_else(|| named(&["counts-once"], wrong(world)))
+        .or_else(|| named(&["counts-once"], miscounted()))
         .or_else(|| named(&["not-overdrawn"], overdrawn(world)))
 }
 

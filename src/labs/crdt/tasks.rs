@@ -1,7 +1,8 @@
 //! Things to bring about, and questions about a run.
 
-use super::declaration::{PUT, TAKE};
-use crate::sim::{Challenge, Outcome, Prediction};
+use super::state::Edit;
+use super::world::{Crdt, Deed};
+use crate::sim::{Challenge, History, Outcome, Prediction, Run};
 
 pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("milk-that-stays", "Milk that stays")
     .task("The cart is an OR-set. Have milk on both phones in the end, although the last that anybody did with it was to take it out.")
@@ -26,15 +27,26 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
 ];
 
 fn milk_that_stays(run: &Outcome<'_>) -> Result<(), String> {
-    let mut latest_first = run.run.actions.iter().rev().map(|action| action.kind);
     let missing = if run.choice("cart") != "or-set" {
         "The cart is to be an OR-set."
-    } else if latest_first.find(|kind| [PUT[0], TAKE[0]].contains(kind)) != Some(TAKE[0]) {
-        "The last edit of the milk is to take it out."
+    } else if !ends_with_milk_taken(run.run) {
+        "The last edit of the milk is to take it out, on a phone that shows it."
     } else if run.number("with-milk") < run.value("phones") {
         "Not every phone shows milk."
     } else {
         return Ok(());
     };
     Err(missing.to_owned())
+}
+
+/// Whether the last edit of the milk took it out. One that a phone refused is no edit.
+pub(super) fn ends_with_milk_taken(run: &Run) -> bool {
+    let history = History::<Crdt>::of(run);
+    let mut latest_first = history.entries().iter().rev();
+    let is_taken = latest_first.find_map(|entry| match entry.event.deed {
+        Deed::Edited(_, Edit::Take(0), _) => Some(true),
+        Deed::Edited(_, Edit::Put(0), _) => Some(false),
+        _ => None,
+    });
+    is_taken == Some(true)
 }

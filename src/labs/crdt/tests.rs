@@ -1,6 +1,8 @@
 //! The runs of chapter 9, and what holds for every run.
 #![cfg(test)]
 
+use super::tasks::ends_with_milk_taken;
+use super::words::spelled_out;
 use super::{Crdt, LAB};
 use crate::sim::{Action, History, Micros, On, Random, Run, Target, World, link};
 
@@ -72,6 +74,46 @@ fn a_tag_that_was_not_seen_stays_and_one_that_was_seen_goes() {
     check(
         &format!("{cut},4ms:put-milk:n2,5ms:line"),
         "milk (n2,1) seen [1,1] | milk (n2,1) seen [1,1]",
+    );
+}
+
+#[test]
+fn a_removal_that_was_refused_is_no_edit_of_the_milk() {
+    let is_taken = |phone: &str| {
+        let steps = format!("1ms:line,2ms:put-milk:n1,3ms:take-milk:{phone},4ms:line");
+        ends_with_milk_taken(&link::exact(&LAB, &format!("scenario=milk;do={steps}")).unwrap())
+    };
+    assert!(is_taken("n1"));
+    assert!(!is_taken("n2"));
+}
+
+#[test]
+fn on_a_phone_each_entry_of_a_vector_says_whose_it_is() {
+    let check = |run: &str, expected: &str| {
+        let history = History::<Crdt>::of(&link::exact(&LAB, run).unwrap());
+        let lines = spelled_out(&history.last().phones()[1].state, 2);
+        assert_eq!(lines.join(" | ").replace('\u{a0}', " "), expected);
+    };
+    check("counter=larger", "keeps 13");
+    check("counter=g-counter", "keeps 9 by n1, 6 by n2");
+    check(
+        "scenario=account",
+        "up: 100 by n1, 0 by n2 | down: 80 by n1, 80 by n2",
+    );
+    check("scenario=milk", "milk: tag 1 of n2 | seen 1 of n1, 1 of n2");
+    check(
+        "scenario=cart;cart=mv",
+        "{milk}, seen 1 of n1 | {milk, eggs, bread}, seen 1 of n2",
+    );
+}
+
+#[test]
+fn where_the_numbers_differ_the_outcome_tells_of_both_phones() {
+    let run = "do=1ms:line,2ms:add:n1:3,3ms:add:n2:2,4ms:line,5ms:line,6ms:add:n1:1";
+    let history = History::<Crdt>::of(&link::exact(&LAB, run).unwrap());
+    assert_eq!(
+        history.last().outcome().unwrap(),
+        "The phones disagree: they show 14 and 13. The edits that each has heard of come to 16 and 15."
     );
 }
 

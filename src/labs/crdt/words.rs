@@ -1,9 +1,11 @@
 //! What happened on the phones, in sentences.
 
-use super::cart::ITEMS;
+use std::fmt::Display;
+
+use super::cart::{Cart, ITEMS, Items};
 use super::counter::{Counter, Rule};
-use super::state::{Edit, State};
-use super::world::{Crdt, Deed, Event, Merge};
+use super::state::{Edit, State, Value, Vector};
+use super::world::{Crdt, Deed, Event, Merge, Phone};
 use crate::sim::listed;
 
 /// What somebody did, and each merge with the states that it went by.
@@ -76,6 +78,73 @@ pub fn all_is_well(world: &Crdt) -> String {
         .map(|place| who_shows(world, place))
         .collect();
     format!("{}: each is right by what it has heard.", listed(&each))
+}
+
+/// All numbers beside what they should be, where the phones show different ones.
+pub fn side_by_side(world: &Crdt) -> Option<String> {
+    let phones = world.phones();
+    let mut pairs = phones.windows(2);
+    let differ = pairs.any(|pair| pair[0].state.value() != pair[1].state.value());
+    let all = |of: &dyn Fn(&Phone) -> Value| {
+        let each = phones.iter().map(|phone| world.data().show(of(phone)));
+        listed(&each.collect::<Vec<_>>())
+    };
+    (differ && !world.data().is_cart()).then(|| {
+        format!(
+            "The phones disagree: they show {}. The edits that each has heard of come to {}.",
+            all(&|phone| phone.state.value()),
+            all(&|phone| world.due(phone))
+        )
+    })
+}
+
+/// What a phone keeps, in short lines for its picture: each entry of a vector says whose it is.
+pub fn spelled_out(state: &State, phones: usize) -> Vec<String> {
+    let counts = |entries: &[i64]| whose((1..=phones).zip(entries), "by").replace('-', "−");
+    match state {
+        State::Counter(Counter::Growing(entries)) => vec![format!("keeps {}", counts(entries))],
+        State::Counter(Counter::UpAndDown(up, down)) => {
+            vec![
+                format!("up: {}", counts(up)),
+                format!("down: {}", counts(down)),
+            ]
+        }
+        State::Cart(Cart::Siblings(all)) => all.iter().flatten().map(sibling).collect(),
+        State::Cart(Cart::Observed(tags, seen)) => {
+            let tagged = ITEMS.iter().zip(tags);
+            let tagged = tagged
+                .filter_map(|(name, tags)| Some(format!("{name}: tag {}", above_zero(tags)?)));
+            let none = (state.value().size() == 0).then(|| "no tag".to_owned());
+            let seen = format!("seen {}", whose((1..=phones).zip(seen), "of"));
+            tagged.chain(none).chain([seen]).collect()
+        }
+        _ => {
+            let mut lines = state.lines(phones).into_iter();
+            let first = lines.next().map(|line| format!("keeps {line}"));
+            first.into_iter().chain(lines).collect()
+        }
+    }
+}
+
+/// One cart of an MV register, and how many edits of each phone have gone into it.
+fn sibling((items, seen): &(Items, Vector)) -> String {
+    let cart = Value::Items(*items).words();
+    match above_zero(seen) {
+        Some(seen) => format!("{cart}, seen {seen}"),
+        None => format!("keeps {cart}"),
+    }
+}
+
+/// `1 of n2` for `[0,1]`; nothing where all entries are 0.
+fn above_zero(vector: &Vector) -> Option<String> {
+    let entries = (1..).zip(vector).filter(|(_, entry)| **entry > 0);
+    Some(whose(entries, "of")).filter(|words| !words.is_empty())
+}
+
+/// `9 by n1, 6 by n2`: a line ends only between two entries.
+fn whose(entries: impl Iterator<Item = (usize, impl Display)>, word: &str) -> String {
+    let each = entries.map(|(node, entry)| format!("{entry}\u{a0}{word}\u{a0}n{node}"));
+    each.collect::<Vec<_>>().join(", ")
 }
 
 fn are_alike(world: &Crdt) -> bool {

@@ -29,11 +29,14 @@ pub static LAB: Lab = Lab {
 /// All of them; the lab opens with the first.
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("at-once", "Everybody comes back at once")
+        .picture("lamps")
         .try_first("25,000 phones call together, and after ten seconds nobody gets in any more: pull the handle to the right until all lamps are lit."),
     Scenario::new("five-seconds", "Jitter by the book")
+        .picture("lamps")
         .run("window=5s")
         .try_first("The specification of WebSocket calls a random wait of up to 5 s reasonable: look how many more it lets in, and then switch on “Phones resume”, under “Coming back”."),
     Scenario::new("blink", "A million notices")
+        .picture("lamps")
         .run("window=50s")
         .try_first("Everybody gets in, and each dot goes off and on again on 20 screens: under “The green dot”, let it stay green for 60 s."),
     // A seed under which the run ends with about as many ghosts as there are on average.

@@ -31,7 +31,7 @@ pub static LAB: Lab = Lab {
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("gap", "A gap")
         .run("seed=4")
-        .try_first("One call is long, and its service says that it was quick: four faults look like this, so choose a look that tells them apart."),
+        .try_first("A long call to a quick service is a hot key, a flood, pauses or lost packets: press Charts, Split or Logs to see which."),
     Scenario::new("long-bar", "A long bar")
         .run("seed=1")
         .try_first("This time the service admits that it took long: pull the point to a quick checkout, and find what the slow ones have in common."),

@@ -76,7 +76,8 @@ impl Inquiry {
         self.is_over && self.answer != Some((self.case.service, self.case.fault))
     }
 
-    fn is_solved(&self) -> bool {
+    /// Whether the reader has named the service and the fault of the case, at the first try.
+    pub fn is_solved(&self) -> bool {
         self.is_over && !self.is_wrong() && !self.was_told
     }
 

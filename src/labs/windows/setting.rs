@@ -109,6 +109,7 @@ impl Setting {
 pub(super) const PARAMETERS: &[Parameter] = &in_groups([
     Parameter::time("allowance", "Allowance", (0, MOST_ALLOWANCE * 1_000), 20_000, 5_000)
         .zero("none")
+        .growing_left()
         .group("Watermark")
         .help("How far the watermark stays behind. A window closes when the watermark passes its end."),
     Parameter::choice("watermark", "It goes by", WATERMARKS, 0)

@@ -23,7 +23,7 @@ fn no_allowance_gives_sums_that_are_both_early_and_right() {
     check("allowance=275s", "The 9 came too late");
     check(
         "allowance=280s",
-        "14, 18, 4, 12, which is right. First sum at 12:08:39.",
+        "14, 18, 4, 12, which is right. The price of waiting for the 9: no sum before 12:08:39.",
     );
     check("scenario=longer", "The 9 came too late");
 }

@@ -2,7 +2,7 @@
 
 use super::dashboard::Row;
 use super::operator::{Fate, Pane, Timing};
-use super::scores::{Span, clock};
+use super::scores::{Score, Span, clock};
 use super::setting::{Gives, Setting};
 use super::world::{Cause, Event, Windows};
 use crate::sim::{capital, listed};
@@ -44,7 +44,13 @@ pub(super) fn outcome(world: &Windows) -> String {
         Some(late) => format!("{late}: {}", shows(world)),
         None => capital(&shows(world)),
     };
-    format!("{shows}. First sum at {}.", clock(first.at))
+    let at = clock(first.at);
+    match waited_for(world, first) {
+        Some(Score { points, .. }) => {
+            format!("{shows}. The price of waiting for the {points}: no sum before {at}.")
+        }
+        None => format!("{shows}. First sum at {at}."),
+    }
 }
 
 /// What the dashboard shows, and at the end whether that is right.
@@ -64,6 +70,20 @@ pub(super) fn shows(world: &Windows) -> String {
         (true, true) => format!("the dashboard shows {shown}, which is right"),
         (true, false) => format!("the dashboard shows {shown} instead of {truth}"),
     }
+}
+
+/// The last score in a sum that came after one of a later window, where waiting has saved all scores.
+fn waited_for(world: &Windows, pane: &Pane) -> Option<Score> {
+    let counted = world.scores(|fate| fate == Some(Fate::InTime));
+    let Span { from, to } = pane.span;
+    let own = counted
+        .iter()
+        .filter(|score| (from..to).contains(&score.happened) && score.arrives <= pane.at);
+    let last = own.max_by_key(|score| score.arrives)?;
+    let is_overtaken = counted
+        .iter()
+        .any(|other| other.happened >= to && other.arrives < last.arrives);
+    (is_overtaken && pane.timing == Timing::OnTime && world.dropped().is_empty()).then_some(*last)
 }
 
 /// Who was dropped, if anybody.

@@ -67,7 +67,7 @@ fn request(turn: &Turn) -> String {
     format!(
         "{} {}",
         turn.site.name(),
-        if turn.pays { "pays" } else { "looks" }
+        if turn.pays { "pays" } else { "reads" }
     )
 }
 
@@ -88,14 +88,5 @@ fn in_words(bank: &Bank) -> String {
         "{}The copies of West, North and East say {}.",
         turns.collect::<String>(),
         crate::sim::listed(&copies)
-    )
-}
-
-/// A rectangle with round corners, for the `d` of a path.
-fn rounded((x, y): (f64, f64), (width, height): (f64, f64), r: f64) -> String {
-    let (across, down) = (width - 2.0 * r, height - 2.0 * r);
-    format!(
-        "M{:.1} {y:.1}h{across:.1}q{r} 0 {r} {r}v{down:.1}q0 {r} -{r} {r}h-{across:.1}q-{r} 0 -{r} -{r}v-{down:.1}q0 -{r} {r} -{r}z",
-        x + r
     )
 }

@@ -3,9 +3,9 @@
 use leptos::ev;
 use leptos::prelude::*;
 
-use super::{Told, in_words, rounded};
+use super::{Told, in_words};
 use crate::kit::deck::{Deck, Player};
-use crate::kit::drawing::{label, path};
+use crate::kit::drawing::{label, path, rounded};
 use crate::kit::grip::WIDTH;
 use crate::kit::present::present;
 use crate::labs::cap_partition::account::{PRICE, dollars};

@@ -6,7 +6,7 @@ use leptos::prelude::*;
 use super::{Told, in_words, request};
 use crate::kit::axis::{TimeAxis, multiples, ratio};
 use crate::kit::deck::Player;
-use crate::kit::drawing::{label, path};
+use crate::kit::drawing::{label, path, rectangle};
 use crate::kit::grip::WIDTH;
 use crate::kit::present::present;
 use crate::labs::cap_partition::Bank;
@@ -70,7 +70,7 @@ fn draw(bank: &Bank, end: Micros) -> Vec<AnyView> {
         parts.push(label("cap-partition-strong", (x, y), anchor, words));
         parts.push(path(
             told.class,
-            format!("M{left:.1} {:.1}h{width:.1}v{thick:.1}H{left:.1}z", y + 4.0),
+            rectangle((left, y + 4.0), (left + width, y + 4.0 + thick)),
         ));
         y += row;
     }
@@ -91,11 +91,7 @@ fn band(bank: &Bank, axis: &TimeAxis) -> [AnyView; 2] {
         };
         let left = axis.x(news.since);
         (
-            format!(
-                "M{left:.1} {}H{:.1}V{BOTTOM}H{left:.1}z",
-                TOP - 4.0,
-                axis.x(until)
-            ),
+            rectangle((left, TOP - 4.0), (axis.x(until), BOTTOM)),
             words,
             left,
         )

@@ -1,6 +1,7 @@
 //! The picture of the lab `consistency-checker`: operations as bars that are pulled, answers that are pressed,
 //! and either the order that explains them, as points, or the circle that rules one out.
 
+mod holds;
 mod points;
 mod scene;
 mod shapes;
@@ -16,7 +17,7 @@ use crate::kit::pictures::Picture;
 use crate::kit::shell::Shell;
 use crate::sim::{MS, Micros};
 use scene::{Bar, Face, Scene};
-use shapes::{BUTTON, LEFT, RIGHT, rectangle, x};
+use shapes::{BUTTON, LEFT, RIGHT, x};
 
 /// The lab, opened with a run.
 #[must_use]
@@ -206,14 +207,19 @@ fn operation(deck: Deck, scene: Memo<Scene>, slot: usize) -> AnyView {
         rail(|Bar { operation: one, .. }| (LENGTHS.0, LENGTHS.1.min(one.room.1 - one.call)));
     let spot = move || of_bar(scene, slot, |bar| bar.spot);
     let middle = Signal::derive(move || spot().middle);
-    let end = Signal::derive(move || (spot().middle.0 + spot().reach + 8.0, spot().middle.1));
+    let end = Signal::derive(move || spot().handle());
+    let handle = move || {
+        let left = of_bar(scene, slot, Bar::handle_aside) - 5.0;
+        format!("M{left:.1} -10v22m3 -22v22")
+    };
     view! {
         {button(deck, scene, move |scene| scene.bar(slot).map(|bar| &bar.face))}
         <Grip deck parameter=set.at.id label=set.at.label rail=calls at=middle>
-            <path class="consistency-checker-hold" d=move || rectangle((0.0, 6.0), spot().reach, 17.0) />
+            <path class="consistency-checker-hold" d=move || holds::area(spot().holds.moves, middle.get().0) />
         </Grip>
         <Grip deck parameter=set.takes.id label=set.takes.label rail=lengths at=end>
-            <path class="consistency-checker-handle" d="M-5 -10v22M-2 -10v22" />
+            <path class="consistency-checker-hold" d=move || holds::area(spot().holds.stretches, end.get().0) />
+            <path class="consistency-checker-handle" d=handle />
         </Grip>
     }
     .into_any()

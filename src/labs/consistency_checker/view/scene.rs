@@ -36,6 +36,15 @@ pub struct Bar {
     pub point: Option<(f64, usize)>,
 }
 
+impl Bar {
+    /// How far the handle steps aside for a point at the end of the bar.
+    pub fn handle_aside(&self) -> f64 {
+        let end = x(self.operation.end);
+        let inside = self.point.filter(|(at, _)| *at <= end);
+        inside.map_or(0.0, |(at, _)| (at + 8.0 - end).max(0.0))
+    }
+}
+
 /// The picture. Marks of one kind are one path.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Scene {

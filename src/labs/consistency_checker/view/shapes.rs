@@ -1,6 +1,8 @@
 //! The measures of the drawing, and its shapes as paths.
 
+use super::holds::Holds;
 use crate::kit::axis::ratio;
+use crate::kit::drawing::rectangle;
 use crate::kit::grip::WIDTH;
 use crate::labs::consistency_checker::Operation;
 use crate::labs::consistency_checker::setting::END;
@@ -38,12 +40,20 @@ pub struct Spot {
     pub reach: f64,
     /// The middle of its words, from the left.
     pub chip: f64,
+    /// Where a touch takes hold of it.
+    pub holds: Holds,
 }
 
 impl Spot {
     /// Its bar.
     pub fn bar(&self) -> String {
-        rectangle(self.middle, self.reach, HALF)
+        let (x, y) = self.middle;
+        rectangle((x - self.reach, y - HALF), (x + self.reach, y + HALF))
+    }
+
+    /// Where the handle at its end stands.
+    pub fn handle(&self) -> Place {
+        (self.middle.0 + self.reach + 8.0, self.middle.1)
     }
 
     /// Whether a place is on its bar, the handle at its end or its words, or close to them.
@@ -81,21 +91,10 @@ pub fn spots(all: &[Operation]) -> Vec<Spot> {
             middle: (middle(one), y(one.client(), lines(all))),
             reach: x(one.end) - middle(one),
             chip,
+            holds: Holds::of(one, other),
         }
     };
     all.iter().map(spot).collect()
-}
-
-/// A rectangle by its middle, and half of its width and height.
-pub fn rectangle((x, y): Place, wide: f64, high: f64) -> String {
-    format!(
-        "M{:.1} {:.1}H{:.1}V{:.1}H{:.1}z",
-        x - wide,
-        y - high,
-        x + wide,
-        y + high,
-        x - wide
-    )
 }
 
 /// A point of an order, large enough for its number.

@@ -14,8 +14,12 @@ use crate::kit::shell::Shell;
 #[must_use]
 pub fn view(run: &str, caption: AnyView) -> AnyView {
     let player = Player::<Crdt>::open(run);
+    // For the signs, which are drawn without arguments.
+    provide_context(player);
     let pictures = vec![
-        Picture::new("phones", "Phones", move || phones::view(player)).beside("steps"),
+        Picture::new("phones", "Phones", move || phones::view(player))
+            .explained(phones::signs)
+            .beside("steps"),
         Picture::new("steps", "Step by step", move || steps::view(player)),
     ];
     view! { <Shell deck=player.deck caption pictures /> }.into_any()

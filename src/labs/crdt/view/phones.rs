@@ -5,10 +5,10 @@
 use leptos::prelude::*;
 
 use crate::kit::deck::{Deck, Player};
-use crate::labs::crdt::cart::ITEMS;
+use crate::labs::crdt::cart::{Cart, ITEMS};
 use crate::labs::crdt::counter::Counter;
 use crate::labs::crdt::declaration::{PUT, TAKE};
-use crate::labs::crdt::words::{increments, short};
+use crate::labs::crdt::words::{increments, short, spelled_out};
 use crate::labs::crdt::{Crdt, Data, Deed, Event, State, Value};
 use crate::sim::{History, Micros, On};
 
@@ -45,7 +45,7 @@ impl Seen {
             Screen {
                 shown: phone.state.value(),
                 due: world.due(phone),
-                kept: phone.state.lines(world.phones().len()),
+                kept: spelled_out(&phone.state, world.phones().len()),
                 last: last.unwrap_or_else(|| "no edit yet".to_owned()),
             }
         });
@@ -90,6 +90,54 @@ pub fn view(player: Player<Crdt>) -> AnyView {
     .into_any()
 }
 
+/// What the signs of the picture mean: those that this run has.
+pub fn signs() -> AnyView {
+    let player = use_context::<Player<Crdt>>();
+    let own = move || {
+        let first =
+            |history: &History<Crdt>| history.start().phones().first().map(|phone| phone.state);
+        let lines = player?
+            .history
+            .with(|history| first(history))
+            .map(signs_of)?;
+        Some(
+            lines
+                .iter()
+                .map(|line| view! { <li>{*line}</li> })
+                .collect_view(),
+        )
+    };
+    view! {
+        <ul>
+            <li>"A phone is judged by the edits that it has heard of, so two phones may be held to different values."</li>
+            <li>"Below its screen stands what it keeps. “Send” sends that now; “Resend” delivers its last message once more."</li>
+            {own}
+        </ul>
+    }
+    .into_any()
+}
+
+/// What has to be explained of a type.
+fn signs_of(state: State) -> &'static [&'static str] {
+    match state {
+        State::Counter(Counter::Growing(_)) => {
+            &["“9 by n1, 6 by n2”: what each phone has counted. The log writes [9,6]."]
+        }
+        State::Counter(Counter::UpAndDown(..)) => &[
+            "“9 by n1, 6 by n2”: what each phone has counted. The log writes [9,6], with P for up and N for down.",
+        ],
+        State::Cart(Cart::Siblings(_)) => &[
+            "“Seen 2 of n1” is a version vector, [2,0]: two edits of n1 have gone into this cart, and none of n2.",
+        ],
+        State::Cart(Cart::Observed(..)) => &[
+            "“Tag 1 of n2”: the item is there by n2’s first addition. The log writes (n2,1).",
+            "“Seen 2 of n1, 0 of n2” is a version vector, [2,0]: the first two tags of n1 are known here, and none of n2.",
+            "A tag that a phone has seen and no longer has was removed. One that it has not seen is news.",
+        ],
+        _ => &[],
+    }
+}
+
 fn phone(deck: Deck, seen: Memo<Seen>, data: Data, node: u16, count: u16) -> AnyView {
     // A part that is drawn anew with events. While the number of phones changes this one may be gone.
     let part = move |draw: Box<dyn Fn(&Screen) -> AnyView + Send + Sync>| {
@@ -125,7 +173,7 @@ fn phone(deck: Deck, seen: Memo<Seen>, data: Data, node: u16, count: u16) -> Any
         match count {
             2 => vec![
                 way("send", "Send".to_owned()),
-                way("repeat", "Again".to_owned()),
+                way("repeat", "Resend".to_owned()),
             ],
             _ => vec![way("send", format!("to n{to}"))],
         }
@@ -220,7 +268,7 @@ fn kept(screen: &Screen) -> AnyView {
     view! {
         <div class="crdt-kept">
             <div class="crdt-last">{screen.last.clone()}</div>
-            <div class="crdt-state">{format!("keeps {}", screen.kept.join("\n"))}</div>
+            <div class="crdt-state">{screen.kept.join("\n")}</div>
         </div>
     }
     .into_any()

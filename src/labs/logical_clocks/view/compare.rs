@@ -34,7 +34,7 @@ pub fn Pair(
     desk: Desk,
 ) -> impl IntoView {
     let stamps = move || match relation(desk) {
-        None => "Pick two events, in the diagram or here.".to_owned(),
+        None => "Pick two events, in the diagram or in the menus below.".to_owned(),
         Some(_) if desk.filling.get() => String::new(),
         Some((_, stamps)) => stamps,
     };

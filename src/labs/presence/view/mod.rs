@@ -28,10 +28,12 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
         Picture::new("lamps", "Coming back", move || {
             view! { <Lamps player /> }.into_any()
         })
+        .without_knobs(&["timeout"])
         .explained(lamps::signs),
         Picture::new("silence", "Ghosts", move || {
             view! { <Silence player /> }.into_any()
         })
+        .without_knobs(&["window"])
         .explained(silence::signs),
     ];
     view! { <Shell deck=player.deck caption pictures /> }.into_any()

@@ -1,8 +1,9 @@
 //! The hill of latencies, cut by the timeout; under it the connections that so much patience takes.
 
 use super::Drawing;
-use super::sketch::{LEFT, LONGEST, RIGHT, Sketch, rectangle, x};
+use super::sketch::{LEFT, LONGEST, RIGHT, Sketch, x};
 use crate::kit::axis::ratio;
+use crate::kit::drawing::rectangle;
 use crate::labs::timeouts::latency::{P99, P999};
 use crate::labs::timeouts::setting::PACE;
 use crate::labs::timeouts::tally::{COLUMN, share};

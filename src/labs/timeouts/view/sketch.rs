@@ -26,11 +26,6 @@ pub fn x(time: Micros) -> f64 {
     .x(time)
 }
 
-/// A rectangle between two corners, for a path.
-pub fn rectangle((left, top): (f64, f64), (right, bottom): (f64, f64)) -> String {
-    format!("M{left:.1} {top:.1}H{right:.1}V{bottom:.1}H{left:.1}z")
-}
-
 /// A drawing as a list, so that there is one kind of view for all of its paths and one for its words.
 #[derive(Debug, Default)]
 pub struct Sketch {

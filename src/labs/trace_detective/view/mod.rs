@@ -8,7 +8,7 @@ use leptos::prelude::*;
 use super::setting::SEARCH;
 use super::{Inquiry, Look};
 use crate::kit::deck::{Deck, Player, Twin};
-use crate::kit::drawing::label;
+use crate::kit::drawing::{label, path, rectangle};
 use crate::kit::grip::{Grip, Rail, WIDTH};
 use crate::kit::pictures::Picture;
 use crate::kit::present::present;
@@ -48,7 +48,7 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
         remember_a_wrong_answer(player);
     }
     let pictures = vec![
-        Picture::new("case", "The case", move || picture(player, true)),
+        Picture::new("case", "The case", move || picture(player, true)).explained(signs),
         Picture::new("waterfall", "One trace", move || picture(player, false)).saying(move || {
             player
                 .history
@@ -56,6 +56,20 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
         }),
     ];
     view! { <Shell deck caption pictures /> }.into_any()
+}
+
+/// What the signs of the looks mean.
+fn signs() -> AnyView {
+    view! {
+        <ul>
+            <li><b>"An outline"</b>" is a call as its caller timed it. The bar in it is the "<b>"span"</b>": what the service timed."</li>
+            <li><b>"Missing time"</b>" is in the call and not in the span: a queue, a pause or the network."</li>
+            <li><b>"Minutes"</b>" are added to your search, once for each button. Five are enough."</li>
+            <li><b>"Split"</b>" sorts the checkouts by region, version and shard. Look for a group that stands out."</li>
+            <li><b>"Queue"</b>", in the logs, counts the calls that were ahead of this one."</li>
+        </ul>
+    }
+    .into_any()
 }
 
 /// The same run before anything was looked at or named.
@@ -154,11 +168,25 @@ fn picture(player: Player<Inquiry>, has_looks: bool) -> AnyView {
                 viewBox=format!("0 0 {WIDTH} {HEIGHT}")
             >
                 <g>{move || now.with(|now| (open().marks)(&now.world))}</g>
+                <g>{move || now.with(|now| now.world.is_solved().then(stamp))}</g>
                 {move || is_of_one.get().then(grip)}
             </svg>
         </figure>
     }
     .into_any()
+}
+
+/// Says that the case is solved, in the corner that every look leaves free.
+fn stamp() -> Vec<AnyView> {
+    let (left, words) = (WIDTH - 84.0, "✓ Right".to_owned());
+    let middle = (f64::midpoint(left, WIDTH), 14.0);
+    vec![
+        path(
+            "trace-detective-stamp",
+            rectangle((left, 0.0), (WIDTH, 19.0)),
+        ),
+        label("trace-detective-stamped", middle, "middle", words),
+    ]
 }
 
 /// A button for each look, with what it costs, and one for the next case.
@@ -167,7 +195,7 @@ fn buttons(deck: Deck, wanted: RwSignal<Option<Look>>, shown: Memo<Option<Look>>
         let id = look.map_or("trace", Look::id);
         let unpaid = move || look.filter(|look| deck.value(look.id()) == 0);
         let cost = move || match unpaid() {
-            Some(look) => format!("{} min", look.minutes()),
+            Some(look) => format!("costs {} min", look.minutes()),
             None => look.map_or("free", |_| "paid").to_owned(),
         };
         let choose = move |_| {
@@ -191,20 +219,16 @@ fn buttons(deck: Deck, wanted: RwSignal<Option<Look>>, shown: Memo<Option<Look>>
     view! {
         <div class="trace-detective-looks needs-program" role="group" aria-label="What to look at">
             {looks.map(button).collect_view()}
-            <button type="button" data-do="next-case" on:click=next>"Next " <small>"case"</small></button>
+            <button type="button" data-do="next-case" on:click=next>"Next case\u{a0}›"</button>
         </div>
     }
     .into_any()
 }
 
-/// A rectangle, as a part of a path.
-fn bar(left: f64, top: f64, width: f64, height: f64) -> String {
-    format!("M{left:.1} {top:.1}h{width:.1}v{height:.1}h{:.1}z", -width)
-}
-
 /// The name of a service at the left edge; that of the culprit stands out once it is known.
 fn name(world: &Inquiry, service: usize, y: f64) -> AnyView {
     let class = match world.revealed() == Some(service) {
+        true if world.is_solved() => "trace-detective-caught",
         true => "trace-detective-culprit",
         false => "trace-detective-name",
     };

@@ -3,8 +3,8 @@
 use leptos::prelude::*;
 
 use super::waterfall::{crowd, title};
-use super::{Sheet, bar, name};
-use crate::kit::drawing::{label, path};
+use super::{Sheet, name};
+use crate::kit::drawing::{label, path, rectangle};
 use crate::kit::grip::WIDTH;
 use crate::labs::trace_detective::case::REGIONS;
 use crate::labs::trace_detective::evidence::{Trace, millis};
@@ -36,7 +36,7 @@ const CELL: f64 = 23.0;
 /// The fields of a line in the logs, each with its right edge.
 const FIELDS: [(&str, f64); 5] = [
     ("attempt", 116.0),
-    ("ahead", 170.0),
+    ("queue", 170.0),
     ("waited", 236.0),
     ("work", 302.0),
     ("cache", WIDTH),
@@ -78,13 +78,9 @@ fn charts(world: &Inquiry) -> Vec<AnyView> {
         ));
         for (row, values) in (0..).zip(rows) {
             let value = values[column];
-            rooms += &bar(x, y(row) + 5.0, CHART.1, 10.0);
-            bars += &bar(
-                x,
-                y(row) + 5.0,
-                CHART.1 * f64::from(value) / f64::from(most),
-                10.0,
-            );
+            let bar = |length: f64| rectangle((x, y(row) + 5.0), (x + length, y(row) + 15.0));
+            rooms += &bar(CHART.1);
+            bars += &bar(CHART.1 * f64::from(value) / f64::from(most));
             all.push(label(
                 "trace-detective-name",
                 (x, y(row)),
@@ -118,7 +114,10 @@ fn charts_in_words(world: &Inquiry) -> String {
 fn split(world: &Inquiry) -> Vec<AnyView> {
     let split = world.shop.split();
     let (mut rooms, mut bars) = (String::new(), String::new());
-    let mut texts = vec![heading(14.0, "Late or failed, of 100 checkouts".to_owned())];
+    let mut texts = vec![heading(
+        14.0,
+        "% late or failed, split into groups".to_owned(),
+    )];
     let mut row = |top: f64, shares: &[u32], names: &[&str]| {
         let width = (WIDTH - LEFT) / shares.iter().map(|_| 1.0).sum::<f64>();
         let cell = |(place, (group, share)): (u32, (usize, &u32))| {
@@ -126,8 +125,9 @@ fn split(world: &Inquiry) -> Vec<AnyView> {
                 LEFT + width * f64::from(place),
                 CELL * f64::from(*share) / 100.0,
             );
-            rooms += &bar(x, top, width - 3.0, CELL);
-            bars += &bar(x, top + CELL - height, width - 3.0, height);
+            let foot = (x + width - 3.0, top + CELL);
+            rooms += &rectangle((x, top), foot);
+            bars += &rectangle((x, top + CELL - height), foot);
             let words = names
                 .get(group)
                 .map_or(share.to_string(), |name| format!("{name}: {share}"));

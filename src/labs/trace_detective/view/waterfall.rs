@@ -3,9 +3,9 @@
 
 use leptos::prelude::*;
 
-use super::{HEIGHT, Sheet, bar, name};
+use super::{HEIGHT, Sheet, name};
 use crate::kit::axis::{multiples, ratio, round_step};
-use crate::kit::drawing::{label, path};
+use crate::kit::drawing::{label, path, rectangle};
 use crate::kit::grip::WIDTH;
 use crate::labs::trace_detective::evidence::{Trace, millis};
 use crate::labs::trace_detective::shop::{ENTRANCE, HOP, MS};
@@ -108,12 +108,8 @@ fn marks(world: &Inquiry) -> Vec<AnyView> {
     let scale = (RIGHT - LEFT) / f64::from(slowest(world));
     let x = |at: u32| LEFT + scale * f64::from(at - arrival);
     let stretch = |row: u32, from: u32, to: u32| {
-        bar(
-            x(from),
-            TOP + ROW * f64::from(row),
-            (x(to) - x(from)).max(1.0),
-            BAR,
-        )
+        let top = TOP + ROW * f64::from(row);
+        rectangle((x(from), top), (x(to).max(x(from) + 1.0), top + BAR))
     };
     let mut all = crowd(world);
     all.extend(axis(slowest(world), scale));
@@ -195,7 +191,7 @@ fn numbers(
         (x(call.sent), x(world.spans.begin(call)))
     });
     let has_gap = count == 1 && to - from >= WORDS;
-    let note = if has_gap { "nobody’s span" } else { "" };
+    let note = if has_gap { "missing time" } else { "" };
     let class = match service == trace.longest() {
         true => "trace-detective-title",
         false => "trace-detective-name",

@@ -8,7 +8,7 @@ use leptos::prelude::*;
 
 use super::{Pane, Timing, Windows};
 use crate::kit::deck::Player;
-use crate::kit::drawing::{label, path};
+use crate::kit::drawing::{label, path, rectangle};
 use crate::kit::pictures::Picture;
 use crate::kit::present::present;
 use crate::kit::shell::Shell;
@@ -60,11 +60,6 @@ fn list(lines: &'static [&'static str]) -> AnyView {
 /// Words whose middle is at that height.
 fn text(class: &'static str, (x, y): (f64, f64), anchor: &'static str, words: String) -> AnyView {
     label(class, (x, y + 4.7), anchor, words)
-}
-
-/// The outline of a rectangle, by two of its corners.
-fn rectangle((left, top): (f64, f64), (right, bottom): (f64, f64)) -> String {
-    format!("M{left:.1} {top:.1}H{right:.1}V{bottom:.1}H{left:.1}z")
 }
 
 /// A pane as a number in a box of that width, around a point.

@@ -26,6 +26,8 @@ const LATEST: i64 = 540;
 const HIGHEST: i64 = 600;
 /// The height of the watermark’s grip.
 const GRIP: f64 = 22.0;
+/// How thick the watermark is.
+const MARK: f64 = 2.5;
 /// The radius of a score.
 const SCORE: f64 = 8.5;
 /// The grip moves the allowance by so many seconds.
@@ -48,12 +50,6 @@ pub fn Plane(
     present: Memo<Shared<Present<Windows>>>,
 ) -> impl IntoView {
     let place = Signal::derive(move || (present.with(|now| staircase(&now.world).1), GRIP));
-    let rail = Rail {
-        range: (0, MOST_ALLOWANCE * SECOND),
-        step: STEP * SECOND,
-        // The allowance grows to the left.
-        stride: x(0) - x(STEP),
-    };
     view! {
         <figure class="panel">
             <svg
@@ -65,7 +61,7 @@ pub fn Plane(
             >
                 {axes()}
                 {move || present.with(|now| draw(&now.world))}
-                <Grip deck parameter="allowance" label="The allowance of the watermark" rail=Signal::stored(rail) at=place>
+                <Grip deck parameter="allowance" label="The allowance of the watermark" rail=Signal::stored(rail()) at=place>
                     <g class="windows-grip">
                         <circle class="grip-mark" r="10" />
                         <path d="M-2 -4L-6 0L-2 4M2 -4L6 0L2 4" />
@@ -73,6 +69,15 @@ pub fn Plane(
                 </Grip>
             </svg>
         </figure>
+    }
+}
+
+fn rail() -> Rail {
+    Rail {
+        range: (0, MOST_ALLOWANCE * SECOND),
+        step: STEP * SECOND,
+        // The allowance grows to the left.
+        stride: x(0) - x(STEP),
     }
 }
 
@@ -106,18 +111,9 @@ fn axes() -> Vec<AnyView> {
 /// All that changes, from the back to the front.
 fn draw(world: &Windows) -> Vec<AnyView> {
     let mut parts = areas(world);
+    let mut room = Room::default();
     let (stairs, mark) = staircase(world);
-    let (beside, anchor) = if mark > 200.0 {
-        (mark - 15.0, "end")
-    } else {
-        (mark + 15.0, "start")
-    };
-    parts.push(text(
-        "windows-name",
-        (beside, GRIP),
-        anchor,
-        "watermark".to_owned(),
-    ));
+    parts.push(name(world, mark, &mut room));
     for pane in &world.operator().panes {
         let class = if pane.timing == Timing::Early {
             "windows-early"
@@ -127,8 +123,12 @@ fn draw(world: &Windows) -> Vec<AnyView> {
         let (from, to) = (x(pane.span.from) + 1.5, x(pane.span.to) - 1.5);
         parts.push(path(class, format!("M{from:.1} {:.1}H{to:.1}", y(pane.at))));
     }
-    parts.push(path("windows-mark", stairs));
-    let mut room = Room::default();
+    let mut line = format!("M{LEFT} {BOTTOM}");
+    for (from, to) in stairs.iter().zip(stairs.iter().skip(1)) {
+        line += &format!("L{:.1} {:.1}", to.0, to.1);
+        room.keep(*from, *to, MARK);
+    }
+    parts.push(path("windows-mark", line));
     parts.extend(points(world, &mut room));
     for pane in &world.operator().panes {
         parts.extend(label(world, pane, &mut room));
@@ -138,13 +138,27 @@ fn draw(world: &Windows) -> Vec<AnyView> {
         let places = [
             (x, y - 18.0),
             (x, y + 18.0),
+            (x - 12.0, y - 18.0),
+            (x - 12.0, y + 18.0),
             (x + 38.0, y),
             (x + 38.0, y + 18.0),
         ];
-        let place = room.take((54.0, 15.0), &places);
+        let place = room.take((66.0, 17.0), &places);
         parts.push(text("windows-lost", place, "middle", "dropped".to_owned()));
     }
     parts
+}
+
+/// The watermark’s name and allowance, on that side of the grip which has more room.
+fn name(world: &Windows, mark: f64, room: &mut Room) -> AnyView {
+    let words = format!("watermark, {} s behind", world.setting().allowance);
+    let (side, anchor) = if mark > WIDTH / 2.0 {
+        (-1.0, "end")
+    } else {
+        (1.0, "start")
+    };
+    room.keep((mark, GRIP), (mark + side * width(&words), GRIP), 20.0);
+    text("windows-name", (mark + side * 15.0, GRIP), anchor, words)
 }
 
 /// Each window from below to above: open, closed but kept, forgotten.
@@ -199,19 +213,20 @@ fn hatched(span: Span, from: i64, to: i64) -> AnyView {
     svg! { <path class="windows-hatch" transform=corner d=lines /> }.into_any()
 }
 
-/// The watermark as a line up to its grip, and how far to the right it ends.
-fn staircase(world: &Windows) -> (String, f64) {
-    let (mut line, mut end) = (format!("M{LEFT} {BOTTOM}"), LEFT);
+/// The corners of the watermark up to its grip, and how far to the right it ends.
+fn staircase(world: &Windows) -> (Vec<(f64, f64)>, f64) {
+    let (mut corners, mut end) = (vec![(LEFT, BOTTOM)], LEFT);
     for (at, mark) in world
         .operator()
         .marks
         .iter()
         .filter(|(_, mark)| *mark < PAST_ALL)
     {
+        corners.extend([(end, y(*at)), (x(*mark), y(*at))]);
         end = x(*mark);
-        line += &format!("V{:.1}H{end:.1}", y(*at));
     }
-    (format!("{line}V{GRIP}"), end)
+    corners.push((end, GRIP));
+    (corners, end)
 }
 
 fn points(world: &Windows, room: &mut Room) -> Vec<AnyView> {
@@ -238,27 +253,30 @@ fn points(world: &Windows, room: &mut Room) -> Vec<AnyView> {
 /// What a window gave out, on its bar or as near to it as there is room.
 fn label(world: &Windows, pane: &Pane, room: &mut Room) -> Vec<AnyView> {
     let setting = world.setting();
-    let (from, to) = (x(pane.span.from), x(pane.span.to));
-    let has_room = setting.size >= 120 && setting.kind == Kind::Tumbling && !setting.is_early;
+    let is_wide = setting.size >= 120 && setting.kind == Kind::Tumbling && !setting.is_early;
+    let named = format!("sum {}", pane.value);
+    let has_room = is_wide && room.has((width(&named), CHIP), &places(pane, width(&named)));
     let words = match setting.gives {
         Gives::Difference => format!("+{}", pane.value),
-        _ if has_room && pane.timing == Timing::OnTime => format!("sum {}", pane.value),
+        _ if has_room && pane.timing == Timing::OnTime => named,
         _ => pane.value.to_string(),
     };
     let width = width(&words);
+    let place = room.take((width, CHIP), &places(pane, width));
+    chip(pane, place, width, words)
+}
+
+/// Where a label of that width may stand, the best place first.
+fn places(pane: &Pane, width: f64) -> Vec<(f64, f64)> {
+    let (from, to) = (x(pane.span.from), x(pane.span.to));
     let (middle, play) = (
         f64::midpoint(from, to),
         ((to - from - width) / 2.0).max(0.0),
     );
-    let places = [0.0, -10.0, 10.0, -18.0, 18.0].map(|down| {
+    let rows = [0.0, -10.0, 10.0, -18.0, 18.0].map(|down| {
         [0.0, -0.5, 0.5, -1.0, 1.0].map(|share| (middle + share * play, y(pane.at) + down))
     });
-    chip(
-        pane,
-        room.take((width, CHIP), places.as_flattened()),
-        width,
-        words,
-    )
+    rows.concat()
 }
 
 /// The picture for those who cannot see it.
@@ -280,4 +298,16 @@ fn in_words(world: &Windows) -> String {
         );
     }
     words
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::labs::windows::LAB;
+
+    #[test]
+    fn the_slider_goes_the_way_of_the_grip() {
+        let allowance = LAB.parameter("allowance").unwrap();
+        assert_eq!(allowance.grows_left, rail().stride < 0.0);
+    }
 }
