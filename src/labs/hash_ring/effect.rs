@@ -135,11 +135,12 @@ pub fn without_copy(ring: &Ring, keys: u32, copies: usize) -> Share {
         return Share::NONE;
     }
     let keys = keys.min(SAMPLE);
+    let is_down = |node: &u16| down.binary_search(node).is_ok();
     let lost = (0..u64::from(keys))
-        .filter(|key| {
-            let owners = ring.owners(ring.hash(*key), copies, Among::All);
-            owners.iter().all(|owner| down.binary_search(owner).is_ok())
-        })
+        .map(|key| ring.hash(key))
+        // Of most keys the first copy is up, and that one is found quickly.
+        .filter(|hash| ring.owner(*hash, Among::All).as_ref().is_none_or(is_down))
+        .filter(|hash| ring.owners(*hash, copies, Among::All).iter().all(is_down))
         .count();
     Share::of(lost as u128, u128::from(keys))
 }

@@ -6,7 +6,7 @@ use super::event::Event;
 use super::setting::Setting;
 use super::share::Share;
 use super::world::HashRing;
-use crate::theory::hashing::{Ring, Scheme};
+use crate::theory::hashing::{Placement, Ring, Scheme};
 
 /// The sentence; nothing where no node changed, or none is left: then the event says it all.
 pub fn outcome(world: &HashRing) -> Option<String> {
@@ -59,8 +59,15 @@ pub fn moved(
     (before, ring): (&Ring, &Ring),
     scheme: Scheme,
 ) -> Share {
-    let setting = Setting { scheme, ..*setting };
-    let (was, is) = (sample(&setting, before), sample(&setting, ring));
+    if let Some(effect) = event.effect.filter(|_| scheme == setting.scheme) {
+        return effect.moved;
+    }
+    // On the ring the arcs say it, and no key is looked at.
+    let keys = |ring| match scheme {
+        Scheme::Ring => Placement::default(),
+        _ => sample(&Setting { scheme, ..*setting }, ring),
+    };
+    let (was, is) = (keys(before), keys(ring));
     let before = Placed {
         ring: before,
         keys: &was,

@@ -1,7 +1,5 @@
 //! The rules: who gets a request, and when it is answered.
 
-use std::collections::VecDeque;
-
 use serde::Serialize;
 
 use super::setting::{Rule, Setting};
@@ -76,6 +74,7 @@ pub fn serve(setting: &Setting, rule: Rule, arrivals: &[Arrival], seed: u64) -> 
         setting,
         rule,
         servers: vec![Server::default(); setting.servers.into()],
+        next_report: Micros::ZERO,
         turn: 0,
         random: Random::stream(seed, 3),
         errors: 0,
@@ -89,6 +88,8 @@ struct Hall<'a> {
     setting: &'a Setting,
     rule: Rule,
     servers: Vec<Server>,
+    /// From when on the balancer knows more than it does.
+    next_report: Micros,
     /// Whose turn is next.
     turn: u16,
     random: Random,
@@ -102,20 +103,25 @@ struct Hall<'a> {
 struct Server {
     /// When it will have done all that it has.
     free: Micros,
-    /// When it answers those that it had open at the last report, or has got since.
-    answers: VecDeque<Micros>,
-    /// A report, and how many requests it has got since then.
-    unreported: (Micros, usize),
+    /// When it answers each request that it has got.
+    answers: Vec<Micros>,
+    /// How many of them it had answered at the last report.
+    answered: usize,
+    /// How many it had open then: all that the balancer knows of it.
+    seen: u32,
 }
 
 impl Hall<'_> {
     fn take(&mut self, arrival: Arrival) -> Request {
         let at = arrival.at;
+        if at >= self.next_report {
+            self.hear_reports(at);
+        }
         let is_out = self.ejected.0 <= at && at < self.ejected.1;
         let listed = self.setting.servers - u16::from(is_out);
         let server = self.choose(at, listed);
         self.turn = server + 1;
-        let seen = self.seen(server, at);
+        let seen = self.seen(server);
         let is_last = server + 1 == self.setting.servers;
         let fails = is_last && self.setting.fails;
         let work = match (fails, is_last) {
@@ -144,27 +150,35 @@ impl Hall<'_> {
     /// Chooses among the first `listed` servers.
     fn choose(&mut self, at: Micros, listed: u16) -> u16 {
         let next = if self.turn < listed { self.turn } else { 0 };
-        // Of equals the first is taken, so they take turns.
-        let in_turns = (next..listed).chain(0..next);
         match self.rule {
             Rule::Turns => next,
-            Rule::Fewest => in_turns
-                .min_by_key(|one| self.seen(*one, at))
-                .unwrap_or(next),
-            Rule::Queue => in_turns
-                .min_by_key(|one| self.free(*one).max(at))
-                .unwrap_or(next),
+            Rule::Fewest => self.least(next, listed, |server| server.seen.into()),
+            Rule::Queue => self.least(next, listed, |server| server.free.0.max(at.0)),
             Rule::Random => self.draw(listed),
             Rule::Two => {
                 let first = self.draw(listed);
                 let second = (first + 1 + self.draw(listed - 1)) % listed;
-                if self.seen(second, at) < self.seen(first, at) {
+                if self.seen(second) < self.seen(first) {
                     second
                 } else {
                     first
                 }
             }
         }
+    }
+
+    /// The one of the first `listed` servers that has the least of something. Of equals the first from `next` on is
+    /// taken, so they take turns.
+    fn least(&self, next: u16, listed: u16, of: impl Fn(&Server) -> u64) -> u16 {
+        let (mut one, mut best) = (next, (next, u64::MAX));
+        for _ in 0..listed {
+            let has = of(&self.servers[usize::from(one)]);
+            if has < best.1 {
+                best = (one, has);
+            }
+            one = if one + 1 == listed { 0 } else { one + 1 };
+        }
+        best.0
     }
 
     fn draw(&mut self, bound: u16) -> u16 {
@@ -175,31 +189,29 @@ impl Hall<'_> {
         self.servers[usize::from(server)].free
     }
 
-    /// The moment of which the balancer knows. All report at once: Mitzenmacher's periodic update (2000).
-    fn last_report(&self, at: Micros) -> Micros {
-        Micros(at.0 - at.0.checked_rem(self.setting.reports.0).unwrap_or(0))
+    /// Learns how many requests each server had open at the last report by that moment. All report at once:
+    /// Mitzenmacher's periodic update (2000).
+    fn hear_reports(&mut self, at: Micros) {
+        let apart = self.setting.reports;
+        let report = at.0 - at.0.checked_rem(apart.0).unwrap_or(0);
+        self.next_report = Micros(report).plus(apart);
+        for server in &mut self.servers {
+            let answers = &server.answers[..];
+            while server.answered < answers.len() && answers[server.answered].0 <= report {
+                server.answered += 1;
+            }
+            server.seen = u32::try_from(answers.len() - server.answered).unwrap_or(u32::MAX);
+        }
     }
 
-    /// How many requests a server has open, as far as the balancer knows.
-    fn seen(&mut self, server: u16, at: Micros) -> u32 {
-        let report = self.last_report(at);
-        let server = &mut self.servers[usize::from(server)];
-        while server.answers.front().is_some_and(|ends| *ends <= report) {
-            server.answers.pop_front();
-        }
-        if server.unreported.0 != report {
-            server.unreported = (report, 0);
-        }
-        u32::try_from(server.answers.len() - server.unreported.1).unwrap_or(u32::MAX)
+    fn seen(&self, server: u16) -> u32 {
+        self.servers[usize::from(server)].seen
     }
 
-    /// Gives a request to a server whose count has just been looked at.
     fn hand_over(&mut self, server: u16, ends: Micros) {
-        let is_reported_later = self.setting.reports > Micros::ZERO;
         let server = &mut self.servers[usize::from(server)];
         server.free = ends;
-        server.answers.push_back(ends);
-        server.unreported.1 += usize::from(is_reported_later);
+        server.answers.push(ends);
     }
 
     fn count_error(&mut self, at: Micros) {

@@ -48,8 +48,8 @@ pub fn Ring(deck: Deck, moment: Memo<Shared<Moment>>, key: RwSignal<u32>) -> imp
             viewBox="0 0 360 360"
         >
             <circle class="ring-base" cx=CENTRE cy=CENTRE r=BAND />
-            <g>{move || moment.with(|moment| band(deck, moment, lit))}</g>
-            <g>{move || moment.with(|moment| keys(deck, moment, lit))}</g>
+            <g>{move || moment.with(|moment| band(deck, moment, lit.get()))}</g>
+            <g>{move || moment.with(|moment| keys(deck, moment, lit.get()))}</g>
             <g>{move || moment.with(|moment| changed(moment))}</g>
             <g>{move || moment.with(|moment| way(moment, key.get()))}</g>
             <g>{move || moment.with(|moment| centre(moment))}</g>
@@ -58,7 +58,7 @@ pub fn Ring(deck: Deck, moment: Memo<Shared<Moment>>, key: RwSignal<u32>) -> imp
 }
 
 /// The arcs, one circle for each node.
-fn band(deck: Deck, moment: &Moment, lit: Memo<u16>) -> AnyView {
+fn band(deck: Deck, moment: &Moment, lit: u16) -> AnyView {
     if !circle::has_arcs(moment.setting.scheme) {
         return ().into_any();
     }
@@ -82,17 +82,21 @@ fn band(deck: Deck, moment: &Moment, lit: Memo<u16>) -> AnyView {
 }
 
 /// The first keys, one circle for each node; those that have just moved stand out.
-fn keys(deck: Deck, moment: &Moment, lit: Memo<u16>) -> impl IntoView + use<> {
+fn keys(deck: Deck, moment: &Moment, lit: u16) -> impl IntoView + use<> {
     let marks = circle::marks(&moment.setting, moment.before.as_deref(), &moment.ring);
     let (outer, inner) = if circle::has_arcs(moment.setting.scheme) {
         KEYS
     } else {
         KEYS_ALONE
     };
+    let others = match marks.iter().any(|mark| mark.moved) {
+        true => "ring-keys ring-keys-stayed",
+        false => "ring-keys",
+    };
     let paths = moment.ring.nodes().iter().map(|node| {
         let ticks = |moved: bool| {
             let (inner, class, thick) = match moved {
-                false => (inner, "ring-keys", THIN),
+                false => (inner, others, THIN),
                 true => (inner - 8.0, "ring-keys ring-keys-moved", THICK),
             };
             let track = Track::between(class, outer, inner);
@@ -134,35 +138,34 @@ fn ends(stretch: &Stretch) -> (f64, f64) {
 const TOP_FIRST: &str = "rotate(-90 180 180)";
 
 /// Something of a node's: it has the node's colour, names it, and picks it when it is clicked.
-fn of_node(deck: Deck, lit: Memo<u16>, id: u16, track: Track, dashes: Option<String>) -> AnyView {
+fn of_node(deck: Deck, lit: u16, id: u16, track: Track, dashes: Option<String>) -> AnyView {
     if dashes.is_none() {
         return ().into_any();
     }
     let pick = move |_| deck.pick(On::Node(id));
+    let lit = if lit == id { " lit" } else { "" };
     let classes = format!(
-        "{} ring-{} ring-round-{}",
+        "{} ring-{} ring-round-{}{lit}",
         track.class,
         colour(id),
         round(id)
     );
-    view! {
+    let circle = svg! {
         <circle
             class=classes
-            class:lit=move || lit.get() == id
             data-node=id
             cx=CENTRE
             cy=CENTRE
-            r=track.radius
+            r={track.radius}
             transform=TOP_FIRST
-            pathLength=circle::STEPS
-            stroke-width=track.width
+            pathLength={circle::STEPS}
+            stroke-width={track.width}
             stroke-dasharray=dashes
-            on:click=pick
         >
             <title>{format!("n{id}")}</title>
         </circle>
-    }
-    .into_any()
+    };
+    view! { <g on:click=pick>{circle}</g> }.into_any()
 }
 
 /// Stretches that are nobody's in particular.
