@@ -55,10 +55,12 @@ pub fn chromium() -> Arc<Driver> {
 pub fn webkit() -> Arc<Driver> {
     let port = TcpListener::bind("127.0.0.1:0").and_then(|free| free.local_addr());
     let port = port.expect("a port is free").port();
+    // Two that begin to look for a free screen at the same number may both take it.
+    let screen = 100 + port % 10_000;
     // As root WebKit's sandbox does not start; without a graphics card Mesa draws.
     let (open, _) = keep(&format!(
         "WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS=1 LIBGL_ALWAYS_SOFTWARE=1 \
-         xvfb-run -a -s '-screen 0 1280x900x24' WebKitWebDriver --port={port}"
+         xvfb-run -n {screen} -a -s '-screen 0 1280x900x24' WebKitWebDriver --port={port}"
     ));
     Arc::new(Driver {
         address: format!("http://127.0.0.1:{port}"),
