@@ -31,6 +31,7 @@ const PLAYED: &[(&str, &str)] = &[
     ("logical-clocks", "lab/logical-clocks/#run=logical-clocks"),
     ("quorum", "lab/quorum/#run=quorum"),
     ("raft", "lab/raft/#run=raft"),
+    ("raft, nodes", "lab/raft/#run=raft;picture=nodes"),
     ("hash-ring", "lab/hash-ring/#run=hash-ring"),
     ("saga", "lab/saga/#run=saga"),
     ("a figure of logs", "chapter/consensus/#three-of-five"),
@@ -39,6 +40,21 @@ const PLAYED: &[(&str, &str)] = &[
         "chapter/leader-election/#crash-the-winner",
     ),
 ];
+
+/// Figures whose first slider is pulled: two usual ones, and two of the heaviest.
+const PULLED: &[&str] = &[
+    "chapter/time-and-clocks/#two-saves",
+    "chapter/replication/#two-bands",
+    "chapter/partitioning/#a-dozen-keys",
+    "chapter/load-balancing/#the-herd",
+];
+
+/// What they are held against: a page that is one slider and one sentence.
+const BARE: &str = "data:text/html,<div id=bare><p id=said></p><input type=range \
+    oninput='said.textContent = `A read after ${value} ms returns an old value.`'></div>";
+
+/// So many frames a slider is pulled for, to and fro.
+const PULLS: u32 = 48;
 
 #[expect(clippy::print_stdout, reason = "it is what the program is for")]
 #[tokio::main(flavor = "current_thread")]
@@ -58,9 +74,25 @@ async fn main() -> Result<(), Failure> {
             }
         }
     }
+    client.goto(BARE).await?;
+    let mut pulls = vec![pull(&client, "bare").await?];
+    for page in PULLED {
+        ready(&client, &format!("{site}{page}")).await?;
+        let (_, figure) = page.split_once('#').unwrap_or_default();
+        until_there(&client, &format!("#{figure} > [data-ready]")).await?;
+        pulls.push(pull(&client, figure).await?);
+    }
     client.close().await?;
     table(&native, &wasm, &frames);
-    let report = json!({ "native": native, "wasm": wasm, "frames": frames });
+    for line in &pulls {
+        eprintln!(
+            "a frame while {} is pulled: {:.1} ms of the main thread, {:.1} with the processor slowed 4×",
+            line["figure"].as_str().unwrap_or_default(),
+            line["task_ms"].as_f64().unwrap_or_default(),
+            line["slowed_task_ms"].as_f64().unwrap_or_default()
+        );
+    }
+    let report = json!({ "native": native, "wasm": wasm, "frames": frames, "pulls": pulls });
     println!("{}", serde_json::to_string_pretty(&report)?);
     Ok(())
 }
@@ -94,8 +126,12 @@ async fn ready(client: &Client, address: &str) -> Result<(), Failure> {
     // A fragment alone loads nothing anew.
     client.goto("about:blank").await?;
     client.goto(address).await?;
+    until_there(client, "html[data-ready]").await
+}
+
+async fn until_there(client: &Client, selector: &str) -> Result<(), Failure> {
     let wait = client.wait().at_most(Duration::from_secs(60));
-    wait.for_element(Locator::Css("html[data-ready]")).await?;
+    wait.for_element(Locator::Css(selector)).await?;
     Ok(())
 }
 
@@ -127,6 +163,11 @@ async fn command(client: &Client, command: &str, wish: Value) -> Result<Value, F
     Ok(client.issue_cmd(command).await?)
 }
 
+async fn slow_down(client: &Client, times: u32) -> Result<Value, Failure> {
+    let rate = json!({ "rate": times });
+    command(client, "Emulation.setCPUThrottlingRate", rate).await
+}
+
 /// Seconds that the main thread has been at work, and of these in scripts.
 async fn work(client: &Client) -> Result<(f64, f64), Failure> {
     let metrics = command(client, "Performance.getMetrics", json!({})).await?;
@@ -155,19 +196,13 @@ async fn frame(
         true => ".lab-place[data-ready]".to_owned(),
         false => format!("#{place} > [data-ready]"),
     };
-    let wait = client.wait().at_most(Duration::from_secs(60));
-    wait.for_element(Locator::Css(&lab_place)).await?;
+    until_there(client, &lab_place).await?;
     let play = format!("{lab_place} [data-do=play]");
     if client.find_all(Locator::Css(&play)).await?.is_empty() {
         return Ok(None);
     }
     command(client, "Performance.enable", json!({})).await?;
-    command(
-        client,
-        "Emulation.setCPUThrottlingRate",
-        json!({"rate": slowed}),
-    )
-    .await?;
+    slow_down(client, slowed).await?;
     let start = "document.querySelector(arguments[0]).scrollIntoView({block: 'end'});
         document.querySelector(arguments[1]).click();
         document.querySelector(arguments[0]).click();";
@@ -183,7 +218,7 @@ async fn frame(
         new MutationObserver(end).observe(play, { attributeFilter: ['aria-label'] });";
     let played = client.execute_async(wait, vec![json!(play)]).await?;
     let after = work(client).await?;
-    command(client, "Emulation.setCPUThrottlingRate", json!({"rate": 1})).await?;
+    slow_down(client, 1).await?;
     let frames = (played.as_f64().unwrap_or_default() * 0.06).max(1.0);
     Ok(Some(json!({
         "lab": lab,
@@ -192,6 +227,37 @@ async fn frame(
         "task_ms": (after.0 - before.0) * 1_000.0 / frames,
         "script_ms": (after.1 - before.1) * 1_000.0 / frames,
     })))
+}
+
+/// What a frame costs the main thread, on average, while the first slider in an element moves in each.
+async fn pull(client: &Client, figure: &str) -> Result<Value, Failure> {
+    let script = "const [figure, frames, done] = arguments;
+        const slider = document.querySelector(`#${figure} [type=range]:not(.scrub)`);
+        const [least, most, step] = [+slider.min, +slider.max || 100, +slider.step || 1];
+        let by = step * Math.max(1, Math.round((most - least) / step / (frames / 2)));
+        const finger = name => slider.dispatchEvent(new PointerEvent(name, { bubbles: true }));
+        const move = left => requestAnimationFrame(() => setTimeout(() => {
+            if (!left) return finger('pointerup'), done();
+            if (+slider.value + by > most || +slider.value + by < least) by = -by;
+            slider.value = +slider.value + by;
+            slider.dispatchEvent(new Event('input', { bubbles: true }));
+            move(left - 1);
+        }));
+        finger('pointerdown');
+        move(frames);";
+    let to_and_fro = || client.execute_async(script, vec![json!(figure), json!(PULLS)]);
+    // The page is still laid out and kept at first.
+    to_and_fro().await?;
+    command(client, "Performance.enable", json!({})).await?;
+    let mut line = json!({ "figure": figure });
+    for (name, slowed) in [("task_ms", 1), ("slowed_task_ms", 4)] {
+        slow_down(client, slowed).await?;
+        let before = work(client).await?;
+        to_and_fro().await?;
+        line[name] = json!((work(client).await?.0 - before.0) * 1_000.0 / f64::from(PULLS));
+    }
+    slow_down(client, 1).await?;
+    Ok(line)
 }
 
 fn table(native: &[Value], wasm: &[Value], frames: &[Value]) {
