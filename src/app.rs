@@ -56,7 +56,7 @@ pub fn App(
     view! {
         <Router base=base>
             {slices::follow_anchors(use_location().hash)}
-            <Header />
+            <Later><Header /></Later>
             <main id="main" tabindex="-1">
                 <Later>
                     <StrayRun />

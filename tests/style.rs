@@ -1,20 +1,52 @@
 //! What has to hold for the style sheets before a browser sees them.
 
+#![allow(clippy::unwrap_used, reason = "a test fails by panicking")]
+
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
+
+fn sheets() -> Vec<PathBuf> {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("style");
+    let folders = [folder.join("labs"), folder].map(|folder| fs::read_dir(folder).unwrap());
+    let files = folders
+        .into_iter()
+        .flatten()
+        .map(|entry| entry.unwrap().path());
+    let sheets: Vec<_> = files
+        .filter(|path| path.extension().is_some_and(|end| end == "css"))
+        .collect();
+    assert!(!sheets.is_empty(), "there are style sheets");
+    sheets
+}
+
+/// Such a rule has the browser search the whole page whenever an element comes or goes, as in each frame of a pull,
+/// and style parts of it anew if the rule is about anything but the element that is asked. What holds for the whole
+/// page is an attribute of its root (`kit::browser::mark_root`), or a property that is handed down.
+#[test]
+fn no_rule_asks_what_the_whole_page_has_at_any_depth() {
+    for path in sheets() {
+        let sheet = fs::read_to_string(&path).unwrap();
+        for (at, _) in sheet.match_indices(":has(") {
+            let (before, after) = sheet.split_at(at);
+            let asked = before.rsplit([' ', '\n']).next().unwrap();
+            let wholes = ["html", ":root", "body", "#app", "main"];
+            let is_whole = wholes.iter().any(|whole| asked.starts_with(whole));
+            let (selector, _) = after.split_once('{').unwrap();
+            let is_about_itself = selector.trim_end().ends_with(')');
+            assert!(
+                !is_whole || (after.starts_with(":has(>") && is_about_itself),
+                "{}: {asked}{}",
+                path.display(),
+                after.lines().next().unwrap()
+            );
+        }
+    }
+}
 
 /// A rule that is not closed takes in all that follow it, and no browser says so.
 #[test]
 fn every_rule_that_is_opened_is_closed() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("style");
-    let mut sheets = 0;
-    let folders = [folder.join("labs"), folder].map(|folder| fs::read_dir(folder).unwrap());
-    for entry in folders.into_iter().flatten() {
-        let path = entry.unwrap().path();
-        if path.extension().is_none_or(|end| end != "css") {
-            continue;
-        }
-        sheets += 1;
+    for path in sheets() {
         let mut open = 0_i32;
         for (number, line) in (1..).zip(fs::read_to_string(&path).unwrap().lines()) {
             // At the beginning of a line a comment heads a section, which stands in no rule.
@@ -29,7 +61,6 @@ fn every_rule_that_is_opened_is_closed() {
         }
         assert_eq!(open, 0, "{}: a rule is not closed", path.display());
     }
-    assert!(sheets > 0, "there are style sheets");
 }
 
 #[test]

@@ -32,8 +32,14 @@ pub fn pixel_ratio() -> f64 {
 
 /// Says in the document that the program has taken over (tests and styles wait for it).
 pub fn mark_ready() {
+    mark_root("data-ready", true);
+}
+
+/// Puts an attribute on the page's root, or takes it off: so the style sheet learns what holds for the whole page.
+/// It could ask by `html:has(…)`; but then the browser searches the whole page whenever an element comes or goes.
+pub fn mark_root(attribute: &str, is_on: bool) {
     if let Some(root) = document().document_element() {
-        let _ = root.set_attribute("data-ready", "");
+        let _ = root.toggle_attribute_with_force(attribute, is_on);
     }
 }
 

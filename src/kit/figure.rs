@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::deck::Deck;
 use super::later::Later;
+use super::measure::tell_height;
 use super::outcome::{OutcomeLine, unbroken};
 use super::parameters::Knobs;
 use super::pictures::{Picture, named};
@@ -68,6 +69,7 @@ pub fn view(figure: &Figure, deck: Deck, caption: AnyView, pictures: &[Picture])
     let again = move |_| deck.reseed(untrack(|| deck.seed()).wrapping_add(1));
     let element = NodeRef::<leptos::html::Figure>::new();
     steady(element);
+    tell_height(element);
     view! {
         <figure class="lab live" data-lab=deck.lab.id node_ref=element>
             <div class="lab-stage" data-picture=name>

@@ -7,6 +7,9 @@ use wasm_bindgen::JsCast;
 
 use super::{browser, projector};
 
+/// On the root while a lab covers the page, which then does not scroll.
+const COVERED: &str = "data-covered";
+
 /// Whether a lab fills the screen. The style sheet lets it cover the window; where the browser has
 /// the Fullscreen API, the window becomes the screen.
 #[derive(Clone, Copy, Debug)]
@@ -46,6 +49,10 @@ impl FullScreen {
         };
         full.follow_the_browser();
         full.follow_the_projector();
+        Effect::new(move |_| {
+            browser::mark_root(COVERED, full.is_on() || full.is_stage());
+            on_cleanup(|| browser::mark_root(COVERED, false));
+        });
         full
     }
 

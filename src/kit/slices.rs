@@ -75,9 +75,7 @@ pub fn when_laid(call: impl Fn() + 'static) {
 /// Lays out all that still waits.
 pub fn lay_all() {
     browser::all(WAITING).iter().for_each(lay);
-    if let Some(root) = document().document_element() {
-        let _ = root.remove_attribute(WHOLE);
-    }
+    browser::mark_root(WHOLE, false);
 }
 
 /// How far below the window's top an element is, in pixels. Of one in a slice that waits, where the slice is: to

@@ -23,31 +23,51 @@ pub fn steady<E: ElementType<Output: JsCast + Clone> + 'static>(lab: NodeRef<E>)
 }
 
 fn listen(lab: &Element) {
+    // Where a slider was when it was taken hold of. To ask at each step of a pull would lay the page out twice.
+    let held = StoredValue::new_local(None::<(Element, f64)>);
+    for name in ["pointerdown", "pointerup", "pointercancel", "keydown"] {
+        let lab = lab.clone();
+        browser::before(name, move |event| {
+            let used = browser::target(event)
+                .filter(|used| name == "pointerdown" && lab.contains(Some(used)))
+                .filter(|used| used.matches("[type=range]") == Ok(true));
+            held.set_value(used.as_ref().and_then(control_of));
+        });
+    }
     for name in ["click", "input", "change"] {
         let lab = lab.clone();
         browser::before(name, move |event| {
             let Some(used) = browser::target(event).filter(|used| lab.contains(Some(used))) else {
                 return;
             };
-            let control = browser::closest(&used, CONTROL);
-            let top = control.as_ref().map(top_of);
+            let pulled = held
+                .get_value()
+                .filter(|(control, _)| control.contains(Some(&used)));
+            let control = pulled.or_else(|| control_of(&used));
             keep_height(&lab, browser::closest(&used, ".lab-player").is_some());
-            if let Some((control, top)) = control.zip(top) {
+            if let Some((control, top)) = control {
                 request_animation_frame(move || bring_back(&control, top));
             }
         });
     }
 }
 
+/// The control that an element belongs to, and how far that is from the top of the window.
+fn control_of(used: &Element) -> Option<(Element, f64)> {
+    let control = browser::closest(used, CONTROL)?;
+    let top = top_of(&control);
+    Some((control, top))
+}
+
 /// A picture that fills up while its run plays stays as high as it was, until something else is done.
 fn keep_height(lab: &Element, is_played: bool) {
     for stage in browser::all_in(lab, ".lab-stage") {
-        let height = stage.get_bounding_client_rect().height();
+        let height = match is_played {
+            true => stage.get_bounding_client_rect().height(),
+            false => 0.0,
+        };
         let style = stage.unchecked_into::<web_sys::HtmlElement>().style();
-        let _ = style.set_property(
-            "--kept",
-            &format!("{}px", if is_played { height } else { 0.0 }),
-        );
+        let _ = style.set_property("--kept", &format!("{height}px"));
     }
 }
 

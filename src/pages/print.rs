@@ -63,7 +63,7 @@ pub fn PrintPiece(
             before.remove();
             after.remove();
             for (attribute, ..) in EXTRAS {
-                choose(attribute, false);
+                browser::mark_root(attribute, false);
             }
         });
     });
@@ -73,7 +73,7 @@ pub fn PrintPiece(
                 <input
                     type="checkbox"
                     data-set=attribute
-                    on:change=move |event| choose(attribute, event_target_checked(&event))
+                    on:change=move |event| browser::mark_root(attribute, event_target_checked(&event))
                 />
                 {words}
             </label>
@@ -90,12 +90,6 @@ pub fn PrintPiece(
                 <p>"Labs print as they stand, with the link to their run."</p>
             </fieldset>
         </form>
-    }
-}
-
-fn choose(attribute: &str, is_chosen: bool) {
-    if let Some(root) = document().document_element() {
-        let _ = root.toggle_attribute_with_force(attribute, is_chosen);
     }
 }
 

@@ -132,9 +132,7 @@ pub fn Continue() -> impl IntoView {
         study::open();
         untrack(|| {
             planned.set(plan::chapter_for_today(&contents).map(Way::to));
-            if let Some(root) = document().document_element() {
-                let _ = root.toggle_attribute_with_force(RETURNING, is_there().is_some());
-            }
+            browser::mark_root(RETURNING, is_there().is_some());
         });
     });
     let line = move |way: Way| {

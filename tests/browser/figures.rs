@@ -57,6 +57,27 @@ fn a_figure_moves_when_its_knob_moves_and_its_sentence_follows() {
     });
 }
 
+#[test]
+fn a_figure_that_is_laid_out_by_itself_has_room_as_it_grows_and_gives_it_back() {
+    visit().read(|reader| async move {
+        reader.open(&site::chapter()).await;
+        set_clock(&reader, 30_000).await;
+        let place = format!("document.querySelector('{FIGURE} .lab-place')");
+        let fits = format!(
+            "getComputedStyle({place}).contain.includes('size')
+                && Math.abs({place}.offsetHeight - {place}.firstElementChild.offsetHeight) <= 1"
+        );
+        reader.until("it fills its place", &fits).await;
+        for height in ["20em", ""] {
+            let sentence = format!("{place}.querySelector('.lab-outcome')");
+            reader
+                .run(&format!("{sentence}.style.height = '{height}'"))
+                .await;
+            reader.until("its place has followed", &fits).await;
+        }
+    });
+}
+
 /// The figures that are higher than the window.
 pub const HIGHER: &str = "[...document.querySelectorAll('.live')].map(figure => {
         const places = [...figure.querySelectorAll(':scope > :is(.lab-stage, .lab-outcome, .lab-knobs)')]

@@ -189,6 +189,8 @@ fn by_keyboard_alone_one_arrives_at_a_section_with_its_words_marked() {
             .await;
         let seen = "[...CSS.highlights.get('sought')].some(range => { const r = range.getBoundingClientRect(); return r.top >= 0 && r.bottom <= innerHeight; })";
         reader.until("a marked word is in the window", seen).await;
+        let line = "getComputedStyle(document.querySelector('main p'), '::highlight(sought)').textDecorationLine";
+        assert_eq!(reader.text(line).await, "underline");
         reader.expect("no page was loaded on the way", "window.sameDocument === true").await;
         reader.press_key(Key::Escape).await;
         reader.until("Escape takes the marks away", &format!("{MARKED}.length === 0")).await;
@@ -403,5 +405,17 @@ fn without_the_program_there_is_no_button() {
         // Scripts are off, so the style sheet is asked through the driver.
         let button = reader.find(".search-button").await;
         assert!(!button.is_displayed().await.expect("the driver answers"));
+    });
+}
+
+#[test]
+fn the_page_stands_still_behind_the_search_and_scrolls_again_after_it() {
+    visit().read(|reader| async move {
+        let is_still = "getComputedStyle(document.documentElement).overflowY === 'hidden'";
+        reader.open(&site::chapter()).await;
+        reader.click(".search-button").await;
+        reader.until("the page stands still", is_still).await;
+        reader.press_key(Key::Escape).await;
+        reader.until("it scrolls", &format!("!({is_still})")).await;
     });
 }

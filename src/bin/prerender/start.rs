@@ -19,9 +19,9 @@ pub const PAINTED: &str = "new Promise(go => {
       })";
 
 /// JavaScript, behind the `fetch` of a program. What is held to a hash comes in one piece, and as a stream the
-/// browser would read all of it on the page's thread; bytes it reads on another. To take them and to start them
-/// are a task each.
-pub const AS_BYTES: &str = ".then(answer => answer.arrayBuffer()).then(bytes => new Promise(go => setTimeout(go, 0, bytes)))";
+/// browser would read all of it on the page's thread; bytes it reads on another. To check them, to take them and to
+/// start them are a task each.
+pub const AS_BYTES: &str = ".then(answer => new Promise(go => setTimeout(go, 0, answer))).then(answer => answer.arrayBuffer()).then(bytes => new Promise(go => setTimeout(go, 0, bytes)))";
 
 /// The page with the start of its program in it; without one, for a page that runs none.
 pub fn put(page: &str, start: Option<&str>) -> String {

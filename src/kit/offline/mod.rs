@@ -53,6 +53,7 @@ pub fn Offline() -> impl IntoView {
     let keeper = Keeper::new();
     let Keeper { standing, news, .. } = keeper;
     Effect::new(move |_| slices::when_laid(move || keeper.begin()));
+    Effect::new(move |_| browser::mark_root("data-edition-bar", news.get().is_some()));
     let progress = move || standing.with(Standing::progress);
     let button = move || standing.with(Standing::button);
     view! {

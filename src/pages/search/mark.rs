@@ -15,6 +15,8 @@ use crate::kit::browser;
 
 /// The name of the highlight, as in the style sheet.
 const NAME: &str = "sought";
+/// On the root while there is one.
+const MARKED: &str = "data-sought";
 /// What holds a sentence.
 const BLOCKS: &str = "p, li, td, th, dd, dt, pre, figcaption, summary, h1, h2, h3, h4";
 const HEADINGS: &str = "h1, h2, h3, h4";
@@ -183,6 +185,7 @@ fn mark(ranges: &Array) -> Result<(), JsValue> {
     let registry = registry()?;
     let set: Function = Reflect::get(&registry, &"set".into())?.dyn_into()?;
     set.call2(&registry, &NAME.into(), &highlight)?;
+    browser::mark_root(MARKED, true);
     Ok(())
 }
 
@@ -190,6 +193,7 @@ fn try_clear() -> Result<(), JsValue> {
     let registry = registry()?;
     let delete: Function = Reflect::get(&registry, &"delete".into())?.dyn_into()?;
     delete.call1(&registry, &NAME.into())?;
+    browser::mark_root(MARKED, false);
     Ok(())
 }
 

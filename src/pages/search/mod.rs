@@ -35,6 +35,8 @@ fn option_id(number: usize) -> String {
 
 /// So many letters may be typed.
 const LONGEST: usize = 200;
+/// On the root while the dialog is open.
+const SEARCHING: &str = "data-searching";
 
 /// A reader who has not typed for so long listens.
 const PAUSE: Duration = Duration::from_millis(500);
@@ -57,6 +59,7 @@ pub fn Search() -> impl IntoView {
         request_animation_frame(move || {
             if let Some(dialog) = dialog.get_untracked().filter(|dialog| !dialog.open()) {
                 let _ = dialog.show_modal();
+                browser::mark_root(SEARCHING, true);
             }
             if let Some(field) = field.get_untracked() {
                 let _ = field.focus();
@@ -67,12 +70,19 @@ pub fn Search() -> impl IntoView {
     let close = move || {
         if let Some(dialog) = dialog.get_untracked() {
             dialog.close();
+            browser::mark_root(SEARCHING, false);
         }
     };
     Effect::new(move |_| {
         by_key.set(storage::read(KEY).is_none());
         watch(dialog, by_key, open, close);
     });
+    // The browser says so a moment later: it may be open again by then.
+    let closed = move |_| {
+        desk.forget_first();
+        let is_open = dialog.get_untracked().is_some_and(|dialog| dialog.open());
+        browser::mark_root(SEARCHING, is_open);
+    };
     // On what stands around the panel.
     let beside = move |event: ev::MouseEvent| {
         let panel = dialog.get_untracked();
@@ -96,7 +106,7 @@ pub fn Search() -> impl IntoView {
             aria-label="Search the book"
             node_ref=dialog
             on:click=beside
-            on:close=move |_| { desk.forget_first(); }
+            on:close=closed
         >
             {move || is_drawn.get().then(|| view! { <Panel desk way field by_key close=Callback::new(move |()| close()) /> })}
         </dialog>

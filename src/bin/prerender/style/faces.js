@@ -25,7 +25,7 @@ painted => {
   // How high a block is, and where in it each piece of its text begins; a step down counts as a hundred aside.
   const measure = (block, texts) => {
     const { top, left, height } = block.getBoundingClientRect(), range = new Range();
-    const start = text => (range.selectNode(text), [...range.getClientRects()].find(box => box.width) ?? { top, left });
+    const start = text => (range.selectNodeContents(text), [...range.getClientRects()].find(box => box.width) ?? { top, left });
     return [[height, 100], ...texts.map(start).flatMap(box => [[box.top - top, 100], [box.left - left, 1]])];
   };
   // A block in the window, and how far its text is from where it is now. Less than three pixels is not seen.
@@ -39,14 +39,18 @@ painted => {
   const em = thousandths => thousandths ? `${thousandths / 1000}em` : "", bothWays = steps => [0, ...steps.flatMap(step => [-step, step])];
   const SPACINGS = bothWays([30]).flatMap(word => bothWays([2, 4, 7, 11, 16, 22]).map(letter => ({ letterSpacing: em(letter), wordSpacing: em(word) })));
 
-  // A block that would break into other lines is set a hair wider or narrower, until it has those that it had.
-  const exchange = loaded => {
+  const blocksSeen = () => {
     const texts = new Map();
     for (const element of seenIn(document.body)) {
       const own = [...element.childNodes].filter(isText), block = own.length && blockOf(element);
       if (block) texts.set(block, [...texts.get(block) ?? [], ...own]);
     }
-    const seen = [...texts].map(held);
+    return [...texts].map(held);
+  };
+
+  // A block that would break into other lines is set a hair wider or narrower, until it has those that it had.
+  const exchange = (loaded, blocks) => {
+    const seen = blocks.filter(({ block }) => block.isConnected);
     // What is being read: nothing of what stays in the window wherever it is.
     const read = scrollY && seen.find(({ block }) => block.closest("main") && !block.closest(".outline, .workbench"))?.block, place = () => read.getBoundingClientRect().top;
     const placeBefore = read && place();
@@ -55,15 +59,18 @@ painted => {
       // What is only a little aside is not worth a long search.
       const open = seen.filter(({ least }) => least > tried);
       if (tried) for (const { block } of open) Object.assign(block.style, spacing);
-      for (const one of open) if (one.moved() < one.least) Object.assign(one, { least: one.moved(), spacing });
+      for (const one of open) {
+        const least = one.moved();
+        if (least < one.least) Object.assign(one, { least, spacing });
+      }
     }
     for (const { block, spacing } of seen) if (block.style.letterSpacing || block.style.wordSpacing) Object.assign(block.style, spacing);
     // Only if need be: it ends a swipe.
     if (read && Math.abs(place() - placeBefore) >= 1) scrollBy({ top: place() - placeBefore, behavior: "instant" });
     if (loaded.length === rules.length) stored(storage => storage.setItem("faces", files));
   };
-  // For one that does not come its stand-in stays.
+  // For one that does not come its stand-in stays. To look and to exchange are a task each.
   painted
     .then(() => Promise.allSettled(faces("swap").map(face => face.load())))
-    .then(all => exchange(all.flatMap(({ value }) => value ?? [])));
+    .then(all => setTimeout(() => setTimeout(exchange, 0, all.flatMap(({ value }) => value ?? []), blocksSeen())));
 }
