@@ -104,7 +104,7 @@ const LOOKS: &[Look] = &[
             .filter(s => !document.querySelector(s))"),
     (Sight::ForeignResource, "[...document.querySelectorAll('script[src], link[href], img[src], iframe[src], source[src], use[href]')]
             .filter(e => e.rel !== 'canonical').map(e => e.src || e.href.baseVal || e.href)
-            .filter(address => new URL(address, document.baseURI).origin !== location.origin)"),
+            .filter(address => !address.startsWith('data:') && new URL(address, document.baseURI).origin !== location.origin)"),
     (Sight::Link, LINKS),
     (Sight::OtherStyle, OTHER_STYLE),
 ];

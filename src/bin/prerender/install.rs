@@ -2,6 +2,8 @@
 
 use std::path::Path;
 
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use happens_before::book::Contents;
 use serde_json::json;
 
@@ -15,6 +17,13 @@ const TOKENS: &str = include_str!("../../../style/tokens.css");
 pub const MANIFEST: &str = "manifest.webmanifest";
 /// The icon of iOS, which rounds the corners itself; index.html names it.
 const TOUCH_ICON: &str = "apple-touch-icon.png";
+
+/// The page with its icon in itself: browsers ask for that file before the first paint, on the line that brings the
+/// text.
+pub fn with_icon(page: &str) -> String {
+    let icon = format!("\"data:image/svg+xml;base64,{}\"", STANDARD.encode(ICON));
+    page.replacen("\"./icon.svg\"", &icon, 1)
+}
 
 /// Writes the manifest and the icons. All addresses are relative to the manifest, so that the
 /// folder works at any path.
@@ -82,6 +91,15 @@ mod tests {
     use std::fs;
 
     use super::*;
+
+    #[test]
+    fn a_page_has_its_icon_in_itself() {
+        let page = with_icon(include_str!("../../../index.html"));
+        assert!(
+            page.contains("rel=\"icon\" href=\"data:image/svg+xml;"),
+            "{page}"
+        );
+    }
 
     #[test]
     fn the_manifest_names_only_what_is_written_and_nothing_by_its_full_address() {

@@ -36,7 +36,8 @@ fn policy(page: &str) -> String {
         // The first pictures have sizes and places that are computed: see ARCHITECTURE.md.
         "style-src-attr 'unsafe-inline'".to_owned(),
         "font-src 'self'".to_owned(),
-        "img-src 'self'".to_owned(),
+        // The icon stands in the page.
+        "img-src 'self' data:".to_owned(),
         "connect-src 'self'".to_owned(),
         "worker-src 'self'".to_owned(),
         "manifest-src 'self'".to_owned(),

@@ -87,7 +87,7 @@ impl<'a> Site<'a> {
             edition,
             styles: Styles::take(&mut shell, folder)?,
             programs,
-            shell,
+            shell: install::with_icon(&shell),
             address: Address::from_environment()?,
             drawings: Drawings::default(),
         })

@@ -39,13 +39,11 @@ fn without_trunk(mut page: String) -> (String, Vec<String>) {
         let after = rest.split_once("</p>").map_or("", |(_, after)| after);
         page = format!("{before}{WITHOUT}{SOON}</p>{after}");
     }
-    let page = page
-        .replace(SHEET, "rel=\"stylesheet\" href=\"")
-        .replace(
-            "data-trunk rel=\"icon\" href=\"style/",
-            "rel=\"icon\" href=\"",
-        )
-        .replacen("<html ", "<html data-without=\"programs\" ", 1);
+    let page = page.replace(SHEET, "rel=\"stylesheet\" href=\"").replacen(
+        "<html ",
+        "<html data-without=\"programs\" ",
+        1,
+    );
     (page, names)
 }
 
