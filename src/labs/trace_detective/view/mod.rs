@@ -176,7 +176,7 @@ fn picture(player: Player<Inquiry>, has_looks: bool) -> AnyView {
     .into_any()
 }
 
-/// Says that the case is solved, in the corner that every look leaves free.
+/// Says that the case is solved, in the upper right corner.
 fn stamp() -> Vec<AnyView> {
     let (left, words) = (WIDTH - 84.0, "✓ Right".to_owned());
     let middle = (f64::midpoint(left, WIDTH), 14.0);
