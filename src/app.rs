@@ -101,25 +101,26 @@ pub async fn hydrate() {
     let Some(data) = data.and_then(|data| serde_json::from_str(&data).ok()) else {
         return;
     };
-    let library = Library::from_page(data);
     next_task().await;
     if let Some(root) = document().get_element_by_id(ROOT) {
-        take_page(root, library).await;
+        take_page(root, data).await;
     }
 }
 
 /// Takes the page over in pieces. If it is not as the host has written it, or does not stay so, it is fetched again
 /// and taken over at once: whoever has changed it would do so again.
 #[cfg(feature = "hydrate")]
-async fn take_page(root: web_sys::Element, library: Library) {
+async fn take_page(root: web_sys::Element, data: crate::pages::library::PageData) {
     use crate::kit::as_written::{fetch_again, is_as_written};
     use crate::kit::take_over::Pace;
 
-    if is_as_written(&root) && attach(&root, library.clone(), Pace::InPieces).await {
+    // One for each attempt: a library gives out once what the page holds.
+    let library = || Library::from_page(data.clone());
+    if is_as_written(&root) && attach(&root, library(), Pace::InPieces).await {
         return;
     }
     if let Some(root) = fetch_again(&root).await {
-        attach(&root, library, Pace::AtOnce).await;
+        attach(&root, library(), Pace::AtOnce).await;
     }
 }
 

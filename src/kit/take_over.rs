@@ -191,12 +191,15 @@ async fn run(effects: Vec<PinnedLocalFuture<()>>) {
     while effects.len() > 0 {
         next_task().await;
         let until = browser::milliseconds() + TURN;
-        while effects.len() > 0 && browser::milliseconds() < until {
+        while effects.len() > 0 {
             effects.by_ref().take(AT_ONCE).for_each(spawn_local);
             // Comes after them.
             let (tell, told) = oneshot::channel();
             spawn_local(async move { tell.send(()).unwrap_or_default() });
             let _ = told.await;
+            if browser::milliseconds() >= until {
+                break;
+            }
         }
     }
 }

@@ -31,15 +31,18 @@ macro_rules! touch {
 }
 
 const BEFORE: &str = touch!("addEventListener('DOMContentLoaded', touch);");
-/// After the first piece of the page has been taken over, or of its lab: each begins by listening for all that a
-/// reader may do.
-const AMID_THE_PAGE: &str = touch!("window.begun = 1;");
-const AMID_THE_LAB: &str = touch!("window.begun = 2;");
-const AT_A_TAKE_OVER: &str = "const listen = window.addEventListener;
+/// Some tasks after the take-over of the page has begun, or that of its lab: each begins by listening for all that a
+/// reader may do. The page's clock runs so fast that each piece has a task of its own, on any machine.
+const AMID_A_TAKE_OVER: &str = touch!(
+    "let time = 0;
+    performance.now = () => time += 4;
+    const listen = window.addEventListener;
+    const after = tasks => tasks ? setTimeout(after, 0, tasks - 1) : touch();
     window.addEventListener = (type, heard, first) => {
-        if (type === 'toggle' && first === true && --window.begun === 0) setTimeout(() => setTimeout(touch));
+        if (type === 'toggle' && first === true && ++window.begun === window.amid) after(window.tasks);
         listen.call(window, type, heard, first);
-    };";
+    };"
+);
 const NEVER: &str = touch!("");
 
 /// What the program does on any page: search opens. That it finds is asked on one.
@@ -97,16 +100,17 @@ fn a_lab_alone_that_was_changed_before_its_program_came_works() {
 
 #[test]
 fn what_is_changed_while_it_is_taken_over_is_taken_over_anew() {
-    for (when, take_overs) in [(AMID_THE_PAGE, 1), (AMID_THE_LAB, 2)] {
-        let script = format!("{when}{AT_A_TAKE_OVER}").leak();
+    // Amid the page before its route has been given the page's data, and after; and amid the lab.
+    for (amid, tasks) in [(1, 2), (1, 7), (2, 2)] {
+        let when = format!("Object.assign(window, {{ begun: 0, amid: {amid}, tasks: {tasks} }});");
+        let script = format!("{when}{AMID_A_TAKE_OVER}").leak();
         visit().with_script(script).read(|reader| async move {
             let page = lab::page(lab::NAME);
             reader.go_to(&reader.address(&page)).await;
             // Untouched: whatever a reader does would have all pieces taken over at once.
             let ready = "document.querySelector('.lab-place[data-ready]')";
             reader.until("the lab can be moved", ready).await;
-            let again = format!("window.begun === {take_overs} - 3");
-            reader.expect("one was begun twice", &again).await;
+            reader.expect("one was begun twice", "begun === 3").await;
             search_opens(&reader, &page).await;
             labs_move(&reader, &page).await;
             reader.click(".site-nav > a[href*='glossary']").await;
