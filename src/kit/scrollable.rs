@@ -7,7 +7,7 @@ use super::browser;
 
 /// What may scroll sideways. What is folded, or waits to be laid out, has no size yet: to ask for it would have the browser lay
 /// it out.
-const MAY: &str = "main :is(figure [role=img], math, p.math, .math-long, pre, .formula-math, \
+const MAY: &str = "main :is(figure [role=img], math, p.math, pre, .formula-math, \
     .concept-map):not(details:not([open]) *, .chapter-body > :not([data-laid]) *)";
 /// Says that the stop is ours.
 const MARK: &str = "data-scrolls";

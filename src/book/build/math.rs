@@ -6,8 +6,8 @@
 
 use pulldown_latex::{Parser, RenderConfig, Storage, config::DisplayMode, push_mathml};
 
-/// A formula in a line of text cannot be broken. One with more TeX than this gets an element of
-/// its own, which a narrow page can scroll.
+/// Browsers do not break a formula. One in a line of text with more TeX than this is set in pieces, between which a
+/// line may end.
 const LONGEST_UNBROKEN: usize = 24;
 
 /// Renders a formula, or says why it cannot be read.
@@ -16,6 +16,51 @@ pub(super) fn render(tex: &str, is_block: bool) -> Result<String, String> {
         return Err("it is empty".to_owned());
     }
     let tex = &with_whole_numbers(tex);
+    let whole = mathml(tex, is_block)?;
+    if is_block || !is_long(tex) {
+        return Ok(whole);
+    }
+    let pieces: Result<Vec<_>, _> = pieces(tex).iter().map(|tex| mathml(tex, false)).collect();
+    let pieces = pieces.map_or(whole, |pieces| pieces.join("<wbr>"));
+    Ok(format!("<span class=\"math-long\">{pieces}</span>"))
+}
+
+fn is_long(tex: &str) -> bool {
+    tex.chars().count() > LONGEST_UNBROKEN
+}
+
+/// A formula cut behind its signs of equality, and its long sums behind their signs, too.
+fn pieces(tex: &str) -> Vec<String> {
+    let sides = cut_behind(tex, '=').into_iter();
+    let pieces = sides.flat_map(|side| match is_long(side) {
+        true => cut_behind(side, '+'),
+        false => vec![side],
+    });
+    // Something has to follow a sign, or it would be set without its space.
+    let closed = |piece: &str| match piece.ends_with(['=', '+']) {
+        true => format!("{piece}{{}}"),
+        false => piece.to_owned(),
+    };
+    pieces.map(closed).collect()
+}
+
+/// Cuts where that sign stands between spaces, and in no brackets.
+fn cut_behind(tex: &str, sign: char) -> Vec<&str> {
+    let (mut depth, mut from, mut pieces) = (0, 0, Vec::new());
+    for (at, letter) in tex.char_indices() {
+        depth += i32::from("{([".contains(letter)) - i32::from("})]".contains(letter));
+        let (before, after) = tex.split_at(at + letter.len_utf8());
+        let is_apart = before.ends_with(&format!(" {sign}")) && after.starts_with(' ');
+        if is_apart && depth == 0 {
+            pieces.push(&before[from..]);
+            from = before.len();
+        }
+    }
+    pieces.push(&tex[from..]);
+    pieces
+}
+
+fn mathml(tex: &str, is_block: bool) -> Result<String, String> {
     let storage = Storage::new();
     if let Some(error) = Parser::new(tex, &storage).find_map(Result::err) {
         return Err(first_line(&error.to_string()));
@@ -37,11 +82,7 @@ pub(super) fn render(tex: &str, is_block: bool) -> Result<String, String> {
     if out.contains(" style=\"") {
         return Err("it sets a colour or a size, which the page decides".to_owned());
     }
-    Ok(if is_block || tex.chars().count() <= LONGEST_UNBROKEN {
-        out
-    } else {
-        format!("<span class=\"math-long\">{out}</span>")
-    })
+    Ok(out)
 }
 
 /// The commas in numbers such as `10,000` as part of the number; TeX takes them for the end of a
@@ -103,11 +144,24 @@ mod tests {
     }
 
     #[test]
-    fn a_long_formula_in_a_line_can_be_scrolled() {
+    fn a_long_formula_in_a_line_is_set_in_pieces() {
         let long = render(r"((62 - 10) + (64 - 36))/2 = 40", false).unwrap();
         assert!(
-            long.starts_with("<span class=\"math-long\"><math"),
+            long.starts_with("<span class=\"math-long\"><math")
+                && long.contains("</math><wbr><math"),
             "{long}"
+        );
+    }
+
+    #[test]
+    fn a_line_may_end_behind_a_sign_of_equality_but_not_within_brackets() {
+        assert_eq!(
+            pieces(r"\sum_{i = 1} (a + b) = 40"),
+            [r"\sum_{i = 1} (a + b) ={}", " 40"]
+        );
+        assert_eq!(
+            pieces(r"0.4 \cdot 110 + 0.2 \cdot 140 = 72"),
+            [r"0.4 \cdot 110 +{}", r" 0.2 \cdot 140 ={}", " 72"]
         );
     }
 
