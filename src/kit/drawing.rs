@@ -5,6 +5,15 @@ use leptos::prelude::*;
 
 use super::shape::svg;
 
+/// A coordinate with one decimal. `{:.1}` has to get every tie right, and takes long over it.
+#[must_use]
+#[expect(clippy::cast_possible_truncation, reason = "no drawing is that large")]
+pub fn tenths(length: f64) -> String {
+    let tenths = (length * 10.0).round_ties_even() as i32;
+    let (sign, size) = (if tenths < 0 { "-" } else { "" }, tenths.unsigned_abs());
+    format!("{sign}{}.{}", size / 10, size % 10)
+}
+
 /// Lines or areas, as the `d` of an SVG path.
 pub fn path(class: &'static str, d: String) -> AnyView {
     svg! { <path class=class d=d /> }.into_any()
@@ -18,14 +27,15 @@ pub fn label(
     anchor: &'static str,
     words: String,
 ) -> AnyView {
-    let (x, y) = (format!("{x:.1}"), format!("{y:.1}"));
+    let (x, y) = (tenths(x), tenths(y));
     svg! { <text class=class x=x y=y text-anchor=anchor>{words}</text> }.into_any()
 }
 
 /// A rectangle between two opposite corners, for the `d` of a path.
 #[must_use]
 pub fn rectangle((left, top): (f64, f64), (right, bottom): (f64, f64)) -> String {
-    format!("M{left:.1} {top:.1}H{right:.1}V{bottom:.1}H{left:.1}z")
+    let [left, top, right, bottom] = [left, top, right, bottom].map(tenths);
+    format!("M{left} {top}H{right}V{bottom}H{left}z")
 }
 
 /// A rectangle with round corners of radius `r`, by its upper left corner and its size.
@@ -41,6 +51,12 @@ pub fn rounded((x, y): (f64, f64), (width, height): (f64, f64), r: f64) -> Strin
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_coordinate_has_one_decimal_and_its_sign() {
+        let written = [0.0, 12.26, -0.5, -0.04, 99.96].map(tenths);
+        assert_eq!(written, ["0.0", "12.3", "-0.5", "0.0", "100.0"]);
+    }
 
     #[test]
     fn a_rectangle_goes_through_both_of_its_corners() {

@@ -6,6 +6,7 @@ use leptos::prelude::*;
 
 use super::browser;
 use super::deck::Deck;
+use super::figure::Figure;
 use super::fill::fill;
 use super::later::Later;
 use super::measure::width_of;
@@ -137,6 +138,13 @@ pub struct PictureOnly;
 pub fn named<'a>(pictures: &'a [Picture], id: &str) -> Option<&'a Picture> {
     let mut all = pictures.iter();
     all.find(|picture| picture.id == id).or(pictures.first())
+}
+
+/// Whether the picture of that name, which is not the lab's first, is the one that a figure has or a reader has chosen.
+#[must_use]
+pub fn is_shown(deck: Deck, id: &'static str) -> Memo<bool> {
+    let of_figure = use_context::<Figure>().map(|figure| figure.picture == id);
+    Memo::new(move |_| of_figure.unwrap_or_else(|| deck.picture.with(|chosen| chosen == id)))
 }
 
 /// One picture, and the names of all to choose another. What was not looked at is not drawn.

@@ -14,6 +14,8 @@ pub struct Request {
     pub work: Micros,
     /// What became of it by the end of the run.
     pub fate: Fate,
+    /// How many waited once it had come, itself among them if it did.
+    pub queue: usize,
 }
 
 /// What became of a request.
@@ -109,6 +111,7 @@ impl Line<'_> {
             arrival,
             work,
             fate: Fate::Waits,
+            queue: 0,
         });
         self.work_until(arrival);
         if self
@@ -123,6 +126,9 @@ impl Line<'_> {
             if let Some(request) = refused.and_then(|place| self.all.get_mut(place)) {
                 request.fate = Fate::Refused(arrival);
             }
+        }
+        if let Some(request) = self.all.last_mut() {
+            request.queue = self.waiting.len();
         }
     }
 

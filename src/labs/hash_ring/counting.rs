@@ -4,7 +4,18 @@ use std::sync::Arc;
 
 use super::setting::{Setting, schemes};
 use super::theory;
-use crate::theory::hashing::{Moves, Node, Placement, Placing, Ring, Scheme, Spread, moved};
+use crate::theory::hashing::{
+    Moves, Node, Placement, Placing, Popularity, Ring, Scheme, Spread, moved,
+};
+
+/// Under which schemes keys are counted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Schemes {
+    /// That of the run alone.
+    Own,
+    /// All, to compare them.
+    All,
+}
 
 /// Counting under way. The scheme of the run comes first, then the others; each places the keys on
 /// the nodes as they were before the last change, and as they are.
@@ -66,9 +77,16 @@ pub struct Load {
 
 impl Counting {
     /// Sets out to count the keys of a setting on a ring, and on the one before the last change.
-    pub fn new(setting: Setting, before: Option<Arc<Ring>>, after: Arc<Ring>) -> Self {
+    pub fn new(
+        setting: Setting,
+        under: Schemes,
+        before: Option<Arc<Ring>>,
+        after: Arc<Ring>,
+    ) -> Self {
         let mut order = vec![setting.scheme];
-        let others = schemes(setting.slack).into_iter();
+        let others = schemes(setting.slack)
+            .into_iter()
+            .filter(|_| under == Schemes::All);
         order.extend(others.filter(|scheme| *scheme != setting.scheme));
         Self {
             setting,
@@ -124,11 +142,12 @@ impl Counting {
 
     /// First the nodes as they were, then as they are.
     fn next_placing(&self, scheme: Scheme) -> Placing {
-        let ring = match &self.before {
-            Some(before) if self.was.is_none() => before,
-            _ => &self.after,
+        let (ring, popularity) = match &self.before {
+            // Of that time nothing is wanted but where the keys were.
+            Some(before) if self.was.is_none() => (before, Popularity::Uniform),
+            _ => (&self.after, self.setting.popularity),
         };
-        Placing::new(scheme, ring, self.setting.keys, self.setting.popularity)
+        Placing::new(scheme, ring, self.setting.keys, popularity)
     }
 
     fn finish(&mut self, scheme: Scheme, placement: Placement) {
@@ -223,7 +242,7 @@ mod tests {
     }
 
     fn count(before: Option<Arc<Ring>>, after: Arc<Ring>, work: u32) -> Tally {
-        let mut counting = Counting::new(setting(), before, after);
+        let mut counting = Counting::new(setting(), Schemes::All, before, after);
         while !counting.advance(work) {}
         counting.tally().clone()
     }
@@ -237,7 +256,7 @@ mod tests {
 
     #[test]
     fn the_scheme_of_the_run_is_counted_first_and_progress_never_falls() {
-        let mut counting = Counting::new(setting(), Some(ring(10)), ring(11));
+        let mut counting = Counting::new(setting(), Schemes::All, Some(ring(10)), ring(11));
         let mut last = 0.0;
         while !counting.advance(100) {
             assert!(counting.tally().progress >= last);
@@ -259,6 +278,15 @@ mod tests {
         );
         assert!(others.iter().all(|load| load.gained == 0));
         assert_eq!(tally.loads.iter().map(|load| load.keys).sum::<u64>(), 1_000);
+    }
+
+    #[test]
+    fn the_scheme_of_the_run_alone_comes_to_what_it_does_among_all() {
+        let mut own = Counting::new(setting(), Schemes::Own, Some(ring(10)), ring(11));
+        while !own.advance(100) {}
+        let all = count(Some(ring(10)), ring(11), 100);
+        assert_eq!(own.tally().rows, all.rows[..1]);
+        assert_eq!(own.tally().loads, all.loads);
     }
 
     #[test]

@@ -25,7 +25,7 @@ pub mod theory;
 pub mod view;
 pub mod world;
 
-pub use counting::{Counting, Load, Row, Tally};
+pub use counting::{Counting, Load, Row, Schemes, Tally};
 pub use declaration::LAB;
 pub use dozen::Dozen;
 pub use effect::Effect;

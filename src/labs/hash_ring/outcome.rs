@@ -6,6 +6,7 @@ use super::event::Event;
 use super::setting::Setting;
 use super::share::Share;
 use super::world::HashRing;
+use crate::sim::words::grouped;
 use crate::theory::hashing::{Placement, Ring, Scheme};
 
 /// The sentence; nothing where no node changed, or none is left: then the event says it all.
@@ -19,8 +20,9 @@ pub fn outcome(world: &HashRing) -> Option<String> {
     };
     let moved = |scheme| moved(world.setting(), event, (before, world.ring()), scheme);
     Some(format!(
-        "{}: of all keys, {} move {}, {} {}{lost}.",
+        "{}: of all {} keys, {} move {}, {} {}{lost}.",
         event.deed(),
+        grouped(world.setting().keys.into()),
         moved(own),
         how(own, world.ring()),
         moved(other),
@@ -110,11 +112,11 @@ mod tests {
     fn a_change_is_told_with_what_moves_and_what_would_move_otherwise() {
         check(
             "scenario=join",
-            "n11 joins: of all keys, 9.2 % move on the ring, 91.0 % by hash mod 11.",
+            "n11 joins: of all 10,000 keys, 9.2 % move on the ring, 91.0 % by hash mod 11.",
         );
         check(
             "scenario=modulo",
-            "n11 joins: of all keys, 91.0 % move by hash mod 11, 9.2 % on the ring.",
+            "n11 joins: of all 10,000 keys, 91.0 % move by hash mod 11, 9.2 % on the ring.",
         );
     }
 

@@ -13,31 +13,30 @@ pub const P999: Micros = Micros::from_millis(200);
 /// 1,000 ms; the others make a smooth hill of them, with its mean of 13 ms. Between two rows all times are as
 /// likely.
 #[rustfmt::skip]
-const SLOWER: &[(u64, u64)] = &[
+const SLOWER: &[(u32, u32)] = &[
     (3, 100_000), (5, 95_000), (10, 51_000), (15, 22_000), (20, 10_000), (25, 5_700), (30, 3_600),
     (35, 2_450), (40, 1_750), (45, 1_300), (50, 1_000), (60, 720), (70, 550), (80, 440), (100, 305),
     (125, 210), (150, 155), (175, 122), (200, 100), (250, 72), (300, 55), (400, 36), (600, 20), (1_000, 10),
 ];
 
 /// Ranks are so much finer than the table, so that its last rows have more than a few times between them.
-const FINE: u64 = 1_000;
+const FINE: u32 = 1_000;
 
 /// What one request takes on a day that is so many times as slow; [`NEVER`] for one in 10,000.
 pub fn draw(random: &mut Random, slower: u64) -> Micros {
-    Micros(
-        at_rank(random.below(100_000 * FINE))
-            .0
-            .saturating_mul(slower),
-    )
+    let rank = random.below((100_000 * FINE).into());
+    let rank = u32::try_from(rank).unwrap_or_default();
+    Micros(at_rank(rank).0.saturating_mul(slower))
 }
 
 /// What a request takes than which so many of a hundred million are slower.
-fn at_rank(rank: u64) -> Micros {
+fn at_rank(rank: u32) -> Micros {
     let mut rows = SLOWER;
     while let [(from, more), (to, fewer), ..] = *rows {
         if rank >= fewer * FINE {
-            let sooner = (to - from) * 1_000 * (rank - fewer * FINE) / ((more - fewer) * FINE);
-            return Micros(to * 1_000 - sooner);
+            // In microseconds, of which a millisecond has as many as a row's step has ranks.
+            let sooner = (to - from) * (rank - fewer * FINE) / (more - fewer);
+            return Micros((to * 1_000 - sooner).into());
         }
         rows = &rows[1..];
     }

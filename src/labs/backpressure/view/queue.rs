@@ -123,40 +123,34 @@ impl Chart {
 
 /// How many waited at the most, and how many were refused, in each column.
 fn columns(requests: &[Request], length: Micros) -> Vec<(u64, u64)> {
-    let width = Micros(length.0 / COLUMNS + 1);
-    let waited = requests.iter().filter(|one| one.left() > one.arrival);
-    let mut came = waited.clone().map(|one| one.arrival).peekable();
-    let mut left: Vec<Micros> = waited.map(Request::left).collect();
-    left.sort_unstable();
-    let mut left = left.into_iter().peekable();
-    let refused = requests.iter().filter_map(|one| match one.fate {
-        Fate::Refused(at) => Some(at),
-        Fate::Waits | Fate::Begins(_) => None,
-    });
-    let mut refused = refused.peekable();
-    let mut waiting = 0_u64;
-    let column = |number: u64| {
-        let end = Micros(width.0 * number);
-        let mut most = waiting;
-        loop {
-            let next = came.next_if(|at| *at <= end);
-            // Who leaves at a moment makes room for who comes then.
-            while left.next_if(|at| *at <= next.unwrap_or(end)).is_some() {
-                waiting -= 1;
-            }
-            if next.is_none() {
-                break;
-            }
-            waiting += 1;
-            most = most.max(waiting);
+    #[derive(Default)]
+    struct Column {
+        came: u64,
+        left: u64,
+        refused: u64,
+        /// The longest queue that one of those who came has seen.
+        most: usize,
+    }
+    let width = length.0 / COLUMNS + 1;
+    let place = |at: Micros| usize::try_from(at.0.saturating_sub(1) / width).unwrap_or(usize::MAX);
+    let mut all: Vec<Column> = (0..COLUMNS).map(|_| Column::default()).collect();
+    for one in requests {
+        if let Some(column) = all.get_mut(place(one.arrival)) {
+            column.came += 1;
+            column.most = column.most.max(one.queue);
         }
-        let mut noes = 0;
-        while refused.next_if(|at| *at <= end).is_some() {
-            noes += 1;
+        if let Some(column) = all.get_mut(place(one.left())) {
+            column.left += 1;
+            column.refused += u64::from(matches!(one.fate, Fate::Refused(_)));
         }
-        (most, noes)
+    }
+    let mut waiting = 0;
+    let counts = |column: &Column| {
+        let most = (column.most as u64).max(waiting);
+        waiting = waiting + column.came - column.left;
+        (most, column.refused)
     };
-    (1..=COLUMNS).map(column).collect()
+    all.iter().map(counts).collect()
 }
 
 /// Who waits now, in a sentence.
@@ -240,6 +234,21 @@ mod tests {
         assert_eq!(now.waiting, history.last().tally().waiting);
         let (last, _) = chart.columns.last().unwrap();
         assert!(last.abs_diff(now.waiting) < 100, "{last}, {now:?}");
+    }
+
+    #[test]
+    fn a_column_is_as_high_as_the_most_that_waited_in_it() {
+        let run = Run::of(&LAB).with("load", 110).with("length", 60_000_000);
+        let history = History::<Backpressure>::of(&run);
+        let (requests, length) = (history.last().requests(), history.last().setting().length);
+        let waiting = |at| requests.iter().filter(|one| one.is_waiting(at)).count() as u64;
+        let width = length.0 / COLUMNS + 1;
+        for (place, (most, _)) in (0..).zip(columns(requests, length)).step_by(20) {
+            let (from, to) = (Micros(width * place), Micros(width * (place + 1)));
+            let came = requests.iter().map(|one| one.arrival);
+            let moments = came.filter(|at| (from..=to).contains(at)).chain([from]);
+            assert_eq!(Some(most), moments.map(waiting).max(), "column {place}");
+        }
     }
 
     #[test]

@@ -13,12 +13,11 @@ mod work;
 use leptos::prelude::*;
 
 use crate::kit::deck::{Deck, Player};
-use crate::kit::figure::Figure;
 use crate::kit::outcome::Asked;
-use crate::kit::pictures::Picture;
+use crate::kit::pictures::{Picture, is_shown};
 use crate::kit::shared::Shared;
 use crate::kit::shell::Shell;
-use crate::labs::hash_ring::HashRing;
+use crate::labs::hash_ring::{HashRing, Schemes};
 use crate::theory::hashing::Popularity;
 use comparison::Comparison;
 use controls::{Controls, KeyField};
@@ -35,12 +34,12 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
     let deck = player.deck;
     let moment = moment::at_cursor(player);
     let work = counted(moment);
-    let (same_work, counting) = (work.clone(), work.clone());
-    let of_figure = use_context::<Figure>().map(|figure| figure.picture);
+    let counting = work.clone();
+    let shows_loads = is_shown(deck, "loads");
     provide_context(Asked(Memo::new(move |_| {
-        let is_shown = of_figure.clone().unwrap_or_else(|| deck.picture.get()) == "loads";
         let is_skewed = moment.with(|moment| moment.setting.popularity != Popularity::Uniform);
-        (is_shown && is_skewed).then(|| counting().tally.with(|tally| loads::hottest(tally)))?
+        (shows_loads.get() && is_skewed)
+            .then(|| counting().tally.with(|tally| loads::hottest(tally)))?
     })));
     let pictures = vec![
         Picture::new("keys", "Twelve keys", move || {
@@ -50,10 +49,10 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
             view! { <Stage deck moment /> }.into_any()
         }),
         Picture::new("loads", "Keys on each node", move || {
-            loads(deck, moment, same_work())
+            loads(deck, moment, work())
         }),
         Picture::new("schemes", "Schemes", move || {
-            let work = work();
+            let work = Work::on(moment, Schemes::All);
             view! {
                 <section class="panel">
                     <p class="panel-title">"The same keys under every scheme"</p>
@@ -66,14 +65,14 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
     view! { <Shell deck caption pictures /> }.into_any()
 }
 
-/// All keys under every scheme, which are counted from when a picture first asks for them.
+/// All keys under the scheme of the run, which are counted from when they are first asked for.
 fn counted(moment: Memo<Shared<Moment>>) -> impl Fn() -> Work + Clone + Send + Sync {
     let (owner, kept) = (Owner::current(), StoredValue::new(None::<Work>));
     move || {
         let work = kept.get_value().unwrap_or_else(|| match &owner {
-            // Two pictures share it: it has to outlive the one that asked first.
-            Some(owner) => owner.with(|| Work::on(moment)),
-            None => Work::on(moment),
+            // Picture and sentence share it: it has to outlive the one that asked first.
+            Some(owner) => owner.with(|| Work::on(moment, Schemes::Own)),
+            None => Work::on(moment, Schemes::Own),
         });
         kept.set_value(Some(work));
         work

@@ -8,7 +8,7 @@ use leptos::prelude::*;
 use super::moment::Moment;
 use crate::kit::browser;
 use crate::kit::shared::Shared;
-use crate::labs::hash_ring::{Counting, Tally};
+use crate::labs::hash_ring::{Counting, Schemes, Tally};
 use crate::theory::hashing::Scheme;
 
 /// So much is counted before the page is drawn for the first time, on the host as in the browser:
@@ -28,6 +28,7 @@ pub struct Work {
     pub progress: RwSignal<f64>,
     /// How long each scheme took, in milliseconds of work; nothing before it was timed.
     pub times: RwSignal<Vec<(Scheme, f64)>>,
+    schemes: Schemes,
     job: StoredValue<Option<Job>>,
     /// Raised with every job, so that what is left of an earlier one ends.
     number: StoredValue<u64>,
@@ -41,14 +42,19 @@ struct Job {
     shown: usize,
 }
 
-fn counting(moment: &Moment) -> Counting {
-    Counting::new(moment.setting, moment.before.clone(), moment.ring.clone())
+fn counting(moment: &Moment, schemes: Schemes) -> Counting {
+    Counting::new(
+        moment.setting,
+        schemes,
+        moment.before.clone(),
+        moment.ring.clone(),
+    )
 }
 
 impl Work {
     /// Counts what `moment` is, now and whenever it changes.
-    pub fn on(moment: Memo<Shared<Moment>>) -> Self {
-        let mut first = moment.with_untracked(|moment| counting(moment));
+    pub fn on(moment: Memo<Shared<Moment>>, schemes: Schemes) -> Self {
+        let mut first = moment.with_untracked(|moment| counting(moment, schemes));
         let mut done = 0;
         while done < AT_ONCE && !first.advance(PORTION) {
             done += PORTION;
@@ -57,6 +63,7 @@ impl Work {
             progress: RwSignal::new(first.tally().progress),
             tally: RwSignal::new(Shared::new(first.tally().clone())),
             times: RwSignal::new(Vec::new()),
+            schemes,
             job: StoredValue::new(None),
             number: StoredValue::new(0),
         };
@@ -73,7 +80,7 @@ impl Work {
     /// Counts a moment from the beginning.
     pub fn begin(self, moment: &Moment) {
         self.job.set_value(Some(Job {
-            counting: counting(moment),
+            counting: counting(moment, self.schemes),
             times: Vec::new(),
             shown: 0,
         }));
@@ -81,7 +88,8 @@ impl Work {
         let number = self.number.get_value();
         self.progress.set(0.0);
         self.times.set(Vec::new());
-        set_timeout(move || self.slice(number), Duration::ZERO);
+        // The first at once: mostly that is all, and the bars come in the frame of their slider.
+        self.slice(number);
     }
 
     /// One slice, and the next one after the page has had its turn.

@@ -1,11 +1,16 @@
 //! Where things stand in the picture of the halls: a lane for each server, its work at the foot of it, and
 //! those who wait heaped on that.
 
+use std::fmt::Write as _;
+
 use crate::kit::axis::TimeAxis;
+use crate::kit::drawing::tenths;
 use crate::labs::load_balancer::{LoadBalancer, Request, Rule};
 use crate::sim::Micros;
 
-pub(super) const LEFT: f64 = 20.0;
+/// Where the first column stands.
+const FIRST: u16 = 20;
+pub(super) const LEFT: f64 = FIRST as f64;
 pub(super) const RIGHT: f64 = 322.0;
 /// The height of a hall's lanes together, and where those of each hall begin.
 pub(super) const HALL: f64 = 130.0;
@@ -93,18 +98,15 @@ impl Lanes {
         let mut path = String::new();
         for (lane, counts) in (0..).zip(counts) {
             let foot = self.foot(lane) - lift;
+            let height = |count: i32| tenths(foot - unit * f64::from(count));
             let mut before = 0;
-            for (column, count) in (0..=COLUMNS).zip(counts.iter().copied().chain([0])) {
-                if count != before {
-                    let x = LEFT + f64::from(column);
-                    path += &if before == 0 {
-                        format!("M{x} {foot:.1}")
-                    } else {
-                        format!("H{x}")
-                    };
-                    path += &format!("V{:.1}", foot - unit * f64::from(count));
-                    before = count;
-                }
+            for (x, count) in (FIRST..).zip(counts.iter().copied().chain([0])) {
+                let _ = match before {
+                    _ if count == before => continue,
+                    0 => write!(path, "M{x} {}V{}", height(0), height(count)),
+                    _ => write!(path, "H{x}V{}", height(count)),
+                };
+                before = count;
             }
         }
         path
