@@ -169,6 +169,10 @@ fn a_trouble_finds_the_lab_that_shows_it_among_the_first() {
         ("lost write", "clock-skew"),
         ("lock expired", "fencing"),
         ("raft", "raft"),
+        ("retry storm", "retry-storm"),
+        ("charged twice", "idempotency"),
+        ("shard overloaded", "hot-shard"),
+        ("two-phase commit blocked", "two-phase-commit"),
     ] {
         let found = find(query);
         let labs = found.groups.iter().position(|one| one.kind == Kind::Lab);
@@ -186,6 +190,14 @@ fn a_trouble_finds_the_lab_that_shows_it_among_the_first() {
             found.shown()
         );
     }
+}
+
+#[test]
+fn a_lab_that_is_asked_for_by_name_is_not_buried_under_sections() {
+    let found = find("retry storm");
+    let before = found.groups.iter().take_while(|one| one.kind != Kind::Lab);
+    let hits: usize = before.map(|group| group.hits.len()).sum();
+    assert!(hits <= 3, "{}", found.shown());
 }
 
 #[test]

@@ -60,6 +60,7 @@ impl Drawings {
         let cards = LABS.iter().map(|lab| shelf::Card {
             lab,
             picture: self.once(lab.id.to_owned(), || draw::picture(lab.id)),
+            part: part_of(lab.id, book),
         });
         let shelf = shelf::html(&cards.collect::<Vec<_>>());
         let shelf = page(shelf::SLUG, shelf::TITLE, shelf::DESCRIPTION, shelf);
@@ -137,6 +138,14 @@ fn home_of<'a>(lab: &str, chapters: &'a [Chapter]) -> Option<&'a ChapterCard> {
     let mut chapters = chapters.iter();
     let home = chapters.find(|chapter| chapter.segments.iter().any(leads))?;
     Some(&home.card)
+}
+
+/// The title of the part of the book in which a lab is at home; empty if no chapter leads to it.
+fn part_of(lab: &str, book: &Book) -> String {
+    let number = home_of(lab, &book.chapters).map(|card| card.part);
+    let mut parts = book.contents.parts.iter();
+    let part = parts.find(|part| Some(part.number) == number);
+    part.map(|part| part.title.clone()).unwrap_or_default()
 }
 
 #[cfg(test)]

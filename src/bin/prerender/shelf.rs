@@ -3,7 +3,7 @@
 use happens_before::kit::outcome::unbroken;
 use happens_before::kit::run_address::{FRAGMENT, workbench_of};
 use happens_before::sim::Lab;
-use maud::{PreEscaped, html};
+use maud::{Markup, PreEscaped, html};
 
 /// Its name in addresses.
 pub const SLUG: &str = "labs";
@@ -22,41 +22,43 @@ pub struct Card {
     pub lab: &'static Lab,
     /// Its first picture, as HTML of the host.
     pub picture: String,
+    /// The title of the part of the book that tells of it.
+    pub part: String,
 }
 
 /// All of them.
 #[must_use]
 pub fn html(cards: &[Card]) -> String {
-    let mut troubled: Vec<&Lab> = cards.iter().map(|card| card.lab).collect();
-    troubled.sort_by_key(|lab| {
-        NAMED
-            .iter()
-            .position(|id| *id == lab.id)
-            .unwrap_or(NAMED.len())
-    });
+    let named = NAMED
+        .iter()
+        .flat_map(|id| cards.iter().find(|card| card.lab.id == *id));
+    let others: Vec<&Card> = cards
+        .iter()
+        .filter(|card| !NAMED.contains(&card.lab.id))
+        .collect();
+    let mut by_name: Vec<&Lab> = cards.iter().map(|card| card.lab).collect();
+    by_name.sort_by_key(|lab| lab.id);
     let html = html! {
         // Who has a trouble does not know the name of its cure.
         details.shelf-index.shelf-symptoms {
             summary { "By what goes wrong: old data, two leaders, paid twice …" }
-            ul {
-                @for lab in troubled {
-                    @for symptom in lab.symptoms {
-                        li { a href={ (workbench_of(lab.id)) "#" (FRAGMENT) (lab.id) ";" (symptom.run) } { (unbroken(symptom.name.to_owned())) } }
-                    }
-                }
+            (troubles(named))
+            @for part in others.chunk_by(|one, next| one.part == next.part) {
+                p { @if let Some(card) = part.first() { (card.part) } }
+                (troubles(part.iter().copied()))
             }
         }
         // Folded, too: on a phone the names alone fill the window, and no picture would be seen.
         details.shelf-index {
             summary { "By name: quorum, Raft, saga …" }
             nav.shelf-names aria-label="The labs by name" {
-                @for Card { lab, .. } in cards {
+                @for lab in by_name {
                     a href=(workbench_of(lab.id)) { (name(lab)) }
                 }
             }
         }
         ul.shelf {
-            @for Card { lab, picture } in cards {
+            @for Card { lab, picture, .. } in cards {
                 li {
                     // To be looked at only: what is in it cannot be reached.
                     div.shelf-picture.lab inert { (PreEscaped(picture)) }
@@ -68,6 +70,19 @@ pub fn html(cards: &[Card]) -> String {
         }
     };
     html.into_string()
+}
+
+/// What goes wrong in some labs, each leading to its run.
+fn troubles<'a>(cards: impl Iterator<Item = &'a Card>) -> Markup {
+    html! {
+        ul {
+            @for Card { lab, .. } in cards {
+                @for symptom in lab.symptoms {
+                    li { a href={ (workbench_of(lab.id)) "#" (FRAGMENT) (lab.id) ";" (symptom.run) } { (unbroken(symptom.name.to_owned())) } }
+                }
+            }
+        }
+    }
 }
 
 /// A lab's name as words, with its abbreviations in capitals.

@@ -9,6 +9,9 @@ use crate::book::{Book, Chapter, Heading, Markup, Page, Question, Segment, Sourc
 /// The class of the concept map.
 const CONCEPT_MAP: &str = "class=\"concept-map\"";
 
+/// The class of the lists of the shelf.
+const SHELF: &str = "class=\"shelf-index\"";
+
 /// Every place of the book that can be found. `words_of_lab` says how a lab is found.
 #[must_use]
 pub fn collect(book: &Book, words_of_lab: &dyn Fn(&str) -> Option<LabWords>) -> Vec<Place> {
@@ -106,9 +109,10 @@ fn of_page(page: &Page, places: &mut Vec<Place>) {
         anchor: String::new(),
         text: format!("{}\n", card.description),
     }];
-    // The map's lists name every concept beside all it builds on, and define none.
+    // The map's lists name every concept beside all it builds on, and define none. What the shelf lists are
+    // places of their own.
     let html = page.text.0.as_deref().unwrap_or_default();
-    if !html.contains(CONCEPT_MAP) {
+    if !html.contains(CONCEPT_MAP) && !html.contains(SHELF) {
         plain::read(html, &mut sections);
     }
     let whole = (card.title.as_str(), String::new());

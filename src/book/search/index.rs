@@ -11,6 +11,8 @@ use super::{Group, Kind, Place, Report, rank, snippet};
 /// How many hits of one kind are shown: of sections, and of all others.
 const MOST_SECTIONS: usize = 6;
 const MOST_OTHERS: usize = 4;
+/// So many stand before a lab that was asked for: it is to be in a phone's first window.
+const BEFORE_A_LAB: usize = 3;
 
 /// A word that stands in so few places, whole or as a beginning, may be a slip of the pen.
 const FEW: usize = 3;
@@ -18,6 +20,7 @@ const FEW: usize = 3;
 /// How well a word of the book is what was typed. See [`rank`] for how this weighs.
 const WHOLE: f32 = 1.0;
 const OTHER_NUMBER: f32 = 0.95;
+const OTHER_TENSE: f32 = 0.6;
 const BEGINNING: f32 = 0.5;
 const SLIP: f32 = 0.3;
 
@@ -154,15 +157,18 @@ impl Index {
         };
         let names_a_lab = first(Kind::Lab).is_some_and(|lab| {
             let name = lab.address.split('/').nth(1);
-            name.is_some_and(|name| marks.contains_key(name))
+            name.is_some_and(|name| name.split('-').all(|word| marks.contains_key(word)))
         });
+        let wants_a_lab = names_a_lab || (meant.len() > 1 && has(Kind::Lab, rank::is_in_title));
         groups.sort_by_key(|group| match group.kind {
-            Kind::Lab if names_a_lab => 1,
-            Kind::Lab if meant.len() > 1 && has(Kind::Lab, rank::is_in_title) => 1,
+            Kind::Lab if wants_a_lab => 1,
             Kind::Section | Kind::Term if has(group.kind, rank::is_exact) => 0,
             kind if is_named && is_behind(kind) => 0,
             _ => 2,
         });
+        if wants_a_lab {
+            bring_labs_forward(&mut groups);
+        }
         Report::Found {
             id,
             is_partial: found.is_partial,
@@ -249,10 +255,21 @@ impl Meant {
     }
 }
 
+/// Before the labs stands one group at most, and little of that.
+fn bring_labs_forward(groups: &mut [Group]) {
+    let labs = groups.iter().position(|group| group.kind == Kind::Lab);
+    if let Some([first, others @ ..]) = labs.and_then(|labs| groups.get_mut(..=labs))
+        && !others.is_empty()
+    {
+        first.hits.truncate(BEFORE_A_LAB);
+        others.rotate_right(1);
+    }
+}
+
 /// Numbers that stand in names of the book, as they may be typed: `2 phase commit`.
 const NUMBERS: [(&str, &str); 4] = [("2", "two"), ("two", "2"), ("3", "three"), ("three", "3")];
 
-/// The word itself, and its other number: `clocks` for `clock`, `query` for `queries`.
+/// The word itself, and its other number: `clocks` for `clock`, `query` for `queries`; and `blocks` for `blocked`.
 fn forms(word: &str) -> Vec<(String, f32)> {
     let mut forms = vec![(word.to_owned(), WHOLE)];
     let mut add = |form: String| forms.push((form, OTHER_NUMBER));
@@ -267,6 +284,13 @@ fn forms(word: &str) -> Vec<(String, f32)> {
     } else if let Some(stem) = word.strip_suffix('y') {
         add(format!("{stem}ies"));
     }
+    let done = word.strip_suffix("ed").or(word.strip_suffix("ing"));
+    if let Some(stem) = done.filter(|stem| stem.len() > 3) {
+        for ending in ["", "s", "e", "es", "ed", "ing"] {
+            forms.push((format!("{stem}{ending}"), OTHER_TENSE));
+        }
+    }
+    let mut add = |form: String| forms.push((form, OTHER_NUMBER));
     match word.strip_suffix('s') {
         Some(one) if !one.ends_with(['s', 'u', 'i']) => add(one.to_owned()),
         Some(_) => {}

@@ -9,7 +9,7 @@ use crate::sim::{Lab, Probe, Reference, Scenario, Symptom};
 pub static LAB: Lab = Lab {
     question: "The shards are 20 % busy on average. Why are requests refused, and why do more shards not help?",
     parameters: PARAMETERS,
-    knobs: &["shards", "salt", "cache"],
+    knobs: &["shards", "cache", "salt"],
     slowed: 5,
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
@@ -47,7 +47,7 @@ const SCENARIOS: &[Scenario] = &[
 
 /// The troubles that they show, as search finds them.
 const SYMPTOMS: &[Symptom] = &[
-    Symptom::new("Hot partition: requests are throttled although the table has capacity left")
+    Symptom::new("Hot partition: one shard is overloaded and throttles, although the table has capacity left")
         .run("scenario=viral")
         .seen("One key asks more of its shard than a shard can do, whatever the others have left."),
     Symptom::new("All inserts go to one node while the others are idle")

@@ -104,7 +104,7 @@ const SCENARIOS: &[Scenario] = &[
 
 /// The troubles that they show, as search finds them.
 const SYMPTOMS: &[Symptom] = &[
-    Symptom::new("Paid twice after a timeout: the answer got lost, and the request was sent again")
+    Symptom::new("Paid or charged twice after a timeout: the answer got lost, and the request was sent again")
         .run("scenario=lost-answer")
         .seen(
             "The bank’s answer is lost, the phone asks again, and the money moves a second time.",

@@ -88,7 +88,11 @@ fn show(sought: &Sought) -> Option<()> {
     let _ = mark(&ranges);
     // So that a screen reader reads on from there.
     browser::focus(&place);
-    place.scroll_into_view();
+    match sought.anchor.is_empty() {
+        // To go to the title would cut the page's head in two.
+        true => window().scroll_to_with_x_and_y(0.0, 0.0),
+        false => place.scroll_into_view(),
+    }
     let best = best(&blocks)?;
     unfold(best);
     let rect = best.get_bounding_client_rect();
