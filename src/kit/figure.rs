@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::deck::Deck;
 use super::later::Later;
 use super::measure::tell_height;
-use super::outcome::{OutcomeLine, unbroken};
+use super::outcome::{OutcomeLine, is_long, unbroken};
 use super::parameters::Knobs;
 use super::pictures::{Picture, named};
 use super::player_bar::PlayerBar;
@@ -49,7 +49,8 @@ pub fn view(figure: &Figure, deck: Deck, caption: AnyView, pictures: &[Picture])
     let name = picture.map(|picture| picture.id);
     let outcome = match picture.and_then(Picture::says) {
         Some(says) => {
-            view! { <p class="lab-outcome" aria-live="polite">{move || unbroken(says.get())}</p> }
+            let is_long = is_long(move || says.with(|said| said.chars().count()));
+            view! { <p class="lab-outcome" class:is-long=move || is_long.get() aria-live="polite">{move || unbroken(says.get())}</p> }
                 .into_any()
         }
         None => view! { <OutcomeLine deck /> }.into_any(),

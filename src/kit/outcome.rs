@@ -5,6 +5,9 @@ use leptos::prelude::*;
 use super::deck::Deck;
 use crate::sim::Upshot;
 
+/// So many letters have room in the three lines that a figure keeps for its sentence on a phone.
+const THREE_LINES: usize = 100;
+
 /// As a context: what a lab has to say in the place of that sentence, while the reader asks about something else.
 #[derive(Clone, Copy, Debug)]
 pub struct Asked(pub Memo<Option<String>>);
@@ -40,6 +43,7 @@ pub fn OutcomeLine(
     };
     // On a phone a long sentence is cut off, so that the buttons below it stay where they are.
     let is_whole = RwSignal::new(false);
+    let is_long = is_long(move || upshot.with(letters));
     let breach = move || {
         upshot
             .with(|upshot| upshot.breach.clone())
@@ -53,12 +57,23 @@ pub fn OutcomeLine(
         })
     };
     view! {
-        <p class="lab-outcome" data-state=state data-past=move || is_past().to_string() class:is-whole=move || is_whole.get() aria-live=loudness on:click=move |_| is_whole.update(|is_whole| *is_whole = !*is_whole)>
+        <p class="lab-outcome" data-state=state data-past=move || is_past().to_string() class:is-whole=move || is_whole.get() class:is-long=move || is_long.get() aria-live=loudness on:click=move |_| is_whole.update(|is_whole| *is_whole = !*is_whole)>
             <span>{move || unbroken(standing())}</span>
             " "
             <span class="lab-breach">{move || unbroken(breach())}</span>
         </p>
     }
+}
+
+/// Whether a sentence of so many letters is set smaller in a figure, or the picture above it would have to move. It
+/// stays so: it would swell and shrink while a slider is pulled.
+pub(super) fn is_long(letters: impl Fn() -> usize + Send + Sync + 'static) -> Memo<bool> {
+    Memo::new(move |was| was == Some(&true) || letters() > THREE_LINES)
+}
+
+fn letters(upshot: &Upshot) -> usize {
+    let sentences = upshot.standing.iter().chain(&upshot.breach);
+    sentences.map(|sentence| sentence.chars().count()).sum()
 }
 
 /// No line ends between a number and its unit, or a name and its value.

@@ -95,6 +95,7 @@ fn Workbench(deck: Deck, caption: AnyView, pictures: Vec<Picture>) -> impl IntoV
     view! {
         <section
             class="lab workbench"
+            class:plays-first=lab.plays_first
             class:lab-full=move || full.is_on()
             class:on-stage=move || full.is_stage()
             node_ref=full.element
@@ -223,6 +224,9 @@ fn Promises(deck: Deck) -> impl IntoView {
     }
 }
 
+/// What is said of a run that a link or a file has brought, or the reader has made.
+const NO_SCENARIO: &str = "A run with settings of its own: play it, or choose a scenario.";
+
 /// Named runs, and what to look for in the one that is open.
 #[component]
 fn Scenarios(deck: Deck) -> impl IntoView {
@@ -245,10 +249,10 @@ fn Scenarios(deck: Deck) -> impl IntoView {
     // What to look for stays when something is changed: often that is what it asks for.
     let begun = Memo::new(move |_| open.get().or_else(|| deck.opened().scenario_id()));
     let begun_with = move || begun.get().and_then(|id| deck.lab.scenario(id));
-    let look_for = move || begun_with().map_or("Your own run.", |scenario| scenario.try_first);
+    let look_for = move || begun_with().map_or(NO_SCENARIO, |scenario| scenario.try_first);
     let own = move || {
         let changed = begun_with().filter(|_| is_own());
-        changed.map_or("your own".to_owned(), |scenario| {
+        changed.map_or("No scenario".to_owned(), |scenario| {
             format!("changed: {}", scenario.name)
         })
     };

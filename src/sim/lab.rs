@@ -39,6 +39,9 @@ pub struct Lab {
     pub parameters: &'static [Parameter],
     /// Of these, up to three that carry the idea: they stand at the picture that they change.
     pub knobs: &'static [&'static str],
+    /// Whether its question is answered by playing, and not by the knobs: on a phone there is room below the
+    /// picture for one of the two.
+    pub plays_first: bool,
     /// How some of them stand at a figure in the text, where they are said and set more closely.
     pub close_ups: &'static [CloseUp],
     /// What a parameter comes to where another one decides for it; nothing where none does.
@@ -120,6 +123,7 @@ impl Lab {
             parameters: &[],
             slowed: 100,
             knobs: &[],
+            plays_first: false,
             close_ups: &[],
             overruled: |_, _| None,
             actions: &[],

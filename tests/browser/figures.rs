@@ -260,6 +260,31 @@ fn what_is_pressed_stays_under_the_finger_while_the_picture_grows_or_empties() {
 }
 
 #[test]
+fn a_figure_stays_as_high_while_its_sentence_grows_and_shrinks() {
+    visit().read(|reader| async move {
+        reader.set_width(360).await;
+        reader.open("/chapter/replication/").await;
+        reader.come_to("#missing-comment").await;
+        let is_there = "document.querySelector('#missing-comment [data-ready]')";
+        reader.until("the figure is there", is_there).await;
+        let said = "document.querySelector('#missing-comment .lab-outcome')";
+        let (words, height) = (
+            format!("{said}.textContent"),
+            format!("{said}.offsetHeight"),
+        );
+        let (long, before) = (reader.text(&words).await, reader.see(&height).await);
+        let slider = "#missing-comment .lab-knobs [type=range]";
+        let end = reader
+            .text(&format!("document.querySelector('{slider}').max"))
+            .await;
+        reader.set(slider, &end).await;
+        let is_shorter = format!("{words}.length < {} - 20", long.chars().count());
+        reader.until("it says less", &is_shorter).await;
+        assert_eq!(reader.see(&height).await, before);
+    });
+}
+
+#[test]
 fn it_stays_there_in_webkit_too() {
     visit().in_webkit().read(|reader| async move {
         reader.set_window(360, 740).await;

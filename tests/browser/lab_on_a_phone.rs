@@ -131,6 +131,24 @@ fn only_what_does_something_in_this_run_is_offered() {
 }
 
 #[test]
+fn the_first_window_has_what_answers_the_labs_question() {
+    visit().read(|reader| async move {
+        reader.set_size(360, 740).await;
+        for (name, control) in [
+            ("hot-shard", ".lab-knobs [type=range]"),
+            ("capacity", ".lab-knobs [type=range]"),
+            ("raft", "[data-do=play]"),
+        ] {
+            reader.open(&lab::page(name)).await;
+            let bottom =
+                format!("document.querySelector('{control}').getBoundingClientRect().bottom");
+            let is_seen = format!("{bottom} + scrollY <= 740");
+            reader.until(&format!("{name} shows it"), &is_seen).await;
+        }
+    });
+}
+
+#[test]
 fn a_knob_stands_only_below_a_picture_that_it_changes() {
     visit().read(|reader| async move {
         let knobs = "[...document.querySelectorAll('.lab-knobs [data-parameter]')]

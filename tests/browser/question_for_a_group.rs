@@ -2,7 +2,7 @@
 
 use happens_before::labs::clock_skew::LAB;
 
-use crate::lab::Lab;
+use crate::lab::{self, Lab};
 use crate::reader::visit;
 
 const QUESTION: &str = "Which value stays?";
@@ -39,6 +39,33 @@ fn one_link_gives_a_group_question_picture_and_a_run_that_stops_before_the_answe
         lab.until("the answer comes", is_told).await;
         lab.press("leave-stage").await;
         lab.until("it is a workbench", "!lab.matches('.on-stage')").await;
+    });
+}
+
+#[test]
+fn the_first_click_after_typing_a_question_copies_its_link() {
+    visit().read(|reader| async move {
+        reader.set_size(1280, 720).await;
+        let lab = Lab::open_run(reader, "clock-skew;scenario=fast-clock;at=100ms").await;
+        lab.unfold("lab-export").await;
+        lab.reader.click("[data-do=note]").await;
+        lab.reader.press("Why?").await;
+        lab.reader.click("[data-do=copy-together]").await;
+        let field = "document.querySelector('.lab-export .lab-link input').value";
+        lab.until("a link is made", &format!("{field}.includes('note=Why')"))
+            .await;
+    });
+}
+
+#[test]
+fn a_read_that_waits_does_not_show_who_is_going_to_answer() {
+    visit().read(|reader| async move {
+        lab::open_run(&reader, "quorum", "scenario=old-value;at=13ms").await;
+        let names = "[...document.querySelectorAll('.overlap-name')].map(name => name.textContent).join('')";
+        reader.until("one has acknowledged", &format!("{names} === 'r1?????'")).await;
+        reader.expect("nothing is tied", "!document.querySelector('.overlap-tie')").await;
+        reader.click("[data-do=end]").await;
+        reader.until("all are named", &format!("!{names}.includes('?')")).await;
     });
 }
 

@@ -23,7 +23,7 @@ pub static LAB: Lab = Lab {
     at_stake: Some(&[]),
     ..Lab::of::<Cache>(
         "cache",
-        "A shelf of ten books",
+        "A cache: a shelf of ten books",
         "The same books are wanted at two shelves. Both are full, so for each new book another one has to go, and each shelf has its own rule for that. Look how often the book is there when somebody wants it.",
     )
 };

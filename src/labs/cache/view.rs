@@ -180,7 +180,7 @@ fn draw(seen: &Seen, side: &Side, x: f64) -> AnyView {
             <rect class="shelf-part" y="24" width=bar height="12" />
             {boards.collect_view()}
             {books.collect_view()}
-            <text class="tick-label" y={table - 5.0}>"asked for; filled: a hit"</text>
+            <text class="tick-label" y={table - 5.0}>"requests; hits are filled"</text>
             {requests.collect_view()}
         </g>
     }

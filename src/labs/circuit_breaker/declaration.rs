@@ -35,7 +35,7 @@ pub static LAB: Lab = Lab {
 /// All of them; the lab opens with the first.
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("hangs", "One service hangs")
-        .try_first("Only delivery is broken, and all three have stopped: play it from the start, then pull the wall in product, a bulkhead, to the left."),
+        .try_first("Only delivery is broken, and all three have stopped: pull the wall in product, a bulkhead, to the left."),
     Scenario::new("timeout", "A timeout of 2 s")
         .run("timeout=2s")
         .try_first("Every call ends now, and the queue grows all the same: find the longest timeout that keeps the shop alive."),
@@ -66,6 +66,11 @@ const SYMPTOMS: &[Symptom] = &[
     Symptom::new("Circuit breaker never opens although the dependency hangs")
         .run("scenario=breaker-alone")
         .seen("A breaker counts calls that have ended, and without a timeout none does."),
+    Symptom::new("A circuit breaker opens, tries again, and closes")
+        .run("scenario=breaker")
+        .seen(
+            "While it is open nobody waits; a few trials find out that the service is well again.",
+        ),
     Symptom::new("Circuit breaker stays open after the service has recovered")
         .run("scenario=defaults")
         .seen("An open breaker does not ask, so four seconds of trouble become a minute."),

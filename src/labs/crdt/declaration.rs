@@ -103,7 +103,7 @@ const ACTIONS: &[ActionKind] = &[
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("likes", "Fifteen likes")
         .run("do=10ms:line,20ms:add:n1:3,30ms:add:n2:2,40ms:line")
-        .try_first("Ten likes, then three at n1 and two at n2 on a cut line: choose a merge below that gives 15, even if you resend the last message."),
+        .try_first("Ten likes; while the line was cut, three more at n1 and two at n2: choose a merge that gives 15, even if you resend the last message."),
     Scenario::new("twice", "A message arrives twice")
         .run("counter=increments;do=10ms:line,20ms:add:n1:3,30ms:add:n2:2,40ms:line,50ms:repeat:n1-n2")
         .picture("steps")

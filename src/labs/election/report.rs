@@ -179,7 +179,15 @@ pub fn outcome(world: &Cluster<Election>) -> String {
         ),
     };
     if idle.is_empty() {
-        return format!("{result}{}.", cost(world));
+        let is_by_majority = protocol.algorithm == Algorithm::Majority;
+        let is_sound = matches!(acting[..], [only] if never_had(world, only).is_none());
+        let (needed, all) = (protocol.needed, protocol.count());
+        return match cost(world).as_str() {
+            "" if is_by_majority && is_sound => {
+                format!("{result} alone: a leader needs {needed} of {all} nodes.")
+            }
+            cost => format!("{result}{cost}."),
+        };
     }
     format!(
         "{result}. Too few obey {}: a leader needs {} of {} nodes.",

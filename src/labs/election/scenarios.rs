@@ -7,7 +7,7 @@ pub(super) const ALL: &[Scenario] = &[
     // The client asks one after the other to write 20; who does not lead writes nothing.
     Scenario::new("one-cut", "Two leaders after a cut")
         .run("seed=3;silence=3s;jitter=0%;do=0ms:partition:n4.n5,5s:write:n5:10,6s:write:n1:20,6010ms:write:n2:20,6020ms:write:n3:20,10s:heal;at=8s")
-        .try_first("From 0 to 10 s a cut hides p5, the leader, and p4 from the others: look who leads, and whose write is called done. Then set the algorithm to majority and epochs, where p5 is called n5, and let leadership end by itself."),
+        .try_first("A cut hides the leader p5 and p4, and two lead: choose majority and epochs (p5 is then n5), and let leadership end by itself."),
     Scenario::new("two-leaders", "A second bully")
         .run("jitter=0%;do=0ms:partition:n1.n2,5ms:miss:n2")
         .try_first("A cut hides p5 from p1 and p2, and p2 does what the bully algorithm says: look who leads whom. Then set the algorithm to majority and epochs."),

@@ -177,7 +177,10 @@ fn what_came_of_a_cut_depends_on_the_design() {
         at_8_s("algorithm=majority"),
         "n3 leads. Too few obey n5: a leader needs 3 of 5 nodes."
     );
-    assert_eq!(at_8_s("algorithm=majority;lease=on"), "n1 leads.");
+    assert_eq!(
+        at_8_s("algorithm=majority;lease=on"),
+        "n1 leads alone: a leader needs 3 of 5 nodes."
+    );
 }
 
 #[test]

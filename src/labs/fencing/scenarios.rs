@@ -6,7 +6,7 @@ use crate::sim::{Scenario, Symptom};
 pub(super) const ALL: &[Scenario] = &[
     Scenario::new("paused-holder", "The paused holder")
         .run("delay=1ms;jitter=0%")
-        .try_first("The lock lives for 10 s, and c1 is paused for 14: look what its write does to each of the three accounts. Then shorten the pause."),
+        .try_first("The lock lives for 10 s, and c1 is paused for 14: two accounts refuse its late write, and it tries again. Make the pause shorter, and longer."),
     // c1's write is the fifth message where nothing else has happened.
     Scenario::new("held-up", "It looked at its clock")
         .run("delay=1ms;jitter=0%;pause=0ms;look=on;do=204500us:delay:m5:14s")

@@ -19,6 +19,7 @@ pub static LAB: Lab = Lab {
     drills: super::drills::ALL,
     probes: PROBES,
     references: REFERENCES,
+    plays_first: true,
     ..Lab::of::<Gossip>(
         "gossip",
         "Gossip: who hears last",

@@ -19,6 +19,7 @@ pub static LAB: Lab = Lab {
     // The sentence tells what happened before what, whatever the stamps make of it.
     at_stake: Some(&[]),
     nodes: |config| u16::try_from(processes(config)).unwrap_or(2),
+    plays_first: true,
     ..Lab::of::<LogicalClocks>(
         "logical-clocks",
         "Before, after, concurrent",

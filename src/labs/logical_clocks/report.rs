@@ -160,7 +160,7 @@ fn stamps_say(
         (Relation::Concurrent, Some(Relation::Same)) => {
             "they are equal, which between two processes always means concurrent"
         }
-        (Relation::Concurrent, _) => "that looks like an order, and nothing caused it",
+        (Relation::Concurrent, _) => "that looks like an order, yet neither caused the other",
         (_, order) if order == Some(relation) => "the cause has the smaller one",
         _ => "that is not the order of cause and effect",
     };

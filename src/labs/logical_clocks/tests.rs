@@ -184,7 +184,7 @@ fn a_pair_is_said_with_its_path_and_with_what_the_stamps_say() {
     );
     assert_eq!(
         none.stamps,
-        "Stamps (Lamport): d 3 > e 2; that looks like an order, and nothing caused it."
+        "Stamps (Lamport): d 3 > e 2; that looks like an order, yet neither caused the other."
     );
     assert_eq!(between(&world, &computation, 0, 6), None);
 }

@@ -10,7 +10,7 @@ pub(super) const ALL: &[Scenario] = &[
     // a1 has its accept (message 7 is the one to a2), and comes back when p2 is done.
     Scenario::new("red-and-blue", "Red and blue")
         .run("jitter=0%;do=0ms:cut:n1-n5,0ms:cut:n2-n3,25ms:drop:m7,25ms:crash:n1,110ms:restart:n1")
-        .try_first("p1 wants red. When it comes back at 110 ms, blue is chosen, and p1 does not know it: look what it hears, and what it proposes. Then have it propose its own value."),
+        .try_first("p1 wants red, hears of blue, and proposes that: let a proposer always propose its own value, and see what is chosen."),
     Scenario::new("forgotten-promise", "An acceptor without a disk")
         .run("scenario=red-and-blue;durable=off;do=0ms:cut:n1-n5,0ms:cut:n2-n3,25ms:drop:m7,25ms:crash:n1,95ms:crash:n4,100ms:restart:n4,110ms:restart:n1")
         .try_first("The same run, but a2 crashes at 95 ms and has nothing on disk. p1 keeps to the rule: look what the rule makes it propose."),

@@ -207,6 +207,13 @@ fn explain(
     let answered = of(&|seen| seen.answered.is_some());
     let both = of(&|seen| seen.in_write && seen.answered.is_some());
     if let (Freshness::Fresh, Some(write)) = (freshness, overlapping(world, read)) {
+        let before = newest_read_before(world, read);
+        if let Some((other, _)) = before.filter(|(_, before)| before.version >= write.version) {
+            let other = who(world, other);
+            return format!(
+                "Fresh, and not back in time: {reader} got {got}, as {other} did before."
+            );
+        }
         return format!(
             "Old or new, both are right: the read began before the write of {} was done. It got {got}.",
             chip(write.version)
@@ -241,7 +248,9 @@ fn explain(
                 Some(sum) => format!(
                     "Fresh, because {sum}: every read meets a replica that has the last write, here {both}."
                 ),
-                None => format!("Fresh: {both} {are} in both quorums, so {reader} got {got}."),
+                None => {
+                    format!("Fresh this time: {both} {are} in both quorums, so {reader} got {got}.")
+                }
             }
         }
     }

@@ -80,6 +80,13 @@ impl Overlap {
         }
     }
 
+    /// From when on the read has its answers, or all that it is going to get. Before that, the order of those
+    /// who are yet to be heard would tell how it ends.
+    pub fn decided_at(&self) -> Micros {
+        let answers = self.read.replicas.iter().take(self.read.quorum);
+        answers.filter_map(|came| came.at).max().unwrap_or_default()
+    }
+
     /// Which replicas stand in both rows, and where.
     pub fn ties(&self) -> Vec<Tie> {
         let acknowledged = self.write.replicas.iter().enumerate();

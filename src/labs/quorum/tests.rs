@@ -154,11 +154,19 @@ fn the_glance_says_why_a_read_is_fresh_or_stale() {
         sentence("scenario=majority"),
         "Fresh, because 2 + 2 > 3: every read meets a replica that has the last write, here r3."
     );
-    assert!(sentence("scenario=partial;r=2").starts_with("Fresh: r3 is in both quorums"));
+    assert!(sentence("scenario=partial;r=2").starts_with("Fresh this time: r3 is in both quorums"));
     assert!(sentence("scenario=unfinished-write").starts_with("Back in time: reader 2 got"));
     assert!(sentence("scenario=partial;at=0ms").starts_with("Nothing is written yet"));
     assert!(sentence("scenario=partial;at=1500us").contains("0 of W = 1"));
     assert!(sentence("scenario=partial;at=2500us").contains("0 of the R = 1"));
+}
+
+#[test]
+fn a_read_after_one_that_wrote_back_is_not_told_that_the_old_value_would_do() {
+    assert_eq!(
+        sentence("scenario=unfinished-write;write-back=on;at=235ms"),
+        "Fresh, and not back in time: reader 2 got x = 2 · v2, as the reader did before."
+    );
 }
 
 #[test]

@@ -26,6 +26,7 @@ pub static LAB: Lab = Lab {
         requests: 0,
         ..Limits::USUAL
     },
+    plays_first: true,
     ..Lab::of_protocol::<Raft>(
         "raft",
         "Raft: one log, agreed on",

@@ -10,7 +10,7 @@ pub(super) const ALL: &[Scenario] = &[
     Scenario::new("crash", "The leader crashes")
         .until(500)
         .run("writes=50ms;do=10ms:timeout:n3,264ms:crash:n3,800ms:restart:n3;at=270ms")
-        .try_first("S1 has crashed with a write under way: look who takes over, and what becomes of the write."),
+        .try_first("Clients keep writing, and S1 has crashed amid a write: play, and see who takes over. S1 is back at 800 ms."),
     Scenario::new("election", "A first election")
         .until(182)
         .run("at=150ms")

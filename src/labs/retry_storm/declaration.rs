@@ -29,7 +29,7 @@ pub static LAB: Lab = Lab {
 /// All of them; the lab opens with the first.
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("storm", "One second of trouble")
-        .try_first("The service can do more than is meant, and answers nobody in time: lower the tries per request until it comes back."),
+        .try_first("Customers mean to send 700 requests a second, and their retries drown the service: lower the tries until it comes back."),
     Scenario::new("backoff", "They wait before they try again")
         .run("wait=1s")
         .try_first("A wait of 1 s, then of 2 s, and the same three tries: look when the load reaches its full height."),

@@ -23,6 +23,7 @@ pub static LAB: Lab = Lab {
     drills: super::drills::ALL,
     probes: PROBES,
     references: REFERENCES,
+    plays_first: true,
     ..Lab::of_protocol::<Saga>(
         "saga",
         "Sagas: all of it, or taken back",

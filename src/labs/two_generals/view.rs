@@ -7,12 +7,16 @@ use super::Generals;
 use super::report::{self, Fate, Level, Step};
 use crate::kit::cluster;
 use crate::kit::deck::Player;
+use crate::kit::figure::Figure;
 use crate::kit::pictures::Picture;
 use crate::kit::present::present;
 use crate::sim::protocol::Cluster;
 
 /// A run of this lab.
 type Run = Player<Cluster<Generals>>;
+
+/// So many rungs a figure shows in full: with more, its slider would leave a phone's window.
+const FEW: usize = 4;
 
 /// The lab, opened with a run.
 #[must_use]
@@ -28,6 +32,7 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
 #[component]
 fn Knowledge(player: Run) -> impl IntoView {
     let present = present(player);
+    let most = use_context::<Figure>().map_or(usize::MAX, |_| FEW);
     let steps = Memo::new(move |_| {
         let at = present.with(|present| present.from);
         player.history.with(|history| report::steps(history, at))
@@ -46,7 +51,7 @@ fn Knowledge(player: Run) -> impl IntoView {
                 <strong>"B"</strong>
             </div>
             <ol class="ladder" aria-label="Messages between A and B">
-                {move || steps.with(|steps| ladder(steps, player.deck.value("copies")))}
+                {move || steps.with(|steps| ladder(steps, player.deck.value("copies"), most))}
             </ol>
             <ul class="cells-rows" aria-label="What each knows of the other">
                 {move || levels.with(|levels| levels.iter().map(|one| level(one, scale.get())).collect_view())}
@@ -56,14 +61,49 @@ fn Knowledge(player: Run) -> impl IntoView {
 }
 
 /// The rungs, from the first message to the last. Only of the last one that was sent does its sender
-/// hear nothing: all before it were answered.
-fn ladder(steps: &[Step], messengers: i64) -> impl IntoView + use<> {
+/// hear nothing: all before it were answered. Where there are more than `most`, those that are far from it
+/// share a line.
+fn ladder(steps: &[Step], messengers: i64, most: usize) -> impl IntoView + use<> {
     let sent = steps.iter().filter(|step| step.fate != Fate::Unsent);
     let last = sent.map(|step| step.number).max();
-    let rungs = steps.iter();
-    rungs
-        .map(|step| rung(step, last == Some(step.number), messengers))
-        .collect_view()
+    let is_apart = |step: &Step| {
+        steps.len() <= most
+            || last.is_some_and(|last| (step.number..step.number + 3).contains(&last))
+    };
+    let lines =
+        steps.chunk_by(|one, next| one.fate == next.fate && !is_apart(one) && !is_apart(next));
+    let line = |steps: &[Step]| match steps {
+        [first, .., last] => rungs(first, last).into_any(),
+        _ => {
+            let only = |step: &Step| rung(step, last == Some(step.number), messengers);
+            steps.first().map(only).into_any()
+        }
+    };
+    lines.map(line).collect_view()
+}
+
+/// Several messages with one fate.
+fn rungs(first: &Step, last: &Step) -> impl IntoView + use<> {
+    let (fate, word) = said(first.fate);
+    view! {
+        <li class="rung" data-fate=fate>
+            <span class="rung-way">
+                <strong>{format!("{}–{}", first.number, last.number)}</strong>
+                " "
+                {word}
+            </span>
+        </li>
+    }
+}
+
+/// A fate for the style sheet, and for the reader.
+const fn said(fate: Fate) -> (&'static str, &'static str) {
+    match fate {
+        Fate::Unsent => ("unsent", "not sent"),
+        Fate::Riding => ("riding", "on its way"),
+        Fate::Arrived => ("arrived", "arrived"),
+        Fate::Caught => ("caught", "✗ caught"),
+    }
 }
 
 fn rung(step: &Step, is_last: bool, messengers: i64) -> impl IntoView + use<> {
@@ -75,12 +115,7 @@ fn rung(step: &Step, is_last: bool, messengers: i64) -> impl IntoView + use<> {
         1 => arrow.to_owned(),
         many => format!("{arrow}×{many}"),
     };
-    let (fate, word) = match step.fate {
-        Fate::Unsent => ("unsent", "not sent"),
-        Fate::Riding => ("riding", "on its way"),
-        Fate::Arrived => ("arrived", "arrived"),
-        Fate::Caught => ("caught", "✗ caught"),
-    };
+    let (fate, word) = said(step.fate);
     let heard = match step.fate {
         Fate::Arrived => step.knows.clone(),
         Fate::Caught => "hears nothing".to_owned(),

@@ -28,6 +28,7 @@ pub static LAB: Lab = Lab {
         requests: 0,
         ..Limits::USUAL
     },
+    plays_first: true,
     ..Lab::of_protocol::<TwoPhaseCommit>(
         "two-phase-commit",
         "Two-phase commit: who is in doubt",

@@ -51,7 +51,7 @@ pub const CUT: ActionKind = ActionKind::new("cut", "Cut a link", Target::Link)
 pub const MEND: ActionKind = ActionKind::new("mend", "Mend the link", Target::Link)
     .help("Messages pass again between these two nodes, both ways; other cuts stay.");
 /// The end of what keeps some nodes from the others.
-pub const REJOIN: ActionKind = ActionKind::new("rejoin", "Reconnect", Target::Nodes)
+pub const REJOIN: ActionKind = ActionKind::new("rejoin", "Rejoin", Target::Nodes)
     .help("Messages pass again between these nodes and the others; who else is cut off stays so.");
 /// The end of all partitions.
 pub const HEAL: ActionKind =

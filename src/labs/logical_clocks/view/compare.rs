@@ -18,7 +18,7 @@ pub fn relation(desk: Desk) -> Option<(String, String)> {
         }),
         [Some(a), None] => {
             let shaded = format!(
-                "Shaded is what {0} could know of, and what could know of {0}; the rest is concurrent with it.",
+                "Its past is what {0} could know of, its future what could know of {0}; the rest is concurrent.",
                 letter(a)
             );
             Some((shaded, "Pick a second event to compare.".to_owned()))
@@ -34,7 +34,7 @@ pub fn Pair(
     desk: Desk,
 ) -> impl IntoView {
     let stamps = move || match relation(desk) {
-        None => "Pick two events, in the diagram or in the menus below.".to_owned(),
+        None => "Pick two events to compare them.".to_owned(),
         Some(_) if desk.filling.get() => String::new(),
         Some((_, stamps)) => stamps,
     };

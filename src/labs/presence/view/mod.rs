@@ -6,12 +6,14 @@ mod silence;
 
 use leptos::prelude::*;
 
-use super::Presence;
+use super::{Presence, sentences};
 use crate::kit::axis::TimeAxis;
 use crate::kit::deck::{Deck, Player};
 use crate::kit::drawing::{label, path};
 use crate::kit::grip::{Grip, Rail};
-use crate::kit::pictures::Picture;
+use crate::kit::outcome::Asked;
+use crate::kit::pictures::{Picture, is_shown};
+use crate::kit::present::present;
 use crate::kit::shell::Shell;
 use crate::sim::Micros;
 use lamps::Lamps;
@@ -24,6 +26,19 @@ type Run = Player<Presence>;
 #[must_use]
 pub fn view(run: &str, caption: AnyView) -> AnyView {
     let player = Run::open(run);
+    // Where a gateway crashes, the run's own sentence is about the other picture.
+    let (now, shows_ghosts) = (present(player), is_shown(player.deck, "silence"));
+    provide_context(Asked(Memo::new(move |_| {
+        let ghosts = |world: &Presence| {
+            world
+                .setting()
+                .crashes
+                .then(|| sentences::ghosts(world.dots()))
+        };
+        shows_ghosts
+            .get()
+            .then(|| now.with(|now| ghosts(&now.world)))?
+    })));
     let pictures = vec![
         Picture::new("lamps", "Coming back", move || {
             view! { <Lamps player /> }.into_any()

@@ -64,6 +64,12 @@ pub fn OverlapFigure(
     let rows = Memo::new(move |_| Shared::new(player.history.with(|history| Overlap::of(history))));
     let at = deck.at_events();
     let drawn = move || rows.with(|rows| draw(rows, at()));
+    let in_words = move || {
+        rows.with(|rows| match at() >= rows.decided_at() {
+            true => rows.in_words(),
+            false => "The read has not got its answers yet.".to_owned(),
+        })
+    };
     let of = move |row: fn(&Overlap) -> &Row| {
         Memo::new(move |_| rows.with(|rows| (row(rows).quorum, Places(row(rows).replicas.len()))))
     };
@@ -74,7 +80,7 @@ pub fn OverlapFigure(
                 translate="no"
                 class="drawing overlap"
                 role="group"
-                aria-label=move || rows.with(|rows| rows.in_words())
+                aria-label=in_words
                 viewBox=format!("0 0 {WIDTH} 256")
             >
                 <text class="band-name quorum-write" x=LEFT y="16">
@@ -127,9 +133,18 @@ fn Pull(
 /// Bands, ties and replicas, as far as the run has come.
 fn draw(rows: &Overlap, now: Micros) -> impl IntoView + use<> {
     let places = Places(rows.write.replicas.len());
+    let is_known = |came: &Came| now >= rows.decided_at() || is_heard(came, now);
+    let name = |came: &Came| match is_known(came) {
+        true => came.name.clone(),
+        false => "?".to_owned(),
+    };
     let ties = rows
         .ties()
         .into_iter()
+        .filter(|tie| {
+            rows.write.replicas.get(tie.write).is_some_and(is_known)
+                && rows.read.replicas.get(tie.read).is_some_and(is_known)
+        })
         .map(|tie| line(places, tie))
         .collect_view();
     let acknowledged = rows.write.replicas.iter().enumerate();
@@ -139,7 +154,7 @@ fn draw(rows: &Overlap, now: Micros) -> impl IntoView + use<> {
                 true => "heard",
                 false => "waited",
             };
-            replica(places, (place, WRITE), came, standing, String::new())
+            replica(places, (place, WRITE), name(came), standing, String::new())
         })
         .collect_view();
     let answered = rows.read.replicas.iter().enumerate();
@@ -155,7 +170,7 @@ fn draw(rows: &Overlap, now: Micros) -> impl IntoView + use<> {
                 (true, true) if came.version >= rows.written => "fresh",
                 (true, true) => "stale",
             };
-            replica(places, (place, READ), came, standing, said)
+            replica(places, (place, READ), name(came), standing, said)
         })
         .collect_view();
     view! {
@@ -208,7 +223,7 @@ fn line(places: Places, tie: Tie) -> impl IntoView + use<> {
 fn replica(
     places: Places,
     (place, y): (usize, f64),
-    came: &Came,
+    name: String,
     standing: &'static str,
     said: String,
 ) -> impl IntoView + use<> {
@@ -218,7 +233,7 @@ fn replica(
     svg! {
         <g class="overlap-replica" data-standing=standing>
             <rect x={format!("{:.1}", x - half)} y={y - BOX} width={format!("{:.1}", 2.0 * half)} height={2.0 * BOX} rx="8" />
-            <text class="overlap-name" x={middle.clone()} y=name_y text-anchor="middle">{came.name.clone()}</text>
+            <text class="overlap-name" x={middle.clone()} y=name_y text-anchor="middle">{name}</text>
             {(!said.is_empty()).then(|| svg! {
                 <text class="overlap-said" x=middle y={y + 13.0} text-anchor="middle">{said}</text>
             })}

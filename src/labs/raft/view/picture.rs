@@ -169,7 +169,7 @@ fn RowPicture(
                 aria-pressed=move || (deck.picked.get() == on).to_string()
                 on:keydown=move |event| deck.pick_by_key(on, &event)
             >
-                <rect class="raft-touch" x="0" y="0" width="92" height="44" rx="6" />
+                <rect class="raft-touch" x="1" y="0" width="91" height="44" rx="6" />
                 <text class="raft-name" x="4" y="16">{move || text(|row| row.name.clone())}</text>
                 <text class="raft-role" x="26" y="16">{move || text(|row| row.role.clone())}</text>
                 <text class="raft-about" x="4" y="31">{move || text(|row| row.about.clone())}</text>
