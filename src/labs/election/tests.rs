@@ -197,7 +197,7 @@ fn a_lease_ends_before_another_node_is_elected() {
             assert_eq!(broken(&history), [""; 0], "{scenario}, seed {seed}");
             let outcome = report::outcome(history.last());
             assert!(
-                outcome.ends_with(" leads."),
+                outcome.contains(" leads alone: "),
                 "{scenario}, seed {seed}: {outcome}"
             );
         }
@@ -269,10 +269,14 @@ fn a_split_vote_is_resolved_by_waits_of_different_length() {
 
 #[test]
 fn a_leader_that_dies_at_the_end_of_a_run_is_missed_and_replaced() {
-    for algorithm in ["bully", "majority", "ring;mend=on"] {
+    for (algorithm, said) in [
+        ("bully", "p4 leads."),
+        ("majority", " leads alone: a leader needs 3 of 5 nodes."),
+        ("ring;mend=on", "p4 leads."),
+    ] {
         let text = format!("algorithm={algorithm};silence=200ms;do=9s:crash:n5;at=end");
         let outcome = report::outcome(play(&text).last());
-        assert!(outcome.ends_with(" leads."), "{algorithm}: {outcome}");
+        assert!(outcome.ends_with(said), "{algorithm}: {outcome}");
     }
 }
 
@@ -356,7 +360,10 @@ fn a_majority_may_elect_a_node_that_never_had_what_was_called_done() {
         "scenario=done-and-gone;do=1s:write:n1:10,1020ms:cut:n1-n2,1021ms:write:n1:20,1100ms:crash:n1,1200ms:miss:n3",
     );
     assert_eq!(broken(&knows), [""; 0]);
-    assert_eq!(report::outcome(knows.last()), "n3 leads.");
+    assert_eq!(
+        report::outcome(knows.last()),
+        "n3 leads alone: a leader needs 3 of 5 nodes."
+    );
 }
 
 /// After the cut p5 is back, and what p3 had called done is on three nodes that follow p5 now.
