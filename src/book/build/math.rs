@@ -17,12 +17,24 @@ pub(super) fn render(tex: &str, is_block: bool) -> Result<String, String> {
     }
     let tex = &with_whole_numbers(tex);
     let whole = mathml(tex, is_block)?;
-    if is_block || !is_long(tex) {
+    if is_block {
+        return Ok(side_by_side(tex).unwrap_or(whole));
+    }
+    if !is_long(tex) {
         return Ok(whole);
     }
     let pieces: Result<Vec<_>, _> = pieces(tex).iter().map(|tex| mathml(tex, false)).collect();
     let pieces = pieces.map_or(whole, |pieces| pieces.join("<wbr>"));
     Ok(format!("<span class=\"math-long\">{pieces}</span>"))
+}
+
+/// Formulas with a `\qquad` between them, as a row that wraps; nothing unless each can stand by itself.
+fn side_by_side(tex: &str) -> Option<String> {
+    const GAP: &str = r"\qquad";
+    tex.find(GAP)?;
+    let each = tex.split(GAP).map(|tex| mathml(tex, true).ok());
+    let row: String = each.collect::<Option<_>>()?;
+    Some(format!("<span class=\"math-row\">{row}</span>"))
 }
 
 fn is_long(tex: &str) -> bool {
@@ -151,6 +163,14 @@ mod tests {
                 && long.contains("</math><wbr><math"),
             "{long}"
         );
+    }
+
+    #[test]
+    fn formulas_side_by_side_are_set_one_by_one_unless_something_holds_them_together() {
+        let count = |tex| render(tex, true).unwrap().matches("<math").count();
+        assert_eq!(count(r"a = 1, \qquad b = 2"), 2);
+        assert_eq!(count(r"\frac{a \qquad b}{2}"), 1);
+        assert_eq!(count(r"\begin{cases} a \qquad b \end{cases}"), 1);
     }
 
     #[test]
