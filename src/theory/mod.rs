@@ -5,6 +5,7 @@
 
 pub mod causality;
 pub mod clocks;
+pub mod draws;
 pub mod hashing;
 pub mod histories;
 pub mod pbs;

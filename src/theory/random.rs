@@ -80,8 +80,23 @@ impl Random {
 
     /// An exponentially distributed length of time, rounded to the microsecond.
     pub fn exponential(&mut self, mean: Micros) -> Micros {
-        let length = -libm::log(1.0 - self.unit()) * mean.0 as f64;
-        Micros(whole(length))
+        Exponential::draw(self).with_mean(mean)
+    }
+}
+
+/// An exponentially distributed length whose mean is not said yet.
+#[derive(Clone, Copy, Debug)]
+pub struct Exponential(f64);
+
+impl Exponential {
+    /// The next one of a stream.
+    pub fn draw(random: &mut Random) -> Self {
+        Self(-libm::log(1.0 - random.unit()))
+    }
+
+    /// As a length of time, rounded to the microsecond.
+    pub fn with_mean(self, mean: Micros) -> Micros {
+        Micros(whole(self.0 * mean.0 as f64))
     }
 }
 

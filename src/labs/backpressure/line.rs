@@ -3,7 +3,14 @@
 use std::collections::VecDeque;
 
 use super::setting::Setting;
-use crate::sim::{Micros, Random};
+use crate::sim::Micros;
+use crate::theory::draws::Draws;
+use crate::theory::random::Exponential;
+
+/// The times from one request to the next.
+static GAPS: Draws<Exponential> = Draws::new(1, Exponential::draw);
+/// How long each is worked on.
+static WORKS: Draws<Exponential> = Draws::new(2, Exponential::draw);
 
 /// A request, and what became of it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -54,17 +61,19 @@ impl Request {
 
 /// All requests of a run, in the order in which they come.
 pub fn requests(setting: &Setting, seed: u64) -> Vec<Request> {
+    let arrivals = arrivals(setting, seed);
     let mut line = Line {
         setting,
         free: (0..setting.workers.max(1)).map(|_| Micros::ZERO).collect(),
         waiting: VecDeque::new(),
-        all: Vec::new(),
+        all: Vec::with_capacity(arrivals.len()),
     };
-    let mut work = Random::stream(seed, 2);
-    for arrival in arrivals(setting, seed) {
+    let mut work = WORKS.of(seed);
+    let mean = setting.work();
+    for arrival in arrivals {
         let length = match setting.is_even {
-            true => setting.work(),
-            false => work.exponential(setting.work()),
+            true => mean,
+            false => work.draw().with_mean(mean),
         };
         line.take(arrival, length);
     }
@@ -74,12 +83,12 @@ pub fn requests(setting: &Setting, seed: u64) -> Vec<Request> {
 
 /// When requests come: independently of each other, and those of the burst at once.
 fn arrivals(setting: &Setting, seed: u64) -> Vec<Micros> {
-    let mut random = Random::stream(seed, 1);
+    let mut gaps = GAPS.of(seed);
     let gap = Micros(1_000_000 / setting.load.max(1));
     let mut all = Vec::new();
     let mut at = Micros::ZERO;
     loop {
-        at = at.plus(random.exponential(gap).max(Micros(1)));
+        at = at.plus(gaps.draw().with_mean(gap).max(Micros(1)));
         if at > setting.length {
             break;
         }

@@ -4,6 +4,13 @@ use serde::Serialize;
 
 use super::setting::{Rule, Setting};
 use crate::sim::{Micros, Random};
+use crate::theory::draws::Draws;
+use crate::theory::random::Exponential;
+
+/// The times from one request to the next.
+static GAPS: Draws<Exponential> = Draws::new(1, Exponential::draw);
+/// How long each is worked on.
+static WORKS: Draws<Exponential> = Draws::new(2, Exponential::draw);
 
 /// How long a server that fails needs for its error.
 const ERROR_TAKES: Micros = Micros::from_millis(1);
@@ -49,7 +56,7 @@ impl Request {
 
 /// The requests of a run, which are the same for every rule.
 pub fn arrivals(setting: &Setting, seed: u64) -> Vec<Arrival> {
-    let (mut gaps, mut works) = (Random::stream(seed, 1), Random::stream(seed, 2));
+    let (mut gaps, mut works) = (GAPS.of(seed), WORKS.of(seed));
     let rate = setting.rate.max(1);
     let mut at = Micros::ZERO;
     let arrival = |number: u64| {
@@ -57,8 +64,8 @@ pub fn arrivals(setting: &Setting, seed: u64) -> Vec<Arrival> {
         if setting.is_regular {
             at = Micros(number * 1_000_000 / rate);
         } else {
-            at = at.plus(gaps.exponential(Micros(1_000_000 / rate)));
-            work = works.exponential(work).max(Micros(1));
+            at = at.plus(gaps.draw().with_mean(Micros(1_000_000 / rate)));
+            work = works.draw().with_mean(work).max(Micros(1));
         }
         Arrival { at, work }
     };

@@ -4,6 +4,11 @@ use super::latency::{self, NEVER};
 use super::setting::{PACE, Setting};
 use super::tally::Tally;
 use crate::sim::{Micros, Random};
+use crate::theory::draws::{Draws, Stream};
+
+/// What first requests take on a good day. They have a stream of their own: the hill stays as it is, whatever the
+/// client does.
+static FIRSTS: Draws<Micros> = Draws::new(1, |random| latency::draw(random, 1));
 
 /// In so many stretches a run is told.
 pub const STRETCHES: u64 = 20;
@@ -50,13 +55,12 @@ impl Call {
 
 /// What has been counted since the beginning, at the end of each stretch.
 pub fn tallies(setting: &Setting, seed: u64) -> Vec<Tally> {
-    // First requests have a stream of their own: the hill stays as it is, whatever the client does.
-    let mut randoms = [1, 2].map(|purpose| Random::stream(seed, purpose));
+    let (mut firsts, mut others) = (FIRSTS.of(seed), Random::stream(seed, 2));
     let pages = setting.length.0 / STRETCHES / PACE.0 / setting.fan_out;
     let mut tally = Tally::default();
     let stretch = |_| {
         for _ in 0..pages {
-            page(setting, &mut randoms, &mut tally);
+            page(setting, &mut firsts, &mut others, &mut tally);
         }
         tally.clone()
     };
@@ -64,10 +68,15 @@ pub fn tallies(setting: &Setting, seed: u64) -> Vec<Tally> {
 }
 
 /// Makes the calls of one page, and counts them.
-fn page(setting: &Setting, [firsts, others]: &mut [Random; 2], tally: &mut Tally) {
+fn page(
+    setting: &Setting,
+    firsts: &mut Stream<'_, Micros>,
+    others: &mut Random,
+    tally: &mut Tally,
+) {
     let (mut plain, mut took, mut was_alive) = (0, 0, true);
     for _ in 0..setting.fan_out {
-        let first = latency::draw(firsts, setting.slower);
+        let first = latency::slowed(firsts.draw(), setting.slower);
         let mut is_alike = None;
         let call = Call::of(setting, first, || {
             match *is_alike.get_or_insert_with(|| others.chance(setting.alike)) {

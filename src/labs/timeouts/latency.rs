@@ -26,7 +26,15 @@ const FINE: u32 = 1_000;
 pub fn draw(random: &mut Random, slower: u64) -> Micros {
     let rank = random.below((100_000 * FINE).into());
     let rank = u32::try_from(rank).unwrap_or_default();
-    Micros(at_rank(rank).0.saturating_mul(slower))
+    slowed(at_rank(rank), slower)
+}
+
+/// What a request of a good day takes on one that is so many times as slow.
+pub fn slowed(took: Micros, slower: u64) -> Micros {
+    match took {
+        NEVER => NEVER,
+        Micros(took) => Micros(took * slower),
+    }
 }
 
 /// What a request takes than which so many of a hundred million are slower.
