@@ -87,9 +87,12 @@ fn spread(errors: impl Iterator<Item = i64> + Clone) -> i64 {
 impl ErrorCurve {
     /// The error at a moment; where the clock was set at it, the one before and the one after.
     fn at(&self, at: Micros) -> impl Iterator<Item = i64> + Clone {
-        self.points.windows(2).filter_map(move |ends| {
+        // It is asked for each of thousands of points.
+        let before = self.points.partition_point(|point| point.at < at);
+        let onward = &self.points[before.saturating_sub(1)..];
+        onward.windows(2).map_while(move |ends| {
             let [from, to] = ends else { return None };
-            if !(from.at..=to.at).contains(&at) {
+            if from.at > at {
                 return None;
             }
             let length = to.at.minus(from.at).signed().max(1);
