@@ -54,7 +54,11 @@ fn Stage(player: Player<Cluster<Fencing>>) -> impl IntoView {
 
 /// The picture for those who cannot see it.
 fn in_words(seen: &Glance) -> String {
-    let held = seen.held.iter().map(|held| {
+    /// Nobody listens to more locks than these.
+    const NAMED: usize = 12;
+    let more = (seen.held.len() > NAMED)
+        .then(|| format!("the lock is taken {} times in all", seen.held.len()));
+    let held = seen.held.iter().take(NAMED).map(|held| {
         format!(
             "c{} has the lock from {} to {}",
             held.client, held.from, held.to
@@ -78,7 +82,7 @@ fn in_words(seen: &Glance) -> String {
             ledger.balance
         )
     });
-    let all: Vec<String> = held.chain(writes).chain(balances).collect();
+    let all: Vec<String> = held.chain(more).chain(writes).chain(balances).collect();
     format!("{}.", all.join("; "))
 }
 

@@ -24,6 +24,8 @@ const BAR: f64 = 11.0;
 /// A bar as wide as this has room for a word, or for two.
 const WORD: f64 = 64.0;
 const TWO_WORDS: f64 = 124.0;
+/// No bar is thinner.
+const THINNEST: f64 = 1.5;
 /// A pull is as fine as this.
 const STEP: i64 = 100_000;
 
@@ -47,10 +49,10 @@ pub fn draw(seen: &Glance) -> AnyView {
             </g>
         }
     });
-    let locks = seen.held.iter().map(|held| {
+    let shown = told_apart(&seen.held, &axis);
+    let locks = shown.iter().map(|held| {
         let token = seen.setting.token(held.token);
-        let earlier = seen
-            .held
+        let earlier = shown
             .iter()
             .filter(|other| other.client == held.client && other.from < held.from);
         let pauses = seen
@@ -75,6 +77,19 @@ pub fn draw(seen: &Glance) -> AnyView {
     .into_any()
 }
 
+/// The locks but those that the bar of the one before covers. A lock that ends before the work does is taken again
+/// and again, thousands of times.
+fn told_apart<'a>(all: &'a [Held], axis: &TimeAxis) -> Vec<&'a Held> {
+    let mut shown: Vec<&Held> = Vec::new();
+    for held in all {
+        let before = shown.iter().rfind(|before| before.client == held.client);
+        if before.is_none_or(|before| axis.x(held.to) > axis.x(before.from) + THINNEST) {
+            shown.push(held);
+        }
+    }
+    shown
+}
+
 /// Round moments above the lines.
 fn marks(axis: &TimeAxis) -> impl IntoView + use<> {
     let (axis, step) = (*axis, axis.step(70.0));
@@ -94,7 +109,7 @@ fn line_of(client: NodeId) -> f64 {
 /// Where a stretch of time begins in the picture, and how wide it is.
 fn stretch(from: Micros, to: Micros, axis: &TimeAxis) -> (f64, f64) {
     let (from, to) = (axis.x(from), axis.x(to));
-    (from, (to - from).max(1.5))
+    (from, (to - from).max(THINNEST))
 }
 
 /// Its name stands in it or, where there is no room, before it: the line is free from that moment on.
@@ -203,6 +218,14 @@ mod tests {
             let seen = seen(&format!("scenario=paused-holder;pause={pause}"));
             assert_eq!(seen.end, Micros::from_secs(20), "{pause}");
         }
+    }
+
+    #[test]
+    fn of_thousands_of_locks_those_are_drawn_that_have_room() {
+        let counts = |seen: Glance| (seen.held.len(), told_apart(&seen.held, &axis(&seen)).len());
+        assert_eq!(counts(seen("scenario=paused-holder")), (3, 3));
+        let (all, shown) = counts(seen("scenario=held-up;ttl=200ms"));
+        assert!(all > 5_000 && (200..500).contains(&shown), "{all}, {shown}");
     }
 
     #[test]
