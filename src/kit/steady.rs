@@ -12,6 +12,8 @@ use super::browser;
 
 /// What keeps its place in the window.
 const CONTROL: &str = ".parameter, .lab-player, .lab-stage [role='group']";
+/// What takes a picture through many states, one after the other.
+const GRADUAL: &str = ".lab-player, .live .parameter-slider";
 
 /// Keeps the controls of a lab where they are while they are used.
 pub fn steady<E: ElementType<Output: JsCast + Clone> + 'static>(lab: NodeRef<E>) {
@@ -32,6 +34,9 @@ fn listen(lab: &Element) {
                 .filter(|used| name == "pointerdown" && lab.contains(Some(used)))
                 .filter(|used| used.matches("[type=range]") == Ok(true));
             held.set_value(used.as_ref().and_then(control_of));
+            if used.is_some_and(|used| browser::closest(&used, GRADUAL).is_some()) {
+                keep_height(&lab, true);
+            }
         });
     }
     for name in ["click", "input", "change"] {
@@ -43,10 +48,16 @@ fn listen(lab: &Element) {
             let pulled = held
                 .get_value()
                 .filter(|(control, _)| control.contains(Some(&used)));
-            let control = pulled.or_else(|| control_of(&used));
-            keep_height(&lab, browser::closest(&used, ".lab-player").is_some());
-            if let Some((control, top)) = control {
-                request_animation_frame(move || bring_back(&control, top));
+            let goes_on = browser::closest(&used, GRADUAL).is_some();
+            if pulled.is_none() {
+                keep_height(&lab, goes_on);
+            }
+            if let Some((control, top)) = pulled.or_else(|| control_of(&used)) {
+                let lab = lab.clone();
+                request_animation_frame(move || {
+                    bring_back(&control, top);
+                    keep_height(&lab, goes_on);
+                });
             }
         });
     }
@@ -59,10 +70,11 @@ fn control_of(used: &Element) -> Option<(Element, f64)> {
     Some((control, top))
 }
 
-/// A picture that fills up while its run plays stays as high as it was, until something else is done.
-fn keep_height(lab: &Element, is_played: bool) {
+/// A picture that is played or pulled through stays as high as it has been, until something else is done: or the page
+/// above it would go up and down.
+fn keep_height(lab: &Element, goes_on: bool) {
     for stage in browser::all_in(lab, ".lab-stage") {
-        let height = match is_played {
+        let height = match goes_on {
             true => stage.get_bounding_client_rect().height(),
             false => 0.0,
         };

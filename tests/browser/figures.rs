@@ -260,6 +260,22 @@ fn what_is_pressed_stays_under_the_finger_while_the_picture_grows_or_empties() {
 }
 
 #[test]
+fn a_picture_that_loses_rows_by_its_slider_keeps_its_height() {
+    visit().read(|reader| async move {
+        reader.set_width(360).await;
+        reader.open("/chapter/retries-and-idempotency/").await;
+        reader.come_to("#one-tap").await;
+        let is_there = "document.querySelector('#one-tap [data-ready]')";
+        reader.until("the figure is there", is_there).await;
+        let fewer = "#one-tap [data-nudge=less]";
+        let seen = reader.see_with(PRESSED, vec![fewer.into()]).await;
+        assert_eq!(seen, json!([0, 0]));
+        let said = "document.querySelector('#one-tap .lab-outcome').textContent";
+        assert!(reader.text(said).await.contains("9 times"));
+    });
+}
+
+#[test]
 fn a_figure_stays_as_high_while_its_sentence_grows_and_shrinks() {
     visit().read(|reader| async move {
         reader.set_width(360).await;
