@@ -7,11 +7,18 @@ use super::shape::svg;
 
 /// A coordinate with one decimal. `{:.1}` has to get every tie right, and takes long over it.
 #[must_use]
-#[expect(clippy::cast_possible_truncation, reason = "no drawing is that large")]
 pub fn tenths(length: f64) -> String {
-    let tenths = (length * 10.0).round_ties_even() as i32;
-    let (sign, size) = (if tenths < 0 { "-" } else { "" }, tenths.unsigned_abs());
-    format!("{sign}{}.{}", size / 10, size % 10)
+    let mut text = String::new();
+    write_tenths(&mut text, length);
+    text
+}
+
+/// Adds a command with its coordinates to the `d` of a path: for paths with thousands of them.
+pub fn step(path: &mut String, command: char, coordinates: &[f64]) {
+    for (place, length) in coordinates.iter().enumerate() {
+        path.push(if place == 0 { command } else { ' ' });
+        write_tenths(path, *length);
+    }
 }
 
 /// Lines or areas, as the `d` of an SVG path.
@@ -48,6 +55,24 @@ pub fn rounded((x, y): (f64, f64), (width, height): (f64, f64), r: f64) -> Strin
     )
 }
 
+#[expect(clippy::cast_possible_truncation, reason = "no drawing is that large")]
+fn write_tenths(text: &mut String, length: f64) {
+    let tenths = (length * 10.0).round_ties_even() as i32;
+    if tenths < 0 {
+        text.push('-');
+    }
+    write_digits(text, tenths.unsigned_abs() / 10);
+    text.push('.');
+    write_digits(text, tenths.unsigned_abs() % 10);
+}
+
+fn write_digits(text: &mut String, number: u32) {
+    if number >= 10 {
+        write_digits(text, number / 10);
+    }
+    text.push(char::from(b'0' + (number % 10) as u8));
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -56,6 +81,14 @@ mod tests {
     fn a_coordinate_has_one_decimal_and_its_sign() {
         let written = [0.0, 12.26, -0.5, -0.04, 99.96].map(tenths);
         assert_eq!(written, ["0.0", "12.3", "-0.5", "0.0", "100.0"]);
+    }
+
+    #[test]
+    fn a_path_is_written_step_by_step() {
+        let mut path = String::new();
+        step(&mut path, 'M', &[1.0, -20.56]);
+        step(&mut path, 'H', &[300.0]);
+        assert_eq!(path, "M1.0 -20.6H300.0");
     }
 
     #[test]

@@ -91,6 +91,15 @@ pub fn view(figure: &Figure, deck: Deck, caption: AnyView, pictures: &[Picture])
     .into_any()
 }
 
+/// What a picture has besides in the workbench. A figure does not make it, and so need not keep it up to date.
+#[component]
+pub fn InWorkbench(
+    /// Tables, controls, longer words.
+    children: Children,
+) -> impl IntoView {
+    use_context::<Figure>().is_none().then(children)
+}
+
 /// What has happened so far. The page may ask for a later moment.
 fn told(deck: Deck) -> AnyView {
     follow_asked(deck, None);

@@ -4,6 +4,7 @@ use leptos::prelude::*;
 
 use super::axis::{TimeAxis, multiples, ratio, round_step};
 use super::deck::Deck;
+use super::drawing::tenths;
 use super::measure::width_of;
 use super::now_line::NowLine;
 use super::shape::svg;
@@ -166,7 +167,7 @@ fn line_view(
     height: Height,
     name_at: f64,
 ) -> impl IntoView + use<> {
-    let place = |at: Micros, value: i64| format!("{:.1},{:.1}", axis.x(at), height.y(value));
+    let place = |at: Micros, value: i64| [axis.x(at), height.y(value)].map(tenths).join(",");
     let points: Vec<String> = line
         .points
         .iter()

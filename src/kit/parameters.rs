@@ -149,8 +149,9 @@ struct Slide {
 }
 
 impl Slide {
-    /// The same between other values; stops stay as they are.
-    const fn within(self, (min, max): (i64, i64)) -> Self {
+    /// The same between other values, and as far beyond them as it has to go to show `value`.
+    fn within(self, (min, max): (i64, i64), value: i64) -> Self {
+        let (min, max) = (min.min(value), max.max(value));
         Self { min, max, ..self }
     }
 
@@ -158,7 +159,7 @@ impl Slide {
     fn positions(self) -> (i64, i64, i64) {
         match self.scale {
             Scale::Linear { step } => (self.min, self.max, step),
-            Scale::Stops(stops) => (0, i64::try_from(stops.len()).unwrap_or(1) - 1, 1),
+            Scale::Stops(_) => (self.position(self.min), self.position(self.max), 1),
         }
     }
 
@@ -204,7 +205,8 @@ fn Slider(
     let help = format!("{id}-help");
     let close_up = close_up(deck.lab, parameter);
     let label = close_up.map_or(parameter.label, |close_up| close_up.label);
-    let slider = close_up.map_or(slider, |close_up| slider.within(close_up.range));
+    let opening = untrack(|| deck.value(parameter.id));
+    let slider = close_up.map_or(slider, |close_up| slider.within(close_up.range, opening));
     let (least, most, step) = slider.positions();
     let end = move || match parameter.up_to {
         Some(other) => slider.position(deck.value(other)).clamp(least, most),
@@ -390,6 +392,12 @@ mod tests {
         assert_eq!(STOPS.value(2), 100);
         assert_eq!(STOPS.position(60), 2);
         assert_eq!(STOPS.position(12), 1);
+    }
+
+    #[test]
+    fn a_close_up_offers_the_stops_in_its_range_and_the_one_that_the_run_has() {
+        assert_eq!(STOPS.within((10, 100), 10).positions(), (1, 2, 1));
+        assert_eq!(STOPS.within((10, 100), 1000).positions(), (1, 3, 1));
     }
 
     #[test]

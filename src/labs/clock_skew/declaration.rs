@@ -9,7 +9,11 @@ pub static LAB: Lab = Lab {
     parameters: super::parameters::ALL,
     slowed: 30,
     knobs: &["offset"],
-    close_ups: &[CloseUp::new("offset", "n2’s clock is ahead by", AHEAD)],
+    close_ups: &[
+        CloseUp::new("offset", "n2’s clock is ahead by", AHEAD),
+        // With shorter ones the teeth are too fine to be seen.
+        CloseUp::new("sync", "NTP poll", (2_000_000, 256_000_000)),
+    ],
     actions: super::parameters::ACTIONS,
     scenarios: super::scenarios::ALL,
     symptoms: super::scenarios::SYMPTOMS,

@@ -4,7 +4,7 @@ use super::setting::last_name;
 use super::study::Rings;
 use super::world::HashRing;
 use super::{parameters, scenarios, tasks};
-use crate::sim::{Lab, Probe, Reference};
+use crate::sim::{CloseUp, Lab, Probe, Reference};
 
 /// The lab.
 pub static LAB: Lab = Lab {
@@ -12,6 +12,8 @@ pub static LAB: Lab = Lab {
     parameters: parameters::ALL,
     slowed: 3,
     knobs: &["nodes", "vnodes"],
+    // Twelve keys show nothing of more.
+    close_ups: &[CloseUp::new("nodes", "Nodes", (3, 20))],
     actions: parameters::ACTIONS,
     scenarios: scenarios::ALL,
     symptoms: scenarios::SYMPTOMS,

@@ -78,7 +78,7 @@ impl Dozen {
 }
 
 /// The nodes that serve, in the order of their names.
-fn serving(ring: &Ring) -> Vec<u16> {
+pub(super) fn serving(ring: &Ring) -> Vec<u16> {
     let nodes = ring.nodes().iter().filter(|node| node.serves());
     nodes.map(|node| node.id).collect()
 }

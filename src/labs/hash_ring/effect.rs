@@ -2,12 +2,13 @@
 
 use serde::Serialize;
 
+use super::dozen::serving;
 use super::event::What;
 use super::setting::Setting;
 use super::share::{Fraction, Share};
 use super::theory;
 use crate::theory::hashing::{Among, Placement, Popularity, Ring, Scheme, moved};
-use crate::theory::hashing::{Placing, bounded};
+use crate::theory::hashing::{Placing, bounded, modulo};
 
 /// The most keys that are looked at for a sentence. The page counts all of them.
 pub const SAMPLE: u32 = 10_000;
@@ -41,6 +42,15 @@ pub struct Placed<'a> {
 pub fn sample(setting: &Setting, ring: &Ring) -> Placement {
     let keys = setting.keys.min(SAMPLE);
     Placing::new(setting.scheme, ring, keys, Popularity::Uniform).finish()
+}
+
+/// The share of the first keys that `hash mod n` gives another node: every sentence names it, whatever the scheme.
+pub fn moved_by_modulo(setting: &Setting, before: &Ring, after: &Ring) -> Share {
+    let (was, is) = (serving(before), serving(after));
+    let keys = setting.keys.min(SAMPLE);
+    let hashes = (0..keys).map(|key| after.hash(key.into()));
+    let moved = hashes.filter(|hash| modulo::owner(*hash, &was) != modulo::owner(*hash, &is));
+    Share::of(moved.count() as u128, keys.into())
 }
 
 impl Effect {

@@ -1,7 +1,7 @@
 //! What came of the last change, in one sentence: how many keys moved, and how many would have moved
 //! otherwise.
 
-use super::effect::{Effect, Placed, sample};
+use super::effect::{Effect, Placed, moved_by_modulo, sample};
 use super::event::Event;
 use super::setting::Setting;
 use super::share::Share;
@@ -63,6 +63,9 @@ pub fn moved(
 ) -> Share {
     if let Some(effect) = event.effect.filter(|_| scheme == setting.scheme) {
         return effect.moved;
+    }
+    if scheme == Scheme::Modulo {
+        return moved_by_modulo(setting, before, ring);
     }
     // On the ring the arcs say it, and no key is looked at.
     let keys = |ring| match scheme {

@@ -11,6 +11,7 @@ use std::sync::Arc;
 use leptos::prelude::*;
 
 use crate::kit::deck::Player;
+use crate::kit::figure::InWorkbench;
 use crate::kit::line_chart::{LineChart, Series};
 use crate::kit::pictures::Picture;
 use crate::kit::shared::Shared;
@@ -129,10 +130,12 @@ fn Logged(player: Run, log: Log) -> impl IntoView {
             <figcaption>
                 "Writes as they happened, and as the log orders them. Lines that cross are pairs in the wrong order."
             </figcaption>
-            <div class="lab-more">
-                <p class="panel-title">"The register x, in which the last write wins"</p>
-                <Register player log />
-            </div>
+            <InWorkbench>
+                <div>
+                    <p class="panel-title">"The register x, in which the last write wins"</p>
+                    <Register player log />
+                </div>
+            </InWorkbench>
         </figure>
     }
 }

@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 
 use super::Run;
+use crate::kit::figure::InWorkbench;
 use crate::kit::present::present;
 use crate::labs::election::report;
 use crate::labs::election::tally::{self, Kind, Row};
@@ -30,7 +31,9 @@ pub fn Messages(
     view! {
         <figure class="panel">
             <ol class="cells-rows" aria-label="Messages of elections">{drawn}</ol>
-            <p class="panel-words lab-more">{move || told.get()}</p>
+            <InWorkbench>
+                <p class="panel-words">{move || told.get()}</p>
+            </InWorkbench>
             <figcaption>
                 "A square is a message, with the node that it is for: filled, somebody wants to lead; "
                 "hollow, an answer; with a double edge, the winner is announced. On a ring each row "

@@ -7,6 +7,7 @@ use super::moment::{Moment, colour};
 use super::work::Work;
 use crate::kit::data_table::DataTable;
 use crate::kit::deck::Deck;
+use crate::kit::drawing::tenths;
 use crate::kit::measure::width_of;
 use crate::kit::shape::svg;
 use crate::kit::shared::Shared;
@@ -133,15 +134,18 @@ impl Chart {
             load.keys,
             in_percent(load.requests)
         );
+        let keys = svg! {
+            <title>{title}</title>
+            <rect class="ring-bar-place" x={tenths(x)} width={tenths(step)} y=TOP height={BOTTOM - TOP} />
+            <rect class="ring-bar-keys" x={tenths(x)} width={tenths(width)} y={tenths(top)} height={tenths(BOTTOM - top)} />
+        };
         view! {
             <g
                 class=format!("ring-bar ring-{}", colour(id))
                 class:lit=move || deck.picked.get().node() == id
                 on:click=move |_| deck.pick(On::Node(id))
             >
-                <title>{title}</title>
-                <rect class="ring-bar-place" x=format!("{x:.1}") width=format!("{step:.1}") y=TOP height=BOTTOM - TOP />
-                <rect class="ring-bar-keys" x=format!("{x:.1}") width=format!("{width:.1}") y=format!("{top:.1}") height=format!("{:.1}", BOTTOM - top) />
+                {keys}
                 {requests}
                 {name}
             </g>

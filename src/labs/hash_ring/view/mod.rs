@@ -13,6 +13,7 @@ mod work;
 use leptos::prelude::*;
 
 use crate::kit::deck::{Deck, Player};
+use crate::kit::figure::InWorkbench;
 use crate::kit::outcome::Asked;
 use crate::kit::pictures::{Picture, is_shown};
 use crate::kit::shared::Shared;
@@ -87,7 +88,9 @@ fn loads(deck: Deck, moment: Memo<Shared<Moment>>, work: Work) -> AnyView {
             <figcaption>
                 "Against the mean, with the band in which theory expects two nodes of three; where keys are unevenly popular, requests stand beside as outlines."
             </figcaption>
-            <div class="lab-more"><LoadTable work /></div>
+            <InWorkbench>
+                <div><LoadTable work /></div>
+            </InWorkbench>
         </figure>
     }
     .into_any()
@@ -110,12 +113,14 @@ fn Stage(deck: Deck, moment: Memo<Shared<Moment>>) -> impl IntoView {
     view! {
         <figure class="panel ring-stage">
             <Ring deck moment key />
-            <div class="ring-side lab-more">
-                <p class="ring-said"><strong>{said}</strong></p>
-                <Controls deck moment />
-                <KeyField moment key />
-                <figcaption>{advice}</figcaption>
-            </div>
+            <InWorkbench>
+                <div class="ring-side">
+                    <p class="ring-said"><strong>{said}</strong></p>
+                    <Controls deck moment />
+                    <KeyField moment key />
+                    <figcaption>{advice}</figcaption>
+                </div>
+            </InWorkbench>
         </figure>
     }
 }

@@ -1,10 +1,8 @@
 //! Where things stand in the picture of the halls: a lane for each server, its work at the foot of it, and
 //! those who wait heaped on that.
 
-use std::fmt::Write as _;
-
 use crate::kit::axis::TimeAxis;
-use crate::kit::drawing::tenths;
+use crate::kit::drawing::step;
 use crate::labs::load_balancer::{LoadBalancer, Request, Rule};
 use crate::sim::Micros;
 
@@ -98,14 +96,15 @@ impl Lanes {
         let mut path = String::new();
         for (lane, counts) in (0..).zip(counts) {
             let foot = self.foot(lane) - lift;
-            let height = |count: i32| tenths(foot - unit * f64::from(count));
+            let height = |count: i32| foot - unit * f64::from(count);
             let mut before = 0;
             for (x, count) in (FIRST..).zip(counts.iter().copied().chain([0])) {
-                let _ = match before {
+                match before {
                     _ if count == before => continue,
-                    0 => write!(path, "M{x} {}V{}", height(0), height(count)),
-                    _ => write!(path, "H{x}V{}", height(count)),
-                };
+                    0 => step(&mut path, 'M', &[x.into(), foot]),
+                    _ => step(&mut path, 'H', &[x.into()]),
+                }
+                step(&mut path, 'V', &[height(count)]);
                 before = count;
             }
         }

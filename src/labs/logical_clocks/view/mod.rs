@@ -15,6 +15,7 @@ mod past;
 use leptos::prelude::*;
 
 use crate::kit::deck::Player;
+use crate::kit::figure::InWorkbench;
 use crate::kit::outcome::Asked;
 use crate::kit::pictures::{Picture, PictureOnly};
 use crate::kit::shell::Shell;
@@ -80,10 +81,12 @@ fn Stage(desk: Desk) -> impl IntoView {
                 "send a message; pull an event along its line to move it. Press on two events to compare them."
             </figcaption>
             <Pair desk />
-            <div class="lab-more">
-                <Picked desk />
-                <Add desk />
-            </div>
+            <InWorkbench>
+                <div>
+                    <Picked desk />
+                    <Add desk />
+                </div>
+            </InWorkbench>
         </figure>
     }
 }

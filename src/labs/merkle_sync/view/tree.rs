@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 
 use crate::kit::deck::Player;
-use crate::kit::drawing::{label, path};
+use crate::kit::drawing::{label, path, step, tenths};
 use crate::kit::grip::{Grip, Rail, WIDTH};
 use crate::kit::present::present;
 use crate::labs::merkle_sync::MerkleSync;
@@ -78,17 +78,20 @@ fn place(node: u32) -> (f64, f64) {
 /// The line from a node's parent to it; the root has none.
 fn branch(node: u32) -> String {
     let ((from_x, from_y), (to_x, to_y)) = (place((node / 2).max(1)), place(node));
-    format!("M{from_x:.1} {from_y:.1}L{to_x:.1} {to_y:.1}")
+    let mut path = String::new();
+    step(&mut path, 'M', &[from_x, from_y]);
+    step(&mut path, 'L', &[to_x, to_y]);
+    path
 }
 
 /// From a node down to all of its keys.
 fn triangle(node: u32) -> String {
     let ((top_x, top_y), keys) = (place(node), keys_below(node));
-    format!(
-        "M{top_x:.1} {top_y:.1}L{:.1} {ROW}H{:.1}z",
-        x(keys.start),
-        x(keys.end)
-    )
+    let mut path = String::new();
+    step(&mut path, 'M', &[top_x, top_y]);
+    step(&mut path, 'L', &[x(keys.start), ROW]);
+    step(&mut path, 'H', &[x(keys.end)]);
+    path + "z"
 }
 
 /// A ring at a node, smaller on each level.
@@ -153,7 +156,7 @@ fn tree(world: &MerkleSync) -> Vec<AnyView> {
 /// The row of keys: those that differ, and around them those that were sent.
 fn keys(world: &MerkleSync) -> [AnyView; 5] {
     let stale = world.replicas().stale.iter();
-    let stale = stale.map(|key| format!("M{:.1} {ROW}v{KEY}", x(*key)));
+    let stale = stale.map(|key| format!("M{} {ROW}v{KEY}", tenths(x(*key))));
     let sent = world.sent_leaves().iter().map(|leaf| {
         let keys = keys_below(*leaf);
         block((x(keys.start), x(keys.end)), ROW)

@@ -6,6 +6,7 @@ use leptos::prelude::*;
 use super::Run;
 use crate::kit::axis::{TimeAxis, ratio};
 use crate::kit::deck::Deck;
+use crate::kit::drawing::step;
 use crate::kit::grip::{Grip, Rail, WIDTH};
 use crate::kit::now_line::Revealed;
 use crate::kit::overlay::view_box;
@@ -116,7 +117,8 @@ impl Chart {
             let (left, right) = (x(from), x(from + POINT));
             let y = self.y(self.value(line, place));
             let begins = if place == 0 { 'M' } else { 'L' };
-            path.push_str(&format!("{begins}{left:.1} {y:.1}H{right:.1}"));
+            step(&mut path, begins, &[left, y]);
+            step(&mut path, 'H', &[right]);
         }
         if line == Line::InTime && !path.is_empty() {
             path.push_str(&format!("V{BOTTOM}H{LEFT}z"));
