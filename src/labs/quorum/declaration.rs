@@ -1,13 +1,19 @@
 //! The lab `quorum` as data, and what it is checked against.
 
 use super::Quorum;
-use crate::sim::{Lab, Probe, Reference};
+use crate::sim::{CloseUp, Lab, Probe, Reference};
 
 /// The lab.
 pub static LAB: Lab = Lab {
     question: "The write was acknowledged. Can the next read still return the old value?",
     parameters: super::parameters::ALL,
     slowed: 1_000,
+    // “Never” would stand beside the shortest.
+    close_ups: &[CloseUp::new(
+        "anti-entropy",
+        "Anti-entropy every",
+        (5_000, 1_000_000),
+    )],
     knobs: &["w", "r", "n"],
     actions: super::parameters::ACTIONS,
     scenarios: super::scenarios::ALL,

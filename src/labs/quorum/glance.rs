@@ -6,7 +6,7 @@ use super::nodes::{CLIENTS, Client, Heard, Node, Operation, READER, WRITER};
 use super::promises::{kept_by_quorum, newest_acknowledged, newest_read_before};
 use super::report::{Freshness, clients, freshness};
 use crate::sim::protocol::{Cluster, NodeId, Status};
-use crate::sim::{capital, listed};
+use crate::sim::{Micros, capital, listed};
 
 /// One write and one read.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,6 +36,8 @@ pub struct Seen {
     pub status: Status,
     /// Whether it is a replica that is behind the newest version that the writer has begun to write.
     pub is_behind: bool,
+    /// The names of the clients of this write and this read between which and it a way is cut.
+    pub cut_from: Vec<String>,
     /// Whether the write counts its own acknowledgement.
     pub in_write: bool,
     /// What it answered, if the read counts its own answer.
@@ -66,6 +68,12 @@ pub(super) fn matter(world: &Cluster<Quorum>) -> Matter<'_> {
     let wanted = read.and_then(|(_, _, read)| match freshness {
         Some(Freshness::WentBack) => {
             newest_read_before(world, read).map(|(_, earlier)| earlier.version)
+        }
+        // What another read has seen, this one has to see as well, acknowledged or not.
+        Some(Freshness::Fresh) => {
+            let seen = newest_read_before(world, read).map(|(_, earlier)| earlier.version);
+            let acknowledged = newest_acknowledged(world, read).map(|write| write.version);
+            acknowledged.max(seen.filter(|version| *version > 0))
         }
         _ => newest_acknowledged(world, read).map(|write| write.version),
     });
@@ -117,6 +125,7 @@ pub fn glance(world: &Cluster<Quorum>) -> Glance {
                 keeps_for,
                 version,
                 status: member.status,
+                cut_from: cut_from(world, node, [write, read]),
                 in_write: by(of_write, node).is_some(),
                 answered: by(of_read, node).map(|heard| heard.version),
             }
@@ -136,6 +145,17 @@ pub fn glance(world: &Cluster<Quorum>) -> Glance {
         },
         nodes,
     }
+}
+
+/// Of those who did these operations, who cannot talk with a node now.
+fn cut_from(world: &Cluster<Quorum>, node: NodeId, done: [Option<Done<'_>>; 2]) -> Vec<String> {
+    let network = world.network();
+    let clients = done.into_iter().flatten().map(|(client, _, _)| client);
+    let cut =
+        clients.filter(|client| !network.passes(*client, node) || !network.passes(node, *client));
+    let mut names: Vec<String> = cut.map(|client| world.protocol().name_of(client)).collect();
+    names.dedup();
+    names
 }
 
 /// What an operation counts, or has heard so far.
@@ -238,7 +258,11 @@ fn explain(
             capital(&reader)
         ),
         (Freshness::Fresh, Some(_)) if both.is_empty() => format!(
-            "Fresh by luck: no replica is in both quorums, but {got} had reached {} in time.",
+            "Fresh {}: no replica is in both quorums, but {got} had reached {} in time.",
+            match world.protocol().settings().anti_entropy {
+                Micros::ZERO => "by luck",
+                _ => "with anti-entropy",
+            },
             listed(&of(&|seen| seen.answered == Some(read.version)))
         ),
         (Freshness::Fresh, Some(_)) => {

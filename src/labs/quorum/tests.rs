@@ -208,6 +208,31 @@ fn the_glance_ties_the_write_that_was_not_finished() {
 }
 
 #[test]
+fn the_glance_stays_with_that_write_when_reads_write_it_back() {
+    let run = run("scenario=unfinished-write;write-back=on");
+    let seen = glance(&history(&run).world_at(run.cursor));
+    assert_eq!(seen.freshness, Some(Freshness::Fresh));
+    assert_eq!(seen.write, Some((2, false)));
+}
+
+#[test]
+fn a_replica_that_is_cut_off_says_so_and_is_fresh_if_replicas_compare_often() {
+    let every = |time: &str| {
+        let read = "scenario=anti-entropy;writes=2;gap=200ms;reads=1;after=100ms";
+        glance(history(&run(&format!("{read};anti-entropy={time}"))).last())
+    };
+    let seldom = every("1s");
+    let cut = seldom.nodes.iter().map(|seen| seen.cut_from.concat());
+    assert_eq!(cut.collect::<Vec<_>>(), ["", "", "writer"]);
+    assert_eq!(seldom.freshness, Some(Freshness::Stale));
+    assert!(
+        every("10ms")
+            .sentence
+            .starts_with("Fresh with anti-entropy")
+    );
+}
+
+#[test]
 fn the_glance_shows_the_spare_that_stood_in() {
     let run = run("scenario=sloppy");
     let seen = glance(&history(&run).world_at(run.cursor));

@@ -131,11 +131,16 @@ fn node(seen: &Seen, write: Place, read: Place) -> impl IntoView + use<> {
                 {keeps_for.map(|words| view! { <span class="quorum-word">{words}</span> })}
                 {is_later.then(|| view! { <span class="quorum-word">"came after it answered"</span> })}
                 {(seen.is_behind).then(|| view! { <span class="quorum-word">"behind"</span> })}
+                {cut_off(seen).map(|words| view! { <span class="quorum-word quorum-cut">{words}</span> })}
                 {status.map(|status| view! { <span class="quorum-word">{status}</span> })}
             </span>
             <span class=format!("quorum-tie quorum-read tie-{}", read.class())>{answered}</span>
         </li>
     }
+}
+
+fn cut_off(seen: &Seen) -> Option<String> {
+    (!seen.cut_from.is_empty()).then(|| format!("cut from {}", seen.cut_from.join(", ")))
 }
 
 /// A version in a narrow place.
