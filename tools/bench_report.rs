@@ -41,15 +41,13 @@ const PLAYED: &[(&str, &str)] = &[
     ),
 ];
 
-/// Figures whose first slider is pulled: two usual ones, and two of the heaviest.
-const PULLED: &[&str] = &[
-    "chapter/time-and-clocks/#two-saves",
-    "chapter/replication/#two-bands",
-    "chapter/partitioning/#a-dozen-keys",
-    "chapter/load-balancing/#the-herd",
-];
+/// The sliders of a figure, of which the first is pulled.
+const SLIDER: &str = ":not([hidden]) > [type=range]:not(.scrub)";
 
-/// What they are held against: a page that is one slider and one sentence.
+/// So many of the figures that cost most are named in the table; the JSON has all.
+const HEAVIEST: usize = 10;
+
+/// What figures are held against: a page that is one slider and one sentence.
 const BARE: &str = "data:text/html,<div id=bare><p id=said></p><input type=range \
     oninput='said.textContent = `A read after ${value} ms returns an old value.`'></div>";
 
@@ -75,24 +73,13 @@ async fn main() -> Result<(), Failure> {
         }
     }
     client.goto(BARE).await?;
-    let mut pulls = vec![pull(&client, "bare").await?];
-    for page in PULLED {
-        ready(&client, &format!("{site}{page}")).await?;
-        let (_, figure) = page.split_once('#').unwrap_or_default();
-        until_there(&client, &format!("#{figure} > [data-ready]")).await?;
-        pulls.push(pull(&client, figure).await?);
-    }
+    let bare = pull(&client, "bare").await?;
+    let pulls = pull_all(&client, site).await?;
     client.close().await?;
     table(&native, &wasm, &frames);
-    for line in &pulls {
-        eprintln!(
-            "a frame while {} is pulled: {:.1} ms of the main thread, {:.1} with the processor slowed 4×",
-            line["figure"].as_str().unwrap_or_default(),
-            line["task_ms"].as_f64().unwrap_or_default(),
-            line["slowed_task_ms"].as_f64().unwrap_or_default()
-        );
-    }
-    let report = json!({ "native": native, "wasm": wasm, "frames": frames, "pulls": pulls });
+    table_of_pulls(&bare, &pulls);
+    let report =
+        json!({ "native": native, "wasm": wasm, "frames": frames, "bare": bare, "pulls": pulls });
     println!("{}", serde_json::to_string_pretty(&report)?);
     Ok(())
 }
@@ -229,10 +216,38 @@ async fn frame(
     })))
 }
 
+/// Every figure of the book that has a slider, in the window of a phone; the one that costs most first.
+async fn pull_all(client: &Client, site: &str) -> Result<Vec<Value>, Failure> {
+    let phone = json!({ "width": 360, "height": 740, "deviceScaleFactor": 2, "mobile": true });
+    command(client, "Emulation.setDeviceMetricsOverride", phone).await?;
+    ready(client, site).await?;
+    let figures = format!(".live-frame:has({SLIDER})");
+    let mut pulls = Vec::new();
+    for chapter in each(client, "main .contents-chapters a", "href").await? {
+        ready(client, &chapter).await?;
+        for figure in each(client, &figures, "id").await? {
+            ready(client, &format!("{chapter}#{figure}")).await?;
+            until_there(client, &format!("#{figure} > [data-ready]")).await?;
+            pulls.push(pull(client, &figure).await?);
+        }
+    }
+    let cost = |line: &Value| line["slowed_task_ms"].as_f64().unwrap_or_default();
+    pulls.sort_by(|one, other| cost(other).total_cmp(&cost(one)));
+    Ok(pulls)
+}
+
+/// A property of each of these elements.
+async fn each(client: &Client, selector: &str, property: &str) -> Result<Vec<String>, Failure> {
+    let script =
+        "return [...document.querySelectorAll(arguments[0])].map(one => one[arguments[1]]);";
+    let found = client.execute(script, vec![json!(selector), json!(property)]);
+    Ok(serde_json::from_value(found.await?)?)
+}
+
 /// What a frame costs the main thread, on average, while the first slider in an element moves in each.
 async fn pull(client: &Client, figure: &str) -> Result<Value, Failure> {
-    let script = "const [figure, frames, done] = arguments;
-        const slider = document.querySelector(`#${figure} [type=range]:not(.scrub)`);
+    let script = "const [selector, frames, done] = arguments;
+        const slider = document.querySelector(selector);
         const [least, most, step] = [+slider.min, +slider.max || 100, +slider.step || 1];
         let by = step * Math.max(1, Math.round((most - least) / step / (frames / 2)));
         const finger = name => slider.dispatchEvent(new PointerEvent(name, { bubbles: true }));
@@ -245,7 +260,8 @@ async fn pull(client: &Client, figure: &str) -> Result<Value, Failure> {
         }));
         finger('pointerdown');
         move(frames);";
-    let to_and_fro = || client.execute_async(script, vec![json!(figure), json!(PULLS)]);
+    let slider = format!("#{figure} :is({SLIDER})");
+    let to_and_fro = || client.execute_async(script, vec![json!(slider), json!(PULLS)]);
     // The page is still laid out and kept at first.
     to_and_fro().await?;
     command(client, "Performance.enable", json!({})).await?;
@@ -258,6 +274,24 @@ async fn pull(client: &Client, figure: &str) -> Result<Value, Failure> {
     }
     slow_down(client, 1).await?;
     Ok(line)
+}
+
+fn table_of_pulls(bare: &Value, pulls: &[Value]) {
+    let row = |what: &str, line: &Value| {
+        eprintln!(
+            "a frame while {} is pulled ({what}): {:.1} ms of the main thread, {:.1} with the processor slowed 4×",
+            line["figure"].as_str().unwrap_or_default(),
+            line["task_ms"].as_f64().unwrap_or_default(),
+            line["slowed_task_ms"].as_f64().unwrap_or_default()
+        );
+    };
+    row("one slider and one sentence", bare);
+    if let Some(median) = pulls.get(pulls.len() / 2) {
+        row(&format!("the median of {}", pulls.len()), median);
+    }
+    for line in pulls.iter().take(HEAVIEST) {
+        row("one of the heaviest", line);
+    }
 }
 
 fn table(native: &[Value], wasm: &[Value], frames: &[Value]) {
