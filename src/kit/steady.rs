@@ -11,15 +11,18 @@ use web_sys::Element;
 use super::browser;
 
 /// What keeps its place in the window.
-const CONTROL: &str = ".parameter, .lab-player, .lab-stage [role='group']";
+const CONTROL: &str = ".parameter, .lab-player, .live-ways, .lab-stage [role='group']";
 /// What takes a picture through many states, one after the other.
 const GRADUAL: &str = ".lab-player, .live .parameter-slider";
+/// To press these does nothing.
+const WORDS: &str = ".live > :is(.lab-outcome, .live-caption)";
 
 /// Keeps the controls of a lab where they are while they are used.
 pub fn steady<E: ElementType<Output: JsCast + Clone> + 'static>(lab: NodeRef<E>) {
     Effect::new(move |_| {
         if let Some(lab) = lab.get() {
-            listen(&lab.unchecked_into());
+            listen(lab.unchecked_ref());
+            forget_when_turned(lab.unchecked_into());
         }
     });
 }
@@ -45,6 +48,9 @@ fn listen(lab: &Element) {
             let Some(used) = browser::target(event).filter(|used| lab.contains(Some(used))) else {
                 return;
             };
+            if browser::closest(&used, WORDS).is_some() {
+                return;
+            }
             let pulled = held
                 .get_value()
                 .filter(|(control, _)| control.contains(Some(&used)));
@@ -61,6 +67,13 @@ fn listen(lab: &Element) {
             }
         });
     }
+}
+
+/// A height that was kept is of no use in a phone that has been turned.
+fn forget_when_turned(lab: Element) {
+    let turned =
+        window_event_listener_untyped("orientationchange", move |_| keep_height(&lab, false));
+    on_cleanup(move || turned.remove());
 }
 
 /// The control that an element belongs to, and how far that is from the top of the window.
