@@ -31,9 +31,9 @@ pub static LAB: Lab = Lab {
 const PARAMETERS: &[Parameter] = &[
     Parameter::count("room", "Places", (1, 20), 10)
         .help("How many books each of the shelves holds."),
-    Parameter::choice("left", "Left shelf", POLICIES, 0)
+    Parameter::choice("left", "Policy on the left", POLICIES, 0)
         .help("Who has to go there when another book comes."),
-    Parameter::choice("right", "Right shelf", POLICIES, 1)
+    Parameter::choice("right", "Policy on the right", POLICIES, 1)
         .help("Who has to go there when another book comes."),
     Parameter::choice("asked", "Who comes", ASKED, 0)
         .help("Which books are wanted, and in which order."),
@@ -47,7 +47,7 @@ const POLICIES: &[Choice] = &[
         .help("Who is wanted again gets a mark. A hand goes from the oldest book to the newest, wipes marks, and takes the first without one."),
     Choice::new("clock", "CLOCK")
         .help("Like SIEVE, but the hand goes from place to place, and meets new books on its way."),
-    Choice::new("belady", "Belady")
+    Choice::new("belady", "Belady (knows the future)")
         .help("The book goes that will be needed last. Nobody knows the future: this is the limit."),
 ];
 

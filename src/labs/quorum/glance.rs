@@ -69,11 +69,12 @@ pub(super) fn matter(world: &Cluster<Quorum>) -> Matter<'_> {
         Some(Freshness::WentBack) => {
             newest_read_before(world, read).map(|(_, earlier)| earlier.version)
         }
-        // What another read has seen, this one has to see as well, acknowledged or not.
-        Some(Freshness::Fresh) => {
-            let seen = newest_read_before(world, read).map(|(_, earlier)| earlier.version);
-            let acknowledged = newest_acknowledged(world, read).map(|write| write.version);
-            acknowledged.max(seen.filter(|version| *version > 0))
+        // What it has got may be newer than all that is acknowledged.
+        Some(Freshness::Fresh) if read.version > 0 => Some(read.version),
+        // It is not known yet which one matters: the picture stays with the write that it has been showing.
+        None => {
+            let begun = all(world, true).filter(|(_, _, write)| write.called <= read.called);
+            begun.map(|(_, _, write)| write.version).max()
         }
         _ => newest_acknowledged(world, read).map(|write| write.version),
     });
@@ -261,7 +262,7 @@ fn explain(
             "Fresh {}: no replica is in both quorums, but {got} had reached {} in time.",
             match world.protocol().settings().anti_entropy {
                 Micros::ZERO => "by luck",
-                _ => "with anti-entropy",
+                _ => "all the same",
             },
             listed(&of(&|seen| seen.answered == Some(read.version)))
         ),

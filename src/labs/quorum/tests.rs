@@ -3,7 +3,7 @@
 use super::glance::glance;
 use super::report::{Freshness, operations};
 use super::*;
-use crate::sim::{Run, link};
+use crate::sim::{Micros, Run, link};
 use crate::theory::histories::{self, Register};
 use crate::theory::pbs::{Trial, trial_seed};
 
@@ -208,11 +208,16 @@ fn the_glance_ties_the_write_that_was_not_finished() {
 }
 
 #[test]
-fn the_glance_stays_with_that_write_when_reads_write_it_back() {
-    let run = run("scenario=unfinished-write;write-back=on");
-    let seen = glance(&history(&run).world_at(run.cursor));
-    assert_eq!(seen.freshness, Some(Freshness::Fresh));
-    assert_eq!(seen.write, Some((2, false)));
+fn the_glance_stays_with_that_write_through_both_reads() {
+    for write_back in ["off", "on"] {
+        let history = history(&run(&format!(
+            "scenario=unfinished-write;write-back={write_back}"
+        )));
+        for at in 130..=205 {
+            let seen = glance(&history.world_at(Micros::from_millis(at)));
+            assert_eq!(seen.write, Some((2, false)), "{write_back}, {at} ms");
+        }
+    }
 }
 
 #[test]
@@ -225,11 +230,7 @@ fn a_replica_that_is_cut_off_says_so_and_is_fresh_if_replicas_compare_often() {
     let cut = seldom.nodes.iter().map(|seen| seen.cut_from.concat());
     assert_eq!(cut.collect::<Vec<_>>(), ["", "", "writer"]);
     assert_eq!(seldom.freshness, Some(Freshness::Stale));
-    assert!(
-        every("10ms")
-            .sentence
-            .starts_with("Fresh with anti-entropy")
-    );
+    assert!(every("10ms").sentence.starts_with("Fresh all the same"));
 }
 
 #[test]
