@@ -1,5 +1,6 @@
 //! What is going to happen, in order.
 
+use std::collections::VecDeque;
 use std::mem;
 
 use crate::theory::time::Micros;
@@ -19,8 +20,9 @@ const FEW: usize = 32;
 pub struct Queue<E> {
     /// The last one first, so that the next one is taken from the end. Tens are planned at a time,
     /// seldom thousands: moving the few that lie behind a place costs less than a tree, as long as what
-    /// is large in an event lies elsewhere.
-    order: Vec<Planned<E>>,
+    /// is large in an event lies elsewhere. In a storm each message is planned behind thousands, so there
+    /// is room at both ends.
+    order: VecDeque<Planned<E>>,
     /// The first microsecond that is still to come.
     open: Micros,
     /// When the last planned work is.
@@ -47,7 +49,7 @@ pub enum Duty {
 impl<E> Default for Queue<E> {
     fn default() -> Self {
         Self {
-            order: Vec::new(),
+            order: VecDeque::new(),
             open: Micros::ZERO,
             last_work: Micros::ZERO,
         }
@@ -123,7 +125,7 @@ impl<E> Queue<E> {
         for sooner in self.order.iter_mut().skip(place) {
             mem::swap(sooner, &mut planned);
         }
-        self.order.push(planned);
+        self.order.push_back(planned);
     }
 
     /// Plans the routine of the microsecond `from` anew, as if it were cancelled and planned for `at`: a timer
@@ -148,7 +150,7 @@ impl<E> Queue<E> {
     /// Gives the event at that place the first free microsecond from `at` on, and the place that goes with it.
     fn bring_to(&mut self, mut place: usize, at: Micros) -> Micros {
         let mut at = at.max(self.open);
-        let order = self.order.as_mut_slice();
+        let order = self.order.make_contiguous();
         while order.get(place + 1).is_some_and(|next| next.at >= at) {
             order.swap(place, place + 1);
             place += 1;
@@ -176,7 +178,7 @@ impl<E> Queue<E> {
         let place = self.count_from(at).checked_sub(1)?;
         let found = self.order.get(place);
         found.filter(|planned| planned.at == at && is_it(&planned.event))?;
-        let Planned { event, duty, .. } = self.order.remove(place);
+        let Planned { event, duty, .. } = self.order.remove(place)?;
         if at == self.last_work {
             let mut planned = self.order.iter();
             let work = planned.find(|planned| planned.duty == Duty::Work);
@@ -187,7 +189,7 @@ impl<E> Queue<E> {
 
     /// Takes the next event; what is planned from now on comes after it.
     pub fn pop(&mut self) -> Option<(Micros, E, Duty)> {
-        let Planned { at, event, duty } = self.order.pop()?;
+        let Planned { at, event, duty } = self.order.pop_back()?;
         self.pass(at);
         Some((at, event, duty))
     }
@@ -205,7 +207,7 @@ impl<E> Queue<E> {
 
     /// When the next event is.
     pub fn next_at(&self) -> Option<Micros> {
-        self.order.last().map(|planned| planned.at)
+        self.order.back().map(|planned| planned.at)
     }
 
     /// When the last planned work is; if none is planned, no later than now.
