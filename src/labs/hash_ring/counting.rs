@@ -13,6 +13,8 @@ use crate::theory::hashing::{
 pub enum Schemes {
     /// That of the run alone.
     Own,
+    /// The same, without what the last change moved: half of the work.
+    OwnNow,
     /// All, to compare them.
     All,
 }
@@ -90,7 +92,7 @@ impl Counting {
         order.extend(others.filter(|scheme| *scheme != setting.scheme));
         Self {
             setting,
-            before,
+            before: before.filter(|_| under != Schemes::OwnNow),
             after,
             order,
             at: 0,

@@ -1,5 +1,7 @@
 //! What a change of the nodes does to the keys.
 
+use std::sync::{Arc, OnceLock};
+
 use serde::Serialize;
 
 use super::dozen::serving;
@@ -29,22 +31,35 @@ pub struct Effect {
     pub theory: Option<Fraction>,
 }
 
-/// A ring, and its first keys placed.
-#[derive(Clone, Copy, Debug)]
-pub struct Placed<'a> {
+/// A ring, and its first keys under the scheme of a setting.
+#[derive(Debug)]
+pub struct Placed {
     /// The ring.
-    pub ring: &'a Ring,
-    /// Its sample; see [`sample`].
-    pub keys: &'a Placement,
+    pub ring: Arc<Ring>,
+    setting: Setting,
+    keys: OnceLock<Placement>,
 }
 
-/// The first keys under the scheme of a setting.
-pub fn sample(setting: &Setting, ring: &Ring) -> Placement {
-    let keys = setting.keys.min(SAMPLE);
-    Placing::new(setting.scheme, ring, keys, Popularity::Uniform).finish()
+impl Placed {
+    /// No key is placed until somebody asks: on the ring the arcs say nearly everything.
+    pub fn new(setting: Setting, ring: Ring) -> Self {
+        Self {
+            ring: Arc::new(ring),
+            setting,
+            keys: OnceLock::new(),
+        }
+    }
+
+    /// The first keys, at most [`SAMPLE`].
+    pub fn keys(&self) -> &Placement {
+        self.keys.get_or_init(|| {
+            let keys = self.setting.keys.min(SAMPLE);
+            Placing::new(self.setting.scheme, &self.ring, keys, Popularity::Uniform).finish()
+        })
+    }
 }
 
-/// The share of the first keys that `hash mod n` gives another node: every sentence names it, whatever the scheme.
+/// The share of the first keys that `hash mod n` gives another node: most sentences name it, whatever the scheme.
 pub fn moved_by_modulo(setting: &Setting, before: &Ring, after: &Ring) -> Share {
     let (was, is) = (serving(before), serving(after));
     let keys = setting.keys.min(SAMPLE);
@@ -55,16 +70,11 @@ pub fn moved_by_modulo(setting: &Setting, before: &Ring, after: &Ring) -> Share 
 
 impl Effect {
     /// What became of the keys when `node` changed as `what` says.
-    pub fn of(
-        scheme: Scheme,
-        before: Placed<'_>,
-        after: Placed<'_>,
-        node: u16,
-        what: What,
-    ) -> Self {
+    pub fn of(before: &Placed, after: &Placed, node: u16, what: What) -> Self {
+        let scheme = after.setting.scheme;
         let flows = match scheme {
-            Scheme::Ring => Flows::of_arcs(before.ring, after.ring, node),
-            _ => Flows::of_keys(before.keys, after.keys, node),
+            Scheme::Ring => Flows::of_arcs(&before.ring, &after.ring, node),
+            _ => Flows::of_keys(before.keys(), after.keys(), node),
         };
         let theory = theory::moved(scheme, before.ring.nodes(), after.ring.nodes(), node, what);
         Self {
@@ -134,24 +144,12 @@ impl Flows {
 /// The share of the first keys none of whose copies is on a node that is up: the first `copies`
 /// different nodes clockwise, on the ring.
 pub fn without_copy(ring: &Ring, keys: u32, copies: usize) -> Share {
-    let down: Vec<u16> = ring
-        .nodes()
-        .iter()
-        .filter(|node| !node.up && node.weight > 0)
-        .map(|node| node.id)
-        .collect();
-    let able = ring.nodes().iter().filter(|node| node.weight > 0).count();
-    if down.len() < copies.min(able) {
+    let able = ring.nodes().iter().filter(|node| node.weight > 0);
+    if able.clone().filter(|node| !node.up).count() < copies.min(able.count()) {
         return Share::NONE;
     }
     let keys = keys.min(SAMPLE);
-    let is_down = |node: &u16| down.binary_search(node).is_ok();
-    let lost = (0..u64::from(keys))
-        .map(|key| ring.hash(key))
-        // Of most keys the first copy is up, and that one is found quickly.
-        .filter(|hash| ring.owner(*hash, Among::All).as_ref().is_none_or(is_down))
-        .filter(|hash| ring.owners(*hash, copies, Among::All).iter().all(is_down))
-        .count();
+    let lost = ring.without_copy(keys, copies);
     Share::of(lost as u128, u128::from(keys))
 }
 

@@ -1,32 +1,46 @@
-//! What came of the last change, in one sentence: how many keys moved, and how many would have moved
-//! otherwise.
+//! What came of the last change, in one sentence: whether keys are lost or went astray, how many moved,
+//! and how many would have moved otherwise.
 
-use super::effect::{Effect, Placed, moved_by_modulo, sample};
-use super::event::Event;
+use super::effect::{Effect, Placed, moved_by_modulo};
+use super::event::{Event, What};
 use super::setting::Setting;
 use super::share::Share;
 use super::world::HashRing;
 use crate::sim::words::grouped;
-use crate::theory::hashing::{Placement, Ring, Scheme};
+use crate::theory::hashing::{Ring, Scheme};
 
 /// The sentence; nothing where no node changed, or none is left: then the event says it all.
 pub fn outcome(world: &HashRing) -> Option<String> {
     let (event, before) = (world.last()?, world.before()?);
     event.extremes?;
     let [own, other] = compared(world.setting());
-    let lost = match event.without_copy {
-        Share::NONE => String::new(),
-        lost => format!("; {lost} have no copy left on a node that is up"),
-    };
-    let moved = |scheme| moved(world.setting(), event, (before, world.ring()), scheme);
+    let ring = world.ring();
+    let moved = |scheme| moved(world.setting(), event, (before, ring), scheme);
+    let (deed, share) = (event.deed(), moved(own));
+    let (lost, astray) = (event.without_copy, event.effect?.astray);
+    if lost > Share::NONE {
+        return Some(format!(
+            "{deed}, and {lost} of the keys have no copy left; {share} move on the ring."
+        ));
+    }
+    let keys = grouped(world.setting().keys.into());
+    // What is wrong with modulo is said by the ring's number beside it.
+    if astray > Share::NONE && own != Scheme::Modulo {
+        return Some(format!(
+            "{deed}: of all {keys} keys, {share} move, {astray} between nodes that did not change."
+        ));
+    }
+    let fails_too = event.what == What::Failed && before.nodes().iter().any(|node| !node.up);
+    if fails_too && own == Scheme::Ring {
+        return Some(format!(
+            "{deed} too, and no key is lost: {share} move on the ring."
+        ));
+    }
     Some(format!(
-        "{}: of all {} keys, {} move {}, {} {}{lost}.",
-        event.deed(),
-        grouped(world.setting().keys.into()),
-        moved(own),
-        how(own, world.ring()),
+        "{deed}: of all {keys} keys, {share} move {}, {} {}.",
+        how(own, ring),
         moved(other),
-        how(other, world.ring()),
+        how(other, ring)
     ))
 }
 
@@ -67,18 +81,8 @@ pub fn moved(
     if scheme == Scheme::Modulo {
         return moved_by_modulo(setting, before, ring);
     }
-    // On the ring the arcs say it, and no key is looked at.
-    let keys = |ring| match scheme {
-        Scheme::Ring => Placement::default(),
-        _ => sample(&Setting { scheme, ..*setting }, ring),
-    };
-    let (was, is) = (keys(before), keys(ring));
-    let before = Placed {
-        ring: before,
-        keys: &was,
-    };
-    let after = Placed { ring, keys: &is };
-    Effect::of(scheme, before, after, event.node, event.what).moved
+    let placed = |ring: &Ring| Placed::new(Setting { scheme, ..*setting }, ring.clone());
+    Effect::of(&placed(before), &placed(ring), event.node, event.what).moved
 }
 
 /// How keys find their node under a scheme.
@@ -124,11 +128,23 @@ mod tests {
     }
 
     #[test]
-    fn keys_without_a_copy_are_told_of() {
-        let told = told("scenario=two-fail").unwrap();
+    fn a_second_failure_says_first_whether_keys_are_lost() {
+        check(
+            "scenario=two-fail",
+            "n7 fails, and 1.0 % of the keys have no copy left; 11.3 % move on the ring.",
+        );
+        let told = told("scenario=two-fail;copies=3").unwrap();
         assert!(
-            told.ends_with("; 1.0 % have no copy left on a node that is up."),
+            told.starts_with("n7 fails too, and no key is lost: 11.3 % move"),
             "{told}"
+        );
+    }
+
+    #[test]
+    fn keys_that_move_between_other_nodes_are_told_of() {
+        check(
+            "scenario=bounded",
+            "n3 fails: of all 10,000 keys, 15.5 % move, 4.7 % between nodes that did not change.",
         );
     }
 

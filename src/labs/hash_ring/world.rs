@@ -15,9 +15,7 @@ use crate::theory::hashing::{Among, Node, Placement, Placing, Ring, Scheme};
 #[derive(Clone, Debug)]
 pub struct HashRing {
     setting: Setting,
-    ring: Arc<Ring>,
-    /// The first keys under the scheme of the run.
-    sample: Arc<Placement>,
+    placed: Arc<Placed>,
     /// The last name that is free to be given.
     last_name: u16,
     /// The largest name given so far.
@@ -40,17 +38,17 @@ impl HashRing {
 
     /// The nodes with their points.
     pub fn ring(&self) -> &Ring {
-        &self.ring
+        &self.placed.ring
     }
 
     /// The same, to be kept on its own.
     pub fn shared_ring(&self) -> Arc<Ring> {
-        Arc::clone(&self.ring)
+        Arc::clone(&self.placed.ring)
     }
 
     /// The first keys under the scheme of the run.
     pub fn sample(&self) -> &Placement {
-        &self.sample
+        self.placed.keys()
     }
 
     /// What happened last; nothing before the run begins.
@@ -63,8 +61,13 @@ impl HashRing {
         self.before.as_deref()
     }
 
+    /// The same, to be kept on its own.
+    pub fn shared_before(&self) -> Option<Arc<Ring>> {
+        self.before.clone()
+    }
+
     fn node(&self, id: u16) -> Option<Node> {
-        let nodes = self.ring.nodes();
+        let nodes = self.ring().nodes();
         let place = nodes.binary_search_by_key(&id, |node| node.id).ok()?;
         nodes.get(place).copied()
     }
@@ -126,20 +129,12 @@ impl HashRing {
 
     /// Changes the ring, and says what that did to the keys.
     fn change(&mut self, node: u16, what: What, change: impl FnOnce(&mut Ring)) -> Event {
-        let mut ring = Ring::clone(&self.ring);
+        let mut ring = self.ring().clone();
         change(&mut ring);
-        let sample = effect::sample(&self.setting, &ring);
-        let before = Placed {
-            ring: &self.ring,
-            keys: &self.sample,
-        };
-        let after = Placed {
-            ring: &ring,
-            keys: &sample,
-        };
-        let effect = Effect::of(self.setting.scheme, before, after, node, what);
-        self.before = Some(std::mem::replace(&mut self.ring, Arc::new(ring)));
-        self.sample = Arc::new(sample);
+        let after = Placed::new(self.setting, ring);
+        let effect = Effect::of(&self.placed, &after, node, what);
+        self.before = Some(self.shared_ring());
+        self.placed = Arc::new(after);
         self.event(node, what, Some(effect))
     }
 
@@ -150,7 +145,7 @@ impl HashRing {
     fn event(&self, node: u16, what: What, effect: Option<Effect>) -> Event {
         let without_copy = match self.setting.scheme {
             Scheme::Ring => {
-                effect::without_copy(&self.ring, self.setting.keys, self.setting.copies)
+                effect::without_copy(self.ring(), self.setting.keys, self.setting.copies)
             }
             _ => Share::NONE,
         };
@@ -160,7 +155,7 @@ impl HashRing {
             effect,
             without_copy,
             extremes: self.extremes(),
-            nodes: self.ring.nodes().to_vec(),
+            nodes: self.ring().nodes().to_vec(),
         }
     }
 
@@ -173,15 +168,15 @@ impl HashRing {
 
     /// What part of the keys each node serves, of those that serve.
     fn shares(&self) -> Vec<Share> {
-        let serves = self.ring.nodes().iter().map(|node| node.serves());
+        let serves = self.ring().nodes().iter().map(|node| node.serves());
         let shares: Vec<Share> = match self.setting.scheme {
             Scheme::Ring => {
-                let arcs = self.ring.arcs(Among::Up).into_iter();
+                let arcs = self.ring().arcs(Among::Up).into_iter();
                 arcs.map(|arc| Share::of(arc, 1 << 64)).collect()
             }
             _ => {
-                let all = self.sample.owners.len() as u128;
-                let keys = self.sample.keys.iter();
+                let all = self.sample().owners.len() as u128;
+                let keys = self.sample().keys.iter();
                 keys.map(|keys| Share::of(u128::from(*keys), all)).collect()
             }
         };
@@ -195,7 +190,7 @@ impl HashRing {
     fn hottest(&self) -> f64 {
         let setting = &self.setting;
         let keys = setting.keys.min(effect::SAMPLE);
-        let placed = Placing::new(setting.scheme, &self.ring, keys, setting.popularity).finish();
+        let placed = Placing::new(setting.scheme, self.ring(), keys, setting.popularity).finish();
         let all: f64 = placed.requests.iter().sum();
         let most = placed.requests.iter().copied().fold(0.0, f64::max);
         if all > 0.0 { most / all } else { 0.0 }
@@ -204,7 +199,7 @@ impl HashRing {
     /// The coefficient of variation of the sample's keys over the nodes that serve.
     fn variation(&self) -> f64 {
         let up = |id: u16| self.node(id).is_some_and(Node::serves);
-        self.sample.spread_of_keys(up).variation
+        self.sample().spread_of_keys(up).variation
     }
 }
 
@@ -220,13 +215,11 @@ impl World for HashRing {
         let setting = Setting::of(config, seed);
         let nodes: Vec<Node> = (1..=setting.nodes).map(Node::new).collect();
         let ring = Ring::new(&nodes, setting.virtual_nodes, seed);
-        let sample = effect::sample(&setting, &ring);
         let mut queue = Queue::new();
         queue.schedule(Micros::ZERO, Beginning);
         Self {
             setting,
-            ring: Arc::new(ring),
-            sample: Arc::new(sample),
+            placed: Arc::new(Placed::new(setting, ring)),
             last_name: last_name(config),
             newest: setting.nodes,
             queue,
@@ -246,7 +239,7 @@ impl World for HashRing {
     fn happen(&mut self, _planned: Beginning, _duty: Duty) -> Option<Event> {
         let what = What::Began {
             nodes: self.setting.nodes,
-            points: u32::try_from(self.ring.points().len()).unwrap_or(u32::MAX),
+            points: u32::try_from(self.ring().points().len()).unwrap_or(u32::MAX),
         };
         let event = self.event(0, what, None);
         self.last = Some(event.clone());
@@ -288,7 +281,7 @@ impl World for HashRing {
 
     fn probe(history: &History<Self>, probe: &str) -> Option<i64> {
         let world = history.last();
-        let nodes = world.ring.nodes();
+        let nodes = world.ring().nodes();
         let count = |count: usize| i64::try_from(count).ok();
         match probe {
             "nodes" => count(nodes.len()),

@@ -39,8 +39,7 @@ impl Bounded {
     pub fn place(&mut self, hash: u64) -> Option<u16> {
         let index = self
             .ring
-            .clockwise(hash)
-            .find(|index| self.loads[*index] < self.capacities[*index])?;
+            .clockwise_until(hash, |index| self.loads[index] < self.capacities[index])?;
         self.loads[index] += 1;
         Some(self.ring.nodes()[index].id)
     }

@@ -119,15 +119,31 @@ impl Ring {
         if wanted == 0 {
             return owners;
         }
-        for node in self.clockwise(hash).map(|index| &self.nodes[index]) {
+        self.clockwise_until(hash, |index| {
+            let node = &self.nodes[index];
             if counts(node) && !owners.contains(&node.id) {
                 owners.push(node.id);
-                if owners.len() == wanted {
-                    break;
-                }
             }
-        }
+            owners.len() == wanted
+        });
         owners
+    }
+
+    /// How many of the first keys have all of their [`Ring::owners`] down.
+    pub fn without_copy(&self, keys: u32, copies: usize) -> usize {
+        let mut down = Vec::new();
+        let is_lost = |key: &u32| {
+            down.clear();
+            let last = self.clockwise_until(self.hash(u64::from(*key)), |index| {
+                let is_up = self.nodes[index].up;
+                if !is_up && !down.contains(&index) {
+                    down.push(index);
+                }
+                is_up || down.len() >= copies
+            });
+            last.is_none_or(|index| !self.nodes[index].up)
+        };
+        (0..keys).filter(is_lost).count()
     }
 
     /// The points in ascending order: where they are, and whose they are.
@@ -173,10 +189,29 @@ impl Ring {
         self.shares(among).get(place).copied()
     }
 
-    /// The indices of the points' nodes, once round from the point of a hash.
-    pub(super) fn clockwise(&self, hash: u64) -> impl Iterator<Item = usize> {
-        let (before, after) = self.homes.split_at(self.first(hash));
-        after.iter().chain(before).map(|home| usize::from(*home))
+    /// Goes once round from the point of a hash, and gives the first index of a point's node that `is_it`.
+    /// A plain loop: it runs for every key, in a program that is built for size.
+    pub(super) fn clockwise_until(
+        &self,
+        hash: u64,
+        mut is_it: impl FnMut(usize) -> bool,
+    ) -> Option<usize> {
+        let first = self.first(hash);
+        let mut at = first;
+        loop {
+            let index = usize::from(*self.homes.get(at)?);
+            if is_it(index) {
+                return Some(index);
+            }
+            at = if at + 1 == self.homes.len() {
+                0
+            } else {
+                at + 1
+            };
+            if at == first {
+                return None;
+            }
+        }
     }
 
     /// The index of the first point at or after a hash, once round the circle; 0 on an empty ring.
@@ -196,8 +231,7 @@ impl Ring {
             let count = points_of(*node, self.virtual_nodes);
             points.extend((0..count).map(|n| (splitmix::nth(own, u64::from(n)), index)));
         }
-        points.sort_unstable();
-        (self.positions, self.homes) = points.into_iter().unzip();
+        (self.positions, self.homes) = sorted(&points).into_iter().unzip();
         self.index = Index::new(&self.positions);
         self.serving = serving(&self.homes, &self.nodes);
     }
@@ -231,9 +265,11 @@ impl Index {
 
     /// The index of the first position at or after a hash; the number of positions if none is.
     fn search(&self, positions: &[u64], hash: u64) -> usize {
-        let start = self.first[stretch(hash, self.shift)] as usize;
-        let passed = positions[start..].iter().take_while(|at| **at < hash);
-        start + passed.count()
+        let mut at = self.first[stretch(hash, self.shift)] as usize;
+        while at < positions.len() && positions[at] < hash {
+            at += 1;
+        }
+        at
     }
 }
 
@@ -243,6 +279,35 @@ impl Index {
 )]
 fn stretch(hash: u64, shift: u32) -> usize {
     (hash >> shift) as usize
+}
+
+/// Points in ascending order. They are hashes, and so spread evenly: dealt out by their upper bits, each is
+/// a step or two from its place.
+fn sorted(points: &[(u64, u16)]) -> Vec<(u64, u16)> {
+    let bits = 1 + points.len().max(1).ilog2();
+    let shift = u64::BITS - bits;
+    let mut ends = vec![0; 1 << bits];
+    for point in points {
+        ends[stretch(point.0, shift)] += 1;
+    }
+    let mut sum = 0;
+    for end in &mut ends {
+        sum += *end;
+        *end = sum;
+    }
+    let mut sorted = points.to_vec();
+    for point in points {
+        let end = &mut ends[stretch(point.0, shift)];
+        *end -= 1;
+        sorted[*end] = *point;
+    }
+    for mut at in 1..sorted.len() {
+        while at > 0 && sorted[at] < sorted[at - 1] {
+            sorted.swap(at, at - 1);
+            at -= 1;
+        }
+    }
+    sorted
 }
 
 /// How many points a node has.

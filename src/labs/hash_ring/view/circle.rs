@@ -1,12 +1,18 @@
 //! The circle cut into stretches, and keys on it: what is drawn where, as shares of a turn.
 
+use std::fmt::Write as _;
+
 use crate::labs::hash_ring::Setting;
-use crate::theory::hashing::{Among, Placing, Popularity, Ring, Scheme};
+use crate::theory::hashing::{Among, Node, Placing, Popularity, Ring, Scheme};
 
 /// Rings with more points than this are drawn as so many equal stretches: finer than a screen.
 const FINEST: usize = 1_440;
 /// So many keys are drawn.
 const MARKS: usize = 360;
+/// A stretch shorter than this, in turns, has no room for a name.
+const NAMED: f64 = 0.022;
+/// With more points than this the ring has no names.
+const FEW: usize = 40;
 
 /// A part of the circle, in turns from the top; `from` is below 0 where it passes the top.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -91,6 +97,28 @@ pub fn failed(ring: &Ring) -> Vec<Stretch> {
     Cuts::of(&[ring]).stretches(|hash| ring.owner(hash, Among::All).filter(|id| down(*id)))
 }
 
+/// Where nodes are named, in turns: at their own stretches, whoever serves them. Those that have failed
+/// come first, however little they had.
+pub fn names(ring: &Ring) -> Vec<(f64, Node)> {
+    let mut names: Vec<(f64, Node)> = Vec::new();
+    if ring.points().len() > FEW {
+        return names;
+    }
+    let stretches = Cuts::of(&[ring]).stretches(|hash| ring.owner(hash, Among::All));
+    let nodes = |up| ring.nodes().iter().filter(move |node| node.up == up);
+    for node in nodes(false).chain(nodes(true)) {
+        for own in stretches.iter().filter(|stretch| stretch.node == node.id) {
+            let at = f64::midpoint(own.from, own.to);
+            let is_apart =
+                |other: &(f64, Node)| (NAMED..1.0 - NAMED).contains(&(at - other.0).abs());
+            if (!node.up || own.to - own.from > NAMED) && names.iter().all(is_apart) {
+                names.push((at, *node));
+            }
+        }
+    }
+    names
+}
+
 /// The stretches that another node serves than before, with that node.
 pub fn moved(before: &Ring, after: &Ring) -> Vec<Stretch> {
     Cuts::of(&[before, after]).stretches(|hash| {
@@ -172,9 +200,12 @@ pub fn dashes(parts: impl Iterator<Item = (f64, f64)>) -> Option<String> {
     if dashes.is_empty() {
         return None;
     }
-    dashes.push(STEPS - at);
-    let words: Vec<String> = dashes.iter().map(i64::to_string).collect();
-    Some(words.join(" "))
+    let mut words = String::new();
+    for dash in dashes {
+        // Writing to a string cannot fail.
+        let _ = write!(words, "{dash} ");
+    }
+    Some(words + &(STEPS - at).to_string())
 }
 
 /// The parts in steps from 0 to [`STEPS`], in order and without overlap.
@@ -225,7 +256,6 @@ mod tests {
     use super::*;
     use crate::labs::hash_ring::LAB;
     use crate::sim::Config;
-    use crate::theory::hashing::Node;
 
     fn ring(nodes: u16, points: u32) -> Ring {
         let nodes: Vec<Node> = (1..=nodes).map(Node::new).collect();
@@ -403,5 +433,15 @@ mod tests {
         };
         near(place(0.0, 100.0), (180.0, 80.0));
         near(place(0.25, 100.0), (280.0, 180.0));
+    }
+
+    #[test]
+    fn a_failed_node_is_named_at_its_stretch_however_short() {
+        for id in 1..=20 {
+            let mut ring = ring(20, 1);
+            ring.set_up(id, false);
+            let ((at, node), own) = (names(&ring)[0], failed(&ring)[0]);
+            assert!(node.id == id && (own.from..own.to).contains(&at), "n{id}");
+        }
     }
 }

@@ -3,11 +3,12 @@
 use leptos::prelude::*;
 
 use super::controls::in_percent;
-use super::moment::{Moment, colour};
+use super::moment::{Moment, clicked, colour};
 use super::work::Work;
 use crate::kit::data_table::DataTable;
 use crate::kit::deck::Deck;
 use crate::kit::drawing::tenths;
+use crate::kit::figure::InWorkbench;
 use crate::kit::measure::width_of;
 use crate::kit::shape::svg;
 use crate::kit::shared::Shared;
@@ -28,19 +29,24 @@ pub fn Loads(deck: Deck, moment: Memo<Shared<Moment>>, work: Work) -> impl IntoV
     let width = width_of(frame);
     let skewed = move || moment.with(|moment| moment.setting.popularity != Popularity::Uniform);
     let label = move || work.tally.with(|tally| in_words(tally));
+    let pick = move |event: leptos::ev::MouseEvent| {
+        if let Some(id) = clicked(&event) {
+            deck.pick(On::Node(id));
+        }
+    };
     let bars = move || {
         let chart = work
             .tally
             .with(|tally| Chart::of(tally, width.get(), skewed()));
-        chart.map(|chart| chart.view(deck))
+        chart.map(|chart| chart.view(deck.picked.get().node()))
     };
     view! {
         <div class="chart-frame" node_ref=frame style:height=format!("{HEIGHT}px")>
-            <svg translate="no" class="ring-loads" role="img" aria-label=label viewBox=move || format!("0 0 {} {HEIGHT}", width.get())>
+            <svg translate="no" class="ring-loads" role="img" aria-label=label on:click=pick viewBox=move || format!("0 0 {} {HEIGHT}", width.get())>
                 {bars}
             </svg>
         </div>
-        <p class="panel-words">{label}</p>
+        <InWorkbench><p class="panel-words">{label}</p></InWorkbench>
     }
 }
 
@@ -95,13 +101,13 @@ impl Chart {
         (self.width - LEFT - RIGHT) / self.loads.len().max(1) as f64
     }
 
-    fn view(self, deck: Deck) -> impl IntoView + use<> {
+    fn view(self, lit: u16) -> impl IntoView + use<> {
         let step = self.step();
         // A name needs about thirty pixels.
         let every = (30.0 / step).ceil().max(1.0);
         let bars = self.loads.iter().enumerate().map(|(place, load)| {
             let named = place as f64 % every == 0.0;
-            self.bar(deck, load, LEFT + step * place as f64, named)
+            self.bar(lit, load, LEFT + step * place as f64, named)
         });
         let bars = bars.collect_view();
         view! {
@@ -112,7 +118,7 @@ impl Chart {
         }
     }
 
-    fn bar(&self, deck: Deck, load: &Load, x: f64, named: bool) -> impl IntoView + use<> {
+    fn bar(&self, lit: u16, load: &Load, x: f64, named: bool) -> impl IntoView + use<> {
         let (step, id) = (self.step(), load.node.id);
         let gap = if step > 6.0 { 2.0 } else { 0.0 };
         let width = if self.skewed {
@@ -123,29 +129,23 @@ impl Chart {
         let top = self.y(load.keys as f64 / self.mean);
         let requests = self.skewed.then(|| {
             let top = self.y(load.requests / self.mean_requests);
-            svg! { <rect class="ring-bar-requests" x={format!("{:.1}", x + width)} width={format!("{width:.1}")} y={format!("{top:.1}")} height={format!("{:.1}", BOTTOM - top)} /> }
+            svg! { <rect class="ring-bar-requests" x={tenths(x + width)} width={tenths(width)} y={tenths(top)} height={tenths(BOTTOM - top)} /> }
         });
         let state = if load.node.up { "" } else { " ✗" };
         let name = named.then(|| svg! {
-            <text class="tick-label" x={format!("{:.1}", x + step / 2.0)} y={BOTTOM + 15.0} text-anchor="middle">{format!("n{id}{state}")}</text>
+            <text class="tick-label" x={tenths(x + step / 2.0)} y={BOTTOM + 15.0} text-anchor="middle">{format!("n{id}{state}")}</text>
         });
         let title = format!(
             "n{id}: {} keys, {} of the requests",
             load.keys,
             in_percent(load.requests)
         );
-        let keys = svg! {
-            <title>{title}</title>
-            <rect class="ring-bar-place" x={tenths(x)} width={tenths(step)} y=TOP height={BOTTOM - TOP} />
-            <rect class="ring-bar-keys" x={tenths(x)} width={tenths(width)} y={tenths(top)} height={tenths(BOTTOM - top)} />
-        };
-        view! {
-            <g
-                class=format!("ring-bar ring-{}", colour(id))
-                class:lit=move || deck.picked.get().node() == id
-                on:click=move |_| deck.pick(On::Node(id))
-            >
-                {keys}
+        let lit = if lit == id { " lit" } else { "" };
+        svg! {
+            <g class={format!("ring-bar ring-{}{lit}", colour(id))} data-node=id>
+                <title>{title}</title>
+                <rect class="ring-bar-place" x={tenths(x)} width={tenths(step)} y=TOP height={BOTTOM - TOP} />
+                <rect class="ring-bar-keys" x={tenths(x)} width={tenths(width)} y={tenths(top)} height={tenths(BOTTOM - top)} />
                 {requests}
                 {name}
             </g>
@@ -165,7 +165,7 @@ impl Chart {
             .map(|n| f64::from(n) * step)
             .take_while(|means| *means <= self.most);
         let lines = lines.map(|means| {
-            let y = format!("{:.1}", self.y(means));
+            let y = tenths(self.y(means));
             svg! {
                 <line class="grid" x1=LEFT x2=right y1={y.clone()} y2={y.clone()} />
                 <text class="tick-label" x={LEFT - 6.0} y=y dy="4" text-anchor="end">{format!("{means}×")}</text>
@@ -175,18 +175,18 @@ impl Chart {
     }
 
     fn mean_line(&self) -> impl IntoView + use<> {
-        let y = format!("{:.1}", self.y(1.0));
+        let y = tenths(self.y(1.0));
         // Over the chart, where no bar is.
         let label = TOP - 3.0;
         let right = self.width - RIGHT;
         let theory = self.expected.map(|expected| {
             let words = format!("┄ theory: ± {}", in_percent(expected));
-            svg! { <text class="tick-label" x={LEFT + 4.0} y={format!("{label:.1}")}>{words}</text> }
+            svg! { <text class="tick-label" x={LEFT + 4.0} y={tenths(label)}>{words}</text> }
         });
         svg! {
             {theory}
             <line class="ring-mean" x1=LEFT x2=right y1={y.clone()} y2={y.clone()} />
-            <text class="tick-label" x=right y={format!("{label:.1}")} text-anchor="end">{format!("― mean: {} keys", whole(self.mean))}</text>
+            <text class="tick-label" x=right y={tenths(label)} text-anchor="end">{format!("― mean: {} keys", whole(self.mean))}</text>
         }
     }
 
@@ -196,11 +196,11 @@ impl Chart {
         let (high, low) = (self.y(1.0 + expected), self.y((1.0 - expected).max(0.0)));
         let right = self.width - RIGHT;
         let edge = |y: f64| {
-            let y = format!("{y:.1}");
+            let y = tenths(y);
             svg! { <line class="ring-theory" x1=LEFT x2=right y1={y.clone()} y2=y /> }
         };
         Some(svg! {
-            <rect class="ring-band" x=LEFT width={right - LEFT} y={format!("{high:.1}")} height={format!("{:.1}", low - high)} />
+            <rect class="ring-band" x=LEFT width={right - LEFT} y={tenths(high)} height={tenths(low - high)} />
             {edge(high)}
             {edge(low)}
         })

@@ -13,7 +13,7 @@ mod work;
 use leptos::prelude::*;
 
 use crate::kit::deck::{Deck, Player};
-use crate::kit::figure::InWorkbench;
+use crate::kit::figure::{Figure, InWorkbench};
 use crate::kit::outcome::Asked;
 use crate::kit::pictures::{Picture, is_shown};
 use crate::kit::shared::Shared;
@@ -68,12 +68,14 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
 
 /// All keys under the scheme of the run, which are counted from when they are first asked for.
 fn counted(moment: Memo<Shared<Moment>>) -> impl Fn() -> Work + Clone + Send + Sync {
+    // What nodes gained and lost stands in the workbench's table alone.
+    let schemes = use_context::<Figure>().map_or(Schemes::Own, |_| Schemes::OwnNow);
     let (owner, kept) = (Owner::current(), StoredValue::new(None::<Work>));
     move || {
         let work = kept.get_value().unwrap_or_else(|| match &owner {
             // Picture and sentence share it: it has to outlive the one that asked first.
-            Some(owner) => owner.with(|| Work::on(moment, Schemes::Own)),
-            None => Work::on(moment, Schemes::Own),
+            Some(owner) => owner.with(|| Work::on(moment, schemes)),
+            None => Work::on(moment, schemes),
         });
         kept.set_value(Some(work));
         work

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 
+use crate::kit::browser;
 use crate::kit::deck::Player;
 use crate::kit::shared::Shared;
 use crate::labs::hash_ring::{Event, HashRing, Setting, What};
@@ -31,6 +32,7 @@ impl Moment {
     pub fn of(history: &History<HashRing>, count: usize, previous: Option<&Self>) -> Self {
         let setting = *history.start().setting();
         let last_ring = history.last().shared_ring();
+        let last_before = history.last().shared_before();
         let ring = |nodes: &[Node]| {
             let is_it = |ring: &&Arc<Ring>| {
                 ring.nodes() == nodes
@@ -41,7 +43,7 @@ impl Moment {
                 let before = moment.before.iter();
                 before.chain(std::iter::once(&moment.ring))
             });
-            let known = known.chain(std::iter::once(&last_ring)).find(is_it);
+            let known = known.chain([&last_ring]).chain(&last_before).find(is_it);
             known.map_or_else(
                 || Arc::new(Ring::new(nodes, setting.virtual_nodes, setting.seed)),
                 Arc::clone,
@@ -101,6 +103,13 @@ pub fn at_cursor(player: Player<HashRing>) -> Memo<Shared<Moment>> {
     })
 }
 
+/// The node that was clicked on. A drawing has one listener: those of its parts would be set anew with
+/// each step of a slider.
+pub fn clicked(event: &web_sys::Event) -> Option<u16> {
+    let part = browser::closest(&browser::target(event)?, "[data-node]")?;
+    part.get_attribute("data-node")?.parse().ok()
+}
+
 /// Which of the eight colours a node has.
 pub fn colour(id: u16) -> u16 {
     id.saturating_sub(1) % 8 + 1
@@ -136,6 +145,10 @@ mod tests {
         let end = Moment::of(&history, 3, None);
         let before = Moment::of(&history, 2, Some(&end));
         assert!(Arc::ptr_eq(&before.ring, end.before.as_ref().unwrap()));
+        assert!(Arc::ptr_eq(
+            &before.ring,
+            &history.last().shared_before().unwrap()
+        ));
         assert!(Arc::ptr_eq(&end.ring, &history.last().shared_ring()));
     }
 

@@ -5,14 +5,16 @@ use std::f64::consts::TAU;
 use leptos::prelude::*;
 
 use super::circle::{self, CENTRE, Stretch};
-use super::moment::{Moment, colour, round};
+use super::moment::{Moment, clicked, colour, round};
 use crate::kit::deck::Deck;
+use crate::kit::drawing::tenths;
+use crate::kit::figure::InWorkbench;
 use crate::kit::shape::svg;
 use crate::kit::shared::Shared;
 use crate::labs::hash_ring::grouped;
 use crate::labs::hash_ring::setting::scheme_name;
 use crate::sim::On;
-use crate::theory::hashing::{Among, Placing, Popularity};
+use crate::theory::hashing::{Among, Node, Placing, Popularity};
 
 const BAND: f64 = 136.0;
 const FAILED: f64 = 151.0;
@@ -28,16 +30,17 @@ const THICK: f64 = 2.5;
 const WAY: f64 = 94.0;
 /// The numbers of a key's copies are at least so far apart, in turns.
 const APART: f64 = 0.035;
-/// A stretch shorter than this, in turns, has no name at it.
-const NAMED: f64 = 0.022;
-/// With more stretches than this only the picked node's have names.
-const FEW: usize = 40;
 
 /// The ring, in a square picture.
 #[component]
 pub fn Ring(deck: Deck, moment: Memo<Shared<Moment>>, key: RwSignal<u32>) -> impl IntoView {
     let label = move || moment.with(|moment| in_words(moment));
     let lit = Memo::new(move |_| moment.with(|moment| lit(deck, moment)));
+    let pick = move |event: leptos::ev::MouseEvent| {
+        if let Some(id) = clicked(&event) {
+            deck.pick(On::Node(id));
+        }
+    };
     let has_lit = move || lit.get() != 0;
     view! {
         <svg translate="no"
@@ -46,19 +49,20 @@ pub fn Ring(deck: Deck, moment: Memo<Shared<Moment>>, key: RwSignal<u32>) -> imp
             role="img"
             aria-label=label
             viewBox="0 0 360 360"
+            on:click=pick
         >
             <circle class="ring-base" cx=CENTRE cy=CENTRE r=BAND />
-            <g>{move || moment.with(|moment| band(deck, moment, lit.get()))}</g>
-            <g>{move || moment.with(|moment| keys(deck, moment, lit.get()))}</g>
+            <g>{move || moment.with(|moment| band(moment, lit.get()))}</g>
+            <g>{move || moment.with(|moment| keys(moment, lit.get()))}</g>
             <g>{move || moment.with(|moment| changed(moment))}</g>
-            <g>{move || moment.with(|moment| way(moment, key.get()))}</g>
+            <InWorkbench><g>{move || moment.with(|moment| way(moment, key.get()))}</g></InWorkbench>
             <g>{move || moment.with(|moment| centre(moment))}</g>
         </svg>
     }
 }
 
 /// The arcs, one circle for each node.
-fn band(deck: Deck, moment: &Moment, lit: u16) -> AnyView {
+fn band(moment: &Moment, lit: u16) -> AnyView {
     if !circle::has_arcs(moment.setting.scheme) {
         return ().into_any();
     }
@@ -71,18 +75,18 @@ fn band(deck: Deck, moment: &Moment, lit: u16) -> AnyView {
             radius: BAND,
             width: None,
         };
-        of_node(deck, lit, node.id, band, circle::dashes(own.map(ends)))
+        of_node(lit, node.id, band, circle::dashes(own.map(ends)))
     });
     view! {
         {paths.collect_view()}
         {around("ring-failed", FAILED, &down)}
-        {names(&stretches)}
+        {circle::names(&moment.ring).into_iter().map(name).collect_view()}
     }
     .into_any()
 }
 
 /// The first keys, one circle for each node; those that have just moved stand out.
-fn keys(deck: Deck, moment: &Moment, lit: u16) -> impl IntoView + use<> {
+fn keys(moment: &Moment, lit: u16) -> impl IntoView + use<> {
     let marks = circle::marks(&moment.setting, moment.before.as_deref(), &moment.ring);
     let (outer, inner) = if circle::has_arcs(moment.setting.scheme) {
         KEYS
@@ -105,7 +109,7 @@ fn keys(deck: Deck, moment: &Moment, lit: u16) -> impl IntoView + use<> {
                 .iter()
                 .filter(|mark| mark.node == node.id && mark.moved == moved);
             let dashes = circle::dashes(own.map(|mark| (mark.at - half, mark.at + half)));
-            of_node(deck, lit, node.id, track, dashes)
+            of_node(lit, node.id, track, dashes)
         };
         view! { {ticks(false)} {ticks(true)} }
     });
@@ -138,11 +142,10 @@ fn ends(stretch: &Stretch) -> (f64, f64) {
 const TOP_FIRST: &str = "rotate(-90 180 180)";
 
 /// Something of a node's: it has the node's colour, names it, and picks it when it is clicked.
-fn of_node(deck: Deck, lit: u16, id: u16, track: Track, dashes: Option<String>) -> AnyView {
+fn of_node(lit: u16, id: u16, track: Track, dashes: Option<String>) -> AnyView {
     if dashes.is_none() {
         return ().into_any();
     }
-    let pick = move |_| deck.pick(On::Node(id));
     let lit = if lit == id { " lit" } else { "" };
     let classes = format!(
         "{} ring-{} ring-round-{}{lit}",
@@ -150,7 +153,7 @@ fn of_node(deck: Deck, lit: u16, id: u16, track: Track, dashes: Option<String>) 
         colour(id),
         round(id)
     );
-    let circle = svg! {
+    svg! {
         <circle
             class=classes
             data-node=id
@@ -164,8 +167,8 @@ fn of_node(deck: Deck, lit: u16, id: u16, track: Track, dashes: Option<String>) 
         >
             <title>{format!("n{id}")}</title>
         </circle>
-    };
-    view! { <g on:click=pick>{circle}</g> }.into_any()
+    }
+    .into_any()
 }
 
 /// Stretches that are nobody's in particular.
@@ -203,19 +206,15 @@ fn lit(deck: Deck, moment: &Moment) -> u16 {
     }
 }
 
-fn names(stretches: &[Stretch]) -> Option<impl IntoView + use<>> {
-    let named = |stretch: &&Stretch| stretch.to - stretch.from > NAMED;
-    (stretches.len() <= FEW).then(|| {
-        let names = stretches.iter().filter(named).map(|stretch| {
-            let (x, y) = circle::place((stretch.from + stretch.to) / 2.0, NAMES);
-            svg! {
-                <text class="ring-name" x={format!("{x:.1}")} y={format!("{y:.1}")} dy="4" text-anchor="middle">
-                    {format!("n{}", stretch.node)}
-                </text>
-            }
-        });
-        names.collect_view()
-    })
+fn name((at, node): (f64, Node)) -> impl IntoView {
+    let (class, words) = match node.up {
+        true => ("ring-name", format!("n{}", node.id)),
+        false => ("ring-name ring-name-failed", format!("✗n{}", node.id)),
+    };
+    let (x, y) = circle::place(at, NAMES);
+    let half = words.chars().count() as f64 * 3.8;
+    let x = x.clamp(half, 2.0 * CENTRE - half);
+    svg! { <text class=class x={tenths(x)} y={tenths(y)} dy="4" text-anchor="middle">{words}</text> }
 }
 
 /// The parts of the circle that another node serves than before.
@@ -243,7 +242,7 @@ fn way(moment: &Moment, key: u32) -> Option<impl IntoView + use<>> {
         node: 0,
     };
     let (x, y) = circle::place(at, WAY);
-    let (x, y) = (format!("{x:.1}"), format!("{y:.1}"));
+    let (x, y) = (tenths(x), tenths(y));
     let (to_x, to_y) = circle::place(at, BAND);
     let mut last = stretch.from - APART;
     let copies = (1..).zip(&found).map(|(number, (at, id))| {
@@ -251,7 +250,7 @@ fn way(moment: &Moment, key: u32) -> Option<impl IntoView + use<>> {
         let unrolled = if *at < stretch.from { at + 1.0 } else { *at };
         last = unrolled.max(last + APART);
         let (x, y) = circle::place(last, WAY);
-        let (x, y) = (format!("{x:.1}"), format!("{y:.1}"));
+        let (x, y) = (tenths(x), tenths(y));
         svg! {
             <g class={format!("ring-copy ring-{}", colour(*id))}>
                 <circle cx={x.clone()} cy={y.clone()} r="8" />
@@ -262,7 +261,7 @@ fn way(moment: &Moment, key: u32) -> Option<impl IntoView + use<>> {
     let copies = copies.collect_view();
     Some(svg! {
         <path class="ring-way" d={circle::arc(&stretch, WAY)} />
-        <line class="ring-key" x1={x.clone()} y1={y.clone()} x2={format!("{to_x:.1}")} y2={format!("{to_y:.1}")} />
+        <line class="ring-key" x1={x.clone()} y1={y.clone()} x2={tenths(to_x)} y2={tenths(to_y)} />
         <circle class="ring-key-mark" cx=x cy=y r="4" />
         {copies}
     })
@@ -270,13 +269,7 @@ fn way(moment: &Moment, key: u32) -> Option<impl IntoView + use<>> {
 
 /// What there is, and what moved, in the middle.
 fn centre(moment: &Moment) -> impl IntoView + use<> {
-    let nodes = moment.ring.nodes();
-    let serving = nodes.iter().filter(|node| node.serves()).count();
-    let count = match (serving, nodes.len()) {
-        (0, _) => "nobody serves".to_owned(),
-        (serving, all) if serving == all => nodes_in_words(all),
-        (serving, all) => format!("{serving} of {all} serve"),
-    };
+    let count = who_serves(moment.ring.nodes());
     let points = if circle::has_arcs(moment.setting.scheme) {
         format!("{} points", grouped(moment.ring.points().len() as u64))
     } else {
@@ -290,6 +283,19 @@ fn centre(moment: &Moment) -> impl IntoView + use<> {
         <text class="ring-count" x=CENTRE y={CENTRE - 14.0} text-anchor="middle">{count}</text>
         <text class="ring-points" x=CENTRE y={CENTRE + 4.0} text-anchor="middle">{points}</text>
         {moved}
+    }
+}
+
+/// One or two failed nodes are named: among many points their stretches are too short for it.
+fn who_serves(nodes: &[Node]) -> String {
+    let serving = nodes.iter().filter(|node| node.serves()).count();
+    let down: Vec<&Node> = nodes.iter().filter(|node| !node.up).collect();
+    match (serving, down.as_slice()) {
+        (0, _) => "nobody serves".to_owned(),
+        (_, [one]) => format!("n{} is down", one.id),
+        (_, [one, other]) => format!("n{}, n{} are down", one.id, other.id),
+        _ if serving == nodes.len() => nodes_in_words(serving),
+        _ => format!("{serving} of {} serve", nodes.len()),
     }
 }
 

@@ -231,3 +231,27 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn points_that_are_dealt_out_are_in_the_order_of_any_sort() {
+    for count in [0, 1, 2, 3, 64, 5_000] {
+        let point = |n: u16| (splitmix::nth(7, u64::from(n % 4_000)), n);
+        let mut points: Vec<_> = (0..count).map(point).collect();
+        let dealt = sorted(&points);
+        points.sort_unstable();
+        assert_eq!(dealt, points);
+    }
+}
+
+#[test]
+fn a_key_is_without_a_copy_when_all_of_its_owners_are_down() {
+    let mut ring = Ring::new(&[1, 2, 3, 4].map(Node::new), 10, 1);
+    for down in 1..=4 {
+        ring.set_up(down, false);
+        for copies in 1..=5 {
+            let owners = (0..500).map(|key| ring.owners(ring.hash(key), copies, Among::All));
+            let lost = owners.filter(|owners| owners.iter().all(|id| *id <= down));
+            assert_eq!(ring.without_copy(500, copies), lost.count());
+        }
+    }
+}

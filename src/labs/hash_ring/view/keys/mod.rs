@@ -6,12 +6,13 @@ mod plan;
 use leptos::prelude::*;
 
 use super::circle::{self, CENTRE, Stretch};
-use super::moment::{Moment, colour};
+use super::moment::{Moment, clicked, colour};
 use crate::kit::deck::Deck;
-use crate::kit::shape::svg;
+use crate::kit::drawing::{step, tenths};
+use crate::kit::shape::{Shape, svg};
 use crate::kit::shared::Shared;
-use crate::labs::hash_ring::Dozen;
 use crate::labs::hash_ring::dozen::{Home, Key};
+use crate::labs::hash_ring::{Dozen, Setting};
 use crate::sim::On;
 use crate::theory::hashing::Node;
 use plan::{AROUND, Bucket, HEAD, KEY};
@@ -35,7 +36,10 @@ pub fn Keys(deck: Deck, moment: Memo<Shared<Moment>>) -> impl IntoView {
     let dozen =
         Memo::new(move |_| moment.with(|moment| Dozen::of(moment.before.as_deref(), &moment.ring)));
     let buckets = Memo::new(move |_| {
-        moment.with(|moment| dozen.with(|dozen| plan::buckets(moment.ring.nodes(), dozen)))
+        moment.with(|moment| {
+            let changed = moment.event.as_ref().map_or(0, |event| event.node);
+            dozen.with(|dozen| plan::buckets(moment.ring.nodes(), changed, dozen))
+        })
     });
     let ids =
         move || buckets.with(|all| all.iter().map(|bucket| bucket.node.id).collect::<Vec<_>>());
@@ -47,21 +51,31 @@ pub fn Keys(deck: Deck, moment: Memo<Shared<Moment>>) -> impl IntoView {
         1 => "1 node up".to_owned(),
         count => format!("{count} nodes up"),
     };
+    // Keys are seen to move within a run. Another setting is another run, in which they have not been anywhere.
+    let same_run = Memo::new(move |was: Option<&(Setting, bool)>| {
+        let setting = moment.with(|moment| moment.setting);
+        (setting, was.is_some_and(|was| was.0 == setting))
+    });
+    let press_arc = move |event: leptos::ev::MouseEvent| {
+        if let Some(node) = moment.with_untracked(|moment| moment.node(clicked(&event)?)) {
+            press(deck, node);
+        }
+    };
     let label = move || dozen.with(in_words);
     view! {
         <figure class="panel">
             <svg translate="no" class="keys" role="group" aria-label=label viewBox="0 0 360 226">
                 <text class="keys-way" x="88" y="16" text-anchor="middle">"on the ring"</text>
                 <text class="keys-way" x="271" y="16" text-anchor="middle">{modulo}</text>
-                <g aria-hidden="true" transform=RING>
-                    {move || moment.with(|moment| band(deck, moment))}
+                <g aria-hidden="true" transform=RING on:click=press_arc>
+                    {move || moment.with(|moment| band(moment))}
                     {move || dozen.with(around)}
                     <text x=CENTRE y=CENTRE + 4.5 text-anchor="middle">{count}</text>
                 </g>
                 <For each=ids key=|id| *id let:id>
                     <NodeBucket deck dozen buckets id />
                 </For>
-                <g aria-hidden="true">{in_buckets(dozen, buckets)}</g>
+                <g aria-hidden="true" class:keys-glide=move || same_run.get().1>{in_buckets(dozen, buckets)}</g>
                 <text class="keys-moved" x="88" y="219" text-anchor="middle">
                     <tspan class="keys-count">{moved(|moved| moved.0)}</tspan>
                     " of these 12 moved"
@@ -86,7 +100,7 @@ fn letters() -> impl Iterator<Item = char> {
 }
 
 /// The ring: a stretch has the colour of the node that serves it.
-fn band(deck: Deck, moment: &Moment) -> AnyView {
+fn band(moment: &Moment) -> AnyView {
     let stretches = circle::served(&moment.ring);
     let is_few = stretches.len() <= FEW;
     let gap = if is_few { GAP } else { 0.0 };
@@ -95,9 +109,11 @@ fn band(deck: Deck, moment: &Moment) -> AnyView {
         let own = stretches.iter().filter(|stretch| stretch.node == node.id);
         let dashes = circle::dashes(own.map(|own| (own.from + gap, own.to - gap)))?;
         let class = format!("keys-arc {}", colours(node.id));
-        Some(view! { <g on:click=move |_| press(deck, node)>{arc(class, BAND, dashes)}</g> })
+        Some(arc(class, BAND, dashes).with("data-node", node.id))
     });
-    let names = nodes.filter_map(|node| name(&stretches, node.id).filter(|_| is_few));
+    let names = nodes
+        .filter(|_| is_few)
+        .filter_map(|node| name(&stretches, node.id));
     let moved = moment.before.as_deref().and_then(|before| {
         let moved = circle::moved(before, &moment.ring);
         let dashes = circle::dashes(moved.iter().map(|moved| (moved.from, moved.to)))?;
@@ -112,7 +128,7 @@ fn band(deck: Deck, moment: &Moment) -> AnyView {
 }
 
 /// Parts of a circle that begins at the top.
-fn arc(class: String, radius: f64, dashes: String) -> impl IntoView {
+fn arc(class: String, radius: f64, dashes: String) -> Shape {
     svg! {
         <circle
             class=class
@@ -136,7 +152,7 @@ fn name(stretches: &[Stretch], node: u16) -> Option<impl IntoView + use<>> {
     }
     let (x, y) = circle::place(f64::midpoint(longest.from, longest.to), BAND);
     Some(svg! {
-        <text class="keys-name" x={format!("{x:.1}")} y={format!("{:.1}", y + 4.5)} text-anchor="middle">
+        <text class="keys-name" x={tenths(x)} y={tenths(y + 4.5)} text-anchor="middle">
             {format!("n{node}")}
         </text>
     })
@@ -148,11 +164,13 @@ fn around(dozen: &Dozen) -> AnyView {
     let keys = keys.map(|((key, letter), at)| {
         let (x, y) = circle::place(at, AROUND);
         let (to_x, to_y) = circle::place(circle::turn(key.hash), BAND + WIDTH / 2.0);
-        let line = format!("M{to_x:.1} {to_y:.1}L{x:.1} {y:.1}");
+        let mut line = String::new();
+step(&mut line, 'M', &[to_x, to_y]);
+step(&mut line, 'L', &[x, y]);
         let class = class_of(key.on_ring);
         svg! {
             <path class="keys-line" d=line />
-            <g class=class transform={format!("translate({x:.1} {y:.1})")}>{chip(letter)}</g>
+            <g class=class transform={format!("translate({} {})", tenths(x), tenths(y))}>{chip(letter)}</g>
         }
     });
     keys.collect_view().into_any()
@@ -171,7 +189,7 @@ fn in_buckets(dozen: Memo<Dozen>, buckets: Memo<Vec<Bucket>>) -> impl IntoView {
         let place = move || {
             let place = places.with(|places| places.get(number).copied());
             let (x, y) = place.unwrap_or_default();
-            format!("translate({x:.1}px, {y:.1}px)")
+            format!("translate({}px, {}px)", tenths(x), tenths(y))
         };
         view! { <g class=class style:transform=place>{chip(letter)}</g> }
     });
@@ -248,19 +266,21 @@ fn box_of(bucket: &Bucket) -> AnyView {
         height,
     } = *bucket;
     let middle = x + width / 2.0;
-    let (left, right) = (middle - 6.0, middle + 6.0);
-    let (above, below) = (y + HEAD + 12.0, y + HEAD + 24.0);
-    let short = |length: f64| format!("{length:.1}");
-    let (x, y_name, y_sign) = (short(x), short(y + 15.0), short(y + height - 4.0));
-    let (y, width, height, middle) = (short(y), short(width), short(height), short(middle));
-    let cross = format!(
-        "M{left:.1} {above:.1}L{right:.1} {below:.1}M{right:.1} {above:.1}L{left:.1} {below:.1}"
-    );
+    let cross = (!node.up).then(|| {
+        let d = format!(
+            "M{} {}l12 12m0 -12l-12 12",
+            tenths(middle - 6.0),
+            tenths(y + HEAD + 12.0)
+        );
+        svg! { <path class="keys-cross" d=d /> }
+    });
+    let (x, y_name, y_sign) = (tenths(x), tenths(y + 15.0), tenths(y + height - 4.0));
+    let (y, width, height, middle) = (tenths(y), tenths(width), tenths(height), tenths(middle));
     svg! {
         <rect class="keys-box" x={x.clone()} y={y.clone()} width={width.clone()} height=height rx="5" />
         <rect class="keys-head" x=x y=y width=width height=HEAD rx="5" />
         <text class="keys-name" x={middle.clone()} y=y_name text-anchor="middle">{format!("n{}", node.id)}</text>
-        {(!node.up).then(|| svg! { <path class="keys-cross" d=cross /> })}
+        {cross}
         <text class="keys-sign" x=middle y=y_sign text-anchor="middle">{if node.up { "−" } else { "+" }}</text>
     }
     .into_any()

@@ -8,15 +8,17 @@ use crate::theory::hashing::Node;
 
 /// Half the width of a key.
 pub const KEY: f64 = 8.0;
+/// From one key to the next.
+const EACH: f64 = 2.0 * KEY + 1.0;
 /// From the middle of the ring to the keys around it.
 pub const AROUND: f64 = 75.0;
 /// The room of the buckets.
 const LEFT: f64 = 184.0;
 const RIGHT: f64 = 358.0;
-const TOP: f64 = 28.0;
-const BOTTOM: f64 = 196.0;
+const TOP: f64 = 24.0;
+const BOTTOM: f64 = 200.0;
 /// Between two buckets.
-const GAP: f64 = 4.0;
+const GAP: f64 = 3.0;
 /// The name of a bucket's node, and its sign, take so much of its height.
 pub const HEAD: f64 = 20.0;
 const FOOT: f64 = 14.0;
@@ -38,31 +40,61 @@ pub struct Bucket {
     pub height: f64,
 }
 
-/// The nodes as buckets. Where there are too many, those that have one of the keys.
-pub fn buckets(nodes: &[Node], dozen: &Dozen) -> Vec<Bucket> {
-    let has_key = |node: &Node| {
-        let mut keys = dozen.keys.iter();
-        keys.any(|key| key.by_modulo.is == Some(node.id))
-    };
-    let few = nodes.len() <= 2 * IN_A_ROW;
-    let shown: Vec<Node> = nodes
-        .iter()
-        .filter(|node| few || has_key(node))
-        .copied()
-        .collect();
+/// The nodes as buckets, all of one width but for those whose keys need more.
+pub fn buckets(nodes: &[Node], changed: u16, dozen: &Dozen) -> Vec<Bucket> {
+    let shown = shown(nodes, changed, dozen);
     let rows = if shown.len() > IN_A_ROW { 2 } else { 1 };
     let in_a_row = shown.len().div_ceil(rows).max(1);
     let size = |room: f64, count: usize| (room + GAP) / number(count) - GAP;
-    let width = size(RIGHT - LEFT, in_a_row);
-    let height = size(BOTTOM - TOP, rows);
-    let place = |(place, node): (usize, Node)| Bucket {
-        node,
-        x: LEFT + number(place % in_a_row) * (width + GAP),
-        y: TOP + number(place / in_a_row) * (height + GAP),
-        width,
-        height,
+    let (even, height) = (size(RIGHT - LEFT, in_a_row), size(BOTTOM - TOP, rows));
+    let wider = |node: &Node| {
+        let columns = keys_of(*node, dozen).div_ceil(fitting(height - HEAD - FOOT));
+        Some(number(columns) * EACH + 2.0).filter(|needed| *needed > even)
     };
-    shown.into_iter().enumerate().map(place).collect()
+    let mut buckets = Vec::new();
+    for (row, nodes) in shown.chunks(in_a_row).enumerate() {
+        let wide = nodes.iter().filter_map(wider);
+        let taken: f64 = wide.clone().map(|width| width + GAP).sum();
+        let rest = size(RIGHT - LEFT - taken, in_a_row - wide.count());
+        let (mut x, y) = (LEFT, TOP + number(row) * (height + GAP));
+        for node in nodes {
+            let width = wider(node).unwrap_or(rest);
+            buckets.push(Bucket {
+                node: *node,
+                x,
+                y,
+                width,
+                height,
+            });
+            x += width + GAP;
+        }
+    }
+    buckets
+}
+
+/// Of too many nodes: the one that changed last, those that have a key, and failed ones while there is room.
+fn shown(nodes: &[Node], changed: u16, dozen: &Dozen) -> Vec<Node> {
+    let most = 2 * IN_A_ROW;
+    let matters =
+        |node: &&Node| nodes.len() <= most || node.id == changed || keys_of(**node, dozen) > 0;
+    let room = most.saturating_sub(nodes.iter().filter(matters).count());
+    let failed = nodes.iter().filter(|node| !node.up && !matters(node));
+    let failed: Vec<&Node> = failed.take(room).collect();
+    let shown = nodes
+        .iter()
+        .filter(|node| matters(node) || failed.contains(node));
+    shown.copied().collect()
+}
+
+fn keys_of(node: Node, dozen: &Dozen) -> usize {
+    let keys = dozen.keys.iter();
+    keys.filter(|key| key.by_modulo.is == Some(node.id)).count()
+}
+
+/// How many keys have room in a length; one at least.
+fn fitting(length: f64) -> usize {
+    let counts = (1..=12).take_while(|count| number(*count) * EACH <= length);
+    counts.last().unwrap_or(1)
 }
 
 /// Where each key stands in its bucket. Keys that nobody serves stand in a row of their own.
@@ -87,26 +119,18 @@ pub fn in_buckets(buckets: &[Bucket], dozen: &Dozen) -> Vec<(f64, f64)> {
 impl Bucket {
     /// Where the key of that place in it stands, from 0, when there are `all` of them.
     fn place(&self, place: usize, all: usize) -> (f64, f64) {
-        let each = 2.0 * KEY + 1.0;
-        let fitting = (1..=all)
-            .take_while(|count| number(*count) * each <= self.width)
-            .last();
-        let columns = fitting.unwrap_or(1);
-        let rows = all.div_ceil(columns).max(2);
-        let room = self.height - HEAD - FOOT - 2.0 * KEY;
-        // Where many came together they overlap rather than leave their bucket.
-        let down = (each + 1.0).min(room / number(rows - 1));
+        let columns = fitting(self.width).min(all);
         let aside = number(place % columns) - number(columns - 1) / 2.0;
         (
-            self.x + self.width / 2.0 + aside * each,
-            self.y + HEAD + KEY + 3.0 + number(place / columns) * down,
+            self.x + self.width / 2.0 + aside * EACH,
+            self.y + HEAD + KEY + 2.0 + number(place / columns) * EACH,
         )
     }
 }
 
 /// Where the keys stand around the ring, in turns: at their hash, or beside it where another is.
 pub fn around(dozen: &Dozen) -> Vec<f64> {
-    let closest = (2.0 * KEY + 1.0) / (std::f64::consts::TAU * AROUND);
+    let closest = EACH / (std::f64::consts::TAU * AROUND);
     let hashes: Vec<f64> = dozen
         .keys
         .iter()
@@ -173,13 +197,20 @@ mod tests {
     }
 
     #[test]
-    fn every_key_stands_inside_the_bucket_of_its_node() {
-        for count in [1, 2, 3, 5, 6, 7, 12, 13, 200] {
-            for seed in 0..40 {
+    fn every_key_stands_inside_the_bucket_of_its_node_and_on_no_other_key() {
+        for count in (1..=14).chain([20, 200]) {
+            for seed in (0..200).chain([1_645]) {
                 let (nodes, dozen) = dozen(count, seed);
-                let buckets = buckets(&nodes, &dozen);
-                assert!(buckets.len() <= 12 && buckets.iter().all(|one| one.width > 24.0));
+                let buckets = buckets(&nodes, 0, &dozen);
+                assert!(buckets.len() <= 12 && buckets.iter().all(|one| one.width > 21.0));
                 let places = in_buckets(&buckets, &dozen);
+                assert!(buckets.iter().all(|one| one.x + one.width < RIGHT + 0.1));
+                for (place, (x, y)) in places.iter().enumerate() {
+                    let is_apart = |other: &(f64, f64)| {
+                        (x - other.0).abs().max((y - other.1).abs()) > 2.0 * KEY
+                    };
+                    assert!(places[..place].iter().all(is_apart), "{count}, {seed}");
+                }
                 for (key, (x, y)) in dozen.keys.iter().zip(places) {
                     let mut all = buckets.iter();
                     let home = all
@@ -190,7 +221,10 @@ mod tests {
                         "{count}"
                     );
                     assert!(y - KEY >= home.y + HEAD, "{count} nodes, {seed}");
-                    assert!(y + KEY <= home.y + home.height, "{count} nodes, {seed}");
+                    assert!(
+                        y + KEY <= home.y + home.height - FOOT,
+                        "{count} nodes, {seed}"
+                    );
                 }
             }
         }
@@ -199,7 +233,7 @@ mod tests {
     #[test]
     fn keys_that_nobody_serves_stay_in_the_picture() {
         let (_, dozen) = dozen(0, 1);
-        let places = in_buckets(&buckets(&[], &dozen), &dozen);
+        let places = in_buckets(&buckets(&[], 0, &dozen), &dozen);
         assert_eq!(places.len(), 12);
         assert!(places.iter().all(|(x, _)| (LEFT..=RIGHT).contains(x)));
     }
@@ -222,6 +256,19 @@ mod tests {
                 let apart = (next - one).rem_euclid(1.0) * std::f64::consts::TAU * AROUND;
                 assert!(apart > 2.0 * KEY, "{seed}: {apart}");
             }
+        }
+    }
+
+    #[test]
+    fn among_many_nodes_the_one_that_has_just_failed_has_a_bucket() {
+        for (count, down) in [(20, 3), (200, 100)] {
+            let node = |id| Node {
+                up: id > down,
+                ..Node::new(id)
+            };
+            let nodes: Vec<Node> = (1..=count).map(node).collect();
+            let buckets = buckets(&nodes, down, &Dozen::of(None, &Ring::new(&nodes, 3, 1)));
+            assert!(buckets.len() <= 13 && buckets.iter().any(|one| one.node.id == down));
         }
     }
 }
