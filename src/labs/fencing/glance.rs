@@ -1,5 +1,7 @@
 //! A run at a glance: who had the lock when, who stood still, and what became of the writes.
 
+use std::collections::BTreeMap;
+
 use super::account::{Account, Rule, Ruling, Three};
 use super::client::PACE;
 use super::note::Note;
@@ -7,6 +9,9 @@ use super::protocol::{C1, C2, Fencing};
 use super::{Setting, report};
 use crate::sim::protocol::{Cluster, Event, NodeId, What};
 use crate::sim::{Entry, History, Micros};
+
+/// So many locks of which nothing comes show how a run without an end goes on.
+const IN_VAIN: usize = 10;
 
 /// What has happened.
 type Entries = [Entry<Event<Fencing>>];
@@ -61,6 +66,8 @@ pub struct Glance {
     /// Where its line of time ends: the same for all pauses that matter, so that it lies still while
     /// one is pulled.
     pub end: Micros,
+    /// Whether the run has gone on beyond that, with nothing but more locks.
+    pub goes_on: bool,
     /// When c1 goes on after the pause that is set, whether there is one or not.
     pub wakes: Option<Micros>,
     /// Who had the lock, in order.
@@ -75,7 +82,8 @@ pub struct Glance {
 
 /// The run up to a moment.
 pub fn glance(history: &History<Cluster<Fencing>>, at: Micros) -> Glance {
-    let now = at.min(history.end());
+    let end = repeats_from(history).unwrap_or(history.end());
+    let now = at.min(end);
     let past = history.entries().get(..history.count_until(now));
     let past = past.unwrap_or_default();
     let world = history.world_at(now);
@@ -87,7 +95,8 @@ pub fn glance(history: &History<Cluster<Fencing>>, at: Micros) -> Glance {
         .map(|account| ledger(world.protocol(), account, &writes))
         .collect();
     Glance {
-        end: history.end().max(setting.ttl.plus(setting.ttl)),
+        end: end.max(setting.ttl.plus(setting.ttl)),
+        goes_on: end < at.min(history.end()),
         wakes: wakes(history.entries(), &setting),
         setting,
         held: held(past, now),
@@ -95,6 +104,22 @@ pub fn glance(history: &History<Cluster<Fencing>>, at: Micros) -> Glance {
         writes,
         ledgers,
     }
+}
+
+/// From when a run without an end has nothing new to show. Its thousands of locks would merge into two bars, as if
+/// both clients held one all the time.
+fn repeats_from(history: &History<Cluster<Fencing>>) -> Option<Micros> {
+    if !history.cut_short() {
+        return None;
+    }
+    let (entries, end) = (history.entries(), history.end());
+    let writes = written(entries).into_iter().map(|write| write.at);
+    let pauses = still(entries, end).into_iter();
+    let pauses = pauses.map(|(_, from, to)| if to < end { to } else { from });
+    let last_news = writes.chain(pauses).max().unwrap_or_default();
+    let taken = held(entries, end).into_iter().map(|held| held.from);
+    let one_more = taken.filter(|from| *from > last_news).nth(IN_VAIN)?;
+    Some(one_more.minus(Micros(1)))
 }
 
 /// c1 stands still in the first step of its kind.
@@ -115,6 +140,7 @@ fn wakes(entries: &Entries, setting: &Setting) -> Option<Micros> {
 /// good by its own clock.
 pub fn held(entries: &Entries, now: Micros) -> Vec<Held> {
     let mut held: Vec<Held> = Vec::new();
+    let mut open: BTreeMap<u32, Vec<usize>> = BTreeMap::new();
     for entry in entries {
         let (client, token, to) = match &entry.event.note {
             Some(Note::Grants(client, token)) => (*client, *token, now),
@@ -123,12 +149,16 @@ pub fn held(entries: &Entries, now: Micros) -> Vec<Held> {
                 (entry.event.node, *value, to.min(now))
             }
             Some(Note::Expires(_, token) | Note::Frees(_, token) | Note::Leaves(token, _)) => {
-                let its = held.iter_mut().filter(|held| held.token == *token);
-                its.for_each(|held| held.to = held.to.min(entry.at));
+                for place in open.remove(token).unwrap_or_default() {
+                    if let Some(held) = held.get_mut(place) {
+                        held.to = held.to.min(entry.at);
+                    }
+                }
                 continue;
             }
             _ => continue,
         };
+        open.entry(token).or_default().push(held.len());
         held.push(Held {
             client,
             token,

@@ -1,7 +1,7 @@
 //! What can be told of a run: states in a line, who had the lock when, and what became of the writes.
 
 use super::account::{Account, Accounts, Rule, Ruling, Seen, Three};
-use super::client::Step;
+use super::client::{PACE, Step};
 use super::glance::{Written, held, written};
 use super::protocol::{Fencing, LOCK, Message, Node};
 use super::setting::Setting;
@@ -145,10 +145,22 @@ pub(super) fn outcome(world: &Cluster<Fencing>) -> Option<String> {
             ))
         }
         ([], None) if all.iter().all(|account| account.taken.is_empty()) => {
-            Some("Nobody has written to an account yet.".to_owned())
+            Some(nothing_written(world.protocol().setting()))
         }
         ([], None) => Some("No account has lost a euro.".to_owned()),
         ([one], _) => Some(format!("Gone: {one}. The other two have lost nothing.")),
         (lost, _) => Some(format!("Gone: {}.", lost.join(" and "))),
+    }
+}
+
+/// A client takes two steps from its lock to its write, and one that looks at its clock may never be in time.
+fn nothing_written(setting: &Setting) -> String {
+    let step = PACE.min(setting.pace);
+    match setting.looks && setting.valid_for() <= step.plus(step) {
+        true => format!(
+            "Nobody ever writes: a lock of {} runs out before the work is done. Its holder sees that, and asks for a new one.",
+            setting.ttl
+        ),
+        false => "Nobody has written to an account yet.".to_owned(),
     }
 }

@@ -112,3 +112,11 @@ fn a_redlock_has_no_numbers_that_grow_and_nobody_calls_its_writes_late_or_in_tim
     let verdicts = play("scenario=paused-holder");
     assert!(verdicts.verdicts().iter().all(|one| one.unjudged.is_none()));
 }
+
+#[test]
+fn a_lock_that_is_shorter_than_the_work_is_said_to_be_why_nobody_writes() {
+    let history = play("scenario=held-up;ttl=200ms");
+    assert!(written(history.entries()).is_empty());
+    let said = report::outcome(history.last()).unwrap();
+    assert!(said.starts_with("Nobody ever writes: a lock of 200 ms runs out"));
+}

@@ -63,12 +63,17 @@ pub fn draw(seen: &Glance) -> AnyView {
             .map(|other| other.to)
             .chain(pauses.map(|(_, _, to)| *to));
         let free_from = ends.max().unwrap_or_default();
-        lock(held, &token, free_from, &axis)
+        let its = shown.iter().filter(|other| other.client == held.client);
+        lock(held, &token, free_from, its.count() == 1, &axis)
     });
     let still = seen.still.iter().map(|still| stands_still(*still, &axis));
     let writes = seen.writes.iter().map(|write| arrow(write, &axis));
+    let goes_on = seen.goes_on.then(|| {
+        svg! { <text class="fencing-asks" x=RIGHT y={accounts::RAIL - 5.0} text-anchor="end">"and so on"</text> }
+    });
     view! {
         {marks(&axis)}
+        {goes_on}
         {lines.into_iter().collect_view()}
         {locks.collect_view()}
         {still.collect_view()}
@@ -112,16 +117,26 @@ fn stretch(from: Micros, to: Micros, axis: &TimeAxis) -> (f64, f64) {
     (from, (to - from).max(THINNEST))
 }
 
-/// Its name stands in it or, where there is no room, before it: the line is free from that moment on.
-fn lock(held: &Held, token: &str, free_from: Micros, axis: &TimeAxis) -> impl IntoView + use<> {
+/// Its name stands in it or, where there is no room, before it: the line is free from that moment on. A client's
+/// only lock may have it behind.
+fn lock(
+    held: &Held,
+    token: &str,
+    free_from: Micros,
+    is_only: bool,
+    axis: &TimeAxis,
+) -> impl IntoView + use<> {
     let (x, width) = stretch(held.from, held.to, axis);
     let y = line_of(held.client);
     let is_inside = width >= WORD;
-    let name = (is_inside || x - axis.x(free_from) >= WORD).then(|| format!("lock {token}"));
+    let fits_before = x - axis.x(free_from) >= WORD;
+    let name = (is_inside || fits_before || is_only).then(|| format!("lock {token}"));
     let (name_x, anchor) = if is_inside {
         (x + 9.0, "start")
-    } else {
+    } else if fits_before {
         (x - 5.0, "end")
+    } else {
+        (x + width + 9.0, "start")
     };
     svg! {
         <g class={format!("lane-{}", held.client)}>
@@ -221,11 +236,22 @@ mod tests {
     }
 
     #[test]
-    fn of_thousands_of_locks_those_are_drawn_that_have_room() {
+    fn of_thousands_of_locks_in_vain_the_first_are_drawn_with_room_between_them() {
         let counts = |seen: Glance| (seen.held.len(), told_apart(&seen.held, &axis(&seen)).len());
         assert_eq!(counts(seen("scenario=paused-holder")), (3, 3));
-        let (all, shown) = counts(seen("scenario=held-up;ttl=200ms"));
-        assert!(all > 5_000 && (200..500).contains(&shown), "{all}, {shown}");
+        let endless = seen("scenario=held-up;ttl=200ms");
+        let axis = axis(&endless);
+        for pair in endless.held.windows(2) {
+            assert!(axis.x(pair[1].from) - axis.x(pair[0].to) > 1.0, "{pair:?}");
+        }
+        assert!(endless.goes_on);
+        assert_eq!(counts(endless), (10, 10));
+    }
+
+    #[test]
+    fn a_run_without_an_end_is_drawn_beyond_its_last_write() {
+        let seen = seen("scenario=held-up;ttl=500ms");
+        assert!(seen.goes_on && !seen.writes.is_empty());
     }
 
     #[test]
