@@ -106,7 +106,7 @@ fn a_write_is_seen_on_its_way_as_soon_as_it_is_pressed() {
         let goes_on = format!("{end} > {before} + 100");
         reader.until("the run goes on", &about(&goes_on)).await;
         let done =
-            "lab.querySelector('.lab-outcome').textContent.replace(/\\s/g, ' ').includes('x = 2 · v2 is acknowledged')";
+            "lab.querySelector('.lab-outcome').textContent.replace(/\\s/g, ' ').includes('x = 2 is acknowledged')";
         reader
             .until("the write is acknowledged", &about(done))
             .await;

@@ -1,8 +1,7 @@
 //! One write and one read at a glance: who was in which quorum, and why the read is fresh or stale.
 
 use super::Quorum;
-use super::message::chip;
-use super::nodes::{CLIENTS, Client, Heard, Node, Operation, READER, WRITER};
+use super::nodes::{CLIENTS, Client, Heard, Node, Operation, READER, READER_2, WRITER};
 use super::promises::{kept_by_quorum, newest_acknowledged, newest_read_before};
 use super::report::{Freshness, clients, freshness};
 use crate::sim::protocol::{Cluster, NodeId, Status};
@@ -148,6 +147,14 @@ pub fn glance(world: &Cluster<Quorum>) -> Glance {
     }
 }
 
+/// A version by its value alone: version k has the value k, so its number would say nothing more.
+pub fn value(version: u32) -> String {
+    match version {
+        0 => "nothing".to_owned(),
+        version => format!("x = {version}"),
+    }
+}
+
 /// Of those who did these operations, who cannot talk with a node now.
 fn cut_from(world: &Cluster<Quorum>, node: NodeId, done: [Option<Done<'_>>; 2]) -> Vec<String> {
     let network = world.network();
@@ -180,11 +187,11 @@ fn before_any_read(world: &Cluster<Quorum>, write: Option<Done<'_>>) -> String {
         ),
         Some((_, _, write)) if write.returned.is_some() => format!(
             "{} is acknowledged; nobody has read it yet.",
-            chip(write.version)
+            value(write.version)
         ),
         Some((_, client, write)) => format!(
             "{} is under way, with {} of W = {} acknowledgements.",
-            chip(write.version),
+            value(write.version),
             client
                 .pending
                 .as_ref()
@@ -220,7 +227,7 @@ fn explain(
     seen: &[Seen],
 ) -> String {
     let reader = who(world, node);
-    let got = chip(read.version);
+    let got = value(read.version);
     let of = |wanted: &dyn Fn(&Seen) -> bool| -> Vec<&str> {
         let wanted = seen.iter().filter(|seen| wanted(seen));
         wanted.map(|seen| seen.name.as_str()).collect()
@@ -237,13 +244,13 @@ fn explain(
         }
         return format!(
             "Old or new, both are right: the read began before the write of {} was done. It got {got}.",
-            chip(write.version)
+            value(write.version)
         );
     }
     match (freshness, newest_acknowledged(world, read)) {
         (Freshness::Stale, Some(write)) => format!(
             "Stale: {} was acknowledged, but had not reached {} in time.",
-            chip(write.version),
+            value(write.version),
             listed(&answered)
         ),
         (Freshness::WentBack, _) | (Freshness::Stale, None) => {
@@ -251,7 +258,7 @@ fn explain(
             format!(
                 "Back in time: {reader} got {got}, after {} had read {}. That write was not acknowledged yet, so no read quorum had to meet it.",
                 who(world, other),
-                chip(earlier.version)
+                value(earlier.version)
             )
         }
         (Freshness::Fresh, None) => format!(
@@ -300,9 +307,12 @@ fn why_always(world: &Cluster<Quorum>) -> Option<String> {
     is_so.then(|| format!("{w} + {r} > {n}"))
 }
 
+/// The first reader has a number once the second has read.
 fn who(world: &Cluster<Quorum>, node: NodeId) -> String {
     let name = world.protocol().name_of(node);
-    if node == WRITER || node == READER {
+    if node == READER && all(world, false).any(|(reader, _, _)| reader == READER_2) {
+        format!("{name} 1")
+    } else if node == WRITER || node == READER {
         format!("the {name}")
     } else {
         name

@@ -149,7 +149,7 @@ fn only_the_writer_writes_and_only_clients_are_asked() {
 
 #[test]
 fn the_glance_says_why_a_read_is_fresh_or_stale() {
-    assert!(sentence("scenario=partial").starts_with("Stale: x = 1 · v1"));
+    assert!(sentence("scenario=partial").starts_with("Stale: x = 1 was"));
     assert_eq!(
         sentence("scenario=majority"),
         "Fresh, because 2 + 2 > 3: every read meets a replica that has the last write, here r3."
@@ -165,7 +165,7 @@ fn the_glance_says_why_a_read_is_fresh_or_stale() {
 fn a_read_after_one_that_wrote_back_is_not_told_that_the_old_value_would_do() {
     assert_eq!(
         sentence("scenario=unfinished-write;write-back=on;at=235ms"),
-        "Fresh, and not back in time: reader 2 got x = 2 · v2, as the reader did before."
+        "Fresh, and not back in time: reader 2 got x = 2, as reader 1 did before."
     );
 }
 
@@ -174,7 +174,7 @@ fn a_read_that_overlaps_a_write_is_said_to_be_right_either_way() {
     // The reader asks while the acknowledgements of x = 2 are still on their way.
     let run = "scenario=majority;model=uniform;jitter=0%;do=100ms:write:n1,101ms:read:n2;at=end";
     let said = sentence(run);
-    let why = "Old or new, both are right: the read began before the write of x = 2 · v2 was done.";
+    let why = "Old or new, both are right: the read began before the write of x = 2 was done.";
     assert!(said.starts_with(why), "{said}");
     assert_eq!(probe(run, "stale-reads"), 0);
 }
@@ -183,7 +183,7 @@ fn a_read_that_overlaps_a_write_is_said_to_be_right_either_way() {
 fn who_has_written_sees_that_write_and_not_the_read_before_it() {
     let run = "scenario=majority;do=100ms:write:n1;at=end";
     let said = sentence(run);
-    assert_eq!(said, "x = 2 · v2 is acknowledged; nobody has read it yet.");
+    assert_eq!(said, "x = 2 is acknowledged; nobody has read it yet.");
 }
 
 #[test]

@@ -71,7 +71,7 @@ const PROBES: &[Probe] = &[
     Probe::new("lost", "Customers without an answer")
         .help("How many were told that it did not work."),
     Probe::new("peak", "Busiest tenth of a second").help("The most retries that arrived in one."),
-    Probe::new("sent", "Sent for 100 that were meant")
+    Probe::new("sent", "Sent for 100 new requests")
         .help("Requests with all retries, over the whole run."),
 ];
 

@@ -22,7 +22,7 @@ pub(super) const ALL: &[Parameter] = &in_groups([
         .help("So many retries for 100 new requests, of all clients together; ten can be saved up."),
     Parameter::switch("throttle", "Clients hold back", false)
         .help("As soon as they want more than twice what is accepted, they refuse a part of their own requests."),
-    Parameter::number("asked", "Requests meant each second", Unit::Count, (0, 2_000), 700, 50)
+    Parameter::number("asked", "New requests each second", Unit::Count, (0, 2_000), 700, 50)
         .group("Service")
         .help("What customers ask for, without retries."),
     Parameter::number("can", "Requests it can do each second", Unit::Count, (50, 2_000), 1_000, 50)

@@ -81,7 +81,7 @@ pub(super) fn outcome(world: &RetryStorm) -> String {
             count => format!("{} were", grouped(count)),
         };
         return format!(
-            "{} after the trouble: in the last second {arrive} requests came where {} were meant, and {in_time} answered in time.",
+            "{} after the trouble: in the last second {arrive} requests came for {} new ones, and {in_time} answered in time.",
             since(world),
             grouped(second.meant)
         );

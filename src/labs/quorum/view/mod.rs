@@ -11,9 +11,9 @@ use crate::kit::cluster;
 use crate::kit::deck::Player;
 use crate::kit::figure::Figure;
 use crate::kit::pictures::Picture;
-use crate::labs::quorum::glance::{Glance, Seen, glance};
+use crate::labs::quorum::Quorum;
+use crate::labs::quorum::glance::{Glance, Seen, glance, value};
 use crate::labs::quorum::report::Freshness;
-use crate::labs::quorum::{Quorum, chip};
 use crate::sim::Micros;
 use crate::sim::protocol::{Cluster, Status};
 use bands::{Place, places};
@@ -118,7 +118,7 @@ fn node(seen: &Seen, write: Place, read: Place) -> impl IntoView + use<> {
     let is_later = seen.answered.is_some_and(|said| said < seen.version);
     let answered = seen.answered.map(|version| match version {
         0 => "nothing".to_owned(),
-        version => format!("said v{version}"),
+        version => format!("said {version}"),
     });
     view! {
         <li class="quorum-replica" data-status=status.map(|_| "away") data-both=in_both.then_some("true") title=in_words(seen)>
@@ -147,13 +147,13 @@ fn cut_off(seen: &Seen) -> Option<String> {
 fn short(version: u32) -> String {
     match version {
         0 => "empty".to_owned(),
-        version => format!("x = {version} · v{version}"),
+        version => value(version),
     }
 }
 
 /// A replica for those who cannot see it.
 fn in_words(seen: &Seen) -> String {
-    let mut words = format!("{} has {}", seen.name, chip(seen.version));
+    let mut words = format!("{} has {}", seen.name, value(seen.version));
     if seen.is_behind {
         words.push_str(", which is behind");
     }
@@ -161,7 +161,7 @@ fn in_words(seen: &Seen) -> String {
         words.push_str("; it is in the write quorum");
     }
     if let Some(version) = seen.answered {
-        words.push_str(&format!("; it answered with {}", chip(version)));
+        words.push_str(&format!("; it answered with {}", value(version)));
     }
     words
 }
@@ -175,7 +175,10 @@ fn write_title(seen: &Glance, (w, _, n): (u8, u8, u8)) -> String {
     } else {
         "not acknowledged yet"
     };
-    format!("Write quorum of {}: W = {w} of {n}, {state}", chip(version))
+    format!(
+        "Write quorum of {}: W = {w} of {n}, {state}",
+        value(version)
+    )
 }
 
 fn read_title(seen: &Glance, (_, r, n): (u8, u8, u8)) -> String {
@@ -185,7 +188,7 @@ fn read_title(seen: &Glance, (_, r, n): (u8, u8, u8)) -> String {
         Some((who, Some(version))) => {
             format!(
                 "Read quorum of {who}: R = {r} of {n}, returned {}",
-                chip(*version)
+                value(*version)
             )
         }
     }

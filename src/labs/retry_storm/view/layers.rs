@@ -27,16 +27,20 @@ fn set_to(deck: Deck) -> (u32, u32) {
 /// What comes of one request, in a sentence.
 pub fn in_words(deck: Deck) -> String {
     let (tries, layers) = set_to(deck);
+    sentence(tries, layers)
+}
+
+fn sentence(tries: u32, layers: u32) -> String {
     let all = rows(tries, layers).pop().unwrap_or(1);
     let sum: Vec<String> = (0..layers).map(|_| tries.to_string()).collect();
     match all {
         1 => "Nothing is repeated: a request that fails has been sent once.".to_owned(),
         all => format!(
-            "While the service fails, one request arrives there {} times: {}.",
+            "While the service fails, one request arrives there {} times{}.",
             grouped(all.into()),
             match layers {
-                1 => format!("{tries} tries"),
-                _ => sum.join(" × "),
+                1 => String::new(),
+                _ => format!(": {}", sum.join(" × ")),
             }
         ),
     }
@@ -95,6 +99,12 @@ fn blocks(row: u32, count: u32, rows: usize) -> impl IntoView + use<> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_product_is_told_only_where_there_is_one() {
+        assert!(sentence(3, 1).ends_with("there 3 times."));
+        assert!(sentence(3, 2).ends_with("there 9 times: 3 × 3."));
+    }
 
     #[test]
     fn each_layer_multiplies_what_comes_from_above() {

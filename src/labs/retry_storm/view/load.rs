@@ -56,7 +56,7 @@ impl Line {
         match self {
             Self::Arrive => "arrive",
             Self::Possible => "possible",
-            Self::Meant => "meant",
+            Self::Meant => "new",
             Self::InTime => "in time",
         }
     }
@@ -137,7 +137,7 @@ impl Chart {
             values.collect::<Vec<_>>().join(", ")
         };
         format!(
-            "Requests in each second. The service can do {}, and is in trouble from 1 s to {}. Meant: {}. Arriving: {}. Answered in time: {}.",
+            "Requests in each second. The service can do {}, and is in trouble from 1 s to {}. New: {}. Arriving: {}. Answered in time: {}.",
             grouped(self.setting.can),
             Micros(self.setting.over() * STEP.0),
             listed(|second| second.meant),
