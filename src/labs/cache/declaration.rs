@@ -76,7 +76,7 @@ const SCENARIOS: &[Scenario] = &[
     Scenario::new("yesterday", "Yesterday’s favourites")
         .run("asked=yesterday")
         .try_first("Nobody has wanted the books 1 to 9 since yesterday, and LFU keeps them: look how many places are left for today’s five."),
-    Scenario::new("loop", "One book too many")
+    Scenario::new("loop", "A loop of one book too many")
         .run("asked=loop;right=belady")
         .try_first("Eleven books in turn, ten places, and LRU never has the book that is wanted: add one place."),
     // A seed under which each policy has about as many hits as on average.

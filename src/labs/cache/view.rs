@@ -6,6 +6,7 @@ use leptos::prelude::*;
 use super::requests::name;
 use super::{Book, Cache, Policy, Turn};
 use crate::kit::deck::Player;
+use crate::kit::drawing::{label, path, step};
 use crate::kit::grip::WIDTH;
 use crate::kit::pictures::Picture;
 use crate::kit::shape::svg;
@@ -19,7 +20,10 @@ const ROW: usize = 10;
 const BOOKS: f64 = 66.0;
 const HEIGHT: f64 = 26.0;
 const NEXT: f64 = 56.0;
-/// The height of a row of requests.
+/// Where the two shelves begin.
+const SIDES: [f64; 2] = [0.0, WIDTH - SHELF];
+/// The width and the height of a request.
+const CELL: f64 = SHELF / 10.0;
 const LINE: f64 = 19.0;
 /// A book that is narrower has no room for a name of more than two letters.
 const NARROWEST: f64 = 42.0;
@@ -89,6 +93,12 @@ impl Seen {
         }
     }
 
+    /// The books that were asked for so far.
+    fn asked(&self) -> Vec<u32> {
+        let [side, _] = &self.shelves;
+        side.asked.iter().map(|(book, _)| *book).collect()
+    }
+
     /// Where the requests begin.
     fn table(&self) -> f64 {
         BOOKS + NEXT * whole(self.room.div_ceil(ROW)) + 12.0
@@ -100,6 +110,8 @@ impl Seen {
 fn Shelves(player: Player<Cache>) -> impl IntoView {
     let at = player.deck.at_events();
     let seen = Memo::new(move |_| player.history.with(|history| Seen::at(history, at())));
+    // They are most of the drawing, and the same whatever the shelves are like.
+    let asked = Memo::new(move |_| seen.with(Seen::asked));
     let size = move || {
         seen.with(|seen| {
             let rows = whole(seen.requests.div_ceil(ROW));
@@ -116,9 +128,12 @@ fn Shelves(player: Player<Cache>) -> impl IntoView {
                 viewBox=size
             >
                 {move || seen.with(|seen| {
-                    let sides = seen.shelves.iter().zip([0.0, WIDTH - SHELF]);
+                    let sides = seen.shelves.iter().zip(SIDES);
                     sides.map(|(side, x)| draw(seen, side, x)).collect_view()
                 })}
+                <g transform=move || format!("translate(0 {})", seen.with(Seen::table))>
+                    {move || asked.with(|asked| names(asked))}
+                </g>
             </svg>
         </figure>
     }
@@ -160,16 +175,6 @@ fn draw(seen: &Seen, side: &Side, x: f64) -> AnyView {
         svg! { <path class="shelf-board" d={format!("M0 {y}H{end:.1}")} /> }
     });
     let table = seen.table();
-    let cell = SHELF / whole(ROW);
-    let requests = side.asked.iter().enumerate().map(|(place, (book, hit))| {
-        let (x, y) = (cell * whole(place % ROW), table + LINE * whole(place / ROW));
-        svg! {
-            <g transform={format!("translate({x:.1} {y:.1})")} data-hit={hit.to_string()}>
-                <rect x="0.75" y="0.75" width={cell - 1.5} height={LINE - 1.5} class="shelf-request" />
-                <text class="shelf-asked" x={cell / 2.0} y="14" text-anchor="middle">{short(*book, 0.0)}</text>
-            </g>
-        }
-    });
     svg! {
         <g transform={format!("translate({x} 0)")}>
             <text class="shelf-name" y="16">{side.policy.name()}</text>
@@ -181,10 +186,43 @@ fn draw(seen: &Seen, side: &Side, x: f64) -> AnyView {
             {boards.collect_view()}
             {books.collect_view()}
             <text class="tick-label" y={table - 5.0}>"requests; hits are filled"</text>
-            {requests.collect_view()}
+            <g transform={format!("translate(0 {table})")}>
+                {path("shelf-request", cells(side, false))}
+                {path("shelf-request is-hit", cells(side, true))}
+            </g>
         </g>
     }
     .into_any()
+}
+
+/// The upper left corner of a request, in its table.
+fn corner(place: usize) -> (f64, f64) {
+    (CELL * whole(place % ROW), LINE * whole(place / ROW))
+}
+
+/// The boxes of the hits, or of the misses, as one path.
+fn cells(side: &Side, hits: bool) -> String {
+    let mut cells = String::new();
+    let asked = side.asked.iter().enumerate();
+    for (place, _) in asked.filter(|(_, (_, hit))| *hit == hits) {
+        let (x, y) = corner(place);
+        step(&mut cells, 'M', &[x + 0.75, y + 0.75]);
+        step(&mut cells, 'h', &[CELL - 1.5]);
+        step(&mut cells, 'v', &[LINE - 1.5]);
+        step(&mut cells, 'h', &[1.5 - CELL]);
+        cells.push('z');
+    }
+    cells
+}
+
+/// What was asked for, in the boxes of both tables.
+fn names(asked: &[u32]) -> impl IntoView + use<> {
+    let both = asked.iter().enumerate().flat_map(|(place, book)| {
+        let (x, y) = corner(place);
+        let at = |side| (side + x + CELL / 2.0, y + 14.0);
+        SIDES.map(|side| label("shelf-asked", at(side), "middle", short(*book, 0.0)))
+    });
+    both.collect_view()
 }
 
 /// A book, and below the shelf what the policy has noted of it: a count or a mark.

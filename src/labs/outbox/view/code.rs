@@ -39,14 +39,15 @@ pub fn Code(
         // Whoever presses wants to see what comes of it.
         deck.go_to(Micros::END);
     };
+    // The lines stay while the deadly one is pulled through them.
+    let listing = Memo::new(move |_| setting.with(|setting| listing(setting, node)));
+    let fate = Memo::new(move |_| setting.with(|setting| setting.fate(node)));
     let lines = move || {
-        setting.with(|setting| {
-            let lines = (1_u8..).zip(setting.lines(node));
+        listing.with(|listing| {
+            let lines = (1_u8..).zip(listing.clone());
             lines
-                .map(|(number, line)| {
-                    let head = head(setting, node, number);
-                    let is_left_out = line.act == Act::Look && !setting.inbox;
-                    let is_deadly = setting.fate(node) == number;
+                .map(|(number, (head, line, is_left_out))| {
+                    let is_deadly = move || fate.get() == number;
                     let mark = move || {
                         let place = usize::from(number) - 1;
                         marks.with(|marks| marks.get(place).copied().unwrap_or(Mark::Ahead))
@@ -57,17 +58,17 @@ pub fn Code(
                             class="code-line"
                             class:code-left-out=is_left_out
                             data-mark=move || word(mark())
-                            data-deadly=is_deadly.then_some("true")
+                            data-deadly=move || is_deadly().then_some("true")
                         >
                             <button
                                 type="button"
-                                aria-pressed=is_deadly.to_string()
+                                aria-pressed=move || is_deadly().to_string()
                                 aria-label=in_words(number, line, is_left_out)
                                 on:click=move |_| press(number)
                             >
                                 <span class="code-number">{number}</span>
                                 <code translate="no">{line.code}</code>
-                                <span class="code-mark">{move || sign(mark(), is_deadly)}</span>
+                                <span class="code-mark">{move || sign(mark(), is_deadly())}</span>
                             </button>
                         </li>
                     }
@@ -76,6 +77,16 @@ pub fn Code(
         })
     };
     view! { <ol class="code-lines">{lines}</ol> }
+}
+
+/// Each line of a node with the [`head`] above it, and whether it is left out.
+fn listing(setting: &Setting, node: NodeId) -> Vec<(Option<String>, &'static Line, bool)> {
+    let lines = (1_u8..).zip(setting.lines(node));
+    let listed = lines.map(|(number, line)| {
+        let is_left_out = line.act == Act::Look && !setting.inbox;
+        (head(setting, node, number), line, is_left_out)
+    });
+    listed.collect()
 }
 
 /// Whose code begins with a line.
