@@ -22,7 +22,7 @@ pub fn steady<E: ElementType<Output: JsCast + Clone> + 'static>(lab: NodeRef<E>)
     Effect::new(move |_| {
         if let Some(lab) = lab.get() {
             listen(lab.unchecked_ref());
-            forget_when_turned(lab.unchecked_into());
+            forget_at_another_width(lab.unchecked_into());
         }
     });
 }
@@ -69,11 +69,18 @@ fn listen(lab: &Element) {
     }
 }
 
-/// A height that was kept is of no use in a phone that has been turned.
-fn forget_when_turned(lab: Element) {
-    let turned =
-        window_event_listener_untyped("orientationchange", move |_| keep_height(&lab, false));
-    on_cleanup(move || turned.remove());
+/// A height that was kept is of no use in a phone that has been turned, or a window that is made narrower. A phone's
+/// window also changes its height as it scrolls, which does not count.
+fn forget_at_another_width(lab: Element) {
+    let width = StoredValue::new(None::<f64>);
+    let now = || browser::window_size().0;
+    browser::before("pointerdown", move |_| width.set_value(Some(now())));
+    let resized = window_event_listener(leptos::ev::resize, move |_| {
+        if width.get_value() != Some(now()) {
+            keep_height(&lab, false);
+        }
+    });
+    on_cleanup(move || resized.remove());
 }
 
 /// The control that an element belongs to, and how far that is from the top of the window.

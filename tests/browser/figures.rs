@@ -58,6 +58,22 @@ fn a_figure_moves_when_its_knob_moves_and_its_sentence_follows() {
 }
 
 #[test]
+fn a_picture_gives_back_the_height_that_it_has_kept_when_the_window_gets_narrower() {
+    visit().read(|reader| async move {
+        reader.open(&site::chapter()).await;
+        set_clock(&reader, 30_000).await;
+        let stage = format!("document.querySelector('{FIGURE} .lab-stage')");
+        let least = format!("parseFloat(getComputedStyle({stage}).minHeight)");
+        reader.until_drawn().await;
+        reader.until("it is kept", &format!("{least} > 0")).await;
+        reader.set_width(360).await;
+        reader
+            .until("it is given back", &format!("{least} === 0"))
+            .await;
+    });
+}
+
+#[test]
 fn a_figure_that_is_laid_out_by_itself_has_room_as_it_grows_and_gives_it_back() {
     visit().read(|reader| async move {
         reader.open(&site::chapter()).await;
