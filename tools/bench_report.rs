@@ -75,11 +75,15 @@ async fn main() -> Result<(), Failure> {
     client.goto(BARE).await?;
     let bare = pull(&client, "bare").await?;
     let pulls = pull_all(&client, site).await?;
+    let workbenches = pull_workbenches(&client, site).await?;
     client.close().await?;
     table(&native, &wasm, &frames);
-    table_of_pulls(&bare, &pulls);
-    let report =
-        json!({ "native": native, "wasm": wasm, "frames": frames, "bare": bare, "pulls": pulls });
+    row_of_pull("one slider and one sentence", &bare);
+    table_of_pulls("figures", &pulls);
+    table_of_pulls("workbenches", &workbenches);
+    let report = json!({
+        "native": native, "wasm": wasm, "frames": frames, "bare": bare, "pulls": pulls, "workbenches": workbenches,
+    });
     println!("{}", serde_json::to_string_pretty(&report)?);
     Ok(())
 }
@@ -231,9 +235,27 @@ async fn pull_all(client: &Client, site: &str) -> Result<Vec<Value>, Failure> {
             pulls.push(pull(client, &figure).await?);
         }
     }
+    Ok(heaviest_first(pulls))
+}
+
+/// Every workbench that has a slider at its picture, in the same way.
+async fn pull_workbenches(client: &Client, site: &str) -> Result<Vec<Value>, Failure> {
+    let with_slider = format!(".workbench:has(.lab-knobs {SLIDER})");
+    let mut pulls = Vec::new();
+    for lab in happens_before::labs::LABS {
+        ready(client, &format!("{site}lab/{}/", lab.id)).await?;
+        until_there(client, ".lab-place[data-ready]").await?;
+        for workbench in each(client, &with_slider, "id").await? {
+            pulls.push(pull(client, &workbench).await?);
+        }
+    }
+    Ok(heaviest_first(pulls))
+}
+
+fn heaviest_first(mut pulls: Vec<Value>) -> Vec<Value> {
     let cost = |line: &Value| line["slowed_task_ms"].as_f64().unwrap_or_default();
     pulls.sort_by(|one, other| cost(other).total_cmp(&cost(one)));
-    Ok(pulls)
+    pulls
 }
 
 /// A property of each of these elements.
@@ -276,21 +298,21 @@ async fn pull(client: &Client, figure: &str) -> Result<Value, Failure> {
     Ok(line)
 }
 
-fn table_of_pulls(bare: &Value, pulls: &[Value]) {
-    let row = |what: &str, line: &Value| {
-        eprintln!(
-            "a frame while {} is pulled ({what}): {:.1} ms of the main thread, {:.1} with the processor slowed 4×",
-            line["figure"].as_str().unwrap_or_default(),
-            line["task_ms"].as_f64().unwrap_or_default(),
-            line["slowed_task_ms"].as_f64().unwrap_or_default()
-        );
-    };
-    row("one slider and one sentence", bare);
+fn row_of_pull(what: &str, line: &Value) {
+    eprintln!(
+        "a frame while {} is pulled ({what}): {:.1} ms of the main thread, {:.1} with the processor slowed 4×",
+        line["figure"].as_str().unwrap_or_default(),
+        line["task_ms"].as_f64().unwrap_or_default(),
+        line["slowed_task_ms"].as_f64().unwrap_or_default()
+    );
+}
+
+fn table_of_pulls(of: &str, pulls: &[Value]) {
     if let Some(median) = pulls.get(pulls.len() / 2) {
-        row(&format!("the median of {}", pulls.len()), median);
+        row_of_pull(&format!("the median of {} {of}", pulls.len()), median);
     }
     for line in pulls.iter().take(HEAVIEST) {
-        row("one of the heaviest", line);
+        row_of_pull("one of the heaviest", line);
     }
 }
 

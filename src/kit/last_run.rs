@@ -9,6 +9,7 @@ use std::time::Duration;
 use leptos::prelude::*;
 
 use super::deck::Deck;
+use super::pull::Pull;
 use super::study;
 use crate::sim::{Run, link};
 
@@ -60,8 +61,9 @@ fn keep(deck: Deck) {
     let of_chapter = deck.whole_run_untracked();
     let unkept = Unkept::new(deck.lab.id);
     let (on_change, on_leave, on_end) = (unkept.clone(), unkept.clone(), unkept);
+    let pull = Pull::watch();
     Effect::new(move |_| {
-        let plan = deck.plan();
+        let plan = pull.lagging(|| deck.plan());
         if deck.playing.get() || plan.same_history(&of_chapter) {
             return;
         }

@@ -4,13 +4,15 @@ use leptos::prelude::*;
 
 use super::browser;
 use super::deck::{Deck, Tape};
+use super::pull::Pull;
+use super::relay::in_passing;
 use crate::sim::Weight;
 
 /// So many events before the current one are listed.
 const LISTED: usize = 200;
-/// So many while the run plays, and anew after so many milliseconds: nobody reads more, and a list that
-/// moves is laid out and painted anew.
-const LISTED_PLAYING: usize = 20;
+/// So many while the run plays or is pulled, and anew after so many milliseconds of playing: nobody reads more, and
+/// a list that moves is laid out and painted anew.
+const LISTED_MOVING: usize = 20;
 const ANEW: f64 = 400.0;
 
 /// On a phone the list is part of the page, and a page has an end: so many events are listed there at first, and
@@ -23,7 +25,8 @@ pub fn EventLog(
     /// The run on the page.
     deck: Deck,
 ) -> impl IntoView {
-    let listed = Memo::new(move |before| listed(deck, before));
+    let pull = Pull::watch();
+    let listed = Memo::new(move |before| listed(deck, pull, before));
     let has_routine = Memo::new(move |_| {
         deck.tape
             .with(|tape| (0..tape.count()).any(|place| tape.weight(place) == Weight::Routine))
@@ -32,14 +35,6 @@ pub fn EventLog(
     let is_shown = move |tape: &Tape, place: usize| {
         with_routine.get() || tape.weight(place) != Weight::Routine
     };
-    // The cursor moves with every beat, this only with an event: up to the newest that is listed.
-    let count = Memo::new(move |_| {
-        let to = listed.get().to;
-        let newest = deck
-            .tape
-            .with(|tape| (0..to).rev().find(|place| is_shown(tape, *place)));
-        newest.map_or(0, |newest| newest + 1)
-    });
     let steps = RwSignal::new(0_usize);
     let is_last = move || steps.get() + 1 >= STEPS.len();
     let lines = move || {
@@ -60,12 +55,19 @@ pub fn EventLog(
                 .collect::<Vec<_>>()
         })
     };
+    let lines = Memo::new(move |_| pull.lagging(lines));
+    let newest = Memo::new(move |_| lines.with(|lines| lines.first().map(|line| line.index)));
     let cut_short = move || {
         deck.tape
             .with(|tape| tape.cut_short())
             .then_some("This run has more events than can be shown; it is stopped here.")
     };
-    let empty = move || (count.get() == 0).then_some("Nothing has happened yet.");
+    let empty = move || {
+        newest
+            .get()
+            .is_none()
+            .then_some("Nothing has happened yet.")
+    };
     view! {
         <p class="muted">{empty} {cut_short}</p>
         <Show when=move || has_routine.get()>
@@ -75,8 +77,8 @@ pub fn EventLog(
             </label>
         </Show>
         <ol class="lab-log" data-steps=move || steps.get().to_string() tabindex="0" aria-label="What happened, newest first">
-            <For each=lines key=Line::key let:line>
-                <LineView deck count line />
+            <For each=move || lines.get() key=Line::key let:line>
+                <LineView deck newest line />
             </For>
         </ol>
         <button type="button" class="log-earlier needs-program" hidden=is_last on:click=move |_| steps.update(|steps| *steps += 1)>
@@ -94,21 +96,21 @@ struct Listed {
     since: f64,
 }
 
-fn listed(deck: Deck, before: Option<&Listed>) -> Listed {
+fn listed(deck: Deck, pull: Pull, before: Option<&Listed>) -> Listed {
     let to = deck.count();
     let up_to_now = |most: usize, since| Listed { most, to, since };
     if !deck.playing.get() {
-        return up_to_now(LISTED, 0.0);
+        return up_to_now(if pull.is_on() { LISTED_MOVING } else { LISTED }, 0.0);
     }
     let now = browser::milliseconds();
     match before {
         Some(before) if before.to == to || now - before.since < ANEW => *before,
-        _ => up_to_now(LISTED_PLAYING, now),
+        _ => up_to_now(LISTED_MOVING, now),
     }
 }
 
 /// A line of the log.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 struct Line {
     index: usize,
     at: crate::sim::Micros,
@@ -124,9 +126,9 @@ impl Line {
 }
 
 #[component]
-fn LineView(deck: Deck, count: Memo<usize>, line: Line) -> impl IntoView {
+fn LineView(deck: Deck, newest: Memo<Option<usize>>, line: Line) -> impl IntoView {
     let at = line.at;
-    let is_current = move || (count.get() == line.index + 1).then_some("true");
+    let is_current = move || (in_passing(newest).get() == Some(line.index)).then_some("true");
     let go = move |_| {
         deck.playing.set(false);
         deck.go_to(at);

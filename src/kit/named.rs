@@ -16,6 +16,15 @@ pub(super) fn among(kind: &ActionKind, amount: i64, nodes: u16) -> i64 {
     }
 }
 
+/// What all nodes are called, for a list that is to stay while anything else is set.
+pub(super) fn node_names(deck: Deck) -> Memo<Vec<String>> {
+    Memo::new(move |_| {
+        (1..=deck.nodes())
+            .map(|node| deck.node_name(node))
+            .collect()
+    })
+}
+
 /// The fields in which the nodes are chosen.
 #[component]
 pub fn NamedNodes(
@@ -52,17 +61,19 @@ fn Menu(
     chosen: Memo<Vec<u16>>,
     label: String,
 ) -> impl IntoView {
+    let all = node_names(deck);
     let items = move || {
+        let nodes = u16::try_from(all.with(Vec::len)).unwrap_or(u16::MAX);
         let item = |node| {
             let number = names.number(&[node]).to_string();
             let is_chosen = move || chosen.with(|chosen| chosen.contains(&node));
             view! {
                 <option value=number selected=untrack(is_chosen) prop:selected=is_chosen>
-                    {move || deck.node_name(node)}
+                    {untrack(|| deck.node_name(node))}
                 </option>
             }
         };
-        names.all(deck.nodes()).map(item).collect_view()
+        names.all(nodes).map(item).collect_view()
     };
     let change = move |event: leptos::ev::Event| {
         if let Ok(number) = event_target_value(&event).parse() {

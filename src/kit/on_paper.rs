@@ -13,6 +13,7 @@ use super::figure::Figure;
 use super::outcome::OutcomeLine;
 #[cfg(feature = "ssr")]
 use super::pictures::{Picture, named};
+use super::pull::Pull;
 use super::run_address::FRAGMENT;
 use crate::sim::{Config, Micros, Run, link};
 
@@ -48,16 +49,17 @@ pub fn OnPaper(
         });
         on_cleanup(move || printing.remove());
     });
+    let pull = Pull::watch();
     // Not with every beat: while it plays nobody reads it.
     let run = Memo::new(move |before: Option<&Run>| match before {
         Some(before) if deck.playing.get() => before.clone(),
-        _ => deck.run(),
+        _ => pull.lagging(|| deck.run()),
     });
     let address = move || {
         let link = run.with(link::encode);
         page.with(|page| format!("{page}#{FRAGMENT}{link}"))
     };
-    let end = move || deck.tape.with(|tape| tape.end);
+    let end = move || pull.lagging(|| deck.tape.with(|tape| tape.end));
     view! {
         <div class="on-paper" node_ref=place>
             <p class="on-paper-run">{move || run.with(|run| said(run, end()))}</p>

@@ -6,6 +6,7 @@ use super::deck::Deck;
 use super::figure::Figure;
 use super::later::Later;
 use super::pictures::{self, Picture};
+use super::relay::relay;
 use crate::sim::{Choice, CloseUp, Kind, Lab, Parameter, Scale};
 
 /// The few that carry the idea, at the picture that they change.
@@ -125,6 +126,30 @@ fn Control(deck: Deck, parameter: &'static Parameter, is_knob: bool) -> impl Int
     }
 }
 
+/// How a parameter stands in the run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Set {
+    value: i64,
+    /// The value of the parameter that bounds it.
+    up_to: Option<i64>,
+    is_heeded: bool,
+}
+
+impl Set {
+    fn of(deck: Deck, parameter: &Parameter) -> Self {
+        Self {
+            value: deck.value(parameter.id),
+            up_to: parameter.up_to.map(|other| deck.value(other)),
+            is_heeded: deck.heeds(parameter),
+        }
+    }
+
+    /// For its control to show, which then has nothing to do while another one is pulled.
+    fn shown(deck: Deck, parameter: &'static Parameter) -> Memo<Self> {
+        relay(move || Self::of(deck, parameter))
+    }
+}
+
 /// A slider with more positions than this moves by ten of them at a press, where it stands in a text.
 const FINE: i64 = 50;
 
@@ -208,13 +233,14 @@ fn Slider(
     let opening = untrack(|| deck.value(parameter.id));
     let slider = close_up.map_or(slider, |close_up| slider.within(close_up.range, opening));
     let (least, most, step) = slider.positions();
-    let end = move || match parameter.up_to {
-        Some(other) => slider.position(deck.value(other)).clamp(least, most),
+    let set = Set::shown(deck, parameter);
+    let end = move |set: Set| match set.up_to {
+        Some(bound) => slider.position(bound).clamp(least, most),
         None => most,
     };
-    let value = move || slider.value(slider.position(deck.value(parameter.id)).min(end()));
-    let shown = move || parameter.show(value());
-    let position = move || slider.position(value()).to_string();
+    let value = move |set: Set| slider.value(slider.position(set.value).min(end(set)));
+    let shown = move || parameter.show(value(set.get()));
+    let position = move || slider.position(value(set.get())).to_string();
     let change = move |event: leptos::ev::Event| {
         if let Ok(position) = event_target_value(&event).parse() {
             deck.set(parameter.id, slider.value(position));
@@ -223,19 +249,21 @@ fn Slider(
     // A thumb that scrolls the page past the slider touches it first, and sets it.
     let touched = StoredValue::new(0);
     let touch = move |_| touched.set_value(untrack(|| deck.value(parameter.id)));
-    let let_go = move |_| deck.set(parameter.id, touched.get_value());
+    let let_go = move |event: leptos::ev::PointerEvent| {
+        deck.set(parameter.id, touched.get_value());
+        // Of a value that is taken back at once the relay hears nothing.
+        event_target::<web_sys::HtmlInputElement>(&event).set_value(&untrack(position));
+    };
     // On a phone a slider's pixel is many steps: these are one. In a figure they are what one sees.
     let many = close_up.is_some() && (most - least) / step.max(1) > FINE;
     let last = StoredValue::new(0);
     let nudge = move |what: &'static str, sign: &'static str, way: i64| {
         let press = move |_| {
-            let position = slider.position(untrack(value));
+            let now = untrack(|| Set::of(deck, parameter));
+            let position = slider.position(value(now));
             let position = pressed(position, step, way, last.get_value(), many);
             last.set_value(way);
-            deck.set(
-                parameter.id,
-                slider.value(position.clamp(least, untrack(end))),
-            );
+            deck.set(parameter.id, slider.value(position.clamp(least, end(now))));
         };
         view! {
             <button type="button" class="nudge" data-nudge=what aria-label=format!("{label}: {what}") on:click=press>
@@ -249,7 +277,7 @@ fn Slider(
     }
     let [left, right] = ends.map(|(what, sign, way)| is_knob.then(|| nudge(what, sign, way)));
     view! {
-        <div class="parameter parameter-slider" hidden=move || !deck.heeds(parameter)>
+        <div class="parameter parameter-slider" hidden=move || !set.get().is_heeded>
             <label for=id.clone()>{label}</label>
             <output for=id.clone()>{shown}</output>
             {left}
@@ -259,7 +287,7 @@ fn Slider(
                 id=id
                 data-parameter=parameter.id
                 min=least.to_string()
-                max=move || end().to_string()
+                max=move || end(set.get()).to_string()
                 step=step.to_string()
                 value=untrack(position)
                 prop:value=position
@@ -280,9 +308,10 @@ fn Switch(deck: Deck, parameter: &'static Parameter) -> impl IntoView {
     let id = control_id(deck, parameter.id);
     let label_for = id.clone();
     let help = format!("{id}-help");
-    let is_on = move || deck.value(parameter.id) != 0;
+    let set = Set::shown(deck, parameter);
+    let is_on = move || set.get().value != 0;
     view! {
-        <div class="parameter parameter-switch" hidden=move || !deck.heeds(parameter)>
+        <div class="parameter parameter-switch" hidden=move || !set.get().is_heeded>
             <label for=label_for>
                 <input
                     type="checkbox"
@@ -304,13 +333,14 @@ fn Switch(deck: Deck, parameter: &'static Parameter) -> impl IntoView {
 fn Menu(deck: Deck, parameter: &'static Parameter, options: &'static [Choice]) -> impl IntoView {
     let id = control_id(deck, parameter.id);
     let help = format!("{id}-help");
-    let chosen = move || usize::try_from(deck.value(parameter.id)).unwrap_or_default();
+    let set = Set::shown(deck, parameter);
+    let chosen = move || usize::try_from(set.get().value).unwrap_or_default();
     let items = options
         .iter()
         .enumerate()
         .map(|(index, option)| {
             let is_chosen = move || chosen() == index;
-            let last = move || usize::try_from(deck.value(parameter.up_to?)).ok();
+            let last = move || usize::try_from(set.get().up_to?).ok();
             let is_beyond = move || !is_chosen() && last().is_some_and(|last| index > last);
             view! {
                 <option value=option.id hidden=is_beyond disabled=is_beyond selected=untrack(is_chosen) prop:selected=is_chosen>
@@ -328,7 +358,7 @@ fn Menu(deck: Deck, parameter: &'static Parameter, options: &'static [Choice]) -
     };
     let explained = move || options.get(chosen()).map_or("", |option| option.help);
     view! {
-        <div class="parameter parameter-choice" hidden=move || !deck.heeds(parameter)>
+        <div class="parameter parameter-choice" hidden=move || !set.get().is_heeded>
             <label for=id.clone()>{parameter.label}</label>
             <select id=id data-parameter=parameter.id aria-describedby=help.clone() on:change=change>
                 {items}

@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 
 use super::deck::{Deck, Speed};
+use super::relay::relay;
 use crate::sim::Micros;
 
 // The signs of the buttons, drawn: the characters for them are missing from many fonts, and coloured
@@ -101,10 +102,11 @@ fn Place(deck: Deck) -> impl IntoView {
 
 #[component]
 fn SpeedMenu(deck: Deck) -> impl IntoView {
+    let chosen = relay(move || deck.speed());
     let items = Speed::ALL
         .into_iter()
         .map(|speed| {
-            let is_chosen = move || deck.speed() == speed;
+            let is_chosen = move || chosen.get() == speed;
             view! {
                 <option selected=untrack(is_chosen) prop:selected=is_chosen>
                     {speed.label()}

@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 
 use super::deck::Player;
+use super::relay::relay;
 use super::shared::Shared;
 use crate::sim::{History, Micros, World};
 
@@ -35,6 +36,13 @@ impl<W: World> Present<W> {
     fn is_still(&self, history: &Shared<History<W>>, at: Micros) -> bool {
         self.history == *history && self.from <= at && at < self.until
     }
+}
+
+/// The [`present`] for a picture of many parts, which a beat without an event then does not wake: see [`relay`].
+#[must_use]
+pub fn drawn_present<W: World>(player: Player<W>) -> Memo<Shared<Present<W>>> {
+    let present = present(player);
+    relay(move || present.get())
 }
 
 /// The player's present: what is drawn from this is drawn anew with events only.

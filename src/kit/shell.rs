@@ -31,6 +31,7 @@ use super::pictures::{Picture, PictureOnly, Pictures, named};
 use super::player_bar::PlayerBar;
 use super::playing;
 use super::predictions::{Posed, Predictions};
+use super::relay::relay;
 use super::said::Said;
 use super::share::{CopyLink, Note, Notices, follow_asked};
 use super::sheet::SheetLine;
@@ -231,7 +232,7 @@ const NO_SCENARIO: &str = "A run with settings of its own: play it, or choose a 
 #[component]
 fn Scenarios(deck: Deck) -> impl IntoView {
     // To find it means to read all scenarios: once for each change, not for each of them.
-    let open = Memo::new(move |_| deck.scenario());
+    let open = relay(move || deck.scenario());
     let items = deck
         .lab
         .scenarios

@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 
 use super::deck::Deck;
+use super::named::node_names;
 use crate::sim::{Micros, On, Target};
 
 /// Only so many nodes can be named together.
@@ -229,14 +230,14 @@ fn NodeMenu(
     get: fn(&Chosen) -> u16,
     set: fn(&mut Chosen, u16),
 ) -> impl IntoView {
-    let deck = targets.deck;
+    let names = node_names(targets.deck);
     let items = move || {
-        (1..=deck.nodes())
-            .map(|node| {
+        (1..).zip(names.get())
+            .map(|(node, name)| {
                 let is_chosen = move || targets.chosen.with(get) == node;
                 view! {
                     <option value=node.to_string() selected=untrack(is_chosen) prop:selected=is_chosen>
-                        {move || deck.node_name(node)}
+                        {name}
                     </option>
                 }
             })
@@ -252,16 +253,16 @@ fn NodeMenu(
 
 #[component]
 fn SideBoxes(targets: Targets, label: String) -> impl IntoView {
-    let deck = targets.deck;
+    let names = node_names(targets.deck);
     let boxes = move || {
-        (1..=deck.nodes().min(MOST_TOGETHER))
-            .map(|node| {
+        (1..=MOST_TOGETHER).zip(names.get())
+            .map(|(node, name)| {
                 let is_in = move || targets.chosen.with(|chosen| chosen.side & bit(node) != 0);
                 let change = move |_| targets.chosen.update(|chosen| chosen.side ^= bit(node));
                 view! {
                     <label class="lab-box">
                         <input type="checkbox" checked=untrack(is_in) prop:checked=is_in on:change=change />
-                        {move || deck.node_name(node)}
+                        {name}
                     </label>
                 }
             })

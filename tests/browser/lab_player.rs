@@ -395,3 +395,32 @@ fn a_scenario_plays_to_the_moment_that_it_asks_about_and_on_at_the_next_press() 
         reader.until("it goes on", &on).await;
     });
 }
+
+#[test]
+fn the_log_catches_up_with_a_slider_that_is_held_and_is_whole_when_it_is_let_go() {
+    visit().read(|reader| async move {
+        lab::open_run(&reader, "raft", "scenario=crash;at=end").await;
+        let listed = "document.querySelectorAll('.lab-log > li').length";
+        reader
+            .until("the log is long", &format!("{listed} > 20"))
+            .await;
+        let whole = reader.see(listed).await;
+        let slider = "document.querySelector('.scrub')";
+        let finger = |name| format!("{slider}.dispatchEvent(new PointerEvent('{name}'))");
+        reader.run(&finger("pointerdown")).await;
+        reader.set(".scrub", "0").await;
+        reader
+            .until("it has followed", &format!("{listed} <= 1"))
+            .await;
+        reader
+            .set(".scrub", &reader.text(&format!("{slider}.max")).await)
+            .await;
+        reader
+            .until("it has the last events", &format!("{listed} === 20"))
+            .await;
+        reader.run(&finger("pointerup")).await;
+        reader
+            .until("it has all", &format!("{listed} === {whole}"))
+            .await;
+    });
+}

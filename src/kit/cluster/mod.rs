@@ -16,7 +16,7 @@ use leptos::prelude::*;
 
 use super::deck::Player;
 use super::pictures::Picture;
-use super::present::present;
+use super::present::{drawn_present, present};
 use super::shared::Shared;
 use super::sheet::PickedSheet;
 use super::shell::Shell;
@@ -74,7 +74,7 @@ pub fn pictures<P: Protocol>(player: Player<Cluster<P>>) -> [Picture; 2] {
 /// Nodes, and messages travelling between them, at the moment of the cursor.
 #[must_use]
 pub fn stage<P: Protocol>(player: Player<Cluster<P>>) -> AnyView {
-    let present = present(player);
+    let present = drawn_present(player);
     let story = story(player);
     let links = Memo::new(move |_| Shared::new(story.with(|story| story.links())));
     let film = Film {

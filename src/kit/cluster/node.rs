@@ -107,7 +107,7 @@ pub fn NodeWords(
         <g class=format!("lane-{}", colour(node)) transform=move || place(square.get())>
             {fence}
             <text class="node-role" text-anchor="middle" y=beyond(-26.0, -12.0)>{line(|said| &said.role)}</text>
-            <text class="node-state" text-anchor="middle" y=beyond(-11.0, 21.0)>{line(|said| &said.state)}</text>
+            <text class="node-state" data-down=move || said.with(|said| said.is_down.then_some("true")) text-anchor="middle" y=beyond(-11.0, 21.0)>{line(|said| &said.state)}</text>
             <text class="node-clock" text-anchor="middle" y=beyond(21.0, 36.0)>{line(|said| &said.last)}</text>
         </g>
     }
@@ -121,6 +121,8 @@ struct Said {
     last: String,
     /// No message passes to it or from it.
     is_alone: bool,
+    /// Its state is what it will begin with again.
+    is_down: bool,
 }
 
 impl Said {
@@ -135,6 +137,7 @@ impl Said {
         Self {
             role: role.join(", "),
             last: last_line(&view),
+            is_down: view.status == Status::Crashed,
             state: view.state,
             is_alone,
         }

@@ -12,6 +12,7 @@ use crate::kit::deck::Deck;
 use crate::kit::figure::Figure;
 use crate::kit::measure::width_of;
 use crate::kit::overlay::{Overlay, Size, glider, shape, view_box};
+use crate::kit::relay::{in_passing, relay};
 use crate::kit::shape::svg;
 use crate::kit::shared::Shared;
 use crate::sim::protocol::{Loss, MessageView, NodeId, NodeView, Scene};
@@ -52,8 +53,8 @@ pub fn Stage(
     let room = width_of(frame);
     let width = Memo::new(move |_| room.get().min(WIDEST));
     let scene = film.scene;
-    let names = Memo::new(move |_| scene.with(|scene| names(&scene.nodes)));
-    let layout = Memo::new(move |_| scene.with(|scene| scene.layout.clone()));
+    let names = relay(move || scene.with(|scene| names(&scene.nodes)));
+    let layout = relay(move || scene.with(|scene| scene.layout.clone()));
     let plan = Memo::new(move |_| {
         layout.with(|layout| names.with(|names| Plan::of(layout, names, width.get(), most)))
     });
@@ -176,7 +177,7 @@ fn MessageFigure(
     let on = On::Message(id);
     // Its times may change on the way, and its neighbours.
     let now = Memo::new(move |_| {
-        film.scene.with(|scene| {
+        in_passing(film.scene).with(|scene| {
             let found = scene.messages.iter().find(|message| message.id == id)?;
             Some((found.clone(), place::beside(&scene.messages, found)))
         })
@@ -361,7 +362,7 @@ fn Line(deck: Deck, scene: Memo<Shared<Scene>>, message: MessageView) -> impl In
     let on = On::Message(message.id);
     let told = move || {
         let now = deck.at();
-        scene.with(|scene| {
+        in_passing(scene).with(|scene| {
             let found = scene.messages.iter().find(|found| found.id == message.id);
             words::message(&scene.nodes, found.unwrap_or(&message), now)
         })
