@@ -308,6 +308,11 @@ impl Protocol for Election {
         }
     }
 
+    fn mark(&self, message: &Message) -> Option<String> {
+        // On a phone the whole word has no room.
+        (*message == Message::Coordinator).then(|| "COORD".to_owned())
+    }
+
     fn label(&self, message: &Message) -> Label {
         match *message {
             Message::Election => Label::request("ELECTION"),

@@ -31,7 +31,7 @@ pub struct Row {
     pub sent: Vec<(String, Kind)>,
 }
 
-/// The messages of elections that were sent until a moment. Nodes without any have no row.
+/// The messages of elections that were sent until a moment. Every node has a row, so that none comes or goes.
 pub fn rows(history: &History<Cluster<Election>>, until: Micros) -> Vec<Row> {
     let mut sent = BTreeMap::new();
     for entry in history.entries() {
@@ -60,11 +60,11 @@ pub fn rows(history: &History<Cluster<Election>>, until: Micros) -> Vec<Row> {
         }
     }
     let row = |node: NodeId| {
-        let sent = rows.remove(&node)?;
+        let sent = rows.remove(&node).unwrap_or_default();
         let name = protocol.name(node);
-        Some(Row { name, sent })
+        Row { name, sent }
     };
-    order(protocol).into_iter().filter_map(row).collect()
+    order(protocol).into_iter().map(row).collect()
 }
 
 /// On a ring in the order in which messages go round.

@@ -397,3 +397,21 @@ fn the_log_says_that_a_clock_that_jumps_does_nothing_here() {
     );
     assert_eq!(broken(&history), [""; 0]);
 }
+
+#[test]
+fn every_node_has_a_row_of_squares_whoever_notices() {
+    for node in 1..=4 {
+        let history = play(&format!("scenario=bully;notices={node}"));
+        assert_eq!(tally::rows(&history, Micros::END).len(), 5);
+    }
+}
+
+#[test]
+fn the_wait_for_an_answer_decides_whether_p4_leads_at_45_ms() {
+    let said = |wait: &str| {
+        let history = play(&format!("scenario=bully;answer={wait}"));
+        report::outcome(&history.world_at(Micros::from_millis(45)))
+    };
+    assert!(said("30ms").starts_with("p4 leads"));
+    assert!(said("60ms").starts_with("Nobody leads"));
+}

@@ -6,8 +6,9 @@ use super::logs::{Cell, Columns, Logs, Marks, Row, Says};
 use super::older::{Ends, Older, ShortLog};
 use crate::kit::axis::ratio;
 use crate::kit::deck::{Deck, Player};
+use crate::kit::figure::{Figure, InWorkbench};
 use crate::kit::measure::width_of;
-use crate::kit::present::{Present, present};
+use crate::kit::present::{Present, drawn_present};
 use crate::kit::shape::svg;
 use crate::kit::shared::Shared;
 use crate::labs::raft::Raft;
@@ -35,7 +36,7 @@ pub fn LogsPicture(
 ) -> impl IntoView {
     let frame = NodeRef::<leptos::html::Div>::new();
     let width = width_of(frame);
-    let (deck, present) = (player.deck, present(player));
+    let (deck, present) = (player.deck, drawn_present(player));
     let older = Older::new();
     let logs = Memo::new(move |_| {
         let from = older.from.get();
@@ -65,7 +66,7 @@ pub fn LogsPicture(
                     on:pointermove=move |event| older.pull(&columns.get_untracked(), &event)
                     on:wheel=move |event| older.turn(&columns.get_untracked(), &event)
                 >
-                    <Key logs />
+                    <InWorkbench><Key logs /></InWorkbench>
                     <Heads columns />
                     <For each=move || nodes.get() key=|node| *node let:node>
                         <RowPicture deck present logs older node />
@@ -73,7 +74,21 @@ pub fn LogsPicture(
                     <Ends columns older />
                 </svg>
             </div>
+            {use_context::<Figure>().map(|_| legend())}
         </figure>
+    }
+}
+
+/// The [`signs`] in a word each, for a figure in the text.
+fn legend() -> impl IntoView {
+    view! {
+        <ul class="raft-legend" aria-label="Legend">
+            <li><svg class="sign" viewBox="0 0 16 16" aria-hidden="true"><rect class="sign-open" x="1" y="1" width="14" height="14" rx="3" /></svg>" entry, with its term"</li>
+            <li><svg class="sign" viewBox="0 0 16 16" aria-hidden="true"><rect class="sign-open is-dashed" x="1" y="1" width="14" height="14" rx="3" /></svg>" on its way"</li>
+            <li><svg class="sign" viewBox="0 0 16 16" aria-hidden="true"><rect class="raft-common" x="1" y="1" width="14" height="14" rx="3" /></svg>" on a majority"</li>
+            <li><svg class="sign" viewBox="0 0 16 16" aria-hidden="true"><rect class="sign-full" x="1" y="1" width="14" height="14" rx="3" /></svg>" committed"</li>
+            <li><svg class="sign" viewBox="0 0 16 16" aria-hidden="true"><rect class="raft-timer" y="6" width="16" height="4" /></svg>" election timer"</li>
+        </ul>
     }
 }
 
