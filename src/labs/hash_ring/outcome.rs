@@ -1,7 +1,7 @@
 //! What came of the last change, in one sentence: whether keys are lost or went astray, how many moved,
 //! and how many would have moved otherwise.
 
-use super::effect::{Effect, Placed, moved_by_modulo};
+use super::effect::{Effect, Placed, SAMPLE, moved_by_modulo};
 use super::event::{Event, What};
 use super::setting::Setting;
 use super::share::Share;
@@ -33,7 +33,8 @@ pub fn outcome(world: &HashRing) -> Option<String> {
     let fails_too = event.what == What::Failed && before.nodes().iter().any(|node| !node.up);
     if fails_too && own == Scheme::Ring {
         return Some(format!(
-            "{deed} too, and no key is lost: {share} move on the ring."
+            "{deed} too, and {} is lost: {share} move on the ring.",
+            no_key(world.setting(), ring)
         ));
     }
     Some(format!(
@@ -83,6 +84,16 @@ pub fn moved(
     }
     let placed = |ring: &Ring| Placed::new(Setting { scheme, ..*setting }, ring.clone());
     Effect::of(&placed(before), &placed(ring), event.node, event.what).moved
+}
+
+/// Of which keys it is known that none is lost. Only the first are counted; that says something of the others only
+/// while fewer nodes are down than a key has copies.
+fn no_key(setting: &Setting, ring: &Ring) -> String {
+    let down = ring.nodes().iter().filter(|node| !node.up).count();
+    if setting.keys <= SAMPLE || down < setting.copies {
+        return "no key".to_owned();
+    }
+    format!("none of the first {} keys", grouped(SAMPLE.into()))
 }
 
 /// How keys find their node under a scheme.
@@ -138,6 +149,13 @@ mod tests {
             told.starts_with("n7 fails too, and no key is lost: 11.3 % move"),
             "{told}"
         );
+    }
+
+    #[test]
+    fn keys_that_were_not_counted_are_said_to_be_safe_only_if_they_must_be() {
+        let told = |more| told(&format!("scenario=two-fail;keys=20000;{more}")).unwrap();
+        assert!(told("vnodes=1").contains("none of the first 10,000 keys is lost"));
+        assert!(told("copies=3").contains("no key is lost"));
     }
 
     #[test]
