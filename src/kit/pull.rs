@@ -25,7 +25,9 @@ impl Pull {
     pub fn watch() -> Self {
         let (is_on, catch_up) = (RwSignal::new(false), Trigger::new());
         Effect::new(move |_| {
-            for name in ["pointerdown", "pointerup", "pointercancel", "keydown"] {
+            // A context menu may keep the release to itself.
+            let ends = ["pointerup", "pointercancel", "contextmenu", "keydown"];
+            for name in ends.into_iter().chain(["pointerdown"]) {
                 browser::before(name, move |event| {
                     let used = browser::target(event).filter(|_| name == "pointerdown");
                     let is_held =
