@@ -157,6 +157,38 @@ pub fn lines(world: &Cluster<Election>) -> Vec<Line> {
 
 /// What came of it, in a sentence or two.
 pub fn outcome(world: &Cluster<Election>) -> String {
+    let result = result(world);
+    match unfinished(world) {
+        Some(unfinished) => format!("{result} {unfinished}"),
+        None => result,
+    }
+}
+
+/// What is still to be settled: an election that goes on, or nodes that have not heard of their leader's death.
+fn unfinished(world: &Cluster<Election>) -> Option<String> {
+    let protocol = world.protocol();
+    let members = || (1..).zip(world.members());
+    let running_as = |stand: Stand| -> Vec<NodeId> {
+        let found =
+            members().filter(|(_, one)| one.status == Status::Up && one.state.stand == stand);
+        found.map(|(node, _)| node).collect()
+    };
+    if believers(world).next().is_none() && !running_as(Stand::Asks).is_empty() {
+        return Some("An election is under way.".to_owned());
+    }
+    let mut dead = members().filter(|(_, member)| member.status == Status::Crashed);
+    dead.find_map(|(leader, _)| {
+        let who = match running_as(Stand::Follows(leader))[..] {
+            [] => return None,
+            [one] => format!("{} still follows", protocol.name(one)),
+            ref several => format!("{} nodes still follow", several.len()),
+        };
+        Some(format!("{who} {}, which is down.", protocol.name(leader)))
+    })
+}
+
+/// Who leads, and at what cost.
+fn result(world: &Cluster<Election>) -> String {
     let protocol = world.protocol();
     let names = |nodes: &[NodeId]| {
         let names: Vec<String> = nodes.iter().map(|node| protocol.name(*node)).collect();

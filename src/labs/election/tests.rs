@@ -258,6 +258,24 @@ fn the_lower_the_node_that_notices_the_more_messages() {
 }
 
 #[test]
+fn what_is_not_settled_yet_is_said_to_be_so() {
+    let said = |text: &str, millis| {
+        let history = play(&format!("scenario=bully;{text}"));
+        report::outcome(&history.world_at(Micros::from_millis(millis)))
+    };
+    assert!(said("", 35).ends_with(". An election is under way."));
+    assert_eq!(
+        said("", 45),
+        "p4 leads, after 7 messages. 2 nodes still follow p5, which is down."
+    );
+    assert_eq!(said("", 60), "p4 leads, after 7 messages.");
+    assert_eq!(
+        said("do=0ms:crash:n5,45ms:crash:n4", 200),
+        "Nobody leads, after 7 messages. 3 nodes still follow p4, which is down."
+    );
+}
+
+#[test]
 fn a_split_vote_is_resolved_by_waits_of_different_length() {
     for seed in 1..=50 {
         let history = play(&format!("scenario=split-vote;seed={seed}"));
