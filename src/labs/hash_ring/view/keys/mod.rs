@@ -51,6 +51,7 @@ pub fn Keys(deck: Deck, moment: Memo<Shared<Moment>>) -> impl IntoView {
         1 => "1 node up".to_owned(),
         count => format!("{count} nodes up"),
     };
+    let down = move || moment.with(|moment| who_is_down(moment.ring.nodes()));
     // Keys are seen to move within a run. Another setting is another run, in which they have not been anywhere.
     let same_run = Memo::new(move |was: Option<&(Setting, bool)>| {
         let setting = moment.with(|moment| moment.setting);
@@ -70,7 +71,8 @@ pub fn Keys(deck: Deck, moment: Memo<Shared<Moment>>) -> impl IntoView {
                 <g aria-hidden="true" transform=RING on:click=press_arc>
                     {move || moment.with(|moment| band(moment))}
                     {move || dozen.with(around)}
-                    <text x=CENTRE y=CENTRE + 4.5 text-anchor="middle">{count}</text>
+                    <text x=CENTRE y=CENTRE text-anchor="middle">{count}</text>
+                    <text class="ring-name ring-name-failed" x=CENTRE y=CENTRE + 17.0 text-anchor="middle">{down}</text>
                 </g>
                 <For each=ids key=|id| *id let:id>
                     <NodeBucket deck dozen buckets id />
@@ -91,6 +93,16 @@ pub fn Keys(deck: Deck, moment: Memo<Shared<Moment>>) -> impl IntoView {
                 "the row is the remainder of its hash."
             </figcaption>
         </figure>
+    }
+}
+
+/// A node that has failed has no stretch left on the ring to be named in.
+fn who_is_down(nodes: &[Node]) -> String {
+    let down: Vec<&Node> = nodes.iter().filter(|node| !node.up).collect();
+    match down[..] {
+        [] => String::new(),
+        [one] => format!("n{} down", one.id),
+        _ => format!("{} down", down.len()),
     }
 }
 
