@@ -116,7 +116,9 @@ fn repeats_from(history: &History<Cluster<Fencing>>) -> Option<Micros> {
     let writes = written(entries).into_iter().map(|write| write.at);
     let pauses = still(entries, end).into_iter();
     let pauses = pauses.map(|(_, from, to)| if to < end { to } else { from });
-    let last_news = writes.chain(pauses).max().unwrap_or_default();
+    let faults = entries.iter().filter(|entry| entry.event.what.is_fault());
+    let news = writes.chain(pauses).chain(faults.map(|entry| entry.at));
+    let last_news = news.max().unwrap_or_default();
     let taken = held(entries, end).into_iter().map(|held| held.from);
     let one_more = taken.filter(|from| *from > last_news).nth(IN_VAIN)?;
     Some(one_more.minus(Micros(1)))

@@ -158,7 +158,7 @@ fn nothing_written(setting: &Setting) -> String {
     let step = PACE.min(setting.pace);
     match setting.looks && setting.valid_for() <= step.plus(step) {
         true => format!(
-            "Nobody ever writes: a lock of {} runs out before the work is done. Its holder sees that, and asks for a new one.",
+            "Nobody has written: a lock of {} runs out before the work is done. Its holder sees that, and asks for a new one.",
             setting.ttl
         ),
         false => "Nobody has written to an account yet.".to_owned(),

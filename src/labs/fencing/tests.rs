@@ -118,5 +118,5 @@ fn a_lock_that_is_shorter_than_the_work_is_said_to_be_why_nobody_writes() {
     let history = play("scenario=held-up;ttl=200ms");
     assert!(written(history.entries()).is_empty());
     let said = report::outcome(history.last()).unwrap();
-    assert!(said.starts_with("Nobody ever writes: a lock of 200 ms runs out"));
+    assert!(said.starts_with("Nobody has written: a lock of 200 ms runs out"));
 }

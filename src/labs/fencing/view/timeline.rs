@@ -255,6 +255,12 @@ mod tests {
     }
 
     #[test]
+    fn a_run_without_an_end_is_drawn_beyond_what_is_done_in_it() {
+        let seen = seen("scenario=held-up;ttl=200ms;do=8s:crash:n2,9s:restart:n2");
+        assert!(seen.goes_on && seen.end > Micros::from_secs(9));
+    }
+
+    #[test]
     fn the_pause_is_pulled_where_it_ends() {
         let seen = seen("scenario=paused-holder");
         let wakes = seen.wakes.unwrap();
