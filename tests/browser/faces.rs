@@ -92,3 +92,20 @@ fn the_faces_come_in_webkit() {
         reader.until("all three are there", &all).await;
     });
 }
+
+#[test]
+fn the_exchange_of_the_faces_has_nothing_styled_that_is_folded() {
+    let note_who_is_asked = "window.asked = [];
+        window.getComputedStyle = (ask => element => (asked.push(element), ask(element)))(getComputedStyle);";
+    visit()
+        .with_script(note_who_is_asked)
+        .read(|reader| async move {
+            reader.open("/about/").await;
+            reader.until("they have come", HAVE_COME).await;
+            let is_spared =
+                "asked.length > 0 && !asked.some(element => element.closest('.menu-panel'))";
+            reader
+                .expect("the contents are left alone", is_spared)
+                .await;
+        });
+}

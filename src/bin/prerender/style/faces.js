@@ -15,9 +15,12 @@ painted => {
 
   const isSeen = box => box.height && box.bottom > 0 && box.top < innerHeight;
   // Not into what waits for its layout, which asking would bring about.
-  const isShown = element => element.checkVisibility?.({ contentVisibilityAuto: true }) !== false && isSeen(element.getBoundingClientRect());
+  const hasBox = element => element.checkVisibility?.({ contentVisibilityAuto: true }) ?? element.getClientRects().length;
+  const isShown = element => hasBox(element) ? isSeen(element.getBoundingClientRect()) : !isFolded(element) && getComputedStyle(element).display === "contents";
+  // To ask for the style of what is folded has all of it styled: the contents, the outline.
+  const isFolded = element => element.matches("details:not([open]) > :not(summary)");
   const seenIn = parent => [...parent.children]
-    .filter(child => !child.matches("svg, math") && (isShown(child) || getComputedStyle(child).display === "contents"))
+    .filter(child => !child.matches("svg, math") && isShown(child))
     .flatMap(child => [child, ...seenIn(child)]);
   const isText = node => node.nodeType === Node.TEXT_NODE && node.data.trim();
   const isInLine = element => getComputedStyle(element).display.startsWith("inline") || getComputedStyle(element.parentElement).flexWrap === "wrap";
