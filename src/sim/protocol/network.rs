@@ -266,6 +266,10 @@ impl Network {
 
     /// The ways on which no message passes: from, to.
     pub fn cuts(&self) -> Vec<(NodeId, NodeId)> {
+        // Pictures ask after every event, and most networks are whole.
+        if self.blocked.is_empty() && self.alone == 0 {
+            return Vec::new();
+        }
         let nodes = || 1..=NodeId::try_from(self.nodes).unwrap_or(64);
         nodes()
             .flat_map(|from| nodes().map(move |to| (from, to)))

@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 
 use super::{LEFT, RIGHT, Rounds, drawing, path, text};
-use crate::kit::deck::Deck;
+use crate::kit::deck::Player;
 use crate::kit::shared::Shared;
 use crate::labs::gossip::world::rounds;
 use crate::labs::gossip::{Gossip, Round, Setting, Spread, Way};
@@ -17,11 +17,14 @@ const ONE: f64 = 216.0;
 const BOTTOM: f64 = 240.0;
 
 /// The run in each of the ways.
-pub(super) fn ways(deck: Deck) -> Memo<Shared<[Spread; 3]>> {
+pub(super) fn ways(player: Player<Gossip>) -> Memo<Shared<[Spread; 3]>> {
     Memo::new(move |_| {
-        let plan = deck.plan();
-        let setting = Setting::of(&plan.config);
-        Shared::new(Way::ALL.map(|way| Spread::of(Setting { way, ..setting }, plan.seed)))
+        let (history, seed) = (player.history.get(), player.deck.seed());
+        let own = history.start().spread();
+        Shared::new(Way::ALL.map(|way| match way == own.setting.way {
+            true => own.clone(),
+            false => Spread::of(Setting { way, ..own.setting }, seed),
+        }))
     })
 }
 

@@ -26,7 +26,7 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
     let player = Player::<Gossip>::open(run);
     let deck = player.deck;
     let now = present(player);
-    let ways = left::ways(deck);
+    let ways = left::ways(player);
     let said = move || now.with(|now| ways.with(|ways| left::in_words(ways, &now.world)));
     let pictures = vec![
         Picture::new("field", "The nodes", move || {
