@@ -23,33 +23,49 @@ const NAMESPACE: &str = "http://www.w3.org/2000/svg";
 /// attribute is a `view!`; either may stand in the other.
 #[macro_export]
 macro_rules! svg {
-    // In the square brackets stand the elements that are open, the innermost first.
-    (@in $open:tt <$tag:ident $($($name:ident)-+ = $value:tt)* /> $($rest:tt)*) => {
-        svg!(@put (svg!(@element $tag $($($name)-+ = $value)*)) $open $($rest)*)
-    };
-    (@in [$($open:tt)*] <$tag:ident $($($name:ident)-+ = $value:tt)* > $($rest:tt)*) => {
-        svg!(@in [(svg!(@element $tag $($($name)-+ = $value)*)) $($open)*] $($rest)*)
-    };
-    (@in [$inner:tt $($open:tt)*] </$tag:ident> $($rest:tt)*) => { svg!(@put $inner [$($open)*] $($rest)*) };
-    (@in $open:tt $child:tt $($rest:tt)*) => { svg!(@put $child $open $($rest)*) };
-
-    (@put $child:tt [$inner:tt $($open:tt)*] $($rest:tt)*) => {
-        svg!(@in [($inner.holding($child.into_any())) $($open)*] $($rest)*)
-    };
-    (@put $last:tt []) => { $last };
-    (@put $first:tt [] $($rest:tt)+) => { ($first, svg!(@in [] $($rest)+)) };
-
-    (@element $tag:ident $($first:ident $(- $more:ident)* = $value:tt)*) => {
-        $crate::kit::shape::Shape::new(stringify!($tag))
-            $(.with(concat!(stringify!($first) $(, "-", stringify!($more))*), $value))*
-    };
-    ($($all:tt)+) => { svg!(@in [] $($all)+) };
+    ($($all:tt)+) => { $crate::shapes!(@in svg [] $($all)+) };
 }
 pub use svg;
 
-/// An element of SVG with plain values as its attributes.
+/// The same for a picture that is made of HTML: a table, a row of boxes. Not for elements without an end tag (`br`).
+#[macro_export]
+macro_rules! html {
+    ($($all:tt)+) => { $crate::shapes!(@in html [] $($all)+) };
+}
+pub use html;
+
+/// What both are made by. `$new` makes an element; in the square brackets stand those that are open, the innermost
+/// first.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! shapes {
+    (@in $new:ident $open:tt <$tag:ident $($($name:ident)-+ = $value:tt)* /> $($rest:tt)*) => {
+        $crate::shapes!(@put $new ($crate::shapes!(@element $new $tag $($($name)-+ = $value)*)) $open $($rest)*)
+    };
+    (@in $new:ident [$($open:tt)*] <$tag:ident $($($name:ident)-+ = $value:tt)* > $($rest:tt)*) => {
+        $crate::shapes!(@in $new [($crate::shapes!(@element $new $tag $($($name)-+ = $value)*)) $($open)*] $($rest)*)
+    };
+    (@in $new:ident [$inner:tt $($open:tt)*] </$tag:ident> $($rest:tt)*) => {
+        $crate::shapes!(@put $new $inner [$($open)*] $($rest)*)
+    };
+    (@in $new:ident $open:tt $child:tt $($rest:tt)*) => { $crate::shapes!(@put $new $child $open $($rest)*) };
+
+    (@put $new:ident $child:tt [$inner:tt $($open:tt)*] $($rest:tt)*) => {
+        $crate::shapes!(@in $new [($inner.holding($child.into_any())) $($open)*] $($rest)*)
+    };
+    (@put $new:ident $last:tt []) => { $last };
+    (@put $new:ident $first:tt [] $($rest:tt)+) => { ($first, $crate::shapes!(@in $new [] $($rest)+)) };
+
+    (@element $new:ident $tag:ident $($first:ident $(- $more:ident)* = $value:tt)*) => {
+        $crate::kit::shape::Shape::$new(stringify!($tag))
+            $(.with(concat!(stringify!($first) $(, "-", stringify!($more))*), $value))*
+    };
+}
+
+/// An element with plain values as its attributes.
 #[derive(Debug)]
 pub struct Shape {
+    namespace: Option<&'static str>,
     tag: &'static str,
     attributes: Attributes,
     children: Vec<AnyView>,
@@ -87,10 +103,21 @@ impl<V: Value> Value for Option<V> {
 }
 
 impl Shape {
-    /// An empty element: `rect`, `g`.
+    /// An empty element of SVG: `rect`, `g`.
     #[must_use]
-    pub const fn new(tag: &'static str) -> Self {
+    pub const fn svg(tag: &'static str) -> Self {
+        Self::new(Some(NAMESPACE), tag)
+    }
+
+    /// An empty element of HTML: `li`, `td`.
+    #[must_use]
+    pub const fn html(tag: &'static str) -> Self {
+        Self::new(None, tag)
+    }
+
+    const fn new(namespace: Option<&'static str>, tag: &'static str) -> Self {
         Self {
+            namespace,
             tag,
             attributes: Vec::new(),
             children: Vec::new(),
@@ -139,7 +166,7 @@ impl Render for Shape {
     type State = Drawn;
 
     fn build(self) -> Drawn {
-        let element = Rndr::create_element(self.tag, Some(NAMESPACE));
+        let element = Rndr::create_element(self.tag, self.namespace);
         for (name, value) in &self.attributes {
             Rndr::set_attribute(&element, name, value);
         }

@@ -10,6 +10,7 @@ use crate::kit::deck::Player;
 use crate::kit::figure::Figure;
 use crate::kit::pictures::Picture;
 use crate::kit::present::present;
+use crate::kit::shape::html;
 use crate::sim::protocol::Cluster;
 
 /// A run of this lab.
@@ -85,7 +86,7 @@ fn ladder(steps: &[Step], messengers: i64, most: usize) -> impl IntoView + use<>
 /// Several messages with one fate.
 fn rungs(first: &Step, last: &Step) -> impl IntoView + use<> {
     let (fate, word) = said(first.fate);
-    view! {
+    html! {
         <li class="rung" data-fate=fate>
             <span class="rung-way">
                 <strong>{format!("{}–{}", first.number, last.number)}</strong>
@@ -122,7 +123,7 @@ fn rung(step: &Step, is_last: bool, messengers: i64) -> impl IntoView + use<> {
         Fate::Unsent | Fate::Riding => String::new(),
     };
     let doubt = is_last.then(|| format!("{} cannot tell whether it arrives", step.doubts));
-    view! {
+    html! {
         <li class="rung" data-way=way data-fate=fate>
             <span class="rung-sender">{doubt}</span>
             <span class="rung-way">
@@ -141,12 +142,12 @@ fn level(level: &Level, (rounds, secret): (u8, u8)) -> impl IntoView + use<> {
     let squares = (1..=rounds.max(reached)).map(|number| {
         let kind = if number <= reached { "asks" } else { "answers" };
         let is_secret = (number == secret).then_some("true");
-        view! { <li class="cell" data-kind=kind data-secret=is_secret>{number}</li> }
+        html! { <li class="cell" data-kind=kind data-secret=is_secret>{number}</li> }
     });
     let squares = squares.collect_view();
     let attacks = if level.attacks { "attacks" } else { "stays" };
     let label = format!("{}: level {reached}, the number is {secret}", level.name);
-    view! {
+    html! {
         <li class="cells-row">
             <strong>{level.name.clone()}</strong>
             <ul class="cells" aria-label=label>{squares}</ul>

@@ -5,6 +5,7 @@ use leptos::prelude::*;
 use super::Run;
 use crate::kit::figure::InWorkbench;
 use crate::kit::present::present;
+use crate::kit::shape::html;
 use crate::labs::election::report;
 use crate::labs::election::tally::{self, Kind, Row};
 
@@ -50,11 +51,11 @@ fn row(row: &Row) -> impl IntoView + use<> {
             Kind::Answers => ("answers", "answer"),
             Kind::Announces => ("announces", "somebody leads"),
         };
-        view! { <li class="cell" data-kind=word title=title>{to.clone()}</li> }
+        html! { <li class="cell" data-kind=word title=title>{to.clone()}</li> }
     });
     let squares = squares.collect_view();
     let label = format!("{}: {} messages", row.name, row.sent.len());
-    view! {
+    html! {
         <li class="cells-row">
             <strong>{row.name.clone()}</strong>
             <ul class="cells" aria-label=label>{squares}</ul>

@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 
 use super::Run;
+use crate::kit::shape::html;
 use crate::labs::paxos::report::{Answers, Refused, Round, rounds};
 use crate::labs::paxos::{Setting, Value};
 
@@ -33,7 +34,7 @@ pub fn Ballots(
 
 fn draw(setting: &Setting, rounds: &[Round]) -> impl IntoView + use<> {
     let heads = (1..=setting.acceptors).map(|acceptor| {
-        view! { <th scope="col">{format!("a{acceptor}")}</th> }
+        html! { <th scope="col">{format!("a{acceptor}")}</th> }
     });
     let skipped = rounds.len().saturating_sub(MOST);
     let last = rounds.iter().skip(skipped);
@@ -44,11 +45,11 @@ fn draw(setting: &Setting, rounds: &[Round]) -> impl IntoView + use<> {
         _ => Some(format!("{skipped} ballots before these")),
     };
     let columns = setting.acceptors;
-    view! {
+    html! {
         <thead>
             <tr>{heads.collect_view()}</tr>
         </thead>
-        {before.map(|before| view! {
+        {before.map(|before| html! {
             <tbody><tr><td class="muted" colspan=columns>{before}</td></tr></tbody>
         })}
         {last}
@@ -59,14 +60,14 @@ fn ballot(setting: &Setting, round: &Round) -> impl IntoView + use<> {
     let line = |words: fn(&Setting, &Answers, Option<Value>) -> Cell| {
         let cells = round.answers.iter().map(|answers| {
             let Cell { kind, sign, word } = words(setting, answers, round.value);
-            view! { <td data-cell=kind><span aria-hidden="true">{sign}</span> " " {word}</td> }
+            html! { <td data-cell=kind><span aria-hidden="true">{sign}</span> " " {word}</td> }
         });
         cells.collect_view()
     };
-    view! {
-        <tbody class=colour(round.value) data-chosen=round.is_chosen.to_string()>
+    html! {
+        <tbody class={colour(round.value)} data-chosen={round.is_chosen.to_string()}>
             <tr>
-                <th scope="rowgroup" colspan=setting.acceptors>{title(setting, round)}</th>
+                <th scope="rowgroup" colspan={setting.acceptors}>{title(setting, round)}</th>
             </tr>
             <tr>{line(promise)}</tr>
             <tr>{line(vote)}</tr>

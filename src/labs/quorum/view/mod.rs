@@ -11,6 +11,7 @@ use crate::kit::cluster;
 use crate::kit::deck::Player;
 use crate::kit::figure::Figure;
 use crate::kit::pictures::Picture;
+use crate::kit::shape::html;
 use crate::labs::quorum::Quorum;
 use crate::labs::quorum::glance::{Glance, Seen, glance, value};
 use crate::labs::quorum::report::Freshness;
@@ -120,21 +121,21 @@ fn node(seen: &Seen, write: Place, read: Place) -> impl IntoView + use<> {
         0 => "nothing".to_owned(),
         version => format!("said {version}"),
     });
-    view! {
-        <li class="quorum-replica" data-status=status.map(|_| "away") data-both=in_both.then_some("true") title=in_words(seen)>
-            <span class=format!("quorum-tie quorum-write tie-{}", write.class())>
+    html! {
+        <li class="quorum-replica" data-status={status.map(|_| "away")} data-both={in_both.then_some("true")} title={in_words(seen)}>
+            <span class={format!("quorum-tie quorum-write tie-{}", write.class())}>
                 {(write == Place::In).then_some("acked")}
             </span>
             <span class="quorum-node">
                 <strong>{seen.name.clone()}</strong>
                 <span class=chip_class>{short(seen.version)}</span>
-                {keeps_for.map(|words| view! { <span class="quorum-word">{words}</span> })}
-                {is_later.then(|| view! { <span class="quorum-word">"came after it answered"</span> })}
-                {(seen.is_behind).then(|| view! { <span class="quorum-word">"behind"</span> })}
-                {cut_off(seen).map(|words| view! { <span class="quorum-word quorum-cut">{words}</span> })}
-                {status.map(|status| view! { <span class="quorum-word">{status}</span> })}
+                {keeps_for.map(|words| html! { <span class="quorum-word">{words}</span> })}
+                {is_later.then(|| html! { <span class="quorum-word">"came after it answered"</span> })}
+                {(seen.is_behind).then(|| html! { <span class="quorum-word">"behind"</span> })}
+                {cut_off(seen).map(|words| html! { <span class="quorum-word quorum-cut">{words}</span> })}
+                {status.map(|status| html! { <span class="quorum-word">{status}</span> })}
             </span>
-            <span class=format!("quorum-tie quorum-read tie-{}", read.class())>{answered}</span>
+            <span class={format!("quorum-tie quorum-read tie-{}", read.class())}>{answered}</span>
         </li>
     }
 }

@@ -5,6 +5,7 @@ use leptos::prelude::*;
 
 use crate::kit::deck::Deck;
 use crate::kit::grip::WIDTH;
+use crate::kit::shape::svg;
 use crate::sim::words::grouped;
 
 /// A row's height, and that of the blocks in it.
@@ -87,11 +88,11 @@ fn blocks(row: u32, count: u32, rows: usize) -> impl IntoView + use<> {
         (1, _) => "the app sends",
         _ => "the gateway sends",
     };
-    view! {
-        <g class="layer" class:is-last=is_last>
-            <text x=LEFT y=top + 13.0>{name}</text>
+    svg! {
+        <g class={if is_last { "layer is-last" } else { "layer" }}>
+            <text x=LEFT y={top + 13.0}>{name}</text>
             <path d=path />
-            <text class="layer-count" x=RIGHT + 8.0 y=top + 35.0>{grouped(count.into())}</text>
+            <text class="layer-count" x={RIGHT + 8.0} y={top + 35.0}>{grouped(count.into())}</text>
         </g>
     }
 }
