@@ -6,6 +6,7 @@
 
 use leptos::prelude::*;
 
+use super::relay::in_passing;
 use super::shared::Shared;
 use super::speed::Speed;
 use super::tape::Tape;
@@ -110,6 +111,11 @@ impl Cursor {
     /// The moment.
     pub(super) fn at(self) -> Micros {
         self.at.get()
+    }
+
+    /// The moment, for what comes and goes while the cursor moves.
+    pub(super) fn at_in_passing(self) -> Micros {
+        in_passing(self.at).get()
     }
 
     /// The moment, for who wants to be done anew only when an event has come or gone.

@@ -216,7 +216,7 @@ impl Deck {
     pub fn at_rest(&self) -> Micros {
         match self.course() {
             Some(_) => self.at_untracked(),
-            None => self.at(),
+            None => self.cursor.at_in_passing(),
         }
     }
 

@@ -10,6 +10,7 @@ use wasm_bindgen::{JsCast, JsValue};
 
 use super::cursor::{BEAT, Course};
 use super::deck::Deck;
+use super::relay::in_passing;
 use crate::sim::Micros;
 
 /// A way may be bent. It is told as straight pieces: of about so many milliseconds, and at least and at most so many.
@@ -32,7 +33,7 @@ pub fn glide(
     Effect::new(move |_| {
         let (course, element) = (deck.course()?, element.get()?);
         let (begins, ends) = lasts();
-        let ends = ends.min(deck.tape.with(|tape| tape.end));
+        let ends = ends.min(in_passing(deck.tape).with(|tape| tape.end));
         let way = Way::of(course, deck.at_untracked(), begins, ends);
         let animation = animate(element.as_ref(), way, &place)?;
         let animation = StoredValue::new_local(animation);

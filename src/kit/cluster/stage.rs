@@ -104,6 +104,7 @@ pub fn signs() -> AnyView {
             <li>{mark("sign-full")}" A filled mark on its way asks or tells something."</li>
             <li>{mark("sign-open")}" A hollow one answers."</li>
             <li>{mark("sign-open is-dashed")}" A dashed one is a second copy."</li>
+            <li><b>"Halo"</b>" The last event happened at this node."</li>
             <li><b>"↻2"</b>" The second attempt at the same."</li>
             <li><b class="sign-lost">"✕"</b>" Here a message was lost."</li>
         </ul>
@@ -361,7 +362,7 @@ fn OnTheirWay(deck: Deck, scene: Memo<Shared<Scene>>) -> impl IntoView {
 fn Line(deck: Deck, scene: Memo<Shared<Scene>>, message: MessageView) -> impl IntoView {
     let on = On::Message(message.id);
     let told = move || {
-        let now = deck.at();
+        let now = deck.cursor.at_in_passing();
         in_passing(scene).with(|scene| {
             let found = scene.messages.iter().find(|found| found.id == message.id);
             words::message(&scene.nodes, found.unwrap_or(&message), now)

@@ -11,6 +11,7 @@ use super::deck::Deck;
 use super::measure::width_of;
 use super::now_line::{NowLine, Past};
 use super::overlay::{Overlay, Size, glider, view_box};
+use super::relay::in_passing;
 use super::shared::Shared;
 use super::time_marks::time_marks;
 use crate::kit::shape::svg;
@@ -286,14 +287,14 @@ fn Head(
     index: usize,
 ) -> impl IntoView {
     let place = move |at: Micros| {
-        diagram.with(|diagram| {
+        in_passing(diagram).with(|diagram| {
             let arrow = diagram.arrows.get(index);
-            arrow.map_or((0.0, 0.0), |arrow| head(arrow, &grid.get(), at))
+            arrow.map_or((0.0, 0.0), |arrow| head(arrow, &in_passing(grid).get(), at))
         })
     };
     let lasts = move || {
-        let times = |arrow: &Arrow| (arrow.from.1, arrow.to.1.min(grid.get().axis.to));
-        diagram.with(|diagram| diagram.arrows.get(index).map(times).unwrap_or_default())
+        let times = |arrow: &Arrow| (arrow.from.1, arrow.to.1.min(in_passing(grid).get().axis.to));
+        in_passing(diagram).with(|diagram| diagram.arrows.get(index).map(times).unwrap_or_default())
     };
     let dot = svg! { <circle class="message-head" r="5" /> };
     glider(deck, size, lasts, place, dot)

@@ -13,6 +13,7 @@ use crate::kit::deck::{Deck, Player};
 use crate::kit::drawing::{label, path};
 use crate::kit::grip::WIDTH;
 use crate::kit::pictures::Picture;
+use crate::kit::relay::in_passing;
 use crate::kit::shell::Shell;
 use crate::sim::Micros;
 use scene::{CHIP, HEIGHT, Scene};
@@ -71,7 +72,9 @@ fn drawn(player: Player<Generals>, make: fn(&Generals) -> Scene) -> AnyView {
 
 /// It stays while the scene changes under it, and so keeps the focus.
 fn button(deck: Deck, scene: Memo<Scene>, place: usize) -> AnyView {
-    let own = move || scene.with(|scene| scene.buttons.get(place).cloned().unwrap_or_default());
+    let button =
+        Memo::new(move |_| in_passing(scene).with(|scene| scene.buttons.get(place).cloned()));
+    let own = move || button.get().unwrap_or_default();
     let press = move || {
         let own = untrack(own);
         let next = if own.is_lie {

@@ -9,6 +9,7 @@ use crate::kit::deck::{Deck, Player};
 use crate::kit::figure::{Figure, InWorkbench};
 use crate::kit::measure::width_of;
 use crate::kit::present::{Present, drawn_present};
+use crate::kit::relay::in_passing;
 use crate::kit::shape::svg;
 use crate::kit::shared::Shared;
 use crate::labs::raft::Raft;
@@ -134,7 +135,8 @@ pub fn signs() -> AnyView {
 #[component]
 fn Heads(columns: Memo<Columns>) -> impl IntoView {
     let shown = move || columns.with(Columns::shown);
-    let middle = move |index| columns.with(|columns| px(columns.x(index) + columns.width / 2.0));
+    let middle =
+        move |index| in_passing(columns).with(|columns| px(columns.x(index) + columns.width / 2.0));
     view! {
         <For each=shown key=|index| *index let:index>
             <text class="raft-index" text-anchor="middle" x=move || middle(index) y="14">{index}</text>
@@ -275,7 +277,7 @@ fn Entries(row: Memo<Option<Row>>, columns: Memo<Columns>) -> impl IntoView {
 #[component]
 fn Entry(row: Memo<Option<Row>>, size: Memo<(f64, bool)>, index: Index) -> impl IntoView {
     let cell = Memo::new(move |_| {
-        row.with(|row| {
+        in_passing(row).with(|row| {
             let mut cells = row.as_ref()?.cells.iter();
             cells.find(|cell| cell.index == index).cloned()
         })
@@ -286,7 +288,7 @@ fn Entry(row: Memo<Option<Row>>, size: Memo<(f64, bool)>, index: Index) -> impl 
     let says = Memo::new(move |_| cell.with(|cell| cell.as_ref().map(|cell| cell.says.clone())));
     view! {
         <g class=move || look.get() transform=move || format!("translate({:.1} {DOWN})", place.get())>
-            {move || says.get().map(|says| letters(&says, size.get()))}
+            {move || says.get().map(|says| letters(&says, in_passing(size).get()))}
         </g>
     }
 }
