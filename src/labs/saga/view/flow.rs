@@ -3,7 +3,11 @@
 use leptos::prelude::*;
 
 use super::Run;
+use crate::kit::shape::html;
 use crate::labs::saga::report::{self, Cell, Flow, Standing};
+
+/// What is said of something that nobody has asked for.
+const NOT_BEGUN: &str = "not begun";
 
 /// All orders' steps at the moment of the cursor.
 #[component]
@@ -26,29 +30,29 @@ fn flow(flow: &Flow) -> impl IntoView + use<> {
     let before = std::iter::once(None).chain(flow.cells.iter().map(Some));
     let steps = before
         .zip(cells)
-        .map(|(before, cell)| step(before, cell))
+        .map(|(before, cell)| step(before, cell, flow.outcome))
         .collect_view();
     let order = format!("Order {}", flow.saga);
     let label = order.clone();
-    view! {
+    html! {
         <div class="saga-flow" role="group" aria-label=label>
             <p class="saga-head">
                 <strong>{order}</strong>
                 " "
-                <span class="chip" data-outcome=flow.outcome>{flow.outcome}</span>
+                <span class="chip" data-outcome={flow.outcome}>{flow.outcome}</span>
             </p>
             <ol class="saga-steps">{steps}</ol>
         </div>
     }
 }
 
-fn step(before: Option<&Cell>, cell: &Cell) -> impl IntoView + use<> {
+fn step(before: Option<&Cell>, cell: &Cell, outcome: &str) -> impl IntoView + use<> {
     let arrows = before.map(|before| {
         let ahead = cell.forward.0 != Standing::Pending;
         let back = before.backward.0 != Standing::Pending;
-        view! {
-            <span class="saga-ahead" data-lit=ahead.to_string() aria-hidden="true">"→"</span>
-            <span class="saga-back" data-lit=back.to_string() aria-hidden="true">"←"</span>
+        html! {
+            <span class="saga-ahead" data-lit={ahead.to_string()} aria-hidden="true">"→"</span>
+            <span class="saga-back" data-lit={back.to_string()} aria-hidden="true">"←"</span>
         }
     });
     let undo = match cell.undoes {
@@ -57,15 +61,16 @@ fn step(before: Option<&Cell>, cell: &Cell) -> impl IntoView + use<> {
             &format!("C{}", cell.step),
             undoes,
             cell.backward,
+            not_undone(cell.forward.0, outcome),
         )
         .into_any(),
-        None => view! { <p class="saga-undoes saga-none">"no compensation"</p> }.into_any(),
+        None => html! { <p class="saga-undoes saga-none">"no compensation"</p> }.into_any(),
     };
-    view! {
+    html! {
         <li class="saga-step">
             <p class="saga-service">{cell.service}</p>
             {arrows}
-            {mark("saga-mark saga-does", &format!("T{}", cell.step), cell.does, cell.forward)}
+            {mark("saga-mark saga-does", &format!("T{}", cell.step), cell.does, cell.forward, NOT_BEGUN)}
             {undo}
         </li>
     }
@@ -77,15 +82,16 @@ fn mark(
     name: &str,
     what: &'static str,
     (standing, times): (Standing, u32),
+    pending: &str,
 ) -> impl IntoView + use<> {
-    view! {
-        <p class=class data-standing=standing.word()>
+    html! {
+        <p class=class data-standing={standing.word()}>
             <span class="saga-sign" aria-hidden="true">{sign(standing)}</span>
             <strong>{name.to_owned()}</strong>
             " "
             {what}
             " "
-            <span class="saga-word">{word(standing, times)}</span>
+            <span class="saga-word">{word(standing, times, pending)}</span>
         </p>
     }
 }
@@ -101,10 +107,19 @@ fn sign(standing: Standing) -> &'static str {
     }
 }
 
+/// What is said of a compensation that nobody has asked for, by how its step and its saga stand: “not begun” reads as
+/// if it were still to come.
+fn not_undone(step: Standing, outcome: &str) -> &'static str {
+    match (outcome, step) {
+        ("committed", _) | ("compensated", Standing::Failed | Standing::Pending) => "not needed",
+        _ => NOT_BEGUN,
+    }
+}
+
 /// The word for how something stands, and how often it took effect if that is more than once.
-fn word(standing: Standing, times: u32) -> String {
+fn word(standing: Standing, times: u32, pending: &str) -> String {
     match times {
-        _ if standing == Standing::Pending => "not begun".to_owned(),
+        _ if standing == Standing::Pending => pending.to_owned(),
         0 | 1 => standing.word().to_owned(),
         2 => format!("{}, twice", standing.word()),
         _ => format!("{}, {times} times", standing.word()),
@@ -117,9 +132,20 @@ mod tests {
 
     #[test]
     fn what_took_effect_more_than_once_says_so() {
-        assert_eq!(word(Standing::Done, 1), "done");
-        assert_eq!(word(Standing::Done, 2), "done, twice");
-        assert_eq!(word(Standing::Compensated, 3), "compensated, 3 times");
+        assert_eq!(word(Standing::Done, 1, NOT_BEGUN), "done");
+        assert_eq!(word(Standing::Done, 2, NOT_BEGUN), "done, twice");
+        assert_eq!(
+            word(Standing::Compensated, 3, NOT_BEGUN),
+            "compensated, 3 times"
+        );
+    }
+
+    #[test]
+    fn a_compensation_is_not_needed_once_its_saga_has_ended_with_nothing_for_it_to_undo() {
+        assert_eq!(not_undone(Standing::Failed, "compensated"), "not needed");
+        assert_eq!(not_undone(Standing::Done, "committed"), "not needed");
+        assert_eq!(not_undone(Standing::Done, "compensated"), "not begun");
+        assert_eq!(not_undone(Standing::Pending, "running"), "not begun");
     }
 
     #[test]
