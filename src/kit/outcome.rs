@@ -80,7 +80,9 @@ fn letters(upshot: &Upshot) -> usize {
 #[must_use]
 pub fn unbroken(sentence: String) -> String {
     let units = [" %", " €", " µs", " ms", " s ", " s.", " s,", " s:", " s;"];
-    let sentence = sentence.replace(" = ", "\u{a0}=\u{a0}");
+    let sentence = sentence
+        .replace(" = ", "\u{a0}=\u{a0}")
+        .replace(" mod ", " mod\u{a0}");
     units.iter().fold(sentence, |sentence, unit| {
         sentence.replace(unit, &unit.replacen(' ', "\u{a0}", 1))
     })

@@ -9,6 +9,7 @@ use super::circle::{self, CENTRE, Stretch};
 use super::moment::{Moment, clicked, colour};
 use crate::kit::deck::Deck;
 use crate::kit::drawing::{step, tenths};
+use crate::kit::relay::in_passing;
 use crate::kit::shape::{Shape, svg};
 use crate::kit::shared::Shared;
 use crate::labs::hash_ring::dozen::{Home, Key};
@@ -29,6 +30,8 @@ const FEW: usize = 60;
 /// A stretch shorter than this, in turns, has no name in it; half of the gap between two.
 const NAMED: f64 = 0.055;
 const GAP: f64 = 0.003;
+/// A narrower bucket has no room for a word of four wide letters.
+const WORDED: f64 = 30.0;
 
 /// The picture.
 #[component]
@@ -177,8 +180,8 @@ fn around(dozen: &Dozen) -> AnyView {
         let (x, y) = circle::place(at, AROUND);
         let (to_x, to_y) = circle::place(circle::turn(key.hash), BAND + WIDTH / 2.0);
         let mut line = String::new();
-step(&mut line, 'M', &[to_x, to_y]);
-step(&mut line, 'L', &[x, y]);
+        step(&mut line, 'M', &[to_x, to_y]);
+        step(&mut line, 'L', &[x, y]);
         let class = class_of(key.on_ring);
         svg! {
             <path class="keys-line" d=line />
@@ -233,7 +236,8 @@ fn NodeBucket(
     id: u16,
 ) -> impl IntoView {
     let bucket = Memo::new(move |_| {
-        let found = buckets.with(|all| all.iter().find(|one| one.node.id == id).copied());
+        let found =
+            in_passing(buckets).with(|all| all.iter().find(|one| one.node.id == id).copied());
         // One that is about to go has no place any more.
         found.unwrap_or(Bucket {
             node: Node::new(id),
@@ -259,7 +263,7 @@ fn NodeBucket(
             data-node=id
             role="button"
             tabindex="0"
-            aria-label=move || bucket.with(|bucket| dozen.with(|dozen| node_in_words(bucket.node, dozen)))
+            aria-label=move || bucket.with(|bucket| in_passing(dozen).with(|dozen| node_in_words(bucket.node, dozen)))
             on:click=move |_| press_it()
             on:keydown=by_key
         >
@@ -268,7 +272,7 @@ fn NodeBucket(
     }
 }
 
-/// A bucket with its name above, and below the sign of what pressing it does.
+/// A bucket with its name above, and below what pressing it does.
 fn box_of(bucket: &Bucket) -> AnyView {
     let Bucket {
         node,
@@ -286,6 +290,11 @@ fn box_of(bucket: &Bucket) -> AnyView {
         );
         svg! { <path class="keys-cross" d=d /> }
     });
+    let deed = match (node.up, width >= WORDED) {
+        (true, _) => "fail",
+        (false, true) => "back",
+        (false, false) => "+",
+    };
     let (x, y_name, y_sign) = (tenths(x), tenths(y + 15.0), tenths(y + height - 4.0));
     let (y, width, height, middle) = (tenths(y), tenths(width), tenths(height), tenths(middle));
     svg! {
@@ -293,7 +302,7 @@ fn box_of(bucket: &Bucket) -> AnyView {
         <rect class="keys-head" x=x y=y width=width height=HEAD rx="5" />
         <text class="keys-name" x={middle.clone()} y=y_name text-anchor="middle">{format!("n{}", node.id)}</text>
         {cross}
-        <text class="keys-sign" x=middle y=y_sign text-anchor="middle">{if node.up { "−" } else { "+" }}</text>
+        <text class="keys-sign" x=middle y=y_sign text-anchor="middle">{deed}</text>
     }
     .into_any()
 }
@@ -352,6 +361,17 @@ fn colours(node: u16) -> String {
 mod tests {
     use super::*;
     use crate::theory::hashing::Ring;
+
+    #[test]
+    fn one_node_that_is_down_is_named_and_several_are_counted() {
+        let down_from = |first| {
+            who_is_down(&[1, 2, 3].map(|id| Node {
+                up: id < first,
+                ..Node::new(id)
+            }))
+        };
+        assert_eq!([4, 3, 2].map(down_from), ["", "n3 down", "2 down"]);
+    }
 
     #[test]
     fn a_node_is_told_with_its_keys_and_what_pressing_it_does() {
