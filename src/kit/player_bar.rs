@@ -33,6 +33,7 @@ pub fn PlayerBar(
                 <button type="button" data-do="step" aria-label="On to the next event" on:click=move |_| step(deck)>{icon(|| STEP)}</button>
                 <button type="button" data-do="end" aria-label="To the end" on:click=move |_| deck.to_end()>{icon(|| END)}</button>
             </div>
+            <span class="scrub-name" aria-hidden="true">"Moment"</span>
             <Scrubber deck />
             <Place deck />
             <SpeedMenu deck />
