@@ -349,3 +349,36 @@ fn on_a_phone_the_header_leads_to_the_shelf_and_has_the_whole_title() {
         reader.until("the shelf is there", "document.querySelector('.shelf')").await;
     });
 }
+
+#[test]
+fn on_a_phone_the_slider_of_the_start_page_is_in_the_first_window() {
+    visit().read(|reader| async move {
+        let phone = json!({ "width": 360, "height": 740, "deviceScaleFactor": 2, "mobile": true });
+        reader
+            .devtools("Emulation.setDeviceMetricsOverride", phone)
+            .await;
+        let finger = json!({ "enabled": true });
+        reader
+            .devtools("Emulation.setTouchEmulationEnabled", finger)
+            .await;
+        reader.open("/").await;
+        let is_seen = "(box => box.height > 0 && box.bottom <= 740)
+            (document.querySelector('.cover [type=range]').getBoundingClientRect())";
+        reader.expect("all of it is seen", is_seen).await;
+    });
+}
+
+#[test]
+fn a_picture_of_boxes_that_follows_its_knob_leaves_alone_what_stays_the_same() {
+    visit().read(|reader| async move {
+        reader.open("/chapter/distributed-transactions/#way-back").await;
+        reader.until("it moves", "document.querySelector('#way-back > [data-ready]')").await;
+        let watch = "window.set = new Set();
+            new MutationObserver(all => all.forEach(one => set.add(one.attributeName)))
+                .observe(document.querySelector('#way-back .saga-flow'), { subtree: true, attributes: true });";
+        reader.run(watch).await;
+        reader.set("#way-back [type=range]", "2").await;
+        reader.until("a step stands otherwise", "set.has('data-standing')").await;
+        reader.expect("no class was set again", "!set.has('class')").await;
+    });
+}

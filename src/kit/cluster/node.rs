@@ -99,6 +99,10 @@ pub fn NodeWords(
             way + square.half_height.copysign(way)
         }
     };
+    // Where no state is told the role takes its line: above the square it may be read with a neighbour's words.
+    let has_state = Memo::new(move |_| said.with(|said| !said.state.is_empty()));
+    let (above, state) = (beyond(-26.0, -12.0), beyond(-11.0, 21.0));
+    let role = move || if has_state.get() { above() } else { state() };
     let fence = move || {
         said.with(|said| said.is_alone)
             .then(|| rect(square.get(), "cut", 8.0))
@@ -106,8 +110,8 @@ pub fn NodeWords(
     view! {
         <g class=format!("lane-{}", colour(node)) transform=move || place(square.get())>
             {fence}
-            <text class="node-role" text-anchor="middle" y=beyond(-26.0, -12.0)>{line(|said| &said.role)}</text>
-            <text class="node-state" data-down=move || said.with(|said| said.is_down.then_some("true")) text-anchor="middle" y=beyond(-11.0, 21.0)>{line(|said| &said.state)}</text>
+            <text class="node-role" text-anchor="middle" y=role>{line(|said| &said.role)}</text>
+            <text class="node-state" data-down=move || said.with(|said| said.is_down.then_some("true")) text-anchor="middle" y=state>{line(|said| &said.state)}</text>
             <text class="node-clock" text-anchor="middle" y=beyond(21.0, 36.0)>{line(|said| &said.last)}</text>
         </g>
     }

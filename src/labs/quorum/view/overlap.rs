@@ -6,6 +6,7 @@ use leptos::prelude::*;
 use super::Run;
 use super::fresh::FreshShare;
 use crate::kit::deck::Deck;
+use crate::kit::drawing::label;
 use crate::kit::grip::{Grip, Rail, WIDTH};
 use crate::kit::shape::svg;
 use crate::kit::shared::Shared;
@@ -89,6 +90,7 @@ pub fn OverlapFigure(
                 <text class="band-name quorum-read" x=LEFT y=READ + BAND + 17.0>
                     {move || format!("the read takes the first {}", read.get().0)}
                 </text>
+                {[16.0, READ + BAND + 17.0].map(|y| label("tick-label", (WIDTH - LEFT, y), "end", "answers later →".to_owned()))}
                 {drawn}
                 <Pull deck parameter="w" label="W: how many the write waits for" class="quorum-write" row=write y=WRITE />
                 <Pull deck parameter="r" label="R: how many the read takes" class="quorum-read" row=read y=READ />
