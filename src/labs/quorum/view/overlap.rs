@@ -90,7 +90,7 @@ pub fn OverlapFigure(
                 <text class="band-name quorum-read" x=LEFT y=READ + BAND + 17.0>
                     {move || format!("the read takes the first {}", read.get().0)}
                 </text>
-                {[16.0, READ + BAND + 17.0].map(|y| label("tick-label", (WIDTH - LEFT, y), "end", "answers later →".to_owned()))}
+                {[16.0, READ + BAND + 17.0].map(|y| label("tick-label", (WIDTH - LEFT, y), "end", "in order of answering →".to_owned()))}
                 {drawn}
                 <Pull deck parameter="w" label="W: how many the write waits for" class="quorum-write" row=write y=WRITE />
                 <Pull deck parameter="r" label="R: how many the read takes" class="quorum-read" row=read y=READ />
