@@ -76,7 +76,8 @@ pub fn NodeFigure(
     }
 }
 
-/// Its role above the square, its state and clock below (or the state above, too), and a fence around it while it is cut off.
+/// Its role above the square (without a state, in that one's line), its state and clock below (or the state above,
+/// too), and a fence around it while it is cut off.
 #[component]
 pub fn NodeWords(
     /// What is shown.
