@@ -6,7 +6,7 @@
 mod declaration;
 #[cfg(not(target_arch = "wasm32"))]
 mod drills;
-mod promises;
+mod invariants;
 pub mod requests;
 pub mod shelf;
 mod tasks;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use super::declaration::LAB;
-use super::promises;
+use super::invariants;
 use super::requests::{name, requests};
 use super::shelf::{Policy, Shelf, Turn};
 use hb_sim::{Action, Config, EventClass, History, Lab, Micros, Property, Queue, World};
@@ -137,7 +137,7 @@ impl World for Cache {
     }
 
     fn properties() -> &'static [Property<Self>] {
-        promises::ALL
+        invariants::ALL
     }
 
     fn metric(history: &History<Self>, probe: &str) -> Option<i64> {

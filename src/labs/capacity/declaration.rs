@@ -1,7 +1,7 @@
 //! Declaration of the `capacity` lab: scenarios, metrics, and the reference results it is validated
 //! against.
 
-use super::parameters::PARAMETERS;
+use super::params::PARAMETERS;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Capacity;
 use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};

@@ -1,6 +1,6 @@
 //! The lab's challenges and predictions.
 
-use super::parameters::PARAMETERS;
+use super::params::PARAMETERS;
 use hb_sim::{Challenge, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("half-with-a-zone-lost", "Headroom for a zone outage")

@@ -8,6 +8,7 @@ mod declaration;
 #[cfg(not(target_arch = "wasm32"))]
 mod drills;
 pub mod frame;
+mod narration;
 pub mod params;
 pub mod pool;
 pub mod shop;
@@ -16,7 +17,6 @@ mod tasks;
 mod tests;
 #[cfg(feature = "views")]
 pub mod view;
-mod words;
 pub mod world;
 
 pub use declaration::LAB;

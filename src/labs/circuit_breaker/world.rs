@@ -6,7 +6,7 @@ use super::breaker::State;
 use super::declaration::LAB;
 use super::frame::{Cause, Frame};
 use super::params::Params;
-use super::{shop, words};
+use super::{narration, shop};
 use hb_sim::{
     Config, EventClass, History, Importance, Lab, Micros, Property, Queue, World, violated,
 };
@@ -87,7 +87,7 @@ impl World for Chain {
     }
 
     fn describe(&self, frame: &Frame) -> String {
-        words::sentence(&self.params, frame)
+        narration::sentence(&self.params, frame)
     }
 
     fn importance(&self, frame: &Frame) -> Importance {
@@ -102,7 +102,7 @@ impl World for Chain {
     }
 
     fn outcome(&self) -> Option<String> {
-        Some(words::outcome(&self.params, &self.now()))
+        Some(narration::outcome(&self.params, &self.now()))
     }
 
     fn properties() -> &'static [Property<Self>] {

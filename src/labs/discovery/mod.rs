@@ -7,6 +7,7 @@ mod declaration;
 pub mod departure;
 #[cfg(not(target_arch = "wasm32"))]
 mod drills;
+mod narration;
 pub mod params;
 pub mod tally;
 mod tasks;
@@ -14,7 +15,6 @@ mod tasks;
 mod tests;
 #[cfg(feature = "views")]
 pub mod view;
-mod words;
 pub mod world;
 
 pub use declaration::LAB;

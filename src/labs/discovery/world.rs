@@ -6,9 +6,9 @@ use serde::Serialize;
 
 use super::declaration::LAB;
 use super::departure::Departure;
+use super::narration;
 use super::params::Params;
 use super::tally::Tally;
-use super::words;
 use hb_sim::{
     Config, EventClass, History, Importance, Lab, Micros, Property, Queue, Violation, World,
     violated,
@@ -106,7 +106,7 @@ impl World for Discovery {
     }
 
     fn describe(&self, event: &Event) -> String {
-        words::sentence(&self.departure, event)
+        narration::sentence(&self.departure, event)
     }
 
     fn importance(&self, event: &Event) -> Importance {
@@ -118,7 +118,7 @@ impl World for Discovery {
     }
 
     fn outcome(&self) -> Option<String> {
-        Some(words::outcome(self))
+        Some(narration::outcome(self))
     }
 
     fn properties() -> &'static [Property<Self>] {
@@ -163,6 +163,6 @@ const PROMISES: &[Property<Discovery>] = &[
 fn none(count: u64, what: &str) -> Result<(), Violation> {
     match count {
         0 => Ok(()),
-        _ => violated(format!("{} {what}", words::requests_are(count))),
+        _ => violated(format!("{} {what}", narration::requests_are(count))),
     }
 }

@@ -7,6 +7,7 @@ mod declaration;
 #[cfg(not(target_arch = "wasm32"))]
 mod drills;
 pub mod hall;
+mod narration;
 pub mod params;
 pub mod script;
 pub mod tally;
@@ -15,7 +16,6 @@ mod tasks;
 mod tests;
 #[cfg(feature = "views")]
 pub mod view;
-mod words;
 pub mod world;
 
 pub use declaration::LAB;

@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use super::declaration::LAB;
 use super::hall::{self, Request};
+use super::narration;
 use super::params::Params;
 use super::script::{self, Event};
 use super::tally::Tally;
-use super::words;
 use hb_sim::prose::format_thousands;
 use hb_sim::{
     Config, EventClass, History, Importance, Lab, Property, Queue, Violation, World, violated,
@@ -102,7 +102,7 @@ impl World for LoadBalancer {
     }
 
     fn describe(&self, event: &Event) -> String {
-        words::sentence(&self.params, event)
+        narration::sentence(&self.params, event)
     }
 
     fn importance(&self, event: &Event) -> Importance {
@@ -116,7 +116,7 @@ impl World for LoadBalancer {
     }
 
     fn outcome(&self) -> Option<String> {
-        Some(words::outcome(&self.params, &self.tallies))
+        Some(narration::outcome(&self.params, &self.tallies))
     }
 
     fn properties() -> &'static [Property<Self>] {

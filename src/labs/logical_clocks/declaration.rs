@@ -6,8 +6,8 @@ use hb_sim::{Basis, Config, Lab, Metric, Reference};
 /// The lab declaration.
 pub static LAB: Lab = Lab {
     question: "If you can’t trust clocks, how do you tell which event came first?",
-    parameters: super::parameters::ALL,
-    actions: super::parameters::ACTIONS,
+    parameters: super::params::ALL,
+    actions: super::params::ACTIONS,
     scenarios: super::scenarios::ALL,
     symptoms: super::scenarios::SYMPTOMS,
     challenges: super::tasks::CHALLENGES,

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::event::EventKind;
 use super::generator::{RandomEvent, random_events};
-use super::parameters::LATENCY_RANGE;
+use super::params::LATENCY_RANGE;
 use super::world::{Endpoint, LogicalClocks, ProcessEvent, Source};
 use hb_sim::{Action, ActionTarget, History, Micros, Run};
 

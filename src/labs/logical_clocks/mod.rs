@@ -16,7 +16,7 @@ pub mod event;
 mod generator;
 mod invariants;
 pub mod log_file;
-mod parameters;
+mod params;
 mod scenarios;
 mod tasks;
 #[cfg(test)]

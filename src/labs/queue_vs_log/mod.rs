@@ -8,8 +8,8 @@ pub mod broker;
 mod declaration;
 #[cfg(not(target_arch = "wasm32"))]
 mod drills;
+mod invariants;
 pub mod params;
-mod promises;
 pub mod shop;
 pub mod tally;
 mod tasks;

@@ -6,8 +6,8 @@ use serde::Serialize;
 
 use super::broker::Step;
 use super::declaration::LAB;
+use super::invariants::PROMISES;
 use super::params::{LAST, Model, Params, name, order, says, sent_at};
-use super::promises::PROMISES;
 use super::shop::Course;
 use super::tally::{Tally, called};
 use hb_sim::{Config, EventClass, History, Importance, Lab, Micros, Property, Queue, World};

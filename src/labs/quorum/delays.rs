@@ -11,7 +11,7 @@ use std::sync::OnceLock;
 use super::Quorum;
 use super::message::Message;
 use super::nodes::{READER, WRITER};
-use super::settings::{LatencyModel, uniform_delay};
+use super::params::{LatencyModel, uniform_delay};
 use hb_sim::protocol::NodeId;
 use hb_sim::{Micros, Random};
 use hb_theory::pbs::delay::millis_to_micros;

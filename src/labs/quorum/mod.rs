@@ -16,9 +16,9 @@ mod message;
 mod nodes;
 pub mod overlap;
 mod parameters;
+mod params;
 pub mod report;
 mod scenarios;
-mod settings;
 mod store;
 pub mod summary;
 mod tasks;
@@ -34,7 +34,7 @@ pub use nodes::{
     CLIENTS, Client, Node, Operation, PendingOperation, Phase, READER, READER_2, Response, SPARES,
     Spare, WRITER,
 };
-pub use settings::{LatencyModel, Settings};
+pub use params::{LatencyModel, Settings};
 
 use report::Freshness;
 

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Quorum;
-use super::settings::Settings;
+use super::params::Settings;
 use hb_sim::Micros;
 use hb_sim::protocol::{Layout, NodeId};
 use hb_theory::clocks::Reading;

@@ -4,7 +4,7 @@ use super::Quorum;
 use super::invariants::{newest_acked_write, newest_read_before};
 use super::message::{Message, Note, format_version};
 use super::nodes::{Client, Node, Operation, Phase};
-use super::settings::Settings;
+use super::params::Settings;
 use hb_sim::History;
 use hb_sim::protocol::{Cluster, EventKind, NodeId};
 use hb_theory::histories::{self, OperationResult, register};

@@ -7,7 +7,7 @@ use super::{Now, block};
 use crate::circuit_breaker::breaker::State;
 use crate::circuit_breaker::frame::Pages;
 use crate::circuit_breaker::params::PAGES;
-use crate::circuit_breaker::{Cause, Chain, Frame, words};
+use crate::circuit_breaker::{Cause, Chain, Frame, narration};
 use hb_kit::controls::drag_handle::FIGURE_WIDTH;
 use hb_kit::draw::axis::{TimeAxis, multiples, ratio};
 use hb_kit::draw::drawing::{label, path};
@@ -57,7 +57,7 @@ fn in_words(world: &Chain) -> String {
     };
     format!(
         "Timeline of the run. {breaker} {}",
-        words::look(&world.now())
+        narration::look(&world.now())
     )
 }
 

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 
 use super::{Now, block};
 use crate::circuit_breaker::params::{PRODUCT, SERVICES};
-use crate::circuit_breaker::{Frame, Params, words};
+use crate::circuit_breaker::{Frame, Params, narration};
 use hb_kit::controls::drag_handle::{DragHandle, DragRange, FIGURE_WIDTH};
 use hb_kit::draw::axis::ratio;
 use hb_kit::draw::drawing::{label, path};
@@ -48,7 +48,7 @@ pub(super) fn view(playback: Playback, now: Now) -> AnyView {
                 translate="no"
                 class="drawing circuit-breaker"
                 role="group"
-                aria-label=move || now.with(|now| words::look(&now.world.now()))
+                aria-label=move || now.with(|now| narration::look(&now.world.now()))
                 viewBox=format!("0 0 {FIGURE_WIDTH} {HEIGHT}")
             >
                 {ground()}

@@ -1,6 +1,6 @@
 //! Plots and tables for the WARS experiment.
 
-use crate::quorum::settings::{LatencyModel, Settings};
+use crate::quorum::params::{LatencyModel, Settings};
 use hb_sim::batch::{BatchResults, Bin, Curve, Marker, Plot, Point, Table};
 use hb_sim::{Micros, Random, Run, link};
 use hb_theory::pbs::{

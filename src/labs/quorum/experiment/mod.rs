@@ -10,7 +10,7 @@ use hb_sim::batch::{Batch, BatchResults, SeedBatch};
 use hb_sim::{Micros, Run};
 use hb_theory::pbs::{Quorums, Study, StudyConfig};
 
-use super::settings::{LatencyModel, Settings};
+use super::params::{LatencyModel, Settings};
 
 /// The number of WARS trials.
 const TRIALS: u64 = 300_000;
