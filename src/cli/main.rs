@@ -16,7 +16,6 @@ mod output;
 mod run;
 mod selection;
 mod show;
-mod statistics;
 mod table;
 mod trace;
 

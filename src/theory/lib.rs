@@ -15,6 +15,7 @@ pub mod histories;
 pub mod pbs;
 pub mod random;
 pub mod sample_cache;
+pub mod stats;
 pub mod text;
 pub mod time;
 

@@ -13,13 +13,14 @@ use std::time::Instant;
 
 use hb_sim::batch::{Batch, BatchResults};
 use hb_sim::{Parameter, Run, link};
+use hb_theory::stats::Sample;
 use serde_json::{Value, json};
 
 use super::arguments::{Argument, Arguments};
 use super::output::{CliError, CommandOutput, warn};
 use super::selection::RunSelection;
-use super::statistics::{QUANTILES, Summary, summarize};
 use super::{show, table};
+use results::format_number;
 use simulate::RunResults;
 
 /// The command's help text.
@@ -48,6 +49,9 @@ Other options:
   --study N         limit the lab's study to its first N runs; 0 skips it
   --json            print JSON; see docs/lab.md
 ";
+
+/// The reported quantiles, by name.
+const QUANTILES: [(&str, f64); 4] = [("p50", 0.5), ("p95", 0.95), ("p99", 0.99), ("p99.9", 0.999)];
 
 /// The maximum number of runs per invocation.
 const MAX_RUNS: u64 = 1_000_000;
@@ -93,8 +97,8 @@ struct Report {
     run: Run,
     runs: u64,
     results: RunResults,
-    /// A summary of each metric, or `None` if no run produced a value.
-    summaries: Vec<Option<Summary>>,
+    /// The values of each metric, or `None` if no run produced a value.
+    samples: Vec<Option<Sample>>,
     study: Option<BatchResults>,
     /// The wall-clock time of the runs, in seconds.
     run_seconds: f64,
@@ -118,12 +122,12 @@ impl Report {
             .filter(|_| max_study_runs > 0)
             .map(|study| run_batch(study(&run).as_mut(), max_study_runs));
         let study_seconds = start.elapsed().as_secs_f64();
-        let summaries = results.samples.iter().cloned().map(summarize).collect();
+        let samples = results.samples.iter().cloned().map(Sample::new).collect();
         Ok(Self {
             run,
             runs,
             results,
-            summaries,
+            samples,
             study,
             run_seconds,
             study_seconds,
@@ -179,13 +183,13 @@ impl Report {
 
     /// Formats the metrics of a single run.
     fn single_run_table(&self) -> String {
-        let metrics = self.run.lab.metrics.iter().zip(&self.summaries);
-        table::aligned(metrics.map(|(metric, summary)| {
+        let metrics = self.run.lab.metrics.iter().zip(&self.samples);
+        table::aligned(metrics.map(|(metric, sample)| {
             vec![
                 metric.id.to_owned(),
-                summary
+                sample
                     .as_ref()
-                    .map_or_else(|| "none".to_owned(), |summary| summary.min.to_string()),
+                    .map_or_else(|| "none".to_owned(), |sample| format_number(sample.min())),
                 metric.label.to_owned(),
             ]
         }))
@@ -194,16 +198,16 @@ impl Report {
     /// Formats summary statistics across runs.
     fn summary_table(&self) -> String {
         let mut header = vec!["", "runs", "mean", "std. error", "min"];
-        header.extend(QUANTILES.iter().map(|(_, name)| *name));
+        header.extend(QUANTILES.iter().map(|(name, _)| *name));
         header.push("max");
         let width = header.len();
         let header = header.into_iter().map(str::to_owned).collect();
-        let metrics = self.run.lab.metrics.iter().zip(&self.summaries);
-        let rows = metrics.map(|(metric, summary)| {
+        let metrics = self.run.lab.metrics.iter().zip(&self.samples);
+        let rows = metrics.map(|(metric, sample)| {
             let mut row = vec![metric.id.to_owned()];
-            match summary {
+            match sample {
                 None => row.resize(width, "–".to_owned()),
-                Some(summary) => row.extend(cells(summary)),
+                Some(sample) => row.extend(cells(sample)),
             }
             row
         });
@@ -231,9 +235,14 @@ impl Report {
 
     fn to_json(&self) -> Value {
         let lab = self.run.lab;
-        let metrics = lab.metrics.iter().zip(&self.summaries).map(
-            |(metric, summary)| json!({ "id": metric.id, "label": metric.label, "summary": summary }),
-        );
+        let metrics = lab
+            .metrics
+            .iter()
+            .zip(&self.samples)
+            .map(|(metric, sample)| {
+                let summary = sample.as_ref().map(summary_json);
+                json!({ "id": metric.id, "label": metric.label, "summary": summary })
+            });
         let violations = self.results.violations.iter().map(|(id, violations)| {
             json!({
                 "id": id, "runs": violations.runs, "first_seed": violations.first_seed,
@@ -264,7 +273,7 @@ fn parameter_json((parameter, value): (&Parameter, i64)) -> Value {
     })
 }
 
-/// Runs a batch until it finishes or completes `most` runs.
+/// Runs a batch until it finishes or completes `max_runs` runs.
 fn run_batch(batch: &mut dyn Batch, max_runs: u64) -> BatchResults {
     /// The number of runs per step.
     const CHUNK_SIZE: u64 = 10_000;
@@ -279,23 +288,44 @@ fn run_batch(batch: &mut dyn Batch, max_runs: u64) -> BatchResults {
     batch.results()
 }
 
-fn cells(summary: &Summary) -> Vec<String> {
-    let bound =
-        |bound: Option<i64>| bound.map_or_else(|| "–".to_owned(), |bound| bound.to_string());
+fn cells(sample: &Sample) -> Vec<String> {
     let mut cells = vec![
-        summary.count.to_string(),
-        results::format_number(summary.mean),
-        summary
-            .standard_error
-            .map_or_else(|| "–".to_owned(), results::format_number),
-        summary.min.to_string(),
+        sample.values().len().to_string(),
+        format_number(sample.mean().value),
+        format_number(sample.standard_error().unwrap_or(f64::INFINITY)),
+        format_number(sample.min()),
     ];
-    cells.extend(summary.quantiles.iter().map(|quantile| {
-        let (low, high) = (bound(quantile.low), bound(quantile.high));
-        format!("{} [{low}, {high}]", quantile.value)
+    cells.extend(QUANTILES.map(|(_, p)| {
+        let quantile = sample.quantile(p);
+        let [value, low, high] = [quantile.value, quantile.low, quantile.high].map(format_number);
+        format!("{value} [{low}, {high}]")
     }));
-    cells.push(summary.max.to_string());
+    cells.push(format_number(sample.max()));
     cells
+}
+
+fn summary_json(sample: &Sample) -> Value {
+    let quantiles = QUANTILES.map(|(name, p)| {
+        let quantile = sample.quantile(p);
+        let [value, low, high] = [quantile.value, quantile.low, quantile.high].map(number_json);
+        json!({ "name": name, "value": value, "low": low, "high": high })
+    });
+    json!({
+        "count": sample.values().len(),
+        "mean": sample.mean().value,
+        "standard_error": sample.standard_error(),
+        "min": number_json(sample.min()),
+        "quantiles": quantiles,
+        "max": number_json(sample.max()),
+    })
+}
+
+/// Converts a whole number to a JSON integer, and infinity to `null`.
+fn number_json(value: f64) -> Value {
+    value
+        .to_string()
+        .parse::<i64>()
+        .map_or_else(|_| value.into(), Value::from)
 }
 
 #[cfg(test)]

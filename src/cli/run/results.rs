@@ -19,8 +19,11 @@ pub fn write(text: &mut String, results: &BatchResults) {
 }
 
 /// Formats a number with up to four decimals, or in scientific notation if it is very small or very
-/// large.
+/// large. Infinity becomes a dash.
 pub fn format_number(value: f64) -> String {
+    if value.is_infinite() {
+        return "–".to_owned();
+    }
     let magnitude = value.abs();
     if magnitude != 0.0 && !(1e-3..1e12).contains(&magnitude) {
         return format!("{value:.3e}");

@@ -13,7 +13,7 @@ use crate::output::CliError;
 #[derive(Debug, Default)]
 pub struct RunResults {
     /// The values of each metric in seed order, skipping runs that produced none.
-    pub samples: Vec<Vec<i64>>,
+    pub samples: Vec<Vec<f64>>,
     /// The violated invariants, by ID.
     pub violations: BTreeMap<&'static str, ViolationStats>,
 }
@@ -65,7 +65,7 @@ fn run_range(run: &Run, offsets: Range<u64>) -> RunResults {
         results.merge(RunResults {
             samples: samples
                 .into_iter()
-                .map(|n| n.into_iter().collect())
+                .map(|value| value.map(|value| value as f64).into_iter().collect())
                 .collect(),
             violations: violations
                 .map(|(id, message)| {

@@ -4,6 +4,7 @@ use super::params::Params;
 use hb_sim::batch::{Batch, BatchResults, Bin, Curve, Marker, Plot, Point, Table};
 use hb_sim::{Run, link};
 use hb_theory::hashing::{LoadStats, Node, NodeFilter, Ring, expected};
+use hb_theory::stats::{Estimate, Sample};
 
 /// The virtual node counts to sample, in addition to the run's own.
 const VIRTUAL_NODES: [u32; 10] = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000];
@@ -75,7 +76,7 @@ impl BalanceExperiment {
             Some(Point {
                 x: f64::from(*points),
                 y: estimate.value,
-                interval: Some(estimate.interval),
+                interval: estimate.interval(),
                 run: self.link(*points, nearest),
             })
         });
@@ -140,7 +141,7 @@ impl BalanceExperiment {
         let marks = marks.iter().filter_map(|(name, q)| {
             Some(Marker {
                 name: (*name).to_owned(),
-                x: quantile(&values, *q)?,
+                x: Sample::new(values.iter().copied())?.quantile(*q).value,
                 ..Marker::default()
             })
         });
@@ -258,63 +259,18 @@ impl Batch for BalanceExperiment {
     }
 }
 
-/// A value with its 95% confidence interval.
-#[derive(Clone, Copy, Debug)]
-struct Estimate {
-    value: f64,
-    interval: (f64, f64),
-}
-
 fn mean(values: &[f64]) -> Option<Estimate> {
-    if values.is_empty() {
-        return None;
-    }
-    let count = values.len() as f64;
-    let mean = values.iter().sum::<f64>() / count;
-    let squares: f64 = values
-        .iter()
-        .map(|value| (value - mean) * (value - mean))
-        .sum();
-    let standard_error = libm::sqrt(squares / (count - 1.0).max(1.0) / count);
-    Some(Estimate {
-        value: mean,
-        interval: (mean - 1.96 * standard_error, mean + 1.96 * standard_error),
-    })
+    Some(Sample::new(values.iter().copied())?.mean())
 }
 
 /// Estimates the root mean square, because the theoretical formula is exact for the mean square.
 fn root_mean_square(values: &[f64]) -> Option<Estimate> {
-    let squares: Vec<f64> = values.iter().map(|value| value * value).collect();
-    let mean = mean(&squares)?;
-    let root = |square: f64| libm::sqrt(square.max(0.0));
-    Some(Estimate {
-        value: root(mean.value),
-        interval: (root(mean.interval.0), root(mean.interval.1)),
-    })
+    let squares = Sample::new(values.iter().map(|value| value * value))?;
+    Some(squares.mean().map(|square| square.max(0.0).sqrt()))
 }
 
-/// Estimates the 95th percentile, with a confidence interval from order statistics.
 fn p95(values: &[f64]) -> Option<Estimate> {
-    const QUANTILE: f64 = 0.95;
-    let count = values.len() as f64;
-    let margin = 1.96 * libm::sqrt(QUANTILE * (1.0 - QUANTILE) / count.max(1.0));
-    Some(Estimate {
-        value: quantile(values, QUANTILE)?,
-        interval: (
-            quantile(values, QUANTILE - margin)?,
-            quantile(values, QUANTILE + margin)?,
-        ),
-    })
-}
-
-/// Returns the `q`-quantile of `values`, using the nearest-rank method.
-fn quantile(values: &[f64], q: f64) -> Option<f64> {
-    let mut sorted = values.to_vec();
-    sorted.sort_by(f64::total_cmp);
-    let count = sorted.len() as f64;
-    let below = |rank: &usize| ((rank + 1) as f64) < q * count;
-    let rank = (0..sorted.len()).take_while(below).count();
-    sorted.get(rank).or(sorted.last()).copied()
+    Some(Sample::new(values.iter().copied())?.quantile(0.95))
 }
 
 /// Returns the index of the value closest to `target`.
@@ -386,14 +342,5 @@ mod tests {
         assert_eq!(figures.done(), 1);
         let empty = BalanceExperiment::new(&Run::new(&LAB)).results();
         assert!(empty.plots.iter().all(|plot| plot.bins.is_empty()));
-    }
-
-    #[test]
-    fn quantile_uses_nearest_rank() {
-        let values: Vec<f64> = (1..=100).map(f64::from).collect();
-        assert_eq!(quantile(&values, 0.5), Some(50.0));
-        assert_eq!(quantile(&values, 0.95), Some(95.0));
-        assert_eq!(quantile(&values, 2.0), Some(100.0));
-        assert_eq!(quantile(&[], 0.5), None);
     }
 }

@@ -1,5 +1,6 @@
 //! What monitors show of the shop: one trace, charts by service, and the bad checkouts split by what is known of them.
 
+use hb_theory::stats::quantile;
 use serde::Serialize;
 
 use super::case::{REGIONS, SERVICES, SHARDS};
@@ -162,12 +163,7 @@ impl Shop {
         let workers = SERVICES[service].workers * u32::try_from(SHARDS).unwrap_or(1);
         Chart {
             calls: calls / SECONDS,
-            slow: millis(
-                times
-                    .get(times.len() * 99 / 100)
-                    .copied()
-                    .unwrap_or_default(),
-            ),
+            slow: quantile(&times, 0.99).map_or(0, millis),
             // Work that is left when the four seconds end has been counted as well.
             busy: percent(worked / MS, workers * SECONDS * 1_000).min(100),
         }

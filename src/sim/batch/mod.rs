@@ -3,7 +3,6 @@
 //! A [`Batch`] advances in slices, so its driver (a web worker, the CLI, or a test) can show
 //! partial results and stop at any time. The results don't depend on the slice sizes.
 
-mod distribution;
 mod message;
 mod model_check_job;
 mod results;

@@ -1,15 +1,16 @@
 //! Repeats a run with many seeds to show how each metric is distributed and how it varies with a
 //! parameter.
 
+use hb_theory::stats::Sample;
+
 use super::Batch;
-use super::distribution::{Distribution, to_f64};
-use super::results::{BatchResults, Bin, Curve, Plot, Point, Table};
+use super::results::{BatchResults, Bin, Curve, Marker, Plot, Point, Table};
 use super::sweep::Sweep;
 use crate::declaration::Metric;
 use crate::link;
 use crate::run::Run;
 
-const MAX_BINS: i64 = 40;
+const MAX_BINS: f64 = 40.0;
 
 /// The quantiles marked on histograms, as (label, fraction) pairs.
 const QUANTILES: [(&str, f64); 2] = [("median", 0.5), ("95th percentile", 0.95)];
@@ -23,8 +24,8 @@ pub struct SeedBatch {
     /// The number of seeds per variant.
     seeds: u64,
     done: u64,
-    /// The observed values, indexed by variant and then by metric.
-    distributions: Vec<Vec<Distribution>>,
+    /// The (seed offset, value) pairs, indexed by variant and then by metric.
+    observations: Vec<Vec<Vec<(u64, f64)>>>,
 }
 
 impl SeedBatch {
@@ -42,15 +43,14 @@ impl SeedBatch {
                 .map(|value| base.with(sweep.parameter.id, *value))
                 .collect(),
         };
-        let distributions =
-            vec![vec![Distribution::default(); base.lab.metrics.len()]; variants.len()];
+        let observations = vec![vec![Vec::new(); base.lab.metrics.len()]; variants.len()];
         Self {
             base,
             variants,
             sweep,
             seeds: seeds.clamp(1, Self::MAX_SEEDS),
             done: 0,
-            distributions,
+            observations,
         }
     }
 
@@ -59,89 +59,105 @@ impl SeedBatch {
     fn run_one(&mut self, number: u64) {
         let count = (self.variants.len() as u64).max(1);
         let (index, seed) = (usize::try_from(number % count), number / count);
-        let Some((run, distributions)) = index.ok().and_then(|index| {
-            Some((
-                self.variants.get(index)?,
-                self.distributions.get_mut(index)?,
-            ))
-        }) else {
+        let Some((run, observations)) = index
+            .ok()
+            .and_then(|index| Some((self.variants.get(index)?, self.observations.get_mut(index)?)))
+        else {
             return;
         };
         let run = with_seed_offset(run, seed);
         let names: Vec<&str> = run.lab.metrics.iter().map(|metric| metric.id).collect();
-        for (distribution, value) in distributions
+        for (observed, value) in observations
             .iter_mut()
             .zip((run.lab.engine.metrics)(&run, &names))
         {
             if let Some(value) = value {
-                distribution.add(value, seed);
+                observed.push((seed, value as f64));
             }
         }
     }
 
-    fn distribution(&self, variant: usize, metric: usize) -> Option<&Distribution> {
-        self.distributions.get(variant)?.get(metric)
+    fn sample(&self, variant: usize, metric: usize) -> Option<Sample> {
+        Sample::new(
+            self.observations[variant][metric]
+                .iter()
+                .map(|(_, value)| *value),
+        )
     }
 
-    fn link(&self, variant: usize, seed: u64) -> Option<String> {
-        self.variants
-            .get(variant)
-            .map(|run| link::encode(&with_seed_offset(run, seed)))
+    /// Returns a link to the first run in which the metric is closest to `target`.
+    fn nearest_run(&self, variant: usize, metric: usize, target: f64) -> Option<String> {
+        let distance = |value: f64| (value - target).abs();
+        let (seed, _) = self.observations[variant][metric]
+            .iter()
+            .min_by(|a, b| distance(a.1).total_cmp(&distance(b.1)))?;
+        Some(link::encode(&with_seed_offset(
+            &self.variants[variant],
+            *seed,
+        )))
     }
 
     fn histogram(&self, index: usize, metric: &Metric) -> Plot {
-        let distribution = self.distribution(0, index);
-        let markers = QUANTILES.iter().filter_map(|(name, fraction)| {
-            let (mut marker, seed) = distribution?.quantile_marker(name, *fraction)?;
-            marker.run = self.link(0, seed);
-            Some(marker)
-        });
-        Plot {
+        let empty = Plot {
             title: metric.label.to_owned(),
             x: metric.label.to_owned(),
             y: "runs".to_owned(),
-            whole: true,
-            bins: distribution.map_or_else(Vec::new, |distribution| self.bins(distribution)),
-            marks: markers.collect(),
             ..Plot::default()
+        };
+        let Some(sample) = self.sample(0, index) else {
+            return empty;
+        };
+        let marks = QUANTILES.map(|(name, p)| {
+            let quantile = sample.quantile(p);
+            Marker {
+                name: name.to_owned(),
+                x: quantile.value,
+                interval: quantile.interval(),
+                run: self.nearest_run(0, index, quantile.value),
+            }
+        });
+        let whole = sample.values().iter().all(|value| value.fract() == 0.0);
+        Plot {
+            whole,
+            bins: self.bins(index, &sample, whole),
+            marks: marks.into(),
+            ..empty
         }
     }
 
-    /// Returns equal-width bins from the minimum to the maximum, omitting empty ones.
-    fn bins(&self, distribution: &Distribution) -> Vec<Bin> {
-        let Some((low, high)) = distribution.min_max() else {
-            return Vec::new();
+    /// Returns equal-width bins from the minimum to the maximum, omitting empty ones. If `whole` is
+    /// set, their edges are integers.
+    fn bins(&self, metric: usize, sample: &Sample, whole: bool) -> Vec<Bin> {
+        let range = sample.max() - sample.min();
+        // Bins exclude their upper edge, so together they must span more than the range.
+        let width = if whole || range == 0.0 {
+            (range / MAX_BINS).floor() + 1.0
+        } else {
+            range / (MAX_BINS - 0.5)
         };
-        let width = (high.saturating_sub(low) / MAX_BINS).saturating_add(1);
-        let mut bins: Vec<Bin> = Vec::new();
-        for (value, count, seed) in distribution.iter() {
-            let from = low.saturating_add(value.saturating_sub(low) / width * width);
-            match bins.last_mut().filter(|bin| bin.from >= to_f64(from)) {
-                Some(bin) => bin.count += count,
-                None => bins.push(Bin {
-                    from: to_f64(from),
-                    to: to_f64(from.saturating_add(width)),
-                    count,
-                    run: self.link(0, seed),
-                }),
-            }
-        }
-        bins
+        let start = |value: f64| sample.min() + ((value - sample.min()) / width).floor() * width;
+        sample
+            .values()
+            .chunk_by(|a, b| start(*a) == start(*b))
+            .map(|values| Bin {
+                from: start(values[0]),
+                to: start(values[0]) + width,
+                count: values.len() as u64,
+                run: self.nearest_run(0, metric, values[0]),
+            })
+            .collect()
     }
 
     fn curve(&self, index: usize, metric: &Metric, sweep: &Sweep) -> Plot {
         let points = (0..)
             .zip(sweep.axis_positions())
             .filter_map(|(variant, x)| {
-                let distribution = self.distribution(variant, index)?;
-                let (mean, error) = distribution.mean()?;
+                let mean = self.sample(variant, index)?.mean();
                 Some(Point {
                     x,
-                    y: mean,
-                    interval: error.map(|error| (mean - 1.96 * error, mean + 1.96 * error)),
-                    run: distribution
-                        .nearest_seed(mean)
-                        .and_then(|seed| self.link(variant, seed)),
+                    y: mean.value,
+                    interval: mean.interval(),
+                    run: self.nearest_run(variant, index, mean.value),
                 })
             });
         Plot {
@@ -173,17 +189,16 @@ impl SeedBatch {
             "max",
         ];
         let rows = (0..).zip(self.base.lab.metrics).map(|(index, metric)| {
-            let distribution = self.distribution(0, index);
-            let quantile_cell = |fraction| {
-                distribution
-                    .and_then(|distribution| distribution.quantile(fraction))
-                    .map_or_else(placeholder, |(value, _)| {
-                        with_minus_sign(&value.to_string())
-                    })
+            let sample = self.sample(0, index);
+            let quantile_cell = |p| {
+                sample.as_ref().map_or_else(placeholder, |sample| {
+                    let value = format!("{:.2}", sample.quantile(p).value);
+                    with_minus_sign(value.trim_end_matches(".00"))
+                })
             };
             vec![
                 metric.label.to_owned(),
-                distribution.map_or(0, Distribution::count).to_string(),
+                self.observations[0][index].len().to_string(),
                 self.format_mean(0, index),
                 quantile_cell(0.0),
                 quantile_cell(0.5),
@@ -220,15 +235,12 @@ impl SeedBatch {
 
     /// Formats a mean with its margin of error: `0.52 ± 0.03`.
     fn format_mean(&self, variant: usize, metric: usize) -> String {
-        let mean = self
-            .distribution(variant, metric)
-            .and_then(Distribution::mean);
-        mean.map_or_else(placeholder, |(mean, error)| {
-            let mean = with_minus_sign(&format!("{mean:.2}"));
-            error.map_or_else(
-                || mean.clone(),
-                |error| format!("{mean} ± {:.2}", 1.96 * error),
-            )
+        let Some(mean) = self.sample(variant, metric).map(|sample| sample.mean()) else {
+            return placeholder();
+        };
+        with_minus_sign(&match mean.interval() {
+            Some((_, high)) => format!("{:.2} ± {:.2}", mean.value, high - mean.value),
+            None => format!("{:.2}", mean.value),
         })
     }
 }

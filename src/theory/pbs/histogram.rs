@@ -8,7 +8,7 @@
 
 use serde::Serialize;
 
-use super::estimate::{Estimate, proportion, quantile_ranks};
+use crate::stats::{Estimate, estimate_quantile, proportion};
 
 /// The number of bins per octave. The remaining `BIN_SHIFT` bits of a float do not affect its bin.
 const BINS_PER_OCTAVE: u64 = 1 << 10;
@@ -201,14 +201,10 @@ impl CumulativeHistogram {
         if self.total() == 0 {
             return None;
         }
-        let ranks = quantile_ranks(p, self.total());
-        Some(Estimate {
-            value: self.value_at_rank(ranks.at),
-            low: self.value_at_rank(ranks.low),
-            high: ranks
-                .high
-                .map_or(f64::INFINITY, |rank| self.value_at_rank(rank)),
-        })
+        let at_rank = |rank| self.value_at_rank(rank as u64);
+        let estimate = estimate_quantile(usize::try_from(self.total()).ok()?, p, at_rank);
+        // Durations have a lower bound however few there are.
+        Some(estimate.map(|millis| millis.max(0.0)))
     }
 
     /// Returns the value with the given one-based rank, assuming values are evenly spread within a

@@ -1,8 +1,8 @@
 //! k-staleness: the probability that a read misses all of the last k versions when read and write
 //! quorums are chosen at random (Bailis et al., VLDB 2012, section 3.1).
 
-use super::estimate::{Estimate, proportion};
 use crate::Random;
+use crate::stats::{Estimate, proportion};
 
 /// The maximum number of replicas.
 const MAX_REPLICAS: u32 = 32;

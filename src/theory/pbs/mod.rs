@@ -5,11 +5,10 @@
 //!
 //! [`delay`] and [`mod@model`] define the delays, and [`table`] samples them quickly. [`wars`]
 //! simulates one write and one read, [`study`] runs millions of such trials, and [`trial_set`] stores a
-//! few thousand. [`histogram`] and [`estimate`] summarize the results. [`sweep`] models the
+//! few thousand. [`histogram`] summarizes the results. [`sweep`] models the
 //! authors' measurement method, and [`k_staleness`] is the closed form that ignores time.
 
 pub mod delay;
-pub mod estimate;
 pub mod histogram;
 pub mod k_staleness;
 pub mod model;
@@ -20,7 +19,6 @@ pub mod trial_set;
 pub mod wars;
 
 pub use delay::{Delay, DelayShape};
-pub use estimate::Estimate;
 pub use histogram::{Bin, CumulativeHistogram, Histogram};
 pub use model::{Delays, MODELS, Model, model};
 pub use study::{MergeError, Outcome, Quorums, Study, StudyConfig, trial_seed};

@@ -5,12 +5,12 @@
 //! number of trials, not on how they were batched or divided among workers. Any trial behind a
 //! result can be opened as a single run.
 
-use super::estimate::Estimate;
 use super::histogram::{CumulativeHistogram, Histogram};
 use super::model::Delays;
 use super::wars::{MAX_REPLICAS, Sampler, Trial, delay_after_commit};
 use crate::Random;
 use crate::hashing::splitmix;
+use crate::stats::Estimate;
 
 /// The quorum sizes that a study measures.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

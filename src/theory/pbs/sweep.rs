@@ -12,8 +12,8 @@
 
 use serde::Serialize;
 
-use super::estimate::Estimate;
 use super::histogram::CumulativeHistogram;
+use crate::stats::Estimate;
 
 /// A sweep over read start times after the commit.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]

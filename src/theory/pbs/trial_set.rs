@@ -6,11 +6,11 @@
 //! immediately.
 
 use super::delay::Delay;
-use super::estimate::{Estimate, proportion};
 use super::model::Delays;
 use super::table::QuantileFn;
 use super::wars::{MAX_REPLICAS, Sampler, Trial, delay_after_commit};
 use crate::Random;
+use crate::stats::{Estimate, proportion};
 
 /// A fixed seed, so that sets with the same delays are identical.
 const SEED: u64 = 2012;

@@ -1,6 +1,7 @@
 //! Tests for `lab run`.
 
 use hb_labs::lab;
+use hb_sim::batch::{Batch, SeedBatch};
 use hb_sim::{Run, link};
 use serde_json::Value;
 
@@ -49,6 +50,40 @@ fn batch_is_deterministic_and_matches_single_runs() {
         "{samples:?}"
     );
     assert_ne!(batch, run_with(&["--seed", "8", "--runs", "9"]));
+}
+
+#[test]
+fn statistics_match_the_page() {
+    let run = Run::scenario(lab("clock-skew").unwrap(), "lost-update").unwrap();
+    // 72 runs are the fewest that bound the 95th percentile.
+    for runs in [6, 72] {
+        let report = run_json(&[
+            "run",
+            "--link",
+            &link::encode(&run),
+            "--runs",
+            &runs.to_string(),
+            "--json",
+        ]);
+        let mut batch = SeedBatch::new(run.clone(), runs, None);
+        batch.advance(runs);
+        let page = batch.results();
+        for index in 0..run.lab.metrics.len() {
+            let summary = &report["metrics"][index]["summary"];
+            let [mean, error] =
+                ["mean", "standard_error"].map(|key| summary[key].as_f64().unwrap());
+            assert_eq!(
+                page.tables[0].rows[index][2],
+                format!("{mean:.2} ± {:.2}", 1.959_963_985 * error)
+            );
+            for quantile in 0..2 {
+                let mark = &page.plots[index].marks[quantile];
+                let [value, low, high] = ["value", "low", "high"]
+                    .map(|key| summary["quantiles"][quantile][key].as_f64());
+                assert_eq!((Some(mark.x), mark.interval), (value, low.zip(high)));
+            }
+        }
+    }
 }
 
 #[test]

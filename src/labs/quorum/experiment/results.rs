@@ -3,9 +3,8 @@
 use crate::quorum::params::{LatencyModel, Settings};
 use hb_sim::batch::{BatchResults, Bin, Curve, Marker, Plot, Point, Table};
 use hb_sim::{Micros, Random, Run, link};
-use hb_theory::pbs::{
-    CumulativeHistogram, Estimate, Histogram, Outcome, Study, Sweep, Trial, k_staleness,
-};
+use hb_theory::pbs::{CumulativeHistogram, Histogram, Outcome, Study, Sweep, Trial, k_staleness};
+use hb_theory::stats::Estimate;
 
 /// The largest k in the k-staleness plot.
 const MAX_K: u32 = 10;
@@ -104,7 +103,7 @@ impl ResultsBuilder<'_> {
             Point {
                 x: *t,
                 y: at.value,
-                interval: Some((at.low, at.high)),
+                interval: at.interval(),
                 run: needed
                     .and_then(|needed| self.example_trial(needed, (r, w), *t))
                     .map(|trial| self.link(trial, *t, r, w)),
@@ -161,7 +160,7 @@ impl ResultsBuilder<'_> {
                 points: vec![Point {
                     x: p999(&outcome.read)? + p999(&outcome.write)?,
                     y: fresh.value,
-                    interval: Some((fresh.low, fresh.high)),
+                    interval: fresh.interval(),
                     run: run.map(|trial| self.link(trial, 0.0, r, w)),
                 }],
                 ..Curve::default()
@@ -364,10 +363,7 @@ fn quantile_mark(distribution: &CumulativeHistogram, name: &str, quantile: f64) 
     Some(Marker {
         name: name.to_owned(),
         x: estimate.value,
-        interval: estimate
-            .high
-            .is_finite()
-            .then_some((estimate.low, estimate.high)),
+        interval: estimate.interval(),
         ..Marker::default()
     })
 }
