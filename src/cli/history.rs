@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-use hb_sim::parameter::quote;
-use hb_theory::histories::notation::{Completion as Written, EdnNotation};
+use clap::ValueEnum;
+use hb_theory::histories::notation::{Completion, EdnNotation};
 use hb_theory::histories::parse::{self, Format, MAX_BYTES, NilRead, ParsedHistory};
 use hb_theory::histories::{
     CasRegister, CheckResult, Counterexample, Kv, Operation, Register, RegisterValue, SearchLimits,
@@ -13,74 +13,49 @@ use hb_theory::histories::{
 use serde::Serialize;
 use serde_json::json;
 
-use super::arguments::{Argument, Arguments};
-use super::input;
+use super::input::{self, one_of};
 use super::output::{CliError, CommandOutput};
 
-/// The command's help text.
-pub const HELP: &str = "\
-lab check-history FILE --model MODEL [options]
-
-Checks whether the history in FILE (- for standard input) is linearizable: whether the operations
-could have taken effect one at a time, each between its call and its return.
-Exit codes: 0 linearizable, 1 not linearizable, 2 unknown result or invalid input.
-
-  --model register      a single value: read, write
-  --model cas-register  a register that also supports compare-and-set (cas)
-  --model kv            string values by key: get, put, append
-  --model txn           multi-key transactions (txn) of r, w, and append, as in Elle; with this
-                        model, linearizable means strictly serializable
-  --format edn          EDN maps from Jepsen or lab trace LAB --format operations, or JSON
-  --format jepsen       a log or history.txt from any version of Jepsen
-  --format porcupine-kv Porcupine's key-value histories; requires --model kv
-                        Without --format, edn or jepsen is detected from the start of the file.
-  --initial VALUE       initial value of a register, or of each key with --model txn: 5, :x, a
-                        string, true (default: no value)
-  --nil empty           treat an :ok read of nil as a read of an unwritten value (default)
-  --nil unknown         treat an :ok read of nil as an unknown result and ignore it
-  --states N            give up after N states per object (default: 10000000)
-  --json                print JSON; see docs/lab.md
-
-A register holds a number, string, keyword, or boolean. A history can cover multiple objects if its
-events have a :key, or if every value is [key value], as in Jepsen's independent-key tests. Each
-object is checked separately, and the history is linearizable if every object is. Events from named
-processes, such as :nemesis, are skipped. The output lists anything that was skipped or inferred.
-";
-
-/// The parsed command-line options.
-#[derive(Debug)]
-struct Options {
+/// Check whether a history of operations is linearizable
+///
+/// A history is linearizable if its operations could have taken effect one at a time, each between
+/// its call and its return.
+///
+/// A register holds a number, string, keyword, or boolean. A history can cover multiple objects if
+/// its events have a :key, or if every value is `[key value]`, as in Jepsen's independent-key
+/// tests. Each object is checked separately. Events from named processes, such as :nemesis, are
+/// skipped. The output lists anything that was skipped or inferred.
+///
+/// Exit codes: 0 linearizable, 1 not linearizable, 2 unknown result or invalid input.
+#[derive(Debug, clap::Args)]
+#[command(verbatim_doc_comment)]
+pub struct Args {
+    /// The history, or - for standard input.
     file: String,
-    model: String,
-    format: Format,
+    /// The kind of object.
+    #[arg(long, value_name = "register|cas-register|kv|txn")]
+    model: Model,
+    /// Input format (default: edn or jepsen, detected from the start of the file)
+    ///
+    /// - edn: EDN maps from Jepsen or `lab trace LAB --format operations`, or JSON
+    /// - jepsen: a log or history.txt from any version of Jepsen
+    /// - porcupine-kv: Porcupine's key-value histories; requires --model kv
+    #[arg(long, value_parser = one_of(FORMATS), verbatim_doc_comment)]
+    format: Option<Format>,
+    /// Initial value of a register, or of each key with --model txn: 5, :x, true, or a string.
+    #[arg(long, value_name = "VALUE", value_parser = parse_initial, allow_hyphen_values = true)]
     initial: Option<Value>,
+    /// Whether an :ok read of nil means an unwritten value, or an unknown result to ignore.
+    #[arg(long, value_parser = one_of(NIL_MODES), default_value = "empty")]
     nil: NilRead,
-    bound: SearchLimits,
-    as_json: bool,
+    /// Give up after N states per object.
+    #[arg(long, value_name = "N", default_value_t = SearchLimits::default().states)]
+    states: u64,
+    /// Print JSON; see docs/lab.md.
+    #[arg(long)]
+    json: bool,
 }
 
-/// Runs the command.
-pub fn command(arguments: &mut Arguments) -> Result<CommandOutput, CliError> {
-    let options = parse_options(arguments)?;
-    let bytes = input::read_bytes(&options.file, MAX_BYTES)?;
-    let initial = options.initial.clone();
-    match options.model.as_str() {
-        "register" => check_history(&Register { initial }, &bytes, &options),
-        "cas-register" => check_history(&CasRegister { initial }, &bytes, &options),
-        "kv" => check_history(&Kv, &bytes, &options),
-        "txn" => check_history(&Transactions { initial }, &bytes, &options),
-        other => Err(CliError::unknown("model", other, MODELS.into_iter())),
-    }
-}
-
-const MODELS: [&str; 4] = ["register", "cas-register", "kv", "txn"];
-/// The functions that each entry of [`MODELS`] supports.
-const FUNCTIONS: [&[&str]; 4] = [
-    &["read", "write"],
-    &["read", "write", "cas"],
-    &["get", "put", "append"],
-    &["txn"],
-];
 const FORMATS: [(&str, Format); 3] = [
     ("edn", Format::Edn),
     ("jepsen", Format::Jepsen),
@@ -88,62 +63,58 @@ const FORMATS: [(&str, Format); 3] = [
 ];
 const NIL_MODES: [(&str, NilRead); 2] = [("empty", NilRead::Empty), ("unknown", NilRead::Unknown)];
 
-fn parse_options(arguments: &mut Arguments) -> Result<Options, CliError> {
-    let (mut file, mut model) = (None, None);
-    let (mut format, mut nil) = (Format::Any, NilRead::Empty);
-    let (mut initial, mut bound) = (None, SearchLimits::default());
-    let mut as_json = false;
-    while let Some(argument) = arguments.next()? {
-        match &argument {
-            Argument::Value(name) if file.is_none() => file = Some(name.clone()),
-            Argument::Value(_) => return Err(arguments.unexpected(&argument)),
-            Argument::Option(name) => match name.as_str() {
-                "--model" => model = Some(arguments.value()?),
-                "--format" => format = lookup("format", &FORMATS, &arguments.value()?)?,
-                "--nil" => nil = lookup("--nil mode", &NIL_MODES, &arguments.value()?)?,
-                "--initial" => initial = Some(parse_initial(&arguments.value()?)?),
-                "--states" => bound.states = arguments.number("a positive integer")?,
-                "--json" => as_json = true,
-                _ => return Err(arguments.unexpected(&argument)),
-            },
-        }
-    }
-    let options = Options {
-        file: file.ok_or_else(|| arguments.usage_error("missing FILE argument"))?,
-        model: model.ok_or_else(|| {
-            let models = MODELS.join(", ");
-            arguments.usage_error(&format!("--model is required; choose from: {models}"))
-        })?,
-        format,
-        initial,
-        nil,
-        bound,
-        as_json,
-    };
-    if options.format == Format::PorcupineKv && options.model != "kv" {
-        return Err(arguments.usage_error("--format porcupine-kv requires --model kv"));
-    }
-    if options.initial.is_some() && options.model == "kv" {
-        return Err(arguments.usage_error("--initial cannot be used with --model kv"));
-    }
-    if options.nil == NilRead::Unknown && options.model == "txn" {
-        return Err(arguments.usage_error("--nil unknown cannot be used with --model txn"));
-    }
-    Ok(options)
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+enum Model {
+    /// A single value: read, write.
+    Register,
+    /// A register that also supports compare-and-set (cas).
+    CasRegister,
+    /// String values by key: get, put, append.
+    Kv,
+    /// Transactions of r, w, and append, as in Elle; checks strict serializability.
+    Txn,
 }
 
-/// Looks up `name` in a table of named values.
-fn lookup<T: Copy>(kind: &str, table: &[(&str, T)], name: &str) -> Result<T, CliError> {
-    table
-        .iter()
-        .find(|(known, _)| *known == name)
-        .map(|(_, value)| *value)
-        .ok_or_else(|| CliError::unknown(kind, name, table.iter().map(|(known, _)| *known)))
+impl Model {
+    fn name(&self) -> Option<String> {
+        Some(self.to_possible_value()?.get_name().to_owned())
+    }
+
+    fn supports(self, function: &str) -> bool {
+        match self {
+            Self::Register => matches!(function, "read" | "write"),
+            Self::CasRegister => matches!(function, "read" | "write" | "cas"),
+            Self::Kv => matches!(function, "get" | "put" | "append"),
+            Self::Txn => function == "txn",
+        }
+    }
+}
+
+/// Runs the command.
+pub fn command(args: Args) -> Result<CommandOutput, CliError> {
+    let conflict = |message| Err(CliError(format!("{message}; see: lab help check-history")));
+    if args.format == Some(Format::PorcupineKv) && args.model != Model::Kv {
+        return conflict("--format porcupine-kv requires --model kv");
+    }
+    if args.initial.is_some() && args.model == Model::Kv {
+        return conflict("--initial cannot be used with --model kv");
+    }
+    if args.nil == NilRead::Unknown && args.model == Model::Txn {
+        return conflict("--nil unknown cannot be used with --model txn");
+    }
+    let bytes = input::read_bytes(&args.file, MAX_BYTES)?;
+    let initial = args.initial.clone();
+    match args.model {
+        Model::Register => check_history(&Register { initial }, &bytes, &args),
+        Model::CasRegister => check_history(&CasRegister { initial }, &bytes, &args),
+        Model::Kv => check_history(&Kv, &bytes, &args),
+        Model::Txn => check_history(&Transactions { initial }, &bytes, &args),
+    }
 }
 
 /// Parses a value in history notation. A bare word is a string, so users don't have to type
 /// `'"red"'` in a shell.
-fn parse_initial(text: &str) -> Result<Value, CliError> {
+fn parse_initial(text: &str) -> Result<Value, String> {
     let value = match parse::value(text) {
         Some(Value::Other(word)) if word.starts_with(char::is_alphabetic) => match word.as_str() {
             "true" | "false" => Value::Other(word),
@@ -152,52 +123,54 @@ fn parse_initial(text: &str) -> Result<Value, CliError> {
         Some(value) => value,
         None => Value::Text(text.to_owned()),
     };
-    Value::from_edn(&value).ok_or_else(|| {
-        CliError(format!(
-            "--initial expects {}, such as 5, :x, or a string, got {}",
-            Value::DESCRIPTION,
-            quote(text)
-        ))
-    })
+    Value::from_edn(&value).ok_or_else(|| format!("expected {}", Value::DESCRIPTION))
 }
 
 /// Returns a hint about which model supports `function`, or `None` if `model` does.
-fn model_hint(function: &str, model: &str) -> Option<String> {
-    let supporting = MODELS.iter().zip(FUNCTIONS);
-    let supporting = supporting.filter(|(_, functions)| functions.contains(&function));
-    let supporting: Vec<&str> = supporting.map(|(name, _)| *name).collect();
-    match supporting.first() {
-        Some(_) if supporting.contains(&model) => None,
-        Some(other) => Some(format!(". Use --model {other} for :{function}")),
-        None => Some(format!(
-            ". No model supports :{function}; available models: {}",
-            MODELS.join(", ")
-        )),
+fn model_hint(function: &str, model: Model) -> Option<String> {
+    if model.supports(function) {
+        return None;
     }
+    let models = Model::value_variants();
+    Some(match models.iter().find(|other| other.supports(function)) {
+        Some(other) => format!(". Use --model {} for :{function}", other.name()?),
+        None => {
+            let names: Vec<String> = models.iter().filter_map(Model::name).collect();
+            format!(
+                ". No model supports :{function}; available models: {}",
+                names.join(", ")
+            )
+        }
+    })
 }
 
 /// Parses and checks the history.
 fn check_history<M: EdnNotation>(
     model: &M,
     bytes: &[u8],
-    options: &Options,
+    args: &Args,
 ) -> Result<CommandOutput, CliError>
 where
     M::State: Serialize,
 {
-    let parsed = parse::read::<M>(bytes, options.format, options.nil).map_err(|error| {
+    let format = args.format.unwrap_or(Format::Any);
+    let parsed = parse::read::<M>(bytes, format, args.nil).map_err(|error| {
         let hint = error.function.as_deref();
-        let hint = hint.and_then(|function| model_hint(function, &options.model));
+        let hint = hint.and_then(|function| model_hint(function, args.model));
         let hint = hint.unwrap_or_default();
-        CliError(format!("{}, {error}{hint}", options.file))
+        CliError(format!("{}, {error}{hint}", args.file))
     })?;
-    let checked = check(model, &parsed.history, options.bound);
+    let limits = SearchLimits {
+        states: args.states,
+        ..SearchLimits::default()
+    };
+    let checked = check(model, &parsed.history, limits);
     let code = match checked.verdict {
         Verdict::Linearizable(_) => 0,
         Verdict::NotLinearizable(_) => 1,
         Verdict::Unknown(_) => 2,
     };
-    let output = if options.as_json {
+    let output = if args.json {
         json_output::<M>(&parsed, &checked)?
     } else {
         CommandOutput::text(format_text::<M>(&parsed, &checked))
@@ -275,7 +248,7 @@ fn nil_hint<M: EdnNotation>(refuted: Option<&Operation<M::Input, M::Output>>) ->
         Some(M::encode_output(&operation.input, &returned.output))
     });
     match output {
-        Some(Written::Ok(Value::Nil)) => {
+        Some(Completion::Ok(Value::Nil)) => {
             "A read of nil is treated as a read of an unwritten value. If nil means an unknown result in\n\
              this history, use --nil unknown.\n"
         }
@@ -292,8 +265,8 @@ fn format_operation<M: EdnNotation>(operation: &Operation<M::Input, M::Output>) 
     let output = returned.map(|returned| M::encode_output(&operation.input, &returned.output));
     let output = match output {
         None => "never returned".to_owned(),
-        Some(Written::Ok(value)) => format!(":ok {value}"),
-        Some(Written::Fail(error)) => format!(":fail {error}"),
+        Some(Completion::Ok(value)) => format!(":ok {value}"),
+        Some(Completion::Fail(error)) => format!(":fail {error}"),
     };
     format!(
         "process {} :{function}{key} {value} → {output}",

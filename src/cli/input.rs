@@ -1,7 +1,9 @@
-//! Reads a command's input from a file or stdin.
+//! Reads a command's input: files, stdin, and option values.
 
 use std::fs::File;
 use std::io::{self, Read};
+
+use clap::builder::{PossibleValuesParser, TypedValueParser};
 
 use super::output::CliError;
 
@@ -21,4 +23,14 @@ pub fn read_bytes(name: &str, limit: usize) -> Result<Vec<u8>, CliError> {
             "cannot read {name}: {error}; specify a file, or - for standard input"
         ))),
     }
+}
+
+/// Returns a parser for an option that names one of `choices`.
+pub fn one_of<T: Copy + Send + Sync + 'static, const N: usize>(
+    choices: [(&'static str, T); N],
+) -> impl TypedValueParser<Value = T> {
+    PossibleValuesParser::new(choices.map(|(name, _)| name)).try_map(move |chosen| {
+        let choice = choices.iter().find(|(name, _)| *name == chosen);
+        choice.map(|(_, value)| *value).ok_or("unknown value")
+    })
 }

@@ -2,27 +2,22 @@
 
 use hb_sim::link;
 
-use super::arguments::Arguments;
 use super::output::{CliError, CommandOutput};
 use super::selection::RunSelection;
 
-/// The command's help text.
-pub const HELP: &str = concat!(
-    "lab link LAB [options]\n\n",
-    "Prints the link for a run. To open the run, append the link to the chapter's URL after #run=.\n",
-    "In a chapter's source, put it after lab: instead.\n\n",
-    "  --scenario --link --set --seed --do --at --at-end   select the run; see: lab help run\n",
-);
+/// Print the link that opens a run in the book
+///
+/// To open the run, append the link to the chapter's URL after `#run=`. In a chapter's source, put
+/// it after `lab:` instead.
+#[derive(Debug, clap::Args)]
+#[command(verbatim_doc_comment)]
+pub struct Args {
+    #[command(flatten)]
+    selection: RunSelection,
+}
 
 /// Runs the command.
-pub fn command(arguments: &mut Arguments) -> Result<CommandOutput, CliError> {
-    let mut selection = RunSelection::default();
-    while let Some(argument) = arguments.next()? {
-        if let Some(argument) = selection.parse_argument(argument, arguments)? {
-            return Err(arguments.unexpected(&argument));
-        }
-    }
-    selection
-        .run()
-        .map(|run| CommandOutput::text(link::encode(&run) + "\n"))
+pub fn command(args: Args) -> Result<CommandOutput, CliError> {
+    let run = args.selection.run()?;
+    Ok(CommandOutput::text(link::encode(&run) + "\n"))
 }

@@ -3,28 +3,21 @@
 use hb_labs as labs;
 use serde_json::json;
 
-use super::arguments::{Argument, Arguments};
 use super::output::{CliError, CommandOutput};
 use super::table;
 
-/// The command's help text.
-pub const HELP: &str = "\
-lab list [--json]
-
-Lists every lab with its title and description.
-";
+/// List all labs.
+#[derive(Debug, clap::Args)]
+pub struct Args {
+    /// Print JSON; see docs/lab.md.
+    #[arg(long)]
+    json: bool,
+}
 
 /// Runs the command.
-pub fn command(arguments: &mut Arguments) -> Result<CommandOutput, CliError> {
-    let mut as_json = false;
-    while let Some(argument) = arguments.next()? {
-        match &argument {
-            Argument::Option(name) if name == "--json" => as_json = true,
-            _ => return Err(arguments.unexpected(&argument)),
-        }
-    }
+pub fn command(args: Args) -> Result<CommandOutput, CliError> {
     let labs = labs::LABS.iter();
-    if as_json {
+    if args.json {
         let labs = labs.map(|lab| {
             json!({
                 "id": lab.id,

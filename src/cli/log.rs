@@ -2,77 +2,57 @@
 
 use std::fmt::Write as _;
 
-use hb_sim::parameter::quote;
 use hb_theory::causality::shiviz::{Layout, Log, MAX_BYTES, Patterns, Regex, executions};
 use serde_json::{Value, json};
 
-use super::arguments::{Argument, Arguments};
 use super::output::{CliError, CommandOutput};
 use super::{input, table};
 
-/// The command's help text.
-pub const HELP: &str = "\
-lab analyse-log FILE [options]
-
-Reads a ShiViz log (- for standard input) and counts its events, processes, and messages, and the
-event pairs that are ordered by happens-before. The log can come from lab trace LAB --format shiviz
-or from any system that logs vector clocks.
-
-  --parser EXPRESSION     ShiViz regular expression that matches an event, with the named groups host,
-                          clock, and event: '(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)'
-  --delimiter EXPRESSION  regular expression that separates executions; its trace group names the
-                          next execution: '^=== (?<trace>.*) ===$'
-  --json                  print JSON; see docs/lab.md
-
-Regular expressions use JavaScript syntax. By default, they are read from the top of the file: the
-parser first, then the delimiter on the next line. If there are none, the layout is detected
-automatically. A vector clock that omits events its process has already learned about is accepted
-with a warning. The output lists any skipped lines and anything that was inferred.
-";
+/// Count the ordered and concurrent event pairs in a ShiViz log
+///
+/// The log can come from `lab trace LAB --format shiviz` or any system that logs vector clocks.
+///
+/// Regular expressions use JavaScript syntax. By default, they are read from the top of the file:
+/// the parser first, then the delimiter on the next line. If there are none, the layout is detected
+/// automatically. A vector clock that omits events its process has already learned about is
+/// accepted with a warning. The output lists any skipped lines and anything that was inferred.
+#[derive(Debug, clap::Args)]
+#[command(verbatim_doc_comment)]
+pub struct Args {
+    /// The log, or - for standard input.
+    file: String,
+    /// Matches an event: `(?<host>\S*) (?<clock>{.*})\n(?<event>.*)`.
+    #[arg(long, value_name = "REGEX", value_parser = parse_event_regex, allow_hyphen_values = true)]
+    parser: Option<Regex>,
+    /// Separates executions, and names the next one: `^=== (?<trace>.*) ===$`.
+    #[arg(long, value_name = "REGEX", value_parser = Regex::new, allow_hyphen_values = true)]
+    delimiter: Option<Regex>,
+    /// Print JSON; see docs/lab.md.
+    #[arg(long)]
+    json: bool,
+}
 
 /// Runs the command.
-pub fn command(arguments: &mut Arguments) -> Result<CommandOutput, CliError> {
-    let mut file = None;
-    let mut as_json = false;
-    let mut expressions = Patterns::default();
-    while let Some(argument) = arguments.next()? {
-        match &argument {
-            Argument::Option(name) if name == "--json" => as_json = true,
-            Argument::Option(name) if name == "--parser" => {
-                expressions.parser = Some(parse_expression(arguments, &["host", "clock"])?);
-            }
-            Argument::Option(name) if name == "--delimiter" => {
-                expressions.delimiter = Some(parse_expression(arguments, &[])?);
-            }
-            Argument::Value(name) if file.is_none() => file = Some(name.clone()),
-            _ => return Err(arguments.unexpected(&argument)),
-        }
-    }
-    let file = file.ok_or_else(|| arguments.usage_error("missing FILE argument"))?;
-    let logs = executions(&input::read_bytes(&file, MAX_BYTES)?, &expressions)
+pub fn command(args: Args) -> Result<CommandOutput, CliError> {
+    let patterns = Patterns {
+        parser: args.parser,
+        delimiter: args.delimiter,
+    };
+    let file = args.file;
+    let logs = executions(&input::read_bytes(&file, MAX_BYTES)?, &patterns)
         .map_err(|error| CliError(format!("{file}: {error}")))?;
-    if as_json {
+    if args.json {
         CommandOutput::json(&logs_to_json(&logs))
     } else {
         Ok(CommandOutput::text(format_logs(&logs)))
     }
 }
 
-/// Parses an option's value as a regular expression that must contain the named `groups`.
-fn parse_expression(arguments: &mut Arguments, groups: &[&str]) -> Result<Regex, CliError> {
-    let text = arguments.value()?;
-    let expression = Regex::new(&text).map_err(|error| {
-        arguments.usage_error(&format!(
-            "invalid regular expression {}: {error}",
-            quote(&text)
-        ))
-    })?;
-    match groups.iter().find(|group| !expression.has_group(group)) {
-        None => Ok(expression),
-        Some(group) => Err(arguments.usage_error(&format!(
-            "{} is missing the group (?<{group}>…)",
-            quote(&text)
-        ))),
+fn parse_event_regex(text: &str) -> Result<Regex, String> {
+    let regex = Regex::new(text)?;
+    match ["host", "clock"].iter().find(|name| !regex.has_group(name)) {
+        None => Ok(regex),
+        Some(name) => Err(format!("missing the group (?<{name}>…)")),
     }
 }
 

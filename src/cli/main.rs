@@ -1,10 +1,9 @@
 //! The `lab` CLI, which runs labs without a browser and exposes the checkers and algorithms behind
 //! them.
 //!
-//! Each command has its own module and an entry in [`COMMANDS`]. It parses its arguments and
-//! returns either an [`CommandOutput`] to print or a [`CliError`], which exits with code 2.
+//! Each command has its own module and a variant of [`Command`]. It returns either a
+//! [`CommandOutput`] to print or a [`output::CliError`], which exits with code 2.
 
-mod arguments;
 mod explore;
 mod history;
 mod input;
@@ -22,135 +21,56 @@ mod trace;
 use std::io::{self, Write};
 use std::process::ExitCode;
 
-use arguments::Arguments;
-use output::{CliError, CommandOutput};
+use clap::{CommandFactory, Parser, Subcommand};
 
-/// A subcommand.
-struct Command {
-    /// The name on the command line.
-    name: &'static str,
-    /// A one-line description.
-    about: &'static str,
-    /// The usage text for `lab help NAME`.
-    help: &'static str,
-    /// The entry point.
-    run: fn(&mut Arguments) -> Result<CommandOutput, CliError>,
+use output::CommandOutput;
+
+/// Runs the book's labs from the command line. A run produces the same events as in the browser.
+#[derive(Debug, Parser)]
+#[command(name = "lab", args_override_self = true, after_help = EXIT_CODES)]
+struct Cli {
+    #[command(subcommand)]
+    command: Option<Command>,
 }
 
-/// All commands. To add one, declare its module above and add an entry here.
-const COMMANDS: &[Command] = &[
-    Command {
-        name: "list",
-        about: "list all labs",
-        help: list::HELP,
-        run: list::command,
-    },
-    Command {
-        name: "show",
-        about: "show a lab's parameters, actions, scenarios, metrics, and references",
-        help: show::HELP,
-        run: show::command,
-    },
-    Command {
-        name: "run",
-        about: "run a lab with one or more seeds and print its metrics",
-        help: run::HELP,
-        run: run::command,
-    },
-    Command {
-        name: "trace",
-        about: "print every event in a run",
-        help: trace::HELP,
-        run: trace::command,
-    },
-    Command {
-        name: "link",
-        about: "print the link that opens a run in the book",
-        help: link::HELP,
-        run: link::command,
-    },
-    Command {
-        name: "explore",
-        about: "model check a protocol's invariants, within limits",
-        help: explore::HELP,
-        run: explore::command,
-    },
-    Command {
-        name: "check-history",
-        about: "check whether a history of operations is linearizable",
-        help: history::HELP,
-        run: history::command,
-    },
-    Command {
-        name: "analyse-log",
-        about: "count the ordered and concurrent event pairs in a ShiViz log",
-        help: log::HELP,
-        run: log::command,
-    },
-    Command {
-        name: "model",
-        about: "run one of the book's algorithms on your own input",
-        help: model::HELP,
-        run: model::command,
-    },
-];
+const EXIT_CODES: &str =
+    "Exit codes: 0 success, 1 history is not linearizable, 2 invalid arguments or input.";
+
+#[derive(Debug, Subcommand)]
+enum Command {
+    List(list::Args),
+    Show(show::Args),
+    Run(run::Args),
+    Trace(trace::Args),
+    Link(link::Args),
+    Explore(explore::Args),
+    CheckHistory(history::Args),
+    AnalyseLog(log::Args),
+    Model(model::Args),
+}
 
 fn main() -> ExitCode {
-    match dispatch(&mut Arguments::from_env()) {
+    let result = match Cli::parse().command {
+        Some(Command::List(args)) => list::command(args),
+        Some(Command::Show(args)) => show::command(args),
+        Some(Command::Run(args)) => run::command(args),
+        Some(Command::Trace(args)) => trace::command(args),
+        Some(Command::Link(args)) => link::command(args),
+        Some(Command::Explore(args)) => explore::command(args),
+        Some(Command::CheckHistory(args)) => history::command(args),
+        Some(Command::AnalyseLog(args)) => log::command(args),
+        Some(Command::Model(args)) => model::command(args),
+        None => Ok(CommandOutput::text(
+            Cli::command().render_help().to_string(),
+        )),
+    };
+    match result {
         Ok(output) => print(&output),
         Err(error) => {
             eprintln!("lab: {error}");
             ExitCode::from(2)
         }
     }
-}
-
-/// Runs the command named by the arguments.
-fn dispatch(arguments: &mut Arguments) -> Result<CommandOutput, CliError> {
-    let name = arguments.command()?;
-    match name.as_deref() {
-        None => Ok(CommandOutput::text(overview())),
-        Some("help") => {
-            let topic = arguments.command()?;
-            arguments.end()?;
-            topic.map_or_else(|| Ok(CommandOutput::text(overview())), |name| help(&name))
-        }
-        Some(name) => {
-            let command = find(name)?;
-            arguments.set_command(command.name);
-            if arguments.wants_help() {
-                return help(name);
-            }
-            (command.run)(arguments)
-        }
-    }
-}
-
-fn find(name: &str) -> Result<&'static Command, CliError> {
-    COMMANDS
-        .iter()
-        .find(|command| command.name == name)
-        .ok_or_else(|| {
-            let names = COMMANDS.iter().map(|command| command.name);
-            CliError::unknown("command", name, names)
-        })
-}
-
-fn help(name: &str) -> Result<CommandOutput, CliError> {
-    find(name).map(|command| CommandOutput::text(command.help.to_owned()))
-}
-
-fn overview() -> String {
-    let rows = COMMANDS
-        .iter()
-        .map(|command| vec![format!("  lab {}", command.name), command.about.to_owned()]);
-    let commands = table::aligned(rows);
-    format!(
-        "Runs the book's labs from the command line. A run produces the same events as in the browser.\n\n\
-         {commands}\n\
-         Run `lab help COMMAND` for a command's options. See docs/lab.md for the --json output.\n\
-         Exit codes: 0 success, 1 history is not linearizable, 2 invalid arguments or input.\n"
-    )
 }
 
 /// Prints a command's output. A broken pipe (`lab trace … | head`) is not an error.
@@ -165,5 +85,15 @@ fn print(output: &CommandOutput) -> ExitCode {
             ExitCode::from(2)
         }
         _ => ExitCode::from(output.code),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn argument_definitions_are_consistent() {
+        Cli::command().debug_assert();
     }
 }

@@ -1,10 +1,9 @@
-//! The arguments that select a run, shared by `run`, `trace`, and `link`.
+//! The arguments that select a run, shared by `run`, `trace`, `link`, and `explore`.
 
 use hb_labs as labs;
 use hb_sim::parameter::{InvalidValue, Parameter, Unit, quote};
 use hb_sim::{self as sim, Lab, Micros, Run, link};
 
-use super::arguments::{Argument, Arguments};
 use super::output::{CliError, warn};
 
 /// The prefix of a run link in a URL.
@@ -21,65 +20,43 @@ const AT_PARAMETER: Parameter = Parameter::number(
 );
 
 /// A run as specified on the command line.
-#[derive(Debug, Default)]
+#[derive(Debug, clap::Args)]
+#[command(next_help_heading = "Selecting a run")]
 pub struct RunSelection {
+    /// Lab name (see `lab list`); optional with --link.
     lab: Option<String>,
+    /// Scenario to start from (default: the lab's first).
+    #[arg(long, value_name = "ID")]
     scenario: Option<String>,
+    /// Start from a run link, or a URL that contains one.
+    #[arg(long, conflicts_with = "scenario")]
     link: Option<String>,
+    /// Set a parameter to a value such as 50ms, 30%, or on (repeatable); see `lab show LAB`.
+    #[arg(long = "set", value_name = "KEY=VALUE", value_parser = parse_override)]
     overrides: Vec<(String, String)>,
+    /// Random seed.
+    #[arg(long, allow_negative_numbers = true)]
     seed: Option<u64>,
-    actions: Option<String>,
-    cursor: Option<Micros>,
+    /// Replace the scenario's actions (repeatable).
+    ///
+    /// For example: 120ms:write:n2,200ms:jump:n1:-30ms. Pass "" for no actions.
+    #[arg(long = "do")]
+    actions: Option<Vec<String>>,
+    /// Time at which the link opens or `lab explore` starts.
+    #[arg(long, value_name = "TIME", allow_hyphen_values = true)]
+    at: Option<String>,
+    /// Open the link at the end of the run.
+    #[arg(long, overrides_with = "at")]
+    at_end: bool,
 }
 
 impl RunSelection {
-    /// Consumes `argument` if it helps select the run, and returns it otherwise.
-    pub fn parse_argument(
-        &mut self,
-        argument: Argument,
-        arguments: &mut Arguments,
-    ) -> Result<Option<Argument>, CliError> {
-        let name = match &argument {
-            Argument::Value(lab) if self.lab.is_none() => {
-                self.lab = Some(lab.clone());
-                return Ok(None);
-            }
-            Argument::Value(_) => return Ok(Some(argument)),
-            Argument::Option(name) => name.as_str(),
-        };
-        match name {
-            "--scenario" => self.scenario = Some(arguments.value()?),
-            "--link" => self.link = Some(arguments.value()?),
-            "--set" => self.overrides.push(parse_override(arguments)?),
-            "--seed" => self.seed = Some(arguments.number(EXPECT_SEED)?),
-            "--do" => self.add_actions(&arguments.value()?),
-            "--at" => self.cursor = Some(parse_time(&arguments.value()?)?),
-            "--at-end" => self.cursor = Some(Micros::END),
-            _ => return Ok(Some(argument)),
-        }
-        Ok(None)
-    }
-
-    /// Appends actions to those from any earlier `--do`. An empty list gives a run with no actions.
-    fn add_actions(&mut self, list: &str) {
-        let actions = self.actions.get_or_insert_default();
-        if !actions.is_empty() && !list.trim().is_empty() {
-            actions.push(',');
-        }
-        actions.push_str(list.trim());
-    }
-
     /// Builds the run. Out-of-range values are clamped with a warning.
     pub fn run(&self) -> Result<Run, CliError> {
         let link = self.link.as_deref().map(strip_url);
         let lab = self.lab(link)?;
         let mut run = match (link, &self.scenario) {
-            (Some(_), Some(_)) => {
-                return Err(CliError(
-                    "--link and --scenario cannot be used together".to_owned(),
-                ));
-            }
-            (Some(link), None) => parse_link(lab, link)?,
+            (Some(link), _) => parse_link(lab, link)?,
             (None, Some(id)) => Run::scenario(lab, id).ok_or_else(|| {
                 let known = lab.scenarios.iter().map(|scenario| scenario.id);
                 CliError::unknown("scenario", id, known)
@@ -91,16 +68,20 @@ impl RunSelection {
             set_parameter(&mut run, id, text)?;
         }
         match &self.actions {
-            Some(list) => replace_actions(&mut run, list)?,
+            Some(lists) => replace_actions(&mut run, lists)?,
             None => drop_orphaned_actions(&mut run),
         }
-        run.cursor = self.cursor.unwrap_or(run.cursor);
+        if let Some(time) = &self.at {
+            run.cursor = parse_time(time)?;
+        } else if self.at_end {
+            run.cursor = Micros::END;
+        }
         Ok(run)
     }
 
     /// Returns whether the arguments specify a time.
     pub fn has_cursor(&self) -> bool {
-        self.cursor.is_some()
+        self.at.is_some() || self.at_end
     }
 
     fn lab(&self, link: Option<&str>) -> Result<&'static Lab, CliError> {
@@ -123,8 +104,6 @@ impl RunSelection {
     }
 }
 
-const EXPECT_SEED: &str = "an integer from 0 to 18446744073709551615";
-
 /// Finds a lab or published specification by name.
 pub fn find(name: &str) -> Result<&'static Lab, CliError> {
     let all = || labs::LABS.iter().chain(sim::specs::SPECS).copied();
@@ -133,16 +112,11 @@ pub fn find(name: &str) -> Result<&'static Lab, CliError> {
         .ok_or_else(|| CliError::unknown("lab", name, all().map(|lab| lab.id)))
 }
 
-/// Parses `key=value`.
-fn parse_override(arguments: &mut Arguments) -> Result<(String, String), CliError> {
-    let text = arguments.value()?;
-    match text.split_once('=') {
-        Some((key, value)) => Ok((key.trim().to_owned(), value.trim().to_owned())),
-        None => Err(arguments.usage_error(&format!(
-            "--set expects KEY=VALUE, such as loss=30%, got {}",
-            quote(&text)
-        ))),
-    }
+fn parse_override(text: &str) -> Result<(String, String), &'static str> {
+    let (key, value) = text
+        .split_once('=')
+        .ok_or("expected KEY=VALUE, such as loss=30%")?;
+    Ok((key.trim().to_owned(), value.trim().to_owned()))
 }
 
 fn parse_time(text: &str) -> Result<Micros, CliError> {
@@ -197,13 +171,12 @@ fn nearest_valid(parameter: &Parameter, rejected: InvalidValue) -> Result<i64, C
     Ok(value)
 }
 
-/// Replaces the run's actions with those in `list`.
-fn replace_actions(run: &mut Run, list: &str) -> Result<(), CliError> {
+/// Replaces the run's actions with those in the comma-separated `lists`.
+fn replace_actions(run: &mut Run, lists: &[String]) -> Result<(), CliError> {
     run.actions.clear();
-    let count = list
-        .split(',')
-        .filter(|text| !text.trim().is_empty())
-        .count();
+    let actions = lists.iter().flat_map(|list| list.split(',')).map(str::trim);
+    let actions: Vec<&str> = actions.filter(|action| !action.is_empty()).collect();
+    let (count, list) = (actions.len(), actions.join(","));
     if count > Run::MAX_ACTIONS || list.contains(';') {
         return Err(CliError(format!(
             "--do expects at most {} comma-separated actions, such as 120ms:write:n2,200ms:write:n1",

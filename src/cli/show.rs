@@ -6,32 +6,23 @@ use hb_sim::parameter::{Kind, Parameter};
 use hb_sim::{ActionKind, Lab, Micros, Run, Scenario, TargetKind, link};
 use serde_json::{Value, json};
 
-use super::arguments::{Argument, Arguments};
 use super::output::{CliError, CommandOutput};
 use super::selection;
 
-/// The command's help text.
-pub const HELP: &str = "\
-lab show LAB [--json]
-
-Shows a lab's parameters (with units, ranges, and defaults), actions, scenarios, challenges,
-predictions, and metrics, and the results it is validated against.
-";
+/// Show a lab's parameters, actions, scenarios, metrics, and references.
+#[derive(Debug, clap::Args)]
+pub struct Args {
+    /// Lab name; see `lab list`.
+    lab: String,
+    /// Print JSON; see docs/lab.md.
+    #[arg(long)]
+    json: bool,
+}
 
 /// Runs the command.
-pub fn command(arguments: &mut Arguments) -> Result<CommandOutput, CliError> {
-    let mut name = None;
-    let mut as_json = false;
-    while let Some(argument) = arguments.next()? {
-        match &argument {
-            Argument::Option(option) if option == "--json" => as_json = true,
-            Argument::Value(lab) if name.is_none() => name = Some(lab.clone()),
-            _ => return Err(arguments.unexpected(&argument)),
-        }
-    }
-    let name = name.ok_or_else(|| arguments.usage_error("missing LAB argument"))?;
-    let lab = selection::find(&name)?;
-    if as_json {
+pub fn command(args: Args) -> Result<CommandOutput, CliError> {
+    let lab = selection::find(&args.lab)?;
+    if args.json {
         CommandOutput::json(&lab_json(lab))
     } else {
         Ok(CommandOutput::text(format_text(lab)))

@@ -2,42 +2,33 @@
 
 use hb_sim::Format;
 
-use super::arguments::{Argument, Arguments};
+use super::input::one_of;
 use super::output::{CliError, CommandOutput};
 use super::selection::RunSelection;
 
-/// The command's help text.
-pub const HELP: &str = "\
-lab trace LAB [options] [--format FORMAT]
-
-Prints every event in a run.
-
-  --format text        one line per event and one per invariant violation (default)
-  --format json        the run, its events with all their data, and any invariant violations
-  --format shiviz      a ShiViz log with a vector clock for each event (see lab analyse-log)
-  --format operations  data operations in Jepsen's EDN format (see lab check-history)
-  --json               same as --format json
-
-Not every lab supports the shiviz and operations formats.
-
-  --scenario --link --set --seed --do --at --at-end   select the run; see: lab help run
-";
+/// Print every event in a run.
+#[derive(Debug, clap::Args)]
+pub struct Args {
+    /// Output format
+    ///
+    /// - text: one line per event and one per invariant violation
+    /// - json: the run, its events with all their data, and any invariant violations
+    /// - shiviz: a log with vector clocks, for `lab analyse-log` (some labs only)
+    /// - operations: a history in Jepsen's EDN format, for `lab check-history` (some labs only)
+    #[arg(long, default_value = "text", verbatim_doc_comment)]
+    #[arg(value_parser = one_of(Format::ALL.map(|format| (format.id(), format))))]
+    format: Format,
+    /// Same as `--format json`.
+    #[arg(long, overrides_with = "format")]
+    json: bool,
+    #[command(flatten)]
+    selection: RunSelection,
+}
 
 /// Runs the command.
-pub fn command(arguments: &mut Arguments) -> Result<CommandOutput, CliError> {
-    let mut selection = RunSelection::default();
-    let mut format = Format::Text;
-    while let Some(argument) = arguments.next()? {
-        match selection.parse_argument(argument, arguments)? {
-            None => {}
-            Some(Argument::Option(name)) if name == "--format" => {
-                format = parse_format(&arguments.value()?)?;
-            }
-            Some(Argument::Option(name)) if name == "--json" => format = Format::Json,
-            Some(argument) => return Err(arguments.unexpected(&argument)),
-        }
-    }
-    let run = selection.run()?;
+pub fn command(args: Args) -> Result<CommandOutput, CliError> {
+    let format = if args.json { Format::Json } else { args.format };
+    let run = args.selection.run()?;
     let export = run.lab.engine.export;
     let text = export(&run, format).ok_or_else(|| {
         let supported = Format::ALL
@@ -53,10 +44,4 @@ pub fn command(arguments: &mut Arguments) -> Result<CommandOutput, CliError> {
     })?;
     let newline = if text.ends_with('\n') { "" } else { "\n" };
     Ok(CommandOutput::text(text + newline))
-}
-
-fn parse_format(id: &str) -> Result<Format, CliError> {
-    let mut all = Format::ALL.into_iter();
-    all.find(|format| format.id() == id)
-        .ok_or_else(|| CliError::unknown("format", id, Format::ALL.into_iter().map(Format::id)))
 }

@@ -1,35 +1,16 @@
 //! Clock algorithms: the NTP exchange, Marzullo's algorithm, and hybrid logical clocks.
 
-use hb_sim::parameter::quote;
 use hb_theory::clocks::{self, Exchange, Hybrid, Interval, Reading};
 use hb_theory::time::{format_signed_duration, span};
 use serde_json::{Value, json};
 
-use super::{Inputs, ModelOutput, timestamp};
-use crate::arguments::Argument;
+use super::{ModelOutput, timestamp};
 use crate::output::CliError;
 use crate::table;
 
 /// Runs `ntp --t0 … --t1 … --t2 … --t3 …`.
-pub fn ntp(inputs: &mut Inputs<'_>) -> Result<ModelOutput, CliError> {
-    let mut timestamps: [Option<String>; 4] = [None, None, None, None];
-    while let Some(argument) = inputs.next()? {
-        let names = ["--t0", "--t1", "--t2", "--t3"];
-        let index = match &argument {
-            Argument::Option(option) => names.iter().position(|name| name == option),
-            Argument::Value(_) => None,
-        };
-        match index.and_then(|index| timestamps.get_mut(index)) {
-            Some(slot) => *slot = Some(inputs.arguments.value()?),
-            None => return Err(inputs.arguments.unexpected(&argument)),
-        }
-    }
-    let [Some(t0), Some(t1), Some(t2), Some(t3)] = &timestamps else {
-        return Err(CliError(
-            "ntp requires four timestamps: --t0, --t1, --t2, --t3".to_owned(),
-        ));
-    };
-    let [t0, t1, t2, t3] = timestamp::parse_readings([t0, t1, t2, t3])?;
+pub fn ntp(timestamps: [&str; 4]) -> Result<ModelOutput, CliError> {
+    let [t0, t1, t2, t3] = timestamp::parse_readings(timestamps)?;
     let exchange = Exchange { t0, t1, t2, t3 };
     Ok(ModelOutput {
         text: table::aligned([
@@ -46,15 +27,8 @@ pub fn ntp(inputs: &mut Inputs<'_>) -> Result<ModelOutput, CliError> {
 }
 
 /// Runs `marzullo 8..12 11..13`.
-pub fn marzullo(inputs: &mut Inputs<'_>) -> Result<ModelOutput, CliError> {
-    let mut sources = Vec::new();
-    while let Some(argument) = inputs.next()? {
-        match &argument {
-            Argument::Value(text) => sources.push(parse_interval(text)?),
-            Argument::Option(_) => return Err(inputs.arguments.unexpected(&argument)),
-        }
-    }
-    let best = clocks::marzullo(&sources).ok_or_else(|| {
+pub fn marzullo(sources: &[Interval]) -> Result<ModelOutput, CliError> {
+    let best = clocks::marzullo(sources).ok_or_else(|| {
         CliError("marzullo requires at least one interval, such as 8..12 11..13".to_owned())
     })?;
     let (earliest, latest) = (best.earliest.0, best.latest.0);
@@ -65,14 +39,11 @@ pub fn marzullo(inputs: &mut Inputs<'_>) -> Result<ModelOutput, CliError> {
 }
 
 /// Runs `hybrid-clock 5 6 10@10,5`.
-pub fn hybrid(inputs: &mut Inputs<'_>) -> Result<ModelOutput, CliError> {
+pub fn hybrid(events: &[(Reading, Option<Hybrid>)]) -> ModelOutput {
     let mut clock = Hybrid::default();
     let (mut text, mut stamps) = (String::new(), Vec::new());
-    while let Some(argument) = inputs.next()? {
-        let Argument::Value(event) = &argument else {
-            return Err(inputs.arguments.unexpected(&argument));
-        };
-        let stamp = match parse_event(event)? {
+    for event in events {
+        let stamp = match *event {
             (reading, None) => clock.local(reading),
             (reading, Some(message)) => clock.receive(message, reading),
         };
@@ -80,7 +51,7 @@ pub fn hybrid(inputs: &mut Inputs<'_>) -> Result<ModelOutput, CliError> {
         stamps.push(json!({ "l": stamp.l.0, "c": stamp.c }));
     }
     let json = json!({ "stamps": Value::Array(stamps) });
-    Ok(ModelOutput { text, json })
+    ModelOutput { text, json }
 }
 
 fn row(name: &str, value: String) -> Vec<String> {
@@ -88,7 +59,7 @@ fn row(name: &str, value: String) -> Vec<String> {
 }
 
 /// Parses an interval such as `8..12`.
-fn parse_interval(text: &str) -> Result<Interval, CliError> {
+pub fn parse_interval(text: &str) -> Result<Interval, &'static str> {
     let bounds = text.split_once("..");
     let bounds = bounds.and_then(|(from, to)| Some((from.parse().ok()?, to.parse().ok()?)));
     match bounds {
@@ -96,15 +67,12 @@ fn parse_interval(text: &str) -> Result<Interval, CliError> {
             earliest: Reading(earliest),
             latest: Reading(latest),
         }),
-        _ => Err(CliError(format!(
-            "invalid interval {}; expected two integers with the smaller first, such as 8..12",
-            quote(text)
-        ))),
+        _ => Err("expected two integers with the smaller first, such as 8..12"),
     }
 }
 
 /// Parses a local event (`10`) or the receipt of a message stamped (10,5) (`10@10,5`).
-fn parse_event(text: &str) -> Result<(Reading, Option<Hybrid>), CliError> {
+pub fn parse_event(text: &str) -> Result<(Reading, Option<Hybrid>), &'static str> {
     let parse_stamp = |text: &str| {
         let (l, c) = text.split_once(',')?;
         let l = Reading(l.parse().ok()?);
@@ -121,10 +89,5 @@ fn parse_event(text: &str) -> Result<(Reading, Option<Hybrid>), CliError> {
             .zip(parse_stamp(sent))
             .map(|(reading, message)| (Reading(reading), Some(message))),
     };
-    event.ok_or_else(|| {
-        CliError(format!(
-            "invalid event {}; expected a physical clock reading, such as 10, or for a receive event, the reading and the message's timestamp, such as 10@10,5",
-            quote(text)
-        ))
-    })
+    event.ok_or("expected a clock reading (10), or a reading and a received timestamp (10@10,5)")
 }

@@ -3,11 +3,11 @@
 mod clocks;
 mod timestamp;
 
+use clap::Subcommand;
+use hb_theory::clocks::{Hybrid, Interval, Reading};
 use serde_json::{Value, json};
 
-use super::arguments::{Argument, Arguments};
 use super::output::{CliError, CommandOutput};
-use super::table;
 
 /// An algorithm's result.
 struct ModelOutput {
@@ -17,104 +17,83 @@ struct ModelOutput {
     json: Value,
 }
 
-/// An algorithm's arguments, with `--json` filtered out wherever it appears.
-struct Inputs<'a> {
-    arguments: &'a mut Arguments,
-    as_json: bool,
+/// Run one of the book's algorithms on your own input
+///
+/// Run `lab model` for examples. Put arguments that start with a minus sign after `--`.
+#[derive(Debug, clap::Args)]
+#[command(verbatim_doc_comment)]
+pub struct Args {
+    #[command(subcommand)]
+    model: Option<Model>,
+    /// Print JSON; see docs/lab.md.
+    #[arg(long, global = true)]
+    json: bool,
 }
 
-impl Inputs<'_> {
-    fn next(&mut self) -> Result<Option<Argument>, CliError> {
-        loop {
-            match self.arguments.next()? {
-                Some(Argument::Option(name)) if name == "--json" => self.as_json = true,
-                other => return Ok(other),
-            }
-        }
-    }
+#[derive(Debug, Subcommand)]
+enum Model {
+    /// Offset, delay, and error bound of an NTP exchange (RFC 5905, section 8)
+    ///
+    /// The timestamps can be durations (50ms), times of day (14:00:00.030), or Unix time in seconds
+    /// (1557568800.030). All four must use the same format.
+    #[command(verbatim_doc_comment)]
+    #[command(after_help = "Example: lab model ntp --t0 50ms --t1 2ms --t2 3ms --t3 59ms")]
+    Ntp {
+        /// When the client sent the request.
+        #[arg(long, allow_hyphen_values = true)]
+        t0: String,
+        /// When the server received the request.
+        #[arg(long, allow_hyphen_values = true)]
+        t1: String,
+        /// When the server sent the response.
+        #[arg(long, allow_hyphen_values = true)]
+        t2: String,
+        /// When the client received the response.
+        #[arg(long, allow_hyphen_values = true)]
+        t3: String,
+    },
+    /// The interval that the most sources agree on (Marzullo 1984).
+    #[command(after_help = "Example: lab model marzullo 8..12 11..13 10..12")]
+    Marzullo {
+        /// Each source's interval.
+        #[arg(value_parser = clocks::parse_interval)]
+        intervals: Vec<Interval>,
+    },
+    /// Hybrid logical clock timestamps (Kulkarni et al. 2014).
+    #[command(after_help = "Example: lab model hybrid-clock 5 6 10@10,5 7")]
+    HybridClock {
+        /// Each event's physical time, or time@l,c for a receive.
+        #[arg(value_parser = clocks::parse_event)]
+        events: Vec<(Reading, Option<Hybrid>)>,
+    },
 }
-
-/// An algorithm that `lab model` can run.
-struct Model {
-    /// The name on the command line.
-    name: &'static str,
-    /// A one-line description, with the algorithm's source.
-    about: &'static str,
-    /// Example arguments, on one line.
-    example: &'static str,
-    /// The entry point.
-    run: fn(&mut Inputs<'_>) -> Result<ModelOutput, CliError>,
-}
-
-/// All algorithms. To add one, add an entry here.
-const MODELS: &[Model] = &[
-    Model {
-        name: "ntp",
-        about: "offset, delay, and error bound of an NTP exchange (RFC 5905, section 8)",
-        example: "--t0 50ms --t1 2ms --t2 3ms --t3 59ms",
-        run: clocks::ntp,
-    },
-    Model {
-        name: "marzullo",
-        about: "the interval that the most sources agree on (Marzullo 1984)",
-        example: "8..12 11..13 10..12",
-        run: clocks::marzullo,
-    },
-    Model {
-        name: "hybrid-clock",
-        about: "hybrid logical clock timestamps (give each event's physical time, or time@l,c for a receive; Kulkarni et al. 2014)",
-        example: "5 6 10@10,5 7",
-        run: clocks::hybrid,
-    },
-];
-
-/// The command's help text.
-pub const HELP: &str = "\
-lab model NAME ARGUMENTS [--json]
-
-Runs one of the book's algorithms on your own input, for example to check it against a paper. Run
-lab model to list the algorithms, with examples. Put arguments that start with a minus sign after
-`--`. Use --json to print JSON; see docs/lab.md.
-
-The four ntp timestamps can be durations (50ms), times of day (14:00:00.030), or Unix time in seconds
-(1557568800.030). All four must use the same format.
-";
 
 /// Runs the command.
-pub fn command(arguments: &mut Arguments) -> Result<CommandOutput, CliError> {
-    let mut inputs = Inputs {
-        arguments,
-        as_json: false,
+pub fn command(args: Args) -> Result<CommandOutput, CliError> {
+    let output = match &args.model {
+        Some(Model::Ntp { t0, t1, t2, t3 }) => clocks::ntp([t0, t1, t2, t3])?,
+        Some(Model::Marzullo { intervals }) => clocks::marzullo(intervals)?,
+        Some(Model::HybridClock { events }) => clocks::hybrid(events),
+        None => list(),
     };
-    let name = match inputs.next()? {
-        None if inputs.as_json => return CommandOutput::json(&list()),
-        None => return Ok(CommandOutput::text(overview())),
-        Some(Argument::Value(name)) => name,
-        Some(option) => return Err(inputs.arguments.unexpected(&option)),
-    };
-    let model = MODELS.iter().find(|model| model.name == name);
-    let model = model
-        .ok_or_else(|| CliError::unknown("model", &name, MODELS.iter().map(|model| model.name)))?;
-    let output = (model.run)(&mut inputs)?;
-    if inputs.as_json {
+    if args.json {
         CommandOutput::json(&output.json)
     } else {
         Ok(CommandOutput::text(output.text))
     }
 }
 
-fn list() -> Value {
-    let models = MODELS
-        .iter()
-        .map(|model| json!({ "name": model.name, "about": model.about, "example": model.example }));
-    Value::Array(models.collect())
-}
-
-fn overview() -> String {
-    table::aligned(MODELS.iter().flat_map(|model| {
-        [
-            vec![format!("lab model {} {}", model.name, model.example)],
-            vec![format!("    {}", model.about)],
-        ]
-    }))
+/// Lists the algorithms, with the examples from their help.
+fn list() -> ModelOutput {
+    let (mut text, mut models) = (String::new(), Vec::new());
+    for model in Model::augment_subcommands(clap::Command::default()).get_subcommands() {
+        let name = model.get_name();
+        let about = model.get_about().unwrap_or_default().to_string();
+        let footer = model.get_after_help().unwrap_or_default().to_string();
+        let example = footer.trim_start_matches(&format!("Example: lab model {name} "));
+        text += &format!("lab model {name} {example}\n    {about}\n");
+        models.push(json!({ "name": name, "about": about, "example": example }));
+    }
+    let json = Value::Array(models);
+    ModelOutput { text, json }
 }

@@ -16,39 +16,32 @@ use hb_sim::{Parameter, Run, link};
 use hb_theory::stats::Sample;
 use serde_json::{Value, json};
 
-use super::arguments::{Argument, Arguments};
 use super::output::{CliError, CommandOutput, warn};
 use super::selection::RunSelection;
 use super::{show, table};
 use results::format_number;
 use simulate::RunResults;
 
-/// The command's help text.
-pub const HELP: &str = "\
-lab run LAB [options]
-
-Runs a lab and prints its configuration, metrics, violated invariants, and elapsed time. With --runs,
-repeats the run with consecutive seeds (S, S+1, …) and reports each metric's mean, standard error,
-and quantiles with 95% confidence intervals. If the lab defines a study (see lab list --json), that
-runs too.
-
-Selecting a run:
-  LAB               lab name (see lab list); optional with --link
-  --scenario ID     scenario to start from (default: the lab's first)
-  --link TEXT       start from a run link, or a URL that contains one
-  --set KEY=VALUE   set a parameter (repeatable); values use link syntax: 50ms, 64s, 200ppm,
-                    30%, on, off, 3, or an option name (see lab show LAB)
-  --seed S          random seed
-  --do ACTIONS      replace the scenario's actions (repeatable), using link syntax:
-                    120ms:write:n2,200ms:jump:n1:-30ms; pass \"\" for no actions
-  --at TIME         time at which the link opens; does not affect the simulation
-  --at-end          open the link at the end of the run
-
-Other options:
-  --runs N          run with N seeds (default: 1)
-  --study N         limit the lab's study to its first N runs; 0 skips it
-  --json            print JSON; see docs/lab.md
-";
+/// Run a lab with one or more seeds and print its metrics
+///
+/// Prints the configuration, metrics, violated invariants, and elapsed time. With --runs, reports
+/// each metric's mean, standard error, and quantiles with 95% confidence intervals. If the lab
+/// defines a study (see `lab list --json`), that runs too.
+#[derive(Debug, clap::Args)]
+#[command(verbatim_doc_comment)]
+pub struct Args {
+    /// Repeat the run with N consecutive seeds.
+    #[arg(long, value_name = "N", default_value_t = 1)]
+    runs: u64,
+    /// Limit the lab's study to its first N runs; 0 skips it.
+    #[arg(long, value_name = "N")]
+    study: Option<u64>,
+    /// Print JSON; see docs/lab.md.
+    #[arg(long)]
+    json: bool,
+    #[command(flatten)]
+    selection: RunSelection,
+}
 
 /// The reported quantiles, by name.
 const QUANTILES: [(&str, f64); 4] = [("p50", 0.5), ("p95", 0.95), ("p99", 0.99), ("p99.9", 0.999)];
@@ -57,24 +50,10 @@ const QUANTILES: [(&str, f64); 4] = [("p50", 0.5), ("p95", 0.95), ("p99", 0.99),
 const MAX_RUNS: u64 = 1_000_000;
 
 /// Runs the command.
-pub fn command(arguments: &mut Arguments) -> Result<CommandOutput, CliError> {
-    let mut selection = RunSelection::default();
-    let (mut runs, mut max_study_runs, mut as_json) = (1, u64::MAX, false);
-    while let Some(argument) = arguments.next()? {
-        match selection.parse_argument(argument, arguments)? {
-            None => {}
-            Some(Argument::Option(name)) if name == "--runs" => {
-                runs = clamp_runs(arguments.number("a positive integer")?);
-            }
-            Some(Argument::Option(name)) if name == "--study" => {
-                max_study_runs = arguments.number("a non-negative integer")?;
-            }
-            Some(Argument::Option(name)) if name == "--json" => as_json = true,
-            Some(argument) => return Err(arguments.unexpected(&argument)),
-        }
-    }
-    let report = Report::simulate(selection.run()?, runs, max_study_runs)?;
-    if as_json {
+pub fn command(args: Args) -> Result<CommandOutput, CliError> {
+    let max_study_runs = args.study.unwrap_or(u64::MAX);
+    let report = Report::simulate(args.selection.run()?, clamp_runs(args.runs), max_study_runs)?;
+    if args.json {
         CommandOutput::json(&report.to_json())
     } else {
         Ok(CommandOutput::text(report.to_text()))

@@ -6,9 +6,9 @@ use crate::helpers::{assert_rejected, run_lab, run_stdout};
 fn prints_help_without_arguments() {
     let overview = run_stdout(&[]);
     for command in ["list", "show", "run", "trace", "link", "check-history"] {
-        assert!(overview.contains(&format!("lab {command} ")), "{overview}");
+        assert!(overview.contains(&format!("\n  {command} ")), "{overview}");
         let help = run_stdout(&["help", command]);
-        assert!(help.starts_with(&format!("lab {command} ")) || help.starts_with("lab list"));
+        assert!(help.contains(&format!("Usage: lab {command} ")), "{help}");
         assert_eq!(run_stdout(&[command, "--help"]), help);
     }
     assert_eq!(run_stdout(&["--help"]), overview);
@@ -17,10 +17,7 @@ fn prints_help_without_arguments() {
 #[test]
 fn rejects_invalid_arguments_with_hints() {
     let cases: &[(&[&str], &str)] = &[
-        (
-            &["explain"],
-            "unknown command “explain”; choose from: list, show, run, trace, link, explore, check-history, analyse-log, model",
-        ),
+        (&["explain"], "unrecognized subcommand 'explain'"),
         (&["run"], "missing LAB argument; see: lab list"),
         (
             &["trace", "clock-skew", "--scenario", "none"],
@@ -28,11 +25,11 @@ fn rejects_invalid_arguments_with_hints() {
         ),
         (
             &["run", "clock-skew", "--colour", "red"],
-            "unknown option “--colour”; see: lab help run",
+            "unexpected argument '--colour' found",
         ),
         (
             &["run", "clock-skew", "--set", "offset"],
-            "--set expects KEY=VALUE, such as loss=30%, got “offset”; see: lab help run",
+            "invalid value 'offset' for '--set <KEY=VALUE>': expected KEY=VALUE, such as loss=30%",
         ),
         (
             &["run", "clock-skew", "--set", "offset=far"],
@@ -40,22 +37,22 @@ fn rejects_invalid_arguments_with_hints() {
         ),
         (
             &["run", "clock-skew", "--seed", "-1"],
-            "--seed expects an integer from 0 to 18446744073709551615, got “-1”; see: lab help run",
+            "invalid value '-1' for '--seed <SEED>': invalid digit found in string",
         ),
         (
             &["run", "clock-skew", "--runs"],
-            "--runs requires a value; see: lab help run",
+            "a value is required for '--runs <N>' but none was supplied",
         ),
         (
             &["run", "clock-skew", "quorum"],
-            "unexpected argument “quorum”; see: lab help run",
+            "unexpected argument 'quorum' found",
         ),
         (
             &["link", "clock-skew", "--do", "1ms:explode:n1"],
             "invalid --do value. The action “1ms:explode:n1” was ignored: unknown action “explode”. (Available actions: write, jump, sync.)",
         ),
         (
-            &["link", "clock-skew", "--link", "x", "--scenario", "drift"],
+            &["link", "clock-skew", "--link", "x"],
             "the link is for “x”, not “clock-skew”; omit either the lab name or the link",
         ),
         (
@@ -67,15 +64,15 @@ fn rejects_invalid_arguments_with_hints() {
                 "--scenario",
                 "drift",
             ],
-            "--link and --scenario cannot be used together",
+            "the argument '--link <LINK>' cannot be used with '--scenario <ID>'",
         ),
         (
             &["trace", "clock-skew", "--format", "pdf"],
-            "unknown format “pdf”; choose from: text, json, shiviz, operations",
+            "invalid value 'pdf' for '--format <FORMAT>'\n  [possible values: text, json, shiviz, operations]",
         ),
         (
             &["check-history", "x"],
-            "--model is required; choose from: register, cas-register, kv, txn; see: lab help check-history",
+            "the following required arguments were not provided:\n  --model <register|cas-register|kv|txn>",
         ),
         (
             &[
@@ -103,4 +100,15 @@ fn rejects_invalid_arguments_with_hints() {
     ] {
         assert_eq!(run_lab(arguments).status.code(), Some(2), "{arguments:?}");
     }
+}
+
+#[test]
+fn last_option_wins_and_may_start_with_hyphen() {
+    let link = |options: &[&str]| run_stdout(&[&["link", "clock-skew"], options].concat());
+    assert_eq!(
+        link(&["--seed", "2", "--seed", "3"]),
+        link(&["--seed", "3"])
+    );
+    assert_eq!(link(&["--at", "5ms", "--at-end"]), link(&["--at-end"]));
+    assert_eq!(link(&["--at-end", "--at", "-5ms"]), link(&["--at", "0ms"]));
 }

@@ -35,11 +35,13 @@ pub fn assert_rejected(arguments: &[&str], message: &str) {
     let output = run_lab(arguments);
     assert_eq!(output.status.code(), Some(2), "{arguments:?}: {output:?}");
     assert_eq!(output.stdout, b"", "{arguments:?}");
-    assert_eq!(
-        stderr_text(&output),
-        format!("lab: {message}\n"),
-        "{arguments:?}"
-    );
+    let stderr = stderr_text(&output);
+    let error = stderr
+        .strip_prefix("lab: ")
+        .or(stderr.strip_prefix("error: "));
+    // Tips and usage may follow the first paragraph.
+    let error = error.and_then(|error| error.trim_end().split("\n\n").next());
+    assert_eq!(error, Some(message), "{arguments:?}");
 }
 
 /// Writes a temporary file. `name` must be unique across tests.

@@ -61,11 +61,11 @@ fn accepts_custom_expressions() {
     assert_eq!(report["events"], 2);
     assert_rejected(
         &["analyse-log", path, "--parser", "(?<host>.*)"],
-        "“(?<host>.*)” is missing the group (?<clock>…); see: lab help analyse-log",
+        "invalid value '(?<host>.*)' for '--parser <REGEX>': missing the group (?<clock>…)",
     );
     assert_rejected(
         &["analyse-log", path, "--delimiter", "("],
-        "invalid regular expression “(”: unclosed (; see: lab help analyse-log",
+        "invalid value '(' for '--delimiter <REGEX>': unclosed (",
     );
 }
 

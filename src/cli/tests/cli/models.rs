@@ -99,6 +99,15 @@ fn models_support_json_output() {
 }
 
 #[test]
+fn listed_examples_run() {
+    for model in run_json(&["model", "--json"]).as_array().unwrap() {
+        let mut arguments = vec!["model", model["name"].as_str().unwrap()];
+        arguments.extend(model["example"].as_str().unwrap().split(' '));
+        assert_ne!(run_stdout(&arguments), "");
+    }
+}
+
+#[test]
 #[ignore = "needs the reference corpus; run `make corpus CORPUS=<dir>`"]
 fn published_logs_have_expected_pair_counts() {
     let dir = hb_theory::corpus::path("shiviz");
