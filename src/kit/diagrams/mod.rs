@@ -4,3 +4,4 @@ pub mod cluster;
 pub mod leader_follower;
 pub mod line_chart;
 pub mod space_time;
+pub mod svg_figure;

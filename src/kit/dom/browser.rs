@@ -27,11 +27,6 @@ pub fn meta(name: &str) -> Option<String> {
     meta.ok().flatten()?.get_attribute("content")
 }
 
-/// Returns the number of device pixels per CSS pixel.
-pub fn pixel_ratio() -> f64 {
-    window().device_pixel_ratio()
-}
-
 /// Marks the document as hydrated. Tests and styles depend on this.
 pub fn mark_ready() {
     set_root_flag("data-ready", true);

@@ -1,107 +1,179 @@
-//! Axis scales and tick placement.
+//! Axes and grid lines, styled by the CSS classes `axis`, `grid`, and `tick-label`.
 
+use leptos::prelude::*;
+
+use super::drawing::{label, path, polyline};
+use super::scale::{Numeric, Scale, TimeScale};
+use super::shape::svg;
 use hb_sim::Micros;
 
-/// A linear mapping from a time range to a pixel range.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct TimeAxis {
-    /// The time at `left`.
-    pub from: Micros,
-    /// The time at `right`.
-    pub to: Micros,
-    /// The left edge, in pixels.
-    pub left: f64,
-    /// The right edge, in pixels.
-    pub right: f64,
+/// A comfortable distance between the ticks of a time axis.
+pub const WIDE_SPACING: f64 = 90.0;
+/// The smallest distance between the ticks of a time axis at which their labels fit.
+pub const DENSE_SPACING: f64 = 46.0;
+
+const TICK_LENGTH: f64 = 4.0;
+
+#[derive(Clone, Copy, Debug)]
+enum Placement {
+    Bottom { y: f64 },
+    Left { x: f64 },
+    Grid { left: f64, right: f64 },
 }
 
-impl TimeAxis {
-    /// Returns the x coordinate of `at` in pixels, extrapolating for times outside the range.
-    #[must_use]
-    pub fn x(&self, at: Micros) -> f64 {
-        let length = self.to.minus(self.from).signed().max(1);
-        let elapsed = at.signed() - self.from.signed();
-        self.left + (self.right - self.left) * ratio(elapsed, length)
-    }
-
-    /// Returns whether `at` is within the axis range.
-    #[must_use]
-    pub fn contains(&self, at: Micros) -> bool {
-        (self.from..=self.to).contains(&at)
-    }
-
-    /// Returns a tick interval that spaces ticks about `pixels` apart.
-    #[must_use]
-    pub fn step(&self, pixels: f64) -> i64 {
-        let length = self.to.minus(self.from).signed().max(1);
-        round_step(length, (self.right - self.left) / pixels)
-    }
-}
-
-/// Returns `part` divided by `total`, for use in screen coordinates.
+/// A builder for an axis. It has no ticks until you add them.
+#[derive(Clone, Debug)]
 #[must_use]
-#[expect(clippy::cast_precision_loss, reason = "a position on the screen")]
-pub fn ratio(part: i64, total: i64) -> f64 {
-    part as f64 / total as f64
+pub struct Axis<T> {
+    scale: Scale<T>,
+    placement: Placement,
+    /// Each tick's position and label.
+    ticks: Vec<(f64, String)>,
+    title: Option<&'static str>,
 }
 
-/// Returns the smallest of 1, 2, 5, 10, 20, … that divides `length` into at most `max_parts` parts.
-#[must_use]
-pub fn round_step(length: i64, max_parts: f64) -> i64 {
-    let mut unit = 1_i64;
-    loop {
-        for digit in [1, 2, 5] {
-            let step = unit.saturating_mul(digit);
-            if ratio(length, step) <= max_parts.max(1.0) || step > i64::MAX / 20 {
-                return step;
-            }
+impl<T: Numeric> Axis<T> {
+    /// Creates a horizontal axis at `y`, with labels below it.
+    pub fn bottom(scale: &Scale<T>, y: f64) -> Self {
+        Self::new(scale, Placement::Bottom { y })
+    }
+
+    /// Creates a vertical axis at `x`, with labels to its left.
+    pub fn left(scale: &Scale<T>, x: f64) -> Self {
+        Self::new(scale, Placement::Left { x })
+    }
+
+    /// Creates a vertical axis whose ticks are grid lines from `left` to `right`.
+    pub fn grid(scale: &Scale<T>, (left, right): (f64, f64)) -> Self {
+        Self::new(scale, Placement::Grid { left, right })
+    }
+
+    fn new(scale: &Scale<T>, placement: Placement) -> Self {
+        Self {
+            scale: *scale,
+            placement,
+            ticks: Vec::new(),
+            title: None,
         }
-        unit = unit.saturating_mul(10);
+    }
+
+    /// Adds ticks at round values, at least `spacing` apart.
+    pub fn ticks(self, spacing: f64, format: impl Fn(T) -> String) -> Self {
+        let values = self.scale.ticks(spacing);
+        self.tick_values(values, format)
+    }
+
+    /// Adds ticks at the given values.
+    pub fn tick_values(
+        self,
+        values: impl IntoIterator<Item = T>,
+        format: impl Fn(T) -> String,
+    ) -> Self {
+        self.tick_labels(values.into_iter().map(|value| (value, format(value))))
+    }
+
+    /// Adds ticks with the given values and labels.
+    pub fn tick_labels(mut self, ticks: impl IntoIterator<Item = (T, impl Into<String>)>) -> Self {
+        for (value, text) in ticks {
+            self.ticks.push((self.scale.map(value), text.into()));
+        }
+        self
+    }
+
+    /// Adds a title below a horizontal axis or above a vertical one.
+    pub fn title(mut self, title: &'static str) -> Self {
+        self.title = Some(title);
+        self
+    }
+
+    /// Renders the axis as an SVG group.
+    pub fn render(self) -> AnyView {
+        render(
+            self.placement,
+            (self.scale.start(), self.scale.end()),
+            self.ticks,
+            self.title,
+        )
     }
 }
 
-/// Returns the multiples of `step` in `from..=to`, in ascending order.
-pub fn multiples(from: i64, to: i64, step: i64) -> impl Iterator<Item = i64> {
-    let first = from.div_euclid(step) + i64::from(from.rem_euclid(step) != 0);
-    (first..)
-        .map(move |count| count.saturating_mul(step))
-        .take_while(move |value| *value <= to)
+/// The non-generic part of [`Axis::render`], which is compiled only once.
+fn render(
+    placement: Placement,
+    (start, end): (f64, f64),
+    ticks: Vec<(f64, String)>,
+    title: Option<&str>,
+) -> AnyView {
+    use Placement::{Bottom, Grid, Left};
+
+    let (class, mut lines) = match placement {
+        Bottom { y } => ("axis", polyline([(start, y), (end, y)])),
+        Left { x } => ("axis", polyline([(x, start), (x, end)])),
+        Grid { .. } => ("grid", String::new()),
+    };
+    let mut labels = Vec::new();
+    for (at, text) in ticks {
+        lines += &polyline(match placement {
+            Bottom { y } => [(at, y), (at, y + TICK_LENGTH)],
+            Left { x } => [(x, at), (x - TICK_LENGTH, at)],
+            Grid { left, right } => [(left, at), (right, at)],
+        });
+        labels.push(match placement {
+            Bottom { y } => label("tick-label", (at, y + 18.0), "middle", text),
+            Left { x } | Grid { left: x, .. } => {
+                label("tick-label", (x - 6.0, at + 4.0), "end", text)
+            }
+        });
+    }
+    labels.extend(title.map(|title| match placement {
+        Bottom { y } => label(
+            "tick-label",
+            (start.midpoint(end), y + 34.0),
+            "middle",
+            title,
+        ),
+        Left { .. } | Grid { .. } => label("tick-label", (4.0, end - 14.0), "start", title),
+    }));
+    svg! { <g>{path(class, lines)}{labels}</g> }.into_any()
 }
 
-#[cfg(test)]
+/// Renders a time axis at `y`, with ticks at least `spacing` apart.
+pub fn time_axis(scale: &TimeScale, y: f64, spacing: f64) -> AnyView {
+    Axis::bottom(scale, y).ticks(spacing, format_time).render()
+}
+
+/// Formats a tick on a time axis. Zero has no unit, since it might not match the other ticks'.
+pub fn format_time(time: Micros) -> String {
+    match time {
+        Micros::ZERO => "0".to_owned(),
+        time => time.to_string(),
+    }
+}
+
+#[cfg(all(test, feature = "ssr"))]
 mod tests {
     use super::*;
 
     #[test]
-    fn picks_round_steps() {
-        assert_eq!(round_step(200_000, 8.0), 50_000);
-        assert_eq!(round_step(200_000, 10.0), 20_000);
-        assert_eq!(round_step(1, 8.0), 1);
-    }
-
-    #[test]
-    fn round_step_terminates_on_huge_length() {
-        assert!(round_step(i64::MAX, 1.0) > 0);
-    }
-
-    #[test]
-    fn multiples_stay_in_range() {
-        assert_eq!(
-            multiples(-45, 45, 20).collect::<Vec<_>>(),
-            [-40, -20, 0, 20, 40]
+    fn time_axis_has_labeled_ticks_below_line() {
+        let scale = Scale::linear((Micros::ZERO, Micros::from_secs(3)), (0.0, 150.0));
+        let html = time_axis(&scale, 50.0, WIDE_SPACING).to_html();
+        assert!(
+            html.contains("M0.0 50.0L150.0 50.0M0.0 50.0L0.0 54.0M100.0 50.0L100.0 54.0\""),
+            "{html}"
         );
-        assert_eq!(multiples(20, 45, 20).collect::<Vec<_>>(), [20, 40]);
+        assert!(
+            html.contains(r#"x="100.0" y="68.0" text-anchor="middle">2 s<"#),
+            "{html}"
+        );
     }
 
     #[test]
-    fn maps_time_linearly() {
-        let axis = TimeAxis {
-            from: Micros(100),
-            to: Micros(300),
-            left: 10.0,
-            right: 110.0,
-        };
-        assert!((axis.x(Micros(200)) - 60.0).abs() < 1e-9);
-        assert!(axis.contains(Micros(300)) && !axis.contains(Micros(301)));
+    fn grid_lines_span_the_chart() {
+        let scale = Scale::linear((0.0, 1.0), (100.0, 0.0));
+        let axis = Axis::grid(&scale, (40.0, 300.0)).tick_labels([(0.25, "25%")]);
+        let html = axis.render().to_html();
+        assert!(html.contains(r#"d="M40.0 75.0L300.0 75.0""#), "{html}");
+        assert!(html.contains(r#"text-anchor="end">25%<"#), "{html}");
     }
 }

@@ -1,9 +1,13 @@
-//! SVG primitives: paths, labels, and rectangles. They are shared so that each lab doesn't ship its
-//! own copy.
+//! SVG primitives: labels, paths, and builders for path data.
+//!
+//! The builders skip points that aren't finite, such as zero on a log scale.
 
 use leptos::prelude::*;
 
 use super::shape::svg;
+
+/// An `(x, y)` position, in SVG units.
+pub type Point = (f64, f64);
 
 /// Formats a coordinate with one decimal. This is faster than `{:.1}`, which must round every tie
 /// exactly.
@@ -32,17 +36,63 @@ pub fn path(class: &'static str, d: String) -> AnyView {
 /// start, middle, or end.
 pub fn label(
     class: &'static str,
-    (x, y): (f64, f64),
+    (x, y): Point,
     anchor: &'static str,
-    text: String,
+    text: impl Into<String>,
 ) -> AnyView {
     let (x, y) = (format_coord(x), format_coord(y));
+    let text: String = text.into();
     svg! { <text class=class x=x y=y text-anchor=anchor>{text}</text> }.into_any()
+}
+
+/// Returns the path data for a line through the points.
+#[must_use]
+pub fn polyline(points: impl IntoIterator<Item = Point>) -> String {
+    let mut path = String::new();
+    for (x, y) in points.into_iter().filter(|point| is_finite(*point)) {
+        let command = if path.is_empty() { 'M' } else { 'L' };
+        push_command(&mut path, command, &[x, y]);
+    }
+    path
+}
+
+/// Returns the path data for a closed shape with the given corners.
+#[must_use]
+pub fn polygon(points: impl IntoIterator<Item = Point>) -> String {
+    let path = polyline(points);
+    if path.is_empty() { path } else { path + "z" }
+}
+
+/// Adds the corners of a step function, in which each y value holds until the next point.
+#[must_use]
+pub fn step_after<X: Copy, Y: Copy>(points: impl IntoIterator<Item = (X, Y)>) -> Vec<(X, Y)> {
+    let mut corners = Vec::new();
+    for (x, y) in points {
+        if let Some(&(_, previous)) = corners.last() {
+            corners.push((x, previous));
+        }
+        corners.push((x, y));
+    }
+    corners
+}
+
+/// Returns the path data for a circle.
+#[must_use]
+pub fn circle((x, y): Point, radius: f64) -> String {
+    if !is_finite((x, y)) {
+        return String::new();
+    }
+    let [left, y, diameter] = [x - radius, y, 2.0 * radius].map(format_coord);
+    // SVG scales up an arc's radius until it reaches the end point.
+    format!("M{left} {y}a1 1 0 0 0 {diameter} 0a1 1 0 0 0 -{diameter} 0")
 }
 
 /// Returns the path data for a rectangle with the given opposite corners.
 #[must_use]
-pub fn rectangle((left, top): (f64, f64), (right, bottom): (f64, f64)) -> String {
+pub fn rectangle((left, top): Point, (right, bottom): Point) -> String {
+    if !is_finite((left, top)) || !is_finite((right, bottom)) {
+        return String::new();
+    }
     let [left, top, right, bottom] = [left, top, right, bottom].map(format_coord);
     format!("M{left} {top}H{right}V{bottom}H{left}z")
 }
@@ -50,12 +100,16 @@ pub fn rectangle((left, top): (f64, f64), (right, bottom): (f64, f64)) -> String
 /// Returns the path data for a rectangle with the given top left corner, size, and corner radius
 /// `r`.
 #[must_use]
-pub fn rounded_rectangle((x, y): (f64, f64), (width, height): (f64, f64), r: f64) -> String {
+pub fn rounded_rectangle((x, y): Point, (width, height): (f64, f64), r: f64) -> String {
     let (inner_width, inner_height) = (width - 2.0 * r, height - 2.0 * r);
     format!(
         "M{:.1} {y:.1}h{inner_width:.1}q{r} 0 {r} {r}v{inner_height:.1}q0 {r} -{r} {r}h-{inner_width:.1}q-{r} 0 -{r} -{r}v-{inner_height:.1}q0 -{r} {r} -{r}z",
         x + r
     )
+}
+
+fn is_finite((x, y): Point) -> bool {
+    x.is_finite() && y.is_finite()
 }
 
 #[expect(clippy::cast_possible_truncation, reason = "no drawing is that large")]
@@ -92,6 +146,20 @@ mod tests {
         push_command(&mut path, 'M', &[1.0, -20.56]);
         push_command(&mut path, 'H', &[300.0]);
         assert_eq!(path, "M1.0 -20.6H300.0");
+    }
+
+    #[test]
+    fn skips_non_finite_points() {
+        let missing = (f64::NEG_INFINITY, 1.0);
+        let points = [missing, (1.0, 2.0), (2.0, f64::NAN), (3.0, 4.0)];
+        assert_eq!(polyline(points), "M1.0 2.0L3.0 4.0");
+        assert_eq!(circle(missing, 1.0), "");
+        assert_eq!(rectangle(missing, (1.0, 2.0)), "");
+    }
+
+    #[test]
+    fn steps_hold_value_until_next_point() {
+        assert_eq!(step_after([(0, 1), (2, 3)]), [(0, 1), (2, 1), (2, 3)]);
     }
 
     #[test]

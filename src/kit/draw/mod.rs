@@ -1,10 +1,11 @@
-//! Drawing primitives: SVG shapes, axes, and animation.
+//! Drawing primitives: SVG shapes, scales, axes, charts, and animation.
 
 pub mod animation;
 pub mod axis;
+pub mod chart;
 pub mod drawing;
 pub mod hatching;
 pub mod overlay;
 pub mod playhead;
+pub mod scale;
 pub mod shape;
-pub mod time_ticks;

@@ -7,8 +7,8 @@ use leptos::html::Div;
 use leptos::prelude::*;
 
 use super::animation::animate_during_playback;
-use super::axis::TimeAxis;
 use super::overlay::{Size, aspect_ratio, view_box};
+use super::scale::TimeScale;
 use crate::player::playback::Playback;
 use hb_sim::Micros;
 
@@ -19,11 +19,11 @@ pub fn Playhead(
     playback: Playback,
     /// Maps times to x coordinates.
     #[prop(into)]
-    axis: Signal<TimeAxis>,
+    scale: Signal<TimeScale>,
     /// The width at which the visualization is drawn, in pixels.
     width: Signal<f64>,
 ) -> impl IntoView {
-    let track = CursorTrack::for_axis(playback, axis, width, 0.0);
+    let track = CursorTrack::for_scale(playback, scale, width, 0.0);
     let (line, transform) = track.animated(|x| format!("translateX({x})"));
     view! { <div class="now-line" node_ref=line style:transform=transform></div> }
 }
@@ -35,7 +35,7 @@ pub fn ClipToCursor(
     playback: Playback,
     /// Maps times to x coordinates.
     #[prop(into)]
-    axis: Signal<TimeAxis>,
+    scale: Signal<TimeScale>,
     /// The width at which the visualization is drawn, in pixels.
     width: Signal<f64>,
     /// Extra pixels to show past the cursor, so that a mark at the cursor isn't cut off.
@@ -44,7 +44,7 @@ pub fn ClipToCursor(
     /// The content to clip.
     children: Children,
 ) -> impl IntoView {
-    CursorTrack::for_axis(playback, axis, width, lookahead).clip(children())
+    CursorTrack::for_scale(playback, scale, width, lookahead).clip(children())
 }
 
 /// A drawing with one layer that is shown only up to the cursor. It scales to fit its container.
@@ -96,18 +96,18 @@ struct CursorTrack {
 
 impl CursorTrack {
     /// Creates a track for a visualization drawn in pixels, shifted right by `lookahead` pixels.
-    fn for_axis(
+    fn for_scale(
         playback: Playback,
-        axis: Signal<TimeAxis>,
+        scale: Signal<TimeScale>,
         width: Signal<f64>,
         lookahead: f64,
     ) -> Self {
         Self {
             playback,
             offset_at: Callback::new(move |at| {
-                css_offset(axis.get().x(at) + lookahead, width.get())
+                css_offset(scale.get().map(at) + lookahead, width.get())
             }),
-            end: Signal::derive(move || axis.get().to),
+            end: Signal::derive(move || scale.get().max()),
         }
     }
 

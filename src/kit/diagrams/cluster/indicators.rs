@@ -6,7 +6,7 @@ use std::f64::consts::TAU;
 use leptos::prelude::*;
 
 use super::layout::NodeBox;
-use crate::draw::axis::ratio;
+use crate::draw::scale::ratio;
 use crate::player::playback::Playback;
 use crate::reactive::shared::Shared;
 use hb_sim::Micros;

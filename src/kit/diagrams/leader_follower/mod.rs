@@ -5,6 +5,7 @@ mod write_timeline;
 
 use leptos::prelude::*;
 
+use crate::diagrams::svg_figure::SvgFigure;
 use crate::draw::drawing::{label, path, rounded_rectangle};
 use crate::draw::shape::svg;
 use crate::player::playback::Player;
@@ -13,8 +14,8 @@ use hb_sim::Micros;
 use hb_sim::followers::{FollowerLab, Followers, NAMES, Page, Store};
 pub use write_timeline::write_timeline;
 
-/// The view box shared by all of these drawings.
-const VIEW_BOX: &str = "0 0 360 232";
+/// The height of all of these drawings.
+const HEIGHT: f64 = 232.0;
 
 /// A rectangle as left, top, width, and height.
 pub type Bounds = (f64, f64, f64, f64);
@@ -29,7 +30,7 @@ pub struct Drawing {
 
 impl std::fmt::Debug for Drawing {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Sketch")
+        f.write_str("Drawing")
     }
 }
 
@@ -52,7 +53,7 @@ impl Drawing {
         anchor: &'static str,
         text: &str,
     ) {
-        self.labels.push(label(class, at, anchor, text.to_owned()));
+        self.labels.push(label(class, at, anchor, text));
     }
 
     /// Adds a user's phone, showing the posts on the page and those missing from it.
@@ -126,9 +127,7 @@ pub fn store_view<S: FollowerLab>(
     };
     let aria_label = move || format!("{description} {}", S::outcome(&snapshot.get().world.store));
     view! {
-        <figure class="panel">
-            <svg translate="no" class="drawing followers" role="img" aria-label=aria_label viewBox=VIEW_BOX>{content}</svg>
-        </figure>
+        <SvgFigure class="followers" height=HEIGHT label=aria_label>{content}</SvgFigure>
     }
     .into_any()
 }

@@ -3,9 +3,12 @@
 
 use leptos::prelude::*;
 
-use super::{Drawing, VIEW_BOX};
+use super::{Drawing, HEIGHT};
 use crate::controls::drag_handle::{DragHandle, DragRange};
-use crate::draw::axis::{TimeAxis, multiples};
+use crate::diagrams::svg_figure::SvgFigure;
+use crate::draw::axis::{Axis, format_time};
+use crate::draw::drawing::{circle, polyline, rectangle};
+use crate::draw::scale::{Scale, TimeScale};
 use crate::player::playback::Player;
 use crate::player::snapshot::current_snapshot;
 use hb_sim::followers::{
@@ -36,18 +39,18 @@ pub fn write_timeline<S: FollowerLab>(
             .with(|history| time_window(&history.last().store, index, range.1))
     });
     let content = move || {
-        let (axis, _) = window.get();
+        let (scale, _) = window.get();
         let is_over = playback.at() >= player.history.with(|history| history.end());
         let until = if is_over {
-            axis.to
+            scale.max()
         } else {
-            playback.at().min(axis.to)
+            playback.at().min(scale.max())
         };
-        draw_timeline(&snapshot.get().world.store, index, axis, until)
+        draw_timeline(&snapshot.get().world.store, index, scale, until)
     };
     let drag_range = Signal::derive(move || {
-        let (axis, _) = window.get();
-        let stride = axis.x(axis.from.plus(Micros::from_signed(step))) - axis.left;
+        let (scale, _) = window.get();
+        let stride = scale.distance(Micros::from_signed(step));
         DragRange {
             range,
             step,
@@ -55,9 +58,12 @@ pub fn write_timeline<S: FollowerLab>(
         }
     });
     let at = Signal::derive(move || {
-        let (axis, saved) = window.get();
+        let (scale, saved) = window.get();
         let after = Micros::from_signed(playback.value("after"));
-        (axis.x(saved.unwrap_or(axis.from).plus(after)), WRITER_Y)
+        (
+            scale.map(saved.unwrap_or(scale.min()).plus(after)),
+            WRITER_Y,
+        )
     });
     let aria_label = move || {
         format!(
@@ -66,110 +72,100 @@ pub fn write_timeline<S: FollowerLab>(
         )
     };
     view! {
-        <figure class="panel">
-            <svg translate="no" class="drawing followers" role="group" aria-label=aria_label viewBox=VIEW_BOX>
-                {content}
-                // If the write is never acknowledged, there is no next event to drag.
-                <g display=move || window.get().1.is_none().then_some("none")>
-                    <DragHandle playback parameter="after" label="Time after “saved”" drag_range at>
-                        <circle class="grip-mark" r="9" />
-                        <path class="grip-lines" d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
-                    </DragHandle>
-                </g>
-            </svg>
-            <figcaption>"Hollow bar: write received but not yet visible. Filled bar: visible to reads."</figcaption>
-        </figure>
+        <SvgFigure
+            class="followers"
+            height=HEIGHT
+            interactive=true
+            label=aria_label
+            caption="Hollow bar: write received but not yet visible. Filled bar: visible to reads."
+        >
+            {content}
+            // If the write is never acknowledged, there is no next event to drag.
+            <g display=move || window.get().1.is_none().then_some("none")>
+                <DragHandle playback parameter="after" label="Time after “saved”" drag_range at>
+                    <circle class="grip-mark" r="9" />
+                    <path class="grip-lines" d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
+                </DragHandle>
+            </g>
+        </SvgFigure>
     }
     .into_any()
 }
 
-/// Returns the time axis for the whole run, which stays fixed during a drag, and the time the write
+/// Returns the time scale for the whole run, which stays fixed during a drag, and the time the write
 /// was acknowledged.
-fn time_window(store: &Store, index: usize, max_delay: i64) -> (TimeAxis, Option<Micros>) {
+fn time_window(store: &Store, index: usize, max_delay: i64) -> (TimeScale, Option<Micros>) {
     let write = store.log.get(index);
     let from = write.map_or(Micros::ZERO, |write| write.sent_at);
     let saved = write.and_then(|write| write.acked_at);
     let to = saved
         .unwrap_or(from)
         .plus(Micros::from_signed(max_delay + max_delay / 20));
-    (
-        TimeAxis {
-            from,
-            to,
-            left: 166.0,
-            right: 356.0,
-        },
-        saved,
-    )
+    (Scale::linear((from, to), (166.0, 356.0)), saved)
 }
 
-fn draw_timeline(store: &Store, index: usize, axis: TimeAxis, until: Micros) -> AnyView {
+fn draw_timeline(store: &Store, index: usize, scale: TimeScale, until: Micros) -> AnyView {
     let mut drawing = Drawing::default();
-    draw_lanes(&mut drawing, axis, store.is_partitioned);
+    draw_lanes(&mut drawing, scale, store.is_partitioned);
     if let Some(write) = store.log.get(index) {
         let until = store.outage.map_or(until, |outage| outage.at.min(until));
-        draw_write(&mut drawing, store, write, axis, until);
-        draw_follow_up(&mut drawing, store, axis);
+        draw_write(&mut drawing, store, write, scale, until);
+        draw_follow_up(&mut drawing, store, scale);
     }
     drawing.phone((1.0, 8.0, 98.0, 196.0), "Ann", store, store.pages.first());
     drawing.finish()
 }
 
-fn draw_lanes(drawing: &mut Drawing, axis: TimeAxis, is_partitioned: bool) {
+fn draw_lanes(drawing: &mut Drawing, scale: TimeScale, is_partitioned: bool) {
     let follower = if is_partitioned {
         "isolated"
     } else {
         "follower"
     };
-    let mut lines = format!("M{} {WRITER_Y}H{}", axis.left, axis.right);
+    let mut lines = format!("M{} {WRITER_Y}H{}", scale.start(), scale.end());
     drawing.add_text("followers-name", (107.0, WRITER_Y + 5.0), "start", "Ann");
     for ((name, y), role) in NAMES
         .into_iter()
         .zip(SERVER_Y)
         .zip(["leader", follower, follower])
     {
-        lines += &format!("M{} {y}H{}", axis.left, axis.right);
+        lines += &format!("M{} {y}H{}", scale.start(), scale.end());
         drawing.add_text("followers-name", (107.0, y), "start", name);
         drawing.add_text("followers-note", (107.0, y + 14.0), "start", role);
     }
-    for tick in multiples(0, axis.to.minus(axis.from).signed(), axis.step(56.0)) {
-        let time = Micros::from_signed(tick);
-        let x = axis.x(axis.from.plus(time));
-        lines += &format!("M{x:.1} 205v6");
-        let text = if tick == 0 {
-            "0".to_owned()
-        } else {
-            time.to_string()
-        };
-        // Omit labels that would overflow the right edge.
-        drawing.centered_text(
-            "followers-note",
-            (x, 225.0),
-            if x < 341.0 { &text } else { "" },
-        );
-    }
-    drawing.shape(
-        "followers-lane",
-        lines + &format!("M{} 205H{}", axis.left, axis.right),
+    drawing.shape("followers-lane", lines);
+    let elapsed = Scale::linear(
+        (Micros::ZERO, scale.max().minus(scale.min())),
+        (scale.start(), scale.end()),
+    );
+    // Omit ticks whose labels would overflow the right edge.
+    let ticks = elapsed
+        .ticks(56.0)
+        .into_iter()
+        .filter(|time| elapsed.map(*time) < 341.0);
+    drawing.shapes.push(
+        Axis::bottom(&elapsed, 205.0)
+            .tick_values(ticks, format_time)
+            .render(),
     );
 }
 
 /// Draws when each server receives and applies the write, and the messages involved.
-fn draw_write(drawing: &mut Drawing, store: &Store, write: &Write, axis: TimeAxis, until: Micros) {
-    let x = |at: Micros| axis.x(at.min(until));
+fn draw_write(
+    drawing: &mut Drawing,
+    store: &Store,
+    write: &Write,
+    scale: TimeScale,
+    until: Micros,
+) {
+    let x = |at: Micros| scale.map(at.min(until));
     let bar = |y: f64, from: Micros, to: Micros| match from < until {
-        true => format!(
-            "M{:.1} {}H{:.1}v14H{:.1}z",
-            x(from),
-            y - 7.0,
-            x(to),
-            x(from)
-        ),
+        true => rectangle((x(from), y - 7.0), (x(to), y + 7.0)),
         false => String::new(),
     };
     let (mut received_bars, mut visible_bars) =
         (String::new(), bar(SERVER_Y[0], write.sent_at, until));
-    let mut messages = format!("M{} {WRITER_Y}V{}", axis.left, SERVER_Y[0]);
+    let mut messages = format!("M{} {WRITER_Y}V{}", scale.start(), SERVER_Y[0]);
     let shipped = write.reached_at(0, Stage::Disk).unwrap_or(write.sent_at);
     for (node, y) in SERVER_Y.into_iter().enumerate().skip(1) {
         let Some(received) = write
@@ -179,26 +175,14 @@ fn draw_write(drawing: &mut Drawing, store: &Store, write: &Write, axis: TimeAxi
             continue;
         };
         let applied = write.reached_at(node, Stage::Applied).unwrap_or(until);
-        messages += &format!(
-            "M{:.1} {}L{:.1} {}",
-            x(shipped),
-            SERVER_Y[0],
-            x(received),
-            y - 7.0
-        );
+        messages += &polyline([(x(shipped), SERVER_Y[0]), (x(received), y - 7.0)]);
         received_bars += &bar(y, received, applied);
         visible_bars += &bar(y, applied, until);
     }
     if let Some(saved) = write.acked_at {
         if let (Some(node), CommitLevel::Remote(stage)) = (write.acked_by, store.plan.level) {
             let sent = write.reached_at(node, stage).unwrap_or(saved);
-            messages += &format!(
-                "M{:.1} {}L{:.1} {}",
-                x(sent),
-                SERVER_Y[node] - 7.0,
-                x(saved),
-                SERVER_Y[0]
-            );
+            messages += &polyline([(x(sent), SERVER_Y[node] - 7.0), (x(saved), SERVER_Y[0])]);
         }
         messages += &format!("M{:.1} {}V20", x(saved), SERVER_Y[0]);
         let text = match rounded_interval(write.sent_at, saved) {
@@ -213,9 +197,9 @@ fn draw_write(drawing: &mut Drawing, store: &Store, write: &Write, axis: TimeAxi
 }
 
 /// Draws the event after the write: a failure, or a reload and the server that handles it.
-fn draw_follow_up(drawing: &mut Drawing, store: &Store, axis: TimeAxis) {
+fn draw_follow_up(drawing: &mut Drawing, store: &Store, scale: TimeScale) {
     let (x, text, is_failure) = if let Some(outage) = store.outage {
-        let x = axis.x(outage.at);
+        let x = scale.map(outage.at);
         let cross = format!("M{:.1} {}l16 20m0 -20l-16 20", x - 8.0, SERVER_Y[0] - 10.0);
         drawing.shape("followers-fault", format!("M{x:.1} {WRITER_Y}V198{cross}"));
         let text = match outage.failure {
@@ -225,11 +209,10 @@ fn draw_follow_up(drawing: &mut Drawing, store: &Store, axis: TimeAxis) {
         };
         (x, text, true)
     } else if let Some(page) = store.pages.first() {
-        let (x, y) = (axis.x(page.asked), SERVER_Y[page.from]);
-        let (end, is_failure) = (axis.x(page.answered), !page.missing().is_empty());
+        let (x, y) = (scale.map(page.asked), SERVER_Y[page.from]);
+        let (end, is_failure) = (scale.map(page.answered), !page.missing().is_empty());
         drawing.shape("followers-read", format!("M{x:.1} {WRITER_Y}V{y}H{end:.1}"));
-        let ring = format!("M{:.1} {y}a9 9 0 1 0 18 0a9 9 0 1 0 -18 0", end - 9.0);
-        drawing.shape("followers-phone", ring);
+        drawing.shape("followers-phone", circle((end, y), 9.0));
         let (class, symbol) = if is_failure {
             ("followers-bad", "✗")
         } else {

@@ -4,8 +4,8 @@ use leptos::prelude::*;
 
 use super::grid::Grid;
 use super::{Arrow, Diagram, Lane, Mark, Span, SpanKind, arrow_position, notes};
-use crate::draw::axis::TimeAxis;
 use crate::draw::hatching::hatch;
+use crate::draw::scale::TimeScale;
 use crate::draw::shape::svg;
 use crate::player::playback::Playback;
 use hb_sim::{Importance, Micros};
@@ -19,7 +19,7 @@ const MAX_MARKS: usize = 400;
 
 /// Draws the nodes' timelines.
 pub fn lanes(diagram: &Diagram, grid: &Grid) -> impl IntoView + use<> {
-    let Grid { axis, .. } = *grid;
+    let Grid { scale, .. } = *grid;
     diagram
         .lanes
         .iter()
@@ -29,12 +29,12 @@ pub fn lanes(diagram: &Diagram, grid: &Grid) -> impl IntoView + use<> {
             let ticks = lane
                 .ticks
                 .iter()
-                .filter(|(at, _)| axis.contains(*at))
-                .map(|(at, label)| tick(axis.x(*at), y, label.clone()))
+                .filter(|(at, _)| scale.contains(*at))
+                .map(|(at, label)| tick(scale.map(*at), y, label.clone()))
                 .collect_view();
             svg! {
                 <g class={format!("lane-{}", lane.color)}>
-                    <line class="lane" x1={axis.left} x2={axis.right} y1=y y2=y />
+                    <line class="lane" x1={scale.start()} x2={scale.end()} y1=y y2=y />
                     {ticks}
                 </g>
             }
@@ -70,8 +70,8 @@ fn tick(x: f64, y: f64, label: String) -> impl IntoView {
 
 /// Draws the messages, using a single path for each line style.
 pub fn arrows(diagram: &Diagram, grid: &Grid) -> impl IntoView + use<> {
-    let axis = grid.axis;
-    let is_visible = |arrow: &&Arrow| arrow.to.1 >= axis.from && arrow.from.1 <= axis.to;
+    let scale = grid.scale;
+    let is_visible = |arrow: &&Arrow| arrow.to.1 >= scale.min() && arrow.from.1 <= scale.max();
     let visible: Vec<&Arrow> = diagram.arrows.iter().filter(is_visible).collect();
     let lines = [
         ("message", false, false),
@@ -101,7 +101,7 @@ pub fn arrows(diagram: &Diagram, grid: &Grid) -> impl IntoView + use<> {
 }
 
 fn arrow_path(arrow: &Arrow, grid: &Grid) -> String {
-    let (x, y) = (grid.axis.x(arrow.from.1), grid.y(arrow.from.0));
+    let (x, y) = (grid.scale.map(arrow.from.1), grid.y(arrow.from.0));
     let (to_x, to_y) = arrow_position(arrow, grid, arrow.to.1);
     format!("M{x:.1} {y:.1}L{to_x:.1} {to_y:.1}")
 }
@@ -119,14 +119,14 @@ fn small_cross(arrow: &Arrow, grid: &Grid) -> String {
 
 /// Draws the intervals that apply to all lanes.
 pub fn bands(diagram: &Diagram, grid: &Grid) -> impl IntoView + use<> {
-    let Grid { axis, top, .. } = *grid;
+    let Grid { scale, top, .. } = *grid;
     let height = grid.bottom(diagram.lanes.len()) - top;
     diagram
         .bands
         .iter()
-        .filter(|band| band.to >= axis.from && band.from <= axis.to)
+        .filter(|band| band.to >= scale.min() && band.from <= scale.max())
         .map(|band| {
-            let (x, width) = x_extent(band.from, band.to, &axis);
+            let (x, width) = x_extent(band.from, band.to, &scale);
             svg! {
                 <rect class="parted" x={format!("{x:.1}")} y=top width={format!("{width:.1}")} height=height />
                 <text class="tick-label" x={format!("{:.1}", x + 4.0)} y={top - 4.0}>{band.label}</text>
@@ -137,12 +137,12 @@ pub fn bands(diagram: &Diagram, grid: &Grid) -> impl IntoView + use<> {
 
 /// Draws the intervals in which nodes weren't running.
 pub fn spans(diagram: &Diagram, grid: &Grid) -> impl IntoView + use<> {
-    let axis = grid.axis;
+    let scale = grid.scale;
     let lane_view = |(index, lane): (usize, &Lane)| {
         let visible = lane.spans.iter();
         visible
-            .filter(|span| span.to >= axis.from && span.from <= axis.to)
-            .map(|span| span_view(span, grid.y(index), &axis))
+            .filter(|span| span.to >= scale.min() && span.from <= scale.max())
+            .map(|span| span_view(span, grid.y(index), &scale))
             .collect_view()
     };
     diagram
@@ -153,8 +153,8 @@ pub fn spans(diagram: &Diagram, grid: &Grid) -> impl IntoView + use<> {
         .collect_view()
 }
 
-fn span_view(span: &Span, y: f64, axis: &TimeAxis) -> impl IntoView + use<> {
-    let (x, width) = x_extent(span.from, span.to, axis);
+fn span_view(span: &Span, y: f64, scale: &TimeScale) -> impl IntoView + use<> {
+    let (x, width) = x_extent(span.from, span.to, scale);
     let class = match span.kind {
         SpanKind::Down => "span-down",
         SpanKind::Paused => "span-still",
@@ -170,18 +170,18 @@ fn span_view(span: &Span, y: f64, axis: &TimeAxis) -> impl IntoView + use<> {
 }
 
 /// Returns the x position and width of a time interval, clipped to the axis.
-fn x_extent(from: Micros, to: Micros, axis: &TimeAxis) -> (f64, f64) {
-    let x = axis.x(from.max(axis.from));
-    (x, (axis.x(to.min(axis.to)) - x).max(1.0))
+fn x_extent(from: Micros, to: Micros, scale: &TimeScale) -> (f64, f64) {
+    let x = scale.map(from.max(scale.min()));
+    (x, (scale.map(to.min(scale.max())) - x).max(1.0))
 }
 
 /// Draws the events on the lanes.
 pub fn marks(playback: Playback, diagram: &Diagram, grid: &Grid) -> AnyView {
-    let axis = grid.axis;
+    let scale = grid.scale;
     let visible: Vec<&Mark> = diagram
         .marks
         .iter()
-        .filter(|mark| mark.until >= axis.from && mark.at <= axis.to)
+        .filter(|mark| mark.until >= scale.min() && mark.at <= scale.max())
         .collect();
     if visible.len() > MAX_MARKS {
         return dots(diagram, &visible, grid).into_any();
@@ -192,7 +192,7 @@ pub fn marks(playback: Playback, diagram: &Diagram, grid: &Grid) -> AnyView {
         .map(|(mark, note)| {
             let color = diagram.lanes.get(mark.lane).map_or(0, |lane| lane.color);
             let space = LabelSpace {
-                label: label_fits(mark, &visible, &axis),
+                label: label_fits(mark, &visible, &scale),
                 note,
             };
             mark_view(mark, mark_title(playback, mark), color, grid, space)
@@ -217,7 +217,7 @@ fn dots(diagram: &Diagram, marks: &[&Mark], grid: &Grid) -> impl IntoView + use<
     let lane_view = |(index, lane): (usize, &Lane)| {
         let lane_marks = marks.iter().filter(|mark| mark.lane == index);
         let path: String = lane_marks
-            .map(|mark| format!("M{:.1} {:.1}h0", grid.axis.x(mark.at), grid.y(index)))
+            .map(|mark| format!("M{:.1} {:.1}h0", grid.scale.map(mark.at), grid.y(index)))
             .collect();
         svg! { <path class={format!("dots lane-{}", lane.color)} d=path /> }
     };
@@ -239,9 +239,9 @@ struct LabelSpace {
 }
 
 /// Returns whether `mark` has a label and no other labeled mark is nearby on the same lane.
-fn label_fits(mark: &Mark, marks: &[&Mark], axis: &TimeAxis) -> bool {
+fn label_fits(mark: &Mark, marks: &[&Mark], scale: &TimeScale) -> bool {
     let is_near = |other: &Mark| {
-        other.lane == mark.lane && (axis.x(other.at) - axis.x(mark.at)).abs() < LABEL_WIDTH
+        other.lane == mark.lane && (scale.map(other.at) - scale.map(mark.at)).abs() < LABEL_WIDTH
     };
     let mut others = marks.iter().filter(|other| !std::ptr::eq(**other, mark));
     !mark.label.is_empty() && !others.any(|other| !other.label.is_empty() && is_near(other))
@@ -254,10 +254,10 @@ fn mark_view(
     grid: &Grid,
     space: LabelSpace,
 ) -> impl IntoView + use<> {
-    let axis = grid.axis;
-    let (x, y) = (axis.x(mark.at), grid.y(mark.lane));
+    let scale = grid.scale;
+    let (x, y) = (scale.map(mark.at), grid.y(mark.lane));
     let has_duration = mark.until > mark.at;
-    let length = axis.x(mark.until) - x;
+    let length = scale.map(mark.until) - x;
     let x_attr = format!("{x:.1}");
     let note_y = y + (grid.lane_height / 2.0 - 4.0).clamp(15.0, 26.0);
     let note = space.note.map(|end_x| {

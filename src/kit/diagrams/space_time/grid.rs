@@ -1,7 +1,7 @@
 //! Lane positions and spacing for a space-time diagram.
 
 use super::Lane;
-use crate::draw::axis::TimeAxis;
+use crate::draw::scale::{Scale, TimeScale};
 use hb_sim::Micros;
 
 /// Below this width, lanes are closer together and names go above them instead of beside them.
@@ -22,7 +22,7 @@ const RIGHT_MARGIN: f64 = 18.0;
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Grid {
     /// Maps times to x coordinates.
-    pub axis: TimeAxis,
+    pub scale: TimeScale,
     /// The top edge of the first lane, in pixels.
     pub top: f64,
     /// The height of each lane. The timeline runs through its middle.
@@ -46,14 +46,9 @@ impl Grid {
                 left_margin(lanes),
             ),
         };
-        let axis = TimeAxis {
-            from,
-            to,
-            left,
-            right: width - RIGHT_MARGIN,
-        };
+        let scale = Scale::linear((from, to), (left, width - RIGHT_MARGIN));
         Self {
-            axis,
+            scale,
             top,
             lane_height,
             is_compact,
@@ -100,8 +95,8 @@ pub mod tests {
 
     #[test]
     fn long_names_widen_left_margin() {
-        assert!((grid(&["n1"], 700.0).axis.left - MIN_LEFT_MARGIN).abs() < 1e-9);
-        assert!(grid(&["n1", "payments"], 700.0).axis.left > 70.0);
+        assert!((grid(&["n1"], 700.0).scale.start() - MIN_LEFT_MARGIN).abs() < 1e-9);
+        assert!(grid(&["n1", "payments"], 700.0).scale.start() > 70.0);
     }
 
     #[test]

@@ -8,11 +8,11 @@ mod notes;
 use leptos::prelude::*;
 
 use crate::dom::measure::observe_width;
-use crate::draw::axis::ratio;
+use crate::draw::axis::{WIDE_SPACING, time_axis};
 use crate::draw::overlay::{Overlay, Size, animated_mark, view_box};
 use crate::draw::playhead::{ClipToCursor, Playhead};
+use crate::draw::scale::ratio;
 use crate::draw::shape::svg;
-use crate::draw::time_ticks::time_ticks;
 use crate::player::playback::Playback;
 use crate::reactive::memo::scoped_memo;
 use crate::reactive::shared::Shared;
@@ -179,10 +179,10 @@ pub fn SpaceTime(
     let bottom = Memo::new(move |_| diagram.with(|diagram| grid.get().bottom(diagram.lanes.len())));
     let height = move || bottom.get() + AXIS_HEIGHT;
     let size = Signal::derive(move || (width.get(), height()));
-    let axis = Signal::derive(move || grid.get().axis);
+    let scale = Signal::derive(move || grid.get().scale);
     view! {
         <div class="space-time-frame" node_ref=frame style:height=move || format!("{}px", height())>
-            <Playhead playback axis width />
+            <Playhead playback scale width />
             <svg translate="no"
                 class="space-time"
                 role="img"
@@ -190,10 +190,10 @@ pub fn SpaceTime(
                 viewBox=view_box(size)
                 preserveAspectRatio="xMinYMin meet"
             >
-                <g>{move || time_ticks(&grid.get().axis, bottom.get())}</g>
+                <g>{move || time_axis(&grid.get().scale, bottom.get(), WIDE_SPACING)}</g>
                 <g>{move || diagram.with(|diagram| draw::lanes(diagram, &grid.get()))}</g>
             </svg>
-            <ClipToCursor playback axis width lookahead=10.0>
+            <ClipToCursor playback scale width lookahead=10.0>
                 <svg translate="no" class="space-time" aria-hidden="true" viewBox=view_box(size) preserveAspectRatio="xMinYMin meet">
                     <g>{move || diagram.with(|diagram| draw::bands(diagram, &grid.get()))}</g>
                     <g>{move || diagram.with(|diagram| draw::spans(diagram, &grid.get()))}</g>
@@ -249,7 +249,10 @@ fn arrow_position(arrow: &Arrow, grid: &Grid, at: Micros) -> (f64, f64) {
     let (from, to) = (arrow.from.1, arrow.to.1);
     let fraction = ratio(at.minus(from).signed(), to.minus(from).signed().max(1));
     let (y1, y2) = (grid.y(arrow.from.0), grid.y(arrow.to.0));
-    (grid.axis.x(at), y1 + (y2 - y1) * fraction * arrow.progress)
+    (
+        grid.scale.map(at),
+        y1 + (y2 - y1) * fraction * arrow.progress,
+    )
 }
 
 /// The dots for the messages currently in flight.
@@ -298,7 +301,7 @@ fn MessageDot(
         let times = |arrow: &Arrow| {
             (
                 arrow.from.1,
-                arrow.to.1.min(scoped_memo(grid).get().axis.to),
+                arrow.to.1.min(scoped_memo(grid).get().scale.max()),
             )
         };
         scoped_memo(diagram)
@@ -369,7 +372,7 @@ mod tests {
             ..Arrow::new((0, Micros(20)), (1, Micros(40)))
         };
         let (x, y) = arrow_position(&arrow, &grid, Micros(30));
-        assert!((x - grid.axis.x(Micros(30))).abs() < 1e-9);
+        assert!((x - grid.scale.map(Micros(30))).abs() < 1e-9);
         assert!((y - (grid.y(0) + grid.lane_height * 0.25)).abs() < 1e-9);
     }
 }

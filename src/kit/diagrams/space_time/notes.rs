@@ -34,7 +34,7 @@ pub fn layout(marks: &[&Mark], grid: &Grid) -> Vec<Option<f64>> {
 fn note_extent(mark: &Mark, grid: &Grid) -> Option<(f64, f64)> {
     let chars = u32::try_from(mark.note.chars().count()).ok()?;
     let width = f64::from(chars) * CHAR_WIDTH;
-    let end = (grid.axis.x(mark.at) + OVERHANG).max(grid.axis.left - OVERHANG + width);
+    let end = (grid.scale.map(mark.at) + OVERHANG).max(grid.scale.start() - OVERHANG + width);
     (chars > 0).then_some((end - width, end))
 }
 
@@ -74,7 +74,7 @@ mod tests {
     fn keeps_notes_within_bounds() {
         let grid = grid(&["payment"], 336.0);
         let late = note_extent(&mark(0, 100, "compensated"), &grid).unwrap();
-        assert!(late.1 <= grid.axis.x(Micros(100)) + 10.0);
+        assert!(late.1 <= grid.scale.map(Micros(100)) + 10.0);
         let early = note_extent(&mark(0, 0, "compensated"), &grid).unwrap();
         assert!(early.0 >= 0.0);
     }

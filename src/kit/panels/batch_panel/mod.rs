@@ -1,7 +1,6 @@
 //! The batch panel: configures, starts, monitors, and cancels many runs of a lab, shows the
 //! results, and links each result back to a run that produced it.
 
-mod canvas;
 mod draw;
 mod layout;
 mod plot_text;
@@ -300,7 +299,6 @@ fn phase_name(phase: &JobPhase) -> &'static str {
 #[component]
 fn ResultsView(runs: BatchState) -> impl IntoView {
     let results = Signal::derive(move || runs.jobs.results.get());
-    let redraw_trigger = canvas::redraw_trigger();
     let open = Callback::new(move |run: String| runs.open(&run));
     let count = Memo::new(move |_| {
         results.with(|results: &Option<Shared<BatchResults>>| {
@@ -317,7 +315,7 @@ fn ResultsView(runs: BatchState) -> impl IntoView {
     view! {
         <div class="plots">
             <For each=move || 0..count.get() key=|index| *index let:index>
-                <PlotView results=staggered(results, index + 1) index redraw_trigger open />
+                <PlotView results=staggered(results, index + 1) index open />
             </For>
         </div>
         {tables}

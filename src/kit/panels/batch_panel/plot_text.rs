@@ -1,5 +1,6 @@
 //! Text representations of a plot: its data table, its summary, and number formatting.
 
+use crate::draw::scale::Numeric;
 use hb_sim::batch::{Bin, Curve, Marker, Plot, Point, Table};
 
 /// The contents of a data table.
@@ -253,8 +254,7 @@ pub(super) fn format_count(number: u64) -> String {
 
 /// Formats `part` as a percentage of `total`.
 fn format_percent(part: u64, total: u64) -> String {
-    let percent =
-        100.0 * super::layout::count_to_f64(part) / super::layout::count_to_f64(total.max(1));
+    let percent = 100.0 * part.to_f64() / total.max(1).to_f64();
     format!("{percent:.1}%")
 }
 

@@ -6,7 +6,7 @@ use leptos::prelude::*;
 use super::Run;
 use crate::backpressure::{Params, Tally, line, theory};
 use hb_kit::controls::drag_handle::{DragHandle, DragRange, FIGURE_WIDTH};
-use hb_kit::draw::axis::ratio;
+use hb_kit::draw::scale::ratio;
 use hb_kit::draw::shape::svg;
 use hb_sim::Micros;
 

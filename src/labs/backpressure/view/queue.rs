@@ -8,11 +8,11 @@ use leptos::prelude::*;
 use super::Run;
 use crate::backpressure::{Backpressure, Fate, Request};
 use hb_kit::controls::drag_handle::FIGURE_WIDTH;
-use hb_kit::draw::axis::{TimeAxis, ratio};
+use hb_kit::draw::axis::{WIDE_SPACING, time_axis};
 use hb_kit::draw::overlay::view_box;
 use hb_kit::draw::playhead::RevealedDrawing;
+use hb_kit::draw::scale::{Scale, TimeScale, ratio};
 use hb_kit::draw::shape::svg;
-use hb_kit::draw::time_ticks::time_ticks;
 use hb_kit::reactive::shared::Shared;
 use hb_sim::Micros;
 use hb_sim::prose::format_thousands;
@@ -35,7 +35,7 @@ struct Chart {
     requests: Arc<[Request]>,
     /// How many waited, and how many were refused, by columns.
     columns: Vec<(u64, u64)>,
-    axis: TimeAxis,
+    axis: TimeScale,
     /// The most that ever waited.
     most: u64,
 }
@@ -57,12 +57,7 @@ impl Chart {
             requests,
             most: most.unwrap_or_default(),
             columns,
-            axis: TimeAxis {
-                from: Micros::ZERO,
-                to: length,
-                left: LEFT,
-                right: RIGHT,
-            },
+            axis: Scale::linear((Micros::ZERO, length), (LEFT, RIGHT)),
         }
     }
 
@@ -179,7 +174,7 @@ pub fn Queue(
             .with(|history| Shared::new(Chart::of(history.last())))
     });
     let now = Memo::new(move |_| chart.with(|chart| chart.now(playback.at())));
-    let x = move |at| chart.with(|chart| chart.axis.x(at));
+    let x = move |at| chart.with(|chart| chart.axis.map(at));
     let past = view! {
         <g class="busy">
             <path class="busy-area" d=move || chart.with(|chart| chart.area()) />
@@ -195,7 +190,7 @@ pub fn Queue(
                     <text class="tick-label" x=LEFT y=TOP + 12.0>
                         {move || chart.with(|chart| format!("peak: {} queued", format_thousands(chart.most)))}
                     </text>
-                    {move || chart.with(|chart| time_ticks(&chart.axis, BOTTOM))}
+                    {move || chart.with(|chart| time_axis(&chart.axis, BOTTOM, WIDE_SPACING))}
                 </svg>
             </RevealedDrawing>
             <figcaption>

@@ -9,7 +9,7 @@ use leptos::prelude::*;
 
 use super::params::strategy_parameter_id;
 use super::{Generals, Strategy};
-use hb_kit::controls::drag_handle::FIGURE_WIDTH;
+use hb_kit::diagrams::svg_figure::SvgFigure;
 use hb_kit::draw::drawing::{label, path};
 use hb_kit::layout::shell::Shell;
 use hb_kit::player::playback::{Playback, Player};
@@ -59,23 +59,15 @@ fn render_scene(player: Player<Generals>, build: fn(&Generals) -> Scene) -> AnyV
             .collect_view()
     };
     view! {
-        <figure class="panel">
-            <svg
-                translate="no"
-                class="drawing byzantine"
-                role="group"
-                aria-label=move || scene.with(|scene| scene.label.clone())
-                viewBox=format!("0 0 {FIGURE_WIDTH} {HEIGHT}")
-            >
-                <g aria-hidden="true">{shapes}</g>
-                <g aria-hidden="true">{labels}</g>
-                <For
-                    each=move || scene.with(|scene| (0..scene.buttons.len()).collect::<Vec<_>>())
-                    key=|index| *index
-                    children=move |index| button(player.playback, scene, index)
-                />
-            </svg>
-        </figure>
+        <SvgFigure class="byzantine" height=HEIGHT interactive=true label=move || scene.with(|scene| scene.label.clone())>
+            <g aria-hidden="true">{shapes}</g>
+            <g aria-hidden="true">{labels}</g>
+            <For
+                each=move || scene.with(|scene| (0..scene.buttons.len()).collect::<Vec<_>>())
+                key=|index| *index
+                children=move |index| button(player.playback, scene, index)
+            />
+        </SvgFigure>
     }
     .into_any()
 }

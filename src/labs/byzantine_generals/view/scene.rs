@@ -3,6 +3,7 @@
 
 use super::super::params::{P, name};
 use super::super::{General, Generals, Order, Strategy};
+use hb_kit::draw::drawing::rounded_rectangle;
 
 /// The height of both visualizations.
 pub(super) const HEIGHT: f64 = 270.0;
@@ -99,12 +100,8 @@ impl Scene {
 
     /// Adds a rounded box centered on a point.
     pub(super) fn add_box(&mut self, style: ShapeStyle, (x, y): Point, (width, height): Point) {
-        let (left, top) = (x - width / 2.0 + 4.0, y - height / 2.0);
-        let (inner_width, inner_height) = (width - 8.0, height - 8.0);
-        let d = format!(
-            "M{left:.1} {top:.1}h{inner_width}q4 0 4 4v{inner_height}q0 4-4 4h-{inner_width}q-4 0-4-4v-{inner_height}q0-4 4-4z"
-        );
-        self.add_path(style, &d);
+        let corner = (x - width / 2.0, y - height / 2.0);
+        self.add_path(style, &rounded_rectangle(corner, (width, height), 4.0));
     }
 
     /// Adds a box with a general's name above their state.

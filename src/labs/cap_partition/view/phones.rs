@@ -9,6 +9,7 @@ use crate::cap_partition::account::{PRICE, format_dollars};
 use crate::cap_partition::params::{LINKS, LinkState};
 use crate::cap_partition::{Bank, ClientRequest, Site};
 use hb_kit::controls::drag_handle::FIGURE_WIDTH;
+use hb_kit::diagrams::svg_figure::SvgFigure;
 use hb_kit::draw::drawing::{label, path, rounded_rectangle};
 use hb_kit::player::playback::{Playback, Player};
 use hb_kit::player::snapshot::current_snapshot;
@@ -30,18 +31,15 @@ const SCISSORS: &str = "M-5 -9L2.6 3.4M5 -9L-2.6 3.4M-1.4 5.6a2.7 2.7 0 1 0 -5.4
 pub(super) fn view(player: Player<Bank>) -> AnyView {
     let snapshot = current_snapshot(player);
     view! {
-        <figure class="panel">
-            <svg
-                translate="no"
-                class="drawing cap-partition cap-partition-phones"
-                role="group"
-                aria-label=move || snapshot.with(|snapshot| describe(&snapshot.world))
-                viewBox=format!("0 0 {FIGURE_WIDTH} {HEIGHT}")
-            >
-                <g>{move || snapshot.with(|snapshot| draw(&snapshot.world))}</g>
-                {LINKS.map(|link| link_toggle(player.playback, link)).into_iter().collect_view()}
-            </svg>
-        </figure>
+        <SvgFigure
+            class="cap-partition cap-partition-phones"
+            height=HEIGHT
+            interactive=true
+            label=move || snapshot.with(|snapshot| describe(&snapshot.world))
+        >
+            <g>{move || snapshot.with(|snapshot| draw(&snapshot.world))}</g>
+            {LINKS.map(|link| link_toggle(player.playback, link)).into_iter().collect_view()}
+        </SvgFigure>
     }
     .into_any()
 }

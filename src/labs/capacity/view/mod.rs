@@ -8,7 +8,7 @@ use leptos::prelude::*;
 
 use super::Capacity;
 use super::world::describe_estimate;
-use hb_kit::controls::drag_handle::FIGURE_WIDTH;
+use hb_kit::diagrams::svg_figure::SvgFigure;
 use hb_kit::layout::shell::Shell;
 use hb_kit::player::playback::Player;
 use hb_kit::widgets::visualizations::Visualization;
@@ -51,11 +51,9 @@ fn figure(player: Player<Capacity>, draw: fn(&Capacity, usize) -> Vec<AnyView>) 
         format!("Capacity estimate. {}", lines.join(" "))
     };
     view! {
-        <figure class="panel">
-            <svg translate="no" class="drawing capacity" role="img" aria-label=alt_text viewBox=format!("0 0 {FIGURE_WIDTH} {HEIGHT}")>
-                {move || player.history.with(|history| draw(history.last(), computed.get()))}
-            </svg>
-        </figure>
+        <SvgFigure class="capacity" height=HEIGHT label=alt_text>
+            {move || player.history.with(|history| draw(history.last(), computed.get()))}
+        </SvgFigure>
     }
     .into_any()
 }

@@ -9,8 +9,8 @@ use crate::circuit_breaker::frame::Pages;
 use crate::circuit_breaker::params::PAGES;
 use crate::circuit_breaker::{Cause, Chain, Frame, narration};
 use hb_kit::controls::drag_handle::FIGURE_WIDTH;
-use hb_kit::draw::axis::{TimeAxis, multiples, ratio};
 use hb_kit::draw::drawing::{label, path};
+use hb_kit::draw::scale::{Scale, TimeScale, ratio};
 use hb_sim::Micros;
 use hb_sim::prose::format_thousands;
 
@@ -63,12 +63,7 @@ fn in_words(world: &Chain) -> String {
 
 /// What is always there comes first, so that a pull changes its attributes only.
 fn drawing(world: &Chain) -> Vec<AnyView> {
-    let axis = TimeAxis {
-        from: Micros::ZERO,
-        to: world.params().length,
-        left: LEFT,
-        right: RIGHT,
-    };
+    let axis = Scale::linear((Micros::ZERO, world.params().length), (LEFT, RIGHT));
     let mut all = Vec::new();
     all.extend(failed(world, &axis));
     all.extend(held(world, &axis));
@@ -77,7 +72,7 @@ fn drawing(world: &Chain) -> Vec<AnyView> {
         "M{LEFT} {}H{RIGHT}M{LEFT} {}H{RIGHT}M{LEFT} {}H{RIGHT}",
         FAILED.1, HELD.1, OUT.1
     );
-    for at in multiples(0, axis.to.signed(), axis.step(44.0)).map(Micros::from_signed) {
+    for at in axis.ticks(44.0) {
         let words = if at == Micros::ZERO {
             "0".to_owned()
         } else {
@@ -85,11 +80,11 @@ fn drawing(world: &Chain) -> Vec<AnyView> {
         };
         all.push(label(
             "tick-label",
-            (axis.x(at), OUT.1 + 17.0),
+            (axis.map(at), OUT.1 + 17.0),
             "middle",
             words,
         ));
-        lines += &format!("M{:.1} {}v4", axis.x(at), OUT.1);
+        lines += &format!("M{:.1} {}v4", axis.map(at), OUT.1);
     }
     all.push(path("axis", lines));
     all.extend(bands(world, &axis));
@@ -111,11 +106,11 @@ fn stretches(frames: &[Frame]) -> Vec<(State, Micros, Micros)> {
 }
 
 /// How `delivery` is, and right below it what the breaker does: where the two differ, somebody pays.
-fn bands(world: &Chain, axis: &TimeAxis) -> Vec<AnyView> {
+fn bands(world: &Chain, axis: &TimeScale) -> Vec<AnyView> {
     let (params, now) = (world.params(), world.now().at);
     let (mut areas, mut names) = ([String::new(), String::new(), String::new()], Vec::new());
     let mut band = |row: (f64, f64), kind: usize, (from, to): (Micros, Micros), name: &str| {
-        let (left, right) = (axis.x(from), axis.x(to));
+        let (left, right) = (axis.map(from), axis.map(to));
         if from < to {
             areas[kind] += &block((left, right), row);
         }
@@ -161,7 +156,7 @@ fn bands(world: &Chain, axis: &TimeAxis) -> Vec<AnyView> {
 }
 
 /// The share of failures among the calls that the breaker counts, and its threshold.
-fn failed(world: &Chain, axis: &TimeAxis) -> [AnyView; 4] {
+fn failed(world: &Chain, axis: &TimeScale) -> [AnyView; 4] {
     let share = |frame: &Frame| ratio(frame.count.failed.into(), frame.count.of.max(1).into());
     let steps = world.past().iter().map(|frame| (frame.at, share(frame)));
     let (line, mark) = world
@@ -190,7 +185,7 @@ fn failed(world: &Chain, axis: &TimeAxis) -> [AnyView; 4] {
 }
 
 /// The workers of `product` that wait for `delivery`.
-fn held(world: &Chain, axis: &TimeAxis) -> [AnyView; 4] {
+fn held(world: &Chain, axis: &TimeScale) -> [AnyView; 4] {
     let most = world.frames().iter().map(Frame::held).fold(20, u32::max);
     let steps = world
         .past()
@@ -208,7 +203,7 @@ fn held(world: &Chain, axis: &TimeAxis) -> [AnyView; 4] {
 }
 
 /// The pages a second: the whole ones, and on top of them those without their date.
-fn out(world: &Chain, axis: &TimeAxis) -> [AnyView; 7] {
+fn out(world: &Chain, axis: &TimeScale) -> [AnyView; 7] {
     let most = rates(world.frames(), Pages::all)
         .map(|(_, rate)| rate)
         .fold(PAGES, u64::max);
@@ -258,7 +253,7 @@ fn rates(frames: &[Frame], count: fn(Pages) -> u32) -> impl Iterator<Item = (Mic
 
 /// The area under shares of a row's height, each of which holds from its moment on.
 fn area(
-    axis: &TimeAxis,
+    axis: &TimeScale,
     row: (f64, f64),
     steps: impl Iterator<Item = (Micros, f64)>,
     end: Micros,
@@ -266,11 +261,11 @@ fn area(
     let (mut path, mut before) = (format!("M{LEFT} {}", row.1), 0.0);
     for (at, share) in steps {
         if share != before {
-            path += &format!("H{:.1}V{:.1}", axis.x(at), height(row, share));
+            path += &format!("H{:.1}V{:.1}", axis.map(at), height(row, share));
             before = share;
         }
     }
-    path + &format!("H{:.1}V{}z", axis.x(end), row.1)
+    path + &format!("H{:.1}V{}z", axis.map(end), row.1)
 }
 
 fn height((top, bottom): (f64, f64), share: f64) -> f64 {

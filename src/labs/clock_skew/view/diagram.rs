@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use crate::clock_skew::{ClockSkew, LogEntry, Operation, analysis};
 use hb_kit::diagrams::space_time::{Arrow, Diagram, Lane, Mark};
-use hb_kit::draw::axis::{multiples, ratio, round_step};
+use hb_kit::draw::scale::{Numeric, Scale, nice_step};
 use hb_sim::{History, Micros};
 use hb_theory::clocks::Reading;
 use hb_theory::time::span;
@@ -43,17 +43,13 @@ pub fn describe(diagram: &Diagram) -> String {
         .collect();
     format!(
         "Space-time diagram of {} machines. {}",
-        diagram
-            .lanes
-            .iter()
-            .filter(|lane_index| lane_index.color > 0)
-            .count(),
+        diagram.lanes.iter().filter(|lane| lane.color > 0).count(),
         writes.join(". ")
     )
 }
 
 fn lanes(history: &History<ClockSkew>) -> Vec<Lane> {
-    let step = round_step(history.end().signed().max(1), TARGET_TICKS);
+    let step = nice_step(history.end().to_f64() / TARGET_TICKS);
     analysis::clock_error(history)
         .into_iter()
         .map(|curve| {
@@ -83,14 +79,9 @@ fn ticks(readings: &[(Micros, i64)], step: i64) -> Vec<(Micros, String)> {
         if to <= from || end == start {
             continue;
         }
-        let duration = end.minus(*start).signed();
-        for value in multiples(*from, *to, step) {
-            let fraction = ratio(value - from, to - from);
-            #[expect(
-                clippy::cast_possible_truncation,
-                reason = "a place in a picture, to the microsecond"
-            )]
-            let at = start.plus(Micros::from_signed((ratio(duration, 1) * fraction) as i64));
+        let true_time = Scale::linear((*from, *to), (start.to_f64(), end.to_f64()));
+        for value in true_time.ticks_every(step) {
+            let at = Micros::from_f64(true_time.map(value));
             ticks.push((at, tick_label(value, step)));
         }
     }

@@ -11,13 +11,15 @@ use std::sync::Arc;
 use leptos::prelude::*;
 
 use crate::clock_skew::{ClockKind, ClockSkew, LogEntry, analysis};
-use hb_kit::diagrams::line_chart::{LineChart, Series};
+use hb_kit::diagrams::line_chart::LineChart;
 use hb_kit::diagrams::space_time::SpaceTime;
+use hb_kit::draw::chart::{LineStyle, Series};
 use hb_kit::layout::figure::FullLabOnly;
 use hb_kit::layout::shell::Shell;
 use hb_kit::player::playback::Player;
 use hb_kit::reactive::shared::Shared;
 use hb_kit::widgets::visualizations::Visualization;
+use hb_sim::{History, Micros};
 use hb_theory::time::span;
 use log_order::LogOrder;
 use order::OrderFigure;
@@ -158,12 +160,13 @@ fn ClockErrorPanel(player: LabPlayer) -> impl IntoView {
 }
 
 /// Converts the clock error curves to chart series.
-fn error_series(history: &hb_sim::History<ClockSkew>) -> Vec<Series> {
+fn error_series(history: &History<ClockSkew>) -> Vec<Series<Micros, i64>> {
     analysis::clock_error(history)
         .into_iter()
         .map(|curve| Series {
             name: format!("n{}", curve.machine),
             color: curve.machine,
+            style: LineStyle::Solid,
             points: curve
                 .points
                 .iter()
@@ -184,7 +187,7 @@ fn error_series(history: &hb_sim::History<ClockSkew>) -> Vec<Series> {
         .collect()
 }
 
-fn describe_skew(history: &hb_sim::History<ClockSkew>) -> String {
+fn describe_skew(history: &History<ClockSkew>) -> String {
     let skew = analysis::skew_summary(&analysis::clock_error(history));
     format!(
         "Max skew is {}. Final skew is {}, and final error is {}.",
@@ -194,7 +197,7 @@ fn describe_skew(history: &hb_sim::History<ClockSkew>) -> String {
     )
 }
 
-fn describe_errors(history: &hb_sim::History<ClockSkew>) -> String {
+fn describe_errors(history: &History<ClockSkew>) -> String {
     let clauses = analysis::clock_error(history)
         .into_iter()
         .filter_map(|curve| {

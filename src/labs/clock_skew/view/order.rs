@@ -7,7 +7,7 @@ use super::{LabPlayer, Log};
 use crate::clock_skew::OFFSET_RANGE;
 use crate::clock_skew::ranking::{RankedWrite, WriteOutcome, rank_writes};
 use hb_kit::controls::drag_handle::{DragHandle, DragRange, FIGURE_WIDTH};
-use hb_kit::draw::axis::ratio;
+use hb_kit::draw::scale::Scale;
 use hb_kit::draw::shape::svg;
 use hb_kit::player::playback::Playback;
 use hb_theory::clocks::Reading;
@@ -30,45 +30,19 @@ const READING_WIDTH: f64 = 74.0;
 /// The height of a log row. The stylesheet positions rows using this value.
 const LOG_ROW_HEIGHT: f64 = 29.0;
 
-/// Maps run time in milliseconds to x coordinates.
-#[derive(Clone, Copy, Debug, PartialEq)]
-struct Scale {
-    start: f64,
-    duration: f64,
+/// Returns a scale of microseconds that fits all writes, with a small margin before them and room
+/// after them for fast clocks. It ignores clock readings, so it stays fixed as the clocks move.
+fn time_scale(writes: &[RankedWrite]) -> Scale<i64> {
+    let start_times = || writes.iter().map(|write| write.write.begun.signed());
+    let first = start_times().min().unwrap_or(0);
+    let last = start_times().max().unwrap_or(0);
+    let span = (last - first).max(OFFSET_RANGE.1) / 20 * 21;
+    Scale::linear((first - span / 10, first + span), (LEFT, RIGHT)).clamped()
 }
 
-impl Scale {
-    /// Fits all writes, with a small margin before them and room after them for fast clocks. The
-    /// scale ignores clock readings, so it stays fixed as the clocks move.
-    fn fit(writes: &[RankedWrite]) -> Self {
-        let start_times = || writes.iter().map(|write| write.write.begun.signed());
-        let first = start_times().min().unwrap_or(0);
-        let last = start_times().max().unwrap_or(0);
-        let span = millis((last - first).max(OFFSET_RANGE.1)) * 1.05;
-        Self {
-            start: millis(first) - span / 10.0,
-            duration: span * 1.1,
-        }
-    }
-
-    /// Returns the width of one millisecond.
-    fn units_per_ms(self) -> f64 {
-        (RIGHT - LEFT) / self.duration
-    }
-
-    fn x(self, at: i64) -> f64 {
-        let x = LEFT + (millis(at) - self.start) * self.units_per_ms();
-        x.clamp(LEFT, RIGHT)
-    }
-
-    /// Returns the x coordinate of the write's wall clock reading.
-    fn clock_x(self, write: &RankedWrite) -> f64 {
-        self.x(write.write.stamps.wall.since(Reading::START))
-    }
-}
-
-fn millis(micros: i64) -> f64 {
-    ratio(micros, 1_000)
+/// Returns the x coordinate of the write's wall clock reading.
+fn clock_x(write: &RankedWrite, scale: Scale<i64>) -> f64 {
+    scale.map(write.write.stamps.wall.since(Reading::START))
 }
 
 /// Returns the y coordinate of a machine's lane.
@@ -121,7 +95,7 @@ pub fn OrderFigure(player: LabPlayer, log: Log) -> impl IntoView {
 
 /// Draws the writes in true time, left to right, with their clock readings.
 fn timeline(writes: &[RankedWrite], machines: u8) -> impl IntoView + use<> {
-    let scale = Scale::fit(writes);
+    let scale = time_scale(writes);
     let bottom = lane_y(machines) + CLOCK_OFFSET_Y + 12.0;
     let lanes = (1..=machines)
         .map(|machine| {
@@ -161,9 +135,9 @@ fn last_per_machine(writes: &[RankedWrite]) -> impl Iterator<Item = &RankedWrite
 }
 
 /// Draws a write at its true time.
-fn mark(write: &RankedWrite, scale: Scale) -> impl IntoView + use<> {
+fn mark(write: &RankedWrite, scale: Scale<i64>) -> impl IntoView + use<> {
     let (x, y) = (
-        scale.x(write.write.begun.signed()),
+        scale.map(write.write.begun.signed()),
         lane_y(write.write.machine),
     );
     let x = format!("{x:.1}");
@@ -178,8 +152,8 @@ fn mark(write: &RankedWrite, scale: Scale) -> impl IntoView + use<> {
 }
 
 /// Draws a machine's clock at the time it read when the write was made.
-fn clock_icon(write: &RankedWrite, scale: Scale, bottom: f64) -> impl IntoView + use<> {
-    let (from, x) = (scale.x(write.write.begun.signed()), scale.clock_x(write));
+fn clock_icon(write: &RankedWrite, scale: Scale<i64>, bottom: f64) -> impl IntoView + use<> {
+    let (from, x) = (scale.map(write.write.begun.signed()), clock_x(write, scale));
     let y = lane_y(write.write.machine);
     let x = format!("{x:.1}");
     svg! {
@@ -194,11 +168,11 @@ fn clock_icon(write: &RankedWrite, scale: Scale, bottom: f64) -> impl IntoView +
 
 /// Returns the y coordinate at which a clock's guide line must stop to avoid striking through a
 /// reading on a lower lane, if any.
-fn guide_end_y(write: &RankedWrite, writes: &[RankedWrite], scale: Scale) -> Option<f64> {
-    let x = scale.clock_x(write);
+fn guide_end_y(write: &RankedWrite, writes: &[RankedWrite], scale: Scale<i64>) -> Option<f64> {
+    let x = clock_x(write, scale);
     let below = last_per_machine(writes).filter(|other| other.write.machine > write.write.machine);
     let crossed = below.filter(|other| {
-        let (from, to) = match reading_position(scale.clock_x(other)) {
+        let (from, to) = match reading_position(clock_x(other, scale)) {
             (left, "start") => (left, left + READING_WIDTH),
             (right, _) => (right - READING_WIDTH, right),
         };
@@ -217,8 +191,8 @@ fn reading_position(clock_x: f64) -> (f64, &'static str) {
 }
 
 /// Draws a clock's reading.
-fn reading_label(write: &RankedWrite, scale: Scale) -> impl IntoView + use<> {
-    let (x, anchor) = reading_position(scale.clock_x(write));
+fn reading_label(write: &RankedWrite, scale: Scale<i64>) -> impl IntoView + use<> {
+    let (x, anchor) = reading_position(clock_x(write, scale));
     let y = lane_y(write.write.machine) + CLOCK_OFFSET_Y + 5.0;
     svg! {
         <text class="order-reading" x={format!("{x:.1}")} y=y text-anchor=anchor>
@@ -232,10 +206,10 @@ fn reading_label(write: &RankedWrite, scale: Scale) -> impl IntoView + use<> {
 fn ClockHandle(playback: Playback, writes: Memo<Vec<RankedWrite>>) -> impl IntoView {
     let position = Memo::new(move |_| {
         writes.with(|writes| {
-            let scale = Scale::fit(writes);
+            let scale = time_scale(writes);
             let write =
                 last_per_machine(writes).find(|write| write.write.machine == DRAGGABLE_MACHINE)?;
-            Some((scale.clock_x(write), scale.units_per_ms()))
+            Some((clock_x(write, scale), scale.distance(1_000)))
         })
     });
     let is_visible = Memo::new(move |_| position.with(Option::is_some));
@@ -293,8 +267,8 @@ fn log_line(writes: Memo<Vec<RankedWrite>>, slot: usize) -> impl IntoView {
 }
 
 /// Returns the CSS value and the display label for a write's outcome.
-fn outcome_labels(outcome_labels: WriteOutcome) -> (&'static str, &'static str) {
-    match outcome_labels {
+fn outcome_labels(outcome: WriteOutcome) -> (&'static str, &'static str) {
+    match outcome {
         WriteOutcome::Wins => ("wins", "wins"),
         WriteOutcome::Replaced => ("replaced", "replaced"),
         WriteOutcome::Lost => ("lost", "✗ lost"),
@@ -350,10 +324,10 @@ mod tests {
     fn offset_moves_clock_but_not_write() {
         let at = |run: &str| {
             let writes = writes(run);
-            let scale = Scale::fit(&writes);
+            let scale = time_scale(&writes);
             (
-                scale.x(writes[0].write.begun.signed()),
-                scale.clock_x(&writes[0]),
+                scale.map(writes[0].write.begun.signed()),
+                clock_x(&writes[0], scale),
             )
         };
         let (accurate, ahead) = (
@@ -363,7 +337,7 @@ mod tests {
         assert_eq!(accurate.0.to_bits(), ahead.0.to_bits());
         assert!(
             (accurate.0 - accurate.1).abs() < 1e-9,
-            "a right clock hangs below its write"
+            "an accurate clock is directly below its write"
         );
         assert!(ahead.1 > 250.0 && ahead.1 < RIGHT, "{ahead:?}");
     }
@@ -372,8 +346,8 @@ mod tests {
     fn clocks_cross_when_log_reverses() {
         let has_crossed = |offset: &str| {
             let writes = writes(&format!("scenario=two-writes;offset={offset}"));
-            let scale = Scale::fit(&writes);
-            scale.clock_x(&writes[0]) > scale.clock_x(&writes[1])
+            let scale = time_scale(&writes);
+            clock_x(&writes[0], scale) > clock_x(&writes[1], scale)
         };
         assert!(!has_crossed("39ms"));
         assert!(has_crossed("41ms"));
@@ -384,7 +358,7 @@ mod tests {
         let guide_end = |offset: &str| {
             let writes = writes(&format!("scenario=two-writes;offset={offset}"));
             // The later write is n1's, which is on the upper lane.
-            guide_end_y(&writes[1], &writes, Scale::fit(&writes))
+            guide_end_y(&writes[1], &writes, time_scale(&writes))
         };
         for offset in ["10ms", "20ms", "30ms"] {
             let end = guide_end(offset).unwrap();

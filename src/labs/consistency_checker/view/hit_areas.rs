@@ -1,7 +1,7 @@
 //! Touch targets for moving and resizing an operation. Each is thumb-sized where there is room, and
 //! close neighbors split the space so that targets never overlap.
 
-use super::shapes::{BUTTON_HALF_HEIGHT, LABEL_OFFSET, LEFT, x};
+use super::shapes::{BUTTON_HALF_HEIGHT, LABEL_OFFSET, LEFT, TIME};
 use crate::consistency_checker::Operation;
 use hb_kit::controls::drag_handle::FIGURE_WIDTH;
 use hb_kit::draw::drawing::rectangle;
@@ -33,7 +33,7 @@ impl HitAreas {
         };
         let split = split_x(op);
         Self {
-            move_span: (x(op.start).min(split - TOUCH_SIZE).max(min_x), split),
+            move_span: (TIME.map(op.start).min(split - TOUCH_SIZE).max(min_x), split),
             resize_span: (split, (split + TOUCH_SIZE).min(max_x)),
         }
     }
@@ -42,14 +42,16 @@ impl HitAreas {
 /// Returns the x where the move area ends and the resize area starts. At the right edge, the resize
 /// area takes part of the bar.
 fn split_x(op: &Operation) -> f64 {
-    x(op.end).min(FIGURE_WIDTH - TOUCH_SIZE / 2.0)
+    TIME.map(op.end).min(FIGURE_WIDTH - TOUCH_SIZE / 2.0)
 }
 
 /// Returns the boundary between the resize area of a client's first operation and the move area of
 /// its second. This is halfway to the end of the second bar, but intrudes on that bar only enough
 /// to give the resize area half a touch target.
 fn boundary(first: &Operation, second: &Operation) -> f64 {
-    let limit = x(second.start).max(split_x(first) + TOUCH_SIZE / 2.0);
+    let limit = TIME
+        .map(second.start)
+        .max(split_x(first) + TOUCH_SIZE / 2.0);
     f64::midpoint(split_x(first), split_x(second)).min(limit)
 }
 

@@ -11,13 +11,13 @@ use leptos::prelude::*;
 use super::Checker;
 use super::params::{DURATION_RANGE, END_MS, SLOTS, STEP_MS};
 use hb_kit::controls::drag_handle::{DragHandle, DragRange, FIGURE_WIDTH};
-use hb_kit::draw::drawing::{label, path};
+use hb_kit::draw::axis::Axis;
 use hb_kit::layout::shell::Shell;
 use hb_kit::player::playback::{Playback, Player};
 use hb_kit::widgets::visualizations::Visualization;
 use hb_sim::{MS, Micros};
 use scene::{Bar, ButtonState, Scene};
-use shapes::{BUTTON_HALF_HEIGHT, LEFT, RIGHT, x};
+use shapes::{BUTTON_HALF_HEIGHT, TIME};
 
 /// Renders the lab with the given run.
 #[must_use]
@@ -71,7 +71,11 @@ fn HistoryFigure(player: Player<Checker>) -> impl IntoView {
     let elements = move || {
         let (slots, clients, axis_y) = structure.get();
         let client = |index: usize| button(playback, scene, move |scene| scene.clients.get(index));
-        let mut elements = axis(axis_y);
+        let mut elements = vec![
+            Axis::bottom(&TIME, axis_y)
+                .tick_values(TIME.ticks_every(20), format_tick)
+                .render(),
+        ];
         elements.extend((0..clients).map(client));
         elements.extend(
             slots
@@ -117,27 +121,12 @@ fn HistoryFigure(player: Player<Checker>) -> impl IntoView {
     }
 }
 
-/// Draws the time axis at y = `axis_y`.
-fn axis(axis_y: f64) -> Vec<AnyView> {
-    let ticks: String = (0..=END_MS)
-        .step_by(10)
-        .map(|at| format!("M{:.1} {axis_y}v4", x(at)))
-        .collect();
-    let mut elements = vec![path("axis", format!("M{LEFT} {axis_y}H{RIGHT}{ticks}"))];
-    elements.extend((0..=END_MS).step_by(20).map(|at| {
-        let text = if at == END_MS {
-            "ms".to_owned()
-        } else {
-            at.to_string()
-        };
-        label(
-            "consistency-checker-note",
-            (x(at), axis_y + 17.0),
-            "middle",
-            text,
-        )
-    }));
-    elements
+/// Formats a tick on the time axis. The last one shows the unit.
+fn format_tick(millis: i64) -> String {
+    match millis {
+        END_MS => "ms".to_owned(),
+        _ => millis.to_string(),
+    }
 }
 
 /// Renders a boxed label that, when pressed, sets the parameter named by its state.
@@ -203,7 +192,7 @@ fn operation_controls(playback: Playback, scene: Memo<Scene>, slot: usize) -> An
             DragRange {
                 range: (min * MS, max * MS),
                 step: STEP_MS * MS,
-                stride: x(STEP_MS) - x(0),
+                stride: TIME.distance(STEP_MS),
             }
         })
     };

@@ -2,14 +2,15 @@
 
 use super::points::point_times;
 use super::shapes::{
-    BAR_HALF_HEIGHT, BarLayout, LABEL_OFFSET, LABEL_WIDTH, LEFT, Point, RIGHT, arrow, arrowhead,
-    bar_layouts, client_count, disc, line, x, y,
+    BAR_HALF_HEIGHT, BarLayout, LABEL_OFFSET, LABEL_WIDTH, LEFT, RIGHT, TIME, arrow, arrowhead,
+    bar_layouts, client_count, y,
 };
 
 use crate::consistency_checker::conflict::{Conflict, EdgeKind};
 use crate::consistency_checker::operation::{client_name, max_written_value};
 use crate::consistency_checker::params::{FIRST_READ, SLOTS, VALUES_PER_OBJECT};
 use crate::consistency_checker::{Checker, Model, OpSet, Operation};
+use hb_kit::draw::drawing::{Point, circle, polyline};
 
 /// A boxed label that may be clickable.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -40,7 +41,7 @@ pub struct Bar {
 impl Bar {
     /// Returns how far the resize handle shifts to clear a point at the end of the bar.
     pub fn handle_offset(&self) -> f64 {
-        let end = x(self.operation.end);
+        let end = TIME.map(self.operation.end);
         let inside = self.point.filter(|(at, _)| *at <= end);
         inside.map_or(0.0, |(at, _)| (at + 8.0 - end).max(0.0))
     }
@@ -126,7 +127,8 @@ impl Scene {
 
     /// Returns the path for the clients' timelines.
     pub fn timelines(&self) -> String {
-        let timeline = |name: &ButtonState| line(&[(LEFT, name.center.1), (RIGHT, name.center.1)]);
+        let timeline =
+            |name: &ButtonState| polyline([(LEFT, name.center.1), (RIGHT, name.center.1)]);
         self.clients.iter().map(timeline).collect()
     }
 
@@ -146,9 +148,10 @@ impl Scene {
         for (index, at) in order.iter().zip(point_times(&operations)) {
             let bar = &mut self.bars[*index];
             let (center, height) = bar.layout.center;
-            positions.push((x(at), height));
-            bar.point = Some((x(at), positions.len()));
-            self.points += &disc((x(at), height));
+            let x = TIME.map(at);
+            positions.push((x, height));
+            bar.point = Some((x, positions.len()));
+            self.points += &circle((x, height), 9.0);
             if !(bar.operation.start..=bar.operation.end).contains(&at) {
                 let depth = if bar.operation.slot.is_multiple_of(2) {
                     6.0
@@ -156,11 +159,10 @@ impl Scene {
                     12.0
                 };
                 let (edge, low) = (height + BAR_HALF_HEIGHT, height + BAR_HALF_HEIGHT + depth);
-                self.connectors +=
-                    &line(&[(center, edge), (center, low), (x(at), low), (x(at), edge)]);
+                self.connectors += &polyline([(center, edge), (center, low), (x, low), (x, edge)]);
             }
         }
-        self.order_line = line(&positions);
+        self.order_line = polyline(positions);
         let order_name = match world.model.is_per_client() {
             true => format!("{}’s order", client_name(world.shown_client)),
             false => "total order".to_owned(),
@@ -172,7 +174,7 @@ impl Scene {
         }
         if !self.connectors.is_empty() {
             let height = self.legend_y() - 4.0;
-            self.connectors += &line(&[(170.0, height), (194.0, height)]);
+            self.connectors += &polyline([(170.0, height), (194.0, height)]);
             self.legend[1] = (200.0, "point outside its bar".to_owned());
         }
         world.model.visible_to(ops, checked, world.shown_client)
@@ -205,7 +207,7 @@ impl Scene {
         ];
         for ((path, left, text), entry) in kinds.into_iter().zip(&mut self.legend) {
             if !path.is_empty() {
-                *path += &line(&[(left, height), (left + 20.0, height)]);
+                *path += &polyline([(left, height), (left + 20.0, height)]);
                 self.arrowheads += &arrowhead((left, height), (left + 26.0, height));
                 *entry = (left + 30.0, text.to_owned());
             }

@@ -4,8 +4,8 @@ use super::hit_areas::HitAreas;
 use crate::consistency_checker::Operation;
 use crate::consistency_checker::params::END_MS;
 use hb_kit::controls::drag_handle::FIGURE_WIDTH;
-use hb_kit::draw::axis::ratio;
-use hb_kit::draw::drawing::rectangle;
+use hb_kit::draw::drawing::{Point, polygon, polyline, rectangle};
+use hb_kit::draw::scale::{Scale, ratio};
 
 /// The horizontal extent of the time axis.
 pub const LEFT: f64 = 54.0;
@@ -17,13 +17,8 @@ pub const LABEL_OFFSET: f64 = 23.0;
 pub const BAR_HALF_HEIGHT: f64 = 9.0;
 pub const BUTTON_HALF_HEIGHT: f64 = 12.0;
 
-/// An (x, y) position.
-pub type Point = (f64, f64);
-
-/// Returns the x coordinate of a time in milliseconds.
-pub fn x(at: i64) -> f64 {
-    LEFT + (RIGHT - LEFT) * ratio(at, END_MS)
-}
+/// Maps times in milliseconds to x coordinates.
+pub const TIME: Scale<i64> = Scale::linear((0, END_MS), (LEFT, RIGHT));
 
 /// Returns the y coordinate of a client's timeline. Four timelines are spaced more tightly to fit
 /// on a phone.
@@ -82,7 +77,7 @@ pub fn bar_layouts(ops: &[Operation]) -> Vec<BarLayout> {
         LEFT + LABEL_WIDTH / 2.0 - 6.0,
         FIGURE_WIDTH - LABEL_WIDTH / 2.0 - 1.0,
     );
-    let center_x = |op: &Operation| f64::midpoint(x(op.start), x(op.end));
+    let center_x = |op: &Operation| f64::midpoint(TIME.map(op.start), TIME.map(op.end));
     let layout = |op: &Operation| {
         let other = ops
             .iter()
@@ -98,25 +93,12 @@ pub fn bar_layouts(ops: &[Operation]) -> Vec<BarLayout> {
         });
         BarLayout {
             center: (center_x(op), y(op.client(), client_count(ops))),
-            half_width: x(op.end) - center_x(op),
+            half_width: TIME.map(op.end) - center_x(op),
             label_x,
             hit_areas: HitAreas::new(op, other),
         }
     };
     ops.iter().map(layout).collect()
-}
-
-/// Returns a circle for a point in an order, large enough to hold its number.
-pub fn disc((x, y): Point) -> String {
-    format!("M{:.1} {y:.1}a9 9 0 1 0 18 0a9 9 0 1 0 -18 0", x - 9.0)
-}
-
-/// Returns a polyline through the points.
-pub fn line(points: &[Point]) -> String {
-    let steps = points.iter().enumerate();
-    steps
-        .map(|(step, (x, y))| format!("{}{x:.1} {y:.1}", if step == 0 { 'M' } else { 'L' }))
-        .collect()
 }
 
 /// Returns the shaft and head of an arrow between two operations. It curves to its right, so
@@ -145,8 +127,11 @@ pub fn arrow(from: &BarLayout, to: &BarLayout) -> (String, String) {
     let last = (first + 2..STEPS)
         .find(|step| to.covers(point_at(*step)))
         .unwrap_or(STEPS);
-    let points: Vec<_> = (first..last).map(point_at).collect();
-    (line(&points), arrowhead(point_at(last - 4), point_at(last)))
+    let points = (first..last).map(point_at);
+    (
+        polyline(points),
+        arrowhead(point_at(last - 4), point_at(last)),
+    )
 }
 
 /// Returns an arrowhead at `tip` that points away from `from`.
@@ -155,5 +140,5 @@ pub fn arrowhead(from: Point, tip: Point) -> String {
     let length = (dx * dx + dy * dy).sqrt().max(0.1);
     let (dx, dy) = (dx / length, dy / length);
     let corner = |side: f64| (tip.0 - 9.0 * dx - side * dy, tip.1 - 9.0 * dy + side * dx);
-    line(&[tip, corner(4.5), corner(-4.5)]) + "z"
+    polygon([tip, corner(4.5), corner(-4.5)])
 }

@@ -8,7 +8,9 @@ use crate::crdt::narration::edit_label;
 use crate::crdt::world::Message;
 use crate::crdt::{Crdt, Event, EventKind, Value};
 use hb_kit::controls::drag_handle::FIGURE_WIDTH;
+use hb_kit::diagrams::svg_figure::SvgFigure;
 use hb_kit::draw::drawing::{label, path};
+use hb_kit::draw::scale::Scale;
 use hb_kit::draw::shape::svg;
 use hb_kit::player::playback::Player;
 use hb_sim::{History, Micros};
@@ -108,13 +110,12 @@ impl Snapshot {
         let first = self.columns.first().map_or(0, |column| column.step);
         let index = step.checked_sub(first);
         index.map_or(LEFT - CHIP_HALF_WIDTH, |index| {
-            LEFT + COLUMN_SPAN * f64::from(index) / f64::from(COLUMNS - 1)
+            Scale::linear((0, COLUMNS - 1), (LEFT, LEFT + COLUMN_SPAN)).map(index)
         })
     }
 
     fn y(&self, index: usize) -> f64 {
-        TOP + LANE_SPAN * f64::from(u8::try_from(index).unwrap_or_default())
-            / f64::from(self.phones - 1)
+        Scale::linear((0, usize::from(self.phones - 1)), (TOP, TOP + LANE_SPAN)).map(index)
     }
 
     /// Returns half the height of a value's box.
@@ -128,17 +129,9 @@ pub fn view(player: Player<Crdt>) -> AnyView {
     let at = player.playback.at_on_event();
     let snapshot = Memo::new(move |_| player.history.with(|history| Snapshot::at(history, at())));
     view! {
-        <figure class="panel">
-            <svg
-                translate="no"
-                class="drawing crdt-steps"
-                role="img"
-                aria-label=move || snapshot.with(describe_steps)
-                viewBox=format!("0 0 {FIGURE_WIDTH} {}", TOP + LANE_SPAN + 28.0)
-            >
-                {move || snapshot.with(draw)}
-            </svg>
-        </figure>
+        <SvgFigure class="crdt-steps" height={TOP + LANE_SPAN + 28.0} label=move || snapshot.with(describe_steps)>
+            {move || snapshot.with(draw)}
+        </SvgFigure>
     }
     .into_any()
 }

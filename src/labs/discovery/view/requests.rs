@@ -8,11 +8,11 @@ use crate::discovery::departure::LEAD;
 use crate::discovery::params::{CALLERS, LONGEST_WAIT};
 use crate::discovery::{Caller, Departure, Discovery, Tally, Way};
 use hb_kit::controls::drag_handle::{DragHandle, DragRange, FIGURE_WIDTH};
-use hb_kit::draw::axis::{TimeAxis, ratio};
+use hb_kit::draw::axis::{DENSE_SPACING, time_axis};
 use hb_kit::draw::overlay::view_box;
 use hb_kit::draw::playhead::RevealedDrawing;
+use hb_kit::draw::scale::{Scale, TimeScale, ratio};
 use hb_kit::draw::shape::svg;
-use hb_kit::draw::time_ticks::dense_time_ticks;
 use hb_kit::player::snapshot::current_snapshot;
 use hb_sim::Micros;
 use hb_sim::prose::format_thousands;
@@ -35,14 +35,15 @@ const FEW: u64 = 20;
 /// By so much the stop is pulled, in microseconds.
 const STEP: i64 = 200_000;
 
-fn axis(departure: &Departure) -> TimeAxis {
+fn axis(departure: &Departure) -> TimeScale {
     let to = departure.end();
-    TimeAxis {
-        from: Micros::ZERO,
-        to,
-        left: LEFT + (RIGHT - LEFT) * ratio(LEAD.signed(), to.plus(LEAD).signed()),
-        right: RIGHT,
-    }
+    Scale::linear(
+        (Micros::ZERO, to),
+        (
+            LEFT + (RIGHT - LEFT) * ratio(LEAD.signed(), to.plus(LEAD).signed()),
+            RIGHT,
+        ),
+    )
 }
 
 /// The callers, each with the upper edge of its row.
@@ -75,7 +76,7 @@ pub fn Requests(
         })
     });
     let has_grip = Memo::new(move |_| scale.get().1.is_some());
-    let x = move |at| scale.get().0.x(at);
+    let x = move |at| scale.get().0.map(at);
     let rail = Signal::derive(move || DragRange {
         range: (0, LONGEST_WAIT.signed()),
         step: STEP,
@@ -112,23 +113,23 @@ pub fn Requests(
 /// How long each caller has the address, and what it sends there.
 fn marks(departure: &Departure) -> Vec<AnyView> {
     let axis = axis(departure);
-    let per_micro = (axis.right - axis.left) / ratio(axis.to.signed(), 1);
+    let per_micro = (axis.end() - axis.start()) / ratio(axis.max().signed(), 1);
     // Where requests stand close, large marks would run into one blot.
     let is_dense = per_micro * ratio(departure.params.gap().signed(), 1) < 12.0;
     let size = if is_dense { 2.4 } else { 3.6 };
     // A few losses are large, or the line of the stop would hide those that it cuts off.
     let are_few = Tally::of(departure, Micros::END).lost() <= FEW;
     let lost_size = if are_few { 7.0 } else { size };
-    let stops = axis.x(departure.stops);
+    let stops = axis.map(departure.stops);
     let (mut stairs, mut stale) = (String::new(), format!("M{stops:.1} {TOP}"));
     let [mut answered, mut repeated, mut lost] = [const { String::new() }; 3];
     for (caller, y) in rows(departure) {
-        let learns = axis.x(caller.learns);
+        let learns = axis.map(caller.learns);
         stairs.push_str(&format!("H{learns:.1}v{ROW}"));
         stale.push_str(&format!("H{:.1}v{ROW}", learns.max(stops)));
         for request in &caller.requests {
             let at = (
-                axis.left + per_micro * ratio(request.sent, 1),
+                axis.start() + per_micro * ratio(request.sent, 1),
                 y + ROW / 2.0,
             );
             if request.is_lost() {
@@ -145,7 +146,7 @@ fn marks(departure: &Departure) -> Vec<AnyView> {
         path("discovery-stale", format!("{stale}H{stops:.1}z")),
         path(
             "discovery-stairs",
-            format!("M{:.1} {TOP}{stairs}", axis.x(departure.unlisted)),
+            format!("M{:.1} {TOP}{stairs}", axis.map(departure.unlisted)),
         ),
         path("discovery-answered", answered),
         path("discovery-repeated", repeated),
@@ -156,7 +157,7 @@ fn marks(departure: &Departure) -> Vec<AnyView> {
 /// What s3 and the registry do, the names of the rows, and the time.
 fn frame(departure: &Departure) -> Vec<AnyView> {
     let axis = axis(departure);
-    let (stops, unlisted) = (axis.x(departure.stops), axis.x(departure.unlisted));
+    let (stops, unlisted) = (axis.map(departure.stops), axis.map(departure.unlisted));
     let gone = match departure.params.way {
         Way::ListFirst | Way::ListLast => "stopped",
         Way::Killed => "killed",
@@ -166,7 +167,7 @@ fn frame(departure: &Departure) -> Vec<AnyView> {
         text("discovery-name", (0.0, TOP + 62.0), CALLERS.to_string()),
         text("discovery-name", (0.0, TOP + 77.0), "clients".to_owned()),
         path("discovery-stop", format!("M{stops:.1} {INSTANCE}V{BOTTOM}")),
-        dense_time_ticks(&axis, BOTTOM).into_any(),
+        time_axis(&axis, BOTTOM, DENSE_SPACING),
     ];
     parts.extend(bar("s3", INSTANCE, stops, ["serving", gone]));
     parts.extend(bar(
@@ -176,11 +177,12 @@ fn frame(departure: &Departure) -> Vec<AnyView> {
         ["s3 listed", "s3 removed"],
     ));
     // Beside the stairs, on whichever side of the stop there is room.
-    let beside = axis.x(departure
-        .callers
-        .get(14)
-        .map_or(axis.to, |caller| caller.learns))
-        + 6.0;
+    let beside = axis.map(
+        departure
+            .callers
+            .get(14)
+            .map_or(axis.max(), |caller| caller.learns),
+    ) + 6.0;
     let words = ["clients", "refresh"];
     let is_crossed = (beside - 4.0..beside + width(words[1])).contains(&stops);
     let from = if is_crossed { stops + 6.0 } else { beside };

@@ -6,10 +6,11 @@ use leptos::prelude::*;
 use super::Run;
 use crate::election::timeline::{AcceptedWrite, Interval, IntervalKind, LeaderTimeline};
 use hb_kit::dom::measure::observe_width;
-use hb_kit::draw::axis::TimeAxis;
+use hb_kit::draw::axis::{WIDE_SPACING, time_axis};
+use hb_kit::draw::drawing::format_coord;
 use hb_kit::draw::playhead::{ClipToCursor, Playhead};
+use hb_kit::draw::scale::{Scale, TimeScale};
 use hb_kit::draw::shape::svg;
-use hb_kit::draw::time_ticks::time_ticks;
 use hb_kit::reactive::shared::Shared;
 use hb_sim::Micros;
 use hb_sim::protocol::NodeId;
@@ -69,17 +70,18 @@ pub fn TimelineFigure(
     });
     let lane_count = Memo::new(move |_| timeline.with(|timeline| timeline.names.len()));
     let height = move || Lanes(lane_count.get()).bottom() + MARGIN_BOTTOM;
-    let axis = Memo::new(move |_| TimeAxis {
-        from: Micros::ZERO,
-        to: playback.history_handle.with(|tape| tape.end),
-        left: MARGIN_LEFT,
-        right: width.get() - MARGIN_RIGHT,
+    let scale = Memo::new(move |_| {
+        let end = playback.history_handle.with(|history| history.end);
+        Scale::linear(
+            (Micros::ZERO, end),
+            (MARGIN_LEFT, width.get() - MARGIN_RIGHT),
+        )
     });
     let view_box = move || format!("0 0 {} {}", width.get(), height());
     view! {
         <figure class="panel">
             <div class="chart-frame" node_ref=frame style:height=move || format!("{}px", height())>
-                <Playhead playback axis width />
+                <Playhead playback scale width />
                 <svg translate="no"
                     class="chart"
                     role="img"
@@ -87,12 +89,12 @@ pub fn TimelineFigure(
                     viewBox=view_box
                     preserveAspectRatio="xMinYMin meet"
                 >
-                    <g>{move || time_ticks(&axis.get(), Lanes(lane_count.get()).bottom())}</g>
-                    <g>{move || timeline.with(|timeline| node_lanes(timeline, &axis.get()))}</g>
+                    <g>{move || time_axis(&scale.get(), Lanes(lane_count.get()).bottom(), WIDE_SPACING)}</g>
+                    <g>{move || timeline.with(|timeline| node_lanes(timeline, &scale.get()))}</g>
                 </svg>
-                <ClipToCursor playback axis width>
+                <ClipToCursor playback scale width>
                     <svg translate="no" class="chart" aria-hidden="true" viewBox=view_box preserveAspectRatio="xMinYMin meet">
-                        {move || timeline.with(|timeline| timeline_marks(timeline, &axis.get()))}
+                        {move || timeline.with(|timeline| timeline_marks(timeline, &scale.get()))}
                     </svg>
                 </ClipToCursor>
             </div>
@@ -104,9 +106,9 @@ pub fn TimelineFigure(
 }
 
 /// Renders each node's name and lane.
-fn node_lanes(timeline: &LeaderTimeline, axis: &TimeAxis) -> impl IntoView + use<> {
+fn node_lanes(timeline: &LeaderTimeline, scale: &TimeScale) -> impl IntoView + use<> {
     let lanes = Lanes(timeline.names.len());
-    let (left, right) = (axis.left, axis.right);
+    let (left, right) = (scale.start(), scale.end());
     let nodes = (1..).zip(timeline.names.clone());
     let lane = move |(node, name): (NodeId, String)| {
         let y = lanes.y(node);
@@ -125,7 +127,7 @@ fn color_class(node: NodeId) -> String {
 }
 
 /// Renders the whole run. The part after the cursor is masked separately.
-fn timeline_marks(timeline: &LeaderTimeline, axis: &TimeAxis) -> impl IntoView + use<> {
+fn timeline_marks(timeline: &LeaderTimeline, scale: &TimeScale) -> impl IntoView + use<> {
     let lanes = Lanes(timeline.names.len());
     let (cluster_wide, per_node): (Vec<Interval>, Vec<Interval>) = timeline
         .intervals
@@ -134,13 +136,13 @@ fn timeline_marks(timeline: &LeaderTimeline, axis: &TimeAxis) -> impl IntoView +
         .partition(|interval| interval.node == 0);
     let cluster_wide = cluster_wide
         .iter()
-        .map(|interval| cluster_band(interval, lanes, axis));
-    let per_node = per_node.iter().map(|interval| bar(interval, lanes, axis));
+        .map(|interval| cluster_band(interval, lanes, scale));
+    let per_node = per_node.iter().map(|interval| bar(interval, lanes, scale));
     let writes = timeline
         .writes
         .iter()
         .filter(|_| timeline.names.len() <= COMPACT_THRESHOLD);
-    let writes = writes.map(|write| write_marker(write, lanes, axis));
+    let writes = writes.map(|write| write_marker(write, lanes, scale));
     svg! {
         <g>{cluster_wide.collect_view()}</g>
         <g>{per_node.collect_view()}</g>
@@ -149,30 +151,30 @@ fn timeline_marks(timeline: &LeaderTimeline, axis: &TimeAxis) -> impl IntoView +
 }
 
 /// Renders a partition or split brain as a line above the lanes, shading them for a split brain.
-fn cluster_band(interval: &Interval, lanes: Lanes, axis: &TimeAxis) -> impl IntoView + use<> {
-    let (x, width) = x_and_width(interval, axis);
+fn cluster_band(interval: &Interval, lanes: Lanes, scale: &TimeScale) -> impl IntoView + use<> {
+    let (x, width) = x_and_width(interval, scale);
     let (class, y) = match interval.kind {
         IntervalKind::SplitBrain => ("reign-double", 32.0),
         _ => ("reign-cut", 14.0),
     };
     let shade = (interval.kind == IntervalKind::SplitBrain).then(|| {
         let height = lanes.bottom() - MARGIN_TOP + 4.0;
-        svg! { <rect x={px(x)} y={MARGIN_TOP - 4.0} width={px(width)} height={px(height)} /> }
+        svg! { <rect x={format_coord(x)} y={MARGIN_TOP - 4.0} width={format_coord(width)} height={format_coord(height)} /> }
     });
     // Keep the label inside the figure even if the interval starts late.
     let label = interval.kind.label();
-    let label_x = (axis.right - text_width(label)).min(x).max(0.0);
+    let label_x = (scale.end() - text_width(label)).min(x).max(0.0);
     svg! {
         <g class=class>
             {shade}
-            <line x1={px(x)} x2={px(x + width)} y1={y + 5.0} y2={y + 5.0} />
-            <text x={px(label_x)} y=y>{label}</text>
+            <line x1={format_coord(x)} x2={format_coord(x + width)} y1={y + 5.0} y2={y + 5.0} />
+            <text x={format_coord(label_x)} y=y>{label}</text>
         </g>
     }
 }
 
-fn bar(interval: &Interval, lanes: Lanes, axis: &TimeAxis) -> impl IntoView + use<> {
-    let (x, width) = x_and_width(interval, axis);
+fn bar(interval: &Interval, lanes: Lanes, scale: &TimeScale) -> impl IntoView + use<> {
+    let (x, width) = x_and_width(interval, scale);
     let y = lanes.y(interval.node);
     let kind = match interval.kind {
         IntervalKind::ActiveLeader => "leads",
@@ -185,15 +187,15 @@ fn bar(interval: &Interval, lanes: Lanes, axis: &TimeAxis) -> impl IntoView + us
         .find(|label| text_width(label) < width);
     svg! {
         <g class={format!("reign {}", color_class(interval.node))} data-kind=kind>
-            <rect x={px(x)} y={px(y - BAR_HALF_HEIGHT)} width={px(width)} height={2.0 * BAR_HALF_HEIGHT} rx="3" />
-            {label.map(|label| svg! { <text x={px(x + 6.0)} y={px(y + 4.0)}>{label}</text> })}
+            <rect x={format_coord(x)} y={format_coord(y - BAR_HALF_HEIGHT)} width={format_coord(width)} height={2.0 * BAR_HALF_HEIGHT} rx="3" />
+            {label.map(|label| svg! { <text x={format_coord(x + 6.0)} y={format_coord(y + 4.0)}>{label}</text> })}
         </g>
     }
 }
 
 /// Renders a write and its acknowledgment status below the leader's bar.
-fn write_marker(write: &AcceptedWrite, lanes: Lanes, axis: &TimeAxis) -> impl IntoView + use<> {
-    let (x, y) = (axis.x(write.at), lanes.y(write.node));
+fn write_marker(write: &AcceptedWrite, lanes: Lanes, scale: &TimeScale) -> impl IntoView + use<> {
+    let (x, y) = (scale.map(write.at), lanes.y(write.node));
     let (label, class) = match write.is_acked {
         true => ("✓ acked", "reign-write"),
         false => ("✗ not acked", "reign-write reign-undone"),
@@ -203,23 +205,19 @@ fn write_marker(write: &AcceptedWrite, lanes: Lanes, axis: &TimeAxis) -> impl In
     let text_end = (x - 4.0).max(text_width(&text));
     svg! {
         <g class=class>
-            <line x1={px(x)} x2={px(x)} y1={px(y + BAR_HALF_HEIGHT - 3.0)} y2={px(y + BAR_HALF_HEIGHT + 12.0)} />
-            <text x={px(text_end)} y={px(y + BAR_HALF_HEIGHT + 12.0)} text-anchor="end">{text}</text>
+            <line x1={format_coord(x)} x2={format_coord(x)} y1={format_coord(y + BAR_HALF_HEIGHT - 3.0)} y2={format_coord(y + BAR_HALF_HEIGHT + 12.0)} />
+            <text x={format_coord(text_end)} y={format_coord(y + BAR_HALF_HEIGHT + 12.0)} text-anchor="end">{text}</text>
         </g>
     }
 }
 
 /// Returns an interval's x coordinate and width, with a minimum width to keep it visible.
-fn x_and_width(interval: &Interval, axis: &TimeAxis) -> (f64, f64) {
-    let x = axis.x(interval.from);
-    (x, (axis.x(interval.to) - x).max(2.0))
+fn x_and_width(interval: &Interval, scale: &TimeScale) -> (f64, f64) {
+    let x = scale.map(interval.from);
+    (x, (scale.map(interval.to) - x).max(2.0))
 }
 
 /// Estimates the rendered width of `text`.
 fn text_width(text: &str) -> f64 {
     f64::from(u32::try_from(text.chars().count()).unwrap_or(64)) * CHAR_WIDTH + 8.0
-}
-
-fn px(length: f64) -> String {
-    format!("{length:.1}")
 }

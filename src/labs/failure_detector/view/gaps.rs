@@ -3,12 +3,13 @@
 
 use leptos::prelude::*;
 
-use super::{DetectorPlayer, LEFT, RIGHT, clamped_x, draw_axis, timeout_handle, wait_axis};
+use super::{DetectorPlayer, LEFT, RIGHT, TICK_SPACING, timeout_handle, wait_scale};
 use crate::failure_detector::params::LAST_SEQ;
 use crate::failure_detector::trace::{format_alarms, format_seconds};
 use crate::failure_detector::{DetectorTrace, FailureDetector, Gap};
-use hb_kit::controls::drag_handle::FIGURE_WIDTH;
-use hb_kit::draw::axis::{TimeAxis, ratio};
+use hb_kit::diagrams::svg_figure::SvgFigure;
+use hb_kit::draw::axis::{Axis, format_time};
+use hb_kit::draw::scale::{Scale, TimeScale};
 use hb_kit::draw::shape::svg;
 use hb_sim::Micros;
 
@@ -19,6 +20,8 @@ const TOP: f64 = 68.0;
 const BOTTOM: f64 = 206.0;
 const CRASH_Y: f64 = 218.0;
 const AXIS_Y: f64 = 246.0;
+/// Maps a heartbeat's sequence number to the bar that starts with it.
+const ROWS: Scale<u64> = Scale::linear((0, LAST_SEQ), (TOP, BOTTOM));
 
 /// Everything drawn up to a point in time. All strings except `crash_label` are SVG path data.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -44,27 +47,25 @@ struct ChartData {
     crash_label: String,
 }
 
-/// The chart's time axes.
+/// The chart's time scales.
 struct Scales {
-    /// The strip's axis, which spans the whole run.
-    run: TimeAxis,
-    /// The bars' axis.
-    gap_axis: TimeAxis,
+    /// The strip's scale, which spans the whole run.
+    run: TimeScale,
+    /// The bars' scale.
+    gaps: TimeScale,
 }
 
 impl ChartData {
     fn at(world: &FailureDetector, now: Micros) -> Self {
-        let (trace, gap_axis) = (world.trace(), wait_axis(world.params()));
-        let run = TimeAxis {
-            to: trace.crash_time.plus(gap_axis.to),
-            ..gap_axis
-        };
-        let scales = Scales { run, gap_axis };
+        let (trace, gaps) = (world.trace(), wait_scale(world.params()));
+        let end = trace.crash_time.plus(gaps.max());
+        let run = Scale::linear((Micros::ZERO, end), (LEFT, RIGHT)).clamped();
+        let scales = Scales { run, gaps };
         let mut chart = Self {
             wait: trace.gaps.first().map_or(Micros::ZERO, Gap::timeout),
             ..Self::default()
         };
-        chart.deadline_line = format!("M{:.1} {}", clamped_x(&gap_axis, chart.wait), TOP - 5.0);
+        chart.deadline_line = format!("M{:.1} {}", gaps.map(chart.wait), TOP - 5.0);
         for gap in trace.gaps.iter().take_while(|gap| gap.from <= now) {
             chart.add_gap(&scales, trace, gap, now);
         }
@@ -77,15 +78,15 @@ impl ChartData {
 
     fn add_gap(&mut self, scales: &Scales, trace: &DetectorTrace, gap: &Gap, now: Micros) {
         let is_last = gap.until == Micros::END;
-        let y = if is_last { CRASH_Y } else { row_y(gap.seq) };
-        let x = |at: Micros| clamped_x(&scales.gap_axis, at.minus(gap.from));
+        let y = if is_last { CRASH_Y } else { ROWS.map(gap.seq) };
+        let x = |at: Micros| scales.gaps.map(at.minus(gap.from));
         let (end, deadline_x) = (gap.until.min(now), x(gap.deadline));
         self.wait = gap.timeout();
         self.deadline_line
-            .push_str(&format!("V{:.1}H{deadline_x:.1}", row_y(gap.seq) - 1.0));
+            .push_str(&format!("V{:.1}H{deadline_x:.1}", ROWS.map(gap.seq) - 1.0));
         self.heartbeats.push_str(&format!(
             "M{:.1} {}v12",
-            scales.run.x(gap.from),
+            scales.run.map(gap.from),
             STRIP_Y - 6.0
         ));
         self.bars.push_str(&horizontal_line(LEFT, x(end), y));
@@ -95,7 +96,7 @@ impl ChartData {
             } else {
                 end
             };
-            let (from, to) = (scales.run.x(gap.deadline), scales.run.x(end));
+            let (from, to) = (scales.run.map(gap.deadline), scales.run.map(end));
             self.false_alarms += 1;
             self.overruns
                 .push_str(&horizontal_line(deadline_x, x(end), y));
@@ -110,8 +111,8 @@ impl ChartData {
     }
 
     fn add_crash(&mut self, scales: &Scales, trace: &DetectorTrace, now: Micros) {
-        let x = |at: Micros| clamped_x(&scales.gap_axis, at.minus(trace.final_gap().from));
-        let in_strip = |at| clamped_x(&scales.run, at);
+        let x = |at: Micros| scales.gaps.map(at.minus(trace.final_gap().from));
+        let in_strip = |at| scales.run.map(at);
         let detection_time = trace.detection_time();
         let detected_at = trace.crash_time.plus(detection_time);
         let end = detected_at.min(now);
@@ -140,11 +141,6 @@ impl ChartData {
     }
 }
 
-/// Returns the y coordinate of the bar that starts with this heartbeat.
-fn row_y(seq: u64) -> f64 {
-    TOP + (BOTTOM - TOP) * ratio(seq.cast_signed(), LAST_SEQ.cast_signed())
-}
-
 fn horizontal_line(from: f64, to: f64, y: f64) -> String {
     format!("M{from:.1} {y:.1}H{to:.1}")
 }
@@ -161,14 +157,14 @@ pub fn GapChart(
             .history
             .with(|history| ChartData::at(history.last(), playback.at()))
     });
-    let axis = Memo::new(move |_| {
+    let scale = Memo::new(move |_| {
         player
             .history
-            .with(|history| wait_axis(history.last().params()))
+            .with(|history| wait_scale(history.last().params()))
     });
     let handle_position = move || {
         (
-            clamped_x(&axis.get(), chart.with(|chart| chart.wait)),
+            scale.get().map(chart.with(|chart| chart.wait)),
             BOTTOM - 12.0,
         )
     };
@@ -179,37 +175,29 @@ pub fn GapChart(
         svg! { <text class=class x=x y=y>{move || chart.with(content)}</text> }
     };
     let time_labels = [0, 20, 40].map(|second| {
-        svg! { <text class="tick-label" x={LEFT - 4.0} y={row_y(second) + 4.0} text-anchor="end">{format!("at {second} s")}</text> }
+        svg! { <text class="tick-label" x={LEFT - 4.0} y={ROWS.map(second) + 4.0} text-anchor="end">{format!("at {second} s")}</text> }
     });
     view! {
-        <figure class="panel">
-            <svg
-                translate="no"
-                class="drawing failure-detector"
-                role="group"
-                aria-label=move || chart.with(ChartData::describe)
-                viewBox=format!("0 0 {FIGURE_WIDTH} {}", AXIS_Y + 38.0)
-            >
-                <text class="tick-label" x=LEFT y="12">"one minute of n2’s heartbeats arriving at n1"</text>
-                {time_labels.collect_view()}
-                <text class="tick-label" x=LEFT - 4.0 y=CRASH_Y + 4.0 text-anchor="end">"last"</text>
-                {move || draw_axis(&axis.get(), AXIS_Y, "each bar: the gap after a heartbeat")}
-                {path("failure-detector-bars", |chart| &chart.heartbeats)}
-                {path("failure-detector-bars", |chart| &chart.bars)}
-                {path("failure-detector-beyond", |chart| &chart.overruns)}
-                {path("failure-detector-crosses", |chart| &chart.crosses)}
-                {path("failure-detector-unnoticed", |chart| &chart.undetected)}
-                {path("failure-detector-noticed", |chart| &chart.detected)}
-                {path("failure-detector-line", |chart| &chart.deadline_line)}
-                {text("failure-detector-wait", (LEFT, TOP - 11.0), |chart| format!("n1 waits {}", format_seconds(chart.wait)))}
-                {text("failure-detector-alarms", (RIGHT, TOP - 11.0), |chart| match chart.false_alarms {
-                    0 => String::new(),
-                    count => format!("× {}", format_alarms(count)),
-                })}
-                {text("failure-detector-verdict", (LEFT, CRASH_Y + 21.0), |chart| chart.crash_label.clone())}
-                {timeout_handle(playback, Signal::derive(handle_position))}
-            </svg>
-        </figure>
+        <SvgFigure class="failure-detector" height={AXIS_Y + 38.0} interactive=true label=move || chart.with(ChartData::describe)>
+            <text class="tick-label" x=LEFT y="12">"one minute of n2’s heartbeats arriving at n1"</text>
+            {time_labels.collect_view()}
+            <text class="tick-label" x=LEFT - 4.0 y=CRASH_Y + 4.0 text-anchor="end">"last"</text>
+            {move || Axis::bottom(&scale.get(), AXIS_Y).ticks(TICK_SPACING, format_time).title("each bar: the gap after a heartbeat").render()}
+            {path("failure-detector-bars", |chart| &chart.heartbeats)}
+            {path("failure-detector-bars", |chart| &chart.bars)}
+            {path("failure-detector-beyond", |chart| &chart.overruns)}
+            {path("failure-detector-crosses", |chart| &chart.crosses)}
+            {path("failure-detector-unnoticed", |chart| &chart.undetected)}
+            {path("failure-detector-noticed", |chart| &chart.detected)}
+            {path("failure-detector-line", |chart| &chart.deadline_line)}
+            {text("failure-detector-wait", (LEFT, TOP - 11.0), |chart| format!("n1 waits {}", format_seconds(chart.wait)))}
+            {text("failure-detector-alarms", (RIGHT, TOP - 11.0), |chart| match chart.false_alarms {
+                0 => String::new(),
+                count => format!("× {}", format_alarms(count)),
+            })}
+            {text("failure-detector-verdict", (LEFT, CRASH_Y + 21.0), |chart| chart.crash_label.clone())}
+            {timeout_handle(playback, Signal::derive(handle_position))}
+        </SvgFigure>
     }
 }
 

@@ -9,8 +9,7 @@ use leptos::prelude::*;
 use super::{DetectorKind, FailureDetector, Params};
 use gaps::GapChart;
 use hb_kit::controls::drag_handle::{DragHandle, DragRange};
-use hb_kit::draw::axis::{TimeAxis, multiples};
-use hb_kit::draw::shape::svg;
+use hb_kit::draw::scale::{Scale, TimeScale};
 use hb_kit::layout::shell::Shell;
 use hb_kit::player::playback::{Playback, Player};
 use hb_kit::widgets::visualizations::Visualization;
@@ -23,6 +22,7 @@ type DetectorPlayer = Player<FailureDetector>;
 /// The horizontal extent of the axis in both figures.
 const LEFT: f64 = 48.0;
 const RIGHT: f64 = 346.0;
+const TICK_SPACING: f64 = 36.0;
 /// The step by which dragging changes the timeout or margin, in microseconds.
 const DRAG_STEP: i64 = 100 * MS;
 
@@ -44,57 +44,30 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
     view! { <Shell playback caption visualizations /> }.into_any()
 }
 
-/// Returns the horizontal axis of waiting time. It doesn't depend on the timeout or margin, so it
+/// Returns the horizontal scale of waiting time. It doesn't depend on the timeout or margin, so it
 /// stays fixed during a drag.
-fn wait_axis(params: &Params) -> TimeAxis {
+fn wait_scale(params: &Params) -> TimeScale {
     let seconds = match params.kind {
         DetectorKind::Cassandra => u64::from(params.threshold) * 5 / 2 + 5,
         DetectorKind::Akka if params.delay > Micros::from_millis(300) => 12,
         DetectorKind::Fixed | DetectorKind::Chen | DetectorKind::Akka => 8,
     };
-    TimeAxis {
-        from: Micros::ZERO,
-        to: Micros::from_secs(seconds),
-        left: LEFT,
-        right: RIGHT,
-    }
-}
-
-/// Returns the x coordinate of a duration, clamped to the end of the axis.
-fn clamped_x(axis: &TimeAxis, length: Micros) -> f64 {
-    axis.x(length.min(axis.to))
-}
-
-/// Draws the axis at `y`, with tick labels in seconds and a title.
-fn draw_axis(axis: &TimeAxis, y: f64, title: &'static str) -> AnyView {
-    let ticks = multiples(0, axis.to.signed(), axis.step(36.0)).map(|at| {
-        let x = axis.x(Micros::from_signed(at));
-        svg! {
-            <path class="axis" d={format!("M{x:.1} {y}v4")} />
-            <text class="tick-label" x=x y={y + 17.0} text-anchor="middle">{format!("{} s", at / 1_000_000)}</text>
-        }
-    });
-    svg! {
-        <path class="axis" d={format!("M{LEFT} {y}H{RIGHT}")} />
-        {ticks.collect_view()}
-        <text class="tick-label" x={f64::midpoint(LEFT, RIGHT)} y={y + 33.0} text-anchor="middle">{title}</text>
-    }
-    .into_any()
+    Scale::linear((Micros::ZERO, Micros::from_secs(seconds)), (LEFT, RIGHT)).clamped()
 }
 
 /// Renders the drag handle that adjusts the timeout or the margin, whichever the detector uses.
 fn timeout_handle(playback: Playback, at: Signal<(f64, f64)>) -> impl IntoView {
     let target = Memo::new(move |_| {
         let params = Params::from_config(&playback.spec().config);
-        (params.kind.timeout_parameter(), wait_axis(&params))
+        (params.kind.timeout_parameter(), wait_scale(&params))
     });
     move || {
-        let (parameter, axis) = target.get();
+        let (parameter, scale) = target.get();
         let declared = playback.lab.parameter(parameter)?;
         let drag_range = DragRange {
             range: declared.range(),
             step: DRAG_STEP,
-            stride: axis.x(Micros::from_signed(DRAG_STEP)) - LEFT,
+            stride: scale.distance(Micros::from_signed(DRAG_STEP)),
         };
         Some(view! {
             <DragHandle playback parameter label="How long n1 waits" drag_range=Signal::stored(drag_range) at>

@@ -8,8 +8,8 @@ use leptos::prelude::*;
 
 use crate::fencing::summary::{Overview, summarize};
 use crate::fencing::{Fencing, WritePolicy, WriteResult};
-use hb_kit::controls::drag_handle::FIGURE_WIDTH;
 use hb_kit::diagrams::cluster;
+use hb_kit::diagrams::svg_figure::SvgFigure;
 use hb_kit::player::playback::Player;
 use hb_kit::widgets::visualizations::Visualization;
 use hb_sim::protocol::Cluster;
@@ -32,23 +32,17 @@ fn LateWriteFigure(player: Player<Cluster<Fencing>>) -> impl IntoView {
     let at = playback.at_on_event();
     let overview = Memo::new(move |_| player.history.with(|history| summarize(history, at())));
     view! {
-        <figure class="panel">
-            <svg
-                translate="no"
-                class="drawing fencing-picture"
-                role="group"
-                aria-label=move || overview.with(alt_text)
-                viewBox=format!("0 0 {FIGURE_WIDTH} {}", accounts::BOTTOM)
-            >
-                {move || overview.with(timeline::draw)}
-                {move || overview.with(accounts::draw)}
-                <PauseHandle playback overview />
-            </svg>
-            <figcaption>
-                "A bar shows when a client holds the lock, and a dashed bar shows a pause. "
-                "Each write goes to all three accounts, and a rejected client starts over."
-            </figcaption>
-        </figure>
+        <SvgFigure
+            class="fencing-picture"
+            height={accounts::BOTTOM}
+            interactive=true
+            label=move || overview.with(alt_text)
+            caption="A bar shows when a client holds the lock, and a dashed bar shows a pause. Each write goes to all three accounts, and a rejected client starts over."
+        >
+            {move || overview.with(timeline::draw)}
+            {move || overview.with(accounts::draw)}
+            <PauseHandle playback overview />
+        </SvgFigure>
     }
 }
 

@@ -7,12 +7,13 @@ use super::accounts;
 use crate::fencing::summary::{LockInterval, Overview, WriteRecord};
 use crate::fencing::{C1, C2};
 use hb_kit::controls::drag_handle::{DragHandle, DragRange};
-use hb_kit::draw::axis::{TimeAxis, multiples};
+use hb_kit::draw::axis::format_time;
+use hb_kit::draw::drawing::label;
+use hb_kit::draw::scale::{Scale, TimeScale};
 use hb_kit::draw::shape::svg;
 use hb_kit::player::playback::Playback;
 use hb_sim::Micros;
 use hb_sim::protocol::NodeId;
-use hb_theory::time::span;
 
 /// Horizontal extent of the time axis.
 const LEFT: f64 = 28.0;
@@ -28,18 +29,13 @@ const MIN_BAR_WIDTH: f64 = 1.5;
 /// Granularity of the pause handle, in microseconds.
 const DRAG_STEP: i64 = 100_000;
 
-fn time_axis(overview: &Overview) -> TimeAxis {
-    TimeAxis {
-        from: Micros::ZERO,
-        to: overview.end,
-        left: LEFT,
-        right: RIGHT,
-    }
+fn time_scale(overview: &Overview) -> TimeScale {
+    Scale::linear((Micros::ZERO, overview.end), (LEFT, RIGHT))
 }
 
 /// Renders everything except the drag handle.
 pub fn draw(overview: &Overview) -> AnyView {
-    let axis = time_axis(overview);
+    let scale = time_scale(overview);
     let lanes = [(C1, C1_Y), (C2, C2_Y)].map(|(client, y)| {
         svg! {
             <g class={format!("lane-{client}")}>
@@ -48,7 +44,7 @@ pub fn draw(overview: &Overview) -> AnyView {
             </g>
         }
     });
-    let visible = visible_locks(&overview.locks, &axis);
+    let visible = visible_locks(&overview.locks, &scale);
     let locks = visible.iter().map(|interval| {
         let token = overview.params.token(interval.token);
         let earlier = visible
@@ -70,22 +66,22 @@ pub fn draw(overview: &Overview) -> AnyView {
             &token,
             free_from,
             client_locks.count() == 1,
-            &axis,
+            &scale,
         )
     });
     let paused = overview
         .pauses
         .iter()
-        .map(|paused| pause_bar(*paused, &axis));
+        .map(|paused| pause_bar(*paused, &scale));
     let writes = overview
         .writes
         .iter()
-        .map(|write| write_arrow(write, &axis));
+        .map(|write| write_arrow(write, &scale));
     let continuation = overview.is_truncated.then(|| {
         svg! { <text class="fencing-asks" x=RIGHT y={accounts::BUS_Y - 5.0} text-anchor="end">"continues"</text> }
     });
     view! {
-        {tick_labels(&axis)}
+        {tick_labels(&scale)}
         {continuation}
         {lanes.into_iter().collect_view()}
         {locks.collect_view()}
@@ -97,15 +93,15 @@ pub fn draw(overview: &Overview) -> AnyView {
 
 /// Returns the locks that aren't hidden behind the previous bar. A lock that expires before the
 /// work is done gets reacquired thousands of times.
-fn visible_locks<'a>(all: &'a [LockInterval], axis: &TimeAxis) -> Vec<&'a LockInterval> {
+fn visible_locks<'a>(all: &'a [LockInterval], scale: &TimeScale) -> Vec<&'a LockInterval> {
     let mut visible: Vec<&LockInterval> = Vec::new();
     for interval in all {
         let previous = visible
             .iter()
             .rfind(|previous| previous.client == interval.client);
-        if previous
-            .is_none_or(|previous| axis.x(interval.to) > axis.x(previous.from) + MIN_BAR_WIDTH)
-        {
+        if previous.is_none_or(|previous| {
+            scale.map(interval.to) > scale.map(previous.from) + MIN_BAR_WIDTH
+        }) {
             visible.push(interval);
         }
     }
@@ -113,15 +109,16 @@ fn visible_locks<'a>(all: &'a [LockInterval], axis: &TimeAxis) -> Vec<&'a LockIn
 }
 
 /// Renders the time labels above the lanes.
-fn tick_labels(axis: &TimeAxis) -> impl IntoView + use<> {
-    let (axis, step) = (*axis, axis.step(70.0));
-    let tick_label = move |at| {
-        let x = format!("{:.1}", axis.x(Micros::from_signed(at)));
-        svg! { <text class="tick-label" x=x y="13" text-anchor="middle">{span(at)}</text> }
+fn tick_labels(scale: &TimeScale) -> impl IntoView + use<> {
+    let tick_label = |at| {
+        label(
+            "tick-label",
+            (scale.map(at), 13.0),
+            "middle",
+            format_time(at),
+        )
     };
-    multiples(0, axis.to.signed(), step)
-        .map(tick_label)
-        .collect_view()
+    scale.ticks(70.0).into_iter().map(tick_label).collect_view()
 }
 
 fn lane_y(client: NodeId) -> f64 {
@@ -129,8 +126,8 @@ fn lane_y(client: NodeId) -> f64 {
 }
 
 /// Returns an interval's x coordinate and width.
-fn x_and_width(from: Micros, to: Micros, axis: &TimeAxis) -> (f64, f64) {
-    let (from, to) = (axis.x(from), axis.x(to));
+fn x_and_width(from: Micros, to: Micros, scale: &TimeScale) -> (f64, f64) {
+    let (from, to) = (scale.map(from), scale.map(to));
     (from, (to - from).max(MIN_BAR_WIDTH))
 }
 
@@ -141,12 +138,12 @@ fn lock_bar(
     token: &str,
     free_from: Micros,
     is_only: bool,
-    axis: &TimeAxis,
+    scale: &TimeScale,
 ) -> impl IntoView + use<> {
-    let (x, width) = x_and_width(interval.from, interval.to, axis);
+    let (x, width) = x_and_width(interval.from, interval.to, scale);
     let y = lane_y(interval.client);
     let is_inside = width >= ONE_LABEL_WIDTH;
-    let fits_before = x - axis.x(free_from) >= ONE_LABEL_WIDTH;
+    let fits_before = x - scale.map(free_from) >= ONE_LABEL_WIDTH;
     let name = (is_inside || fits_before || is_only).then(|| format!("lock {token}"));
     let (name_x, anchor) = if is_inside {
         (x + 9.0, "start")
@@ -165,9 +162,9 @@ fn lock_bar(
 
 fn pause_bar(
     (client, from, to): (NodeId, Micros, Micros),
-    axis: &TimeAxis,
+    scale: &TimeScale,
 ) -> impl IntoView + use<> {
-    let (x, width) = x_and_width(from, to, axis);
+    let (x, width) = x_and_width(from, to, scale);
     let y = lane_y(client);
     let name = (width >= TWO_LABEL_WIDTH).then_some("paused");
     svg! {
@@ -177,8 +174,8 @@ fn pause_bar(
 }
 
 /// Renders a write as an arrow down to the accounts.
-fn write_arrow(write: &WriteRecord, axis: &TimeAxis) -> impl IntoView + use<> {
-    let (from, to) = (axis.x(write.sent_at), axis.x(write.arrived_at));
+fn write_arrow(write: &WriteRecord, scale: &TimeScale) -> impl IntoView + use<> {
+    let (from, to) = (scale.map(write.sent_at), scale.map(write.arrived_at));
     let (top, end) = (
         lane_y(write.client) + BAR_HALF_HEIGHT,
         accounts::BUS_Y - 1.0,
@@ -202,14 +199,14 @@ pub fn PauseHandle(
             let resume_at = overview.resume_at?;
             // Keep the handle away from the edge, where it is hard to touch.
             let max_pause = overview.end.signed() / 10 * 9 / DRAG_STEP * DRAG_STEP;
-            Some((time_axis(overview), resume_at, max_pause))
+            Some((time_scale(overview), resume_at, max_pause))
         })
     });
     let is_visible = Memo::new(move |_| geometry.with(Option::is_some));
-    let rail = Signal::derive(move || {
+    let drag_range = Signal::derive(move || {
         let stride = geometry.with(|geometry| {
-            geometry.map_or(1.0, |(axis, _, _)| {
-                axis.x(Micros::from_signed(DRAG_STEP)) - LEFT
+            geometry.map_or(1.0, |(scale, _, _)| {
+                scale.distance(Micros::from_signed(DRAG_STEP))
             })
         });
         DragRange {
@@ -223,13 +220,13 @@ pub fn PauseHandle(
     });
     let at = Signal::derive(move || {
         let x = geometry
-            .with(|geometry| geometry.map_or(LEFT, |(axis, resume_at, _)| axis.x(resume_at)));
+            .with(|geometry| geometry.map_or(LEFT, |(scale, resume_at, _)| scale.map(resume_at)));
         (x, C1_Y)
     });
     move || {
         is_visible.get().then(|| {
             view! {
-                <DragHandle playback parameter="pause" label="c1 pause duration" drag_range=rail at>
+                <DragHandle playback parameter="pause" label="c1 pause duration" drag_range at>
                     <g class="lane-1">
                         <rect class="grip-mark" x="-5" y="-16" width="10" height="32" rx="5" />
                         <path class="grip-lines" d="M-1.5 -6v12M1.5 -6v12" />
@@ -267,14 +264,17 @@ mod tests {
         let counts = |overview: Overview| {
             (
                 overview.locks.len(),
-                visible_locks(&overview.locks, &time_axis(&overview)).len(),
+                visible_locks(&overview.locks, &time_scale(&overview)).len(),
             )
         };
         assert_eq!(counts(simulate("scenario=paused-holder")), (3, 3));
         let endless = simulate("scenario=held-up;ttl=200ms");
-        let axis = time_axis(&endless);
+        let scale = time_scale(&endless);
         for pair in endless.locks.windows(2) {
-            assert!(axis.x(pair[1].from) - axis.x(pair[0].to) > 1.0, "{pair:?}");
+            assert!(
+                scale.map(pair[1].from) - scale.map(pair[0].to) > 1.0,
+                "{pair:?}"
+            );
         }
         assert!(endless.is_truncated);
         assert_eq!(counts(endless), (10, 10));

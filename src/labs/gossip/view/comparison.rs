@@ -3,18 +3,18 @@
 
 use leptos::prelude::*;
 
-use super::{LEFT, RIGHT, RoundAxis, path, svg_figure, text};
+use super::{path, round_axis, round_scale, text};
 use crate::gossip::world::format_rounds;
 use crate::gossip::{Epidemic, Gossip, GossipMode, Params, Round};
+use hb_kit::diagrams::svg_figure::SvgFigure;
+use hb_kit::draw::chart::Chart;
+use hb_kit::draw::scale::Scale;
 use hb_kit::player::playback::Player;
 use hb_kit::reactive::shared::Shared;
 use hb_sim::prose::format_thousands;
 use hb_sim::{capitalize, join_names};
 
-/// The y coordinates for all nodes, one node, and none. Zero doesn't exist on a log scale, so it is
-/// placed below the scale.
 const TOP: f64 = 68.0;
-const ONE_NODE_Y: f64 = 216.0;
 const BOTTOM: f64 = 240.0;
 
 /// Simulates the run in each gossip mode.
@@ -76,29 +76,17 @@ pub(super) fn draw(epidemics: &[Epidemic; 3], world: &Gossip) -> impl IntoView +
         .iter()
         .map(|epidemic| epidemic.last_round().number)
         .max();
-    let axis = RoundAxis::up_to(longest.unwrap_or_default());
-    let y = |count: u32| match count {
-        0 => BOTTOM,
-        _ => {
-            ONE_NODE_Y
-                - (ONE_NODE_Y - TOP) * libm::log(count.into()) / libm::log(params.nodes.into())
-        }
+    let chart = Chart {
+        x: round_scale(longest.unwrap_or_default()),
+        y: Scale::log_with_zero((1, params.nodes), (BOTTOM, TOP), 24.0),
     };
-    let mut parts = axis.draw(BOTTOM);
-    parts.push(text("gossip-tick", (LEFT, TOP - 10.0), "uninformed nodes"));
-    let ticks = [0, 1, 10, 100, 1_000, 10_000].into_iter();
-    for count in ticks.filter(|count| *count <= params.nodes) {
-        let at = (LEFT - 5.0, y(count) + 4.0);
-        parts.push(text(
-            "gossip-tick gossip-end",
-            at,
-            &format_thousands(count.into()),
-        ));
-        parts.push(path(
-            "gossip-rule",
-            format!("M{LEFT} {:.1}H{RIGHT}", y(count)),
-        ));
-    }
+    let y_axis = chart
+        .y_axis()
+        .ticks(24.0, |count| format_thousands(count.into()));
+    let mut parts = vec![
+        y_axis.title("uninformed nodes").render(),
+        round_axis(&chart),
+    ];
     for epidemic in epidemics {
         let (mode, last) = (epidemic.params.mode, last_visible_round(epidemic, world));
         let (class, x) = match mode {
@@ -106,30 +94,24 @@ pub(super) fn draw(epidemics: &[Epidemic; 3], world: &Gossip) -> impl IntoView +
             GossipMode::Pull => ("gossip-way gossip-pull", 122.0),
             GossipMode::PushPull => ("gossip-way gossip-both", 238.0),
         };
-        // Draw the legend swatch first, then the curve.
-        let mut d = format!("M{x} 11h26M{LEFT} {TOP}");
-        for round in epidemic
+        let rounds = epidemic
             .rounds
             .iter()
-            .take_while(|round| round.number <= last.number)
-        {
-            d.push_str(&format!(
-                "L{:.1} {:.1}",
-                axis.x(round.number),
-                y(round.unaware)
-            ));
-        }
+            .take_while(|round| round.number <= last.number);
+        let curve = chart.line(rounds.map(|round| (round.number, round.unaware)));
+        let swatch = format!("M{x} 11h26");
         let result = match last.unaware {
             0 => format_rounds(last.number),
             uninformed => format!("{} left", format_thousands(uninformed.into())),
         };
-        parts.push(path(class, d));
+        parts.push(path(class, swatch + &curve));
         parts.push(text(
             "gossip-count",
             (x + 32.0, 15.5),
             &capitalize(mode.name()),
         ));
-        parts.push(text("gossip-tick", (x + 32.0, 32.0), &result));
+        parts.push(text("tick-label", (x + 32.0, 32.0), &result));
     }
-    svg_figure(BOTTOM + 22.0, describe(epidemics, world), parts)
+    let label = describe(epidemics, world);
+    view! { <SvgFigure class="gossip" height={BOTTOM + 22.0} label>{parts}</SvgFigure> }
 }

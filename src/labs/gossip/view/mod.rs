@@ -7,8 +7,9 @@ mod node_grid;
 use leptos::prelude::*;
 
 use super::Gossip;
-use hb_kit::draw::axis::{multiples, ratio, round_step};
+use hb_kit::draw::chart::Chart;
 use hb_kit::draw::drawing::{label, path};
+use hb_kit::draw::scale::Scale;
 use hb_kit::draw::shape::svg;
 use hb_kit::layout::shell::Shell;
 use hb_kit::player::playback::Player;
@@ -52,53 +53,24 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
     view! { <Shell playback caption visualizations /> }.into_any()
 }
 
-/// A chart's horizontal axis of rounds.
-#[derive(Clone, Copy, Debug)]
-struct RoundAxis(u32);
+/// Returns a horizontal scale that covers the rounds up to `last`.
+fn round_scale(last: u32) -> Scale<u32> {
+    Scale::linear((0, last.max(MIN_ROUNDS)), (LEFT, RIGHT))
+}
 
-impl RoundAxis {
-    fn up_to(last: u32) -> Self {
-        Self(last.max(MIN_ROUNDS))
-    }
-
-    fn x(self, round: u32) -> f64 {
-        LEFT + (RIGHT - LEFT) * ratio(round.into(), self.0.into())
-    }
-
-    /// Draws the axis at `y`, with tick labels below it.
-    fn draw(self, y: f64) -> Vec<AnyView> {
-        let last = i64::from(self.0);
-        let ticks = multiples(1, last, round_step(last, 7.0));
-        let ticks = ticks.filter_map(|round| u32::try_from(round).ok());
-        let mut parts = vec![
-            path("axis", format!("M{LEFT} {y}H{RIGHT}")),
-            text("gossip-tick gossip-end", (LEFT - 5.0, y + 17.0), "round"),
-        ];
-        for round in ticks {
-            let at = (self.x(round), y + 17.0);
-            parts.push(text("gossip-tick gossip-middle", at, &round.to_string()));
-        }
-        parts
-    }
+/// Draws the axis of rounds, with its name in place of zero.
+fn round_axis(chart: &Chart<u32, u32>) -> AnyView {
+    let format = |round: u32| match round {
+        0 => "round".to_owned(),
+        _ => round.to_string(),
+    };
+    chart.x_axis().ticks(42.0, format).render()
 }
 
 fn text(class: &'static str, at: (f64, f64), content: &str) -> AnyView {
-    label(class, at, "start", content.to_owned())
+    label(class, at, "start", content)
 }
 
 fn group(class: &'static str, transform: String, parts: Vec<AnyView>) -> AnyView {
     svg! { <g class=class transform=transform>{parts}</g> }.into_any()
-}
-
-/// Wraps `parts` in an SVG figure with the given height and accessible label.
-fn svg_figure(height: f64, label: String, parts: Vec<AnyView>) -> impl IntoView {
-    let view_box = format!(
-        "0 0 {} {height}",
-        hb_kit::controls::drag_handle::FIGURE_WIDTH
-    );
-    view! {
-        <figure class="panel">
-            <svg translate="no" class="drawing gossip" role="img" aria-label=label viewBox=view_box>{parts}</svg>
-        </figure>
-    }
 }

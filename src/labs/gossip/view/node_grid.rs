@@ -5,10 +5,13 @@
 
 use leptos::prelude::*;
 
-use super::{LEFT, RIGHT, RoundAxis, group, path, svg_figure, text};
+use super::{group, path, round_axis, round_scale, text};
 use crate::gossip::{Epidemic, Gossip, NodeState, Round};
 use hb_kit::controls::drag_handle::FIGURE_WIDTH;
-use hb_kit::draw::axis::ratio;
+use hb_kit::diagrams::svg_figure::SvgFigure;
+use hb_kit::draw::chart::Chart;
+use hb_kit::draw::drawing::rectangle;
+use hb_kit::draw::scale::Scale;
 use hb_sim::prose::format_thousands;
 
 /// The grid's top edge and available size.
@@ -105,7 +108,7 @@ pub(super) fn draw(world: &Gossip) -> impl IntoView + use<> {
         label = format!("{label}; {caption}");
     }
     parts.extend(draw_chart(epidemic, round));
-    svg_figure(BOTTOM + 22.0, label, parts)
+    view! { <SvgFigure class="gossip" height={BOTTOM + 22.0} label>{parts}</SvgFigure> }
 }
 
 /// Draws the nodes of a path with the marker for `state`: a ring, dot, or square.
@@ -166,29 +169,27 @@ fn draw_grid(epidemic: &Epidemic, round: Round) -> Vec<AnyView> {
 /// Draws one bar per round so far, showing the share of informed nodes. The lower part represents
 /// stopped nodes.
 fn draw_chart(epidemic: &Epidemic, now: Round) -> Vec<AnyView> {
-    let rounds = RoundAxis::up_to(epidemic.last_round().number);
     let nodes = epidemic.params.nodes;
-    let y = |count: u32| BOTTOM - (BOTTOM - TOP) * ratio(count.into(), nodes.into());
-    let width = (rounds.x(1) - LEFT) * 0.8;
+    let chart = Chart {
+        x: round_scale(epidemic.last_round().number),
+        y: Scale::linear((0, nodes), (BOTTOM, TOP)),
+    };
+    let width = chart.x.distance(1) * 0.8;
     let (mut active, mut stopped) = (String::new(), String::new());
     let completed = epidemic.rounds.iter().skip(1);
     for round in completed.take_while(|round| round.number <= now.number) {
-        let x = rounds.x(round.number) - width / 2.0;
-        let bar = |from: f64, to: f64| format!("M{x:.1} {from:.1}h{width:.1}V{to:.1}H{x:.1}z");
+        let x = chart.x.map(round.number) - width / 2.0;
+        let bar = |from, to| rectangle((x, chart.y.map(to)), (x + width, chart.y.map(from)));
         let informed = nodes - round.unaware;
-        let split_y = y(informed - round.telling);
-        stopped.push_str(&bar(BOTTOM, split_y));
-        active.push_str(&bar(split_y, y(informed)));
+        stopped += &bar(0, informed - round.telling);
+        active += &bar(informed - round.telling, informed);
     }
-    let mut parts = vec![
-        path("gossip-all", format!("M{LEFT} {TOP}H{RIGHT}")),
+    vec![
+        chart.y_axis().tick_labels([(nodes, "100%")]).render(),
         path("gossip-bar-stopped", stopped),
         path("gossip-bar-telling", active),
-        text("gossip-tick gossip-end", (LEFT - 5.0, TOP + 4.0), "all"),
-        text("gossip-tick gossip-end", (LEFT - 5.0, TOP + 19.0), "nodes"),
-    ];
-    parts.extend(rounds.draw(BOTTOM));
-    parts
+        round_axis(&chart),
+    ]
 }
 
 #[cfg(test)]

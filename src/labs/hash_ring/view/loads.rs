@@ -7,7 +7,9 @@ use super::controls::format_percent;
 use super::snapshot::{RingSnapshot, clicked_node, color_index};
 use crate::hash_ring::{KeyStats, NodeLoad, SchemeStats, format_thousands};
 use hb_kit::dom::measure::observe_width;
-use hb_kit::draw::drawing::format_coord;
+use hb_kit::draw::chart::Chart;
+use hb_kit::draw::drawing::{format_coord, label, path};
+use hb_kit::draw::scale::{Numeric, Scale};
 use hb_kit::draw::shape::svg;
 use hb_kit::layout::figure::FullLabOnly;
 use hb_kit::player::playback::Playback;
@@ -42,7 +44,7 @@ pub fn LoadChart(
     let bars = move || {
         let chart = counter
             .stats
-            .with(|stats| Chart::new(stats, width.get(), skewed()));
+            .with(|stats| LoadBars::new(stats, width.get(), skewed()));
         chart.map(|chart| chart.view(playback.selection.get().node()))
     };
     view! {
@@ -56,20 +58,19 @@ pub fn LoadChart(
 }
 
 /// The chart's data and scale.
-struct Chart {
+struct LoadBars {
     loads: Vec<NodeLoad>,
     /// The mean number of keys per serving node.
     mean: f64,
     /// The mean share of requests per node.
     mean_requests: f64,
     expected: Option<f64>,
-    /// The top of the y-axis, as a multiple of the mean.
-    y_max: f64,
-    width: f64,
+    /// Node indexes against multiples of the mean.
+    chart: Chart<usize>,
     skewed: bool,
 }
 
-impl Chart {
+impl LoadBars {
     /// Returns `None` if the run's scheme hasn't been counted yet or no node is serving.
     fn new(stats: &KeyStats, width: f64, skewed: bool) -> Option<Self> {
         let row = stats.rows.first()?;
@@ -95,33 +96,26 @@ impl Chart {
             mean: row.keys.mean,
             mean_requests,
             expected: row.expected_variation,
-            y_max: highest.fold(1.5, f64::max) * 1.05,
-            width,
+            chart: Chart {
+                x: Scale::linear((0, stats.loads.len()), (LEFT, width - RIGHT)),
+                y: Scale::linear((0.0, highest.fold(1.5, f64::max) * 1.05), (BOTTOM, TOP)),
+            },
             skewed,
         })
     }
 
-    fn y(&self, multiple: f64) -> f64 {
-        BOTTOM - (BOTTOM - TOP) * multiple / self.y_max
-    }
-
-    /// Returns the horizontal space per node.
-    fn slot_width(&self) -> f64 {
-        (self.width - LEFT - RIGHT) / self.loads.len().max(1) as f64
-    }
-
     fn view(self, highlighted: u16) -> impl IntoView + use<> {
-        let slot = self.slot_width();
+        let slot = self.chart.x.distance(1);
         // A label needs about 30 pixels.
         let label_every = (30.0 / slot).ceil().max(1.0);
         let bars = self.loads.iter().enumerate().map(|(index, load)| {
             let labeled = index as f64 % label_every == 0.0;
-            self.bar(highlighted, load, LEFT + slot * index as f64, labeled)
+            self.bar(highlighted, load, self.chart.x.map(index), labeled)
         });
         let bars = bars.collect_view();
         view! {
             {self.theory_band()}
-            {self.grid()}
+            {self.chart.y_axis().ticks(24.0, |multiple| format!("{multiple}×")).render()}
             {bars}
             {self.mean_line()}
         }
@@ -134,16 +128,16 @@ impl Chart {
         x: f64,
         labeled: bool,
     ) -> impl IntoView + use<> {
-        let (slot, id) = (self.slot_width(), load.node.id);
+        let (slot, id) = (self.chart.x.distance(1), load.node.id);
         let gap = if slot > 6.0 { 2.0 } else { 0.0 };
         let width = if self.skewed {
             (slot - gap) / 2.0
         } else {
             slot - gap
         };
-        let top = self.y(load.keys as f64 / self.mean);
+        let top = self.chart.y.map(load.keys as f64 / self.mean);
         let requests = self.skewed.then(|| {
-            let top = self.y(load.requests / self.mean_requests);
+            let top = self.chart.y.map(load.requests / self.mean_requests);
             svg! { <rect class="ring-bar-requests" x={format_coord(x + width)} width={format_coord(width)} y={format_coord(top)} height={format_coord(BOTTOM - top)} /> }
         });
         let state = if load.node.up { "" } else { " ✗" };
@@ -167,58 +161,26 @@ impl Chart {
         }
     }
 
-    fn grid(&self) -> impl IntoView + use<> {
-        let step = if self.y_max > 6.0 {
-            2.0
-        } else if self.y_max > 2.5 {
-            1.0
-        } else {
-            0.5
-        };
-        let right = self.width - RIGHT;
-        let lines = (0..20)
-            .map(|n| f64::from(n) * step)
-            .take_while(|multiple| *multiple <= self.y_max);
-        let lines = lines.map(|multiple| {
-            let y = format_coord(self.y(multiple));
-            svg! {
-                <line class="grid" x1=LEFT x2=right y1={y.clone()} y2={y.clone()} />
-                <text class="tick-label" x={LEFT - 6.0} y=y dy="4" text-anchor="end">{format!("{multiple}×")}</text>
-            }
-        });
-        lines.collect_view()
-    }
-
     fn mean_line(&self) -> impl IntoView + use<> {
-        let y = format_coord(self.y(1.0));
-        // Above the plot area, clear of the bars.
-        let label = TOP - 3.0;
-        let right = self.width - RIGHT;
-        let theory = self.expected.map(|expected| {
-            let text = format!("┄ theory: ±{}", format_percent(expected));
-            svg! { <text class="tick-label" x={LEFT + 4.0} y={format_coord(label)}>{text}</text> }
-        });
-        svg! {
-            {theory}
-            <line class="ring-mean" x1=LEFT x2=right y1={y.clone()} y2={y.clone()} />
-            <text class="tick-label" x=right y={format_coord(label)} text-anchor="end">{format!("― mean: {} keys", format_rounded(self.mean))}</text>
-        }
+        let text = format!("― mean: {} keys", format_rounded(self.mean));
+        (
+            path("ring-mean", self.chart.horizontal_line(1.0)),
+            label("tick-label", (self.chart.x.end(), TOP - 3.0), "end", text),
+        )
     }
 
     /// Draws a band one theoretical standard deviation either side of the mean.
     fn theory_band(&self) -> Option<impl IntoView + use<>> {
-        let expected = self.expected?;
-        let (high, low) = (self.y(1.0 + expected), self.y((1.0 - expected).max(0.0)));
-        let right = self.width - RIGHT;
-        let edge = |y: f64| {
-            let y = format_coord(y);
-            svg! { <line class="ring-theory" x1=LEFT x2=right y1={y.clone()} y2=y /> }
-        };
-        Some(svg! {
-            <rect class="ring-band" x=LEFT width={right - LEFT} y={format_coord(high)} height={format_coord(low - high)} />
-            {edge(high)}
-            {edge(low)}
-        })
+        let (chart, expected) = (&self.chart, self.expected?);
+        let (low, high) = ((1.0 - expected).max(0.0), 1.0 + expected);
+        let band = chart.area(&[(0, low, high), (chart.x.max(), low, high)]);
+        let edges = chart.horizontal_line(low) + &chart.horizontal_line(high);
+        let text = format!("┄ theory: ±{}", format_percent(expected));
+        Some((
+            path("ring-band", band),
+            path("ring-theory", edges),
+            label("tick-label", (LEFT + 4.0, TOP - 3.0), "start", text),
+        ))
     }
 }
 
@@ -260,13 +222,8 @@ fn theory_clause(row: &SchemeStats) -> String {
 }
 
 /// Formats a mean as a whole number of keys.
-#[expect(
-    clippy::cast_possible_truncation,
-    clippy::cast_sign_loss,
-    reason = "a mean of at most a million keys"
-)]
 fn format_rounded(mean: f64) -> String {
-    format_thousands(mean.round() as u64)
+    format_thousands(u64::from_f64(mean))
 }
 
 /// Formats a ratio, which may exceed 1, as a percentage.

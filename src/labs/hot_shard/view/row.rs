@@ -3,8 +3,8 @@
 use leptos::prelude::*;
 
 use crate::hot_shard::Loads;
-use hb_kit::draw::axis::ratio;
 use hb_kit::draw::drawing::path;
+use hb_kit::draw::scale::ratio;
 
 /// From one stripe to the next, in what is refused.
 const STRIPE: f64 = 4.0;

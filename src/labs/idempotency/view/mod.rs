@@ -8,6 +8,7 @@ use super::{OPENING_BALANCE, Payment, Payments, Response, key_label};
 use hb_kit::controls::drag_handle::FIGURE_WIDTH;
 use hb_kit::diagrams::cluster;
 use hb_kit::draw::hatching::hatch;
+use hb_kit::draw::scale::Scale;
 use hb_kit::draw::shape::svg;
 use hb_kit::player::playback::Player;
 use hb_kit::widgets::visualizations::Visualization;
@@ -101,11 +102,14 @@ fn Account(player: Player<Cluster<Payments>>) -> impl IntoView {
 /// Renders the remaining balance and each payment, with duplicate payments hatched.
 fn bar(snapshot: &AccountSnapshot) -> AnyView {
     let (top, height) = BAR;
-    let scale = FIGURE_WIDTH / euros_to_f64(OPENING_BALANCE.max(snapshot.paid()));
-    let remaining_width = euros_to_f64(snapshot.balance().max(0)) * scale;
+    let scale = Scale::linear(
+        (0, OPENING_BALANCE.max(snapshot.paid())),
+        (0.0, FIGURE_WIDTH),
+    );
+    let remaining_width = scale.distance(snapshot.balance().max(0));
     let mut end = FIGURE_WIDTH;
     let segments = snapshot.payments.iter().enumerate().map(|(index, payment)| {
-        let width = euros_to_f64(payment.amount) * scale;
+        let width = scale.distance(payment.amount);
         end -= width;
         let is_duplicate = index > 0;
         let prefix = if is_duplicate { "again" } else { "to Ben" };
@@ -123,7 +127,7 @@ fn bar(snapshot: &AccountSnapshot) -> AnyView {
     });
     let segments = segments.collect_view();
     let expected = OPENING_BALANCE - snapshot.intended;
-    let at = euros_to_f64(expected) * scale;
+    let at = scale.distance(expected);
     let is_wrong = snapshot.payments.len() > 1;
     svg! {
         <text class="account-balance" y="20" data-wrong={is_wrong.to_string()}>
@@ -215,11 +219,6 @@ fn accessible_label(snapshot: &AccountSnapshot) -> String {
         report::euros(snapshot.balance()),
         snapshot.payments.len()
     )
-}
-
-/// Converts an amount in euros to `f64` for use as a length.
-fn euros_to_f64(euros: i64) -> f64 {
-    i32::try_from(euros).map_or(f64::MAX, f64::from)
 }
 
 #[cfg(test)]

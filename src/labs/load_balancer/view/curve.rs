@@ -6,7 +6,7 @@ use leptos::prelude::*;
 use super::{Run, label, path, short_name};
 use crate::load_balancer::{Params, Rule, hall, script};
 use hb_kit::controls::drag_handle::{DragHandle, DragRange, FIGURE_WIDTH};
-use hb_kit::draw::axis::{multiples, ratio, round_step};
+use hb_kit::draw::scale::{Scale, ratio};
 use hb_sim::{MS, Micros};
 use hb_theory::time::span;
 
@@ -101,7 +101,11 @@ impl Sweep {
             ),
             path("axis", format!("M{LEFT} {BOTTOM}H{RIGHT}")),
         ];
-        for time in multiples(1, self.longest, round_step(self.longest, 5.0)) {
+        for time in Scale::linear((0, self.longest), (0.0, 5.0))
+            .ticks(1.0)
+            .into_iter()
+            .skip(1)
+        {
             let y = self.y(Micros::from_signed(time));
             parts.push(path("grid", format!("M{LEFT} {y:.1}H{RIGHT}")));
             parts.push(label(

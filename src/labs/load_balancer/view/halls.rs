@@ -7,11 +7,11 @@ use super::{Run, label, path, short_name};
 use crate::load_balancer::params::server_name;
 use crate::load_balancer::{LoadBalancer, Request};
 use hb_kit::controls::drag_handle::FIGURE_WIDTH;
-use hb_kit::draw::axis::TimeAxis;
+use hb_kit::draw::axis::{WIDE_SPACING, time_axis};
 use hb_kit::draw::overlay::view_box;
 use hb_kit::draw::playhead::RevealedDrawing;
+use hb_kit::draw::scale::TimeScale;
 use hb_kit::draw::shape::svg;
-use hb_kit::draw::time_ticks::time_ticks;
 use hb_kit::player::snapshot::current_snapshot;
 use hb_sim::capitalize;
 use hb_sim::prose::format_thousands;
@@ -34,7 +34,7 @@ pub fn Halls(
             .history
             .with(|history| lanes::axis(history.last(), history.end(), playback.at()))
     });
-    let x = move |at| axis.get().x(at);
+    let x = move |at| axis.get().map(at);
     let drawn = move || {
         player
             .history
@@ -46,7 +46,7 @@ pub fn Halls(
             <RevealedDrawing playback size=SIZE x past=past.into_any()>
                 <svg translate="no" class="load-balancer" role="img" aria-label=move || now.with(|now| in_words(&now.world)) viewBox=view_box(SIZE.into())>
                     {move || now.with(|now| frame(&now.world))}
-                    {move || time_ticks(&axis.get(), BOTTOM)}
+                    {move || time_axis(&axis.get(), BOTTOM, WIDE_SPACING)}
                 </svg>
             </RevealedDrawing>
         </figure>
@@ -54,7 +54,7 @@ pub fn Halls(
 }
 
 /// The requests of both halls: worked on, waiting, failed.
-fn requests(world: &LoadBalancer, axis: &TimeAxis) -> Vec<AnyView> {
+fn requests(world: &LoadBalancer, axis: &TimeScale) -> Vec<AnyView> {
     let lanes = [0, 1].map(|hall| Lanes::of(world, hall));
     let waiting = [0, 1].map(|hall| lanes[hall].waiting(&world.halls()[hall], axis));
     let most = waiting
@@ -89,8 +89,8 @@ fn requests(world: &LoadBalancer, axis: &TimeAxis) -> Vec<AnyView> {
 }
 
 /// The work for one request, with as much of its number and its time as there is room for.
-fn block(lanes: &Lanes, axis: &TimeAxis, number: u32, request: &Request) -> Vec<AnyView> {
-    let (from, to) = (axis.x(request.begins), axis.x(request.ends));
+fn block(lanes: &Lanes, axis: &TimeScale, number: u32, request: &Request) -> Vec<AnyView> {
+    let (from, to) = (axis.map(request.begins), axis.map(request.ends));
     let foot = lanes.foot(lanes.lane(request.server));
     let outline = format!("M{from:.1} {foot:.1}v-{:.1}H{to:.1}V{foot:.1}z", lanes.work);
     let fits = |words: &String| {

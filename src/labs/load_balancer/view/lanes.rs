@@ -2,8 +2,8 @@
 //! those who wait heaped on that.
 
 use crate::load_balancer::{LoadBalancer, Request, Rule};
-use hb_kit::draw::axis::TimeAxis;
 use hb_kit::draw::drawing::push_command;
+use hb_kit::draw::scale::{Scale, TimeScale};
 use hb_sim::Micros;
 
 /// Where the first column stands.
@@ -21,19 +21,14 @@ const SHORTEST: Micros = Micros::from_millis(1_275);
 const COLUMNS: u16 = 302;
 
 /// The stretch of time that is seen while the reader looks at a moment.
-pub(super) fn axis(world: &LoadBalancer, end: Micros, at: Micros) -> TimeAxis {
+pub(super) fn axis(world: &LoadBalancer, end: Micros, at: Micros) -> TimeScale {
     let (from, to) = if world.params().is_short() {
         (Micros::ZERO, end.max(SHORTEST))
     } else {
         let from = Micros(at.min(end).0.saturating_sub(1) / PAGE.0 * PAGE.0);
         (from, from.plus(PAGE))
     };
-    TimeAxis {
-        from,
-        to,
-        left: LEFT,
-        right: RIGHT,
-    }
+    Scale::linear((from, to), (LEFT, RIGHT))
 }
 
 /// The lanes of one hall.
@@ -77,7 +72,7 @@ impl Lanes {
     }
 
     /// How many wait in each lane and column.
-    pub(super) fn waiting(&self, requests: &[Request], axis: &TimeAxis) -> Vec<Vec<i32>> {
+    pub(super) fn waiting(&self, requests: &[Request], axis: &TimeScale) -> Vec<Vec<i32>> {
         count(requests, axis, |one| {
             let lane = if self.has_queue { 0 } else { one.server };
             (lane, one.arrival, one.begins)
@@ -85,7 +80,7 @@ impl Lanes {
     }
 
     /// The same for those who are worked on: none or one.
-    pub(super) fn working(&self, requests: &[Request], axis: &TimeAxis) -> Vec<Vec<i32>> {
+    pub(super) fn working(&self, requests: &[Request], axis: &TimeScale) -> Vec<Vec<i32>> {
         count(requests, axis, |one| {
             (self.lane(one.server), one.begins, one.ends)
         })
@@ -112,7 +107,7 @@ impl Lanes {
     }
 
     /// A stroke for each error.
-    pub(super) fn errors(&self, requests: &[Request], axis: &TimeAxis) -> String {
+    pub(super) fn errors(&self, requests: &[Request], axis: &TimeScale) -> String {
         let failed = requests
             .iter()
             .filter(|one| one.fails && axis.contains(one.ends));
@@ -120,7 +115,7 @@ impl Lanes {
         let stroke = |one: &Request| {
             format!(
                 "M{:.1} {:.1}v-{height:.1}",
-                axis.x(one.ends),
+                axis.map(one.ends),
                 self.foot(self.lane(one.server))
             )
         };
@@ -131,12 +126,12 @@ impl Lanes {
 /// For each lane, how many of the requests' stretches of time cover the beginning of each column.
 fn count(
     requests: &[Request],
-    axis: &TimeAxis,
+    axis: &TimeScale,
     stretch: impl Fn(&Request) -> (u16, Micros, Micros),
 ) -> Vec<Vec<i32>> {
-    let length = axis.to.minus(axis.from).0.max(1);
+    let length = axis.max().minus(axis.min()).0.max(1);
     let column = |at: Micros| {
-        let column = (at.minus(axis.from).0 * u64::from(COLUMNS)).div_ceil(length);
+        let column = (at.minus(axis.min()).0 * u64::from(COLUMNS)).div_ceil(length);
         usize::try_from(column).unwrap_or(usize::MAX)
     };
     let mut lanes: Vec<Vec<i32>> = Vec::new();
@@ -144,7 +139,7 @@ fn count(
     for (lane, from, to) in requests
         .iter()
         .map(stretch)
-        .filter(|(_, _, to)| *to > axis.from)
+        .filter(|(_, _, to)| *to > axis.min())
     {
         let lane = usize::from(lane);
         while lanes.len() <= lane {

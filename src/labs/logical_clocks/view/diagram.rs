@@ -149,7 +149,7 @@ fn path_edges((from, hops): (EventId, Vec<hb_theory::causality::Hop>)) -> Vec<(u
 
 /// Renders the process lanes.
 pub fn process_lanes(plot: &Plot, lanes: usize) -> impl IntoView + use<> {
-    let (left, right) = (plot.axis().left, plot.axis().right);
+    let (left, right) = (plot.scale().start(), plot.scale().end());
     (0..lanes)
         .map(|lane| {
             let y = plot.y(lane);
@@ -164,7 +164,7 @@ pub fn process_lanes(plot: &Plot, lanes: usize) -> impl IntoView + use<> {
 
 /// Renders the selected event's past and future.
 pub fn cones(plot: &Plot, highlight: &Highlight) -> impl IntoView + use<> {
-    let (left, right) = (plot.axis().left - 12.0, plot.axis().right + 12.0);
+    let (left, right) = (plot.scale().start() - 12.0, plot.scale().end() + 12.0);
     highlight
         .cones
         .iter()

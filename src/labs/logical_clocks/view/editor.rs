@@ -9,8 +9,8 @@ use super::geometry::{DragTarget, Gesture, LANE_HEIGHT, Plot, SNAP, gesture};
 use super::state::{EditorState, focus_event, parse_mark_id, restore_focus};
 use crate::logical_clocks::{Position, edit};
 use hb_kit::dom::measure::observe_width;
+use hb_kit::draw::axis::{WIDE_SPACING, time_axis};
 use hb_kit::draw::shape::svg;
-use hb_kit::draw::time_ticks::time_ticks;
 use hb_sim::{Micros, Run};
 
 /// The distance an arrow key moves an event while Shift is held.
@@ -175,7 +175,7 @@ fn DiagramSvg(input: InputHandler, is_wide: Memo<bool>, label: Signal<String>) -
         >
             <g>{move || highlight.with(|highlight| diagram::cones(&plot.get(), highlight))}</g>
             <g>{move || diagram::process_lanes(&plot.get(), lanes.get())}</g>
-            <g>{move || time_ticks(plot.get().axis(), plot.get().bottom())}</g>
+            <g>{move || time_axis(plot.get().scale(), plot.get().bottom(), WIDE_SPACING)}</g>
             <line
                 class="now"
                 visibility=move || if is_running() { "visible" } else { "hidden" }

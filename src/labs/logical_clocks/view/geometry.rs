@@ -1,7 +1,7 @@
 //! Diagram geometry and pointer gesture recognition.
 
 use crate::logical_clocks::{Position, ProcessEvent};
-use hb_kit::draw::axis::TimeAxis;
+use hb_kit::draw::scale::{Numeric, Scale, TimeScale};
 use hb_sim::Micros;
 
 /// The height of a process lane, in pixels.
@@ -30,7 +30,7 @@ const END_ROUNDING_MICROS: u64 = 10_000;
 /// The diagram's geometry.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Plot {
-    axis: TimeAxis,
+    scale: TimeScale,
     lanes: usize,
 }
 
@@ -48,27 +48,22 @@ impl Plot {
             * END_ROUNDING_MICROS;
         let min_spacing = MIN_TOUCH_SIZE.max(stamp_width / 2.0);
         let min_gap = gaps(events, lanes).min();
-        let min_width = min_gap.map_or(0.0, |gap| min_spacing * u64_to_f64(end) / u64_to_f64(gap));
+        let min_width = min_gap.map_or(0.0, |gap| min_spacing * end.to_f64() / gap.to_f64());
         let inner = (width - LEFT - RIGHT).max(min_width.min(MAX_WIDTH));
         Self {
-            axis: TimeAxis {
-                from: Micros::ZERO,
-                to: Micros(end),
-                left: LEFT,
-                right: LEFT + inner.round(),
-            },
+            scale: Scale::linear((Micros::ZERO, Micros(end)), (LEFT, LEFT + inner.round())),
             lanes,
         }
     }
 
-    /// Returns the time axis.
-    pub fn axis(&self) -> &TimeAxis {
-        &self.axis
+    /// Returns the time scale.
+    pub fn scale(&self) -> &TimeScale {
+        &self.scale
     }
 
     /// Returns the diagram's width.
     pub fn width(&self) -> f64 {
-        self.axis.right + RIGHT
+        self.scale.end() + RIGHT
     }
 
     /// Returns the diagram's height.
@@ -78,33 +73,23 @@ impl Plot {
 
     /// Returns the y coordinate of the time axis.
     pub fn bottom(&self) -> f64 {
-        TOP + LANE_HEIGHT * usize_to_f64(self.lanes)
+        TOP + LANE_HEIGHT * self.lanes.to_f64()
     }
 
     /// Returns the x coordinate of time `at`.
     pub fn x(&self, at: Micros) -> f64 {
-        self.axis.x(at)
+        self.scale.map(at)
     }
 
     /// Returns the y coordinate of a 0-based lane.
     pub fn y(&self, lane: usize) -> f64 {
-        TOP + LANE_HEIGHT * (usize_to_f64(lane) + 0.5)
+        TOP + LANE_HEIGHT * (lane.to_f64() + 0.5)
     }
 
     /// Returns the time at `x`, snapped to the grid.
     pub fn time_at(&self, x: f64) -> Micros {
-        let length = self.axis.right - self.axis.left;
-        let fraction = (x - self.axis.left) / length;
-        let snap = u64_to_f64(SNAP.0);
-        let steps = (fraction * u64_to_f64(self.axis.to.0) / snap)
-            .round()
-            .max(0.0);
-        #[expect(
-            clippy::cast_possible_truncation,
-            clippy::cast_sign_loss,
-            reason = "a whole number, not negative, of steps in a picture"
-        )]
-        Micros((steps as u64).saturating_mul(SNAP.0))
+        let steps = u64::from_f64(self.scale.invert(x).to_f64() / SNAP.to_f64());
+        Micros(steps.saturating_mul(SNAP.0))
     }
 
     /// Returns the lane at `y`, or `None` between lanes.
@@ -128,15 +113,6 @@ fn gaps(events: &[ProcessEvent], lanes: usize) -> impl Iterator<Item = u64> {
             .collect();
         gaps
     })
-}
-
-#[expect(clippy::cast_precision_loss, reason = "a length in a picture")]
-fn u64_to_f64(length: u64) -> f64 {
-    length as f64
-}
-
-fn usize_to_f64(number: usize) -> f64 {
-    f64::from(u32::try_from(number).unwrap_or_default())
 }
 
 /// The target on which a drag started.

@@ -7,14 +7,18 @@ use leptos::prelude::*;
 use crate::merkle_sync::MerkleSync;
 use crate::merkle_sync::replicas::{HASH_BYTES, KEYS, key_range};
 use crate::merkle_sync::world::{format_bytes, format_hashes, format_keys};
-use hb_kit::controls::drag_handle::{DragHandle, DragRange, FIGURE_WIDTH};
-use hb_kit::draw::drawing::{format_coord, label, path, push_command};
+use hb_kit::controls::drag_handle::{DragHandle, DragRange};
+use hb_kit::diagrams::svg_figure::SvgFigure;
+use hb_kit::draw::drawing::{circle, format_coord, label, path, polygon, polyline, rectangle};
+use hb_kit::draw::scale::Scale;
 use hb_kit::player::playback::Player;
 use hb_kit::player::snapshot::current_snapshot;
 use hb_sim::prose::format_thousands;
 
 const LEFT: f64 = 10.0;
 const RIGHT: f64 = 350.0;
+/// Maps a key to its left edge.
+const X: Scale<u32> = Scale::linear((0, KEYS), (LEFT, RIGHT));
 /// The y coordinate of the root, and the spacing between levels.
 const ROOT_Y: f64 = 12.0;
 const LEVEL_HEIGHT: f64 = 13.5;
@@ -35,32 +39,29 @@ pub(super) fn view(player: Player<MerkleSync>) -> AnyView {
     let drag_range = DragRange {
         range: (0, i64::from(KEYS) - 1),
         step: 1,
-        stride: x(1) - x(0),
+        stride: X.distance(1),
     };
     let handle_position = move || {
         snapshot.with(|snapshot| {
             (
-                x(snapshot.world.params().selected_key),
+                X.map(snapshot.world.params().selected_key),
                 KEYS_TOP + KEY_HEIGHT + 10.0,
             )
         })
     };
     view! {
-        <figure class="panel">
-            <svg
-                translate="no"
-                class="drawing merkle-sync"
-                role="group"
-                aria-label=move || snapshot.with(|snapshot| describe(&snapshot.world))
-                viewBox=format!("0 0 {FIGURE_WIDTH} {}", BARS_TOP + 3.0 * BAR_SPACING)
-            >
-                {move || snapshot.with(|snapshot| draw(&snapshot.world))}
-                <DragHandle playback parameter="key" label="Selected differing key" drag_range=Signal::stored(drag_range) at=Signal::derive(handle_position)>
-                    <circle class="grip-mark" r="9" />
-                    <path class="grip-lines" d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
-                </DragHandle>
-            </svg>
-        </figure>
+        <SvgFigure
+            class="merkle-sync"
+            height={BARS_TOP + 3.0 * BAR_SPACING}
+            interactive=true
+            label=move || snapshot.with(|snapshot| describe(&snapshot.world))
+        >
+            {move || snapshot.with(|snapshot| draw(&snapshot.world))}
+            <DragHandle playback parameter="key" label="Selected differing key" drag_range=Signal::stored(drag_range) at=Signal::derive(handle_position)>
+                <circle class="grip-mark" r="9" />
+                <path class="grip-lines" d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
+            </DragHandle>
+        </SvgFigure>
     }
     .into_any()
 }
@@ -72,45 +73,27 @@ fn draw(world: &MerkleSync) -> Vec<AnyView> {
     elements
 }
 
-/// Returns the left edge of a key.
-fn x(key: u32) -> f64 {
-    LEFT + (RIGHT - LEFT) * f64::from(key) / f64::from(KEYS)
-}
-
 fn node_position(node: u32) -> (f64, f64) {
     let keys = key_range(node);
     let y = ROOT_Y + LEVEL_HEIGHT * f64::from(node.max(1).ilog2());
-    (x(keys.start).midpoint(x(keys.end)), y)
+    (X.map(keys.start).midpoint(X.map(keys.end)), y)
 }
 
 /// Returns the edge from a node's parent to the node. The root has none.
 fn branch(node: u32) -> String {
-    let ((from_x, from_y), (to_x, to_y)) = (node_position((node / 2).max(1)), node_position(node));
-    let mut path = String::new();
-    push_command(&mut path, 'M', &[from_x, from_y]);
-    push_command(&mut path, 'L', &[to_x, to_y]);
-    path
+    polyline([(node / 2).max(1), node].map(node_position))
 }
 
 /// Returns a triangle from a node down to its key range.
 fn triangle(node: u32) -> String {
-    let ((top_x, top_y), keys) = (node_position(node), key_range(node));
-    let mut path = String::new();
-    push_command(&mut path, 'M', &[top_x, top_y]);
-    push_command(&mut path, 'L', &[x(keys.start), KEYS_TOP]);
-    push_command(&mut path, 'H', &[x(keys.end)]);
-    path + "z"
+    let keys = key_range(node);
+    let [left, right] = [keys.start, keys.end].map(|key| (X.map(key), KEYS_TOP));
+    polygon([node_position(node), left, right])
 }
 
 /// Returns a circle at a node, with a radius that shrinks with depth.
 fn dot(node: u32) -> String {
-    let (x, y) = node_position(node);
-    let radius = 4.5 - 0.5 * f64::from(node.ilog2());
-    let diameter = 2.0 * radius;
-    format!(
-        "M{:.1} {y:.1}a1 1 0 0 0 {diameter} 0a1 1 0 0 0 -{diameter} 0",
-        x - radius
-    )
+    circle(node_position(node), 4.5 - 0.5 * f64::from(node.ilog2()))
 }
 
 fn tree(world: &MerkleSync) -> Vec<AnyView> {
@@ -147,36 +130,20 @@ fn tree(world: &MerkleSync) -> Vec<AnyView> {
             "merkle-sync-differs",
             path_for(true, 1..first_fine_node, dot),
         ),
-        path(
-            "merkle-sync-differs",
-            "M10 9a1 1 0 0 0 8 0a1 1 0 0 0 -8 0".to_owned(),
-        ),
-        label(
-            "merkle-sync-note",
-            (23.0, 13.0),
-            "start",
-            "differs".to_owned(),
-        ),
-        path(
-            "merkle-sync-equal",
-            "M273 9a1 1 0 0 0 8 0a1 1 0 0 0 -8 0".to_owned(),
-        ),
-        label(
-            "merkle-sync-note",
-            (286.0, 13.0),
-            "start",
-            "match: skip".to_owned(),
-        ),
+        path("merkle-sync-differs", circle((14.0, 9.0), 4.0)),
+        label("merkle-sync-note", (23.0, 13.0), "start", "differs"),
+        path("merkle-sync-equal", circle((277.0, 9.0), 4.0)),
+        label("merkle-sync-note", (286.0, 13.0), "start", "match: skip"),
     ]
 }
 
 /// Draws the key row, marking the differing keys and the ranges sent.
 fn key_row(world: &MerkleSync) -> [AnyView; 5] {
     let stale = world.replicas().stale_keys.iter();
-    let stale = stale.map(|key| format!("M{} {KEYS_TOP}v{KEY_HEIGHT}", format_coord(x(*key))));
+    let stale = stale.map(|key| format!("M{} {KEYS_TOP}v{KEY_HEIGHT}", format_coord(X.map(*key))));
     let sent = world.sent_leaves().iter().map(|leaf| {
         let keys = key_range(*leaf);
-        block((x(keys.start), x(keys.end)), KEYS_TOP)
+        block((X.map(keys.start), X.map(keys.end)), KEYS_TOP)
     });
     let differing = format!(
         "1,024 keys, {} stale",
@@ -223,29 +190,23 @@ fn bars(world: &MerkleSync) -> Vec<AnyView> {
     // Scale to the tree's worst case, so the scale stays fixed as the number of differences
     // changes.
     let max_bytes = KEYS * (2 * HASH_BYTES + world.params().entry_size);
-    let end = |bytes: u32| {
-        BAR_RANGE.0 + (BAR_RANGE.1 - BAR_RANGE.0) * f64::from(bytes) / f64::from(max_bytes)
-    };
+    let bytes = Scale::linear((0, max_bytes), BAR_RANGE);
     let rows = strategies(world)
         .into_iter()
         .zip([0.0, BAR_SPACING, 2.0 * BAR_SPACING]);
     rows.flat_map(|((name, hashes, keys), offset)| {
         let (y, total) = (BARS_TOP + offset, hashes + keys);
+        let (split, end) = (bytes.map(hashes), bytes.map(total));
         let class = if offset == 0.0 {
             "merkle-sync-value"
         } else {
             "merkle-sync-note"
         };
         [
-            label(class, (LEFT, y + 10.5), "start", name.to_owned()),
-            path("merkle-sync-hashes", block((BAR_RANGE.0, end(hashes)), y)),
-            path("merkle-sync-sent", block((end(hashes), end(total)), y)),
-            label(
-                class,
-                (end(total) + 5.0, y + 10.5),
-                "start",
-                format_bytes(total),
-            ),
+            label(class, (LEFT, y + 10.5), "start", name),
+            path("merkle-sync-hashes", block((BAR_RANGE.0, split), y)),
+            path("merkle-sync-sent", block((split, end), y)),
+            label(class, (end + 5.0, y + 10.5), "start", format_bytes(total)),
         ]
     })
     .collect()
@@ -253,7 +214,7 @@ fn bars(world: &MerkleSync) -> Vec<AnyView> {
 
 /// Returns a rectangle in the key row or a bar.
 fn block((from, to): (f64, f64), y: f64) -> String {
-    format!("M{from:.1} {y}H{to:.1}v{KEY_HEIGHT}H{from:.1}z")
+    rectangle((from, y), (to, y + KEY_HEIGHT))
 }
 
 /// Describes the tree for screen readers.

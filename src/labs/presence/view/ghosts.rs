@@ -6,9 +6,10 @@ use leptos::prelude::*;
 
 use super::{Run, dot, drag_handle, label, path};
 use crate::presence::Presence;
-use hb_kit::controls::drag_handle::FIGURE_WIDTH;
-use hb_kit::draw::axis::TimeAxis;
-use hb_kit::draw::time_ticks::dense_time_ticks;
+use hb_kit::diagrams::svg_figure::SvgFigure;
+use hb_kit::draw::axis::{Axis, DENSE_SPACING, format_time};
+use hb_kit::draw::drawing::rectangle;
+use hb_kit::draw::scale::{Scale, TimeScale};
 use hb_kit::player::snapshot::current_snapshot;
 use hb_sim::Micros;
 use hb_sim::prose::format_thousands;
@@ -20,12 +21,7 @@ const BAND_HEIGHT: f64 = 60.0;
 const BOTTOM: f64 = DELAYED_TOP + BAND_HEIGHT + 6.0;
 const HANDLE_Y: f64 = 26.0;
 /// Long enough for the maximum timeout plus the maximum grace period.
-const AXIS: TimeAxis = TimeAxis {
-    from: Micros::ZERO,
-    to: Micros::from_secs(255),
-    left: 16.0,
-    right: 348.0,
-};
+const TIME: TimeScale = Scale::linear((Micros::ZERO, Micros::from_secs(255)), (16.0, 348.0));
 const USERS_PER_DOT: usize = 5;
 
 /// The ghost users figure.
@@ -36,19 +32,11 @@ pub fn GhostsFigure(
 ) -> impl IntoView {
     let snapshot = current_snapshot(player);
     view! {
-        <figure class="panel">
-            <svg
-                translate="no"
-                class="drawing presence"
-                role="group"
-                aria-label=move || snapshot.with(|snapshot| alt_text(&snapshot.world))
-                viewBox=format!("0 0 {FIGURE_WIDTH} {}", BOTTOM + 40.0)
-            >
-                {move || snapshot.with(|snapshot| draw(&snapshot.world))}
-                {dense_time_ticks(&AXIS, BOTTOM)}
-                {drag_handle(player.playback, "timeout", AXIS, Micros::from_secs(5), HANDLE_Y)}
-            </svg>
-        </figure>
+        <SvgFigure class="presence" height={BOTTOM + 40.0} interactive=true label=move || snapshot.with(|snapshot| alt_text(&snapshot.world))>
+            {move || snapshot.with(|snapshot| draw(&snapshot.world))}
+            {Axis::bottom(&TIME, BOTTOM).ticks(DENSE_SPACING, format_time).title("time since last heartbeat").render()}
+            {drag_handle(player.playback, "timeout", TIME, Micros::from_secs(5), HANDLE_Y)}
+        </SvgFigure>
     }
 }
 
@@ -77,32 +65,26 @@ fn alt_text(world: &Presence) -> String {
 
 fn draw(world: &Presence) -> Vec<AnyView> {
     let (params, gaps, stats) = (world.params(), world.gaps(), world.presence_stats());
-    let (limit, left) = (params.offline_after(), AXIS.left);
-    let (timeout, grey) = (AXIS.x(params.heartbeat_timeout), AXIS.x(limit));
+    let (limit, left) = (params.offline_after(), TIME.start());
+    let (timeout, offline_x) = (TIME.map(params.heartbeat_timeout), TIME.map(limit));
     let [ghosts, marked_offline] =
         scatter(&mut gaps.departed_gaps(world.now()), limit, DEPARTED_TOP);
     let [still_online, falsely_offline] =
         scatter(&mut gaps.late_gaps(world.now()), limit, DELAYED_TOP);
-    let region = |from: f64, to: f64, top: f64| {
-        format!(
-            "M{from:.1} {}H{to:.1}v{}H{from:.1}z",
-            top - 4.0,
-            BAND_HEIGHT + 8.0
-        )
-    };
+    let region = |from, to, top: f64| rectangle((from, top - 4.0), (to, top + BAND_HEIGHT + 4.0));
     let timeout_label = match params.grace_period {
         Micros::ZERO => format!("timeout: {}", params.heartbeat_timeout),
         grace => format!("timeout: {} + {grace} grace", params.heartbeat_timeout),
     };
     // Leave gaps in the line for the labels above each band.
-    let (upper, lower, long) = (DEPARTED_TOP - 4.0, DELAYED_TOP - 4.0, BAND_HEIGHT + 8.0);
+    let (upper, lower, height) = (DEPARTED_TOP - 4.0, DELAYED_TOP - 4.0, BAND_HEIGHT + 8.0);
     let line = format!(
-        "M{timeout:.1} {HANDLE_Y}v14H{grey:.1}v3M{grey:.1} {upper}v{long}M{grey:.1} {lower}V{BOTTOM}"
+        "M{timeout:.1} {HANDLE_Y}v14H{offline_x:.1}v3M{offline_x:.1} {upper}v{height}M{offline_x:.1} {lower}V{BOTTOM}"
     );
     vec![
         path(
             "presence-corner",
-            region(left, grey, DEPARTED_TOP) + &region(grey, AXIS.right, DELAYED_TOP),
+            region(left, offline_x, DEPARTED_TOP) + &region(offline_x, TIME.end(), DELAYED_TOP),
         ),
         path("presence-green", ghosts + &still_online),
         path("presence-dark", marked_offline + &falsely_offline),
@@ -117,11 +99,11 @@ fn draw(world: &Presence) -> Vec<AnyView> {
             "presence-name",
             (left, DEPARTED_TOP - 10.0),
             "start",
-            "Users who left".to_owned(),
+            "Users who left",
         ),
         label(
             "presence-wrong",
-            (AXIS.right, DEPARTED_TOP - 10.0),
+            (TIME.end(), DEPARTED_TOP - 10.0),
             "end",
             format!("{} ghosts shown online", format_thousands(stats.ghosts)),
         ),
@@ -129,19 +111,13 @@ fn draw(world: &Presence) -> Vec<AnyView> {
             "presence-name",
             (left, DELAYED_TOP - 10.0),
             "start",
-            "Briefly lost signal".to_owned(),
+            "Briefly lost signal",
         ),
         label(
             "presence-wrong",
-            (AXIS.right, DELAYED_TOP - 10.0),
+            (TIME.end(), DELAYED_TOP - 10.0),
             "end",
             format!("{}% falsely offline", stats.flap_percent()),
-        ),
-        label(
-            "tick-label",
-            (FIGURE_WIDTH / 2.0, BOTTOM + 35.0),
-            "middle",
-            "time since last heartbeat".to_owned(),
         ),
     ]
 }
@@ -150,7 +126,7 @@ fn draw(world: &Presence) -> Vec<AnyView> {
 fn scatter(gaps: &mut dyn Iterator<Item = Micros>, limit: Micros, top: f64) -> [String; 2] {
     let (mut online, mut offline) = (String::new(), String::new());
     let sampled = (0_u32..).zip(gaps.step_by(USERS_PER_DOT));
-    for (index, gap) in sampled.filter(|(_, gap)| AXIS.contains(*gap)) {
+    for (index, gap) in sampled.filter(|(_, gap)| TIME.contains(*gap)) {
         // Golden-ratio steps spread the dots evenly. The vertical position carries no meaning.
         let y = top + BAND_HEIGHT * (f64::from(index) * 0.618_034).fract();
         let path = if gap <= limit {
@@ -158,7 +134,7 @@ fn scatter(gaps: &mut dyn Iterator<Item = Micros>, limit: Micros, top: f64) -> [
         } else {
             &mut offline
         };
-        path.push_str(&dot(AXIS.x(gap), y));
+        path.push_str(&dot(TIME.map(gap), y));
     }
     [online, offline]
 }

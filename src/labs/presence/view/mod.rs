@@ -9,8 +9,8 @@ use leptos::prelude::*;
 use super::{Presence, narration};
 use ghosts::GhostsFigure;
 use hb_kit::controls::drag_handle::{DragHandle, DragRange};
-use hb_kit::draw::axis::TimeAxis;
 use hb_kit::draw::drawing::{label, path};
+use hb_kit::draw::scale::TimeScale;
 use hb_kit::layout::shell::Shell;
 use hb_kit::player::playback::{Playback, Player};
 use hb_kit::player::snapshot::current_snapshot;
@@ -58,26 +58,26 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
     view! { <Shell playback=player.playback caption visualizations /> }.into_any()
 }
 
-/// Renders a handle at height `y` that sets a duration parameter by dragging along `axis` in
+/// Renders a handle at height `y` that sets a duration parameter by dragging along `scale` in
 /// increments of `step`.
 fn drag_handle(
     playback: Playback,
     parameter: &'static str,
-    axis: TimeAxis,
+    scale: TimeScale,
     step: Micros,
     y: f64,
 ) -> AnyView {
     let Some(definition) = playback.lab.parameter(parameter) else {
         return ().into_any();
     };
-    let rail = DragRange {
+    let drag_range = DragRange {
         range: definition.range(),
         step: step.signed(),
-        stride: axis.x(step) - axis.left,
+        stride: scale.distance(step),
     };
-    let at = Signal::derive(move || (axis.x(Micros::from_signed(playback.value(parameter))), y));
+    let at = Signal::derive(move || (scale.map(Micros::from_signed(playback.value(parameter))), y));
     view! {
-        <DragHandle playback parameter label=definition.label drag_range=Signal::stored(rail) at>
+        <DragHandle playback parameter label=definition.label drag_range=Signal::stored(drag_range) at>
             <g class="presence-grip">
                 <circle class="grip-mark" r="9" />
                 <path class="grip-lines" d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />

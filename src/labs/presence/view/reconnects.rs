@@ -12,19 +12,21 @@ use crate::presence::params::RUN_DURATION;
 use crate::presence::reconnect::{CLIENTS_PER_GATEWAY, ReconnectStats};
 use crate::presence::{Params, Presence};
 use hb_kit::controls::drag_handle::FIGURE_WIDTH;
-use hb_kit::draw::axis::{TimeAxis, ratio};
-use hb_kit::draw::time_ticks::dense_time_ticks;
+use hb_kit::diagrams::svg_figure::SvgFigure;
+use hb_kit::draw::axis::{Axis, DENSE_SPACING, time_axis};
+use hb_kit::draw::chart::Chart;
+use hb_kit::draw::drawing::{polygon, polyline};
+use hb_kit::draw::scale::{Scale, TimeScale};
 use hb_kit::player::snapshot::current_snapshot;
 use hb_sim::prose::format_thousands;
 use hb_sim::{Micros, World};
 
 const TOP: f64 = 152.0;
 const BOTTOM: f64 = 262.0;
-const AXIS: TimeAxis = TimeAxis {
-    from: Micros::ZERO,
-    to: RUN_DURATION,
-    left: 54.0,
-    right: 342.0,
+const TIME: TimeScale = Scale::linear((Micros::ZERO, RUN_DURATION), (54.0, 342.0));
+const CHART: Chart<Micros, u64> = Chart {
+    x: TIME,
+    y: Scale::linear((0, CLIENTS_PER_GATEWAY), (BOTTOM, TOP)).clamped(),
 };
 const SECOND: Micros = Micros::from_secs(1);
 /// Each gateway is drawn as a 10 × 10 grid of dots.
@@ -41,29 +43,12 @@ pub fn ReconnectsFigure(
 ) -> impl IntoView {
     let snapshot = current_snapshot(player);
     view! {
-        <figure class="panel">
-            <svg
-                translate="no"
-                class="drawing presence"
-                role="group"
-                aria-label=move || snapshot.with(|snapshot| alt_text(&snapshot.world))
-                viewBox=format!("0 0 {FIGURE_WIDTH} {}", BOTTOM + 24.0)
-            >
-                {move || snapshot.with(|snapshot| [gateway_grids(&snapshot.world), chart(&snapshot.world)].into_iter().flatten().collect::<Vec<_>>())}
-                {dense_time_ticks(&AXIS, BOTTOM)}
-                {drag_handle(player.playback, "window", AXIS, SECOND, TOP)}
-            </svg>
-        </figure>
+        <SvgFigure class="presence" height={BOTTOM + 24.0} interactive=true label=move || snapshot.with(|snapshot| alt_text(&snapshot.world))>
+            {move || snapshot.with(|snapshot| [gateway_grids(&snapshot.world), chart(&snapshot.world)].into_iter().flatten().collect::<Vec<_>>())}
+            {time_axis(&TIME, BOTTOM, DENSE_SPACING)}
+            {drag_handle(player.playback, "window", TIME, SECOND, TOP)}
+        </SvgFigure>
     }
-}
-
-fn y(clients: u64) -> f64 {
-    BOTTOM
-        - (BOTTOM - TOP)
-            * ratio(
-                clients.min(CLIENTS_PER_GATEWAY).cast_signed(),
-                CLIENTS_PER_GATEWAY.cast_signed(),
-            )
 }
 
 /// Renders the legend.
@@ -118,12 +103,7 @@ fn gateway_grids(world: &Presence) -> Vec<AnyView> {
                 23.0 + DOT_SPACING * row,
             ));
         }
-        parts.push(label(
-            "presence-name",
-            (left, 13.0),
-            "start",
-            name.to_owned(),
-        ));
+        parts.push(label("presence-name", (left, 13.0), "start", name));
     }
     let state = match disconnected {
         0 => "all users connected".to_owned(),
@@ -155,9 +135,8 @@ fn gateway_grids(world: &Presence) -> Vec<AnyView> {
 fn series_path(world: &Presence, until: Micros, metric: fn(ReconnectStats) -> u64) -> String {
     let seconds =
         (1..=until.0.div_ceil(SECOND.0)).map(|second| Micros::from_secs(second).min(until));
-    let steps =
-        seconds.map(|at| format!("L{:.1} {:.1}", AXIS.x(at), y(metric(world.storm().at(at)))));
-    format!("M{} {BOTTOM}{}", AXIS.left, steps.collect::<String>())
+    let points = seconds.map(|at| (at, metric(world.storm().at(at))));
+    CHART.line([(Micros::ZERO, 0)].into_iter().chain(points))
 }
 
 /// Returns how long the gateways need to log in every client.
@@ -173,18 +152,18 @@ fn timeout_region(params: &Params) -> Vec<AnyView> {
     else {
         return Vec::new();
     };
-    let (left, right) = (AXIS.left, AXIS.x(drain_time(params).minus(timeout)));
-    let low = y(params.capacity * timeout.0 / SECOND.0);
+    let (left, right) = (TIME.start(), TIME.map(drain_time(params).minus(timeout)));
+    let low = CHART.y.map(params.capacity * timeout.0 / SECOND.0);
     let mut parts = vec![path(
         "presence-corner",
-        format!("M{left} {low:.1}V{TOP}H{right:.1}z"),
+        polygon([(left, low), (left, TOP), (right, TOP)]),
     )];
     if right - left > 80.0 {
         parts.push(label(
             "presence-wrong",
             (left + 14.0, TOP + 16.0),
             "start",
-            "timeouts".to_owned(),
+            "timeouts",
         ));
     }
     parts
@@ -192,15 +171,13 @@ fn timeout_region(params: &Params) -> Vec<AnyView> {
 
 /// Draws the attempts, the login capacity, and the reconnected clients.
 fn chart(world: &Presence) -> Vec<AnyView> {
-    let (params, left) = (world.params(), AXIS.left);
+    let (params, left) = (world.params(), TIME.start());
+    // Keep the label clear of the drag handle.
+    let y_axis = Axis::grid(&CHART.y, (left - 6.0, TIME.end()));
     let mut parts = vec![
-        path("grid", format!("M{left} {TOP}H{}", AXIS.right)),
-        label(
-            "tick-label",
-            (left - 12.0, TOP + 4.0),
-            "end",
-            format_thousands(CLIENTS_PER_GATEWAY),
-        ),
+        y_axis
+            .tick_values([CLIENTS_PER_GATEWAY], format_thousands)
+            .render(),
     ];
     if !params.crashes {
         let text = "No crash, so no reconnects.".to_owned();
@@ -208,7 +185,7 @@ fn chart(world: &Presence) -> Vec<AnyView> {
         return parts;
     }
     let reconnected = series_path(world, world.now(), |stats| stats.back);
-    let (drain_x, jitter_x) = (AXIS.x(drain_time(params)), AXIS.x(params.jitter));
+    let (drain_x, jitter_x) = (TIME.map(drain_time(params)), TIME.map(params.jitter));
     let mut region = timeout_region(params).into_iter();
     parts.extend(region.next());
     parts.extend([
@@ -216,7 +193,7 @@ fn chart(world: &Presence) -> Vec<AnyView> {
         path("presence-back", reconnected),
         path(
             "presence-capacity",
-            format!("M{left} {BOTTOM}L{drain_x:.1} {TOP}"),
+            polyline([(left, BOTTOM), (drain_x, TOP)]),
         ),
         path(
             "presence-calls",
@@ -238,7 +215,7 @@ fn chart(world: &Presence) -> Vec<AnyView> {
         ),
         label(
             "presence-value",
-            (AXIS.right - 4.0, BOTTOM - 6.0),
+            (TIME.end() - 4.0, BOTTOM - 6.0),
             "end",
             format!(
                 "{} reconnected",
@@ -250,7 +227,7 @@ fn chart(world: &Presence) -> Vec<AnyView> {
     if jitter_x <= drain_x && drain_x < 240.0 {
         let position = (
             left + (drain_x - left) * 0.85 + 12.0,
-            y(CLIENTS_PER_GATEWAY * 85 / 100) + 7.0,
+            CHART.y.map(CLIENTS_PER_GATEWAY * 85 / 100) + 7.0,
         );
         parts.push(label(
             "presence-name",

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 
 use crate::quorum::{LatencyModel, Settings, trial_source};
 use hb_kit::dom::browser;
-use hb_kit::draw::axis::ratio;
+use hb_kit::draw::scale::ratio;
 use hb_kit::player::playback::Playback;
 use hb_theory::pbs::TrialSet;
 

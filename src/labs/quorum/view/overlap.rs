@@ -7,6 +7,7 @@ use super::Run;
 use super::fresh_rate::FreshRate;
 use crate::quorum::overlap::{Connection, Overlap, Reply, Row};
 use hb_kit::controls::drag_handle::{DragHandle, DragRange, FIGURE_WIDTH};
+use hb_kit::diagrams::svg_figure::SvgFigure;
 use hb_kit::draw::drawing::label;
 use hb_kit::draw::shape::svg;
 use hb_kit::player::playback::Playback;
@@ -82,27 +83,19 @@ pub fn OverlapFigure(
     };
     let (write, read) = (row_memo(|rows| &rows.write), row_memo(|rows| &rows.read));
     view! {
-        <figure class="panel">
-            <svg
-                translate="no"
-                class="drawing overlap"
-                role="group"
-                aria-label=description
-                viewBox=format!("0 0 {FIGURE_WIDTH} 256")
-            >
-                <text class="band-name quorum-write" x=LEFT y="16">
-                    {move || format!("write waits for {}", write.get().0)}
-                </text>
-                <text class="band-name quorum-read" x=LEFT y=READ_Y + BAND_HALF_HEIGHT + 17.0>
-                    {move || format!("read uses the first {}", read.get().0)}
-                </text>
-                {[16.0, READ_Y + BAND_HALF_HEIGHT + 17.0].map(|y| label("tick-label", (FIGURE_WIDTH - LEFT, y), "end", "in response order →".to_owned()))}
-                {content}
-                <QuorumHandle playback parameter="w" label="W: write quorum size" class="quorum-write" row=write y=WRITE_Y />
-                <QuorumHandle playback parameter="r" label="R: read quorum size" class="quorum-read" row=read y=READ_Y />
-                <FreshRate playback y=246.0 />
-            </svg>
-        </figure>
+        <SvgFigure class="overlap" height=256.0 interactive=true label=description>
+            <text class="band-name quorum-write" x=LEFT y="16">
+                {move || format!("write waits for {}", write.get().0)}
+            </text>
+            <text class="band-name quorum-read" x=LEFT y=READ_Y + BAND_HALF_HEIGHT + 17.0>
+                {move || format!("read uses the first {}", read.get().0)}
+            </text>
+            {[16.0, READ_Y + BAND_HALF_HEIGHT + 17.0].map(|y| label("tick-label", (FIGURE_WIDTH - LEFT, y), "end", "in response order →"))}
+            {content}
+            <QuorumHandle playback parameter="w" label="W: write quorum size" class="quorum-write" row=write y=WRITE_Y />
+            <QuorumHandle playback parameter="r" label="R: read quorum size" class="quorum-read" row=read y=READ_Y />
+            <FreshRate playback y=246.0 />
+        </SvgFigure>
     }
 }
 

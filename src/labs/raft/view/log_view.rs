@@ -8,7 +8,8 @@ use crate::raft::Raft;
 use crate::raft::inspector::election_timer;
 use crate::raft::log::{Index, Term};
 use hb_kit::dom::measure::observe_width;
-use hb_kit::draw::axis::ratio;
+use hb_kit::draw::drawing::format_coord;
+use hb_kit::draw::scale::ratio;
 use hb_kit::draw::shape::svg;
 use hb_kit::layout::figure::FullLabOnly;
 use hb_kit::player::figure_config::Figure;
@@ -102,14 +103,14 @@ fn CommittedLegend(logs: Memo<Shared<LogsLayout>>) -> impl IntoView {
         let terms = terms.get();
         let offsets = || (0_u32..).map(|index| 4.0 + 12.0 * f64::from(index));
         let squares = terms.iter().zip(offsets()).map(|(term, x)| {
-            svg! { <rect class={format!("raft-key {}", term_class(*term))} x={px(x)} y="5" width="10" height="10" rx="2" /> }
+            svg! { <rect class={format!("raft-key {}", term_class(*term))} x={format_coord(x)} y="5" width="10" height="10" rx="2" /> }
         });
         let squares = squares.collect_view();
         let label_x = offsets().nth(terms.len()).unwrap_or_default() + 1.0;
         (!terms.is_empty()).then(|| {
             svg! {
                 {squares}
-                <text class="raft-index" x={px(label_x)} y="14">"committed"</text>
+                <text class="raft-index" x={format_coord(label_x)} y="14">"committed"</text>
             }
         })
     };
@@ -137,7 +138,7 @@ pub fn full_legend() -> AnyView {
 fn ColumnHeaders(columns: Memo<Columns>) -> impl IntoView {
     let indices = move || columns.with(Columns::indices);
     let center = move |index| {
-        scoped_memo(columns).with(|columns| px(columns.x(index) + columns.width / 2.0))
+        scoped_memo(columns).with(|columns| format_coord(columns.x(index) + columns.width / 2.0))
     };
     view! {
         <For each=indices key=|index| *index let:index>
@@ -249,9 +250,9 @@ fn RowBackground(row: Memo<Option<Row>>, columns: Memo<Columns>) -> impl IntoVie
             let left = (right - 3.0 * width()).max(100.0);
             svg! {
                 <g class="raft-snapshot">
-                    <rect x={px(left)} y={px(CELL_OFFSET)} width={px((right - left - 3.0).max(0.0))} height={px(CELL_HEIGHT)} rx="4" />
-                    <text text-anchor="end" x={px(right - 8.0)} y={px(CELL_OFFSET + 13.0)}>"snapshot"</text>
-                    <text class="raft-holds" text-anchor="end" x={px(right - 8.0)} y={px(CELL_OFFSET + 26.0)}>{snapshot_text.get()}</text>
+                    <rect x={format_coord(left)} y={format_coord(CELL_OFFSET)} width={format_coord((right - left - 3.0).max(0.0))} height={format_coord(CELL_HEIGHT)} rx="4" />
+                    <text text-anchor="end" x={format_coord(right - 8.0)} y={format_coord(CELL_OFFSET + 13.0)}>"snapshot"</text>
+                    <text class="raft-holds" text-anchor="end" x={format_coord(right - 8.0)} y={format_coord(CELL_OFFSET + 26.0)}>{snapshot_text.get()}</text>
                 </g>
             }
         })
@@ -259,7 +260,7 @@ fn RowBackground(row: Memo<Option<Row>>, columns: Memo<Columns>) -> impl IntoVie
     let shade = move || {
         majority_span.get().map(|(left, last)| {
             let length = last + width() - left + 1.0;
-            svg! { <rect class="raft-common" x={px(left - 2.0)} y="0" width={px(length)} height={px(CELL_HEIGHT + 2.0 * CELL_OFFSET)} rx="5" /> }
+            svg! { <rect class="raft-common" x={format_coord(left - 2.0)} y="0" width={format_coord(length)} height={format_coord(CELL_HEIGHT + 2.0 * CELL_OFFSET)} rx="5" /> }
         })
     };
     view! { {shade} {snapshot} }
@@ -318,7 +319,7 @@ fn term_class(term: Term) -> String {
 
 /// Renders a cell and its contents relative to its own corner.
 fn cell_body(content: &CellContent, (width, is_compact): (f64, bool)) -> impl IntoView + use<> {
-    let center = px((width - 3.0) / 2.0);
+    let center = format_coord((width - 3.0) / 2.0);
     let text = |class: &'static str, baseline: &'static str, text: String| {
         svg! { <text class=class text-anchor="middle" x={center.clone()} y=baseline>{text}</text> }
     };
@@ -344,7 +345,7 @@ fn cell_body(content: &CellContent, (width, is_compact): (f64, bool)) -> impl In
     };
     svg! {
         <title>{content.tooltip.clone()}</title>
-        <rect width={px(width - 3.0)} height={px(CELL_HEIGHT)} rx="4" />
+        <rect width={format_coord(width - 3.0)} height={format_coord(CELL_HEIGHT)} rx="4" />
         {lines}
     }
 }
@@ -357,8 +358,4 @@ fn progress_markers(progress_markers: ProgressMarkers) -> impl IntoView {
         <path class="raft-matched" d={triangle(progress_markers.match_x - 8.0)} />
         <path class="raft-next" d={triangle(progress_markers.next_x)} />
     }
-}
-
-fn px(length: f64) -> String {
-    format!("{length:.1}")
 }

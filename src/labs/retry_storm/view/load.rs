@@ -7,12 +7,12 @@ use super::Run;
 use crate::retry_storm::params::{STEP, TENTH, TROUBLE};
 use crate::retry_storm::{Params, Tally};
 use hb_kit::controls::drag_handle::{DragHandle, DragRange, FIGURE_WIDTH};
-use hb_kit::draw::axis::{TimeAxis, ratio};
+use hb_kit::draw::axis::{WIDE_SPACING, time_axis};
 use hb_kit::draw::drawing::push_command;
 use hb_kit::draw::overlay::view_box;
 use hb_kit::draw::playhead::RevealedDrawing;
+use hb_kit::draw::scale::{Scale, TimeScale, ratio};
 use hb_kit::draw::shape::svg;
-use hb_kit::draw::time_ticks::time_ticks;
 use hb_kit::player::playback::Playback;
 use hb_kit::reactive::shared::Shared;
 use hb_sim::Micros;
@@ -33,7 +33,7 @@ const POINT: i64 = (TENTH * STEP.0).cast_signed();
 struct Chart {
     params: Params,
     tenths: Vec<Tally>,
-    axis: TimeAxis,
+    axis: TimeScale,
     /// The value at the top.
     most: u64,
 }
@@ -76,12 +76,10 @@ impl Chart {
         let mut chart = Self {
             params: params.clone(),
             tenths: tenths.to_vec(),
-            axis: TimeAxis {
-                from: Micros::ZERO,
-                to: Micros(params.length * STEP.0),
-                left: LEFT,
-                right: RIGHT,
-            },
+            axis: Scale::linear(
+                (Micros::ZERO, Micros(params.length * STEP.0)),
+                (LEFT, RIGHT),
+            ),
             most: 1,
         };
         let places = 0..tenths.len();
@@ -113,7 +111,7 @@ impl Chart {
         let mut path = String::new();
         for place in 0..self.tenths.len() {
             let from = POINT * i64::try_from(place).unwrap_or_default();
-            let x = |at| self.axis.x(Micros::from_signed(at));
+            let x = |at| self.axis.map(Micros::from_signed(at));
             let (left, right) = (x(from), x(from + POINT));
             let y = self.y(self.value(line, place));
             let begins = if place == 0 { 'M' } else { 'L' };
@@ -168,13 +166,13 @@ pub fn Load(
         let last = chart.with(|chart| chart.tenths.len()).saturating_sub(1);
         usize::try_from(passed - 1).unwrap_or_default().min(last)
     });
-    let x = move |at| chart.with(|chart| chart.axis.x(at));
+    let x = move |at| chart.with(|chart| chart.axis.map(at));
     let past = svg! { <g class="load">{move || chart.with(|chart| lines(chart))}</g> };
     view! {
         <figure class="panel">
             <RevealedDrawing playback size=SIZE x past=past.into_any()>
                 <svg translate="no" class="load" role="group" aria-label=move || chart.with(|chart| chart.in_words()) viewBox=view_box(SIZE.into())>
-                    {move || chart.with(|chart| time_ticks(&chart.axis, BOTTOM))}
+                    {move || chart.with(|chart| time_axis(&chart.axis, BOTTOM, WIDE_SPACING))}
                     <text class="tick-label" x=RIGHT - 12.0 y=TOP + 14.0 text-anchor="end">
                         {move || chart.with(|chart| format!("up to {} per second", format_thousands(chart.most)))}
                     </text>
@@ -232,7 +230,7 @@ fn apart(ends: [f64; 4]) -> [f64; 4] {
 fn Trouble(playback: Playback, chart: Memo<Shared<Chart>>) -> impl IntoView {
     let ends = Memo::new(move |_| {
         chart.with(|chart| {
-            let x = |step: u64| chart.axis.x(Micros(step * STEP.0)).min(RIGHT);
+            let x = |step: u64| chart.axis.map(Micros(step * STEP.0)).min(RIGHT);
             (x(TROUBLE), x(chart.params.over()))
         })
     });
@@ -240,7 +238,7 @@ fn Trouble(playback: Playback, chart: Memo<Shared<Chart>>) -> impl IntoView {
         chart.with(|chart| DragRange {
             range: (0, 10_000_000),
             step: POINT,
-            stride: chart.axis.x(Micros::from_signed(POINT)) - LEFT,
+            stride: chart.axis.map(Micros::from_signed(POINT)) - LEFT,
         })
     });
     let at = Signal::derive(move || (ends.get().1, TOP - 12.0));

@@ -1,187 +1,156 @@
 //! The latency histogram with its timeout cutoff, and below it the connections that timeout ties
 //! up.
 
-use super::ChartSpec;
-use super::canvas::{AXIS_MAX, Canvas, LEFT, RIGHT, x};
+use leptos::prelude::*;
+
+use super::{ChartSpec, LATENCY, LEFT, MAX_LATENCY, RIGHT, TICK_SPACING, drag_line};
 use crate::timeouts::latency::{P99, P999};
 use crate::timeouts::params::CALL_INTERVAL;
-use crate::timeouts::stats::{BUCKET_WIDTH, format_percent};
+use crate::timeouts::stats::{BUCKET_WIDTH, Histogram, format_percent};
 use crate::timeouts::{Params, Stats};
-use hb_kit::draw::axis::ratio;
-use hb_kit::draw::drawing::rectangle;
+use hb_kit::draw::axis::format_time;
+use hb_kit::draw::chart::Chart;
+use hb_kit::draw::drawing::{label, path, rectangle, step_after};
+use hb_kit::draw::scale::Scale;
 use hb_sim::Micros;
 use hb_sim::prose::format_thousands;
 
 const BOTTOM: f64 = 142.0;
-/// The height of one order of magnitude.
-const DECADE_HEIGHT: f64 = 19.0;
+/// Counts are on a log scale, since the tail would otherwise be thinner than the axis.
+const CHART: Chart<Micros, u64> = Chart {
+    x: LATENCY,
+    y: Scale::log_with_zero((1, 10_000), (BOTTOM, 60.0), 6.0),
+};
 /// Centers of the bars for responses beyond the axis and for no response.
 const OVERFLOW_X: f64 = 306.0;
 const UNANSWERED_X: f64 = 342.0;
 /// The top and bottom edges of the pool bar.
 const POOL_Y: (f64, f64) = (209.0, 226.0);
 
-pub const DRAWING: ChartSpec = ChartSpec {
+pub const SPEC: ChartSpec = ChartSpec {
     handle: ("timeout", "Timeout"),
     draw,
     alt_text,
     caption: "Latency of first attempts, on a log scale (100× per gridline). Pale bars are responses that arrived after the timeout.",
 };
 
-/// Returns the y coordinate of a bar's top. The scale is logarithmic, since the tail would
-/// otherwise be thinner than the axis.
-fn y(count: u64) -> f64 {
-    match count {
-        0 => BOTTOM,
-        _ => BOTTOM - 6.0 - DECADE_HEIGHT * libm::log10(ratio(count.cast_signed(), 1)),
-    }
-}
-
-fn draw(params: &Params, stats: &Stats) -> Canvas {
-    let mut sketch = Canvas::default();
-    for count in [1, 100, 10_000] {
-        sketch.gridline(y(count), RIGHT, &format_thousands(count));
-    }
-    sketch.label(
-        "timeouts-note",
-        "end",
-        (LEFT - 5.0, y(10_000) + 22.0),
-        "calls",
-    );
-    draw_bars(&mut sketch, params, stats);
-    sketch.time_axis(BOTTOM, BOTTOM + 35.0);
-    draw_percentiles(&mut sketch, params, stats);
-    sketch.drag_line(
-        params.timeout,
-        BOTTOM,
-        format!("timeout {}", params.timeout),
-    );
+fn draw(params: &Params, stats: &Stats) -> Vec<AnyView> {
     let headline = format!(
         "{} of {} responses are too late",
         format_thousands(stats.late_responses),
         format_thousands(stats.calls - stats.first_latencies.unanswered)
     );
-    sketch.label(
-        "timeouts-head timeouts-bad",
-        "start",
-        (LEFT, 14.0),
-        headline,
-    );
-    draw_pool(&mut sketch, params);
-    sketch
+    let mut elements = vec![
+        label(
+            "timeouts-head timeouts-bad",
+            (LEFT, 14.0),
+            "start",
+            headline,
+        ),
+        CHART
+            .y_axis()
+            .ticks(30.0, format_thousands)
+            .title("calls")
+            .render(),
+        CHART.x_axis().ticks(TICK_SPACING, format_time).render(),
+    ];
+    elements.extend(bars(params.timeout, &stats.first_latencies));
+    elements.extend(drag_line(
+        params.timeout,
+        BOTTOM,
+        format!("timeout {}", params.timeout),
+    ));
+    elements.extend(pool(params));
+    elements.extend(percentiles(params, stats));
+    elements
 }
 
 /// Draws the bars, solid up to the timeout and pale after it.
-fn draw_bars(sketch: &mut Canvas, params: &Params, stats: &Stats) {
-    let cutoff = x(params.timeout);
-    let (mut on_time, mut late) = (String::new(), format!("M{cutoff:.1} {BOTTOM}"));
-    for (count, index) in stats.first_latencies.buckets.iter().zip(0..) {
-        let [left, right] = [index, index + 1].map(|edge| x(Micros(BUCKET_WIDTH.0 * edge)));
-        if left < cutoff {
-            on_time += &rectangle((left, y(*count)), (right.min(cutoff), BOTTOM));
+fn bars(timeout: Micros, histogram: &Histogram) -> Vec<AnyView> {
+    let (mut on_time, mut late) = (String::new(), vec![(timeout, 0)]);
+    for (&count, index) in histogram.buckets.iter().zip(0..) {
+        let [from, to] = [index, index + 1].map(|edge| Micros(BUCKET_WIDTH.0 * edge));
+        if from < timeout {
+            on_time += &CHART.bar((from, to.min(timeout)), count);
         }
-        if right > cutoff {
-            late += &format!("V{:.1}H{right:.1}", y(*count));
+        if to > timeout {
+            late.push((from.max(timeout), count));
         }
     }
-    sketch.path("timeouts-late", format!("{late}V{BOTTOM}"));
-    sketch.path("timeouts-kept", on_time);
-    for (class, center, count, name) in [
-        (
-            "timeouts-late",
-            OVERFLOW_X,
-            stats.first_latencies.overflow,
-            "later",
-        ),
+    late.push((MAX_LATENCY, 0));
+    let mut elements = vec![
+        path("timeouts-late", CHART.line(step_after(late))),
+        path("timeouts-kept", on_time),
+    ];
+    for (class, x, count, name) in [
+        ("timeouts-late", OVERFLOW_X, histogram.overflow, "later"),
         (
             "timeouts-never",
             UNANSWERED_X,
-            stats.first_latencies.unanswered,
+            histogram.unanswered,
             "never",
         ),
     ] {
-        sketch.path(
-            class,
-            rectangle((center - 6.0, y(count)), (center + 6.0, BOTTOM)),
-        );
-        sketch.label(
-            "timeouts-note",
-            "middle",
-            (center, y(count) - 5.0),
-            format_thousands(count),
-        );
-        sketch.label("timeouts-note", "middle", (center, BOTTOM + 19.0), name);
+        let (y, count) = (CHART.y.map(count), format_thousands(count));
+        elements.extend([
+            path(class, rectangle((x - 6.0, y), (x + 6.0, BOTTOM))),
+            label("timeouts-note", (x, y - 5.0), "middle", count),
+            label("timeouts-note", (x, y - 20.0), "middle", name),
+        ]);
     }
+    elements
 }
 
 /// Marks the run's mean and the percentiles under the current slowdown, if they fit on the axis.
-fn draw_percentiles(sketch: &mut Canvas, params: &Params, stats: &Stats) {
+fn percentiles(params: &Params, stats: &Stats) -> Vec<AnyView> {
     let scaled = |time: Micros| Micros(time.0 * params.slowdown);
-    for (time, name) in [
-        (stats.mean(), "mean"),
-        (scaled(P99), "p99"),
-        (scaled(P999), "p99.9"),
-    ] {
-        if Micros::ZERO < time && time < AXIS_MAX {
-            sketch.path("timeouts-mark", format!("M{:.1} {BOTTOM}l4 7h-8z", x(time)));
-            // Without a slowdown, the mean is too close to p99 to center both labels.
-            let offset = if name == "mean" { 4.0 } else { 0.0 };
-            sketch.label(
-                "timeouts-name",
-                "middle",
-                (x(time) - offset, BOTTOM + 19.0),
-                name,
-            );
-        }
-    }
+    // Without a slowdown, the mean is too close to p99 to center both labels.
+    [
+        (stats.mean(), "mean", -4.0),
+        (scaled(P99), "p99", 0.0),
+        (scaled(P999), "p99.9", 0.0),
+    ]
+    .into_iter()
+    .filter(|(time, ..)| Micros::ZERO < *time && *time < MAX_LATENCY)
+    .flat_map(|(time, name, offset)| {
+        let x = LATENCY.map(time);
+        [
+            path("timeouts-mark", format!("M{x:.1} {BOTTOM}l4 7h-8z")),
+            label("timeouts-name", (x + offset, BOTTOM + 34.0), "middle", name),
+        ]
+    })
+    .collect()
 }
 
 /// Draws the pool and how much of it a hung server would hold. Each millisecond of waiting costs
 /// one connection, so the bar uses the axis scale when it fits, and with a single attempt it ends
 /// under the timeout line.
-fn draw_pool(sketch: &mut Canvas, params: &Params) {
-    let (held, pool_size) = (params.connections_held(), params.pool_size);
-    let max_count = (AXIS_MAX.0 / CALL_INTERVAL.0).max(held).max(pool_size);
-    let end =
-        |count: u64| LEFT + (RIGHT - LEFT) * ratio(count.cast_signed(), max_count.cast_signed());
+fn pool(params: &Params) -> [AnyView; 6] {
+    let (held, size) = (params.connections_held(), params.pool_size);
+    let max_count = (MAX_LATENCY.0 / CALL_INTERVAL.0).max(held).max(size);
+    let scale = Scale::linear((0, max_count), (LEFT, RIGHT));
     let (top, bottom) = POOL_Y;
-    sketch.path(
-        "timeouts-held",
-        rectangle((LEFT, top), (end(held.min(pool_size)), bottom)),
-    );
-    let class = if held > pool_size {
-        sketch.path(
-            "timeouts-late",
-            rectangle((end(pool_size), top), (end(held), bottom)),
-        );
-        let shortfall = format!("{} short", format_thousands(held - pool_size));
-        sketch.label(
-            "timeouts-bad",
-            "start",
-            (end(held) + 5.0, bottom - 4.0),
-            shortfall,
-        );
-        "timeouts-head timeouts-bad"
+    let bar = |from, to| rectangle((scale.map(from), top), (scale.map(to), bottom));
+    let (headline_class, note_class, note) = if held > size {
+        let note = format!("{} short", format_thousands(held - size));
+        ("timeouts-head timeouts-bad", "timeouts-bad", note)
     } else {
-        let free = format!("{} free", pool_size - held);
-        sketch.label(
-            "timeouts-note",
-            "start",
-            (end(pool_size) + 5.0, bottom - 4.0),
-            free,
-        );
-        "timeouts-head"
+        let note = format!("{} free", size - held);
+        ("timeouts-head", "timeouts-note", note)
     };
-    sketch.path(
-        "timeouts-pool",
-        rectangle((LEFT, top), (end(pool_size), bottom)),
-    );
-    sketch.label("timeouts-note", "end", (LEFT - 5.0, bottom - 4.0), "pool");
+    let note_x = scale.map(held.max(size)) + 5.0;
     let headline = format!(
         "If the server hangs, {} requests wait",
         format_thousands(held)
     );
-    sketch.label(class, "start", (LEFT, top - 7.0), headline);
+    [
+        path("timeouts-held", bar(0, held.min(size))),
+        path("timeouts-late", bar(size, held.max(size))),
+        path("timeouts-pool", bar(0, size)),
+        label("timeouts-note", (LEFT - 5.0, bottom - 4.0), "end", "pool"),
+        label(note_class, (note_x, bottom - 4.0), "start", note),
+        label(headline_class, (LEFT, top - 7.0), "start", headline),
+    ]
 }
 
 fn alt_text(params: &Params, stats: &Stats) -> String {

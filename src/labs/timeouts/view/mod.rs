@@ -1,19 +1,30 @@
 //! Visualizations for the `timeouts` lab: the latency histogram with its timeout, and the tail
 //! latency curve.
 
-mod canvas;
 mod histogram;
 mod tail_latency;
 
 use leptos::prelude::*;
 
+use super::stats::{BUCKET_COUNT, BUCKET_WIDTH};
 use super::{Params, Stats, Timeouts};
-use canvas::{Canvas, HANDLE_Y, HEIGHT, x};
-use hb_kit::controls::drag_handle::{DragHandle, DragRange, FIGURE_WIDTH};
+use hb_kit::controls::drag_handle::{DragHandle, DragRange};
+use hb_kit::diagrams::svg_figure::SvgFigure;
+use hb_kit::draw::drawing::{label, path, polyline};
+use hb_kit::draw::scale::{Scale, TimeScale};
 use hb_kit::layout::shell::Shell;
 use hb_kit::player::playback::{Playback, Player};
 use hb_kit::widgets::visualizations::Visualization;
 use hb_sim::{MS, Micros};
+
+const HEIGHT: f64 = 230.0;
+const LEFT: f64 = 54.0;
+const RIGHT: f64 = 288.0;
+const HANDLE_Y: f64 = 33.0;
+const TICK_SPACING: f64 = 70.0;
+const MAX_LATENCY: Micros = Micros(BUCKET_WIDTH.0 * BUCKET_COUNT as u64);
+/// The horizontal scale of both charts.
+const LATENCY: TimeScale = Scale::linear((Micros::ZERO, MAX_LATENCY), (LEFT, RIGHT));
 
 /// The parameters and statistics at the cursor.
 type ViewState = Memo<(Params, Stats)>;
@@ -23,7 +34,7 @@ type ViewState = Memo<(Params, Stats)>;
 struct ChartSpec {
     /// The ID of the parameter that the line controls, and its accessible label.
     handle: (&'static str, &'static str),
-    draw: fn(&Params, &Stats) -> Canvas,
+    draw: fn(&Params, &Stats) -> Vec<AnyView>,
     alt_text: fn(&Params, &Stats) -> String,
     caption: &'static str,
 }
@@ -40,11 +51,11 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
     });
     let visualizations = vec![
         Visualization::new("hill", "Latency histogram", move || {
-            figure(playback, state, histogram::DRAWING)
+            figure(playback, state, histogram::SPEC)
         })
         .with_companion("waiting"),
         Visualization::new("waiting", "Tail latency", move || {
-            figure(playback, state, tail_latency::DRAWING)
+            figure(playback, state, tail_latency::SPEC)
         })
         .with_summary(move || state.with(|(params, stats)| tail_latency::alt_text(params, stats))),
     ];
@@ -53,34 +64,50 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
 
 fn figure(playback: Playback, state: ViewState, spec: ChartSpec) -> AnyView {
     let (parameter, label) = spec.handle;
-    let rail = DragRange {
+    let drag_range = DragRange {
         range: playback
             .lab
             .parameter(parameter)
             .map_or((0, 0), |definition| definition.range()),
         step: MS,
-        stride: x(Micros::from_millis(1)) - x(Micros::ZERO),
+        stride: LATENCY.distance(Micros::from_millis(1)),
     };
-    let position = move || (x(Micros::from_signed(playback.value(parameter))), HANDLE_Y);
+    let position = move || {
+        (
+            LATENCY.map(Micros::from_signed(playback.value(parameter))),
+            HANDLE_Y,
+        )
+    };
     view! {
-        <figure class="panel">
-            <svg
-                translate="no"
-                class="drawing timeouts"
-                role="group"
-                aria-label=move || state.with(|(params, stats)| (spec.alt_text)(params, stats))
-                viewBox=format!("0 0 {FIGURE_WIDTH} {HEIGHT}")
-            >
-                {move || state.with(|(params, stats)| (spec.draw)(params, stats).render())}
-                <DragHandle playback parameter label drag_range=Signal::stored(rail) at=Signal::derive(position)>
-                    <g class="timeouts-grip">
-                        <circle class="grip-mark" r="10" />
-                        <path d="M-2 -4L-6 0L-2 4M2 -4L6 0L2 4" />
-                    </g>
-                </DragHandle>
-            </svg>
-            <figcaption>{spec.caption}</figcaption>
-        </figure>
+        <SvgFigure
+            class="timeouts"
+            height=HEIGHT
+            interactive=true
+            label=move || state.with(|(params, stats)| (spec.alt_text)(params, stats))
+            caption=spec.caption
+        >
+            {move || state.with(|(params, stats)| (spec.draw)(params, stats))}
+            <DragHandle playback parameter label drag_range=Signal::stored(drag_range) at=Signal::derive(position)>
+                <g class="timeouts-grip">
+                    <circle class="grip-mark" r="10" />
+                    <path d="M-2 -4L-6 0L-2 4M2 -4L6 0L2 4" />
+                </g>
+            </DragHandle>
+        </SvgFigure>
     }
     .into_any()
+}
+
+/// Draws the draggable line, labeled on whichever side of the handle has room.
+fn drag_line(time: Micros, bottom: f64, text: String) -> [AnyView; 2] {
+    let x = LATENCY.map(time);
+    let (anchor, offset) = if x < 200.0 {
+        ("start", 15.0)
+    } else {
+        ("end", -15.0)
+    };
+    [
+        path("timeouts-line", polyline([(x, HANDLE_Y), (x, bottom)])),
+        label("timeouts-set", (x + offset, HANDLE_Y + 4.5), anchor, text),
+    ]
 }

@@ -1,95 +1,83 @@
 //! The fraction of calls with no response yet, by elapsed time, for this client and for a baseline
 //! that only waits.
 
-use super::ChartSpec;
-use super::canvas::{AXIS_MAX, Canvas, LEFT, RIGHT, x};
+use leptos::prelude::*;
+
+use super::{ChartSpec, LATENCY, LEFT, MAX_LATENCY, TICK_SPACING, drag_line};
 use crate::timeouts::stats::{BUCKET_WIDTH, Histogram, TAIL_THRESHOLD, format_percent};
 use crate::timeouts::{Params, Stats};
-use hb_kit::draw::axis::ratio;
+use hb_kit::draw::axis::format_time;
+use hb_kit::draw::chart::Chart;
+use hb_kit::draw::drawing::{circle, label, path};
+use hb_kit::draw::scale::{Numeric, Scale};
 use hb_sim::Micros;
 
-const TOP: f64 = 54.0;
-/// The height of one order of magnitude.
-const DECADE_HEIGHT: f64 = 28.0;
-/// The y coordinate of zero, half a decade below 1 in 100,000.
-const BOTTOM: f64 = TOP + 5.5 * DECADE_HEIGHT;
-/// Minimum vertical distance between the two curve labels.
-const MIN_LABEL_GAP: f64 = 15.0;
+const BOTTOM: f64 = 208.0;
+const CHART: Chart<Micros> = Chart {
+    x: LATENCY,
+    y: Scale::log_with_zero((1e-5, 1.0), (BOTTOM, 54.0), 14.0),
+};
 
-pub const DRAWING: ChartSpec = ChartSpec {
+pub const SPEC: ChartSpec = ChartSpec {
     handle: ("hedge", "Hedge delay"),
     draw,
     alt_text,
     caption: "Fraction with no response yet, on a log scale. The dashed line is a single attempt with no timeout. Dots mark 100 ms.",
 };
 
-fn y(part: u64, whole: u64) -> f64 {
-    match part {
-        0 => BOTTOM,
-        _ => TOP - DECADE_HEIGHT * libm::log10(ratio(part.cast_signed(), whole.cast_signed())),
-    }
-}
-
-fn draw(params: &Params, stats: &Stats) -> Canvas {
-    let mut canvas = Canvas::default();
-    for whole in [1, 10, 100, 1_000, 10_000, 100_000] {
-        canvas.gridline(y(1, whole), RIGHT, &format_percent(1, whole));
-    }
-    canvas.time_axis(BOTTOM, BOTTOM + 18.0);
+fn draw(params: &Params, stats: &Stats) -> Vec<AnyView> {
+    let y_ticks = [1, 10, 100, 1_000, 10_000, 100_000]
+        .map(|total: u64| (1.0 / total.to_f64(), format_percent(1, total)));
     let title = format!("Fraction of {} with no response yet", params.unit_name());
-    canvas.label("timeouts-head", "start", (LEFT, 14.0), title);
     let name = match params.effective_hedge_delay() {
         Some(hedge) => format!("hedge after {hedge}"),
         None if params.hedge_delay == Micros::ZERO => "no hedge".to_owned(),
         None => "no hedge: timed out".to_owned(),
     };
-    canvas.drag_line(params.hedge_delay, BOTTOM, name);
+    let mut elements = vec![
+        label("timeouts-head", (LEFT, 14.0), "start", title),
+        CHART.y_axis().tick_labels(y_ticks).render(),
+        CHART.x_axis().ticks(TICK_SPACING, format_time).render(),
+    ];
+    elements.extend(drag_line(params.hedge_delay, BOTTOM, name));
     if stats.pages > 0 {
-        draw_curves(&mut canvas, stats);
+        elements.extend(curves(stats));
     }
-    canvas
+    elements
 }
 
 /// Draws both curves, each with a label at its end and a dot at the latency quoted in the summary.
-fn draw_curves(canvas: &mut Canvas, stats: &Stats) {
-    let height = |histogram: &Histogram, time| y(histogram.count_above(time), stats.pages);
-    for (class, histogram) in [
-        ("timeouts-took", &stats.observed),
-        ("timeouts-plain", &stats.baseline),
-    ] {
-        let mut path = format!("M{LEFT} {TOP}");
-        for time in (1..=AXIS_MAX.0 / BUCKET_WIDTH.0).map(|edge| Micros(BUCKET_WIDTH.0 * edge)) {
-            path += &format!("L{:.1} {:.1}", x(time), height(histogram, time));
-        }
-        canvas.path(class, path);
-        canvas.path(
-            "timeouts-dot",
-            format!(
-                "M{:.1} {:.1}h0",
-                x(TAIL_THRESHOLD),
-                height(histogram, TAIL_THRESHOLD)
-            ),
-        );
+fn curves(stats: &Stats) -> Vec<AnyView> {
+    let pending =
+        |histogram: &Histogram, time| histogram.count_above(time).to_f64() / stats.pages.to_f64();
+    let curves = [
+        (
+            &stats.observed,
+            "timeouts-took",
+            "timeouts-run",
+            "this client",
+        ),
+        (
+            &stats.baseline,
+            "timeouts-plain",
+            "timeouts-name",
+            "baseline",
+        ),
+    ];
+    let labels =
+        CHART.label_positions(curves.map(|(histogram, ..)| pending(histogram, MAX_LATENCY)));
+    let mut elements = Vec::new();
+    for ((histogram, class, label_class, name), label_at) in curves.into_iter().zip(labels) {
+        let edges = LATENCY.ticks_every(BUCKET_WIDTH).into_iter();
+        let points = edges.map(|time| (time, pending(histogram, time)));
+        let dot = CHART.point(TAIL_THRESHOLD, pending(histogram, TAIL_THRESHOLD));
+        elements.extend([
+            path(class, CHART.line(points)),
+            path("timeouts-mark", circle(dot, 4.0)),
+            label(label_class, label_at, "start", name),
+        ]);
     }
-    let [baseline, took] = [&stats.baseline, &stats.observed]
-        .map(|histogram| height(histogram, AXIS_MAX).min(BOTTOM - 4.0));
-    // Move the upper label, since there is more room above than below.
-    let (baseline, took) = match baseline <= took {
-        true => (baseline.min(took - MIN_LABEL_GAP), took),
-        false => (baseline, took.min(baseline - MIN_LABEL_GAP)),
-    };
-    canvas.label(
-        "timeouts-name",
-        "start",
-        (RIGHT + 5.0, baseline + 4.0),
-        "baseline",
-    );
-    canvas.label(
-        "timeouts-run",
-        "start",
-        (RIGHT + 5.0, took + 4.0),
-        "this client",
-    );
+    elements
 }
 
 /// Describes the values at the two dots.

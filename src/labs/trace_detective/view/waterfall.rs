@@ -8,8 +8,8 @@ use crate::trace_detective::evidence::{Trace, millis};
 use crate::trace_detective::shop::{ENTRANCE, HOP, MS};
 use crate::trace_detective::{Inquiry, SERVICES};
 use hb_kit::controls::drag_handle::FIGURE_WIDTH;
-use hb_kit::draw::axis::{multiples, ratio, round_step};
 use hb_kit::draw::drawing::{label, path, rectangle};
+use hb_kit::draw::scale::{Scale, ratio};
 
 /// The look.
 pub(super) const SHEET: Sheet = Sheet { marks, words };
@@ -218,7 +218,7 @@ fn axis(slowest: u32, scale: f64) -> Vec<AnyView> {
         "end",
         "ms".to_owned(),
     )];
-    for time in multiples(0, most, round_step(most, 5.0)) {
+    for time in Scale::linear((0, most), (0.0, 5.0)).ticks(1.0) {
         let x = LEFT + scale * ratio(time, 1) * f64::from(MS);
         rules += &format!("M{x:.1} {}V{}", TOP - 2.0, HEIGHT - 17.0);
         all.push(label(

@@ -8,7 +8,7 @@ use leptos::prelude::*;
 
 use super::Run;
 use super::partitions::{Partition, partitions};
-use super::scale::{LEFT, RIGHT, Scale};
+use super::scale::{BrokenScale, LEFT, RIGHT};
 use crate::two_phase_commit::locks::{
     LockInterval, LockTimeline, coordinator_timeline, last_release, timelines,
 };
@@ -16,12 +16,12 @@ use crate::two_phase_commit::report::{round_to_millis, status_label};
 use crate::two_phase_commit::{COORDINATOR, LockState, Params, TwoPhaseCommit};
 use hb_kit::controls::drag_handle::{self, DragHandle, DragRange, FIGURE_WIDTH};
 use hb_kit::dom::browser;
-use hb_kit::draw::axis::{TimeAxis, ratio};
+use hb_kit::draw::axis::{DENSE_SPACING, WIDE_SPACING, time_axis};
 use hb_kit::draw::hatching::hatch;
 use hb_kit::draw::overlay::view_box;
 use hb_kit::draw::playhead::RevealedDrawing;
+use hb_kit::draw::scale::{Numeric, TimeScale, ratio};
 use hb_kit::draw::shape::svg;
-use hb_kit::draw::time_ticks::{dense_time_ticks, time_ticks};
 use hb_kit::player::figure_config::Figure;
 use hb_kit::player::playback::Playback;
 use hb_kit::reactive::shared::Shared;
@@ -64,7 +64,7 @@ pub fn Locks(
     });
     let scale = Memo::new(move |_| {
         let last = player.history.with(|history| last_release(history));
-        params.with(|params| Scale::new(params, last))
+        params.with(|params| BrokenScale::new(params, last))
     });
     let bottom = Memo::new(move |_| lane_top(params.with(|params| params.databases) + 2));
     let at = playback.at_on_event();
@@ -75,7 +75,7 @@ pub fn Locks(
         let (node, at) =
             planned.map_or((COORDINATOR, Micros::ZERO), |crash| (crash.node, crash.at));
         let scale = scale.get();
-        (scale.x(at.min(scale.end())), lane_top(node) + LINE_Y)
+        (scale.map(at.min(scale.max())), lane_top(node) + LINE_Y)
     });
     let crash_line = move || match crash.get().0 {
         x if x > LEFT => format!("M{x:.1} {TOP}V{}", bottom.get()),
@@ -88,19 +88,20 @@ pub fn Locks(
             <path class="lock-crash" d=crash_line />
         </g>
     };
-    let cuts = Memo::new(move |_| player.history.with(|history| partitions(history)));
+    let partitions = Memo::new(move |_| player.history.with(|history| partitions(history)));
     let past = view! {
         {move || lanes.with(|lanes| bars(lanes, &scale.get()))}
-        <path class="lock-cut" d=move || cuts.with(|cuts| partition_lines(cuts, &scale.get())) />
+        <path class="lock-cut" d=move || partitions.with(|partitions| partition_lines(partitions, &scale.get())) />
     };
-    let is_partitioned = Signal::derive(move || cuts.with(|cuts| !cuts.is_empty()));
+    let is_partitioned =
+        Signal::derive(move || partitions.with(|partitions| !partitions.is_empty()));
     let on_click = move |event: MouseEvent| {
         let databases = params.with_untracked(|params| params.databases);
         set_crash_from_click(playback, &scale.get_untracked().main, databases, &event);
     };
     view! {
         <figure class="panel">
-            <RevealedDrawing playback size x=move |at| reveal_edge(scale.get().x(at)) background=background.into_any() past=past.into_any()>
+            <RevealedDrawing playback size x=move |at| reveal_edge(scale.get().map(at)) background=background.into_any() past=past.into_any()>
                 <svg translate="no" role="group" aria-label=move || lanes.with(|lanes| accessible_label(lanes)) viewBox=view_box(size)>
                     <g class="locks" on:click=on_click>
                         <rect class="locks-ground" width=FIGURE_WIDTH height=move || bottom.get() />
@@ -146,11 +147,11 @@ fn lane_top(node: NodeId) -> f64 {
 }
 
 /// Renders the time axis ticks, with a gap if the scale has one.
-fn axis_ticks(scale: &Scale, bottom: f64) -> impl IntoView + use<> {
+fn axis_ticks(scale: &BrokenScale, bottom: f64) -> impl IntoView + use<> {
     match scale.overflow {
-        None => time_ticks(&scale.main, bottom).into_any(),
+        None => time_axis(&scale.main, bottom, WIDE_SPACING),
         Some(later) => [scale.main, later]
-            .map(|axis| dense_time_ticks(&axis, bottom))
+            .map(|scale| time_axis(&scale, bottom, DENSE_SPACING))
             .collect_view()
             .into_any(),
     }
@@ -159,7 +160,7 @@ fn axis_ticks(scale: &Scale, bottom: f64) -> impl IntoView + use<> {
 /// Schedules a crash of the clicked node at the clicked time, if it falls on the main axis.
 fn set_crash_from_click(
     playback: Playback,
-    axis: &TimeAxis,
+    scale: &TimeScale,
     databases: NodeId,
     event: &MouseEvent,
 ) {
@@ -168,29 +169,20 @@ fn set_crash_from_click(
     else {
         return;
     };
-    if x > axis.right {
+    if x > scale.end() {
         return;
     }
     playback.playing.set(false);
-    let lane = round_to_i64(((y - TOP) / LANE_HEIGHT).floor());
+    let lane = i64::from_f64(((y - TOP) / LANE_HEIGHT).floor());
     playback.set("who", lane.clamp(0, databases.into()));
-    playback.set("moment", time_at_x(axis, x));
+    playback.set("moment", time_at_x(scale, x));
     playback.seek(Micros::END);
 }
 
 /// Returns the time at `x` in microseconds, rounded to a whole millisecond and at least 1 ms.
-fn time_at_x(axis: &TimeAxis, x: f64) -> i64 {
-    let fraction = ((x - axis.left) / (axis.right - axis.left)).clamp(0.0, 1.0);
-    let length = axis.to.minus(axis.from).signed() / MICROS_PER_MILLI;
-    round_to_i64(ratio(length, 1) * fraction).max(1) * MICROS_PER_MILLI
-}
-
-#[expect(
-    clippy::cast_possible_truncation,
-    reason = "a place in a picture, and it saturates"
-)]
-fn round_to_i64(number: f64) -> i64 {
-    number.round() as i64
+fn time_at_x(scale: &TimeScale, x: f64) -> i64 {
+    let millis = ratio(scale.clamped().invert(x).signed(), MICROS_PER_MILLI);
+    i64::from_f64(millis).max(1) * MICROS_PER_MILLI
 }
 
 /// Returns the lanes to draw at time `at`.
@@ -236,23 +228,23 @@ fn lane_headers(lanes: &[Lane]) -> impl IntoView + use<> {
     lanes.iter().map(name).collect_view()
 }
 
-fn bars(lanes: &[Lane], scale: &Scale) -> impl IntoView + use<> {
+fn bars(lanes: &[Lane], scale: &BrokenScale) -> impl IntoView + use<> {
     let bars = lanes.iter().flat_map(|lane| {
         let row = &lane.row;
         let last = row.intervals.last().filter(|_| row.held_at_end);
-        let stretches = row.intervals.iter();
-        stretches.map(move |interval| bar(interval, row.node, last == Some(interval), scale))
+        let intervals = row.intervals.iter();
+        intervals.map(move |interval| bar(interval, row.node, last == Some(interval), scale))
     });
     bars.collect_view()
 }
 
 /// Returns an SVG path with a dashed line between lanes for the duration of each partition.
-fn partition_lines(cuts: &[Partition], scale: &Scale) -> String {
+fn partition_lines(partitions: &[Partition], scale: &BrokenScale) -> String {
     let line = |partition: &Partition| {
-        let [from, to] = [partition.from, partition.to].map(|at| scale.x(at.min(scale.end())));
+        let [from, to] = [partition.from, partition.to].map(|at| scale.map(at.min(scale.max())));
         format!("M{from:.1} {}H{to:.1}", lane_top(partition.above) + 1.0)
     };
-    cuts.iter().map(line).collect()
+    partitions.iter().map(line).collect()
 }
 
 /// Renders one lock interval, with an arrowhead if it never ends.
@@ -260,13 +252,13 @@ fn bar(
     interval: &LockInterval,
     node: NodeId,
     held_at_end: bool,
-    scale: &Scale,
+    scale: &BrokenScale,
 ) -> impl IntoView + use<> {
-    let from = scale.x(interval.from);
+    let from = scale.map(interval.from);
     let to = if held_at_end {
         RIGHT
     } else {
-        scale.x(interval.to)
+        scale.map(interval.to)
     };
     let width = to - from;
     let (class, text) = match (interval.state, node) {
@@ -341,17 +333,16 @@ fn reveal_edge(now: f64) -> f64 {
 fn CrashMarker(
     playback: Playback,
     params: Memo<Params>,
-    scale: Memo<Scale>,
+    scale: Memo<BrokenScale>,
     at: Memo<(f64, f64)>,
     is_partitioned: Signal<bool>,
 ) -> impl IntoView {
-    let rail = Signal::derive(move || {
-        let axis = scale.get().main;
-        let steps = axis.to.signed() / MICROS_PER_MILLI;
+    let drag_range = Signal::derive(move || {
+        let scale = scale.get().main;
         DragRange {
-            range: (0, axis.to.signed()),
+            range: (0, scale.max().signed()),
             step: MICROS_PER_MILLI,
-            stride: (axis.right - axis.left) / ratio(steps, 1),
+            stride: scale.distance(Micros::from_millis(1)),
         }
     });
     let is_right = move || at.get().0 > FIGURE_WIDTH / 2.0;
@@ -380,7 +371,7 @@ fn CrashMarker(
             {text}
             <tspan class="lock-advice">{hint}</tspan>
         </text>
-        <DragHandle playback parameter="moment" label="Crash time" drag_range=rail at>
+        <DragHandle playback parameter="moment" label="Crash time" drag_range at>
             <g class="lock-grip">
                 <circle class="grip-mark" r="11" />
                 <path d="M-4 -4L4 4M4 -4L-4 4" />
@@ -420,13 +411,13 @@ mod tests {
     #[test]
     fn x_maps_to_nearest_millisecond() {
         let run = hb_sim::Run::new(&LAB);
-        let axis = Scale::new(&Params::new(&run.config), Micros::ZERO).main;
+        let scale = BrokenScale::new(&Params::new(&run.config), Micros::ZERO).main;
         assert_eq!(
-            time_at_x(&axis, axis.x(Micros::from_millis(30)) + 1.0),
+            time_at_x(&scale, scale.map(Micros::from_millis(30)) + 1.0),
             30_000
         );
-        assert_eq!(time_at_x(&axis, 0.0), 1_000);
-        assert_eq!(time_at_x(&axis, 9_999.0), 70_000);
+        assert_eq!(time_at_x(&scale, 0.0), 1_000);
+        assert_eq!(time_at_x(&scale, 9_999.0), 70_000);
     }
 
     #[test]

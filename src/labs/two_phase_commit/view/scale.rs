@@ -2,7 +2,7 @@
 //! compressed axis covers the aftermath of a crash, which can take ten times as long.
 
 use crate::two_phase_commit::{Params, Variant};
-use hb_kit::draw::axis::TimeAxis;
+use hb_kit::draw::scale::{Scale, TimeScale};
 use hb_sim::Micros;
 
 /// The x coordinates of the axis's left and right ends.
@@ -14,14 +14,14 @@ const TEN_MILLIS: i64 = 10_000;
 
 /// A mapping from time to x coordinates.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) struct Scale {
+pub(super) struct BrokenScale {
     /// The axis covering the transaction's normal duration, on which the user can place a crash.
-    pub main: TimeAxis,
+    pub main: TimeScale,
     /// The compressed axis after the gap, if there is one.
-    pub overflow: Option<TimeAxis>,
+    pub overflow: Option<TimeScale>,
 }
 
-impl Scale {
+impl BrokenScale {
     /// Creates the scale for a run whose last lock is released, or last seen held, at `last`.
     ///
     /// A scheduled crash always adds a gap, however the run ends, so that the main axis stays fixed
@@ -29,43 +29,43 @@ impl Scale {
     pub fn new(params: &Params, last: Micros) -> Self {
         let main_span = main_axis_span(params);
         let last = next_10_ms(last.signed());
-        let axis = |(from, to), (left, right)| TimeAxis {
-            from: Micros::from_signed(from),
-            to: Micros::from_signed(to),
-            left,
-            right,
+        let scale = |(from, to), (left, right)| {
+            Scale::linear(
+                (Micros::from_signed(from), Micros::from_signed(to)),
+                (left, right),
+            )
         };
         if params.crash.is_none() && last <= 2 * main_span {
             return Self {
-                main: axis((0, main_span.max(last)), (LEFT, RIGHT)),
+                main: scale((0, main_span.max(last)), (LEFT, RIGHT)),
                 overflow: None,
             };
         }
         Self {
-            main: axis((0, main_span), (LEFT, GAP.0)),
-            overflow: Some(axis((main_span, last.max(2 * main_span)), (GAP.1, RIGHT))),
+            main: scale((0, main_span), (LEFT, GAP.0)),
+            overflow: Some(scale((main_span, last.max(2 * main_span)), (GAP.1, RIGHT))),
         }
     }
 
     /// Returns the latest time on the scale.
-    pub fn end(&self) -> Micros {
-        self.overflow.unwrap_or(self.main).to
+    pub fn max(&self) -> Micros {
+        self.overflow.unwrap_or(self.main).max()
     }
 
     /// Returns the x coordinate of `at` in pixels. Times past the end fall outside the figure.
-    pub fn x(&self, at: Micros) -> f64 {
+    pub fn map(&self, at: Micros) -> f64 {
         match self.overflow {
-            Some(overflow) if at > self.main.to => overflow.x(at),
-            _ => self.main.x(at),
+            Some(overflow) if at > self.main.max() => overflow.map(at),
+            _ => self.main.map(at),
         }
     }
 
     /// Splits an x range at the gap into up to two visible `(left, width)` segments.
     pub fn segments(&self, from: f64, to: f64) -> impl Iterator<Item = (f64, f64)> + use<> {
         let axes = [Some(self.main), self.overflow].into_iter().flatten();
-        let segment = move |axis: TimeAxis| {
-            let left = from.max(axis.left);
-            (left, to.min(axis.right) - left)
+        let segment = move |scale: TimeScale| {
+            let left = from.max(scale.start());
+            (left, to.min(scale.end()) - left)
         };
         axes.map(segment).filter(|(_, width)| *width > 0.0)
     }
@@ -95,10 +95,10 @@ mod tests {
     use hb_sim::protocol::Cluster;
     use hb_sim::{History, link};
 
-    fn scale(run: &str) -> Scale {
+    fn scale(run: &str) -> BrokenScale {
         let run = link::decode_strict(&LAB, run).unwrap();
         let history: History<Cluster<TwoPhaseCommit>> = History::simulate(&run);
-        Scale::new(
+        BrokenScale::new(
             history.start().protocol().params(),
             locks::last_release(&history),
         )
@@ -107,7 +107,7 @@ mod tests {
     #[test]
     fn fault_free_run_has_no_gap() {
         let scale = scale("scenario=commit");
-        assert_eq!(scale.end(), Micros::from_millis(70));
+        assert_eq!(scale.max(), Micros::from_millis(70));
         assert_eq!(scale.overflow, None);
     }
 
@@ -124,7 +124,7 @@ mod tests {
         ];
         for (scenario, last) in cases {
             let scale = scale(&format!("scenario={scenario}"));
-            let x = scale.x(Micros::from_millis(last));
+            let x = scale.map(Micros::from_millis(last));
             assert!((LEFT..=RIGHT).contains(&x), "{scenario}: {x}");
         }
     }
@@ -144,7 +144,7 @@ mod tests {
     fn x_is_monotonic_across_gap() {
         let scale = scale("scenario=back-again");
         let xs: Vec<f64> = (0..33)
-            .map(|i| scale.x(Micros::from_millis(i * 10)))
+            .map(|i| scale.map(Micros::from_millis(i * 10)))
             .collect();
         assert!(xs.is_sorted(), "{xs:?}");
         let segments: Vec<(f64, f64)> = scale.segments(100.0, 300.0).collect();

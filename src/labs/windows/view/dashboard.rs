@@ -6,7 +6,8 @@ use super::{chip, path, rectangle, text};
 use crate::windows::Windows;
 use crate::windows::dashboard::Row;
 use hb_kit::controls::drag_handle::FIGURE_WIDTH;
-use hb_kit::draw::axis::ratio;
+use hb_kit::diagrams::svg_figure::SvgFigure;
+use hb_kit::draw::scale::Numeric;
 use hb_kit::player::snapshot::WorldSnapshot;
 use hb_kit::reactive::shared::Shared;
 
@@ -25,20 +26,12 @@ const EXPECTED_X: f64 = 356.0;
 #[component]
 pub fn DashboardFigure(
     /// The world at the cursor.
-    present: Memo<Shared<WorldSnapshot<Windows>>>,
+    snapshot: Memo<Shared<WorldSnapshot<Windows>>>,
 ) -> impl IntoView {
     view! {
-        <figure class="panel">
-            <svg
-                translate="no"
-                class="drawing windows"
-                role="img"
-                aria-label=move || present.with(|snapshot| alt_text(&snapshot.world))
-                viewBox=format!("0 0 {FIGURE_WIDTH} {}", TOP + ROWS_HEIGHT + 2.0)
-            >
-                {move || present.with(|snapshot| draw(&snapshot.world))}
-            </svg>
-        </figure>
+        <SvgFigure class="windows" height={TOP + ROWS_HEIGHT + 2.0} label=move || snapshot.with(|snapshot| alt_text(&snapshot.world))>
+            {move || snapshot.with(|snapshot| draw(&snapshot.world))}
+        </SvgFigure>
     }
 }
 
@@ -53,9 +46,9 @@ fn draw(world: &Windows) -> Vec<AnyView> {
         headers.map(|(x, anchor, title)| text("windows-note", (x, 10.0), anchor, title.to_owned()));
     let mut parts = Vec::from(headers);
     let rows = world.rows();
-    let height = ROWS_HEIGHT / to_f64(rows.len().max(4));
+    let height = ROWS_HEIGHT / rows.len().max(4).to_f64();
     for (index, row) in rows.iter().enumerate() {
-        let top = TOP + height * to_f64(index);
+        let top = TOP + height * index.to_f64();
         let y = top + height / 2.0;
         // Any sum can still be corrected until the stream ends.
         let is_wrong = world.has_ended() && row.shown != row.expected;
@@ -90,10 +83,10 @@ fn draw(world: &Windows) -> Vec<AnyView> {
 
 /// Draws a window's panes in order, separated by the dashboard's operator if there is room.
 fn draw_panes(row: &Row, adds: bool, y: f64) -> Vec<AnyView> {
-    let spacing = (PANES_WIDTH / to_f64(row.panes.len().max(1))).min(PANE_WIDTH + 20.0);
+    let spacing = (PANES_WIDTH / row.panes.len().max(1).to_f64()).min(PANE_WIDTH + 20.0);
     let mut parts = Vec::new();
     for (index, pane) in row.panes.iter().enumerate() {
-        let x = PANES_X + PANE_WIDTH / 2.0 + spacing * to_f64(index);
+        let x = PANES_X + PANE_WIDTH / 2.0 + spacing * index.to_f64();
         parts.extend(chip(pane, (x, y), PANE_WIDTH, pane.value.to_string()));
         if index > 0 && spacing >= PANE_WIDTH + 12.0 {
             let sign = if adds { "+" } else { "→" };
@@ -126,9 +119,4 @@ fn alt_text(world: &Windows) -> String {
 
 fn format_sum(sum: Option<i64>, fallback: &str) -> String {
     sum.map_or(fallback.to_owned(), |sum| sum.to_string())
-}
-
-/// Converts a small count to `f64`.
-fn to_f64(n: usize) -> f64 {
-    ratio(i64::try_from(n).unwrap_or_default(), 1)
 }

@@ -23,14 +23,14 @@ const CHIP_HEIGHT: f64 = 17.0;
 #[must_use]
 pub fn view(run: &str, caption: AnyView) -> AnyView {
     let player = Player::<Windows>::open(run);
-    let (playback, present) = (player.playback, current_snapshot(player));
+    let (playback, snapshot) = (player.playback, current_snapshot(player));
     let visualizations = vec![
         Visualization::new("times", "Event vs. arrival time", move || {
-            view! { <ScatterFigure playback present /> }.into_any()
+            view! { <ScatterFigure playback snapshot /> }.into_any()
         })
         .with_legend(scatter_legend),
         Visualization::new("dashboard", "Dashboard", move || {
-            view! { <DashboardFigure present /> }.into_any()
+            view! { <DashboardFigure snapshot /> }.into_any()
         })
         .with_legend(dashboard_legend),
     ];

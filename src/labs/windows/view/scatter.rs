@@ -11,8 +11,12 @@ use crate::windows::params::{AccumulationMode, MAX_WATERMARK_DELAY, SECOND, Wind
 use crate::windows::scores::{self, END_TIME, START_TIME, format_hm, format_hms};
 use crate::windows::{Disposition, Pane, Span, Timing, Windows};
 use hb_kit::controls::drag_handle::{DragHandle, DragRange, FIGURE_WIDTH};
-use hb_kit::draw::axis::ratio;
+use hb_kit::diagrams::svg_figure::SvgFigure;
+use hb_kit::draw::axis::Axis;
+use hb_kit::draw::chart::Chart;
+use hb_kit::draw::drawing::{label, polyline};
 use hb_kit::draw::hatching::hatch;
+use hb_kit::draw::scale::Scale;
 use hb_kit::draw::shape::svg;
 use hb_kit::player::playback::Playback;
 use hb_kit::player::snapshot::WorldSnapshot;
@@ -32,18 +36,11 @@ const SCORE_RADIUS: f64 = 8.5;
 /// Granularity of the drag handle, in seconds of watermark delay.
 const DRAG_STEP: i64 = 5;
 
-fn x(event_time: i64) -> f64 {
-    LEFT + (RIGHT - LEFT) * ratio(event_time.clamp(0, MAX_EVENT_TIME), MAX_EVENT_TIME)
-}
-
-fn y(processing_time: i64) -> f64 {
-    BOTTOM
-        - (BOTTOM - TOP)
-            * ratio(
-                processing_time - START_TIME,
-                MAX_PROCESSING_TIME - START_TIME,
-            )
-}
+/// Event time.
+const X: Scale<i64> = Scale::linear((0, MAX_EVENT_TIME), (LEFT, RIGHT)).clamped();
+/// Processing time.
+const Y: Scale<i64> = Scale::linear((START_TIME, MAX_PROCESSING_TIME), (BOTTOM, TOP));
+const CHART: Chart<i64, i64> = Chart { x: X, y: Y };
 
 /// The event time vs. processing time figure.
 #[component]
@@ -51,33 +48,25 @@ pub fn ScatterFigure(
     /// The playback state of the current run.
     playback: Playback,
     /// The world at the cursor.
-    present: Memo<Shared<WorldSnapshot<Windows>>>,
+    snapshot: Memo<Shared<WorldSnapshot<Windows>>>,
 ) -> impl IntoView {
     let position = Signal::derive(move || {
         (
-            present.with(|snapshot| watermark_corners(&snapshot.world).1),
+            snapshot.with(|snapshot| watermark_corners(&snapshot.world).1),
             HANDLE_Y,
         )
     });
     view! {
-        <figure class="panel">
-            <svg
-                translate="no"
-                class="drawing windows"
-                role="group"
-                aria-label=move || present.with(|snapshot| alt_text(&snapshot.world))
-                viewBox=format!("0 0 {FIGURE_WIDTH} {}", BOTTOM + 36.0)
-            >
-                {axes()}
-                {move || present.with(|snapshot| draw(&snapshot.world))}
-                <DragHandle playback parameter="allowance" label="Watermark delay" drag_range=Signal::stored(drag_range()) at=position>
-                    <g class="windows-grip">
-                        <circle class="grip-mark" r="10" />
-                        <path d="M-2 -4L-6 0L-2 4M2 -4L6 0L2 4" />
-                    </g>
-                </DragHandle>
-            </svg>
-        </figure>
+        <SvgFigure class="windows" height={BOTTOM + 36.0} interactive=true label=move || snapshot.with(|snapshot| alt_text(&snapshot.world))>
+            {axes()}
+            {move || snapshot.with(|snapshot| draw(&snapshot.world))}
+            <DragHandle playback parameter="allowance" label="Watermark delay" drag_range=Signal::stored(drag_range()) at=position>
+                <g class="windows-grip">
+                    <circle class="grip-mark" r="10" />
+                    <path d="M-2 -4L-6 0L-2 4M2 -4L6 0L2 4" />
+                </g>
+            </DragHandle>
+        </SvgFigure>
     }
 }
 
@@ -86,39 +75,22 @@ fn drag_range() -> DragRange {
         range: (0, MAX_WATERMARK_DELAY * SECOND),
         step: DRAG_STEP * SECOND,
         // The delay increases to the left.
-        stride: x(0) - x(DRAG_STEP),
+        stride: -X.distance(DRAG_STEP),
     }
 }
 
 fn axes() -> Vec<AnyView> {
-    let note = |at, anchor, content: &str| text("windows-note", at, anchor, content.to_owned());
-    let diagonal = format!(
-        "M{:.1} {BOTTOM}L{RIGHT} {:.1}",
-        x(START_TIME),
-        y(MAX_EVENT_TIME)
-    );
-    let mut parts = vec![
+    let diagonal = CHART.line([START_TIME, MAX_EVENT_TIME].map(|time| (time, time)));
+    let x_axis = CHART.x_axis().tick_values(X.ticks_every(120), format_hm);
+    let y_axis = Axis::left(&Y, LEFT).tick_values([300, 360, 420, 480, 540], format_hm);
+    vec![
         path("windows-diagonal", diagonal),
-        note((x(385), y(365)), "start", "no delay"),
-        note(
-            (f64::midpoint(LEFT, RIGHT), BOTTOM + 27.0),
-            "middle",
-            "event time →",
-        ),
-        note((1.0, 6.0), "start", "arrival ↑"),
-        note((LEFT - 5.0, y(END_TIME)), "end", "end"),
-    ];
-    let mut frame = format!("M{LEFT} {:.1}V{BOTTOM}H{RIGHT}", y(END_TIME));
-    for time in [0, 120, 240, 360, 480] {
-        frame += &format!("M{:.1} {BOTTOM}v4", x(time));
-        parts.push(note((x(time), BOTTOM + 12.0), "middle", &format_hm(time)));
-    }
-    for time in [300, 360, 420, 480, 540] {
-        frame += &format!("M{LEFT} {:.1}h-3", y(time));
-        parts.push(note((LEFT - 5.0, y(time)), "end", &format_hm(time)));
-    }
-    parts.push(path("windows-axis", frame));
-    parts
+        label("windows-note", CHART.point(385, 358), "start", "no delay"),
+        // An axis title would collide with the drag handle.
+        label("tick-label", (1.0, 11.0), "start", "arrival ↑"),
+        x_axis.title("event time →").render(),
+        y_axis.tick_labels([(END_TIME, "end")]).render(),
+    ]
 }
 
 /// Draws everything that changes during a run, back to front.
@@ -133,21 +105,22 @@ fn draw(world: &Windows) -> Vec<AnyView> {
         } else {
             "windows-bar"
         };
-        let (from, to) = (x(pane.span.from) + 1.5, x(pane.span.to) - 1.5);
-        parts.push(path(class, format!("M{from:.1} {:.1}H{to:.1}", y(pane.at))));
+        let (from, to) = (X.map(pane.span.from) + 1.5, X.map(pane.span.to) - 1.5);
+        parts.push(path(
+            class,
+            format!("M{from:.1} {:.1}H{to:.1}", Y.map(pane.at)),
+        ));
     }
-    let mut line = format!("M{LEFT} {BOTTOM}");
     for (from, to) in corners.iter().zip(corners.iter().skip(1)) {
-        line += &format!("L{:.1} {:.1}", to.0, to.1);
         layout.reserve_line(*from, *to, WATERMARK_THICKNESS);
     }
-    parts.push(path("windows-mark", line));
+    parts.push(path("windows-mark", polyline(corners)));
     parts.extend(score_markers(world, &mut layout));
     for pane in &world.operator().panes {
         parts.extend(pane_label(world, pane, &mut layout));
     }
     for score in world.dropped() {
-        let (x, y) = (x(score.happened), y(score.arrives));
+        let (x, y) = CHART.point(score.happened, score.arrives);
         let candidates = [
             (x, y - 18.0),
             (x, y + 18.0),
@@ -230,7 +203,10 @@ fn window_areas(world: &Windows) -> Vec<AnyView> {
         for (class, from, to) in phases.into_iter().filter(|(_, from, to)| from < to) {
             parts.push(path(
                 class,
-                rectangle((x(span.from) + 1.5, y(to)), (x(span.to) - 1.5, y(from))),
+                rectangle(
+                    (X.map(span.from) + 1.5, Y.map(to)),
+                    (X.map(span.to) - 1.5, Y.map(from)),
+                ),
             ));
         }
         if expired < until {
@@ -241,8 +217,11 @@ fn window_areas(world: &Windows) -> Vec<AnyView> {
 }
 
 fn hatching(span: Span, from: i64, to: i64) -> AnyView {
-    let corner = format!("translate({:.1} {:.1})", x(span.from) + 1.5, y(to));
-    let lines = hatch(x(span.to) - x(span.from) - 3.0, y(from) - y(to));
+    let corner = format!("translate({:.1} {:.1})", X.map(span.from) + 1.5, Y.map(to));
+    let lines = hatch(
+        X.map(span.to) - X.map(span.from) - 3.0,
+        Y.map(from) - Y.map(to),
+    );
     svg! { <path class="windows-hatch" transform=corner d=lines /> }.into_any()
 }
 
@@ -255,8 +234,8 @@ fn watermark_corners(world: &Windows) -> (Vec<(f64, f64)>, f64) {
         .iter()
         .filter(|(_, watermark)| *watermark < FINAL_WATERMARK)
     {
-        corners.extend([(end, y(*at)), (x(*watermark), y(*at))]);
-        end = x(*watermark);
+        corners.extend([(end, Y.map(*at)), (X.map(*watermark), Y.map(*at))]);
+        end = X.map(*watermark);
     }
     corners.push((end, HANDLE_Y));
     (corners, end)
@@ -267,7 +246,7 @@ fn score_markers(world: &Windows, layout: &mut LabelLayout) -> Vec<AnyView> {
     for score in scores::all(world.params().offline_delay) {
         let (x, y) = layout.place(
             (2.0 * SCORE_RADIUS, 2.0 * SCORE_RADIUS),
-            &[(x(score.happened), y(score.arrives))],
+            &[CHART.point(score.happened, score.arrives)],
         );
         let (class, text_class) = match world.disposition(score) {
             None => ("windows-coming", "windows-note"),
@@ -306,13 +285,13 @@ fn pane_label(world: &Windows, pane: &Pane, layout: &mut LabelLayout) -> Vec<Any
 
 /// Returns candidate positions for a label of the given width, best first.
 fn label_candidates(pane: &Pane, width: f64) -> Vec<(f64, f64)> {
-    let (from, to) = (x(pane.span.from), x(pane.span.to));
+    let (from, to) = (X.map(pane.span.from), X.map(pane.span.to));
     let (middle, slack) = (
         f64::midpoint(from, to),
         ((to - from - width) / 2.0).max(0.0),
     );
     let rows = [0.0, -10.0, 10.0, -18.0, 18.0].map(|dy| {
-        [0.0, -0.5, 0.5, -1.0, 1.0].map(|fraction| (middle + fraction * slack, y(pane.at) + dy))
+        [0.0, -0.5, 0.5, -1.0, 1.0].map(|fraction| (middle + fraction * slack, Y.map(pane.at) + dy))
     });
     rows.concat()
 }

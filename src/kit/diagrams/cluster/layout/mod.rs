@@ -6,7 +6,7 @@ use std::slice;
 
 use super::descriptions::{Partition, find_partition, isolated_nodes};
 use super::height::HeightMode;
-use crate::draw::axis::ratio;
+use crate::draw::scale::ratio;
 use hb_sim::Micros;
 use hb_sim::protocol::{Layout, MessageView, NodeId};
 
