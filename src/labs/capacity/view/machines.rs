@@ -1,5 +1,5 @@
-//! Each estimate as a bar starting at one machine, extending left if it fits on one and right if it
-//! needs more. The scale is logarithmic, since an estimate is only good to an order of magnitude.
+//! Each estimate as a bar that shows how many machines it needs, with a line at one machine. The
+//! scale is logarithmic, since an estimate is only good to an order of magnitude.
 
 use leptos::prelude::*;
 
@@ -7,47 +7,52 @@ use super::HEIGHT;
 use crate::capacity::Capacity;
 use crate::capacity::estimate::Estimate;
 use hb_kit::controls::drag_handle::FIGURE_WIDTH;
-use hb_kit::draw::drawing::{label, path};
+use hb_kit::draw::axis::Axis;
+use hb_kit::draw::drawing::{Point, label, path, polygon, polyline};
+use hb_kit::draw::scale::{Numeric, Scale};
 
-/// The powers of ten at the ends of the scale. A bar that goes beyond them ends in a pointed tip.
-const MIN_EXPONENT: f64 = -4.0;
-const MAX_EXPONENT: f64 = 5.0;
-/// Room beside the scale for that tip.
-const MARGIN: f64 = 6.0;
+const MACHINES: Scale = Scale::log((1e-4, 1e5), (0.0, FIGURE_WIDTH - TIP_WIDTH)).clamped();
+/// A bar that goes beyond the scale ends in a pointed tip.
+const TIP_WIDTH: f64 = 6.0;
 const BOTTOM: f64 = HEIGHT - 22.0;
-/// A bar's offset within its row, and its height.
-const BAR: (f64, f64) = (36.0, 14.0);
+/// A bar's offset within its row.
+const BAR_TOP: f64 = 35.0;
+const BAR_HEIGHT: f64 = 17.0;
+const MIN_BAR_WIDTH: f64 = 2.0;
 
-fn x(exponent: f64) -> f64 {
-    MARGIN
-        + (FIGURE_WIDTH - 2.0 * MARGIN)
-            * (exponent.clamp(MIN_EXPONENT, MAX_EXPONENT) - MIN_EXPONENT)
-            / (MAX_EXPONENT - MIN_EXPONENT)
-}
-
-fn bar(machines: f64, top: f64) -> String {
-    let exponent = libm::log10(machines);
-    let tip = if (MIN_EXPONENT..=MAX_EXPONENT).contains(&exponent) {
-        0.0
+/// Returns the corners of a bar.
+fn bar(machines: f64, top: f64) -> [Point; 5] {
+    let (left, bottom) = (MACHINES.start(), top + BAR_HEIGHT);
+    let right = MACHINES.map(machines).max(left + MIN_BAR_WIDTH);
+    let tip = if machines > MACHINES.max() {
+        right + TIP_WIDTH
     } else {
-        MARGIN.copysign(exponent)
+        right
     };
-    let (origin, half) = (x(0.0), BAR.1 / 2.0);
-    format!(
-        "M{origin:.1} {top:.1}H{:.1}l{tip} {half}l{} {half}H{origin:.1}z",
-        x(exponent),
-        -tip
-    )
+    [
+        (left, top),
+        (right, top),
+        (tip, top.midpoint(bottom)),
+        (right, bottom),
+        (left, bottom),
+    ]
 }
 
-/// Returns a row's labels: the result, the machine count, the formula, and the per-machine capacity
-/// on the bar's free side.
-fn row_labels(estimate: &Estimate, top: f64, is_computed: bool) -> [AnyView; 4] {
+/// Returns a row's labels: the result, the machine count, the formula, and the per-machine
+/// capacity, which goes inside the bar if that extends past one machine.
+fn row_labels(
+    estimate: &Estimate,
+    top: f64,
+    is_computed: bool,
+    is_bottleneck: bool,
+) -> [AnyView; 4] {
     let if_computed = |text: Option<String>| text.filter(|_| is_computed);
     let result = if_computed(Some(estimate.result.to_string())).unwrap_or_else(|| "?".to_owned());
-    let (label_x, anchor) = match is_computed && estimate.fractional_machines() > Some(1.0) {
-        true => (x(0.0) - 6.0, "end"),
-        false => (x(0.0) + 6.0, "start"),
+    let is_inside = is_computed && estimate.fractional_machines() > Some(1.0);
+    let (capacity_class, offset, anchor) = match (is_inside, is_bottleneck) {
+        (true, true) => ("capacity-bar-label", -6.0, "end"),
+        (true, false) => ("", -6.0, "end"),
+        (false, _) => ("capacity-note", 6.0, "start"),
     };
     let capacity = estimate
         .per_machine
@@ -78,8 +83,8 @@ fn row_labels(estimate: &Estimate, top: f64, is_computed: bool) -> [AnyView; 4] 
             estimate.formula.clone(),
         ),
         label(
-            "capacity-note",
-            (label_x, top + BAR.0 + 11.5),
+            capacity_class,
+            (MACHINES.map(1.0) + offset, top + BAR_TOP + 13.0),
             anchor,
             capacity,
         ),
@@ -90,8 +95,8 @@ fn row_labels(estimate: &Estimate, top: f64, is_computed: bool) -> [AnyView; 4] 
 pub fn legend() -> AnyView {
     view! {
         <ul>
-            <li>"Each bar shows the machines needed at 100% utilization, with no replicas or spares. Bars that point left fit on one machine."</li>
-            <li>"The scale is logarithmic: each tick is 10× the previous one."</li>
+            <li>"Each bar shows the machines needed at 100% utilization, with no replicas or spares. Bars that end before the vertical line fit on one machine."</li>
+            <li>"The scale is logarithmic: each tick is 100× the previous one."</li>
             <li>"The solid bar is the bottleneck. A hollow bar is an alternative the design doesn’t use."</li>
         </ul>
     }
@@ -107,56 +112,54 @@ pub fn draw(world: &Capacity, computed: usize) -> Vec<AnyView> {
         .filter_map(|(index, estimate)| {
             Some((index < computed, estimate, estimate.fractional_machines()?))
         });
-    let height = BOTTOM / rows.clone().map(|_| 1.0).sum::<f64>();
+    let height = BOTTOM / rows.clone().count().to_f64();
     let largest = world
         .bottleneck()
         .filter(|_| computed >= world.estimates().len());
-    let [
-        mut tracks,
-        mut origin_ticks,
-        mut fitting,
-        mut several,
-        mut bottleneck,
-        mut rejected,
-    ] = <[String; 6]>::default();
-    let mut labels = Vec::new();
+    let ticks = [
+        (0.01, "1%"),
+        (1.0, "1 machine"),
+        (100.0, "100"),
+        (10_000.0, "10,000"),
+    ];
+    let mut elements = vec![Axis::bottom(&MACHINES, BOTTOM).tick_labels(ticks).render()];
     for (row, (is_computed, estimate, machines)) in (0..).zip(rows) {
         let top = height * f64::from(row);
-        let y = top + BAR.0;
-        tracks += &format!("M{MARGIN} {:.1}H{}", y + BAR.1 + 1.0, x(MAX_EXPONENT));
-        for exponent in -4..=5 {
-            tracks += &format!("M{:.1} {:.1}v3", x(exponent.into()), y + BAR.1 + 1.0);
-        }
-        origin_ticks += &format!("M{:.1} {:.1}v{}", x(0.0), y - 2.0, BAR.1 + 7.0);
-        let bars = match estimate.machines() {
-            _ if estimate.is_rejected => &mut rejected,
-            Some(1) => &mut fitting,
-            _ if largest == Some(estimate) => &mut bottleneck,
-            _ => &mut several,
+        let (x, y) = (MACHINES.map(1.0), top + BAR_TOP);
+        let is_bottleneck = largest == Some(estimate);
+        let class = match estimate.machines() {
+            _ if estimate.is_rejected => "capacity-declined",
+            Some(1) => "capacity-fits",
+            _ if is_bottleneck => "capacity-most",
+            _ => "capacity-several",
         };
-        bars.extend(is_computed.then(|| bar(machines, y)));
-        labels.extend(row_labels(estimate, top, is_computed));
+        let outline = is_computed.then(|| polygon(bar(machines, y)));
+        elements.extend([
+            path(class, outline.unwrap_or_default()),
+            path(
+                "capacity-one",
+                polyline([(x, y - 2.0), (x, y + BAR_HEIGHT + 3.0)]),
+            ),
+        ]);
+        elements.extend(row_labels(estimate, top, is_computed, is_bottleneck));
     }
-    for (exponent, text) in [
-        (-2.0, "1%"),
-        (0.0, "1 machine"),
-        (2.0, "100"),
-        (4.0, "10,000"),
-    ] {
-        labels.push(label(
-            "",
-            (x(exponent), HEIGHT - 7.0),
-            "middle",
-            text.to_owned(),
-        ));
+    elements
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use hb_kit::draw::scale::extent;
+
+    #[test]
+    fn larger_loads_have_longer_bars() {
+        let widths = [0.0, 0.001, 0.5, 1.0, 20.0, 1e5, 1e9].map(|machines| {
+            let (left, right) = extent(bar(machines, 0.0).map(|(x, _)| x)).unwrap();
+            right - left
+        });
+        assert!(
+            widths[0] > 0.0 && widths.is_sorted_by(|a, b| a < b),
+            "{widths:?}"
+        );
     }
-    let paths = [
-        path("capacity-track", tracks),
-        path("capacity-fits", fitting),
-        path("capacity-several", several),
-        path("capacity-most", bottleneck),
-        path("capacity-declined", rejected),
-        path("capacity-one", origin_ticks),
-    ];
-    paths.into_iter().chain(labels).collect()
 }
