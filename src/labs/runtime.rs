@@ -30,7 +30,7 @@ use hb_kit::site::lab_loader::{
     REQUESTED_RUN_ATTR, STANDALONE_ATTR, heard,
 };
 use hb_kit::site::release::{LoadFailure, diagnose_failure};
-use hb_kit::site::{load_status, run_url};
+use hb_kit::site::{load_status, storage_notice};
 use hb_sim::{Lab, link};
 
 /// A lab loaded from its chunk.
@@ -146,6 +146,7 @@ impl Runtime {
         let Some(mount) = standalone.and_then(|mount| mount.dyn_into::<HtmlElement>().ok()) else {
             return;
         };
+        storage_notice::mount();
         request_run_from_url(&mount);
         self.open(mount.clone(), browser::mark_ready);
         // The listener lives as long as the page.
@@ -297,8 +298,8 @@ fn attribute(mount: &HtmlElement, name: &str) -> String {
 fn request_run_from_url(mount: &HtmlElement) {
     let fragment = format!("#{}", browser::fragment());
     // Accept a run for any lab. No other lab here could show it, and this one reports the mismatch.
-    if let Some(run) = run_url::extract_run(&fragment) {
-        let _ = mount.set_attribute(REQUESTED_RUN_ATTR, run);
+    if let Some(run) = link::from_url(&fragment) {
+        let _ = mount.set_attribute(REQUESTED_RUN_ATTR, &run);
     }
 }
 

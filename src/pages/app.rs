@@ -13,20 +13,21 @@ use crate::group::GroupPage;
 use crate::home::HomePage;
 use crate::interview::InterviewPage;
 use crate::lab::LabPage;
-use crate::layout::{Footer, Header, StrayRunRedirect};
+use crate::layout::{Footer, Header, StrayRunRedirect, UnknownFragmentNotice};
 use crate::library::{Library, prefetch_on_intent};
 use crate::not_found::NotFoundPage;
 use crate::question::QuestionPage;
 use crate::reference::ReferencePage;
 use crate::review::ReviewPage;
-use crate::storage_notice::StorageNotice;
 use crate::term_card::TermCard;
 use crate::your_data::YourDataPage;
 use crate::{plan, print, read_marks};
 use hb_kit::dom::{lazy_layout, scrollable};
 use hb_kit::hydrate::hydration_boundary::HydrationBoundary;
+use hb_kit::site::backup;
 use hb_kit::site::lab_loader::LabsBundle;
 use hb_kit::site::navigation::Navigation;
+use hb_kit::site::storage_notice::StorageNotice;
 
 /// The ID of the element that contains the app.
 pub const ROOT: &str = "app";
@@ -55,16 +56,18 @@ pub fn App(
     );
     scrollable::watch();
     read_marks::sync(move || navigation.page_count.track());
+    backup::request_persistence();
     prefetch_on_intent();
     print::expose_site_url();
     provide_context(LabsBundle::new());
     view! {
         <Router base=base>
             {lazy_layout::follow_anchors(use_location().hash)}
-            <HydrationBoundary><Header /></HydrationBoundary>
+            <HydrationBoundary><Header /><StorageNotice /></HydrationBoundary>
             <main id="main" tabindex="-1">
                 <HydrationBoundary>
                     <StrayRunRedirect />
+                    <UnknownFragmentNotice />
                     <FlatRoutes fallback=NotFoundPage>
                         <Route path=path!("/") view=HomePage />
                         <Route path=path!("/chapter/:slug") view=ChapterPage />
@@ -84,7 +87,6 @@ pub fn App(
             <HydrationBoundary>
                 <Footer />
                 <TermCard />
-                <StorageNotice />
             </HydrationBoundary>
         </Router>
     }

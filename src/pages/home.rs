@@ -16,7 +16,7 @@ use super::text;
 use hb_book::Page;
 use hb_kit::hydrate::hydration_boundary::HydrationBoundary;
 use hb_kit::site::navigation::notify_when_ready;
-use hb_kit::site::study_store;
+use hb_kit::site::{clock, study_store};
 
 /// The page at `/`.
 #[component]
@@ -75,7 +75,7 @@ fn DueCount() -> impl IntoView {
             if doc.cards.is_empty() {
                 0
             } else {
-                doc.cards_due(study_store::local_time())
+                doc.cards_due(clock::local_time())
             }
         })
     };

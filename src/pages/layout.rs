@@ -4,17 +4,19 @@ use leptos::prelude::*;
 use leptos_router::hooks::use_location;
 use wasm_bindgen::JsCast;
 
-use super::group::BackToMeeting;
+use super::group::{self, BackToMeeting};
 use super::interactive::labs_in;
 use super::library::Library;
 use super::search::Search;
 use super::text;
-use hb_kit::dom::browser;
+use hb_kit::dom::{browser, lazy_layout, url_codec};
 use hb_kit::hydrate::hydration_boundary::HydrationBoundary;
-use hb_kit::site::navigation::Navigation;
+use hb_kit::site::navigation::{Navigation, decode_fragment};
 use hb_kit::site::offline::Offline;
 use hb_kit::site::projector::Projector;
-use hb_kit::site::run_url::{extract_run, is_unknown_lab, lab_id, lab_url};
+use hb_kit::site::run_url::{
+    FRAGMENT_PREFIX, extract_run, is_unknown_lab, lab_id, lab_url, normalize,
+};
 use hb_kit::site::theme::ThemeButton;
 
 /// Returns a chapter's URL, relative to the site root.
@@ -137,7 +139,8 @@ pub fn StrayRunRedirect() -> impl IntoView {
         let fragment = fragment.get();
         let is_stray = |body: web_sys::HtmlElement| is_unknown_lab(&fragment, &labs_in(&body));
         let is_stray = document().body().is_some_and(is_stray) && navigation.is_current_page();
-        let lab = extract_run(&fragment).and_then(lab_id);
+        let run = extract_run(&fragment);
+        let lab = run.as_deref().and_then(lab_id);
         // While following a link to the workbench, the previous page is still shown.
         let is_navigating_to = |lab| {
             let workbench = lab_url(lab);
@@ -160,6 +163,50 @@ pub fn StrayRunRedirect() -> impl IntoView {
             "The link may be truncated. The rest of the page is unaffected."
         </p>
     }
+}
+
+/// Handles a URL whose fragment matches nothing on the page. Scrolls to the intended section if an
+/// app has only altered the link, and shows an alert otherwise.
+#[component]
+pub fn UnknownFragmentNotice() -> impl IntoView {
+    let navigation = expect_context::<Navigation>();
+    let fragment = use_location().hash;
+    let is_unknown = RwSignal::new(false);
+    Effect::new(move |_| {
+        navigation.page_count.track();
+        let fragment = fragment.get();
+        let raw = fragment.trim_start_matches('#');
+        let exists = |id: &str| document().get_element_by_id(id).is_some();
+        // During navigation, the fragment changes before the page does.
+        let is_loaded = navigation.is_current_page() && raw == browser::fragment();
+        let anchor = intended_anchor(raw).filter(|_| is_loaded && !exists(&decode_fragment(raw)));
+        is_unknown.set(anchor.as_deref().is_some_and(|id| !exists(id)));
+        if let Some(id) = anchor {
+            lazy_layout::lay_out_all();
+            browser::scroll_to_id(&id);
+        }
+    });
+    move || {
+        is_unknown.get().then(|| view! {
+        <p class="unknown-fragment" role="alert">
+            "The end of this link doesn’t match anything on this page. It may be truncated or out of date."
+        </p>
+    })
+    }
+}
+
+/// Returns the element ID that a fragment refers to, or `None` if it isn't an anchor.
+fn intended_anchor(fragment: &str) -> Option<String> {
+    let fragment = normalize(fragment);
+    let prefixes = [
+        FRAGMENT_PREFIX,
+        group::FRAGMENT_PREFIX,
+        url_codec::FRAGMENT_PREFIX,
+    ];
+    let is_data = prefixes.iter().any(|prefix| fragment.starts_with(prefix));
+    let id = fragment.split(';').next()?;
+    // Browsers handle `#top`, and some sites append markers such as `#_=_`.
+    (!is_data && id != "top" && id.starts_with(char::is_alphanumeric)).then(|| id.to_owned())
 }
 
 /// The site footer.

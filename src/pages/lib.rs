@@ -27,7 +27,6 @@ pub mod reading_position;
 pub mod reference;
 pub mod review;
 pub mod search;
-pub mod storage_notice;
 pub mod term_card;
 pub mod text;
 pub mod your_data;

@@ -12,7 +12,8 @@ use super::questions::level_label;
 use super::{interview, review};
 use hb_book::{ChapterCard, Contents};
 use hb_kit::dom::browser;
-use hb_kit::site::study_store;
+use hb_kit::site::backup::BackupAdvice;
+use hb_kit::site::{clock, study_store};
 use hb_study::{Goal, PlannedChapter, Schedule, format_day, pluralize, weekday};
 
 /// The weekly question target: two 25-minute practice interviews.
@@ -47,6 +48,7 @@ pub fn InterviewPlan() -> impl IntoView {
             <GoalForm />
             <p class="muted">"No date yet? Follow "<a href="paths/#interview">"the three-phase plan"</a>"."</p>
             {move || Plan::load(&contents).map(|plan| render_schedule(&plan))}
+            <BackupAdvice />
         </details>
     }
 }
@@ -66,16 +68,16 @@ impl<'a> Plan<'a> {
     /// progress.
     fn load(contents: &'a Contents) -> Option<Self> {
         let goal = study_store::with(|doc| {
-            (!doc.plan.is_empty()).then(|| doc.goal(study_store::local_time()))?
+            (!doc.plan.is_empty()).then(|| doc.goal(clock::local_time()))?
         })?;
         let chapters = chapters_for_level(contents, &goal.level);
         let durations: Vec<_> = chapters
             .iter()
             .map(|card| (card.slug.as_str(), card.reading_minutes))
             .collect();
-        let time = study_store::local_time();
+        let time = clock::local_time();
         let schedule = study_store::with(|doc| doc.schedule(&goal, &durations, time));
-        let today = time.today();
+        let today = time.date();
         Some(Self {
             goal,
             chapters,
@@ -155,11 +157,11 @@ fn GoalForm() -> impl IntoView {
     let (day, level) = (field("day"), field("level"));
     let set_day = move |event| {
         let (day, level) = (event_target_value(&event), untrack(level));
-        study_store::update_and_flush(|doc, now| doc.set_goal(&day, &level, now));
+        study_store::update(|doc, now| doc.set_goal(&day, &level, now));
     };
     let set_level = move |event| {
         let (day, level) = (untrack(day), event_target_value(&event));
-        study_store::update_and_flush(|doc, now| doc.set_goal(&day, &level, now));
+        study_store::update(|doc, now| doc.set_goal(&day, &level, now));
     };
     let options = LEVELS.map(|choice| {
         let is_selected = move || level() == level_label(choice);
@@ -329,7 +331,7 @@ mod tests {
             chapters: chapters_for_level(contents, &goal.level),
             goal,
             schedule,
-            today: time.today(),
+            today: time.date(),
         };
         plan.headline()
     }

@@ -23,7 +23,7 @@ pub fn MarkAsRead(
     let toggle = move |_| {
         let is_read = !is_read.get_untracked();
         slug.with_value(|slug| {
-            study_store::update_and_flush(|doc, now| doc.mark_chapter(slug, is_read, now));
+            study_store::update(|doc, now| doc.mark_chapter(slug, is_read, now));
         });
     };
     view! {
@@ -107,7 +107,7 @@ fn update_lab(doc: &Document, element: &web_sys::Element) {
         0 => doc
             .runs
             .text(&lab)
-            .map(|_| "You have a saved run".to_owned()),
+            .map(|_| "You’ve tried this lab".to_owned()),
         solved => Some(format!(
             "{solved} of {} challenges solved",
             challenges.len()

@@ -11,10 +11,8 @@ use hb_book::ChapterCard;
 use hb_kit::dom::{browser, lazy_layout};
 use hb_kit::site::navigation::Navigation;
 use hb_kit::site::run_url::extract_run;
-use hb_kit::site::study_store;
-use hb_study::{
-    ReadingTracker, Register, SectionSample, ViewportSample, format_age, parse_position,
-};
+use hb_kit::site::{clock, study_store};
+use hb_study::{ReadingTracker, Register, SectionSample, ViewportSample, parse_position};
 
 /// The attribute set on the document root when there is something to resume. index.html sets it
 /// before first paint.
@@ -40,12 +38,12 @@ const READ_LINE: f64 = 24.0;
 struct ResumeTarget {
     url: String,
     title: String,
-    /// How long ago the reader was there, or the chapter's reading time.
-    age: String,
+    /// When the reader was last there, or `None` for an upcoming chapter.
+    visited_at: Option<u64>,
+    /// The reading time of an upcoming chapter.
+    minutes: u16,
     /// The number of blocks past the heading in the URL.
     block_index: usize,
-    /// Whether the reader has started the chapter.
-    is_started: bool,
 }
 
 impl ResumeTarget {
@@ -55,9 +53,9 @@ impl ResumeTarget {
         Self {
             url: format!("{}#{heading}", chapter_url(chapter)),
             title,
-            age: format_age(position.at, study_store::now()),
+            visited_at: Some(position.at),
             block_index: block,
-            is_started: true,
+            ..Self::default()
         }
     }
 
@@ -66,10 +64,15 @@ impl ResumeTarget {
         Self {
             url: chapter_url(&card.slug),
             title: card.title.clone(),
-            age: format!("{} min", card.reading_minutes),
+            minutes: card.reading_minutes,
             ..Self::default()
         }
     }
+}
+
+/// Describes how long ago the reader visited a chapter, or else how long it takes to read.
+fn time_label(visited_at: Option<u64>, minutes: u16) -> String {
+    visited_at.map_or_else(|| format!("{minutes} min"), clock::age)
 }
 
 /// Shows where the reader left off, below the chapter header. Its space is reserved from the start.
@@ -99,7 +102,7 @@ pub fn ResumeBanner(
         };
         view! {
             <span class="return-place">"You left off at "<em>{target.title}</em></span>
-            <span class="return-age">{target.age}</span>
+            <span class="return-age">{move || time_label(target.visited_at, target.minutes)}</span>
             <a href=target.url aria-label=label on:click=on_click>"Continue"</a>
         }
     };
@@ -139,16 +142,17 @@ pub fn ContinueReading() -> impl IntoView {
         })
     };
     let current_target = target.clone();
-    // Snapshot the plan on open, so the layout doesn't shift while the reader edits it.
+    // Snapshot the plan once a day, so the layout doesn't shift while the reader edits it.
     Effect::new(move |_| {
         study_store::open();
+        clock::track_day();
         untrack(|| {
             planned.set(plan::chapter_for_today(&contents).map(ResumeTarget::from_chapter));
             browser::set_root_flag(RETURNING_ATTR, current_target().is_some());
         });
     });
     let render = move |target: ResumeTarget| {
-        let action = if target.is_started {
+        let action = if target.visited_at.is_some() {
             "Continue"
         } else {
             "Keep going"
@@ -158,7 +162,7 @@ pub fn ContinueReading() -> impl IntoView {
         let on_click = move |_| navigation.after_navigation(move || scroll_to_block(block));
         view! {
             <a class="go-on" href=target.url aria-label=label on:click=on_click>{action}</a>
-            <span class="return-place"><em>{target.title}</em>" "<span class="return-age">{target.age}</span></span>
+            <span class="return-place"><em>{target.title}</em>" "<span class="return-age">{move || time_label(target.visited_at, target.minutes)}</span></span>
         }
     };
     view! { <p class="return">{move || target().map(render)}</p> }
@@ -253,7 +257,7 @@ fn take_sample(tracker: &mut ScrollTracker) {
     let Some(sample) = sample_viewport() else {
         return;
     };
-    let progress = tracker.reading.sample(study_store::now(), sample);
+    let progress = tracker.reading.sample(clock::now(), sample);
     let chapter = &tracker.chapter;
     if let Some(position) = progress.position {
         study_store::update(|doc, now| doc.set_position(chapter, &position, now));

@@ -1,6 +1,6 @@
 //! The reader's progress as a single document: reading positions, what has been read, and the last
-//! run of each lab. The crate is pure: IDs are strings, time is an argument, and storage is left to
-//! the caller.
+//! run of each lab. The crate is pure: IDs are strings, time is an argument, and the caller provides
+//! the [`Storage`].
 //!
 //! The document is a conflict-free replicated data type (CRDT), so two copies (two browsers, two
 //! tabs, or last year's export) merge without loss, in any order, any number of times. It has one
@@ -28,6 +28,7 @@ mod plan;
 mod reading;
 mod register;
 mod review;
+mod store;
 
 #[cfg(test)]
 mod tests;
@@ -47,6 +48,7 @@ pub use register::{
     LwwMap, MAX_KEY_LEN, MAX_TEXT_LEN, MAX_TIMESTAMP, Register, RegisterValue, ValueKind,
 };
 pub use review::{Candidate, CardStatus, ReviewQueue, SEED_COUNT};
+pub use store::{Storage, StorageHealth, Store};
 
 use serde_json::{Map, Value};
 
@@ -133,6 +135,19 @@ impl Document {
     #[must_use]
     pub fn is_empty(&self) -> bool {
         *self == Self::default()
+    }
+
+    /// Returns whether the reader has done more than browse.
+    #[must_use]
+    pub fn is_worth_keeping(&self) -> bool {
+        let maps = [
+            &self.chapters,
+            &self.met,
+            &self.cards,
+            &self.plan,
+            &self.group,
+        ];
+        !maps.into_iter().all(LwwMap::is_empty)
     }
 
     /// Returns the number of entries, excluding unknown fields.

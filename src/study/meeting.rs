@@ -65,8 +65,6 @@ impl Meeting {
     /// # Errors
     /// If the text is unusable, returns a user-facing message that explains why and what to do.
     pub fn parse(text: &str) -> Result<(Self, Vec<String>), String> {
-        // Email clients wrap long lines.
-        let text: String = text.chars().filter(|c| !c.is_whitespace()).collect();
         let mut parts = text.split('/');
         let version = parts.next().and_then(|version| version.parse::<u64>().ok());
         if version.is_some_and(|version| version > VERSION) {
@@ -89,8 +87,8 @@ impl Meeting {
         let mut warnings = Vec::new();
         let mut is_valid = true;
         for part in parts {
-            // Punctuation from the surrounding sentence may have been copied with the link.
-            if part.trim_end_matches(|c: char| c.is_ascii_punctuation()) == "end" {
+            // Ignore any parameters that an app has appended.
+            if part.split(';').next() == Some("end") {
                 return Ok((meeting, warnings));
             }
             is_valid = meeting.parse_segment(part);
@@ -165,9 +163,11 @@ mod tests {
     }
 
     #[test]
-    fn tolerates_line_breaks_and_trailing_punctuation() {
-        let wrapped = format!("{}\n  {}).", &LINK[..40], &LINK[40..]);
-        assert_eq!(Meeting::parse(&wrapped), Meeting::parse(LINK));
+    fn ignores_appended_parameters() {
+        assert_eq!(
+            Meeting::parse(&format!("{LINK};from=chat")),
+            Meeting::parse(LINK)
+        );
     }
 
     #[test]

@@ -35,13 +35,26 @@ pub struct LocalTime {
 }
 
 impl LocalTime {
-    /// Returns the current local day, in days since the Unix epoch.
+    /// Returns the current calendar date, in days since the Unix epoch.
+    #[must_use]
+    pub fn date(self) -> i64 {
+        self.date_of(self.now / 1_000)
+    }
+
+    /// Returns the calendar date of a timestamp given in seconds since the Unix epoch.
+    #[must_use]
+    pub fn date_of(self, seconds: u64) -> i64 {
+        self.day_of(seconds + DAY_ROLLOVER_SECS.unsigned_abs())
+    }
+
+    /// Returns the current review day, in days since the Unix epoch. It ends at 4 a.m., so a late
+    /// session counts as one day.
     #[must_use]
     pub fn today(self) -> i64 {
         self.day_of(self.now / 1_000)
     }
 
-    /// Returns the local day of a timestamp given in seconds since the Unix epoch.
+    /// Returns the review day of a timestamp given in seconds since the Unix epoch.
     #[must_use]
     pub fn day_of(self, seconds: u64) -> i64 {
         let seconds = i64::try_from(seconds).unwrap_or(i64::MAX / 2);
@@ -244,6 +257,13 @@ mod tests {
             MemoryState::from_answers(&Answers::new([future]), at(0)),
             None
         );
+    }
+
+    #[test]
+    fn date_rolls_over_at_local_midnight() {
+        let date = |seconds, utc_offset| LocalTime { now: 0, utc_offset }.date_of(seconds);
+        assert_eq!(date(MIDNIGHT - 1, 0) + 1, date(MIDNIGHT, 0));
+        assert_eq!(date(MIDNIGHT - 3_600, 60), date(MIDNIGHT, 0));
     }
 
     #[test]

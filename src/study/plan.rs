@@ -97,7 +97,7 @@ impl Document {
         Some(Goal {
             day: parse_iso_date(day.value.text())?,
             level: self.plan.text(LEVEL_KEY).unwrap_or_default().to_owned(),
-            start_day: time.day_of(day.at / 1_000),
+            start_day: time.date_of(day.at / 1_000),
         })
     }
 
@@ -105,12 +105,12 @@ impl Document {
     /// minutes, most important first.
     #[must_use]
     pub fn schedule(&self, goal: &Goal, chapters: &[(&str, u16)], time: LocalTime) -> Schedule {
-        let today = time.today();
+        let today = time.date();
         let start_day = goal.start_day.min(today);
         let read_on = |slug: &str| {
             let mark = self.chapters.get(slug);
             let mark = mark.filter(|mark: &&Register| mark.value == RegisterValue::Flag(true));
-            mark.map(|mark| time.day_of(mark.at / 1_000))
+            mark.map(|mark| time.date_of(mark.at / 1_000))
         };
         // Chapters read before the goal was set aren't part of the schedule.
         let pending = chapters.iter().enumerate();
@@ -137,10 +137,10 @@ impl Document {
             questions_this_week: count_answered_since(
                 &self.cards,
                 "question/",
-                today - DAYS_PER_WEEK + 1,
+                time.today() - DAYS_PER_WEEK + 1,
                 time,
             ),
-            reviewed_today: count_answered_since(&self.cards, "", today, time) > 0,
+            reviewed_today: count_answered_since(&self.cards, "", time.today(), time) > 0,
         }
     }
 }

@@ -16,6 +16,7 @@ mod kit;
 mod labs;
 mod learning_pages;
 mod logical_clocks;
+mod mangled_links;
 mod model_checking;
 mod outcomes;
 mod properties;

@@ -1,58 +1,71 @@
-//! Wrappers for `localStorage` and `sessionStorage`. The page keeps working if storage is blocked,
-//! full, or corrupt.
+//! Wrappers for `localStorage` and `sessionStorage`. The page keeps working if storage is blocked
+//! or full.
 
-/// Returns whether local storage is available.
-pub fn is_available() -> bool {
-    local_storage().is_some()
+use hb_study::Storage;
+use leptos::prelude::window;
+
+/// One of the browser's two storage areas.
+#[derive(Clone, Copy, Debug)]
+pub enum WebStorage {
+    /// Shared by all tabs and later visits.
+    Local,
+    /// Survives reloads, but isn't shared with other tabs or later visits.
+    Session,
 }
 
-/// Returns the value stored under `key`.
-pub fn read(key: &str) -> Option<String> {
-    local_storage()?.get_item(key).ok().flatten()
-}
-
-/// Stores `text` under `key`. Returns `false` on failure.
-pub fn write(key: &str, text: &str) -> bool {
-    local_storage().is_some_and(|storage| storage.set_item(key, text).is_ok())
-}
-
-/// Removes the value stored under `key`.
-pub fn remove(key: &str) {
-    if let Some(storage) = local_storage() {
-        let _ = storage.remove_item(key);
+impl WebStorage {
+    fn get(self) -> Option<web_sys::Storage> {
+        match self {
+            Self::Local => window().local_storage().ok()?,
+            Self::Session => window().session_storage().ok()?,
+        }
     }
 }
 
-/// Returns the keys that start with `prefix`, in arbitrary order.
-pub fn keys(prefix: &str) -> Vec<String> {
-    let Some(storage) = local_storage() else {
-        return Vec::new();
-    };
-    let key = |index| storage.key(index).ok().flatten();
-    let all = (0..storage.length().unwrap_or(0)).filter_map(key);
-    all.filter(|key| key.starts_with(prefix)).collect()
+impl Storage for WebStorage {
+    fn read(&self, key: &str) -> Option<String> {
+        self.get()?.get_item(key).ok()?
+    }
+
+    fn write(&self, key: &str, text: &str) -> bool {
+        self.get()
+            .is_some_and(|storage| storage.set_item(key, text).is_ok())
+    }
+
+    fn remove(&self, key: &str) {
+        if let Some(storage) = self.get() {
+            let _ = storage.remove_item(key);
+        }
+    }
+
+    fn keys(&self) -> Vec<String> {
+        let Some(storage) = self.get() else {
+            return Vec::new();
+        };
+        let key = |index| storage.key(index).ok()?;
+        (0..storage.length().unwrap_or(0)).filter_map(key).collect()
+    }
 }
 
-/// Reads from session storage, which survives reloads but isn't shared with other windows or later
-/// visits.
+/// Returns whether local storage is available.
+pub fn is_available() -> bool {
+    WebStorage::Local.get().is_some()
+}
+
+/// Reads from local storage. Writes go through [`crate::site::study_store`], which reports failure.
+pub fn read(key: &str) -> Option<String> {
+    WebStorage::Local.read(key)
+}
+
+/// Reads from session storage.
 pub fn read_session(key: &str) -> Option<String> {
-    session_storage()?.get_item(key).ok().flatten()
+    WebStorage::Session.read(key)
 }
 
 /// Writes to session storage. Empty text removes the key.
 pub fn write_session(key: &str, text: &str) {
-    if let Some(storage) = session_storage() {
-        let _ = match text {
-            "" => storage.remove_item(key),
-            _ => storage.set_item(key, text),
-        };
+    match text {
+        "" => WebStorage::Session.remove(key),
+        _ => _ = WebStorage::Session.write(key, text),
     }
-}
-
-fn session_storage() -> Option<web_sys::Storage> {
-    leptos::prelude::window().session_storage().ok().flatten()
-}
-
-fn local_storage() -> Option<web_sys::Storage> {
-    leptos::prelude::window().local_storage().ok().flatten()
 }

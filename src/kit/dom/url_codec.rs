@@ -8,9 +8,13 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 
 use super::browser;
+use hb_sim::link;
 
 /// The prefix of a payload in a URL fragment.
 pub const FRAGMENT_PREFIX: &str = "with=";
+/// Marks the end of a payload, so that a wrapped link can be rejoined and apps don't strip a final
+/// `-` or `_`. Older links lack it.
+const TERMINATOR: &str = "/end";
 
 /// The maximum payload length, over twice that of any payload the book generates. Decompression can
 /// expand data a thousandfold, so untrusted payloads must be bounded.
@@ -22,21 +26,37 @@ pub async fn encode_url(page: &str, text: &str) -> Option<String> {
     let compressed = pipe_through("CompressionStream", text.as_bytes()).await?;
     let site = browser::site_url().unwrap_or_default();
     Some(format!(
-        "{site}{page}#{FRAGMENT_PREFIX}{}",
+        "{site}{page}#{FRAGMENT_PREFIX}{}{TERMINATOR}",
         LETTERS.encode(compressed)
     ))
 }
 
+/// Returns the payload in a URL fragment, which may be empty if the link was truncated.
+#[must_use]
+pub fn payload(fragment: &str) -> Option<String> {
+    let fragment = link::normalize(fragment);
+    let is_base64url = |c: &char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_');
+    let rest = fragment.strip_prefix(FRAGMENT_PREFIX)?;
+    Some(rest.chars().take_while(is_base64url).collect())
+}
+
 /// Extracts the payloads from pasted text that contains links, ignoring everything else.
 #[must_use]
-pub fn find_payloads(text: &str) -> Vec<&str> {
-    let parts = text.split(FRAGMENT_PREFIX).skip(1);
-    let is_base64url = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
-    let payloads = parts.map(|part| part.split(|c| !is_base64url(c)).next());
+pub fn find_payloads(text: &str) -> Vec<String> {
+    let extract = |fragment: &str| {
+        let rejoined = payload(fragment).filter(|payload| !payload.is_empty())?;
+        match link::normalize(fragment).contains(&format!("{rejoined}{TERMINATOR}")) {
+            true => Some(rejoined),
+            false => payload(fragment.split_whitespace().next()?),
+        }
+    };
+    let mut payloads: Vec<_> = link::unescape_all(text)
+        .split('#')
+        .filter_map(extract)
+        .collect();
+    // A Markdown link often has its URL as its label.
+    payloads.dedup();
     payloads
-        .flatten()
-        .filter(|payload| !payload.is_empty())
-        .collect()
 }
 
 /// Decodes a payload. Returns `None` if it is corrupt, truncated, or too long.
@@ -66,6 +86,14 @@ async fn pipe_through(stream: &str, bytes: &[u8]) -> Option<Vec<u8>> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn rejoins_only_terminated_payloads() {
+        let mail = "> a.org/#with=Zm\r\n> 9v_/e\n> nd\nBen: a.org/#with=Zg\nThanks";
+        assert_eq!(find_payloads(mail), ["Zm9v_", "Zg"]);
+        let markdown = r"[a.org/#with=Z\_g/end](a.org/%23with%3DZ_g%2Fend)";
+        assert_eq!(find_payloads(markdown), ["Z_g"]);
+    }
 
     #[test]
     fn finds_payloads_in_pasted_text() {

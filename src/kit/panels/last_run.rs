@@ -79,7 +79,6 @@ fn autosave(playback: Playback) {
         let pending = on_leave.clone();
         let listener = window_event_listener(leptos::ev::pagehide, move |_| {
             pending.flush();
-            study_store::flush();
         });
         on_cleanup(move || listener.remove());
     });

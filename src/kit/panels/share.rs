@@ -89,18 +89,12 @@ fn fragment(playback: Playback) -> String {
 fn fragment_with_note(playback: Playback, note: &str) -> String {
     let run = untrack(|| playback.run());
     let link = link::encode_with_note(&run, note);
-    let segment = |key, value: RwSignal<String>| match value.get_untracked().as_str() {
-        "" => String::new(),
-        value => format!(";{key}={value}"),
-    };
-    let picture = segment("picture", playback.visualization);
+    let mut link = link::with_field(&link, "picture", &playback.visualization.get_untracked());
     // Leave out the comparison if its panel is closed.
-    let is_compared = !browser::query_all(".lab-compare[open]").is_empty();
-    let compare = is_compared.then(|| segment("beside", playback.compare));
-    format!(
-        "{FRAGMENT_PREFIX}{link}{picture}{}",
-        compare.unwrap_or_default()
-    )
+    if !browser::query_all(".lab-compare[open]").is_empty() {
+        link = link::with_field(&link, "beside", &playback.compare.get_untracked());
+    }
+    format!("{FRAGMENT_PREFIX}{link}")
 }
 
 /// A button that copies the run's link.

@@ -286,7 +286,7 @@ fn follow_links(mount: web_sys::Element, lab: String, is_near: RwSignal<bool>) {
                 return;
             };
             viewport::mark_near(is_near);
-            show_run(mount, run);
+            show_run(mount, &run);
             let id = format!("lab-{lab}");
             request_animation_frame(move || browser::scroll_to_id(&id));
         });

@@ -1,5 +1,7 @@
 //! Site-wide services: navigation, themes, offline support, saved progress, and lab loading.
 
+pub mod backup;
+pub mod clock;
 pub mod full_screen;
 pub mod lab_loader;
 pub mod load_status;
@@ -9,5 +11,6 @@ pub mod projector;
 pub mod qr_code;
 pub mod release;
 pub mod run_url;
+pub mod storage_notice;
 pub mod study_store;
 pub mod theme;

@@ -2,6 +2,7 @@
 
 use wasm_bindgen::JsCast;
 
+pub use hb_sim::link::{from_url as extract_run, lab_id, normalize};
 use hb_sim::{Run, link};
 
 /// The prefix of a run in a URL fragment.
@@ -35,27 +36,29 @@ pub enum WatchMode {
 impl WatchMode {
     const ALL: [Self; 3] = [Self::Until, Self::From, Self::Group];
 
-    /// Returns the URL suffix for this mode.
-    const fn suffix(self) -> &'static str {
+    /// Returns the value of the link's `watch` field.
+    const fn id(self) -> &'static str {
         match self {
-            Self::Until => ";watch=until",
-            Self::From => ";watch=from",
-            Self::Group => ";watch=together",
+            Self::Until => "until",
+            Self::From => "from",
+            Self::Group => "together",
         }
     }
 
     /// Returns the mode specified in a run link, if any.
     #[must_use]
     pub fn parse(run: &str) -> Option<Self> {
-        let mut all = Self::ALL.into_iter();
-        all.find(|mode| run.ends_with(mode.suffix()))
+        let id = run
+            .split(';')
+            .find_map(|part| part.strip_prefix("watch="))?;
+        Self::ALL.into_iter().find(|mode| mode.id() == id)
     }
 
-    /// Appends this mode to `url` if it contains a run.
+    /// Adds this mode to `url` if it contains a run.
     #[must_use]
     pub fn append_to(self, url: &str) -> String {
         match extract_run(url) {
-            Some(_) => format!("{url}{}", self.suffix()),
+            Some(_) => link::with_field(url, "watch", self.id()),
             None => url.to_owned(),
         }
     }
@@ -63,28 +66,15 @@ impl WatchMode {
 
 /// Returns the run in a URL or fragment if it belongs to `lab`.
 #[must_use]
-pub fn run_for_lab<'a>(url: &'a str, lab: &str) -> Option<&'a str> {
-    extract_run(url).filter(|run| link::lab_id(run) == Some(lab))
-}
-
-/// Returns the ID of the lab that a run link belongs to.
-#[must_use]
-pub fn lab_id(run: &str) -> Option<&str> {
-    link::lab_id(run)
-}
-
-/// Returns the run in a URL or fragment, for any lab.
-#[must_use]
-pub fn extract_run(url: &str) -> Option<&str> {
-    let (_, fragment) = url.split_once('#')?;
-    fragment.strip_prefix(FRAGMENT_PREFIX)
+pub fn run_for_lab(url: &str, lab: &str) -> Option<String> {
+    extract_run(url).filter(|run| lab_id(run) == Some(lab))
 }
 
 /// Returns whether a URL or fragment contains a run that belongs to none of `labs`.
 #[must_use]
 pub fn is_unknown_lab(url: &str, labs: &[String]) -> bool {
     extract_run(url).is_some_and(|run| {
-        let id = link::lab_id(run);
+        let id = lab_id(&run);
         !labs.iter().any(|lab| id == Some(lab))
     })
 }
@@ -116,7 +106,7 @@ mod tests {
     fn watch_mode_does_not_change_run() {
         for mode in WatchMode::ALL {
             let url = mode.append_to("lab/greeting/#run=greeting;seed=7;at=4ms");
-            let run = run_for_lab(&url, "greeting").unwrap();
+            let run = &run_for_lab(&url, "greeting").unwrap();
             assert_eq!(WatchMode::parse(run), Some(mode));
             let exact = link::decode_strict(&LAB, run).unwrap();
             assert_eq!(exact, link::decode_strict(&LAB, "seed=7;at=4ms").unwrap());
@@ -131,7 +121,7 @@ mod tests {
     #[test]
     fn extracts_run_only_for_matching_lab() {
         let url = "chapter/x/#run=quorum;seed=1";
-        assert_eq!(run_for_lab(url, "quorum"), Some("quorum;seed=1"));
+        assert_eq!(run_for_lab(url, "quorum").as_deref(), Some("quorum;seed=1"));
         assert_eq!(run_for_lab(url, "saga"), None);
         assert_eq!(run_for_lab("#ntp", "quorum"), None);
     }

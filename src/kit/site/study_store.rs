@@ -1,354 +1,159 @@
-//! Persistence for the user's study document, stored under one `localStorage` key.
+//! Connects the reader's progress ([`Store`]) to browser storage and to signals.
 //!
-//! Several tabs write to it, and each page has two bundles that do. No writer overwrites it with
-//! its own copy; each merges its delta into the currently stored value. Storage is the source of
-//! truth: deleting the document deletes it everywhere and discards other tabs' pending writes. Tabs
-//! sync through the `storage` event, and a page's bundles through a custom event.
+//! Every change goes through [`update`], and [`super::storage_notice`] reports failures. Each of a
+//! page's two bundles has its own store. Changes reach both through a DOM event, so they agree even
+//! when storage doesn't work.
 
 use std::cell::{Cell, RefCell};
-use std::rc::Rc;
 use std::time::Duration;
 
+use gloo_events::EventListener;
 use leptos::prelude::*;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{CustomEvent, StorageEvent};
 
-use crate::dom::storage;
-use hb_study::{Document, LocalTime, ParsedDocument, parse_document};
+use super::clock;
+use crate::dom::browser;
+use crate::dom::storage::WebStorage;
+use hb_study::{Document, Storage, StorageHealth, Store, parse_document};
 
-/// The storage key of the document.
-pub const KEY: &str = "happens-before";
-/// The key prefix for quarantined corrupt documents, followed by a timestamp in milliseconds.
-pub const CORRUPT_KEY_PREFIX: &str = "happens-before.damaged.";
-/// The key that stores the timestamp of the latest corruption the user has acknowledged.
-const ACKNOWLEDGED_KEY: &str = "happens-before.told";
-/// The event that notifies the page's other bundle of a write.
-const WRITTEN_EVENT: &str = "happens-before-written";
-/// How long changes are batched before they are written.
-const WRITE_DELAY: Duration = Duration::from_secs(1);
-
-/// Problems that affect persistence.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct StorageHealth {
-    /// Whether storage is blocked or full.
-    pub is_unwritable: bool,
-    /// Whether an explicit edit by the user could not be saved.
-    pub has_unsaved_edit: bool,
-    /// The document's version if a newer release wrote it, in which case it is never overwritten.
-    pub newer_version: Option<u64>,
-    /// Whether the stored document is corrupt and too large to quarantine.
-    pub is_quarantine_blocked: bool,
-    /// The detection time of each quarantined document.
-    pub corrupted_at: Vec<u64>,
-    /// Whether the user has yet to acknowledge the latest corruption.
-    pub has_new_corruption: bool,
-}
-
-/// The store's state. Each bundle has one instance.
-#[derive(Clone)]
-struct Store {
-    /// The stored document merged with the pending changes.
-    document: ArcRwSignal<Document>,
-    health: ArcRwSignal<StorageHealth>,
-    /// The changes that haven't been written yet.
-    pending: Rc<RefCell<Document>>,
-    is_open: Rc<Cell<bool>>,
-    is_flush_scheduled: Rc<Cell<bool>>,
-}
+/// The event that carries a serialized delta.
+const UPDATE_EVENT: &str = "progress-update";
+/// The event that deletes all progress.
+const DELETE_EVENT: &str = "progress-delete";
+/// How often a failed save is retried. No event signals that storage works again.
+const RETRY_INTERVAL: Duration = Duration::from_secs(3);
 
 thread_local! {
-    static STORE: Store = Store {
-        document: ArcRwSignal::default(),
-        health: ArcRwSignal::default(),
-        pending: Rc::default(),
-        is_open: Rc::default(),
-        is_flush_scheduled: Rc::default(),
-    };
-}
-
-fn store() -> Store {
-    STORE.with(Clone::clone)
+    static STORE: RefCell<Store<WebStorage>> =
+        RefCell::new(Store::new(WebStorage::Local, WebStorage::Session, clock::now()));
+    static IS_OPEN: Cell<bool> = const { Cell::new(false) };
+    static DOCUMENT: ArcRwSignal<Document> = ArcRwSignal::default();
+    static HEALTH: ArcRwSignal<StorageHealth> = ArcRwSignal::default();
+    static HAS_UNSAVED_SETTING: ArcRwSignal<bool> = ArcRwSignal::default();
 }
 
 /// Loads the document and starts listening for changes. Idempotent; call it from an effect. Until
 /// then, the document is empty, as it is during SSR.
 pub fn open() {
-    let store = store();
-    if store.is_open.replace(true) {
+    if IS_OPEN.replace(true) {
         return;
     }
-    store.refresh();
-    let listener_store = store.clone();
-    let _ = window_event_listener(leptos::ev::storage, move |event| {
-        if is_deletion(event.key().as_deref(), event.new_value().as_deref()) {
-            listener_store.pending.take();
+    refresh();
+    clock::on_resume(refresh);
+    set_interval(retry, RETRY_INTERVAL);
+    let listen = |event: &'static str, handler: fn(&web_sys::Event)| {
+        EventListener::new(&window(), event, handler).forget();
+    };
+    listen("pagehide", |_| retry());
+    listen("storage", |event| {
+        // Ignore removals: a deletion's tombstone arrives next, and syncing now would undo it.
+        if event.dyn_ref().and_then(StorageEvent::new_value).is_some() {
+            refresh();
         }
-        listener_store.refresh();
     });
-    for event in ["pageshow", WRITTEN_EVENT] {
-        let store = store.clone();
-        // The listener stays for the lifetime of the page.
-        let _ = window_event_listener_untyped(event, move |_| store.refresh());
-    }
-    for event in ["pagehide", "visibilitychange"] {
-        let store = store.clone();
-        let _ = window_event_listener_untyped(event, move |_| store.write());
-    }
+    listen(UPDATE_EVENT, |event| {
+        if let Some(text) = event.unchecked_ref::<CustomEvent>().detail().as_string() {
+            modify(|store| store.sync(&parse_document(&text).document, clock::now()));
+        }
+    });
+    listen(DELETE_EVENT, |_| {
+        modify(|store| store.delete_all(clock::now()))
+    });
 }
 
-/// Calls `f` with the document and subscribes to changes.
+/// Calls `f` with the document, including unsaved changes, and subscribes to it.
 pub fn with<T>(f: impl FnOnce(&Document) -> T) -> T {
-    store().document.with(f)
+    DOCUMENT.with(|document| document.with(f))
 }
 
 /// Calls `f` with the document without subscribing.
 pub fn with_untracked<T>(f: impl FnOnce(&Document) -> T) -> T {
-    store().document.with_untracked(f)
+    DOCUMENT.with(|document| document.with_untracked(f))
 }
 
 /// Returns the storage health and subscribes to changes.
 #[must_use]
 pub fn health() -> StorageHealth {
-    store().health.get()
+    HEALTH.with(Get::get)
 }
 
 /// Returns the storage health without subscribing.
 #[must_use]
 pub fn health_untracked() -> StorageHealth {
-    store().health.get_untracked()
+    HEALTH.with(GetUntracked::get_untracked)
 }
 
-/// Updates the document. `make_delta` receives the document and the current time, and returns the delta
-/// to merge.
+/// Updates the document and saves it immediately. `make_delta` receives the document and the
+/// current time, and returns the delta to merge.
 pub fn update(make_delta: impl FnOnce(&Document, u64) -> Document) {
     open();
-    let store = store();
-    let delta = store
-        .document
-        .with_untracked(|document| make_delta(document, now()));
-    if delta.is_empty() {
-        return;
-    }
-    store
-        .document
-        .update(|document| *document = document.merged(&delta));
-    store.pending.replace_with(|pending| pending.merged(&delta));
-    if !store.is_flush_scheduled.replace(true) {
-        set_timeout(move || store.write(), WRITE_DELAY);
-    }
-}
-
-/// Applies an explicit user edit and writes it immediately, so the user learns if it can't be
-/// saved.
-pub fn update_and_flush(make_delta: impl FnOnce(&Document, u64) -> Document) {
-    update(make_delta);
-    let store = store();
-    if !flush() {
-        store
-            .health
-            .update(|health| health.has_unsaved_edit = health.is_unwritable);
-    }
-}
-
-/// Writes the pending changes now and returns whether all were written. On failure, they stay
-/// pending.
-pub fn flush() -> bool {
-    let store = store();
-    store.write();
-    store.pending.borrow().is_empty()
-}
-
-/// Deletes all stored data, including quarantined documents.
-pub fn delete_all() {
-    let store = store();
-    for key in storage::keys(KEY) {
-        storage::remove(&key);
-    }
-    store.pending.take();
-    store.refresh();
-    notify_written();
-}
-
-/// Returns the raw text stored under the document's key, valid or not.
-#[must_use]
-pub fn raw_text() -> Option<String> {
-    storage::read(KEY)
-}
-
-/// Returns the corrupt text quarantined at time `timestamp` or, for `None`, the text that couldn't be
-/// quarantined.
-#[must_use]
-pub fn corrupt_text(timestamp: Option<u64>) -> Option<String> {
-    match timestamp {
-        Some(timestamp) => storage::read(&format!("{CORRUPT_KEY_PREFIX}{timestamp}")),
-        None => raw_text(),
-    }
-}
-
-/// Records that the user has been told about the corruption.
-pub fn acknowledge_corruption() {
-    let store = store();
-    if let Some(last) = store
-        .health
-        .with_untracked(|health| health.corrupted_at.last().copied())
+    let delta = with_untracked(|document| make_delta(document, clock::now()));
+    if !delta.is_empty()
+        && let Ok(event) = CustomEvent::new(UPDATE_EVENT)
     {
-        storage::write(ACKNOWLEDGED_KEY, &last.to_string());
-    }
-    store.refresh();
-    notify_written();
-}
-
-/// Returns the current Unix time in milliseconds.
-#[must_use]
-pub fn now() -> u64 {
-    #[expect(
-        clippy::cast_possible_truncation,
-        clippy::cast_sign_loss,
-        reason = "a time before 1970 becomes 1970"
-    )]
-    let now = js_sys::Date::now() as u64;
-    now
-}
-
-/// Returns the current time with the user's UTC offset.
-#[must_use]
-pub fn local_time() -> LocalTime {
-    LocalTime {
-        now: now(),
-        utc_offset: utc_offset_minutes(),
-    }
-}
-
-/// Returns the number of minutes by which local time is ahead of UTC.
-#[must_use]
-pub fn utc_offset_minutes() -> i32 {
-    #[expect(
-        clippy::cast_possible_truncation,
-        reason = "whole minutes, less than a day of them"
-    )]
-    let behind = js_sys::Date::new_0().get_timezone_offset() as i32;
-    -behind
-}
-
-impl Store {
-    /// Reloads the document from storage.
-    fn refresh(&self) {
-        let (stored, mut health) = self.load();
-        health.is_unwritable =
-            !storage::is_available() || self.health.with_untracked(|current| current.is_unwritable);
-        let document = stored.merged(&self.pending.borrow());
-        if self.document.with_untracked(|current| *current != document) {
-            self.document.set(document);
-        }
-        self.set_health(health);
-    }
-
-    /// Merges the pending changes into the currently stored document.
-    fn write(&self) {
-        self.is_flush_scheduled.set(false);
-        if self.pending.borrow().is_empty() {
-            return;
-        }
-        let (stored, mut health) = self.load();
-        let document = stored.merged(&self.pending.borrow());
-        if health.newer_version.is_none() && !health.is_quarantine_blocked {
-            health.is_unwritable = !storage::write(KEY, &document.to_text());
-            if !health.is_unwritable {
-                self.pending.take();
-            }
-        }
-        let has_written = self.pending.borrow().is_empty();
-        if self.document.with_untracked(|current| *current != document) {
-            self.document.set(document);
-        }
-        self.set_health(health);
-        if has_written {
-            notify_written();
-        }
-    }
-
-    fn set_health(&self, health: StorageHealth) {
-        if self.health.with_untracked(|current| *current != health) {
-            self.health.set(health);
-        }
-    }
-
-    /// Reads the stored document, quarantining it if it is corrupt.
-    fn load(&self) -> (Document, StorageHealth) {
-        let mut health = StorageHealth {
-            has_unsaved_edit: self
-                .health
-                .with_untracked(|current| current.has_unsaved_edit),
-            ..StorageHealth::default()
-        };
-        let mut document = Document::default();
-        if let Some(text) = storage::read(KEY) {
-            let ParsedDocument {
-                document: found,
-                corruption: damage,
-                newer_version: newer,
-                ..
-            } = parse_document(&text);
-            document = found;
-            health.newer_version = newer;
-            health.is_quarantine_blocked = damage.is_some() && !quarantine(&text, &document);
-        }
-        let parse_timestamp = |key: &String| key.strip_prefix(CORRUPT_KEY_PREFIX)?.parse().ok();
-        let corrupted_at: Vec<u64> = storage::keys(CORRUPT_KEY_PREFIX)
-            .iter()
-            .filter_map(parse_timestamp)
-            .collect();
-        let acknowledged =
-            storage::read(ACKNOWLEDGED_KEY).and_then(|acknowledged| acknowledged.parse().ok());
-        health.has_new_corruption =
-            health.is_quarantine_blocked || corrupted_at.iter().copied().max() > acknowledged;
-        health.corrupted_at = corrupted_at;
-        (document, health)
-    }
-}
-
-/// Moves corrupt text to its own key and stores the recovered part in its place. Returns `false`
-/// and changes nothing if there isn't enough space.
-fn quarantine(text: &str, recovered: &Document) -> bool {
-    let key = format!("{CORRUPT_KEY_PREFIX}{}", now());
-    // A large text may not fit twice, so move it instead, but only if storage is writable at all.
-    if !storage::write(&key, text) {
-        if !storage::write(&key, "") {
-            return false;
-        }
-        storage::remove(KEY);
-        if !storage::write(&key, text) {
-            storage::remove(&key);
-            storage::write(KEY, text);
-            return false;
-        }
-    }
-    if recovered.is_empty() || !storage::write(KEY, &recovered.to_text()) {
-        storage::remove(KEY);
-    }
-    true
-}
-
-/// Returns whether another tab's `storage` event deleted the document. A `None` key means that
-/// storage was cleared.
-fn is_deletion(key: Option<&str>, new_value: Option<&str>) -> bool {
-    key.is_none_or(|key| key == KEY) && new_value.is_none()
-}
-
-fn notify_written() {
-    if let Ok(event) = web_sys::Event::new(WRITTEN_EVENT) {
+        let detail = JsValue::from(delta.to_text());
+        event.init_custom_event_with_can_bubble_and_cancelable_and_detail(
+            UPDATE_EVENT,
+            false,
+            false,
+            &detail,
+        );
         let _ = window().dispatch_event(&event);
     }
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn detects_document_deletion() {
-        assert!(is_deletion(None, None));
-        assert!(is_deletion(Some(KEY), None));
-        assert!(!is_deletion(Some(KEY), Some("{}")));
-        assert!(!is_deletion(Some("theme"), None));
-        assert!(!is_deletion(Some("happens-before.damaged.1"), None));
+/// Saves a setting that applies only to this browser, such as the theme. `None` resets it.
+pub fn save_setting(key: &str, value: Option<&str>) {
+    if value.is_none() {
+        WebStorage::Local.remove(key);
     }
+    let has_failed = value.is_some_and(|value| !WebStorage::Local.write(key, value));
+    HAS_UNSAVED_SETTING.with(|signal| signal.set(has_failed));
+}
+
+/// Returns whether the last [`save_setting`] failed, and subscribes to changes.
+#[must_use]
+pub fn has_unsaved_setting() -> bool {
+    HAS_UNSAVED_SETTING.with(Get::get)
+}
+
+/// Deletes all progress, in every tab.
+pub fn delete_all() {
+    browser::dispatch(DELETE_EVENT);
+}
+
+/// Returns stored text without parsing it. See [`Store::raw_text`].
+#[must_use]
+pub fn raw_text(quarantined_at: Option<u64>) -> Option<String> {
+    STORE.with_borrow(|store| store.raw_text(quarantined_at))
+}
+
+/// Records that the reader has dismissed the storage notice.
+pub fn acknowledge() {
+    HAS_UNSAVED_SETTING.with(|signal| signal.set(false));
+    modify(Store::acknowledge);
+}
+
+fn refresh() {
+    modify(|store| store.sync(&Document::default(), clock::now()));
+}
+
+fn retry() {
+    if health_untracked().has_unsaved_changes {
+        refresh();
+    }
+}
+
+/// Runs `f` on the store and notifies subscribers of what changed.
+fn modify(f: impl FnOnce(&mut Store<WebStorage>)) {
+    STORE.with_borrow_mut(|store| {
+        f(store);
+        if with_untracked(|document| document != store.document()) {
+            DOCUMENT.with(|document| document.set(store.document().clone()));
+        }
+        if health_untracked() != *store.health() {
+            HEALTH.with(|health| health.set(store.health().clone()));
+        }
+    });
 }

@@ -2,6 +2,7 @@
 
 use leptos::prelude::*;
 
+use super::study_store;
 use crate::dom::{browser, storage};
 
 /// The storage key for the theme. `index.html` reads it before the first paint.
@@ -62,10 +63,7 @@ impl Theme {
                 theme => root.set_attribute("data-theme", theme.as_str()),
             };
         }
-        match self {
-            Self::System => storage::remove(KEY),
-            theme => drop(storage::write(KEY, theme.as_str())),
-        }
+        study_store::save_setting(KEY, (self != Self::System).then(|| self.as_str()));
     }
 }
 

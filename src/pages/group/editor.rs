@@ -11,7 +11,7 @@ use crate::questions::level_label;
 use hb_book::{Contents, QuestionCard};
 use hb_kit::panels::share::{CopyState, CopyStatus};
 use hb_kit::site::run_url::{extract_run, lab_id};
-use hb_kit::site::study_store;
+use hb_kit::site::{clock, study_store};
 use hb_study::{MOST_PREPARED, Meeting, format_iso_date, is_valid_run, pluralize};
 
 /// Meetings default to a Thursday at least a few days away.
@@ -23,10 +23,13 @@ const DAY_MS: u64 = 86_400_000;
 #[component]
 pub fn MeetingEditor() -> impl IntoView {
     let meeting = RwSignal::new(Meeting::default());
-    // There is no clock during SSR.
-    Effect::new(move |_| {
-        let day = next_thursday(study_store::local_time().today());
-        meeting.update(|meeting| meeting.day = day);
+    // Keep the suggested date current until the reader picks another.
+    Effect::new(move |previous: Option<String>| {
+        let suggested = next_thursday(clock::local_time().date());
+        if previous.is_none_or(|day| meeting.with_untracked(|meeting| meeting.day == day)) {
+            meeting.update(|meeting| meeting.day.clone_from(&suggested));
+        }
+        suggested
     });
     let set_day = move |event| meeting.update(|meeting| meeting.day = event_target_value(&event));
     view! {
@@ -204,8 +207,11 @@ fn parse_runs(text: &str, contents: &Contents) -> (Vec<String>, usize) {
     let (mut runs, mut invalid) = (Vec::new(), 0);
     for line in lines {
         // Strip the note: it is arbitrary text meant for one person.
-        let run = extract_run(line).map(|run| run.split(";note=").next().unwrap_or_default());
-        let is_known = |run: &&str| {
+        let run = extract_run(line).map(|run| {
+            let parts = run.split(';').filter(|part| !part.starts_with("note="));
+            parts.collect::<Vec<_>>().join(";")
+        });
+        let is_known = |run: &String| {
             let lab = lab_id(run);
             is_valid_run(run)
                 && contents
@@ -214,7 +220,7 @@ fn parse_runs(text: &str, contents: &Contents) -> (Vec<String>, usize) {
                     .any(|card| lab == Some(card.slug.as_str()))
         };
         match run.filter(is_known) {
-            Some(run) if runs.len() < MOST_PREPARED => runs.push(run.to_owned()),
+            Some(run) if runs.len() < MOST_PREPARED => runs.push(run),
             _ => invalid += 1,
         }
     }
@@ -236,7 +242,7 @@ fn MeetingLink(meeting: RwSignal<Meeting>) -> impl IntoView {
     let is_invalid = move || !validation_error().is_empty();
     let copy = move |_| {
         let meeting = meeting.get_untracked();
-        study_store::update_and_flush(|doc, now| doc.save_meeting(&meeting, now));
+        study_store::update(|doc, now| doc.save_meeting(&meeting, now));
         copied.copy(absolute_meeting_url(&meeting));
     };
     let url = move || (!is_invalid()).then(|| meeting.with(super::meeting_url));
@@ -280,10 +286,10 @@ mod tests {
             labs: vec![lab],
             ..Contents::default()
         };
-        let text = "https://a.org/lab/quorum/#run=quorum;seed=1;note=look%20here\n\n  \
+        let text = "https://a.org/lab/quorum/#run=quorum;seed=1;note=look%20here;at=end).\n\n  \
                     https://a.org/lab/quorum/\nhttps://a.org/#run=other;seed=1\n";
         let (runs, invalid) = parse_runs(text, &contents);
-        assert_eq!(runs, ["quorum;seed=1"]);
+        assert_eq!(runs, ["quorum;seed=1;at=end"]);
         assert_eq!(invalid, 2);
     }
 

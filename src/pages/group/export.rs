@@ -6,7 +6,7 @@ use leptos::task::spawn_local;
 use super::URL;
 use hb_kit::dom::{browser, url_codec};
 use hb_kit::panels::share::{CopyState, CopyStatus};
-use hb_kit::site::study_store;
+use hb_kit::site::{clock, study_store};
 use hb_study::{Document, MAX_NAME_CHARS, Meeting};
 
 /// The export form, collapsed until the reader is ready.
@@ -84,7 +84,7 @@ fn ExportButtons(meeting: StoredValue<Meeting>, is_name_empty: Signal<bool>) -> 
 fn build_responses(meeting: StoredValue<Meeting>) -> Document {
     let build =
         |doc: &Document, now| meeting.with_value(|meeting| doc.export_responses(meeting, now));
-    let responses = study_store::with_untracked(|doc| build(doc, study_store::now()));
+    let responses = study_store::with_untracked(|doc| build(doc, clock::now()));
     let delta = responses.clone();
     study_store::update(|_, _| delta);
     responses

@@ -13,7 +13,7 @@ use crate::layout::chapter_url;
 use crate::library::{Library, LoadState};
 use hb_kit::dom::browser;
 use hb_kit::site::run_url::{FRAGMENT_PREFIX, lab_id, lab_url};
-use hb_kit::site::study_store;
+use hb_kit::site::{clock, study_store};
 use hb_study::{Document, Meeting, parse_iso_date};
 
 /// Shows either a meeting's checklist or its agenda.
@@ -47,7 +47,8 @@ fn Checklist(
     warnings: Vec<String>,
     show_agenda: RwSignal<bool>,
 ) -> impl IntoView {
-    let countdown = format_countdown(&meeting.day, study_store::local_time().today());
+    let day = meeting.day.clone();
+    let countdown = move || format_countdown(&day, clock::local_time().date());
     let items = warnings
         .into_iter()
         .map(|warning| view! { <p>{warning}</p> });

@@ -19,7 +19,8 @@ pub use back_link::BackToMeeting;
 
 use super::head::page_title;
 use hb_kit::dom::{browser, url_codec};
-use hb_kit::site::navigation::{decode_fragment, notify_when_ready};
+use hb_kit::site::navigation::notify_when_ready;
+use hb_kit::site::run_url::normalize;
 use hb_kit::site::study_store;
 use hb_study::{Meeting, format_day, parse_iso_date, weekday};
 
@@ -28,7 +29,7 @@ pub const TITLE: &str = "Study group";
 /// The page URL, relative to the site root.
 pub const URL: &str = "group/";
 /// The prefix of a URL fragment that encodes a meeting.
-const FRAGMENT_PREFIX: &str = "meeting=";
+pub const FRAGMENT_PREFIX: &str = "meeting=";
 
 /// The view selected by the URL fragment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -46,7 +47,7 @@ enum GroupRoute {
 
 impl GroupRoute {
     fn from_fragment(fragment: &str) -> Self {
-        let fragment = fragment.trim_start_matches('#');
+        let fragment = normalize(fragment);
         if let Some(text) = fragment.strip_prefix(FRAGMENT_PREFIX) {
             return match Meeting::parse(text) {
                 Ok((meeting, warnings)) => Self::Meeting(meeting, warnings),
@@ -54,7 +55,7 @@ impl GroupRoute {
             };
         }
         match fragment.starts_with(url_codec::FRAGMENT_PREFIX) {
-            true => Self::Responses(fragment.to_owned()),
+            true => Self::Responses(fragment),
             false => Self::Landing,
         }
     }
@@ -69,8 +70,11 @@ pub fn GroupPage() -> impl IntoView {
     // There is no URL fragment during SSR.
     Effect::new(move |_| {
         study_store::open();
-        let next = GroupRoute::from_fragment(&decode_fragment(&fragment.get()));
-        if let GroupRoute::Meeting(meeting, _) = &next {
+        let next = GroupRoute::from_fragment(&fragment.get());
+        if let GroupRoute::Meeting(meeting, warnings) = &next
+// A damaged link must not replace the saved meeting or pass for a complete one later.
+&& warnings.is_empty()
+        {
             back_link::remember(meeting);
             study_store::update(|doc, now| doc.save_meeting(meeting, now));
         }

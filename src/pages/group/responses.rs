@@ -125,7 +125,7 @@ fn ImportForm() -> impl IntoView {
 async fn decode_links(text: &str) -> Vec<Option<String>> {
     let mut texts = Vec::new();
     for payload in url_codec::find_payloads(text) {
-        texts.push(url_codec::decode(payload).await);
+        texts.push(url_codec::decode(&payload).await);
     }
     texts
 }
@@ -139,7 +139,6 @@ fn import_responses(texts: &[Option<String>]) -> String {
     for responses in parsed {
         study_store::update(|_, _| responses);
     }
-    study_store::flush();
     import_summary(&names, invalid.len())
 }
 
@@ -171,8 +170,8 @@ fn import_summary(names: &[String], invalid: usize) -> String {
     };
     let failed = match invalid {
         0 => return imported,
-        1 => "One couldn’t be read: it’s truncated or doesn’t contain answers. Ask the sender to resend it as a file.".to_owned(),
-        invalid => format!("{invalid} couldn’t be read: they’re truncated or don’t contain answers. Ask the senders to resend them as files."),
+        1 => "One couldn’t be read: it’s truncated, was altered, or doesn’t contain answers. Ask the sender to resend it as a file.".to_owned(),
+        invalid => format!("{invalid} couldn’t be read: they’re truncated, were altered, or don’t contain answers. Ask the senders to resend them as files."),
     };
     format!("{imported} {failed}").trim().to_owned()
 }
@@ -195,7 +194,7 @@ pub fn ImportPrompt(link: String) -> impl IntoView {
             .meetings()
             .first()
             .map(|meeting| meeting.day.clone());
-        study_store::update_and_flush(|_, _| responses);
+        study_store::update(|_, _| responses);
         let day = day.unwrap_or_default();
         let saved = study_store::with_untracked(|doc| doc.meeting_on(&day));
         if let Some(saved) = &saved {

@@ -15,7 +15,7 @@ use crate::review::grade_buttons;
 use crate::text;
 use hb_book::QuestionCard;
 use hb_kit::dom::browser;
-use hb_kit::site::study_store;
+use hb_kit::site::clock;
 
 /// The timer and the current question.
 #[component]
@@ -62,7 +62,7 @@ fn TimedQuestion(interview: Interview, index: usize, card: QuestionCard) -> impl
     let library = expect_context::<Library>();
     // Prefetch the chapter containing the answer while the reader thinks.
     library.prefetch_chapter(&card.chapter);
-    let started_at = study_store::now();
+    let started_at = clock::now();
     let elapsed = StoredValue::new(0);
     let is_revealed = RwSignal::new(false);
     let section = NodeRef::<Section>::new();
@@ -74,7 +74,7 @@ fn TimedQuestion(interview: Interview, index: usize, card: QuestionCard) -> impl
     });
     let notes = NodeRef::<Textarea>::new();
     let reveal = move |_| {
-        elapsed.set_value(study_store::now().saturating_sub(started_at) / 1_000);
+        elapsed.set_value(clock::now().saturating_sub(started_at) / 1_000);
         is_revealed.set(true);
     };
     let (id, chapter, level, prompt) = (card.id, card.chapter, card.level, card.ask);

@@ -18,7 +18,7 @@ use super::plan;
 use super::questions::level_label;
 use hb_book::{Level, Part, QuestionBank};
 use hb_kit::site::navigation::notify_when_ready;
-use hb_kit::site::study_store;
+use hb_kit::site::{clock, study_store};
 pub use in_progress::ModelAnswer;
 use record::AnswerRecord;
 pub use record::grade_label;
@@ -107,6 +107,15 @@ fn InterviewFlow() -> impl IntoView {
         }
         is_hydrated.set(true);
     });
+    // The plan covers more chapters each day.
+    let contents = library.contents.clone();
+    let update_covered = move |(): &(), _: Option<&()>, _: Option<()>| {
+        covered.set(plan::covered(&contents));
+        if options.with_untracked(|options| options.only_chapters.is_some()) {
+            options.update(|options| options.only_chapters = Some(covered.get_untracked()));
+        }
+    };
+    Effect::watch(clock::track_day, update_covered, false);
     let bank = Memo::new(move |_| match is_hydrated.get() {
         true => library.bank(),
         false => LoadState::Loading,
@@ -237,7 +246,7 @@ impl Interview {
     }
 
     fn start(self, contents: &hb_book::Contents) {
-        let now = study_store::now();
+        let now = clock::now();
         self.order
             .set_value(untrack(|| self.question_order(contents, now)));
         self.records.set(Vec::new());
@@ -247,7 +256,7 @@ impl Interview {
 
     /// Returns the number of seconds remaining, which goes negative once time is up.
     fn seconds_left(self) -> i64 {
-        let elapsed = study_store::now().saturating_sub(self.started_at.get_value()) / 1_000;
+        let elapsed = clock::now().saturating_sub(self.started_at.get_value()) / 1_000;
         let total = self
             .options
             .with_untracked(|options| i64::from(options.minutes) * 60);

@@ -12,8 +12,9 @@ use crate::questions::{level_label, question_url};
 use crate::review;
 use hb_book::QuestionBank;
 use hb_kit::dom::browser;
-use hb_kit::site::study_store;
-use hb_study::{Grade, format_day, format_iso_date, pluralize};
+use hb_kit::site::backup::BackupAdvice;
+use hb_kit::site::clock;
+use hb_study::{Grade, format_day, pluralize};
 
 /// The summary shown at the end of an interview.
 #[component]
@@ -31,10 +32,7 @@ pub fn InterviewResults(interview: Interview) -> impl IntoView {
         let (heading, records, bank) = (heading.clone(), records.clone(), bank.clone());
         move |_| {
             let site = browser::site_url().unwrap_or_default();
-            let filename = format!(
-                "interview-{}.md",
-                format_iso_date(study_store::now(), study_store::utc_offset_minutes())
-            );
+            let filename = format!("interview-{}.md", clock::iso_date());
             let text = to_markdown(&heading, &records, &bank, &site);
             status.set(match browser::download(&filename, "text/markdown", &text) {
                 true => format!("Saved as {filename}."),
@@ -70,6 +68,7 @@ pub fn InterviewResults(interview: Interview) -> impl IntoView {
                 </button>
             </div>
             <p role="status">{move || status.get()}</p>
+            <BackupAdvice />
         </div>
     }
 }
@@ -80,7 +79,7 @@ fn format_heading(interview: Interview) -> String {
     let options = interview.options.get_untracked();
     format!(
         "{}: {}, {}, {} minutes",
-        format_day(study_store::local_time().today()),
+        format_day(clock::local_time_untracked().date()),
         pluralize(count, "question"),
         level_label(options.level),
         options.minutes

@@ -14,7 +14,7 @@ use crate::markup::HtmlBlock;
 use crate::text;
 use hb_book::{self as book, CardFace, Markup, Quiz};
 use hb_kit::dom::browser::{closest, focus, query_all_in, target};
-use hb_kit::site::study_store;
+use hb_kit::site::{clock, study_store};
 use hb_study::{Answers, Grade};
 
 /// The number of misses after which the reader is prompted to reread the source.
@@ -120,7 +120,7 @@ fn QuizCard(
     auto_grade: RwSignal<Option<Grade>>,
     on_grade: Callback<Grade>,
 ) -> impl IntoView {
-    let html = text::quiz(&shuffle_options(quiz, study_store::now()));
+    let html = text::quiz(&shuffle_options(quiz, clock::now()));
     let on_change = move |event: leptos::ev::Event| {
         let Some(input) = target(&event) else { return };
         if auto_grade.get_untracked().is_none() {

@@ -14,8 +14,9 @@ use super::head::page_title;
 use super::library::{Library, LoadState};
 use hb_book::{self as book, CardFace};
 use hb_kit::dom::browser;
+use hb_kit::site::backup::BackupAdvice;
 use hb_kit::site::navigation::notify_when_ready;
-use hb_kit::site::study_store;
+use hb_kit::site::{clock, study_store};
 use hb_study::{Candidate, CardStatus, Document, Grade, ReviewQueue};
 
 /// The page title.
@@ -92,7 +93,7 @@ fn Reviewer(cards: Arc<Vec<book::Card>>) -> impl IntoView {
     let is_active = Memo::new(move |_| session.queue.with(|queue| !queue.is_empty()));
     move || match is_active.get() {
         true => view! { <ActiveReview cards session /> }.into_any(),
-        false => view! { <Overview cards session /> }.into_any(),
+        false => view! { <Overview cards session /> <BackupAdvice /> }.into_any(),
     }
 }
 
@@ -224,7 +225,7 @@ fn build_queue(cards: &[book::Card], doc: &Document) -> ReviewQueue {
             CardFace::Question { .. } | CardFace::Run(_) => 45,
         },
     });
-    ReviewQueue::build(candidates, doc, study_store::local_time())
+    ReviewQueue::build(candidates, doc, clock::local_time())
 }
 
 #[cfg(test)]

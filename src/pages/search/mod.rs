@@ -22,6 +22,7 @@ use super::library::Library;
 use hb_kit::dom::{browser, storage};
 use hb_kit::player::shortcuts::DISABLE_CHAR_SHORTCUTS_KEY as KEY;
 use hb_kit::site::release::LoadFailure;
+use hb_kit::site::study_store;
 
 /// The search worker's name, used in file names and in the page head.
 pub const SEARCH_WORKER: &str = "search";
@@ -265,11 +266,7 @@ fn KeyboardHelp(shortcut_enabled: RwSignal<bool>) -> impl IntoView {
     let on_change = move |event| {
         let is_on = event_target_checked(&event);
         shortcut_enabled.set(is_on);
-        if is_on {
-            storage::remove(KEY);
-        } else {
-            storage::write(KEY, "off");
-        }
+        study_store::save_setting(KEY, (!is_on).then_some("off"));
     };
     view! {
         <div class="search-keys">

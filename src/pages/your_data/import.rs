@@ -69,9 +69,8 @@ pub fn import_text(source: &str, text: &str) -> Vec<String> {
     };
     let changes = describe_changes(&parsed.document);
     study_store::update(|_, _| parsed.document);
-    let is_saved = study_store::flush();
     let mut messages = vec![merged_message(source, &changes)];
-    if !is_saved {
+    if study_store::health_untracked().has_unsaved_changes {
         messages.push(SAVE_FAILED.to_owned());
     }
     messages.extend(dropped_message(parsed.dropped));

@@ -13,19 +13,17 @@ use super::head::page_title;
 use super::layout::chapter_url;
 use super::library::Library;
 use hb_book::ChapterCard;
-use hb_kit::dom::browser;
+use hb_kit::dom::storage;
+use hb_kit::site::backup::{self, BackupAdvice, download};
 use hb_kit::site::navigation::notify_when_ready;
-use hb_kit::site::study_store;
+use hb_kit::site::{clock, study_store};
 use hb_kit::widgets::data_table::DataTable;
-use hb_study::{
-    Document, format_age, format_datetime, format_iso_date, parse_document, parse_position,
-    pluralize,
-};
+use hb_study::{Document, Register, format_datetime, parse_document, parse_position, pluralize};
 
 /// The page title.
 pub const TITLE: &str = "Your data";
 /// The page URL, relative to the site root.
-pub const URL: &str = "your-data/";
+pub const URL: &str = backup::DATA_PAGE_URL;
 
 /// The page at `/your-data/`.
 #[component]
@@ -37,12 +35,12 @@ pub fn YourDataPage() -> impl IntoView {
             <h1 tabindex="-1">{TITLE}</h1>
             <p class="lead">
                 "Where you left off, what you’ve read, your last run of each lab, and your review "
-                "answers. All of it is stored only in this browser and is never sent anywhere."
+                "answers. All of it stays in this browser and is never sent anywhere."
             </p>
             <div class="needs-program">
                 <transfer::ImportPrompt />
                 <StorageStatus />
-                <h2>"What’s stored"</h2>
+                <h2>"Your progress"</h2>
                 <DataSummary />
                 <ChapterTable />
                 <LabTable />
@@ -54,6 +52,7 @@ pub fn YourDataPage() -> impl IntoView {
                 </p>
                 <FileControls />
                 <transfer::ExportLink />
+                <BackupAdvice />
                 <CorruptedData />
                 <h2>"Delete"</h2>
                 <DeleteControls />
@@ -65,6 +64,10 @@ pub fn YourDataPage() -> impl IntoView {
 /// Shows a warning when progress can't be saved.
 #[component]
 fn StorageStatus() -> impl IntoView {
+    let is_blocked = RwSignal::new(false);
+    Effect::new(move |_| {
+        is_blocked.set(study_store::health().has_unsaved_changes || !storage::is_available())
+    });
     let message = move || {
         let health = study_store::health();
         if let Some(version) = health.newer_version {
@@ -76,7 +79,7 @@ fn StorageStatus() -> impl IntoView {
                 "Your saved data is corrupted and too large to back up. Nothing new can be saved until you delete it. Download the corrupted data below, then delete it."
                     .to_owned(),
             )
-        } else if health.is_unwritable {
+        } else if is_blocked.get() {
             Some(
                 "This browser is blocking storage for this site or is out of space. You can keep reading, but your progress will be lost when you close the page. Save it as a file to keep it."
                     .to_owned(),
@@ -93,7 +96,7 @@ fn StorageStatus() -> impl IntoView {
 fn DataSummary() -> impl IntoView {
     view! {
         <p>{move || match study_store::health().newer_version {
-            Some(version) => newer_version_summary(version, study_store::raw_text().unwrap_or_default().len()),
+            Some(version) => newer_version_summary(version, study_store::raw_text(None).unwrap_or_default().len()),
             None => format_counts(&study_store::with(|doc| doc.summarize_changes(&Document::default()))),
         }}</p>
     }
@@ -144,16 +147,13 @@ fn chapter_row(card: &ChapterCard) -> impl IntoView + use<> {
             doc.is_read(slug),
         )
     });
-    let (anchor, when) = match position {
-        Some(position) => (
-            Some(parse_position(position.value.text()).0.to_owned()),
-            format_age(position.at, study_store::now()),
-        ),
-        None => (None, String::new()),
-    };
-    let position = anchor.map(|anchor| {
+    let when = position
+        .as_ref()
+        .map(|&Register { at, .. }| move || clock::age(at));
+    let position = position.map(|position| {
+        let anchor = parse_position(position.value.text()).0;
         let href = format!("{url}#{anchor}");
-        view! { <a href=href>{humanize(&anchor)}</a> }
+        view! { <a href=href>{humanize(anchor)}</a> }
     });
     view! {
         <tr>
@@ -197,7 +197,7 @@ fn LabTable() -> impl IntoView {
                 .map(|(lab, run)| view! {
                     <tr>
                         <th scope="row">{humanize(&lab)}</th>
-                        <td>{format_age(run.at, study_store::now())}</td>
+                        <td>{move || clock::age(run.at)}</td>
                         <td><code>{run.value.text().to_owned()}</code></td>
                     </tr>
                 })
@@ -215,10 +215,7 @@ fn LabTable() -> impl IntoView {
 fn FileControls() -> impl IntoView {
     let status = RwSignal::new(Vec::<String>::new());
     let input_ref = NodeRef::<leptos::html::Input>::new();
-    let save = move |_| {
-        let name = format!("happens-before-{}.json", today());
-        status.set(vec![download(&name, &export_text())]);
-    };
+    let save = move |_| status.set(vec![backup::export(&export_text())]);
     let on_file = move |_| {
         let Some(input) = input_ref.get_untracked() else {
             return;
@@ -244,26 +241,12 @@ fn FileControls() -> impl IntoView {
     }
 }
 
-/// Serializes all saved progress. Data written by a newer release is exported verbatim.
+/// Serializes all progress, saved or not. Data written by a newer release is exported verbatim.
 fn export_text() -> String {
-    study_store::flush();
     let newer = study_store::health_untracked()
         .newer_version
-        .and_then(|_| study_store::raw_text());
+        .and_then(|_| study_store::raw_text(None));
     newer.unwrap_or_else(|| study_store::with_untracked(Document::to_text))
-}
-
-fn today() -> String {
-    format_iso_date(study_store::now(), study_store::utc_offset_minutes())
-}
-
-/// Starts a file download and returns a status message.
-fn download(name: &str, text: &str) -> String {
-    if browser::download(name, "application/json", text) {
-        format!("Saved as {name}.")
-    } else {
-        "The browser blocked the download.".to_owned()
-    }
 }
 
 /// Lists corrupted data for download.
@@ -302,19 +285,19 @@ fn CorruptedItem(found_at: Option<u64>, status: RwSignal<String>) -> impl IntoVi
         |time| {
             format!(
                 "found on {}",
-                format_datetime(time, study_store::utc_offset_minutes())
+                format_datetime(time, clock::local_time_untracked().utc_offset)
             )
         },
     );
-    let text = study_store::corrupt_text(found_at).unwrap_or_default();
+    let text = study_store::raw_text(found_at).unwrap_or_default();
     let size = pluralize(text.len(), "byte");
     let reason = parse_document(&text).corruption;
     let reason = reason.map(|corruption| corruption.messages().join(" "));
     let label = format!("Download corrupted data ({found})");
     let save = move |_| {
-        let text = study_store::corrupt_text(found_at).unwrap_or_default();
+        let text = study_store::raw_text(found_at).unwrap_or_default();
         status.set(download(
-            &format!("happens-before-damaged-{}.txt", today()),
+            &format!("happens-before-damaged-{}.txt", clock::iso_date()),
             &text,
         ));
     };

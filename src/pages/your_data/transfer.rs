@@ -11,7 +11,7 @@ use super::{URL, export_text};
 use hb_kit::dom::{browser, url_codec};
 use hb_kit::panels::share::{CopyState, CopyStatus};
 use hb_kit::site::qr_code::{self, QrSvg};
-use hb_kit::site::study_store;
+use hb_kit::site::{clock, study_store};
 use hb_study::{Document, format_day};
 
 /// Some apps truncate links longer than this.
@@ -92,13 +92,13 @@ fn ExportQrCode() -> impl IntoView {
 
 /// Returns a description and a QR code holding as much progress as fits.
 async fn largest_code() -> (String, Option<QrSvg>) {
-    let today = study_store::local_time().today();
+    let today = clock::local_time_untracked().today();
     let doc = study_store::with_untracked(Document::clone);
     let all = [(None, doc.clone())];
     let recent = RECENT_DAY_RANGES.map(|days| {
         (
             Some(today - days),
-            doc.since(today - days, study_store::local_time()),
+            doc.since(today - days, clock::local_time_untracked()),
         )
     });
     for (since, document) in all.into_iter().chain(recent) {
@@ -139,11 +139,7 @@ pub fn ImportPrompt() -> impl IntoView {
     let decoded = RwSignal::new(None::<Option<String>>);
     let status = RwSignal::new(Vec::<String>::new());
     Effect::new(move |_| {
-        let fragment = fragment.get();
-        let parcel = url_codec::find_payloads(&fragment)
-            .first()
-            .map(|payload| (*payload).to_owned());
-        let Some(payload) = parcel else {
+        let Some(payload) = url_codec::payload(&fragment.get()) else {
             return decoded.set(None);
         };
         spawn_local(async move {
@@ -174,8 +170,7 @@ fn merge_prompt(text: Option<String>, finish: Callback<Vec<String>>) -> AnyView 
     let parsed = match &text {
         Some(text) => validate_import(LINK, text),
         None => {
-            let error =
-                "It’s truncated or contains something else. Copy it again, or use the file.";
+            let error = "It was truncated or altered. Copy it again, or use the file.";
             Err(rejection_message(LINK, error))
         }
     };

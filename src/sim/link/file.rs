@@ -7,7 +7,10 @@
 use serde::Serialize;
 use serde_json::Value;
 
-use super::{Decoded, decode as decode_link, encode as encode_link, lab_id, sanitize_note};
+use super::{
+    Decoded, decode as decode_link, encode as encode_link, from_url, lab_id, normalize,
+    sanitize_note,
+};
 use crate::lab::Lab;
 use crate::parameter::quote;
 use crate::run::Run;
@@ -63,7 +66,7 @@ pub fn decode(
         return decode_json(lab, text);
     }
     let link = find_link(lab, text, is_lab)?;
-    Ok(decode_link(lab, link))
+    Ok(decode_link(lab, &link))
 }
 
 /// Returns the error message for a file larger than [`MAX_FILE_SIZE`].
@@ -113,30 +116,25 @@ fn decode_json(lab: &'static Lab, text: &str) -> Result<Decoded, String> {
 }
 
 /// Finds the first link to this lab in free text, such as a saved message.
-fn find_link<'a>(
+fn find_link(
     lab: &'static Lab,
-    text: &'a str,
+    text: &str,
     is_lab: impl Fn(&str) -> bool,
-) -> Result<&'a str, String> {
+) -> Result<String, String> {
     let mut other_lab = None;
     for word in text.split_whitespace() {
-        let link = match word.split_once("#run=") {
-            Some((_, link)) => link,
-            None => word,
-        };
-        let link = link
-            .trim_start_matches(['"', '\'', '<', '('])
-            .trim_end_matches(['"', '\'', '>', ')', ']', ',', '.']);
-        let looks_like_link = link.len() < word.len() || link.contains([';', '%']);
-        match lab_id(link) {
+        let bare = || normalize(word.trim_start_matches(['"', '\'', '<', '(']));
+        let link = from_url(word).unwrap_or_else(bare);
+        let looks_like_link = link.len() < word.len() || link.contains(';');
+        match lab_id(&link) {
             Some(id) if id == lab.id => return Ok(link),
             Some(id) if looks_like_link && (is_lab(id) || looks_like_lab_id(id)) => {
-                other_lab = other_lab.or(Some(id));
+                other_lab.get_or_insert_with(|| id.to_owned());
             }
             _ => {}
         }
     }
-    check_lab_id(lab, other_lab)?;
+    check_lab_id(lab, other_lab.as_deref())?;
     Err("The file contains no run or link to a run.".to_owned())
 }
 

@@ -3,14 +3,16 @@
 //! Encoding lists every value, so a link still produces the same run after a default changes. When
 //! decoding, any part may be omitted, and a link may start from a scenario:
 //! `clock-skew;scenario=fast-clock`. Decoding never fails: invalid parts are skipped and reported
-//! as notices.
+//! as notices. An encoded link always ends with `at`, so truncation can be detected.
 
 mod actions;
 pub mod file;
+mod normalize;
 mod note;
 mod notices;
 
 use actions::{encode_action, encode_time, parse_actions};
+pub use normalize::{from_url, normalize, unescape_all};
 pub use note::{MAX_NOTE_LEN, sanitize_note};
 use notices::Notices;
 pub use notices::{MAX_NOTICES, Notice};
@@ -31,6 +33,8 @@ pub const RESERVED_KEYS: [&str; 9] = [
     "v", "scenario", "seed", "do", "at", "picture", "beside", "note", "watch",
 ];
 
+const TRUNCATED: &str = "The link looks truncated, so this may be a different run: missing settings and actions use their defaults. Ask the sender to resend it.";
+
 /// The valid contents of a link.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Decoded {
@@ -49,14 +53,18 @@ pub struct Decoded {
     pub compare: String,
 }
 
-/// Encodes a run with a note: `…;note=look%20at%20n2`. Equivalent to [`encode`] if the note is
-/// empty.
+/// Encodes a run with a note: `…;note=look%20at%20n2;at=end`. Equivalent to [`encode`] if the
+/// note is empty.
 pub fn encode_with_note(run: &Run, note: &str) -> String {
-    let (link, note) = (encode(run), sanitize_note(note));
-    if note.is_empty() {
-        link
-    } else {
-        format!("{link};note={}", note::escape(&note))
+    with_field(&encode(run), "note", &note::escape(&sanitize_note(note)))
+}
+
+/// Adds `key=value` to a link, keeping `at` last. An empty value is omitted.
+pub fn with_field(link: &str, key: &str, value: &str) -> String {
+    let (before, at) = link.split_at(link.rfind(";at=").unwrap_or(link.len()));
+    match value {
+        "" => link.to_owned(),
+        _ => format!("{before};{key}={value}{at}"),
     }
 }
 
@@ -168,6 +176,12 @@ fn parse(lab: &'static Lab, text: &str, notices: &mut Notices) -> (Run, String) 
     }
     let mut pairs = parse_pairs(&text, notices);
     let version = find(&pairs, "v");
+    // Encoded links have a version and no scenario. Handwritten ones may omit anything.
+    if lab_id(&text).and(version).is_some()
+        && find(&pairs, "scenario").or(find(&pairs, "at")).is_none()
+    {
+        notices.push(TRUNCATED.to_owned());
+    }
     check_version(lab, version, notices);
     migrate_values(lab, version, &mut pairs);
     let start = base_run(lab, find(&pairs, "scenario"), notices);

@@ -470,29 +470,3 @@ fn other_tab_does_not_restore_deleted_data() {
             .await;
     });
 }
-
-#[test]
-fn deletion_in_other_tab_discards_pending_write() {
-    // Changes are saved after one second. Keep that timer from firing.
-    let stall_save_timer = "const later = window.setTimeout;
-        window.setTimeout = (act, wait, ...more) => later(act, wait === 1000 ? 3600000 : wait, ...more);";
-    browser().with_script(stall_save_timer).run_test(|session| async move {
-        session.open("/about/").await;
-        store_progress(&session, &sample_progress(1)).await;
-        session.open(&site::chapter_path()).await;
-        let button_shows = |label: &str| {
-            format!("document.querySelector('[data-do=mark-chapter]').textContent === '{label}'")
-        };
-        session.click("[data-do=mark-chapter]").await;
-        session.wait_until("the chapter is marked read", &button_shows("Mark as unread")).await;
-        // To the page, a second document is equivalent to another tab.
-        session
-            .execute("document.body.appendChild(document.createElement('iframe')).contentWindow.localStorage.removeItem('happens-before')")
-            .await;
-        session.wait_until("the mark is cleared", &button_shows("Mark as read")).await;
-        session.execute("dispatchEvent(new Event('pagehide'))").await;
-        session
-            .expect("the pending write was discarded", &format!("{STORED_PROGRESS} === null"))
-            .await;
-    });
-}

@@ -12,7 +12,7 @@ use crate::support::session::{Session, browser};
 use crate::support::site;
 
 /// A script that captures downloads instead of saving them.
-const CAPTURE_DOWNLOADS: &str = "window.saved = [];
+pub const CAPTURE_DOWNLOADS: &str = "window.saved = [];
     const make = URL.createObjectURL;
     URL.createObjectURL = blob => { blob.text().then(text => saved.push(text)); return make.call(URL, blob); };
     HTMLAnchorElement.prototype.click = () => {};";
@@ -50,7 +50,8 @@ fn check_corruption(corrupt: fn(&str) -> String, is_recoverable: bool) {
             let text = corrupt(&sample_progress(1));
             store_progress(&session, &text).await;
             session.open("/").await;
-            let notice = "document.querySelector('.kept-notice').textContent.includes('corrupted')";
+            let notice =
+                "document.querySelector('.storage-notice').textContent.includes('corrupted')";
             session
                 .wait_until("the corruption notice appears", notice)
                 .await;
@@ -61,7 +62,7 @@ fn check_corruption(corrupt: fn(&str) -> String, is_recoverable: bool) {
             session
                 .expect("only recoverable data is used", &checkmark_matches)
                 .await;
-            session.click("[data-do=understood]").await;
+            session.click("[data-do=dismiss-storage-notice]").await;
             session
                 .wait_until("the notice is dismissed", &format!("!{notice}"))
                 .await;
@@ -140,11 +141,12 @@ fn does_not_overwrite_newer_version() {
         let text = sample_progress(1).replace(&format!("\"version\":{VERSION}"), "\"version\":999");
         store_progress(&session, &text).await;
         session.open(&site::chapter_path()).await;
-        let notice = "document.querySelector('.kept-notice').textContent.includes('newer version')";
+        let notice =
+            "document.querySelector('.storage-notice').textContent.includes('newer version')";
         session
             .wait_until("the newer-version notice appears", notice)
             .await;
-        session.click("[data-do=understood]").await;
+        session.click("[data-do=dismiss-storage-notice]").await;
         session.click("[data-do=mark-chapter]").await;
         session.open(DATA_PAGE).await;
         let state = "document.querySelector('.kept-state').textContent.includes('data format 999')";
@@ -195,33 +197,29 @@ fn warns_when_import_cannot_be_persisted() {
 }
 
 #[test]
-fn warns_of_blocked_storage_on_first_manual_mark() {
+fn warns_of_blocked_storage_at_first_failed_save() {
     let block = "Object.defineProperty(window, 'localStorage', { get() { throw new DOMException('blocked', 'SecurityError'); } });";
     let script = format!("{block}\n{FAST_CLOCK}").leak();
     browser().with_script(script).run_test(|session| async move {
         session.open(&site::chapter_path()).await;
-        let notice = "document.querySelector('.kept-notice').textContent";
+        let notice = "document.querySelector('.storage-notice').textContent";
         let last = section_ids().last().unwrap().clone();
         scroll_to(&session, &format!("[id='{last}']")).await;
         let auto_marked = "document.querySelector('.outline .read-mark:not([hidden])')";
         session.wait_until("a section is marked read", auto_marked).await;
-        session
-            .expect("an automatic mark shows no notice", &format!("!{notice}"))
-            .await;
         let button_shows = |message: &str| {
             format!("document.querySelector('[data-do=mark-chapter]').textContent === '{message}'")
         };
-        session.click("[data-do=mark-chapter]").await;
         session
             .wait_until(
-                "a manual mark shows the notice",
+                "an automatic mark shows the notice",
                 &format!("{notice}.startsWith('This browser can’t save')"),
             )
             .await;
         let before = session
             .eval_string("document.querySelector('[data-do=mark-chapter]').textContent")
             .await;
-        session.click("[data-do=understood]").await;
+        session.click("[data-do=dismiss-storage-notice]").await;
         session.wait_until("the notice is dismissed", &format!("!{notice}")).await;
         session
             .expect(

@@ -353,6 +353,17 @@ impl Session {
         }
     }
 
+    /// Waits until the first element matching `selector` contains `text`.
+    pub async fn wait_for_text(&self, selector: &str, text: &str) {
+        let condition = format!(
+            "document.querySelector({})?.textContent.includes({})",
+            json!(selector),
+            json!(text)
+        );
+        self.wait_until(&format!("{selector} shows “{text}”"), &condition)
+            .await;
+    }
+
     /// Polls until `expression` returns a promise that resolves to `true`.
     pub async fn wait_until_async(&self, description: &str, expression: &str) {
         let condition = async {

@@ -1,0 +1,100 @@
+//! Protects progress from eviction by requesting persistent storage or, failing that, advising a
+//! backup.
+
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use wasm_bindgen_futures::JsFuture;
+
+use super::{clock, study_store};
+use crate::dom::{browser, storage};
+use hb_study::Document;
+
+/// The URL of the "Your data" page, relative to the site root.
+pub const DATA_PAGE_URL: &str = "your-data/";
+/// The session storage key that records that this tab has requested persistent storage.
+const REQUESTED_KEY: &str = "persistence-requested";
+
+/// Context: whether there is progress that the browser may evict.
+#[derive(Clone, Copy)]
+struct IsEvictable(Signal<bool>);
+
+/// Requests persistent storage once there is progress worth keeping. Call it from the root
+/// component.
+pub fn request_persistence() {
+    let has_progress = Memo::new(|_| study_store::with(Document::is_worth_keeping));
+    let is_denied = RwSignal::new(false);
+    provide_context(IsEvictable(Signal::derive(move || {
+        has_progress.get() && is_denied.get()
+    })));
+    Effect::new(move |_| {
+        if has_progress.get() {
+            spawn_local(async move {
+                let manager = window().navigator().storage();
+                let is_persistent = resolves_to_true(manager.persisted().ok()).await;
+                is_denied.try_set(!is_persistent);
+                // Firefox shows a prompt, so don't ask on every page load or wait for the answer.
+                if !is_persistent && storage::read_session(REQUESTED_KEY).is_none() {
+                    storage::write_session(REQUESTED_KEY, "yes");
+                    let is_granted = resolves_to_true(manager.persist().ok()).await;
+                    is_denied.try_set(!is_granted);
+                }
+            });
+        }
+    });
+}
+
+/// Awaits a Storage API call. `promise` is `None` if the API is missing, as it is without HTTPS.
+async fn resolves_to_true(promise: Option<js_sys::Promise>) -> bool {
+    match promise {
+        Some(promise) => JsFuture::from(promise)
+            .await
+            .is_ok_and(|value| value.is_truthy()),
+        None => false,
+    }
+}
+
+/// Advises a backup while progress is unsaved or may be evicted.
+#[component]
+pub fn BackupAdvice() -> impl IntoView {
+    let is_evictable = use_context::<IsEvictable>();
+    let advice = Memo::new(move |_| {
+        if study_store::health().has_unsaved_changes {
+            return Some("Your latest progress isn’t saved in this browser.");
+        }
+        is_evictable?.0.get().then_some(
+            "This browser may delete your progress to free up space or, in Safari, after seven days \
+             without a visit. Export a backup, or install the book as an app and import the backup there.",
+        )
+    });
+    move || {
+        advice
+            .get()
+            .map(|text| view! { <div class="backup-advice"><p>{text}</p><ExportButton /></div> })
+    }
+}
+
+/// A button that downloads all progress, including unsaved changes.
+#[component]
+pub fn ExportButton() -> impl IntoView {
+    let status = RwSignal::new(String::new());
+    let export = move |_| status.set(export(&study_store::with_untracked(Document::to_text)));
+    view! {
+        <button type="button" data-do="export-progress" on:click=export>"Export progress"</button>
+        <span class="export-status" role="status">{move || status.get()}</span>
+    }
+}
+
+/// Downloads a serialized document and returns a status message.
+#[must_use]
+pub fn export(text: &str) -> String {
+    download(&format!("happens-before-{}.json", clock::iso_date()), text)
+}
+
+/// Starts a download and returns a status message.
+#[must_use]
+pub fn download(name: &str, text: &str) -> String {
+    match browser::download(name, "application/json", text) {
+        true => format!("Download started: {name}."),
+        false => "The browser blocked the download.".to_owned(),
+    }
+}

@@ -1,0 +1,118 @@
+//! The wall clock. Browser only.
+//!
+//! Views that show dates or ages subscribe through [`local_time`] and [`age`]. The clock ticks on
+//! the minute and whenever the reader returns to the page, since timers stall in the background.
+
+use std::cell::Cell;
+use std::time::Duration;
+
+use gloo_events::EventListener;
+use leptos::prelude::*;
+
+use hb_study::{LocalTime, format_age, format_iso_date};
+
+const MINUTE_MS: u64 = 60_000;
+
+struct Clock {
+    last_tick: Cell<LocalTime>,
+    minute: ArcTrigger,
+    day: ArcTrigger,
+}
+
+thread_local! {
+    static CLOCK: Clock = {
+        on_resume(tick);
+        schedule_tick();
+        Clock {
+            last_tick: Cell::new(local_time_untracked()),
+            minute: ArcTrigger::new(),
+            day: ArcTrigger::new(),
+        }
+    };
+}
+
+/// Returns the Unix time in milliseconds, without subscribing.
+#[must_use]
+#[expect(
+    clippy::cast_possible_truncation,
+    clippy::cast_sign_loss,
+    reason = "a time before 1970 becomes 1970"
+)]
+pub fn now() -> u64 {
+    js_sys::Date::now() as u64
+}
+
+/// Subscribes to changes of the calendar date and the review day.
+pub fn track_day() {
+    CLOCK.with(|clock| clock.day.track());
+}
+
+/// Returns the local time, and subscribes like [`track_day`].
+#[must_use]
+pub fn local_time() -> LocalTime {
+    track_day();
+    local_time_untracked()
+}
+
+/// Returns the local time without subscribing.
+#[must_use]
+#[expect(
+    clippy::cast_possible_truncation,
+    reason = "the offset is less than a day"
+)]
+pub fn local_time_untracked() -> LocalTime {
+    LocalTime {
+        now: now(),
+        utc_offset: -(js_sys::Date::new_0().get_timezone_offset() as i32),
+    }
+}
+
+/// Returns today's date, as in `2027-01-14`, without subscribing.
+#[must_use]
+pub fn iso_date() -> String {
+    let time = local_time_untracked();
+    format_iso_date(time.now, time.utc_offset)
+}
+
+/// Describes a timestamp as in `3 hours ago`, and subscribes to every tick.
+#[must_use]
+pub fn age(timestamp: u64) -> String {
+    CLOCK.with(|clock| clock.minute.track());
+    format_age(timestamp, now())
+}
+
+/// Calls `callback` whenever the reader returns from another tab, another window, or the
+/// back/forward cache, for the lifetime of the page.
+pub(super) fn on_resume(callback: fn()) {
+    for event in ["focus", "pageshow"] {
+        EventListener::new(&window(), event, move |_| callback()).forget();
+    }
+    let if_visible = move |_: &web_sys::Event| {
+        if !document().hidden() {
+            callback();
+        }
+    };
+    EventListener::new(&document(), "visibilitychange", if_visible).forget();
+}
+
+fn tick() {
+    CLOCK.with(|clock| {
+        let time = local_time_untracked();
+        let previous = clock.last_tick.replace(time);
+        clock.minute.notify();
+        if (time.date(), time.today()) != (previous.date(), previous.today()) {
+            clock.day.notify();
+        }
+    });
+}
+
+fn schedule_tick() {
+    let on_minute = || {
+        tick();
+        schedule_tick();
+    };
+    set_timeout(
+        on_minute,
+        Duration::from_millis(MINUTE_MS - now() % MINUTE_MS),
+    );
+}

@@ -1,0 +1,94 @@
+//! A site-wide warning that progress is unsaved, was corrupted or cleared, or comes from a newer
+//! release.
+
+use leptos::prelude::*;
+
+use super::backup::{DATA_PAGE_URL, ExportButton};
+use super::study_store;
+use crate::dom::browser;
+use hb_study::StorageHealth;
+
+/// The warning. It sticks to the top of the viewport, clear of the review and player buttons.
+#[component]
+pub fn StorageNotice() -> impl IntoView {
+    Effect::new(move |_| study_store::open());
+    let problem = Memo::new(|_| {
+        let health = study_store::health();
+        let text = notice_text(&health, study_store::has_unsaved_setting())?;
+        Some((text, health.has_unsaved_changes || health.was_restored))
+    });
+    let dismissed = RwSignal::new(None);
+    // If the problem goes away and comes back, warn again.
+    Effect::new(move |_| {
+        if problem.get().is_none() {
+            dismissed.set(None);
+        }
+    });
+    let dismiss = move |_| {
+        dismissed.set(problem.get_untracked());
+        study_store::acknowledge();
+        browser::focus_selector("main h1");
+    };
+    let visible = move || {
+        problem
+            .get()
+            .filter(|shown| dismissed.get() != Some(*shown))
+    };
+    view! {
+        <div class="storage-notice" role="alert">
+            {move || visible().map(|(text, offers_export)| view! {
+                <p>{text} " " <a href=DATA_PAGE_URL>"View your data"</a></p>
+                {offers_export.then(|| view! { <ExportButton /> })}
+                <button type="button" data-do="dismiss-storage-notice" on:click=dismiss>"Dismiss"</button>
+            })}
+        </div>
+    }
+}
+
+/// Adds the warning to a page that doesn't run the app, such as an embedded lab.
+pub fn mount() {
+    if let Some(body) = document().body() {
+        mount_to(body.clone(), StorageNotice).forget();
+        if let Some(notice) = body.last_element_child() {
+            let _ = body.prepend_with_node_1(&notice);
+        }
+    }
+}
+
+/// Describes the most urgent problem, if any.
+fn notice_text(health: &StorageHealth, has_unsaved_setting: bool) -> Option<&'static str> {
+    Some(if health.newer_version.is_some() {
+        "Your progress in this browser was saved by a newer version of the book. This version won’t change it or save anything new."
+    } else if health.is_quarantine_blocked {
+        "Your saved progress is corrupted and too large to back up, so nothing new can be saved."
+    } else if health.has_unsaved_changes {
+        "This browser can’t save your progress: its storage is full or blocked. Export it before you leave."
+    } else if health.has_new_corruption {
+        "Your saved progress in this browser was corrupted. The readable parts were recovered, and the original was backed up."
+    } else if health.was_restored {
+        "This browser’s storage was cleared, so your progress was restored from this tab."
+    } else if has_unsaved_setting {
+        "This browser can’t save that setting: its storage is full or blocked."
+    } else {
+        return None;
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn reports_most_urgent_problem() {
+        let mut health = StorageHealth::default();
+        assert_eq!(notice_text(&health, false), None);
+        let text = |health: &StorageHealth| notice_text(health, true).unwrap();
+        assert!(text(&health).contains("that setting"));
+        health.was_restored = true;
+        assert!(text(&health).contains("restored"));
+        health.has_new_corruption = true;
+        assert!(text(&health).contains("backed up"));
+        health.has_unsaved_changes = true;
+        assert!(text(&health).contains("can’t save your progress"));
+    }
+}

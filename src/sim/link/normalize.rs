@@ -1,0 +1,134 @@
+//! Undoes what chat apps, email clients, and Markdown do to links.
+//!
+//! Every fragment the book generates (runs, meetings, data transfers, and anchors) is read through
+//! [`normalize`]. It drops only text that can't be ours. Anything else reaches the fragment's
+//! parser, which reports it.
+
+use super::unescape;
+
+/// The maximum number of layers of escaping to remove.
+const MAX_LAYERS: usize = 4;
+
+/// Line breaks, invisible break hints, and Markdown escapes. They can land inside a percent escape,
+/// so they are removed before decoding, both raw and as the browser encodes them.
+const INSERTIONS: [&str; 13] = [
+    "\r",
+    "%0D",
+    "\n",
+    "%0A",
+    "\u{ad}",
+    "%C2%AD",
+    "\u{200b}",
+    "%E2%80%8B",
+    "\u{2060}",
+    "%E2%81%A0",
+    "\u{feff}",
+    "%EF%BB%BF",
+    "\\",
+];
+
+const HTML_ENTITIES: [(&str, &str); 9] = [
+    ("&amp;", "&"),
+    ("&gt;", ">"),
+    ("&quot;", "\""),
+    ("&#47;", "/"),
+    ("&#x2F;", "/"),
+    ("&#59;", ";"),
+    ("&#x3B;", ";"),
+    ("&#61;", "="),
+    ("&#x3D;", "="),
+];
+
+/// Text that ends a link: Markdown's `[url](url)`, Slack's `<url|label>`, and a text fragment.
+const TERMINATORS: [&str; 3] = ["](", "|", ":~:"];
+
+/// Returns a URL fragment as the book generated it, without the `#`, as far as it can be recovered.
+pub fn normalize(fragment: &str) -> String {
+    let mut text = fragment.to_owned();
+    for _ in 0..MAX_LAYERS {
+        text = strip_markup(&text);
+        // A note is free text with its own layer of escaping, which must stay.
+        if let Some((before, rest)) = text.split_once(";note=") {
+            let (note, after) = rest.split_at(rest.find(';').unwrap_or(rest.len()));
+            let (before, after) = (normalize_fields(before), normalize_fields(after));
+            return format!("{before};note={}{after}", normalize_note(note));
+        }
+        text = unescape(&text);
+    }
+    normalize_fields(&text)
+}
+
+/// Returns the normalized run link in a URL or in a fragment that includes its `#`.
+pub fn from_url(url: &str) -> Option<String> {
+    let mut separators = ["#", "%23", "%2523"].into_iter();
+    let (_, fragment) = separators.find_map(|separator| url.split_once(separator))?;
+    normalize(fragment).strip_prefix("run=").map(str::to_owned)
+}
+
+/// Removes every layer of percent-encoding.
+pub fn unescape_all(text: &str) -> String {
+    (0..MAX_LAYERS).fold(text.to_owned(), |text, _| unescape(&text))
+}
+
+fn strip_markup(text: &str) -> String {
+    let mut text = text.to_owned();
+    for insertion in INSERTIONS {
+        text = text.replace(insertion, "");
+    }
+    for (entity, character) in HTML_ENTITIES {
+        while text.contains(entity) {
+            text = text.replace(entity, character);
+        }
+    }
+    let ends = TERMINATORS.into_iter().filter_map(|end| text.find(end));
+    text.truncate(ends.min().unwrap_or(text.len()));
+    strip_tracking(&text)
+}
+
+/// Removes parameters such as `?utm_source=chat`, which some apps append even after a fragment.
+fn strip_tracking(mut text: &str) -> String {
+    let is_tracking = |key: &str| {
+        ["utm_", "mc_", "_"]
+            .iter()
+            .any(|prefix| key.starts_with(prefix))
+            || key.ends_with("clid")
+            || ["igshid", "ref", "si", "trk"].contains(&key)
+    };
+    while let Some((link, parameter)) = text.rsplit_once(['?', '&'])
+        && let Some((key, value)) = parameter.split_once('=')
+        && is_tracking(key)
+        && !value.contains(';')
+    {
+        text = link;
+    }
+    text.to_owned()
+}
+
+/// Normalizes text that has no note, and so no whitespace or escapes of its own.
+fn normalize_fields(text: &str) -> String {
+    // `> ` starts a quoted line in an email.
+    let mut text = strip_markup(&unescape_all(text)).replace("> ", "");
+    text.retain(|c| !c.is_whitespace() && !matches!(c, '\u{200c}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}'));
+    let text = text.trim_start_matches('#');
+    // Base64 is case-sensitive and can end in punctuation.
+    if text.starts_with("with=") {
+        return text.to_owned();
+    }
+    // An ellipsis stays, because it means that the value before it was cut off.
+    text.trim_end_matches(|c: char| !c.is_alphanumeric() && !"=%…".contains(c))
+        .replace(['?', '&', '#'], ";")
+        .replace(['\u{2010}', '\u{2011}', '–'], "-")
+        .to_ascii_lowercase()
+}
+
+/// Removes the layers added by apps that escape `%` but not the separators.
+fn normalize_note(note: &str) -> String {
+    let is_escaped_twice = |escape: &str| matches!(escape.as_bytes(), [b'2', b'5', high, low, ..] if high.is_ascii_hexdigit() && low.is_ascii_hexdigit());
+    let mut note = note.to_owned();
+    for _ in 0..MAX_LAYERS {
+        if note.split('%').skip(1).all(is_escaped_twice) {
+            note = unescape(&note);
+        }
+    }
+    note
+}

@@ -1,0 +1,138 @@
+//! Tests for saving progress when storage is full, blocked, cleared, or subject to eviction.
+
+use fantoccini::key::Key;
+use hb_study::{Document, parse_document};
+
+use crate::extended::study::{chapter_slug, store_progress, wait_until_stored};
+use crate::extended::your_data::CAPTURE_DOWNLOADS;
+use crate::support::lab::Lab;
+use crate::support::session::{Session, browser};
+use crate::support::site;
+
+const NOTICE: &str = ".storage-notice[role=alert]";
+
+const FILL_STORAGE: &str = "let filler = '';
+    for (let size = 1 << 23; size > 0; size >>= 1) {
+        try { localStorage.setItem('filler', filler + 'x'.repeat(size)); filler += 'x'.repeat(size); } catch {}
+    }";
+
+const BLOCK_STORAGE: &str = "for (const name of ['localStorage', 'sessionStorage'])
+    Object.defineProperty(window, name, { get() { throw new DOMException('blocked', 'SecurityError'); } });";
+
+/// Marks the sample chapter as read and reveals the answer on its first review card.
+pub async fn start_review(session: &Session) {
+    session.open("/about/").await;
+    let document = Document::default().mark_chapter(chapter_slug(), true, 1);
+    store_progress(session, &document.to_text()).await;
+    session.open("/review/").await;
+    session.click("[data-do=begin]").await;
+    session
+        .wait_until(
+            "the card has focus",
+            "document.activeElement.matches('.review-card')",
+        )
+        .await;
+    session.press_key(Key::Enter).await;
+    session.find(".grades").await;
+}
+
+async fn export_from_notice(session: &Session) -> Document {
+    session
+        .wait_for_text(NOTICE, "can’t save your progress")
+        .await;
+    session
+        .click(".storage-notice [data-do=export-progress]")
+        .await;
+    session
+        .wait_until("the file is downloaded", "saved.length === 1")
+        .await;
+    parse_document(&session.eval_string("saved[0]").await).document
+}
+
+#[test]
+fn review_answer_survives_full_storage() {
+    browser()
+        .with_script(CAPTURE_DOWNLOADS)
+        .run_test(|session| async move {
+            start_review(&session).await;
+            session.execute(FILL_STORAGE).await;
+            session.press("3").await;
+            let exported = export_from_notice(&session).await;
+            assert_eq!((exported.cards.len(), exported.chapters.len()), (1, 1));
+            session.reload().await;
+            assert_eq!(export_from_notice(&session).await, exported);
+            session.execute("localStorage.removeItem('filler')").await;
+            wait_until_stored(&session, &exported.to_text()).await;
+            session.find(".storage-notice:empty").await;
+        });
+}
+
+#[test]
+fn export_includes_lab_changes_when_all_storage_is_blocked() {
+    let script = format!("{BLOCK_STORAGE}\n{CAPTURE_DOWNLOADS}").leak();
+    browser()
+        .with_script(script)
+        .run_test(|session| async move {
+            for page in ["/lab/clock-skew/", "/embed/clock-skew/"] {
+                session.open(page).await;
+                let lab = Lab {
+                    session: session.clone(),
+                };
+                lab.select_scenario("drift").await;
+                assert_eq!(export_from_notice(&session).await.runs.len(), 1, "{page}");
+            }
+        });
+}
+
+#[test]
+fn restores_storage_cleared_while_open() {
+    browser().run_test(|session| async move {
+        start_review(&session).await;
+        session.execute("localStorage.clear()").await;
+        session.press("3").await;
+        session.wait_for_text(NOTICE, "was restored").await;
+        wait_until_stored(&session, &format!("\"chapters\":{{\"{}", chapter_slug())).await;
+    });
+}
+
+#[test]
+fn requests_persistence_and_advises_backup_until_granted() {
+    let prompt =
+        "navigator.storage.persist = () => new Promise(resolve => window.respond = resolve);";
+    browser()
+        .with_script(prompt)
+        .run_test(|session| async move {
+            session.open(&site::chapter_path()).await;
+            session
+                .expect("a new reader isn't asked", "!window.respond")
+                .await;
+            session.click("[data-do=mark-chapter]").await;
+            session
+                .wait_until("persistence is requested", "window.respond")
+                .await;
+            session.click(".site-footer a[href='your-data/']").await;
+            session
+                .wait_for_text(".backup-advice", "Export a backup")
+                .await;
+            session.execute("respond(true)").await;
+            session
+                .wait_until(
+                    "the advice is gone",
+                    "!document.querySelector('.backup-advice')",
+                )
+                .await;
+        });
+}
+
+#[test]
+fn advises_backup_without_storage_api() {
+    browser()
+        .with_script("delete Navigator.prototype.storage;")
+        .run_test(|session| async move {
+            start_review(&session).await;
+            session.click("[data-do=end]").await;
+            session
+                .wait_for_text(".backup-advice", "Export a backup")
+                .await;
+        });
+}
