@@ -23,6 +23,43 @@ fn every_file_has_a_module_comment() {
 }
 
 #[test]
+fn every_lab_has_the_standard_layout() {
+    for lab in LABS {
+        let dir = hb_tests::repo_root()
+            .join("src/labs")
+            .join(lab.id.replace('-', "_"));
+        for file in [
+            "declaration.rs",
+            "params.rs",
+            "tasks.rs",
+            "drills.rs",
+            "tests.rs",
+            "view/mod.rs",
+        ] {
+            assert!(
+                dir.join(file).exists(),
+                "{} has no {file}; see docs/adding-a-lab.md",
+                lab.id
+            );
+        }
+        for (path, text) in sources(&dir) {
+            for (code, file) in [
+                ("Scenario::new(", "declaration.rs"),
+                ("Challenge::new(", "tasks.rs"),
+                ("impl World for", "world.rs"),
+                ("impl Protocol for", "protocol.rs"),
+            ] {
+                assert!(
+                    !text.contains(code) || path == dir.join(file),
+                    "{}: move `{code}` to {file}",
+                    path.display()
+                );
+            }
+        }
+    }
+}
+
+#[test]
 fn no_lab_imports_another() {
     for lab in LABS {
         let module = lab.id.replace('-', "_");

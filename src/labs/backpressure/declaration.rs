@@ -1,6 +1,6 @@
-//! The lab `backpressure` as data: scenarios, probes, and what it is checked against.
+//! Declaration of the `backpressure` lab: scenarios, metrics, and reference results.
 
-use super::params::PARAMETERS;
+use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Backpressure;
 use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
@@ -8,7 +8,7 @@ use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
 /// The lab.
 pub static LAB: Lab = Lab {
     question: "The worker has spare capacity. Why is latency five times the service time?",
-    parameters: PARAMETERS,
+    parameters: params::PARAMETERS,
     slowdown: 1,
     key_parameters: &["load"],
     scenarios: SCENARIOS,

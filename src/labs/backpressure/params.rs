@@ -1,4 +1,4 @@
-//! What the lab can be set to, and the settings as the rules use them.
+//! The lab's parameters.
 
 use hb_sim::{Choice, Config, Micros, Parameter, Unit, inherit_groups};
 

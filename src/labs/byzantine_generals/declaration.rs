@@ -1,7 +1,6 @@
-//! Declaration of the `byzantine-generals` lab: scenarios, metrics, and the references it is
-//! validated against.
+//! Declaration of the `byzantine-generals` lab: scenarios, metrics, and reference results.
 
-use super::parameters;
+use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Generals;
 use hb_sim::{Basis, Lab, Metric, ParameterOverride, Reference, Scenario, Symptom};
@@ -9,7 +8,7 @@ use hb_sim::{Basis, Lab, Metric, ParameterOverride, Reference, Scenario, Symptom
 /// The lab declaration.
 pub static LAB: Lab = Lab {
     question: "You are the traitor. How many generals does it take before your lies stop working?",
-    parameters: parameters::ALL,
+    parameters: params::PARAMETERS,
     key_parameters: &["generals", "traitors", "signed"],
     inline_overrides: &[ParameterOverride::new("generals", "Generals", (3, 5))],
     scenarios: SCENARIOS,

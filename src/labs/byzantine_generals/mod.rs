@@ -8,7 +8,6 @@ mod declaration;
 #[cfg(not(target_arch = "wasm32"))]
 mod drills;
 mod narration;
-mod parameters;
 pub mod params;
 pub mod protocol;
 mod tasks;

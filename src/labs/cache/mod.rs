@@ -7,6 +7,7 @@ mod declaration;
 #[cfg(not(target_arch = "wasm32"))]
 mod drills;
 mod invariants;
+pub mod params;
 pub mod requests;
 pub mod shelf;
 mod tasks;

@@ -1,14 +1,14 @@
 //! Declaration of the `cap-partition` lab: scenarios, metrics, and reference results.
 
 use super::bank::Bank;
-use super::params::PARAMETERS;
+use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
 
 /// The `cap-partition` lab.
 pub static LAB: Lab = Lab {
     question: "A site is partitioned, and a customer there checks their balance. Do you respond or return an error?",
-    parameters: PARAMETERS,
+    parameters: params::PARAMETERS,
     slowdown: 60,
     key_parameters: &["writes", "reads"],
     scenarios: SCENARIOS,

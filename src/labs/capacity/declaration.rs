@@ -1,7 +1,6 @@
-//! Declaration of the `capacity` lab: scenarios, metrics, and the reference results it is validated
-//! against.
+//! Declaration of the `capacity` lab: scenarios, metrics, and reference results.
 
-use super::params::PARAMETERS;
+use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Capacity;
 use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
@@ -9,7 +8,7 @@ use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
 /// The capacity estimation lab.
 pub static LAB: Lab = Lab {
     question: "360 million clicks per day. How many machines does that take, and what’s the bottleneck?",
-    parameters: PARAMETERS,
+    parameters: params::PARAMETERS,
     slowdown: 1,
     key_parameters: &["users", "peak"],
     scenarios: SCENARIOS,

@@ -9,7 +9,7 @@ pub mod designs;
 #[cfg(not(target_arch = "wasm32"))]
 mod drills;
 pub mod estimate;
-mod params;
+pub mod params;
 mod tasks;
 #[cfg(test)]
 mod tests;

@@ -1,6 +1,6 @@
-//! The lab `circuit-breaker` as data: scenarios, probes, and what it is checked against.
+//! Declaration of the `circuit-breaker` lab: scenarios, metrics, and reference results.
 
-use super::params::PARAMETERS;
+use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Chain;
 use hb_sim::{Basis, Lab, MS, Metric, ParameterOverride, Reference, Scenario, Symptom};
@@ -8,7 +8,7 @@ use hb_sim::{Basis, Lab, MS, Metric, ParameterOverride, Reference, Scenario, Sym
 /// The lab.
 pub static LAB: Lab = Lab {
     question: "Only one page in five needs the hung service. Why won’t any page load?",
-    parameters: PARAMETERS,
+    parameters: params::PARAMETERS,
     slowdown: 2,
     key_parameters: &["timeout", "bulkhead", "breaker"],
     inline_overrides: &[ParameterOverride::new(

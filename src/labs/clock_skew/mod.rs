@@ -14,10 +14,8 @@ pub mod entry;
 pub mod event;
 mod invariants;
 pub mod machine;
-mod parameters;
-mod params;
+pub mod params;
 pub mod ranking;
-mod scenarios;
 mod scheduled;
 mod tasks;
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! Declaration of the `consistency-checker` lab: scenarios, metrics, and reference results.
 
-use super::params::PARAMETERS;
+use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Checker;
 use hb_sim::{Basis, Lab, MS, Metric, ParameterOverride, Reference, Scenario, Symptom};
@@ -8,7 +8,7 @@ use hb_sim::{Basis, Lab, MS, Metric, ParameterOverride, Reference, Scenario, Sym
 /// The `consistency-checker` lab.
 pub static LAB: Lab = Lab {
     question: "Three clients got these results. Could a single copy of the data have produced them?",
-    parameters: PARAMETERS,
+    parameters: params::PARAMETERS,
     key_parameters: &["model"],
     inline_overrides: &[ParameterOverride::new(
         "cleo1-at",

@@ -11,7 +11,7 @@ mod drills;
 mod narration;
 pub mod operation;
 pub mod order;
-mod params;
+pub mod params;
 mod tasks;
 #[cfg(test)]
 mod tests;

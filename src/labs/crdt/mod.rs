@@ -11,6 +11,7 @@ mod declaration;
 mod drills;
 pub mod invariants;
 pub mod narration;
+pub mod params;
 pub mod state;
 mod tasks;
 mod tests;

@@ -1,6 +1,6 @@
-//! The lab `discovery` as data: scenarios, probes, and what it is checked against.
+//! Declaration of the `discovery` lab: scenarios, metrics, and reference results.
 
-use super::params::PARAMETERS;
+use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::{Discovery, NOTHING_LOST};
 use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
@@ -8,7 +8,7 @@ use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
 /// The lab.
 pub static LAB: Lab = Lab {
     question: "The instance deregistered before it stopped. Why are clients still sending it requests?",
-    parameters: PARAMETERS,
+    parameters: params::PARAMETERS,
     slowdown: 1,
     key_parameters: &["wait", "way", "repeats"],
     scenarios: SCENARIOS,

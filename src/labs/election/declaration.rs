@@ -1,22 +1,26 @@
-//! Declaration of the `election` lab and the reference results it is validated against.
+//! Declaration of the `election` lab: scenarios, metrics, and reference results.
 
-use super::params::Election;
-use super::{parameters, scenarios, tasks};
-use hb_sim::{Basis, Lab, Metric, ParameterOverride, Reference};
+use super::params::{self, Election};
+use super::tasks;
+use hb_sim::protocol::faults;
+use hb_sim::{
+    ActionKind, Basis, Lab, Metric, Parameter, ParameterOverride, Reference, Scenario, Symptom,
+    TargetKind,
+};
 
 /// The leader election lab.
 pub static LAB: Lab = Lab {
     question: "Can two nodes both be sure they’re the leader?",
-    parameters: parameters::ALL,
+    parameters: params::PARAMETERS,
     key_parameters: &["algorithm", "lease"],
     inline_overrides: &[
         // There are five nodes, and the highest is down.
         ParameterOverride::new("notices", "First to detect", (1, 4)),
     ],
     headline_invariants: Some(&["one-is-obeyed", "somebody-leads", "done-stays"]),
-    actions: parameters::ACTIONS,
-    scenarios: scenarios::ALL,
-    symptoms: scenarios::SYMPTOMS,
+    actions: ACTIONS,
+    scenarios: SCENARIOS,
+    symptoms: SYMPTOMS,
     challenges: tasks::CHALLENGES,
     predictions: tasks::PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
@@ -59,3 +63,62 @@ const REFERENCES: &[Reference] = &[
         .expected("137 states, depth 10")
         .measured("137 states, depth 10"),
 ];
+
+/// The lab's scenarios. The first is the default.
+const SCENARIOS: &[Scenario] = &[
+    // The client tries writing 20 to each node in turn, and only a leader accepts.
+    Scenario::new("one-cut", "Split brain")
+        .run("seed=3;silence=3s;jitter=0%;do=0ms:partition:n4.n5,5s:write:n5:10,6s:write:n1:20,6010ms:write:n2:20,6020ms:write:n3:20,10s:heal;at=8s")
+        .prompt("A partition isolates p4 and the leader, p5, so there are two leaders. Switch to majority vote (p5 becomes n5), then turn on the leader lease."),
+    Scenario::new("two-leaders", "Partitioned bully election")
+        .run("jitter=0%;do=0ms:partition:n1.n2,5ms:miss:n2")
+        .prompt("p1 and p2 are partitioned from p5, so p2 runs the bully algorithm. Watch which leader each node follows, then switch to majority vote."),
+    Scenario::new("bully", "Leader crash")
+        .run("notices=3;jitter=0%;do=0ms:crash:n5")
+        .prompt("p5 crashes, and p3 detects it. Count the seven messages it takes to elect p4. Then have p1 detect the crash instead."),
+    // Messages 18 and 20 are the winner's announcements to p2 and p4.
+    Scenario::new("half-announced", "Winner crashes too")
+        .run("nodes=6;jitter=0%;do=0ms:crash:n6,0ms:miss:n2,41ms:crash:n5,41ms:drop:m18,41ms:drop:m20")
+        .prompt("p6 is down, and p5 crashes after announcing its win to only p1 and p3. Watch what the others wait for and which node ends up as leader."),
+    Scenario::new("takes-over", "Old leader returns")
+        .run("jitter=0%;do=0ms:crash:n5,0ms:miss:n4,100ms:restart:n5")
+        .prompt("p4 is a healthy leader when p5 restarts at 100 ms. Watch p5 take over, and count the leaders during the next 10 ms."),
+    Scenario::new("ring", "Ring election")
+        .run("seed=4;algorithm=ring;leader=nobody;jitter=0%")
+        .prompt("All five nodes start an election. Follow ID 3 until it reaches node 5. Then compare message counts for ascending and descending rings."),
+    Scenario::new("ring-broken", "Broken ring")
+        .run("algorithm=ring;jitter=0%;do=0ms:crash:n5,0ms:miss:n1")
+        .prompt("p5 is down, leaving a gap in the ring. Watch how far the IDs get and whether any node notices. Then turn on ring repair."),
+    Scenario::new("ring-for-ever", "Orphaned ID")
+        .run("seed=219;algorithm=ring;nodes=6;mend=on;jitter=0%;do=0ms:miss:n1,55ms:crash:n6")
+        .prompt("p6 crashes after sending its ID, and the ring routes around it. Can any node stop that ID? Watch, then set the leader timeout to 300 ms."),
+    Scenario::new("split-brain", "Leader in the minority")
+        .run("algorithm=majority;leader=lowest;silence=3s;jitter=0%;do=0ms:partition:n1.n2,5s:write:n1:10,6s:write:n3:20,10s:heal")
+        .prompt("n1, the leader in epoch 7, is isolated with n2, and both sides get a write. Watch which write is acknowledged and what n1 learns at 10 s. Then turn on the leader lease and see when n1 steps down."),
+    Scenario::new("done-and-gone", "Acknowledged write lost")
+        .run("algorithm=majority;leader=lowest;silence=3s;jitter=0%;do=900ms:cut:n1-n4,901ms:cut:n1-n5,1s:write:n1:10,1100ms:crash:n1,1200ms:miss:n4")
+        .prompt("Three of five nodes store x = 10, and n1 acknowledges the write and crashes. Watch which node wins and what data it has. Raft’s voters would reject it because they compare logs."),
+    Scenario::new("slow-clock", "Lease with a slow clock")
+        .run("algorithm=majority;leader=lowest;silence=3s;lease=on;slow=50%;jitter=0%;do=0ms:partition:n1.n2")
+        .prompt("n1 is isolated with n2, and its clock runs at half speed. Compare when its lease expires with when n3 through n5 elect a leader. Then set the clock slowdown to none."),
+    Scenario::new("split-vote", "Split vote")
+        .run("algorithm=majority;leader=nobody;jitter=0%")
+        .prompt("All five nodes become candidates at the same time, so none gets three votes. Watch how the tie is broken."),
+];
+
+/// Symptoms that the scenarios demonstrate, indexed for search.
+const SYMPTOMS: &[Symptom] = &[Symptom::new("Split brain: two leaders at once")
+    .run("scenario=one-cut")
+    .observation("A partition separates two nodes from the rest, and each side has a leader.")];
+
+const SUSPECT: ActionKind = ActionKind::new("miss", "Suspect leader", TargetKind::Node)
+    .help("The node suspects, rightly or not, that its leader has failed and starts an election.");
+
+const WRITE: ActionKind = ActionKind::new("write", "Write x", TargetKind::Node)
+    .help("A client asks the node to write x. Only a leader accepts the write.")
+    .with_amount(
+        Parameter::count("value", "Value", (1, 99), 10).help("The new value of x, such as 20."),
+    );
+
+/// The lab's own actions plus all standard faults.
+const ACTIONS: &[ActionKind] = &faults::with::<22>(&[SUSPECT, WRITE]);

@@ -13,12 +13,10 @@ mod invariants;
 mod lease;
 mod majority;
 mod narration;
-mod parameters;
-mod params;
+pub mod params;
 mod protocol;
 pub mod report;
 mod ring;
-mod scenarios;
 pub mod stats;
 mod tasks;
 #[cfg(test)]

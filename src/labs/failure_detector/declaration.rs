@@ -1,7 +1,6 @@
-//! Declaration of the `failure-detector` lab: scenarios, metrics, and the references it is
-//! validated against.
+//! Declaration of the `failure-detector` lab: scenarios, metrics, and reference results.
 
-use super::params::PARAMETERS;
+use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::FailureDetector;
 use hb_sim::{Basis, Lab, MS, Metric, ParameterOverride, Reference, Scenario, Symptom};
@@ -9,7 +8,7 @@ use hb_sim::{Basis, Lab, MS, Metric, ParameterOverride, Reference, Scenario, Sym
 /// The failure detector lab.
 pub static LAB: Lab = Lab {
     question: "The other node has been silent for two seconds. Is it dead?",
-    parameters: PARAMETERS,
+    parameters: params::PARAMETERS,
     slowdown: 1,
     key_parameters: &["detector", "timeout", "margin"],
     inline_overrides: &[

@@ -13,11 +13,9 @@ mod drills;
 mod invariants;
 pub mod lock;
 pub mod narration;
-mod parameters;
-mod params;
+pub mod params;
 mod protocol;
 pub mod report;
-mod scenarios;
 pub mod summary;
 mod tasks;
 #[cfg(test)]

@@ -1,6 +1,6 @@
-//! Declaration of the `gossip` lab: scenarios, metrics, and the references it is validated against.
+//! Declaration of the `gossip` lab: scenarios, metrics, and reference results.
 
-use super::params::PARAMETERS;
+use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Gossip;
 use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
@@ -8,7 +8,7 @@ use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
 /// The gossip lab.
 pub static LAB: Lab = Lab {
     question: "Every node that gets an update passes it on. Why do some never get it?",
-    parameters: PARAMETERS,
+    parameters: params::PARAMETERS,
     slowdown: 1,
     key_parameters: &["stop", "way"],
     scenarios: SCENARIOS,

@@ -1,22 +1,25 @@
-//! Declaration of the `hash-ring` lab and the references it is validated against.
+//! Declaration of the `hash-ring` lab: scenarios, metrics, and reference results.
 
 use super::experiment::BalanceExperiment;
-use super::params::max_node_id;
+use super::params::{self, max_node_id};
+use super::tasks;
 use super::world::HashRing;
-use super::{parameters, scenarios, tasks};
-use hb_sim::{Basis, Lab, Metric, ParameterOverride, Reference};
+use hb_sim::{
+    ActionKind, Basis, Lab, Metric, Parameter, ParameterOverride, Reference, Scenario, Symptom,
+    TargetKind, Unit,
+};
 
 /// The consistent hashing lab.
 pub static LAB: Lab = Lab {
     question: "One of five nodes fails. How many keys have to move?",
-    parameters: parameters::ALL,
+    parameters: params::PARAMETERS,
     slowdown: 3,
     key_parameters: &["nodes", "vnodes"],
     // Twelve keys are too few to illustrate larger rings.
     inline_overrides: &[ParameterOverride::new("nodes", "Nodes", (3, 20))],
-    actions: parameters::ACTIONS,
-    scenarios: scenarios::ALL,
-    symptoms: scenarios::SYMPTOMS,
+    actions: ACTIONS,
+    scenarios: SCENARIOS,
+    symptoms: SYMPTOMS,
     challenges: tasks::CHALLENGES,
     predictions: tasks::PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
@@ -75,4 +78,76 @@ const REFERENCES: &[Reference] = &[
         .expected("⌈(1+ε)·keys/nodes⌉")
         .measured("exceeded in 0 of 6 placements")
         .tolerance("none"),
+];
+
+/// The scenarios. The first is the default.
+const SCENARIOS: &[Scenario] = &[
+    // With this seed, the first twelve keys move about as often as theory predicts, for 3 to 12
+    // nodes with 3 points each.
+    Scenario::new("dozen", "Twelve keys, one failure")
+        .run("seed=1645;nodes=5;vnodes=3;do=1s:fail:n3")
+        .prompt("n3 is down, and the filled keys had to move. Select n3 to recover it, then fail a different node."),
+    // With this seed, rings are about as uneven as theory predicts, at both 1 and 100 points per
+    // node.
+    Scenario::new("join", "Adding a node")
+        .run("seed=47;do=1s:add:100%")
+        .prompt("n11 joins a 10-node ring. See where its keys come from, then compare how many keys move under the other schemes."),
+    Scenario::new("modulo", "Adding a node with modulo")
+        .run("seed=47;scheme=modulo;do=1s:add:100%")
+        .prompt("The same node joins with the same keys, but placement is hash mod N. Notice how few keys keep their color."),
+    Scenario::new("one-point", "No virtual nodes")
+        .run("seed=47;vnodes=1;copies=1;do=1s:fail:n6")
+        .prompt("With one point per node, arc sizes vary widely. Find the largest arc and see which node inherits its keys on failure."),
+    Scenario::new("two-fail", "Two failures, two replicas")
+        .run("seed=47;copies=2;do=1s:fail:n3,2s:fail:n7")
+        .prompt("Each key has two replicas, and two of ten nodes fail. Look for keys that had both replicas on those two nodes."),
+    Scenario::new("jump-middle", "Node failure with jump hashing")
+        .run("seed=47;scheme=jump;do=1s:fail:n10,2s:recover:n10,3s:fail:n3")
+        .prompt("n10, the last node in the list, fails and recovers. Then n3 fails in the middle of the list. Compare how many keys move."),
+    Scenario::new("bounded", "Bounded loads")
+        .run("seed=47;scheme=bounded;vnodes=10;slack=10%;do=1s:fail:n3")
+        .prompt("There are few virtual nodes, but no node may exceed its fair share by more than 10%. Look for keys whose color differs from their arc."),
+    Scenario::new("hot-key", "Hot key")
+        .run("seed=47;popularity=zipf-1.2;vnodes=1000")
+        .prompt("Keys are spread evenly, but requests aren’t. Find the node with the most popular key and see whether virtual nodes help."),
+    Scenario::new("weights", "Weighted nodes")
+        .run("seed=47;do=1s:weigh:n1:200%,2s:weigh:n2:0%,3s:remove:n2")
+        .prompt("n1’s weight doubles. Later, n2 is drained and then removed. See how many keys move on the final removal."),
+];
+
+/// The symptoms these scenarios demonstrate, for site search.
+const SYMPTOMS: &[Symptom] = &[
+    Symptom::new("Cache misses after adding a node")
+        .run("scenario=modulo")
+        .observation("With hash mod N, nearly every key moves to a different node."),
+    Symptom::new("Hot key: one node is overloaded")
+        .run("scenario=hot-key")
+        .observation("Keys are spread evenly, but requests aren’t."),
+];
+
+/// Builds a parameter for a node's weight, as a percentage of a standard node.
+const fn weight(min: i64, help: &'static str) -> Parameter {
+    Parameter::number("weight", "Weight", Unit::Percent, (min, 400), 100, 25).help(help)
+}
+
+/// The user actions, in display order.
+const ACTIONS: &[ActionKind] = &[
+    ActionKind::new("add", "Add a node", TargetKind::None)
+        .help("Adds a node with the next available name.")
+        .with_amount(weight(
+            25,
+            "its capacity as a percentage of a standard node",
+        )),
+    ActionKind::new("remove", "Remove", TargetKind::Node)
+        .help("Permanently removes the node and its virtual nodes."),
+    ActionKind::new("fail", "Fail", TargetKind::Node)
+        .help("Takes the node down. It keeps its position, and other nodes serve its keys."),
+    ActionKind::new("recover", "Recover", TargetKind::Node)
+        .help("Brings a failed node back to serve its keys again."),
+    ActionKind::new("weigh", "Resize", TargetKind::Node)
+        .help("Changes the node’s weight. A weight of 0% drains it.")
+        .with_amount(weight(
+            0,
+            "its new capacity as a percentage of a standard node",
+        )),
 ];

@@ -1,6 +1,6 @@
-//! The lab `hot-shard` as data: scenarios, probes, and what it is checked against.
+//! Declaration of the `hot-shard` lab: scenarios, metrics, and reference results.
 
-use super::params::PARAMETERS;
+use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::HotShard;
 use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
@@ -8,7 +8,7 @@ use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
 /// The lab.
 pub static LAB: Lab = Lab {
     question: "Average shard utilization is 20%. Why are requests throttled, and why don’t more shards help?",
-    parameters: PARAMETERS,
+    parameters: params::PARAMETERS,
     key_parameters: &["shards", "cache", "salt"],
     slowdown: 5,
     scenarios: SCENARIOS,

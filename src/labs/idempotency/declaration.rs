@@ -1,14 +1,14 @@
-//! Declaration of the `idempotency` lab: its parameters, scenarios, metrics, and references.
+//! Declaration of the `idempotency` lab: scenarios, metrics, and reference results.
 
+use super::params;
 use super::protocol::Payments;
 use super::tasks::{CHALLENGES, PREDICTIONS};
-use hb_sim::protocol::network;
-use hb_sim::{Basis, Choice, Lab, Metric, Parameter, Reference, Scenario, Symptom, inherit_groups};
+use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
 
 /// The idempotency keys lab.
 pub static LAB: Lab = Lab {
     question: "The payment request timed out. Is it safe to retry?",
-    parameters: PARAMETERS,
+    parameters: params::PARAMETERS,
     key_parameters: &["key"],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
@@ -24,56 +24,6 @@ pub static LAB: Lab = Lab {
         "Ada pays €30, the bank’s response is lost, and her phone retries. Check her balance with and without an idempotency key. Then crash the bank mid-payment, race two requests, or take the key store down.",
     )
 };
-
-const KEYS: &[Choice] = &[
-    Choice::new("none", "none").help("The bank can’t tell a retry from a second payment."),
-    Choice::new("payment", "one per payment").help(
-        "The phone generates the key before the first attempt and reuses it for every retry.",
-    ),
-    Choice::new("attempt", "one per attempt")
-        .help("The phone generates a new key for every attempt."),
-];
-
-const STORES: &[Choice] = &[
-    Choice::new("together", "same transaction")
-        .help("One transaction moves the money and stores the key."),
-    Choice::new("after", "separate, after payment")
-        .help("The bank moves the money, then writes the key to a separate store."),
-    Choice::new("before", "separate, before payment")
-        .help("The bank writes the key to a separate store, then moves the money."),
-];
-
-/// All parameters, in display order.
-const PARAMETERS: &[Parameter] = &inherit_groups([
-    Parameter::choice("key", "Idempotency key", KEYS, 0)
-        .help("An ID the phone sends so that the bank can tell a retry from a new payment.")
-        .group("Phone"),
-    Parameter::count("lost", "Lost responses", (0, 5), 1)
-        .help("How many of the bank’s responses are lost, starting with the first."),
-    Parameter::time("patience", "Retry timeout", (5, 1_000), 200, 5)
-        .help("How long the phone waits for a response before it retries."),
-    Parameter::count("attempts", "Max attempts", (1, 5), 3)
-        .help("The phone gives up after this many attempts."),
-    Parameter::switch("other-amount", "Retry with €50", false)
-        .help("Simulates a bug: the phone’s retries carry a different amount."),
-    Parameter::choice("store", "Key storage", STORES, 0)
-        .help("Where and when the bank records the keys it has seen.")
-        .group("Bank"),
-    Parameter::switch("crash", "Mid-payment crash", false).help(
-        "The bank crashes once during the first payment (between its two writes, if there are two) and restarts after 100 ms.",
-    ),
-    Parameter::switch("compares", "Payload check", true)
-        .help("On: the bank rejects a key that is reused with a different amount. Off: it replays the stored response."),
-    Parameter::time("kept", "Key retention", (0, 1_000), 0, 10)
-        .zero_label("forever")
-        .help("The bank deletes keys after this long."),
-    Parameter::time("outage", "Key store outage", (0, 1_000), 0, 10)
-        .zero_label("none")
-        .help("How long a separate key store is unavailable, from the start of the run. Keys stored with the balance are always available."),
-    Parameter::switch("blindly", "Fail open", false)
-        .help("On: the bank pays even while the key store is down. Off: it rejects the request, and the phone retries."),
-    network::LOSS,
-]);
 
 /// All scenarios. The first is the default.
 const SCENARIOS: &[Scenario] = &[

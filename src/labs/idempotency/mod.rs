@@ -9,7 +9,7 @@ mod declaration;
 #[cfg(not(target_arch = "wasm32"))]
 mod drills;
 mod note;
-mod params;
+pub mod params;
 mod protocol;
 pub mod report;
 mod tasks;

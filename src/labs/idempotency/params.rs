@@ -1,6 +1,7 @@
 //! The lab's typed parameters.
 
-use hb_sim::{Config, Micros};
+use hb_sim::protocol::network;
+use hb_sim::{Choice, Config, Micros, Parameter, inherit_groups};
 
 /// Ada's balance at the start of a run, in euros.
 pub const OPENING_BALANCE: i64 = 100;
@@ -121,3 +122,53 @@ impl Params {
 pub fn key_label(key: Key) -> String {
     format!("t-{key}")
 }
+
+const KEYS: &[Choice] = &[
+    Choice::new("none", "none").help("The bank can’t tell a retry from a second payment."),
+    Choice::new("payment", "one per payment").help(
+        "The phone generates the key before the first attempt and reuses it for every retry.",
+    ),
+    Choice::new("attempt", "one per attempt")
+        .help("The phone generates a new key for every attempt."),
+];
+
+const STORES: &[Choice] = &[
+    Choice::new("together", "same transaction")
+        .help("One transaction moves the money and stores the key."),
+    Choice::new("after", "separate, after payment")
+        .help("The bank moves the money, then writes the key to a separate store."),
+    Choice::new("before", "separate, before payment")
+        .help("The bank writes the key to a separate store, then moves the money."),
+];
+
+/// All parameters, in display order.
+pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
+    Parameter::choice("key", "Idempotency key", KEYS, 0)
+        .help("An ID the phone sends so that the bank can tell a retry from a new payment.")
+        .group("Phone"),
+    Parameter::count("lost", "Lost responses", (0, 5), 1)
+        .help("How many of the bank’s responses are lost, starting with the first."),
+    Parameter::time("patience", "Retry timeout", (5, 1_000), 200, 5)
+        .help("How long the phone waits for a response before it retries."),
+    Parameter::count("attempts", "Max attempts", (1, 5), 3)
+        .help("The phone gives up after this many attempts."),
+    Parameter::switch("other-amount", "Retry with €50", false)
+        .help("Simulates a bug: the phone’s retries carry a different amount."),
+    Parameter::choice("store", "Key storage", STORES, 0)
+        .help("Where and when the bank records the keys it has seen.")
+        .group("Bank"),
+    Parameter::switch("crash", "Mid-payment crash", false).help(
+        "The bank crashes once during the first payment (between its two writes, if there are two) and restarts after 100 ms.",
+    ),
+    Parameter::switch("compares", "Payload check", true)
+        .help("On: the bank rejects a key that is reused with a different amount. Off: it replays the stored response."),
+    Parameter::time("kept", "Key retention", (0, 1_000), 0, 10)
+        .zero_label("forever")
+        .help("The bank deletes keys after this long."),
+    Parameter::time("outage", "Key store outage", (0, 1_000), 0, 10)
+        .zero_label("none")
+        .help("How long a separate key store is unavailable, from the start of the run. Keys stored with the balance are always available."),
+    Parameter::switch("blindly", "Fail open", false)
+        .help("On: the bank pays even while the key store is down. Off: it rejects the request, and the phone retries."),
+    network::LOSS,
+]);

@@ -1,6 +1,6 @@
-//! The lab `load-balancer` as data: scenarios, probes, and what it is checked against.
+//! Declaration of the `load-balancer` lab: scenarios, metrics, and reference results.
 
-use super::params::PARAMETERS;
+use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::LoadBalancer;
 use hb_sim::{Basis, Lab, Metric, ParameterOverride, Reference, Scenario, Symptom};
@@ -8,7 +8,7 @@ use hb_sim::{Basis, Lab, Metric, ParameterOverride, Reference, Scenario, Symptom
 /// The lab.
 pub static LAB: Lab = Lab {
     question: "Every server gets the same number of requests. Why do some requests take 15 times as long?",
-    parameters: PARAMETERS,
+    parameters: params::PARAMETERS,
     slowdown: 10,
     key_parameters: &["slow", "reports", "lower"],
     inline_overrides: &[ParameterOverride::new(

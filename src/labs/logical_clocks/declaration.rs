@@ -1,15 +1,19 @@
-//! Declaration of the `logical-clocks` lab and the references it is validated against.
+//! Declaration of the `logical-clocks` lab: scenarios, metrics, and reference results.
 
-use super::LogicalClocks;
-use hb_sim::{Basis, Config, Lab, Metric, Reference};
+use super::params::LATENCY_RANGE;
+use super::{LogicalClocks, params};
+use hb_sim::{
+    ActionKind, Basis, Config, Lab, MS, Metric, Parameter, Reference, Scenario, Symptom,
+    TargetKind, Unit,
+};
 
 /// The lab declaration.
 pub static LAB: Lab = Lab {
     question: "If you can’t trust clocks, how do you tell which event came first?",
-    parameters: super::params::ALL,
-    actions: super::params::ACTIONS,
-    scenarios: super::scenarios::ALL,
-    symptoms: super::scenarios::SYMPTOMS,
+    parameters: params::PARAMETERS,
+    actions: ACTIONS,
+    scenarios: SCENARIOS,
+    symptoms: SYMPTOMS,
     challenges: super::tasks::CHALLENGES,
     predictions: super::tasks::PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
@@ -72,4 +76,48 @@ const REFERENCES: &[Reference] = &[
     .source("Kulkarni et al. 2014, algorithm in figure 5")
     .expected("(5,0) (6,0) (10,6) (10,7) (10,8) (10,100) (11,0) (11,1)")
     .measured("(5,0) (6,0) (10,6) (10,7) (10,8) (10,100) (11,0) (11,1)"),
+];
+
+/// All scenarios. The first is the default.
+const SCENARIOS: &[Scenario] = &[
+    Scenario::new("three-processes", "Three processes")
+        .run("stamp=lamport;skew=0ms;event=d;do=10ms:message:n2-n1:25ms,25ms:event:n3,55ms:message:n1-n3:40ms,70ms:event:n3")
+        .prompt("Select d and e. The diagram shows e to the right of d, but no causal path connects them."),
+    Scenario::new("cones", "Causal past and future")
+        .run("stamp=vector;skew=0ms;event=e;do=10ms:message:n1-n2:20ms,20ms:event:n3,40ms:event:n3,50ms:message:n2-n3:20ms,60ms:event:n1,80ms:message:n3-n1:20ms,90ms:event:n2")
+        .prompt("Select e, then f. Although f is later, nothing e did could have reached it."),
+    Scenario::new("smaller-not-first", "Lower timestamp, later event")
+        .run("processes=2;stamp=lamport;skew=0ms;do=10ms:event:n1,20ms:event:n1,30ms:event:n1,40ms:event:n1,55ms:event:n2,70ms:event:n2,85ms:message:n1-n2:15ms")
+        .prompt("Compare c and f. The event with the higher Lamport timestamp is earlier in true time. Then switch to vector timestamps."),
+    Scenario::new("slow-message", "Overtaken message")
+        .run("stamp=vector;skew=0ms;do=10ms:message:n1-n3:85ms,25ms:message:n1-n2:15ms,55ms:message:n2-n3:20ms")
+        .prompt("n1 sends m1 to n3, then m2 to n2, which sends a message to n3. Check n3’s vector at e, while m1 is still in flight."),
+    Scenario::new("fast-clock", "HLC with a fast clock")
+        .run("processes=2;stamp=hlc;skew=50ms;do=10ms:message:n2-n1:5ms,35ms:event:n1,50ms:event:n1,61ms:event:n1,80ms:event:n2")
+        .prompt("n1 receives a message from n2, whose clock is 50 ms fast. Watch how long n1’s timestamps stay at 60 and what the counter does meanwhile."),
+    Scenario::new("exercise", "Timestamp exercise")
+        .run("stamp=vector;skew=0ms;do=5ms:event:n1,10ms:event:n3,20ms:message:n1-n2:20ms,30ms:message:n3-n1:65ms,60ms:message:n2-n3:25ms")
+        .prompt("This is the run from the exercise. Open the “Practice” view and fill in all eight timestamps."),
+    Scenario::new("random", "Random execution")
+        .run("seed=7;processes=4;stamp=lamport;random=12")
+        .prompt("The seed generates 12 events and messages. Use the table to compare how each kind of timestamp treats concurrent pairs."),
+];
+
+/// Symptoms that the scenarios demonstrate, for the search index.
+const SYMPTOMS: &[Symptom] = &[
+    Symptom::new("Timestamps don’t show which event caused which")
+        .run("scenario=smaller-not-first")
+        .observation("The earlier event has the higher Lamport timestamp."),
+];
+
+/// The actions that add events and messages to the diagram.
+const ACTIONS: &[ActionKind] = &[
+    ActionKind::new("event", "Add event", TargetKind::Node)
+        .help("Adds a local event on this process at the current time."),
+    ActionKind::new("message", "Send message", TargetKind::Link)
+        .help("Sends a message from the first process to the second at the current time.")
+        .with_amount(
+            Parameter::number("takes", "Latency", Unit::Time, LATENCY_RANGE, 20 * MS, MS)
+                .help("How long the message is in flight, for example 20ms."),
+        ),
 ];

@@ -16,8 +16,7 @@ pub mod event;
 mod generator;
 mod invariants;
 pub mod log_file;
-mod params;
-mod scenarios;
+pub mod params;
 mod tasks;
 #[cfg(test)]
 mod tests;

@@ -1,12 +1,12 @@
-//! The lab's parameters and user actions.
+//! The lab's parameters.
 
-use hb_sim::{ActionKind, Choice, MS, Parameter, TargetKind, Unit, inherit_groups};
+use hb_sim::{Choice, MS, Parameter, Unit, inherit_groups};
 
 /// The minimum and maximum message latency, in microseconds.
 pub(super) const LATENCY_RANGE: (i64, i64) = (MS, 2_000 * MS);
 
 /// All parameters, in display order.
-pub(super) const ALL: &[Parameter] = &inherit_groups([
+pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
     Parameter::count("processes", "Processes", (2, 6), 3)
         .help("Number of processes, one per line in the diagram.")
         .group("Processes"),
@@ -53,15 +53,3 @@ const fn choices_from_names<const N: usize>(names: [&'static str; N]) -> [Choice
     }
     choices
 }
-
-/// The actions that add events and messages to the diagram.
-pub(super) const ACTIONS: &[ActionKind] = &[
-    ActionKind::new("event", "Add event", TargetKind::Node)
-        .help("Adds a local event on this process at the current time."),
-    ActionKind::new("message", "Send message", TargetKind::Link)
-        .help("Sends a message from the first process to the second at the current time.")
-        .with_amount(
-            Parameter::number("takes", "Latency", Unit::Time, LATENCY_RANGE, 20 * MS, MS)
-                .help("How long the message is in flight, for example 20ms."),
-        ),
-];

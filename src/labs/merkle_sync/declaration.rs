@@ -1,13 +1,14 @@
-//! Declaration of the `merkle-sync` lab: parameters, scenarios, metrics, and reference results.
+//! Declaration of the `merkle-sync` lab: scenarios, metrics, and reference results.
 
+use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::MerkleSync;
-use hb_sim::{Basis, Choice, Lab, Metric, Parameter, Reference, Scenario, Symptom, Unit};
+use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
 
 /// The `merkle-sync` lab.
 pub static LAB: Lab = Lab {
     question: "Two replicas disagree on ten keys out of a thousand. How do they find those ten without sending every key?",
-    parameters: PARAMETERS,
+    parameters: params::PARAMETERS,
     key_parameters: &["differences", "levels"],
     slowdown: 50,
     scenarios: SCENARIOS,
@@ -24,27 +25,6 @@ pub static LAB: Lab = Lab {
         "Two replicas hold 1,024 keys, and one has missed some writes. They compare hashes from the root down, descending only where the hashes differ. See how much that saves, and when it saves nothing.",
     )
 };
-
-const PARAMETERS: &[Parameter] = &[
-    Parameter::stops("differences", "Differing keys", Unit::Count, 10)
-        .with_stops(&[0, 1, 2, 3, 5, 10, 20, 30, 50, 100, 150, 200, 300, 500, 1_024])
-        .help("Number of keys, out of 1,024, for which the second replica missed a write."),
-    Parameter::count("levels", "Tree depth", (1, 10), 10)
-        .help("Levels below the root. At 10, each key has its own leaf. Each level you remove doubles the keys per leaf."),
-    Parameter::choice("lie", "Distribution", DISTRIBUTIONS, 0).help("How the differing keys are spread across the key space."),
-    Parameter::count("key", "Selected key", (0, 1_023), 700)
-        .help("The differing key that you can drag in the diagram. A contiguous range starts here if it fits."),
-    Parameter::stops("size", "Entry size (bytes)", Unit::Count, 100)
-        .with_stops(&[20, 50, 100, 200, 500])
-        .help("Bytes needed to send one key and its value. A hash is 32 bytes."),
-];
-
-const DISTRIBUTIONS: &[Choice] = &[
-    Choice::new("scattered", "scattered")
-        .help("At random positions, as in a store that orders keys by hash."),
-    Choice::new("together", "contiguous")
-        .help("In a single range, like the most recent keys in a time-ordered store."),
-];
 
 /// All scenarios. The lab opens with the first.
 const SCENARIOS: &[Scenario] = &[

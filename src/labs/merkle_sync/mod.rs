@@ -8,6 +8,7 @@ mod declaration;
 #[cfg(not(target_arch = "wasm32"))]
 mod drills;
 mod invariants;
+pub mod params;
 pub mod replicas;
 mod tasks;
 #[cfg(test)]
@@ -17,5 +18,6 @@ pub mod view;
 pub mod world;
 
 pub use declaration::LAB;
-pub use replicas::{Params, Replicas};
+pub use params::Params;
+pub use replicas::Replicas;
 pub use world::{Event, MerkleSync};

@@ -4,59 +4,14 @@
 
 use std::ops::Range;
 
-use hb_sim::{Config, Random};
+use super::params::Params;
+use hb_sim::Random;
 use hb_theory::hashing::splitmix;
 
 /// The number of keys on each replica.
 pub const KEYS: u32 = 1_024;
 /// The wire size of a hash in bytes, as for SHA-256. The hashes actually computed here are shorter.
 pub const HASH_BYTES: u32 = 32;
-
-/// The parameters of a run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Params {
-    /// The number of keys on which the replicas differ.
-    pub differences: u32,
-    /// Whether the differing keys are adjacent.
-    pub contiguous: bool,
-    /// The index of one differing key, or of the first if they are contiguous.
-    pub selected_key: u32,
-    /// The number of levels below the root. With 10, each key has its own leaf.
-    pub levels: u32,
-    /// The size of a key and its value, in bytes.
-    pub entry_size: u32,
-}
-
-impl Params {
-    /// Reads the parameters from `config`.
-    pub fn from_config(config: &Config) -> Self {
-        Self {
-            differences: config.count("differences"),
-            contiguous: config.choice("lie") == "together",
-            selected_key: config.count("key"),
-            levels: config.count("levels"),
-            entry_size: config.count("size"),
-        }
-    }
-
-    /// Returns the number of keys in each leaf.
-    pub fn keys_per_leaf(&self) -> u32 {
-        KEYS >> self.levels
-    }
-
-    /// Returns the expected number of hashes compared when `differences` random keys differ: the
-    /// root, plus two for each internal node above a difference.
-    pub fn expected_hashes(&self, differences: u32) -> f64 {
-        let differing = |level: u32| {
-            // The probability that each successive key under a node matches.
-            let match_probabilities = (0..KEYS >> level).map(|checked| {
-                f64::from((KEYS - checked).saturating_sub(differences)) / f64::from(KEYS - checked)
-            });
-            f64::from(1_u32 << level) * (1.0 - match_probabilities.product::<f64>())
-        };
-        1.0 + 2.0 * (0..self.levels).map(differing).sum::<f64>()
-    }
-}
 
 /// The two replicas.
 #[derive(Clone, Debug)]

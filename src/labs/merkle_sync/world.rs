@@ -7,7 +7,8 @@ use serde::Serialize;
 
 use super::declaration::LAB;
 use super::invariants::{self, beats_flat_list, no_overstreaming};
-use super::replicas::{HASH_BYTES, KEYS, Params, Replicas};
+use super::params::Params;
+use super::replicas::{HASH_BYTES, KEYS, Replicas};
 use hb_sim::prose::format_thousands;
 use hb_sim::{Config, EventClass, History, Importance, Lab, Micros, Property, Queue, World};
 

@@ -10,13 +10,14 @@ mod declaration;
 mod drills;
 mod invariants;
 mod note;
-mod params;
+pub mod params;
 mod process;
 pub mod program;
 mod protocol;
 pub mod report;
 mod services;
 mod state;
+mod tasks;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

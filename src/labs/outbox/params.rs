@@ -2,8 +2,8 @@
 
 use super::program::{CONSUMER, Line, PublishStrategy};
 use super::state::{BROKER, DATABASE, ORDERS, OrderId, RELAY, SHIPPING};
-use hb_sim::protocol::NodeId;
-use hb_sim::{Config, Micros};
+use hb_sim::protocol::{NodeId, network};
+use hb_sim::{Choice, Config, Micros, Parameter, inherit_groups};
 
 /// The lab's typed parameters.
 #[derive(Clone, Debug, PartialEq)]
@@ -86,3 +86,40 @@ impl Params {
 pub fn order_number(order: OrderId) -> u32 {
     4710 + u32::from(order)
 }
+
+const STRATEGIES: &[Choice] = &[
+    Choice::new("database-first", "dual write, database first")
+        .help("The service commits the order, then sends the message."),
+    Choice::new("broker-first", "dual write, broker first")
+        .help("The service sends the message, then commits the order."),
+    Choice::new("outbox", "outbox and relay")
+        .help("The message is written as a row in the same transaction, and a relay publishes it."),
+    Choice::new("capture", "change data capture")
+        .help("A connector tails the database log and publishes committed changes."),
+];
+
+/// All parameters, in display order.
+pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
+    Parameter::choice("way", "Publishing strategy", STRATEGIES, 0)
+        .help("How the order’s message gets to the broker.")
+        .group("Orders"),
+    Parameter::count("line", "Crash after line", (0, 8), 0)
+        .zero_label("none")
+        .help("The process that runs this line crashes right after it, one time only.")
+        .group("Crash"),
+    Parameter::switch("inbox", "Inbox", false)
+        .help("When on, the consumer records each message in the same transaction as its effect and skips duplicates.")
+        .group("Consumer"),
+    Parameter::count("consumer-line", "Consumer crash after line", (0, 6), 0)
+        .zero_label("none")
+        .help("The consumer crashes right after this line of its own code, one time only."),
+    Parameter::time("down", "Restart delay", (10, 1_000), 100, 10)
+        .help("How long a crashed process stays down.")
+        .group("Crash"),
+    Parameter::count("orders", "Orders", (1, 4), 2)
+        .help("Number of orders placed, one after another.")
+        .group("Orders"),
+    Parameter::switch("refuses", "Reject first order", false)
+        .help("When on, the database rejects the first order at commit time because of a constraint violation."),
+    network::LOSS,
+]);

@@ -13,12 +13,10 @@ mod drills;
 mod invariants;
 pub mod learner;
 pub mod note;
-mod parameters;
 pub mod params;
 pub mod proposer;
 mod protocol;
 pub mod report;
-mod scenarios;
 mod tasks;
 #[cfg(test)]
 mod tests;

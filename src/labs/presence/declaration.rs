@@ -1,7 +1,6 @@
-//! Declaration of the `presence` lab: scenarios, metrics, and the reference results it is validated
-//! against.
+//! Declaration of the `presence` lab: scenarios, metrics, and reference results.
 
-use super::params::PARAMETERS;
+use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Presence;
 use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
@@ -9,7 +8,7 @@ use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
 /// The presence and reconnects lab.
 pub static LAB: Lab = Lab {
     question: "The gateways could log every user back in within 50 seconds. Why do most of them stay offline?",
-    parameters: PARAMETERS,
+    parameters: params::PARAMETERS,
     slowdown: 1,
     key_parameters: &["window", "timeout"],
     scenarios: SCENARIOS,

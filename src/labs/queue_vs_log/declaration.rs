@@ -1,6 +1,6 @@
-//! The lab `queue-vs-log` as data: scenarios, probes, and what it is checked against.
+//! Declaration of the `queue-vs-log` lab: scenarios, metrics, and reference results.
 
-use super::params::PARAMETERS;
+use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::QueueVsLog;
 use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
@@ -8,7 +8,7 @@ use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
 /// The lab.
 pub static LAB: Lab = Lab {
     question: "A worker crashes mid-message. What happens to that message, and to the ones behind it?",
-    parameters: PARAMETERS,
+    parameters: params::PARAMETERS,
     slowdown: 1,
     key_parameters: &["crash", "workers"],
     scenarios: SCENARIOS,

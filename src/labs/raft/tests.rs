@@ -3,10 +3,13 @@
 
 use super::report::{leader, operations, servers};
 use super::*;
+use hb_sim::export::Format;
+use hb_sim::history::History;
 use hb_sim::model_check::{CheckStatus, Counterexample, DynModelChecker, Limits};
-use hb_sim::protocol::Trace;
+use hb_sim::protocol::{Cluster, Trace};
 use hb_sim::{DynHistory as _, Run, link};
 use hb_theory::histories::{self, Register};
+use hb_theory::time::Micros;
 
 mod actions;
 

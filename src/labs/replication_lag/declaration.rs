@@ -1,7 +1,7 @@
 //! Declaration of the `replication-lag` lab: scenarios, metrics, and reference results.
 
 use super::narration::ReplicationLag;
-use super::params::PARAMETERS;
+use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use hb_sim::followers::Followers;
 use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
@@ -9,7 +9,7 @@ use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
 /// The `replication-lag` lab.
 pub static LAB: Lab = Lab {
     question: "The page said “saved.” Why is the comment gone after a reload?",
-    parameters: PARAMETERS,
+    parameters: params::PARAMETERS,
     slowdown: 5,
     key_parameters: &["after", "level"],
     scenarios: SCENARIOS,

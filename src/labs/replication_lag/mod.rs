@@ -8,7 +8,7 @@ mod declaration;
 #[cfg(not(target_arch = "wasm32"))]
 mod drills;
 pub mod narration;
-mod params;
+pub mod params;
 mod tasks;
 #[cfg(test)]
 mod tests;

@@ -1,13 +1,13 @@
-//! The lab `retry-storm` as data: scenarios, probes, and what it is checked against.
+//! Declaration of the `retry-storm` lab: scenarios, metrics, and reference results.
 
 use super::world::RetryStorm;
-use super::{parameters, tasks};
+use super::{params, tasks};
 use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
 
 /// The lab.
 pub static LAB: Lab = Lab {
     question: "The fault lasted one second. Why is the service still down?",
-    parameters: parameters::ALL,
+    parameters: params::PARAMETERS,
     slowdown: 1,
     key_parameters: &["tries"],
     scenarios: SCENARIOS,

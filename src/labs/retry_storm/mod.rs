@@ -9,7 +9,6 @@ mod declaration;
 #[cfg(not(target_arch = "wasm32"))]
 mod drills;
 pub mod event;
-mod parameters;
 pub mod params;
 pub mod report;
 pub mod service;

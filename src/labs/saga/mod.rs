@@ -17,12 +17,10 @@ pub mod message;
 pub mod note;
 pub mod orchestrator;
 mod outcome;
-mod parameters;
 pub mod params;
 mod protocol;
 pub mod report;
 mod saga_log;
-mod scenarios;
 pub mod service;
 mod tasks;
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! Declaration of the `session-guarantees` lab: scenarios, metrics, and reference results.
 
 use super::narration::SessionGuarantees;
-use super::params::PARAMETERS;
+use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use hb_sim::followers::Followers;
 use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
@@ -9,7 +9,7 @@ use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
 /// The `session-guarantees` lab.
 pub static LAB: Lab = Lab {
     question: "A comment is missing, disappears, or shows up after its own reply. Which fix prevents which anomaly?",
-    parameters: PARAMETERS,
+    parameters: params::PARAMETERS,
     slowdown: 25,
     key_parameters: &["cure", "behind"],
     scenarios: SCENARIOS,

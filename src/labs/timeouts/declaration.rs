@@ -1,7 +1,6 @@
-//! Declaration of the `timeouts` lab: scenarios, metrics, and the reference results it is validated
-//! against.
+//! Declaration of the `timeouts` lab: scenarios, metrics, and reference results.
 
-use super::params::PARAMETERS;
+use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Timeouts;
 use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
@@ -9,7 +8,7 @@ use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
 /// The timeouts lab.
 pub static LAB: Lab = Lab {
     question: "Mean latency is 13 ms. How long should the timeout be?",
-    parameters: PARAMETERS,
+    parameters: params::PARAMETERS,
     slowdown: 1,
     key_parameters: &["timeout", "retries", "hedge"],
     scenarios: SCENARIOS,

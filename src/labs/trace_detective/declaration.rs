@@ -1,6 +1,6 @@
-//! The lab `trace-detective` as data: scenarios, probes, and what it is checked against.
+//! Declaration of the `trace-detective` lab: scenarios, metrics, and reference results.
 
-use super::params::PARAMETERS;
+use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Inquiry;
 use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
@@ -8,7 +8,7 @@ use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
 /// The lab.
 pub static LAB: Lab = Lab {
     question: "One service is slowing down checkouts. Which one, and what’s wrong with it?",
-    parameters: PARAMETERS,
+    parameters: params::PARAMETERS,
     slowdown: 1,
     key_parameters: &["service", "fault", "accuse"],
     scenarios: SCENARIOS,

@@ -9,7 +9,7 @@ pub mod detective;
 #[cfg(not(target_arch = "wasm32"))]
 mod drills;
 pub mod evidence;
-mod params;
+pub mod params;
 pub mod shop;
 mod tasks;
 #[cfg(test)]

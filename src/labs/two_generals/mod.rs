@@ -10,7 +10,9 @@ mod declaration;
 #[cfg(not(target_arch = "wasm32"))]
 mod drills;
 mod narration;
+pub mod params;
 mod protocol;
+mod tasks;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

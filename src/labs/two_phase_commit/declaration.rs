@@ -1,22 +1,25 @@
-//! Declaration of the `two-phase-commit` lab and the references it is validated against.
+//! Declaration of the `two-phase-commit` lab: scenarios, metrics, and reference results.
 
 use super::protocol::TwoPhaseCommit;
-use super::{parameters, scenarios, tasks};
+use super::{params, tasks};
 use hb_sim::model_check::Limits;
-use hb_sim::{Basis, Lab, Metric, ParameterOverride, Reference};
+use hb_sim::protocol::faults;
+use hb_sim::{
+    ActionKind, Basis, Lab, Metric, ParameterOverride, Reference, Scenario, Symptom, TargetKind,
+};
 
 /// The two-phase commit lab.
 pub static LAB: Lab = Lab {
     question: "Every participant has voted yes, and the coordinator crashes. Who can decide?",
-    parameters: parameters::ALL,
+    parameters: params::PARAMETERS,
     key_parameters: &["moment", "who", "protocol"],
     inline_overrides: &[
         // The outcome is always decided by then.
         ParameterOverride::new("moment", "Crash time", (0, 60_000)),
     ],
-    actions: parameters::ACTIONS,
-    scenarios: scenarios::ALL,
-    symptoms: scenarios::SYMPTOMS,
+    actions: ACTIONS,
+    scenarios: SCENARIOS,
+    symptoms: SYMPTOMS,
     challenges: tasks::CHALLENGES,
     predictions: tasks::PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
@@ -72,3 +75,59 @@ const REFERENCES: &[Reference] = &[
         .measured("288 states, depth 11; 34 states, depth 7")
         .tolerance("exact"),
 ];
+
+/// All scenarios. The first is the default.
+const SCENARIOS: &[Scenario] = &[
+    Scenario::new("in-doubt", "Coordinator crash")
+        .run("moment=30ms;back=never")
+        .prompt("Every database votes yes. Checkout, the coordinator, logs “commit” and crashes before sending it. Drag the crash and watch when the locks are released."),
+    Scenario::new("back-again", "Coordinator recovery")
+        .run("moment=30ms")
+        .prompt("The same crash, but the coordinator restarts at 305 ms. See what it finds in its log and how long the rows stay locked."),
+    Scenario::new("commit", "Successful commit")
+        .prompt("No node crashes. Watch when each database enters and leaves the in-doubt state."),
+    // Messages 7 and 8 are the commit messages to inventory and payment.
+    Scenario::new("one-knows", "One participant knows")
+        .run("moment=32ms;back=never;do=31ms:drop:m7,31ms:drop:m8")
+        .prompt("The coordinator crashes permanently, and only shipping has received “commit”. Watch the others learn the outcome by asking."),
+    Scenario::new("guess", "Rollback on timeout")
+        .run("moment=32ms;doubt=abort;do=31ms:drop:m7,31ms:drop:m8")
+        .prompt("In-doubt databases time out and roll back, which seems safe. But shipping has already received “commit”. Compare inventory, payment, and shipping."),
+    Scenario::new("by-hand", "Manual rollback at 3 a.m.")
+        .run("moment=30ms;do=200ms:roll-back:n3")
+        .prompt("Payment’s locked row is blocking the store, so an operator forces a rollback at 200 ms. See what the coordinator’s log says at 305 ms."),
+    Scenario::new("three-phase", "3PC with a crash")
+        .run("protocol=three-phase;moment=30ms;back=never")
+        .prompt("The coordinator crashes permanently before any node commits. See which node takes over and how it decides."),
+    Scenario::new("split", "3PC with a partition")
+        .run("protocol=three-phase;patience=40ms;disk=0ms;do=25ms:partition:n1.n2")
+        .prompt("No node crashes. The network partitions at 25 ms, and each side assumes the other has crashed. See how the order ends."),
+    // Without the last action, the run would end before the coordinator asks again.
+    Scenario::new("two-majorities", "Two successive majorities")
+        .run("scenario=split;majority=on;do=25ms:partition:n1,75ms:rejoin:n1,75ms:partition:n2,300ms:heal")
+        .prompt("Requiring a majority isn’t enough. First the three databases form a majority, then the coordinator and two of them do. See what each majority decides, and what the second never learns."),
+];
+
+/// Searchable symptoms that the scenarios demonstrate.
+const SYMPTOMS: &[Symptom] = &[
+    Symptom::new("A transaction is blocked, and its rows stay locked")
+        .run("scenario=in-doubt")
+        .observation(
+            "Every participant has voted yes, and the two-phase commit coordinator is down.",
+        ),
+];
+
+const ROLL_BACK: ActionKind = ActionKind::new("roll-back", "Force rollback", TargetKind::Node)
+    .help(
+        "A heuristic decision: an operator resolves an in-doubt transaction by guessing “abort”.",
+    );
+
+const COMMIT: ActionKind = ActionKind::new("commit", "Force commit", TargetKind::Node).help(
+    "A heuristic decision: an operator resolves an in-doubt transaction by guessing “commit”.",
+);
+
+const VOTE_NO: ActionKind = ActionKind::new("say-no", "Vote no", TargetKind::Node)
+    .help("Rolls back a database’s part of the order. This works only before it has voted.");
+
+/// The lab's own actions, plus all standard faults.
+const ACTIONS: &[ActionKind] = &faults::with::<23>(&[ROLL_BACK, COMMIT, VOTE_NO]);

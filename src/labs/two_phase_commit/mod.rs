@@ -14,12 +14,10 @@ mod invariants;
 pub mod locks;
 mod node;
 mod note;
-mod parameters;
-mod params;
+pub mod params;
 mod participant;
 mod protocol;
 pub mod report;
-mod scenarios;
 mod tasks;
 mod termination;
 #[cfg(test)]

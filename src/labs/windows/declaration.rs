@@ -1,7 +1,6 @@
-//! Declaration of the `windows` lab: scenarios, metrics, and the reference results it is validated
-//! against.
+//! Declaration of the `windows` lab: scenarios, metrics, and reference results.
 
-use super::params::PARAMETERS;
+use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Windows;
 use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
@@ -9,7 +8,7 @@ use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
 /// The stream windowing lab.
 pub static LAB: Lab = Lab {
     question: "One phone was offline. When is it safe to report the total for 12:00 to 12:02?",
-    parameters: PARAMETERS,
+    parameters: params::PARAMETERS,
     slowdown: 1,
     key_parameters: &["allowance", "lateness"],
     scenarios: SCENARIOS,

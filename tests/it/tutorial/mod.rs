@@ -28,7 +28,7 @@ fn protocol_listing_matches_source() {
 
 #[test]
 fn view_listing_matches_source() {
-    assert_listed("tests/it/tutorial/ping/view.rs");
+    assert_listed("tests/it/tutorial/ping/view/mod.rs");
 }
 
 #[test]

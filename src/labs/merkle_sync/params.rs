@@ -1,0 +1,71 @@
+//! The lab's parameters.
+
+use super::replicas::KEYS;
+use hb_sim::{Choice, Config, Parameter, Unit};
+
+pub(super) const PARAMETERS: &[Parameter] = &[
+    Parameter::stops("differences", "Differing keys", Unit::Count, 10)
+        .with_stops(&[0, 1, 2, 3, 5, 10, 20, 30, 50, 100, 150, 200, 300, 500, 1_024])
+        .help("Number of keys, out of 1,024, for which the second replica missed a write."),
+    Parameter::count("levels", "Tree depth", (1, 10), 10)
+        .help("Levels below the root. At 10, each key has its own leaf. Each level you remove doubles the keys per leaf."),
+    Parameter::choice("lie", "Distribution", DISTRIBUTIONS, 0).help("How the differing keys are spread across the key space."),
+    Parameter::count("key", "Selected key", (0, 1_023), 700)
+        .help("The differing key that you can drag in the diagram. A contiguous range starts here if it fits."),
+    Parameter::stops("size", "Entry size (bytes)", Unit::Count, 100)
+        .with_stops(&[20, 50, 100, 200, 500])
+        .help("Bytes needed to send one key and its value. A hash is 32 bytes."),
+];
+
+const DISTRIBUTIONS: &[Choice] = &[
+    Choice::new("scattered", "scattered")
+        .help("At random positions, as in a store that orders keys by hash."),
+    Choice::new("together", "contiguous")
+        .help("In a single range, like the most recent keys in a time-ordered store."),
+];
+
+/// The parameters of a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Params {
+    /// The number of keys on which the replicas differ.
+    pub differences: u32,
+    /// Whether the differing keys are adjacent.
+    pub contiguous: bool,
+    /// The index of one differing key, or of the first if they are contiguous.
+    pub selected_key: u32,
+    /// The number of levels below the root. With 10, each key has its own leaf.
+    pub levels: u32,
+    /// The size of a key and its value, in bytes.
+    pub entry_size: u32,
+}
+
+impl Params {
+    /// Reads the parameters from `config`.
+    pub fn from_config(config: &Config) -> Self {
+        Self {
+            differences: config.count("differences"),
+            contiguous: config.choice("lie") == "together",
+            selected_key: config.count("key"),
+            levels: config.count("levels"),
+            entry_size: config.count("size"),
+        }
+    }
+
+    /// Returns the number of keys in each leaf.
+    pub fn keys_per_leaf(&self) -> u32 {
+        KEYS >> self.levels
+    }
+
+    /// Returns the expected number of hashes compared when `differences` random keys differ: the
+    /// root, plus two for each internal node above a difference.
+    pub fn expected_hashes(&self, differences: u32) -> f64 {
+        let differing = |level: u32| {
+            // The probability that each successive key under a node matches.
+            let match_probabilities = (0..KEYS >> level).map(|checked| {
+                f64::from((KEYS - checked).saturating_sub(differences)) / f64::from(KEYS - checked)
+            });
+            f64::from(1_u32 << level) * (1.0 - match_probabilities.product::<f64>())
+        };
+        1.0 + 2.0 * (0..self.levels).map(differing).sum::<f64>()
+    }
+}

@@ -1,0 +1,220 @@
+//! The [`Protocol`] implementation, which routes each event to its handler.
+
+use super::report::{self, Freshness};
+use super::{
+    LAB, Message, Node, Note, READER, READER_2, Settings, Spare, Timer, WRITER, format_version,
+    invariants, summary,
+};
+use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
+use hb_sim::{Action, Config, Format, History, Lab, Micros, Property, Random};
+
+/// The quorum protocol, configured for one run.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Quorum {
+    pub(super) settings: Settings,
+    /// The run's seed, which determines the delays of each operation.
+    pub(super) seed: u64,
+}
+
+impl Quorum {
+    /// Returns the run's settings.
+    pub fn settings(&self) -> &Settings {
+        &self.settings
+    }
+}
+
+impl Protocol for Quorum {
+    type Node = Node;
+    type Message = Message;
+    type Timer = Timer;
+    type Note = Note;
+
+    fn lab() -> &'static Lab {
+        &LAB
+    }
+
+    fn new(config: &Config) -> Self {
+        Self::with_seed(config, 1)
+    }
+
+    fn with_seed(config: &Config, seed: u64) -> Self {
+        let settings = Settings::from_config(config);
+        Self { settings, seed }
+    }
+
+    fn nodes(&self) -> Vec<Node> {
+        self.initial_nodes()
+    }
+
+    fn on_start(&self, node: &mut Node, ctx: &mut Context<'_, Self>) {
+        match node {
+            Node::Client(client) => {
+                let n = self.settings.n;
+                let (w, r) = self.settings.requested;
+                match ctx.me() {
+                    WRITER if w > n => ctx.note(Note::Clamped(w, n)),
+                    READER | READER_2 if r > n => ctx.note(Note::Clamped(r, n)),
+                    _ => {}
+                }
+                self.schedule_next_write(client, ctx);
+            }
+            Node::Replica(_) => self.schedule_anti_entropy(ctx),
+            Node::Spare(spare) if spare.hints.is_empty() => {}
+            Node::Spare(spare) => {
+                spare.attempts = 0;
+                ctx.set_timer(Timer::HandOff, self.settings.handoff_interval);
+            }
+        }
+    }
+
+    fn on_message(
+        &self,
+        node: &mut Node,
+        from: NodeId,
+        message: Message,
+        ctx: &mut Context<'_, Self>,
+    ) {
+        match node {
+            Node::Client(client) => self.on_client_message(client, from, message, ctx),
+            Node::Replica(stored) => {
+                let replica = self.replica_number(ctx.me()).unwrap_or(0);
+                self.on_replica_message(stored, replica, from, message, ctx);
+            }
+            Node::Spare(spare) => self.on_spare_message(spare, from, message, ctx),
+        }
+    }
+
+    fn on_timer(&self, node: &mut Node, timer: Timer, ctx: &mut Context<'_, Self>) {
+        match (node, timer) {
+            (Node::Client(client), Timer::Script) => {
+                client.scripted_writes += 1;
+                self.write(client, true, ctx);
+                self.schedule_next_write(client, ctx);
+            }
+            (Node::Client(client), Timer::Patience) => self.on_fallback_timeout(client, ctx),
+            (Node::Client(client), _) => self.on_timeout(client, ctx),
+            (Node::Replica(stored), _) => {
+                let replica = self.replica_number(ctx.me()).unwrap_or(0);
+                self.run_anti_entropy(*stored, replica, ctx);
+            }
+            (Node::Spare(spare), _) => self.attempt_handoff(spare, ctx),
+        }
+    }
+
+    fn on_action(&self, node: &mut Node, action: &Action, ctx: &mut Context<'_, Self>) {
+        match (node, action.kind) {
+            (Node::Client(client), "write") if ctx.me() == WRITER => {
+                self.write(client, false, ctx);
+            }
+            (Node::Client(_), "write") => ctx.note(Note::OnlyTheWriter),
+            (Node::Client(client), "read") => self.read(client, ctx),
+            _ => ctx.note(Note::NoClient),
+        }
+    }
+
+    fn on_crash(&self, node: &mut Node) {
+        match node {
+            Node::Client(client) => client.pending = None,
+            Node::Replica(stored) => *stored = 0,
+            Node::Spare(spare) => *spare = Spare::default(),
+        }
+    }
+
+    fn label(&self, message: &Message) -> Label {
+        self.message_label(message)
+    }
+
+    fn describe(&self, note: &Note) -> String {
+        self.describe_note(note)
+    }
+
+    fn name(&self, node: NodeId) -> String {
+        self.node_name(node)
+    }
+
+    fn timer_label(&self, timer: Timer) -> String {
+        match timer {
+            Timer::Script => "next-write timer",
+            Timer::Patience => "fallback timer",
+            Timer::Timeout => "operation timer",
+            Timer::HandOff => "handoff timer",
+            Timer::AntiEntropy => "anti-entropy timer",
+        }
+        .to_owned()
+    }
+
+    fn state_label(&self, node: &Node) -> String {
+        match node {
+            Node::Client(client) => report::describe_client(client, &self.settings),
+            Node::Replica(stored) => format_version(*stored),
+            Node::Spare(spare) if spare.hints.is_empty() => "no hints".to_owned(),
+            Node::Spare(spare) => {
+                let hints = spare.hints.iter();
+                let hints = hints.map(|(replica, version)| format!("v{version} for r{replica}"));
+                format!("hints: {}", hints.collect::<Vec<_>>().join(", "))
+            }
+        }
+    }
+
+    fn role(&self, node: &Node) -> Option<&'static str> {
+        match node {
+            Node::Client(client) => client.pending.as_ref().map(|_| "coordinator"),
+            _ => None,
+        }
+    }
+
+    fn layout(&self) -> Layout {
+        self.row_layout()
+    }
+
+    fn is_background_timer(&self, timer: Timer) -> bool {
+        timer == Timer::AntiEntropy
+    }
+
+    fn delay(
+        &self,
+        from: NodeId,
+        to: NodeId,
+        message: &Message,
+        random: &mut Random,
+    ) -> Option<Micros> {
+        Some(self.message_delay(from, to, message, random))
+    }
+
+    /// With anti-entropy enabled, runs long enough for each replica to complete several rounds.
+    fn min_duration(&self) -> Micros {
+        Micros(self.settings.anti_entropy.0.saturating_mul(4))
+    }
+
+    fn outcome(cluster: &Cluster<Self>) -> Option<String> {
+        Some(summary::summarize(cluster).explanation)
+    }
+
+    fn properties() -> &'static [Property<Cluster<Self>>] {
+        invariants::ALL
+    }
+
+    fn explained_violations(
+        history: &History<Cluster<Self>>,
+        at: Micros,
+    ) -> &'static [&'static str] {
+        match summary::focus(&history.world_at(at)).freshness {
+            Some(Freshness::Stale) => &["read-your-latest"],
+            Some(Freshness::NonMonotonic) => &["monotonic-reads"],
+            Some(Freshness::Fresh) | None => &[],
+        }
+    }
+
+    fn metric(history: &History<Cluster<Self>>, probe: &str) -> Option<i64> {
+        report::metric(history, probe)
+    }
+
+    fn export(history: &History<Cluster<Self>>, format: Format) -> Option<String> {
+        match format {
+            Format::Operations => report::operations(history.last()).map(|history| {
+                hb_theory::histories::write::edn::<hb_theory::histories::Register>(&history)
+            }),
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,371 @@
+//! The [`Protocol`] implementation, which routes each event to its handler.
+
+use super::downtime::Downtime;
+use super::quorum::{Membership, Voters};
+use super::roster::{self, S1};
+use super::step::Step;
+use super::{
+    Client, Decision, LAB, Message, Note, Params, Server, SideEffects, Timer, dispatch, inspector,
+    invariants, message, narration, report, routine, symmetry,
+};
+use hb_sim::action::{Action, ActionTarget};
+use hb_sim::config::Config;
+use hb_sim::export::Format;
+use hb_sim::history::History;
+use hb_sim::lab::Lab;
+use hb_sim::protocol::{
+    Cluster, Context, Envelope, Event, InspectorFields, Label, Layout, NodeDecorations, NodeId,
+    Permutation, Protocol,
+};
+use hb_sim::world::Property;
+use hb_theory::time::Micros;
+
+/// The Raft protocol and its parameters.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Raft(Params);
+
+/// The state of a node.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Node {
+    /// A client, which issues reads and writes.
+    Client(Client),
+    /// A server, which replicates the log.
+    Server(Server),
+}
+
+impl Raft {
+    /// Returns the parameters of the run.
+    pub fn params(&self) -> &Params {
+        &self.0
+    }
+
+    /// Returns the number of servers, including non-members.
+    pub(super) fn server_count(&self) -> usize {
+        usize::from(self.0.servers + self.0.spares)
+    }
+
+    /// Returns a server's initial state. Non-members start with an empty disk.
+    fn initial_server(&self, index: usize) -> Server {
+        let members = (S1..).take(usize::from(self.0.servers)).collect::<Voters>();
+        if index >= usize::from(self.0.servers) {
+            return Server::default();
+        }
+        let mut server = Server {
+            current_term: self.0.initial_logs.term,
+            ..Server::default()
+        };
+        server.snapshot.members = Membership::non_joint(members);
+        server.reload_members();
+        for entry in self.0.initial_logs.entries(index) {
+            server.push(entry);
+        }
+        server
+    }
+
+    fn handle_server_message(
+        &self,
+        server: &mut Server,
+        from: NodeId,
+        message: &Message,
+        step: &mut Step<'_, '_>,
+    ) -> Decision {
+        match *message {
+            Message::Ask {
+                term,
+                last,
+                pre,
+                told,
+            } => self.handle_request_vote(server, (from, term, last), (pre, told), step),
+            Message::TimeoutNow { term } => self.handle_timeout_now(server, term, step),
+            Message::Vote { term, granted, pre } => {
+                self.handle_vote_response(server, (from, term, granted, pre), step)
+            }
+            Message::Append {
+                term,
+                before,
+                ref entries,
+                commit,
+                round,
+            } => self.handle_append_entries(
+                server,
+                (from, term, round),
+                (before, entries, commit),
+                step,
+            ),
+            Message::Matches { term, round, upto } => {
+                self.handle_append_success(server, (from, term, round), upto, step)
+            }
+            Message::Refuses {
+                term,
+                round,
+                at,
+                next,
+            } => self.handle_append_rejection(server, (from, term, round), (at, next), step),
+            Message::Snapshot {
+                term,
+                round,
+                snapshot,
+            } => self.handle_install_snapshot(server, (from, term, round), snapshot, step),
+            Message::Request { serial, wish, .. } => {
+                self.handle_client_request(server, (from, serial), wish, step)
+            }
+            Message::Reply { .. } => Decision::DoesNot,
+        }
+    }
+}
+
+/// Runs a server handler and records its decision and side effects.
+fn run_step(ctx: &mut Context<'_, Raft>, handler: impl FnOnce(&mut Step<'_, '_>) -> Decision) {
+    let mut step = Step {
+        ctx,
+        effects: SideEffects::default(),
+    };
+    let decision = handler(&mut step);
+    let note = Note {
+        deed: decision,
+        also: step.effects,
+    };
+    ctx.note(note);
+}
+
+/// Records a decision with no side effects, as made by a client.
+fn record_decision(ctx: &mut Context<'_, Raft>, decision: Decision) {
+    let also = SideEffects::default();
+    ctx.note(Note {
+        deed: decision,
+        also,
+    });
+}
+
+impl Protocol for Raft {
+    type Node = Node;
+    type Message = Message;
+    type Timer = Timer;
+    type Note = Note;
+
+    fn lab() -> &'static Lab {
+        &LAB
+    }
+
+    fn new(config: &Config) -> Self {
+        Self(Params::from_config(config))
+    }
+
+    fn nodes(&self) -> Vec<Node> {
+        let (serial, value) = self.0.initial_logs.last_serial_and_value();
+        let clients = [value, 100].map(|value| Node::Client(Client::new(serial, value)));
+        let servers =
+            (0..self.server_count()).map(|index| Node::Server(self.initial_server(index)));
+        clients.into_iter().chain(servers).collect()
+    }
+
+    fn on_start(&self, node: &mut Node, ctx: &mut Context<'_, Self>) {
+        match node {
+            Node::Client(client) => {
+                self.schedule_script(ctx);
+                if client.attempt.is_some() {
+                    // The client restarted with its memory intact and is still waiting for a
+                    // response.
+                    ctx.set_timer(Timer::Patience, self.0.client_timeout);
+                }
+            }
+            Node::Server(server) => run_step(ctx, |step| self.start_server(server, step)),
+        }
+    }
+
+    fn on_message(
+        &self,
+        node: &mut Node,
+        from: NodeId,
+        message: Message,
+        ctx: &mut Context<'_, Self>,
+    ) {
+        match node {
+            Node::Server(server) => {
+                run_step(ctx, |step| {
+                    self.handle_server_message(server, from, &message, step)
+                });
+            }
+            Node::Client(client) => {
+                let decision = match message {
+                    Message::Reply { serial, answer } => {
+                        self.handle_reply(client, (serial, answer), ctx)
+                    }
+                    _ => Decision::DoesNot,
+                };
+                record_decision(ctx, decision);
+            }
+        }
+    }
+
+    fn on_timer(&self, node: &mut Node, timer: Timer, ctx: &mut Context<'_, Self>) {
+        match node {
+            Node::Server(server) => run_step(ctx, |step| match timer {
+                Timer::Heartbeat => self.send_heartbeats(server, step),
+                Timer::Check => self.check_quorum(server, step),
+                Timer::HandOver => self.abort_transfer(server),
+                _ => self.on_election_timeout(server, step),
+            }),
+            Node::Client(client) => {
+                let decision = match timer {
+                    Timer::Script => self.on_script_timer(client, ctx),
+                    _ => self.on_request_timeout(client, ctx),
+                };
+                record_decision(ctx, decision);
+            }
+        }
+    }
+
+    fn on_action(&self, node: &mut Node, action: &Action, ctx: &mut Context<'_, Self>) {
+        match (node, action.kind) {
+            (Node::Client(client), "write" | "read") => {
+                let server = Some(action.on.node()).filter(|node| *node >= S1);
+                let decision = self.start_operation(client, action.kind == "write", server, ctx);
+                record_decision(ctx, decision);
+            }
+            (Node::Server(server), "timeout") => {
+                run_step(ctx, |step| self.on_election_timeout(server, step));
+            }
+            (Node::Server(server), "transfer") => {
+                run_step(ctx, |step| {
+                    self.transfer_leadership(server, action.amount, step)
+                });
+            }
+            (Node::Server(server), "members") => {
+                run_step(ctx, |step| {
+                    self.propose_conf_change(server, action.amount, step)
+                });
+            }
+            _ => record_decision(ctx, Decision::DoesNot),
+        }
+    }
+
+    fn route_action(cluster: &Cluster<Self>, action: &Action) -> NodeId {
+        dispatch::route_action(cluster, action)
+    }
+
+    fn on_crash(&self, node: &mut Node) {
+        match node {
+            Node::Server(server) => server.on_crash(self.0.rules.durable_vote),
+            Node::Client(client) => client.attempt = None,
+        }
+    }
+
+    fn label(&self, message: &Message) -> Label {
+        message::label(message)
+    }
+
+    fn short_label(&self, message: &Message) -> Option<String> {
+        Some(message::short_label(message))
+    }
+
+    fn describe(&self, note: &Note) -> String {
+        narration::describe(note)
+    }
+
+    fn is_milestone(&self, note: &Note) -> bool {
+        note.became_leader() || note.stepped_down()
+    }
+
+    fn is_routine_event(&self, event: &Event<Self>) -> bool {
+        routine::is_routine(event)
+    }
+
+    fn name(&self, node: NodeId) -> String {
+        roster::node_name(node)
+    }
+
+    fn timer_label(&self, timer: Timer) -> String {
+        message::timer_name(timer).to_owned()
+    }
+
+    fn state_label(&self, node: &Node) -> String {
+        report::describe_node(node)
+    }
+
+    fn role(&self, node: &Node) -> Option<&'static str> {
+        matches!(node, Node::Server(server) if server.is_leader()).then_some("leader")
+    }
+
+    fn explained_violations(
+        history: &History<Cluster<Self>>,
+        at: Micros,
+    ) -> &'static [&'static str] {
+        report::reported_invariants(&history.world_at(at))
+    }
+
+    fn decorations(cluster: &Cluster<Self>, node: NodeId) -> NodeDecorations {
+        inspector::node_indicators(cluster, node)
+    }
+
+    fn inspect(cluster: &Cluster<Self>, on: ActionTarget) -> Option<InspectorFields> {
+        inspector::inspect(cluster, on)
+    }
+
+    /// Places the servers on a ring with the clients above it.
+    fn layout(&self) -> Layout {
+        roster::ring_layout(self.server_count())
+    }
+
+    /// Server and client timers never stop, so a parameter sets the length of the run.
+    fn is_background_timer(&self, _timer: Timer) -> bool {
+        true
+    }
+
+    fn min_duration(&self) -> Micros {
+        self.0.min_duration
+    }
+
+    fn settle_time(&self) -> Micros {
+        Micros::from_secs(1)
+    }
+
+    /// Two identical messages on one link have the same effect as one, so the model checker can
+    /// skip such states.
+    fn is_within_bounds(&self, cluster: &Cluster<Self>) -> bool {
+        let mut envelopes = cluster.in_flight().map(|(_, envelope)| envelope);
+        while let Some(envelope) = envelopes.next() {
+            let is_same = |other: &Envelope<Self>| {
+                (other.from, other.to) == (envelope.from, envelope.to)
+                    && other.message == envelope.message
+            };
+            if envelopes.clone().any(is_same) {
+                return false;
+            }
+        }
+        true
+    }
+
+    fn symmetric_nodes(cluster: &Cluster<Self>) -> Vec<NodeId> {
+        symmetry::symmetric_nodes(cluster)
+    }
+
+    fn permute_node(node: &mut Node, names: &Permutation) {
+        symmetry::permute_node(node, names);
+    }
+
+    fn permute_message(message: &mut Message, names: &Permutation) {
+        symmetry::permute_message(message, names);
+    }
+
+    fn properties() -> &'static [Property<Cluster<Self>>] {
+        invariants::ALL
+    }
+
+    fn outcome_at(history: &History<Cluster<Self>>, at: Micros) -> Option<String> {
+        report::outcome(&history.world_at(at), &Downtime::latest(history, at))
+    }
+
+    fn metric(history: &History<Cluster<Self>>, probe: &str) -> Option<i64> {
+        report::metric(history, probe)
+    }
+
+    fn export(history: &History<Cluster<Self>>, format: Format) -> Option<String> {
+        match format {
+            Format::Operations => report::operations(history.last()).map(|operations| {
+                hb_theory::histories::write::edn::<hb_theory::histories::Register>(&operations)
+            }),
+            _ => None,
+        }
+    }
+}
