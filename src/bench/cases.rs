@@ -2,7 +2,7 @@
 
 use std::hint::black_box;
 
-use hb_labs::raft::{self, Raft};
+use hb_labs::raft::{self, Raft, params};
 use hb_sim::model_check::{CheckStatus, DynModelChecker, Limits};
 use hb_sim::protocol::Cluster;
 use hb_sim::specs::SPECS;
@@ -194,9 +194,9 @@ fn raft_run(heartbeat: Micros) -> Run {
         actions: Vec::new(),
         ..run
     };
-    run.with("servers", 5)
-        .with("writes", Micros::from_millis(50).signed())
-        .with("heartbeat", heartbeat.signed())
+    run.with(params::SERVERS, 5)
+        .with(params::WRITES, Micros::from_millis(50))
+        .with(params::HEARTBEAT, heartbeat)
 }
 
 /// Runs Raft as the lab does, but without recording history.
@@ -331,7 +331,8 @@ fn states(id: &str, (parameter, value): (&str, u64)) -> Measurement {
     let Some((lab, start_search)) = spec.and_then(|lab| Some((lab, lab.model_checker?))) else {
         return timed(|| 0);
     };
-    let run = Run::new(lab).with(parameter, Micros(value).signed());
+    let mut run = Run::new(lab);
+    assert_eq!(run.config.set(parameter, value.cast_signed()), Ok(()));
     search(run, start_search, lab.limits)
 }
 
@@ -348,7 +349,7 @@ fn raft_states(limit: u64) -> Measurement {
     let Some(start_search) = raft::LAB.model_checker else {
         return timed(|| 0);
     };
-    search(run.with("servers", 3), start_search, limits)
+    search(run.with(params::SERVERS, 3), start_search, limits)
 }
 
 fn search(mut run: Run, start_search: StartSearch, limits: Limits) -> Measurement {

@@ -2,7 +2,7 @@
 //! heartbeats and acknowledgments, like Raft without failures.
 
 use hb_sim::protocol::{Cluster, Context, Label, NodeId, Protocol, network};
-use hb_sim::{Config, Lab, Micros, Parameter, Property, Unit, violated};
+use hb_sim::{Config, Lab, Micros, Parameter, Property, Unit, parameters, violated};
 
 /// A five-node cluster with n1 as the leader.
 #[derive(Clone, Debug, PartialEq)]
@@ -37,19 +37,21 @@ pub enum Note {
     Committed(u32),
 }
 
+parameters! {
+    LENGTH: Micros = Parameter::number(
+        "length",
+        "Length",
+        Unit::Time,
+        (0, 86_400_000_000),
+        1_000_000,
+        1,
+    );
+    DELAY: Micros = network::DELAY;
+    JITTER: i64 = network::JITTER;
+}
+
 pub static LAB: Lab = Lab {
-    parameters: &[
-        Parameter::number(
-            "length",
-            "Length",
-            Unit::Time,
-            (0, 86_400_000_000),
-            1_000_000,
-            1,
-        ),
-        network::DELAY,
-        network::JITTER,
-    ],
+    parameters: PARAMETERS,
     nodes: |_| 5,
     ..Lab::new::<Cluster<Replicate>>("replicate", "Replicate", "A benchmark workload.")
 };
@@ -83,7 +85,7 @@ impl Protocol for Replicate {
 
     fn new(config: &Config) -> Self {
         Self {
-            length: Micros::from_signed(config.get("length")),
+            length: config.get(LENGTH),
         }
     }
 

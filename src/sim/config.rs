@@ -1,7 +1,7 @@
 //! Parameter values for a lab.
 
-use super::parameter::{InvalidValue, Kind, Parameter, option_at};
-use hb_theory::time::Micros;
+use super::parameter::{InvalidValue, Parameter};
+use super::typed::{ParamKey, ParamValue};
 
 /// A value for each of a lab's parameters. Values are always in range.
 #[derive(Clone, Debug)]
@@ -27,45 +27,16 @@ impl Config {
         }
     }
 
-    /// Returns a parameter's value, or 0 if there is no such parameter.
-    pub fn get(&self, id: &str) -> i64 {
-        self.find(id).map_or(0, |(_, value)| value)
+    /// Returns the value of one of the lab's parameters.
+    pub fn get<K: ParamKey>(&self, key: K) -> K::Value {
+        let raw = self.lookup(key.id);
+        debug_assert!(raw.is_some(), "{} belongs to another lab", key.id);
+        K::Value::from_raw(raw.unwrap_or(key.default_value()))
     }
 
-    /// Returns whether a switch is on.
-    pub fn is_on(&self, id: &str) -> bool {
-        self.get(id) != 0
-    }
-
-    /// Returns a parameter's value as a duration.
-    pub fn time(&self, id: &str) -> Micros {
-        Micros::from_signed(self.get(id))
-    }
-
-    /// Returns a parameter's value converted to `T`, or 0 if it doesn't fit.
-    pub fn count<T: TryFrom<i64> + Default>(&self, id: &str) -> T {
-        T::try_from(self.get(id)).unwrap_or_default()
-    }
-
-    /// Returns the element of `all` for the selected option. The slice must be in the same order as
-    /// the options.
-    pub fn pick<T: Copy + Default>(&self, id: &str, all: &[T]) -> T {
-        let chosen = all.get(self.count::<usize>(id));
-        chosen.copied().unwrap_or_default()
-    }
-
-    /// Returns the ID of the selected option, or an empty string if the parameter is not a choice.
-    pub fn choice(&self, id: &str) -> &'static str {
-        match self.find(id) {
-            Some((
-                Parameter {
-                    kind: Kind::Choice { options, .. },
-                    ..
-                },
-                value,
-            )) => option_at(options, value).map_or("", |choice| choice.id),
-            _ => "",
-        }
+    /// Returns the raw value of the parameter with this ID, if the lab has one.
+    pub fn lookup(&self, id: &str) -> Option<i64> {
+        self.find(id).map(|(_, value)| value)
     }
 
     /// Sets a parameter, clamping the value to its range.

@@ -4,6 +4,7 @@
 //! discarded.")`. Fields must not be left blank; `tests/it/labs.rs` checks this.
 
 use super::lab::Outcome;
+use super::typed::{Param, ParamValue};
 use hb_theory::time::Micros;
 
 /// A renamed parameter value. Old links keep their original behavior, and newer versions can reuse
@@ -135,9 +136,9 @@ pub struct ParameterOverride {
 
 impl ParameterOverride {
     /// Creates an override with the given label and slider range.
-    pub const fn new(parameter: &'static str, label: &'static str, range: (i64, i64)) -> Self {
+    pub const fn new(key: Param<impl ParamValue>, label: &'static str, range: (i64, i64)) -> Self {
         Self {
-            parameter,
+            parameter: key.id(),
             label,
             range,
         }

@@ -17,6 +17,7 @@ use super::model_check::{DynModelChecker, Limits, ModelChecker};
 use super::parameter::Parameter;
 use super::protocol::{Cluster, NodeId, Protocol, faults};
 use super::run::Run;
+use super::typed::{ParamKey, ParamValue};
 use super::world::World;
 use hb_theory::time::Micros;
 
@@ -47,7 +48,7 @@ pub struct Lab {
     /// Custom labels and narrower slider ranges for inline figures.
     pub inline_overrides: &'static [ParameterOverride],
     /// Returns the value that another parameter forces on the given one, if any.
-    pub forced_value: fn(&Config, &str) -> Option<ForcedValue>,
+    pub forced_value: fn(&Config, &Parameter) -> Option<ForcedValue>,
     /// The actions available during a run.
     pub actions: &'static [ActionKind],
     /// The named runs. The first is the default for the lab's page and for links that name no
@@ -157,8 +158,8 @@ impl Lab {
 pub struct ForcedValue {
     /// The effective value.
     pub value: i64,
-    /// The ID of the overriding parameter. It forces nothing at its default value.
-    pub by: &'static str,
+    /// The overriding parameter. It forces nothing at its default value.
+    pub by: &'static Parameter,
 }
 
 /// Creates a lab's custom batch.
@@ -189,13 +190,8 @@ impl fmt::Debug for Outcome<'_> {
 
 impl Outcome<'_> {
     /// Returns a parameter's value.
-    pub fn value(&self, parameter: &str) -> i64 {
-        self.run.config.get(parameter)
-    }
-
-    /// Returns the ID of a choice parameter's selected option.
-    pub fn choice(&self, parameter: &str) -> &'static str {
-        self.run.config.choice(parameter)
+    pub fn value<K: ParamKey>(&self, key: K) -> K::Value {
+        self.run.config.get(key)
     }
 
     /// Returns whether the run includes an action of this kind.
@@ -325,9 +321,12 @@ impl Lab {
     }
 
     /// Returns a parameter's value, taking any forced value into account.
-    pub fn effective_value(&self, config: &Config, parameter: &str) -> i64 {
-        let forced_value = (self.forced_value)(config, parameter);
-        forced_value.map_or_else(|| config.get(parameter), |forced| forced.value)
+    pub fn effective_value<K: ParamKey>(&self, config: &Config, key: K) -> K::Value {
+        let forced = (self.forced_value)(config, &key);
+        forced.map_or_else(
+            || config.get(key),
+            |forced| K::Value::from_raw(forced.value),
+        )
     }
 
     /// Returns whether a parameter has any effect in this configuration. See
@@ -335,7 +334,7 @@ impl Lab {
     pub fn is_parameter_active(&self, config: &Config, parameter: &Parameter) -> bool {
         parameter
             .only_with
-            .is_none_or(|(choice_id, choices)| choices.contains(&config.choice(choice_id)))
+            .is_none_or(|(menu, choices)| choices.contains(&menu.encode(config.get(menu)).as_str()))
     }
 
     /// Looks up an action kind by ID.

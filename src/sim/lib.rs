@@ -24,6 +24,7 @@ pub mod queue;
 pub mod run;
 pub mod specs;
 pub mod summary;
+pub mod typed;
 pub mod unit;
 pub mod world;
 
@@ -47,4 +48,5 @@ pub use prose::{capitalize, join_names};
 pub use queue::{EventClass, Queue};
 pub use run::Run;
 pub use summary::RunSummary;
+pub use typed::{Choices, Param, ParamKey, ParamValue};
 pub use world::{Importance, Property, Violation, World, violated};

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use super::typed::{Param, ParamValue};
 use super::unit::Parsed;
 pub use super::unit::Unit;
 use hb_theory::time::format_signed_duration;
@@ -48,14 +49,23 @@ pub struct Parameter {
     pub group: &'static str,
     /// The values it accepts.
     pub kind: Kind,
-    /// The ID of a parameter whose value caps this one's slider or menu.
-    pub capped_by: Option<&'static str>,
+    /// A parameter whose value caps this one's slider or menu.
+    pub capped_by: Option<&'static Self>,
     /// A choice parameter and the options for which this parameter has an effect. It is hidden for
     /// other options.
-    pub only_with: Option<(&'static str, &'static [&'static str])>,
+    pub only_with: Option<(&'static Self, &'static [&'static str])>,
     /// Whether the slider has its maximum on the left.
     pub is_reversed: bool,
 }
+
+/// Parameters are compared by ID, which is unique within a lab.
+impl PartialEq for Parameter {
+    fn eq(&self, other: &Self) -> bool {
+        self.id == other.id
+    }
+}
+
+impl Eq for Parameter {}
 
 /// The values a parameter accepts.
 #[derive(Clone, Copy, Debug)]
@@ -230,12 +240,12 @@ impl Parameter {
         Self::new(id, label, Kind::Switch { default })
     }
 
-    /// Creates a choice parameter. `default` is an index into `options`.
+    /// Creates a choice parameter. Get the last argument by calling `as_default` on a variant of a
+    /// [`choices!`](crate::choices) enum.
     pub const fn choice(
         id: &'static str,
         label: &'static str,
-        options: &'static [Choice],
-        default: usize,
+        (options, default): (&'static [Choice], usize),
     ) -> Self {
         Self::new(id, label, Kind::Choice { options, default })
     }
@@ -263,11 +273,11 @@ impl Parameter {
     #[must_use]
     pub const fn only_with(
         self,
-        choice_id: &'static str,
+        key: Param<impl ParamValue>,
         choices: &'static [&'static str],
     ) -> Self {
         Self {
-            only_with: Some((choice_id, choices)),
+            only_with: Some((key.untyped(), choices)),
             ..self
         }
     }
@@ -283,9 +293,9 @@ impl Parameter {
 
     /// Caps this parameter at another parameter's value.
     #[must_use]
-    pub const fn capped_by(self, other: &'static str) -> Self {
+    pub const fn capped_by(self, other: Param<impl ParamValue>) -> Self {
         Self {
-            capped_by: Some(other),
+            capped_by: Some(other.untyped()),
             ..self
         }
     }
@@ -477,7 +487,7 @@ impl Parameter {
     }
 }
 
-pub(crate) fn option_at(options: &'static [Choice], value: i64) -> Option<&'static Choice> {
+fn option_at(options: &'static [Choice], value: i64) -> Option<&'static Choice> {
     options.get(usize::try_from(value).ok()?)
 }
 

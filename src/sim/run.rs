@@ -6,6 +6,7 @@ use super::declaration::Scenario;
 use super::lab::Lab;
 use super::link;
 use super::parameter::Parameter;
+use super::typed::{ParamKey, ParamValue};
 use hb_theory::time::Micros;
 
 /// A run of a lab. Everything displayed is a pure function of this value.
@@ -83,10 +84,15 @@ impl Run {
     /// Returns a copy with one parameter set, clamped to its range. Actions on nodes that no longer
     /// exist are removed.
     #[must_use]
-    pub fn with(&self, parameter: &str, value: i64) -> Self {
+    pub fn with<K: ParamKey>(&self, key: K, value: K::Value) -> Self {
+        self.with_raw(&key, value.into_raw())
+    }
+
+    fn with_raw(&self, parameter: &Parameter, value: i64) -> Self {
         let mut run = self.clone();
-        // This fails only if the value was clamped or the parameter is unknown.
-        let _ignored = run.config.set(parameter, value);
+        if let Err(error) = run.config.set(parameter.id, value) {
+            debug_assert!(error.nearest.is_some(), "{error}");
+        }
         let nodes = (run.lab.nodes)(&run.config);
         run.actions.retain(|action| action.on.is_within(nodes));
         run
@@ -94,17 +100,15 @@ impl Run {
 
     /// Like [`Self::with`], but also resets any parameter that would override the new value.
     #[must_use]
-    pub fn with_effective(&self, parameter: &str, value: i64) -> Self {
+    pub fn with_effective(&self, parameter: &Parameter, value: i64) -> Self {
         let Some(forced) = (self.lab.forced_value)(&self.config, parameter) else {
             return self.with(parameter, value);
         };
         if forced.value == value {
             return self.clone();
         }
-        let mut parameters = self.lab.parameters.iter();
-        let default = parameters.find(|candidate| candidate.id == forced.by);
-        let default = default.map_or(0, Parameter::default_value);
-        self.with(forced.by, default).with(parameter, value)
+        self.with(forced.by, forced.by.default_value())
+            .with(parameter, value)
     }
 
     /// Returns a copy without the actions after `at`, so the run can continue differently from

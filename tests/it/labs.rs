@@ -188,9 +188,8 @@ fn conditional_parameters_reference_valid_choices() {
             let Some((menu, choices)) = parameter.only_with else {
                 continue;
             };
-            let Some(Kind::Choice { options, .. }) = lab.parameter(menu).map(|menu| menu.kind)
-            else {
-                panic!("{}: {menu} is not a choice parameter", lab.id);
+            let (menu, Kind::Choice { options, .. }) = (menu.id, menu.kind) else {
+                panic!("{}: {} is not a choice parameter", lab.id, menu.id);
             };
             let offered = options.iter().map(|option| option.id).filter(|choice| {
                 let run = link::decode(lab, &format!("{menu}={choice}")).run;
@@ -233,12 +232,12 @@ fn controls_show_effective_values() {
         for scenario in lab.scenarios {
             let run = Run::scenario(lab, scenario.id).unwrap();
             for parameter in lab.parameters {
-                if (lab.forced_value)(&run.config, parameter.id).is_none() {
+                if (lab.forced_value)(&run.config, parameter).is_none() {
                     continue;
                 }
                 overridden += 1;
-                let effective = lab.effective_value(&run.config, parameter.id);
-                let same = run.with_effective(parameter.id, effective);
+                let effective = lab.effective_value(&run.config, parameter);
+                let same = run.with_effective(parameter, effective);
                 assert_eq!(
                     lab.engine.transcript(&same),
                     lab.engine.transcript(&run),
@@ -250,9 +249,9 @@ fn controls_show_effective_values() {
                 // Choosing another value makes it effective and clears the override.
                 let (min, max) = parameter.range();
                 let other = if effective == min { max } else { min };
-                let changed = run.with_effective(parameter.id, other);
-                assert_eq!(lab.effective_value(&changed.config, parameter.id), other);
-                assert_eq!((lab.forced_value)(&changed.config, parameter.id), None);
+                let changed = run.with_effective(parameter, other);
+                assert_eq!(lab.effective_value(&changed.config, parameter), other);
+                assert_eq!((lab.forced_value)(&changed.config, parameter), None);
             }
         }
     }
@@ -316,8 +315,8 @@ fn handles_extreme_parameter_values() {
         for parameter in lab.parameters {
             let (min, max) = parameter.range();
             for value in [min, max] {
-                if value != lab.effective_value(&first.config, parameter.id) {
-                    let run = first.with_effective(parameter.id, value);
+                if value != lab.effective_value(&first.config, parameter) {
+                    let run = first.with_effective(parameter, value);
                     assert_narrated(&run, &format!("{} = {value}", parameter.id));
                 }
             }

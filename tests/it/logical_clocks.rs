@@ -8,7 +8,7 @@ use hb_labs::logical_clocks::edit::{
     add_event, add_message, final_world, materialize, move_to, remove,
 };
 use hb_labs::logical_clocks::log_file::{LogLabels, load, save};
-use hb_labs::logical_clocks::{LAB, LogicalClocks, Position, grade};
+use hb_labs::logical_clocks::{LAB, LogicalClocks, Position, grade, params};
 use hb_sim::{Action, ActionTarget, Config, Micros, Run, link};
 use hb_theory::causality::EventId;
 
@@ -115,7 +115,7 @@ proptest! {
 
     #[test]
     fn only_converse_clock_condition_is_violated(run in run(), stamp in 0..4_i64) {
-        for (id, reason) in (LAB.engine.violations)(&run.with("stamp", stamp)) {
+        for (id, reason) in (LAB.engine.violations)(&run.with(params::CLOCK.untyped(), stamp)) {
             prop_assert_eq!(id, "smaller-stamp-means-before", "{}", reason);
             prop_assert_ne!(stamp, 2, "{}", reason);
         }
@@ -131,14 +131,14 @@ proptest! {
     #[test]
     fn freezing_random_events_preserves_transcript(
         seed in any::<u64>(),
-        random in 0..40_i64,
+        random in 0..40_u64,
         messages in 0..=100_i64,
-        processes in 2..7_i64,
+        processes in 2..7_usize,
     ) {
         let mut run = Run::new(&LAB);
         run.actions.clear();
         run.seed = seed;
-        let run = run.with("random", random).with("messages", messages).with("processes", processes);
+        let run = run.with(params::RANDOM, random).with(params::MESSAGES, messages).with(params::PROCESSES, processes);
         let explicit = materialize(&run).unwrap();
         prop_assert_eq!(LAB.engine.transcript(&explicit), LAB.engine.transcript(&run));
     }
@@ -222,7 +222,7 @@ proptest! {
 
     #[test]
     fn grading_returns_one_result_per_event(run in run(), texts in prop::collection::vec(".{0,12}", 0..60), stamp in 0..4_i64) {
-        let world = final_world(&run.with("stamp", stamp));
+        let world = final_world(&run.with(params::CLOCK.untyped(), stamp));
         prop_assert_eq!(grade(&world, &texts).len(), world.events().len());
     }
 }

@@ -2,7 +2,7 @@
 
 use hb_labs::quorum::report::operations;
 use hb_labs::quorum::summary::summarize;
-use hb_labs::quorum::{LAB, Quorum, Settings};
+use hb_labs::quorum::{LAB, Quorum, Settings, params};
 use hb_sim::protocol::Cluster;
 use hb_sim::{Action, ActionTarget, History, Micros, Run, TargetKind};
 use hb_theory::histories::{self, Register};
@@ -32,15 +32,19 @@ fn any_run(excluded: &'static [&'static str]) -> impl Strategy<Value = Run> {
             run.seed = seed;
             for (parameter, value) in LAB.parameters.iter().zip(values) {
                 let (min, max) = parameter.range();
-                run = run.with(parameter.id, min + i64::from(value) % (max - min + 1));
+                run = run.with(parameter, min + i64::from(value) % (max - min + 1));
             }
             // Long runs with many anti-entropy rounds are slow and add no coverage.
-            for (id, max) in [("gap", 50_000), ("after", 100_000), ("timeout", 500_000)] {
-                run = run.with(id, run.config.get(id) % max);
+            for (key, max) in [
+                (params::WRITE_INTERVAL, 50_000),
+                (params::READ_DELAY, 100_000),
+                (params::TIMEOUT, 500_000),
+            ] {
+                run = run.with(key, Micros(run.config.get(key).0 % max));
             }
             run = run.with(
-                "anti-entropy",
-                run.config.get("anti-entropy") / 50_000 * 50_000,
+                params::ANTI_ENTROPY,
+                Micros(run.config.get(params::ANTI_ENTROPY).0 / 50_000 * 50_000),
             );
             let nodes = (LAB.nodes)(&run.config);
             for (at, kind, target, amount) in actions {
@@ -69,12 +73,12 @@ fn any_run(excluded: &'static [&'static str]) -> impl Strategy<Value = Run> {
 }
 
 fn with_overlap(run: &Run) -> Run {
-    let n = run.config.get("n");
-    let w = run.config.get("w").min(n);
+    let n = run.config.get(params::N);
+    let w = run.config.get(params::W).min(n);
     let run = run
-        .with("sloppy", 0)
-        .with("compare", 1)
-        .with("r", run.config.get("r").max(n - w + 1));
+        .with(params::SLOPPY, false)
+        .with(params::COMPARE, true)
+        .with(params::R, run.config.get(params::R).max(n - w + 1));
     assert!(Settings::from_config(&run.config).quorums_overlap());
     run
 }
@@ -100,7 +104,7 @@ proptest! {
 
     #[test]
     fn write_back_makes_reads_linearizable(run in any_run(&["crash"])) {
-        let history = simulate(&with_overlap(&run).with("write-back", 1));
+        let history = simulate(&with_overlap(&run).with(params::WRITE_BACK, true));
         for verdict in history.verdicts() {
             prop_assert_eq!(&verdict.violation, &None);
         }

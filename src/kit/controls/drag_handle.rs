@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 
 use crate::dom::browser;
 use crate::player::playback::Playback;
-use hb_sim::Micros;
+use hb_sim::{Micros, Parameter};
 
 /// The width of figure drawings in SVG units, roughly the width of a phone in pixels.
 pub const FIGURE_WIDTH: f64 = 360.0;
@@ -70,8 +70,9 @@ impl DragRange {
 pub fn DragHandle(
     /// The playback state.
     playback: Playback,
-    /// The ID of the parameter to set.
-    parameter: &'static str,
+    /// The parameter to set.
+    #[prop(into)]
+    parameter: &'static Parameter,
     /// The handle's accessible name.
     label: &'static str,
     /// The mapping from drag distance to value.
@@ -131,15 +132,14 @@ pub fn DragHandle(
             event.stop_propagation();
         }
     };
-    let declaration = playback.lab.parameter(parameter);
-    let value_text = move || declaration.map(|parameter| parameter.display(value()));
+    let value_text = move || parameter.display(value());
     view! {
         <g
             class="grip needs-program"
             node_ref=handle
             role="slider"
             tabindex="0"
-            data-grip=parameter
+            data-grip=parameter.id
             aria-label=label
             aria-valuemin=move || drag_range.get().range.0.to_string()
             aria-valuemax=move || drag_range.get().range.1.to_string()

@@ -84,7 +84,7 @@ fn Group(
         .collect_view();
     let summary = move || {
         let non_default = all.iter().filter_map(|parameter| {
-            let value = playback.value(parameter.id);
+            let value = playback.value(*parameter);
             (value != parameter.default_value())
                 .then(|| format!("{} {}", parameter.label, parameter.display(value)))
         });
@@ -146,7 +146,7 @@ struct ParamState {
 impl ParamState {
     fn read(playback: Playback, parameter: &Parameter) -> Self {
         Self {
-            value: playback.value(parameter.id),
+            value: playback.value(parameter),
             upper_bound: parameter.capped_by.map(|other| playback.value(other)),
             is_relevant: playback.is_parameter_active(parameter),
         }
@@ -247,7 +247,7 @@ fn Slider(
     let help = format!("{id}-help");
     let param_override = find_override(playback.lab, parameter);
     let label = param_override.map_or(parameter.label, |entry| entry.label);
-    let initial = untrack(|| playback.value(parameter.id));
+    let initial = untrack(|| playback.value(parameter));
     let slider = param_override.map_or(slider, |entry| slider.with_range(entry.range, initial));
     let (min_position, max_position, step) = slider.positions();
     let state = ParamState::memo(playback, parameter);
@@ -262,16 +262,16 @@ fn Slider(
     let position = move || slider.position(value(state.get())).to_string();
     let on_change = move |event: leptos::ev::Event| {
         if let Ok(position) = event_target_value(&event).parse() {
-            playback.set(parameter.id, slider.value(position));
+            playback.set(parameter, slider.value(position));
         }
     };
     // A touch that scrolls the page across the slider first changes its value, so save the value to
     // restore it.
     let value_before_touch = StoredValue::new(0);
     let on_pointer_down =
-        move |_| value_before_touch.set_value(untrack(|| playback.value(parameter.id)));
+        move |_| value_before_touch.set_value(untrack(|| playback.value(parameter)));
     let on_pointer_cancel = move |event: leptos::ev::PointerEvent| {
-        playback.set(parameter.id, value_before_touch.get_value());
+        playback.set(parameter, value_before_touch.get_value());
         // The memo never sees a change that is reverted immediately, so reset the input directly.
         event_target::<web_sys::HtmlInputElement>(&event).set_value(&untrack(position));
     };
@@ -293,7 +293,7 @@ fn Slider(
             );
             last_direction.set_value(direction);
             playback.set(
-                parameter.id,
+                parameter,
                 slider.value(position.clamp(min_position, upper_position(current))),
             );
         };
@@ -353,7 +353,7 @@ fn Switch(playback: Playback, parameter: &'static Parameter) -> impl IntoView {
                     checked=untrack(is_on)
                     prop:checked=is_on
                     aria-describedby=help.clone()
-                    on:change=move |event| playback.set(parameter.id, i64::from(event_target_checked(&event)))
+                    on:change=move |event| playback.set(parameter, i64::from(event_target_checked(&event)))
                 />
                 {parameter.label}
             </label>
@@ -390,7 +390,7 @@ fn Menu(
         let option_id = event_target_value(&event);
         let index = options.iter().position(|option| option.id == option_id);
         if let Some(index) = index.and_then(|index| i64::try_from(index).ok()) {
-            playback.set(parameter.id, index);
+            playback.set(parameter, index);
         }
     };
     let option_help = move || options.get(selected()).map_or("", |option| option.help);

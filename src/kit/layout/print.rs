@@ -137,7 +137,7 @@ pub fn non_default_params(run: &Run) -> Vec<String> {
     let defaults = Config::defaults(run.lab.parameters);
     let values = run.config.iter();
     values
-        .filter(|(parameter, value)| defaults.get(parameter.id) != *value)
+        .filter(|(parameter, value)| defaults.get(*parameter) != *value)
         .map(|(parameter, value)| format!("{} {}", parameter.label, parameter.display(value)))
         .collect()
 }

@@ -66,7 +66,10 @@ impl Variation {
 /// as declared.
 pub fn apply_variation(run: &Run, variation: Variation) -> Run {
     match variation {
-        Variation::Parameter(id, value) => run.with(id, value),
+        Variation::Parameter(id, value) => run
+            .lab
+            .parameter(id)
+            .map_or_else(|| run.clone(), |parameter| run.with(parameter, value)),
         Variation::Scenario(id) => Run::scenario(run.lab, id).unwrap_or_else(|| run.clone()),
     }
 }
@@ -154,7 +157,7 @@ fn parse_selection(playback: Playback, text: &str) -> Option<Variation> {
         return Variation::decode(playback.lab, text);
     };
     let parameter = playback.lab.parameter(id)?;
-    let current = untrack(|| playback.value(id));
+    let current = untrack(|| playback.value(parameter));
     let other = amount_options(parameter)
         .into_iter()
         .find(|value| *value != current);

@@ -19,7 +19,8 @@ use crate::dom::browser;
 use crate::reactive::shared::Shared;
 use hb_sim::protocol::faults;
 use hb_sim::{
-    Action, ActionKind, ActionTarget, Decoded, History, Lab, Micros, Parameter, Run, World, link,
+    Action, ActionKind, ActionTarget, Decoded, History, Lab, Micros, ParamKey, ParamValue,
+    Parameter, Run, World, link,
 };
 
 /// A lab's playback state together with its typed history.
@@ -279,7 +280,11 @@ impl Playback {
 
     /// Returns a parameter's effective value.
     #[must_use]
-    pub fn value(&self, parameter: &str) -> i64 {
+    pub fn value<K: ParamKey>(&self, key: K) -> K::Value {
+        K::Value::from_raw(self.raw_value(&key))
+    }
+
+    fn raw_value(&self, parameter: &Parameter) -> i64 {
         self.spec
             .with(|spec| self.lab.effective_value(&spec.config, parameter))
     }
@@ -418,9 +423,9 @@ impl Playback {
     }
 
     /// Sets a parameter, keeping the user's actions.
-    pub fn set(&self, parameter: &str, value: i64) {
+    pub fn set<K: ParamKey>(&self, key: K, value: K::Value) {
         let spec = self.spec.get_untracked();
-        self.apply_parameter_change(parameter, spec.with_effective(parameter, value));
+        self.apply_parameter_change(key.id, spec.with_effective(&key, value.into_raw()));
     }
 
     /// Sets the random seed.

@@ -99,8 +99,8 @@ fn revert_values(current: &Run, before: &Run, after: &Run) -> Run {
     let mut run = current.clone();
     let values = before.config.iter().zip(after.config.iter());
     for ((parameter, old), (_, new)) in values.filter(|((_, old), (_, new))| old != new) {
-        if run.config.get(parameter.id) == new {
-            run = run.with(parameter.id, old);
+        if run.config.get(parameter) == new {
+            run = run.with(parameter, old);
         }
     }
     run
@@ -112,13 +112,15 @@ mod tests {
     use hb_sim::protocol::sample;
     use hb_sim::{Lab, Parameter};
 
+    hb_sim::parameters! {
+        MACHINES: u16 = Parameter::count("machines", "Machines", (2, 5), 2);
+        WRITES: u8 = Parameter::count("writes", "Writes", (0, 9), 0);
+        DELAY: u32 = Parameter::count("delay", "Delay", (0, 9), 0);
+    }
+
     static LAB: Lab = Lab {
-        parameters: &[
-            Parameter::count("machines", "Machines", (2, 5), 2),
-            Parameter::count("writes", "Writes", (0, 9), 0),
-            Parameter::count("delay", "Delay", (0, 9), 0),
-        ],
-        nodes: |config| config.count("machines"),
+        parameters: PARAMETERS,
+        nodes: |config| config.get(MACHINES),
         ..sample::LAB
     };
 
@@ -126,11 +128,11 @@ mod tests {
     fn undoing_edit_keeps_later_parameter_changes() {
         let mut before = Run::new(&LAB);
         before.add_action(Action::on_node(150, "greet", 1));
-        let mut after = before.with("writes", 9);
+        let mut after = before.with(WRITES, 9);
         after.actions.clear();
-        let mut current = after.with("delay", 7);
+        let mut current = after.with(DELAY, 7);
         undo_edit(&mut current, &before, &after);
-        assert_eq!(current, before.with("delay", 7));
+        assert_eq!(current, before.with(DELAY, 7));
     }
 
     #[test]
@@ -138,7 +140,7 @@ mod tests {
         let before = Run::new(&LAB);
         let (mut stack, mut current) = (Vec::new(), before.clone());
         for machines in [4, 5, 3] {
-            let after = current.with("machines", machines);
+            let after = current.with(MACHINES, machines);
             record_parameter_change(&mut stack, "machines", current, &after);
             current = after;
         }
@@ -150,7 +152,7 @@ mod tests {
     #[test]
     fn drag_back_to_start_leaves_no_entry() {
         let before = Run::new(&LAB);
-        let after = before.with("delay", 1);
+        let after = before.with(DELAY, 1);
         let mut stack = Vec::new();
         record_parameter_change(&mut stack, "delay", before.clone(), &after);
         assert_eq!(stack.len(), 1);
@@ -160,9 +162,9 @@ mod tests {
 
     #[test]
     fn undo_restores_actions_of_removed_nodes() {
-        let mut before = Run::new(&LAB).with("machines", 3);
+        let mut before = Run::new(&LAB).with(MACHINES, 3);
         before.add_action(Action::on_node(150, "greet", 3));
-        let mut current = before.with("machines", 2);
+        let mut current = before.with(MACHINES, 2);
         assert!(current.actions.len() < before.actions.len());
         let mut stack = Vec::new();
         record_parameter_change(&mut stack, "machines", before.clone(), &current);
@@ -172,9 +174,9 @@ mod tests {
 
     #[test]
     fn undoing_edit_drops_actions_on_missing_nodes() {
-        let mut before = Run::new(&LAB).with("machines", 3);
+        let mut before = Run::new(&LAB).with(MACHINES, 3);
         before.add_action(Action::on_node(150, "greet", 3));
-        let mut current = before.with("machines", 2);
+        let mut current = before.with(MACHINES, 2);
         undo_edit(&mut current, &before, &before);
         assert_eq!(current.actions.len(), before.actions.len() - 1);
     }

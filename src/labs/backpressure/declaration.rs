@@ -10,7 +10,7 @@ pub static LAB: Lab = Lab {
     question: "The worker has spare capacity. Why is latency five times the service time?",
     parameters: params::PARAMETERS,
     slowdown: 1,
-    key_parameters: &["load"],
+    key_parameters: &[params::LOAD.id()],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
     challenges: CHALLENGES,

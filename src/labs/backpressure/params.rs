@@ -1,6 +1,6 @@
 //! The lab's parameters.
 
-use hb_sim::{Choice, Config, Micros, Parameter, Unit, inherit_groups};
+use hb_sim::{Config, Micros, Parameter, Unit, choices, parameters};
 
 /// How long one worker needs for a request on average. Several are as much slower: together they can always
 /// do a hundred requests a second.
@@ -32,14 +32,14 @@ impl Params {
     /// The settings of a run.
     pub fn of(config: &Config) -> Self {
         Self {
-            load: config.count("load"),
-            is_even: config.choice("work") == "same",
-            workers: config.count("workers"),
-            limit: Some(config.count::<usize>("limit")).filter(|limit| *limit > 0),
-            drops_oldest: config.choice("refused") == "oldest",
-            last_first: config.choice("order") == "last",
-            burst: config.count("burst"),
-            length: config.time("length"),
+            load: config.get(LOAD),
+            is_even: config.get(SERVICE_TIME) == ServiceTime::Constant,
+            workers: config.get(WORKERS),
+            limit: Some(config.get(LIMIT)).filter(|limit| *limit > 0),
+            drops_oldest: config.get(REFUSED) == RejectionPolicy::Oldest,
+            last_first: config.get(ORDER) == QueueOrder::Lifo,
+            burst: config.get(BURST),
+            length: config.get(LENGTH),
         }
     }
 
@@ -54,47 +54,55 @@ impl Params {
     }
 }
 
-/// All parameters, in the order of the page.
-pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
-    Parameter::number("load", "Load", Unit::Percent, (5, 120), 80, 1)
+parameters! {
+    LOAD: u64 = Parameter::number("load", "Load", Unit::Percent, (5, 120), 80, 1)
         .group("Requests")
-        .help("The arrival rate as a percentage of capacity, which is 100 requests per second."),
-    Parameter::choice("work", "Service time", WORKS, 0)
-        .help("How much processing time varies between requests."),
-    Parameter::stops("burst", "Burst size", Unit::Count, 0)
+        .help("The arrival rate as a percentage of capacity, which is 100 requests per second.");
+    SERVICE_TIME: ServiceTime = Parameter::choice("work", "Service time", ServiceTime::Variable.as_default())
+        .help("How much processing time varies between requests.");
+    BURST: usize = Parameter::stops("burst", "Burst size", Unit::Count, 0)
         .with_stops(&[0, 50, 100, 200, 500, 1_000])
         .zero_label("none")
-        .help("Extra requests that all arrive at once, a quarter of the way through the run."),
-    Parameter::stops("workers", "Workers", Unit::Count, 1)
+        .help("Extra requests that all arrive at once, a quarter of the way through the run.");
+    WORKERS: u32 = Parameter::stops("workers", "Workers", Unit::Count, 1)
         .with_stops(&[1, 2, 5, 10])
         .group("Queue")
-        .help("Workers share one queue. Total capacity stays the same: with ten workers, each is ten times slower."),
-    Parameter::stops("limit", "Queue limit", Unit::Count, 0)
+        .help("Workers share one queue. Total capacity stays the same: with ten workers, each is ten times slower.");
+    LIMIT: usize = Parameter::stops("limit", "Queue limit", Unit::Count, 0)
         .with_stops(&[0, 5, 10, 20, 50, 100, 200, 500])
         .zero_label("no limit")
-        .help("When the queue is full, a request is rejected."),
-    Parameter::choice("refused", "Rejection policy", REFUSED, 0)
-        .help("Which request is rejected when the queue is full."),
-    Parameter::choice("order", "Queue order", ORDERS, 0)
-        .help("Which request an idle worker takes next."),
-    Parameter::stops("length", "Run length", Unit::Time, 600_000_000)
+        .help("When the queue is full, a request is rejected.");
+    REFUSED: RejectionPolicy = Parameter::choice("refused", "Rejection policy", RejectionPolicy::Newest.as_default())
+        .help("Which request is rejected when the queue is full.");
+    ORDER: QueueOrder = Parameter::choice("order", "Queue order", QueueOrder::Fifo.as_default())
+        .help("Which request an idle worker takes next.");
+    LENGTH: Micros = Parameter::stops("length", "Run length", Unit::Time, 600_000_000)
         .with_stops(&[10_000_000, 60_000_000, 300_000_000, 600_000_000])
-        .help("The longer the run, the closer its mean gets to the formula."),
-]);
+        .help("The longer the run, the closer its mean gets to the formula.");
+}
 
-const WORKS: &[Choice] = &[
-    Choice::new("varies", "variable").help(
-        "Exponentially distributed: most requests are fast, but some take several times the mean.",
-    ),
-    Choice::new("same", "constant").help("Every request takes exactly the mean."),
-];
+choices! {
+    /// The options for “Service time”.
+    pub enum ServiceTime {
+        /// Exponentially distributed: most requests are fast, but some take several times the mean.
+        Variable = ("varies", "variable"),
+        /// Every request takes exactly the mean.
+        Constant = ("same", "constant"),
+    }
 
-const REFUSED: &[Choice] = &[
-    Choice::new("newest", "reject newest").help("The arriving request is rejected immediately."),
-    Choice::new("oldest", "reject oldest").help("The request that has waited longest is dropped."),
-];
+    /// The options for “Rejection policy”.
+    pub enum RejectionPolicy {
+        /// The arriving request is rejected immediately.
+        Newest = ("newest", "reject newest"),
+        /// The request that has waited longest is dropped.
+        Oldest = ("oldest", "reject oldest"),
+    }
 
-const ORDERS: &[Choice] = &[
-    Choice::new("first", "FIFO").help("First in, first out."),
-    Choice::new("last", "LIFO").help("Last in, first out, like a stack."),
-];
+    /// The options for “Queue order”.
+    pub enum QueueOrder {
+        /// First in, first out.
+        Fifo = ("first", "FIFO"),
+        /// Last in, first out, like a stack.
+        Lifo = ("last", "LIFO"),
+    }
+}

@@ -1,6 +1,8 @@
 //! Things to bring about, and questions about a run.
 
-use hb_sim::{Challenge, Outcome, Prediction};
+use super::params;
+use super::params::QueueOrder;
+use hb_sim::{Challenge, Micros, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
     Challenge::new("an-honest-no", "Shed the excess load")
@@ -42,7 +44,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
 ];
 
 fn honest_no(run: &Outcome<'_>) -> Result<(), String> {
-    if run.value("load") < 120 || run.choice("order") != "first" {
+    if run.value(params::LOAD) < 120 || run.value(params::ORDER) != QueueOrder::Fifo {
         return Err("Keep the load at 120% and the queue order FIFO.".to_owned());
     }
     match run.metric("in-time") {
@@ -54,10 +56,10 @@ fn honest_no(run: &Outcome<'_>) -> Result<(), String> {
 }
 
 fn busy_and_quick(run: &Outcome<'_>) -> Result<(), String> {
-    if run.value("load") < 90 || run.value("length") < 300_000_000 {
+    if run.value(params::LOAD) < 90 || run.value(params::LENGTH) < Micros::from_secs(300) {
         return Err("Keep the load at 90% for at least five minutes.".to_owned());
     }
-    if run.metric("refused") > 0 || run.value("limit") > 0 {
+    if run.metric("refused") > 0 || run.value(params::LIMIT) > 0 {
         return Err("The queue must not reject any requests.".to_owned());
     }
     match run.metric("took") {

@@ -9,8 +9,12 @@ use hb_sim::{Basis, Lab, Metric, ParameterOverride, Reference, Scenario, Symptom
 pub static LAB: Lab = Lab {
     question: "You are the traitor. How many generals does it take before your lies stop working?",
     parameters: params::PARAMETERS,
-    key_parameters: &["generals", "traitors", "signed"],
-    inline_overrides: &[ParameterOverride::new("generals", "Generals", (3, 5))],
+    key_parameters: &[
+        params::GENERALS.id(),
+        params::TRAITORS.id(),
+        params::SIGNED.id(),
+    ],
+    inline_overrides: &[ParameterOverride::new(params::GENERALS, "Generals", (3, 5))],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
     challenges: CHALLENGES,

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use serde::Serialize;
 
-use hb_sim::{Choice, Config, Parameter, inherit_groups};
+use hb_sim::{Config, Param, Parameter, choices, parameters};
 
 /// A general's ID. 0 is the commander, and the rest are lieutenants.
 pub type General = u8;
@@ -24,22 +24,35 @@ pub fn name(general: General) -> &'static str {
     names.get(usize::from(general)).copied().unwrap_or("?")
 }
 
-/// Returns the ID of the parameter that controls what traitor `from` tells `to`, such as `b-a`.
-pub fn strategy_parameter_id(from: General, to: General) -> String {
-    format!("{}-{}", name(from), name(to))
+/// Returns the parameter for what `from` tells `to`, or `None` if `from` is never a traitor.
+pub fn strategy_key(from: General, to: General) -> Option<Param<Strategy>> {
+    let keys: &[_] = match from {
+        P => &[P_A, P_B, P_C, P_D, P_E, P_F],
+        B => &[B_A, B_C, B_D, B_E, B_F],
+        C => &[C_A, C_B, C_D, C_E, C_F],
+        _ => &[],
+    };
+    let recipients = (A..).filter(|general| *general != from);
+    keys.iter()
+        .zip(recipients)
+        .find_map(|(key, general)| (general == to).then_some(*key))
 }
 
-/// The value that the generals must agree on.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub enum Order {
-    /// Attack.
-    Attack,
-    /// Retreat. This is also the default for a missing message (section 3 of the paper).
-    #[default]
-    Retreat,
+choices! {
+    /// The value that the generals must agree on.
+    #[derive(Serialize)]
+    pub enum Order {
+        /// Orders every lieutenant to attack.
+        Attack = ("attack", "attack"),
+        /// Orders every lieutenant to retreat.
+        Retreat = ("retreat", "retreat"),
+    }
 }
 
 impl Order {
+    /// The order assumed when a message is missing.
+    pub const DEFAULT: Self = Self::Retreat;
+
     /// Returns the opposite order.
     #[must_use]
     pub const fn opposite(self) -> Self {
@@ -56,31 +69,6 @@ impl Order {
             Self::Retreat => "retreat",
         }
     }
-}
-
-/// How a traitor treats every message to one recipient. Variants are in the same order as the
-/// parameter's options.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Strategy {
-    /// Sends what a loyal general would send.
-    #[default]
-    Truth,
-    /// Sends the opposite order.
-    Opposite,
-    /// Sends nothing.
-    Silent,
-}
-
-/// How a lieutenant breaks a tie between the two orders.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Tiebreaker {
-    /// Retreats, as in the paper.
-    #[default]
-    Retreat,
-    /// Attacks.
-    Attack,
-    /// Follows the order received directly from the commander.
-    TrustCommander,
 }
 
 /// The parameters of a run.
@@ -105,8 +93,13 @@ pub struct Params {
 impl Params {
     /// Reads the parameters from `config`.
     pub fn from_config(config: &Config) -> Self {
-        let generals: General = config.count("generals");
-        let selected: &[General] = config.pick("traitors", &[&[B][..], &[P], &[P, B], &[B, C]]);
+        let generals: General = config.get(GENERALS);
+        let selected: &[General] = match config.get(TRAITORS) {
+            Traitors::B => &[B],
+            Traitors::P => &[P],
+            Traitors::PAndB => &[P, B],
+            Traitors::BAndC => &[B, C],
+        };
         let existing = selected
             .iter()
             .copied()
@@ -115,27 +108,19 @@ impl Params {
         let mut lies = Vec::new();
         for &from in &traitors {
             for to in (A..generals).filter(|to| *to != from) {
-                let strategies = [Strategy::Truth, Strategy::Opposite, Strategy::Silent];
-                match config.pick(&strategy_parameter_id(from, to), &strategies) {
-                    Strategy::Truth => {}
-                    strategy => lies.push((from, to, strategy)),
+                match strategy_key(from, to).map(|key| config.get(key)) {
+                    None | Some(Strategy::Truth) => {}
+                    Some(strategy) => lies.push((from, to, strategy)),
                 }
             }
         }
         Self {
             generals,
             traitors,
-            order: config.pick("order", &[Order::Attack, Order::Retreat]),
-            signed: config.is_on("signed"),
-            rounds: config.count("rounds"),
-            tiebreaker: config.pick(
-                "doubt",
-                &[
-                    Tiebreaker::Retreat,
-                    Tiebreaker::Attack,
-                    Tiebreaker::TrustCommander,
-                ],
-            ),
+            order: config.get(ORDER),
+            signed: config.get(SIGNED),
+            rounds: config.get(ROUNDS),
+            tiebreaker: config.get(TIEBREAKER),
             lies,
         }
     }
@@ -199,67 +184,74 @@ impl Params {
     }
 }
 
-/// All parameters. Options must be listed in the order that `Params::from_config` expects.
-pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
-    Parameter::count("generals", "Generals", (3, 7), 3)
+parameters! {
+    GENERALS: General = Parameter::count("generals", "Generals", (3, 7), 3)
         .group("Protocol")
-        .help("Commander p plus the lieutenants, including traitors."),
-    Parameter::choice("traitors", "Your role", TRAITORS, 0)
-        .help("The traitors you control. The loyal generals don’t know who they are."),
-    Parameter::switch("signed", "Signed messages", false)
-        .help("Each general signs the orders it sends or relays. A loyal general’s signature can’t be forged."),
-    Parameter::count("rounds", "Rounds", (1, 3), 2)
-        .help("In round 1, p gives the order. In each later round, the lieutenants relay what they received. The protocol needs one more round than there are traitors. Without signatures, a third round is also another chance to lie: with four generals, it lets a single traitor win."),
-    Parameter::choice("order", "Commander’s order", ORDERS, 0)
-        .help("The order p gives when telling the truth."),
-    Parameter::choice("doubt", "Tiebreaker", TIEBREAKERS, 0)
-        .help("What a lieutenant does when both orders have equal support."),
-    strategy_parameter("p-a", "p tells a").group("Messages from p"),
-    strategy_parameter("p-b", "p tells b"),
-    strategy_parameter("p-c", "p tells c"),
-    strategy_parameter("p-d", "p tells d"),
-    strategy_parameter("p-e", "p tells e"),
-    strategy_parameter("p-f", "p tells f"),
-    strategy_parameter("b-a", "b tells a").group("Messages from b"),
-    strategy_parameter("b-c", "b tells c"),
-    strategy_parameter("b-d", "b tells d"),
-    strategy_parameter("b-e", "b tells e"),
-    strategy_parameter("b-f", "b tells f"),
-    strategy_parameter("c-a", "c tells a").group("Messages from c"),
-    strategy_parameter("c-b", "c tells b"),
-    strategy_parameter("c-d", "c tells d"),
-    strategy_parameter("c-e", "c tells e"),
-    strategy_parameter("c-f", "c tells f"),
-]);
+        .help("Commander p plus the lieutenants, including traitors.");
+    TRAITORS: Traitors = Parameter::choice("traitors", "Your role", Traitors::B.as_default())
+        .help("The traitors you control. The loyal generals don’t know who they are.");
+    SIGNED: bool = Parameter::switch("signed", "Signed messages", false)
+        .help("Each general signs the orders it sends or relays. A loyal general’s signature can’t be forged.");
+    ROUNDS: usize = Parameter::count("rounds", "Rounds", (1, 3), 2)
+        .help("In round 1, p gives the order. In each later round, the lieutenants relay what they received. The protocol needs one more round than there are traitors. Without signatures, a third round is also another chance to lie: with four generals, it lets a single traitor win.");
+    ORDER: Order = Parameter::choice("order", "Commander’s order", Order::Attack.as_default())
+        .help("The order p gives when telling the truth.");
+    TIEBREAKER: Tiebreaker = Parameter::choice("doubt", "Tiebreaker", Tiebreaker::Retreat.as_default())
+        .help("What a lieutenant does when both orders have equal support.");
+    P_A: Strategy = strategy_parameter("p-a", "p tells a").group("Messages from p");
+    P_B: Strategy = strategy_parameter("p-b", "p tells b");
+    P_C: Strategy = strategy_parameter("p-c", "p tells c");
+    P_D: Strategy = strategy_parameter("p-d", "p tells d");
+    P_E: Strategy = strategy_parameter("p-e", "p tells e");
+    P_F: Strategy = strategy_parameter("p-f", "p tells f");
+    B_A: Strategy = strategy_parameter("b-a", "b tells a").group("Messages from b");
+    B_C: Strategy = strategy_parameter("b-c", "b tells c");
+    B_D: Strategy = strategy_parameter("b-d", "b tells d");
+    B_E: Strategy = strategy_parameter("b-e", "b tells e");
+    B_F: Strategy = strategy_parameter("b-f", "b tells f");
+    C_A: Strategy = strategy_parameter("c-a", "c tells a").group("Messages from c");
+    C_B: Strategy = strategy_parameter("c-b", "c tells b");
+    C_D: Strategy = strategy_parameter("c-d", "c tells d");
+    C_E: Strategy = strategy_parameter("c-e", "c tells e");
+    C_F: Strategy = strategy_parameter("c-f", "c tells f");
+}
 
-const TRAITORS: &[Choice] = &[
-    Choice::new("b", "lieutenant b").help("The commander is loyal."),
-    Choice::new("p", "commander p").help("All lieutenants are loyal."),
-    Choice::new("p-and-b", "p and b").help("Two traitors who can sign for each other."),
-    Choice::new("b-and-c", "b and c")
-        .help("Two traitorous lieutenants. With three generals, there is no c."),
-];
+choices! {
+    /// The options for “Your role”.
+    pub enum Traitors {
+        /// The commander is loyal.
+        B = ("b", "lieutenant b"),
+        /// All lieutenants are loyal.
+        P = ("p", "commander p"),
+        /// Two traitors who can sign for each other.
+        PAndB = ("p-and-b", "p and b"),
+        /// Two traitorous lieutenants. With three generals, there is no c.
+        BAndC = ("b-and-c", "b and c"),
+    }
 
-const ORDERS: &[Choice] = &[
-    Choice::new("attack", "attack").help("Orders every lieutenant to attack."),
-    Choice::new("retreat", "retreat").help("Orders every lieutenant to retreat."),
-];
+    /// How a lieutenant breaks a tie between the two orders.
+    pub enum Tiebreaker {
+        /// The default in the original paper.
+        Retreat = ("retreat", "retreat"),
+        /// The opposite default.
+        Attack = ("attack", "attack"),
+        /// Follows the order received directly from the commander.
+        TrustCommander = ("believe", "trust p"),
+    }
 
-const TIEBREAKERS: &[Choice] = &[
-    Choice::new("retreat", "retreat").help("The default in the original paper."),
-    Choice::new("attack", "attack").help("The opposite default."),
-    Choice::new("believe", "trust p")
-        .help("Follows the order received directly from the commander."),
-];
-
-const STRATEGIES: &[Choice] = &[
-    Choice::new("truth", "the truth").help("What a loyal general would say."),
-    Choice::new("opposite", "the opposite").help("The opposite order, in every round."),
-    Choice::new("nothing", "nothing")
-        .help("Without signatures, a missing message counts as “retreat.”"),
-];
+    /// How a traitor treats every message to one recipient. Variants are in the same order as the
+    /// parameter's options.
+    pub enum Strategy {
+        /// What a loyal general would say.
+        Truth = ("truth", "the truth"),
+        /// The opposite order, in every round.
+        Opposite = ("opposite", "the opposite"),
+        /// Without signatures, a missing message counts as “retreat.”
+        Silent = ("nothing", "nothing"),
+    }
+}
 
 const fn strategy_parameter(id: &'static str, label: &'static str) -> Parameter {
-    Parameter::choice(id, label, STRATEGIES, 0)
+    Parameter::choice(id, label, Strategy::Truth.as_default())
         .help("Applies only to traitors. You can also select the message in the diagram.")
 }

@@ -105,7 +105,9 @@ impl Execution {
     /// Computes the recursive majority of OM(m): the value that `who` attributes to the last
     /// general in `chain`, given all other lieutenants' reports.
     pub fn oral_majority(&self, chain: &[General], lieutenant: General) -> Decision {
-        let direct = self.received_order(chain, lieutenant).unwrap_or_default();
+        let direct = self
+            .received_order(chain, lieutenant)
+            .unwrap_or(Order::DEFAULT);
         let mut reports = vec![direct];
         if chain.len() < self.params.rounds {
             let others = self.recipients(chain).filter(|other| *other != lieutenant);
@@ -149,7 +151,7 @@ impl Execution {
         let received = self.received_order(prefix, sender);
         match self.params.signed {
             true => received.filter(|order| self.first_chain_with(*order, sender) == Some(prefix)),
-            false => Some(received.unwrap_or_default()),
+            false => Some(received.unwrap_or(Order::DEFAULT)),
         }
     }
 
@@ -162,7 +164,7 @@ impl Execution {
             let order = match self.params.strategy(sender, to) {
                 Strategy::Truth => honest?,
                 // A traitor can invent an order even if the commander sent none.
-                Strategy::Opposite if prefix == [P] => honest.unwrap_or_default().opposite(),
+                Strategy::Opposite if prefix == [P] => honest.unwrap_or(Order::DEFAULT).opposite(),
                 Strategy::Opposite => honest?.opposite(),
                 Strategy::Silent => return None,
             };
@@ -194,7 +196,9 @@ impl Execution {
             return self.oral_majority(&[P], lieutenant);
         }
         let holds = |order| usize::from(self.first_chain_with(order, lieutenant).is_some());
-        let direct = self.received_order(&[P], lieutenant).unwrap_or_default();
+        let direct = self
+            .received_order(&[P], lieutenant)
+            .unwrap_or(Order::DEFAULT);
         self.majority(
             lieutenant,
             holds(Order::Attack),

@@ -1,5 +1,7 @@
 //! The lab's challenges and predictions.
 
+use super::params;
+use super::params::{Tiebreaker, Traitors};
 use hb_sim::{Challenge, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
@@ -38,21 +40,24 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
 ];
 
 fn judge_two_traitors(run: &Outcome<'_>) -> Result<(), String> {
-    if run.value("generals") != 4 || run.choice("doubt") != "retreat" {
+    if run.value(params::GENERALS) != 4 || run.value(params::TIEBREAKER) != Tiebreaker::Retreat {
         return Err("Use four generals, with “retreat” as the tiebreaker.".to_owned());
     }
-    require_disagreement(run, "p-and-b")
+    require_disagreement(run, Traitors::PAndB)
 }
 
 fn judge_five_trusting(run: &Outcome<'_>) -> Result<(), String> {
-    if run.value("generals") != 5 {
+    if run.value(params::GENERALS) != 5 {
         return Err("Use five generals.".to_owned());
     }
-    require_disagreement(run, "p")
+    require_disagreement(run, Traitors::P)
 }
 
-fn require_disagreement(run: &Outcome<'_>, traitors: &str) -> Result<(), String> {
-    if run.choice("traitors") != traitors || run.value("rounds") != 2 || run.value("signed") != 0 {
+fn require_disagreement(run: &Outcome<'_>, traitors: Traitors) -> Result<(), String> {
+    if run.value(params::TRAITORS) != traitors
+        || run.value(params::ROUNDS) != 2
+        || run.value(params::SIGNED)
+    {
         return Err("Change only the messages you send.".to_owned());
     }
     match run.violated("agree") {

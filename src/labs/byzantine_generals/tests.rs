@@ -73,7 +73,7 @@ proptest! {
         let mut run = Run::new(&LAB);
         for (parameter, value) in LAB.parameters.iter().zip(values) {
             let (min, max) = parameter.range();
-            run = run.with(parameter.id, min + value % (max - min + 1));
+            run = run.with(parameter, min + value % (max - min + 1));
         }
         let violations = (LAB.engine.violations)(&run);
         prop_assert!(violations.is_empty() || !Params::from_config(&run.config).is_safe(), "{violations:?}");

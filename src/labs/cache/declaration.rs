@@ -9,7 +9,7 @@ use hb_sim::{ActionKind, Basis, Lab, Metric, Parameter, Reference, Scenario, Sym
 pub static LAB: Lab = Lab {
     question: "The cache is full. Which key should it evict to get the most hits?",
     parameters: params::PARAMETERS,
-    key_parameters: &["room", "left", "right"],
+    key_parameters: &[params::ROOM.id(), params::LEFT.id(), params::RIGHT.id()],
     slowdown: 40,
     actions: ACTIONS,
     scenarios: SCENARIOS,

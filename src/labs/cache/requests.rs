@@ -1,29 +1,30 @@
 //! What is asked for, request by request.
 
+use super::params::Workload;
 use hb_theory::Random;
 
 /// So many different books are asked for by popularity.
 const POPULAR: u32 = 50;
 
 /// The requests of that name in links.
-pub fn requests(id: &str, seed: u64) -> Vec<u32> {
-    match id {
-        "yesterday" => [rounds(1..=9, 3), rounds(11..=15, 8)].concat(),
-        "loop" => rounds(1..=11, 7),
-        "popular" => {
+pub fn requests(workload: Workload, seed: u64) -> Vec<u32> {
+    match workload {
+        Workload::Yesterday => [rounds(1..=9, 3), rounds(11..=15, 8)].concat(),
+        Workload::Loop => rounds(1..=11, 7),
+        Workload::Popular => {
             let popularity = Popularity::new(POPULAR, 1.0);
             let mut random = Random::from_seed(seed);
             (0..80).map(|_| popularity.draw(&mut random)).collect()
         }
-        "shop" => [
+        Workload::Shop => [
             rounds(101..=102, 3),
             rounds(103..=105, 1),
             rounds(101..=102, 2),
             rounds(106..=107, 3),
         ]
         .concat(),
-        "anomaly" => vec![1, 2, 3, 4, 1, 2, 5, 1, 2, 3, 4, 5],
-        _ => crawler(),
+        Workload::Anomaly => vec![1, 2, 3, 4, 1, 2, 5, 1, 2, 3, 4, 5],
+        Workload::Crawler => crawler(),
     }
 }
 

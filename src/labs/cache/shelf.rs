@@ -2,39 +2,32 @@
 
 use std::cmp::Reverse;
 
+use hb_sim::choices;
 use serde::Serialize;
 
-/// Who has to go.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub enum Policy {
-    /// The one that was not asked for the longest.
-    Lru,
-    /// The one that was asked for least often since it came; of several, the one not asked for the longest.
-    Lfu,
-    /// The one that came first.
-    Fifo,
-    /// A hand goes from the oldest to the newest, wipes marks, and takes the first without one (Zhang et al.
-    /// 2024).
-    Sieve,
-    /// The same from place to place: a book that kept its place for its mark counts as new (Corbató 1968).
-    Clock,
-    /// The one that is needed last (Belady 1966).
-    Belady,
+choices! {
+    /// Who has to go.
+    #[derive(Serialize)]
+    pub enum Policy {
+        /// Evicts the least recently used key.
+        Lru = ("lru", "LRU"),
+        /// Evicts the key with the fewest requests since it was inserted.
+        Lfu = ("lfu", "LFU"),
+        /// Evicts the oldest key.
+        Fifo = ("fifo", "FIFO"),
+        /// A hit marks a key as visited. A hand moves from oldest to newest, clearing marks, and
+        /// evicts the first unmarked key.
+        Sieve = ("sieve", "SIEVE"),
+        /// Like SIEVE, but the hand cycles through fixed slots, so new keys are mixed in with old
+        /// ones.
+        Clock = ("clock", "CLOCK"),
+        /// Evicts the key whose next request is furthest away. This requires knowing the future, so
+        /// it’s an upper bound on the hit ratio.
+        Belady = ("belady", "Belady (optimal)"),
+    }
 }
 
 impl Policy {
-    /// The policy of that name in links; LRU for any other.
-    pub fn of(id: &str) -> Self {
-        match id {
-            "lfu" => Self::Lfu,
-            "fifo" => Self::Fifo,
-            "sieve" => Self::Sieve,
-            "clock" => Self::Clock,
-            "belady" => Self::Belady,
-            _ => Self::Lru,
-        }
-    }
-
     /// Its name on the page.
     pub const fn name(self) -> &'static str {
         match self {

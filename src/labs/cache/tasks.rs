@@ -1,5 +1,8 @@
 //! Things to bring about, and questions about a run.
 
+use super::params;
+use super::params::Workload;
+use super::shelf::Policy;
 use hb_sim::{Challenge, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
@@ -39,7 +42,8 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
 ];
 
 fn through_the_crawler(run: &Outcome<'_>) -> Result<(), String> {
-    let is_usual = run.choice("asked") == "crawler" && run.choice("left") == "lru";
+    let is_usual =
+        run.value(params::ASKED) == Workload::Crawler && run.value(params::LEFT) == Policy::Lru;
     if !is_usual || !run.run.actions.is_empty() {
         return Err("Change only the cache size.".to_owned());
     }
@@ -50,8 +54,9 @@ fn through_the_crawler(run: &Outcome<'_>) -> Result<(), String> {
 }
 
 fn larger_and_worse(run: &Outcome<'_>) -> Result<(), String> {
-    let is_usual = run.choice("asked") == "anomaly" && run.choice("left") == "fifo";
-    if !is_usual || !run.run.actions.is_empty() || run.value("room") < 4 {
+    let is_usual =
+        run.value(params::ASKED) == Workload::Anomaly && run.value(params::LEFT) == Policy::Fifo;
+    if !is_usual || !run.run.actions.is_empty() || run.value(params::ROOM) < 4 {
         return Err("Increase the cache size, and change nothing else.".to_owned());
     }
     match run.metric("left-misses") {

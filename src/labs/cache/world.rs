@@ -5,9 +5,9 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use super::declaration::LAB;
-use super::invariants;
 use super::requests::{name, requests};
 use super::shelf::{Policy, Shelf, Turn};
+use super::{invariants, params};
 use hb_sim::{Action, Config, EventClass, History, Lab, Micros, Property, Queue, World};
 
 /// From one request to the next.
@@ -80,11 +80,11 @@ impl World for Cache {
     fn start(config: &Config, seed: u64) -> Self {
         let mut queue = Queue::new();
         queue.schedule(PACE, Request);
-        let shelf = |side| Shelf::new(Policy::of(config.choice(side)), config.count("room"));
+        let shelf = |side| Shelf::new(config.get(side), config.get(params::ROOM));
         Self {
-            requests: requests(config.choice("asked"), seed).into(),
+            requests: requests(config.get(params::ASKED), seed).into(),
             over: 0,
-            shelves: ["left", "right"].map(shelf),
+            shelves: [params::LEFT, params::RIGHT].map(shelf),
             last: None,
             queue,
         }

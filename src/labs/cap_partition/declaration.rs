@@ -10,7 +10,7 @@ pub static LAB: Lab = Lab {
     question: "A site is partitioned, and a customer there checks their balance. Do you respond or return an error?",
     parameters: params::PARAMETERS,
     slowdown: 60,
-    key_parameters: &["writes", "reads"],
+    key_parameters: &[params::WRITE_QUORUM.id(), params::READ_QUORUM.id()],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
     challenges: CHALLENGES,

@@ -2,13 +2,13 @@
 
 use serde::Serialize;
 
-use hb_sim::{Choice, Config, Micros, Parameter, inherit_groups};
+use hb_sim::{Config, Micros, Param, Parameter, choices, parameters};
 
 /// The three links, each with its parameter ID and its western and eastern ends.
-pub const LINKS: [(&str, Site, Site); 3] = [
-    ("west-north", Site::West, Site::North),
-    ("north-east", Site::North, Site::East),
-    ("west-east", Site::West, Site::East),
+pub const LINKS: [(Param<LinkState>, Site, Site); 3] = [
+    (WEST_NORTH, Site::West, Site::North),
+    (NORTH_EAST, Site::North, Site::East),
+    (WEST_EAST, Site::West, Site::East),
 ];
 
 /// A site with a replica of the account and a client that can always reach it.
@@ -37,33 +37,18 @@ impl Site {
     }
 }
 
-/// The state of a link until the partition heals.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum LinkState {
-    /// Delivers all messages.
-    #[default]
-    Up,
-    /// Drops all messages.
-    Down,
-    /// Delivers only messages to its eastern end.
-    EastwardOnly,
-    /// Delivers only messages to its western end.
-    WestwardOnly,
-}
-
-/// The replies a site waits for before responding.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum QuorumRule {
-    /// Responds without waiting for another site.
-    #[default]
-    Local,
-    /// Waits for one other site, but responds locally after the timeout (as in Gilbert and Lynch
-    /// 2002, section 4).
-    MajorityOrLocal,
-    /// Waits for one other site, making two of three.
-    Majority,
-    /// Waits for both other sites.
-    All,
+choices! {
+    /// The replies a site waits for before responding.
+    pub enum QuorumRule {
+        /// Responds from the local replica and replicates asynchronously.
+        Local = ("here", "local only"),
+        /// Tries the other sites, then falls back to the local replica if neither responds in time.
+        MajorityOrLocal = ("try", "majority, else local"),
+        /// Returns an error unless one other site responds in time.
+        Majority = ("majority", "majority (2 of 3)"),
+        /// Returns an error unless both other sites respond in time.
+        All = ("all", "all three"),
+    }
 }
 
 impl QuorumRule {
@@ -103,31 +88,17 @@ pub struct Params {
 impl Params {
     /// Reads the parameters from `config`.
     pub fn from_config(config: &Config) -> Self {
-        let rules = [
-            QuorumRule::Local,
-            QuorumRule::MajorityOrLocal,
-            QuorumRule::Majority,
-            QuorumRule::All,
-        ];
-        let links = [
-            LinkState::Up,
-            LinkState::Down,
-            LinkState::EastwardOnly,
-            LinkState::WestwardOnly,
-        ];
-        // Round to whole milliseconds, so the microsecond offsets that separate events never decide
-        // a timeout.
-        let time = |id| Micros::from_millis(config.time(id).0 / 1_000);
+        let time = |key: Param<Micros>| Micros::from_millis(config.get(key).0 / 1_000);
         Self {
-            read_rule: config.pick("reads", &rules),
-            write_rule: config.pick("writes", &rules),
-            links: LINKS.map(|(id, ..)| config.pick(id, &links)),
-            rtt: time("trip"),
-            timeout: time("timeout"),
-            think_time: time("pause"),
-            east_pays: config.is_on("second"),
-            heals: config.is_on("heals"),
-            merge_payments: config.choice("merge") == "payments",
+            read_rule: config.get(READ_QUORUM),
+            write_rule: config.get(WRITE_QUORUM),
+            links: LINKS.map(|(key, ..)| config.get(key)),
+            rtt: time(RTT),
+            timeout: time(TIMEOUT),
+            think_time: time(REQUEST_INTERVAL),
+            east_pays: config.get(EAST_PAYS),
+            heals: config.get(HEALS),
+            merge_payments: config.get(MERGE) == MergeStrategy::Union,
         }
     }
 
@@ -168,58 +139,51 @@ impl Params {
     }
 }
 
-/// All parameters, in display order.
-pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
-    Parameter::choice("writes", "Payment quorum", RULES, 0)
+parameters! {
+    WRITE_QUORUM: QuorumRule = Parameter::choice("writes", "Payment quorum", QuorumRule::Local.as_default())
         .group("Consistency")
-        .help("The sites that a payment waits for, first to read the balance and then to write the new one."),
-    Parameter::choice("reads", "Read quorum", RULES, 0)
-        .help("The sites that a read waits for before returning the balance."),
-    Parameter::time("timeout", "Timeout", (10, 300), 100, 10)
-        .help("How long a site waits for responses in each round of requests."),
-    Parameter::choice("west-north", "West–North", LINK_STATES, 0)
+        .help("The sites that a payment waits for, first to read the balance and then to write the new one.");
+    READ_QUORUM: QuorumRule = Parameter::choice("reads", "Read quorum", QuorumRule::Local.as_default())
+        .help("The sites that a read waits for before returning the balance.");
+    TIMEOUT: Micros = Parameter::time("timeout", "Timeout", (10, 300), 100, 10)
+        .help("How long a site waits for responses in each round of requests.");
+    WEST_NORTH: LinkState = Parameter::choice("west-north", "West–North", LinkState::Up.as_default())
         .group("Network")
-        .help("The state of this link. Sites don’t relay messages for each other."),
-    Parameter::choice("north-east", "North–East", LINK_STATES, 1).help("The state of this link."),
-    Parameter::choice("west-east", "West–East", LINK_STATES, 1).help("The state of this link."),
-    Parameter::time("trip", "Round-trip time", (2, 200), 60, 2)
-        .help("Round-trip time between any two sites."),
-    Parameter::time("pause", "Time between requests", (0, 100), 40, 2)
+        .help("The state of this link. Sites don’t relay messages for each other.");
+    NORTH_EAST: LinkState = Parameter::choice("north-east", "North–East", LinkState::Down.as_default()).help("The state of this link.");
+    WEST_EAST: LinkState = Parameter::choice("west-east", "West–East", LinkState::Down.as_default()).help("The state of this link.");
+    RTT: Micros = Parameter::time("trip", "Round-trip time", (2, 200), 60, 2)
+        .help("Round-trip time between any two sites.");
+    REQUEST_INTERVAL: Micros = Parameter::time("pause", "Time between requests", (0, 100), 40, 2)
         .group("Clients")
-        .help("Clients take turns. Each sends its request this long after the previous one gets a response."),
-    Parameter::switch("second", "East also pays", false)
-        .help("East pays another $200 if the balance it sees is high enough."),
-    Parameter::switch("heals", "Heal the partition", false)
+        .help("Clients take turns. Each sends its request this long after the previous one gets a response.");
+    EAST_PAYS: bool = Parameter::switch("second", "East also pays", false)
+        .help("East pays another $200 if the balance it sees is high enough.");
+    HEALS: bool = Parameter::switch("heals", "Heal the partition", false)
         .group("Recovery")
-        .help("After the partition heals, the sites sync their replicas and every client reads again."),
-    Parameter::choice("merge", "Merge strategy", MERGE_STRATEGIES, 0)
-        .help("How a site reconciles its replica with one that has diverged."),
-]);
+        .help("After the partition heals, the sites sync their replicas and every client reads again.");
+    MERGE: MergeStrategy = Parameter::choice("merge", "Merge strategy", MergeStrategy::Lww.as_default())
+        .help("How a site reconciles its replica with one that has diverged.");
+}
 
-const RULES: &[Choice] = &[
-    Choice::new("here", "local only")
-        .help("Responds from the local replica and replicates asynchronously."),
-    Choice::new("try", "majority, else local").help(
-        "Tries the other sites, then falls back to the local replica if neither responds in time.",
-    ),
-    Choice::new("majority", "majority (2 of 3)")
-        .help("Returns an error unless one other site responds in time."),
-    Choice::new("all", "all three")
-        .help("Returns an error unless both other sites respond in time."),
-];
+choices! {
+    /// The state of a link until the partition heals.
+    pub enum LinkState {
+        /// All messages are delivered.
+        Up = ("whole", "up"),
+        /// All messages are dropped.
+        Down = ("cut", "down"),
+        /// Messages to the first site in the link’s name are dropped.
+        EastwardOnly = ("eastward", "only →"),
+        /// Messages to the second site in the link’s name are dropped.
+        WestwardOnly = ("westward", "only ←"),
+    }
 
-const LINK_STATES: &[Choice] = &[
-    Choice::new("whole", "up").help("All messages are delivered."),
-    Choice::new("cut", "down").help("All messages are dropped."),
-    Choice::new("eastward", "only →")
-        .help("Messages to the first site in the link’s name are dropped."),
-    Choice::new("westward", "only ←")
-        .help("Messages to the second site in the link’s name are dropped."),
-];
-
-const MERGE_STRATEGIES: &[Choice] = &[
-    Choice::new("newest", "last write wins")
-        .help("Replicates the resulting balance and keeps the newer one."),
-    Choice::new("payments", "keep all payments")
-        .help("Replicates the operations and applies each one once."),
-];
+    /// The options for “Merge strategy”.
+    pub enum MergeStrategy {
+        /// Replicates the resulting balance and keeps the newer one.
+        Lww = ("newest", "last write wins"),
+        /// Replicates the operations and applies each one once.
+        Union = ("payments", "keep all payments"),
+    }
+}

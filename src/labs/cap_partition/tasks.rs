@@ -1,5 +1,7 @@
 //! Challenges and predictions.
 
+use super::params;
+use super::params::{LinkState, QuorumRule};
 use hb_sim::{Challenge, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
@@ -34,13 +36,13 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
 ];
 
 fn check_correct_reads_in_partition(run: &Outcome<'_>) -> Result<(), String> {
-    if run.choice("north-east") != "cut"
-        || run.choice("west-east") != "cut"
-        || run.value("heals") != 0
+    if run.value(params::NORTH_EAST) != LinkState::Down
+        || run.value(params::WEST_EAST) != LinkState::Down
+        || run.value(params::HEALS)
     {
         return Err("Both of East’s links must stay down.".to_owned());
     }
-    if run.choice("west-north") != "whole" {
+    if run.value(params::WEST_NORTH) != LinkState::Up {
         return Err("The West–North link must stay up.".to_owned());
     }
     match (run.metric("shown"), run.metric("wrong")) {
@@ -51,9 +53,11 @@ fn check_correct_reads_in_partition(run: &Outcome<'_>) -> Result<(), String> {
 }
 
 fn check_errors_without_partition(run: &Outcome<'_>) -> Result<(), String> {
-    let all_set_to = |ids: &[&str], choice| ids.iter().all(|id| run.choice(id) == choice);
-    if !all_set_to(&["west-north", "north-east", "west-east"], "whole")
-        || !all_set_to(&["reads", "writes"], "majority")
+    if params::LINKS
+        .iter()
+        .any(|(link, ..)| run.value(*link) != LinkState::Up)
+        || run.value(params::READ_QUORUM) != QuorumRule::Majority
+        || run.value(params::WRITE_QUORUM) != QuorumRule::Majority
     {
         return Err("Every link must be up, and both quorums must be set to majority.".to_owned());
     }

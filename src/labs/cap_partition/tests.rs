@@ -1,6 +1,7 @@
 //! Tests of the runs in chapter 6 and of properties that hold for every run.
 
-use super::{Bank, LAB, Reply};
+use super::params::QuorumRule;
+use super::{Bank, LAB, Reply, params};
 use hb_sim::{History, Random, Run, World, link};
 
 fn check(run: &str, outcome: &str) {
@@ -98,7 +99,10 @@ fn invariants_hold_for_random_parameters() {
                 "{run:?}"
             );
         }
-        if run.config.get("reads") >= 2 && run.config.get("writes") >= 2 {
+        if [params::READ_QUORUM, params::WRITE_QUORUM]
+            .iter()
+            .all(|key| matches!(run.config.get(*key), QuorumRule::Majority | QuorumRule::All))
+        {
             assert!(
                 !bank.requests.iter().any(super::ClientRequest::is_wrong),
                 "{run:?}"

@@ -10,7 +10,7 @@ pub static LAB: Lab = Lab {
     question: "360 million clicks per day. How many machines does that take, and what’s the bottleneck?",
     parameters: params::PARAMETERS,
     slowdown: 1,
-    key_parameters: &["users", "peak"],
+    key_parameters: &[params::USERS.id(), params::PEAK.id()],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
     challenges: CHALLENGES,

@@ -3,7 +3,9 @@
 
 use super::estimate::QuantityUnit::{Bitrate, Bytes, Dollars, Fraction, Plain, PricePerByte};
 use super::estimate::{Estimate, Quantity, QuantityUnit};
-use hb_sim::Config;
+use super::params;
+use super::params::Design;
+use hb_sim::{Config, Param};
 
 const DAY: Quantity = Quantity(86_400.0, Plain(" s"));
 const YEAR: Quantity = Quantity(365.0, Plain(" days"));
@@ -17,70 +19,70 @@ const RESTORE_RATE: f64 = 500e6;
 struct Assumptions<'a>(&'a Config);
 
 impl Assumptions<'_> {
-    fn get(&self, id: &str) -> f64 {
-        self.0.count::<u32>(id).into()
+    fn get(&self, key: Param<u32>) -> f64 {
+        self.0.get(key).into()
     }
 
     /// Reads a parameter and multiplies it by `each`.
-    fn amount(&self, id: &str, scale: f64, unit: QuantityUnit) -> Quantity {
-        Quantity(self.get(id) * scale, unit)
+    fn amount(&self, key: Param<u32>, scale: f64, unit: QuantityUnit) -> Quantity {
+        Quantity(self.get(key) * scale, unit)
     }
 
     /// Like `amount`, for a parameter that scales with the number of users.
-    fn scaled_by_users(&self, id: &str, scale: f64, suffix: &'static str) -> Quantity {
-        self.amount(id, scale * self.get("users") / 100.0, Plain(suffix))
+    fn scaled_by_users(&self, key: Param<u32>, scale: f64, suffix: &'static str) -> Quantity {
+        self.amount(key, scale * self.get(params::USERS) / 100.0, Plain(suffix))
     }
 
     /// Scales an average to its peak and sets the capacity per machine.
     fn at_peak(&self, average: Estimate, per_machine: Quantity) -> Estimate {
-        match self.0.get("peak") {
+        match self.0.get(params::PEAK) {
             1 => average,
-            _ => average.times(self.amount("peak", 1.0, Plain(" at peak"))),
+            _ => average.times(self.amount(params::PEAK, 1.0, Plain(" at peak"))),
         }
         .with_capacity(per_machine)
     }
 
     fn requests(&self) -> Quantity {
-        self.amount("requests", 1.0, RATE)
+        self.amount(params::REQUESTS, 1.0, RATE)
     }
 
     fn operations(&self) -> Quantity {
-        self.amount("operations", 1_000.0, RATE)
+        self.amount(params::OPERATIONS, 1_000.0, RATE)
     }
 
     fn memory(&self) -> Quantity {
-        self.amount("memory", BILLION, Bytes(""))
+        self.amount(params::MEMORY, BILLION, Bytes(""))
     }
 
     /// Returns the storage per machine, limited to what can be restored in the allowed time.
     fn disk(&self) -> Quantity {
-        self.amount("restore", 3_600.0 * RESTORE_RATE, Bytes(""))
+        self.amount(params::RESTORE_TIME, 3_600.0 * RESTORE_RATE, Bytes(""))
     }
 
     fn link_capacity(&self, unit: QuantityUnit) -> Quantity {
-        self.amount("line", BILLION / 8.0, unit)
+        self.amount(params::BANDWIDTH, BILLION / 8.0, unit)
     }
 }
 
 /// Returns a run's estimates in the order they are computed.
 pub fn estimates(config: &Config) -> Vec<Estimate> {
     let assumptions = Assumptions(config);
-    let mut rows = match config.choice("design") {
-        "instagram" => instagram(&assumptions),
-        "whatsapp" => whatsapp(&assumptions),
-        "uber" => uber(&assumptions),
-        "netflix" => netflix(&assumptions),
-        _ => shortener(&assumptions),
+    let mut rows = match config.get(params::DESIGN) {
+        Design::Instagram => instagram(&assumptions),
+        Design::Whatsapp => whatsapp(&assumptions),
+        Design::Uber => uber(&assumptions),
+        Design::Netflix => netflix(&assumptions),
+        Design::Shortener => shortener(&assumptions),
     };
     let first = rows
         .iter()
         .find(|estimate| estimate.per_machine.is_some() && !estimate.is_rejected);
     if let Some((load, per_machine)) = first
         .and_then(|estimate| Some((estimate.result, estimate.per_machine?)))
-        .filter(|_| config.get("fleet") > 0)
+        .filter(|_| config.get(params::SERVERS_PER_ZONE) > 0)
     {
         for (name, zones) in [(ALL_ZONES, 3.0), (ZONE_DOWN, 2.0)] {
-            let servers = assumptions.amount("fleet", zones, Plain(" servers"));
+            let servers = assumptions.amount(params::SERVERS_PER_ZONE, zones, Plain(" servers"));
             rows.push(
                 Estimate::new(name, load)
                     .divided_by(servers)
@@ -99,10 +101,10 @@ pub const ZONE_DOWN: &str = "Load, one zone down";
 
 fn shortener(assumptions: &Assumptions<'_>) -> Vec<Estimate> {
     let (clicks, links) = (
-        assumptions.scaled_by_users("clicks", MILLION, "/day"),
-        assumptions.scaled_by_users("links", MILLION, "/day"),
+        assumptions.scaled_by_users(params::CLICKS, MILLION, "/day"),
+        assumptions.scaled_by_users(params::LINKS, MILLION, "/day"),
     );
-    let size = assumptions.amount("link-size", 1.0, Bytes(""));
+    let size = assumptions.amount(params::LINK_SIZE, 1.0, Bytes(""));
     let redirects = assumptions.at_peak(
         Estimate::new("Redirects", clicks).divided_by(DAY),
         assumptions.requests(),
@@ -118,7 +120,7 @@ fn shortener(assumptions: &Assumptions<'_>) -> Vec<Estimate> {
         ),
         Estimate::new(
             "Storage",
-            assumptions.scaled_by_users("active", BILLION, " links"),
+            assumptions.scaled_by_users(params::ACTIVE_LINKS, BILLION, " links"),
         )
         .times(size)
         .with_capacity(assumptions.disk()),
@@ -130,16 +132,16 @@ fn shortener(assumptions: &Assumptions<'_>) -> Vec<Estimate> {
 }
 
 fn instagram(assumptions: &Assumptions<'_>) -> Vec<Estimate> {
-    let users = assumptions.scaled_by_users("people", MILLION, " users");
+    let users = assumptions.scaled_by_users(params::DAILY_USERS, MILLION, " users");
     let daily = |per_user: f64| Quantity(users.0 * per_user, Plain("/day"));
     let (posts, feed_views) = (
-        daily(assumptions.get("posts") / 100.0),
-        daily(assumptions.get("opens")),
+        daily(assumptions.get(params::POSTS) / 100.0),
+        daily(assumptions.get(params::FEED_VIEWS)),
     );
     let fan_out = |name, events, suffix| {
         let average = Estimate::new(name, events)
             .divided_by(DAY)
-            .times(assumptions.amount("follows", 1.0, Plain(suffix)));
+            .times(assumptions.amount(params::FOLLOWS, 1.0, Plain(suffix)));
         assumptions.at_peak(average, assumptions.operations())
     };
     let (mut push, mut pull) = (
@@ -150,7 +152,7 @@ fn instagram(assumptions: &Assumptions<'_>) -> Vec<Estimate> {
     pull.is_rejected = !push.is_rejected;
     let celebrity = Estimate::new(
         "Celebrity post",
-        assumptions.amount("star", MILLION, Plain(" followers")),
+        assumptions.amount(params::CELEBRITY_FOLLOWERS, MILLION, Plain(" followers")),
     );
     let mut celebrity = celebrity
         .divided_by(Quantity(30.0, Plain(" s deadline")))
@@ -162,7 +164,7 @@ fn instagram(assumptions: &Assumptions<'_>) -> Vec<Estimate> {
     // Without fan-out on write, there is no feed cache and no celebrity fan-out.
     (celebrity.is_rejected, feeds.is_rejected) = (push.is_rejected, push.is_rejected);
     let photos = Estimate::new("Photos", posts)
-        .times(assumptions.amount("photo-size", 1_000.0, Bytes("")))
+        .times(assumptions.amount(params::PHOTO_SIZE, 1_000.0, Bytes("")))
         .with_unit(Bytes("/day"));
     let bill = Estimate::new("Bill after a year", photos.result)
         .times(YEAR)
@@ -179,29 +181,29 @@ fn instagram(assumptions: &Assumptions<'_>) -> Vec<Estimate> {
 
 fn whatsapp(assumptions: &Assumptions<'_>) -> Vec<Estimate> {
     let (messages, size) = (
-        assumptions.scaled_by_users("messages", BILLION, "/day"),
-        assumptions.amount("message-size", 1.0, Bytes("")),
+        assumptions.scaled_by_users(params::MESSAGES, BILLION, "/day"),
+        assumptions.amount(params::MESSAGE_SIZE, 1.0, Bytes("")),
     );
     let average = Estimate::new("Messages", messages)
         .divided_by(DAY)
         .with_unit(RATE);
     // Little's law: backlog = arrival rate × time queued.
     let queued = Estimate::new("Undelivered", average.result)
-        .times(assumptions.amount("offline", 0.01, Fraction("")))
-        .times(assumptions.amount("wait", 3_600.0, Plain(" s")))
+        .times(assumptions.amount(params::OFFLINE, 0.01, Fraction("")))
+        .times(assumptions.amount(params::QUEUE_TIME, 3_600.0, Plain(" s")))
         .with_unit(Plain(" messages"));
     let undelivered = Estimate::new("Storage", queued.result)
         .times(size)
         .with_unit(Bytes(""));
-    let days = if assumptions.0.get("history") == 1 {
+    let days = if assumptions.0.get(params::RETENTION) == 1 {
         " day"
     } else {
         " days"
     };
-    let stored = match assumptions.0.get("history") {
+    let stored = match assumptions.0.get(params::RETENTION) {
         0 => undelivered,
         _ => Estimate::new("Storage", messages)
-            .times(assumptions.amount("history", 1.0, Plain(days)))
+            .times(assumptions.amount(params::RETENTION, 1.0, Plain(days)))
             .times(size)
             .plus(undelivered.result),
     };
@@ -211,12 +213,12 @@ fn whatsapp(assumptions: &Assumptions<'_>) -> Vec<Estimate> {
         .with_capacity(assumptions.link_capacity(Bytes("/s")));
     let connections = Estimate::new(
         "Connections",
-        assumptions.scaled_by_users("phones", MILLION, " phones"),
+        assumptions.scaled_by_users(params::PHONES, MILLION, " phones"),
     )
     .times(Quantity(1.0, Plain(" each")));
     vec![
         rate,
-        connections.with_capacity(assumptions.amount("connections", 1.0, Plain(""))),
+        connections.with_capacity(assumptions.amount(params::CONNECTIONS, 1.0, Plain(""))),
         queued,
         stored.with_capacity(assumptions.disk()),
         bandwidth,
@@ -224,9 +226,9 @@ fn whatsapp(assumptions: &Assumptions<'_>) -> Vec<Estimate> {
 }
 
 fn uber(assumptions: &Assumptions<'_>) -> Vec<Estimate> {
-    let drivers = assumptions.scaled_by_users("drivers", 1_000.0, " drivers");
+    let drivers = assumptions.scaled_by_users(params::DRIVERS, 1_000.0, " drivers");
     let updates = Estimate::new("Location updates", drivers).divided_by(assumptions.amount(
-        "report",
+        params::UPDATE_INTERVAL,
         1.0,
         Plain(" s"),
     ));
@@ -234,7 +236,7 @@ fn uber(assumptions: &Assumptions<'_>) -> Vec<Estimate> {
     let trips = assumptions.at_peak(
         Estimate::new(
             "Trips",
-            assumptions.scaled_by_users("trips", MILLION, "/day"),
+            assumptions.scaled_by_users(params::TRIPS, MILLION, "/day"),
         )
         .divided_by(DAY),
         assumptions.requests(),
@@ -242,8 +244,11 @@ fn uber(assumptions: &Assumptions<'_>) -> Vec<Estimate> {
     let ratio = Estimate::new("Updates per trip", updates.result)
         .divided_by(trips.result)
         .with_unit(Plain(""));
-    let memory =
-        Estimate::new("Memory", drivers).times(assumptions.amount("position-size", 1.0, Bytes("")));
+    let memory = Estimate::new("Memory", drivers).times(assumptions.amount(
+        params::LOCATION_SIZE,
+        1.0,
+        Bytes(""),
+    ));
     vec![
         updates,
         trips,
@@ -254,8 +259,8 @@ fn uber(assumptions: &Assumptions<'_>) -> Vec<Estimate> {
 
 fn netflix(assumptions: &Assumptions<'_>) -> Vec<Estimate> {
     let (hours, bitrate) = (
-        assumptions.scaled_by_users("hours", BILLION, " hours"),
-        assumptions.amount("quality", MILLION / 8.0, Bitrate),
+        assumptions.scaled_by_users(params::HOURS, BILLION, " hours"),
+        assumptions.amount(params::BITRATE, MILLION / 8.0, Bitrate),
     );
     let streams = Estimate::new("Concurrency", hours)
         .divided_by(Quantity(4_416.0, Plain(" hours in six months")))
@@ -272,11 +277,11 @@ fn netflix(assumptions: &Assumptions<'_>) -> Vec<Estimate> {
     );
     let saves = periodic_rate(
         "Progress saves",
-        assumptions.amount("save", 1.0, Plain(" s")),
+        assumptions.amount(params::SAVE_INTERVAL, 1.0, Plain(" s")),
     );
     let starts = periodic_rate(
         "Playback starts",
-        assumptions.amount("film", 60.0, Plain(" s")),
+        assumptions.amount(params::SESSION_LENGTH, 60.0, Plain(" s")),
     );
     let hourly = Quantity(bitrate.0 * 3_600.0, Bytes(""));
     let bill = Estimate::new("Cloud egress", hours)

@@ -1,6 +1,6 @@
 //! The lab's challenges and predictions.
 
-use super::params::PARAMETERS;
+use super::params::{self, PARAMETERS};
 use hb_sim::{Challenge, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("half-with-a-zone-lost", "Headroom for a zone outage")
@@ -27,13 +27,16 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
 fn judge_zone_headroom(outcome: &Outcome<'_>) -> Result<(), String> {
     let mut assumptions = PARAMETERS
         .iter()
-        .filter(|parameter| parameter.id != "fleet");
+        .filter(|parameter| parameter.id != params::SERVERS_PER_ZONE.id);
     if let Some(changed) =
-        assumptions.find(|parameter| outcome.value(parameter.id) != parameter.default_value())
+        assumptions.find(|parameter| outcome.value(*parameter) != parameter.default_value())
     {
         return Err(format!("Reset “{}” to its default.", changed.label));
     }
-    match (outcome.value("fleet"), outcome.metric("busy")) {
+    match (
+        i64::from(outcome.value(params::SERVERS_PER_ZONE)),
+        outcome.metric("busy"),
+    ) {
         (0, _) => Err("No servers are provisioned.".to_owned()),
         (_, load @ 51..) => Err(format!("With one zone down, load is {load}% of capacity.")),
         // Check whether the load would still be within the limit with one fewer server per zone.

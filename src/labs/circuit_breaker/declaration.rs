@@ -10,9 +10,13 @@ pub static LAB: Lab = Lab {
     question: "Only one page in five needs the hung service. Why won’t any page load?",
     parameters: params::PARAMETERS,
     slowdown: 2,
-    key_parameters: &["timeout", "bulkhead", "breaker"],
+    key_parameters: &[
+        params::TIMEOUT.id(),
+        params::BULKHEAD.id(),
+        params::BREAKER.id(),
+    ],
     inline_overrides: &[ParameterOverride::new(
-        "pause",
+        params::PAUSE,
         "Open duration",
         (500 * MS, 10_000 * MS),
     )],

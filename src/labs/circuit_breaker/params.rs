@@ -1,7 +1,7 @@
 //! The shop of chapter 15, what the lab can be set to, and the settings as the rules use them.
 
 use super::breaker::Rules;
-use hb_sim::{Choice, Config, MS, Micros, Parameter, Unit, inherit_groups, millis};
+use hb_sim::{Config, MS, Micros, Param, Parameter, Unit, choices, millis, parameters};
 
 /// One link of the chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,16 +40,16 @@ pub const PAGES: u64 = 500;
 /// One of so many shows a delivery date.
 pub const DATED: u64 = 5;
 
-/// What is wrong with `delivery`, from 0 s on.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Fault {
-    /// It takes calls and answers none.
-    #[default]
-    Hangs,
-    /// Its work takes longer.
-    Slow,
-    /// Its machine refuses each call at once.
-    Dead,
+choices! {
+    /// What is wrong with `delivery`, from 0 s on.
+    pub enum Fault {
+        /// Delivery accepts calls but never responds.
+        Hangs = ("hangs", "hung"),
+        /// Delivery responds, but with high latency.
+        Slow = ("slow", "slow"),
+        /// Every connection is refused immediately.
+        Dead = ("dead", "down"),
+    }
 }
 
 impl Fault {
@@ -87,77 +87,73 @@ pub struct Params {
 impl Params {
     /// The settings of a run.
     pub fn of(config: &Config) -> Self {
-        let limit = |id| Some(config.time(id)).filter(|time| *time > Micros::ZERO);
+        let limit = |key: Param<Micros>| Some(config.get(key)).filter(|time| *time > Micros::ZERO);
         Self {
-            fault: config.pick("fault", &[Fault::Hangs, Fault::Slow, Fault::Dead]),
-            slow: config.time("slow"),
-            well_at: limit("well").unwrap_or(Micros::END),
-            timeout: limit("timeout"),
-            bulkhead: config.count("bulkhead"),
-            breaker: config.is_on("breaker").then(|| Rules {
-                window: config.count("window"),
-                minimum: config.count("minimum"),
-                threshold: config.count("threshold"),
-                pause: config.time("pause"),
-                trials: config.count("trials"),
+            fault: config.get(FAULT),
+            slow: config.get(SLOW),
+            well_at: limit(WELL).unwrap_or(Micros::END),
+            timeout: limit(TIMEOUT),
+            bulkhead: config.get(BULKHEAD),
+            breaker: config.get(BREAKER).then(|| Rules {
+                window: config.get(WINDOW),
+                minimum: config.get(MINIMUM),
+                threshold: config.get(THRESHOLD),
+                pause: config.get(PAUSE),
+                trials: config.get(TRIALS),
             }),
-            is_random: config.choice("customers") == "random",
-            length: config.time("length"),
+            is_random: config.get(CUSTOMERS) == Arrivals::Random,
+            length: config.get(LENGTH),
         }
     }
 }
 
-/// All parameters, in the order of the page.
-pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
-    Parameter::stops("timeout", "Timeout", Unit::Time, 0)
+parameters! {
+    TIMEOUT: Micros = Parameter::stops("timeout", "Timeout", Unit::Time, 0)
         .with_stops(&millis([0, 100, 200, 300, 500, 800, 900, 1_000, 2_000, 5_000]))
         .zero_label("none")
         .group("Protection")
-        .help("After this long, product abandons the call and serves the page without a delivery date. Delivery isn’t notified."),
-    Parameter::count("bulkhead", "Bulkhead", (1, 100), 100)
-        .help("The maximum number of calls in flight. Product has 100 workers, so 100 means no limit. The bulkhead sits in front of the breaker, so its rejections don’t count as failures. Resilience4j’s annotations nest them in the opposite order."),
-    Parameter::switch("breaker", "Circuit breaker", false)
-        .help("Tracks call results and rejects new calls when too many fail."),
-    Parameter::stops("window", "Sliding window size", Unit::Count, 10)
+        .help("After this long, product abandons the call and serves the page without a delivery date. Delivery isn’t notified.");
+    BULKHEAD: u32 = Parameter::count("bulkhead", "Bulkhead", (1, 100), 100)
+        .help("The maximum number of calls in flight. Product has 100 workers, so 100 means no limit. The bulkhead sits in front of the breaker, so its rejections don’t count as failures. Resilience4j’s annotations nest them in the opposite order.");
+    BREAKER: bool = Parameter::switch("breaker", "Circuit breaker", false)
+        .help("Tracks call results and rejects new calls when too many fail.");
+    WINDOW: u32 = Parameter::stops("window", "Sliding window size", Unit::Count, 10)
         .with_stops(&[1, 5, 10, 20, 50, 100])
         .group("Circuit breaker")
-        .help("How many of the most recent completed calls the breaker tracks (slidingWindowSize)."),
-    Parameter::stops("minimum", "Minimum calls", Unit::Count, 5)
+        .help("How many of the most recent completed calls the breaker tracks (slidingWindowSize).");
+    MINIMUM: u32 = Parameter::stops("minimum", "Minimum calls", Unit::Count, 5)
         .with_stops(&[1, 5, 10, 20, 50, 100])
-        .help("How many calls must complete before the breaker can open, capped at the window size (minimumNumberOfCalls)."),
-    Parameter::number("threshold", "Failure threshold", Unit::Percent, (5, 100), 50, 5)
-        .help("The failure rate at which the breaker opens (failureRateThreshold)."),
-    Parameter::stops("pause", "Open duration", Unit::Time, 3_000 * MS)
+        .help("How many calls must complete before the breaker can open, capped at the window size (minimumNumberOfCalls).");
+    THRESHOLD: u32 = Parameter::number("threshold", "Failure threshold", Unit::Percent, (5, 100), 50, 5)
+        .help("The failure rate at which the breaker opens (failureRateThreshold).");
+    PAUSE: Micros = Parameter::stops("pause", "Open duration", Unit::Time, 3_000 * MS)
         .with_stops(&millis([500, 1_000, 2_000, 3_000, 5_000, 10_000, 30_000, 60_000]))
-        .help("How long the breaker stays open. The next call after that is the first trial call (waitDurationInOpenState)."),
-    Parameter::count("trials", "Trial calls", (1, 10), 3)
-        .help("How many calls the breaker allows while half-open (permittedNumberOfCallsInHalfOpenState)."),
-    Parameter::choice("fault", "Delivery failure mode", FAULTS, 0)
+        .help("How long the breaker stays open. The next call after that is the first trial call (waitDurationInOpenState).");
+    TRIALS: u32 = Parameter::count("trials", "Trial calls", (1, 10), 3)
+        .help("How many calls the breaker allows while half-open (permittedNumberOfCallsInHalfOpenState).");
+    FAULT: Fault = Parameter::choice("fault", "Delivery failure mode", Fault::Hangs.as_default())
         .group("Fault")
-        .help("How the last service in the chain fails, starting at 0 s."),
-    Parameter::time("slow", "Latency when slow", (20, 2_000), 400, 20)
-        .help("Delivery’s time per call in slow mode, instead of the normal 20 ms."),
-    Parameter::stops("well", "Recovery time", Unit::Time, 0)
+        .help("How the last service in the chain fails, starting at 0 s.");
+    SLOW: Micros = Parameter::time("slow", "Latency when slow", (20, 2_000), 400, 20)
+        .help("Delivery’s time per call in slow mode, instead of the normal 20 ms.");
+    WELL: Micros = Parameter::stops("well", "Recovery time", Unit::Time, 0)
         .with_stops(&millis([0, 1_000, 2_000, 4_000, 6_000, 8_000, 10_000, 30_000]))
         .zero_label("never")
-        .help("When delivery recovers, it processes its whole backlog, even calls that have timed out."),
-    Parameter::choice("customers", "Arrival pattern", CUSTOMERS, 0)
+        .help("When delivery recovers, it processes its whole backlog, even calls that have timed out.");
+    CUSTOMERS: Arrivals = Parameter::choice("customers", "Arrival pattern", Arrivals::Uniform.as_default())
         .group("Run")
-        .help("Customers request 500 pages per second and never give up. One page in five shows a delivery date."),
-    Parameter::stops("length", "Run length", Unit::Time, 12_000 * MS)
+        .help("Customers request 500 pages per second and never give up. One page in five shows a delivery date.");
+    LENGTH: Micros = Parameter::stops("length", "Run length", Unit::Time, 12_000 * MS)
         .with_stops(&millis([2_000, 5_000, 12_000, 30_000, 70_000]))
-        .help("The run is sampled 100 times, and at every state change."),
-]);
+        .help("The run is sampled 100 times, and at every state change.");
+}
 
-const FAULTS: &[Choice] = &[
-    Choice::new("hangs", "hung").help("Delivery accepts calls but never responds."),
-    Choice::new("slow", "slow").help("Delivery responds, but with high latency."),
-    Choice::new("dead", "down").help("Every connection is refused immediately."),
-];
-
-const CUSTOMERS: &[Choice] = &[
-    Choice::new("evenly", "uniform")
-        .help("One request every 2 ms, as in the chapter’s calculations."),
-    Choice::new("random", "random")
-        .help("Requests arrive independently, so they sometimes bunch up."),
-];
+choices! {
+    /// The options for “Arrival pattern”.
+    pub enum Arrivals {
+        /// One request every 2 ms, as in the chapter’s calculations.
+        Uniform = ("evenly", "uniform"),
+        /// Requests arrive independently, so they sometimes bunch up.
+        Random = ("random", "random"),
+    }
+}

@@ -1,7 +1,9 @@
 //! Things to bring about, and questions about a run.
 
+use super::params;
+use super::params::Fault;
 use super::world::NEEDLESS;
-use hb_sim::{Challenge, MS, Outcome, Prediction};
+use hb_sim::{Challenge, Micros, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("spare-and-return", "Fail fast, recover fast")
     .task("Delivery hangs for 8 s. Keep the 2 s timeout and the bulkhead of 20. Allow at most 30 pages to hit the timeout, and reject at most 100 calls after delivery recovers.")
@@ -26,13 +28,13 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
 ];
 
 fn spare_and_return(run: &Outcome<'_>) -> Result<(), String> {
-    let kept = [
-        ("well", 8_000 * MS),
-        ("timeout", 2_000 * MS),
-        ("bulkhead", 20),
-    ];
-    let is_kept = kept.iter().all(|(id, value)| run.value(id) == *value);
-    if !is_kept || run.choice("fault") != "hangs" || run.value("length") < 12_000 * MS {
+    let is_unchanged = run.value(params::WELL) == Micros::from_secs(8)
+        && run.value(params::TIMEOUT) == Micros::from_secs(2)
+        && run.value(params::BULKHEAD) == 20;
+    if !is_unchanged
+        || run.value(params::FAULT) != Fault::Hangs
+        || run.value(params::LENGTH) < Micros::from_secs(12)
+    {
         return Err("Delivery must hang for 8 s in a run of at least 12 s, with a 2 s timeout and a bulkhead of 20.".to_owned());
     }
     match (run.metric("timed-out"), run.metric("needless")) {

@@ -7,6 +7,7 @@ use serde::Serialize;
 use super::entry::{ClockKind, LogEntry};
 use super::event::{Event, NtpResponse};
 use super::machine::Machine;
+use super::params;
 use super::world::ClockSkew;
 use hb_sim::{History, Micros, Run};
 
@@ -167,8 +168,9 @@ pub fn compare_clocks(run: &Run) -> Vec<OrderStats> {
         let mut run = run.clone();
         // These can't fail: the lab declares all four options and the switch, and this function's
         // test would catch a mismatch.
-        let _rejected = run.config.set_text("order", order.id());
-        let _rejected = run.config.set_text("wait", "on");
+        run = run
+            .with(params::ORDER, order)
+            .with(params::COMMIT_WAIT, true);
         order_stats(&History::simulate(&run))
     };
     ClockKind::ALL.into_iter().map(stats_for).collect()

@@ -11,11 +11,11 @@ pub static LAB: Lab = Lab {
     question: "Can a later write lose just because another machine’s clock is fast?",
     parameters: params::PARAMETERS,
     slowdown: 30,
-    key_parameters: &["offset"],
+    key_parameters: &[params::OFFSET.id()],
     inline_overrides: &[
-        ParameterOverride::new("offset", "n2’s clock offset", OFFSET_RANGE),
+        ParameterOverride::new(params::OFFSET, "n2’s clock offset", OFFSET_RANGE),
         // Shorter intervals make the sawtooth too fine to see.
-        ParameterOverride::new("sync", "NTP poll interval", (2_000_000, 256_000_000)),
+        ParameterOverride::new(params::SYNC, "NTP poll interval", (2_000_000, 256_000_000)),
     ],
     actions: ACTIONS,
     scenarios: SCENARIOS,
@@ -40,7 +40,7 @@ pub const OFFSET_RANGE: (i64, i64) = (0, 100_000);
 
 /// Returns the configured number of machines.
 pub(super) fn machine_count(config: &Config) -> u8 {
-    config.count("machines")
+    config.get(params::MACHINES)
 }
 
 const METRICS: &[Metric] = &[

@@ -4,42 +4,21 @@ use std::fmt;
 
 use serde::Serialize;
 
-use hb_sim::{Config, Micros};
+use hb_sim::{Micros, choices};
 use hb_theory::clocks::{Hybrid, Interval, Lamport, Reading, Vector};
 
-/// The kind of timestamp that orders the log and the register.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub enum ClockKind {
-    /// The machine's wall clock.
-    Wall,
-    /// The Lamport clock.
-    Lamport,
-    /// The hybrid logical clock.
-    Hybrid,
-    /// The upper end of the TrueTime interval.
-    TrueTime,
-}
-
-impl ClockKind {
-    /// All variants, in the same order as the parameter's options.
-    pub const ALL: [Self; 4] = [Self::Wall, Self::Lamport, Self::Hybrid, Self::TrueTime];
-
-    /// Returns the variant selected by `config`.
-    pub fn from_config(config: &Config) -> Self {
-        Self::ALL
-            .into_iter()
-            .find(|order| order.id() == config.choice("order"))
-            .unwrap_or(Self::Wall)
-    }
-
-    /// Returns the identifier used in links.
-    pub const fn id(self) -> &'static str {
-        match self {
-            Self::Wall => "wall",
-            Self::Lamport => "lamport",
-            Self::Hybrid => "hlc",
-            Self::TrueTime => "truetime",
-        }
+choices! {
+    /// The kind of timestamp that orders the log and the register.
+    #[derive(Serialize)]
+    pub enum ClockKind {
+        /// The reading of the machine’s own clock.
+        Wall = ("wall", "wall clock"),
+        /// A logical counter carried on every message.
+        Lamport = ("lamport", "Lamport"),
+        /// Wall clock time plus a counter, never behind any timestamp received.
+        Hybrid = ("hlc", "hybrid (HLC)"),
+        /// The upper end of the machine’s uncertainty interval.
+        TrueTime = ("truetime", "TrueTime"),
     }
 }
 

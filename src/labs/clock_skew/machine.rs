@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use super::entry::{ClockKind, LogEntry, Timestamps};
+use super::params;
 use hb_sim::{Config, Micros, Random};
 use hb_theory::clocks::{Clock, ErrorBound, Exchange, Hybrid, Lamport, Reading, Vector};
 
@@ -57,11 +58,11 @@ pub struct NtpRequest {
 impl Machine {
     /// Creates machine `number` in its initial state.
     pub(super) fn new(number: u8, config: &Config, seed: u64) -> Self {
-        let offset = scale_for_machine(number, config.get("offset"));
+        let offset = scale_for_machine(number, config.get(params::OFFSET));
         let stream = |purpose: u64| Random::stream(seed, purpose * 16 + u64::from(number));
         Self {
             number,
-            clock: Clock::new(offset, scale_for_machine(number, config.get("drift"))),
+            clock: Clock::new(offset, scale_for_machine(number, config.get(params::DRIFT))),
             bound: ErrorBound::new(Micros::ZERO, offset.saturating_abs()),
             register: None,
             pending: Vec::new(),

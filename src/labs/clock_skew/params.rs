@@ -1,7 +1,7 @@
 //! Typed parameters, fixed durations, and sampling of delays and follow-up writes.
 
 use super::entry::ClockKind;
-use hb_sim::{Choice, Config, MS, Micros, Parameter, Random, Unit, inherit_groups, millis};
+use hb_sim::{Config, MS, Micros, Parameter, Random, Unit, choices, millis, parameters};
 
 /// The delay between receiving a write and making a follow-up write.
 pub(super) const FOLLOW_UP_DELAY: Micros = Micros::from_millis(1);
@@ -28,14 +28,14 @@ pub(super) struct Params {
 impl Params {
     pub(super) fn from_config(config: &Config) -> Self {
         Self {
-            order: ClockKind::from_config(config),
-            commit_wait: config.is_on("wait"),
-            slew: config.choice("correction") == "slew",
-            poll_interval: config.time("sync"),
-            delay: config.get("delay"),
-            jitter: config.get("jitter"),
-            asymmetry: config.get("asymmetry"),
-            follow_up_percent: config.get("react"),
+            order: config.get(ORDER),
+            commit_wait: config.get(COMMIT_WAIT),
+            slew: config.get(CORRECTION) == CorrectionMode::Slew,
+            poll_interval: config.get(SYNC),
+            delay: config.get(DELAY).signed(),
+            jitter: config.get(JITTER),
+            asymmetry: config.get(ASYMMETRY),
+            follow_up_percent: config.get(FOLLOW_UPS),
         }
     }
 
@@ -69,63 +69,57 @@ pub(super) const fn machine_bit(number: u8) -> u8 {
     1_u8.wrapping_shl(number as u32)
 }
 
-/// All parameters, in display order.
-pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
-    Parameter::count("machines", "Machines", (2, 5), 3)
+parameters! {
+    MACHINES: u8 = Parameter::count("machines", "Machines", (2, 5), 3)
         .help("Number of replicas. n1’s clock is accurate.")
-        .group("Clocks"),
-    Parameter::time("offset", "Clock offset", (-500, 500), 50, 1)
-        .help("How far ahead n2’s clock starts. n3 starts the same amount behind; n4 and n5 are off by half as much."),
-    Parameter::number("drift", "Clock drift", Unit::Ppm, (-500, 500), 40, 10)
-        .help("How fast n2’s clock gains time. n3’s loses time at the same rate; n4’s and n5’s drift at half that rate."),
-    Parameter::stops("sync", "NTP poll interval", Unit::Time, 0)
+        .group("Clocks");
+    OFFSET: i64 = Parameter::time("offset", "Clock offset", (-500, 500), 50, 1)
+        .help("How far ahead n2’s clock starts. n3 starts the same amount behind; n4 and n5 are off by half as much.");
+    DRIFT: i64 = Parameter::number("drift", "Clock drift", Unit::Ppm, (-500, 500), 40, 10)
+        .help("How fast n2’s clock gains time. n3’s loses time at the same rate; n4’s and n5’s drift at half that rate.");
+    SYNC: Micros = Parameter::stops("sync", "NTP poll interval", Unit::Time, 0)
         .with_stops(&millis([
             0, 100, 250, 500, 1_000, 2_000, 5_000, 10_000, 16_000, 30_000, 64_000, 128_000,
             256_000, 512_000, 1_024_000,
         ]))
         .zero_label("never")
         .help("How often each machine polls the time server.")
-        .group("Synchronization"),
-    Parameter::choice("correction", "Correction", CORRECTIONS, 0)
-        .help("How a machine corrects its estimated offset."),
-    Parameter::stops("delay", "Network delay", Unit::Time, 5 * MS)
+        .group("Synchronization");
+    CORRECTION: CorrectionMode = Parameter::choice("correction", "Correction", CorrectionMode::Step.as_default())
+        .help("How a machine corrects its estimated offset.");
+    DELAY: Micros = Parameter::stops("delay", "Network delay", Unit::Time, 5 * MS)
         .with_stops(&[
             100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000, 200_000, 500_000,
         ])
         .help("Mean one-way message latency.")
-        .group("Network"),
-    Parameter::number("jitter", "Jitter", Unit::Percent, (0, 90), 20, 5)
-        .help("How much a delay can vary above or below the mean."),
-    Parameter::number("asymmetry", "Asymmetry", Unit::Percent, (-90, 90), 0, 5)
-        .help("Slows outbound messages (to the time server or a higher-numbered machine) and speeds up return messages by this much."),
-    Parameter::stops("gap", "Time between writes", Unit::Time, 30 * MS)
+        .group("Network");
+    JITTER: i64 = Parameter::number("jitter", "Jitter", Unit::Percent, (0, 90), 20, 5)
+        .help("How much a delay can vary above or below the mean.");
+    ASYMMETRY: i64 = Parameter::number("asymmetry", "Asymmetry", Unit::Percent, (-90, 90), 0, 5)
+        .help("Slows outbound messages (to the time server or a higher-numbered machine) and speeds up return messages by this much.");
+    WRITE_INTERVAL: Micros = Parameter::stops("gap", "Time between writes", Unit::Time, 30 * MS)
         .with_stops(&millis([
             1, 2, 5, 10, 20, 30, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 60_000,
         ]))
         .help("Mean interval between independent writes.")
-        .group("Writes"),
-    Parameter::count("writes", "Writes", (0, 40), 12)
-        .help("Number of independent writes, each on a randomly chosen machine."),
-    Parameter::number("react", "Follow-up writes", Unit::Percent, (0, 100), 30, 5)
-        .help("Probability that a machine overwrites an update right after receiving it."),
-    Parameter::choice("order", "Order by", ORDERS, 0)
+        .group("Writes");
+    WRITES: i64 = Parameter::count("writes", "Writes", (0, 40), 12)
+        .help("Number of independent writes, each on a randomly chosen machine.");
+    FOLLOW_UPS: i64 = Parameter::number("react", "Follow-up writes", Unit::Percent, (0, 100), 30, 5)
+        .help("Probability that a machine overwrites an update right after receiving it.");
+    ORDER: ClockKind = Parameter::choice("order", "Order by", ClockKind::Wall.as_default())
         .help("The timestamp used to order the register and the log.")
-        .group("Timestamps"),
-    Parameter::switch("wait", "Commit wait", true)
-        .help("With TrueTime, an entry commits only after its timestamp has definitely passed."),
-]);
+        .group("Timestamps");
+    COMMIT_WAIT: bool = Parameter::switch("wait", "Commit wait", true)
+        .help("With TrueTime, an entry commits only after its timestamp has definitely passed.");
+}
 
-const CORRECTIONS: &[Choice] = &[
-    Choice::new("step", "step").help("Sets the clock immediately, so time can go backward."),
-    Choice::new("slew", "slew")
-        .help("Speeds up or slows down the clock by 500 ppm until the offset is gone."),
-];
-
-const ORDERS: &[Choice] = &[
-    Choice::new("wall", "wall clock").help("The reading of the machine’s own clock."),
-    Choice::new("lamport", "Lamport").help("A logical counter carried on every message."),
-    Choice::new("hlc", "hybrid (HLC)")
-        .help("Wall clock time plus a counter, never behind any timestamp received."),
-    Choice::new("truetime", "TrueTime")
-        .help("The upper end of the machine’s uncertainty interval."),
-];
+choices! {
+    /// The options for “Correction”.
+    pub enum CorrectionMode {
+        /// Sets the clock immediately, so time can go backward.
+        Step = ("step", "step"),
+        /// Speeds up or slows down the clock by 500 ppm until the offset is gone.
+        Slew = ("slew", "slew"),
+    }
+}

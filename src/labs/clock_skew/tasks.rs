@@ -1,5 +1,7 @@
 //! The lab's challenges and predictions.
 
+use super::entry::ClockKind;
+use super::params;
 use hb_sim::{Challenge, Outcome, Prediction};
 
 /// All challenges. `tests/it/tasks.rs` runs their solutions.
@@ -45,7 +47,7 @@ fn judge_small_error_lost_update(outcome: &Outcome<'_>) -> Result<(), String> {
         outcome.metric("largest-error-ms"),
         outcome.metric("lost-updates"),
     );
-    if outcome.choice("order") != "wall" {
+    if outcome.value(params::ORDER) != ClockKind::Wall {
         return Err("The register must be ordered by wall clock.".to_owned());
     }
     match (error <= 10, lost > 0) {

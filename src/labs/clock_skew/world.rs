@@ -6,7 +6,7 @@ use super::declaration::{LAB, machine_count};
 use super::entry::{ClockKind, LogEntry, Operation};
 use super::event::Event;
 use super::machine::{Machine, PendingEntry};
-use super::params::{FOLLOW_UP_DELAY, MIN_DURATION, Params, machine_bit};
+use super::params::{self, FOLLOW_UP_DELAY, MIN_DURATION, Params, machine_bit};
 use super::scheduled::{InFlight, Scheduled};
 use super::{analysis, invariants, ranking};
 use hb_sim::{Action, Config, EventClass, History, Lab, Micros, Property, Queue, Random, World};
@@ -253,8 +253,8 @@ impl World for ClockSkew {
         let mut queue = Queue::new();
         let mut random = Random::stream(seed, 0);
         let mut at = Micros::ZERO;
-        for _ in 0..config.get("writes") {
-            at = at.plus(random.exponential(config.time("gap")));
+        for _ in 0..config.get(params::WRITES) {
+            at = at.plus(random.exponential(config.get(params::WRITE_INTERVAL)));
             let machine = u8::try_from(random.below(u64::from(count)) + 1).unwrap_or(1);
             queue.schedule(
                 at,
@@ -273,7 +273,7 @@ impl World for ClockSkew {
                     Scheduled::Poll { machine },
                 );
             }
-            if config.get("writes") == 0 {
+            if config.get(params::WRITES) == 0 {
                 min_duration = Micros(params.poll_interval.0.saturating_mul(3));
             }
         }

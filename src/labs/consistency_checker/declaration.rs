@@ -9,9 +9,9 @@ use hb_sim::{Basis, Lab, MS, Metric, ParameterOverride, Reference, Scenario, Sym
 pub static LAB: Lab = Lab {
     question: "Three clients got these results. Could a single copy of the data have produced them?",
     parameters: params::PARAMETERS,
-    key_parameters: &["model"],
+    key_parameters: &[params::MODEL.id()],
     inline_overrides: &[ParameterOverride::new(
-        "cleo1-at",
+        params::SLOTS[4].start,
         "Start of Cleo’s R(y)",
         (40 * MS, 98 * MS),
     )],

@@ -1,6 +1,6 @@
 //! The user-configured operations, and a bit set over them.
 
-use super::params::{CLIENTS, END_MS, FIRST_READ, SLOTS, STEP_MS, VALUES_PER_OBJECT};
+use super::params::{CLIENTS, END_MS, OperationKind, SLOTS, STEP_MS};
 use hb_sim::{Config, MS};
 
 /// A read or write as observed by its client. Writes to an object have unique values, so a read's
@@ -28,27 +28,31 @@ impl Operation {
     pub fn from_config(config: &Config) -> Vec<Self> {
         let mut ops: Vec<Self> = Vec::new();
         for (slot, slot_params) in SLOTS.iter().enumerate() {
-            let kind = config.get(slot_params.kind.id);
-            if kind == 0 {
-                continue;
-            }
-            let is_write = kind < FIRST_READ;
-            let object = usize::from(kind == 2 || kind >= FIRST_READ + VALUES_PER_OBJECT);
-            let value = match is_write {
-                true => 1 + max_written_value(&ops, object),
-                false => (kind - FIRST_READ) % VALUES_PER_OBJECT,
+            let (object, read) = match config.get(slot_params.kind) {
+                OperationKind::None => continue,
+                OperationKind::WriteX => (0, None),
+                OperationKind::WriteY => (1, None),
+                OperationKind::ReadX0 => (0, Some(0)),
+                OperationKind::ReadX1 => (0, Some(1)),
+                OperationKind::ReadX2 => (0, Some(2)),
+                OperationKind::ReadY0 => (1, Some(0)),
+                OperationKind::ReadY1 => (1, Some(1)),
+                OperationKind::ReadY2 => (1, Some(2)),
             };
+            let is_write = read.is_none();
+            let value = read.unwrap_or_else(|| 1 + max_written_value(&ops, object));
             let previous = ops.last().filter(|op| op.client() == slot / 2);
             let next_slot = SLOTS.get(slot + 1);
-            let next_slot = next_slot.filter(|next| slot % 2 == 0 && config.is_on(next.kind.id));
+            let next_slot = next_slot
+                .filter(|next| slot % 2 == 0 && config.get(next.kind) != OperationKind::None);
             let bounds = (
                 previous.map_or(0, |op| op.end + STEP_MS),
                 next_slot.map_or(END_MS, |next| {
-                    END_MS - STEP_MS - config.get(next.duration.id) / MS
+                    END_MS - STEP_MS - config.get(next.duration).signed() / MS
                 }),
             );
-            let duration = config.get(slot_params.duration.id) / MS;
-            let start = (config.get(slot_params.start.id) / MS)
+            let duration = config.get(slot_params.duration).signed() / MS;
+            let start = (config.get(slot_params.start).signed() / MS)
                 .min(bounds.1 - duration)
                 .max(bounds.0);
             ops.push(Self {

@@ -6,34 +6,30 @@
 
 use super::operation::{OpSet, Operation};
 use super::params::{CLIENTS, SLOTS};
+use hb_sim::choices;
 
-/// A consistency model. Each allows every history that the preceding ones allow.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Model {
-    /// A single order that respects real time (Herlihy and Wing 1990, section 2.2).
-    #[default]
-    Linearizable,
-    /// A single order that respects program order (Lamport 1979).
-    Sequential,
-    /// A per-client order of the client's operations and all writes that respects the transitive
-    /// closure of program order and reads-from (Ahamad et al. 1995).
-    Causal,
-    /// A per-client order that respects only program order (Lipton and Sandberg 1988).
-    Pram,
+choices! {
+    /// A consistency model. Each allows every history that the preceding ones allow.
+    #[derive(PartialOrd, Ord)]
+    pub enum Model {
+        /// A single total order that respects real time: an operation that completes before another
+        /// starts comes first.
+        Linearizable = ("linearizable", "linearizable"),
+        /// A single total order that preserves each client’s program order. Real time doesn’t
+        /// matter.
+        Sequential = ("sequential", "sequential"),
+        /// One order per client, in which causes always precede their effects.
+        Causal = ("causal", "causal"),
+        /// Pipelined RAM: one order per client, which only has to preserve each writer’s program
+        /// order.
+        Pram = ("pram", "PRAM"),
+    }
 }
 
 /// For each operation, the set of operations that must precede it.
 pub type Predecessors = [OpSet; SLOTS.len()];
 
 impl Model {
-    /// All models, from strongest to weakest.
-    pub const ALL: [Self; 4] = [
-        Self::Linearizable,
-        Self::Sequential,
-        Self::Causal,
-        Self::Pram,
-    ];
-
     /// Returns the adjective for a history that the model allows.
     pub fn adjective(self) -> &'static str {
         match self {

@@ -1,6 +1,7 @@
 //! The lab's parameters: the model, and the kind and timing of each of the eight operations.
 
-use hb_sim::{Choice, Parameter, inherit_groups};
+use super::order::Model;
+use hb_sim::{Micros, Param, Parameter, choices, inherit_groups};
 
 /// The client names, from top to bottom.
 pub(super) const CLIENTS: [&str; 4] = ["Ann", "Ben", "Cleo", "Dora"];
@@ -16,23 +17,23 @@ pub(super) const STEP_MS: i64 = 2;
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Slot {
     /// The kind of operation and its result.
-    pub kind: Parameter,
+    pub kind: Param<OperationKind>,
     /// The invocation time.
-    pub start: Parameter,
+    pub start: Param<Micros>,
     /// The duration.
-    pub duration: Parameter,
+    pub duration: Param<Micros>,
 }
 
 macro_rules! slot {
-    ($id:literal, $name:literal, $which:literal, $what:literal, $at:literal, $takes:literal) => {
+    ($id:literal, $name:literal, $which:literal, $kind:ident, $at:literal, $takes:literal) => {
         Slot {
-            kind: Parameter::choice($id, concat!($name, "’s ", $which, " operation"), OPERATION_KINDS, $what)
+            kind: Param::new(&Parameter::choice($id, concat!($name, "’s ", $which, " operation"), OperationKind::$kind.as_default())
                 .group($name)
-                .help("The operation and, for a read, its result. Writes to each object use the values 1, 2, 3, from top to bottom."),
-            start: Parameter::time(concat!($id, "-at"), concat!($name, "’s ", $which, " start"), (0, END_MS - DURATION_RANGE.0), $at, STEP_MS)
-                .help("When the operation is invoked. A client’s operations can’t overlap, and all must end by 120 ms."),
-            duration: Parameter::time(concat!($id, "-takes"), concat!($name, "’s ", $which, " duration"), DURATION_RANGE, $takes, STEP_MS)
-                .help("Time from invocation to response."),
+                .help("The operation and, for a read, its result. Writes to each object use the values 1, 2, 3, from top to bottom.")),
+            start: Param::new(&Parameter::time(concat!($id, "-at"), concat!($name, "’s ", $which, " start"), (0, END_MS - DURATION_RANGE.0), $at, STEP_MS)
+                .help("When the operation is invoked. A client’s operations can’t overlap, and all must end by 120 ms.")),
+            duration: Param::new(&Parameter::time(concat!($id, "-takes"), concat!($name, "’s ", $which, " duration"), DURATION_RANGE, $takes, STEP_MS)
+                .help("Time from invocation to response.")),
         }
     };
 }
@@ -40,67 +41,83 @@ macro_rules! slot {
 /// The operation slots. The defaults are the chapter's six operations, with read results 1, 0, 0,
 /// 1.
 pub(super) const SLOTS: [Slot; 8] = [
-    slot!("ann1", "Ann", "first", 1, 0, 20),
-    slot!("ann2", "Ann", "second", 6, 60, 30),
-    slot!("ben1", "Ben", "first", 4, 30, 10),
-    slot!("ben2", "Ben", "second", 2, 50, 20),
-    slot!("cleo1", "Cleo", "first", 6, 80, 10),
-    slot!("cleo2", "Cleo", "second", 4, 100, 10),
-    slot!("dora1", "Dora", "first", 0, 70, 10),
-    slot!("dora2", "Dora", "second", 0, 100, 10),
+    slot!("ann1", "Ann", "first", WriteX, 0, 20),
+    slot!("ann2", "Ann", "second", ReadY0, 60, 30),
+    slot!("ben1", "Ben", "first", ReadX1, 30, 10),
+    slot!("ben2", "Ben", "second", WriteY, 50, 20),
+    slot!("cleo1", "Cleo", "first", ReadY0, 80, 10),
+    slot!("cleo2", "Cleo", "second", ReadX1, 100, 10),
+    slot!("dora1", "Dora", "first", None, 70, 10),
+    slot!("dora2", "Dora", "second", None, 100, 10),
 ];
 
 /// All parameters, in display order.
 pub(super) const PARAMETERS: &[Parameter] = &inherit_groups(build_parameters());
 
+choices! {
+    /// The options for “Order shown”.
+    pub enum Client {
+        /// Ann’s operations, plus all writes.
+        Ann = ("ann", "Ann’s"),
+        /// Ben’s operations, plus all writes.
+        Ben = ("ben", "Ben’s"),
+        /// Cleo’s operations, plus all writes.
+        Cleo = ("cleo", "Cleo’s"),
+        /// Dora’s operations, if any, plus all writes.
+        Dora = ("dora", "Dora’s"),
+    }
+
+    /// An operation and, for a read, its result.
+    pub enum OperationKind {
+        /// No operation.
+        None = ("none", "none"),
+        /// Writes a unique value to x.
+        WriteX = ("write-x", "writes x"),
+        /// Writes a unique value to y.
+        WriteY = ("write-y", "writes y"),
+        /// The initial value of x.
+        ReadX0 = ("x0", "reads x = 0"),
+        /// The value of the first write to x.
+        ReadX1 = ("x1", "reads x = 1"),
+        /// The value of the second write to x.
+        ReadX2 = ("x2", "reads x = 2"),
+        /// The initial value of y.
+        ReadY0 = ("y0", "reads y = 0"),
+        /// The value of the first write to y.
+        ReadY1 = ("y1", "reads y = 1"),
+        /// The value of the second write to y.
+        ReadY2 = ("y2", "reads y = 2"),
+    }
+}
+
+/// The consistency model to check.
+pub const MODEL: Param<Model> = Param::new(
+    &Parameter::choice(
+        "model",
+        "Consistency model",
+        Model::Linearizable.as_default(),
+    )
+    .group("Checker")
+    .help("The model that the store claims to provide."),
+);
+/// The client whose order is shown.
+pub const CLIENT: Param<Client> = Param::new(&Parameter::choice("whose", "Order shown", Client::Cleo.as_default())
+        .help("Under causal consistency and PRAM, each client has its own order. Choose which one to show."));
+
 const fn build_parameters() -> [Parameter; 2 + 3 * SLOTS.len()] {
-    let model = Parameter::choice("model", "Consistency model", MODELS, 0)
-        .group("Checker")
-        .help("The model that the store claims to provide.");
-    let mut parameters = [model; 2 + 3 * SLOTS.len()];
-    parameters[1] = Parameter::choice("whose", "Order shown", CLIENT_CHOICES, 2)
-        .help("Under causal consistency and PRAM, each client has its own order. Choose which one to show.");
+    let mut parameters = [*MODEL.untyped(); 2 + 3 * SLOTS.len()];
+    parameters[1] = *CLIENT.untyped();
     let mut slot = 0;
     while slot < SLOTS.len() {
-        parameters[2 + 3 * slot] = SLOTS[slot].kind;
-        parameters[3 + 3 * slot] = SLOTS[slot].start;
-        parameters[4 + 3 * slot] = SLOTS[slot].duration;
+        parameters[2 + 3 * slot] = *SLOTS[slot].kind.untyped();
+        parameters[3 + 3 * slot] = *SLOTS[slot].start.untyped();
+        parameters[4 + 3 * slot] = *SLOTS[slot].duration.untyped();
         slot += 1;
     }
     parameters
 }
 
-const MODELS: &[Choice] = &[
-    Choice::new("linearizable", "linearizable")
-        .help("A single total order that respects real time: an operation that completes before another starts comes first."),
-    Choice::new("sequential", "sequential")
-        .help("A single total order that preserves each client’s program order. Real time doesn’t matter."),
-    Choice::new("causal", "causal")
-        .help("One order per client, in which causes always precede their effects."),
-    Choice::new("pram", "PRAM").help(
-        "Pipelined RAM: one order per client, which only has to preserve each writer’s program order.",
-    ),
-];
-
-const CLIENT_CHOICES: &[Choice] = &[
-    Choice::new("ann", "Ann’s").help("Ann’s operations, plus all writes."),
-    Choice::new("ben", "Ben’s").help("Ben’s operations, plus all writes."),
-    Choice::new("cleo", "Cleo’s").help("Cleo’s operations, plus all writes."),
-    Choice::new("dora", "Dora’s").help("Dora’s operations, if any, plus all writes."),
-];
-
-/// The index of the first read in [`OPERATION_KINDS`], and the number of possible read results per object.
-pub(super) const FIRST_READ: i64 = 3;
-pub(super) const VALUES_PER_OBJECT: i64 = 3;
-
-const OPERATION_KINDS: &[Choice] = &[
-    Choice::new("none", "none").help("No operation."),
-    Choice::new("write-x", "writes x").help("Writes a unique value to x."),
-    Choice::new("write-y", "writes y").help("Writes a unique value to y."),
-    Choice::new("x0", "reads x = 0").help("The initial value of x."),
-    Choice::new("x1", "reads x = 1").help("The value of the first write to x."),
-    Choice::new("x2", "reads x = 2").help("The value of the second write to x."),
-    Choice::new("y0", "reads y = 0").help("The initial value of y."),
-    Choice::new("y1", "reads y = 1").help("The value of the first write to y."),
-    Choice::new("y2", "reads y = 2").help("The value of the second write to y."),
-];
+/// The index of the first read in [`OperationKind`].
+pub const FIRST_READ: i64 = OperationKind::ReadX0 as i64;
+/// The number of possible read results per object.
+pub const VALUES_PER_OBJECT: i64 = 3;

@@ -1,7 +1,7 @@
 //! Challenges and predictions.
 
-use super::params::SLOTS;
-use hb_sim::{Challenge, Outcome, Prediction, Run};
+use super::params::{OperationKind, SLOTS};
+use hb_sim::{Challenge, Outcome, Param, Prediction, Run};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
     Challenge::new("only-the-clock", "Sequential, not linearizable")
@@ -34,12 +34,12 @@ pub(super) const PREDICTIONS: &[Prediction] = &[Prediction::new("during-the-writ
 
 fn check_only_sequential(run: &Outcome<'_>) -> Result<(), String> {
     let initial = Run::scenario(run.run.lab, "one-copy");
-    let is_unchanged = |id| {
+    let is_unchanged = |key: Param<OperationKind>| {
         initial
             .as_ref()
-            .is_some_and(|initial| initial.config.get(id) == run.value(id))
+            .is_some_and(|initial| initial.config.get(key) == run.value(key))
     };
-    if !SLOTS.iter().all(|slot| is_unchanged(slot.kind.id)) {
+    if !SLOTS.iter().all(|slot| is_unchanged(slot.kind)) {
         return Err("Don’t change the operations or their results.".to_owned());
     }
     match run.metric("models") {

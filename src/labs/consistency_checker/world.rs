@@ -10,6 +10,7 @@ use super::declaration::LAB;
 use super::narration::verdict;
 use super::operation::{OpSet, Operation};
 use super::order::Model;
+use super::params;
 use hb_sim::{
     Config, EventClass, History, Importance, Lab, MS, Micros, Property, Queue, Violation, World,
     join_names, violated,
@@ -99,8 +100,8 @@ impl World for Checker {
         }
         Self {
             operations: operations.into(),
-            model: config.pick("model", &Model::ALL),
-            shown_client: config.count("whose"),
+            model: config.get(params::MODEL),
+            shown_client: config.get(params::CLIENT) as usize,
             returned: OpSet(0),
             violated_models: 0,
             queue,

@@ -7,6 +7,7 @@ use std::cmp::Ordering;
 
 use serde::Serialize;
 
+use super::params::CartKind;
 use super::state::{MAX_PHONES, Value, Vector, format_vector};
 use hb_theory::clocks::vector;
 
@@ -38,13 +39,13 @@ pub enum Cart {
 impl Cart {
     /// Creates a cart of type `name` holding `items`, as if n1 had added them and all phones had
     /// synced.
-    pub fn new(name: &str, items: Items) -> Self {
-        match name {
-            "lww" => Self::Stamped(items, 0),
-            "mv" => Self::Siblings([Some((items, [0; MAX_PHONES])), None, None]),
-            "g-set" => Self::Growing(items),
-            "2p-set" => Self::TwoPhase(items, [false; 3]),
-            _ => {
+    pub fn new(kind: CartKind, items: Items) -> Self {
+        match kind {
+            CartKind::Lww => Self::Stamped(items, 0),
+            CartKind::MultiValue => Self::Siblings([Some((items, [0; MAX_PHONES])), None, None]),
+            CartKind::GSet => Self::Growing(items),
+            CartKind::TwoPhaseSet => Self::TwoPhase(items, [false; 3]),
+            CartKind::OrSet => {
                 let mut cart = Self::Observed([[0; MAX_PHONES]; 3], [0; MAX_PHONES]);
                 for item in (0..ITEMS.len()).filter(|item| items[*item]) {
                     cart.set(item, true, 0, 0);

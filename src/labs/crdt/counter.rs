@@ -3,6 +3,7 @@
 
 use serde::Serialize;
 
+use super::params::CounterKind;
 use super::state::{MAX_PHONES, Value, format_vector};
 
 /// The fixed-point scale. Values are stored in hundredths so that fractional averages are visible.
@@ -45,17 +46,17 @@ pub enum MergeRule {
 impl Counter {
     /// Creates a counter of type `name`, as if each phone had counted its share of `entries` and
     /// all phones had synced.
-    pub fn new(name: &str, entries: Entries) -> Self {
+    pub fn new(kind: CounterKind, entries: Entries) -> Self {
         let sum = entries.iter().sum::<i64>() * SCALE;
-        match name {
-            "later" => Self::Stamped(sum, 0),
-            "larger" => Self::Plain(sum, MergeRule::Larger),
-            "add" => Self::Plain(sum, MergeRule::Add),
-            "incoming" => Self::Plain(sum, MergeRule::Incoming),
-            "average" => Self::Plain(sum, MergeRule::Average),
-            "increments" => Self::Plain(sum, MergeRule::Increments),
-            "g-counter" => Self::Growing(entries),
-            _ => Self::UpAndDown(entries, [0; MAX_PHONES]),
+        match kind {
+            CounterKind::Lww => Self::Stamped(sum, 0),
+            CounterKind::Max => Self::Plain(sum, MergeRule::Larger),
+            CounterKind::Sum => Self::Plain(sum, MergeRule::Add),
+            CounterKind::Overwrite => Self::Plain(sum, MergeRule::Incoming),
+            CounterKind::Average => Self::Plain(sum, MergeRule::Average),
+            CounterKind::Increments => Self::Plain(sum, MergeRule::Increments),
+            CounterKind::GCounter => Self::Growing(entries),
+            CounterKind::PnCounter => Self::UpAndDown(entries, [0; MAX_PHONES]),
         }
     }
 

@@ -9,7 +9,7 @@ use hb_sim::{ActionKind, Basis, Lab, Metric, Parameter, Reference, Scenario, Sym
 pub static LAB: Lab = Lab {
     question: "Two phones are edited during a partition. Which merge loses nothing, even if it runs twice?",
     parameters: params::PARAMETERS,
-    key_parameters: &["counter", "cart"],
+    key_parameters: &[params::COUNTER.id(), params::CART.id()],
     actions: ACTIONS,
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
@@ -19,7 +19,7 @@ pub static LAB: Lab = Lab {
     drills: super::drills::ALL,
     metrics: PROBES,
     references: REFERENCES,
-    nodes: |config| config.count("phones"),
+    nodes: |config| config.get(params::PHONES),
     ..Lab::new::<Crdt>(
         "crdt",
         "CRDTs",

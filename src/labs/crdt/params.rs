@@ -1,49 +1,53 @@
 //! The lab's parameters.
 
-use hb_sim::{Choice, Parameter};
+use super::state::DataKind;
+use hb_sim::{Parameter, choices, parameters};
 
-pub(super) const PARAMETERS: &[Parameter] = &[
-    Parameter::choice("counter", "Counter merge", COUNTERS, 1)
-        .only_with("data", &["likes", "account"])
-        .help("How a phone stores a like count or balance, and how it merges incoming state."),
-    Parameter::choice("cart", "Cart type", CARTS, 1)
-        .only_with("data", &["cart", "empty"])
-        .help("How a phone stores the cart, and how it merges incoming state."),
-    Parameter::choice("data", "Data", DATA, 0).help("The initial value on every phone."),
-    Parameter::count("phones", "Phones", (2, 3), 2).help("Number of replicas."),
-];
+parameters! {
+    COUNTER: CounterKind = Parameter::choice("counter", "Counter merge", CounterKind::Max.as_default())
+        .only_with(DATA, &[DataKind::Likes.id(), DataKind::Account.id()])
+        .help("How a phone stores a like count or balance, and how it merges incoming state.");
+    CART: CartKind = Parameter::choice("cart", "Cart type", CartKind::MultiValue.as_default())
+        .only_with(DATA, &[DataKind::Cart.id(), DataKind::Empty.id()])
+        .help("How a phone stores the cart, and how it merges incoming state.");
+    DATA: DataKind = Parameter::choice("data", "Data", DataKind::Likes.as_default()).help("The initial value on every phone.");
+    PHONES: u16 = Parameter::count("phones", "Phones", (2, 3), 2).help("Number of replicas.");
+}
 
-const COUNTERS: &[Choice] = &[
-    Choice::new("later", "Last write wins").help("An LWW register, with perfectly synchronized clocks."),
-    Choice::new("larger", "Max").help("Commutative, associative, and idempotent, but it loses increments."),
-    Choice::new("add", "Sum").help("Not idempotent: anything both sides already know is counted twice."),
-    Choice::new("increments", "Send increments")
-        .help("Correct only if every message is delivered exactly once."),
-    Choice::new("g-counter", "G-counter").help(
-        "One entry per phone, merged by taking the max of each. It can’t decrement; if you try, the phone lowers its own entry.",
-    ),
-    Choice::new("pn-counter", "PN-counter").help("One G-counter for increments and one for decrements."),
-    Choice::new("incoming", "Overwrite")
-        .help("Takes the incoming value. Not commutative: two phones swap their counts."),
-    Choice::new("average", "Average").help("Not associative: the result depends on which phones sync first."),
-];
+choices! {
+    /// The options for “Counter merge”.
+    pub enum CounterKind {
+        /// An LWW register, with perfectly synchronized clocks.
+        Lww = ("later", "Last write wins"),
+        /// Commutative, associative, and idempotent, but it loses increments.
+        Max = ("larger", "Max"),
+        /// Not idempotent: anything both sides already know is counted twice.
+        Sum = ("add", "Sum"),
+        /// Correct only if every message is delivered exactly once.
+        Increments = ("increments", "Send increments"),
+        /// One entry per phone, merged by taking the max of each. It can’t decrement; if you try,
+        /// the phone lowers its own entry.
+        GCounter = ("g-counter", "G-counter"),
+        /// One G-counter for increments and one for decrements.
+        PnCounter = ("pn-counter", "PN-counter"),
+        /// Takes the incoming value. Not commutative: two phones swap their counts.
+        Overwrite = ("incoming", "Overwrite"),
+        /// Not associative: the result depends on which phones sync first.
+        Average = ("average", "Average"),
+    }
 
-const CARTS: &[Choice] = &[
-    Choice::new("lww", "LWW register")
-        .help("The latest write replaces the whole cart, with perfectly synchronized clocks."),
-    Choice::new("mv", "MV register (union)")
-        .help("Keeps all concurrent versions of the cart and shows their union."),
-    Choice::new("g-set", "G-set")
-        .help("Merges by union. It can’t remove items; if you try, the phone drops the item from its own replica."),
-    Choice::new("2p-set", "2P-set").help("Once an item is removed, it can never be added again."),
-    Choice::new("or-set", "OR-set")
-        .help("Each add gets a unique tag, and a remove deletes only the tags it has seen."),
-];
-
-const DATA: &[Choice] = &[
-    Choice::new("likes", "10 likes").help("Six were recorded on n1 and four on n2."),
-    Choice::new("account", "Account with €100")
-        .help("A phone rejects any withdrawal larger than the balance it shows."),
-    Choice::new("cart", "Cart with milk and eggs").help("Both items were added on n1."),
-    Choice::new("empty", "Empty cart").help("No items have been added yet."),
-];
+    /// The options for “Cart type”.
+    pub enum CartKind {
+        /// The latest write replaces the whole cart, with perfectly synchronized clocks.
+        Lww = ("lww", "LWW register"),
+        /// Keeps all concurrent versions of the cart and shows their union.
+        MultiValue = ("mv", "MV register (union)"),
+        /// Merges by union. It can’t remove items; if you try, the phone drops the item from its
+        /// own replica.
+        GSet = ("g-set", "G-set"),
+        /// Once an item is removed, it can never be added again.
+        TwoPhaseSet = ("2p-set", "2P-set"),
+        /// Each add gets a unique tag, and a remove deletes only the tags it has seen.
+        OrSet = ("or-set", "OR-set"),
+    }
+}

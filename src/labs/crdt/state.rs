@@ -4,8 +4,9 @@ use serde::Serialize;
 
 use super::cart::{Cart, Items, item_names};
 use super::counter::{Counter, SCALE};
-use hb_sim::Config;
+use super::params;
 use hb_sim::prose::format_thousands;
+use hb_sim::{Config, choices};
 
 /// The maximum number of phones.
 pub const MAX_PHONES: usize = 3;
@@ -13,29 +14,21 @@ pub const MAX_PHONES: usize = 3;
 /// One counter per phone, starting with n1.
 pub type Vector = [u32; MAX_PHONES];
 
-/// The data that the phones replicate.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum DataKind {
-    /// Ten likes, six of them recorded on n1.
-    #[default]
-    Likes,
-    /// An account with €100, deposited on n1.
-    Account,
-    /// A cart with milk and eggs, added on n1.
-    Cart,
-    /// An empty cart.
-    Empty,
+choices! {
+    /// The data that the phones replicate.
+    pub enum DataKind {
+        /// Six were recorded on n1 and four on n2.
+        Likes = ("likes", "10 likes"),
+        /// A phone rejects any withdrawal larger than the balance it shows.
+        Account = ("account", "Account with €100"),
+        /// Both items were added on n1.
+        Cart = ("cart", "Cart with milk and eggs"),
+        /// No items have been added yet.
+        Empty = ("empty", "Empty cart"),
+    }
 }
 
 impl DataKind {
-    /// Reads the kind of data from `config`.
-    pub fn from_config(config: &Config) -> Self {
-        config.pick(
-            "data",
-            &[Self::Likes, Self::Account, Self::Cart, Self::Empty],
-        )
-    }
-
     /// Returns `true` if the data is a cart rather than a counter.
     pub fn is_cart(self) -> bool {
         matches!(self, Self::Cart | Self::Empty)
@@ -124,10 +117,10 @@ pub enum State {
 impl State {
     /// Returns the initial state of every phone.
     pub fn initial(config: &Config) -> Self {
-        let counter = |entries| Self::Counter(Counter::new(config.choice("counter"), entries));
-        let data = DataKind::from_config(config);
+        let counter = |entries| Self::Counter(Counter::new(config.get(params::COUNTER), entries));
+        let data = config.get(params::DATA);
         match data.initial_value() {
-            Value::Items(items) => Self::Cart(Cart::new(config.choice("cart"), items)),
+            Value::Items(items) => Self::Cart(Cart::new(config.get(params::CART), items)),
             Value::Number(_) if data == DataKind::Account => counter([100, 0, 0]),
             Value::Number(_) => counter([6, 4, 0]),
         }

@@ -1,5 +1,7 @@
 //! The lab's challenges and predictions.
 
+use super::params;
+use super::params::CartKind;
 use super::state::Edit;
 use super::world::{Crdt, EventKind};
 use hb_sim::{Challenge, History, Outcome, Prediction, Run};
@@ -27,11 +29,11 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
 ];
 
 fn judge_add_wins(run: &Outcome<'_>) -> Result<(), String> {
-    let problem = if run.choice("cart") != "or-set" {
+    let problem = if run.value(params::CART) != CartKind::OrSet {
         "The cart must be an OR-set."
     } else if !last_milk_edit_is_remove(run.run) {
         "The last edit to the milk must be a remove, on a phone that shows it."
-    } else if run.metric("with-milk") < run.value("phones") {
+    } else if run.metric("with-milk") < run.value(params::PHONES).into() {
         "Every phone must show milk."
     } else {
         return Ok(());

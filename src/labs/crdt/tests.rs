@@ -3,7 +3,7 @@
 
 use super::narration::labeled_state_lines;
 use super::tasks::last_milk_edit_is_remove;
-use super::{Crdt, LAB};
+use super::{Crdt, LAB, params};
 use hb_sim::{Action, ActionTarget, History, Micros, Random, Run, TargetKind, World, link};
 
 /// Asserts on the phones' states at the end of a run.
@@ -20,7 +20,7 @@ fn assert_states(run: &str, expected: &str) {
 fn random_run(overrides: &str, random: &mut Random) -> Run {
     let mut run = link::decode_strict(&LAB, overrides)
         .unwrap()
-        .with("phones", 3)
+        .with(params::PHONES, 3)
         .fork(Micros::ZERO);
     for step in 1..=40 {
         let kind = LAB.actions[usize::try_from(random.below(11)).unwrap()];
@@ -152,8 +152,9 @@ fn every_type_narrates_random_runs() {
     let mut random = Random::from_seed(2);
     for (data, kind) in [("data=account", "counter"), ("data=cart", "cart")] {
         for choice in 0..=LAB.parameter(kind).unwrap().range().1 {
-            let history =
-                History::<Crdt>::simulate(&random_run(data, &mut random).with(kind, choice));
+            let history = History::<Crdt>::simulate(
+                &random_run(data, &mut random).with(LAB.parameter(kind).unwrap(), choice),
+            );
             assert!(history.transcript().ends_with(".\n"));
             assert!(history.last().outcome().unwrap().ends_with('.'));
         }

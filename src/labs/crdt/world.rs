@@ -5,8 +5,8 @@ use serde::Serialize;
 use super::counter::{Counter, MergeRule, SCALE};
 use super::declaration::{ADD_ITEM_IDS, LAB, REMOVE_ITEM_IDS};
 use super::invariants::{self, EditRecord};
-use super::narration;
 use super::state::{DataKind, Edit, MAX_PHONES, State, Value, Vector};
+use super::{narration, params};
 use hb_sim::{
     Action, ActionTarget, Config, EventClass, History, Importance, Lab, Micros, Property, Queue,
     World,
@@ -229,8 +229,8 @@ impl World for Crdt {
             version: [0; MAX_PHONES],
         };
         Self {
-            data: DataKind::from_config(config),
-            phones: vec![phone; config.count("phones")],
+            data: config.get(params::DATA),
+            phones: vec![phone; config.get(params::PHONES).into()],
             is_partitioned: false,
             edits: Vec::new(),
             last_sent: [[None; MAX_PHONES]; MAX_PHONES],

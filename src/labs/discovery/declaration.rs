@@ -10,7 +10,7 @@ pub static LAB: Lab = Lab {
     question: "The instance deregistered before it stopped. Why are clients still sending it requests?",
     parameters: params::PARAMETERS,
     slowdown: 1,
-    key_parameters: &["wait", "way", "repeats"],
+    key_parameters: &[params::WAIT.id(), params::WAY.id(), params::REPEATS.id()],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
     challenges: CHALLENGES,

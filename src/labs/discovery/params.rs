@@ -1,6 +1,6 @@
 //! The lab's parameters.
 
-use hb_sim::{Choice, Config, Micros, Parameter, inherit_groups};
+use hb_sim::{Config, Micros, Parameter, choices, parameters};
 
 /// How many processes call the service.
 pub const CALLERS: u64 = 50;
@@ -11,18 +11,19 @@ pub const TIMEOUT: Micros = Micros::from_secs(2);
 /// The longest that s3 can be told to wait.
 pub const LONGEST_WAIT: Micros = Micros::from_secs(16);
 
-/// How s3 goes away.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Way {
-    /// It deregisters, waits, and stops.
-    #[default]
-    ListFirst,
-    /// It waits, and then deregisters and stops.
-    ListLast,
-    /// Its process ends without a word; the registry goes by the lease.
-    Killed,
-    /// It takes connections and answers none; the registry goes by a health check.
-    Hangs,
+choices! {
+    /// How s3 goes away.
+    pub enum Way {
+        /// s3 deregisters, waits, and then stops.
+        ListFirst = ("first", "deregister first"),
+        /// s3 waits, then deregisters and stops.
+        ListLast = ("last", "deregister last"),
+        /// The host refuses connections. s3 stays registered until its lease expires.
+        Killed = ("killed", "killed"),
+        /// s3 never responds, and clients time out after 2 s. It stays registered until three
+        /// health checks fail.
+        Hangs = ("hangs", "hung"),
+    }
 }
 
 impl Way {
@@ -30,18 +31,6 @@ impl Way {
     pub fn is_planned(self) -> bool {
         matches!(self, Self::ListFirst | Self::ListLast)
     }
-}
-
-/// Which failed requests a caller sends again, to another instance.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Repeats {
-    /// None.
-    #[default]
-    Nothing,
-    /// Those that s3 has surely not carried out.
-    Refused,
-    /// All, which takes idempotent requests.
-    All,
 }
 
 /// The settings of a run.
@@ -72,19 +61,17 @@ pub struct Params {
 impl Params {
     /// The settings of a run.
     pub fn of(config: &Config) -> Self {
-        let ways = [Way::ListFirst, Way::ListLast, Way::Killed, Way::Hangs];
-        let repeats = [Repeats::Nothing, Repeats::Refused, Repeats::All];
         Self {
-            way: config.pick("way", &ways),
-            wait: config.time("wait"),
-            work: config.time("work"),
-            instances: config.count("instances"),
-            fetch: config.time("fetch"),
-            repeats: config.pick("repeats", &repeats),
-            avoids: config.is_on("avoids"),
-            is_random: config.choice("moments") == "random",
-            lease: config.time("lease"),
-            check: config.time("check"),
+            way: config.get(WAY),
+            wait: config.get(WAIT),
+            work: config.get(WORK),
+            instances: config.get(INSTANCES),
+            fetch: config.get(FETCH),
+            repeats: config.get(REPEATS),
+            avoids: config.get(AVOIDS),
+            is_random: config.get(MOMENTS) == Spacing::Random,
+            lease: config.get(LEASE),
+            check: config.get(CHECK),
         }
     }
 
@@ -95,51 +82,47 @@ impl Params {
     }
 }
 
-/// All parameters, in the order of the page.
-pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
-    Parameter::time("wait", "Shutdown delay", (0, LONGEST_WAIT.signed() / 1_000), 0, 200)
+parameters! {
+    WAIT: Micros = Parameter::time("wait", "Shutdown delay", (0, LONGEST_WAIT.signed() / 1_000), 0, 200)
         .group("Instance")
-        .help("How long s3 keeps serving after it’s told to shut down. Doesn’t apply if it’s killed or hangs."),
-    Parameter::choice("way", "Shutdown mode", WAYS, 0).help("How s3 goes down and how the registry finds out."),
-    Parameter::time("work", "Request duration", (100, 1_000), 200, 100)
-        .help("Requests in flight when s3 stops are aborted."),
-    Parameter::count("instances", "Instances", (5, 20), 10)
-        .help("The instances share 500 requests per second. A rolling deploy replaces all of them, one at a time."),
-    Parameter::time("fetch", "Refresh interval", (1_000, 15_000), 10_000, 1_000)
+        .help("How long s3 keeps serving after it’s told to shut down. Doesn’t apply if it’s killed or hangs.");
+    WAY: Way = Parameter::choice("way", "Shutdown mode", Way::ListFirst.as_default()).help("How s3 goes down and how the registry finds out.");
+    WORK: Micros = Parameter::time("work", "Request duration", (100, 1_000), 200, 100)
+        .help("Requests in flight when s3 stops are aborted.");
+    INSTANCES: u64 = Parameter::count("instances", "Instances", (5, 20), 10)
+        .help("The instances share 500 requests per second. A rolling deploy replaces all of them, one at a time.");
+    FETCH: Micros = Parameter::time("fetch", "Refresh interval", (1_000, 15_000), 10_000, 1_000)
         .group("Clients")
-        .help("How often each of the 50 clients refreshes its endpoint list, at staggered times. For cached addresses, this is the TTL."),
-    Parameter::choice("repeats", "Client retries", REPEATS, 0)
-        .help("Which failed requests a client retries on another instance."),
-    Parameter::switch("avoids", "Eject s3 on failure", false)
-        .help("After a failure, a client stops sending to s3, even if s3 is still on its list."),
-    Parameter::choice("moments", "Client timing", MOMENTS, 0)
-        .help("Even timing gives results close to the mean. Random timing varies like real traffic."),
-    Parameter::time("lease", "Lease TTL", (3_000, 30_000), 15_000, 3_000)
+        .help("How often each of the 50 clients refreshes its endpoint list, at staggered times. For cached addresses, this is the TTL.");
+    REPEATS: Repeats = Parameter::choice("repeats", "Client retries", Repeats::Nothing.as_default())
+        .help("Which failed requests a client retries on another instance.");
+    AVOIDS: bool = Parameter::switch("avoids", "Eject s3 on failure", false)
+        .help("After a failure, a client stops sending to s3, even if s3 is still on its list.");
+    MOMENTS: Spacing = Parameter::choice("moments", "Client timing", Spacing::Even.as_default())
+        .help("Even timing gives results close to the mean. Random timing varies like real traffic.");
+    LEASE: Micros = Parameter::time("lease", "Lease TTL", (3_000, 30_000), 15_000, 3_000)
         .group("Registry")
-        .help("An instance renews its lease three times per TTL. The registry removes a killed instance when its lease expires."),
-    Parameter::time("check", "Health check interval", (1_000, 10_000), 10_000, 1_000)
-        .help("A health check times out after 1 s. The registry removes a hung instance after three consecutive failures."),
-]);
+        .help("An instance renews its lease three times per TTL. The registry removes a killed instance when its lease expires.");
+    CHECK: Micros = Parameter::time("check", "Health check interval", (1_000, 10_000), 10_000, 1_000)
+        .help("A health check times out after 1 s. The registry removes a hung instance after three consecutive failures.");
+}
 
-const WAYS: &[Choice] = &[
-    Choice::new("first", "deregister first").help("s3 deregisters, waits, and then stops."),
-    Choice::new("last", "deregister last").help("s3 waits, then deregisters and stops."),
-    Choice::new("killed", "killed")
-        .help("The host refuses connections. s3 stays registered until its lease expires."),
-    Choice::new("hangs", "hung")
-        .help("s3 never responds, and clients time out after 2 s. It stays registered until three health checks fail."),
-];
+choices! {
+    /// Which failed requests a caller sends again, to another instance.
+    pub enum Repeats {
+        /// Every failed request is lost.
+        Nothing = ("nothing", "none"),
+        /// Retrying a refused connection is always safe because s3 never saw the request.
+        Refused = ("refused", "refused only"),
+        /// Also retries requests that s3 might have executed, so they must be idempotent.
+        All = ("all", "all failures"),
+    }
 
-const REPEATS: &[Choice] = &[
-    Choice::new("nothing", "none").help("Every failed request is lost."),
-    Choice::new("refused", "refused only")
-        .help("Retrying a refused connection is always safe because s3 never saw the request."),
-    Choice::new("all", "all failures")
-        .help("Also retries requests that s3 might have executed, so they must be idempotent."),
-];
-
-const MOMENTS: &[Choice] = &[
-    Choice::new("even", "even").help("Refreshes and requests are spread evenly over time."),
-    Choice::new("random", "random")
-        .help("Each client starts at a random time, and its requests arrive independently."),
-];
+    /// The options for “Client timing”.
+    pub enum Spacing {
+        /// Refreshes and requests are spread evenly over time.
+        Even = ("even", "even"),
+        /// Each client starts at a random time, and its requests arrive independently.
+        Random = ("random", "random"),
+    }
+}

@@ -1,6 +1,8 @@
 //! Things to bring about, and questions about a run.
 
-use hb_sim::{Challenge, Outcome, Prediction};
+use super::params;
+use super::params::{Repeats, Way};
+use hb_sim::{Challenge, Micros, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
     Challenge::new("gone-in-five", "Five-second shutdown")
@@ -42,7 +44,9 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
 ];
 
 fn gone_in_five(run: &Outcome<'_>) -> Result<(), String> {
-    if run.value("wait") > 5_000_000 || run.choice("repeats") != "nothing" {
+    if run.value(params::WAIT) > Micros::from_secs(5)
+        || run.value(params::REPEATS) != Repeats::Nothing
+    {
         return Err("Keep the shutdown delay at 5 s or less, with retries off.".to_owned());
     }
     match run.metric("lost") {
@@ -52,10 +56,10 @@ fn gone_in_five(run: &Outcome<'_>) -> Result<(), String> {
 }
 
 fn before_the_registry(run: &Outcome<'_>) -> Result<(), String> {
-    let is_as_before = run.value("check") == 10_000_000
-        && run.value("fetch") == 10_000_000
-        && run.value("instances") == 10;
-    if run.choice("way") != "hangs" || !is_as_before {
+    let is_as_before = run.value(params::CHECK) == Micros::from_secs(10)
+        && run.value(params::FETCH) == Micros::from_secs(10)
+        && run.value(params::INSTANCES) == 10;
+    if run.value(params::WAY) != Way::Hangs || !is_as_before {
         return Err(
             "Keep 10 instances with s3 hung, and keep the health check and refresh intervals at 10 s.".to_owned(),
         );

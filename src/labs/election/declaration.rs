@@ -12,10 +12,10 @@ use hb_sim::{
 pub static LAB: Lab = Lab {
     question: "Can two nodes both be sure they’re the leader?",
     parameters: params::PARAMETERS,
-    key_parameters: &["algorithm", "lease"],
+    key_parameters: &[params::ALGORITHM.id(), params::LEASE.id()],
     inline_overrides: &[
         // There are five nodes, and the highest is down.
-        ParameterOverride::new("notices", "First to detect", (1, 4)),
+        ParameterOverride::new(params::FIRST_DETECTOR, "First to detect", (1, 4)),
     ],
     headline_invariants: Some(&["one-is-obeyed", "somebody-leads", "done-stays"]),
     actions: ACTIONS,

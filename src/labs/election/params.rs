@@ -3,24 +3,13 @@
 use super::protocol::{Node, Role};
 use super::writes::VersionVector;
 use hb_sim::protocol::{NodeId, network};
-use hb_sim::{Choice, Config, MS, Micros, Parameter, Random, Unit, inherit_groups, millis};
+use hb_sim::{Config, MS, Micros, Parameter, Random, Unit, choices, millis, parameters};
 
 /// The epoch at the start of a run, as if there had been earlier elections.
 pub const INITIAL_EPOCH: u32 = 7;
 
 /// The random stream used to shuffle the ring.
 const SHUFFLE_STREAM: u64 = 1;
-
-/// A leader election algorithm.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Algorithm {
-    /// The highest ID that responds wins.
-    Bully,
-    /// The ID that makes it around the ring wins.
-    Ring,
-    /// The candidate with a quorum of votes wins.
-    Majority,
-}
 
 /// The election protocol and its parameters.
 #[derive(Clone, Debug, PartialEq)]
@@ -55,37 +44,33 @@ pub struct Election {
 impl Election {
     /// Builds the protocol from `config`, using `seed` to shuffle the ring.
     pub(super) fn from_config(config: &Config, seed: u64) -> Self {
-        let count: NodeId = config.count("nodes");
+        let count: NodeId = config.get(NODES);
         let members = usize::from(count);
-        let algorithm = match config.choice("algorithm") {
-            "ring" => Algorithm::Ring,
-            "majority" => Algorithm::Majority,
-            _ => Algorithm::Bully,
-        };
-        let leader_timeout =
-            Some(config.time("silence")).filter(|leader_timeout| *leader_timeout > Micros::ZERO);
-        let has_leases = config.is_on("lease") && algorithm == Algorithm::Majority;
+        let algorithm = config.get(ALGORITHM);
+        let leader_timeout = Some(config.get(LEADER_TIMEOUT))
+            .filter(|leader_timeout| *leader_timeout > Micros::ZERO);
+        let has_leases = config.get(LEASE) && algorithm == Algorithm::Majority;
         Self {
             algorithm,
-            ring: build_ring(config.choice("order"), count, seed),
-            initial_leader: match config.choice("leader") {
-                "highest" => Some(count),
-                "lowest" => Some(1),
-                _ => None,
+            ring: build_ring(config.get(ORDER), count, seed),
+            initial_leader: match config.get(LEADER) {
+                InitialLeader::Highest => Some(count),
+                InitialLeader::Lowest => Some(1),
+                InitialLeader::None => None,
             },
-            response_timeout: config.time("answer"),
-            coordinator_timeout: config.time("result"),
+            response_timeout: config.get(RESPONSE_TIMEOUT),
+            coordinator_timeout: config.get(COORDINATOR_TIMEOUT),
             leader_timeout,
-            repairs_ring: config.is_on("mend"),
-            quorum: match config.choice("votes") {
-                "half" => members.div_ceil(2),
-                "own" => 1,
-                _ => members / 2 + 1,
+            repairs_ring: config.get(RING_REPAIR),
+            quorum: match config.get(QUORUM) {
+                QuorumSize::Half => members.div_ceil(2),
+                QuorumSize::Own => 1,
+                QuorumSize::Majority => members / 2 + 1,
             },
-            durable_votes: config.is_on("disk"),
+            durable_votes: config.get(DURABLE_VOTES),
             lease: leader_timeout.filter(|_| has_leases),
-            slowdown_percent: config.get("slow"),
-            first_detector: config.count("notices"),
+            slowdown_percent: config.get(CLOCK_SLOWDOWN),
+            first_detector: config.get(FIRST_DETECTOR),
         }
     }
 
@@ -129,12 +114,12 @@ impl Election {
 }
 
 /// Returns the nodes in ring order.
-fn build_ring(order: &str, count: NodeId, seed: u64) -> Vec<NodeId> {
+fn build_ring(order: RingOrder, count: NodeId, seed: u64) -> Vec<NodeId> {
     let mut others: Vec<NodeId> = (2..=count).collect();
     match order {
-        "rising" => {}
-        "falling" => others.reverse(),
-        _ => shuffle(&mut others, &mut Random::stream(seed, SHUFFLE_STREAM)),
+        RingOrder::Ascending => {}
+        RingOrder::Descending => others.reverse(),
+        RingOrder::Shuffled => shuffle(&mut others, &mut Random::stream(seed, SHUFFLE_STREAM)),
     }
     [vec![1], others].concat()
 }
@@ -152,75 +137,90 @@ const TIMEOUT_STOPS: &[i64] = &millis([
     5, 10, 15, 20, 25, 30, 40, 60, 100, 200, 500, 1_000, 2_000, 5_000,
 ]);
 
-/// The lab's parameters, in display order.
-pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
-    Parameter::choice("algorithm", "Algorithm", ALGORITHMS, 0)
+parameters! {
+    ALGORITHM: Algorithm = Parameter::choice("algorithm", "Algorithm", Algorithm::Bully.as_default())
         .help("How the nodes elect a leader.")
-        .group("Election"),
-    Parameter::count("nodes", "Nodes", (1, 16), 5)
-        .help("The cluster size, including crashed nodes."),
-    Parameter::choice("leader", "Initial leader", LEADERS, 0)
-        .help("Which node is leader at the start of the run."),
-    Parameter::count("notices", "First to detect", (0, 16), 0)
+        .group("Election");
+    NODES: NodeId = Parameter::count("nodes", "Nodes", (1, 16), 5)
+        .help("The cluster size, including crashed nodes.");
+    LEADER: InitialLeader = Parameter::choice("leader", "Initial leader", InitialLeader::Highest.as_default())
+        .help("Which node is leader at the start of the run.");
+    FIRST_DETECTOR: NodeId = Parameter::count("notices", "First to detect", (0, 16), 0)
         .zero_label("none")
-        .help("This node suspects, rightly or not, that the leader has failed as soon as the run starts."),
-    Parameter::stops("answer", "Response timeout", Unit::Time, 30 * MS)
+        .help("This node suspects, rightly or not, that the leader has failed as soon as the run starts.");
+    RESPONSE_TIMEOUT: Micros = Parameter::stops("answer", "Response timeout", Unit::Time, 30 * MS)
         .with_stops(TIMEOUT_STOPS)
-        .help("How long a node waits for a response before it assumes the other node has crashed."),
-    Parameter::stops("silence", "Leader timeout", Unit::Time, 0)
+        .help("How long a node waits for a response before it assumes the other node has crashed.");
+    LEADER_TIMEOUT: Micros = Parameter::stops("silence", "Leader timeout", Unit::Time, 0)
         .with_stops(&millis([0, 100, 200, 300, 500, 1_000, 2_000, 3_000, 5_000, 10_000, 60_000]))
         .zero_label("manual only")
-        .help("How long nodes go without hearing from the leader before they suspect it. The leader sends three heartbeats per timeout."),
-    Parameter::stops("result", "COORDINATOR timeout", Unit::Time, 60 * MS)
+        .help("How long nodes go without hearing from the leader before they suspect it. The leader sends three heartbeats per timeout.");
+    COORDINATOR_TIMEOUT: Micros = Parameter::stops("result", "COORDINATOR timeout", Unit::Time, 60 * MS)
         .with_stops(TIMEOUT_STOPS)
         .help("How long a node waits for COORDINATOR after an ANSWER before it restarts the election.")
-        .group("Bully"),
-    Parameter::choice("order", "Ring order", ORDERS, 0)
+        .group("Bully");
+    ORDER: RingOrder = Parameter::choice("order", "Ring order", RingOrder::Shuffled.as_default())
         .help("Determines each node’s successor on the ring.")
-        .group("Ring"),
-    Parameter::switch("mend", "Ring repair", false)
-        .help("On: every message is acknowledged. A sender that gets no ack in time skips to the next node."),
-    Parameter::choice("votes", "Quorum size", QUORUM_SIZES, 0)
+        .group("Ring");
+    RING_REPAIR: bool = Parameter::switch("mend", "Ring repair", false)
+        .help("On: every message is acknowledged. A sender that gets no ack in time skips to the next node.");
+    QUORUM: QuorumSize = Parameter::choice("votes", "Quorum size", QuorumSize::Majority.as_default())
         .help("How many nodes must vote for a leader and store each of its writes.")
-        .group("Majority vote"),
-    Parameter::switch("disk", "Durable votes", true)
-        .help("Off: a node forgets its epoch and vote when it crashes, so it can vote again."),
-    Parameter::switch("lease", "Leader lease", false)
-        .help("On: the leader holds a lease and steps down unless a quorum renews it within the leader timeout."),
-    Parameter::number("slow", "Node 1 clock slowdown", Unit::Percent, (0, 50), 0, 5)
+        .group("Majority vote");
+    DURABLE_VOTES: bool = Parameter::switch("disk", "Durable votes", true)
+        .help("Off: a node forgets its epoch and vote when it crashes, so it can vote again.");
+    LEASE: bool = Parameter::switch("lease", "Leader lease", false)
+        .help("On: the leader holds a lease and steps down unless a quorum renews it within the leader timeout.");
+    CLOCK_SLOWDOWN: i64 = Parameter::number("slow", "Node 1 clock slowdown", Unit::Percent, (0, 50), 0, 5)
         .zero_label("none")
-        .help("All of node 1’s timers expire late, including its lease. Only the clock’s rate matters here, because clock jumps don’t affect timers."),
-    network::DELAY,
-    network::JITTER,
-    network::LOSS,
-    network::DUPLICATES,
-]);
+        .help("All of node 1’s timers expire late, including its lease. Only the clock’s rate matters here, because clock jumps don’t affect timers.");
+    DELAY: Micros = network::DELAY;
+    JITTER: i64 = network::JITTER;
+    LOSS: i64 = network::LOSS;
+    DUPLICATES: i64 = network::DUPLICATES;
+}
 
-const ALGORITHMS: &[Choice] = &[
-    Choice::new("bully", "bully").help("The live node with the highest ID becomes leader."),
-    Choice::new("ring", "ring").help("IDs circulate around a ring. The node whose ID makes it all the way around becomes leader."),
-    Choice::new("majority", "majority vote").help(
-        "A node that wins a majority of votes becomes leader for a new, higher epoch. Unlike in the Raft lab, voters don’t compare logs.",
-    ),
-];
+choices! {
+    /// A leader election algorithm.
+    pub enum Algorithm {
+        /// The live node with the highest ID becomes leader.
+        Bully = ("bully", "bully"),
+        /// IDs circulate around a ring. The node whose ID makes it all the way around becomes
+        /// leader.
+        Ring = ("ring", "ring"),
+        /// A node that wins a majority of votes becomes leader for a new, higher epoch. Unlike in
+        /// the Raft lab, voters don’t compare logs.
+        Majority = ("majority", "majority vote"),
+    }
 
-const LEADERS: &[Choice] = &[
-    Choice::new("highest", "highest ID").help("Every node follows the node with the highest ID."),
-    Choice::new("lowest", "lowest ID").help("Every node follows node 1."),
-    Choice::new("nobody", "none").help("All nodes start an election at the same time."),
-];
+    /// The options for “Initial leader”.
+    pub enum InitialLeader {
+        /// Every node follows the node with the highest ID.
+        Highest = ("highest", "highest ID"),
+        /// Every node follows node 1.
+        Lowest = ("lowest", "lowest ID"),
+        /// All nodes start an election at the same time.
+        None = ("nobody", "none"),
+    }
 
-const ORDERS: &[Choice] = &[
-    Choice::new("shuffled", "random")
-        .help("A random order. Change the seed to get a different ring."),
-    Choice::new("rising", "ascending")
-        .help("Each node sends to the next higher ID (the best case)."),
-    Choice::new("falling", "descending")
-        .help("Each node sends to the next lower ID (the worst case)."),
-];
+    /// The options for “Ring order”.
+    pub enum RingOrder {
+        /// A random order. Change the seed to get a different ring.
+        Shuffled = ("shuffled", "random"),
+        /// Each node sends to the next higher ID (the best case).
+        Ascending = ("rising", "ascending"),
+        /// Each node sends to the next lower ID (the worst case).
+        Descending = ("falling", "descending"),
+    }
 
-const QUORUM_SIZES: &[Choice] = &[
-    Choice::new("majority", "majority").help("Any two majorities overlap, so each epoch has at most one leader. That alone doesn’t preserve writes."),
-    Choice::new("half", "half").help("With an even number of nodes, each half can elect a leader."),
-    Choice::new("own", "own vote only").help("Uses epochs but doesn’t require a majority."),
-];
+    /// The options for “Quorum size”.
+    pub enum QuorumSize {
+        /// Any two majorities overlap, so each epoch has at most one leader. That alone doesn’t
+        /// preserve writes.
+        Majority = ("majority", "majority"),
+        /// With an even number of nodes, each half can elect a leader.
+        Half = ("half", "half"),
+        /// Uses epochs but doesn’t require a majority.
+        Own = ("own", "own vote only"),
+    }
+}

@@ -1,6 +1,8 @@
 //! The lab's challenges and predictions.
 
-use hb_sim::{Challenge, Outcome, Prediction};
+use super::params;
+use super::params::Algorithm;
+use hb_sim::{Challenge, Micros, Outcome, Prediction};
 
 /// The lab's challenges.
 pub(super) const CHALLENGES: &[Challenge] = &[
@@ -33,7 +35,10 @@ fn used_action(outcome: &Outcome<'_>, kinds: &[&str]) -> bool {
 fn judge_four_messages(outcome: &Outcome<'_>) -> Result<(), String> {
     let crashes = outcome.run.actions.iter();
     let crashes = crashes.filter(|action| action.kind == "crash" && action.on.node() == 5);
-    if crashes.count() == 0 || outcome.value("nodes") != 5 || outcome.value("algorithm") != 0 {
+    if crashes.count() == 0
+        || outcome.value(params::NODES) != 5
+        || outcome.value(params::ALGORITHM) != Algorithm::Bully
+    {
         return Err("Use five nodes and the bully algorithm, and crash p5.".to_owned());
     }
     match (outcome.metric("leader"), outcome.metric("messages")) {
@@ -56,9 +61,10 @@ fn judge_two_leaders(outcome: &Outcome<'_>) -> Result<(), String> {
     if used_action(outcome, &faults) || used_action(outcome, &network_faults) {
         return Err("The network must stay healthy, and every node must stay up.".to_owned());
     }
-    let params_changed = outcome.value("loss") != 0
-        || outcome.value("algorithm") != 0
-        || outcome.value("answer") < 3 * outcome.value("delay");
+    let params_changed = outcome.value(params::LOSS) != 0
+        || outcome.value(params::ALGORITHM) != Algorithm::Bully
+        || outcome.value(params::RESPONSE_TIMEOUT).signed()
+            < 3 * outcome.value(params::DELAY).signed();
     if params_changed {
         return Err("Leave the settings unchanged.".to_owned());
     }
@@ -72,9 +78,9 @@ fn judge_no_leader(outcome: &Outcome<'_>) -> Result<(), String> {
     if used_action(outcome, &["crash", "crash-keep", "pause", "hold", "drop"]) {
         return Err("Don’t crash or pause nodes, and don’t hold or drop messages.".to_owned());
     }
-    let params_changed = outcome.value("algorithm") != 2
-        || outcome.value("loss") != 0
-        || outcome.value("silence") != 3_000_000;
+    let params_changed = outcome.value(params::ALGORITHM) != Algorithm::Majority
+        || outcome.value(params::LOSS) != 0
+        || outcome.value(params::LEADER_TIMEOUT) != Micros::from_secs(3);
     if params_changed {
         return Err("Leave the settings unchanged.".to_owned());
     }

@@ -1,6 +1,6 @@
 //! The lab's parameter declarations and their typed form.
 
-use hb_sim::{Choice, Config, Micros, Parameter, Unit, inherit_groups, millis};
+use hb_sim::{Config, Micros, Param, Parameter, Unit, choices, millis, parameters};
 
 /// The time between heartbeats, as in Akka and Cassandra.
 pub const HEARTBEAT_INTERVAL: Micros = Micros::from_secs(1);
@@ -12,30 +12,26 @@ const CRASH_DELAY: Micros = Micros::from_millis(400);
 /// The time at which n2's pause starts, if it has one.
 pub const PAUSE_START: Micros = Micros::from_millis(30_500);
 
-/// The algorithm that n1 uses to decide how long to wait.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum DetectorKind {
-    /// A fixed timeout after each arrival.
-    #[default]
-    Fixed,
-    /// The expected arrival time of the next heartbeat plus a margin (NFD-E from Chen, Toueg, and
-    /// Aguilera 2002).
-    Chen,
-    /// φ accrual with a normal distribution (Hayashibara et al. 2004), as in Akka.
-    Akka,
-    /// φ accrual with an exponential distribution, as in Cassandra.
-    Cassandra,
+choices! {
+    /// The algorithm that n1 uses to decide how long to wait.
+    pub enum DetectorKind {
+        /// The timer resets whenever a heartbeat arrives.
+        Fixed = ("fixed", "Fixed timeout"),
+        /// Estimates when the next heartbeat should arrive, no matter how late the last one was.
+        Chen = ("chen", "Chen’s estimator"),
+        /// Assumes gaps are normally distributed, with a standard deviation of at least 100 ms.
+        Akka = ("akka", "φ accrual (Akka)"),
+        /// Assumes gaps are exponentially distributed, and ignores any longer than 2 s.
+        Cassandra = ("cassandra", "φ accrual (Cassandra)"),
+    }
 }
 
 impl DetectorKind {
-    /// All kinds, in the order of the `"detector"` parameter's choices.
-    const ALL: [Self; 4] = [Self::Fixed, Self::Chen, Self::Akka, Self::Cassandra];
-
     /// Returns the ID of the parameter that extends this detector's wait.
-    pub fn timeout_parameter(self) -> &'static str {
+    pub fn timeout_parameter(self) -> Param<Micros> {
         match self {
-            Self::Fixed => "timeout",
-            Self::Chen | Self::Akka | Self::Cassandra => "margin",
+            Self::Fixed => TIMEOUT,
+            Self::Chen | Self::Akka | Self::Cassandra => MARGIN,
         }
     }
 }
@@ -64,15 +60,15 @@ pub struct Params {
 impl Params {
     /// Reads the parameters from `config`.
     pub fn from_config(config: &Config) -> Self {
-        let kind = config.pick("detector", &DetectorKind::ALL);
+        let kind = config.get(DETECTOR);
         Self {
             kind,
-            timeout: config.time(kind.timeout_parameter()),
-            threshold: config.count("threshold"),
-            window: config.count("window"),
-            loss: config.get("loss"),
-            delay: config.time("delay"),
-            pause: config.time("pause"),
+            timeout: config.get(kind.timeout_parameter()),
+            threshold: config.get(THRESHOLD),
+            window: config.get(WINDOW),
+            loss: config.get(LOSS),
+            delay: config.get(DELAY),
+            pause: config.get(PAUSE),
             last_seq: LAST_SEQ,
         }
     }
@@ -88,39 +84,26 @@ pub fn send_time(seq: u64) -> Micros {
     Micros(HEARTBEAT_INTERVAL.0 * seq)
 }
 
-/// The parameters, in display order.
-pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
-    Parameter::choice("detector", "Detector", DETECTORS, 0)
+parameters! {
+    DETECTOR: DetectorKind = Parameter::choice("detector", "Detector", DetectorKind::Fixed.as_default())
         .group("n1")
-        .help("How n1 decides how long to wait for the next heartbeat."),
-    Parameter::time("timeout", "Fixed timeout", (500, 8_000), 1_500, 100)
-        .help("The fixed-timeout detector suspects n2 after this much silence. The other detectors ignore it."),
-    Parameter::time("margin", "Safety margin", (0, 5_000), 500, 100)
-        .help("Extra time the three adaptive detectors add to their estimate. Akka adds 3 s; Cassandra adds none."),
-    Parameter::count("threshold", "φ threshold", (1, 16), 8)
-        .help("At 8, the detector suspects n2 once it puts the odds of such a long gap at one in 100 million."),
-    Parameter::stops("window", "Sample window", Unit::Count, 1_000)
+        .help("How n1 decides how long to wait for the next heartbeat.");
+    TIMEOUT: Micros = Parameter::time("timeout", "Fixed timeout", (500, 8_000), 1_500, 100)
+        .help("The fixed-timeout detector suspects n2 after this much silence. The other detectors ignore it.");
+    MARGIN: Micros = Parameter::time("margin", "Safety margin", (0, 5_000), 500, 100)
+        .help("Extra time the three adaptive detectors add to their estimate. Akka adds 3 s; Cassandra adds none.");
+    THRESHOLD: u32 = Parameter::count("threshold", "φ threshold", (1, 16), 8)
+        .help("At 8, the detector suspects n2 once it puts the odds of such a long gap at one in 100 million.");
+    WINDOW: usize = Parameter::stops("window", "Sample window", Unit::Count, 1_000)
         .with_stops(&[5, 10, 30, 1_000])
-        .help("Number of recent heartbeats an adaptive detector uses for its estimate."),
-    Parameter::number("loss", "Heartbeat loss", Unit::Percent, (0, 30), 10, 1)
+        .help("Number of recent heartbeats an adaptive detector uses for its estimate.");
+    LOSS: i64 = Parameter::number("loss", "Heartbeat loss", Unit::Percent, (0, 30), 10, 1)
         .group("n2, network")
-        .help("Each heartbeat is dropped independently with this probability."),
-    Parameter::stops("delay", "Mean delay", Unit::Time, 20_000)
+        .help("Each heartbeat is dropped independently with this probability.");
+    DELAY: Micros = Parameter::stops("delay", "Mean delay", Unit::Time, 20_000)
         .with_stops(&millis([0, 20, 50, 100, 200, 300, 500]))
-        .help("Delays are exponentially distributed: most are below the mean, and a few are several times longer."),
-    Parameter::time("pause", "n2 pause", (0, 6_000), 0, 1_000)
+        .help("Delays are exponentially distributed: most are below the mean, and a few are several times longer.");
+    PAUSE: Micros = Parameter::time("pause", "n2 pause", (0, 6_000), 0, 1_000)
         .zero_label("none")
-        .help("Halfway through the run, n2 pauses for this long and skips any heartbeats that were due."),
-]);
-
-const DETECTORS: &[Choice] = &[
-    Choice::new("fixed", "Fixed timeout").help("The timer resets whenever a heartbeat arrives."),
-    Choice::new("chen", "Chen’s estimator").help(
-        "Estimates when the next heartbeat should arrive, no matter how late the last one was.",
-    ),
-    Choice::new("akka", "φ accrual (Akka)").help(
-        "Assumes gaps are normally distributed, with a standard deviation of at least 100 ms.",
-    ),
-    Choice::new("cassandra", "φ accrual (Cassandra)")
-        .help("Assumes gaps are exponentially distributed, and ignores any longer than 2 s."),
-];
+        .help("Halfway through the run, n2 pauses for this long and skips any heartbeats that were due.");
+}

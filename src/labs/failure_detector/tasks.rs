@@ -1,6 +1,8 @@
 //! The lab's challenges and predictions.
 
-use hb_sim::{Challenge, Outcome, Prediction};
+use super::params;
+use super::params::DetectorKind;
+use hb_sim::{Challenge, Micros, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("calm-phi", "Stop φ’s false alarms")
     .task("One heartbeat in ten is lost, and Akka’s φ detector mistakes that for a crash. Without changing the detector or the network, eliminate false alarms and detect the crash within 4 s.")
@@ -25,7 +27,10 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
 ];
 
 fn judge_no_false_alarms(run: &Outcome<'_>) -> Result<(), String> {
-    if run.choice("detector") != "akka" || run.value("loss") < 10 || run.value("delay") != 20_000 {
+    if run.value(params::DETECTOR) != DetectorKind::Akka
+        || run.value(params::LOSS) < 10
+        || run.value(params::DELAY) != Micros::from_millis(20)
+    {
         return Err("Don’t change the detector or the network.".to_owned());
     }
     match (run.metric("false-alarms"), run.metric("noticed")) {

@@ -11,10 +11,10 @@ pub static LAB: Lab = Lab {
     parameters: params::PARAMETERS,
     forced_value: params::overruled,
     slowdown: 1,
-    key_parameters: &["pause", "ttl"],
+    key_parameters: &[params::PAUSE.id(), params::TTL.id()],
     inline_overrides: &[
         // Matches the extent of the timeline in the default run.
-        ParameterOverride::new("pause", "c1 pause", (0, 18_000_000)),
+        ParameterOverride::new(params::PAUSE, "c1 pause", (0, 18_000_000)),
     ],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,

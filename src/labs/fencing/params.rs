@@ -1,7 +1,7 @@
 //! The lab's typed parameters.
 
 use hb_sim::protocol::network;
-use hb_sim::{Choice, Config, ForcedValue, Micros, Parameter, inherit_groups};
+use hb_sim::{Config, ForcedValue, Micros, ParamValue, Parameter, choices, parameters};
 
 /// The parameters of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,19 +31,19 @@ pub struct Params {
 impl Params {
     /// Reads the parameters from `config`.
     pub fn new(config: &Config) -> Self {
-        let redlock = config.choice("lock") == "redlock";
+        let redlock = config.get(LOCK) == LockKind::Redlock;
         Self {
-            pause: config.time("pause"),
-            pause_before_read: config.choice("when") == "read",
-            ttl: config.time("ttl"),
+            pause: config.get(PAUSE),
+            pause_before_read: config.get(PAUSE_POINT) == PausePoint::Read,
+            ttl: config.get(TTL),
             redlock,
-            recheck: config.is_on("recheck"),
-            c2_start: config.time("second"),
-            c2_step_time: config.time("pace"),
-            checks_expiry: config.is_on("look"),
+            recheck: config.get(RECHECK),
+            c2_start: config.get(C2_START),
+            c2_step_time: config.get(C2_STEP),
+            checks_expiry: config.get(CHECK_EXPIRY),
             // Redlock has only unordered tokens.
-            unordered_tokens: redlock || config.choice("tokens") == "unique",
-            raise_on_read: config.is_on("raise"),
+            unordered_tokens: redlock || config.get(TOKENS) == TokenKind::Unique,
+            raise_on_read: config.get(FENCE_ON_READ),
         }
     }
 
@@ -71,67 +71,69 @@ impl Params {
     }
 }
 
-/// The lab's parameters, in display order.
-pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
-    Parameter::time("pause", "c1 pause", (0, 30_000), 14_000, 100)
+parameters! {
+    PAUSE: Micros = Parameter::time("pause", "c1 pause", (0, 30_000), 14_000, 100)
         .zero_label("none")
         .help("How long c1 pauses while it holds the lock, or believes it does.")
-        .group("Clients"),
-    Parameter::choice("when", "Pause point", PAUSE_POINTS, 0)
-        .help("Where c1 is in its work when it pauses."),
-    Parameter::time("second", "c2 start time", (0, 20_000), 500, 100)
-        .help("When c2 first requests the lock. If the lock is held, c2 retries every 5 s."),
-    Parameter::time("pace", "c2 step time", (10, 5_000), 500, 10)
-        .help("How long c2 takes before each of its read, write, and unlock steps. c1 takes 100 ms."),
-    Parameter::switch("look", "Check expiry first", false)
-        .help("When on, a client checks its own clock right before writing to see whether its lock has expired."),
-    Parameter::time("ttl", "Lock TTL", (100, 30_000), 10_000, 100)
+        .group("Clients");
+    PAUSE_POINT: PausePoint = Parameter::choice("when", "Pause point", PausePoint::Write.as_default())
+        .help("Where c1 is in its work when it pauses.");
+    C2_START: Micros = Parameter::time("second", "c2 start time", (0, 20_000), 500, 100)
+        .help("When c2 first requests the lock. If the lock is held, c2 retries every 5 s.");
+    C2_STEP: Micros = Parameter::time("pace", "c2 step time", (10, 5_000), 500, 10)
+        .help("How long c2 takes before each of its read, write, and unlock steps. c1 takes 100 ms.");
+    CHECK_EXPIRY: bool = Parameter::switch("look", "Check expiry first", false)
+        .help("When on, a client checks its own clock right before writing to see whether its lock has expired.");
+    TTL: Micros = Parameter::time("ttl", "Lock TTL", (100, 30_000), 10_000, 100)
         .help("The lock expires after this long unless its holder releases it first.")
-        .group("Lock"),
-    Parameter::choice("lock", "Lock service", LOCK_SERVICES, 0)
-        .help("The service that grants the lock."),
-    Parameter::switch("recheck", "Redlock clock recheck", true)
-        .help("When on, a client checks that the lock is still valid after the responses arrive (step 3 of Redlock)."),
-    Parameter::choice("tokens", "Tokens", TOKEN_KINDS, 0)
+        .group("Lock");
+    LOCK: LockKind = Parameter::choice("lock", "Lock service", LockKind::Single.as_default())
+        .help("The service that grants the lock.");
+    RECHECK: bool = Parameter::switch("recheck", "Redlock clock recheck", true)
+        .help("When on, a client checks that the lock is still valid after the responses arrive (step 3 of Redlock).");
+    TOKENS: TokenKind = Parameter::choice("tokens", "Tokens", TokenKind::Ordered.as_default())
         .help("The kind of token the lock issues for the fenced account to check.")
-        .group("Accounts"),
-    Parameter::switch("raise", "Raise fence on read", true)
-        .help("When on, the fenced account records a token on reads as well as writes."),
-    network::DELAY,
-    network::JITTER,
-    network::LOSS,
-    network::DUPLICATES,
-]);
-
-/// Forces unique tokens with Redlock, which has no counter to issue increasing ones.
-pub(super) fn overruled(config: &Config, parameter: &str) -> Option<ForcedValue> {
-    let is_forced = parameter == "tokens" && config.choice("lock") == "redlock";
-    let unique = TOKEN_KINDS
-        .iter()
-        .position(|tokens| tokens.id == "unique")?;
-    is_forced.then_some(ForcedValue {
-        value: i64::try_from(unique).ok()?,
-        by: "lock",
-    })
+        .group("Accounts");
+    FENCE_ON_READ: bool = Parameter::switch("raise", "Raise fence on read", true)
+        .help("When on, the fenced account records a token on reads as well as writes.");
+    DELAY: Micros = network::DELAY;
+    JITTER: i64 = network::JITTER;
+    LOSS: i64 = network::LOSS;
+    DUPLICATES: i64 = network::DUPLICATES;
 }
 
-const PAUSE_POINTS: &[Choice] = &[
-    Choice::new("write", "before the write").help("c1 has read the balance and is about to write."),
-    Choice::new("read", "before the read").help("c1 has acquired the lock but hasn’t used it yet."),
-];
+choices! {
+    /// The options for “Pause point”.
+    pub enum PausePoint {
+        /// c1 has read the balance and is about to write.
+        Write = ("write", "before the write"),
+        /// c1 has acquired the lock but hasn’t used it yet.
+        Read = ("read", "before the read"),
+    }
 
-const LOCK_SERVICES: &[Choice] = &[
-    Choice::new("one", "single service")
-        .help("Grants the lock to one holder at a time, with a token."),
-    Choice::new("redlock", "Redlock (5 nodes)")
-        .help("Five Redis instances. A client that sets its key on three of them holds the lock."),
-];
+    /// The options for “Lock service”.
+    pub enum LockKind {
+        /// Grants the lock to one holder at a time, with a token.
+        Single = ("one", "single service"),
+        /// Five Redis instances. A client that sets its key on three of them holds the lock.
+        Redlock = ("redlock", "Redlock (5 nodes)"),
+    }
 
-const TOKEN_KINDS: &[Choice] = &[
-    Choice::new("ordered", "increasing numbers").help(
-        "The account can tell which holder is newer. Only the single lock service can issue these.",
-    ),
-    Choice::new("unique", "unique values").help(
-        "The account can only tell whether the holder is the same. This is all Redlock provides.",
-    ),
-];
+    /// The options for “Tokens”.
+    pub enum TokenKind {
+        /// The account can tell which holder is newer. Only the single lock service can issue
+        /// these.
+        Ordered = ("ordered", "increasing numbers"),
+        /// The account can only tell whether the holder is the same. This is all Redlock provides.
+        Unique = ("unique", "unique values"),
+    }
+}
+
+/// Forces unique tokens with Redlock, which has no counter to issue increasing ones.
+pub(super) fn overruled(config: &Config, parameter: &Parameter) -> Option<ForcedValue> {
+    let is_forced = parameter.id == TOKENS.id && config.get(LOCK) == LockKind::Redlock;
+    is_forced.then_some(ForcedValue {
+        value: TokenKind::Unique.into_raw(),
+        by: LOCK.untyped(),
+    })
+}

@@ -1,6 +1,8 @@
 //! The lab's challenges and predictions.
 
-use hb_sim::{Challenge, Outcome, Prediction};
+use super::params;
+use super::params::{LockKind, TokenKind};
+use hb_sim::{Challenge, Micros, Outcome, Prediction};
 
 /// The lab's challenges.
 pub(super) const CHALLENGES: &[Challenge] = &[
@@ -25,7 +27,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
 ];
 
 fn judge_late_but_harmless(outcome: &Outcome<'_>) -> Result<(), String> {
-    if !outcome.run.actions.is_empty() || outcome.value("ttl") != 10_000_000 {
+    if !outcome.run.actions.is_empty() || outcome.value(params::TTL) != Micros::from_secs(10) {
         return Err("Change only the pause.".to_owned());
     }
     if outcome.any_violated() {
@@ -38,7 +40,10 @@ fn judge_late_but_harmless(outcome: &Outcome<'_>) -> Result<(), String> {
 }
 
 fn judge_beat_the_token(outcome: &Outcome<'_>) -> Result<(), String> {
-    if outcome.value("raise") != 0 || outcome.value("tokens") != 0 || outcome.value("lock") != 0 {
+    if outcome.value(params::FENCE_ON_READ)
+        || outcome.value(params::TOKENS) != TokenKind::Ordered
+        || outcome.value(params::LOCK) != LockKind::Single
+    {
         return Err("Leave the parameters unchanged.".to_owned());
     }
     match outcome.violated("fenced-lost") {
@@ -51,7 +56,7 @@ fn judge_two_holders(outcome: &Outcome<'_>) -> Result<(), String> {
     if outcome.has_action("skew") {
         return Err("Leave the clocks unchanged.".to_owned());
     }
-    if outcome.value("lock") != 1 || outcome.value("recheck") != 1 {
+    if outcome.value(params::LOCK) != LockKind::Redlock || !outcome.value(params::RECHECK) {
         return Err("Leave the parameters unchanged.".to_owned());
     }
     match outcome.violated("one-holder") {

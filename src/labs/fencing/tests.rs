@@ -1,8 +1,9 @@
 //! Tests the outcomes of the lab's scenarios.
 
-use super::report;
+use super::params::TokenKind;
 use super::summary::{lock_intervals, summarize, write_records};
 use super::{C1, C2, Fencing, LAB, WriteResult};
+use super::{params, report};
 use hb_sim::protocol::Cluster;
 use hb_sim::{History, Micros, Run, link};
 
@@ -103,7 +104,10 @@ fn late_duplicate_harms_only_unfenced_account() {
 #[test]
 fn redlock_skips_late_write_invariants() {
     let run = parse_run("scenario=paused-holder;lock=redlock");
-    assert_eq!(LAB.effective_value(&run.config, "tokens"), 1);
+    assert_eq!(
+        LAB.effective_value(&run.config, params::TOKENS),
+        TokenKind::Unique
+    );
     let history: History<Cluster<Fencing>> = History::simulate(&run);
     let checked = history.verdicts().iter();
     let checked = checked.filter(|verdict| verdict.skip_reason.is_none());

@@ -10,7 +10,7 @@ pub static LAB: Lab = Lab {
     question: "Every node that gets an update passes it on. Why do some never get it?",
     parameters: params::PARAMETERS,
     slowdown: 1,
-    key_parameters: &["stop", "way"],
+    key_parameters: &[params::REDUNDANT_LIMIT.id(), params::MODE.id()],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
     challenges: CHALLENGES,

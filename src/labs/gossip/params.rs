@@ -1,23 +1,20 @@
 //! The lab's parameter declarations and their typed form.
 
-use hb_sim::{Choice, Config, Parameter, Unit, inherit_groups};
+use hb_sim::{Config, Parameter, Unit, choices, parameters};
 
-/// The direction in which the update flows during a call.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum GossipMode {
-    /// From the caller to the peer.
-    #[default]
-    Push,
-    /// From the peer to the caller.
-    Pull,
-    /// In both directions.
-    PushPull,
+choices! {
+    /// The direction in which the update flows during a call.
+    pub enum GossipMode {
+        /// Nodes that have the update send it to a peer.
+        Push = ("push", "Push"),
+        /// Every node asks a peer for updates.
+        Pull = ("pull", "Pull"),
+        /// Every node calls a peer, and updates flow both ways.
+        PushPull = ("push-pull", "Push-pull"),
+    }
 }
 
 impl GossipMode {
-    /// All modes, in the order of the parameter's choices.
-    pub const ALL: [Self; 3] = [Self::Push, Self::Pull, Self::PushPull];
-
     /// Returns the mode's lowercase name.
     pub const fn name(self) -> &'static str {
         match self {
@@ -51,41 +48,33 @@ impl Params {
     /// Reads the parameters from `config`.
     pub fn from_config(config: &Config) -> Self {
         Self {
-            nodes: config.count("nodes"),
-            mode: config.pick("way", &GossipMode::ALL),
-            fanout: config.count("calls"),
-            stop_after: config.count("stop"),
-            anti_entropy_interval: config.count("repair"),
-            loss: config.get("loss"),
+            nodes: config.get(NODES),
+            mode: config.get(MODE),
+            fanout: config.get(FANOUT),
+            stop_after: config.get(REDUNDANT_LIMIT),
+            anti_entropy_interval: config.get(ANTI_ENTROPY),
+            loss: config.get(LOSS),
         }
     }
 }
 
-/// The parameters, in display order.
-pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
-    Parameter::choice("way", "Gossip mode", MODES, 0)
+parameters! {
+    MODE: GossipMode = Parameter::choice("way", "Gossip mode", GossipMode::Push.as_default())
         .group("Gossip")
-        .help("Which way the update flows when one node calls another."),
-    Parameter::count("stop", "Redundant call limit", (0, 8), 2)
+        .help("Which way the update flows when one node calls another.");
+    REDUNDANT_LIMIT: u32 = Parameter::count("stop", "Redundant call limit", (0, 8), 2)
         .zero_label("no limit")
-        .help("A node stops after this many consecutive rounds in which it reached only nodes that already had the update."),
-    Parameter::count("calls", "Fan-out", (1, 5), 1)
-        .help("Number of random peers a node calls each round."),
-    Parameter::stops("repair", "Anti-entropy interval", Unit::Count, 0)
+        .help("A node stops after this many consecutive rounds in which it reached only nodes that already had the update.");
+    FANOUT: u32 = Parameter::count("calls", "Fan-out", (1, 5), 1)
+        .help("Number of random peers a node calls each round.");
+    ANTI_ENTROPY: u32 = Parameter::stops("repair", "Anti-entropy interval", Unit::Count, 0)
         .with_stops(&[0, 5, 10, 20, 30])
         .zero_label("never")
-        .help("Rounds between full syncs. Each node compares all its state with one peer, even if it has stopped gossiping."),
-    Parameter::stops("nodes", "Nodes", Unit::Count, 1_000)
+        .help("Rounds between full syncs. Each node compares all its state with one peer, even if it has stopped gossiping.");
+    NODES: u32 = Parameter::stops("nodes", "Nodes", Unit::Count, 1_000)
         .with_stops(&[10, 30, 100, 300, 1_000, 3_000, 10_000])
         .group("Cluster")
-        .help("One node starts with the update. Each round takes one second."),
-    Parameter::number("loss", "Message loss", Unit::Percent, (0, 60), 0, 5)
-        .help("A lost call delivers nothing and doesn’t count as redundant."),
-]);
-
-const MODES: &[Choice] = &[
-    Choice::new("push", "Push").help("Nodes that have the update send it to a peer."),
-    Choice::new("pull", "Pull").help("Every node asks a peer for updates."),
-    Choice::new("push-pull", "Push-pull")
-        .help("Every node calls a peer, and updates flow both ways."),
-];
+        .help("One node starts with the update. Each round takes one second.");
+    LOSS: i64 = Parameter::number("loss", "Message loss", Unit::Percent, (0, 60), 0, 5)
+        .help("A lost call delivers nothing and doesn’t count as redundant.");
+}

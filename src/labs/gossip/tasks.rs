@@ -1,5 +1,7 @@
 //! The lab's challenges and predictions.
 
+use super::params;
+use super::params::GossipMode;
 use hb_sim::{Challenge, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("all-and-cheaply", "Full coverage on a budget")
@@ -34,7 +36,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
 ];
 
 fn judge_coverage_on_budget(run: &Outcome<'_>) -> Result<(), String> {
-    if run.value("nodes") < 1_000 || run.choice("way") != "push" {
+    if run.value(params::NODES) < 1_000 || run.value(params::MODE) != GossipMode::Push {
         return Err("Use push with at least 1,000 nodes.".to_owned());
     }
     match (run.metric("left-out"), run.metric("copies")) {

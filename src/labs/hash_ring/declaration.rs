@@ -14,9 +14,9 @@ pub static LAB: Lab = Lab {
     question: "One of five nodes fails. How many keys have to move?",
     parameters: params::PARAMETERS,
     slowdown: 3,
-    key_parameters: &["nodes", "vnodes"],
+    key_parameters: &[params::NODES.id(), params::VNODES.id()],
     // Twelve keys are too few to illustrate larger rings.
-    inline_overrides: &[ParameterOverride::new("nodes", "Nodes", (3, 20))],
+    inline_overrides: &[ParameterOverride::new(params::NODES, "Nodes", (3, 20))],
     actions: ACTIONS,
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,

@@ -1,6 +1,6 @@
 //! Batch experiment that measures how the number of virtual nodes affects ring balance.
 
-use super::params::Params;
+use super::params::{self, Params};
 use hb_sim::batch::{Batch, BatchResults, Bin, Curve, Marker, Plot, Point, Table};
 use hb_sim::{Run, link};
 use hb_theory::hashing::{LoadStats, Node, NodeFilter, Ring, expected};
@@ -57,7 +57,7 @@ impl BalanceExperiment {
     /// Returns a link to the run that reproduces a sampled ring.
     fn link(&self, points: u32, ring: usize) -> Option<String> {
         let seed_offset = u64::try_from(ring).ok()?;
-        let mut run = self.base.with("vnodes", i64::from(points));
+        let mut run = self.base.with(params::VNODES, points);
         run.seed = run.seed.wrapping_add(seed_offset);
         Some(link::encode(&run))
     }
@@ -287,8 +287,8 @@ mod tests {
     use super::*;
     use crate::hash_ring::LAB;
 
-    fn run_experiment(nodes: i64, runs: u64) -> BalanceExperiment {
-        let run = Run::new(&LAB).with("nodes", nodes);
+    fn run_experiment(nodes: u16, runs: u64) -> BalanceExperiment {
+        let run = Run::new(&LAB).with(params::NODES, nodes);
         let mut experiment = BalanceExperiment::new(&run);
         experiment.advance(runs);
         experiment

@@ -1,6 +1,6 @@
 //! Typed parameters for a run.
 
-use hb_sim::{Choice, Config, Parameter, Unit, inherit_groups};
+use hb_sim::{Config, Parameter, Unit, choices, parameters};
 use hb_theory::hashing::{Popularity, Scheme};
 
 /// The maximum number of nodes, and therefore the highest node ID: `n200`.
@@ -32,15 +32,15 @@ pub struct Params {
 impl Params {
     /// Reads the parameters from `config`.
     pub fn from_config(config: &Config, seed: u64) -> Self {
-        let slack = config.count("slack");
+        let slack = config.get(SLACK);
         Self {
             nodes: initial_nodes(config),
-            virtual_nodes: config.count("vnodes"),
-            replicas: config.count("copies"),
-            keys: config.count("keys"),
-            scheme: parse_scheme(config.choice("scheme"), slack),
+            virtual_nodes: config.get(VNODES),
+            replicas: config.get(REPLICAS),
+            keys: config.get(KEYS),
+            scheme: scheme(config.get(SCHEME), slack),
             slack,
-            popularity: parse_popularity(config.choice("popularity")),
+            popularity: popularity(config.get(POPULARITY)),
             seed,
         }
     }
@@ -48,7 +48,7 @@ impl Params {
 
 /// Returns the initial number of nodes.
 fn initial_nodes(config: &Config) -> u16 {
-    config.count("nodes")
+    config.get(NODES)
 }
 
 /// Returns the highest node ID allowed by `config`.
@@ -80,78 +80,83 @@ pub fn scheme_name(scheme: Scheme) -> &'static str {
     }
 }
 
-fn parse_scheme(id: &str, slack: u32) -> Scheme {
-    match id {
-        "modulo" => Scheme::Modulo,
-        "rendezvous" => Scheme::Rendezvous,
-        "jump" => Scheme::Jump,
-        "bounded" => Scheme::Bounded { slack },
-        _ => Scheme::Ring,
+fn scheme(kind: SchemeKind, slack: u32) -> Scheme {
+    match kind {
+        SchemeKind::Modulo => Scheme::Modulo,
+        SchemeKind::Rendezvous => Scheme::Rendezvous,
+        SchemeKind::Jump => Scheme::Jump,
+        SchemeKind::Bounded => Scheme::Bounded { slack },
+        SchemeKind::Ring => Scheme::Ring,
     }
 }
 
-fn parse_popularity(id: &str) -> Popularity {
-    let exponent = match id {
-        "zipf-0.6" => 0.6,
-        "zipf-0.8" => 0.8,
-        "zipf-0.99" => 0.99,
-        "zipf-1.2" => 1.2,
-        _ => return Popularity::Uniform,
+fn popularity(distribution: KeyDistribution) -> Popularity {
+    let exponent = match distribution {
+        KeyDistribution::Zipf06 => 0.6,
+        KeyDistribution::Zipf08 => 0.8,
+        KeyDistribution::Zipf099 => 0.99,
+        KeyDistribution::Zipf12 => 1.2,
+        KeyDistribution::Uniform => return Popularity::Uniform,
     };
     Popularity::Zipf { exponent }
 }
 
-/// The parameters, in display order.
-pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
-    Parameter::choice("scheme", "Scheme", SCHEMES, 0)
+parameters! {
+    SCHEME: SchemeKind = Parameter::choice("scheme", "Scheme", SchemeKind::Ring.as_default())
         .help("How keys are mapped to nodes. The Schemes view compares all five on the same keys.")
-        .group("Placement"),
+        .group("Placement");
     // Stops are denser at the low end, where a single node makes a difference.
-    Parameter::stops("nodes", "Nodes", Unit::Count, 10)
+    NODES: u16 = Parameter::stops("nodes", "Nodes", Unit::Count, 10)
         .with_stops(&[
             1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 14, 16, 20, 25, 30, 40, 50, 70, 100, 140, 200,
         ])
-        .help("Number of nodes at the start of the run: n1, n2, …"),
-    Parameter::stops("vnodes", "Virtual nodes", Unit::Count, 100)
+        .help("Number of nodes at the start of the run: n1, n2, …");
+    VNODES: u32 = Parameter::stops("vnodes", "Virtual nodes", Unit::Count, 100)
         .with_stops(&[
             1, 2, 3, 5, 8, 10, 16, 20, 32, 50, 64, 100, 128, 150, 200, 256, 320, 500, 700, 1_000,
         ])
-        .help("Points on the ring for each node with weight 100%."),
-    Parameter::count("copies", "Replicas", (1, 5), 3)
-        .help("Number of distinct nodes, going clockwise, that store each key. Ring only."),
-    Parameter::number("slack", "Slack ε", Unit::Percent, (0, 200), 25, 5)
-        .help("With bounded loads, how far a node may exceed its fair share of keys."),
-    Parameter::stops("keys", "Keys", Unit::Count, 10_000)
+        .help("Points on the ring for each node with weight 100%.");
+    REPLICAS: usize = Parameter::count("copies", "Replicas", (1, 5), 3)
+        .help("Number of distinct nodes, going clockwise, that store each key. Ring only.");
+    SLACK: u32 = Parameter::number("slack", "Slack ε", Unit::Percent, (0, 200), 25, 5)
+        .help("With bounded loads, how far a node may exceed its fair share of keys.");
+    KEYS: u32 = Parameter::stops("keys", "Keys", Unit::Count, 10_000)
         .with_stops(&[
             100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000, 200_000, 500_000,
             1_000_000,
         ])
         .help("Number of keys to place and count.")
-        .group("Keys"),
-    Parameter::choice("popularity", "Key popularity", POPULARITIES, 0)
-        .help("How skewed requests are across keys."),
-]);
+        .group("Keys");
+    POPULARITY: KeyDistribution = Parameter::choice("popularity", "Key popularity", KeyDistribution::Uniform.as_default())
+        .help("How skewed requests are across keys.");
+}
 
-const SCHEMES: &[Choice] = &[
-    Choice::new("ring", "Ring")
-        .help("A key belongs to the first virtual node clockwise from its hash."),
-    Choice::new("modulo", "Modulo")
-        .help("A key belongs to the node at index hash mod N in the node list."),
-    Choice::new("rendezvous", "Rendezvous")
-        .help("Each node is scored by hashing it with the key. The highest score wins."),
-    Choice::new("jump", "Jump")
-        .help("Computes the node’s index with a few multiplications and no lookup table."),
-    Choice::new("bounded", "Bounded loads")
-        .help("A ring where a full node passes the key to the next node clockwise."),
-];
+choices! {
+    /// The options for “Scheme”.
+    pub enum SchemeKind {
+        /// A key belongs to the first virtual node clockwise from its hash.
+        Ring = ("ring", "Ring"),
+        /// A key belongs to the node at index hash mod N in the node list.
+        Modulo = ("modulo", "Modulo"),
+        /// Each node is scored by hashing it with the key. The highest score wins.
+        Rendezvous = ("rendezvous", "Rendezvous"),
+        /// Computes the node’s index with a few multiplications and no lookup table.
+        Jump = ("jump", "Jump"),
+        /// A ring where a full node passes the key to the next node clockwise.
+        Bounded = ("bounded", "Bounded loads"),
+    }
 
-const POPULARITIES: &[Choice] = &[
-    Choice::new("uniform", "Uniform").help("Every key is requested equally often."),
-    Choice::new("zipf-0.6", "Zipf 0.6")
-        .help("Requests for the key at rank r are proportional to 1/r^0.6."),
-    Choice::new("zipf-0.8", "Zipf 0.8")
-        .help("Requests for the key at rank r are proportional to 1/r^0.8."),
-    Choice::new("zipf-0.99", "Zipf 0.99").help("The default skew in the YCSB benchmark."),
-    Choice::new("zipf-1.2", "Zipf 1.2")
-        .help("Requests for the key at rank r are proportional to 1/r^1.2."),
-];
+    /// The options for “Key popularity”.
+    pub enum KeyDistribution {
+        /// Every key is requested equally often.
+        Uniform = ("uniform", "Uniform"),
+        /// Requests for the key at rank r are proportional to 1/r^0.6.
+        Zipf06 = ("zipf-0.6", "Zipf 0.6"),
+        /// Requests for the key at rank r are proportional to 1/r^0.8.
+        Zipf08 = ("zipf-0.8", "Zipf 0.8"),
+        /// The default skew in the YCSB benchmark.
+        Zipf099 = ("zipf-0.99", "Zipf 0.99"),
+        /// Requests for the key at rank r are proportional to 1/r^1.2.
+        Zipf12 = ("zipf-1.2", "Zipf 1.2"),
+    }
+}

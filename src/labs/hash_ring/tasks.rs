@@ -1,5 +1,7 @@
 //! The lab's challenges and predictions.
 
+use super::params;
+use super::params::SchemeKind;
 use hb_sim::{Challenge, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
@@ -68,7 +70,7 @@ fn require_ten_nodes(outcome: &Outcome<'_>) -> Result<(), String> {
 
 fn judge_balanced_ring(outcome: &Outcome<'_>) -> Result<(), String> {
     require_ten_nodes(outcome)?;
-    if outcome.choice("scheme") != "ring" {
+    if outcome.value(params::SCHEME) != SchemeKind::Ring {
         return Err("Use the ring scheme.".to_owned());
     }
     if outcome.has_action("weigh") {
@@ -85,7 +87,7 @@ fn judge_balanced_ring(outcome: &Outcome<'_>) -> Result<(), String> {
 
 fn judge_no_data_loss(outcome: &Outcome<'_>) -> Result<(), String> {
     require_ten_nodes(outcome)?;
-    if outcome.choice("scheme") != "ring" || outcome.value("copies") != 2 {
+    if outcome.value(params::SCHEME) != SchemeKind::Ring || outcome.value(params::REPLICAS) != 2 {
         return Err("Use the ring scheme with two replicas.".to_owned());
     }
     if outcome.metric("serving") != 8 {
@@ -98,10 +100,10 @@ fn judge_no_data_loss(outcome: &Outcome<'_>) -> Result<(), String> {
 }
 
 fn judge_cheap_removal(outcome: &Outcome<'_>) -> Result<(), String> {
-    if outcome.choice("scheme") != "jump" {
+    if outcome.value(params::SCHEME) != SchemeKind::Jump {
         return Err("Use jump hashing.".to_owned());
     }
-    if outcome.value("nodes") != 10 || outcome.metric("nodes") != 9 {
+    if outcome.value(params::NODES) != 10 || outcome.metric("nodes") != 9 {
         return Err("Remove one of the ten nodes.".to_owned());
     }
     let moved = outcome.metric("moved-permille");
@@ -112,7 +114,7 @@ fn judge_cheap_removal(outcome: &Outcome<'_>) -> Result<(), String> {
 }
 
 fn judge_bounded_balance(outcome: &Outcome<'_>) -> Result<(), String> {
-    if outcome.value("nodes") != 10 || outcome.value("vnodes") != 10 {
+    if outcome.value(params::NODES) != 10 || outcome.value(params::VNODES) != 10 {
         return Err("Use ten nodes with ten virtual nodes each.".to_owned());
     }
     if outcome.metric("nodes") != 11 {

@@ -4,6 +4,8 @@
 
 use proptest::prelude::*;
 
+use super::params;
+use super::params::SchemeKind;
 use super::*;
 use hb_sim::{Action, ActionTarget, History, Micros, Run, link};
 use hb_theory::hashing::{Node, NodeFilter, Ring};
@@ -204,7 +206,7 @@ proptest! {
 
     #[test]
     fn ring_moves_keys_only_to_or_from_changed_node(run in any_run()) {
-        let run = run.with("scheme", 0);
+        let run = run.with(params::SCHEME, SchemeKind::Ring);
         let history: History<HashRing> = History::simulate(&run);
         for (event, before, after) in ring_transitions(&history) {
             let gains = match event.what {
@@ -228,7 +230,7 @@ proptest! {
 
     #[test]
     fn rendezvous_never_moves_keys_between_other_nodes(run in any_run()) {
-        let run = run.with("scheme", 2);
+        let run = run.with(params::SCHEME, SchemeKind::Rendezvous);
         let history: History<HashRing> = History::simulate(&run);
         for entry in history.entries() {
             prop_assert!(entry.event.effect.is_none_or(|effect| effect.astray == Share::NONE));
@@ -237,7 +239,7 @@ proptest! {
 
     #[test]
     fn bounded_loads_never_exceed_their_bound(run in any_run()) {
-        let run = run.with("scheme", 4);
+        let run = run.with(params::SCHEME, SchemeKind::Bounded);
         let violations = (LAB.engine.violations)(&run);
         prop_assert!(violations.iter().all(|(id, _)| *id != "within-bound"), "{violations:?}");
     }

@@ -9,7 +9,7 @@ use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
 pub static LAB: Lab = Lab {
     question: "Average shard utilization is 20%. Why are requests throttled, and why don’t more shards help?",
     parameters: params::PARAMETERS,
-    key_parameters: &["shards", "cache", "salt"],
+    key_parameters: &[params::SHARDS.id(), params::CACHE.id(), params::SALT.id()],
     slowdown: 5,
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,

@@ -1,5 +1,6 @@
 //! Things to bring about, and questions about a run.
 
+use super::params;
 use hb_sim::{Challenge, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("liked-and-read", "Hot writes and hot reads")
@@ -18,7 +19,9 @@ pub(super) const PREDICTIONS: &[Prediction] = &[Prediction::new("twice-the-shard
     .explanation("The key alone is 120% of a shard’s capacity, and it can’t be split. Only the 14% from other keys is halved.")];
 
 fn liked_and_read(run: &Outcome<'_>) -> Result<(), String> {
-    if ["viral", "rate", "writes", "limit"].map(|id| run.value(id)) != [100, 16_000, 75, 3_000] {
+    if [params::VIRAL, params::RATE, params::WRITES, params::LIMIT].map(|key| run.value(key))
+        != [100, 16_000, 75, 3_000]
+    {
         return Err("Don’t change the workload or the shard capacity.".to_owned());
     }
     match run.metric("refused") {

@@ -9,7 +9,7 @@ use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
 pub static LAB: Lab = Lab {
     question: "The payment request timed out. Is it safe to retry?",
     parameters: params::PARAMETERS,
-    key_parameters: &["key"],
+    key_parameters: &[params::KEY.id()],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
     challenges: CHALLENGES,

@@ -1,7 +1,7 @@
 //! The lab's typed parameters.
 
 use hb_sim::protocol::network;
-use hb_sim::{Choice, Config, Micros, Parameter, inherit_groups};
+use hb_sim::{Config, Micros, Parameter, choices, parameters};
 
 /// Ada's balance at the start of a run, in euros.
 pub const OPENING_BALANCE: i64 = 100;
@@ -15,30 +15,6 @@ pub type Key = u8;
 
 /// The key of the first attempt.
 const FIRST_KEY: Key = 81;
-
-/// How the phone assigns idempotency keys to requests.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum KeyPolicy {
-    /// No key.
-    #[default]
-    None,
-    /// One key shared by all attempts at a payment.
-    PerPayment,
-    /// A new key for each attempt.
-    PerAttempt,
-}
-
-/// Where and when the bank stores the keys it has seen.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum KeyStorage {
-    /// With the balance, in the same transaction.
-    #[default]
-    SameTransaction,
-    /// In a separate store, written after the transfer.
-    AfterPayment,
-    /// In a separate store, written before the transfer.
-    BeforePayment,
-}
 
 /// The lab's typed parameters.
 #[derive(Clone, Debug, PartialEq)]
@@ -71,31 +47,17 @@ impl Params {
     /// Reads the parameters from `config`.
     pub fn new(config: &Config) -> Self {
         Self {
-            key_policy: config.pick(
-                "key",
-                &[
-                    KeyPolicy::None,
-                    KeyPolicy::PerPayment,
-                    KeyPolicy::PerAttempt,
-                ],
-            ),
-            lost_responses: config.count("lost"),
-            timeout: config.time("patience"),
-            max_attempts: config.count("attempts"),
-            other_amount: config.is_on("other-amount"),
-            checks_payload: config.is_on("compares"),
-            key_storage: config.pick(
-                "store",
-                &[
-                    KeyStorage::SameTransaction,
-                    KeyStorage::AfterPayment,
-                    KeyStorage::BeforePayment,
-                ],
-            ),
-            crashes: config.is_on("crash"),
-            key_retention: config.time("kept"),
-            outage: config.time("outage"),
-            fail_open: config.is_on("blindly"),
+            key_policy: config.get(KEY),
+            lost_responses: config.get(LOST_RESPONSES),
+            timeout: config.get(TIMEOUT),
+            max_attempts: config.get(ATTEMPTS),
+            other_amount: config.get(CHANGE_AMOUNT),
+            checks_payload: config.get(CHECK_PAYLOAD),
+            key_storage: config.get(STORE),
+            crashes: config.get(CRASH),
+            key_retention: config.get(RETENTION),
+            outage: config.get(OUTAGE),
+            fail_open: config.get(FAIL_OPEN),
         }
     }
 
@@ -123,52 +85,53 @@ pub fn key_label(key: Key) -> String {
     format!("t-{key}")
 }
 
-const KEYS: &[Choice] = &[
-    Choice::new("none", "none").help("The bank can’t tell a retry from a second payment."),
-    Choice::new("payment", "one per payment").help(
-        "The phone generates the key before the first attempt and reuses it for every retry.",
-    ),
-    Choice::new("attempt", "one per attempt")
-        .help("The phone generates a new key for every attempt."),
-];
-
-const STORES: &[Choice] = &[
-    Choice::new("together", "same transaction")
-        .help("One transaction moves the money and stores the key."),
-    Choice::new("after", "separate, after payment")
-        .help("The bank moves the money, then writes the key to a separate store."),
-    Choice::new("before", "separate, before payment")
-        .help("The bank writes the key to a separate store, then moves the money."),
-];
-
-/// All parameters, in display order.
-pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
-    Parameter::choice("key", "Idempotency key", KEYS, 0)
+parameters! {
+    KEY: KeyPolicy = Parameter::choice("key", "Idempotency key", KeyPolicy::None.as_default())
         .help("An ID the phone sends so that the bank can tell a retry from a new payment.")
-        .group("Phone"),
-    Parameter::count("lost", "Lost responses", (0, 5), 1)
-        .help("How many of the bank’s responses are lost, starting with the first."),
-    Parameter::time("patience", "Retry timeout", (5, 1_000), 200, 5)
-        .help("How long the phone waits for a response before it retries."),
-    Parameter::count("attempts", "Max attempts", (1, 5), 3)
-        .help("The phone gives up after this many attempts."),
-    Parameter::switch("other-amount", "Retry with €50", false)
-        .help("Simulates a bug: the phone’s retries carry a different amount."),
-    Parameter::choice("store", "Key storage", STORES, 0)
+        .group("Phone");
+    LOST_RESPONSES: u8 = Parameter::count("lost", "Lost responses", (0, 5), 1)
+        .help("How many of the bank’s responses are lost, starting with the first.");
+    TIMEOUT: Micros = Parameter::time("patience", "Retry timeout", (5, 1_000), 200, 5)
+        .help("How long the phone waits for a response before it retries.");
+    ATTEMPTS: u8 = Parameter::count("attempts", "Max attempts", (1, 5), 3)
+        .help("The phone gives up after this many attempts.");
+    CHANGE_AMOUNT: bool = Parameter::switch("other-amount", "Retry with €50", false)
+        .help("Simulates a bug: the phone’s retries carry a different amount.");
+    STORE: KeyStorage = Parameter::choice("store", "Key storage", KeyStorage::SameTransaction.as_default())
         .help("Where and when the bank records the keys it has seen.")
-        .group("Bank"),
-    Parameter::switch("crash", "Mid-payment crash", false).help(
-        "The bank crashes once during the first payment (between its two writes, if there are two) and restarts after 100 ms.",
-    ),
-    Parameter::switch("compares", "Payload check", true)
-        .help("On: the bank rejects a key that is reused with a different amount. Off: it replays the stored response."),
-    Parameter::time("kept", "Key retention", (0, 1_000), 0, 10)
+        .group("Bank");
+    CRASH: bool = Parameter::switch("crash", "Mid-payment crash", false).help("The bank crashes once during the first payment (between its two writes, if there are two) and restarts after 100 ms.");
+    CHECK_PAYLOAD: bool = Parameter::switch("compares", "Payload check", true)
+        .help("On: the bank rejects a key that is reused with a different amount. Off: it replays the stored response.");
+    RETENTION: Micros = Parameter::time("kept", "Key retention", (0, 1_000), 0, 10)
         .zero_label("forever")
-        .help("The bank deletes keys after this long."),
-    Parameter::time("outage", "Key store outage", (0, 1_000), 0, 10)
+        .help("The bank deletes keys after this long.");
+    OUTAGE: Micros = Parameter::time("outage", "Key store outage", (0, 1_000), 0, 10)
         .zero_label("none")
-        .help("How long a separate key store is unavailable, from the start of the run. Keys stored with the balance are always available."),
-    Parameter::switch("blindly", "Fail open", false)
-        .help("On: the bank pays even while the key store is down. Off: it rejects the request, and the phone retries."),
-    network::LOSS,
-]);
+        .help("How long a separate key store is unavailable, from the start of the run. Keys stored with the balance are always available.");
+    FAIL_OPEN: bool = Parameter::switch("blindly", "Fail open", false)
+        .help("On: the bank pays even while the key store is down. Off: it rejects the request, and the phone retries.");
+    LOSS: i64 = network::LOSS;
+}
+
+choices! {
+    /// How the phone assigns idempotency keys to requests.
+    pub enum KeyPolicy {
+        /// The bank can’t tell a retry from a second payment.
+        None = ("none", "none"),
+        /// The phone generates the key before the first attempt and reuses it for every retry.
+        PerPayment = ("payment", "one per payment"),
+        /// The phone generates a new key for every attempt.
+        PerAttempt = ("attempt", "one per attempt"),
+    }
+
+    /// Where and when the bank stores the keys it has seen.
+    pub enum KeyStorage {
+        /// One transaction moves the money and stores the key.
+        SameTransaction = ("together", "same transaction"),
+        /// The bank moves the money, then writes the key to a separate store.
+        AfterPayment = ("after", "separate, after payment"),
+        /// The bank writes the key to a separate store, then moves the money.
+        BeforePayment = ("before", "separate, before payment"),
+    }
+}

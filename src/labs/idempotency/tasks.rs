@@ -1,6 +1,8 @@
 //! The lab's challenges and prediction questions.
 
-use hb_sim::{Challenge, Outcome, Prediction};
+use super::params;
+use super::params::{KeyPolicy, KeyStorage};
+use hb_sim::{Challenge, Micros, Outcome, Prediction};
 
 /// All challenges.
 pub(super) const CHALLENGES: &[Challenge] = &[
@@ -37,7 +39,10 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
 ];
 
 fn crash_proof(run: &Outcome<'_>) -> Result<(), String> {
-    if run.value("crash") == 0 || run.choice("key") != "payment" || !run.run.actions.is_empty() {
+    if !run.value(params::CRASH)
+        || run.value(params::KEY) != KeyPolicy::PerPayment
+        || !run.run.actions.is_empty()
+    {
         return Err(
             "Keep the crash and one key per payment, and don’t inject other faults.".to_owned(),
         );
@@ -50,18 +55,16 @@ fn crash_proof(run: &Outcome<'_>) -> Result<(), String> {
 }
 
 fn double_payment_with_key(run: &Outcome<'_>) -> Result<(), String> {
-    const REQUIRED_PARAMS: [(&str, i64); 6] = [
-        ("crash", 0),
-        ("lost", 0),
-        ("loss", 0),
-        ("kept", 0),
-        ("outage", 0),
-        ("patience", 200_000),
-    ];
-    let is_unchanged = REQUIRED_PARAMS
-        .iter()
-        .all(|(id, value)| run.value(id) == *value);
-    if !is_unchanged || run.choice("key") != "payment" || run.choice("store") != "after" {
+    let is_unchanged = !run.value(params::CRASH)
+        && run.value(params::LOST_RESPONSES) == 0
+        && run.value(params::LOSS) == 0
+        && run.value(params::RETENTION) == Micros::ZERO
+        && run.value(params::OUTAGE) == Micros::ZERO
+        && run.value(params::TIMEOUT) == Micros::from_millis(200);
+    if !is_unchanged
+        || run.value(params::KEY) != KeyPolicy::PerPayment
+        || run.value(params::STORE) != KeyStorage::AfterPayment
+    {
         return Err("Leave the settings unchanged.".to_owned());
     }
     let message_faults = ["drop", "delay", "duplicate", "reorder"];

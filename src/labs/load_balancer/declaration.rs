@@ -10,9 +10,9 @@ pub static LAB: Lab = Lab {
     question: "Every server gets the same number of requests. Why do some requests take 15 times as long?",
     parameters: params::PARAMETERS,
     slowdown: 10,
-    key_parameters: &["slow", "reports", "lower"],
+    key_parameters: &[params::SLOW.id(), params::REPORTS.id(), params::LOWER.id()],
     inline_overrides: &[ParameterOverride::new(
-        "slow",
+        params::SLOW,
         "Slowdown of server d",
         (1, 10),
     )],

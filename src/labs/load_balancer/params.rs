@@ -2,34 +2,27 @@
 
 use serde::Serialize;
 
-use hb_sim::{Choice, Config, Micros, Parameter, Unit, inherit_groups, millis};
+use hb_sim::{Config, Micros, Parameter, Unit, choices, millis, parameters};
 
-/// How a balancer chooses the server for a request.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub enum Rule {
-    /// Round robin.
-    #[default]
-    Turns,
-    /// Least connections; equals take turns.
-    Fewest,
-    /// Of two different servers, drawn at random, the one with fewer open (Mitzenmacher 2001).
-    Two,
-    /// Any server, each as likely.
-    Random,
-    /// Requests wait in the balancer, and the server that is free first takes the next (M/M/c).
-    Queue,
+choices! {
+    /// How a balancer chooses the server for a request.
+    #[derive(Serialize)]
+    pub enum Rule {
+        /// Every server gets the same number of requests.
+        Turns = ("turns", Rule::Turns.name()),
+        /// Picks the server with the fewest requests in flight. Ties are broken by round robin.
+        Fewest = ("fewest", Rule::Fewest.name()),
+        /// Power of two choices: samples two different servers and picks the one with fewer
+        /// requests in flight.
+        Two = ("two", Rule::Two.name()),
+        /// Picks a server at random.
+        Random = ("random", Rule::Random.name()),
+        /// Requests wait at the load balancer until a server is idle.
+        Queue = ("queue", Rule::Queue.name()),
+    }
 }
 
 impl Rule {
-    /// All of them, in the order of the page.
-    pub const ALL: [Self; 5] = [
-        Self::Turns,
-        Self::Fewest,
-        Self::Two,
-        Self::Random,
-        Self::Queue,
-    ];
-
     /// What it is called in a sentence.
     pub const fn name(self) -> &'static str {
         match self {
@@ -71,16 +64,16 @@ impl Params {
     /// The settings of a run.
     pub fn of(config: &Config) -> Self {
         Self {
-            rules: ["upper", "lower"].map(|hall| config.pick(hall, &Rule::ALL)),
-            reports: config.time("reports"),
-            ejects: config.is_on("eject"),
-            servers: config.count("servers"),
-            work: config.time("work"),
-            slow: config.count("slow"),
-            fails: config.is_on("fails"),
-            rate: config.count("rate"),
-            is_regular: config.choice("traffic") == "regular",
-            length: config.time("length"),
+            rules: [UPPER, LOWER].map(|key| config.get(key)),
+            reports: config.get(REPORTS),
+            ejects: config.get(EJECT),
+            servers: config.get(SERVERS),
+            work: config.get(WORK),
+            slow: config.get(SLOW),
+            fails: config.get(FAILS),
+            rate: config.get(RATE),
+            is_regular: config.get(TRAFFIC) == Traffic::Regular,
+            length: config.get(LENGTH),
         }
     }
 
@@ -95,49 +88,42 @@ pub fn server_name(server: u16) -> char {
     ('a'..='z').nth(server.into()).unwrap_or('?')
 }
 
-/// All parameters, in the order of the page.
-pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
-    Parameter::choice("upper", "Top pool policy", RULES, 0)
+parameters! {
+    UPPER: Rule = Parameter::choice("upper", "Top pool policy", Rule::Turns.as_default())
         .group("Load balancers")
-        .help("How the top pool picks a server for each request."),
-    Parameter::choice("lower", "Bottom pool policy", RULES, 1).help("How the bottom pool picks a server for the same request."),
-    Parameter::time("reports", "Load report interval", (0, 1_000), 0, 50)
+        .help("How the top pool picks a server for each request.");
+    LOWER: Rule = Parameter::choice("lower", "Bottom pool policy", Rule::Fewest.as_default()).help("How the bottom pool picks a server for the same request.");
+    REPORTS: Micros = Parameter::time("reports", "Load report interval", (0, 1_000), 0, 50)
         .zero_label("live")
-        .help("The load balancer routes by the most recent load report. With “live,” it tracks in-flight requests itself."),
-    Parameter::switch("eject", "Outlier ejection", false)
-        .help("After five consecutive errors, a server is ejected for 30 s, then 60 s the next time, and so on."),
-    Parameter::count("servers", "Servers per pool", (2, 10), 4)
+        .help("The load balancer routes by the most recent load report. With “live,” it tracks in-flight requests itself.");
+    EJECT: bool = Parameter::switch("eject", "Outlier ejection", false)
+        .help("After five consecutive errors, a server is ejected for 30 s, then 60 s the next time, and so on.");
+    SERVERS: u16 = Parameter::count("servers", "Servers per pool", (2, 10), 4)
         .group("Servers")
-        .help("Each server handles one request at a time, in arrival order."),
-    Parameter::time("work", "Service time", (10, 200), 60, 10)
-        .help("The mean time a healthy server takes to handle a request."),
-    Parameter::count("slow", "Slowdown factor", (1, 10), 5)
-        .help("How many times slower the last server is than the others. At 1, it’s healthy."),
-    Parameter::switch("fails", "Last server fails", false)
-        .help("The last server returns an error for every request after 1 ms, regardless of its slowdown factor."),
-    Parameter::count("rate", "Requests per second", (10, 100), 40)
+        .help("Each server handles one request at a time, in arrival order.");
+    WORK: Micros = Parameter::time("work", "Service time", (10, 200), 60, 10)
+        .help("The mean time a healthy server takes to handle a request.");
+    SLOW: u64 = Parameter::count("slow", "Slowdown factor", (1, 10), 5)
+        .help("How many times slower the last server is than the others. At 1, it’s healthy.");
+    FAILS: bool = Parameter::switch("fails", "Last server fails", false)
+        .help("The last server returns an error for every request after 1 ms, regardless of its slowdown factor.");
+    RATE: u64 = Parameter::count("rate", "Requests per second", (10, 100), 40)
         .group("Traffic")
-        .help("Both pools get the same requests at the same times."),
-    Parameter::choice("traffic", "Arrival pattern", TRAFFIC, 0)
-        .help("Whether arrival times and service times are fixed or random."),
-    Parameter::stops("length", "Run duration", Unit::Time, 400_000)
+        .help("Both pools get the same requests at the same times.");
+    TRAFFIC: Traffic = Parameter::choice("traffic", "Arrival pattern", Traffic::Regular.as_default())
+        .help("Whether arrival times and service times are fixed or random.");
+    LENGTH: Micros = Parameter::stops("length", "Run duration", Unit::Time, 400_000)
         .with_stops(&millis([400, 1_000, 20_000, 60_000, 300_000]))
-        .help("In runs of up to one second, every request finishes. Longer runs stop when the time is up."),
-]);
+        .help("In runs of up to one second, every request finishes. Longer runs stop when the time is up.");
+}
 
-const RULES: &[Choice] = &[
-    Choice::new("turns", Rule::Turns.name()).help("Every server gets the same number of requests."),
-    Choice::new("fewest", Rule::Fewest.name())
-        .help("Picks the server with the fewest requests in flight. Ties are broken by round robin."),
-    Choice::new("two", Rule::Two.name())
-        .help("Power of two choices: samples two different servers and picks the one with fewer requests in flight."),
-    Choice::new("random", Rule::Random.name()).help("Picks a server at random."),
-    Choice::new("queue", Rule::Queue.name())
-        .help("Requests wait at the load balancer until a server is idle."),
-];
-
-const TRAFFIC: &[Choice] = &[
-    Choice::new("regular", "constant").help("Requests are evenly spaced and all have the same service time."),
-    Choice::new("random", "random")
-        .help("Requests arrive at random. Service times are exponential: most are short, but some are several times the mean."),
-];
+choices! {
+    /// The options for “Arrival pattern”.
+    pub enum Traffic {
+        /// Requests are evenly spaced and all have the same service time.
+        Regular = ("regular", "constant"),
+        /// Requests arrive at random. Service times are exponential: most are short, but some are
+        /// several times the mean.
+        Random = ("random", "random"),
+    }
+}

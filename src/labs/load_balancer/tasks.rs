@@ -1,7 +1,9 @@
 //! Things to bring about, and questions about a run.
 
 use super::declaration::LAB;
-use hb_sim::{Challenge, Outcome, Prediction, Run};
+use super::params;
+use super::params::Rule;
+use hb_sim::{Challenge, Micros, Outcome, Prediction, Run};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
     Challenge::new("worse-than-blind", "Worse than random")
@@ -38,17 +40,17 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
 fn differs_only_in(run: &Outcome<'_>, scenario: &str, free: &[&str]) -> bool {
     Run::scenario(&LAB, scenario).is_some_and(|given| {
         let mut values = given.config.iter();
-        values.all(|(one, value)| free.contains(&one.id) || run.value(one.id) == value)
+        values.all(|(one, value)| free.contains(&one.id) || run.value(one) == value)
     })
 }
 
 fn worse_than_blind(run: &Outcome<'_>) -> Result<(), String> {
-    if !differs_only_in(run, "two-choices", &["lower", "reports"])
-        || run.choice("lower") != "fewest"
+    if !differs_only_in(run, "two-choices", &[params::LOWER.id, params::REPORTS.id])
+        || run.value(params::LOWER) != Rule::Fewest
     {
         return Err("Don’t change the policies, servers, or traffic.".to_owned());
     }
-    if run.value("reports") > 500_000 {
+    if run.value(params::REPORTS) > Micros::from_millis(500) {
         return Err("The load report interval is longer than 500 ms.".to_owned());
     }
     match (run.metric("lower-mean"), run.metric("upper-mean")) {
@@ -60,7 +62,16 @@ fn worse_than_blind(run: &Outcome<'_>) -> Result<(), String> {
 }
 
 fn stop_the_errors(run: &Outcome<'_>) -> Result<(), String> {
-    if !differs_only_in(run, "fast-errors", &["upper", "lower", "reports", "eject"]) {
+    if !differs_only_in(
+        run,
+        "fast-errors",
+        &[
+            params::UPPER.id,
+            params::LOWER.id,
+            params::REPORTS.id,
+            params::EJECT.id,
+        ],
+    ) {
         return Err("Don’t change the servers or traffic.".to_owned());
     }
     match run.metric("lower-failed") {

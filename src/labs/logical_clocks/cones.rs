@@ -99,6 +99,7 @@ fn concurrent_clause(events: &[usize]) -> String {
 mod tests {
     use super::*;
     use crate::logical_clocks::LAB;
+    use crate::logical_clocks::params;
     use hb_sim::{History, Micros, link};
 
     fn simulate(run: &str) -> History<LogicalClocks> {
@@ -176,7 +177,7 @@ mod tests {
 
     #[test]
     fn all_single_letter_events_are_selectable() {
-        let event = LAB.parameter("event").unwrap();
+        let event = params::EVENT;
         let last = i64::try_from(MAX_SELECTABLE).unwrap();
         assert_eq!(event.range().1, last);
         assert_eq!(event.display(last), event_name(MAX_SELECTABLE - 1));

@@ -33,7 +33,7 @@ pub static LAB: Lab = Lab {
 
 /// Returns the configured number of processes.
 pub(super) fn process_count(config: &Config) -> usize {
-    config.count("processes")
+    config.get(params::PROCESSES)
 }
 
 const METRICS: &[Metric] = &[

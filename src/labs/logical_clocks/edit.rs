@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::event::EventKind;
 use super::generator::{RandomEvent, random_events};
-use super::params::LATENCY_RANGE;
+use super::params::{self, LATENCY_RANGE};
 use super::world::{Endpoint, LogicalClocks, ProcessEvent, Source};
 use hb_sim::{Action, ActionTarget, History, Micros, Run};
 
@@ -58,10 +58,10 @@ pub struct EditResult {
 /// # Errors
 /// Returns an error if the run would exceed the action limit.
 pub fn materialize(run: &Run) -> Result<Run, String> {
-    if run.config.get("random") == 0 {
+    if run.config.get(params::RANDOM) == 0 {
         return Ok(run.clone());
     }
-    let mut materialized = run.with("random", 0);
+    let mut materialized = run.with(params::RANDOM, 0);
     for RandomEvent {
         process,
         message,

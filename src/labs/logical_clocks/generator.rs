@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::declaration::process_count;
+use super::params;
 use hb_sim::{Config, Micros, Random};
 
 /// The spacing of candidate event times, in milliseconds.
@@ -21,8 +22,8 @@ pub(super) struct RandomEvent {
 
 /// Generates the events for a configuration and seed. No two share a millisecond.
 pub(super) fn random_events(config: &Config, seed: u64) -> Vec<RandomEvent> {
-    let count = u64::try_from(config.get("random")).unwrap_or(0);
-    let (num_processes, message_percent) = (process_count(config), config.get("messages"));
+    let count = config.get(params::RANDOM);
+    let (num_processes, message_percent) = (process_count(config), config.get(params::MESSAGES));
     let mut random = Random::stream(seed, 0);
     // Keep events visually distinct: at most one per millisecond, and at least one step apart on
     // the same process.

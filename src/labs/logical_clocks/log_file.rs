@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use super::declaration::LAB;
 use super::edit::{Position, event_action, message_action};
+use super::params;
 use super::world::LogicalClocks;
 use hb_sim::{Action, Micros, Run};
 use hb_theory::causality::{Computation, EventId, shiviz};
@@ -63,9 +63,7 @@ pub fn load(log: &[u8], template: &Run) -> Result<LoadedLog, String> {
     let log = shiviz::parse(log).map_err(|error| error.to_string())?;
     let computation = &log.computation;
     let hosts = computation.names().to_vec();
-    let (min, max) = LAB
-        .parameter("processes")
-        .map_or((2, 6), |parameter| parameter.range());
+    let (min, max) = params::PROCESSES.range();
     let count = i64::try_from(hosts.len()).unwrap_or(i64::MAX);
     if count > max {
         return Err(format!(
@@ -82,7 +80,9 @@ pub fn load(log: &[u8], template: &Run) -> Result<LoadedLog, String> {
             Run::MAX_ACTIONS
         ));
     }
-    let mut run = template.with("random", 0).with("processes", count.max(min));
+    let mut run = template
+        .with(params::RANDOM, 0)
+        .with(params::PROCESSES.untyped(), count.max(min));
     run.actions = actions;
     run.cursor = Micros::END;
     let labels = computation.ids().filter_map(|id| {

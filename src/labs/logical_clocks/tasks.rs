@@ -1,5 +1,6 @@
 //! The lab's challenges and predictions, both graded by the engine.
 
+use super::params;
 use hb_sim::{Challenge, Outcome, Prediction};
 
 /// All challenges.
@@ -26,7 +27,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
         .solution("processes=3;stamp=vector;random=0;do=10ms:event:n1,20ms:message:n1-n2:30ms,30ms:event:n1,60ms:event:n2,70ms:event:n3")
         .check(|outcome| {
             require_hand_drawn(outcome, 6)?;
-            if outcome.value("processes") != 3 {
+            if outcome.value(params::PROCESSES) != 3 {
                 return Err("Use exactly three processes.".to_owned());
             }
             if !outcome.has_action("message")
@@ -66,7 +67,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
 
 /// Checks that the run has no random events and at most `max_events` events.
 fn require_hand_drawn(outcome: &Outcome<'_>, max_events: i64) -> Result<(), String> {
-    if outcome.value("random") > 0 {
+    if outcome.value(params::RANDOM) > 0 {
         return Err("Random events don’t count. Set them to none.".to_owned());
     }
     match outcome.metric("events") {

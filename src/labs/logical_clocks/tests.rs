@@ -5,7 +5,7 @@ use super::analysis::{clock_accuracies, computation, relate};
 use super::edit::{add_event, add_message, final_world, materialize, move_to, remove};
 use super::event::event_name;
 use super::log_file::{LogLabels, load, save};
-use super::{ClockKind, EditResult, LAB, LogicalClocks, Position, grade};
+use super::{ClockKind, EditResult, LAB, LogicalClocks, Position, grade, params};
 use hb_sim::{History, Micros, Run, World, link};
 use hb_theory::causality::{Grade, Relation};
 
@@ -298,7 +298,7 @@ fn materialize_preserves_random_events() {
     let materialized = materialize(&generated).unwrap();
     assert_eq!(
         (
-            materialized.config.get("random"),
+            materialized.config.get(params::RANDOM),
             materialized.actions.len()
         ),
         (0, 12)
@@ -413,7 +413,7 @@ fn rejects_oversized_and_malformed_logs() {
 #[test]
 fn single_host_log_gets_second_process() {
     let loaded = load(b"x\nn2 {\"n2\":1}\n", &Run::new(&LAB)).unwrap();
-    assert_eq!(loaded.run.config.get("processes"), 2);
+    assert_eq!(loaded.run.config.get(params::PROCESSES), 2);
     assert_eq!(
         loaded.names.process_names(&final_world(&loaded.run)),
         ["n2", "n2'"]

@@ -4,39 +4,28 @@ use std::cmp::Ordering;
 
 use serde::Serialize;
 
-use hb_sim::Config;
+use hb_sim::choices;
 use hb_theory::causality::{
     ClockRule, EventId, HybridRule, LamportRule, StampInput, VectorRule, VectorStamp,
 };
 use hb_theory::clocks::{Hybrid, Lamport, Reading};
 
-/// The kind of timestamp displayed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
-pub enum ClockKind {
-    /// A Lamport counter.
-    Lamport,
-    /// A Lamport counter with ties broken by process ID, which gives a total order.
-    Total,
-    /// A vector with one counter per process.
-    Vector,
-    /// A hybrid logical clock.
-    Hybrid,
+choices! {
+    /// The kind of timestamp displayed.
+    #[derive(Hash, Serialize)]
+    pub enum ClockKind {
+        /// One counter per process, carried on every message.
+        Lamport = ("lamport", "Lamport"),
+        /// Breaks ties by process ID, which gives a total order.
+        Total = ("lamport-process", "Lamport + process ID"),
+        /// One counter for each process: how many of its events are known.
+        Vector = ("vector", "vector"),
+        /// Physical time in ms plus a counter, never behind any timestamp received.
+        Hybrid = ("hlc", "hybrid (HLC)"),
+    }
 }
 
 impl ClockKind {
-    /// All variants, in display order.
-    pub const ALL: [Self; 4] = [Self::Lamport, Self::Total, Self::Vector, Self::Hybrid];
-
-    /// Returns the identifier used in links.
-    pub const fn id(self) -> &'static str {
-        match self {
-            Self::Lamport => "lamport",
-            Self::Total => "lamport-process",
-            Self::Vector => "vector",
-            Self::Hybrid => "hlc",
-        }
-    }
-
     /// Returns the display name.
     pub const fn name(self) -> &'static str {
         match self {
@@ -45,15 +34,6 @@ impl ClockKind {
             Self::Vector => "vector",
             Self::Hybrid => "hybrid (HLC)",
         }
-    }
-
-    /// Returns the variant selected by `config`.
-    pub fn from_config(config: &Config) -> Self {
-        let selected = config.choice("stamp");
-        Self::ALL
-            .into_iter()
-            .find(|clock_kind| clock_kind.id() == selected)
-            .unwrap_or(Self::Lamport)
     }
 }
 

@@ -5,7 +5,7 @@ use super::declaration::{LAB, process_count};
 use super::event::{Event, EventKind};
 use super::generator::{RandomEvent, random_events};
 use super::timestamps::{ClockKind, Timestamps};
-use super::{analysis, invariants, log_file};
+use super::{analysis, invariants, log_file, params};
 use hb_sim::{
     Action, ActionTarget, Config, EventClass, Format, History, Lab, Micros, Property, Queue, World,
 };
@@ -309,7 +309,7 @@ impl World for LogicalClocks {
     }
 
     fn start(config: &Config, seed: u64) -> Self {
-        let (count, skew) = (process_count(config), config.get("skew"));
+        let (count, skew) = (process_count(config), config.get(params::SKEW));
         let mut queue = Queue::new();
         for (
             index,
@@ -325,7 +325,7 @@ impl World for LogicalClocks {
         let skews = [0, skew, -skew, skew / 2, -skew / 2, 0];
         Self {
             names: (1..=count).map(|number| format!("n{number}")).collect(),
-            clock_kind: ClockKind::from_config(config),
+            clock_kind: config.get(params::CLOCK),
             skews: skews.into_iter().take(count).collect(),
             queue,
             events: Vec::new(),
@@ -333,7 +333,7 @@ impl World for LogicalClocks {
             senders: Vec::new(),
             action_count: 0,
             last_changed_index: None,
-            selected: config.count::<usize>("event").checked_sub(1),
+            selected: config.get(params::EVENT).checked_sub(1),
         }
     }
 

@@ -9,7 +9,7 @@ use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
 pub static LAB: Lab = Lab {
     question: "Two replicas disagree on ten keys out of a thousand. How do they find those ten without sending every key?",
     parameters: params::PARAMETERS,
-    key_parameters: &["differences", "levels"],
+    key_parameters: &[params::DIFFERENCES.id(), params::LEVELS.id()],
     slowdown: 50,
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,

@@ -1,28 +1,31 @@
 //! The lab's parameters.
 
 use super::replicas::KEYS;
-use hb_sim::{Choice, Config, Parameter, Unit};
+use hb_sim::{Config, Parameter, Unit, choices, parameters};
 
-pub(super) const PARAMETERS: &[Parameter] = &[
-    Parameter::stops("differences", "Differing keys", Unit::Count, 10)
+parameters! {
+    DIFFERENCES: u32 = Parameter::stops("differences", "Differing keys", Unit::Count, 10)
         .with_stops(&[0, 1, 2, 3, 5, 10, 20, 30, 50, 100, 150, 200, 300, 500, 1_024])
-        .help("Number of keys, out of 1,024, for which the second replica missed a write."),
-    Parameter::count("levels", "Tree depth", (1, 10), 10)
-        .help("Levels below the root. At 10, each key has its own leaf. Each level you remove doubles the keys per leaf."),
-    Parameter::choice("lie", "Distribution", DISTRIBUTIONS, 0).help("How the differing keys are spread across the key space."),
-    Parameter::count("key", "Selected key", (0, 1_023), 700)
-        .help("The differing key that you can drag in the diagram. A contiguous range starts here if it fits."),
-    Parameter::stops("size", "Entry size (bytes)", Unit::Count, 100)
+        .help("Number of keys, out of 1,024, for which the second replica missed a write.");
+    LEVELS: u32 = Parameter::count("levels", "Tree depth", (1, 10), 10)
+        .help("Levels below the root. At 10, each key has its own leaf. Each level you remove doubles the keys per leaf.");
+    DISTRIBUTION: Distribution = Parameter::choice("lie", "Distribution", Distribution::Scattered.as_default()).help("How the differing keys are spread across the key space.");
+    KEY: u32 = Parameter::count("key", "Selected key", (0, 1_023), 700)
+        .help("The differing key that you can drag in the diagram. A contiguous range starts here if it fits.");
+    SIZE: u32 = Parameter::stops("size", "Entry size (bytes)", Unit::Count, 100)
         .with_stops(&[20, 50, 100, 200, 500])
-        .help("Bytes needed to send one key and its value. A hash is 32 bytes."),
-];
+        .help("Bytes needed to send one key and its value. A hash is 32 bytes.");
+}
 
-const DISTRIBUTIONS: &[Choice] = &[
-    Choice::new("scattered", "scattered")
-        .help("At random positions, as in a store that orders keys by hash."),
-    Choice::new("together", "contiguous")
-        .help("In a single range, like the most recent keys in a time-ordered store."),
-];
+choices! {
+    /// The options for “Distribution”.
+    pub enum Distribution {
+        /// At random positions, as in a store that orders keys by hash.
+        Scattered = ("scattered", "scattered"),
+        /// In a single range, like the most recent keys in a time-ordered store.
+        Contiguous = ("together", "contiguous"),
+    }
+}
 
 /// The parameters of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,11 +46,11 @@ impl Params {
     /// Reads the parameters from `config`.
     pub fn from_config(config: &Config) -> Self {
         Self {
-            differences: config.count("differences"),
-            contiguous: config.choice("lie") == "together",
-            selected_key: config.count("key"),
-            levels: config.count("levels"),
-            entry_size: config.count("size"),
+            differences: config.get(DIFFERENCES),
+            contiguous: config.get(DISTRIBUTION) == Distribution::Contiguous,
+            selected_key: config.get(KEY),
+            levels: config.get(LEVELS),
+            entry_size: config.get(SIZE),
         }
     }
 

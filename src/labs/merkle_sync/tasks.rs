@@ -1,5 +1,7 @@
 //! Challenges and predictions.
 
+use super::params;
+use super::params::Distribution;
 use hb_sim::{Challenge, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("far-apart", "Distant replicas")
@@ -25,7 +27,9 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
 ];
 
 fn check_far_apart(run: &Outcome<'_>) -> Result<(), String> {
-    if run.value("differences") < 10 || run.choice("lie") != "scattered" || run.value("size") < 100
+    if run.value(params::DIFFERENCES) < 10
+        || run.value(params::DISTRIBUTION) != Distribution::Scattered
+        || run.value(params::SIZE) < 100
     {
         return Err(
             "Keep at least ten scattered differing keys of at least 100 bytes each.".to_owned(),

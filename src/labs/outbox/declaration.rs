@@ -9,7 +9,11 @@ use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
 pub static LAB: Lab = Lab {
     question: "The order is committed. Will its message ever be published?",
     parameters: params::PARAMETERS,
-    key_parameters: &["line", "way", "inbox"],
+    key_parameters: &[
+        params::CRASH_LINE.id(),
+        params::STRATEGY.id(),
+        params::INBOX.id(),
+    ],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
     challenges: CHALLENGES,

@@ -3,7 +3,7 @@
 use super::program::{CONSUMER, Line, PublishStrategy};
 use super::state::{BROKER, DATABASE, ORDERS, OrderId, RELAY, SHIPPING};
 use hb_sim::protocol::{NodeId, network};
-use hb_sim::{Choice, Config, Micros, Parameter, inherit_groups};
+use hb_sim::{Config, Micros, Parameter, parameters};
 
 /// The lab's typed parameters.
 #[derive(Clone, Debug, PartialEq)]
@@ -28,13 +28,13 @@ impl Params {
     /// Reads the parameters from `config`.
     pub fn new(config: &Config) -> Self {
         Self {
-            strategy: config.pick("way", &PublishStrategy::ALL),
-            crash_after: config.count("line"),
-            consumer_crash_after: config.count("consumer-line"),
-            downtime: config.time("down"),
-            inbox: config.is_on("inbox"),
-            orders: config.count("orders"),
-            reject_first: config.is_on("refuses"),
+            strategy: config.get(STRATEGY),
+            crash_after: config.get(CRASH_LINE),
+            consumer_crash_after: config.get(CONSUMER_CRASH_LINE),
+            downtime: config.get(RESTART_DELAY),
+            inbox: config.get(INBOX),
+            orders: config.get(ORDER_COUNT),
+            reject_first: config.get(REJECT_FIRST),
         }
     }
 
@@ -87,39 +87,27 @@ pub fn order_number(order: OrderId) -> u32 {
     4710 + u32::from(order)
 }
 
-const STRATEGIES: &[Choice] = &[
-    Choice::new("database-first", "dual write, database first")
-        .help("The service commits the order, then sends the message."),
-    Choice::new("broker-first", "dual write, broker first")
-        .help("The service sends the message, then commits the order."),
-    Choice::new("outbox", "outbox and relay")
-        .help("The message is written as a row in the same transaction, and a relay publishes it."),
-    Choice::new("capture", "change data capture")
-        .help("A connector tails the database log and publishes committed changes."),
-];
-
-/// All parameters, in display order.
-pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
-    Parameter::choice("way", "Publishing strategy", STRATEGIES, 0)
+parameters! {
+    STRATEGY: PublishStrategy = Parameter::choice("way", "Publishing strategy", PublishStrategy::DatabaseFirst.as_default())
         .help("How the order’s message gets to the broker.")
-        .group("Orders"),
-    Parameter::count("line", "Crash after line", (0, 8), 0)
+        .group("Orders");
+    CRASH_LINE: u8 = Parameter::count("line", "Crash after line", (0, 8), 0)
         .zero_label("none")
         .help("The process that runs this line crashes right after it, one time only.")
-        .group("Crash"),
-    Parameter::switch("inbox", "Inbox", false)
+        .group("Crash");
+    INBOX: bool = Parameter::switch("inbox", "Inbox", false)
         .help("When on, the consumer records each message in the same transaction as its effect and skips duplicates.")
-        .group("Consumer"),
-    Parameter::count("consumer-line", "Consumer crash after line", (0, 6), 0)
+        .group("Consumer");
+    CONSUMER_CRASH_LINE: u8 = Parameter::count("consumer-line", "Consumer crash after line", (0, 6), 0)
         .zero_label("none")
-        .help("The consumer crashes right after this line of its own code, one time only."),
-    Parameter::time("down", "Restart delay", (10, 1_000), 100, 10)
+        .help("The consumer crashes right after this line of its own code, one time only.");
+    RESTART_DELAY: Micros = Parameter::time("down", "Restart delay", (10, 1_000), 100, 10)
         .help("How long a crashed process stays down.")
-        .group("Crash"),
-    Parameter::count("orders", "Orders", (1, 4), 2)
+        .group("Crash");
+    ORDER_COUNT: OrderId = Parameter::count("orders", "Orders", (1, 4), 2)
         .help("Number of orders placed, one after another.")
-        .group("Orders"),
-    Parameter::switch("refuses", "Reject first order", false)
-        .help("When on, the database rejects the first order at commit time because of a constraint violation."),
-    network::LOSS,
-]);
+        .group("Orders");
+    REJECT_FIRST: bool = Parameter::switch("refuses", "Reject first order", false)
+        .help("When on, the database rejects the first order at commit time because of a constraint violation.");
+    LOSS: i64 = network::LOSS;
+}

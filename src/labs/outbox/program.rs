@@ -2,31 +2,23 @@
 
 use serde::Serialize;
 
-use hb_sim::Micros;
+use hb_sim::{Micros, choices};
 
-/// How the order service publishes an order.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum PublishStrategy {
-    /// Commits the order, then sends the message.
-    #[default]
-    DatabaseFirst,
-    /// Sends the message, then commits the order.
-    BrokerFirst,
-    /// Writes the order and the message in one transaction, and a relay publishes the message.
-    Outbox,
-    /// Writes only the order, and a connector tails the database log.
-    ChangeDataCapture,
+choices! {
+    /// How the order service publishes an order.
+    pub enum PublishStrategy {
+        /// The service commits the order, then sends the message.
+        DatabaseFirst = ("database-first", "dual write, database first"),
+        /// The service sends the message, then commits the order.
+        BrokerFirst = ("broker-first", "dual write, broker first"),
+        /// The message is written as a row in the same transaction, and a relay publishes it.
+        Outbox = ("outbox", "outbox and relay"),
+        /// A connector tails the database log and publishes committed changes.
+        ChangeDataCapture = ("capture", "change data capture"),
+    }
 }
 
 impl PublishStrategy {
-    /// All variants, in display order.
-    pub const ALL: [Self; 4] = [
-        Self::DatabaseFirst,
-        Self::BrokerFirst,
-        Self::Outbox,
-        Self::ChangeDataCapture,
-    ];
-
     /// Returns the eight lines that store an order and publish its message.
     pub const fn lines(self) -> &'static [Line] {
         match self {

@@ -1,5 +1,6 @@
 //! Challenges and predictions.
 
+use super::params;
 use hb_sim::{Challenge, Outcome, Prediction};
 
 /// All challenges.
@@ -36,7 +37,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
 ];
 
 fn lose_message_manually(run: &Outcome<'_>) -> Result<(), String> {
-    if run.value("line") != 0 {
+    if run.value(params::CRASH_LINE) != 0 {
         return Err("Set “Crash after line” to none and crash the service manually.".to_owned());
     }
     match run.metric("lost") {
@@ -46,14 +47,14 @@ fn lose_message_manually(run: &Outcome<'_>) -> Result<(), String> {
 }
 
 fn duplicate_without_crash(run: &Outcome<'_>) -> Result<(), String> {
-    let has_crash = run.value("line") != 0
-        || run.value("consumer-line") != 0
+    let has_crash = run.value(params::CRASH_LINE) != 0
+        || run.value(params::CONSUMER_CRASH_LINE) != 0
         || run.has_action("crash")
         || run.has_action("crash-keep");
     if has_crash {
         return Err("Do it without crashing a process.".to_owned());
     }
-    if run.value("loss") != 0 || run.run.actions.len() > 1 {
+    if run.value(params::LOSS) != 0 || run.run.actions.len() > 1 {
         return Err("Drop exactly one message.".to_owned());
     }
     match run.metric("repeated") {

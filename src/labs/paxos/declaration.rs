@@ -9,7 +9,7 @@ use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
 pub static LAB: Lab = Lab {
     question: "You control the network. Can you get two values chosen?",
     parameters: params::PARAMETERS,
-    key_parameters: &["adopts", "wait"],
+    key_parameters: &[params::VALUE_RULE.id(), params::BACKOFF.id()],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
     challenges: tasks::CHALLENGES,

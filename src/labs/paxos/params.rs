@@ -2,20 +2,7 @@
 
 use super::{Ballot, Slot, Value};
 use hb_sim::protocol::{NodeId, network};
-use hb_sim::{Choice, Config, Micros, Parameter, Random, inherit_groups};
-
-/// The rule a proposer uses to pick a value once a majority has promised.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ValueRule {
-    /// The reported value with the highest ballot, or its own if none was reported.
-    HighestBallot,
-    /// Unsafe: its own value, regardless of what was reported.
-    AlwaysOwn,
-    /// Unsafe: its own value if that was reported, or else the one with the highest ballot.
-    OwnIfReported,
-    /// Unsafe: a value that a majority of the promises report, or else its own.
-    MajorityReported,
-}
+use hb_sim::{Config, Micros, Parameter, Random, choices, parameters};
 
 /// The names of each proposer's numbered commands, one per log slot.
 const COMMAND_NAMES: [[&str; 8]; 3] = [
@@ -68,29 +55,24 @@ pub struct Params {
 impl Params {
     /// Reads the parameters from a configuration.
     pub fn from_config(config: &Config) -> Self {
-        let delay = config.get(network::DELAY.id);
+        let delay = config.get(DELAY).signed();
         Self {
-            proposers: config.count("proposers"),
-            acceptors: config.count("acceptors"),
-            learners: config.count("learners"),
-            slots: config.count("positions"),
-            window: config.count("window"),
-            numbered: config.is_on("numbered") && config.get("positions") > 1,
-            start_stagger: config.time("second"),
-            max_backoff: config.time("wait"),
-            ballot_timeout: config.time("patience"),
-            max_ballots: config.count("tries"),
-            value_rule: match config.choice("adopts") {
-                "own" => ValueRule::AlwaysOwn,
-                "reported" => ValueRule::OwnIfReported,
-                "majority" => ValueRule::MajorityReported,
-                _ => ValueRule::HighestBallot,
-            },
-            keeps_promises: config.is_on("keeps"),
-            durable: config.is_on("durable"),
-            disk_latency: config.time("disk"),
+            proposers: config.get(PROPOSERS),
+            acceptors: config.get(ACCEPTORS),
+            learners: config.get(LEARNERS),
+            slots: config.get(SLOTS),
+            window: config.get(WINDOW),
+            numbered: config.get(NUMBERED) && config.get(SLOTS) > 1,
+            start_stagger: config.get(P2_START),
+            max_backoff: config.get(BACKOFF),
+            ballot_timeout: config.get(TIMEOUT),
+            max_ballots: config.get(MAX_BALLOTS),
+            value_rule: config.get(VALUE_RULE),
+            keeps_promises: config.get(KEEP_PROMISES),
+            durable: config.get(DURABLE),
+            disk_latency: config.get(DISK_LATENCY),
             delay,
-            jitter: delay.saturating_mul(config.get(network::JITTER.id)) / 100,
+            jitter: delay.saturating_mul(config.get(JITTER)) / 100,
         }
     }
 
@@ -153,58 +135,58 @@ impl Params {
     }
 }
 
-/// All parameters, in display order.
-pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
-    Parameter::choice("adopts", "Value to propose", VALUE_RULES, 0)
+parameters! {
+    VALUE_RULE: ValueRule = Parameter::choice("adopts", "Value to propose", ValueRule::HighestBallot.as_default())
         .help("How a proposer picks its value, given the values that acceptors report in their promises.")
-        .group("Rules"),
-    Parameter::switch("keeps", "Acceptors keep promises", true)
-        .help("Off: an acceptor accepts proposals from ballots lower than the one it promised."),
-    Parameter::switch("durable", "Durable acceptor state", true)
-        .help("Off: an acceptor loses its promises and accepted values when it crashes."),
-    Parameter::time("second", "p2 start delay", (0, 1_000), 50, 5)
+        .group("Rules");
+    KEEP_PROMISES: bool = Parameter::switch("keeps", "Acceptors keep promises", true)
+        .help("Off: an acceptor accepts proposals from ballots lower than the one it promised.");
+    DURABLE: bool = Parameter::switch("durable", "Durable acceptor state", true)
+        .help("Off: an acceptor loses its promises and accepted values when it crashes.");
+    P2_START: Micros = Parameter::time("second", "p2 start delay", (0, 1_000), 50, 5)
         .help("p1 starts immediately. If there is a p3, it starts after twice this delay.")
-        .group("Proposers"),
-    Parameter::time("wait", "Random backoff", (0, 500), 50, 5)
+        .group("Proposers");
+    BACKOFF: Micros = Parameter::time("wait", "Random backoff", (0, 500), 50, 5)
         .zero_label("none")
-        .help("A rejected proposer waits a random time, up to this long, before it retries with a higher ballot."),
-    Parameter::time("patience", "Ballot timeout", (10, 5_000), 300, 10)
-        .help("How long a proposer waits for a majority before it retries with a higher ballot."),
-    Parameter::count("tries", "Max ballots", (1, 50), 12)
-        .help("How many ballots each proposer tries before it gives up."),
-    Parameter::count("proposers", "Proposers", (1, 3), 2)
+        .help("A rejected proposer waits a random time, up to this long, before it retries with a higher ballot.");
+    TIMEOUT: Micros = Parameter::time("patience", "Ballot timeout", (10, 5_000), 300, 10)
+        .help("How long a proposer waits for a majority before it retries with a higher ballot.");
+    MAX_BALLOTS: u32 = Parameter::count("tries", "Max ballots", (1, 50), 12)
+        .help("How many ballots each proposer tries before it gives up.");
+    PROPOSERS: NodeId = Parameter::count("proposers", "Proposers", (1, 3), 2)
         .help("Each proposer wants its own value: red, blue, or green.")
-        .group("Nodes"),
-    Parameter::count("acceptors", "Acceptors", (1, 7), 3)
-        .help("A quorum is a majority of the acceptors."),
-    Parameter::count("learners", "Learners", (0, 2), 1)
-        .help("Nodes that only learn which value is chosen."),
-    Parameter::count("positions", "Log slots", (1, 8), 1)
-        .help(
-            "With 1 slot, Paxos decides a single value. With more, it decides one value per log slot (Multi-Paxos).",
-        )
-        .group("Log"),
-    Parameter::count("window", "Pipeline depth", (1, 8), 1)
-        .help("How many log slots a leader works on concurrently."),
-    Parameter::switch("numbered", "Numbered commands", false)
-        .help("Applies to logs only. On: a proposer has distinct commands (red-1, red-2, and so on) and proposes any that are missing from the log. Off: its commands are identical."),
-    Parameter::time("disk", "Disk write latency", (0, 100), 0, 1)
+        .group("Nodes");
+    ACCEPTORS: NodeId = Parameter::count("acceptors", "Acceptors", (1, 7), 3)
+        .help("A quorum is a majority of the acceptors.");
+    LEARNERS: NodeId = Parameter::count("learners", "Learners", (0, 2), 1)
+        .help("Nodes that only learn which value is chosen.");
+    SLOTS: Slot = Parameter::count("positions", "Log slots", (1, 8), 1)
+        .help("With 1 slot, Paxos decides a single value. With more, it decides one value per log slot (Multi-Paxos).")
+        .group("Log");
+    WINDOW: usize = Parameter::count("window", "Pipeline depth", (1, 8), 1)
+        .help("How many log slots a leader works on concurrently.");
+    NUMBERED: bool = Parameter::switch("numbered", "Numbered commands", false)
+        .help("Applies to logs only. On: a proposer has distinct commands (red-1, red-2, and so on) and proposes any that are missing from the log. Off: its commands are identical.");
+    DISK_LATENCY: Micros = Parameter::time("disk", "Disk write latency", (0, 100), 0, 1)
         .zero_label("instant")
         .help("How long an acceptor takes to persist its state before it promises or accepts. Rejections need no disk write.")
-        .group("Network"),
-    network::DELAY,
-    network::JITTER,
-    network::LOSS,
-    network::DUPLICATES,
-]);
+        .group("Network");
+    DELAY: Micros = network::DELAY;
+    JITTER: i64 = network::JITTER;
+    LOSS: i64 = network::LOSS;
+    DUPLICATES: i64 = network::DUPLICATES;
+}
 
-const VALUE_RULES: &[Choice] = &[
-    Choice::new("highest", "highest-ballot value")
-        .help("Correct: it proposes its own value only if no value was reported."),
-    Choice::new("own", "always its own value").help("Unsafe: it ignores the reported values."),
-    Choice::new("reported", "its own, if reported").help(
-        "Unsafe: it picks a reported value, but not necessarily the one with the highest ballot.",
-    ),
-    Choice::new("majority", "majority-reported value")
-        .help("Unsafe: it ignores a value that only some of the acceptors report."),
-];
+choices! {
+    /// The rule a proposer uses to pick a value once a majority has promised.
+    pub enum ValueRule {
+        /// Correct: it proposes its own value only if no value was reported.
+        HighestBallot = ("highest", "highest-ballot value"),
+        /// Unsafe: it ignores the reported values.
+        AlwaysOwn = ("own", "always its own value"),
+        /// Unsafe: it picks a reported value, but not necessarily the one with the highest ballot.
+        OwnIfReported = ("reported", "its own, if reported"),
+        /// Unsafe: it ignores a value that only some of the acceptors report.
+        MajorityReported = ("majority", "majority-reported value"),
+    }
+}

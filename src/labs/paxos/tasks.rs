@@ -1,6 +1,8 @@
 //! Challenges and prediction questions for the lab.
 
-use hb_sim::{Challenge, Outcome, Prediction};
+use super::params;
+use super::params::ValueRule;
+use hb_sim::{Challenge, Micros, Outcome, Prediction};
 
 /// All challenges.
 pub(super) const CHALLENGES: &[Challenge] = &[
@@ -25,7 +27,9 @@ pub(super) const CHALLENGES: &[Challenge] = &[
 ];
 
 fn judge_two_values(outcome: &Outcome<'_>) -> Result<(), String> {
-    if outcome.value("adopts") != 1 || outcome.value("keeps") != 1 || outcome.value("durable") != 1
+    if outcome.value(params::VALUE_RULE) != ValueRule::AlwaysOwn
+        || !outcome.value(params::KEEP_PROMISES)
+        || !outcome.value(params::DURABLE)
     {
         return Err("All other rules must stay on.".to_owned());
     }
@@ -37,8 +41,10 @@ fn judge_two_values(outcome: &Outcome<'_>) -> Result<(), String> {
 }
 
 fn judge_chosen_not_learned(outcome: &Outcome<'_>) -> Result<(), String> {
-    let rules = ["keeps", "durable"].map(|rule| outcome.value(rule));
-    if outcome.value("adopts") != 0 || rules != [1, 1] {
+    if outcome.value(params::VALUE_RULE) != ValueRule::HighestBallot
+        || !outcome.value(params::KEEP_PROMISES)
+        || !outcome.value(params::DURABLE)
+    {
         return Err("All rules must be on.".to_owned());
     }
     match (outcome.metric("chosen"), outcome.metric("informed")) {
@@ -49,19 +55,14 @@ fn judge_chosen_not_learned(outcome: &Outcome<'_>) -> Result<(), String> {
 }
 
 fn judge_end_duel(outcome: &Outcome<'_>) -> Result<(), String> {
-    let required = [
-        ("wait", 0),
-        ("second", 25_000),
-        ("disk", 10_000),
-        ("delay", 10_000),
-        ("jitter", 0),
-        ("tries", 12),
-        ("proposers", 2),
-    ];
-    if required
-        .iter()
-        .any(|(parameter, value)| outcome.value(parameter) != *value)
-    {
+    let is_unchanged = outcome.value(params::BACKOFF) == Micros::ZERO
+        && outcome.value(params::P2_START) == Micros::from_millis(25)
+        && outcome.value(params::DISK_LATENCY) == Micros::from_millis(10)
+        && outcome.value(params::DELAY) == Micros::from_millis(10)
+        && outcome.value(params::JITTER) == 0
+        && outcome.value(params::MAX_BALLOTS) == 12
+        && outcome.value(params::PROPOSERS) == 2;
+    if !is_unchanged {
         return Err("Leave the settings unchanged.".to_owned());
     }
     match (outcome.metric("chosen"), outcome.metric("decided")) {

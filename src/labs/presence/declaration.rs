@@ -10,7 +10,7 @@ pub static LAB: Lab = Lab {
     question: "The gateways could log every user back in within 50 seconds. Why do most of them stay offline?",
     parameters: params::PARAMETERS,
     slowdown: 1,
-    key_parameters: &["window", "timeout"],
+    key_parameters: &[params::JITTER.id(), params::TIMEOUT.id()],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
     challenges: CHALLENGES,

@@ -1,6 +1,6 @@
 //! The lab's parameter definitions and their typed values.
 
-use hb_sim::{Config, Micros, Parameter, Unit, inherit_groups, millis};
+use hb_sim::{Config, Micros, Parameter, Unit, millis, parameters};
 
 /// The length of a run.
 pub const RUN_DURATION: Micros = Micros::from_secs(120);
@@ -30,19 +30,19 @@ pub struct Params {
 impl Params {
     /// Reads the parameters from `config`.
     pub fn from_config(config: &Config) -> Self {
-        let speedup = if config.is_on("resume") {
+        let speedup = if config.get(RESUME) {
             RESUMES_PER_LOGIN
         } else {
             1
         };
         Self {
-            crashes: config.is_on("crash"),
-            jitter: config.time("window"),
-            login_timeout: Some(config.time("patience")).filter(|time| *time > Micros::ZERO),
-            capacity: config.count::<u64>("logins") * speedup,
-            heartbeat_interval: config.time("heartbeat"),
-            heartbeat_timeout: config.time("timeout"),
-            grace_period: config.time("grace"),
+            crashes: config.get(CRASH),
+            jitter: config.get(JITTER),
+            login_timeout: Some(config.get(LOGIN_TIMEOUT)).filter(|time| *time > Micros::ZERO),
+            capacity: config.get(LOGINS) * speedup,
+            heartbeat_interval: config.get(HEARTBEAT),
+            heartbeat_timeout: config.get(TIMEOUT),
+            grace_period: config.get(GRACE),
         }
     }
 
@@ -52,29 +52,28 @@ impl Params {
     }
 }
 
-/// The lab's parameters, in display order.
-pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
-    Parameter::switch("crash", "Gateway D crashes", true)
+parameters! {
+    CRASH: bool = Parameter::switch("crash", "Gateway D crashes", true)
         .group("Reconnects")
-        .help("Gateway D’s 25,000 connections drop at the start of the run."),
-    Parameter::time("window", "Reconnect jitter", (0, 100_000), 0, 1_000)
+        .help("Gateway D’s 25,000 connections drop at the start of the run.");
+    JITTER: Micros = Parameter::time("window", "Reconnect jitter", (0, 100_000), 0, 1_000)
         .zero_label("none")
-        .help("Each client waits a random delay of up to this long before its first attempt."),
-    Parameter::stops("patience", "Login timeout", Unit::Time, 10_000_000)
+        .help("Each client waits a random delay of up to this long before its first attempt.");
+    LOGIN_TIMEOUT: Micros = Parameter::stops("patience", "Login timeout", Unit::Time, 10_000_000)
         .with_stops(&millis([0, 2_000, 5_000, 10_000, 20_000, 30_000]))
         .zero_label("none")
-        .help("After a timeout, the client retries immediately. Its abandoned login stays in the queue and wastes capacity."),
-    Parameter::stops("logins", "Logins per second", Unit::Count, 500)
+        .help("After a timeout, the client retries immediately. Its abandoned login stays in the queue and wastes capacity.");
+    LOGINS: u64 = Parameter::stops("logins", "Logins per second", Unit::Count, 500)
         .with_stops(&[250, 500, 1_000, 2_500])
-        .help("The combined capacity of gateways A, B, and C. Logins are processed in arrival order."),
-    Parameter::switch("resume", "Session resumption", false)
-        .help("Clients fetch only what they missed, which costs a tenth as much as a full login."),
-    Parameter::time("heartbeat", "Heartbeat interval", (5_000, 30_000), 30_000, 5_000)
+        .help("The combined capacity of gateways A, B, and C. Logins are processed in arrival order.");
+    RESUME: bool = Parameter::switch("resume", "Session resumption", false)
+        .help("Clients fetch only what they missed, which costs a tenth as much as a full login.");
+    HEARTBEAT: Micros = Parameter::time("heartbeat", "Heartbeat interval", (5_000, 30_000), 30_000, 5_000)
         .group("Presence")
-        .help("Ten heartbeats per second are delayed by a signal loss, such as a tunnel, for 15 s on average."),
-    Parameter::time("timeout", "Heartbeat timeout", (35_000, 195_000), 75_000, 5_000)
-        .help("A gateway closes a connection after this much silence. Ten users per second disappear without logging out."),
-    Parameter::time("grace", "Grace period", (0, 60_000), 0, 5_000)
+        .help("Ten heartbeats per second are delayed by a signal loss, such as a tunnel, for 15 s on average.");
+    TIMEOUT: Micros = Parameter::time("timeout", "Heartbeat timeout", (35_000, 195_000), 75_000, 5_000)
+        .help("A gateway closes a connection after this much silence. Ten users per second disappear without logging out.");
+    GRACE: Micros = Parameter::time("grace", "Grace period", (0, 60_000), 0, 5_000)
         .zero_label("none")
-        .help("How long a user still shows as online after a connection drops without a logout. Users who reconnect in time never appear offline."),
-]);
+        .help("How long a user still shows as online after a connection drops without a logout. Users who reconnect in time never appear offline.");
+}

@@ -1,6 +1,7 @@
 //! The lab's challenges and predictions.
 
-use hb_sim::{Challenge, Outcome, Prediction};
+use super::params;
+use hb_sim::{Challenge, Micros, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
     Challenge::new("nobody-notices", "Invisible crash")
@@ -33,9 +34,9 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
 ];
 
 fn judge_invisible_crash(outcome: &Outcome<'_>) -> Result<(), String> {
-    if outcome.value("crash") == 0
-        || outcome.value("logins") > 500
-        || outcome.value("grace") > 10_000_000
+    if !outcome.value(params::CRASH)
+        || outcome.value(params::LOGINS) > 500
+        || outcome.value(params::GRACE) > Micros::from_secs(10)
     {
         return Err("Gateway D must crash, with at most 500 logins per second and a grace period of at most 10 s.".to_owned());
     }

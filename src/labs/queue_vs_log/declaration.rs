@@ -10,7 +10,7 @@ pub static LAB: Lab = Lab {
     question: "A worker crashes mid-message. What happens to that message, and to the ones behind it?",
     parameters: params::PARAMETERS,
     slowdown: 1,
-    key_parameters: &["crash", "workers"],
+    key_parameters: &[params::CRASH.id(), params::WORKERS.id()],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
     challenges: CHALLENGES,

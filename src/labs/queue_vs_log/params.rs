@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use hb_sim::{Choice, Config, Parameter, inherit_groups};
+use hb_sim::{Config, Micros, Param, Parameter, choices, parameters};
 
 /// No run is followed for longer.
 pub const LAST: u32 = 120;
@@ -100,30 +100,30 @@ pub struct Params {
 impl Params {
     /// The settings of a run.
     pub fn of(config: &Config) -> Self {
-        let seconds = |id| u32::try_from(config.get(id) / 1_000_000).unwrap_or_default();
+        let seconds = |key: Param<Micros>| {
+            u32::try_from(config.get(key).signed() / 1_000_000).unwrap_or_default()
+        };
         let if_any = |number: u32| (number > 0).then_some(number);
-        let (who, workers) = (config.count("who"), config.count("workers"));
-        let crash = if_any(seconds("crash")).filter(|_| who < workers);
+        let (who, workers) = (config.get(WHO) as u8, config.get(WORKERS));
+        let crash = if_any(seconds(CRASH)).filter(|_| who < workers);
         Self {
-            models: match config.choice("models") {
-                "both" => &[Model::Queue, Model::Log],
-                "queue" => &[Model::Queue],
-                "log" => &[Model::Log],
-                _ => &[Model::Queue, Model::Log, Model::Topic],
+            models: match config.get(MODELS) {
+                ModelSet::Both => &[Model::Queue, Model::Log],
+                ModelSet::Queue => &[Model::Queue],
+                ModelSet::Log => &[Model::Log],
+                ModelSet::All => &[Model::Queue, Model::Log, Model::Topic],
             },
-            messages: config.count("messages"),
+            messages: config.get(MESSAGES),
             workers,
-            work: seconds("work"),
+            work: seconds(WORK),
             crash: crash.map(|at| (who, at)),
-            back: crash
-                .zip(if_any(seconds("away")))
-                .map(|(at, away)| at + away),
-            poison: config.count::<u8>("poison").checked_sub(1),
-            tries: if_any(config.count("tries")),
-            replay: if_any(seconds("replay")),
-            timeout: seconds("timeout"),
-            session: seconds("session"),
-            partitions: config.count("partitions"),
+            back: crash.zip(if_any(seconds(AWAY))).map(|(at, away)| at + away),
+            poison: config.get(POISON).checked_sub(1),
+            tries: if_any(config.get(TRIES)),
+            replay: if_any(seconds(REPLAY)),
+            timeout: seconds(TIMEOUT),
+            session: seconds(SESSION),
+            partitions: config.get(PARTITIONS),
         }
     }
 
@@ -143,53 +143,60 @@ impl Params {
     }
 }
 
-/// All parameters, in the order of the page.
-pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
-    Parameter::choice("models", "Systems to compare", MODELS, 0)
+parameters! {
+    MODELS: ModelSet = Parameter::choice("models", "Systems to compare", ModelSet::All.as_default())
         .group("Workload")
-        .help("Each system gets the same messages and has its own workers."),
-    Parameter::count("messages", "Messages", (1, 6), 6)
-        .help("One every 5 s, alternating between orders 74 and 71."),
-    Parameter::count("workers", "Workers", (1, 3), 2)
-        .help("Ana, Ben, and Cleo. The worker that has been idle longest gets the next message."),
-    Parameter::time("work", "Processing time", (5_000, 60_000), 10_000, 1_000)
-        .help("The time per message. A message is acknowledged only after it has been processed."),
-    Parameter::time("crash", "Crash time", (0, 60_000), 4_000, 1_000)
+        .help("Each system gets the same messages and has its own workers.");
+    MESSAGES: u8 = Parameter::count("messages", "Messages", (1, 6), 6)
+        .help("One every 5 s, alternating between orders 74 and 71.");
+    WORKERS: u8 = Parameter::count("workers", "Workers", (1, 3), 2)
+        .help("Ana, Ben, and Cleo. The worker that has been idle longest gets the next message.");
+    WORK: Micros = Parameter::time("work", "Processing time", (5_000, 60_000), 10_000, 1_000)
+        .help("The time per message. A message is acknowledged only after it has been processed.");
+    CRASH: Micros = Parameter::time("crash", "Crash time", (0, 60_000), 4_000, 1_000)
         .zero_label("never")
         .group("Faults")
-        .help("Any work in progress at this time is left unfinished."),
-    Parameter::choice("who", "Worker to crash", WHO, 0).help("The same worker crashes in each system."),
-    Parameter::time("away", "Downtime", (0, 60_000), 0, 1_000)
+        .help("Any work in progress at this time is left unfinished.");
+    WHO: CrashedWorker = Parameter::choice("who", "Worker to crash", CrashedWorker::Ana.as_default()).help("The same worker crashes in each system.");
+    AWAY: Micros = Parameter::time("away", "Downtime", (0, 60_000), 0, 1_000)
         .zero_label("forever")
-        .help("The worker restarts with the same ID, so it rejoins the consumer group as a static member."),
-    Parameter::count("poison", "Poison message", (0, 6), 0)
+        .help("The worker restarts with the same ID, so it rejoins the consumer group as a static member.");
+    POISON: u8 = Parameter::count("poison", "Poison message", (0, 6), 0)
         .zero_label("none")
-        .help("Every attempt at the message with this number fails at the end of processing."),
-    Parameter::time("replay", "Replay time", (0, 90_000), 0, 5_000)
+        .help("Every attempt at the message with this number fails at the end of processing.");
+    REPLAY: Micros = Parameter::time("replay", "Replay time", (0, 90_000), 0, 5_000)
         .zero_label("never")
-        .help("After a bug fix, all messages sent so far need to be reprocessed."),
-    Parameter::time("timeout", "Visibility timeout", (5_000, 90_000), 30_000, 1_000)
+        .help("After a bug fix, all messages sent so far need to be reprocessed.");
+    TIMEOUT: Micros = Parameter::time("timeout", "Visibility timeout", (5_000, 90_000), 30_000, 1_000)
         .group("Queue and log")
-        .help("How long the queue hides a message after delivering it."),
-    Parameter::time("session", "Session timeout", (6_000, 60_000), 45_000, 1_000)
-        .help("How long after its last heartbeat a consumer is removed from the log’s consumer group. Heartbeats are sent every 3 s."),
-    Parameter::count("partitions", "Log partitions", (1, 3), 2)
-        .help("Order 74 goes to the first partition, and order 71 to the second if there is one. Partitions are assigned by range."),
-    Parameter::count("tries", "Dead-letter threshold", (0, 8), 0)
+        .help("How long the queue hides a message after delivering it.");
+    SESSION: Micros = Parameter::time("session", "Session timeout", (6_000, 60_000), 45_000, 1_000)
+        .help("How long after its last heartbeat a consumer is removed from the log’s consumer group. Heartbeats are sent every 3 s.");
+    PARTITIONS: u8 = Parameter::count("partitions", "Log partitions", (1, 3), 2)
+        .help("Order 74 goes to the first partition, and order 71 to the second if there is one. Partitions are assigned by range.");
+    TRIES: u32 = Parameter::count("tries", "Dead-letter threshold", (0, 8), 0)
         .zero_label("never")
-        .help("After this many attempts, the queue and the log move the message to a dead-letter queue and continue."),
-]);
+        .help("After this many attempts, the queue and the log move the message to a dead-letter queue and continue.");
+}
 
-const MODELS: &[Choice] = &[
-    Choice::new("all", "queue, log, and topic")
-        .help("The topic is plain pub/sub: it stores nothing."),
-    Choice::new("both", "queue and log").help("The two systems that store messages."),
-    Choice::new("queue", "queue only").help("The queue delivers the oldest visible message first."),
-    Choice::new("log", "log only")
-        .help("The workers form one consumer group and commit their offsets after every record."),
-];
+choices! {
+    /// The options for “Systems to compare”.
+    pub enum ModelSet {
+        /// The topic is plain pub/sub: it stores nothing.
+        All = ("all", "queue, log, and topic"),
+        /// The two systems that store messages.
+        Both = ("both", "queue and log"),
+        /// The queue delivers the oldest visible message first.
+        Queue = ("queue", "queue only"),
+        /// The workers form one consumer group and commit their offsets after every record.
+        Log = ("log", "log only"),
+    }
 
-const WHO: &[Choice] = &[
-    Choice::new("ana", "Ana").help("She starts with order 74."),
-    Choice::new("ben", "Ben").help("He starts with order 71 if there are at least two workers."),
-];
+    /// The options for “Worker to crash”.
+    pub enum CrashedWorker {
+        /// She starts with order 74.
+        Ana = ("ana", "Ana"),
+        /// He starts with order 71 if there are at least two workers.
+        Ben = ("ben", "Ben"),
+    }
+}

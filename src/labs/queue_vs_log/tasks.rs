@@ -1,6 +1,8 @@
 //! Things to bring about, and questions about a run.
 
-use hb_sim::{Challenge, Outcome, Prediction};
+use super::params;
+use super::params::{CrashedWorker, ModelSet};
+use hb_sim::{Challenge, Micros, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("once-and-soon", "Charge once, on time")
     .task("A charge takes 40 s, and Ana crashes halfway through. Change only the visibility timeout so that the card is charged exactly once, by 90 s.")
@@ -25,16 +27,14 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
 ];
 
 fn once_and_soon(run: &Outcome<'_>) -> Result<(), String> {
-    let given = [
-        ("work", 40_000_000),
-        ("crash", 20_000_000),
-        ("workers", 3),
-        ("messages", 1),
-        ("who", 0),
-        ("away", 0),
-        ("tries", 0),
-    ];
-    if run.choice("models") != "queue" || given.iter().any(|(id, value)| run.value(id) != *value) {
+    let is_unchanged = run.value(params::WORK) == Micros::from_secs(40)
+        && run.value(params::CRASH) == Micros::from_secs(20)
+        && run.value(params::WORKERS) == 3
+        && run.value(params::MESSAGES) == 1
+        && run.value(params::WHO) == CrashedWorker::Ana
+        && run.value(params::AWAY) == Micros::ZERO
+        && run.value(params::TRIES) == 0;
+    if run.value(params::MODELS) != ModelSet::Queue || !is_unchanged {
         return Err("Change only the visibility timeout.".to_owned());
     }
     match (run.metric("repeated"), run.metric("queue-done")) {

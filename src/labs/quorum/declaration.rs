@@ -13,11 +13,11 @@ pub static LAB: Lab = Lab {
     slowdown: 1_000,
     // Excludes "never", which would sit next to the shortest interval.
     inline_overrides: &[ParameterOverride::new(
-        "anti-entropy",
+        params::ANTI_ENTROPY,
         "Anti-entropy interval",
         (5_000, 1_000_000),
     )],
-    key_parameters: &["w", "r", "n"],
+    key_parameters: &[params::W.id(), params::R.id(), params::N.id()],
     actions: ACTIONS,
     scenarios: SCENARIOS,
     initial_scenario: Some(INITIAL),

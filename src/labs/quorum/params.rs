@@ -1,7 +1,7 @@
 //! The lab's parameters.
 
-use hb_sim::protocol::network::{self, DELAY, JITTER};
-use hb_sim::{Choice, Config, MS, Micros, Parameter, Unit, inherit_groups, millis};
+use hb_sim::protocol::network;
+use hb_sim::{Config, MS, Micros, Parameter, Unit, choices, millis, parameters};
 use hb_theory::pbs::{self, Delay, DelayShape, Delays, MODELS};
 
 /// The settings for a run.
@@ -59,31 +59,31 @@ pub enum LatencyModel {
 impl Settings {
     /// Reads the settings from `config`, clamping W and R to N.
     pub fn from_config(config: &Config) -> Self {
-        let n = config.count("n");
-        let requested: (u8, u8) = (config.count("w"), config.count("r"));
+        let n = config.get(N);
+        let requested: (u8, u8) = (config.get(W), config.get(R));
         Self {
             n,
             w: requested.0.clamp(1, n),
             r: requested.1.clamp(1, n),
             requested,
-            writes: config.count("writes"),
-            write_interval: config.time("gap"),
-            readers: config.count("reads"),
-            read_delay: config.time("after"),
+            writes: config.get(WRITES),
+            write_interval: config.get(WRITE_INTERVAL),
+            readers: config.get(READS),
+            read_delay: config.get(READ_DELAY),
             model: LatencyModel::from_config(config),
-            slow_replica: config.count("slow"),
-            extra_latency: config.time("slow-by"),
-            compare_versions: config.is_on("compare"),
-            read_repair: config.is_on("repair"),
-            write_back: config.is_on("write-back"),
-            sloppy: config.is_on("sloppy"),
-            fallback_timeout: config.time("patience"),
-            handoff_interval: config.time("hand-off"),
-            anti_entropy: match config.time("anti-entropy") {
+            slow_replica: config.get(SLOW),
+            extra_latency: config.get(SLOW_BY),
+            compare_versions: config.get(COMPARE),
+            read_repair: config.get(REPAIR),
+            write_back: config.get(WRITE_BACK),
+            sloppy: config.get(SLOPPY),
+            fallback_timeout: config.get(FALLBACK_TIMEOUT),
+            handoff_interval: config.get(HANDOFF),
+            anti_entropy: match config.get(ANTI_ENTROPY) {
                 Micros::ZERO => Micros::ZERO,
                 interval => interval.max(Micros::from_millis(1)),
             },
-            timeout: config.time("timeout"),
+            timeout: config.get(TIMEOUT),
         }
     }
 
@@ -95,12 +95,11 @@ impl Settings {
 
 impl LatencyModel {
     fn from_config(config: &Config) -> Self {
-        let id = config.choice("model");
+        let id = config.get(MODEL).id();
         match MODELS.iter().position(|model| model.id == id) {
             Some(index) => Self::Fitted(index),
             None => {
-                let (delay, percent): (u64, u64) =
-                    (config.count(DELAY.id), config.count(JITTER.id));
+                let (delay, percent): (u64, u64) = (config.get(DELAY).0, config.get(JITTER));
                 let spread = delay.saturating_mul(percent) / 100;
                 Self::Uniform(delay - spread.min(delay), delay.saturating_add(spread))
             }
@@ -131,77 +130,80 @@ pub(super) fn uniform_delay(low: u64, high: u64) -> Delay {
     })
 }
 
-/// All parameters, in display order.
-pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
-    Parameter::count("n", "N: replicas", (1, 7), 3)
+parameters! {
+    N: u8 = Parameter::count("n", "N: replicas", (1, 7), 3)
         .help("Number of replicas that store x.")
-        .group("Quorums"),
-    Parameter::count("w", "W: write quorum", (1, 7), 1)
+        .group("Quorums");
+    W: u8 = Parameter::count("w", "W: write quorum", (1, 7), 1)
         .help("Acks required for a write to succeed. Capped at N.")
-        .capped_by("n"),
-    Parameter::count("r", "R: read quorum", (1, 7), 1)
+        .capped_by(N);
+    R: u8 = Parameter::count("r", "R: read quorum", (1, 7), 1)
         .help("Responses required for a read to return. Capped at N.")
-        .capped_by("n"),
-    Parameter::choice("model", "Latency model", MODELS, 2)
+        .capped_by(N);
+    MODEL: LatencyPreset = Parameter::choice("model", "Latency model", LatencyPreset::LnkdDisk.as_default())
         .help("Message latency distribution: fitted to production measurements, or uniform between two bounds.")
-        .group("Network"),
-    network::DELAY.help("Mean one-way latency. Applies only to the uniform model."),
-    network::JITTER.help("Maximum deviation from the mean latency. Applies only to the uniform model."),
-    Parameter::count("slow", "Slow replica", (0, 7), 0)
+        .group("Network");
+    DELAY: Micros = network::DELAY.help("Mean one-way latency. Applies only to the uniform model.");
+    JITTER: u64 = network::JITTER.help("Maximum deviation from the mean latency. Applies only to the uniform model.");
+    SLOW: u8 = Parameter::count("slow", "Slow replica", (0, 7), 0)
         .help("The replica that gets extra latency.")
-        .zero_label("none"),
-    Parameter::stops("slow-by", "Extra latency", Unit::Time, 20 * MS)
+        .zero_label("none");
+    SLOW_BY: Micros = Parameter::stops("slow-by", "Extra latency", Unit::Time, 20 * MS)
         .with_stops(&millis([1, 2, 5, 10, 20, 50, 100, 500]))
-        .help("Latency added to every message to or from the slow replica."),
-    Parameter::count("writes", "Writes", (0, 20), 1)
+        .help("Latency added to every message to or from the slow replica.");
+    WRITES: u32 = Parameter::count("writes", "Writes", (0, 20), 1)
         .help("Number of writes in the run.")
-        .group("Workload"),
-    Parameter::stops("gap", "Write interval", Unit::Time, 50 * MS)
+        .group("Workload");
+    WRITE_INTERVAL: Micros = Parameter::stops("gap", "Write interval", Unit::Time, 50 * MS)
         .with_stops(&millis([1, 2, 5, 10, 20, 50, 100, 500, 1_000]))
-        .help("Time from the start of one write to the start of the next. If a write is still pending, the writer abandons it."),
-    Parameter::count("reads", "Readers per write", (0, 2), 1)
-        .help("Number of readers that are notified of each acknowledged write and then read."),
-    Parameter::stops("after", "Delay before read", Unit::Time, 0)
+        .help("Time from the start of one write to the start of the next. If a write is still pending, the writer abandons it.");
+    READS: u8 = Parameter::count("reads", "Readers per write", (0, 2), 1)
+        .help("Number of readers that are notified of each acknowledged write and then read.");
+    READ_DELAY: Micros = Parameter::stops("after", "Delay before read", Unit::Time, 0)
         .with_stops(&[
             0, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000, 200_000,
             500_000, 1_000_000, 2_000_000, 5_000_000, 10_000_000,
         ])
         .help("Time from the write’s acknowledgment until a reader is notified: the t in t-visibility.")
-        .zero_label("none"),
-    Parameter::stops("timeout", "Timeout", Unit::Time, 0)
+        .zero_label("none");
+    TIMEOUT: Micros = Parameter::stops("timeout", "Timeout", Unit::Time, 0)
         .with_stops(&millis([0, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000]))
         .help("How long a client waits before giving up on an operation.")
-        .zero_label("never"),
-    Parameter::switch("repair", "Read repair", false)
+        .zero_label("never");
+    REPAIR: bool = Parameter::switch("repair", "Read repair", false)
         .help("A read sends its result to any replica that responded with an older version.")
-        .group("Repair"),
-    Parameter::switch("write-back", "Write-back reads", false)
-        .help("A read doesn’t return until its result is stored on W replicas."),
-    Parameter::stops("anti-entropy", "Anti-entropy", Unit::Time, 0)
+        .group("Repair");
+    WRITE_BACK: bool = Parameter::switch("write-back", "Write-back reads", false)
+        .help("A read doesn’t return until its result is stored on W replicas.");
+    ANTI_ENTROPY: Micros = Parameter::stops("anti-entropy", "Anti-entropy", Unit::Time, 0)
         .with_stops(&millis([0, 5, 10, 20, 50, 100, 200, 500, 1_000]))
         .help("How often each replica compares versions with a peer.")
-        .zero_label("never"),
-    Parameter::switch("compare", "Compare versions", true)
-        .help("When off, a replica keeps whichever write arrived last, even if it’s older."),
-    Parameter::switch("sloppy", "Sloppy quorum", false)
+        .zero_label("never");
+    COMPARE: bool = Parameter::switch("compare", "Compare versions", true)
+        .help("When off, a replica keeps whichever write arrived last, even if it’s older.");
+    SLOPPY: bool = Parameter::switch("sloppy", "Sloppy quorum", false)
         .help("Two fallback nodes stand in for unresponsive replicas and store hints for them.")
-        .group("Sloppy quorum"),
-    Parameter::stops("patience", "Fallback timeout", Unit::Time, 20 * MS)
+        .group("Sloppy quorum");
+    FALLBACK_TIMEOUT: Micros = Parameter::stops("patience", "Fallback timeout", Unit::Time, 20 * MS)
         .with_stops(&millis([1, 2, 5, 10, 20, 50, 100, 200, 500]))
-        .help("How long a client waits for the replicas before trying the fallback nodes."),
-    Parameter::stops("hand-off", "Handoff interval", Unit::Time, 50 * MS)
+        .help("How long a client waits for the replicas before trying the fallback nodes.");
+    HANDOFF: Micros = Parameter::stops("hand-off", "Handoff interval", Unit::Time, 50 * MS)
         .with_stops(&millis([5, 10, 20, 50, 100, 200, 500]))
-        .help("How often a fallback node tries to deliver its hints, for up to 20 attempts."),
-]);
+        .help("How often a fallback node tries to deliver its hints, for up to 20 attempts.");
+}
 
-const MODELS: &[Choice] = &[
-    Choice::new("uniform", "uniform").help("The network delay, plus or minus jitter."),
-    Choice::new("lnkd-ssd", "LNKD-SSD")
-        .help("LinkedIn’s data store on SSDs: low, consistent latency."),
-    Choice::new("lnkd-disk", "LNKD-DISK")
-        .help("LinkedIn’s data store on spinning disks: highly variable write latency."),
-    Choice::new("ymmr", "YMMR").help(
-        "Yammer’s data store: usually a few milliseconds, with a tail of a third of a second.",
-    ),
-    Choice::new("wan", "WAN").help("LNKD-DISK with one local replica and the rest 75 ms away."),
-];
+choices! {
+    /// The options for “Latency model”.
+    pub enum LatencyPreset {
+        /// The network delay, plus or minus jitter.
+        Uniform = ("uniform", "uniform"),
+        /// LinkedIn’s data store on SSDs: low, consistent latency.
+        LnkdSsd = ("lnkd-ssd", "LNKD-SSD"),
+        /// LinkedIn’s data store on spinning disks: highly variable write latency.
+        LnkdDisk = ("lnkd-disk", "LNKD-DISK"),
+        /// Yammer’s data store: usually a few milliseconds, with a tail of a third of a second.
+        Ymmr = ("ymmr", "YMMR"),
+        /// LNKD-DISK with one local replica and the rest 75 ms away.
+        Wan = ("wan", "WAN"),
+    }
+}

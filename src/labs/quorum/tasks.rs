@@ -1,5 +1,6 @@
 //! Challenges, and predictions that the simulation checks.
 
+use super::params;
 use hb_sim::{Challenge, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
@@ -29,16 +30,18 @@ pub(super) const CHALLENGES: &[Challenge] = &[
 ];
 
 fn require_strict_overlap(outcome: &Outcome<'_>) -> Result<(), String> {
-    let value = |id| outcome.value(id);
-    let n = value("n");
-    let (w, r) = (value("w").min(n), value("r").min(n));
+    let n = outcome.value(params::N);
+    let (w, r) = (
+        outcome.value(params::W).min(n),
+        outcome.value(params::R).min(n),
+    );
     if w + r <= n {
         return Err(format!("W + R = {} is not greater than N = {n}.", w + r));
     }
-    if value("sloppy") != 0 {
+    if outcome.value(params::SLOPPY) {
         return Err("This challenge requires strict quorums. Turn off “Sloppy quorum.”".to_owned());
     }
-    if value("compare") == 0 {
+    if !outcome.value(params::COMPARE) {
         return Err("Replicas must compare versions. Turn on “Compare versions.”".to_owned());
     }
     Ok(())
@@ -64,8 +67,7 @@ fn check_acknowledged_and_lost(outcome: &Outcome<'_>) -> Result<(), String> {
 }
 
 fn check_two_down(outcome: &Outcome<'_>) -> Result<(), String> {
-    let value = |id| outcome.value(id);
-    if value("n") != 5 {
+    if outcome.value(params::N) != 5 {
         return Err("N must be 5.".to_owned());
     }
     let is_down = |node| {

@@ -3,7 +3,7 @@
 use super::report::{Freshness, operations};
 use super::summary::summarize;
 use super::*;
-use hb_sim::protocol::Cluster;
+use hb_sim::protocol::{Cluster, Protocol};
 use hb_sim::{Format, History, Micros, Run, link};
 use hb_theory::histories::{self, Register};
 use hb_theory::pbs::Trial;

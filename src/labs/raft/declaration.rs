@@ -15,7 +15,7 @@ pub static LAB: Lab = Lab {
     version: 2,
     migrations: LINK_MIGRATIONS,
     parameters: params::PARAMETERS,
-    key_parameters: &["servers", "spread"],
+    key_parameters: &[params::SERVERS.id(), params::TIMEOUT_JITTER.id()],
     actions: ACTIONS,
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
@@ -42,7 +42,7 @@ pub static LAB: Lab = Lab {
 /// In version 1, only scheduled heartbeats renewed a lease.
 const LINK_MIGRATIONS: &[LinkMigration] = &[LinkMigration {
     max_version: 1,
-    parameter: "read",
+    parameter: params::READ.id(),
     old_value: "lease",
     new_value: "beats",
 }];

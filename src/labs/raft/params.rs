@@ -3,7 +3,7 @@
 use super::initial_logs::{self, InitialLogs};
 use super::log::Index;
 use hb_sim::protocol::network;
-use hb_sim::{Choice, Config, MS, Micros, Parameter, Unit, inherit_groups, millis};
+use hb_sim::{Config, MS, Micros, Parameter, Unit, choices, millis, parameters};
 
 /// The parameters of a run.
 #[derive(Clone, Debug, PartialEq)]
@@ -49,20 +49,6 @@ pub struct Params {
     pub rules: SafetyRules,
 }
 
-/// How a leader serves reads.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ReadMode {
-    /// Responds from local state without any check.
-    Local,
-    /// Confirms leadership with a round of heartbeats first (dissertation, section 6.4).
-    ReadIndex,
-    /// Responds locally while holding a lease. Any message acknowledged by a quorum renews the
-    /// lease (section 6.4.1).
-    Lease,
-    /// Like `Lease`, but only scheduled heartbeats renew the lease.
-    HeartbeatLease,
-}
-
 /// Safety rules that can be disabled to show why they are needed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SafetyRules {
@@ -84,36 +70,31 @@ impl Params {
     /// Reads the parameters from a configuration.
     pub fn from_config(config: &Config) -> Self {
         Self {
-            servers: config.count("servers"),
-            spares: config.count("spares"),
-            joint_consensus: config.choice("change") == "joint",
-            initial_logs: initial_logs::by_id(config.choice("logs")),
-            election_timeout: config.time("timeout"),
-            election_jitter: config.time("spread"),
-            heartbeat_interval: config.time("heartbeat"),
-            pre_vote: config.is_on("prevote"),
-            check_quorum: config.is_on("check"),
-            max_batch: config.count("batch"),
-            fast_backtracking: config.is_on("skip"),
-            snapshot_threshold: config.count("snapshot"),
-            read_mode: match config.choice("read") {
-                "memory" => ReadMode::Local,
-                "lease" => ReadMode::Lease,
-                "beats" => ReadMode::HeartbeatLease,
-                _ => ReadMode::ReadIndex,
-            },
-            write_interval: config.time("writes"),
-            read_interval: config.time("reads"),
-            keys: config.count("keys"),
-            client_timeout: config.time("patience"),
-            min_duration: config.time("length"),
+            servers: config.get(SERVERS),
+            spares: config.get(SPARES),
+            joint_consensus: config.get(CONF_CHANGE) == ConfChangeMode::Joint,
+            initial_logs: initial_logs::preset(config.get(LOGS)),
+            election_timeout: config.get(TIMEOUT),
+            election_jitter: config.get(TIMEOUT_JITTER),
+            heartbeat_interval: config.get(HEARTBEAT),
+            pre_vote: config.get(PREVOTE),
+            check_quorum: config.get(CHECK_QUORUM),
+            max_batch: config.get(BATCH),
+            fast_backtracking: config.get(FAST_BACKTRACK),
+            snapshot_threshold: config.get(SNAPSHOT),
+            read_mode: config.get(READ),
+            write_interval: config.get(WRITES),
+            read_interval: config.get(READS),
+            keys: config.get(KEYS),
+            client_timeout: config.get(CLIENT_TIMEOUT),
+            min_duration: config.get(LENGTH),
             rules: SafetyRules {
-                one_vote_per_term: config.is_on("vote-once"),
-                election_restriction: config.is_on("up-to-date"),
-                commit_current_term_only: config.is_on("own-term"),
-                durable_vote: config.is_on("keep-vote"),
-                commit_before_reconfig: config.is_on("settle"),
-                deduplicate: config.is_on("sessions"),
+                one_vote_per_term: config.get(VOTE_ONCE),
+                election_restriction: config.get(UP_TO_DATE),
+                commit_current_term_only: config.get(OWN_TERM),
+                durable_vote: config.get(DURABLE_VOTES),
+                commit_before_reconfig: config.get(COMMIT_BEFORE_RECONFIG),
+                deduplicate: config.get(SESSIONS),
             },
         }
     }
@@ -125,69 +106,107 @@ impl Params {
     }
 }
 
-/// All parameters, in display order.
-pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
-    Parameter::count("servers", "Servers", (1, 7), 5)
+parameters! {
+    SERVERS: u16 = Parameter::count("servers", "Servers", (1, 7), 5)
         .help("The number of voting servers at the start of the run.")
-        .group("Cluster"),
-    Parameter::count("spares", "Spare servers", (0, 2), 0)
-        .help("Servers with empty logs that are not in the cluster yet. Add them with “Change members.”"),
-    Parameter::choice("change", "Membership changes", CONF_CHANGE_MODES, 0)
-        .help("How the cluster moves from one configuration to the next."),
-    Parameter::choice("logs", "Initial logs", initial_logs::CHOICES, 0)
-        .help("What each server has on disk at the start of the run."),
-    Parameter::stops("timeout", "Min election timeout", Unit::Time, 150 * MS)
+        .group("Cluster");
+    SPARES: u16 = Parameter::count("spares", "Spare servers", (0, 2), 0)
+        .help("Servers with empty logs that are not in the cluster yet. Add them with “Change members.”");
+    CONF_CHANGE: ConfChangeMode = Parameter::choice("change", "Membership changes", ConfChangeMode::Single.as_default())
+        .help("How the cluster moves from one configuration to the next.");
+    LOGS: LogPreset = Parameter::choice("logs", "Initial logs", LogPreset::Empty.as_default())
+        .help("What each server has on disk at the start of the run.");
+    TIMEOUT: Micros = Parameter::stops("timeout", "Min election timeout", Unit::Time, 150 * MS)
         .with_stops(&millis([50, 100, 150, 200, 300, 500, 1_000, 2_000, 5_000, 10_000]))
         .help("A follower waits at least this long to hear from a leader before it starts an election.")
-        .group("Elections"),
-    Parameter::stops("spread", "Election timeout jitter", Unit::Time, 150 * MS)
+        .group("Elections");
+    TIMEOUT_JITTER: Micros = Parameter::stops("spread", "Election timeout jitter", Unit::Time, 150 * MS)
         .with_stops(&millis([0, 5, 10, 20, 50, 100, 150, 300, 500, 1_000]))
         .help("Each election timeout is the minimum plus a random amount up to this value.")
-        .zero_label("none"),
-    Parameter::stops("heartbeat", "Heartbeat interval", Unit::Time, 50 * MS)
+        .zero_label("none");
+    HEARTBEAT: Micros = Parameter::stops("heartbeat", "Heartbeat interval", Unit::Time, 50 * MS)
         .with_stops(&millis([10, 20, 50, 75, 100, 200, 500, 1_000]))
-        .help("How often the leader sends heartbeats."),
-    Parameter::switch("prevote", "PreVote", false)
-        .help("On: a server checks that it could win an election before it increments its term."),
-    Parameter::switch("check", "CheckQuorum", false)
-        .help("On: a leader steps down if it doesn’t hear from a majority, and followers with a live leader ignore candidates."),
-    Parameter::count("batch", "Batch size", (1, 100), 10)
+        .help("How often the leader sends heartbeats.");
+    PREVOTE: bool = Parameter::switch("prevote", "PreVote", false)
+        .help("On: a server checks that it could win an election before it increments its term.");
+    CHECK_QUORUM: bool = Parameter::switch("check", "CheckQuorum", false)
+        .help("On: a leader steps down if it doesn’t hear from a majority, and followers with a live leader ignore candidates.");
+    BATCH: usize = Parameter::count("batch", "Batch size", (1, 100), 10)
         .help("The maximum number of entries the leader sends in one message.")
-        .group("Log"),
-    Parameter::switch("skip", "Fast backtracking", true)
-        .help("On: a follower’s rejection includes the first index of the conflicting term. Off: the leader backs up one entry at a time."),
-    Parameter::count("snapshot", "Snapshot threshold", (0, 100), 0)
+        .group("Log");
+    FAST_BACKTRACK: bool = Parameter::switch("skip", "Fast backtracking", true)
+        .help("On: a follower’s rejection includes the first index of the conflicting term. Off: the leader backs up one entry at a time.");
+    SNAPSHOT: Index = Parameter::count("snapshot", "Snapshot threshold", (0, 100), 0)
         .help("After this many committed entries, a server compacts them into a snapshot.")
-        .zero_label("never"),
-    client_interval("writes", "Write interval")
-        .help("How often client 1 writes. It skips a write if it is still waiting for a response."),
-    client_interval("reads", "Read interval").help("How often client 2 reads."),
-    Parameter::choice("read", "Read mode", READ_MODES, 1)
+        .zero_label("never");
+    WRITES: Micros = client_interval("writes", "Write interval")
+        .help("How often client 1 writes. It skips a write if it is still waiting for a response.");
+    READS: Micros = client_interval("reads", "Read interval").help("How often client 2 reads.");
+    READ: ReadMode = Parameter::choice("read", "Read mode", ReadMode::ReadIndex.as_default())
         .help("What the leader does before it serves a read.")
-        .group("Clients"),
-    Parameter::count("keys", "Keys", (1, 3), 1)
-        .help("How many keys each client cycles through: x, y, z."),
-    Parameter::stops("patience", "Client timeout", Unit::Time, 200 * MS)
+        .group("Clients");
+    KEYS: u32 = Parameter::count("keys", "Keys", (1, 3), 1)
+        .help("How many keys each client cycles through: x, y, z.");
+    CLIENT_TIMEOUT: Micros = Parameter::stops("patience", "Client timeout", Unit::Time, 200 * MS)
         .with_stops(&millis([20, 50, 100, 200, 500, 1_000, 2_000, 10_000]))
-        .help("How long a client waits for a response before it tries the next server."),
-    Parameter::stops("length", "Run length", Unit::Time, 1_000 * MS)
+        .help("How long a client waits for a response before it tries the next server.");
+    LENGTH: Micros = Parameter::stops("length", "Run length", Unit::Time, 1_000 * MS)
         .with_stops(&millis([500, 1_000, 2_000, 5_000, 10_000]))
-        .help("The run lasts at least this long and continues for one second after your last action."),
-    rule_switch("vote-once", "One vote per term").help("Off: a server votes for every candidate that asks."),
-    rule_switch("up-to-date", "Election restriction").help("Off: a server votes even for candidates whose logs are less up to date than its own."),
-    rule_switch("own-term", "Current-term commits")
-        .help("Off: a leader also commits entries from earlier terms as soon as a majority stores them."),
-    rule_switch("keep-vote", "Durable votes").help("Off: a server forgets its vote when it crashes."),
-    rule_switch("settle", "Commit before reconfig")
-        .help("Off: a new leader can change the membership before it commits an entry in its own term, as in Ongaro’s 2014 thesis."),
-    rule_switch("sessions", "Deduplication")
-        .help("Off: a command that a client sends twice is applied twice."),
-    network::DELAY,
-    network::JITTER,
-    network::LOSS,
-    network::DUPLICATES,
-    network::REORDER.initially_off(),
-]);
+        .help("The run lasts at least this long and continues for one second after your last action.");
+    VOTE_ONCE: bool = rule_switch("vote-once", "One vote per term").help("Off: a server votes for every candidate that asks.");
+    UP_TO_DATE: bool = rule_switch("up-to-date", "Election restriction").help("Off: a server votes even for candidates whose logs are less up to date than its own.");
+    OWN_TERM: bool = rule_switch("own-term", "Current-term commits")
+        .help("Off: a leader also commits entries from earlier terms as soon as a majority stores them.");
+    DURABLE_VOTES: bool = rule_switch("keep-vote", "Durable votes").help("Off: a server forgets its vote when it crashes.");
+    COMMIT_BEFORE_RECONFIG: bool = rule_switch("settle", "Commit before reconfig")
+        .help("Off: a new leader can change the membership before it commits an entry in its own term, as in Ongaro’s 2014 thesis.");
+    SESSIONS: bool = rule_switch("sessions", "Deduplication")
+        .help("Off: a command that a client sends twice is applied twice.");
+    DELAY: Micros = network::DELAY;
+    JITTER: i64 = network::JITTER;
+    LOSS: i64 = network::LOSS;
+    DUPLICATES: i64 = network::DUPLICATES;
+    REORDER: bool = network::REORDER.initially_off();
+}
+
+choices! {
+    /// The options for “Membership changes”.
+    pub enum ConfChangeMode {
+        /// Each change adds or removes one server.
+        Single = ("one", "one server at a time"),
+        /// Allows any change. The transition requires majorities of both the old and new
+        /// configurations.
+        Joint = ("joint", "joint consensus"),
+    }
+
+    /// How a leader serves reads.
+    pub enum ReadMode {
+        /// Responds immediately from its own committed state.
+        Local = ("memory", "local read"),
+        /// First confirms with a majority that it is still the leader.
+        ReadIndex = ("index", "ReadIndex"),
+        /// Responds immediately as long as no other leader could have been elected. Requires
+        /// CheckQuorum.
+        Lease = ("lease", "lease"),
+        /// A lease that is renewed only by scheduled heartbeats, not by replicating entries.
+        HeartbeatLease = ("beats", "heartbeat-only lease"),
+    }
+
+    /// The options for “Initial logs”.
+    pub enum LogPreset {
+        /// Every log starts empty.
+        Empty = ("empty", "empty"),
+        /// S1 has five entries, S2 has four, and so on, so not every server can win an election.
+        Different = ("different", "different lengths"),
+        /// S1 was leader in term 2 and crashed. S3 has the longest log, but all of it is from term
+        /// 1.
+        Longest = ("longest", "longest log is outdated"),
+        /// S1 has the term 8 leader’s log, and S2 to S7 have logs (a) to (f).
+        Figure7 = ("figure-7", "Raft paper, figure 7"),
+        /// As in (b): S1 and S2 have a term 2 entry, and S5 has a term 3 entry at the same index.
+        Figure8 = ("figure-8", "Raft paper, figure 8"),
+    }
+}
 
 const INTERVALS: &[i64] = &millis([0, 20, 50, 100, 200, 500, 1_000]);
 
@@ -201,21 +220,3 @@ const fn client_interval(id: &'static str, label: &'static str) -> Parameter {
 const fn rule_switch(id: &'static str, label: &'static str) -> Parameter {
     Parameter::switch(id, label, true).group("Rules")
 }
-
-const CONF_CHANGE_MODES: &[Choice] = &[
-    Choice::new("one", "one server at a time")
-        .help("Each change adds or removes one server."),
-    Choice::new("joint", "joint consensus")
-        .help("Allows any change. The transition requires majorities of both the old and new configurations."),
-];
-
-const READ_MODES: &[Choice] = &[
-    Choice::new("memory", "local read").help("Responds immediately from its own committed state."),
-    Choice::new("index", "ReadIndex")
-        .help("First confirms with a majority that it is still the leader."),
-    Choice::new("lease", "lease").help(
-        "Responds immediately as long as no other leader could have been elected. Requires CheckQuorum.",
-    ),
-    Choice::new("beats", "heartbeat-only lease")
-        .help("A lease that is renewed only by scheduled heartbeats, not by replicating entries."),
-];

@@ -1,6 +1,8 @@
 //! Challenges and prediction questions, which are checked by running the simulation.
 
-use hb_sim::{Challenge, Outcome, Prediction};
+use super::params;
+use super::params::ReadMode;
+use hb_sim::{Challenge, Micros, Outcome, Param, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
     Challenge::new("lose-it", "Lose a committed entry")
@@ -30,17 +32,17 @@ pub(super) const CHALLENGES: &[Challenge] = &[
 ];
 
 /// The safety rules that can be disabled.
-const RULES: [&str; 6] = [
-    "vote-once",
-    "up-to-date",
-    "own-term",
-    "keep-vote",
-    "settle",
-    "sessions",
+const RULES: [Param<bool>; 6] = [
+    params::VOTE_ONCE,
+    params::UP_TO_DATE,
+    params::OWN_TERM,
+    params::DURABLE_VOTES,
+    params::COMMIT_BEFORE_RECONFIG,
+    params::SESSIONS,
 ];
 
 fn disabled_rule_count(outcome: &Outcome<'_>) -> usize {
-    RULES.iter().filter(|rule| outcome.value(rule) == 0).count()
+    RULES.iter().filter(|rule| !outcome.value(**rule)).count()
 }
 
 fn judge_lost_entry(outcome: &Outcome<'_>) -> Result<(), String> {
@@ -68,14 +70,16 @@ fn judge_two_leaders(outcome: &Outcome<'_>) -> Result<(), String> {
 }
 
 fn judge_no_leader(outcome: &Outcome<'_>) -> Result<(), String> {
-    if outcome.value("servers") != 5 || !outcome.run.actions.is_empty() || outcome.value("loss") > 0
+    if outcome.value(params::SERVERS) != 5
+        || !outcome.run.actions.is_empty()
+        || outcome.value(params::LOSS) > 0
     {
         return Err(
             "Use five servers with no faults and no message loss. Change only the settings."
                 .to_owned(),
         );
     }
-    if outcome.value("length") < 2_000_000 {
+    if outcome.value(params::LENGTH) < Micros::from_secs(2) {
         return Err("The run must last at least 2 seconds.".to_owned());
     }
     if outcome.metric("elected") > 0 {
@@ -85,7 +89,7 @@ fn judge_no_leader(outcome: &Outcome<'_>) -> Result<(), String> {
 }
 
 fn judge_stale_lease(outcome: &Outcome<'_>) -> Result<(), String> {
-    if outcome.choice("read") != "lease" || outcome.value("check") == 0 {
+    if outcome.value(params::READ) != ReadMode::Lease || !outcome.value(params::CHECK_QUORUM) {
         return Err("The read mode must be “lease,” and CheckQuorum must be on.".to_owned());
     }
     if outcome.metric("stale-reads") == 0 {

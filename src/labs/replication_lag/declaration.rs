@@ -11,7 +11,7 @@ pub static LAB: Lab = Lab {
     question: "The page said “saved.” Why is the comment gone after a reload?",
     parameters: params::PARAMETERS,
     slowdown: 5,
-    key_parameters: &["after", "level"],
+    key_parameters: &[params::DELAY.id(), params::LEVEL.id()],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
     challenges: CHALLENGES,

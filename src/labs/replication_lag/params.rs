@@ -1,7 +1,9 @@
 //! The lab's parameters and the plan built from them.
 
-use hb_sim::followers::{CommitLevel, Delays, Failure, Load, Person, Plan, Post, Stage, Step};
-use hb_sim::{Choice, Config, Micros, Parameter, inherit_groups};
+use hb_sim::followers::{
+    CommitLevel, Delays, Failure, Load, Node, Person, Plan, Post, Stage, Step,
+};
+use hb_sim::{Config, Micros, Parameter, choices, parameters};
 
 /// The log index of Ann's last write.
 pub(super) const LAST_WRITE: usize = 2;
@@ -17,83 +19,101 @@ const ANN: Person = Person {
     device: 0,
 };
 
-/// All parameters, in display order.
-pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
-    Parameter::time("after", "Time after “saved”", (0, 800), 150, 10)
+parameters! {
+    DELAY: Micros = Parameter::time("after", "Time after “saved”", (0, 800), 150, 10)
         .group("Timeline")
-        .help("Time from the last acknowledgment to the reload or failure."),
-    Parameter::choice("then", "Next event", NEXT_EVENTS, 0).help("What happens after Ann’s three writes."),
-    Parameter::choice("asks", "Reload served by", SERVERS, 1)
-        .help("The server that the load balancer picks. After a failure, it’s always the new leader."),
-    Parameter::switch("cut", "Partition the followers", false)
-        .help("The leader loses contact with both followers just before the last write."),
-    Parameter::choice("level", "Commit level", LEVELS, 1)
+        .help("Time from the last acknowledgment to the reload or failure.");
+    NEXT_EVENT: NextEvent = Parameter::choice("then", "Next event", NextEvent::Reload.as_default()).help("What happens after Ann’s three writes.");
+    READ_FROM: Server = Parameter::choice("asks", "Reload served by", Server::R1.as_default())
+        .help("The server that the load balancer picks. After a failure, it’s always the new leader.");
+    PARTITION: bool = Parameter::switch("cut", "Partition the followers", false)
+        .help("The leader loses contact with both followers just before the last write.");
+    LEVEL: SynchronousCommit = Parameter::choice("level", "Commit level", SynchronousCommit::Local.as_default())
         .group("Leader")
-        .help("What “saved” means: PostgreSQL’s synchronous_commit. Either follower counts, as with ANY 1 (r1, r2)."),
-    Parameter::switch("fallback", "Async fallback (10 s)", false)
-        .help("Stop waiting for a follower after 10 s, as MySQL’s semi-synchronous plugin does by default. PostgreSQL waits forever."),
-    Parameter::choice("promote", "Promote", PROMOTION_CHOICES, 0).help("The follower that becomes leader if p1 dies."),
-    Parameter::time("ship", "Network delay to r1", (1, 300), 100, 1)
+        .help("What “saved” means: PostgreSQL’s synchronous_commit. Either follower counts, as with ANY 1 (r1, r2).");
+    FALLBACK: bool = Parameter::switch("fallback", "Async fallback (10 s)", false)
+        .help("Stop waiting for a follower after 10 s, as MySQL’s semi-synchronous plugin does by default. PostgreSQL waits forever.");
+    PROMOTE: Promotion = Parameter::choice("promote", "Promote", Promotion::MostRecent.as_default()).help("The follower that becomes leader if p1 dies.");
+    R1_DELAY: Micros = Parameter::time("ship", "Network delay to r1", (1, 300), 100, 1)
         .group("Latency")
-        .help("Time from the leader’s disk to r1’s memory. The ack takes just as long."),
-    Parameter::time("further", "Extra delay to r2", (0, 500), 300, 10).help("r2 is farther from the leader than r1."),
-    Parameter::time("flush", "Disk flush time", (1, 100), 10, 1)
-        .help("The same on all three servers."),
-    Parameter::time("apply", "Apply time", (10, 500), 240, 10)
-        .help("A follower applies one write at a time. If writes arrive faster than that, its lag keeps growing."),
-]);
+        .help("Time from the leader’s disk to r1’s memory. The ack takes just as long.");
+    R2_EXTRA_DELAY: Micros = Parameter::time("further", "Extra delay to r2", (0, 500), 300, 10).help("r2 is farther from the leader than r1.");
+    FLUSH: Micros = Parameter::time("flush", "Disk flush time", (1, 100), 10, 1)
+        .help("The same on all three servers.");
+    APPLY: Micros = Parameter::time("apply", "Apply time", (10, 500), 240, 10)
+        .help("A follower applies one write at a time. If writes arrive faster than that, its lag keeps growing.");
+}
 
-const NEXT_EVENTS: &[Choice] = &[
-    Choice::new("reload", "Ann reloads").help("Nothing fails."),
-    Choice::new("death", "p1 dies").help("A follower is promoted."),
-    Choice::new("restart", "p1 restarts").help("p1 comes back as leader with whatever is on its disk."),
-    Choice::new("blackout", "power outage")
-        .help("All three servers lose power. Only the followers come back, with whatever is on their disks."),
-];
+choices! {
+    /// The options for “Next event”.
+    pub enum NextEvent {
+        /// Nothing fails.
+        Reload = ("reload", "Ann reloads"),
+        /// A follower is promoted.
+        Crash = ("death", "p1 dies"),
+        /// p1 comes back as leader with whatever is on its disk.
+        Restart = ("restart", "p1 restarts"),
+        /// All three servers lose power. Only the followers come back, with whatever is on their
+        /// disks.
+        PowerOutage = ("blackout", "power outage"),
+    }
 
-const SERVERS: &[Choice] = &[
-    Choice::new("p1", "p1").help("The leader."),
-    Choice::new("r1", "r1").help("The nearby follower."),
-    Choice::new("r2", "r2").help("The distant follower."),
-];
+    /// The options for “Reload served by”.
+    pub enum Server {
+        /// The leader.
+        P1 = ("p1", "p1"),
+        /// The nearby follower.
+        R1 = ("r1", "r1"),
+        /// The distant follower.
+        R2 = ("r2", "r2"),
+    }
 
-const LEVELS: &[Choice] = &[
-    Choice::new("off", "in p1’s memory (off)").help("The leader acknowledges immediately."),
-    Choice::new("local", "on p1’s disk (local)").help("Asynchronous replication."),
-    Choice::new("remote-write", "received (remote_write)")
-        .help("A follower has the write in its OS cache."),
-    Choice::new("on", "on a follower’s disk (on)")
-        .help("The write is durable on a follower but not yet visible there."),
-    Choice::new("remote-apply", "applied (remote_apply)")
-        .help("The write is visible on one follower."),
-];
+    /// The options for “Commit level”.
+    pub enum SynchronousCommit {
+        /// The leader acknowledges immediately.
+        Off = ("off", "in p1’s memory (off)"),
+        /// Asynchronous replication.
+        Local = ("local", "on p1’s disk (local)"),
+        /// A follower has the write in its OS cache.
+        RemoteWrite = ("remote-write", "received (remote_write)"),
+        /// The write is durable on a follower but not yet visible there.
+        On = ("on", "on a follower’s disk (on)"),
+        /// The write is visible on one follower.
+        RemoteApply = ("remote-apply", "applied (remote_apply)"),
+    }
 
-const PROMOTION_CHOICES: &[Choice] = &[
-    Choice::new("furthest", "most up to date")
-        .help("Promotes the follower with the highest log position."),
-    Choice::new("r2", "r2").help("Promotes r2 regardless of its log position."),
-];
+    /// The options for “Promote”.
+    pub enum Promotion {
+        /// Promotes the follower with the highest log position.
+        MostRecent = ("furthest", "most up to date"),
+        /// Promotes r2 regardless of its log position.
+        R2 = ("r2", "r2"),
+    }
+}
 
 /// Builds the plan for a run.
 pub(super) fn build_plan(config: &Config) -> Plan {
-    let (network_delay, apply) = (config.time("ship"), config.time("apply"));
-    let [write, on, applied] =
-        [Stage::Memory, Stage::Disk, Stage::Applied].map(CommitLevel::Remote);
+    let (network_delay, apply) = (config.get(R1_DELAY), config.get(APPLY));
     Plan {
         script: script(config),
-        followers: [network_delay, network_delay.plus(config.time("further"))].map(
-            |network_delay| Delays {
-                ship: network_delay,
-                apply,
-            },
-        ),
-        flush: config.time("flush"),
-        level: config.pick(
-            "level",
-            &[CommitLevel::Off, CommitLevel::Local, write, on, applied],
-        ),
-        timeout: config.is_on("fallback").then_some(SEMI_SYNC_TIMEOUT),
-        successor: config.pick("promote", &[None, Some(2)]),
+        followers: [
+            network_delay,
+            network_delay.plus(config.get(R2_EXTRA_DELAY)),
+        ]
+        .map(|network_delay| Delays {
+            ship: network_delay,
+            apply,
+        }),
+        flush: config.get(FLUSH),
+        level: match config.get(LEVEL) {
+            SynchronousCommit::Off => CommitLevel::Off,
+            SynchronousCommit::Local => CommitLevel::Local,
+            SynchronousCommit::RemoteWrite => CommitLevel::Remote(Stage::Memory),
+            SynchronousCommit::On => CommitLevel::Remote(Stage::Disk),
+            SynchronousCommit::RemoteApply => CommitLevel::Remote(Stage::Applied),
+        },
+        timeout: config.get(FALLBACK).then_some(SEMI_SYNC_TIMEOUT),
+        successor: (config.get(PROMOTE) == Promotion::R2).then_some(2),
         initial_position: 0x500_0000,
         bytes_per_write: Some(WRITE_BYTES),
         ..Plan::default()
@@ -101,13 +121,12 @@ pub(super) fn build_plan(config: &Config) -> Plan {
 }
 
 fn script(config: &Config) -> Vec<(Micros, Step)> {
-    let failures = [
-        None,
-        Some(Failure::Death),
-        Some(Failure::Restart),
-        Some(Failure::Blackout),
-    ];
-    let failure = config.pick("then", &failures);
+    let failure = match config.get(NEXT_EVENT) {
+        NextEvent::Reload => None,
+        NextEvent::Crash => Some(Failure::Death),
+        NextEvent::Restart => Some(Failure::Restart),
+        NextEvent::PowerOutage => Some(Failure::Blackout),
+    };
     // A delayed comment is only a nuisance, so use orders when a failure can lose data.
     let texts = match failure {
         None => ["Hello!", "Nice photo", "See you!"],
@@ -122,16 +141,16 @@ fn script(config: &Config) -> Vec<(Micros, Step)> {
         })
     });
     let mut script = vec![(THINK_TIME, first), (THINK_TIME, second)];
-    match config.is_on("cut") {
+    match config.get(PARTITION) {
         true => script.extend([(THINK_TIME, Step::Cut), (Micros::ZERO, last)]),
         false => script.push((THINK_TIME, last)),
     }
     let load = Step::Load(Load {
         who: ANN,
         topic: 0,
-        offered: config.count("asks"),
+        offered: config.get(READ_FROM) as Node,
     });
-    let after = config.time("after");
+    let after = config.get(DELAY);
     match failure {
         Some(failure) => script.extend([(after, Step::Fail(failure)), (THINK_TIME, load)]),
         None => script.push((after, load)),

@@ -1,5 +1,7 @@
 //! Challenges and predictions.
 
+use super::params;
+use super::params::{NextEvent, SynchronousCommit};
 use hb_sim::{Challenge, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
@@ -27,9 +29,9 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
 ];
 
 fn check_applied_and_missing(run: &Outcome<'_>) -> Result<(), String> {
-    if run.choice("level") != "remote-apply"
-        || run.choice("then") != "reload"
-        || run.value("cut") != 0
+    if run.value(params::LEVEL) != SynchronousCommit::RemoteApply
+        || run.value(params::NEXT_EVENT) != NextEvent::Reload
+        || run.value(params::PARTITION)
     {
         return Err("Keep the commit level at remote_apply, with no failures.".to_owned());
     }

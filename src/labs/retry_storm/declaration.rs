@@ -9,7 +9,7 @@ pub static LAB: Lab = Lab {
     question: "The fault lasted one second. Why is the service still down?",
     parameters: params::PARAMETERS,
     slowdown: 1,
-    key_parameters: &["tries"],
+    key_parameters: &[params::TRIES.id()],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
     challenges: tasks::CHALLENGES,

@@ -1,6 +1,6 @@
 //! What a run is set to, in steps of ten milliseconds.
 
-use hb_sim::{Choice, Config, Micros, Parameter, Unit, inherit_groups, millis};
+use hb_sim::{Config, Micros, Param, Parameter, Unit, choices, millis, parameters};
 
 /// The length of a step.
 pub const STEP: Micros = Micros::from_millis(10);
@@ -50,41 +50,29 @@ pub struct Params {
     pub length: u64,
 }
 
-/// How much of a wait is left to chance.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Jitter {
-    /// Nothing.
-    #[default]
-    None,
-    /// Its second half.
-    Equal,
-    /// All of it.
-    Full,
-}
-
 impl Params {
     /// The settings of a run.
     pub fn of(config: &Config) -> Self {
-        let some = |id| Some(config.count::<u64>(id)).filter(|count| *count > 0);
-        let steps = |id| config.time(id).0 / STEP.0;
+        let some = |key: Param<u64>| Some(config.get(key)).filter(|count| *count > 0);
+        let steps = |key: Param<Micros>| config.get(key).0 / STEP.0;
         Self {
-            asked: config.count("asked"),
-            crowd: config.count("crowd"),
-            can: config.count("can"),
+            asked: config.get(ASKED),
+            crowd: config.get(CROWD),
+            can: config.get(CAN),
             // It ends where a point of the chart does.
-            trouble: steps("trouble").next_multiple_of(TENTH),
-            refuses: config.choice("how") == "refuses",
-            failing: config.count("failing"),
-            limit: some("limit"),
-            skips: config.is_on("skips"),
-            tries: config.count("tries"),
-            layers: config.count("layers"),
-            patience: steps("patience"),
-            wait: steps("wait"),
-            jitter: config.pick("jitter", &[Jitter::None, Jitter::Equal, Jitter::Full]),
-            budget: some("budget"),
-            holds_back: config.is_on("throttle"),
-            length: steps("length"),
+            trouble: steps(FAULT_DURATION).next_multiple_of(TENTH),
+            refuses: config.get(HOW) == FailureMode::Reject,
+            failing: config.get(FAILING),
+            limit: some(LIMIT),
+            skips: config.get(SKIPS),
+            tries: config.get(TRIES).into(),
+            layers: config.get(LAYERS),
+            patience: steps(PATIENCE),
+            wait: steps(WAIT),
+            jitter: config.get(JITTER),
+            budget: some(BUDGET),
+            holds_back: config.get(THROTTLE),
+            length: steps(LENGTH),
         }
     }
 
@@ -140,60 +128,67 @@ fn share(rate: u64, step: u64) -> u64 {
     until(step + 1) - until(step)
 }
 
-/// All parameters, in the order of the page.
-pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
-    Parameter::count("tries", "Attempts per request", (1, 5), 3)
+parameters! {
+    TRIES: u32 = Parameter::count("tries", "Attempts per request", (1, 5), 3)
         .group("Clients")
-        .help("1 means no retries. Each layer that retries makes this many attempts."),
-    Parameter::count("layers", "Retrying layers", (1, 3), 1)
-        .help("App, gateway, and service: each layer multiplies the attempts of the layer below it."),
-    Parameter::time("patience", "Client timeout", (100, 5_000), 500, 100)
-        .help("The client abandons an attempt after this long without a response."),
-    Parameter::stops("wait", "Initial backoff", Unit::Time, 0)
+        .help("1 means no retries. Each layer that retries makes this many attempts.");
+    LAYERS: u32 = Parameter::count("layers", "Retrying layers", (1, 3), 1)
+        .help("App, gateway, and service: each layer multiplies the attempts of the layer below it.");
+    PATIENCE: Micros = Parameter::time("patience", "Client timeout", (100, 5_000), 500, 100)
+        .help("The client abandons an attempt after this long without a response.");
+    WAIT: Micros = Parameter::stops("wait", "Initial backoff", Unit::Time, 0)
         .with_stops(WAITS)
         .zero_label("none")
-        .help("The delay before the first retry. It doubles with each retry, up to 30 s."),
-    Parameter::choice("jitter", "Jitter", JITTERS, 0)
-        .help("How much of the backoff is randomized."),
-    Parameter::number("budget", "Retry budget", Unit::Percent, (0, 100), 0, 5)
+        .help("The delay before the first retry. It doubles with each retry, up to 30 s.");
+    JITTER: Jitter = Parameter::choice("jitter", "Jitter", Jitter::None.as_default())
+        .help("How much of the backoff is randomized.");
+    BUDGET: u64 = Parameter::number("budget", "Retry budget", Unit::Percent, (0, 100), 0, 5)
         .zero_label("no limit")
-        .help("Retries allowed per 100 new requests, shared by all clients. Up to ten unused retries carry over."),
-    Parameter::switch("throttle", "Client-side throttling", false)
-        .help("Once clients attempt more than twice as many requests as the service accepts, they reject some locally."),
-    Parameter::number("asked", "New requests per second", Unit::Count, (0, 2_000), 700, 50)
+        .help("Retries allowed per 100 new requests, shared by all clients. Up to ten unused retries carry over.");
+    THROTTLE: bool = Parameter::switch("throttle", "Client-side throttling", false)
+        .help("Once clients attempt more than twice as many requests as the service accepts, they reject some locally.");
+    ASKED: u64 = Parameter::number("asked", "New requests per second", Unit::Count, (0, 2_000), 700, 50)
         .group("Service")
-        .help("The load from users, excluding retries."),
-    Parameter::number("can", "Capacity per second", Unit::Count, (50, 2_000), 1_000, 50)
-        .help("Requests the service can handle per second, in FIFO order."),
-    Parameter::stops("limit", "Queue limit", Unit::Count, 0)
+        .help("The load from users, excluding retries.");
+    CAN: u64 = Parameter::number("can", "Capacity per second", Unit::Count, (50, 2_000), 1_000, 50)
+        .help("Requests the service can handle per second, in FIFO order.");
+    LIMIT: u64 = Parameter::stops("limit", "Queue limit", Unit::Count, 0)
         .with_stops(&[0, 50, 100, 250, 400, 500, 750, 1_000, 2_000, 5_000])
         .zero_label("no limit")
-        .help("When the queue is full, new requests are rejected immediately."),
-    Parameter::switch("skips", "Drop expired requests", false)
-        .help("Requests whose clients have timed out leave the queue without being processed."),
-    Parameter::number("failing", "Error rate", Unit::Percent, (0, 100), 0, 5)
-        .help("The percentage of requests that are processed but return an error."),
-    Parameter::time("trouble", "Fault duration", (0, 10_000), 1_000, 100)
+        .help("When the queue is full, new requests are rejected immediately.");
+    SKIPS: bool = Parameter::switch("skips", "Drop expired requests", false)
+        .help("Requests whose clients have timed out leave the queue without being processed.");
+    FAILING: u64 = Parameter::number("failing", "Error rate", Unit::Percent, (0, 100), 0, 5)
+        .help("The percentage of requests that are processed but return an error.");
+    FAULT_DURATION: Micros = Parameter::time("trouble", "Fault duration", (0, 10_000), 1_000, 100)
         .group("Fault")
-        .help("The fault starts after one second of normal operation."),
-    Parameter::choice("how", "Failure mode", HOW, 0)
-        .help("How the fault looks to a client."),
-    Parameter::number("crowd", "Simultaneous clients", Unit::Count, (0, 5_000), 0, 100)
-        .help("Extra clients that all send a request the moment the fault starts."),
-    Parameter::time("length", "Run length", (5_000, 60_000), 10_000, 1_000)
-        .help("A storm can take a while to die down on its own."),
-]);
+        .help("The fault starts after one second of normal operation.");
+    HOW: FailureMode = Parameter::choice("how", "Failure mode", FailureMode::Stall.as_default())
+        .help("How the fault looks to a client.");
+    CROWD: u64 = Parameter::number("crowd", "Simultaneous clients", Unit::Count, (0, 5_000), 0, 100)
+        .help("Extra clients that all send a request the moment the fault starts.");
+    LENGTH: Micros = Parameter::time("length", "Run length", (5_000, 60_000), 10_000, 1_000)
+        .help("A storm can take a while to die down on its own.");
+}
+
+choices! {
+    /// How much of a wait is left to chance.
+    pub enum Jitter {
+        /// Clients that fail together retry together.
+        None = ("none", "none"),
+        /// A random delay between half the backoff and the full backoff.
+        Equal = ("equal", "equal jitter"),
+        /// A random delay between zero and the full backoff.
+        Full = ("full", "full jitter"),
+    }
+
+    /// The options for “Failure mode”.
+    pub enum FailureMode {
+        /// The service accepts requests but doesn’t respond.
+        Stall = ("hangs", "stall"),
+        /// Every request fails immediately.
+        Reject = ("refuses", "reject requests"),
+    }
+}
 
 const WAITS: &[i64] = &millis([0, 100, 200, 500, 1_000, 2_000, 5_000, 10_000]);
-
-const JITTERS: &[Choice] = &[
-    Choice::new("none", "none").help("Clients that fail together retry together."),
-    Choice::new("equal", "equal jitter")
-        .help("A random delay between half the backoff and the full backoff."),
-    Choice::new("full", "full jitter").help("A random delay between zero and the full backoff."),
-];
-
-const HOW: &[Choice] = &[
-    Choice::new("hangs", "stall").help("The service accepts requests but doesn’t respond."),
-    Choice::new("refuses", "reject requests").help("Every request fails immediately."),
-];

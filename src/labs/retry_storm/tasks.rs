@@ -1,6 +1,8 @@
 //! Things to bring about, and questions about a run.
 
-use hb_sim::{Challenge, Outcome, Prediction};
+use super::params;
+use super::params::FailureMode;
+use hb_sim::{Challenge, Micros, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
     Challenge::new("three-tries-and-no-storm", "Three attempts, no storm")
@@ -44,20 +46,18 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
 
 /// What both tasks leave as it is.
 fn as_it_was(outcome: &Outcome<'_>) -> Result<(), String> {
-    let usual = [
-        ("tries", 3),
-        ("layers", 1),
-        ("patience", 500_000),
-        ("asked", 700),
-        ("can", 1_000),
-        ("trouble", 1_000_000),
-        ("how", 0),
-        ("crowd", 0),
-        ("failing", 0),
-        ("budget", 0),
-        ("throttle", 0),
-    ];
-    match usual.iter().all(|(id, value)| outcome.value(id) == *value) {
+    let is_unchanged = outcome.value(params::TRIES) == 3
+        && outcome.value(params::LAYERS) == 1
+        && outcome.value(params::PATIENCE) == Micros::from_millis(500)
+        && outcome.value(params::ASKED) == 700
+        && outcome.value(params::CAN) == 1_000
+        && outcome.value(params::FAULT_DURATION) == Micros::from_secs(1)
+        && outcome.value(params::HOW) == FailureMode::Stall
+        && outcome.value(params::CROWD) == 0
+        && outcome.value(params::FAILING) == 0
+        && outcome.value(params::BUDGET) == 0
+        && !outcome.value(params::THROTTLE);
+    match is_unchanged {
         true => Ok(()),
         false => Err("You changed a setting that this challenge doesn’t allow.".to_owned()),
     }
@@ -65,7 +65,7 @@ fn as_it_was(outcome: &Outcome<'_>) -> Result<(), String> {
 
 fn three_tries(outcome: &Outcome<'_>) -> Result<(), String> {
     as_it_was(outcome)?;
-    if outcome.value("wait") != 0 {
+    if outcome.value(params::WAIT) != Micros::ZERO {
         return Err("Clients must retry immediately.".to_owned());
     }
     match outcome.metric("outage") {
@@ -78,10 +78,10 @@ fn three_tries(outcome: &Outcome<'_>) -> Result<(), String> {
 
 fn by_waiting(outcome: &Outcome<'_>) -> Result<(), String> {
     as_it_was(outcome)?;
-    if outcome.value("limit") != 0 || outcome.value("skips") != 0 {
+    if outcome.value(params::LIMIT) != 0 || outcome.value(params::SKIPS) {
         return Err("Leave the service’s queue unchanged.".to_owned());
     }
-    if outcome.value("length") > 40_000_000 {
+    if outcome.value(params::LENGTH) > Micros::from_secs(40) {
         return Err("The run can last at most 40 s.".to_owned());
     }
     match outcome.metric("in-time") {

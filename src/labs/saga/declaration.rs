@@ -11,10 +11,10 @@ use hb_sim::{
 pub static LAB: Lab = Lab {
     question: "The flight and hotel are booked, but no car is available. What gets undone?",
     parameters: params::PARAMETERS,
-    key_parameters: &["t2", "t3"],
+    key_parameters: &[params::T2.id(), params::T3.id()],
     inline_overrides: &[
         // The booking and checkout sagas both have three steps.
-        ParameterOverride::new("refuses", "Rejected step", (0, 3)),
+        ParameterOverride::new(params::REJECTED_STEP, "Rejected step", (0, 3)),
     ],
     forced_value: params::overruled,
     actions: ACTIONS,

@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use hb_sim::protocol::network;
-use hb_sim::{Choice, Config, ForcedValue, Micros, Parameter, inherit_groups};
+use hb_sim::{Config, ForcedValue, Micros, Param, ParamValue, Parameter, choices, parameters};
 
 /// A saga step: one service's transaction and its compensation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,53 +52,6 @@ const CUSTOM: &[Step] = &[
     step("epsilon", "do step 5", "undo step 5", 100),
 ];
 
-/// How a service behaves when asked to run its transaction.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub enum StepBehavior {
-    /// Succeeds.
-    #[default]
-    Works,
-    /// Rejects it permanently, as with a declined card or no available car.
-    Refuses,
-    /// Rejects the first order and accepts the rest.
-    RefusesFirst,
-    /// Does nothing and never responds.
-    Hangs,
-    /// Succeeds immediately but responds after the requester's timeout.
-    Late,
-    /// Fails transiently on the first attempt and succeeds on the next.
-    FailsOnce,
-}
-
-impl StepBehavior {
-    /// All variants, in display order.
-    pub const ALL: [Self; 6] = [
-        Self::Works,
-        Self::Refuses,
-        Self::RefusesFirst,
-        Self::Hangs,
-        Self::Late,
-        Self::FailsOnce,
-    ];
-}
-
-/// How a service behaves when asked to run its compensation.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub enum CompensationBehavior {
-    /// Succeeds.
-    #[default]
-    Works,
-    /// Fails on the first attempt and succeeds on the next.
-    FailsOnce,
-    /// Fails on every attempt until the service is repaired.
-    Fails,
-}
-
-impl CompensationBehavior {
-    /// All variants, in display order.
-    pub const ALL: [Self; 3] = [Self::Works, Self::FailsOnce, Self::Fails];
-}
-
 /// The lab's typed parameters.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Params {
@@ -131,34 +84,34 @@ pub struct Params {
 impl Params {
     /// Reads the parameters from `config`.
     pub fn new(config: &Config) -> Self {
-        let steps: Vec<Step> = match config.choice("saga") {
-            "checkout" => CHECKOUT.to_vec(),
-            "custom" => {
-                let steps = CUSTOM.iter().take(config.count("steps"));
+        let steps: Vec<Step> = match config.get(SAGA) {
+            SagaKind::Checkout => CHECKOUT.to_vec(),
+            SagaKind::Custom => {
+                let steps = CUSTOM.iter().take(config.get(STEPS));
                 steps.copied().collect()
             }
-            _ => BOOKING.to_vec(),
+            SagaKind::Booking => BOOKING.to_vec(),
         };
-        let rejected_step: usize = config.count("refuses");
+        let rejected_step: usize = config.get(REJECTED_STEP);
         let step_behavior = |number: usize| match number == rejected_step {
             true => StepBehavior::Refuses,
-            false => config.pick(&format!("t{number}"), &StepBehavior::ALL),
+            false => config.get(STEP_KEYS[number - 1]),
         };
         Self {
             step_behaviors: (1..=steps.len()).map(step_behavior).collect(),
             compensation_behaviors: (1..steps.len())
-                .map(|number| config.pick(&format!("c{number}"), &CompensationBehavior::ALL))
+                .map(|number| config.get(COMPENSATION_KEYS[number - 1]))
                 .collect(),
             steps,
-            choreography: config.choice("style") == "choreography",
-            timeout: config.time("timeout"),
-            retries: config.count("retries"),
-            idempotency_keys: config.is_on("keys"),
-            semantic_lock: config.is_on("lock"),
-            backward_recovery: config.choice("recovery") == "backward",
-            stock: config.get("stock"),
-            second_order_delay: config.time("second"),
-            deadline: config.time("deadline"),
+            choreography: config.get(STYLE) == Coordination::Choreography,
+            timeout: config.get(TIMEOUT),
+            retries: config.get(RETRIES),
+            idempotency_keys: config.get(KEYS),
+            semantic_lock: config.get(LOCK),
+            backward_recovery: config.get(RECOVERY) == Recovery::Backward,
+            stock: config.get(STOCK),
+            second_order_delay: config.get(SECOND_ORDER),
+            deadline: config.get(DEADLINE),
         }
     }
 
@@ -182,7 +135,7 @@ impl Params {
         let index = usize::from(step).checked_sub(1);
         index
             .and_then(|index| self.step_behaviors.get(index).copied())
-            .unwrap_or_default()
+            .unwrap_or(StepBehavior::Works)
     }
 
     /// Returns the behavior of the given step's compensation.
@@ -190,7 +143,7 @@ impl Params {
         let index = usize::from(step).checked_sub(1);
         index
             .and_then(|index| self.compensation_behaviors.get(index).copied())
-            .unwrap_or_default()
+            .unwrap_or(CompensationBehavior::Works)
     }
 
     /// Returns the delay of a late response, which is 1.5 times the timeout.
@@ -201,7 +154,7 @@ impl Params {
 
 /// Builds the parameter that controls how a step behaves.
 const fn step_behavior(id: &'static str, label: &'static str, help: &'static str) -> Parameter {
-    Parameter::choice(id, label, STEP_BEHAVIORS, 0)
+    Parameter::choice(id, label, StepBehavior::Works.as_default())
         .help(help)
         .group("Steps")
 }
@@ -212,106 +165,122 @@ const fn compensation_behavior(
     label: &'static str,
     help: &'static str,
 ) -> Parameter {
-    Parameter::choice(id, label, COMPENSATION_BEHAVIORS, 0)
+    Parameter::choice(id, label, CompensationBehavior::Works.as_default())
         .help(help)
         .group("Compensations")
 }
 
-const STEP_BEHAVIORS: &[Choice] = &[
-    Choice::new("works", "succeeds").help("The step takes effect and responds."),
-    Choice::new("refuses", "is rejected")
-        .help("A permanent failure, such as a declined card or a sold-out item."),
-    Choice::new("refuses-first", "rejects order 1")
-        .help("A permanent failure for the first order only."),
-    Choice::new("hangs", "hangs").help("The step has no effect and never responds."),
-    Choice::new("late", "responds late")
-        .help("The step takes effect but responds after the timeout."),
-    Choice::new("fails-once", "fails once")
-        .help("The first attempt fails, and the retry succeeds."),
-];
-
-const COMPENSATION_BEHAVIORS: &[Choice] = &[
-    Choice::new("works", "succeeds").help("The compensation takes effect and responds."),
-    Choice::new("fails-once", "fails once")
-        .help("The first attempt fails, and the retry succeeds."),
-    Choice::new("fails", "always fails").help("Every attempt fails until you repair the service."),
-];
-
-/// All parameters, in display order.
-pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
-    Parameter::choice("saga", "Saga", SAGAS, 0)
+parameters! {
+    SAGA: SagaKind = Parameter::choice("saga", "Saga", SagaKind::Booking.as_default())
         .help("The workflow to run.")
-        .group("Saga"),
-    Parameter::count("steps", "Custom saga steps", (2, 5), 4)
-        .help("Number of steps in the custom saga."),
-    Parameter::choice("style", "Coordination", STYLES, 0)
-        .help("Whether an orchestrator or the services themselves drive the saga."),
-    Parameter::time("second", "Second order delay", (0, 2_000), 0, 5)
+        .group("Saga");
+    STEPS: usize = Parameter::count("steps", "Custom saga steps", (2, 5), 4)
+        .help("Number of steps in the custom saga.");
+    STYLE: Coordination = Parameter::choice("style", "Coordination", Coordination::Orchestration.as_default())
+        .help("Whether an orchestrator or the services themselves drive the saga.");
+    SECOND_ORDER: Micros = Parameter::time("second", "Second order delay", (0, 2_000), 0, 5)
         .zero_label("never")
-        .help("Time between the client’s first and second orders."),
-    Parameter::count("stock", "Stock", (1, 6), 5)
-        .help("Number of seats or items the first service has available."),
-    Parameter::count("refuses", "Rejected step", (0, 5), 0)
+        .help("Time between the client’s first and second orders.");
+    STOCK: i64 = Parameter::count("stock", "Stock", (1, 6), 5)
+        .help("Number of seats or items the first service has available.");
+    REJECTED_STEP: usize = Parameter::count("refuses", "Rejected step", (0, 5), 0)
         .zero_label("none")
         .help("This step is permanently rejected, overriding its setting below.")
-        .group("Steps"),
-    step_behavior("t1", "Step T1", "How the first step behaves."),
-    step_behavior("t2", "Step T2", "How the second step behaves."),
-    step_behavior("t3", "Step T3", "How the third step behaves."),
-    step_behavior("t4", "Step T4", "Applies only to a custom saga with a fourth step."),
-    step_behavior("t5", "Step T5", "Applies only to a custom saga with a fifth step."),
-    compensation_behavior("c1", "C1", "How the first step’s compensation behaves."),
-    compensation_behavior("c2", "C2", "How the second step’s compensation behaves. The last step has none."),
-    compensation_behavior("c3", "C3", "Applies only to a custom saga with more than three steps."),
-    compensation_behavior("c4", "C4", "Applies only to a custom saga with five steps."),
-    Parameter::switch("keys", "Idempotency keys", true)
+        .group("Steps");
+    T1: StepBehavior = step_behavior("t1", "Step T1", "How the first step behaves.");
+    T2: StepBehavior = step_behavior("t2", "Step T2", "How the second step behaves.");
+    T3: StepBehavior = step_behavior("t3", "Step T3", "How the third step behaves.");
+    T4: StepBehavior = step_behavior("t4", "Step T4", "Applies only to a custom saga with a fourth step.");
+    T5: StepBehavior = step_behavior("t5", "Step T5", "Applies only to a custom saga with a fifth step.");
+    C1: CompensationBehavior = compensation_behavior("c1", "C1", "How the first step’s compensation behaves.");
+    C2: CompensationBehavior = compensation_behavior("c2", "C2", "How the second step’s compensation behaves. The last step has none.");
+    C3: CompensationBehavior = compensation_behavior("c3", "C3", "Applies only to a custom saga with more than three steps.");
+    C4: CompensationBehavior = compensation_behavior("c4", "C4", "Applies only to a custom saga with five steps.");
+    KEYS: bool = Parameter::switch("keys", "Idempotency keys", true)
         .help("When on, a service recognizes a duplicate request and returns its original response.")
-        .group("Safeguards"),
-    Parameter::switch("lock", "Semantic lock", false)
-        .help("When on, the last item is marked pending while an unfinished order holds it, and other orders must retry."),
-    Parameter::time("timeout", "Timeout", (5, 1_000), 100, 5)
-        .help("How long a sender waits before it retries."),
-    Parameter::count("retries", "Retries", (0, 6), 3)
-        .help("Maximum number of retries. After that, a step is abandoned and a compensation is escalated to an operator."),
-    Parameter::time("deadline", "Deadline", (0, 5_000), 0, 50)
+        .group("Safeguards");
+    LOCK: bool = Parameter::switch("lock", "Semantic lock", false)
+        .help("When on, the last item is marked pending while an unfinished order holds it, and other orders must retry.");
+    TIMEOUT: Micros = Parameter::time("timeout", "Timeout", (5, 1_000), 100, 5)
+        .help("How long a sender waits before it retries.");
+    RETRIES: u32 = Parameter::count("retries", "Retries", (0, 6), 3)
+        .help("Maximum number of retries. After that, a step is abandoned and a compensation is escalated to an operator.");
+    DEADLINE: Micros = Parameter::time("deadline", "Deadline", (0, 5_000), 0, 50)
         .zero_label("none")
-        .help("Choreography only: how long an order can run before it is canceled."),
-    Parameter::choice("recovery", "Crash recovery", RECOVERIES, 0)
-        .help("What the orchestrator does with unfinished sagas after it restarts."),
-    network::DELAY,
-    network::JITTER,
-    network::LOSS,
-    network::DUPLICATES,
-    network::REORDER,
-]);
+        .help("Choreography only: how long an order can run before it is canceled.");
+    RECOVERY: Recovery = Parameter::choice("recovery", "Crash recovery", Recovery::Forward.as_default())
+        .help("What the orchestrator does with unfinished sagas after it restarts.");
+    DELAY: Micros = network::DELAY;
+    JITTER: i64 = network::JITTER;
+    LOSS: i64 = network::LOSS;
+    DUPLICATES: i64 = network::DUPLICATES;
+    REORDER: bool = network::REORDER;
+}
+
+choices! {
+    /// How a service behaves when asked to run its transaction.
+    #[derive(Serialize)]
+    pub enum StepBehavior {
+        /// The step takes effect and responds.
+        Works = ("works", "succeeds"),
+        /// A permanent failure, such as a declined card or a sold-out item.
+        Refuses = ("refuses", "is rejected"),
+        /// A permanent failure for the first order only.
+        RefusesFirst = ("refuses-first", "rejects order 1"),
+        /// The step has no effect and never responds.
+        Hangs = ("hangs", "hangs"),
+        /// The step takes effect but responds after the timeout.
+        Late = ("late", "responds late"),
+        /// The first attempt fails, and the retry succeeds.
+        FailsOnce = ("fails-once", "fails once"),
+    }
+
+    /// How a service behaves when asked to run its compensation.
+    #[derive(Serialize)]
+    pub enum CompensationBehavior {
+        /// The compensation takes effect and responds.
+        Works = ("works", "succeeds"),
+        /// The first attempt fails, and the retry succeeds.
+        FailsOnce = ("fails-once", "fails once"),
+        /// Every attempt fails until you repair the service.
+        Fails = ("fails", "always fails"),
+    }
+
+    /// The options for “Saga”.
+    pub enum SagaKind {
+        /// Book a €400 flight, a €300 hotel, and a €100 car.
+        Booking = ("booking", "booking"),
+        /// Reserve an item, charge €80, and ship it.
+        Checkout = ("checkout", "checkout"),
+        /// Two to five steps at €100 each.
+        Custom = ("custom", "custom"),
+    }
+
+    /// The options for “Coordination”.
+    pub enum Coordination {
+        /// An orchestrator calls the services in order and logs its progress.
+        Orchestration = ("orchestration", "orchestration"),
+        /// Each service publishes an event that triggers the next one.
+        Choreography = ("choreography", "choreography"),
+    }
+
+    /// The options for “Crash recovery”.
+    pub enum Recovery {
+        /// Forward recovery: resume the saga from the last log entry.
+        Forward = ("forward", "forward"),
+        /// Backward recovery: compensate the completed steps.
+        Backward = ("backward", "backward"),
+    }
+}
 
 /// Returns the override that “Rejected step” applies to that step's behavior parameter.
-pub(super) fn overruled(config: &Config, parameter: &str) -> Option<ForcedValue> {
-    let step: i64 = parameter.strip_prefix('t')?.parse().ok()?;
-    let reject_index = STEP_BEHAVIORS
-        .iter()
-        .position(|choice| choice.id == "refuses")?;
-    (step > 0 && step == config.get("refuses")).then_some(ForcedValue {
-        value: i64::try_from(reject_index).ok()?,
-        by: "refuses",
+pub(super) fn overruled(config: &Config, parameter: &Parameter) -> Option<ForcedValue> {
+    let rejected = STEP_KEYS.get(config.get(REJECTED_STEP).checked_sub(1)?)?;
+    (parameter.id == rejected.id).then_some(ForcedValue {
+        value: StepBehavior::Refuses.into_raw(),
+        by: REJECTED_STEP.untyped(),
     })
 }
 
-const SAGAS: &[Choice] = &[
-    Choice::new("booking", "booking").help("Book a €400 flight, a €300 hotel, and a €100 car."),
-    Choice::new("checkout", "checkout").help("Reserve an item, charge €80, and ship it."),
-    Choice::new("custom", "custom").help("Two to five steps at €100 each."),
-];
-
-const STYLES: &[Choice] = &[
-    Choice::new("orchestration", "orchestration")
-        .help("An orchestrator calls the services in order and logs its progress."),
-    Choice::new("choreography", "choreography")
-        .help("Each service publishes an event that triggers the next one."),
-];
-
-const RECOVERIES: &[Choice] = &[
-    Choice::new("forward", "forward")
-        .help("Forward recovery: resume the saga from the last log entry."),
-    Choice::new("backward", "backward").help("Backward recovery: compensate the completed steps."),
-];
+const STEP_KEYS: [Param<StepBehavior>; 5] = [T1, T2, T3, T4, T5];
+const COMPENSATION_KEYS: [Param<CompensationBehavior>; 4] = [C1, C2, C3, C4];

@@ -1,5 +1,7 @@
 //! The lab's challenges and prediction questions.
 
+use super::params;
+use super::params::{CompensationBehavior, StepBehavior};
 use hb_sim::{Challenge, Outcome, Prediction};
 
 /// All challenges.
@@ -25,7 +27,9 @@ pub(super) const CHALLENGES: &[Challenge] = &[
 ];
 
 fn refund_twice(outcome: &Outcome<'_>) -> Result<(), String> {
-    if outcome.value("keys") != 0 || outcome.value("loss") + outcome.value("duplicates") > 0 {
+    if outcome.value(params::KEYS)
+        || outcome.value(params::LOSS) + outcome.value(params::DUPLICATES) > 0
+    {
         return Err("Leave the parameters unchanged.".to_owned());
     }
     match outcome.metric("refunds") {
@@ -49,7 +53,9 @@ fn crash_and_commit(outcome: &Outcome<'_>) -> Result<(), String> {
 }
 
 fn unstick(outcome: &Outcome<'_>) -> Result<(), String> {
-    if outcome.value("c2") != 2 || outcome.value("t3") != 1 {
+    if outcome.value(params::C2) != CompensationBehavior::Fails
+        || outcome.value(params::T3) != StepBehavior::Refuses
+    {
         return Err("Leave the parameters unchanged.".to_owned());
     }
     match (outcome.metric("outcome"), outcome.metric("stuck")) {

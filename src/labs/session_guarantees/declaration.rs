@@ -11,7 +11,7 @@ pub static LAB: Lab = Lab {
     question: "A comment is missing, disappears, or shows up after its own reply. Which fix prevents which anomaly?",
     parameters: params::PARAMETERS,
     slowdown: 25,
-    key_parameters: &["cure", "behind"],
+    key_parameters: &[params::STRATEGY.id(), params::LAG.id()],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
     challenges: CHALLENGES,

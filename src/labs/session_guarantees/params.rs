@@ -1,7 +1,7 @@
 //! The lab's parameters and the four scenes built from them.
 
 use hb_sim::followers::{Delays, Load, Node, Person, Plan, Post, ReadPolicy, Step};
-use hb_sim::{Choice, Config, Micros, Parameter, inherit_groups};
+use hb_sim::{Config, Micros, Parameter, choices, parameters};
 
 /// The time to apply one entry (500 entries per second).
 const APPLY_TIME: Micros = Micros::from_millis(2);
@@ -14,50 +14,59 @@ const SCENE_GAP: Micros = Micros::from_millis(120);
 /// The time between steps in a scene, long enough for r1 to catch up.
 const STEP_GAP: Micros = Micros::from_millis(5);
 
-/// All parameters, in display order.
-pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
-    Parameter::choice("cure", "Read strategy", READ_STRATEGIES, 0).group("Fixes").help("How a session routes its reads to get a consistent view."),
-    Parameter::switch("in-order", "Apply log in order", false)
-        .help("When off, each follower has two apply workers, so a later entry can overtake an earlier one."),
-    Parameter::time("window", "Leader read window", (10, 100), 50, 10).help("How long a session reads from the leader after a write. Applies only to the “leader after write” strategy."),
-    Parameter::count("behind", "r2 lag (entries)", (2, 50), 23)
+parameters! {
+    STRATEGY: ReadStrategy = Parameter::choice("cure", "Read strategy", ReadStrategy::None.as_default()).group("Fixes").help("How a session routes its reads to get a consistent view.");
+    IN_ORDER: bool = Parameter::switch("in-order", "Apply log in order", false)
+        .help("When off, each follower has two apply workers, so a later entry can overtake an earlier one.");
+    WINDOW: Micros = Parameter::time("window", "Leader read window", (10, 100), 50, 10).help("How long a session reads from the leader after a write. Applies only to the “leader after write” strategy.");
+    LAG: u64 = Parameter::count("behind", "r2 lag (entries)", (2, 50), 23)
         .group("Followers")
-        .help("Lag at the start of each example, including its first write. r1 is 2 entries behind, and each entry takes 2 ms to apply."),
-    Parameter::time("after", "Delay before reload", (0, 100), 0, 2).group("Readers").help("Delay before the last page load in each example."),
-    Parameter::choice("asks", "Ann’s reload goes to", FOLLOWERS, 1).help("The follower that the load balancer picks in the first example. The other examples end on r2."),
-    Parameter::switch("device", "Ann switches devices", false).help("She reloads in a new session that has no record of her write."),
-    Parameter::switch("unpin", "Drop sticky sessions", false).help("The load balancer loses its session affinity between Cleo’s two reads."),
-]);
+        .help("Lag at the start of each example, including its first write. r1 is 2 entries behind, and each entry takes 2 ms to apply.");
+    DELAY: Micros = Parameter::time("after", "Delay before reload", (0, 100), 0, 2).group("Readers").help("Delay before the last page load in each example.");
+    READ_FROM: Follower = Parameter::choice("asks", "Ann’s reload goes to", Follower::R2.as_default()).help("The follower that the load balancer picks in the first example. The other examples end on r2.");
+    SWITCH_DEVICE: bool = Parameter::switch("device", "Ann switches devices", false).help("She reloads in a new session that has no record of her write.");
+    UNPIN: bool = Parameter::switch("unpin", "Drop sticky sessions", false).help("The load balancer loses its session affinity between Cleo’s two reads.");
+}
 
-const READ_STRATEGIES: &[Choice] = &[
-    Choice::new("none", "any follower").help("The load balancer picks a follower for each read."),
-    Choice::new("leader", "leader after write").help("A session reads from the leader for a fixed window after each write."),
-    Choice::new("sticky", "sticky session").help("A session always reads from the same follower. Writes still go to the leader."),
-    Choice::new("token", "session token").help("The session carries the last log position it wrote or read, and the follower blocks until it has caught up to that position."),
-];
+choices! {
+    /// The options for “Read strategy”.
+    pub enum ReadStrategy {
+        /// The load balancer picks a follower for each read.
+        None = ("none", "any follower"),
+        /// A session reads from the leader for a fixed window after each write.
+        Leader = ("leader", "leader after write"),
+        /// A session always reads from the same follower. Writes still go to the leader.
+        Sticky = ("sticky", "sticky session"),
+        /// The session carries the last log position it wrote or read, and the follower blocks
+        /// until it has caught up to that position.
+        Token = ("token", "session token"),
+    }
 
-const FOLLOWERS: &[Choice] = &[
-    Choice::new("r1", "r1").help("Two entries behind the leader."),
-    Choice::new("r2", "r2").help("The follower with more lag."),
-];
+    /// The options for “Ann’s reload goes to”.
+    pub enum Follower {
+        /// Two entries behind the leader.
+        R1 = ("r1", "r1"),
+        /// The follower with more lag.
+        R2 = ("r2", "r2"),
+    }
+}
 
 /// Builds the plan for a run.
 pub(super) fn build_plan(config: &Config) -> Plan {
-    let r2_lag = config.count::<u64>("behind").max(R1_LAG);
-    let strategies = [
-        ReadPolicy::None,
-        ReadPolicy::Leader(config.time("window")),
-        ReadPolicy::Sticky,
-        ReadPolicy::Token,
-    ];
+    let r2_lag = config.get(LAG).max(R1_LAG);
     Plan {
         script: script(config, Step::Backlog([R1_LAG - 1, r2_lag - 1])),
         followers: [Delays {
             ship: Micros::ZERO,
             apply: APPLY_TIME,
         }; 2],
-        parallel_apply: !config.is_on("in-order"),
-        read_policy: config.pick("cure", &strategies),
+        parallel_apply: !config.get(IN_ORDER),
+        read_policy: match config.get(STRATEGY) {
+            ReadStrategy::None => ReadPolicy::None,
+            ReadStrategy::Leader => ReadPolicy::Leader(config.get(WINDOW)),
+            ReadStrategy::Sticky => ReadPolicy::Sticky,
+            ReadStrategy::Token => ReadPolicy::Token,
+        },
         initial_position: FIRST_ENTRY.saturating_sub(r2_lag),
         ..Plan::default()
     }
@@ -81,9 +90,9 @@ fn script(config: &Config, backlog: Step) -> Vec<(Micros, Step)> {
             offered: follower,
         })
     };
-    let (immediately, reload_delay) = (Micros::ZERO, config.time("after"));
+    let (immediately, reload_delay) = (Micros::ZERO, config.get(DELAY));
     let reloader = Person {
-        device: config.count("device"),
+        device: config.get(SWITCH_DEVICE).into(),
         ..ann
     };
     let mut script = vec![
@@ -91,13 +100,13 @@ fn script(config: &Config, backlog: Step) -> Vec<(Micros, Step)> {
         (immediately, post(ann, 0, "Hello!", false)),
         (
             reload_delay,
-            load(reloader, 0, 1 + config.count::<Node>("asks")),
+            load(reloader, 0, 1 + config.get(READ_FROM) as Node),
         ),
         (SCENE_GAP, backlog),
         (immediately, post(ben, 1, "We won!", false)),
         (STEP_GAP, load(cleo, 1, 1)),
     ];
-    if config.is_on("unpin") {
+    if config.get(UNPIN) {
         script.push((immediately, Step::Unpin));
     }
     script.extend([

@@ -1,6 +1,7 @@
 //! Challenges and predictions.
 
-use hb_sim::{Challenge, Outcome, Prediction};
+use super::params;
+use hb_sim::{Challenge, Micros, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
     Challenge::new("all-four", "Fix all four")
@@ -22,7 +23,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
 ];
 
 fn check_all_four(run: &Outcome<'_>) -> Result<(), String> {
-    if run.value("behind") < 23 || run.value("after") > 0 {
+    if run.value(params::LAG) < 23 || run.value(params::DELAY) > Micros::ZERO {
         return Err(
             "Keep r2 at least 23 entries behind, with no delay before a reload.".to_owned(),
         );

@@ -10,7 +10,11 @@ pub static LAB: Lab = Lab {
     question: "Mean latency is 13 ms. How long should the timeout be?",
     parameters: params::PARAMETERS,
     slowdown: 1,
-    key_parameters: &["timeout", "retries", "hedge"],
+    key_parameters: &[
+        params::TIMEOUT.id(),
+        params::RETRIES.id(),
+        params::HEDGE.id(),
+    ],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
     challenges: CHALLENGES,

@@ -1,6 +1,6 @@
 //! The lab's parameter definitions and their typed values.
 
-use hb_sim::{Config, Micros, Parameter, Unit, inherit_groups};
+use hb_sim::{Config, Micros, Parameter, Unit, parameters};
 
 /// Time between calls, for a rate of 1,000 per second.
 pub const CALL_INTERVAL: Micros = Micros::from_millis(1);
@@ -30,14 +30,14 @@ impl Params {
     /// Reads the parameters from `config`.
     pub fn from_config(config: &Config) -> Self {
         Self {
-            timeout: config.time("timeout"),
-            retries: config.count("retries"),
-            hedge_delay: config.time("hedge"),
-            pool_size: config.count("pool"),
-            slowdown: config.count("slower"),
-            correlation: config.get("alike"),
-            fan_out: config.count::<u64>("calls").max(1),
-            duration: config.time("length"),
+            timeout: config.get(TIMEOUT),
+            retries: config.get(RETRIES),
+            hedge_delay: config.get(HEDGE),
+            pool_size: config.get(POOL),
+            slowdown: config.get(SLOWDOWN),
+            correlation: config.get(CORRELATION),
+            fan_out: config.get(CALLS).max(1),
+            duration: config.get(LENGTH),
         }
     }
 
@@ -74,28 +74,27 @@ impl Params {
     }
 }
 
-/// The lab's parameters, in display order.
-pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
-    Parameter::time("timeout", "Timeout", (5, 300), 26, 1)
+parameters! {
+    TIMEOUT: Micros = Parameter::time("timeout", "Timeout", (5, 300), 26, 1)
         .group("Client")
-        .help("How long each attempt waits for a response."),
-    Parameter::count("retries", "Retries", (0, 3), 0)
-        .help("How many times the client retries after a timeout. There is no backoff."),
-    Parameter::time("hedge", "Hedge delay", (0, 150), 0, 1)
+        .help("How long each attempt waits for a response.");
+    RETRIES: u64 = Parameter::count("retries", "Retries", (0, 3), 0)
+        .help("How many times the client retries after a timeout. There is no backoff.");
+    HEDGE: Micros = Parameter::time("hedge", "Hedge delay", (0, 150), 0, 1)
         .zero_label("never")
-        .help("After this long without a response, the client sends a duplicate request to another replica. The first response wins, and the timeout cancels both."),
-    Parameter::stops("calls", "Calls per page", Unit::Count, 1)
+        .help("After this long without a response, the client sends a duplicate request to another replica. The first response wins, and the timeout cancels both.");
+    CALLS: u64 = Parameter::stops("calls", "Calls per page", Unit::Count, 1)
         .with_stops(&[1, 2, 5, 10, 20, 50, 100])
-        .help("A page makes these calls in parallel and needs all of them. Total load is always 1,000 calls per second."),
-    Parameter::stops("pool", "Connection pool size", Unit::Count, 100)
+        .help("A page makes these calls in parallel and needs all of them. Total load is always 1,000 calls per second.");
+    POOL: u64 = Parameter::stops("pool", "Connection pool size", Unit::Count, 100)
         .with_stops(&[50, 100, 200, 300, 600])
-        .help("Each pending request holds one connection. The pool size is used only to estimate whether a hung server would exhaust it; the simulation never rejects a call."),
-    Parameter::count("slower", "Slowdown factor", (1, 5), 1)
+        .help("Each pending request holds one connection. The pool size is used only to estimate whether a hung server would exhaust it; the simulation never rejects a call.");
+    SLOWDOWN: u64 = Parameter::count("slower", "Slowdown factor", (1, 5), 1)
         .group("Server")
-        .help("Multiplies every response time. Unlike a real server, this one doesn’t slow down further under extra load."),
-    Parameter::number("alike", "Latency correlation", Unit::Percent, (0, 100), 0, 5)
-        .help("Percentage of calls whose latency depends on the request, not the replica. Every retry or hedge takes as long as the original."),
-    Parameter::stops("length", "Run length", Unit::Time, 100_000_000)
+        .help("Multiplies every response time. Unlike a real server, this one doesn’t slow down further under extra load.");
+    CORRELATION: i64 = Parameter::number("alike", "Latency correlation", Unit::Percent, (0, 100), 0, 5)
+        .help("Percentage of calls whose latency depends on the request, not the replica. Every retry or hedge takes as long as the original.");
+    LENGTH: Micros = Parameter::stops("length", "Run length", Unit::Time, 100_000_000)
         .with_stops(&[10_000_000, 20_000_000, 50_000_000, 100_000_000])
-        .help("A longer run captures more of the rare slow calls."),
-]);
+        .help("A longer run captures more of the rare slow calls.");
+}

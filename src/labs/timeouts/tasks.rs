@@ -1,5 +1,6 @@
 //! The lab's challenges and predictions.
 
+use super::params;
 use hb_sim::{Challenge, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("both-promises", "Few timeouts, small pool")
@@ -25,7 +26,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
 ];
 
 fn judge_both_invariants(outcome: &Outcome<'_>) -> Result<(), String> {
-    if outcome.value("pool") > 100 {
+    if outcome.value(params::POOL) > 100 {
         return Err("Keep the pool at 100 connections.".to_owned());
     }
     if outcome.violated("pool-lasts") {

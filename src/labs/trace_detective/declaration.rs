@@ -10,7 +10,11 @@ pub static LAB: Lab = Lab {
     question: "One service is slowing down checkouts. Which one, and what’s wrong with it?",
     parameters: params::PARAMETERS,
     slowdown: 1,
-    key_parameters: &["service", "fault", "accuse"],
+    key_parameters: &[
+        params::SERVICE.id(),
+        params::FAULT.id(),
+        params::ACCUSE.id(),
+    ],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
     challenges: CHALLENGES,

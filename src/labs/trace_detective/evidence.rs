@@ -4,7 +4,9 @@ use hb_theory::stats::quantile;
 use serde::Serialize;
 
 use super::case::{REGIONS, SERVICES, SHARDS};
+use super::params;
 use super::shop::{Call, Checkout, HOP, MS, RATE, SECONDS, Shop};
+use hb_sim::{Param, choices};
 
 /// A checkout that takes more milliseconds than this is late.
 pub const LATE: u32 = 250;
@@ -24,12 +26,12 @@ impl Look {
     /// All of them, the quickest first.
     pub const ALL: [Self; 3] = [Self::Charts, Self::Split, Self::Logs];
 
-    /// The switch that asks for it.
-    pub const fn id(self) -> &'static str {
+    /// Returns the switch that opens this evidence.
+    pub const fn key(self) -> Param<bool> {
         match self {
-            Self::Charts => "charts",
-            Self::Split => "split",
-            Self::Logs => "logs",
+            Self::Charts => params::CHARTS,
+            Self::Split => params::SPLIT,
+            Self::Logs => params::LOGS,
         }
     }
 
@@ -43,14 +45,14 @@ impl Look {
     }
 }
 
-/// When the tracing library begins a server's span.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Spans {
-    /// When a worker takes the call up: waiting is a gap.
-    #[default]
-    Work,
-    /// When the call arrives: waiting is inside the bar.
-    Arrival,
+choices! {
+    /// When the tracing library begins a server's span.
+    pub enum Spans {
+        /// Queueing time appears as a gap before the span.
+        Work = ("work", "when work starts"),
+        /// Queueing time is included in the span.
+        Arrival = ("arrival", "on arrival"),
+    }
 }
 
 impl Spans {

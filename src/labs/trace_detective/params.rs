@@ -1,72 +1,90 @@
 //! What the reader sets: the case, the looks that are paid for, and the accusation. None of it names the fault.
 
-use hb_sim::{Choice, Parameter, inherit_groups};
+use super::evidence::Spans;
+use hb_sim::{Parameter, choices, parameters};
 
 /// What belongs to the search in one case, and not to the next.
 #[cfg(feature = "views")]
-pub(super) const SEARCH: [&str; 7] = [
-    "service", "fault", "accuse", "charts", "split", "logs", "told",
+pub(super) const SEARCH: [&Parameter; 7] = [
+    SERVICE.untyped(),
+    FAULT.untyped(),
+    ACCUSE.untyped(),
+    CHARTS.untyped(),
+    SPLIT.untyped(),
+    LOGS.untyped(),
+    TOLD.untyped(),
 ];
 
-/// All of them.
-pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
-    Parameter::choice("service", "Service", PLACES, 0)
+parameters! {
+    SERVICE: SuspectedService = Parameter::choice("service", "Service", SuspectedService::Open.as_default())
         .help("The service that has the fault.")
-        .group("Diagnosis"),
-    Parameter::choice("fault", "Fault", FAULTS, 0).help("What’s wrong with the service."),
-    Parameter::switch("accuse", "Submit diagnosis", false)
-        .help("Ends the investigation and reveals the root cause."),
-    Parameter::count("percentile", "Percentile", (1, 100), 95)
+        .group("Diagnosis");
+    FAULT: SuspectedFault = Parameter::choice("fault", "Fault", SuspectedFault::Open.as_default()).help("What’s wrong with the service.");
+    ACCUSE: bool = Parameter::switch("accuse", "Submit diagnosis", false)
+        .help("Ends the investigation and reveals the root cause.");
+    PERCENTILE: usize = Parameter::count("percentile", "Percentile", (1, 100), 95)
         .help("Which checkout to show: 1 is among the fastest, and 100 is the slowest.")
-        .group("Evidence"),
-    Parameter::switch("charts", "Charts", false)
-        .help("Request rate, p99 span duration, and utilization for each service. Takes 1 minute."),
-    Parameter::switch("split", "Split", false)
-        .help("Slow and failed checkouts by region, version, and shard. Takes 2 minutes."),
-    Parameter::switch("logs", "Logs", false)
-        .help("Each service’s log lines for a checkout. Takes 3 minutes."),
-    Parameter::switch("told", "Answer revealed", false).help(
-        "Set by a wrong diagnosis. Correcting it afterward doesn’t count as solving the incident.",
-    ),
-    Parameter::choice("case", "Incident", CASES, 0)
+        .group("Evidence");
+    CHARTS: bool = Parameter::switch("charts", "Charts", false)
+        .help("Request rate, p99 span duration, and utilization for each service. Takes 1 minute.");
+    SPLIT: bool = Parameter::switch("split", "Split", false)
+        .help("Slow and failed checkouts by region, version, and shard. Takes 2 minutes.");
+    LOGS: bool = Parameter::switch("logs", "Logs", false)
+        .help("Each service’s log lines for a checkout. Takes 3 minutes.");
+    TOLD: bool = Parameter::switch("told", "Answer revealed", false).help("Set by a wrong diagnosis. Correcting it afterward doesn’t count as solving the incident.");
+    CASE: Incident = Parameter::choice("case", "Incident", Incident::Random.as_default())
         .help("Which incident to investigate.")
-        .group("System"),
-    Parameter::choice("spans", "Span start", SPANS, 0)
-        .help("When the tracing library starts a service’s span."),
-]);
+        .group("System");
+    SPANS: Spans = Parameter::choice("spans", "Span start", Spans::Work.as_default())
+        .help("When the tracing library starts a service’s span.");
+}
 
-/// Nothing, and then the services in their order.
-const PLACES: &[Choice] = &[
-    Choice::new("open", "not selected"),
-    Choice::new("cart", "cart"),
-    Choice::new("price", "price"),
-    Choice::new("stock", "stock"),
-    Choice::new("payment", "payment"),
-    Choice::new("order", "order"),
-];
+choices! {
+    /// The options for “Service”.
+    pub enum SuspectedService {
+        /// No diagnosis yet.
+        Open = ("open", "not selected"),
+        /// The cart service is the cause.
+        Cart = ("cart", "cart"),
+        /// The price service is the cause.
+        Price = ("price", "price"),
+        /// The stock service is the cause.
+        Stock = ("stock", "stock"),
+        /// The payment service is the cause.
+        Payment = ("payment", "payment"),
+        /// The order service is the cause.
+        Order = ("order", "order"),
+    }
 
-/// Nothing, and then the faults in their order.
-const FAULTS: &[Choice] = &[
-    Choice::new("open", "not selected"),
-    Choice::new("hot-key", "a hot key").help("One shard gets more load than it can handle."),
-    Choice::new("flood", "a traffic flood").help("A batch job overloads all shards."),
-    Choice::new("pauses", "process pauses").help("The service’s processes stall periodically."),
-    Choice::new("packets", "packet loss")
-        .help("The network path to the service drops packets in one region."),
-    Choice::new("query", "a slow query").help("Every call waits on the service’s database."),
-    Choice::new("version", "a bad deploy")
-        .help("The new version, running on half of the machines, is slow."),
-    Choice::new("cache", "a cold cache").help("Calls that miss the cache wait on the database."),
-    Choice::new("retries", "retries").help("Calls fail and are retried."),
-    Choice::new("chatty", "N+1 calls").help("One call per item instead of a single batched call."),
-];
+    /// The options for “Fault”.
+    pub enum SuspectedFault {
+        /// No diagnosis yet.
+        Open = ("open", "not selected"),
+        /// One shard gets more load than it can handle.
+        HotKey = ("hot-key", "a hot key"),
+        /// A batch job overloads all shards.
+        Flood = ("flood", "a traffic flood"),
+        /// The service’s processes stall periodically.
+        Pauses = ("pauses", "process pauses"),
+        /// The network path to the service drops packets in one region.
+        Packets = ("packets", "packet loss"),
+        /// Every call waits on the service’s database.
+        Query = ("query", "a slow query"),
+        /// The new version, running on half of the machines, is slow.
+        Version = ("version", "a bad deploy"),
+        /// Calls that miss the cache wait on the database.
+        Cache = ("cache", "a cold cache"),
+        /// Calls fail and are retried.
+        Retries = ("retries", "retries"),
+        /// One call per item instead of a single batched call.
+        Chatty = ("chatty", "N+1 calls"),
+    }
 
-const CASES: &[Choice] = &[
-    Choice::new("drawn", "random").help("Each seed gives a different incident."),
-    Choice::new("chapter", "from the chapter").help("The 14:03 incident."),
-];
-
-const SPANS: &[Choice] = &[
-    Choice::new("work", "when work starts").help("Queueing time appears as a gap before the span."),
-    Choice::new("arrival", "on arrival").help("Queueing time is included in the span."),
-];
+    /// The options for “Incident”.
+    pub enum Incident {
+        /// Each seed gives a different incident.
+        Random = ("drawn", "random"),
+        /// The 14:03 incident.
+        Chapter = ("chapter", "from the chapter"),
+    }
+}

@@ -1,6 +1,7 @@
 //! Cases to solve against the clock, and a question about a run.
 
 use super::declaration::LAB;
+use super::params;
 use hb_sim::{Challenge, Outcome, Prediction, Run};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
@@ -31,9 +32,8 @@ pub(super) const PREDICTIONS: &[Prediction] = &[Prediction::new("what-the-chart-
 fn solved(run: &Outcome<'_>, scenario: &str, most: i64) -> Result<(), String> {
     let is_same = |given: Run| {
         given.seed == run.run.seed
-            && ["case", "spans"]
-                .iter()
-                .all(|id| given.config.get(id) == run.value(id))
+            && given.config.get(params::CASE) == run.value(params::CASE)
+            && given.config.get(params::SPANS) == run.value(params::SPANS)
     };
     if !Run::scenario(&LAB, scenario).is_some_and(is_same) {
         return Err("This is a different incident. Restart the challenge.".to_owned());
@@ -42,7 +42,7 @@ fn solved(run: &Outcome<'_>, scenario: &str, most: i64) -> Result<(), String> {
         (minutes, _) if minutes > most => {
             Err(format!("Your investigation took {minutes} minutes."))
         }
-        _ if run.value("told") != 0 => {
+        _ if run.value(params::TOLD) => {
             Err("A wrong diagnosis already revealed the answer.".to_owned())
         }
         (_, 0) => Err("You haven’t identified the root cause yet.".to_owned()),

@@ -7,6 +7,8 @@ use serde::Serialize;
 use super::case::{Case, Fault, SERVICES, STOCK};
 use super::declaration::LAB;
 use super::evidence::{LATE, Look, Spans, Trace};
+use super::params;
+use super::params::Incident;
 use super::shop::Shop;
 use hb_sim::prose::format_thousands;
 use hb_sim::{
@@ -126,18 +128,22 @@ impl World for Inquiry {
     }
 
     fn start(config: &Config, seed: u64) -> Self {
-        let case = match config.choice("case") {
-            "chapter" => Case::LAMP,
-            _ => Case::drawn(seed),
+        let case = match config.get(params::CASE) {
+            Incident::Chapter => Case::LAMP,
+            Incident::Random => Case::drawn(seed),
         };
-        let chosen = |id| config.count::<usize>(id).checked_sub(1);
-        let fault = chosen("fault").and_then(|place| Fault::ALL.get(place).copied());
-        let is_confirmed = config.is_on("accuse");
-        let answer = chosen("service").zip(fault).filter(|_| is_confirmed);
+        let fault = (config.get(params::FAULT) as usize)
+            .checked_sub(1)
+            .and_then(|place| Fault::ALL.get(place).copied());
+        let is_confirmed = config.get(params::ACCUSE);
+        let answer = (config.get(params::SERVICE) as usize)
+            .checked_sub(1)
+            .zip(fault)
+            .filter(|_| is_confirmed);
         let mut queue = Queue::new();
         queue.schedule(ALARM, Event::Alarm);
         let mut at = ALARM;
-        for look in Look::ALL.into_iter().filter(|look| config.is_on(look.id())) {
+        for look in Look::ALL.into_iter().filter(|look| config.get(look.key())) {
             at = at.plus(Micros::from_secs(60 * look.minutes()));
             queue.schedule(at, Event::Looked(look));
         }
@@ -146,13 +152,13 @@ impl World for Inquiry {
         }
         Self {
             shop: Arc::new(Shop::of(case, seed)),
-            spans: config.pick("spans", &[Spans::Work, Spans::Arrival]),
-            percentile: config.count("percentile"),
+            spans: config.get(params::SPANS),
+            percentile: config.get(params::PERCENTILE),
             looks: Vec::new(),
             case,
             answer,
             is_confirmed,
-            was_told: config.is_on("told"),
+            was_told: config.get(params::TOLD),
             is_over: false,
             queue,
         }

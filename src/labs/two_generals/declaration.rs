@@ -9,7 +9,11 @@ use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
 pub static LAB: Lab = Lab {
     question: "How many acknowledgments does it take before both sides are sure?",
     parameters: params::PARAMETERS,
-    key_parameters: &["length", "taken", "copies"],
+    key_parameters: &[
+        params::LENGTH.id(),
+        params::LOST.id(),
+        params::MESSENGERS.id(),
+    ],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
     challenges: CHALLENGES,

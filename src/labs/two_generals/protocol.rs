@@ -2,9 +2,10 @@
 
 use serde::Serialize;
 
-use super::analysis;
 use super::declaration::LAB;
 use super::narration::Note;
+use super::params::Variant;
+use super::{analysis, params};
 use hb_sim::protocol::{Cluster, Context, Label, NodeId, Protocol};
 use hb_sim::{Config, History, Lab, Micros, Property, Random};
 
@@ -60,16 +61,16 @@ pub enum Message {
 
 impl Generals {
     fn from_config(config: &Config, seed: u64) -> Self {
-        let (length, lost): (u8, u8) = (config.count("length"), config.count("taken"));
+        let (length, lost) = (config.get(params::LENGTH), config.get(params::LOST));
         let sampled = Random::stream(seed, THRESHOLD_STREAM).below(length.into()) + 1;
-        let threshold = match config.count("secret") {
+        let threshold = match config.get(params::SECRET) {
             0 => u8::try_from(sampled).unwrap_or(1),
             configured => configured.min(length),
         };
         Self {
-            threshold: (config.choice("way") == "secret").then_some(threshold),
+            threshold: (config.get(params::PROTOCOL) == Variant::Secret).then_some(threshold),
             length,
-            copies: config.count("copies"),
+            copies: config.get(params::MESSENGERS),
             delivery_limit: (lost > 0).then(|| length.saturating_sub(lost)),
         }
     }

@@ -1,6 +1,7 @@
 //! Challenges and predictions.
 
-use super::analysis;
+use super::params::Variant;
+use super::{analysis, params};
 use hb_sim::{Challenge, Outcome, Prediction};
 
 /// All challenges.
@@ -43,7 +44,10 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
 ];
 
 fn judge_shift_uncertainty(outcome: &Outcome<'_>) -> Result<(), String> {
-    if !outcome.run.actions.is_empty() || outcome.value("taken") != 1 || outcome.value("way") != 0 {
+    if !outcome.run.actions.is_empty()
+        || outcome.value(params::LOST) != 1
+        || outcome.value(params::PROTOCOL) != Variant::Chain
+    {
         return Err("Use the acknowledgment protocol, and lose only the last message.".to_owned());
     }
     match outcome.metric("who") {
@@ -54,9 +58,14 @@ fn judge_shift_uncertainty(outcome: &Outcome<'_>) -> Result<(), String> {
 }
 
 fn judge_one_in_a_thousand(outcome: &Outcome<'_>) -> Result<(), String> {
-    let get_u8 = |parameter| u8::try_from(outcome.value(parameter)).unwrap_or(u8::MAX);
-    let (copies, length) = (get_u8("copies"), get_u8("length"));
-    if outcome.value("loss") != 30 || outcome.value("way") != 0 || outcome.value("taken") != 0 {
+    let (copies, length) = (
+        outcome.value(params::MESSENGERS),
+        outcome.value(params::LENGTH),
+    );
+    if outcome.value(params::LOSS) != 30
+        || outcome.value(params::PROTOCOL) != Variant::Chain
+        || outcome.value(params::LOST) != 0
+    {
         return Err(
             "Use the acknowledgment protocol, with 30% message loss and no other losses."
                 .to_owned(),

@@ -12,10 +12,14 @@ use hb_sim::{
 pub static LAB: Lab = Lab {
     question: "Every participant has voted yes, and the coordinator crashes. Who can decide?",
     parameters: params::PARAMETERS,
-    key_parameters: &["moment", "who", "protocol"],
+    key_parameters: &[
+        params::CRASH_AT.id(),
+        params::CRASH_NODE.id(),
+        params::PROTOCOL.id(),
+    ],
     inline_overrides: &[
         // The outcome is always decided by then.
-        ParameterOverride::new("moment", "Crash time", (0, 60_000)),
+        ParameterOverride::new(params::CRASH_AT, "Crash time", (0, 60_000)),
     ],
     actions: ACTIONS,
     scenarios: SCENARIOS,

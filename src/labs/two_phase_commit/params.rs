@@ -2,7 +2,7 @@
 
 use super::node::{COORDINATOR, Outcome};
 use hb_sim::protocol::{NodeId, network};
-use hb_sim::{Choice, Config, Micros, Parameter, inherit_groups, join_names};
+use hb_sim::{Config, Micros, Parameter, choices, join_names, parameters};
 
 /// The name of each database and of the row that an order updates in it.
 const DATABASES: [(&str, &str); 5] = [
@@ -13,31 +13,24 @@ const DATABASES: [(&str, &str); 5] = [
     ("invoicing", "the invoice counter"),
 ];
 
-/// The atomic commit protocol. The first three are variants of two-phase commit that differ in the
-/// outcome presumed when there is no record, and therefore in what must be forced and acknowledged
-/// (Mohan, Lindsay and Obermarck 1986, sections 2 to 4).
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Variant {
-    /// A coordinator with no record of a transaction answers “aborted”.
-    #[default]
-    PresumedAbort,
-    /// Both outcomes are forced and acknowledged.
-    Basic,
-    /// Commits need no acknowledgment, at the cost of logging the participant list first.
-    PresumedCommit,
-    /// An extra round tells every node that all votes were yes before any commits (Skeen 1981).
-    ThreePhase,
+choices! {
+    /// The atomic commit protocol. The first three are variants of two-phase commit that differ in
+    /// the outcome presumed when there is no record, and therefore in what must be forced and
+    /// acknowledged (Mohan, Lindsay and Obermarck 1986, sections 2 to 4).
+    pub enum Variant {
+        /// If the coordinator’s log has no record, the transaction aborted.
+        PresumedAbort = ("presumed-abort", "2PC, presumed abort"),
+        /// Aborts are force-written and acknowledged, just like commits.
+        Basic = ("basic", "2PC, basic"),
+        /// Commits need no acknowledgment, but the participant list is force-written first.
+        PresumedCommit = ("presumed-commit", "2PC, presumed commit"),
+        /// Every node learns that all votes were yes before any node commits, so survivors can
+        /// decide.
+        ThreePhase = ("three-phase", "3PC"),
+    }
 }
 
 impl Variant {
-    /// All variants, in display order.
-    const ALL: [Self; 4] = [
-        Self::PresumedAbort,
-        Self::Basic,
-        Self::PresumedCommit,
-        Self::ThreePhase,
-    ];
-
     /// Returns whether a participant flushes this outcome before acting on it.
     pub const fn participant_forces(self, outcome: Outcome) -> bool {
         match outcome {
@@ -116,34 +109,34 @@ pub struct Params {
 impl Params {
     /// Reads the parameters from `config`.
     pub fn new(config: &Config) -> Self {
-        let databases: NodeId = config.count("databases");
-        let no_voter: NodeId = config.count("no");
-        let (at, restart_at) = (config.time("moment"), config.time("back"));
-        let node = config.count::<NodeId>("who").saturating_add(COORDINATOR);
-        let delay = config.time(network::DELAY.id);
+        let databases: NodeId = config.get(DATABASE_COUNT);
+        let no_voter = config.get(NO_VOTER) as NodeId;
+        let (at, restart_at) = (config.get(CRASH_AT), config.get(RESTART_AT));
+        let node = COORDINATOR + config.get(CRASH_NODE) as NodeId;
+        let delay = config.get(DELAY);
         let crashes = at > Micros::ZERO && node <= databases.saturating_add(COORDINATOR);
         Self {
-            variant: config.pick("protocol", &Variant::ALL),
+            variant: config.get(PROTOCOL),
             databases,
             no_voter: (no_voter > 0).then(|| no_voter.saturating_add(COORDINATOR)),
             first_read_only: databases
-                .saturating_sub(config.count("readers"))
+                .saturating_sub(config.get(READ_ONLY))
                 .saturating_add(COORDINATOR + 1),
             crash: crashes.then_some(Crash {
                 node,
                 at,
                 restart_at: (restart_at > at).then_some(restart_at),
             }),
-            flush_latency: config.time("disk"),
-            pending_write_survives: config.is_on("torn"),
-            timeout: config.time("patience"),
-            in_doubt_policy: match config.choice("doubt") {
-                "checkout" => InDoubtPolicy::AskCoordinator,
-                "abort" => InDoubtPolicy::Heuristic(Outcome::Abort),
-                "commit" => InDoubtPolicy::Heuristic(Outcome::Commit),
-                _ => InDoubtPolicy::AskAll,
+            flush_latency: config.get(DISK_LATENCY),
+            pending_write_survives: config.get(WRITE_SURVIVES),
+            timeout: config.get(TIMEOUT),
+            in_doubt_policy: match config.get(IN_DOUBT_POLICY) {
+                InDoubtAction::AskCoordinator => InDoubtPolicy::AskCoordinator,
+                InDoubtAction::Abort => InDoubtPolicy::Heuristic(Outcome::Abort),
+                InDoubtAction::Commit => InDoubtPolicy::Heuristic(Outcome::Commit),
+                InDoubtAction::AskAll => InDoubtPolicy::AskAll,
             },
-            require_majority: config.is_on("majority"),
+            require_majority: config.get(MAJORITY),
             round_trip: delay.plus(delay),
         }
     }
@@ -192,78 +185,79 @@ fn database(node: NodeId) -> Option<&'static (&'static str, &'static str)> {
     DATABASES.get(usize::from(node).checked_sub(2)?)
 }
 
-const PROTOCOLS: &[Choice] = &[
-    Choice::new("presumed-abort", "2PC, presumed abort")
-        .help("If the coordinator’s log has no record, the transaction aborted."),
-    Choice::new("basic", "2PC, basic")
-        .help("Aborts are force-written and acknowledged, just like commits."),
-    Choice::new("presumed-commit", "2PC, presumed commit")
-        .help("Commits need no acknowledgment, but the participant list is force-written first."),
-    Choice::new("three-phase", "3PC")
-        .help("Every node learns that all votes were yes before any node commits, so survivors can decide."),
-];
-
-const NODES: &[Choice] = &[
-    Choice::new("checkout", "checkout")
-        .help("The coordinator, which collects the votes and decides."),
-    Choice::new("inventory", "inventory").help("The first database."),
-    Choice::new("payment", "payment").help("The second database, if present."),
-    Choice::new("shipping", "shipping").help("The third database, if present."),
-    Choice::new("loyalty", "loyalty").help("The fourth database, if present."),
-    Choice::new("invoicing", "invoicing").help("The fifth database, if present."),
-];
-
-const NO_VOTERS: &[Choice] = &[
-    Choice::new("nobody", "none").help("Every database votes yes."),
-    Choice::new("inventory", "inventory").help("The item is sold out."),
-    Choice::new("payment", "payment").help("The account has insufficient funds."),
-    Choice::new("shipping", "shipping").help("There is no shipping capacity."),
-];
-
-const IN_DOUBT_POLICIES: &[Choice] = &[
-    Choice::new("ask", "ask all nodes").help("Any node that knows the outcome responds."),
-    Choice::new("checkout", "ask the coordinator")
-        .help("The database doesn’t ask the other participants."),
-    Choice::new("abort", "roll back").help("Unsafe, but tempting because no commit has arrived."),
-    Choice::new("commit", "commit").help("Unsafe, but tempting because it voted yes."),
-];
-
-/// All parameters, in display order.
-pub(super) const PARAMETERS: &[Parameter] = &inherit_groups([
-    Parameter::choice("protocol", "Protocol", PROTOCOLS, 0)
+parameters! {
+    PROTOCOL: Variant = Parameter::choice("protocol", "Protocol", Variant::PresumedAbort.as_default())
         .help("The atomic commit protocol: a variant of two-phase commit (2PC), or three-phase commit (3PC).")
-        .group("Protocol"),
-    Parameter::choice("who", "Node to crash", NODES, 0)
+        .group("Protocol");
+    CRASH_NODE: CrashNode = Parameter::choice("who", "Node to crash", CrashNode::Checkout.as_default())
         .help("The node that goes down at the crash time.")
-        .capped_by("databases")
-        .group("Crash"),
-    Parameter::time("moment", "Crash time", (0, 100), 0, 1)
+        .capped_by(DATABASE_COUNT)
+        .group("Crash");
+    CRASH_AT: Micros = Parameter::time("moment", "Crash time", (0, 100), 0, 1)
         .zero_label("never")
-        .help("When the node crashes, ahead of any other event due at the same time."),
-    Parameter::time("back", "Restart time", (0, 2_000), 305, 5)
+        .help("When the node crashes, ahead of any other event due at the same time.");
+    RESTART_AT: Micros = Parameter::time("back", "Restart time", (0, 2_000), 305, 5)
         .zero_label("never")
-        .help("When the node restarts. A time before the crash means it never does."),
-    Parameter::switch("torn", "Pending write survives", true).help(
-        "When on, a log record that is being written during the crash is on disk afterward. When off, it is lost.",
-    ),
-    Parameter::count("databases", "Databases", (1, 5), 3)
+        .help("When the node restarts. A time before the crash means it never does.");
+    WRITE_SURVIVES: bool = Parameter::switch("torn", "Pending write survives", true).help("When on, a log record that is being written during the crash is on disk afterward. When off, it is lost.");
+    DATABASE_COUNT: NodeId = Parameter::count("databases", "Databases", (1, 5), 3)
         .help("Number of databases that take part in the order.")
-        .group("Order"),
-    Parameter::choice("no", "Database voting no", NO_VOTERS, 0)
+        .group("Order");
+    NO_VOTER: NoVoter = Parameter::choice("no", "Database voting no", NoVoter::None.as_default())
         .help("The database that can’t commit its part of the order.")
-        .capped_by("databases"),
-    Parameter::count("readers", "Read-only databases", (0, 5), 0).help(
-        "This many databases, counting from the last, write nothing and leave the protocol after voting.",
-    ),
-    Parameter::choice("doubt", "In-doubt policy", IN_DOUBT_POLICIES, 0)
+        .capped_by(DATABASE_COUNT);
+    READ_ONLY: u16 = Parameter::count("readers", "Read-only databases", (0, 5), 0).help("This many databases, counting from the last, write nothing and leave the protocol after voting.");
+    IN_DOUBT_POLICY: InDoubtAction = Parameter::choice("doubt", "In-doubt policy", InDoubtAction::AskAll.as_default())
         .help("What a database does in two-phase commit when it has voted yes and no decision arrives.")
-        .group("Policies"),
-    Parameter::switch("majority", "Require a majority", false)
-        .help("Three-phase commit only: a side with at most half of the nodes must wait. This isn’t a full fix, because two successive majorities can still decide differently."),
-    Parameter::time("patience", "Timeout", (10, 1_000), 100, 10)
-        .help("How long a node waits for the next message before it acts."),
-    Parameter::time("disk", "Forced write latency", (0, 50), 5, 1)
-        .help("How long it takes to flush a log record to disk."),
-    network::DELAY,
-    network::LOSS,
-]);
+        .group("Policies");
+    MAJORITY: bool = Parameter::switch("majority", "Require a majority", false)
+        .help("Three-phase commit only: a side with at most half of the nodes must wait. This isn’t a full fix, because two successive majorities can still decide differently.");
+    TIMEOUT: Micros = Parameter::time("patience", "Timeout", (10, 1_000), 100, 10)
+        .help("How long a node waits for the next message before it acts.");
+    DISK_LATENCY: Micros = Parameter::time("disk", "Forced write latency", (0, 50), 5, 1)
+        .help("How long it takes to flush a log record to disk.");
+    DELAY: Micros = network::DELAY;
+    LOSS: i64 = network::LOSS;
+}
+
+choices! {
+    /// The options for “Node to crash”.
+    pub enum CrashNode {
+        /// The coordinator, which collects the votes and decides.
+        Checkout = ("checkout", "checkout"),
+        /// The first database.
+        Inventory = ("inventory", "inventory"),
+        /// The second database, if present.
+        Payment = ("payment", "payment"),
+        /// The third database, if present.
+        Shipping = ("shipping", "shipping"),
+        /// The fourth database, if present.
+        Loyalty = ("loyalty", "loyalty"),
+        /// The fifth database, if present.
+        Invoicing = ("invoicing", "invoicing"),
+    }
+
+    /// The options for “Database voting no”.
+    pub enum NoVoter {
+        /// Every database votes yes.
+        None = ("nobody", "none"),
+        /// The item is sold out.
+        Inventory = ("inventory", "inventory"),
+        /// The account has insufficient funds.
+        Payment = ("payment", "payment"),
+        /// There is no shipping capacity.
+        Shipping = ("shipping", "shipping"),
+    }
+
+    /// The options for “In-doubt policy”.
+    pub enum InDoubtAction {
+        /// Any node that knows the outcome responds.
+        AskAll = ("ask", "ask all nodes"),
+        /// The database doesn’t ask the other participants.
+        AskCoordinator = ("checkout", "ask the coordinator"),
+        /// Unsafe, but tempting because no commit has arrived.
+        Abort = ("abort", "roll back"),
+        /// Unsafe, but tempting because it voted yes.
+        Commit = ("commit", "commit"),
+    }
+}

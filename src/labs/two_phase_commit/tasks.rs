@@ -1,6 +1,8 @@
 //! The lab's challenges and prediction questions.
 
 use super::node::COORDINATOR;
+use super::params;
+use super::params::Variant;
 use hb_sim::{Action, ActionTarget, Challenge, Micros, Outcome, Prediction};
 
 /// All challenges.
@@ -34,7 +36,10 @@ fn crashes(run: &Outcome<'_>) -> Vec<Action> {
 }
 
 fn block_all_participants(run: &Outcome<'_>) -> Result<(), String> {
-    if run.run.actions.len() != 1 || crashes(run).len() != 1 || run.value("moment") != 0 {
+    if run.run.actions.len() != 1
+        || crashes(run).len() != 1
+        || run.value(params::CRASH_AT) != Micros::ZERO
+    {
         return Err("Use exactly one manual crash and nothing else.".to_owned());
     }
     match run.metric("in-doubt") {
@@ -69,7 +74,7 @@ fn harmless_crash(run: &Outcome<'_>) -> Result<(), String> {
 
 fn split_outcome(run: &Outcome<'_>) -> Result<(), String> {
     let is_manual = |action: &Action| matches!(action.kind, "commit" | "roll-back");
-    if run.choice("protocol") != "three-phase" {
+    if run.value(params::PROTOCOL) != Variant::ThreePhase {
         return Err("Keep the protocol set to three-phase commit.".to_owned());
     }
     if run.run.actions.iter().any(is_manual) {

@@ -10,7 +10,7 @@ pub static LAB: Lab = Lab {
     question: "One phone was offline. When is it safe to report the total for 12:00 to 12:02?",
     parameters: params::PARAMETERS,
     slowdown: 1,
-    key_parameters: &["allowance", "lateness"],
+    key_parameters: &[params::WATERMARK_DELAY.id(), params::LATENESS.id()],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
     challenges: CHALLENGES,

@@ -87,7 +87,12 @@ mod tests {
     /// started.
     fn run_check(param: (&str, i64), slice: u64) -> BatchResults {
         let spec = SPECS.iter().find(|lab| lab.id == "lamport-mutex").unwrap();
-        let mut run = Run::new(spec).with("clock", 3).with(param.0, param.1);
+        let mut run = Run::new(spec);
+        for (id, value) in [("clock", 3), param] {
+            if let Some(parameter) = spec.parameter(id) {
+                run = run.with(parameter, value);
+            }
+        }
         run.cursor = Micros(3);
         let mut job = ModelCheckJob::new(&run, None, Limits::EXHAUSTIVE).unwrap();
         while job.done() < job.total() {

@@ -40,7 +40,7 @@ impl SeedBatch {
             Some(sweep) => sweep
                 .values
                 .iter()
-                .map(|value| base.with(sweep.parameter.id, *value))
+                .map(|value| base.with(sweep.parameter, *value))
                 .collect(),
         };
         let observations = vec![vec![Vec::new(); base.lab.metrics.len()]; variants.len()];

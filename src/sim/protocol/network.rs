@@ -92,18 +92,16 @@ impl Network {
     /// Creates a network from this module's parameters in `config`. Any parameter the lab omits has
     /// no effect.
     pub fn new(config: &Config, nodes: usize, seed: u64) -> Self {
-        let delay = config.get(DELAY.id);
-        let has_reorder = config
-            .iter()
-            .any(|(parameter, _)| parameter.id == REORDER.id);
-        let in_order = has_reorder && !config.is_on(REORDER.id);
+        let [delay, jitter, loss, duplicates] =
+            [DELAY.id, JITTER.id, LOSS.id, DUPLICATES.id].map(|id| config.lookup(id).unwrap_or(0));
+        let in_order = config.lookup(REORDER.id) == Some(0);
         let link_count = nodes * nodes;
         Self {
             nodes,
             delay,
-            spread: delay / 100 * config.get(JITTER.id) + delay % 100 * config.get(JITTER.id) / 100,
-            loss: config.get(LOSS.id),
-            duplicates: config.get(DUPLICATES.id),
+            spread: delay / 100 * jitter + delay % 100 * jitter / 100,
+            loss,
+            duplicates,
             in_order,
             link_rngs: (0_u64..)
                 .take(link_count)

@@ -8,17 +8,20 @@ use crate::config::Config;
 use crate::lab::Lab;
 use crate::model_check::Limits;
 use crate::parameter::Parameter;
+use crate::parameters;
 use crate::protocol::{Cluster, Context, Label, NodeId, Protocol};
 use crate::world::{Property, violated};
 use hb_theory::time::Micros;
 
+parameters! {
+    NODES: NodeId = Parameter::count("nodes", "Nodes", (1, 8), 3);
+    INITIATORS: i64 = Parameter::count("initiators", "Initiators", (0, 255), 255)
+        .help("Bitmask of the nodes that start an election: 1 for the first, 2 for the second, 4 for the third.");
+}
+
 /// The specification's lab declaration.
 pub static LAB: Lab = Lab {
-    parameters: &[
-        Parameter::count("nodes", "Nodes", (1, 8), 3),
-        Parameter::count("initiators", "Initiators", (0, 255), 255)
-            .help("Bitmask of the nodes that start an election: 1 for the first, 2 for the second, 4 for the third."),
-    ],
+    parameters: PARAMETERS,
     limits: Limits::EXHAUSTIVE,
     ..Lab::for_protocol::<ChangRoberts>(
         "chang-roberts",
@@ -73,8 +76,8 @@ impl Protocol for ChangRoberts {
 
     fn new(config: &Config) -> Self {
         Self {
-            nodes: NodeId::try_from(config.get("nodes")).unwrap_or(3),
-            initiators: config.get("initiators"),
+            nodes: config.get(NODES),
+            initiators: config.get(INITIATORS),
         }
     }
 

@@ -8,21 +8,22 @@ use crate::config::Config;
 use crate::lab::Lab;
 use crate::model_check::Limits;
 use crate::parameter::Parameter;
+use crate::parameters;
 use crate::protocol::{Cluster, Context, Label, NodeId, Protocol, network};
 use crate::world::{Property, violated};
 use hb_theory::time::Micros;
 
+parameters! {
+    PROCESSES: NodeId = Parameter::count("processes", "Processes", (1, 4), 3);
+    CLOCK: u32 = Parameter::count("clock", "Max clock value", (1, 20), 6)
+        .help("States with a higher clock value are not explored.");
+    WAIT: bool = Parameter::switch("wait", "Wait for acks", true).help("When off, a process enters the critical section without waiting for acknowledgments.");
+    REORDER: bool = network::REORDER.initially_off();
+}
+
 /// The specification's lab declaration.
 pub static LAB: Lab = Lab {
-    parameters: &[
-        Parameter::count("processes", "Processes", (1, 4), 3),
-        Parameter::count("clock", "Max clock value", (1, 20), 6)
-            .help("States with a higher clock value are not explored."),
-        Parameter::switch("wait", "Wait for acks", true).help(
-            "When off, a process enters the critical section without waiting for acknowledgments.",
-        ),
-        network::REORDER.initially_off(),
-    ],
+    parameters: PARAMETERS,
     limits: Limits::EXHAUSTIVE,
     ..Lab::for_protocol::<Mutex>(
         "lamport-mutex",
@@ -128,9 +129,9 @@ impl Protocol for Mutex {
 
     fn new(config: &Config) -> Self {
         Self {
-            processes: NodeId::try_from(config.get("processes")).unwrap_or(3),
-            max_clock: u32::try_from(config.get("clock")).unwrap_or(6),
-            wait_for_acks: config.is_on("wait"),
+            processes: config.get(PROCESSES),
+            max_clock: config.get(CLOCK),
+            wait_for_acks: config.get(WAIT),
         }
     }
 

@@ -10,13 +10,18 @@ use crate::config::Config;
 use crate::lab::Lab;
 use crate::model_check::Limits;
 use crate::parameter::Parameter;
+use crate::parameters;
 use crate::protocol::{Cluster, Context, Label, NodeId, Protocol};
 use crate::world::{Property, violated};
 use hb_theory::time::Micros;
 
+parameters! {
+    MANAGERS: u8 = Parameter::count("managers", "Resource managers", (1, 8), 3);
+}
+
 /// The specification's lab declaration.
 pub static LAB: Lab = Lab {
-    parameters: &[Parameter::count("managers", "Resource managers", (1, 8), 3)],
+    parameters: PARAMETERS,
     limits: Limits::EXHAUSTIVE,
     ..Lab::for_protocol::<TCommit>(
         "t-commit",
@@ -85,7 +90,7 @@ impl Protocol for TCommit {
 
     fn new(config: &Config) -> Self {
         Self {
-            managers: u8::try_from(config.get("managers")).unwrap_or(3),
+            managers: config.get(MANAGERS),
         }
     }
 

@@ -12,13 +12,18 @@ use crate::config::Config;
 use crate::lab::Lab;
 use crate::model_check::Limits;
 use crate::parameter::Parameter;
+use crate::parameters;
 use crate::protocol::{Cluster, Context, Label, NodeId, Protocol};
 use crate::world::{Property, violated};
 use hb_theory::time::Micros;
 
+parameters! {
+    MANAGERS: NodeId = Parameter::count("managers", "Resource managers", (1, 8), 3);
+}
+
 /// The specification's lab declaration.
 pub static LAB: Lab = Lab {
-    parameters: &[Parameter::count("managers", "Resource managers", (1, 8), 3)],
+    parameters: PARAMETERS,
     limits: Limits {
         kept: true,
         ..Limits::EXHAUSTIVE
@@ -107,7 +112,7 @@ impl Protocol for TwoPhase {
 
     fn new(config: &Config) -> Self {
         Self {
-            managers: NodeId::try_from(config.get("managers")).unwrap_or(3),
+            managers: config.get(MANAGERS),
         }
     }
 

@@ -10,6 +10,7 @@ use hb_sim::{Run, link};
 
 use crate::support::lab::{self, Lab, NAME};
 use crate::support::session::{Session, SessionBuilder, browser};
+use hb_labs::clock_skew::params;
 
 /// A run whose metrics vary with the seed.
 const RUN: &str = "clock-skew;scenario=lost-update;writes=20;react=60%;seed=5;at=end";
@@ -258,7 +259,7 @@ fn parameter_change_restarts_running_batch() {
         wait_for_phase(&lab, "running").await;
         lab.set("offset", "-200000").await;
         wait_for_phase(&lab, "finished").await;
-        let changed = run.with("offset", -200_000);
+        let changed = run.with(params::OFFSET, -200_000);
         expect_results(&lab, &native_results(&changed, seeds(10_000))).await;
         lab.expect(
             "the player keeps its seed",

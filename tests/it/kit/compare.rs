@@ -1,7 +1,7 @@
 use hb_kit::panels::compare::*;
 use hb_sim::*;
 
-use hb_labs::clock_skew::LAB;
+use hb_labs::clock_skew::{LAB, params};
 
 #[test]
 fn change_selects_scenario_or_overrides_parameter() {
@@ -9,7 +9,7 @@ fn change_selects_scenario_or_overrides_parameter() {
     let other = apply_variation(&run, Variation::Scenario("drift"));
     assert_eq!(other.scenario_id(), Some("drift"));
     let other = apply_variation(&run, Variation::Parameter("offset", 0));
-    assert_eq!(other.config.get("offset"), 0);
+    assert_eq!(other.config.get(params::OFFSET), 0);
     assert_eq!(other.actions, run.actions);
 }
 

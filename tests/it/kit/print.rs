@@ -1,7 +1,7 @@
 use hb_kit::layout::print::*;
 use hb_sim::*;
 
-use hb_labs::clock_skew::LAB;
+use hb_labs::clock_skew::{LAB, params};
 use hb_sim::Action;
 
 const END: Micros = Micros(200_000);
@@ -20,7 +20,7 @@ fn unmodified_run_uses_scenario_name() {
 
 #[test]
 fn lists_changed_parameters_with_units() {
-    let mut run = Run::new(&LAB).with("offset", 80_000);
+    let mut run = Run::new(&LAB).with(params::OFFSET, 80_000);
     run.cursor = Micros(120_000);
     let text = describe_run(&run, END);
     assert!(text.starts_with("Custom run: "), "{text}");

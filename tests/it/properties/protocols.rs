@@ -5,6 +5,8 @@ use hb_sim::link;
 use proptest::prelude::*;
 
 use super::runs::{run, with_values};
+use hb_labs::election::params;
+use hb_labs::election::params::{Algorithm, QuorumSize};
 
 proptest! {
     // Use few cases, because large hash rings are slow to build in debug builds.
@@ -128,10 +130,10 @@ proptest! {
             run.config.set_text(parameter, value).unwrap();
         }
         // A timeout that expires before a heartbeat can arrive is itself a fault.
-        if (1..100_000).contains(&run.config.get("silence")) {
+        if (1..100_000).contains(&run.config.get(params::LEADER_TIMEOUT).signed()) {
             run.config.set_text("silence", "100ms").unwrap();
         }
-        prop_assume!(run.config.choice("algorithm") != "majority" || run.config.choice("votes") == "majority");
+        prop_assume!(run.config.get(params::ALGORITHM) != Algorithm::Majority || run.config.get(params::QUORUM) == QuorumSize::Majority);
         prop_assert_eq!((election::LAB.engine.violations)(&run), [], "{}", link::encode(&run));
     }
 }

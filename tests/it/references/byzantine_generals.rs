@@ -1,6 +1,6 @@
 //! Validates `byzantine-generals` against the theorems of Lamport, Shostak and Pease (1982).
 
-use hb_labs::byzantine_generals::params::strategy_parameter_id;
+use hb_labs::byzantine_generals::params::{Strategy, strategy_key};
 use hb_labs::byzantine_generals::{Execution, LAB, Params};
 use hb_sim::{Run, link};
 
@@ -12,8 +12,8 @@ fn all_strategies(run: Run) -> Vec<Run> {
     let mut runs = vec![run];
     for &from in &params.traitors {
         for to in params.lieutenants().filter(|to| *to != from) {
-            let channel = strategy_parameter_id(from, to);
-            let variants = |run: &Run| [0, 1, 2].map(|strategy| run.with(&channel, strategy));
+            let channel = strategy_key(from, to).unwrap();
+            let variants = |run: &Run| Strategy::ALL.map(|strategy| run.with(channel, strategy));
             runs = runs.iter().flat_map(variants).collect();
         }
     }

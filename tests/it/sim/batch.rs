@@ -1,6 +1,6 @@
 //! Tests for multi-seed batches that apply to any lab.
 
-use hb_labs::clock_skew::LAB;
+use hb_labs::clock_skew::{LAB, params};
 use hb_sim::batch::*;
 use hb_sim::{Run, link};
 
@@ -100,7 +100,7 @@ fn sweep_point_is_mean_of_runs() {
     let point = &plot.curves[0].points[0];
     let sum: i64 = (0..10)
         .map(|offset| {
-            let mut run = base().with("machines", 2);
+            let mut run = base().with(params::MACHINES, 2);
             run.seed += offset;
             LAB.engine.metric(&run, LAB.metrics[1].id).unwrap()
         })

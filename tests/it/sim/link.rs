@@ -1,7 +1,7 @@
 use hb_sim::link::*;
 use hb_sim::*;
 
-use hb_labs::clock_skew::LAB;
+use hb_labs::clock_skew::{LAB, params};
 
 fn notices(text: &str) -> Vec<String> {
     decode(&LAB, text)
@@ -22,7 +22,7 @@ fn all_link_fields_are_optional() {
     assert_eq!(run.notices, []);
     assert_eq!(
         (
-            run.run.config.get("offset"),
+            run.run.config.get(params::OFFSET),
             run.run.cursor,
             run.run.actions.len()
         ),

@@ -14,7 +14,7 @@ use crate::player::snapshot::current_snapshot;
 use hb_sim::followers::{
     CommitLevel, Failure, FollowerLab, Followers, NAMES, Stage, Store, Write, rounded_interval,
 };
-use hb_sim::{MS, Micros};
+use hb_sim::{Micros, Param};
 
 /// The y coordinates of the writer's lane and the servers' lanes.
 const WRITER_Y: f64 = 34.0;
@@ -22,17 +22,16 @@ const SERVER_Y: [f64; 3] = [84.0, 134.0, 184.0];
 
 /// Renders the timeline of the write at the given log index, next to its author's phone.
 ///
-/// The drag handle sets the parameter "after", the delay from “saved” to the next event, in steps
+/// The drag handle sets `delay`, the time from “saved” to the next event, in steps
 /// of `step` microseconds.
 pub fn write_timeline<S: FollowerLab>(
     player: Player<Followers<S>>,
     index: usize,
+    delay: Param<Micros>,
     step: i64,
 ) -> AnyView {
     let (playback, snapshot) = (player.playback, current_snapshot(player));
-    let range = S::lab()
-        .parameter("after")
-        .map_or((0, MS), |after| after.range());
+    let range = delay.range();
     let window = Memo::new(move |_| {
         player
             .history
@@ -59,7 +58,7 @@ pub fn write_timeline<S: FollowerLab>(
     });
     let at = Signal::derive(move || {
         let (scale, saved) = window.get();
-        let after = Micros::from_signed(playback.value("after"));
+        let after = playback.value(delay);
         (
             scale.map(saved.unwrap_or(scale.min()).plus(after)),
             WRITER_Y,
@@ -82,7 +81,7 @@ pub fn write_timeline<S: FollowerLab>(
             {content}
             // If the write is never acknowledged, there is no next event to drag.
             <g display=move || window.get().1.is_none().then_some("none")>
-                <DragHandle playback parameter="after" label="Time after “saved”" drag_range at>
+                <DragHandle playback parameter=delay label="Time after “saved”" drag_range at>
                     <circle class="grip-mark" r="9" />
                     <path class="grip-lines" d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
                 </DragHandle>

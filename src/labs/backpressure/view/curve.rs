@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 
 use super::Run;
-use crate::backpressure::{Params, Tally, line, theory};
+use crate::backpressure::{Params, Tally, line, params, theory};
 use hb_kit::controls::drag_handle::{DragHandle, DragRange, FIGURE_WIDTH};
 use hb_kit::draw::scale::ratio;
 use hb_kit::draw::shape::svg;
@@ -92,7 +92,7 @@ pub fn Curve(
             .history
             .with(|history| history.world_at(at()).tally().mean())
     });
-    let load = Memo::new(move |_| playback.value("load"));
+    let load = Memo::new(move |_| playback.value(params::LOAD).cast_signed());
     // All but the load, so that pulling it makes one run and not eleven.
     let others = Memo::new(move |_| {
         let plan = playback.spec();
@@ -134,7 +134,7 @@ pub fn Curve(
                 >
                     {words}
                 </text>
-                <DragHandle playback parameter="load" label="Load" drag_range=Signal::stored(rail) at=Signal::derive(place)>
+                <DragHandle playback parameter=params::LOAD label="Load" drag_range=Signal::stored(rail) at=Signal::derive(place)>
                     <g class="busy-grip">
                         <circle class="grip-mark" r="9" />
                         <path d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />

@@ -218,6 +218,7 @@ fn row(now: Now) -> impl IntoView {
 mod tests {
     use super::*;
     use crate::backpressure::LAB;
+    use crate::backpressure::params;
     use hb_sim::{History, Run};
 
     #[test]
@@ -233,7 +234,9 @@ mod tests {
 
     #[test]
     fn a_column_is_as_high_as_the_most_that_waited_in_it() {
-        let run = Run::new(&LAB).with("load", 110).with("length", 60_000_000);
+        let run = Run::new(&LAB)
+            .with(params::LOAD, 110)
+            .with(params::LENGTH, Micros::from_secs(60));
         let history = History::<Backpressure>::simulate(&run);
         let (requests, length) = (history.last().requests(), history.last().params().length);
         let waiting = |at| requests.iter().filter(|one| one.is_waiting(at)).count() as u64;

@@ -7,7 +7,7 @@ mod twins;
 
 use leptos::prelude::*;
 
-use super::params::strategy_parameter_id;
+use super::params::strategy_key;
 use super::{Generals, Strategy};
 use hb_kit::diagrams::svg_figure::SvgFigure;
 use hb_kit::draw::drawing::{label, path};
@@ -15,7 +15,7 @@ use hb_kit::layout::shell::Shell;
 use hb_kit::player::playback::{Playback, Player};
 use hb_kit::reactive::memo::scoped_memo;
 use hb_kit::widgets::visualizations::Visualization;
-use hb_sim::Micros;
+use hb_sim::{Micros, Param};
 use scene::{HEIGHT, MESSAGE_SIZE, Scene};
 
 /// Renders the lab, starting with `run`.
@@ -85,10 +85,9 @@ fn button(playback: Playback, scene: Memo<Scene>, index: usize) -> AnyView {
             Strategy::Opposite
         };
         playback.playing.set(false);
-        playback.set(
-            &strategy_parameter_id(current.from, current.to),
-            next as i64,
-        );
+        if let Some(key) = strategy_key(current.from, current.to) {
+            playback.set(key, next);
+        }
         playback.seek(Micros::END);
     };
     let on_key_down = move |event: leptos::ev::KeyboardEvent| {
@@ -109,7 +108,7 @@ fn button(playback: Playback, scene: Memo<Scene>, index: usize) -> AnyView {
             rx="4"
             role="button"
             tabindex="0"
-            data-tells=move || strategy_parameter_id(current().from, current().to)
+            data-tells=move || strategy_key(current().from, current().to).map(Param::id)
             aria-label=move || current().label
             aria-pressed=move || current().is_lie.to_string()
             on:click=move |_| toggle()

@@ -277,7 +277,7 @@ fn revised_order(
     }
     if !execution.params.signed {
         let majority = execution.oral_majority(&[P, from], to).order;
-        return (majority != original.unwrap_or_default()).then_some(majority);
+        return (majority != original.unwrap_or(Order::DEFAULT)).then_some(majority);
     }
     let lieutenants = execution.params.lieutenants();
     let relayed = lieutenants.filter_map(|via| execution.message(&[P, via, from], to));

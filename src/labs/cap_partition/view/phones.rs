@@ -13,7 +13,7 @@ use hb_kit::diagrams::svg_figure::SvgFigure;
 use hb_kit::draw::drawing::{label, path, rounded_rectangle};
 use hb_kit::player::playback::{Playback, Player};
 use hb_kit::player::snapshot::current_snapshot;
-use hb_sim::Micros;
+use hb_sim::{Micros, Param};
 
 /// The size of a phone, and the spacing between phones.
 const PHONE_SIZE: (f64, f64) = (112.0, 140.0);
@@ -186,11 +186,19 @@ fn draw_card(
 }
 
 /// Renders the button that cuts a link that is up and restores it otherwise.
-fn link_toggle(playback: Playback, (parameter, west, east): (&'static str, Site, Site)) -> AnyView {
-    let is_cut = move || playback.value(parameter) != 0;
+fn link_toggle(
+    playback: Playback,
+    (parameter, west, east): (Param<LinkState>, Site, Site),
+) -> AnyView {
+    let is_cut = move || playback.value(parameter) != LinkState::Up;
     let press = move || {
         playback.playing.set(false);
-        playback.set(parameter, i64::from(!untrack(is_cut)));
+        let state = if untrack(is_cut) {
+            LinkState::Up
+        } else {
+            LinkState::Down
+        };
+        playback.set(parameter, state);
         // Jump to the end to show the effect of the change.
         playback.seek(Micros::END);
     };
@@ -208,7 +216,7 @@ fn link_toggle(playback: Playback, (parameter, west, east): (&'static str, Site,
             class="cap-partition-scissors needs-program"
             role="button"
             tabindex="0"
-            data-link=parameter
+            data-link=parameter.id
             aria-label=format!("Take down the link between {} and {}", west.name(), east.name())
             aria-pressed=move || is_cut().to_string()
             transform=format!("translate({x} {y})")

@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 
 use super::{Now, block};
-use crate::circuit_breaker::params::{PRODUCT, SERVICES};
+use crate::circuit_breaker::params::{self, PRODUCT, SERVICES};
 use crate::circuit_breaker::{Frame, Params, narration};
 use hb_kit::controls::drag_handle::{DragHandle, DragRange, FIGURE_WIDTH};
 use hb_kit::draw::drawing::{label, path};
@@ -36,7 +36,7 @@ pub(super) fn view(playback: Playback, now: Now) -> AnyView {
         stride: ratio(PITCH.into(), ROWS.into()),
     };
     let place = move || {
-        let across = rail.stride * ratio(playback.value("bulkhead"), 1);
+        let across = rail.stride * f64::from(playback.value(params::BULKHEAD));
         (
             f64::from(LEFT) + across,
             f64::from(TOPS[1] + ROWS * PITCH + 12),
@@ -53,7 +53,7 @@ pub(super) fn view(playback: Playback, now: Now) -> AnyView {
             >
                 {ground()}
                 {drawn}
-                <DragHandle playback parameter="bulkhead" label="Bulkhead: maximum concurrent calls" drag_range=Signal::stored(rail) at=Signal::derive(place)>
+                <DragHandle playback parameter=params::BULKHEAD label="Bulkhead: maximum concurrent calls" drag_range=Signal::stored(rail) at=Signal::derive(place)>
                     <circle class="grip-mark" r="9" />
                     <path class="grip-lines" d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
                 </DragHandle>

@@ -4,8 +4,8 @@
 use leptos::prelude::*;
 
 use super::{LabPlayer, Log};
-use crate::clock_skew::OFFSET_RANGE;
 use crate::clock_skew::ranking::{RankedWrite, WriteOutcome, rank_writes};
+use crate::clock_skew::{OFFSET_RANGE, params};
 use hb_kit::controls::drag_handle::{DragHandle, DragRange, FIGURE_WIDTH};
 use hb_kit::draw::scale::Scale;
 use hb_kit::draw::shape::svg;
@@ -225,7 +225,7 @@ fn ClockHandle(playback: Playback, writes: Memo<Vec<RankedWrite>>) -> impl IntoV
     move || {
         is_visible.get().then(|| {
             view! {
-                <DragHandle playback parameter="offset" label="n2’s clock offset" drag_range at>
+                <DragHandle playback parameter=params::OFFSET label="n2’s clock offset" drag_range at>
                     <g class="lane-2">
                         <circle class="grip-mark" r="12" />
                         <path class="order-hands" d="M0 0v-7M0 0h5" />

@@ -213,10 +213,10 @@ fn operation_controls(playback: Playback, scene: Memo<Scene>, slot: usize) -> An
     };
     view! {
         {button(playback, scene, move |scene| scene.bar(slot).map(|bar| &bar.button))}
-        <DragHandle playback parameter=slot_params.start.id label=slot_params.start.label drag_range=start_range at=center>
+        <DragHandle playback parameter=slot_params.start label=slot_params.start.label drag_range=start_range at=center>
             <path class="consistency-checker-hold" d=move || hit_areas::span_path(layout().hit_areas.move_span, center.get().0) />
         </DragHandle>
-        <DragHandle playback parameter=slot_params.duration.id label=slot_params.duration.label drag_range=duration_range at=end>
+        <DragHandle playback parameter=slot_params.duration label=slot_params.duration.label drag_range=duration_range at=end>
             <path class="consistency-checker-hold" d=move || hit_areas::span_path(layout().hit_areas.resize_span, end.get().0) />
             <path class="consistency-checker-handle" d=handle />
         </DragHandle>

@@ -8,9 +8,10 @@ use super::shapes::{
 
 use crate::consistency_checker::conflict::{Conflict, EdgeKind};
 use crate::consistency_checker::operation::{client_name, max_written_value};
-use crate::consistency_checker::params::{FIRST_READ, SLOTS, VALUES_PER_OBJECT};
+use crate::consistency_checker::params::{self, FIRST_READ, SLOTS, VALUES_PER_OBJECT};
 use crate::consistency_checker::{Checker, Model, OpSet, Operation};
 use hb_kit::draw::drawing::{Point, circle, polyline};
+use hb_sim::Parameter;
 
 /// A boxed label that may be clickable.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -21,7 +22,7 @@ pub struct ButtonState {
     /// The label for screen readers.
     pub aria_label: String,
     /// The parameter and value set by a press, or `None` if it isn't clickable.
-    pub on_press: Option<(&'static str, i64)>,
+    pub on_press: Option<(&'static Parameter, i64)>,
     /// Whether it is selected, if it is one of several options.
     pub selected: Option<bool>,
     /// `held`, `broken`, or empty.
@@ -228,7 +229,7 @@ fn build_bar(world: &Checker, index: usize, layout: BarLayout) -> Bar {
             VALUES_PER_OBJECT
         };
     let next = (
-        SLOTS[operation.slot].kind.id,
+        SLOTS[operation.slot].kind.untyped(),
         zero + (operation.value + 1) % values,
     );
     let text = match operation.is_write || world.returned.contains(index) {
@@ -264,7 +265,7 @@ fn model_buttons(world: &Checker) -> Vec<ButtonState> {
             width,
             text: format!("{sign} {}", model.adjective()),
             aria_label: format!("{}: {answer}", model.adjective()),
-            on_press: Some(("model", value)),
+            on_press: Some((params::MODEL.untyped(), value)),
             selected: Some(model == world.model),
             state,
         }
@@ -286,7 +287,7 @@ fn client_buttons(world: &Checker) -> Vec<ButtonState> {
         width: 40.0,
         text: client_name(client).to_owned(),
         aria_label: format!("{}’s order", client_name(client)),
-        on_press: has_orders.then_some(("whose", value)),
+        on_press: has_orders.then_some((params::CLIENT.untyped(), value)),
         selected: has_orders.then_some(client == world.shown_client),
         state: "",
     };

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 
 use super::{Run, circle, cross, path, text};
 use crate::discovery::departure::LEAD;
-use crate::discovery::params::{CALLERS, LONGEST_WAIT};
+use crate::discovery::params::{self, CALLERS, LONGEST_WAIT};
 use crate::discovery::{Caller, Departure, Discovery, Tally, Way};
 use hb_kit::controls::drag_handle::{DragHandle, DragRange, FIGURE_WIDTH};
 use hb_kit::draw::axis::{DENSE_SPACING, time_axis};
@@ -85,7 +85,7 @@ pub fn Requests(
     let at = Signal::derive(move || (x(scale.get().1.unwrap_or_default()), INSTANCE));
     let grip = move || {
         view! {
-            <DragHandle playback parameter="wait" label="Shutdown delay of s3" drag_range=rail at>
+            <DragHandle playback parameter=params::WAIT label="Shutdown delay of s3" drag_range=rail at>
                 <g class="discovery-grip">
                     <circle class="grip-mark" r="10" />
                     <path d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />

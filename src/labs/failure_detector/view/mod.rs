@@ -59,21 +59,23 @@ fn wait_scale(params: &Params) -> TimeScale {
 fn timeout_handle(playback: Playback, at: Signal<(f64, f64)>) -> impl IntoView {
     let target = Memo::new(move |_| {
         let params = Params::from_config(&playback.spec().config);
-        (params.kind.timeout_parameter(), wait_scale(&params))
+        (
+            params.kind.timeout_parameter().untyped(),
+            wait_scale(&params),
+        )
     });
     move || {
         let (parameter, scale) = target.get();
-        let declared = playback.lab.parameter(parameter)?;
         let drag_range = DragRange {
-            range: declared.range(),
+            range: parameter.range(),
             step: DRAG_STEP,
             stride: scale.distance(Micros::from_signed(DRAG_STEP)),
         };
-        Some(view! {
+        view! {
             <DragHandle playback parameter label="How long n1 waits" drag_range=Signal::stored(drag_range) at>
                 <circle class="grip-mark" r="9" />
                 <path class="grip-lines" d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
             </DragHandle>
-        })
+        }
     }
 }

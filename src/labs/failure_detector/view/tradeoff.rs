@@ -6,7 +6,7 @@ use leptos::prelude::*;
 use super::{DRAG_STEP, TICK_SPACING, timeout_handle, wait_scale};
 use crate::failure_detector::heartbeats::Heartbeats;
 use crate::failure_detector::trace::{format_alarms, format_seconds};
-use crate::failure_detector::{DetectorKind, DetectorTrace, LAB, Params};
+use crate::failure_detector::{DetectorKind, DetectorTrace, Params};
 use hb_kit::diagrams::svg_figure::SvgFigure;
 use hb_kit::draw::axis::{Axis, format_time};
 use hb_kit::draw::chart::Chart;
@@ -80,10 +80,7 @@ fn chart(params: &Params) -> Chart<Micros, u64> {
 
 /// Returns the SVG path that a detector traces as its timeout or margin grows.
 fn curve(params: &Params, runs: &[Heartbeats], chart: &Chart<Micros, u64>) -> String {
-    let parameter = LAB.parameter(params.kind.timeout_parameter());
-    let (min, max) = parameter
-        .map(|parameter| parameter.range())
-        .unwrap_or_default();
+    let (min, max) = params.kind.timeout_parameter().range();
     let mut points = Vec::new();
     for steps in min / DRAG_STEP..=max / DRAG_STEP {
         let timeout = Micros::from_signed(steps * DRAG_STEP);
@@ -158,12 +155,14 @@ pub fn TradeoffChart(
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::failure_detector::LAB;
+    use crate::failure_detector::params;
 
     #[test]
     fn longer_timeout_helps_with_loss_but_not_with_long_pause() {
         let alarms = |scenario, timeout| {
             let run = Run::scenario(&LAB, scenario).unwrap();
-            HourStats::for_run(&run.with("timeout", timeout)).false_alarms
+            HourStats::for_run(&run.with(params::TIMEOUT, Micros(timeout))).false_alarms
         };
         assert!(alarms("lossy", 1_500_000) > 8 * alarms("lossy", 2_500_000));
         assert_eq!(alarms("pause", 2_500_000), alarms("pause", 5_500_000));

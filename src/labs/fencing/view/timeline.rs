@@ -5,7 +5,7 @@ use leptos::prelude::*;
 
 use super::accounts;
 use crate::fencing::summary::{LockInterval, Overview, WriteRecord};
-use crate::fencing::{C1, C2};
+use crate::fencing::{C1, C2, params};
 use hb_kit::controls::drag_handle::{DragHandle, DragRange};
 use hb_kit::draw::axis::format_time;
 use hb_kit::draw::drawing::label;
@@ -226,7 +226,7 @@ pub fn PauseHandle(
     move || {
         is_visible.get().then(|| {
             view! {
-                <DragHandle playback parameter="pause" label="c1 pause duration" drag_range at>
+                <DragHandle playback parameter=params::PAUSE label="c1 pause duration" drag_range at>
                     <g class="lane-1">
                         <rect class="grip-mark" x="-5" y="-16" width="10" height="32" rx="5" />
                         <path class="grip-lines" d="M-1.5 -6v12M1.5 -6v12" />

@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 
 use super::{Run, label, path, short_name};
-use crate::load_balancer::{Params, Rule, hall, script};
+use crate::load_balancer::{Params, Rule, hall, params, script};
 use hb_kit::controls::drag_handle::{DragHandle, DragRange, FIGURE_WIDTH};
 use hb_kit::draw::scale::{Scale, ratio};
 use hb_sim::{MS, Micros};
@@ -178,7 +178,7 @@ pub fn Curve(
         )
     });
     let sweep = Memo::new(move |_| others.with(|(params, seed)| Sweep::of(params, *seed)));
-    let place = move || (x(playback.value("reports")), BOTTOM);
+    let place = move || (x(playback.value(params::REPORTS).signed()), BOTTOM);
     let marks = move || {
         let (x, _) = place();
         let tallies = player.history.with(|history| history.last().tallies());
@@ -201,7 +201,7 @@ pub fn Curve(
             <svg translate="no" class="drawing load-balancer" role="group" aria-label=move || sweep.with(Sweep::in_words) viewBox=format!("0 0 {FIGURE_WIDTH} {}", BOTTOM + 42.0)>
                 {move || sweep.with(Sweep::draw)}
                 {marks}
-                <DragHandle playback parameter="reports" label="Load report interval" drag_range=Signal::stored(rail) at=Signal::derive(place)>
+                <DragHandle playback parameter=params::REPORTS label="Load report interval" drag_range=Signal::stored(rail) at=Signal::derive(place)>
                     <g class="load-balancer-grip">
                         <circle class="grip-mark" r="9" />
                         <path d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />

@@ -7,7 +7,9 @@ use wasm_bindgen::JsCast;
 
 use crate::logical_clocks::event::event_name;
 use crate::logical_clocks::log_file::{LoadedLog, LogLabels};
-use crate::logical_clocks::{ClockKind, EditResult, LogicalClocks, Position, analysis, edit};
+use crate::logical_clocks::{
+    ClockKind, EditResult, LogicalClocks, Position, analysis, edit, params,
+};
 use hb_kit::player::playback::{Playback, Player};
 use hb_kit::reactive::shared::Shared;
 use hb_sim::{Micros, Run};
@@ -232,7 +234,7 @@ impl EditorState {
 
     /// Removes all events and messages.
     pub fn clear(&self) {
-        let mut run = self.run().with("random", 0);
+        let mut run = self.run().with(params::RANDOM, 0);
         run.actions.clear();
         self.selected.set([None, None]);
         self.edit_error.set(String::new());

@@ -4,9 +4,9 @@
 
 use leptos::prelude::*;
 
-use crate::merkle_sync::MerkleSync;
 use crate::merkle_sync::replicas::{HASH_BYTES, KEYS, key_range};
 use crate::merkle_sync::world::{format_bytes, format_hashes, format_keys};
+use crate::merkle_sync::{MerkleSync, params};
 use hb_kit::controls::drag_handle::{DragHandle, DragRange};
 use hb_kit::diagrams::svg_figure::SvgFigure;
 use hb_kit::draw::drawing::{circle, format_coord, label, path, polygon, polyline, rectangle};
@@ -57,7 +57,7 @@ pub(super) fn view(player: Player<MerkleSync>) -> AnyView {
             label=move || snapshot.with(|snapshot| describe(&snapshot.world))
         >
             {move || snapshot.with(|snapshot| draw(&snapshot.world))}
-            <DragHandle playback parameter="key" label="Selected differing key" drag_range=Signal::stored(drag_range) at=Signal::derive(handle_position)>
+            <DragHandle playback parameter=params::KEY label="Selected differing key" drag_range=Signal::stored(drag_range) at=Signal::derive(handle_position)>
                 <circle class="grip-mark" r="9" />
                 <path class="grip-lines" d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
             </DragHandle>

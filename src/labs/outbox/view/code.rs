@@ -8,8 +8,8 @@ use crate::outbox::report::{LineStatus, line_statuses};
 use crate::outbox::{ORDERS, Outbox, Params, RELAY, SHIPPING};
 use hb_kit::player::snapshot::WorldSnapshot;
 use hb_kit::reactive::shared::Shared;
-use hb_sim::Micros;
 use hb_sim::protocol::{Cluster, NodeId};
+use hb_sim::{Micros, Param};
 
 /// Shows the producer's or the consumer's code. Clicking a line sets the parameter that crashes the
 /// process after it.
@@ -22,7 +22,7 @@ pub fn Code(
     /// The node whose code to show: the order service or the consumer.
     node: NodeId,
     /// The parameter that clicking a line sets.
-    parameter: &'static str,
+    parameter: Param<u8>,
 ) -> impl IntoView {
     let playback = player.playback;
     let params = Memo::new(move |_| {
@@ -33,7 +33,6 @@ pub fn Code(
     let statuses =
         Memo::new(move |_| snapshot.with(|snapshot| line_statuses(&snapshot.world, node)));
     let toggle_crash = move |line: u8| {
-        let line = i64::from(line);
         let is_selected = untrack(|| playback.value(parameter)) == line;
         playback.playing.set(false);
         playback.set(parameter, if is_selected { 0 } else { line });

@@ -6,12 +6,14 @@ mod ledger;
 
 use leptos::prelude::*;
 
+use super::params;
 use crate::outbox::{ORDERS, Outbox, SHIPPING};
 use code::Code;
 use hb_kit::diagrams::cluster;
 use hb_kit::player::playback::Player;
 use hb_kit::player::snapshot::current_snapshot;
 use hb_kit::widgets::visualizations::Visualization;
+use hb_sim::Param;
 use hb_sim::protocol::{Cluster, NodeId};
 use ledger::Ledger;
 
@@ -20,8 +22,12 @@ use ledger::Ledger;
 pub fn view(run: &str, caption: AnyView) -> AnyView {
     let player = Player::<Cluster<Outbox>>::open(run);
     let code = |node, parameter| move || view! { <Stage player node parameter /> }.into_any();
-    let producer = Visualization::new("sender", "Producer", code(ORDERS, "line"));
-    let consumer = Visualization::new("consumer", "Consumer", code(SHIPPING, "consumer-line"));
+    let producer = Visualization::new("sender", "Producer", code(ORDERS, params::CRASH_LINE));
+    let consumer = Visualization::new(
+        "consumer",
+        "Consumer",
+        code(SHIPPING, params::CONSUMER_CRASH_LINE),
+    );
     cluster::view_with(player, caption, [producer, consumer])
 }
 
@@ -30,7 +36,7 @@ type Run = Player<Cluster<Outbox>>;
 
 /// Shows the producer's or the consumer's code and the status of each order.
 #[component]
-fn Stage(player: Run, node: NodeId, parameter: &'static str) -> impl IntoView {
+fn Stage(player: Run, node: NodeId, parameter: Param<u8>) -> impl IntoView {
     let present = current_snapshot(player);
     view! {
         <figure class="panel outbox">

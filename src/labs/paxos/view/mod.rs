@@ -6,6 +6,7 @@ mod network;
 
 use leptos::prelude::*;
 
+use super::params;
 use crate::paxos::Paxos;
 use ballots::BallotTable;
 use hb_kit::diagrams::cluster;
@@ -34,7 +35,7 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
 /// Shows promises and acceptances by ballot, or by slot if there is a log.
 #[component]
 fn AcceptorPanel(player: Run) -> impl IntoView {
-    let is_log = Memo::new(move |_| player.playback.value("positions") > 1);
+    let is_log = Memo::new(move |_| player.playback.value(params::SLOTS) > 1);
     let table = move || match is_log.get() {
         true => view! { <LogTable player /> }.into_any(),
         false => view! { <BallotTable player /> }.into_any(),

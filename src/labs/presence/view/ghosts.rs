@@ -5,7 +5,7 @@
 use leptos::prelude::*;
 
 use super::{Run, dot, drag_handle, label, path};
-use crate::presence::Presence;
+use crate::presence::{Presence, params};
 use hb_kit::diagrams::svg_figure::SvgFigure;
 use hb_kit::draw::axis::{Axis, DENSE_SPACING, format_time};
 use hb_kit::draw::drawing::rectangle;
@@ -35,7 +35,7 @@ pub fn GhostsFigure(
         <SvgFigure class="presence" height={BOTTOM + 40.0} interactive=true label=move || snapshot.with(|snapshot| alt_text(&snapshot.world))>
             {move || snapshot.with(|snapshot| draw(&snapshot.world))}
             {Axis::bottom(&TIME, BOTTOM).ticks(DENSE_SPACING, format_time).title("time since last heartbeat").render()}
-            {drag_handle(player.playback, "timeout", TIME, Micros::from_secs(5), HANDLE_Y)}
+            {drag_handle(player.playback, params::TIMEOUT, TIME, Micros::from_secs(5), HANDLE_Y)}
         </SvgFigure>
     }
 }

@@ -16,7 +16,7 @@ use hb_kit::player::playback::{Playback, Player};
 use hb_kit::player::snapshot::current_snapshot;
 use hb_kit::widgets::outcome::OutcomeOverride;
 use hb_kit::widgets::visualizations::{Visualization, is_shown};
-use hb_sim::Micros;
+use hb_sim::{Micros, Param};
 use reconnects::ReconnectsFigure;
 
 /// The player for this lab.
@@ -62,22 +62,19 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
 /// increments of `step`.
 fn drag_handle(
     playback: Playback,
-    parameter: &'static str,
+    parameter: Param<Micros>,
     scale: TimeScale,
     step: Micros,
     y: f64,
 ) -> AnyView {
-    let Some(definition) = playback.lab.parameter(parameter) else {
-        return ().into_any();
-    };
     let drag_range = DragRange {
-        range: definition.range(),
+        range: parameter.range(),
         step: step.signed(),
         stride: scale.distance(step),
     };
-    let at = Signal::derive(move || (scale.map(Micros::from_signed(playback.value(parameter))), y));
+    let at = Signal::derive(move || (scale.map(playback.value(parameter)), y));
     view! {
-        <DragHandle playback parameter label=definition.label drag_range=Signal::stored(drag_range) at>
+        <DragHandle playback parameter label=parameter.label drag_range=Signal::stored(drag_range) at>
             <g class="presence-grip">
                 <circle class="grip-mark" r="9" />
                 <path class="grip-lines" d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />

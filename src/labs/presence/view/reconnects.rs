@@ -8,7 +8,7 @@
 use leptos::prelude::*;
 
 use super::{Run, dot, drag_handle, label, path};
-use crate::presence::params::RUN_DURATION;
+use crate::presence::params::{self, RUN_DURATION};
 use crate::presence::reconnect::{CLIENTS_PER_GATEWAY, ReconnectStats};
 use crate::presence::{Params, Presence};
 use hb_kit::controls::drag_handle::FIGURE_WIDTH;
@@ -46,7 +46,7 @@ pub fn ReconnectsFigure(
         <SvgFigure class="presence" height={BOTTOM + 24.0} interactive=true label=move || snapshot.with(|snapshot| alt_text(&snapshot.world))>
             {move || snapshot.with(|snapshot| [gateway_grids(&snapshot.world), chart(&snapshot.world)].into_iter().flatten().collect::<Vec<_>>())}
             {time_axis(&TIME, BOTTOM, DENSE_SPACING)}
-            {drag_handle(player.playback, "window", TIME, SECOND, TOP)}
+            {drag_handle(player.playback, params::JITTER, TIME, SECOND, TOP)}
         </SvgFigure>
     }
 }

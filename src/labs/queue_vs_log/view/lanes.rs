@@ -5,7 +5,7 @@ use leptos::prelude::*;
 
 use super::band::Band;
 use super::{Boxes, HEIGHT, Look, Run};
-use crate::queue_vs_log::params::{LAST, name, order, sent_at};
+use crate::queue_vs_log::params::{self, LAST, name, order, sent_at};
 use crate::queue_vs_log::tally::called;
 use crate::queue_vs_log::{Params, QueueVsLog};
 use hb_kit::controls::drag_handle::{DragHandle, DragRange, FIGURE_WIDTH};
@@ -174,7 +174,7 @@ pub fn Lanes(
     let at = Signal::derive(move || (x(crash().map_or(0, |(_, at)| at)), GRIP));
     let grip = move || {
         view! {
-            <DragHandle playback parameter="crash" label="Crash time" drag_range=Signal::stored(rail) at>
+            <DragHandle playback parameter=params::CRASH label="Crash time" drag_range=Signal::stored(rail) at>
                 <g class="queue-vs-log-grip">
                     <circle class="grip-mark" r="9" />
                     <path class="grip-lines" d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />

@@ -1,6 +1,6 @@
 //! Plots and tables for the WARS experiment.
 
-use crate::quorum::params::{LatencyModel, Settings};
+use crate::quorum::params::{self, LatencyModel, Settings};
 use hb_sim::batch::{BatchResults, Bin, Curve, Marker, Plot, Point, Table};
 use hb_sim::{Micros, Random, Run, link};
 use hb_theory::pbs::{CumulativeHistogram, Histogram, Outcome, Study, Sweep, Trial, k_staleness};
@@ -67,12 +67,12 @@ impl ResultsBuilder<'_> {
     /// Returns a link to the run for `trial`, with the read starting `read_delay` ms after the
     /// acknowledgment.
     fn link(&self, trial: u64, read_delay: f64, r: u8, w: u8) -> String {
-        let read_delay = hb_theory::pbs::delay::millis_to_micros(read_delay).signed();
+        let read_delay = hb_theory::pbs::delay::millis_to_micros(read_delay);
         let mut run = self
             .run
-            .with("after", read_delay)
-            .with("r", r.into())
-            .with("w", w.into());
+            .with(params::READ_DELAY, read_delay)
+            .with(params::R, r)
+            .with(params::W, w);
         run.seed = self.study.trial_seed(trial);
         run.cursor = Micros::END;
         link::encode(&run)

@@ -6,13 +6,14 @@ use leptos::prelude::*;
 use super::Run;
 use super::fresh_rate::FreshRate;
 use crate::quorum::overlap::{Connection, Overlap, Reply, Row};
+use crate::quorum::params;
 use hb_kit::controls::drag_handle::{DragHandle, DragRange, FIGURE_WIDTH};
 use hb_kit::diagrams::svg_figure::SvgFigure;
 use hb_kit::draw::drawing::label;
 use hb_kit::draw::shape::svg;
 use hb_kit::player::playback::Playback;
 use hb_kit::reactive::shared::Shared;
-use hb_sim::Micros;
+use hb_sim::{Micros, Param};
 
 /// The left margin. The right margin below leaves room for a drag handle.
 const LEFT: f64 = 12.0;
@@ -92,8 +93,8 @@ pub fn OverlapFigure(
             </text>
             {[16.0, READ_Y + BAND_HALF_HEIGHT + 17.0].map(|y| label("tick-label", (FIGURE_WIDTH - LEFT, y), "end", "in response order →"))}
             {content}
-            <QuorumHandle playback parameter="w" label="W: write quorum size" class="quorum-write" row=write y=WRITE_Y />
-            <QuorumHandle playback parameter="r" label="R: read quorum size" class="quorum-read" row=read y=READ_Y />
+            <QuorumHandle playback parameter=params::W label="W: write quorum size" class="quorum-write" row=write y=WRITE_Y />
+            <QuorumHandle playback parameter=params::R label="R: read quorum size" class="quorum-read" row=read y=READ_Y />
             <FreshRate playback y=246.0 />
         </SvgFigure>
     }
@@ -103,7 +104,7 @@ pub fn OverlapFigure(
 #[component]
 fn QuorumHandle(
     playback: Playback,
-    parameter: &'static str,
+    parameter: Param<u8>,
     label: &'static str,
     class: &'static str,
     row: Memo<(usize, Columns)>,

@@ -2,6 +2,7 @@
 //! transfers.
 
 use super::{LAB, assert_transcript, metric, run, violations};
+use crate::raft::params;
 use hb_sim::link;
 
 /// S1 is leader from 30 ms on, every message takes 10 ms, and no other server times out on its own.
@@ -187,7 +188,7 @@ fn v1_links_keep_heartbeat_only_lease() {
     let read = |text: &str| {
         let decoded = link::decode(&LAB, text);
         assert_eq!(decoded.notices, [], "{text}");
-        decoded.run.config.choice("read")
+        decoded.run.config.get(params::READ).id()
     };
     assert_eq!(read("raft;v=1;read=lease"), "beats");
     assert_eq!(read("raft;v=2;read=lease"), "lease");

@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 
 use super::ReplicationLag;
-use super::params::LAST_WRITE;
+use super::params::{self, LAST_WRITE};
 use hb_kit::diagrams::leader_follower::{Drawing, store_view, write_timeline};
 use hb_kit::layout::shell::Shell;
 use hb_kit::player::playback::Player;
@@ -26,7 +26,7 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
         "The logs on p1, r1, and r2, showing the state of Ann’s three writes on each.";
     let visualizations = vec![
         Visualization::new("phone", "Ann’s phone", move || {
-            write_timeline(player, LAST_WRITE, 10 * MS)
+            write_timeline(player, LAST_WRITE, params::DELAY, 10 * MS)
         })
         .with_companion("logs"),
         Visualization::new("logs", "Replica logs", move || {

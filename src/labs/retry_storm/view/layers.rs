@@ -3,6 +3,7 @@
 
 use leptos::prelude::*;
 
+use crate::retry_storm::params;
 use hb_kit::controls::drag_handle::FIGURE_WIDTH;
 use hb_kit::draw::shape::svg;
 use hb_kit::player::playback::Playback;
@@ -21,8 +22,10 @@ fn rows(tries: u32, layers: u32) -> Vec<u32> {
 }
 
 fn set_to(playback: Playback) -> (u32, u32) {
-    let small = |id| u32::try_from(playback.value(id)).unwrap_or(1);
-    (small("tries"), small("layers"))
+    (
+        playback.value(params::TRIES),
+        playback.value(params::LAYERS),
+    )
 }
 
 /// What comes of one request, in a sentence.

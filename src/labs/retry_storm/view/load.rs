@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 
 use super::Run;
-use crate::retry_storm::params::{STEP, TENTH, TROUBLE};
+use crate::retry_storm::params::{self, STEP, TENTH, TROUBLE};
 use crate::retry_storm::{Params, Tally};
 use hb_kit::controls::drag_handle::{DragHandle, DragRange, FIGURE_WIDTH};
 use hb_kit::draw::axis::{WIDE_SPACING, time_axis};
@@ -265,7 +265,7 @@ fn Trouble(playback: Playback, chart: Memo<Shared<Chart>>) -> impl IntoView {
         >
             {words}
         </text>
-        <DragHandle playback parameter="trouble" label="Fault duration" drag_range=rail at>
+        <DragHandle playback parameter=params::FAULT_DURATION label="Fault duration" drag_range=rail at>
             <g class="load-grip">
                 <circle class="grip-mark" r="9" />
                 <path d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />

@@ -3,8 +3,8 @@
 
 use leptos::prelude::*;
 
-use super::SessionGuarantees;
 use super::narration::{GUARANTEES, describe_reload, last_page};
+use super::{SessionGuarantees, params};
 use hb_kit::diagrams::leader_follower::{Drawing, store_view, write_timeline};
 use hb_kit::layout::shell::Shell;
 use hb_kit::player::playback::Player;
@@ -33,7 +33,7 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
         })
         .with_companion("reload"),
         Visualization::new("reload", "Ann’s reload", move || {
-            write_timeline(player, 0, 2 * MS)
+            write_timeline(player, 0, params::DELAY, 2 * MS)
         })
         .with_summary(move || {
             player

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 
 use super::{ChartSpec, LATENCY, LEFT, MAX_LATENCY, RIGHT, TICK_SPACING, drag_line};
 use crate::timeouts::latency::{P99, P999};
-use crate::timeouts::params::CALL_INTERVAL;
+use crate::timeouts::params::{self, CALL_INTERVAL};
 use crate::timeouts::stats::{BUCKET_WIDTH, Histogram, format_percent};
 use crate::timeouts::{Params, Stats};
 use hb_kit::draw::axis::format_time;
@@ -28,7 +28,7 @@ const UNANSWERED_X: f64 = 342.0;
 const POOL_Y: (f64, f64) = (209.0, 226.0);
 
 pub const SPEC: ChartSpec = ChartSpec {
-    handle: ("timeout", "Timeout"),
+    handle: (params::TIMEOUT, "Timeout"),
     draw,
     alt_text,
     caption: "Latency of first attempts, on a log scale (100× per gridline). Pale bars are responses that arrived after the timeout.",

@@ -15,7 +15,7 @@ use hb_kit::draw::scale::{Scale, TimeScale};
 use hb_kit::layout::shell::Shell;
 use hb_kit::player::playback::{Playback, Player};
 use hb_kit::widgets::visualizations::Visualization;
-use hb_sim::{MS, Micros};
+use hb_sim::{MS, Micros, Param};
 
 const HEIGHT: f64 = 230.0;
 const LEFT: f64 = 54.0;
@@ -32,8 +32,8 @@ type ViewState = Memo<(Params, Stats)>;
 /// A chart over call latency with a draggable vertical line.
 #[derive(Clone, Copy)]
 struct ChartSpec {
-    /// The ID of the parameter that the line controls, and its accessible label.
-    handle: (&'static str, &'static str),
+    /// The parameter that the line controls, and its accessible label.
+    handle: (Param<Micros>, &'static str),
     draw: fn(&Params, &Stats) -> Vec<AnyView>,
     alt_text: fn(&Params, &Stats) -> String,
     caption: &'static str,
@@ -65,19 +65,11 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
 fn figure(playback: Playback, state: ViewState, spec: ChartSpec) -> AnyView {
     let (parameter, label) = spec.handle;
     let drag_range = DragRange {
-        range: playback
-            .lab
-            .parameter(parameter)
-            .map_or((0, 0), |definition| definition.range()),
+        range: parameter.range(),
         step: MS,
         stride: LATENCY.distance(Micros::from_millis(1)),
     };
-    let position = move || {
-        (
-            LATENCY.map(Micros::from_signed(playback.value(parameter))),
-            HANDLE_Y,
-        )
-    };
+    let position = move || (LATENCY.map(playback.value(parameter)), HANDLE_Y);
     view! {
         <SvgFigure
             class="timeouts"

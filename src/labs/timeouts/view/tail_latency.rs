@@ -5,7 +5,7 @@ use leptos::prelude::*;
 
 use super::{ChartSpec, LATENCY, LEFT, MAX_LATENCY, TICK_SPACING, drag_line};
 use crate::timeouts::stats::{BUCKET_WIDTH, Histogram, TAIL_THRESHOLD, format_percent};
-use crate::timeouts::{Params, Stats};
+use crate::timeouts::{Params, Stats, params};
 use hb_kit::draw::axis::format_time;
 use hb_kit::draw::chart::Chart;
 use hb_kit::draw::drawing::{circle, label, path};
@@ -19,7 +19,7 @@ const CHART: Chart<Micros> = Chart {
 };
 
 pub const SPEC: ChartSpec = ChartSpec {
-    handle: ("hedge", "Hedge delay"),
+    handle: (params::HEDGE, "Hedge delay"),
     draw,
     alt_text,
     caption: "Fraction with no response yet, on a log scale. The dashed line is a single attempt with no timeout. Dots mark 100 ms.",

@@ -5,7 +5,7 @@ mod waterfall;
 
 use leptos::prelude::*;
 
-use super::params::SEARCH;
+use super::params::{self, Incident, SEARCH};
 use super::{Inquiry, Look};
 use hb_kit::controls::drag_handle::{DragHandle, DragRange, FIGURE_WIDTH};
 use hb_kit::draw::drawing::{label, path, rectangle};
@@ -76,17 +76,17 @@ fn signs() -> AnyView {
 
 /// The same run before anything was looked at or named.
 fn unsearched(run: Run) -> Run {
-    SEARCH.iter().fold(run, |run, id| run.with(id, 0))
+    SEARCH.iter().fold(run, |run, key| run.with(*key, 0))
 }
 
 /// An answer that stayed when the seed changes would give the new case away. A run that is opened keeps its own.
 fn begin_anew_with_each_case(playback: Playback) {
-    let case_of = |run: &Run| (run.seed, run.config.get("case"));
+    let case_of = |run: &Run| (run.seed, run.config.get(params::CASE));
     let case = Memo::new(move |_| case_of(&playback.spec()));
     Effect::new(move |before: Option<()>| {
         let case = case.get();
         let (opened, run) = untrack(|| (playback.initial_run(), playback.spec()));
-        let is_searched = SEARCH.iter().any(|id| run.config.is_on(id));
+        let is_searched = SEARCH.iter().any(|key| run.config.get(*key) != 0);
         if before.is_some() && is_searched && case != case_of(&opened) {
             playback.edit(unsearched(run), false);
         }
@@ -98,16 +98,16 @@ fn remember_a_wrong_answer(player: Player<Inquiry>) {
     let playback = player.playback;
     let is_wrong = Memo::new(move |_| player.history.with(|history| history.last().is_wrong()));
     Effect::new(move |_| {
-        if is_wrong.get() && untrack(|| playback.can_undo() && playback.value("told") == 0) {
-            untrack(|| playback.set("told", 1));
+        if is_wrong.get() && untrack(|| playback.can_undo() && !playback.value(params::TOLD)) {
+            untrack(|| playback.set(params::TOLD, true));
         }
     });
 }
 
 fn next_case(playback: Playback) {
     let run = unsearched(playback.whole_run_untracked())
-        .with("case", 0)
-        .with("percentile", 95);
+        .with(params::CASE, Incident::Random)
+        .with(params::PERCENTILE, 95);
     let seed = run.seed.wrapping_add(1);
     playback.load(Run { seed, ..run });
 }
@@ -148,9 +148,11 @@ fn picture(player: Player<Inquiry>, has_looks: bool) -> AnyView {
             step: 1,
             stride: waterfall::STRIDE,
         };
-        let at = Signal::derive(move || waterfall::grip_at(playback.value("percentile")));
+        let at = Signal::derive(move || {
+            waterfall::grip_at(playback.value(params::PERCENTILE.untyped()))
+        });
         view! {
-            <DragHandle playback parameter="percentile" label="Latency percentile of the checkout shown" drag_range=Signal::stored(rail) at>
+            <DragHandle playback parameter=params::PERCENTILE label="Latency percentile of the checkout shown" drag_range=Signal::stored(rail) at>
                 <g class="trace-detective-grip">
                     <circle class="grip-mark" r="9" />
                     <path d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
@@ -198,15 +200,15 @@ fn buttons(
     shown: Memo<Option<Look>>,
 ) -> AnyView {
     let button = move |look: Option<Look>| {
-        let id = look.map_or("trace", Look::id);
-        let unpaid = move || look.filter(|look| playback.value(look.id()) == 0);
+        let id = look.map_or("trace", |look| look.key().id);
+        let unpaid = move || look.filter(|look| !playback.value(look.key()));
         let cost = move || match unpaid() {
             Some(look) => format!("costs {} min", look.minutes()),
             None => look.map_or("free", |_| "opened").to_owned(),
         };
         let choose = move |_| {
-            if untrack(unpaid).is_some() {
-                playback.set(id, 1);
+            if let Some(look) = untrack(unpaid) {
+                playback.set(look.key(), true);
             }
             playback.seek(Micros::END);
             wanted.set(look);

@@ -3,8 +3,8 @@
 
 use leptos::prelude::*;
 
-use super::Generals;
 use super::analysis::{self, ChainStep, KnowledgeLevel, MessageStatus};
+use super::{Generals, params};
 use hb_kit::diagrams::cluster;
 use hb_kit::draw::shape::html;
 use hb_kit::player::figure_config::Figure;
@@ -55,7 +55,7 @@ fn Knowledge(player: LabPlayer) -> impl IntoView {
                 <strong>"B"</strong>
             </div>
             <ol class="ladder" aria-label="Messages between A and B">
-                {move || steps.with(|steps| ladder(steps, player.playback.value("copies"), max_rungs))}
+                {move || steps.with(|steps| ladder(steps, player.playback.value(params::MESSENGERS).into(), max_rungs))}
             </ol>
             <ul class="cells-rows" aria-label="Each general’s knowledge level">
                 {move || levels.with(|levels| levels.iter().map(|general| level_row(general, scale.get())).collect_view())}

@@ -13,7 +13,7 @@ use crate::two_phase_commit::locks::{
     LockInterval, LockTimeline, coordinator_timeline, last_release, timelines,
 };
 use crate::two_phase_commit::report::{round_to_millis, status_label};
-use crate::two_phase_commit::{COORDINATOR, LockState, Params, TwoPhaseCommit};
+use crate::two_phase_commit::{COORDINATOR, LockState, Params, TwoPhaseCommit, params};
 use hb_kit::controls::drag_handle::{self, DragHandle, DragRange, FIGURE_WIDTH};
 use hb_kit::dom::browser;
 use hb_kit::draw::axis::{DENSE_SPACING, WIDE_SPACING, time_axis};
@@ -174,8 +174,11 @@ fn set_crash_from_click(
     }
     playback.playing.set(false);
     let lane = i64::from_f64(((y - TOP) / LANE_HEIGHT).floor());
-    playback.set("who", lane.clamp(0, databases.into()));
-    playback.set("moment", time_at_x(scale, x));
+    playback.set(
+        params::CRASH_NODE.untyped(),
+        lane.clamp(0, databases.into()),
+    );
+    playback.set(params::CRASH_AT.untyped(), time_at_x(scale, x));
     playback.seek(Micros::END);
 }
 
@@ -371,7 +374,7 @@ fn CrashMarker(
             {text}
             <tspan class="lock-advice">{hint}</tspan>
         </text>
-        <DragHandle playback parameter="moment" label="Crash time" drag_range at>
+        <DragHandle playback parameter=params::CRASH_AT label="Crash time" drag_range at>
             <g class="lock-grip">
                 <circle class="grip-mark" r="11" />
                 <path d="M-4 -4L4 4M4 -4L-4 4" />

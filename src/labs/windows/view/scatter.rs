@@ -7,7 +7,7 @@ use leptos::prelude::*;
 use super::labels::{LabelLayout, text_width};
 use super::{CHIP_HEIGHT, chip, path, rectangle, text};
 use crate::windows::operator::FINAL_WATERMARK;
-use crate::windows::params::{AccumulationMode, MAX_WATERMARK_DELAY, SECOND, WindowKind};
+use crate::windows::params::{self, AccumulationMode, MAX_WATERMARK_DELAY, SECOND, WindowKind};
 use crate::windows::scores::{self, END_TIME, START_TIME, format_hm, format_hms};
 use crate::windows::{Disposition, Pane, Span, Timing, Windows};
 use hb_kit::controls::drag_handle::{DragHandle, DragRange, FIGURE_WIDTH};
@@ -60,7 +60,7 @@ pub fn ScatterFigure(
         <SvgFigure class="windows" height={BOTTOM + 36.0} interactive=true label=move || snapshot.with(|snapshot| alt_text(&snapshot.world))>
             {axes()}
             {move || snapshot.with(|snapshot| draw(&snapshot.world))}
-            <DragHandle playback parameter="allowance" label="Watermark delay" drag_range=Signal::stored(drag_range()) at=position>
+            <DragHandle playback parameter=params::WATERMARK_DELAY label="Watermark delay" drag_range=Signal::stored(drag_range()) at=position>
                 <g class="windows-grip">
                     <circle class="grip-mark" r="10" />
                     <path d="M-2 -4L-6 0L-2 4M2 -4L6 0L2 4" />
@@ -321,11 +321,10 @@ fn alt_text(world: &Windows) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::windows::LAB;
 
     #[test]
     fn slider_direction_matches_drag_handle() {
-        let delay = LAB.parameter("allowance").unwrap();
+        let delay = params::WATERMARK_DELAY;
         assert_eq!(delay.is_reversed, drag_range().stride < 0.0);
     }
 }

@@ -6,19 +6,21 @@ pub mod view;
 use serde::Serialize;
 
 use hb_sim::protocol::{Cluster, Context, Label, NodeId, Protocol, network};
-use hb_sim::{Config, Lab, Micros, Parameter, Property, Scenario, violated};
+use hb_sim::{Config, Lab, Micros, Parameter, Property, Scenario, parameters, violated};
 
 /// The number of attempts n1 makes before giving up.
 const MAX_ATTEMPTS: u32 = 4;
 
+parameters! {
+    TIMEOUT: Micros = Parameter::time("timeout", "Timeout", (0, 99), 30, 1)
+        .help("How long n1 waits for a response before retrying.");
+    DELAY: Micros = network::DELAY;
+    LOSS: i64 = network::LOSS;
+}
+
 /// The lab's declaration, from which its controls, links, and checks are generated.
 pub static LAB: Lab = Lab {
-    parameters: &[
-        Parameter::time("timeout", "Timeout", (0, 99), 30, 1)
-            .help("How long n1 waits for a response before retrying."),
-        network::DELAY,
-        network::LOSS,
-    ],
+    parameters: PARAMETERS,
     scenarios: &[Scenario::new("impatient", "An impatient client")
         .run("timeout=15ms;at=16ms")
         .prompt("n1 times out before the response arrives. Watch how often n2 does the work.")],
@@ -52,7 +54,7 @@ impl Protocol for Ping {
         &LAB
     }
     fn new(config: &Config) -> Self {
-        Self(Micros::from_signed(config.get("timeout")))
+        Self(config.get(TIMEOUT))
     }
     fn nodes(&self) -> Vec<Node> {
         vec![Node::default(); 2]

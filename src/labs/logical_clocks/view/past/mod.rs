@@ -6,9 +6,9 @@ mod layout;
 use leptos::prelude::*;
 
 use super::state::{EditorState, focus_by_id};
-use crate::logical_clocks::Cones;
 use crate::logical_clocks::cones::MAX_SELECTABLE;
 use crate::logical_clocks::event::event_name;
+use crate::logical_clocks::{Cones, params};
 use hb_kit::draw::shape::svg;
 use hb_kit::player::snapshot::current_snapshot;
 use hb_sim::Micros;
@@ -192,11 +192,11 @@ fn dot_id(state: EditorState, index: usize) -> String {
 /// Selects an event and seeks to it if it is ahead of the cursor.
 fn select_event(state: EditorState, index: usize, at: Micros) {
     let playback = state.playback();
-    // Choice 0 means "the last event", so indices are offset by one.
-    match i64::try_from(index + 1) {
-        Ok(choice) if index < MAX_SELECTABLE => playback.set("event", choice),
-        _ => return,
+    if index >= MAX_SELECTABLE {
+        return;
     }
+    // Choice 0 means "the last event", so indices are offset by one.
+    playback.set(params::EVENT, index + 1);
     if playback.at_untracked() < at {
         playback.seek(at);
     }
