@@ -2,7 +2,7 @@
 //! heartbeats and acknowledgments, like Raft without failures.
 
 use hb_sim::protocol::{Cluster, Context, Label, NodeId, Protocol, network};
-use hb_sim::{Config, Lab, Micros, Parameter, Property, Unit, parameters, violated};
+use hb_sim::{Config, Lab, Micros, NoMetrics, Parameter, Property, Unit, parameters, violated};
 
 /// A five-node cluster with n1 as the leader.
 #[derive(Clone, Debug, PartialEq)]
@@ -78,6 +78,7 @@ impl Protocol for Replicate {
     type Message = Message;
     type Timer = Timer;
     type Note = Note;
+    type Metric = NoMetrics;
 
     fn lab() -> &'static Lab {
         &LAB

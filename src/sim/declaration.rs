@@ -1,7 +1,7 @@
-//! The parts of a lab declaration other than parameters: scenarios, tasks, metrics, and references.
+//! The parts of a lab declaration other than parameters: scenarios, tasks, and references.
 //!
-//! Each type is a const builder: `Metric::new("lost", "Lost updates").help("Writes that were
-//! discarded.")`. Fields must not be left blank; `tests/it/labs.rs` checks this.
+//! Each type is a const builder: `Scenario::new("overload", "Overload").run("load=120%")`.
+//! Fields must not be left blank; `tests/it/labs.rs` checks this.
 
 use super::lab::Outcome;
 use super::typed::{Param, ParamValue};
@@ -142,34 +142,6 @@ impl ParameterOverride {
             label,
             range,
         }
-    }
-}
-
-/// A number measured from a completed run.
-#[derive(Clone, Copy, Debug)]
-pub struct Metric {
-    /// The identifier used in content files, such as `lost-updates`.
-    pub id: &'static str,
-    /// The display name.
-    pub label: &'static str,
-    /// One line explaining how it is measured.
-    pub help: &'static str,
-}
-
-impl Metric {
-    /// Creates a metric with no help text.
-    pub const fn new(id: &'static str, label: &'static str) -> Self {
-        Self {
-            id,
-            label,
-            help: "",
-        }
-    }
-
-    /// Sets the help text.
-    #[must_use]
-    pub const fn help(self, help: &'static str) -> Self {
-        Self { help, ..self }
     }
 }
 

@@ -9,15 +9,15 @@ use super::config::Config;
 #[cfg(not(target_arch = "wasm32"))]
 use super::declaration::Drill;
 use super::declaration::{
-    Challenge, LinkMigration, Metric, ParameterOverride, Prediction, Reference, Scenario, Symptom,
+    Challenge, LinkMigration, ParameterOverride, Prediction, Reference, Scenario, Symptom,
 };
 use super::export::{self, Format};
 use super::history::{DynHistory, History, Verdict};
 use super::model_check::{DynModelChecker, Limits, ModelChecker};
-use super::parameter::Parameter;
+use super::parameter::{Choice, Parameter};
 use super::protocol::{Cluster, NodeId, Protocol, faults};
 use super::run::Run;
-use super::typed::{ParamKey, ParamValue};
+use super::typed::{Choices, ParamKey, ParamValue};
 use super::world::World;
 use hb_theory::time::Micros;
 
@@ -67,7 +67,7 @@ pub struct Lab {
     #[cfg(not(target_arch = "wasm32"))]
     pub drills: &'static [Drill],
     /// The numbers measured from a completed run.
-    pub metrics: &'static [Metric],
+    pub metrics: &'static [Choice],
     /// The results the lab is validated against.
     pub references: &'static [Reference],
     /// The IDs of the invariants covered by the run summary, which reports a failure if any of them
@@ -140,7 +140,7 @@ impl Lab {
             predictions: &[],
             #[cfg(not(target_arch = "wasm32"))]
             drills: &[],
-            metrics: &[],
+            metrics: W::Metric::OPTIONS,
             references: &[],
             headline_invariants: None,
             nodes: |_| 0,
@@ -175,7 +175,7 @@ pub struct Outcome<'a> {
     /// The run.
     pub run: &'a Run,
     /// Looks up a metric. See [`Outcome::metric`].
-    metric_fn: &'a dyn Fn(&str) -> Option<i64>,
+    metric_fn: &'a dyn Fn(&str) -> Option<f64>,
     /// The verdict for each invariant.
     pub verdicts: &'a [Verdict],
 }
@@ -202,9 +202,21 @@ impl Outcome<'_> {
             .any(|applied| applied.kind == action)
     }
 
-    /// Returns a metric's value, or 0 if the run has none.
-    pub fn metric(&self, metric: &str) -> i64 {
-        (self.metric_fn)(metric).unwrap_or(0)
+    /// Returns a metric's value.
+    ///
+    /// # Errors
+    /// Fails the challenge if the metric is undefined for this run.
+    pub fn exact_metric<M: Choices>(&self, metric: M) -> Result<f64, String> {
+        let Choice { id, label, .. } = M::OPTIONS[metric.index()];
+        (self.metric_fn)(id).ok_or_else(|| format!("This run has no value for “{label}”."))
+    }
+
+    /// Returns a metric's value, rounded to the nearest integer.
+    ///
+    /// # Errors
+    /// Fails the challenge if the metric is undefined for this run.
+    pub fn metric(&self, metric: impl Choices) -> Result<i64, String> {
+        self.exact_metric(metric).map(round)
     }
 
     /// Returns whether the run violated any invariant.
@@ -238,7 +250,7 @@ pub struct Engine {
     /// Exports the run. Returns `None` if the lab doesn't support the format.
     pub export: fn(&Run, Format) -> Option<String>,
     /// Returns the named metrics at the end of the run. See [`World::metric`].
-    pub metrics: fn(&Run, &[&str]) -> Vec<Option<i64>>,
+    pub exact_metrics: fn(&Run, &[&str]) -> Vec<Option<f64>>,
     /// Returns the end time of the run.
     pub end: fn(&Run) -> Micros,
     /// Checks whether the run solves a challenge. The error says what is missing.
@@ -256,11 +268,11 @@ impl Engine {
     pub const fn new<W: World>() -> Self {
         Self {
             export: |run, format| export::export(run, &History::<W>::simulate(run), format),
-            metrics: |run, metrics| {
+            exact_metrics: |run, metrics| {
                 let history = History::<W>::simulate(run);
                 metrics
                     .iter()
-                    .map(|metric| W::metric(&history, metric))
+                    .map(|id| W::metric(&history, W::Metric::from_id(id)?))
                     .collect()
             },
             end: |run| History::<W>::simulate(run).end(),
@@ -268,7 +280,7 @@ impl Engine {
                 let history = History::<W>::simulate(run);
                 (challenge.check)(&Outcome {
                     run,
-                    metric_fn: &|metric| W::metric(&history, metric),
+                    metric_fn: &|id| W::metric(&history, W::Metric::from_id(id)?),
                     verdicts: history.verdicts(),
                 })
             },
@@ -297,10 +309,24 @@ impl Engine {
         (self.export)(run, Format::Text).unwrap_or_default()
     }
 
-    /// Returns the named metric at the end of the run.
-    pub fn metric(&self, run: &Run, metric: &str) -> Option<i64> {
-        (self.metrics)(run, &[metric]).into_iter().next().flatten()
+    /// Returns the named metrics rounded to the nearest integer, which is how questions are graded.
+    pub fn metrics(&self, run: &Run, metrics: &[&str]) -> Vec<Option<i64>> {
+        let values = (self.exact_metrics)(run, metrics);
+        values.into_iter().map(|value| value.map(round)).collect()
     }
+
+    /// Like [`Self::metrics`], for a single metric.
+    pub fn metric(&self, run: &Run, metric: &str) -> Option<i64> {
+        self.metrics(run, &[metric])[0]
+    }
+}
+
+#[allow(
+    clippy::cast_possible_truncation,
+    reason = "metrics are far smaller than `i64::MAX`"
+)]
+fn round(value: f64) -> i64 {
+    value.round() as i64
 }
 
 impl Lab {

@@ -32,8 +32,8 @@ pub use action::{Action, ActionKind, ActionTarget, NodeDigits, TargetKind};
 pub use batch::Batch;
 pub use config::Config;
 pub use declaration::{
-    Basis, Challenge, ChallengeCheck, Draw, Drill, LinkMigration, Metric, ParameterOverride,
-    Prediction, Reference, Scenario, Symptom,
+    Basis, Challenge, ChallengeCheck, Draw, Drill, LinkMigration, ParameterOverride, Prediction,
+    Reference, Scenario, Symptom,
 };
 pub use divergence::{Divergence, first_divergence};
 pub use export::Format;
@@ -48,5 +48,5 @@ pub use prose::{capitalize, join_names};
 pub use queue::{EventClass, Queue};
 pub use run::Run;
 pub use summary::RunSummary;
-pub use typed::{Choices, Param, ParamKey, ParamValue};
+pub use typed::{Choices, NoMetrics, Param, ParamKey, ParamValue};
 pub use world::{Importance, Property, Violation, World, violated};

@@ -99,7 +99,7 @@ pub enum Kind {
     },
 }
 
-/// An option of a choice parameter.
+/// An option of a choice parameter, or one of a lab's metrics.
 #[derive(Clone, Copy, Debug)]
 pub struct Choice {
     /// The identifier used in links.

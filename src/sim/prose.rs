@@ -59,6 +59,10 @@ pub fn concat_digits(numbers: impl IntoIterator<Item = u32>) -> Option<i64> {
     })
 }
 
+/// Formats a metric with two decimal places, or none if both would be zero.
+pub fn format_metric(value: f64) -> String {
+    format!("{value:.2}").trim_end_matches(".00").to_owned()
+}
 #[cfg(test)]
 mod tests {
     use super::*;

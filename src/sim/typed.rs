@@ -1,4 +1,4 @@
-//! Typed parameter keys, and the macros that declare them.
+//! Typed keys for parameters and metrics, and the macros that declare them.
 //!
 //! Links and controls treat every value as an `i64`. Labs use a [`Param<T>`] instead, so a wrong
 //! key, type, or option is a compile error.
@@ -99,6 +99,19 @@ pub trait Choices: Copy + 'static {
     fn from_id(id: &str) -> Option<Self> {
         let index = Self::OPTIONS.iter().position(|option| option.id == id)?;
         Some(Self::VARIANTS[index])
+    }
+}
+
+/// The metrics of a simulation that measures nothing.
+#[derive(Clone, Copy, Debug)]
+pub enum NoMetrics {}
+
+impl Choices for NoMetrics {
+    const VARIANTS: &[Self] = &[];
+    const OPTIONS: &[Choice] = &[];
+
+    fn index(self) -> usize {
+        match self {}
     }
 }
 

@@ -11,6 +11,7 @@ use super::export::Format;
 use super::history::History;
 use super::lab::Lab;
 use super::queue::{EventClass, Queue};
+use crate::typed::Choices;
 use hb_theory::time::Micros;
 
 /// A discrete-event simulation over plain state.
@@ -23,6 +24,8 @@ pub trait World: Clone + Debug + Send + Sync + 'static {
     type Scheduled: Clone + Debug + Send + Sync + 'static;
     /// A record of something that happened, with all the data needed to describe it.
     type Event: Clone + Debug + PartialEq + Serialize + Send + Sync + 'static;
+    /// The numbers measured from a completed run, declared with [`choices!`](crate::choices).
+    type Metric: Choices;
 
     /// Returns the lab's declaration.
     fn lab() -> &'static Lab;
@@ -103,8 +106,8 @@ pub trait World: Clone + Debug + Send + Sync + 'static {
     }
 
     /// Returns the value of one of [`Lab::metrics`] at the end of the run, or `None` if the metric
-    /// is unknown or undefined for this run.
-    fn metric(_history: &History<Self>, _metric: &str) -> Option<i64> {
+    /// is undefined for this run.
+    fn metric(_history: &History<Self>, _metric: Self::Metric) -> Option<f64> {
         None
     }
 

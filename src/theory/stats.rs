@@ -167,6 +167,10 @@ fn ceil(value: f64) -> usize {
     value.ceil() as usize
 }
 
+/// Returns `part` as a percentage of `whole`, or `None` if `whole` is zero.
+pub fn percent(part: u64, whole: u64) -> Option<f64> {
+    (whole > 0).then(|| 100.0 * part as f64 / whole as f64)
+}
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -6,6 +6,7 @@ use std::path::PathBuf;
 
 use fnv::FnvHasher;
 use hb_labs::{LABS, lab};
+use hb_sim::prose::format_metric;
 use hb_sim::{Format, Micros, Run, link};
 use serde_json::Value;
 
@@ -49,10 +50,8 @@ fn scenario_transcripts_match_snapshots() {
             let mut text = format!("# {}: {}\n", scenario.name, scenario.prompt);
             text.push_str(&lab.engine.transcript(&run));
             for metric in lab.metrics {
-                let number = lab
-                    .engine
-                    .metric(&run, metric.id)
-                    .map_or_else(|| "none".to_owned(), |number| number.to_string());
+                let number = (lab.engine.exact_metrics)(&run, &[metric.id])[0]
+                    .map_or_else(|| "none".to_owned(), format_metric);
                 text.push_str(&format!("{}: {number}\n", metric.id));
             }
             check(&format!("{}.{}.txt", lab.id, scenario.id), &text);

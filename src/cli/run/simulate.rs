@@ -60,12 +60,12 @@ fn run_range(run: &Run, offsets: Range<u64>) -> RunResults {
             seed: run.seed.wrapping_add(offset),
             ..run.clone()
         };
-        let samples = (run.lab.engine.metrics)(&seeded, &metric_ids);
+        let samples = (run.lab.engine.exact_metrics)(&seeded, &metric_ids);
         let violations = (run.lab.engine.violations)(&seeded).into_iter();
         results.merge(RunResults {
             samples: samples
                 .into_iter()
-                .map(|value| value.map(|value| value as f64).into_iter().collect())
+                .map(|value| value.into_iter().collect())
                 .collect(),
             violations: violations
                 .map(|(id, message)| {

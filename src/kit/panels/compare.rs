@@ -9,6 +9,7 @@ use crate::player::playback::{ComparisonRun, Playback};
 use crate::widgets::collapsible::Collapsible;
 use crate::widgets::data_table::DataTable;
 use crate::widgets::outcome::{OutcomeLine, OutcomeOverride};
+use hb_sim::prose::format_metric;
 use hb_sim::{Divergence, Lab, Micros, Parameter, Run, Verdict};
 
 /// Context that renders the lab a second time. Under a [`ComparisonRun`], views show the second run, and the
@@ -349,10 +350,11 @@ pub fn metric_rows(left: &Run, right: &Run) -> Vec<Row> {
     let lab = left.lab;
     let ids: Vec<&str> = lab.metrics.iter().map(|metric| metric.id).collect();
     let format_value =
-        |number: Option<i64>| number.map_or_else(|| "none".to_owned(), |n| n.to_string());
-    let numbers = (lab.engine.metrics)(left, &ids)
-        .into_iter()
-        .zip((lab.engine.metrics)(right, &ids));
+        |number: Option<f64>| number.map_or_else(|| "none".to_owned(), format_metric);
+    let numbers =
+        (lab.engine.exact_metrics)(left, &ids)
+            .into_iter()
+            .zip((lab.engine.exact_metrics)(right, &ids));
     lab.metrics
         .iter()
         .zip(numbers)

@@ -3,7 +3,7 @@
 use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Backpressure;
-use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
+use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The lab.
 pub static LAB: Lab = Lab {
@@ -17,7 +17,6 @@ pub static LAB: Lab = Lab {
     predictions: PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: PROBES,
     references: REFERENCES,
     ..Lab::new::<Backpressure>(
         "backpressure",
@@ -62,16 +61,21 @@ const SYMPTOMS: &[Symptom] = &[
         ),
 ];
 
-const PROBES: &[Metric] = &[
-    Metric::new("took", "Mean latency (ms)")
-        .help("From arrival to response, over all completed requests."),
-    Metric::new("times", "Latency ÷ service time").help("1 if no request ever queues."),
-    Metric::new("in-time", "Served within 1 s (%)")
-        .help("As a percentage of all requests that arrived."),
-    Metric::new("refused", "Rejected (%)").help("As a percentage of all requests that arrived."),
-    Metric::new("waiting", "Final queue length")
-        .help("Requests still queued at the end of the run."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// From arrival to response, over all completed requests.
+        MeanLatency = ("took", "Mean latency (ms)"),
+        /// 1 if no request ever queues.
+        LatencyRatio = ("times", "Latency ÷ service time"),
+        /// As a percentage of all requests that arrived.
+        InTime = ("in-time", "Served within 1 s (%)"),
+        /// As a percentage of all requests that arrived.
+        Rejected = ("refused", "Rejected (%)"),
+        /// Requests still queued at the end of the run.
+        Waiting = ("waiting", "Final queue length"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Analytic, "Mean queueing delay at 90% utilization, as a multiple of service time, for variable and constant service times")

@@ -17,7 +17,7 @@ pub mod theory;
 pub mod view;
 pub mod world;
 
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use line::{Fate, Request};
 pub use params::Params;
 pub use tally::Tally;

@@ -1,7 +1,7 @@
 //! Things to bring about, and questions about a run.
 
-use super::params;
 use super::params::QueueOrder;
+use super::{Metric, params};
 use hb_sim::{Challenge, Micros, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
@@ -23,7 +23,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
 ];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("an-eighth-more", "times")
+    Prediction::new("an-eighth-more", Metric::LatencyRatio.id())
         .question("At 80% utilization, latency is 5 times the service time. Traffic grows by an eighth, to 90% utilization. What is latency now, as a multiple of the service time?")
         .run("load=90%;seed=5;at=30s")
         .answers(&[
@@ -32,7 +32,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
             (10, "10 times"),
         ])
         .explanation("What matters is the worker’s idle time. It drops from 20% to 10%, so mean latency doubles."),
-    Prediction::new("who-is-served", "in-time")
+    Prediction::new("who-is-served", Metric::InTime.id())
         .question("For ten minutes, a worker that can handle 100 requests per second receives 120. It always takes the newest request first. What percentage of requests are served within one second?")
         .run("scenario=last-first;at=30s")
         .answers(&[
@@ -47,7 +47,7 @@ fn honest_no(run: &Outcome<'_>) -> Result<(), String> {
     if run.value(params::LOAD) < 120 || run.value(params::ORDER) != QueueOrder::Fifo {
         return Err("Keep the load at 120% and the queue order FIFO.".to_owned());
     }
-    match run.metric("in-time") {
+    match run.metric(Metric::InTime)? {
         80.. => Ok(()),
         share => Err(format!(
             "Only {share}% of requests are served within one second."
@@ -59,11 +59,11 @@ fn busy_and_quick(run: &Outcome<'_>) -> Result<(), String> {
     if run.value(params::LOAD) < 90 || run.value(params::LENGTH) < Micros::from_secs(300) {
         return Err("Keep the load at 90% for at least five minutes.".to_owned());
     }
-    if run.metric("refused") > 0 || run.value(params::LIMIT) > 0 {
+    if run.exact_metric(Metric::Rejected)? > 0.0 || run.value(params::LIMIT) > 0 {
         return Err("The queue must not reject any requests.".to_owned());
     }
-    match run.metric("took") {
-        ..70 => Ok(()),
-        took => Err(format!("Mean latency is {took} ms.")),
+    match run.exact_metric(Metric::MeanLatency)? {
+        ..70.0 => Ok(()),
+        took => Err(format!("Mean latency is {took:.0} ms.")),
     }
 }

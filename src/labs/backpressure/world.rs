@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
+use super::Metric;
 use super::declaration::LAB;
 use super::line::{self, Request};
 use super::params::Params;
@@ -13,6 +14,7 @@ use hb_sim::{
     Config, EventClass, History, Importance, Lab, Micros, Property, Queue, Violation, World,
     violated,
 };
+use hb_theory::stats::percent;
 
 /// In so many stretches a run is told.
 const STRETCHES: usize = 20;
@@ -84,6 +86,7 @@ fn stretch_of(params: &Params) -> Micros {
 impl World for Backpressure {
     type Scheduled = Planned;
     type Event = Event;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -155,20 +158,15 @@ impl World for Backpressure {
         }
     }
 
-    fn metric(history: &History<Self>, probe: &str) -> Option<i64> {
+    fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
         let tally = history.last().tally();
-        let number = match probe {
-            "took" => tally.mean().unwrap_or_default().0 / 1_000,
-            "times" => {
-                let work = history.last().params.work().0;
-                (tally.mean().unwrap_or_default().0 + work / 2) / work
-            }
-            "in-time" => tally.percent(tally.in_time),
-            "refused" => tally.percent(tally.refused),
-            "waiting" => tally.waiting,
-            _ => return None,
-        };
-        i64::try_from(number).ok()
+        Some(match metric {
+            Metric::MeanLatency => tally.mean()?.0 as f64 / 1_000.0,
+            Metric::LatencyRatio => tally.mean()?.0 as f64 / history.last().params.work().0 as f64,
+            Metric::InTime => percent(tally.in_time, tally.arrived)?,
+            Metric::Rejected => percent(tally.refused, tally.arrived)?,
+            Metric::Waiting => tally.waiting as f64,
+        })
     }
 }
 

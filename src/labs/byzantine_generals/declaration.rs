@@ -3,7 +3,7 @@
 use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Generals;
-use hb_sim::{Basis, Lab, Metric, ParameterOverride, Reference, Scenario, Symptom};
+use hb_sim::{Basis, Lab, ParameterOverride, Reference, Scenario, Symptom, choices};
 
 /// The lab declaration.
 pub static LAB: Lab = Lab {
@@ -21,7 +21,6 @@ pub static LAB: Lab = Lab {
     predictions: PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: METRICS,
     references: REFERENCES,
     ..Lab::new::<Generals>(
         "byzantine-generals",
@@ -63,13 +62,19 @@ const SYMPTOMS: &[Symptom] = &[
         .observation("One node receives a second signed value in the last round."),
 ];
 
-const METRICS: &[Metric] = &[
-    Metric::new("attack", "Attack").help("Number of loyal lieutenants that attack."),
-    Metric::new("retreat", "Retreat").help("Number of loyal lieutenants that retreat."),
-    Metric::new("a-attacks", "a attacks").help("1 if a attacks, 0 if it retreats."),
-    Metric::new("messages", "Messages")
-        .help("Total messages across all rounds, including forgeries."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// Number of loyal lieutenants that attack.
+        Attack = ("attack", "Attack"),
+        /// Number of loyal lieutenants that retreat.
+        Retreat = ("retreat", "Retreat"),
+        /// 1 if a attacks, 0 if it retreats.
+        AAttacks = ("a-attacks", "a attacks"),
+        /// Total messages across all rounds, including forgeries.
+        Messages = ("messages", "Messages"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Analytic, "Three generals, oral messages: all 24 runs with one traitor, for each of the three tiebreakers")

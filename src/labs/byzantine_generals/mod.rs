@@ -16,7 +16,7 @@ mod tests;
 pub mod view;
 pub mod world;
 
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use params::{General, Order, Params, Strategy};
 pub use protocol::{Decision, Execution};
 pub use world::Generals;

@@ -1,7 +1,7 @@
 //! The lab's challenges and predictions.
 
-use super::params;
 use super::params::{Tiebreaker, Traitors};
+use super::{Metric, params};
 use hb_sim::{Challenge, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
@@ -23,7 +23,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
 ];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("two-faced", "attack")
+    Prediction::new("two-faced", Metric::Attack.id())
         .question("There are four generals, and the commander is the traitor. It tells a and b to attack and c to retreat. How many of the three lieutenants attack?")
         .run("scenario=four;at=0ms")
         .answers(&[
@@ -32,7 +32,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
             (3, "All three"),
         ])
         .explanation("They relay what they received, so each ends up with attack, attack, retreat. c follows the majority instead of its own order."),
-    Prediction::new("both-signed", "attack")
+    Prediction::new("both-signed", Metric::Attack.id())
         .question("Now add signatures. The commander signs “attack” for a and b, and “retreat” for c. How many attack?")
         .run("scenario=four;signed=on;at=0ms")
         .answers(&[(0, "None"), (2, "Two: a and b"), (3, "All three")])

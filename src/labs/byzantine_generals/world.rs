@@ -5,9 +5,9 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use super::declaration::LAB;
-use super::narration;
 use super::params::{A, Order, P, Params};
 use super::protocol::{Decision, Execution};
+use super::{Metric, narration};
 use hb_sim::{
     Config, EventClass, History, Importance, Lab, Micros, Property, Queue, World, violated,
 };
@@ -102,6 +102,7 @@ const INVARIANTS: &[Property<Generals>] = &[
 impl World for Generals {
     type Scheduled = ();
     type Event = Event;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -181,7 +182,7 @@ impl World for Generals {
         }
     }
 
-    fn metric(history: &History<Self>, probe: &str) -> Option<i64> {
+    fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
         let world = history.last();
         let following = |order| {
             world
@@ -189,17 +190,16 @@ impl World for Generals {
                 .filter(move |decision| decision.order == order)
         };
         let execution = world.execution();
-        let count = match probe {
-            "attack" => following(Order::Attack).count(),
-            "retreat" => following(Order::Retreat).count(),
-            "a-attacks" => following(Order::Attack)
+        let count = match metric {
+            Metric::Attack => following(Order::Attack).count(),
+            Metric::Retreat => following(Order::Retreat).count(),
+            Metric::AAttacks => following(Order::Attack)
                 .filter(|decision| decision.who == A)
                 .count(),
-            "messages" => (1..=execution.params.rounds)
+            Metric::Messages => (1..=execution.params.rounds)
                 .map(|round| execution.messages_in_round(round))
                 .sum(),
-            _ => return None,
         };
-        i64::try_from(count).ok()
+        Some(count as f64)
     }
 }

@@ -3,7 +3,9 @@
 use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Cache;
-use hb_sim::{ActionKind, Basis, Lab, Metric, Parameter, Reference, Scenario, Symptom, TargetKind};
+use hb_sim::{
+    ActionKind, Basis, Lab, Parameter, Reference, Scenario, Symptom, TargetKind, choices,
+};
 
 /// The lab.
 pub static LAB: Lab = Lab {
@@ -18,7 +20,6 @@ pub static LAB: Lab = Lab {
     predictions: PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: PROBES,
     references: REFERENCES,
     // No policy keeps both promises, so a broken one is no bad news.
     headline_invariants: Some(&[]),
@@ -69,16 +70,19 @@ const SYMPTOMS: &[Symptom] = &[
         ),
 ];
 
-const PROBES: &[Metric] = &[
-    Metric::new("left-hits", "Left cache hits")
-        .help("Requests that found their key in the left cache."),
-    Metric::new("left-misses", "Left cache misses")
-        .help("Requests that didn’t find their key in the left cache."),
-    Metric::new("right-hits", "Right cache hits")
-        .help("Requests that found their key in the right cache."),
-    Metric::new("right-misses", "Right cache misses")
-        .help("Requests that didn’t find their key in the right cache."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// Requests that found their key in the left cache.
+        LeftHits = ("left-hits", "Left cache hits"),
+        /// Requests that didn’t find their key in the left cache.
+        LeftMisses = ("left-misses", "Left cache misses"),
+        /// Requests that found their key in the right cache.
+        RightHits = ("right-hits", "Right cache hits"),
+        /// Requests that didn’t find their key in the right cache.
+        RightMisses = ("right-misses", "Right cache misses"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Published, "FIFO misses for 1 2 3 4 1 2 5 1 2 3 4 5, with three and four slots")

@@ -1,9 +1,10 @@
 //! Questions for the review: how often a shelf has what is wanted.
 
+use super::Metric;
 use hb_sim::{Draw, Drill};
 
 /// All of them.
-pub(super) const ALL: &[Drill] = &[Drill::new("in-turn", "left-hits")
+pub(super) const ALL: &[Drill] = &[Drill::new("in-turn", Metric::LeftHits.id())
     .question("A client loops over 11 keys seven times, for 77 reads. The cache holds {room} keys and uses {policy} eviction. How many reads are hits?")
     .run("scenario=loop;left={left};room={room}")
     .draws(&[

@@ -16,6 +16,6 @@ mod tests;
 pub mod view;
 pub mod world;
 
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use shelf::{Book, Policy, Shelf, Turn};
 pub use world::{Cache, Event};

@@ -1,8 +1,8 @@
 //! Things to bring about, and questions about a run.
 
-use super::params;
 use super::params::Workload;
 use super::shelf::Policy;
+use super::{Metric, params};
 use hb_sim::{Challenge, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
@@ -21,7 +21,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
 ];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("one-more-place", "left-hits")
+    Prediction::new("one-more-place", Metric::LeftHits.id())
         .question("A client loops over 11 keys seven times. With 10 slots, LRU misses all 77 requests. How many hits does it get with 11 slots?")
         .run("scenario=loop;room=11;at=0ms")
         .answers(&[
@@ -30,7 +30,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
             (66, "66: every request after the first pass"),
         ])
         .explanation("With 10 slots, LRU always evicts the key that’s needed next. With 11, it never evicts. A cache can be useless until the whole working set fits."),
-    Prediction::new("fourth-place", "left-misses")
+    Prediction::new("fourth-place", Metric::LeftMisses.id())
         .question("With three slots, FIFO misses 9 of these 12 requests: 1 2 3 4 1 2 5 1 2 3 4 5. How many does it miss with four slots?")
         .run("scenario=anomaly;room=4;at=0ms")
         .answers(&[
@@ -47,7 +47,7 @@ fn through_the_crawler(run: &Outcome<'_>) -> Result<(), String> {
     if !is_usual || !run.run.actions.is_empty() {
         return Err("Change only the cache size.".to_owned());
     }
-    match run.metric("left-hits") {
+    match run.metric(Metric::LeftHits)? {
         32.. => Ok(()),
         hits => Err(format!("LRU gets {hits} hits.")),
     }
@@ -59,7 +59,7 @@ fn larger_and_worse(run: &Outcome<'_>) -> Result<(), String> {
     if !is_usual || !run.run.actions.is_empty() || run.value(params::ROOM) < 4 {
         return Err("Increase the cache size, and change nothing else.".to_owned());
     }
-    match run.metric("left-misses") {
+    match run.metric(Metric::LeftMisses)? {
         10.. => Ok(()),
         misses => Err(format!("FIFO misses {misses} requests.")),
     }

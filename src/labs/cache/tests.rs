@@ -18,7 +18,7 @@ const ALL: [Policy; 6] = [
 
 fn check(run: &str, expected: (i64, i64)) {
     let played = link::decode_strict(&LAB, run).unwrap();
-    let numbers = (LAB.engine.metrics)(&played, &["left-hits", "right-hits"]);
+    let numbers = LAB.engine.metrics(&played, &["left-hits", "right-hits"]);
     let transcript = LAB.engine.transcript(&played);
     assert_eq!(
         numbers,

@@ -7,7 +7,7 @@ use serde::Serialize;
 use super::declaration::LAB;
 use super::requests::{name, requests};
 use super::shelf::{Policy, Shelf, Turn};
-use super::{invariants, params};
+use super::{Metric, invariants, params};
 use hb_sim::{Action, Config, EventClass, History, Lab, Micros, Property, Queue, World};
 
 /// From one request to the next.
@@ -72,6 +72,7 @@ impl Cache {
 impl World for Cache {
     type Scheduled = Request;
     type Event = Event;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -140,16 +141,15 @@ impl World for Cache {
         invariants::ALL
     }
 
-    fn metric(history: &History<Self>, probe: &str) -> Option<i64> {
+    fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
         let [left, right] = history.last().shelves();
-        let number = match probe {
-            "left-hits" => left.hits(),
-            "left-misses" => left.asked() - left.hits(),
-            "right-hits" => right.hits(),
-            "right-misses" => right.asked() - right.hits(),
-            _ => return None,
+        let number = match metric {
+            Metric::LeftHits => left.hits(),
+            Metric::LeftMisses => left.asked() - left.hits(),
+            Metric::RightHits => right.hits(),
+            Metric::RightMisses => right.asked() - right.hits(),
         };
-        Some(i64::from(number))
+        Some(f64::from(number))
     }
 }
 

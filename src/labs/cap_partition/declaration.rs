@@ -3,7 +3,7 @@
 use super::bank::Bank;
 use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
-use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
+use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The `cap-partition` lab.
 pub static LAB: Lab = Lab {
@@ -17,7 +17,6 @@ pub static LAB: Lab = Lab {
     predictions: PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: METRICS,
     references: REFERENCES,
     ..Lab::new::<Bank>(
         "cap-partition",
@@ -63,18 +62,23 @@ const SYMPTOMS: &[Symptom] = &[
         ),
 ];
 
-const METRICS: &[Metric] = &[
-    Metric::new("wrong", "Incorrect responses")
-        .help("Responses that a single copy of the data could not have returned."),
-    Metric::new("errors", "Errors")
-        .help("Requests that failed because too few sites responded in time."),
-    Metric::new("shown", "Successful reads").help("Reads that returned a balance, correct or not."),
-    Metric::new("payments", "Payments made").help("The balance covers only one payment."),
-    Metric::new("longest", "Max latency (ms)")
-        .help("The longest time from a request to its response or error."),
-    Metric::new("east", "East’s final balance ($)")
-        .help("The balance stored on East’s replica at the end of the run."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// Responses that a single copy of the data could not have returned.
+        IncorrectResponses = ("wrong", "Incorrect responses"),
+        /// Requests that failed because too few sites responded in time.
+        Errors = ("errors", "Errors"),
+        /// Reads that returned a balance, correct or not.
+        SuccessfulReads = ("shown", "Successful reads"),
+        /// The balance covers only one payment.
+        Payments = ("payments", "Payments made"),
+        /// The longest time from a request to its response or error.
+        MaxLatency = ("longest", "Max latency (ms)"),
+        /// The balance stored on East’s replica at the end of the run.
+        EastBalance = ("east", "East’s final balance ($)"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Analytic, "Runs in which every request succeeds and the history is linearizable even though no message can get from West to East: all 16 quorum combinations on all 24 such networks")

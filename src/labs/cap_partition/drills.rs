@@ -1,9 +1,10 @@
 //! Review drill: which requests fail, given the links that are down.
 
+use super::Metric;
 use hb_sim::{Draw, Drill};
 
 /// The lab's drills.
-pub(super) const ALL: &[Drill] = &[Drill::new("who-is-refused", "errors")
+pub(super) const ALL: &[Drill] = &[Drill::new("who-is-refused", Metric::Errors.id())
     .question("West, North, and East each receive one request that requires {rule} sites, including the local one. {cut}. How many requests fail?")
     .run("writes={id};reads={id};west-north={wn};north-east={ne};west-east={we}")
     .draws(&[

@@ -21,6 +21,6 @@ pub mod view;
 mod world;
 
 pub use bank::Bank;
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use event::{ClientRequest, Reply};
 pub use params::{Params, Site};

@@ -1,5 +1,6 @@
 //! Narration for a run: event descriptions, invariants, metrics, and the outcome.
 
+use super::Metric;
 use super::account::{OPENING_BALANCE, PRICE, format_dollars};
 use super::bank::Bank;
 use super::event::{ClientRequest, Envelope, Event, Message, Reply};
@@ -110,21 +111,20 @@ pub(super) fn reported_invariants(bank: &Bank) -> &'static [&'static str] {
 }
 
 /// Returns the value of the named metric.
-pub(super) fn metric(bank: &Bank, metric: &str) -> Option<i64> {
+pub(super) fn metric(bank: &Bank, metric: Metric) -> Option<f64> {
     let count = |predicate: fn(&ClientRequest) -> bool| {
         bank.requests
             .iter()
-            .map(|request| i64::from(predicate(request)))
-            .sum()
+            .filter(|request| predicate(request))
+            .count()
     };
     Some(match metric {
-        "wrong" => count(ClientRequest::is_wrong),
-        "errors" => count(|request| request.has_reply(Reply::Error)),
-        "shown" => count(|request| request.has_reply(Reply::Shown)),
-        "payments" => count(|request| request.has_reply(Reply::Paid)),
-        "longest" => max_latency(bank)?.signed() / 1_000,
-        "east" => bank.replicas[Site::East.index()].balance(),
-        _ => return None,
+        Metric::IncorrectResponses => count(ClientRequest::is_wrong) as f64,
+        Metric::Errors => count(|request| request.has_reply(Reply::Error)) as f64,
+        Metric::SuccessfulReads => count(|request| request.has_reply(Reply::Shown)) as f64,
+        Metric::Payments => count(|request| request.has_reply(Reply::Paid)) as f64,
+        Metric::MaxLatency => (max_latency(bank)?.signed() / 1_000) as f64,
+        Metric::EastBalance => bank.replicas[Site::East.index()].balance() as f64,
     })
 }
 

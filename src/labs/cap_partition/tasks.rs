@@ -1,7 +1,7 @@
 //! Challenges and predictions.
 
-use super::params;
 use super::params::{LinkState, QuorumRule};
+use super::{Metric, params};
 use hb_sim::{Challenge, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
@@ -23,12 +23,12 @@ pub(super) const CHALLENGES: &[Challenge] = &[
 ];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("one-link-cut", "errors")
+    Prediction::new("one-link-cut", Metric::Errors.id())
         .question("Every request requires two of the three sites. Only the link between West and East is down. How many of the three clients get an error?")
         .run("scenario=one-link;at=10ms")
         .answers(&[(0, "None"), (1, "One: the minority side"), (2, "Two: both ends of the link")])
         .explanation("There is no minority side. West and East each form a majority with North, and North carries the payment from one quorum to the other."),
-    Prediction::new("after-the-merge", "east")
+    Prediction::new("after-the-merge", Metric::EastBalance.id())
         .question("The account holds $300. During the partition, West and East each pay $200. Then the partition heals, and the last write wins. What balance do the replicas show?")
         .run("scenario=twice;at=10ms")
         .answers(&[(-100, "−$100: both payments"), (100, "$100: one payment"), (300, "$300: the two cancel out")])
@@ -45,7 +45,10 @@ fn check_correct_reads_in_partition(run: &Outcome<'_>) -> Result<(), String> {
     if run.value(params::WEST_NORTH) != LinkState::Up {
         return Err("The West–North link must stay up.".to_owned());
     }
-    match (run.metric("shown"), run.metric("wrong")) {
+    match (
+        run.metric(Metric::SuccessfulReads)?,
+        run.metric(Metric::IncorrectResponses)?,
+    ) {
         (2.., 0) => Ok(()),
         (_, 0) => Err("A read returned an error.".to_owned()),
         _ => Err("A response was based on a stale balance.".to_owned()),
@@ -61,7 +64,7 @@ fn check_errors_without_partition(run: &Outcome<'_>) -> Result<(), String> {
     {
         return Err("Every link must be up, and both quorums must be set to majority.".to_owned());
     }
-    match run.metric("errors") {
+    match run.metric(Metric::Errors)? {
         3.. => Ok(()),
         _ => Err("Responses still arrive before the timeout.".to_owned()),
     }

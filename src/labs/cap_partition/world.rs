@@ -3,13 +3,14 @@
 use super::bank::Bank;
 use super::declaration::LAB;
 use super::event::{Event, Scheduled};
-use super::narration;
 use super::params::Params;
+use super::{Metric, narration};
 use hb_sim::{Config, EventClass, History, Importance, Lab, Micros, Property, Queue, World};
 
 impl World for Bank {
     type Scheduled = Scheduled;
     type Event = Event;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -54,7 +55,7 @@ impl World for Bank {
         narration::reported_invariants(&history.world_at(at))
     }
 
-    fn metric(history: &History<Self>, probe: &str) -> Option<i64> {
-        narration::metric(history.last(), probe)
+    fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
+        narration::metric(history.last(), metric)
     }
 }

@@ -3,7 +3,7 @@
 use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Capacity;
-use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
+use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The capacity estimation lab.
 pub static LAB: Lab = Lab {
@@ -17,7 +17,6 @@ pub static LAB: Lab = Lab {
     predictions: PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: METRICS,
     references: REFERENCES,
     ..Lab::new::<Capacity>(
         "capacity",
@@ -59,16 +58,19 @@ const SYMPTOMS: &[Symptom] = &[
         .observation("Servers at 69% utilization across three zones face 104% load with only two."),
 ];
 
-const METRICS: &[Metric] = &[
-    Metric::new("most", "Max machines")
-        .help("Machines needed for the largest estimate, at 100% utilization."),
-    Metric::new("first", "Machines for first bar")
-        .help("For the URL shortener, this is redirects."),
-    Metric::new("second", "Machines for second bar")
-        .help("For the URL shortener, this is new links."),
-    Metric::new("busy", "Load, one zone down (%)")
-        .help("Relative to provisioned capacity, or 0 if no servers are provisioned."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// Machines needed for the largest estimate, at 100% utilization.
+        MaxMachines = ("most", "Max machines"),
+        /// For the URL shortener, this is redirects.
+        FirstBarMachines = ("first", "Machines for first bar"),
+        /// For the URL shortener, this is new links.
+        SecondBarMachines = ("second", "Machines for second bar"),
+        /// Relative to provisioned capacity, or 0 if no servers are provisioned.
+        FailoverLoad = ("busy", "Load, one zone down (%)"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Internal, "URL shortener: peak redirects and new links per second, storage, and shards")

@@ -1,9 +1,10 @@
 //! Review drill: converting requests per day into servers.
 
+use super::Metric;
 use hb_sim::{Draw, Drill};
 
 /// The lab's drills.
-pub(super) const ALL: &[Drill] = &[Drill::new("from-a-day-to-servers", "first")
+pub(super) const ALL: &[Drill] = &[Drill::new("from-a-day-to-servers", Metric::FirstBarMachines.id())
     .question("A service gets {said} requests per day, and peak traffic is five times the average. One server handles 5,000 per second. About how many servers does the peak need?")
     .run("clicks={clicks}")
     .draws(&[Draw::new(

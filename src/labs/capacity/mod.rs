@@ -17,5 +17,5 @@ mod tests;
 pub mod view;
 pub mod world;
 
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use world::Capacity;

@@ -1,5 +1,6 @@
 //! The lab's challenges and predictions.
 
+use super::Metric;
 use super::params::{self, PARAMETERS};
 use hb_sim::{Challenge, Outcome, Prediction};
 
@@ -12,12 +13,12 @@ pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("half-with-a-zone-l
     .check(judge_zone_headroom)];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("a-hundred-million-links", "second")
+    Prediction::new("a-hundred-million-links", Metric::SecondBarMachines.id())
         .question("A URL shortener gets 100 million new links per day, and peak traffic is five times the average. A database server handles 5,000 writes per second. How many servers do the writes need?")
         .run("links=100;at=0")
         .answers(&[(2, "2"), (16, "16"), (64, "64")])
         .explanation("A day is nearly 100,000 seconds. 100 million per day is 1,157 per second, or 5,787 at peak."),
-    Prediction::new("the-smallest-call", "second")
+    Prediction::new("the-smallest-call", Metric::SecondBarMachines.id())
         .question("21.7 million video players save their progress every 30 s. A database server handles 5,000 writes per second. How many servers does this tiny call need?")
         .run("scenario=netflix;at=0")
         .answers(&[(2, "2"), (15, "15"), (145, "145")])
@@ -35,7 +36,7 @@ fn judge_zone_headroom(outcome: &Outcome<'_>) -> Result<(), String> {
     }
     match (
         i64::from(outcome.value(params::SERVERS_PER_ZONE)),
-        outcome.metric("busy"),
+        outcome.metric(Metric::FailoverLoad)?,
     ) {
         (0, _) => Err("No servers are provisioned.".to_owned()),
         (_, load @ 51..) => Err(format!("With one zone down, load is {load}% of capacity.")),

@@ -2,9 +2,10 @@
 
 use std::sync::Arc;
 
+use super::Metric;
 use super::declaration::LAB;
 use super::designs::{self, ALL_ZONES, ZONE_DOWN};
-use super::estimate::{Estimate, Quantity, format_number, round_to_u64};
+use super::estimate::{Estimate, Quantity, format_number};
 use hb_sim::{
     Config, EventClass, History, Lab, Micros, Property, Queue, Violation, World, join_names,
     violated,
@@ -120,6 +121,7 @@ pub fn describe_estimate(estimate: &Estimate) -> String {
 impl World for Capacity {
     type Scheduled = usize;
     type Event = usize;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -177,18 +179,14 @@ impl World for Capacity {
         }
     }
 
-    fn metric(history: &History<Self>, probe: &str) -> Option<i64> {
+    fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
         let world = history.last();
-        let value = match probe {
-            "most" => world.bottleneck()?.machines()?,
-            "first" => world.sizing_estimates().next()?.machines()?,
-            "second" => world.sizing_estimates().nth(1)?.machines()?,
-            "busy" => world
-                .result(ZONE_DOWN)
-                .map_or(0, |load| round_to_u64(load.0 * 100.0)),
-            _ => return None,
-        };
-        i64::try_from(value).ok()
+        Some(match metric {
+            Metric::MaxMachines => world.bottleneck()?.machines()? as f64,
+            Metric::FirstBarMachines => world.sizing_estimates().next()?.machines()? as f64,
+            Metric::SecondBarMachines => world.sizing_estimates().nth(1)?.machines()? as f64,
+            Metric::FailoverLoad => world.result(ZONE_DOWN).map_or(0.0, |load| load.0 * 100.0),
+        })
     }
 }
 

@@ -3,7 +3,7 @@
 use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Chain;
-use hb_sim::{Basis, Lab, MS, Metric, ParameterOverride, Reference, Scenario, Symptom};
+use hb_sim::{Basis, Lab, MS, ParameterOverride, Reference, Scenario, Symptom, choices};
 
 /// The lab.
 pub static LAB: Lab = Lab {
@@ -26,7 +26,6 @@ pub static LAB: Lab = Lab {
     predictions: PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: PROBES,
     references: REFERENCES,
     headline_invariants: Some(&["stays-there"]),
     ..Lab::new::<Chain>(
@@ -80,19 +79,23 @@ const SYMPTOMS: &[Symptom] = &[
         .observation("An open breaker makes no calls, so a four-second outage lasts a minute."),
 ];
 
-const PROBES: &[Metric] = &[
-    Metric::new("pages", "Pages served").help("With or without a delivery date."),
-    Metric::new("held", "Blocked workers at end")
-        .help("Product workers that are waiting on delivery."),
-    Metric::new("queued", "Queued pages at end")
-        .help("Pages waiting for a worker in web or product."),
-    Metric::new("timed-out", "Pages that hit the timeout")
-        .help("These pages were served late and without a delivery date."),
-    Metric::new("needless", "Needless rejections")
-        .help("Calls rejected by the bulkhead or breaker after delivery had recovered."),
-    Metric::new("opened", "Times the breaker opened")
-        .help("Includes reopening after failed trial calls."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// With or without a delivery date.
+        Pages = ("pages", "Pages served"),
+        /// Product workers that are waiting on delivery.
+        Held = ("held", "Blocked workers at end"),
+        /// Pages waiting for a worker in web or product.
+        Queued = ("queued", "Queued pages at end"),
+        /// These pages were served late and without a delivery date.
+        TimedOut = ("timed-out", "Pages that hit the timeout"),
+        /// Calls rejected by the bulkhead or breaker after delivery had recovered.
+        Needless = ("needless", "Needless rejections"),
+        /// Includes reopening after failed trial calls.
+        Opened = ("opened", "Times the breaker opened"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Internal, "A breaker with default settings in front of a service that goes down: failures before it opens, open duration, and trial calls before it reopens")

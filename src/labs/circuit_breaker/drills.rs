@@ -1,9 +1,10 @@
 //! A question for the review: how many workers a dependency holds when it hangs.
 
+use super::Metric;
 use hb_sim::{Draw, Drill};
 
 /// All of them.
-pub(super) const ALL: &[Drill] = &[Drill::new("workers-that-wait", "held")
+pub(super) const ALL: &[Drill] = &[Drill::new("workers-that-wait", Metric::Held.id())
     .question("A service with 100 workers makes 100 calls per second to a hung dependency. The calls have a {timeout} ms timeout and a bulkhead of {places}. In steady state, how many workers are blocked on the dependency?")
     .run("timeout={timeout}ms;bulkhead={places}")
     .draws(&[Draw::new(

@@ -1,8 +1,8 @@
 //! Things to bring about, and questions about a run.
 
-use super::params;
 use super::params::Fault;
 use super::world::NEEDLESS;
+use super::{Metric, params};
 use hb_sim::{Challenge, Micros, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("spare-and-return", "Fail fast, recover fast")
@@ -15,12 +15,12 @@ pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("spare-and-return",
     .check(spare_and_return)];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("breaker-without-timeout", "opened")
+    Prediction::new("breaker-without-timeout", Metric::Opened.id())
         .question("Delivery hangs for the full 12 s. The call’s only protection is a circuit breaker that opens for 3 s when 5 of 10 calls fail. How many times does it open?")
         .run("scenario=breaker-alone;at=0ms")
         .answers(&[(0, "Never"), (1, "Once, and it stays open"), (4, "Four times: it reopens every 3 s")])
         .explanation("A breaker counts only completed calls. These calls never complete, so the last ten results it has seen are all successes."),
-    Prediction::new("slow-or-dead", "held")
+    Prediction::new("slow-or-dead", Metric::Held.id())
         .question("The call has no protection, and delivery is down: its host refuses every connection. After 12 s, how many of product’s 100 workers are blocked on it?")
         .run("fault=dead;at=0ms")
         .answers(&[(0, "None"), (50, "50: one per delivery worker"), (100, "All of them")])
@@ -37,7 +37,7 @@ fn spare_and_return(run: &Outcome<'_>) -> Result<(), String> {
     {
         return Err("Delivery must hang for 8 s in a run of at least 12 s, with a 2 s timeout and a bulkhead of 20.".to_owned());
     }
-    match (run.metric("timed-out"), run.metric("needless")) {
+    match (run.metric(Metric::TimedOut)?, run.metric(Metric::Needless)?) {
         (count @ 31.., _) => Err(format!("{count} pages hit the timeout.")),
         (_, count) if count > NEEDLESS.into() => Err(format!(
             "{count} calls are rejected after delivery recovers."

@@ -6,7 +6,7 @@ use super::breaker::State;
 use super::declaration::LAB;
 use super::frame::{Cause, Frame};
 use super::params::Params;
-use super::{narration, shop};
+use super::{Metric, narration, shop};
 use hb_sim::{
     Config, EventClass, History, Importance, Lab, Micros, Property, Queue, World, violated,
 };
@@ -55,6 +55,7 @@ impl Chain {
 impl World for Chain {
     type Scheduled = ();
     type Event = Frame;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -116,18 +117,17 @@ impl World for Chain {
         }
     }
 
-    fn metric(history: &History<Self>, probe: &str) -> Option<i64> {
+    fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
         let (frames, last) = (history.last().frames(), history.last().now());
         let opens =
             |one: &&Frame| matches!(one.cause, Cause::Judged(_)) && one.state == State::Open;
-        let number = match probe {
-            "pages" => last.pages.all(),
-            "held" => last.held(),
-            "queued" => last.queued(),
-            "timed-out" => last.pages.timed_out,
-            "needless" => last.pages.needless,
-            "opened" => frames.iter().filter(opens).map(|_| 1).sum(),
-            _ => return None,
+        let number = match metric {
+            Metric::Pages => last.pages.all(),
+            Metric::Held => last.held(),
+            Metric::Queued => last.queued(),
+            Metric::TimedOut => last.pages.timed_out,
+            Metric::Needless => last.pages.needless,
+            Metric::Opened => frames.iter().filter(opens).map(|_| 1).sum(),
         };
         Some(number.into())
     }

@@ -7,8 +7,8 @@ use serde::Serialize;
 use super::entry::{ClockKind, LogEntry};
 use super::event::{Event, NtpResponse};
 use super::machine::Machine;
-use super::params;
 use super::world::ClockSkew;
+use super::{Metric, params};
 use hb_sim::{History, Micros, Run};
 
 pub use super::chart::{
@@ -189,15 +189,13 @@ pub fn exchanges(history: &History<ClockSkew>) -> Vec<NtpResponse> {
 }
 
 /// Returns the named metric for a finished run.
-pub(super) fn metric(history: &History<ClockSkew>, metric: &str) -> Option<i64> {
+pub(super) fn metric(history: &History<ClockSkew>, metric: Metric) -> Option<f64> {
     let stats = order_stats(history);
-    let count = |number: usize| i64::try_from(number).ok();
-    match metric {
-        "final-value" => final_value(history).map(i64::from),
-        "lost-updates" => count(stats.lost_updates),
-        "wrong-pairs" => count(stats.wrong_pairs),
-        "wrong-causal-pairs" => count(stats.wrong_causal_pairs),
-        "largest-error-ms" => Some((largest_error(history) + 500) / 1_000),
-        _ => None,
-    }
+    Some(match metric {
+        Metric::FinalValue => final_value(history)? as f64,
+        Metric::LostUpdates => stats.lost_updates as f64,
+        Metric::MisorderedPairs => stats.wrong_pairs as f64,
+        Metric::MisorderedCausalPairs => stats.wrong_causal_pairs as f64,
+        Metric::LargestErrorMs => largest_error(history) as f64 / 1_000.0,
+    })
 }

@@ -2,8 +2,8 @@
 
 use super::{ClockSkew, params};
 use hb_sim::{
-    ActionKind, Basis, Config, Lab, Metric, Parameter, ParameterOverride, Reference, Scenario,
-    Symptom, TargetKind,
+    ActionKind, Basis, Config, Lab, Parameter, ParameterOverride, Reference, Scenario, Symptom,
+    TargetKind, choices,
 };
 
 /// The lab declaration.
@@ -24,7 +24,6 @@ pub static LAB: Lab = Lab {
     predictions: super::tasks::PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: METRICS,
     references: REFERENCES,
     nodes: |config| u16::from(machine_count(config)),
     ..Lab::new::<ClockSkew>(
@@ -43,19 +42,21 @@ pub(super) fn machine_count(config: &Config) -> u8 {
     config.get(params::MACHINES)
 }
 
-const METRICS: &[Metric] = &[
-    Metric::new("final-value", "Final value")
-        .help("The value all replicas converge on, or 0 if nothing was written."),
-    Metric::new("lost-updates", "Lost updates")
-        .help("Writes discarded in favor of an earlier write that finished before they started."),
-    Metric::new("wrong-pairs", "Misordered pairs")
-        .help("Pairs of log entries that appear in the wrong order."),
-    Metric::new("wrong-causal-pairs", "Misordered causal pairs")
-        .help("Misordered pairs in which the first entry caused the second."),
-    Metric::new("largest-error-ms", "Max clock error (ms)").help(
-        "The largest difference between any clock and true time, rounded to the millisecond.",
-    ),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// The value all replicas converge on, or 0 if nothing was written.
+        FinalValue = ("final-value", "Final value"),
+        /// Writes discarded in favor of an earlier write that finished before they started.
+        LostUpdates = ("lost-updates", "Lost updates"),
+        /// Pairs of log entries that appear in the wrong order.
+        MisorderedPairs = ("wrong-pairs", "Misordered pairs"),
+        /// Misordered pairs in which the first entry caused the second.
+        MisorderedCausalPairs = ("wrong-causal-pairs", "Misordered causal pairs"),
+        /// The largest difference between any clock and true time, rounded to the millisecond.
+        LargestErrorMs = ("largest-error-ms", "Max clock error (ms)"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(

@@ -1,10 +1,11 @@
 //! Review drills on which write wins, given clock offsets or logical counters.
 
+use super::Metric;
 use hb_sim::{Draw, Drill};
 
 /// All drills. In the first two, the seed determines who writes when and how the clocks are skewed.
 pub(super) const ALL: &[Drill] = &[
-    Drill::new("largest-stamp", "final-value")
+    Drill::new("largest-stamp", Metric::FinalValue.id())
         .question("Four writes are in flight, and none has reached another machine. Each machine timestamps writes with its own clock, and the register keeps the write with the highest timestamp. Which value will all three machines keep?")
         .run("machines=3;offset=100ms;drift=0ppm;delay=400ms;jitter=0pct;gap=30ms;writes=4;react=0pct;order=wall;do=;picture=truth;at=390ms")
         .answers(&[
@@ -14,7 +15,7 @@ pub(super) const ALL: &[Drill] = &[
             ("4", "x = 4", WRITTEN_LAST),
         ])
         .explanation("The machines compare only timestamps, so a write from a fast clock can beat a write that happened later."),
-    Drill::new("largest-count", "final-value")
+    Drill::new("largest-count", Metric::FinalValue.id())
         .question("Five writes are in flight, and none has reached another machine. This time they carry Lamport timestamps, and ties go to the higher-numbered machine. Which value will all three machines keep?")
         .run("machines=3;offset=0ms;drift=0ppm;delay=400ms;jitter=0pct;gap=25ms;writes=5;react=0pct;order=lamport;do=;picture=truth;at=390ms")
         .answers(&[
@@ -25,7 +26,7 @@ pub(super) const ALL: &[Drill] = &[
             ("5", "x = 5", WRITTEN_LAST),
         ])
         .explanation("Until a message arrives, a Lamport clock counts only local events. The machine that wrote most often has the highest timestamp."),
-    Drill::new("ahead-or-later", "final-value")
+    Drill::new("ahead-or-later", Metric::FinalValue.id())
         .question("n1’s clock is accurate, and n2’s is {ahead}. n2 writes 1. Then, {gap} ms later, n1 writes 2 without having seen n2’s write. The highest timestamp wins. Which value will both machines keep?")
         .run("scenario=two-writes;offset={offset};do=150ms:write:n2,{150+gap}ms:write:n1;picture=order")
         .draws(&[

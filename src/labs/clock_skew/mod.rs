@@ -24,7 +24,7 @@ mod tests;
 pub mod view;
 pub mod world;
 
-pub use declaration::{LAB, OFFSET_RANGE};
+pub use declaration::{LAB, Metric, OFFSET_RANGE};
 pub use entry::{ClockKind, LogEntry, Operation, OrderKey, Timestamp, Timestamps};
 pub use event::{Correction, Event, NtpResponse};
 pub use machine::{Machine, NtpRequest, PendingEntry};

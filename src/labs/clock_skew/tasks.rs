@@ -1,7 +1,7 @@
 //! The lab's challenges and predictions.
 
 use super::entry::ClockKind;
-use super::params;
+use super::{Metric, params};
 use hb_sim::{Challenge, Outcome, Prediction};
 
 /// All challenges. `tests/it/tasks.rs` runs their solutions.
@@ -22,7 +22,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
 
 /// Predictions about two runs that differ in one parameter.
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("kept-by-wall-clock", "final-value")
+    Prediction::new("kept-by-wall-clock", Metric::FinalValue.id())
         .question("n2’s clock is 50 ms fast. At 90 ms, n2 writes 1. Then, 40 ms later, n1 writes 2, having already received n2’s write. Which value will both machines keep?")
         .run("scenario=fast-clock;at=89ms")
         .answers(&[
@@ -31,7 +31,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
             (0, "Neither: the machines disagree or keep nothing"),
         ])
         .explanation("A last-write-wins register compares timestamps, not true time. n2’s fast clock timestamps the first write at 140 ms. n1’s accurate clock timestamps the second at 130 ms, so both machines discard it."),
-    Prediction::new("kept-by-hybrid-clock", "final-value")
+    Prediction::new("kept-by-hybrid-clock", Metric::FinalValue.id())
         .question("Take the same two writes and the same fast clock, but order the register by hybrid logical clock. Which value will both machines keep?")
         .run("scenario=fast-clock;order=hlc;at=89ms")
         .answers(&[
@@ -44,8 +44,8 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
 
 fn judge_small_error_lost_update(outcome: &Outcome<'_>) -> Result<(), String> {
     let (error, lost) = (
-        outcome.metric("largest-error-ms"),
-        outcome.metric("lost-updates"),
+        outcome.metric(Metric::LargestErrorMs)?,
+        outcome.metric(Metric::LostUpdates)?,
     );
     if outcome.value(params::ORDER) != ClockKind::Wall {
         return Err("The register must be ordered by wall clock.".to_owned());

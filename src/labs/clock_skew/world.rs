@@ -8,7 +8,7 @@ use super::event::Event;
 use super::machine::{Machine, PendingEntry};
 use super::params::{self, FOLLOW_UP_DELAY, MIN_DURATION, Params, machine_bit};
 use super::scheduled::{InFlight, Scheduled};
-use super::{analysis, invariants, ranking};
+use super::{Metric, analysis, invariants, ranking};
 use hb_sim::{Action, Config, EventClass, History, Lab, Micros, Property, Queue, Random, World};
 
 /// The simulation state.
@@ -243,6 +243,7 @@ impl ClockSkew {
 impl World for ClockSkew {
     type Scheduled = Scheduled;
     type Event = Event;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -345,7 +346,7 @@ impl World for ClockSkew {
         }
     }
 
-    fn metric(history: &History<Self>, probe: &str) -> Option<i64> {
-        analysis::metric(history, probe)
+    fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
+        analysis::metric(history, metric)
     }
 }

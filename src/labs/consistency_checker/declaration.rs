@@ -3,7 +3,7 @@
 use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Checker;
-use hb_sim::{Basis, Lab, MS, Metric, ParameterOverride, Reference, Scenario, Symptom};
+use hb_sim::{Basis, Lab, MS, ParameterOverride, Reference, Scenario, Symptom, choices};
 
 /// The `consistency-checker` lab.
 pub static LAB: Lab = Lab {
@@ -21,7 +21,6 @@ pub static LAB: Lab = Lab {
     predictions: PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: METRICS,
     references: REFERENCES,
     ..Lab::new::<Checker>(
         "consistency-checker",
@@ -61,13 +60,16 @@ const SYMPTOMS: &[Symptom] = &[
         .observation("Each writer’s program order is preserved, but a causal chain through a second client is not."),
 ];
 
-const METRICS: &[Metric] = &[
-    Metric::new("models", "Models satisfied")
-        .help("4 if the history is linearizable, 3 if sequential, 2 if causal, and 1 if only PRAM."),
-    Metric::new("blamed", "Conflicting operations").help(
-        "Size of the smallest set of operations that violates the selected model, counting each read with its write; 0 if the model holds.",
-    ),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// 4 if the history is linearizable, 3 if sequential, 2 if causal, and 1 if only PRAM.
+        Models = ("models", "Models satisfied"),
+        /// Size of the smallest set of operations that violates the selected model, counting each
+        /// read with its write; 0 if the model holds.
+        ConflictingOperations = ("blamed", "Conflicting operations"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Published, "Two writes to x and two readers: the readers agree on the order; they disagree; they disagree and the second writer had read the first write")

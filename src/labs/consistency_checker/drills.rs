@@ -1,9 +1,10 @@
 //! Review drill: the strongest model that allows four read results.
 
+use super::Metric;
 use hb_sim::{Draw, Drill};
 
 /// The lab's drills.
-pub(super) const ALL: &[Drill] = &[Drill::new("strongest-model", "models")
+pub(super) const ALL: &[Drill] = &[Drill::new("strongest-model", Metric::Models.id())
     .question("x and y start at 0. Ann writes x = 1. After that completes, Ben reads x = {ben} and then writes y = 1. During his write, Ann reads y = {ann}. After his write completes, Cleo reads y = {first} and then x = {second}. What is the strongest model that allows this history?")
     .run("ben1=x{ben};ann2=y{ann};cleo1=y{first};cleo2=x{second}")
     .draws(&[Draw::new(

@@ -19,7 +19,7 @@ mod tests;
 pub mod view;
 pub mod world;
 
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use operation::{OpSet, Operation};
 pub use order::Model;
 pub use world::Checker;

@@ -1,5 +1,6 @@
 //! Challenges and predictions.
 
+use super::Metric;
 use super::params::{OperationKind, SLOTS};
 use hb_sim::{Challenge, Outcome, Param, Prediction, Run};
 
@@ -22,7 +23,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
         .check(check_only_causal),
 ];
 
-pub(super) const PREDICTIONS: &[Prediction] = &[Prediction::new("during-the-write", "models")
+pub(super) const PREDICTIONS: &[Prediction] = &[Prediction::new("during-the-write", Metric::Models.id())
     .question("Ann starts a slow write of x = 1. While it’s in flight, Ben reads 1. After that, but before Ann’s write completes, Cleo reads 0; later she reads 1. What is the strongest model that allows this history?")
     .run("scenario=quorum;at=0ms")
     .answers(&[
@@ -42,14 +43,14 @@ fn check_only_sequential(run: &Outcome<'_>) -> Result<(), String> {
     if !SLOTS.iter().all(|slot| is_unchanged(slot.kind)) {
         return Err("Don’t change the operations or their results.".to_owned());
     }
-    match run.metric("models") {
+    match run.metric(Metric::Models)? {
         3 => Ok(()),
         _ => Err("The history is still linearizable.".to_owned()),
     }
 }
 
 fn check_only_causal(run: &Outcome<'_>) -> Result<(), String> {
-    match run.metric("models") {
+    match run.metric(Metric::Models)? {
         2 => Ok(()),
         3.. => Err("A single order still works for every client.".to_owned()),
         _ => Err("Now the history isn’t even causally consistent.".to_owned()),

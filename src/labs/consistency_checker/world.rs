@@ -10,7 +10,7 @@ use super::declaration::LAB;
 use super::narration::verdict;
 use super::operation::{OpSet, Operation};
 use super::order::Model;
-use super::params;
+use super::{Metric, params};
 use hb_sim::{
     Config, EventClass, History, Importance, Lab, MS, Micros, Property, Queue, Violation, World,
     join_names, violated,
@@ -87,6 +87,7 @@ impl World for Checker {
     /// The index of the operation that returns.
     type Scheduled = usize;
     type Event = Event;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -177,17 +178,14 @@ impl World for Checker {
         }
     }
 
-    fn metric(history: &History<Self>, probe: &str) -> Option<i64> {
+    fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
         let world = history.last();
-        match probe {
-            "models" => i64::try_from(Model::ALL.len() - world.violated_models).ok(),
-            "blamed" => Some(
-                world
-                    .conflict()
-                    .map_or(0, |conflict| conflict.operations.0.count_ones().into()),
-            ),
-            _ => None,
-        }
+        Some(match metric {
+            Metric::Models => (Model::ALL.len() - world.violated_models) as f64,
+            Metric::ConflictingOperations => world
+                .conflict()
+                .map_or(0.0, |conflict| conflict.operations.0.count_ones().into()),
+        })
     }
 }
 

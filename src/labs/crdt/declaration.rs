@@ -3,7 +3,9 @@
 use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Crdt;
-use hb_sim::{ActionKind, Basis, Lab, Metric, Parameter, Reference, Scenario, Symptom, TargetKind};
+use hb_sim::{
+    ActionKind, Basis, Lab, Parameter, Reference, Scenario, Symptom, TargetKind, choices,
+};
 
 /// The CRDT lab.
 pub static LAB: Lab = Lab {
@@ -17,7 +19,6 @@ pub static LAB: Lab = Lab {
     predictions: PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: PROBES,
     references: REFERENCES,
     nodes: |config| config.get(params::PHONES),
     ..Lab::new::<Crdt>(
@@ -94,13 +95,17 @@ const SYMPTOMS: &[Symptom] = &[
         .observation("Two replicas each allow an €80 withdrawal from the same €100."),
 ];
 
-const PROBES: &[Metric] = &[
-    Metric::new("at-n1", "Value on n1")
-        .help("The integer part of n1’s count, or the number of items in its cart."),
-    Metric::new("at-n2", "Value on n2")
-        .help("The integer part of n2’s count, or the number of items in its cart."),
-    Metric::new("with-milk", "Carts with milk").help("Number of phones whose cart contains milk."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// The integer part of n1’s count, or the number of items in its cart.
+        N1Value = ("at-n1", "Value on n1"),
+        /// The integer part of n2’s count, or the number of items in its cart.
+        N2Value = ("at-n2", "Value on n2"),
+        /// Number of phones whose cart contains milk.
+        CartsWithMilk = ("with-milk", "Carts with milk"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Published, "OR-set contents after disjoint_merge, present_but_removed, and no_dots_left, each a regression test for a merge bug")

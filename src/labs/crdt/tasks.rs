@@ -1,9 +1,9 @@
 //! The lab's challenges and predictions.
 
-use super::params;
 use super::params::CartKind;
 use super::state::Edit;
 use super::world::{Crdt, EventKind};
+use super::{Metric, params};
 use hb_sim::{Challenge, History, Outcome, Prediction, Run};
 
 pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("milk-that-stays", "Add wins")
@@ -16,12 +16,12 @@ pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("milk-that-stays", 
     .check(judge_add_wins)];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("adding-up", "at-n1")
+    Prediction::new("adding-up", Metric::N1Value.id())
         .question("Starting from 10 likes, n1 reaches 13 and n2 reaches 12. The partition heals, and each adds the other’s count to its own. What does n1 show?")
         .run("scenario=likes;counter=add;at=35ms")
         .answers(&[(13, "13"), (15, "15"), (25, "25")])
         .explanation("Both counts include the first 10 likes, and a single number can’t say which likes the other side already has."),
-    Prediction::new("eggs-again", "at-n1")
+    Prediction::new("eggs-again", Metric::N1Value.id())
         .question("A 2P-set holds milk and eggs. With no partition, n1 removes the eggs and then adds them back. How many items does n1 show?")
         .run("scenario=cart;cart=2p-set;do=10ms:take-eggs:n1,20ms:put-eggs:n1;at=5ms")
         .answers(&[(1, "One: milk"), (2, "Two: milk and eggs")])
@@ -33,7 +33,7 @@ fn judge_add_wins(run: &Outcome<'_>) -> Result<(), String> {
         "The cart must be an OR-set."
     } else if !last_milk_edit_is_remove(run.run) {
         "The last edit to the milk must be a remove, on a phone that shows it."
-    } else if run.metric("with-milk") < run.value(params::PHONES).into() {
+    } else if run.metric(Metric::CartsWithMilk)? < run.value(params::PHONES).into() {
         "Every phone must show milk."
     } else {
         return Ok(());

@@ -6,7 +6,7 @@ use super::counter::{Counter, MergeRule, SCALE};
 use super::declaration::{ADD_ITEM_IDS, LAB, REMOVE_ITEM_IDS};
 use super::invariants::{self, EditRecord};
 use super::state::{DataKind, Edit, MAX_PHONES, State, Value, Vector};
-use super::{narration, params};
+use super::{Metric, narration, params};
 use hb_sim::{
     Action, ActionTarget, Config, EventClass, History, Importance, Lab, Micros, Property, Queue,
     World,
@@ -218,6 +218,7 @@ impl Crdt {
 impl World for Crdt {
     type Scheduled = ();
     type Event = Event;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -305,17 +306,18 @@ impl World for Crdt {
         invariants::ALL
     }
 
-    fn metric(history: &History<Self>, probe: &str) -> Option<i64> {
+    fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
         let mut values = history
             .last()
             .phones
             .iter()
             .map(|phone| phone.state.value());
-        match probe {
-            "at-n1" => values.next().map(Value::size),
-            "at-n2" => values.nth(1).map(Value::size),
-            "with-milk" => Some(values.map(|value| i64::from(value.contains(0))).sum()),
-            _ => None,
-        }
+        Some(match metric {
+            Metric::N1Value => values.next().map(Value::size)? as f64,
+            Metric::N2Value => values.nth(1).map(Value::size)? as f64,
+            Metric::CartsWithMilk => values
+                .map(|value| i64::from(value.contains(0)))
+                .sum::<i64>() as f64,
+        })
     }
 }

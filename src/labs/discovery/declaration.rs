@@ -3,7 +3,7 @@
 use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::{Discovery, NOTHING_LOST};
-use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
+use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The lab.
 pub static LAB: Lab = Lab {
@@ -17,7 +17,6 @@ pub static LAB: Lab = Lab {
     predictions: PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: PROBES,
     references: REFERENCES,
     headline_invariants: Some(&[NOTHING_LOST]),
     ..Lab::new::<Discovery>(
@@ -57,17 +56,21 @@ const SYMPTOMS: &[Symptom] = &[
         ),
 ];
 
-const PROBES: &[Metric] = &[
-    Metric::new("lost", "Lost requests").help("Requests that failed at s3 and weren’t retried."),
-    Metric::new("in-vain", "Requests to a dead address")
-        .help("Requests sent after s3 stopped responding, whether or not they were retried."),
-    Metric::new("cut-off", "Aborted requests")
-        .help("Requests that were in flight at s3 when it stopped."),
-    Metric::new("release", "Lost requests per deploy")
-        .help("Lost requests multiplied by the number of instances."),
-    Metric::new("unlisted", "Time to deregister (ms)")
-        .help("Time from the start of the run until the registry removes s3."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// Requests that failed at s3 and weren’t retried.
+        Lost = ("lost", "Lost requests"),
+        /// Requests sent after s3 stopped responding, whether or not they were retried.
+        InVain = ("in-vain", "Requests to a dead address"),
+        /// Requests that were in flight at s3 when it stopped.
+        CutOff = ("cut-off", "Aborted requests"),
+        /// Lost requests multiplied by the number of instances.
+        Release = ("release", "Lost requests per deploy"),
+        /// Time from the start of the run until the registry removes s3.
+        Unlisted = ("unlisted", "Time to deregister (ms)"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Internal, "Requests refused during a deploy of 10 instances with shutdown delays of 0, 5, and 8 s (random client timing, mean of 1,000 runs)")

@@ -1,9 +1,10 @@
 //! A question for the review: what a wait saves, by its length and its place.
 
+use super::Metric;
 use hb_sim::{Draw, Drill};
 
 /// All of them.
-pub(super) const ALL: &[Drill] = &[Drill::new("what-a-wait-saves", "in-vain")
+pub(super) const ALL: &[Drill] = &[Drill::new("what-a-wait-saves", Metric::InVain.id())
     .question("An instance gets 50 requests per second from clients that refresh their endpoint lists every 10 s, at staggered times. It {does}. About how many requests are refused?")
     .run("way={way};wait={wait}s")
     .draws(&[Draw::new(

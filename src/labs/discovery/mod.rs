@@ -17,7 +17,7 @@ mod tests;
 pub mod view;
 pub mod world;
 
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use departure::{Caller, Departure, Fate, Request};
 pub use params::{Params, Way};
 pub use tally::Tally;

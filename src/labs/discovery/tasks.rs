@@ -1,7 +1,7 @@
 //! Things to bring about, and questions about a run.
 
-use super::params;
 use super::params::{Repeats, Way};
+use super::{Metric, params};
 use hb_sim::{Challenge, Micros, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
@@ -23,7 +23,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
 ];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("most-of-the-wait", "in-vain")
+    Prediction::new("most-of-the-wait", Metric::InVain.id())
         .question("Clients refresh their lists every 10 s. If s3 deregisters and stops immediately, 250 requests are refused. How many are refused if it keeps serving for 6 s?")
         .run("wait=6s;at=0ms")
         .answers(&[
@@ -32,7 +32,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
             (250, "250: the same number, just later"),
         ])
         .explanation("Only 40% of clients still have a stale list, and they keep it for 40% as long. The triangle shrinks in both width and height."),
-    Prediction::new("wait-then-leave", "in-vain")
+    Prediction::new("wait-then-leave", Metric::InVain.id())
         .question("With no shutdown delay, 250 requests are refused. Now s3 keeps serving for 11 s, then deregisters and stops. How many are refused?")
         .run("scenario=wrong-order;at=0ms")
         .answers(&[
@@ -49,7 +49,7 @@ fn gone_in_five(run: &Outcome<'_>) -> Result<(), String> {
     {
         return Err("Keep the shutdown delay at 5 s or less, with retries off.".to_owned());
     }
-    match run.metric("lost") {
+    match run.metric(Metric::Lost)? {
         0 => Ok(()),
         lost => Err(format!("Lost requests: {lost}. The goal is zero.")),
     }
@@ -64,7 +64,7 @@ fn before_the_registry(run: &Outcome<'_>) -> Result<(), String> {
             "Keep 10 instances with s3 hung, and keep the health check and refresh intervals at 10 s.".to_owned(),
         );
     }
-    match run.metric("in-vain") + run.metric("cut-off") {
+    match run.metric(Metric::InVain)? + run.metric(Metric::CutOff)? {
         ..=150 => Ok(()),
         failed => Err(format!("{failed} requests failed at s3.")),
     }

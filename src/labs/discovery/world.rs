@@ -6,9 +6,9 @@ use serde::Serialize;
 
 use super::declaration::LAB;
 use super::departure::Departure;
-use super::narration;
 use super::params::Params;
 use super::tally::Tally;
+use super::{Metric, narration};
 use hb_sim::{
     Config, EventClass, History, Importance, Lab, Micros, Property, Queue, Violation, World,
     violated,
@@ -66,6 +66,7 @@ impl Discovery {
 impl World for Discovery {
     type Scheduled = Step;
     type Event = Event;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -133,17 +134,16 @@ impl World for Discovery {
         }
     }
 
-    fn metric(history: &History<Self>, probe: &str) -> Option<i64> {
+    fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
         let (tally, departure) = (history.last().tally(), history.last().departure());
-        let number = match probe {
-            "lost" => tally.lost(),
-            "in-vain" => tally.in_vain,
-            "cut-off" => tally.cut_off,
-            "release" => tally.lost() * departure.params.instances,
-            "unlisted" => departure.unlisted.0 / 1_000,
-            _ => return None,
+        let number = match metric {
+            Metric::Lost => tally.lost(),
+            Metric::InVain => tally.in_vain,
+            Metric::CutOff => tally.cut_off,
+            Metric::Release => tally.lost() * departure.params.instances,
+            Metric::Unlisted => departure.unlisted.0 / 1_000,
         };
-        i64::try_from(number).ok()
+        Some(number as f64)
     }
 }
 

@@ -4,8 +4,8 @@ use super::params::{self, Election};
 use super::tasks;
 use hb_sim::protocol::faults;
 use hb_sim::{
-    ActionKind, Basis, Lab, Metric, Parameter, ParameterOverride, Reference, Scenario, Symptom,
-    TargetKind,
+    ActionKind, Basis, Lab, Parameter, ParameterOverride, Reference, Scenario, Symptom, TargetKind,
+    choices,
 };
 
 /// The leader election lab.
@@ -25,7 +25,6 @@ pub static LAB: Lab = Lab {
     predictions: tasks::PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: METRICS,
     references: REFERENCES,
     ..Lab::for_protocol::<Election>(
         "election",
@@ -34,20 +33,26 @@ pub static LAB: Lab = Lab {
     )
 };
 
-const METRICS: &[Metric] = &[
-    Metric::new("acting", "Active leaders")
-        .help("How many nodes are acting as leader, with enough followers, at the end of the run."),
-    Metric::new("believers", "Self-declared leaders")
-        .help("How many nodes think they are leader at the end of the run, with or without enough followers."),
-    Metric::new("leader", "Leader")
-        .help("The active leader’s node number at the end of the run, or 0 if there is none or more than one."),
-    Metric::new("contest", "Messages to decide")
-        .help("Election messages, excluding the winner’s announcement. Messages to crashed nodes count."),
-    Metric::new("messages", "Election messages")
-        .help("Election messages, including the winner’s announcement. Heartbeats, acks, and writes don’t count."),
-    Metric::new("done", "Acknowledged writes")
-        .help("How many writes a leader acknowledged."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// How many nodes are acting as leader, with enough followers, at the end of the run.
+        ActiveLeaders = ("acting", "Active leaders"),
+        /// How many nodes think they are leader at the end of the run, with or without enough
+        /// followers.
+        SelfDeclaredLeaders = ("believers", "Self-declared leaders"),
+        /// The active leader’s node number at the end of the run, or 0 if there is none or more
+        /// than one.
+        Leader = ("leader", "Leader"),
+        /// Election messages, excluding the winner’s announcement. Messages to crashed nodes count.
+        MessagesToDecide = ("contest", "Messages to decide"),
+        /// Election messages, including the winner’s announcement. Heartbeats, acks, and writes
+        /// don’t count.
+        Messages = ("messages", "Election messages"),
+        /// How many writes a leader acknowledged.
+        AcknowledgedWrites = ("done", "Acknowledged writes"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Analytic, "ELECTION messages on rings of 3, 4, 5, and 6 nodes when every node starts, averaged over all ring orders; also the best and worst orders for up to 16 nodes")

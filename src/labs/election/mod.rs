@@ -27,7 +27,7 @@ pub mod view;
 mod writes;
 
 pub use bully::{BullyNote, BullyStep};
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use lease::LeaseNote;
 pub use majority::VoteNote;
 pub use narration::{ElectionReason, Note};

@@ -10,7 +10,7 @@ use super::narration::{ElectionReason, Note};
 use super::params::{Algorithm, Election, INITIAL_EPOCH};
 use super::ring::{RingNote, Token, TokenKind};
 use super::writes::VersionVector;
-use super::{invariants, report};
+use super::{Metric, invariants, report};
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
 use hb_sim::{Action, Config, History, Lab, Micros, Property};
 use hb_theory::clocks::Clock;
@@ -200,6 +200,7 @@ impl Protocol for Election {
     type Message = Message;
     type Timer = Timer;
     type Note = Note;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -458,7 +459,7 @@ impl Protocol for Election {
         Some(report::outcome(cluster))
     }
 
-    fn metric(history: &History<Cluster<Self>>, probe: &str) -> Option<i64> {
-        report::probe(history, probe)
+    fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {
+        report::metric(history, metric)
     }
 }

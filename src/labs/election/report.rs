@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use super::Metric;
 use super::invariants::{active_leaders, follower_count, missing_write, self_declared_leaders};
 use super::narration::{Note, pluralize};
 use super::params::{Algorithm, Election};
@@ -313,20 +314,18 @@ fn is_write_ack(entry: &&Entry<Event<Election>>) -> bool {
 }
 
 /// Returns the value of the named metric at the end of the run.
-pub(super) fn probe(history: &History<Cluster<Election>>, probe: &str) -> Option<i64> {
+pub(super) fn metric(history: &History<Cluster<Election>>, metric: Metric) -> Option<f64> {
     let world = history.last();
     let counts = || count_messages(history, Micros::END);
-    let to_i64 = |count: usize| i64::try_from(count).unwrap_or(i64::MAX);
-    Some(match probe {
-        "acting" => to_i64(active_leaders(world).len()),
-        "believers" => to_i64(self_declared_leaders(world).count()),
-        "contest" => i64::from(counts().election),
-        "messages" => i64::from(counts().total()),
-        "done" => to_i64(history.entries().iter().filter(is_write_ack).count()),
-        "leader" => match &active_leaders(world)[..] {
-            [leader] => i64::from(*leader),
-            _ => 0,
+    Some(match metric {
+        Metric::ActiveLeaders => active_leaders(world).len() as f64,
+        Metric::SelfDeclaredLeaders => self_declared_leaders(world).count() as f64,
+        Metric::MessagesToDecide => f64::from(counts().election),
+        Metric::Messages => f64::from(counts().total()),
+        Metric::AcknowledgedWrites => history.entries().iter().filter(is_write_ack).count() as f64,
+        Metric::Leader => match &active_leaders(world)[..] {
+            [leader] => f64::from(*leader),
+            _ => 0.0,
         },
-        _ => return None,
     })
 }

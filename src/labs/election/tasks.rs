@@ -1,7 +1,7 @@
 //! The lab's challenges and predictions.
 
-use super::params;
 use super::params::Algorithm;
+use super::{Metric, params};
 use hb_sim::{Challenge, Micros, Outcome, Prediction};
 
 /// The lab's challenges.
@@ -41,7 +41,10 @@ fn judge_four_messages(outcome: &Outcome<'_>) -> Result<(), String> {
     {
         return Err("Use five nodes and the bully algorithm, and crash p5.".to_owned());
     }
-    match (outcome.metric("leader"), outcome.metric("messages")) {
+    match (
+        outcome.metric(Metric::Leader)?,
+        outcome.metric(Metric::Messages)?,
+    ) {
         (0 | 5, _) => Err("No new leader has been elected yet.".to_owned()),
         (_, 4) => Ok(()),
         (_, count) => Err(format!("It took {count} messages.")),
@@ -84,7 +87,7 @@ fn judge_no_leader(outcome: &Outcome<'_>) -> Result<(), String> {
     if params_changed {
         return Err("Leave the settings unchanged.".to_owned());
     }
-    match outcome.metric("acting") {
+    match outcome.metric(Metric::ActiveLeaders)? {
         0 => Ok(()),
         _ => Err("There is still an active leader at the end of the run.".to_owned()),
     }
@@ -92,7 +95,7 @@ fn judge_no_leader(outcome: &Outcome<'_>) -> Result<(), String> {
 
 /// The lab's predictions.
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("writes-done", "done")
+    Prediction::new("writes-done", Metric::AcknowledgedWrites.id())
         .question("At 0 s, a partition isolates the leader, n1, with n2, and the other three nodes elect n3. Clients send x = 10 to n1 at 5 s and x = 20 to n3 at 6 s. How many of the two writes are acknowledged?")
         .run("scenario=split-brain;at=4s")
         .answers(&[
@@ -101,7 +104,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
             (2, "Both: each goes to a leader"),
         ])
         .explanation("A write is acknowledged once three of five nodes store it. n1 still thinks it is leader but can reach only n2, while n3 can reach n4 and n5."),
-    Prediction::new("who-takes-over", "leader")
+    Prediction::new("who-takes-over", Metric::Leader.id())
         .question("p6 is down. p5 won the election but crashed at 41 ms, after notifying only p1 and p3. Which node ends up as leader?")
         .run("scenario=half-announced;at=42ms")
         .answers(&[
@@ -110,7 +113,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
             (4, "p4, the highest live node"),
         ])
         .explanation("p2 and p4 got an ANSWER from a higher node, so they wait 60 ms for COORDINATOR. When none arrives, they restart the election, and this time no node responds to p4."),
-    Prediction::new("falling-ring", "contest")
+    Prediction::new("falling-ring", Metric::MessagesToDecide.id())
         .question("Five nodes start an election at the same time on a descending ring: 5, 4, 3, 2, 1, and back to 5. How many ELECTION messages are sent before an ID returns to its owner?")
         .run("scenario=ring;order=falling;at=5ms")
         .answers(&[

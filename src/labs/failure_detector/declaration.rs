@@ -3,7 +3,7 @@
 use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::FailureDetector;
-use hb_sim::{Basis, Lab, MS, Metric, ParameterOverride, Reference, Scenario, Symptom};
+use hb_sim::{Basis, Lab, MS, ParameterOverride, Reference, Scenario, Symptom, choices};
 
 /// The failure detector lab.
 pub static LAB: Lab = Lab {
@@ -25,7 +25,6 @@ pub static LAB: Lab = Lab {
     predictions: PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: PROBES,
     references: REFERENCES,
     ..Lab::new::<FailureDetector>(
         "failure-detector",
@@ -68,13 +67,17 @@ const SYMPTOMS: &[Symptom] = &[
         .observation("Assuming exponentially distributed gaps, φ reaches 8 after 18.4 intervals."),
 ];
 
-const PROBES: &[Metric] = &[
-    Metric::new("false-alarms", "False alarms")
-        .help("Number of times n2 was suspected while alive."),
-    Metric::new("noticed", "Detection time (ms)")
-        .help("Time from the crash until n2 is permanently suspected."),
-    Metric::new("wait", "Final timeout (ms)").help("How long n1 waited after the last heartbeat."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// Number of times n2 was suspected while alive.
+        FalseAlarms = ("false-alarms", "False alarms"),
+        /// Time from the crash until n2 is permanently suspected.
+        DetectionTime = ("noticed", "Detection time (ms)"),
+        /// How long n1 waited after the last heartbeat.
+        FinalTimeout = ("wait", "Final timeout (ms)"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Analytic, "Mean time between false alarms for Chen’s estimator with 1% loss, 20 ms delay, and margins of 0.08, 0.5, and 1 s")

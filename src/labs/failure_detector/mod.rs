@@ -18,7 +18,7 @@ pub mod trace;
 pub mod view;
 pub mod world;
 
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use params::{DetectorKind, Params};
 pub use trace::{DetectorTrace, Gap};
 pub use world::{Event, FailureDetector};

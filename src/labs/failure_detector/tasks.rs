@@ -1,7 +1,7 @@
 //! The lab's challenges and predictions.
 
-use super::params;
 use super::params::DetectorKind;
+use super::{Metric, params};
 use hb_sim::{Challenge, Micros, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("calm-phi", "Stop φ’s false alarms")
@@ -14,12 +14,12 @@ pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("calm-phi", "Stop �
     .check(judge_no_false_alarms)];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("longer-than-the-pause", "false-alarms")
+    Prediction::new("longer-than-the-pause", Metric::FalseAlarms.id())
         .question("n2 sends a heartbeat every second, and none are lost. It pauses for 5 s and skips the heartbeats that were due. The timeout is 5.5 s. Is n2 falsely suspected?")
         .run("scenario=pause;timeout=5500ms;at=29s")
         .answers(&[(0, "No: the timeout is longer than the pause"), (1, "Yes, once"), (5, "Yes, five times")])
         .explanation("The gap runs from the last heartbeat before the pause to the first one after it. Five are skipped, so it lasts 6 s."),
-    Prediction::new("the-same-eight", "wait")
+    Prediction::new("the-same-eight", Metric::FinalTimeout.id())
         .question("Heartbeats arrive exactly once per second. With no margin, Akka’s φ reaches 8 after 1.5 s of silence. When does Cassandra’s?")
         .run("scenario=cassandra;delay=0ms;pause=0ms;at=50s")
         .answers(&[(1_500, "Also after 1.5 s"), (8_000, "After 8 s"), (18_420, "After 18.4 s")])
@@ -33,9 +33,12 @@ fn judge_no_false_alarms(run: &Outcome<'_>) -> Result<(), String> {
     {
         return Err("Don’t change the detector or the network.".to_owned());
     }
-    match (run.metric("false-alarms"), run.metric("noticed")) {
+    match (
+        run.metric(Metric::FalseAlarms)?,
+        run.metric(Metric::DetectionTime),
+    ) {
         (1.., _) => Err("n2 is still suspected while alive.".to_owned()),
-        (_, ..=4_000) => Ok(()),
+        (_, Ok(..=4_000)) => Ok(()),
         _ => Err("Detecting the crash takes more than 4 s.".to_owned()),
     }
 }

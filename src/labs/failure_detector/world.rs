@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
+use super::Metric;
 use super::declaration::LAB;
 use super::heartbeats::Heartbeats;
 use super::params::{PAUSE_START, Params, send_time};
@@ -74,6 +75,7 @@ impl FailureDetector {
 impl World for FailureDetector {
     type Scheduled = Event;
     type Event = Event;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -203,15 +205,14 @@ impl World for FailureDetector {
         }
     }
 
-    fn metric(history: &History<Self>, probe: &str) -> Option<i64> {
+    fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
         let world = history.last();
-        let value = match probe {
-            "false-alarms" => world.false_alarms,
-            "noticed" => world.detection_time?.0 / 1_000,
-            "wait" => world.trace.final_gap().timeout().0 / 1_000,
-            _ => return None,
+        let value = match metric {
+            Metric::FalseAlarms => world.false_alarms,
+            Metric::DetectionTime => world.detection_time?.0 / 1_000,
+            Metric::FinalTimeout => world.trace.final_gap().timeout().0 / 1_000,
         };
-        i64::try_from(value).ok()
+        Some(value as f64)
     }
 }
 

@@ -3,7 +3,7 @@
 use super::protocol::Fencing;
 use super::{params, tasks};
 use hb_sim::model_check::Limits;
-use hb_sim::{Basis, Lab, Metric, ParameterOverride, Reference, Scenario, Symptom};
+use hb_sim::{Basis, Lab, ParameterOverride, Reference, Scenario, Symptom, choices};
 
 /// The fencing tokens lab.
 pub static LAB: Lab = Lab {
@@ -22,7 +22,6 @@ pub static LAB: Lab = Lab {
     predictions: tasks::PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: METRICS,
     references: REFERENCES,
     headline_invariants: Some(&["trusting-lost", "fenced-lost", "comparing-lost"]),
     // Timers that can fire at any time cause enough failures on their own.
@@ -39,18 +38,21 @@ pub static LAB: Lab = Lab {
     )
 };
 
-const METRICS: &[Metric] = &[
-    Metric::new("trusting", "Unfenced account (€)")
-        .help("Final balance of the account that checks nothing, in euros."),
-    Metric::new("fenced", "Fenced account (€)")
-        .help("Final balance of the account that checks fencing tokens, in euros."),
-    Metric::new("comparing", "Versioned account (€)")
-        .help("Final balance of the account that checks versions, in euros."),
-    Metric::new("lost", "Money lost (€)")
-        .help("Deposits that the unfenced account accepted but then lost, in euros."),
-    Metric::new("after-expiry", "Writes after expiry")
-        .help("Writes that any account accepted after the writer’s lock had expired."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// Final balance of the account that checks nothing, in euros.
+        Unfenced = ("trusting", "Unfenced account (€)"),
+        /// Final balance of the account that checks fencing tokens, in euros.
+        Fenced = ("fenced", "Fenced account (€)"),
+        /// Final balance of the account that checks versions, in euros.
+        Versioned = ("comparing", "Versioned account (€)"),
+        /// Deposits that the unfenced account accepted but then lost, in euros.
+        Lost = ("lost", "Money lost (€)"),
+        /// Writes that any account accepted after the writer’s lock had expired.
+        WritesAfterExpiry = ("after-expiry", "Writes after expiry"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(

@@ -1,5 +1,6 @@
 //! Review drill: the final balance after two writes under an expiring lock.
 
+use super::Metric;
 use hb_sim::{Draw, Drill};
 
 /// The lab's drills.
@@ -19,9 +20,9 @@ pub(super) const ALL: &[Drill] = &[Drill::new("what-is-left", "{account}")
         Draw::new(
             &["account", "rule", "so"],
             &[
-                &["trusting", "accepts every write", "{lock}"],
-                &["fenced", "rejects stale fencing tokens", "A late write carries a stale token and is rejected, so the client starts over with the new balance."],
-                &["trusting", "accepts every write", "{lock}"],
+                &[Metric::Unfenced.id(), "accepts every write", "{lock}"],
+                &[Metric::Fenced.id(), "rejects stale fencing tokens", "A late write carries a stale token and is rejected, so the client starts over with the new balance."],
+                &[Metric::Unfenced.id(), "accepts every write", "{lock}"],
             ],
         ),
     ])

@@ -25,7 +25,7 @@ pub mod view;
 
 pub use account::{Account, Accounts, PerAccount, Snapshot, WritePolicy, WriteResult};
 pub use client::{Client, Phase};
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use narration::Note;
 pub use params::Params;
 pub use protocol::{ACCOUNTS, C1, C2, Fencing, LOCK, Message, Node, Timer};

@@ -8,7 +8,7 @@ use super::declaration::LAB;
 use super::lock::{LockService, RedisInstance};
 use super::narration::Note;
 use super::params::Params;
-use super::{invariants, report};
+use super::{Metric, invariants, report};
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
 use hb_sim::{Config, History, Lab, Micros, Property};
 
@@ -120,6 +120,7 @@ impl Protocol for Fencing {
     type Message = Message;
     type Timer = Timer;
     type Note = Note;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -272,7 +273,7 @@ impl Protocol for Fencing {
         report::outcome(cluster)
     }
 
-    fn metric(history: &History<Cluster<Self>>, probe: &str) -> Option<i64> {
-        report::probe(history, probe)
+    fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {
+        report::metric(history, metric)
     }
 }

@@ -1,5 +1,6 @@
 //! Run results as metrics and text: node states, balances, and the outcome of the writes.
 
+use super::Metric;
 use super::account::{Account, Accounts, PerAccount, Snapshot, WritePolicy, WriteResult};
 use super::client::{C1_STEP_TIME, Phase};
 use super::params::Params;
@@ -27,18 +28,18 @@ pub fn accounts(world: &Cluster<Fencing>) -> Option<&PerAccount<Account>> {
 }
 
 /// Returns the value of the named metric at the end of the run.
-pub(super) fn probe(history: &History<Cluster<Fencing>>, probe: &str) -> Option<i64> {
+pub(super) fn metric(history: &History<Cluster<Fencing>>, metric: Metric) -> Option<f64> {
     let account = |policy| {
         let all = accounts(history.last())?;
         all.iter().find(|account| account.policy == policy)
     };
-    match probe {
-        "trusting" => account(WritePolicy::Trusting).map(|account| account.balance),
-        "fenced" => account(WritePolicy::Fenced).map(|account| account.balance),
-        "comparing" => account(WritePolicy::Comparing).map(|account| account.balance),
-        "lost" => account(WritePolicy::Trusting)
-            .map(|account| account.expected_balance() - account.balance),
-        "after-expiry" => {
+    Some(match metric {
+        Metric::Unfenced => account(WritePolicy::Trusting)?.balance as f64,
+        Metric::Fenced => account(WritePolicy::Fenced)?.balance as f64,
+        Metric::Versioned => account(WritePolicy::Comparing)?.balance as f64,
+        Metric::Lost => account(WritePolicy::Trusting)
+            .map(|account| (account.expected_balance() - account.balance) as f64)?,
+        Metric::WritesAfterExpiry => {
             let locks = lock_intervals(history.entries(), history.end());
             let is_late = |write: &&WriteRecord| {
                 let writer_lock = locks.iter().find(|lock| lock.token == write.token);
@@ -47,16 +48,12 @@ pub(super) fn probe(history: &History<Cluster<Fencing>>, probe: &str) -> Option<
                 writer_lock.is_some_and(|lock| lock.to < write.arrived_at)
                     && write.results.iter().any(is_accepted)
             };
-            i64::try_from(
-                write_records(history.entries())
-                    .iter()
-                    .filter(is_late)
-                    .count(),
-            )
-            .ok()
+            write_records(history.entries())
+                .iter()
+                .filter(is_late)
+                .count() as f64
         }
-        _ => None,
-    }
+    })
 }
 
 /// Returns the letter that names a Redis instance.

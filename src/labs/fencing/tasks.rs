@@ -1,7 +1,7 @@
 //! The lab's challenges and predictions.
 
-use super::params;
 use super::params::{LockKind, TokenKind};
+use super::{Metric, params};
 use hb_sim::{Challenge, Micros, Outcome, Prediction};
 
 /// The lab's challenges.
@@ -33,7 +33,7 @@ fn judge_late_but_harmless(outcome: &Outcome<'_>) -> Result<(), String> {
     if outcome.any_violated() {
         return Err("An invariant was violated.".to_owned());
     }
-    match outcome.metric("after-expiry") {
+    match outcome.metric(Metric::WritesAfterExpiry)? {
         0 => Err("No write was accepted after its writer’s lock expired.".to_owned()),
         _ => Ok(()),
     }
@@ -67,7 +67,7 @@ fn judge_two_holders(outcome: &Outcome<'_>) -> Result<(), String> {
 
 /// The lab's predictions.
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("what-is-left", "trusting")
+    Prediction::new("what-is-left", Metric::Unfenced.id())
         .question("The balance started at €100. c2 added €30 and reported success. Now c1, which read €100 and wants to add €20, resumes. What is the unfenced account’s final balance?")
         .run("scenario=paused-holder;at=14s")
         .answers(&[
@@ -76,7 +76,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
             (120, "€120: c1 writes the value it computed"),
         ])
         .explanation("The lock has expired, but c1 doesn’t know that and the account doesn’t check. c1 overwrites c2’s €130 with 100 + 20."),
-    Prediction::new("does-the-token-help", "fenced")
+    Prediction::new("does-the-token-help", Metric::Fenced.id())
         .question("The fenced account checks tokens on every write. c2, with token 34, has read €100 and is about to write €130. First, c1’s write of €120 arrives with token 33. What is the final balance?")
         .run("scenario=unraised;at=10900ms")
         .answers(&[

@@ -3,7 +3,7 @@
 use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Gossip;
-use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
+use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The gossip lab.
 pub static LAB: Lab = Lab {
@@ -17,7 +17,6 @@ pub static LAB: Lab = Lab {
     predictions: PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: PROBES,
     references: REFERENCES,
     playback_first: true,
     ..Lab::new::<Gossip>(
@@ -61,15 +60,19 @@ const SYMPTOMS: &[Symptom] = &[
         .observation("Near the end, almost every call goes to a node that already has the update."),
 ];
 
-const PROBES: &[Metric] = &[
-    Metric::new("rounds", "Rounds")
-        .help("Rounds until the last node to get the update receives it."),
-    Metric::new("left-out", "Nodes missed")
-        .help("The residue: nodes still uninformed when gossip stops."),
-    Metric::new("left-out-share", "Nodes missed (%)").help("As a share of all nodes."),
-    Metric::new("copies", "Messages per 100 nodes")
-        .help("Deliveries of the update, including redundant ones, rounded to the nearest ten."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// Rounds until the last node to get the update receives it.
+        Rounds = ("rounds", "Rounds"),
+        /// The residue: nodes still uninformed when gossip stops.
+        Missed = ("left-out", "Nodes missed"),
+        /// As a share of all nodes.
+        MissedPercent = ("left-out-share", "Nodes missed (%)"),
+        /// Deliveries of the update, including redundant ones, rounded to the nearest ten.
+        Messages = ("copies", "Messages per 100 nodes"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Published,

@@ -16,7 +16,7 @@ mod tests;
 pub mod view;
 pub mod world;
 
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use params::{GossipMode, Params};
 pub use protocol::{Epidemic, NodeState, Round};
 pub use world::Gossip;

@@ -1,7 +1,7 @@
 //! The lab's challenges and predictions.
 
-use super::params;
 use super::params::GossipMode;
+use super::{Metric, params};
 use hb_sim::{Challenge, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("all-and-cheaply", "Full coverage on a budget")
@@ -14,7 +14,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("all-and-cheaply", 
     .check(judge_coverage_on_budget)];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("ten-times-the-nodes", "rounds")
+    Prediction::new("ten-times-the-nodes", Metric::Rounds.id())
         .question("Push reaches 1,000 nodes in about 18 rounds. How many rounds does it need for 10,000?")
         .run("scenario=push;nodes=10000;at=0ms")
         .answers(&[
@@ -23,7 +23,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
             (180, "180: ten times as many"),
         ])
         .explanation("Ten times as many nodes adds 3.3 doublings at the start, plus 2.3 rounds at the end while random calls find the last few."),
-    Prediction::new("one-try-in-vain", "left-out-share")
+    Prediction::new("one-try-in-vain", Metric::MissedPercent.id())
         .question("Each of 1,000 nodes pushes the update until it reaches a peer that already has it. What percentage of nodes never get it?")
         .run("scenario=rumour;stop=1;at=0ms")
         .answers(&[
@@ -39,7 +39,7 @@ fn judge_coverage_on_budget(run: &Outcome<'_>) -> Result<(), String> {
     if run.value(params::NODES) < 1_000 || run.value(params::MODE) != GossipMode::Push {
         return Err("Use push with at least 1,000 nodes.".to_owned());
     }
-    match (run.metric("left-out"), run.metric("copies")) {
+    match (run.metric(Metric::Missed)?, run.metric(Metric::Messages)?) {
         (0, ..=300) => Ok(()),
         (0, _) => Err(
             "Every node gets the update, but it takes more than three messages per node."

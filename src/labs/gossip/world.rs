@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use super::Metric;
 use super::declaration::LAB;
 use super::params::Params;
 use super::protocol::{Epidemic, Round};
@@ -10,6 +11,7 @@ use hb_sim::{
     Config, EventClass, History, Importance, Lab, Micros, Property, Queue, Violation, World,
     violated,
 };
+use hb_theory::stats::percent;
 
 /// The length of a round. At one second, the clock shows the round number.
 const ROUND_DURATION: Micros = Micros::from_secs(1);
@@ -42,6 +44,7 @@ impl Gossip {
 impl World for Gossip {
     type Scheduled = ();
     type Event = Round;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -155,16 +158,17 @@ impl World for Gossip {
         }
     }
 
-    fn metric(history: &History<Self>, probe: &str) -> Option<i64> {
+    fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
         let epidemic = history.last().epidemic();
-        let value = match probe {
-            "rounds" => epidemic.last_informed_round(),
-            "left-out" => epidemic.last_round().unaware,
-            "left-out-share" => per_node(epidemic, epidemic.last_round().unaware * 100),
-            "copies" => deliveries_per_node_tenths(epidemic) * 10,
-            _ => return None,
-        };
-        Some(value.into())
+        Some(match metric {
+            Metric::Rounds => epidemic.last_informed_round() as f64,
+            Metric::Missed => epidemic.last_round().unaware as f64,
+            Metric::MissedPercent => percent(
+                epidemic.last_round().unaware.into(),
+                epidemic.params.nodes.into(),
+            )?,
+            Metric::Messages => (deliveries_per_node_tenths(epidemic) * 10) as f64,
+        })
     }
 }
 

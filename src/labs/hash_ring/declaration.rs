@@ -5,8 +5,8 @@ use super::params::{self, max_node_id};
 use super::tasks;
 use super::world::HashRing;
 use hb_sim::{
-    ActionKind, Basis, Lab, Metric, Parameter, ParameterOverride, Reference, Scenario, Symptom,
-    TargetKind, Unit,
+    ActionKind, Basis, Lab, Parameter, ParameterOverride, Reference, Scenario, Symptom, TargetKind,
+    Unit, choices,
 };
 
 /// The consistent hashing lab.
@@ -24,7 +24,6 @@ pub static LAB: Lab = Lab {
     predictions: tasks::PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: PROBES,
     references: REFERENCES,
     headline_invariants: Some(&["least-movement", "copy-up"]),
     nodes: max_node_id,
@@ -36,22 +35,27 @@ pub static LAB: Lab = Lab {
     )
 };
 
-const PROBES: &[Metric] = &[
-    Metric::new("nodes", "Nodes")
-        .help("Number of nodes at the end of the run, including failed ones."),
-    Metric::new("serving", "Serving nodes")
-        .help("Nodes that are up and have a nonzero weight."),
-    Metric::new("moved-permille", "Moved by last change (‰)")
-        .help("Share of keys that changed owner. Measured over the hash space for the ring, and over the first 10,000 keys otherwise."),
-    Metric::new("largest-share-permille", "Largest share (‰)")
-        .help("Share of keys on the most loaded node. Measured over the hash space for the ring, and over the first 10,000 keys otherwise."),
-    Metric::new("variation-permille", "Variation (‰)")
-        .help("Standard deviation of keys per node divided by the mean, over the first 10,000 keys."),
-    Metric::new("without-copy-permille", "Unavailable keys (‰)")
-        .help("Share of the first 10,000 keys whose replicas are all on failed nodes. Ring only."),
-    Metric::new("hottest-permille", "Hottest node (‰)")
-        .help("The busiest node’s share of requests for the first 10,000 keys."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// Number of nodes at the end of the run, including failed ones.
+        Nodes = ("nodes", "Nodes"),
+        /// Nodes that are up and have a nonzero weight.
+        Serving = ("serving", "Serving nodes"),
+        /// Share of keys that changed owner. Measured over the hash space for the ring, and over
+        /// the first 10,000 keys otherwise.
+        MovedPermille = ("moved-permille", "Moved by last change (‰)"),
+        /// Share of keys on the most loaded node. Measured over the hash space for the ring, and
+        /// over the first 10,000 keys otherwise.
+        LargestSharePermille = ("largest-share-permille", "Largest share (‰)"),
+        /// Standard deviation of keys per node divided by the mean, over the first 10,000 keys.
+        VariationPermille = ("variation-permille", "Variation (‰)"),
+        /// Share of the first 10,000 keys whose replicas are all on failed nodes. Ring only.
+        UnavailablePermille = ("without-copy-permille", "Unavailable keys (‰)"),
+        /// The busiest node’s share of requests for the first 10,000 keys.
+        HottestPermille = ("hottest-permille", "Hottest node (‰)"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Analytic, "Coefficient of variation of key shares across 1,000 nodes with 1, 10, 100, and 1,000 virtual nodes each")

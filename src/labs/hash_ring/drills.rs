@@ -1,10 +1,11 @@
 //! Review drills on how many keys move and how many become unavailable.
 
+use super::Metric;
 use hb_sim::{Draw, Drill};
 
 /// The lab's drills.
 pub(super) const ALL: &[Drill] = &[
-    Drill::new("how-many-move", "moved-permille")
+    Drill::new("how-many-move", Metric::MovedPermille.id())
         .question("Keys are spread across {n} nodes using {way}. One more node joins. About what fraction of the keys move?")
         .run("scenario=join;nodes={n};vnodes=1000;scheme={scheme};do=1s:add:100%;picture=schemes")
         .draws(&[
@@ -32,7 +33,7 @@ pub(super) const ALL: &[Drill] = &[
             ("{1000-permille}", "About {most}", "Only the new node’s share has to move, and this scheme moves nothing else."),
         ])
         .explanation("The new node must get its share: one key in {n+1}. Ring and rendezvous hashing move no more than that. With modulo, hash mod {n+1} rarely matches hash mod {n}."),
-    Drill::new("out-of-reach", "without-copy-permille")
+    Drill::new("out-of-reach", Metric::UnavailablePermille.id())
         .question("A ring has {n} nodes, each with many virtual nodes. Every key has {copies} replicas on different nodes. {fails} nodes fail at the same time. What fraction of the keys have no live replica?")
         .run("scenario=join;nodes={n};vnodes=1000;copies={number};do={do};picture=ring")
         .draws(&[Draw::new(

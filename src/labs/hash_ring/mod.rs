@@ -24,7 +24,7 @@ pub mod tracked_keys;
 pub mod view;
 pub mod world;
 
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use event::{Event, EventKind, Refusal};
 pub use key_counter::{KeyCounter, KeyStats, NodeLoad, SchemeSet, SchemeStats};
 pub use movement::Effect;

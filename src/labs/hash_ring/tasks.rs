@@ -1,7 +1,7 @@
 //! The lab's challenges and predictions.
 
-use super::params;
 use super::params::SchemeKind;
+use super::{Metric, params};
 use hb_sim::{Challenge, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
@@ -32,7 +32,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
 ];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("modulo-eleventh", "moved-permille")
+    Prediction::new("modulo-eleventh", Metric::MovedPermille.id())
         .question("Ten nodes hold 10,000 keys using hash mod 10. n11 joins, and placement switches to hash mod 11. About how many keys move?")
         .run("scenario=modulo;at=500ms")
         .answers(&[
@@ -41,7 +41,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
             (910, "About 91%"),
         ])
         .explanation("A key stays put only if hash mod 10 equals hash mod 11, which is true for one key in eleven."),
-    Prediction::new("one-point-fullest", "largest-share-permille")
+    Prediction::new("one-point-fullest", Metric::LargestSharePermille.id())
         .question("Ten nodes each have one point on the ring. Before any failures, how much of the ring does the most loaded node own?")
         .run("scenario=one-point;do=;at=0ms")
         .answers(&[
@@ -50,7 +50,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
             (292, "More than a quarter"),
         ])
         .explanation("Ten random points leave very uneven gaps, much like random arrival times. On average, the largest is 2.9 times the mean."),
-    Prediction::new("hot-with-points", "hottest-permille")
+    Prediction::new("hot-with-points", Metric::HottestPermille.id())
         .question("Requests follow a Zipf distribution with exponent 1.2. Each of ten nodes has 1,000 virtual nodes. What share of requests does the hottest node serve?")
         .run("scenario=hot-key;at=0ms")
         .answers(&[
@@ -62,7 +62,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
 ];
 
 fn require_ten_nodes(outcome: &Outcome<'_>) -> Result<(), String> {
-    if outcome.metric("nodes") != 10 {
+    if outcome.metric(Metric::Nodes)? != 10 {
         return Err("The run must end with ten nodes.".to_owned());
     }
     Ok(())
@@ -76,7 +76,7 @@ fn judge_balanced_ring(outcome: &Outcome<'_>) -> Result<(), String> {
     if outcome.has_action("weigh") {
         return Err("Don’t change any node’s weight.".to_owned());
     }
-    let largest = outcome.metric("largest-share-permille");
+    let largest = outcome.metric(Metric::LargestSharePermille)?;
     if largest > 110 {
         return Err(format!(
             "The most loaded node still holds {largest}‰ of the keys."
@@ -90,7 +90,7 @@ fn judge_no_data_loss(outcome: &Outcome<'_>) -> Result<(), String> {
     if outcome.value(params::SCHEME) != SchemeKind::Ring || outcome.value(params::REPLICAS) != 2 {
         return Err("Use the ring scheme with two replicas.".to_owned());
     }
-    if outcome.metric("serving") != 8 {
+    if outcome.metric(Metric::Serving)? != 8 {
         return Err("Two of the ten nodes must be down.".to_owned());
     }
     if outcome.violated("copy-up") {
@@ -103,10 +103,10 @@ fn judge_cheap_removal(outcome: &Outcome<'_>) -> Result<(), String> {
     if outcome.value(params::SCHEME) != SchemeKind::Jump {
         return Err("Use jump hashing.".to_owned());
     }
-    if outcome.value(params::NODES) != 10 || outcome.metric("nodes") != 9 {
+    if outcome.value(params::NODES) != 10 || outcome.metric(Metric::Nodes)? != 9 {
         return Err("Remove one of the ten nodes.".to_owned());
     }
-    let moved = outcome.metric("moved-permille");
+    let moved = outcome.metric(Metric::MovedPermille)?;
     if moved > 150 {
         return Err(format!("{moved}‰ of the keys moved."));
     }
@@ -117,12 +117,12 @@ fn judge_bounded_balance(outcome: &Outcome<'_>) -> Result<(), String> {
     if outcome.value(params::NODES) != 10 || outcome.value(params::VNODES) != 10 {
         return Err("Use ten nodes with ten virtual nodes each.".to_owned());
     }
-    if outcome.metric("nodes") != 11 {
+    if outcome.metric(Metric::Nodes)? != 11 {
         return Err("Add n11, and don’t remove any nodes.".to_owned());
     }
     let (largest, moved) = (
-        outcome.metric("largest-share-permille"),
-        outcome.metric("moved-permille"),
+        outcome.metric(Metric::LargestSharePermille)?,
+        outcome.metric(Metric::MovedPermille)?,
     );
     if largest > 105 {
         return Err(format!(

@@ -7,7 +7,7 @@ use super::event::{Event, EventKind, Refusal};
 use super::movement::{self, Effect, SampledRing};
 use super::params::{Params, max_node_id};
 use super::share::Share;
-use super::{invariants, outcome};
+use super::{Metric, invariants, outcome};
 use hb_sim::{Action, Config, EventClass, History, Lab, Micros, Property, Queue, World};
 use hb_theory::hashing::{Node, NodeFilter, Placement, Placer, Ring, Scheme};
 
@@ -207,6 +207,7 @@ impl HashRing {
 impl World for HashRing {
     type Scheduled = Start;
     type Event = Event;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -280,30 +281,28 @@ impl World for HashRing {
         outcome::covered_invariants(&history.world_at(at))
     }
 
-    fn metric(history: &History<Self>, probe: &str) -> Option<i64> {
+    fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
         let world = history.last();
         let nodes = world.ring().nodes();
-        let count = |count: usize| i64::try_from(count).ok();
-        match probe {
-            "nodes" => count(nodes.len()),
-            "serving" => count(nodes.iter().filter(|node| node.is_serving()).count()),
-            "moved-permille" => {
+        Some(match metric {
+            Metric::Nodes => nodes.len() as f64,
+            Metric::Serving => nodes.iter().filter(|node| node.is_serving()).count() as f64,
+            Metric::MovedPermille => {
                 let mut events = history.entries().iter().rev().map(|entry| &entry.event);
                 let effect = events.find_map(|event| event.effect);
-                Some(effect.map_or(0, |effect| effect.moved.permille()))
+                effect.map_or(0, |effect| effect.moved.permille()) as f64
             }
-            "largest-share-permille" => {
+            Metric::LargestSharePermille => {
                 let (largest, _) = world.extremes().unwrap_or_default();
-                Some(largest.permille())
+                largest.permille() as f64
             }
-            "variation-permille" => Some(permille(world.variation())),
-            "without-copy-permille" => {
+            Metric::VariationPermille => permille(world.variation()) as f64,
+            Metric::UnavailablePermille => {
                 let last = history.entries().last();
-                Some(last.map_or(0, |entry| entry.event.without_copy.permille()))
+                last.map_or(0, |entry| entry.event.without_copy.permille()) as f64
             }
-            "hottest-permille" => Some(permille(world.hottest_share())),
-            _ => None,
-        }
+            Metric::HottestPermille => permille(world.hottest_share()) as f64,
+        })
     }
 }
 

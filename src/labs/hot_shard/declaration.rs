@@ -3,7 +3,7 @@
 use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::HotShard;
-use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
+use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The lab.
 pub static LAB: Lab = Lab {
@@ -17,7 +17,6 @@ pub static LAB: Lab = Lab {
     predictions: PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: PROBES,
     references: REFERENCES,
     ..Lab::new::<HotShard>(
         "hot-shard",
@@ -55,18 +54,21 @@ const SYMPTOMS: &[Symptom] = &[
         .observation("Monotonically increasing keys all land in the last range."),
 ];
 
-const PROBES: &[Metric] = &[
-    Metric::new("fullest", "Hottest shard requests")
-        .help("Requests during the one-second run, including throttled ones."),
-    Metric::new("fullest-percent", "Hottest shard load (%)")
-        .help("Relative to its capacity. Above 100, it throttles requests."),
-    Metric::new("total", "Total shard requests")
-        .help("A read of a salted key counts once per subkey. Cache hits don’t count."),
-    Metric::new("refused", "Throttled requests")
-        .help("Requests rejected by a shard at capacity, counted the same way as the total."),
-    Metric::new("scanned", "Shards per scan")
-        .help("Every shard that might hold one of the newest keys."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// Requests during the one-second run, including throttled ones.
+        Fullest = ("fullest", "Hottest shard requests"),
+        /// Relative to its capacity. Above 100, it throttles requests.
+        FullestPercent = ("fullest-percent", "Hottest shard load (%)"),
+        /// A read of a salted key counts once per subkey. Cache hits don’t count.
+        Total = ("total", "Total shard requests"),
+        /// Requests rejected by a shard at capacity, counted the same way as the total.
+        Refused = ("refused", "Throttled requests"),
+        /// Every shard that might hold one of the newest keys.
+        Scanned = ("scanned", "Shards per scan"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Analytic, "Reads absorbed by caching the top 1, 10, and 100 of a million keys")

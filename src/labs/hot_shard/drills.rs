@@ -1,9 +1,10 @@
 //! A question for the review: what salt does to a key's load, by how much of it is writes.
 
+use super::Metric;
 use hb_sim::{Draw, Drill};
 
 /// All of them.
-pub(super) const ALL: &[Drill] = &[Drill::new("load-of-a-part", "fullest")
+pub(super) const ALL: &[Drill] = &[Drill::new("load-of-a-part", Metric::Fullest.id())
     .question("A counter gets 12,000 requests per second, {which}. It’s salted into four subkeys on four shards. How many requests per second does each shard get?")
     .run("viral=100%;salt=4;writes={writes}%")
     .draws(&[Draw::new(

@@ -16,7 +16,7 @@ mod tests;
 pub mod view;
 pub mod world;
 
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use loads::{Load, Loads};
 pub use params::{Crowd, Params, Scheme};
 pub use world::{Event, HotShard};

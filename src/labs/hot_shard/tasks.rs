@@ -1,6 +1,6 @@
 //! Things to bring about, and questions about a run.
 
-use super::params;
+use super::{Metric, params};
 use hb_sim::{Challenge, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("liked-and-read", "Hot writes and hot reads")
@@ -12,7 +12,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("liked-and-read", "
     .follow_up("readers")
     .check(liked_and_read)];
 
-pub(super) const PREDICTIONS: &[Prediction] = &[Prediction::new("twice-the-shards", "fullest-percent")
+pub(super) const PREDICTIONS: &[Prediction] = &[Prediction::new("twice-the-shards", Metric::FullestPercent.id())
     .question("One key gets 30% of reads. With 20 shards, the load on its shard is 134% of capacity. What is it with 40 shards?")
     .run("shards=40;at=0ms")
     .answers(&[(10, "10%, like every other shard"), (67, "67%: half as much"), (127, "127%")])
@@ -24,11 +24,11 @@ fn liked_and_read(run: &Outcome<'_>) -> Result<(), String> {
     {
         return Err("Don’t change the workload or the shard capacity.".to_owned());
     }
-    match run.metric("refused") {
+    match run.metric(Metric::Refused)? {
         0 => Ok(()),
         _ => Err(format!(
             "The hottest shard is at {}% of capacity.",
-            run.metric("fullest-percent")
+            run.metric(Metric::FullestPercent)?
         )),
     }
 }

@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 
+use super::Metric;
 use super::declaration::LAB;
 use super::loads::Loads;
 use super::params::Params;
@@ -10,6 +11,7 @@ use hb_sim::{
     Config, EventClass, History, Importance, Lab, Micros, Property, Queue, Violation, World,
     violated,
 };
+use hb_theory::stats::percent;
 
 /// The world of the lab.
 #[derive(Clone, Debug)]
@@ -57,6 +59,7 @@ impl HotShard {
 impl World for HotShard {
     type Scheduled = u32;
     type Event = Event;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -159,17 +162,18 @@ impl World for HotShard {
         }
     }
 
-    fn metric(history: &History<Self>, probe: &str) -> Option<i64> {
+    fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
         let world = history.last();
         let loads = &world.second;
-        Some(i64::from(match probe {
-            "fullest" => loads.fullest().1.all,
-            "fullest-percent" => loads.percent(loads.fullest().1.all),
-            "total" => loads.total(),
-            "refused" => loads.refused(),
-            "scanned" => world.params.scanned(),
-            _ => return None,
-        }))
+        Some(match metric {
+            Metric::Fullest => loads.fullest().1.all as f64,
+            Metric::FullestPercent => {
+                percent(loads.fullest().1.all.into(), world.params.limit.into())?
+            }
+            Metric::Total => loads.total() as f64,
+            Metric::Refused => loads.refused() as f64,
+            Metric::Scanned => world.params.scanned() as f64,
+        })
     }
 }
 

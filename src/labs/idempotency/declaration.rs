@@ -3,7 +3,7 @@
 use super::params;
 use super::protocol::Payments;
 use super::tasks::{CHALLENGES, PREDICTIONS};
-use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
+use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The idempotency keys lab.
 pub static LAB: Lab = Lab {
@@ -16,7 +16,6 @@ pub static LAB: Lab = Lab {
     predictions: PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: METRICS,
     references: REFERENCES,
     ..Lab::for_protocol::<Payments>(
         "idempotency",
@@ -66,14 +65,19 @@ const SYMPTOMS: &[Symptom] = &[
         .observation("The bank crashes after moving the money but before storing the key."),
 ];
 
-const METRICS: &[Metric] = &[
-    Metric::new("payments", "Payments").help("How many times the bank moved the money."),
-    Metric::new("balance", "Ada’s balance (€)").help("What remains of her €100."),
-    Metric::new("twice", "Duplicate payment")
-        .help("1 if the money moved more than once. The mean over many runs is the probability."),
-    Metric::new("untrue", "False confirmation")
-        .help("1 if the phone confirms a payment that wasn’t made."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// How many times the bank moved the money.
+        Payments = ("payments", "Payments"),
+        /// What remains of her €100.
+        Balance = ("balance", "Ada’s balance (€)"),
+        /// 1 if the money moved more than once. The mean over many runs is the probability.
+        DuplicatePayment = ("twice", "Duplicate payment"),
+        /// 1 if the phone confirms a payment that wasn’t made.
+        FalseConfirmation = ("untrue", "False confirmation"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Internal, "A payment whose key is stored in the same transaction, with a bank crash at any of 250 points or a retry at any of 60")

@@ -1,9 +1,10 @@
 //! Review drill on the final balance, given the key policy and the lost messages.
 
+use super::Metric;
 use hb_sim::{Draw, Drill};
 
 /// The lab's drills.
-pub(super) const ALL: &[Drill] = &[Drill::new("what-is-left", "balance")
+pub(super) const ALL: &[Drill] = &[Drill::new("what-is-left", Metric::Balance.id())
     .question("Ada has €100 and pays Ben €30. Her phone sends {with} and retries if it gets no response. {trouble} What is Ada’s final balance?")
     .run("scenario=lost-answer;key={key};lost={lost};do={do}")
     .draws(&[

@@ -19,7 +19,7 @@ mod tests;
 pub mod view;
 
 pub use bank::{Bank, Job, KeyRecord, Payment, Step};
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use note::Note;
 pub use params::{Key, KeyPolicy, KeyStorage, OPENING_BALANCE, Params, key_label};
 pub use protocol::{BANK, Message, Node, PHONE, Payments, Phone, Request, Response, Timer};

@@ -7,7 +7,7 @@ use super::bank::{Bank, on_request, resume_jobs};
 use super::declaration::LAB;
 use super::note::Note;
 use super::params::{Key, Params, key_label};
-use super::report;
+use super::{Metric, report};
 use hb_sim::protocol::{Cluster, Context, Label, NodeId, Protocol};
 use hb_sim::{Config, History, Lab, Micros, Property, Random};
 
@@ -144,6 +144,7 @@ impl Protocol for Payments {
     type Message = Message;
     type Timer = Timer;
     type Note = Note;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -270,7 +271,7 @@ impl Protocol for Payments {
         Some(report::outcome(cluster))
     }
 
-    fn metric(history: &History<Cluster<Self>>, probe: &str) -> Option<i64> {
-        report::metric(history.last(), probe)
+    fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {
+        report::metric(history.last(), metric)
     }
 }

@@ -1,5 +1,6 @@
 //! Derived views of a run: Ada's account, the result of each attempt, invariants, and metrics.
 
+use super::Metric;
 use super::bank::{Bank, Payment};
 use super::params::OPENING_BALANCE;
 use super::protocol::{BANK, Message, Node, Payments, Phone, Request, Response};
@@ -274,13 +275,12 @@ pub(super) fn state(node: &Node) -> String {
 }
 
 /// Returns the value of the named metric at the end of the run.
-pub(super) fn metric(world: &Cluster<Payments>, metric: &str) -> Option<i64> {
+pub(super) fn metric(world: &Cluster<Payments>, metric: Metric) -> Option<f64> {
     let paid = payments(world);
-    match metric {
-        "payments" => i64::try_from(paid.len()).ok(),
-        "balance" => Some(OPENING_BALANCE.saturating_sub(sum(paid))),
-        "twice" => Some(i64::from(paid.len() > 1)),
-        "untrue" => Some(i64::from(false_confirmation(world).is_some())),
-        _ => None,
-    }
+    Some(match metric {
+        Metric::Payments => paid.len() as f64,
+        Metric::Balance => OPENING_BALANCE.saturating_sub(sum(paid)) as f64,
+        Metric::DuplicatePayment => f64::from(paid.len() > 1),
+        Metric::FalseConfirmation => f64::from(false_confirmation(world).is_some()),
+    })
 }

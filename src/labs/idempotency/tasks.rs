@@ -1,7 +1,7 @@
 //! The lab's challenges and prediction questions.
 
-use super::params;
 use super::params::{KeyPolicy, KeyStorage};
+use super::{Metric, params};
 use hb_sim::{Challenge, Micros, Outcome, Prediction};
 
 /// All challenges.
@@ -22,7 +22,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
 
 /// All prediction questions.
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("key-of-the-attempt", "balance")
+    Prediction::new("key-of-the-attempt", Metric::Balance.id())
         .question("The phone generates a new key for every attempt. The first response is lost, and the second arrives. Ada starts with €100 and pays €30. What is her final balance?")
         .run("scenario=new-key;at=150ms")
         .answers(&[
@@ -31,7 +31,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
             (40, "€40: the bank sees two payments"),
         ])
         .explanation("The bank has never seen the second key, so it treats the retry as a new payment. Generate the key before the first attempt and reuse it."),
-    Prediction::new("key-first", "payments")
+    Prediction::new("key-first", Metric::Payments.id())
         .question("To prevent double payments, this bank stores the key first and then moves the money. It crashes between the two writes, and the phone retries. How many times is Ben paid?")
         .run("scenario=nothing-paid;at=11500us")
         .answers(&[(0, "Never"), (1, "Once"), (2, "Twice")])
@@ -47,8 +47,8 @@ fn crash_proof(run: &Outcome<'_>) -> Result<(), String> {
             "Keep the crash and one key per payment, and don’t inject other faults.".to_owned(),
         );
     }
-    match run.metric("payments") {
-        1 if run.metric("untrue") == 0 => Ok(()),
+    match run.metric(Metric::Payments)? {
+        1 if run.metric(Metric::FalseConfirmation)? == 0 => Ok(()),
         0 | 1 => Err("The phone shows “done,” but Ben wasn’t paid.".to_owned()),
         _ => Err("Ada pays twice.".to_owned()),
     }
@@ -77,7 +77,7 @@ fn double_payment_with_key(run: &Outcome<'_>) -> Result<(), String> {
     {
         return Err("Use only one action, on one message.".to_owned());
     }
-    match run.metric("twice") {
+    match run.metric(Metric::DuplicatePayment)? {
         0 => Err("Ada pays once.".to_owned()),
         _ => Ok(()),
     }

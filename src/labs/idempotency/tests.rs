@@ -1,7 +1,7 @@
 //! Simulation tests that use the runs and timings from chapter 14.
 
 use super::report::{self, BankResult, ResponseStatus};
-use super::{LAB, Payments, Response};
+use super::{LAB, Metric, Payments, Response};
 use hb_sim::model_check::{CheckStatus, DynModelChecker as _, ModelChecker};
 use hb_sim::protocol::Cluster;
 use hb_sim::{History, Micros, Run, link};
@@ -15,8 +15,8 @@ fn simulate(text: &str) -> History<Cluster<Payments>> {
 }
 
 /// Returns Ada's balance in euros at the given time.
-fn balance(history: &History<Cluster<Payments>>, micros: u64) -> i64 {
-    report::metric(&history.world_at(Micros(micros)), "balance").unwrap()
+fn balance(history: &History<Cluster<Payments>>, micros: u64) -> f64 {
+    report::metric(&history.world_at(Micros(micros)), Metric::Balance).unwrap()
 }
 
 #[test]
@@ -26,7 +26,12 @@ fn retry_pays_again_only_without_key() {
     for (history, end) in [(&without_key, 40), (&with_key, 70)] {
         let at = |micros| balance(history, micros);
         let balances = [39_900, 40_100, 239_900, 240_100].map(at);
-        assert_eq!(balances, [100, 70, 70, end], "{}", history.transcript());
+        assert_eq!(
+            balances,
+            [100, 70, 70, end].map(f64::from),
+            "{}",
+            history.transcript()
+        );
     }
 }
 

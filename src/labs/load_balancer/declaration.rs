@@ -3,7 +3,7 @@
 use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::LoadBalancer;
-use hb_sim::{Basis, Lab, Metric, ParameterOverride, Reference, Scenario, Symptom};
+use hb_sim::{Basis, Lab, ParameterOverride, Reference, Scenario, Symptom, choices};
 
 /// The lab.
 pub static LAB: Lab = Lab {
@@ -22,7 +22,6 @@ pub static LAB: Lab = Lab {
     predictions: PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: PROBES,
     references: REFERENCES,
     // The outcome compares two rules, of which one is nearly always the worse.
     headline_invariants: Some(&[]),
@@ -65,20 +64,23 @@ const SYMPTOMS: &[Symptom] = &[
         .observation("A server that fails fast has the fewest requests in flight."),
 ];
 
-const PROBES: &[Metric] = &[
-    Metric::new("upper-mean", "Top pool mean latency (ms)")
-        .help("Time from arrival to a successful response in the top pool."),
-    Metric::new("lower-mean", "Bottom pool mean latency (ms)")
-        .help("Time from arrival to a successful response in the bottom pool."),
-    Metric::new("times", "Latency ratio (top / bottom)")
-        .help("The top pool’s mean latency divided by the bottom pool’s, rounded."),
-    Metric::new("upper-worst", "Top pool max latency (ms)")
-        .help("The slowest successful response in the top pool."),
-    Metric::new("lower-last", "Requests to the last server")
-        .help("Requests sent to the last server in the bottom pool."),
-    Metric::new("lower-failed", "Bottom pool errors")
-        .help("Requests that failed in the bottom pool."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// Time from arrival to a successful response in the top pool.
+        UpperMean = ("upper-mean", "Top pool mean latency (ms)"),
+        /// Time from arrival to a successful response in the bottom pool.
+        LowerMean = ("lower-mean", "Bottom pool mean latency (ms)"),
+        /// The top pool’s mean latency divided by the bottom pool’s, rounded.
+        Times = ("times", "Latency ratio (top / bottom)"),
+        /// The slowest successful response in the top pool.
+        UpperWorst = ("upper-worst", "Top pool max latency (ms)"),
+        /// Requests sent to the last server in the bottom pool.
+        LowerLast = ("lower-last", "Requests to the last server"),
+        /// Requests that failed in the bottom pool.
+        LowerFailed = ("lower-failed", "Bottom pool errors"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Published, "Mean latency, as a multiple of service time, with two choices among 100 servers at 50%, 70%, and 90% utilization")

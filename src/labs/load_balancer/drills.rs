@@ -1,9 +1,10 @@
 //! A question for the review: what one slow server costs, by the rule.
 
+use super::Metric;
 use hb_sim::{Draw, Drill};
 
 /// All of them.
-pub(super) const ALL: &[Drill] = &[Drill::new("the-slowest-of-sixteen", "upper-worst")
+pub(super) const ALL: &[Drill] = &[Drill::new("the-slowest-of-sixteen", Metric::UpperWorst.id())
     .question("Sixteen requests arrive, one every 25 ms, and are routed by {rule}. Each of four servers handles one request at a time: three take 60 ms per request, and the fourth takes {own} ms. What is the latency of the slowest request?")
     .run("upper={upper};slow={slow}")
     .draws(&[

@@ -1,8 +1,8 @@
 //! Things to bring about, and questions about a run.
 
 use super::declaration::LAB;
-use super::params;
 use super::params::Rule;
+use super::{Metric, params};
 use hb_sim::{Challenge, Micros, Outcome, Prediction, Run};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
@@ -24,12 +24,12 @@ pub(super) const CHALLENGES: &[Challenge] = &[
 ];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("how-many-for-d", "lower-last")
+    Prediction::new("how-many-for-d", Metric::LowerLast.id())
         .question("Sixteen requests arrive, one every 25 ms. Three servers take 60 ms per request. Server d takes 300 ms, but the load balancer doesn’t know that. How many requests does d get with least connections?")
         .run("scenario=slow-disk;at=0ms")
         .answers(&[(0, "None"), (1, "One"), (4, "Four, like the others")])
         .explanation("At first, d looks like any other server, so it gets request 4. While that request is in flight, another server is always idle."),
-    Prediction::new("best-or-two", "times")
+    Prediction::new("best-or-two", Metric::Times.id())
         .question("Ten servers report their load once per second, and 90 requests arrive between reports. One load balancer picks the least loaded of all ten; the other picks the less loaded of two. How does the first one’s mean latency compare?")
         .run("scenario=old-counts;at=0ms")
         .answers(&[(0, "Less than half as high"), (1, "About the same"), (5, "About five times as high")])
@@ -53,7 +53,10 @@ fn worse_than_blind(run: &Outcome<'_>) -> Result<(), String> {
     if run.value(params::REPORTS) > Micros::from_millis(500) {
         return Err("The load report interval is longer than 500 ms.".to_owned());
     }
-    match (run.metric("lower-mean"), run.metric("upper-mean")) {
+    match (
+        run.metric(Metric::LowerMean)?,
+        run.metric(Metric::UpperMean)?,
+    ) {
         (fewest, random) if fewest > random => Ok(()),
         (fewest, random) => Err(format!(
             "Mean latency is {fewest} ms with least connections and {random} ms with random."
@@ -74,7 +77,7 @@ fn stop_the_errors(run: &Outcome<'_>) -> Result<(), String> {
     ) {
         return Err("Don’t change the servers or traffic.".to_owned());
     }
-    match run.metric("lower-failed") {
+    match run.metric(Metric::LowerFailed)? {
         ..=20 => Ok(()),
         failed => Err(format!("{failed} requests failed.")),
     }

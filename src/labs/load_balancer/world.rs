@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use super::declaration::LAB;
 use super::hall::{self, Request};
-use super::narration;
 use super::params::Params;
 use super::script::{self, Event};
 use super::tally::Tally;
+use super::{Metric, narration};
 use hb_sim::prose::format_thousands;
 use hb_sim::{
     Config, EventClass, History, Importance, Lab, Property, Queue, Violation, World, violated,
@@ -58,6 +58,7 @@ impl LoadBalancer {
 impl World for LoadBalancer {
     type Scheduled = Event;
     type Event = Event;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -123,20 +124,18 @@ impl World for LoadBalancer {
         PROMISES
     }
 
-    fn metric(history: &History<Self>, probe: &str) -> Option<i64> {
+    fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
         let world = history.last();
         let [upper, lower] = &world.tallies;
-        let mean = |tally: &Tally| tally.mean().unwrap_or_default().0;
-        let number = match probe {
-            "upper-mean" => mean(upper) / 1_000,
-            "lower-mean" => mean(lower) / 1_000,
-            "times" => (mean(upper) + mean(lower) / 2).checked_div(mean(lower))?,
-            "upper-worst" => upper.worst.0 / 1_000,
-            "lower-last" => *lower.got.get(usize::from(world.params.servers) - 1)?,
-            "lower-failed" => lower.failed,
-            _ => return None,
-        };
-        i64::try_from(number).ok()
+        let mean = |tally: &Tally| Some(tally.mean()?.0 as f64 / 1_000.0);
+        Some(match metric {
+            Metric::UpperMean => mean(upper)?,
+            Metric::LowerMean => mean(lower)?,
+            Metric::Times => mean(upper)? / mean(lower).filter(|mean| *mean > 0.0)?,
+            Metric::UpperWorst => (upper.worst.0 / 1_000) as f64,
+            Metric::LowerLast => *lower.got.get(usize::from(world.params.servers) - 1)? as f64,
+            Metric::LowerFailed => lower.failed as f64,
+        })
     }
 }
 

@@ -2,6 +2,7 @@
 
 use std::cmp::Ordering;
 
+use super::Metric;
 use super::event::event_name;
 use super::timestamps::{ClockKind, Timestamps};
 use super::world::{LogicalClocks, ProcessEvent};
@@ -195,21 +196,20 @@ pub fn describe_event(names: &[String], index: usize, event: &ProcessEvent) -> S
 }
 
 /// Returns the named metric for a finished run.
-pub(super) fn metric(world: &LogicalClocks, metric: &str) -> Option<i64> {
+pub(super) fn metric(world: &LogicalClocks, metric: Metric) -> Option<f64> {
     let computation = computation(world)?;
     let pair_counts = computation.pair_counts();
-    let to_i64 = |count: u64| i64::try_from(count).ok();
-    match metric {
-        "events" => i64::try_from(world.events().len()).ok(),
-        "ordered-pairs" => to_i64(pair_counts.ordered),
-        "concurrent-pairs" => to_i64(pair_counts.concurrent),
-        "lamport-false-orders" => {
-            to_i64(compare_pairs(world, &computation, ClockKind::Lamport).invented)
+    Some(match metric {
+        Metric::Events => world.events().len() as f64,
+        Metric::OrderedPairs => pair_counts.ordered as f64,
+        Metric::ConcurrentPairs => pair_counts.concurrent as f64,
+        Metric::LamportFalseOrders => {
+            compare_pairs(world, &computation, ClockKind::Lamport).invented as f64
         }
-        "hybrid-false-orders" => {
-            to_i64(compare_pairs(world, &computation, ClockKind::Hybrid).invented)
+        Metric::HybridFalseOrders => {
+            compare_pairs(world, &computation, ClockKind::Hybrid).invented as f64
         }
-        "lamport-against-time" => {
+        Metric::LamportInversions => {
             let stamps: Vec<_> = world
                 .events()
                 .iter()
@@ -218,18 +218,17 @@ pub(super) fn metric(world: &LogicalClocks, metric: &str) -> Option<i64> {
             // In a concurrent pair, the first event is the earlier one in true time.
             let inversions = pairs(&computation, &stamps)
                 .filter(|pair| pair.concurrent && pair.stamps == Some(Ordering::Greater));
-            i64::try_from(inversions.count()).ok()
+            inversions.count() as f64
         }
-        "longest-path" => {
+        Metric::LongestPath => {
             let stamps = world.events().iter();
             let longest = stamps.map(|event| event.stamps.lamport.0).max();
-            to_i64(longest.unwrap_or(0))
+            longest.unwrap_or(0) as f64
         }
         // Drills need a single number, so [2,3,1] is encoded as 231.
-        "vector" => {
+        Metric::Vector => {
             let event = world.events().get(world.selected_event()?)?;
-            concat_digits(event.stamps.vector.0.iter().copied())
+            concat_digits(event.stamps.vector.0.iter().copied())? as f64
         }
-        _ => None,
-    }
+    })
 }

@@ -3,8 +3,8 @@
 use super::params::LATENCY_RANGE;
 use super::{LogicalClocks, params};
 use hb_sim::{
-    ActionKind, Basis, Config, Lab, MS, Metric, Parameter, Reference, Scenario, Symptom,
-    TargetKind, Unit,
+    ActionKind, Basis, Choices, Config, Lab, MS, Parameter, Reference, Scenario, Symptom,
+    TargetKind, Unit, choices,
 };
 
 /// The lab declaration.
@@ -18,7 +18,8 @@ pub static LAB: Lab = Lab {
     predictions: super::tasks::PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: METRICS,
+    // The last metric only grades a drill, so it isn't listed.
+    metrics: Metric::OPTIONS.split_at(Metric::Vector as usize).0,
     references: REFERENCES,
     // The outcome text describes happens-before, which doesn't depend on the timestamps.
     headline_invariants: Some(&[]),
@@ -36,23 +37,28 @@ pub(super) fn process_count(config: &Config) -> usize {
     config.get(params::PROCESSES)
 }
 
-const METRICS: &[Metric] = &[
-    Metric::new("events", "Events")
-        .help("Number of events. Everything a process does within one millisecond counts as one event."),
-    Metric::new("ordered-pairs", "Ordered pairs")
-        .help("Pairs of events in which one happened before the other."),
-    Metric::new("concurrent-pairs", "Concurrent pairs")
-        .help("Pairs of events in which neither happened before the other."),
-    Metric::new("lamport-false-orders", "False orderings (Lamport)")
-        .help("Concurrent pairs with different Lamport timestamps, so one event appears to come first."),
-    Metric::new("lamport-against-time", "Lamport inversions").help(
-        "Concurrent pairs in which the event with the lower Lamport timestamp is later in true time.",
-    ),
-    Metric::new("hybrid-false-orders", "False orderings (HLC)")
-        .help("Concurrent pairs with different hybrid timestamps."),
-    Metric::new("longest-path", "Longest causal path")
-        .help("Number of events on the longest causal path, which equals the highest Lamport timestamp."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// Number of events. Everything a process does within one millisecond counts as one event.
+        Events = ("events", "Events"),
+        /// Pairs of events in which one happened before the other.
+        OrderedPairs = ("ordered-pairs", "Ordered pairs"),
+        /// Pairs of events in which neither happened before the other.
+        ConcurrentPairs = ("concurrent-pairs", "Concurrent pairs"),
+        /// Concurrent pairs with different Lamport timestamps, so one event appears to come first.
+        LamportFalseOrders = ("lamport-false-orders", "False orderings (Lamport)"),
+        /// Concurrent pairs in which the event with the lower Lamport timestamp is later in true
+        /// time.
+        LamportInversions = ("lamport-against-time", "Lamport inversions"),
+        /// Concurrent pairs with different hybrid timestamps.
+        HybridFalseOrders = ("hybrid-false-orders", "False orderings (HLC)"),
+        /// Number of events on the longest causal path, which equals the highest Lamport timestamp.
+        LongestPath = ("longest-path", "Longest causal path"),
+        /// The selected event’s vector timestamp, one digit per process.
+        Vector = ("vector", "Vector timestamp"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(

@@ -27,7 +27,7 @@ pub mod world;
 
 pub use answers::{GradedAnswer, grade};
 pub use cones::Cones;
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use edit::{EditResult, Position};
 pub use event::{Event, EventKind};
 pub use timestamps::{ClockKind, Timestamps};

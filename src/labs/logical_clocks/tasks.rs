@@ -1,6 +1,6 @@
 //! The lab's challenges and predictions, both graded by the engine.
 
-use super::params;
+use super::{Metric, params};
 use hb_sim::{Challenge, Outcome, Prediction};
 
 /// All challenges.
@@ -12,7 +12,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
         .solution("processes=2;stamp=lamport;random=0;do=10ms:event:n1,30ms:event:n1,50ms:event:n2")
         .check(|outcome| {
             require_hand_drawn(outcome, 4)?;
-            match outcome.metric("lamport-against-time") {
+            match outcome.metric(Metric::LamportInversions)? {
                 0 => Err(
                     "No concurrent pair has Lamport timestamps that contradict true time yet."
                         .to_owned(),
@@ -34,7 +34,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
             {
                 return Err("Add at least one message.".to_owned());
             }
-            match outcome.metric("concurrent-pairs") {
+            match outcome.metric(Metric::ConcurrentPairs)? {
                 7 => Ok(()),
                 pairs => Err(format!("There are {pairs} concurrent pairs, not seven.")),
             }
@@ -43,7 +43,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
 
 /// All predictions.
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("orders-that-are-none", "lamport-false-orders")
+    Prediction::new("orders-that-are-none", Metric::LamportFalseOrders.id())
         .question("Six of the 15 event pairs in this run are concurrent. How many of those six do Lamport timestamps order anyway?")
         .run("scenario=three-processes;at=0ms")
         .answers(&[
@@ -53,7 +53,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
             (6, "All six"),
         ])
         .explanation("a and b both have timestamp 1, and c and e both have 2. The other four pairs have different timestamps, which suggests an order where there is no causality."),
-    Prediction::new("one-more-message", "concurrent-pairs")
+    Prediction::new("one-more-message", Metric::ConcurrentPairs.id())
         .question("n1 and n2 have three events each and exchange no messages, so nine pairs are concurrent. Now n1’s second event sends a message that n2’s second event receives. How many pairs are still concurrent?")
         .run("processes=2;stamp=vector;random=0;do=10ms:event:n1,20ms:event:n2,30ms:message:n1-n2:20ms,70ms:event:n1,80ms:event:n2;at=0ms")
         .answers(&[
@@ -70,7 +70,7 @@ fn require_hand_drawn(outcome: &Outcome<'_>, max_events: i64) -> Result<(), Stri
     if outcome.value(params::RANDOM) > 0 {
         return Err("Random events don’t count. Set them to none.".to_owned());
     }
-    match outcome.metric("events") {
+    match outcome.metric(Metric::Events)? {
         events if events > max_events => Err(format!(
             "There are {events} events. The limit is {max_events}."
         )),

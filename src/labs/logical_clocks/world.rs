@@ -5,7 +5,7 @@ use super::declaration::{LAB, process_count};
 use super::event::{Event, EventKind};
 use super::generator::{RandomEvent, random_events};
 use super::timestamps::{ClockKind, Timestamps};
-use super::{analysis, invariants, log_file, params};
+use super::{Metric, analysis, invariants, log_file, params};
 use hb_sim::{
     Action, ActionTarget, Config, EventClass, Format, History, Lab, Micros, Property, Queue, World,
 };
@@ -303,6 +303,7 @@ impl LogicalClocks {
 impl World for LogicalClocks {
     type Scheduled = Scheduled;
     type Event = Event;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -392,8 +393,8 @@ impl World for LogicalClocks {
         invariants::ALL
     }
 
-    fn metric(history: &History<Self>, probe: &str) -> Option<i64> {
-        analysis::metric(history.last(), probe)
+    fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
+        analysis::metric(history.last(), metric)
     }
 
     fn export(history: &History<Self>, format: Format) -> Option<String> {

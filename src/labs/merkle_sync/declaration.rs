@@ -3,7 +3,7 @@
 use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::MerkleSync;
-use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
+use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The `merkle-sync` lab.
 pub static LAB: Lab = Lab {
@@ -17,7 +17,6 @@ pub static LAB: Lab = Lab {
     predictions: PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: METRICS,
     references: REFERENCES,
     ..Lab::new::<MerkleSync>(
         "merkle-sync",
@@ -54,14 +53,19 @@ const SYMPTOMS: &[Symptom] = &[
         .observation("When every branch contains a difference, the tree rules out almost nothing."),
 ];
 
-const METRICS: &[Metric] = &[
-    Metric::new("hashes", "Hashes compared")
-        .help("The root, plus both children of every internal node that differs."),
-    Metric::new("sent", "Keys sent").help("Every key in the leaves that differ."),
-    Metric::new("bytes", "Bytes sent")
-        .help("Hashes and keys in one direction, not counting the requests for them."),
-    Metric::new("rounds", "Hash round trips").help("One per level visited, including the root."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// The root, plus both children of every internal node that differs.
+        Hashes = ("hashes", "Hashes compared"),
+        /// Every key in the leaves that differ.
+        Sent = ("sent", "Keys sent"),
+        /// Hashes and keys in one direction, not counting the requests for them.
+        Bytes = ("bytes", "Bytes sent"),
+        /// One per level visited, including the root.
+        Rounds = ("rounds", "Hash round trips"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Analytic, "Hashes compared for 1,024 leaves when none, one, or all of them differ")

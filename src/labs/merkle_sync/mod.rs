@@ -17,7 +17,7 @@ mod tests;
 pub mod view;
 pub mod world;
 
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use params::Params;
 pub use replicas::Replicas;
 pub use world::{Event, MerkleSync};

@@ -1,7 +1,7 @@
 //! Challenges and predictions.
 
-use super::params;
 use super::params::Distribution;
+use super::{Metric, params};
 use hb_sim::{Challenge, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("far-apart", "Distant replicas")
@@ -14,12 +14,12 @@ pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("far-apart", "Dista
     .check(check_far_apart)];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("one-key", "hashes")
+    Prediction::new("one-key", Metric::Hashes.id())
         .question("One key out of 1,024 differs, and the tree has ten levels below the root. How many hashes are compared?")
         .run("scenario=one;at=0ms")
         .answers(&[(11, "11: one per level"), (21, "21"), (512, "512: half the keys")])
         .explanation("The root, plus both children of the differing node at each level. Knowing that one child differs tells you nothing about the other."),
-    Prediction::new("all-keys", "hashes")
+    Prediction::new("all-keys", Metric::Hashes.id())
         .question("A replica missed a write to every one of its 1,024 keys. How many hashes are compared?")
         .run("differences=1024;at=0ms")
         .answers(&[(1, "1: the root is enough"), (1_024, "1,024: one per key"), (2_047, "2,047")])
@@ -35,7 +35,7 @@ fn check_far_apart(run: &Outcome<'_>) -> Result<(), String> {
             "Keep at least ten scattered differing keys of at least 100 bytes each.".to_owned(),
         );
     }
-    match (run.metric("rounds"), run.metric("bytes")) {
+    match (run.metric(Metric::Rounds)?, run.metric(Metric::Bytes)?) {
         (rounds @ 9.., _) => Err(format!("Comparing hashes takes {rounds} round trips.")),
         (_, bytes @ 12_001..) => Err(format!("The repair sends {bytes} bytes.")),
         _ => Ok(()),

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
+use super::Metric;
 use super::declaration::LAB;
 use super::invariants::{self, beats_flat_list, no_overstreaming};
 use super::params::Params;
@@ -131,6 +132,7 @@ impl MerkleSync {
 impl World for MerkleSync {
     type Scheduled = Step;
     type Event = Event;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -237,14 +239,13 @@ impl World for MerkleSync {
         }
     }
 
-    fn metric(history: &History<Self>, probe: &str) -> Option<i64> {
+    fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
         let world = history.last();
-        Some(i64::from(match probe {
-            "hashes" => world.hashes_compared(),
-            "sent" => world.keys_sent(),
-            "bytes" => world.bytes_sent(),
-            "rounds" => world.rounds,
-            _ => return None,
+        Some(f64::from(match metric {
+            Metric::Hashes => world.hashes_compared(),
+            Metric::Sent => world.keys_sent(),
+            Metric::Bytes => world.bytes_sent(),
+            Metric::Rounds => world.rounds,
         }))
     }
 }

@@ -3,7 +3,7 @@
 use super::params;
 use super::protocol::Outbox;
 use super::tasks::{CHALLENGES, PREDICTIONS};
-use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
+use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The transactional outbox lab.
 pub static LAB: Lab = Lab {
@@ -20,7 +20,6 @@ pub static LAB: Lab = Lab {
     predictions: PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: METRICS,
     references: REFERENCES,
     ..Lab::for_protocol::<Outbox>(
         "outbox",
@@ -65,15 +64,21 @@ const SYMPTOMS: &[Symptom] = &[
         .observation("The relay crashes between publishing a message and marking it as sent."),
 ];
 
-const METRICS: &[Metric] = &[
-    Metric::new("lost", "Lost messages")
-        .help("Committed orders whose message will never be published."),
-    Metric::new("phantoms", "Phantom messages")
-        .help("Orders that have a message in the broker but no row in the database."),
-    Metric::new("repeated", "Duplicated orders").help("Orders with more than one shipment."),
-    Metric::new("shipments", "Shipments").help("Total shipments across all orders."),
-    Metric::new("messages", "Messages in topic").help("Number of messages the broker has stored."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// Committed orders whose message will never be published.
+        Lost = ("lost", "Lost messages"),
+        /// Orders that have a message in the broker but no row in the database.
+        Phantoms = ("phantoms", "Phantom messages"),
+        /// Orders with more than one shipment.
+        Duplicates = ("repeated", "Duplicated orders"),
+        /// Total shipments across all orders.
+        Shipments = ("shipments", "Shipments"),
+        /// Number of messages the broker has stored.
+        Messages = ("messages", "Messages in topic"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Internal, "What happens to an order when a service that writes to both its database and the broker crashes after any line")

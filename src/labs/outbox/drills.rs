@@ -1,9 +1,10 @@
 //! Review drill on how many shipments result when a process crashes between two lines.
 
+use super::Metric;
 use hb_sim::{Draw, Drill};
 
 /// The lab's drills.
-pub(super) const ALL: &[Drill] = &[Drill::new("how-many-parcels", "shipments")
+pub(super) const ALL: &[Drill] = &[Drill::new("how-many-parcels", Metric::Shipments.id())
     .question("{way} It crashes right after {line}, then restarts. Shipping {inbox}. How many shipments go out for this order?")
     .run("way={set};line={number};inbox={on};orders=1;picture=sender")
     .draws(&[

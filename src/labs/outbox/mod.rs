@@ -23,7 +23,7 @@ mod tests;
 #[cfg(feature = "views")]
 pub mod view;
 
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use note::{LineResult, Note};
 pub use params::{Params, order_number};
 pub use program::PublishStrategy;

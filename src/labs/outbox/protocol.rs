@@ -10,7 +10,7 @@ use super::program::LineKind;
 use super::state::{
     BROKER, DATABASE, Message, Node, ORDERS, OrderId, Process, RELAY, SHIPPING, Timer,
 };
-use super::{invariants, report};
+use super::{Metric, invariants, report};
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
 use hb_sim::{Config, History, Lab, Micros, Property, Random};
 
@@ -69,6 +69,7 @@ impl Protocol for Outbox {
     type Message = Message;
     type Timer = Timer;
     type Note = Note;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -242,7 +243,7 @@ impl Protocol for Outbox {
         Some(report::summarize(cluster))
     }
 
-    fn metric(history: &History<Cluster<Self>>, probe: &str) -> Option<i64> {
-        report::metric(history.last(), probe)
+    fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {
+        report::metric(history.last(), metric)
     }
 }

@@ -1,5 +1,6 @@
 //! Derived views of a run: order statuses, line statuses, and metrics.
 
+use super::Metric;
 use super::params::order_number;
 use super::protocol::Outbox;
 use super::state::{Message, Node, ORDERS, OrderId, Process, SHIPPING};
@@ -175,27 +176,21 @@ pub fn state(node: &Node) -> String {
 }
 
 /// Returns the value of the named metric at the end of the run.
-pub fn metric(world: &Cluster<Outbox>, metric: &str) -> Option<i64> {
+pub(super) fn metric(world: &Cluster<Outbox>, metric: Metric) -> Option<f64> {
     let statuses = order_statuses(world);
     let count = |predicate: fn(&OrderStatus) -> bool| {
-        let found = statuses.iter().filter(|status| predicate(status)).count();
-        i64::try_from(found).ok()
+        statuses.iter().filter(|status| predicate(status)).count() as f64
     };
-    match metric {
-        "lost" => count(OrderStatus::is_lost),
-        "phantoms" => count(OrderStatus::is_phantom),
-        "repeated" => count(OrderStatus::is_duplicated),
-        "shipments" => Some(
-            statuses
-                .iter()
-                .map(|status| i64::from(status.shipments))
-                .sum(),
-        ),
-        "messages" => {
-            i64::try_from(statuses.iter().map(|status| status.messages).sum::<usize>()).ok()
-        }
-        _ => None,
-    }
+    Some(match metric {
+        Metric::Lost => count(OrderStatus::is_lost),
+        Metric::Phantoms => count(OrderStatus::is_phantom),
+        Metric::Duplicates => count(OrderStatus::is_duplicated),
+        Metric::Shipments => statuses
+            .iter()
+            .map(|status| i64::from(status.shipments))
+            .sum::<i64>() as f64,
+        Metric::Messages => statuses.iter().map(|status| status.messages).sum::<usize>() as f64,
+    })
 }
 
 /// Summarizes the outcome of the orders so far.

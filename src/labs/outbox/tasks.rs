@@ -1,6 +1,6 @@
 //! Challenges and predictions.
 
-use super::params;
+use super::{Metric, params};
 use hb_sim::{Challenge, Outcome, Prediction};
 
 /// All challenges.
@@ -21,7 +21,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
 
 /// All prediction questions.
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("after-the-send", "shipments")
+    Prediction::new("after-the-send", Metric::Shipments.id())
         .question("The service writes to the database first. It crashes after line 6, when the message is sent but not yet acknowledged. Does shipping receive order 4711?")
         .run("scenario=database-first;line=6;orders=1;at=5ms")
         .answers(&[
@@ -29,7 +29,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
             (1, "Yes: the message is in flight and arrives"),
         ])
         .explanation("A message in flight doesn’t depend on its sender. But nothing could resend it: if the network had dropped it, the order would never ship."),
-    Prediction::new("parcels-from-an-outbox", "shipments")
+    Prediction::new("parcels-from-an-outbox", Metric::Shipments.id())
         .question("There is one order, an outbox with a relay, and no inbox. The relay crashes after line 7: the broker has the message, but the row isn’t marked as sent. How many shipments go out?")
         .run("scenario=outbox;orders=1;at=20ms")
         .answers(&[(0, "None"), (1, "One"), (2, "Two")])
@@ -40,7 +40,7 @@ fn lose_message_manually(run: &Outcome<'_>) -> Result<(), String> {
     if run.value(params::CRASH_LINE) != 0 {
         return Err("Set “Crash after line” to none and crash the service manually.".to_owned());
     }
-    match run.metric("lost") {
+    match run.metric(Metric::Lost)? {
         0 => Err("Every committed order has been published or will be.".to_owned()),
         _ => Ok(()),
     }
@@ -57,7 +57,7 @@ fn duplicate_without_crash(run: &Outcome<'_>) -> Result<(), String> {
     if run.value(params::LOSS) != 0 || run.run.actions.len() > 1 {
         return Err("Drop exactly one message.".to_owned());
     }
-    match run.metric("repeated") {
+    match run.metric(Metric::Duplicates)? {
         0 => Err("No order shipped twice.".to_owned()),
         _ => Ok(()),
     }

@@ -3,7 +3,7 @@
 use super::protocol::Paxos;
 use super::{params, tasks};
 use hb_sim::model_check::Limits;
-use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
+use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The Paxos lab.
 pub static LAB: Lab = Lab {
@@ -16,7 +16,6 @@ pub static LAB: Lab = Lab {
     predictions: tasks::PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: METRICS,
     references: REFERENCES,
     limits: Limits {
         requests: 0,
@@ -30,19 +29,24 @@ pub static LAB: Lab = Lab {
     )
 };
 
-const METRICS: &[Metric] = &[
-    Metric::new("chosen", "Chosen value").help(
-        "0: none; 1: red; 2: blue; 3: green; 4: two values. For a log, this refers to the first slot.",
-    ),
-    Metric::new("decided", "Time to decide (ms)")
-        .help("How long it took to choose a value, in milliseconds."),
-    Metric::new("ballots", "Ballots").help("How many ballots were started."),
-    Metric::new("informed", "Informed nodes")
-        .help("How many proposers and learners know the chosen value at the end of the run."),
-    Metric::new("filled", "Slots decided")
-        .help("How many log slots have a chosen value."),
-    Metric::new("messages", "Messages").help("How many messages were sent."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// 0: none; 1: red; 2: blue; 3: green; 4: two values. For a log, this refers to the first
+        /// slot.
+        Chosen = ("chosen", "Chosen value"),
+        /// How long it took to choose a value, in milliseconds.
+        DecisionTime = ("decided", "Time to decide (ms)"),
+        /// How many ballots were started.
+        Ballots = ("ballots", "Ballots"),
+        /// How many proposers and learners know the chosen value at the end of the run.
+        Informed = ("informed", "Informed nodes"),
+        /// How many log slots have a chosen value.
+        DecidedSlots = ("filled", "Slots decided"),
+        /// How many messages were sent.
+        Messages = ("messages", "Messages"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Analytic, "Two proposers with one ballot each and three acceptors, under every message ordering and loss pattern")

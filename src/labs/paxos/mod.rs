@@ -24,7 +24,7 @@ mod tests;
 pub mod view;
 
 pub use acceptor::Acceptor;
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use learner::Learner;
 pub use note::Note;
 pub use params::{Params, ValueRule};

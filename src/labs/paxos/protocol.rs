@@ -8,7 +8,7 @@ use super::learner::Learner;
 use super::note::Note;
 use super::params::Params;
 use super::proposer::{Phase, Proposer};
-use super::{Ballot, Proposal, Proposals, Slot, invariants, report};
+use super::{Ballot, Metric, Proposal, Proposals, Slot, invariants, report};
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
 use hb_sim::{Config, History, Lab, Micros, Property, Random};
 
@@ -63,6 +63,7 @@ impl Protocol for Paxos {
     type Message = Message;
     type Timer = Timer;
     type Note = Note;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -234,7 +235,7 @@ impl Protocol for Paxos {
         Some(report::outcome(history, at))
     }
 
-    fn metric(history: &History<Cluster<Self>>, probe: &str) -> Option<i64> {
-        report::metric(history, probe)
+    fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {
+        report::metric(history, metric)
     }
 }

@@ -8,7 +8,7 @@ use super::note::Note;
 use super::params::Params;
 use super::proposer::Phase;
 use super::protocol::{Node, Paxos};
-use super::{Ballot, Proposal, Proposals, Slot, Value};
+use super::{Ballot, Metric, Proposal, Proposals, Slot, Value};
 use hb_sim::protocol::{Cluster, Event, NodeId};
 use hb_sim::{Entry, History, Micros};
 
@@ -139,26 +139,24 @@ fn ballot_update(note: &Note) -> Option<(Ballot, Option<Value>, AcceptorResponse
 }
 
 /// Returns the value of the named metric at the end of a run.
-pub(super) fn metric(history: &History<Cluster<Paxos>>, metric: &str) -> Option<i64> {
+pub(super) fn metric(history: &History<Cluster<Paxos>>, metric: Metric) -> Option<f64> {
     let world = history.last();
     let params = world.protocol().params();
-    let count = |count: usize| i64::try_from(count).ok();
-    match metric {
-        "chosen" => Some(match chosen_values(world, 1).first() {
-            _ if chosen_values(world, 1).len() > 1 => 4,
-            Some(value) => value.proposer().map_or(0, i64::from),
-            None => 0,
-        }),
-        "decided" => decision_time(history).and_then(|at| i64::try_from(at.0 / 1_000).ok()),
-        "ballots" => count(ballot_summaries(params, history.entries()).len()),
-        "filled" => {
+    Some(match metric {
+        Metric::Chosen => match chosen_values(world, 1).first() {
+            _ if chosen_values(world, 1).len() > 1 => 4.0,
+            Some(value) => value.proposer().map_or(0.0, f64::from),
+            None => 0.0,
+        },
+        Metric::DecisionTime => (decision_time(history)?.0 / 1_000) as f64,
+        Metric::Ballots => ballot_summaries(params, history.entries()).len() as f64,
+        Metric::DecidedSlots => {
             let filled = (1..=params.slots).filter(|slot| !chosen_values(world, *slot).is_empty());
-            count(filled.count())
+            filled.count() as f64
         }
-        "informed" => count(informed_count(world)),
-        "messages" => Some(world.messages_sent().into()),
-        _ => None,
-    }
+        Metric::Informed => informed_count(world) as f64,
+        Metric::Messages => world.messages_sent().into(),
+    })
 }
 
 /// Returns the time at which a value was chosen in the first slot.

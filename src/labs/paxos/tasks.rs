@@ -1,7 +1,7 @@
 //! Challenges and prediction questions for the lab.
 
-use super::params;
 use super::params::ValueRule;
+use super::{Metric, params};
 use hb_sim::{Challenge, Micros, Outcome, Prediction};
 
 /// All challenges.
@@ -33,7 +33,7 @@ fn judge_two_values(outcome: &Outcome<'_>) -> Result<(), String> {
     {
         return Err("All other rules must stay on.".to_owned());
     }
-    match outcome.metric("chosen") {
+    match outcome.metric(Metric::Chosen)? {
         4 => Ok(()),
         0 => Err("No value is chosen yet.".to_owned()),
         _ => Err("Only one value is chosen.".to_owned()),
@@ -47,7 +47,10 @@ fn judge_chosen_not_learned(outcome: &Outcome<'_>) -> Result<(), String> {
     {
         return Err("All rules must be on.".to_owned());
     }
-    match (outcome.metric("chosen"), outcome.metric("informed")) {
+    match (
+        outcome.metric(Metric::Chosen)?,
+        outcome.metric(Metric::Informed)?,
+    ) {
         (0, _) => Err("No value is chosen yet.".to_owned()),
         (_, 0) => Ok(()),
         _ => Err("A value is chosen, but a node has learned it.".to_owned()),
@@ -65,16 +68,19 @@ fn judge_end_duel(outcome: &Outcome<'_>) -> Result<(), String> {
     if !is_unchanged {
         return Err("Leave the settings unchanged.".to_owned());
     }
-    match (outcome.metric("chosen"), outcome.metric("decided")) {
+    match (
+        outcome.metric(Metric::Chosen)?,
+        outcome.metric(Metric::DecisionTime),
+    ) {
         (0, _) => Err("No value is chosen.".to_owned()),
-        (_, ..=250) => Ok(()),
-        (_, elapsed_ms) => Err(format!("Choosing a value took {elapsed_ms} ms.")),
+        (_, Ok(..=250)) => Ok(()),
+        (_, elapsed_ms) => Err(format!("Choosing a value took {} ms.", elapsed_ms?)),
     }
 }
 
 /// All predictions.
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("what-does-p1-propose", "chosen")
+    Prediction::new("what-does-p1-propose", Metric::Chosen.id())
         .question("p1 has restarted and wants red. a1 reports red from ballot 1, and a2 reports blue from ballot 2. Which value ends up chosen?")
         .run("scenario=red-and-blue;at=125ms")
         .answers(&[
@@ -84,7 +90,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
             (0, "Neither: two different values were reported"),
         ])
         .explanation("p1 can’t tell whether blue was chosen in ballot 2 (it was), so it must propose the reported value with the highest ballot."),
-    Prediction::new("without-a-disk", "chosen")
+    Prediction::new("without-a-disk", Metric::Chosen.id())
         .question("Blue was chosen when a2 and a3 accepted it. Then a2 crashed and lost its state. p1 contacts a1 and a2 and follows every rule. Which value ends up chosen?")
         .run("scenario=forgotten-promise;at=111ms")
         .answers(&[

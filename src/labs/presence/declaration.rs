@@ -3,7 +3,7 @@
 use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Presence;
-use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
+use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The presence and reconnects lab.
 pub static LAB: Lab = Lab {
@@ -17,7 +17,6 @@ pub static LAB: Lab = Lab {
     predictions: PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: METRICS,
     references: REFERENCES,
     ..Lab::new::<Presence>(
         "presence",
@@ -63,16 +62,24 @@ const SYMPTOMS: &[Symptom] = &[
         .observation("The timeout is barely longer than the heartbeat interval, so one late heartbeat marks a user offline."),
 ];
 
-const METRICS: &[Metric] = &[
-    Metric::new("back", "Reconnected (%)").help("The share of gateway D’s 25,000 clients that have reconnected by the end of the run."),
-    Metric::new("last", "Recovery time (s)")
-        .help("Time until the last client reconnects, or 120 (the run duration) if some never do."),
-    Metric::new("wasted", "Wasted logins").help("Logins processed for clients that had already timed out."),
-    Metric::new("notices", "Updates after the crash")
-        .help("20 presence updates for each user marked offline, and 20 more when the user is back online."),
-    Metric::new("ghosts", "Ghost users").help("Users who have left but still show as online at the end of the run."),
-    Metric::new("flickers", "Falsely offline (%)").help("The share of late heartbeats that caused a user to be marked offline."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// The share of gateway D’s 25,000 clients that have reconnected by the end of the run.
+        Reconnected = ("back", "Reconnected (%)"),
+        /// Time until the last client reconnects, or 120 (the run duration) if some never do.
+        RecoveryTime = ("last", "Recovery time (s)"),
+        /// Logins processed for clients that had already timed out.
+        WastedLogins = ("wasted", "Wasted logins"),
+        /// 20 presence updates for each user marked offline, and 20 more when the user is back
+        /// online.
+        Updates = ("notices", "Updates after the crash"),
+        /// Users who have left but still show as online at the end of the run.
+        Ghosts = ("ghosts", "Ghost users"),
+        /// The share of late heartbeats that caused a user to be marked offline.
+        FalselyOffline = ("flickers", "Falsely offline (%)"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Analytic, "Mean number of ghosts with timeouts of 45, 75, and 195 s, and with a 75 s timeout plus a 60 s grace period")

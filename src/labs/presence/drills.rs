@@ -1,9 +1,10 @@
 //! Review drill: when the last client reconnects.
 
+use super::Metric;
 use hb_sim::{Draw, Drill};
 
 /// The lab's drills.
-pub(super) const ALL: &[Drill] = &[Drill::new("when-the-last-is-back", "last")
+pub(super) const ALL: &[Drill] = &[Drill::new("when-the-last-is-back", Metric::RecoveryTime.id())
     .question("25,000 clients lose their gateway. Each waits a random delay of up to {window} s, tries to reconnect, and never times out. The other gateways can handle {said} logins per second. How long until the last client is back online?")
     .run("patience=0ms;window={window}s;logins={logins}")
     .draws(&[

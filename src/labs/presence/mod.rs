@@ -18,7 +18,7 @@ mod tests;
 pub mod view;
 pub mod world;
 
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use heartbeats::HeartbeatGaps;
 pub use params::Params;
 pub use reconnect::ReconnectStorm;

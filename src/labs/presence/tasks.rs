@@ -1,6 +1,6 @@
 //! The lab's challenges and predictions.
 
-use super::params;
+use super::{Metric, params};
 use hb_sim::{Challenge, Micros, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
@@ -22,7 +22,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
 ];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("five-seconds-of-jitter", "back")
+    Prediction::new("five-seconds-of-jitter", Metric::Reconnected.id())
         .question("25,000 clients try to reconnect with up to 5 s of jitter. The gateways process 500 logins per second, in order. Clients time out after 10 s and retry. What percentage has reconnected after two minutes?")
         .run("scenario=five-seconds;at=0ms")
         .answers(&[
@@ -40,14 +40,17 @@ fn judge_invisible_crash(outcome: &Outcome<'_>) -> Result<(), String> {
     {
         return Err("Gateway D must crash, with at most 500 logins per second and a grace period of at most 10 s.".to_owned());
     }
-    match outcome.metric("notices") {
+    match outcome.metric(Metric::Updates)? {
         0 => Ok(()),
         _ => Err("Some users are marked offline before they reconnect.".to_owned()),
     }
 }
 
 fn judge_ghosts_and_flapping(outcome: &Outcome<'_>) -> Result<(), String> {
-    match (outcome.metric("ghosts"), outcome.metric("flickers")) {
+    match (
+        outcome.metric(Metric::Ghosts)?,
+        outcome.metric(Metric::FalselyOffline)?,
+    ) {
         (..520, ..=6) => Ok(()),
         (ghosts, percent) => Err(format!(
             "There are {ghosts} ghosts, and {percent}% of late heartbeats mark a user offline."

@@ -6,9 +6,9 @@ use serde::Serialize;
 
 use super::declaration::LAB;
 use super::heartbeats::{HeartbeatGaps, PresenceStats};
-use super::narration;
 use super::params::{Params, RUN_DURATION};
 use super::reconnect::{CLIENTS_PER_GATEWAY, CONTACTS_PER_USER, ReconnectStats, ReconnectStorm};
+use super::{Metric, narration};
 use hb_sim::prose::format_thousands;
 use hb_sim::{
     Config, EventClass, History, Importance, Lab, Micros, Property, Queue, Violation, World,
@@ -131,6 +131,7 @@ impl Presence {
 impl World for Presence {
     type Scheduled = ScheduledEvent;
     type Event = Event;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -216,21 +217,22 @@ impl World for Presence {
         }
     }
 
-    fn metric(history: &History<Self>, probe: &str) -> Option<i64> {
+    fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
         let world = history.last();
-        let value = match probe {
-            "back" => {
+        let value = match metric {
+            Metric::Reconnected => {
                 (world.reconnect_stats().back * 100 + CLIENTS_PER_GATEWAY / 2) / CLIENTS_PER_GATEWAY
             }
-            "last" if !world.params.crashes => 0,
-            "last" => (world.storm.recovery_time().unwrap_or(RUN_DURATION).0 + 500_000) / 1_000_000,
-            "wasted" => world.reconnect_stats().wasted,
-            "notices" => world.presence_updates(),
-            "ghosts" => world.presence_stats().ghosts,
-            "flickers" => world.presence_stats().flap_percent(),
-            _ => return None,
+            Metric::RecoveryTime if !world.params.crashes => 0,
+            Metric::RecoveryTime => {
+                (world.storm.recovery_time().unwrap_or(RUN_DURATION).0 + 500_000) / 1_000_000
+            }
+            Metric::WastedLogins => world.reconnect_stats().wasted,
+            Metric::Updates => world.presence_updates(),
+            Metric::Ghosts => world.presence_stats().ghosts,
+            Metric::FalselyOffline => world.presence_stats().flap_percent(),
         };
-        i64::try_from(value).ok()
+        Some(value as f64)
     }
 }
 

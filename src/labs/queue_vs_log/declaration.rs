@@ -3,7 +3,7 @@
 use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::QueueVsLog;
-use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
+use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The lab.
 pub static LAB: Lab = Lab {
@@ -17,7 +17,6 @@ pub static LAB: Lab = Lab {
     predictions: PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: PROBES,
     references: REFERENCES,
     ..Lab::new::<QueueVsLog>(
         "queue-vs-log",
@@ -60,18 +59,21 @@ const SYMPTOMS: &[Symptom] = &[
         .observation("The partition’s consumer keeps failing on one record while the other consumers sit idle."),
 ];
 
-const PROBES: &[Metric] = &[
-    Metric::new("queue-done", "Queue completion time (s)")
-        .help("When every message has been processed at least once."),
-    Metric::new("log-done", "Log completion time (s)")
-        .help("When every message has been processed at least once."),
-    Metric::new("first-done", "m1 completion time (s)")
-        .help("Measured in the first of the systems being compared."),
-    Metric::new("repeated", "Duplicates")
-        .help("How many times an already processed message was processed again."),
-    Metric::new("lost", "Lost deliveries")
-        .help("Messages that a topic subscriber will never process."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// When every message has been processed at least once.
+        QueueDone = ("queue-done", "Queue completion time (s)"),
+        /// When every message has been processed at least once.
+        LogDone = ("log-done", "Log completion time (s)"),
+        /// Measured in the first of the systems being compared.
+        FirstDone = ("first-done", "m1 completion time (s)"),
+        /// How many times an already processed message was processed again.
+        Repeated = ("repeated", "Duplicates"),
+        /// Messages that a topic subscriber will never process.
+        Lost = ("lost", "Lost deliveries"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(

@@ -19,6 +19,6 @@ mod tests;
 pub mod view;
 pub mod world;
 
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use params::{Model, Params};
 pub use world::QueueVsLog;

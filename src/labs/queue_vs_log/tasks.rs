@@ -1,7 +1,7 @@
 //! Things to bring about, and questions about a run.
 
-use super::params;
 use super::params::{CrashedWorker, ModelSet};
+use super::{Metric, params};
 use hb_sim::{Challenge, Micros, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("once-and-soon", "Charge once, on time")
@@ -14,12 +14,12 @@ pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("once-and-soon", "C
     .check(once_and_soon)];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("a-third-reader", "log-done")
+    Prediction::new("a-third-reader", Metric::LogDone.id())
         .question("Two workers read a log with two partitions and finish at 35 s. Processing time then rises from 10 s to 20 s, so you add a third worker. When are all six messages done?")
         .run("models=log;crash=0;workers=3;work=20s;at=1s")
         .answers(&[(35, "At 35 s, as before"), (50, "At 50 s: two messages each"), (65, "At 65 s, as with two workers")])
         .explanation("A consumer group divides up partitions, not messages. Cleo gets no partition, and Ben processes his three messages sequentially."),
-    Prediction::new("back-at-eighteen", "lost")
+    Prediction::new("back-at-eighteen", Metric::Lost.id())
         .question("Ana subscribes to a plain pub/sub topic that gets a message every 5 s. She crashes at 4 s while processing m1 and restarts at 18 s. How many of the six messages does she never process?")
         .run("scenario=restart;at=1s")
         .answers(&[(0, "None: the topic keeps them for her"), (1, "One: the message in progress"), (4, "Four")])
@@ -37,9 +37,9 @@ fn once_and_soon(run: &Outcome<'_>) -> Result<(), String> {
     if run.value(params::MODELS) != ModelSet::Queue || !is_unchanged {
         return Err("Change only the visibility timeout.".to_owned());
     }
-    match (run.metric("repeated"), run.metric("queue-done")) {
+    match (run.metric(Metric::Repeated)?, run.metric(Metric::QueueDone)) {
         (1.., _) => Err("The card is charged more than once.".to_owned()),
-        (_, 1..=90) => Ok(()),
+        (_, Ok(1..=90)) => Ok(()),
         _ => Err("The card still hasn’t been charged at 90 s.".to_owned()),
     }
 }

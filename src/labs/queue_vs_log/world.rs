@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
+use super::Metric;
 use super::broker::Step;
 use super::declaration::LAB;
 use super::invariants::PROMISES;
@@ -121,6 +122,7 @@ impl QueueVsLog {
 impl World for QueueVsLog {
     type Scheduled = u32;
     type Event = Event;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -219,7 +221,7 @@ impl World for QueueVsLog {
         }
     }
 
-    fn metric(history: &History<Self>, probe: &str) -> Option<i64> {
+    fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
         let world = history.last();
         let finished = |wanted| {
             world
@@ -232,17 +234,14 @@ impl World for QueueVsLog {
             world
                 .tallies()
                 .map(|(_, tally)| count(&tally))
-                .sum::<usize>()
-                .try_into()
-                .ok()
+                .sum::<usize>() as f64
         };
-        match probe {
-            "queue-done" => finished(Model::Queue).map(i64::from),
-            "log-done" => finished(Model::Log).map(i64::from),
-            "first-done" => world.courses.first()?.done_at(0, 0, LAST).map(i64::from),
-            "repeated" => sum(|tally| tally.repeated),
-            "lost" => sum(|tally| tally.lost.len()),
-            _ => None,
-        }
+        Some(match metric {
+            Metric::QueueDone => finished(Model::Queue)? as f64,
+            Metric::LogDone => finished(Model::Log)? as f64,
+            Metric::FirstDone => world.courses.first()?.done_at(0, 0, LAST)? as f64,
+            Metric::Repeated => sum(|tally| tally.repeated),
+            Metric::Lost => sum(|tally| tally.lost.len()),
+        })
     }
 }

@@ -3,7 +3,8 @@
 use super::{Quorum, params};
 use hb_sim::protocol::faults;
 use hb_sim::{
-    ActionKind, Basis, Lab, Metric, ParameterOverride, Reference, Scenario, Symptom, TargetKind,
+    ActionKind, Basis, Choices, Lab, ParameterOverride, Reference, Scenario, Symptom, TargetKind,
+    choices,
 };
 
 /// The `quorum` lab.
@@ -26,7 +27,8 @@ pub static LAB: Lab = Lab {
     predictions: super::tasks::PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: METRICS,
+    // The last metric only grades a drill, so it isn't listed.
+    metrics: Metric::OPTIONS.split_at(Metric::Works as usize).0,
     references: REFERENCES,
     experiment: Some(super::experiment),
     ..Lab::for_protocol::<Quorum>(
@@ -36,30 +38,36 @@ pub static LAB: Lab = Lab {
     )
 };
 
-const METRICS: &[Metric] = &[
-    Metric::new("fresh-reads", "Fresh reads").help(
-        "Reads that returned the latest version acknowledged before they started, or a newer one.",
-    ),
-    Metric::new("stale-reads", "Stale reads")
-        .help("Reads that missed a version acknowledged before they started."),
-    Metric::new("versions-behind", "Versions behind").help(
-        "The most versions by which any read trailed the latest write acknowledged before it started.",
-    ),
-    Metric::new("went-back", "Non-monotonic reads")
-        .help("Reads that returned an older version than a read that completed before they started."),
-    Metric::new("last-read", "Last value read")
-        .help("The value returned by the last completed read, or 0 for no value."),
-    Metric::new("acknowledged-writes", "Acknowledged writes")
-        .help("Writes that received W acks."),
-    Metric::new("write-latency-us", "Write latency (µs)")
-        .help("Latency of the first completed write, in microseconds."),
-    Metric::new("read-latency-us", "Read latency (µs)")
-        .help("Latency of the first completed read, in microseconds."),
-    Metric::new("repairs", "Read repairs").help("Read repair messages that reached a replica."),
-    Metric::new("hints", "Hints").help("Writes that a fallback node stored on behalf of a replica."),
-    Metric::new("stale-replicas", "Stale replicas")
-        .help("Replicas missing the latest acknowledged version at the end of the run."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// Reads that returned the latest version acknowledged before they started, or a newer one.
+        FreshReads = ("fresh-reads", "Fresh reads"),
+        /// Reads that missed a version acknowledged before they started.
+        StaleReads = ("stale-reads", "Stale reads"),
+        /// The most versions by which any read trailed the latest write acknowledged before it
+        /// started.
+        VersionsBehind = ("versions-behind", "Versions behind"),
+        /// Reads that returned an older version than a read that completed before they started.
+        NonMonotonicReads = ("went-back", "Non-monotonic reads"),
+        /// The value returned by the last completed read, or 0 for no value.
+        LastRead = ("last-read", "Last value read"),
+        /// Writes that received W acks.
+        AcknowledgedWrites = ("acknowledged-writes", "Acknowledged writes"),
+        /// Latency of the first completed write, in microseconds.
+        WriteLatencyUs = ("write-latency-us", "Write latency (µs)"),
+        /// Latency of the first completed read, in microseconds.
+        ReadLatencyUs = ("read-latency-us", "Read latency (µs)"),
+        /// Read repair messages that reached a replica.
+        Repairs = ("repairs", "Read repairs"),
+        /// Writes that a fallback node stored on behalf of a replica.
+        Hints = ("hints", "Hints"),
+        /// Replicas missing the latest acknowledged version at the end of the run.
+        StaleReplicas = ("stale-replicas", "Stale replicas"),
+        /// 1 if only writes complete, 2 if only reads do, 3 if both do, and 0 if neither does.
+        Works = ("works", "Available operations"),
+    }
+}
 
 const PBS: &str = "Bailis et al. 2012 (VLDB 5(8))";
 

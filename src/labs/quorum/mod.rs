@@ -26,7 +26,7 @@ mod tests;
 #[cfg(feature = "views")]
 pub mod view;
 
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use experiment::{experiment, trial_source};
 pub use message::{Message, Note, Timer, format_version};
 pub use nodes::{

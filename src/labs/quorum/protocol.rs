@@ -2,8 +2,8 @@
 
 use super::report::{self, Freshness};
 use super::{
-    LAB, Message, Node, Note, READER, READER_2, Settings, Spare, Timer, WRITER, format_version,
-    invariants, summary,
+    LAB, Message, Metric, Node, Note, READER, READER_2, Settings, Spare, Timer, WRITER,
+    format_version, invariants, summary,
 };
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
 use hb_sim::{Action, Config, Format, History, Lab, Micros, Property, Random};
@@ -28,6 +28,7 @@ impl Protocol for Quorum {
     type Message = Message;
     type Timer = Timer;
     type Note = Note;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -205,8 +206,8 @@ impl Protocol for Quorum {
         }
     }
 
-    fn metric(history: &History<Cluster<Self>>, probe: &str) -> Option<i64> {
-        report::metric(history, probe)
+    fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {
+        report::metric(history, metric)
     }
 
     fn export(history: &History<Cluster<Self>>, format: Format) -> Option<String> {

@@ -1,10 +1,10 @@
 //! Results of a run: its operations and the freshness of its reads.
 
-use super::Quorum;
 use super::invariants::{newest_acked_write, newest_read_before};
 use super::message::{Message, Note, format_version};
 use super::nodes::{Client, Node, Operation, Phase};
 use super::params::Settings;
+use super::{Metric, Quorum};
 use hb_sim::History;
 use hb_sim::protocol::{Cluster, EventKind, NodeId};
 use hb_theory::histories::{self, OperationResult, register};
@@ -108,7 +108,7 @@ pub fn operations(
 }
 
 /// Returns the value of the named metric at the end of a run.
-pub(super) fn metric(history: &History<Cluster<Quorum>>, metric: &str) -> Option<i64> {
+pub(super) fn metric(history: &History<Cluster<Quorum>>, metric: Metric) -> Option<f64> {
     let world = history.last();
     let completed = |is_write: bool| {
         let all = clients(world).flat_map(|(_, client)| &client.log);
@@ -117,7 +117,7 @@ pub(super) fn metric(history: &History<Cluster<Quorum>>, metric: &str) -> Option
         })
     };
     let count_reads = |predicate: &dyn Fn(&Operation) -> bool| {
-        to_i64(completed(false).filter(|read| predicate(read)).count())
+        completed(false).filter(|read| predicate(read)).count()
     };
     let latency = |is_write| {
         let first = completed(is_write).min_by_key(|operation| operation.invoked_at)?;
@@ -130,57 +130,48 @@ pub(super) fn metric(history: &History<Cluster<Quorum>>, metric: &str) -> Option
     let is_non_monotonic = |read: &Operation| {
         newest_read_before(world, read).is_some_and(|(_, earlier)| earlier.version > read.version)
     };
-    match metric {
-        "fresh-reads" => Some(count_reads(&|read| versions_behind(read) == 0)),
-        "stale-reads" => Some(count_reads(&|read| versions_behind(read) > 0)),
-        "versions-behind" => Some(completed(false).map(versions_behind).max().unwrap_or(0)),
-        "went-back" => Some(count_reads(&is_non_monotonic)),
-        "last-read" => {
+    Some(match metric {
+        Metric::FreshReads => count_reads(&|read| versions_behind(read) == 0) as f64,
+        Metric::StaleReads => count_reads(&|read| versions_behind(read) > 0) as f64,
+        Metric::VersionsBehind => completed(false).map(versions_behind).max().unwrap_or(0) as f64,
+        Metric::NonMonotonicReads => count_reads(&is_non_monotonic) as f64,
+        Metric::LastRead => {
             let last = completed(false).max_by_key(|read| read.returned_at);
-            Some(last.map_or(0, |read| read.version.into()))
+            last.map_or(0.0, |read| read.version.into())
         }
-        "acknowledged-writes" => Some(to_i64(completed(true).count())),
+        Metric::AcknowledgedWrites => completed(true).count() as f64,
         // Drills need a single number: 0 = neither, 1 = only writes, 2 = only reads, 3 = both.
-        "works" => {
+        Metric::Works => {
             let succeeded = |is_write| i64::from(completed(is_write).next().is_some());
-            Some(succeeded(true) + 2 * succeeded(false))
+            (succeeded(true) + 2 * succeeded(false)) as f64
         }
-        "write-latency-us" => latency(true),
-        "read-latency-us" => latency(false),
-        "repairs" => Some(count_events(
+        Metric::WriteLatencyUs => latency(true)? as f64,
+        Metric::ReadLatencyUs => latency(false)? as f64,
+        Metric::Repairs => count_events(
             history,
             |kind, _| matches!(kind, EventKind::Received(arrival) if matches!(arrival.message, Message::Repair { .. })),
-        )),
-        "hints" => Some(count_events(history, |_, note| {
-            matches!(note, Some(Note::Keeps(..)))
-        })),
-        "stale-replicas" => {
+        ) as f64,
+        Metric::Hints => {
+            count_events(history, |_, note| matches!(note, Some(Note::Keeps(..)))) as f64
+        }
+        Metric::StaleReplicas => {
             let newest = completed(true)
                 .map(|write| write.version)
                 .max()
                 .unwrap_or(0);
-            Some(to_i64(
-                replica_versions(world)
-                    .filter(|version| *version < newest)
-                    .count(),
-            ))
+            replica_versions(world)
+                .filter(|version| *version < newest)
+                .count() as f64
         }
-        _ => None,
-    }
+    })
 }
 
 fn count_events(
     history: &History<Cluster<Quorum>>,
     predicate: impl Fn(&EventKind<Quorum>, Option<&Note>) -> bool,
-) -> i64 {
+) -> usize {
     let events = history.entries().iter();
-    to_i64(
-        events
-            .filter(|entry| predicate(&entry.event.what, entry.event.note.as_ref()))
-            .count(),
-    )
-}
-
-fn to_i64(count: usize) -> i64 {
-    i64::try_from(count).unwrap_or(i64::MAX)
+    events
+        .filter(|entry| predicate(&entry.event.what, entry.event.note.as_ref()))
+        .count()
 }

@@ -1,6 +1,6 @@
 //! Challenges, and predictions that the simulation checks.
 
-use super::params;
+use super::{Metric, params};
 use hb_sim::{Challenge, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
@@ -52,7 +52,7 @@ fn check_back_in_time(outcome: &Outcome<'_>) -> Result<(), String> {
     if outcome.has_action("crash") || outcome.has_action("crash-keep") {
         return Err("A node crashes in this run. Solve it without crashes.".to_owned());
     }
-    if outcome.metric("went-back") == 0 {
+    if outcome.metric(Metric::NonMonotonicReads)? == 0 {
         return Err("No read returned an older version than an earlier read.".to_owned());
     }
     Ok(())
@@ -60,7 +60,7 @@ fn check_back_in_time(outcome: &Outcome<'_>) -> Result<(), String> {
 
 fn check_acknowledged_and_lost(outcome: &Outcome<'_>) -> Result<(), String> {
     require_strict_overlap(outcome)?;
-    if outcome.metric("stale-reads") == 0 {
+    if outcome.metric(Metric::StaleReads)? == 0 {
         return Err("Every read saw all writes acknowledged before it started.".to_owned());
     }
     Ok(())
@@ -83,22 +83,22 @@ fn check_two_down(outcome: &Outcome<'_>) -> Result<(), String> {
         return Err("r1 and r2 must be down for the whole run.".to_owned());
     }
     require_strict_overlap(outcome)?;
-    if outcome.metric("acknowledged-writes") == 0 {
+    if outcome.metric(Metric::AcknowledgedWrites)? == 0 {
         return Err("The write was not acknowledged.".to_owned());
     }
-    if outcome.metric("fresh-reads") == 0 {
+    if outcome.metric(Metric::FreshReads)? == 0 {
         return Err("No read completed.".to_owned());
     }
     Ok(())
 }
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("right-after", "last-read")
+    Prediction::new("right-after", Metric::LastRead.id())
         .question("r3 has just acknowledged the write of x = 1, and the reader queries all three replicas. W = R = 1. What does the read return?")
         .run("scenario=partial;at=2165us")
         .answers(&[(1, "x = 1, because it was acknowledged"), (0, "No value")])
         .explanation("r1 responds first, milliseconds before the write reaches it. With R = 1, the first response is the result."),
-    Prediction::new("second-reader", "last-read")
+    Prediction::new("second-reader", Metric::LastRead.id())
         .question("Reader 1 has just read x = 2. Reader 2 starts now, with N = 3 and W = R = 2. What does it get?")
         .run("scenario=unfinished-write;at=180ms")
         .answers(&[
@@ -106,7 +106,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
             (1, "x = 1, the older value"),
         ])
         .explanation("The write is only on r1 and isn’t acknowledged yet, so there’s no write quorum for the read to overlap. r2 and r3 respond to reader 2 first."),
-    Prediction::new("two-of-which", "stale-reads")
+    Prediction::new("two-of-which", Metric::StaleReads.id())
         .question("N = 3. The write received two acks (W = 2), and the reader will wait for two responses (R = 2). What does the read return?")
         .run("scenario=sloppy;at=80ms")
         .answers(&[(0, "x = 1, because 2 + 2 > 3"), (1, "No value")])

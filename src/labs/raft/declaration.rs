@@ -5,8 +5,8 @@ use super::{Raft, params, tasks};
 use hb_sim::model_check::Limits;
 use hb_sim::protocol::faults;
 use hb_sim::{
-    ActionKind, Basis, Lab, LinkMigration, Metric, NodeDigits, Parameter, Reference, Scenario,
-    Symptom, TargetKind,
+    ActionKind, Basis, Lab, LinkMigration, NodeDigits, Parameter, Reference, Scenario, Symptom,
+    TargetKind, choices,
 };
 
 /// The Raft lab.
@@ -23,7 +23,6 @@ pub static LAB: Lab = Lab {
     predictions: tasks::PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: METRICS,
     references: REFERENCES,
     // A lost message is indistinguishable from a late one, so the model checker need not try drops.
     limits: Limits {
@@ -47,33 +46,39 @@ const LINK_MIGRATIONS: &[LinkMigration] = &[LinkMigration {
     new_value: "beats",
 }];
 
-const METRICS: &[Metric] = &[
-    Metric::new("leader", "Leader")
-        .help("The leader’s server number at the end of the run, or 0 if there is no leader."),
-    Metric::new("leaders", "Concurrent leaders")
-        .help("How many servers think they are leader at the end of the run."),
-    Metric::new("term", "Term").help("The highest term any server has reached."),
-    Metric::new("elected", "Elections won").help("How many times a server became leader."),
-    Metric::new("elected-us", "Last election (µs)")
-        .help("When the last leader was elected, in microseconds; 0 if there was none."),
-    Metric::new("committed", "Committed entries")
-        .help("The highest commit index on any server at the end of the run."),
-    Metric::new("writes", "Acknowledged writes")
-        .help("Writes whose clients received an acknowledgment."),
-    Metric::new("slowest-us", "Max latency (µs)")
-        .help("The highest latency of any completed operation, in microseconds."),
-    Metric::new("last-read", "Last value read")
-        .help("The value returned by the last completed read, or 0 if none."),
-    Metric::new("stale-reads", "Stale reads")
-        .help("Reads that missed a value some client had seen before the read began."),
-    Metric::new("copies", "Copies of a command")
-        .help("How many times the same command appears in the leader’s log at the end of the run."),
-    Metric::new("refusals", "Rejected appends").help(
-        "How many times a follower rejected AppendEntries because it lacked the preceding entry.",
-    ),
-    Metric::new("snapshots", "Snapshots sent").help("Snapshots that reached a follower."),
-    Metric::new("messages", "Messages").help("How many messages were sent."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// The leader’s server number at the end of the run, or 0 if there is no leader.
+        Leader = ("leader", "Leader"),
+        /// How many servers think they are leader at the end of the run.
+        Leaders = ("leaders", "Concurrent leaders"),
+        /// The highest term any server has reached.
+        Term = ("term", "Term"),
+        /// How many times a server became leader.
+        Elected = ("elected", "Elections won"),
+        /// When the last leader was elected, in microseconds; 0 if there was none.
+        ElectedUs = ("elected-us", "Last election (µs)"),
+        /// The highest commit index on any server at the end of the run.
+        Committed = ("committed", "Committed entries"),
+        /// Writes whose clients received an acknowledgment.
+        Writes = ("writes", "Acknowledged writes"),
+        /// The highest latency of any completed operation, in microseconds.
+        MaxLatencyUs = ("slowest-us", "Max latency (µs)"),
+        /// The value returned by the last completed read, or 0 if none.
+        LastRead = ("last-read", "Last value read"),
+        /// Reads that missed a value some client had seen before the read began.
+        StaleReads = ("stale-reads", "Stale reads"),
+        /// How many times the same command appears in the leader’s log at the end of the run.
+        Copies = ("copies", "Copies of a command"),
+        /// How many times a follower rejected AppendEntries because it lacked the preceding entry.
+        RejectedAppends = ("refusals", "Rejected appends"),
+        /// Snapshots that reached a follower.
+        Snapshots = ("snapshots", "Snapshots sent"),
+        /// How many messages were sent.
+        Messages = ("messages", "Messages"),
+    }
+}
 
 const PAPER_FIGURE_16: &str = "Ongaro and Ousterhout 2014 (USENIX ATC), figure 16";
 const DISSERTATION: &str = "Ongaro 2014, chapter 9";

@@ -50,7 +50,7 @@ pub mod view;
 mod vote_summary;
 
 pub use client::{Client, Operation, Outcome};
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use message::{ClientOp, ClientResponse, Message, Timer};
 pub use note::{ConfChangeError, Decision, Note, SideEffects};
 pub use params::{Params, ReadMode, SafetyRules};

@@ -5,8 +5,8 @@ use super::quorum::{Membership, Voters};
 use super::roster::{self, S1};
 use super::step::Step;
 use super::{
-    Client, Decision, LAB, Message, Note, Params, Server, SideEffects, Timer, dispatch, inspector,
-    invariants, message, narration, report, routine, symmetry,
+    Client, Decision, LAB, Message, Metric, Note, Params, Server, SideEffects, Timer, dispatch,
+    inspector, invariants, message, narration, report, routine, symmetry,
 };
 use hb_sim::action::{Action, ActionTarget};
 use hb_sim::config::Config;
@@ -142,6 +142,7 @@ impl Protocol for Raft {
     type Message = Message;
     type Timer = Timer;
     type Note = Note;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -356,8 +357,8 @@ impl Protocol for Raft {
         report::outcome(&history.world_at(at), &Downtime::latest(history, at))
     }
 
-    fn metric(history: &History<Cluster<Self>>, probe: &str) -> Option<i64> {
-        report::metric(history, probe)
+    fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {
+        report::metric(history, metric)
     }
 
     fn export(history: &History<Cluster<Self>>, format: Format) -> Option<String> {

@@ -9,7 +9,7 @@ use super::note::Decision;
 use super::roster::{S1, format_key_value, key_name, node_name};
 use super::server::{Role, Server};
 use super::status::describe_status;
-use super::{Node, Raft};
+use super::{Metric, Node, Raft};
 use hb_sim::protocol::{Cluster, Event, EventKind, NodeId, Status};
 use hb_sim::{History, Micros, capitalize};
 use hb_theory::clocks::Reading;
@@ -209,7 +209,7 @@ pub fn operations(
 }
 
 /// Returns the value of the named metric at the end of a run.
-pub(super) fn metric(history: &History<Cluster<Raft>>, metric: &str) -> Option<i64> {
+pub(super) fn metric(history: &History<Cluster<Raft>>, metric: Metric) -> Option<f64> {
     let world = history.last();
     let completed = || {
         let records = clients(world).flat_map(|(_, client)| client.operations.iter());
@@ -217,43 +217,40 @@ pub(super) fn metric(history: &History<Cluster<Raft>>, metric: &str) -> Option<i
     };
     let reads = || completed().filter(|operation| matches!(operation.op, ClientOp::Read(_)));
     Some(match metric {
-        "leader" => leader(world).map_or(0, |(node, _)| (node - S1 + 1).into()),
-        "leaders" => count_i64(leaders(world)),
-        "term" => servers(world)
+        Metric::Leader => leader(world).map_or(0.0, |(node, _)| (node - S1 + 1).into()),
+        Metric::Leaders => leaders(world).count() as f64,
+        Metric::Term => servers(world)
             .map(|(_, server)| server.current_term)
             .max()
             .unwrap_or(0)
             .into(),
-        "elected" => {
-            count_i64(decisions(history).filter(|decision| matches!(decision, Decision::Wins(..))))
-        }
-        "elected-us" => last_election_time(history),
-        "committed" => max_commit_index(world).into(),
-        "writes" => {
-            count_i64(completed().filter(|operation| matches!(operation.op, ClientOp::Write(..))))
-        }
-        "slowest-us" => completed().map(latency).max().unwrap_or(0),
-        "last-read" => {
+        Metric::Elected => decisions(history)
+            .filter(|decision| matches!(decision, Decision::Wins(..)))
+            .count() as f64,
+        Metric::ElectedUs => last_election_time(history) as f64,
+        Metric::Committed => max_commit_index(world).into(),
+        Metric::Writes => completed()
+            .filter(|operation| matches!(operation.op, ClientOp::Write(..)))
+            .count() as f64,
+        Metric::MaxLatencyUs => completed().map(latency).max().unwrap_or(0) as f64,
+        Metric::LastRead => {
             let last = reads().max_by_key(|read| read.outcome.map(|outcome| outcome.at));
             last.and_then(|read| read.outcome?.value)
                 .unwrap_or(0)
                 .into()
         }
-        "stale-reads" => count_i64(reads().filter(|read| missed_operation(world, read).is_some())),
-        "copies" => max_copies(world),
-        "refusals" => count_received(history, |message| {
+        Metric::StaleReads => reads()
+            .filter(|read| missed_operation(world, read).is_some())
+            .count() as f64,
+        Metric::Copies => max_copies(world) as f64,
+        Metric::RejectedAppends => count_received(history, |message| {
             matches!(message, Message::Refuses { .. })
-        }),
-        "snapshots" => count_received(history, |message| {
+        }) as f64,
+        Metric::Snapshots => count_received(history, |message| {
             matches!(message, Message::Snapshot { .. })
-        }),
-        "messages" => world.messages_sent().into(),
-        _ => return None,
+        }) as f64,
+        Metric::Messages => world.messages_sent().into(),
     })
-}
-
-fn count_i64<T>(items: impl Iterator<Item = T>) -> i64 {
-    i64::try_from(items.count()).unwrap_or(i64::MAX)
 }
 
 fn latency(operation: &Operation) -> i64 {
@@ -267,13 +264,13 @@ fn decisions(history: &History<Cluster<Raft>>) -> impl Iterator<Item = &Decision
 }
 
 /// Counts the delivered messages that match a predicate.
-fn count_received(history: &History<Cluster<Raft>>, predicate: impl Fn(&Message) -> bool) -> i64 {
+fn count_received(history: &History<Cluster<Raft>>, predicate: impl Fn(&Message) -> bool) -> usize {
     let is_match = |kind: &EventKind<Raft>| match kind {
         EventKind::Received(arrival) => predicate(&arrival.message),
         _ => false,
     };
     let events = history.entries().iter();
-    count_i64(events.filter(|entry| is_match(&entry.event.what)))
+    events.filter(|entry| is_match(&entry.event.what)).count()
 }
 
 /// Returns the time of the last election win in microseconds, or 0 if there was none.
@@ -297,7 +294,7 @@ fn max_commit_index(world: &Cluster<Raft>) -> Index {
 }
 
 /// Returns the highest number of copies of any one write in the leader's log.
-fn max_copies(world: &Cluster<Raft>) -> i64 {
+fn max_copies(world: &Cluster<Raft>) -> usize {
     let Some((_, server)) = leader(world) else {
         return 0;
     };
@@ -308,6 +305,6 @@ fn max_copies(world: &Cluster<Raft>) -> i64 {
         .filter(|command| matches!(command, Command::Write(_)))
         .collect();
     let occurrences =
-        |target: &Command| count_i64(commands.iter().filter(|command| *command == target));
+        |target: &Command| commands.iter().filter(|command| *command == target).count();
     commands.iter().map(occurrences).max().unwrap_or(0)
 }

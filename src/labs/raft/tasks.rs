@@ -1,7 +1,7 @@
 //! Challenges and prediction questions, which are checked by running the simulation.
 
-use super::params;
 use super::params::ReadMode;
+use super::{Metric, params};
 use hb_sim::{Challenge, Micros, Outcome, Param, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
@@ -61,7 +61,7 @@ fn judge_two_leaders(outcome: &Outcome<'_>) -> Result<(), String> {
     if disabled_rule_count(outcome) > 0 {
         return Err("All rules must be on.".to_owned());
     }
-    if outcome.metric("leaders") < 2 {
+    if outcome.metric(Metric::Leaders)? < 2 {
         return Err(
             "Fewer than two servers think they are leader at the end of the run.".to_owned(),
         );
@@ -82,7 +82,7 @@ fn judge_no_leader(outcome: &Outcome<'_>) -> Result<(), String> {
     if outcome.value(params::LENGTH) < Micros::from_secs(2) {
         return Err("The run must last at least 2 seconds.".to_owned());
     }
-    if outcome.metric("elected") > 0 {
+    if outcome.metric(Metric::Elected)? > 0 {
         return Err("A leader was elected.".to_owned());
     }
     Ok(())
@@ -92,14 +92,14 @@ fn judge_stale_lease(outcome: &Outcome<'_>) -> Result<(), String> {
     if outcome.value(params::READ) != ReadMode::Lease || !outcome.value(params::CHECK_QUORUM) {
         return Err("The read mode must be “lease,” and CheckQuorum must be on.".to_owned());
     }
-    if outcome.metric("stale-reads") == 0 {
+    if outcome.metric(Metric::StaleReads)? == 0 {
         return Err("No read was stale.".to_owned());
     }
     Ok(())
 }
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("longest-log", "leader")
+    Prediction::new("longest-log", Metric::Leader.id())
         .question("S1, the leader in term 2, has crashed. S3 has the longest log and requests votes first, followed by S2. Which server ends up as leader?")
         .run("scenario=longest;at=12ms")
         .answers(&[
@@ -108,7 +108,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
             (0, "Neither: the vote splits"),
         ])
         .explanation("S3 gets only its own vote and S5’s. The logs of S2 and S4 end in term 2, which beats any number of term 1 entries."),
-    Prediction::new("three-of-five", "last-read")
+    Prediction::new("three-of-five", Metric::LastRead.id())
         .question("x = 2 is on three of five servers: S1, S2, and S3. Now S1 crashes and S5 restarts. What does client 2 read at the end?")
         .run("scenario=figure-8;at=91ms")
         .answers(&[
@@ -117,12 +117,12 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
             (0, "No value"),
         ])
         .explanation("S5’s log ends in term 3, which beats term 2. S2, S3, and S4 vote for S5, and it overwrites x = 2. S1 was right not to commit that entry."),
-    Prediction::new("old-leader", "last-read")
+    Prediction::new("old-leader", Metric::LastRead.id())
         .question("The old leader, S1, is on the same side of a partition as client 2. The other servers have elected S2 and committed x = 2. Client 2 reads from S1. What does it get?")
         .run("scenario=stale-leader;at=351ms")
         .answers(&[(1, "x = 1"), (2, "x = 2"), (0, "No response")])
         .explanation("S1 hasn’t heard about term 2. It serves the read from its local state, which is internally consistent but stale."),
-    Prediction::new("copies", "copies")
+    Prediction::new("copies", Metric::Copies.id())
         .question("x = 1 is committed, but S1 crashes before it responds, so the client retries. How many times will x = 1 appear in the log?")
         .run("scenario=after-commit;at=136ms")
         .answers(&[(1, "Once"), (2, "Twice")])

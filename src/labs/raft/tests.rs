@@ -162,7 +162,7 @@ fn write_survives_leader_crash_at_any_step() {
         for partition in [String::new(), format!(",{at}us:partition:n3")] {
             let text = format!("{base},{at}us:crash:n3{partition},900ms:read:n2");
             assert_eq!(violations(&text), Vec::<&str>::new(), "{text}");
-            let found = (LAB.engine.metrics)(&run(&text), &["writes", "last-read"]);
+            let found = LAB.engine.metrics(&run(&text), &["writes", "last-read"]);
             assert_eq!(found, [Some(1), Some(1)], "{text}");
         }
     }

@@ -4,7 +4,7 @@ use super::narration::ReplicationLag;
 use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use hb_sim::followers::Followers;
-use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
+use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The `replication-lag` lab.
 pub static LAB: Lab = Lab {
@@ -18,7 +18,6 @@ pub static LAB: Lab = Lab {
     predictions: PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: METRICS,
     references: REFERENCES,
     ..Lab::new::<Followers<ReplicationLag>>(
         "replication-lag",
@@ -57,14 +56,19 @@ const SYMPTOMS: &[Symptom] = &[
         .observation("The leader acknowledged an order that no follower had, then died."),
 ];
 
-const METRICS: &[Metric] = &[
-    Metric::new("missing", "Writes missing on reload")
-        .help("How many of Ann’s three writes are missing from her page."),
-    Metric::new("lost", "Writes lost")
-        .help("Acknowledged writes that the leader doesn’t have after a failure."),
-    Metric::new("lost-bytes", "Log bytes lost").help("Each write is 2,560 bytes."),
-    Metric::new("wait", "Commit latency (ms)").help("Time until the last write is acknowledged."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// How many of Ann’s three writes are missing from her page.
+        Missing = ("missing", "Writes missing on reload"),
+        /// Acknowledged writes that the leader doesn’t have after a failure.
+        Lost = ("lost", "Writes lost"),
+        /// Each write is 2,560 bytes.
+        LostBytes = ("lost-bytes", "Log bytes lost"),
+        /// Time until the last write is acknowledged.
+        CommitLatency = ("wait", "Commit latency (ms)"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Published, "Lowest commit level at which an acknowledged write always survives a leader restart; survives losing the leader; survives a cluster-wide power loss; is visible on the follower that acknowledged it")

@@ -1,9 +1,10 @@
 //! Review drill: how many acknowledged writes a failover loses.
 
+use super::Metric;
 use hb_sim::{Draw, Drill};
 
 /// The lab's drills.
-pub(super) const ALL: &[Drill] = &[Drill::new("what-a-failover-loses", "lost")
+pub(super) const ALL: &[Drill] = &[Drill::new("what-a-failover-loses", Metric::Lost.id())
     .question("A leader acknowledges three orders 300 ms apart, each as soon as it’s on local disk. An order then takes {ship} ms to reach the follower. The leader dies {after} ms after the last acknowledgment, and the follower is promoted. How many orders are lost?")
     .run("then=death;promote=r2;ship=50ms;further={ship-50}ms;after={after}ms;picture=logs")
     .draws(&[

@@ -1,5 +1,6 @@
 //! The lab's invariants and descriptions of what happened to Ann's writes.
 
+use super::Metric;
 use super::declaration::LAB;
 use super::params::{self, LAST_WRITE, WRITE_BYTES};
 use hb_sim::followers::{
@@ -14,6 +15,8 @@ use hb_sim::{Config, Lab, Micros, Property, violated};
 pub struct ReplicationLag;
 
 impl FollowerLab for ReplicationLag {
+    type Metric = Metric;
+
     fn lab() -> &'static Lab {
         &LAB
     }
@@ -54,15 +57,16 @@ impl FollowerLab for ReplicationLag {
         }
     }
 
-    fn metric(store: &Store, probe: &str) -> Option<u64> {
+    fn metric(store: &Store, metric: Metric) -> Option<f64> {
         let last = store.log.get(LAST_WRITE)?;
-        match probe {
-            "missing" => Some(count(missing_on_reload(store))),
-            "lost" => Some(count(store.lost())),
-            "lost-bytes" => Some(count(store.lost()) * WRITE_BYTES),
-            "wait" => Some(rounded_interval(last.sent_at, last.acked_at?).0 / 1_000),
-            _ => None,
-        }
+        Some(match metric {
+            Metric::Missing => count(missing_on_reload(store)) as f64,
+            Metric::Lost => count(store.lost()) as f64,
+            Metric::LostBytes => (count(store.lost()) * WRITE_BYTES) as f64,
+            Metric::CommitLatency => {
+                (rounded_interval(last.sent_at, last.acked_at?).0 / 1_000) as f64
+            }
+        })
     }
 }
 

@@ -1,7 +1,7 @@
 //! Challenges and predictions.
 
-use super::params;
 use super::params::{NextEvent, SynchronousCommit};
+use super::{Metric, params};
 use hb_sim::{Challenge, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
@@ -16,12 +16,12 @@ pub(super) const CHALLENGES: &[Challenge] = &[
 ];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("on-its-disk", "missing")
+    Prediction::new("on-its-disk", Metric::Missing.id())
         .question("The leader acknowledges only after r1 has the comment on disk. Ann reloads 50 ms later, and r1 serves the read. Network delay is 100 ms, and applying a write takes 240 ms. Does she see her last comment?")
         .run("scenario=synchronous;at=1300ms")
         .answers(&[(0, "Yes: r1 has it"), (1, "No")])
         .explanation("Only the log record is on disk. Readers see a write once it’s applied, which takes 240 ms, and only 150 ms have passed."),
-    Prediction::new("the-other-follower", "lost")
+    Prediction::new("the-other-follower", Metric::Lost.id())
         .question("Replication is asynchronous. Ann places an order every 300 ms, and p1 dies 50 ms after acknowledging the third. Writes take 400 ms to reach r2, and r2 is promoted. How many orders are lost?")
         .run("scenario=failover;promote=r2;at=300ms")
         .answers(&[(0, "None: all were saved"), (1, "One"), (2, "Two"), (3, "All three")])
@@ -35,7 +35,7 @@ fn check_applied_and_missing(run: &Outcome<'_>) -> Result<(), String> {
     {
         return Err("Keep the commit level at remote_apply, with no failures.".to_owned());
     }
-    match run.metric("missing") {
+    match run.metric(Metric::Missing)? {
         0 => Err("Ann sees all of her comments.".to_owned()),
         _ => Ok(()),
     }

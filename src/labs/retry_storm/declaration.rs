@@ -2,7 +2,7 @@
 
 use super::world::RetryStorm;
 use super::{params, tasks};
-use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
+use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The lab.
 pub static LAB: Lab = Lab {
@@ -16,7 +16,6 @@ pub static LAB: Lab = Lab {
     predictions: tasks::PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: PROBES,
     references: REFERENCES,
     headline_invariants: Some(&["comes-back"]),
     ..Lab::new::<RetryStorm>(
@@ -63,17 +62,24 @@ const SYMPTOMS: &[Symptom] = &[
         .observation("Clients that failed together back off for the same time, so they retry together."),
 ];
 
-const PROBES: &[Metric] = &[
-    Metric::new("arriving", "Arrival rate").help("Requests in the last second, including retries."),
-    Metric::new("in-time", "Goodput").help("Responses in the last second that arrived before the client timed out."),
-    Metric::new("outage", "Outage duration (ms)")
-        .help("From the start of the fault until at least half of users consistently get a response in time, or until the run ends."),
-    Metric::new("lost", "Failed user requests")
-        .help("The number of users who got an error."),
-    Metric::new("peak", "Peak retries per 100 ms").help("The most retries that arrived in any 100 ms interval."),
-    Metric::new("sent", "Attempts per 100 requests")
-        .help("Requests sent, including retries, per 100 new requests over the whole run."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// Requests in the last second, including retries.
+        Arriving = ("arriving", "Arrival rate"),
+        /// Responses in the last second that arrived before the client timed out.
+        InTime = ("in-time", "Goodput"),
+        /// From the start of the fault until at least half of users consistently get a response in
+        /// time, or until the run ends.
+        Outage = ("outage", "Outage duration (ms)"),
+        /// The number of users who got an error.
+        Lost = ("lost", "Failed user requests"),
+        /// The most retries that arrived in any 100 ms interval.
+        Peak = ("peak", "Peak retries per 100 ms"),
+        /// Requests sent, including retries, per 100 new requests over the whole run.
+        Sent = ("sent", "Attempts per 100 requests"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Analytic, "Requests reaching a failing database for one user action, when three layers each make four attempts")

@@ -1,9 +1,10 @@
 //! A question for the review: whether a service comes back by itself after it stood still.
 
+use super::Metric;
 use hb_sim::{Draw, Drill};
 
 /// All of them.
-pub(super) const ALL: &[Drill] = &[Drill::new("does-it-come-back", "in-time")
+pub(super) const ALL: &[Drill] = &[Drill::new("does-it-come-back", Metric::InTime.id())
     .question("A service can handle 1,000 requests per second and receives {asked}. Clients time out after half a second and retry immediately, for {tries} attempts in total. The service stalls for one second. Ten seconds later, how many users per second get a response in time?")
     .run("scenario=storm;asked={asked};tries={tries};length=12s")
     .draws(&[Draw::new(

@@ -19,7 +19,7 @@ mod tests;
 pub mod view;
 pub mod world;
 
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use event::{Event, Tally};
 pub use params::Params;
 pub use world::RetryStorm;

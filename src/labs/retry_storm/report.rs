@@ -1,5 +1,6 @@
 //! What came of the run: whether the service came back, and how much was sent for nothing.
 
+use super::Metric;
 use super::event::Tally;
 use super::params::{SECOND, STEP, TENTH, TROUBLE};
 use super::world::RetryStorm;
@@ -114,18 +115,17 @@ fn peak(tenths: &[Tally]) -> u64 {
 }
 
 /// The number of that name at the end of a run.
-pub(super) fn probe(world: &RetryStorm, probe: &str) -> Option<i64> {
+pub(super) fn metric(world: &RetryStorm, metric: Metric) -> Option<f64> {
     let second = world.last_second();
     let tenths = world.tenths().iter();
     let all = tenths.fold(Tally::default(), |all, tenth| all.and(*tenth));
-    let number = match probe {
-        "arriving" => second.arrived,
-        "in-time" => second.in_time,
-        "outage" => outage(world.tenths()).0 / 1_000,
-        "lost" => all.lost,
-        "peak" => peak(world.tenths()),
-        "sent" => (all.arrived * 100).checked_div(all.meant).unwrap_or(0),
-        _ => return None,
+    let number = match metric {
+        Metric::Arriving => second.arrived,
+        Metric::InTime => second.in_time,
+        Metric::Outage => outage(world.tenths()).0 / 1_000,
+        Metric::Lost => all.lost,
+        Metric::Peak => peak(world.tenths()),
+        Metric::Sent => (all.arrived * 100).checked_div(all.meant).unwrap_or(0),
     };
-    i64::try_from(number).ok()
+    Some(number as f64)
 }

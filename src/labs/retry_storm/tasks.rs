@@ -1,7 +1,7 @@
 //! Things to bring about, and questions about a run.
 
-use super::params;
 use super::params::FailureMode;
+use super::{Metric, params};
 use hb_sim::{Challenge, Micros, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
@@ -24,7 +24,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
 ];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("two-tries", "arriving")
+    Prediction::new("two-tries", Metric::Arriving.id())
         .question("Users send 700 requests per second to a service that can handle 1,000. It stalls for one second. Clients now make only two attempts. How many requests per second arrive nine seconds after the stall began?")
         .run("scenario=storm;tries=2;at=1500ms")
         .answers(&[
@@ -33,7 +33,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
             (1_400, "1,400: every request arrives twice"),
         ])
         .explanation("2 × 700 exceeds 1,000, so the queue never drains. Every request times out and is retried once."),
-    Prediction::new("after-a-wait", "in-time")
+    Prediction::new("after-a-wait", Metric::InTime.id())
         .question("Clients back off for 1 s before the first retry and 2 s before the second. The service stalls for one second. At the end of the run, how many users per second get a response in time?")
         .run("scenario=backoff;at=2s")
         .answers(&[
@@ -68,7 +68,7 @@ fn three_tries(outcome: &Outcome<'_>) -> Result<(), String> {
     if outcome.value(params::WAIT) != Micros::ZERO {
         return Err("Clients must retry immediately.".to_owned());
     }
-    match outcome.metric("outage") {
+    match outcome.metric(Metric::Outage)? {
         ..=2_000 => Ok(()),
         outage => Err(format!(
             "The outage lasted {outage} ms, but the fault lasted only 1,000 ms."
@@ -84,7 +84,7 @@ fn by_waiting(outcome: &Outcome<'_>) -> Result<(), String> {
     if outcome.value(params::LENGTH) > Micros::from_secs(40) {
         return Err("The run can last at most 40 s.".to_owned());
     }
-    match outcome.metric("in-time") {
+    match outcome.metric(Metric::InTime)? {
         600.. => Ok(()),
         count => Err(format!(
             "At the end, {count} of 700 users per second get a response in time."

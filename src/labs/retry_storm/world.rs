@@ -4,8 +4,8 @@ use super::clients::Clients;
 use super::declaration::LAB;
 use super::event::{Event, Tally};
 use super::params::{Params, SECOND, STEP, TENTH, TROUBLE};
-use super::report;
 use super::service::{Service, count};
+use super::{Metric, report};
 use hb_sim::{Config, EventClass, History, Importance, Lab, Micros, Property, Queue, World};
 
 /// The world of the lab.
@@ -142,6 +142,7 @@ const fn tenth_long() -> Micros {
 impl World for RetryStorm {
     type Scheduled = Planned;
     type Event = Event;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -203,7 +204,7 @@ impl World for RetryStorm {
         }
     }
 
-    fn metric(history: &History<Self>, probe: &str) -> Option<i64> {
-        report::probe(history.last(), probe)
+    fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
+        report::metric(history.last(), metric)
     }
 }

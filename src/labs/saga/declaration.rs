@@ -4,7 +4,8 @@ use super::protocol::Saga;
 use super::{params, tasks};
 use hb_sim::protocol::faults;
 use hb_sim::{
-    ActionKind, Basis, Lab, Metric, ParameterOverride, Reference, Scenario, Symptom, TargetKind,
+    ActionKind, Basis, Choices, Lab, ParameterOverride, Reference, Scenario, Symptom, TargetKind,
+    choices,
 };
 
 /// The saga lab.
@@ -24,7 +25,8 @@ pub static LAB: Lab = Lab {
     predictions: tasks::PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: METRICS,
+    // The last metric only grades a drill, so it isn't listed.
+    metrics: Metric::OPTIONS.split_at(Metric::Undone as usize).0,
     references: REFERENCES,
     playback_first: true,
     ..Lab::for_protocol::<Saga>(
@@ -34,21 +36,29 @@ pub static LAB: Lab = Lab {
     )
 };
 
-const METRICS: &[Metric] = &[
-    Metric::new("outcome", "Order 1 outcome")
-        .help("0: not finished; 1: committed; 2: compensated; 3: stuck."),
-    Metric::new("outcome-2", "Order 2 outcome")
-        .help("Same codes as order 1; 0 if there is no second order."),
-    Metric::new("refunds", "Refunds").help("Number of refunds issued."),
-    Metric::new("compensations", "Compensations").help("Number of compensations that took effect."),
-    Metric::new("kept", "Net charges (€)")
-        .help("Charges minus refunds across all services at the end of the run, in euros."),
-    Metric::new("messages", "Messages").help("Number of messages sent."),
-    Metric::new("stuck", "Stuck operations")
-        .help("Operations that ran out of retries and need an operator."),
-    Metric::new("dirty-reads", "Dirty reads")
-        .help("Orders rejected because another order held the last item and later released it."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// 0: not finished; 1: committed; 2: compensated; 3: stuck.
+        Outcome = ("outcome", "Order 1 outcome"),
+        /// Same codes as order 1; 0 if there is no second order.
+        Outcome2 = ("outcome-2", "Order 2 outcome"),
+        /// Number of refunds issued.
+        Refunds = ("refunds", "Refunds"),
+        /// Number of compensations that took effect.
+        Compensations = ("compensations", "Compensations"),
+        /// Charges minus refunds across all services at the end of the run, in euros.
+        NetCharges = ("kept", "Net charges (€)"),
+        /// Number of messages sent.
+        Messages = ("messages", "Messages"),
+        /// Operations that ran out of retries and need an operator.
+        Stuck = ("stuck", "Stuck operations"),
+        /// Orders rejected because another order held the last item and later released it.
+        DirtyReads = ("dirty-reads", "Dirty reads"),
+        /// The compensated steps in order, one digit each.
+        Undone = ("undone", "Compensated steps"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Analytic, "Saga execution order: every outcome of every step and compensation in two- and three-step sagas, with the orchestrator crashing before and after every event, under forward and backward recovery")

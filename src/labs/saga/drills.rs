@@ -1,9 +1,10 @@
 //! Review drill on which steps are compensated, and in what order.
 
+use super::Metric;
 use hb_sim::{Draw, Drill};
 
 /// The lab's drills. Answers encode compensations as digits: 21 means C2, then C1.
-pub(super) const ALL: &[Drill] = &[Drill::new("what-is-taken-back", "undone")
+pub(super) const ALL: &[Drill] = &[Drill::new("what-is-taken-back", Metric::Undone.id())
     .question("A saga has steps T1 through T{steps}. T{step} {fate}. Which compensations run, and in what order?")
     .run("scenario=checkout;saga=custom;steps={steps};t{step}={set};retries={retries};picture=steps")
     .draws(&[

@@ -29,7 +29,7 @@ mod tests;
 pub mod view;
 
 pub use client::Client;
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use message::{Message, Operation, Response, SagaEvent, Timer};
 pub use note::Note;
 pub use orchestrator::Orchestrator;

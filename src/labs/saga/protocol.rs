@@ -8,7 +8,7 @@ use super::note::Note;
 use super::orchestrator::Orchestrator;
 use super::params::Params;
 use super::service::{RequestResult, Service};
-use super::{invariants, outcome, report};
+use super::{Metric, invariants, outcome, report};
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
 use hb_sim::{Action, Config, History, Lab, Micros, Property};
 
@@ -93,6 +93,7 @@ impl Protocol for Saga {
     type Message = Message;
     type Timer = Timer;
     type Note = Note;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -310,8 +311,8 @@ impl Protocol for Saga {
         outcome::covered_invariants(&history.world_at(at))
     }
 
-    fn metric(history: &History<Cluster<Self>>, probe: &str) -> Option<i64> {
-        report::metric(history.last(), probe)
+    fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {
+        report::metric(history.last(), metric)
     }
 }
 

@@ -1,5 +1,6 @@
 //! Derived views of a run: step statuses, service balances, and metrics.
 
+use super::Metric;
 use super::client::OrderStatus;
 use super::invariants::{dirty_reads, sagas, services};
 use super::message::{Ending, Message, Operation, SagaEvent, SagaId};
@@ -273,30 +274,30 @@ fn stuck_operations(world: &Cluster<Saga>) -> Vec<SagaId> {
 }
 
 /// Returns the value of the named metric.
-pub(super) fn metric(world: &Cluster<Saga>, metric: &str) -> Option<i64> {
+pub(super) fn metric(world: &Cluster<Saga>, metric: Metric) -> Option<f64> {
     let params = world.protocol().params();
     let records = || services(world).flat_map(|service| service.records.values());
-    let sum = |numbers: &mut dyn Iterator<Item = u32>| {
-        i64::from(numbers.fold(0_u32, u32::saturating_add))
-    };
-    let count = |n: usize| i64::try_from(n).ok();
-    match metric {
-        "outcome" => Some(outcome(world, 1)),
-        "outcome-2" => Some(outcome(world, 2)),
-        "refunds" => Some(sum(&mut services(world)
+    Some(match metric {
+        Metric::Outcome => outcome(world, 1) as f64,
+        Metric::Outcome2 => outcome(world, 2) as f64,
+        Metric::Refunds => services(world)
             .filter(|service| params.step(service.step).is_some_and(|step| step.price > 0))
-            .flat_map(|service| service.records.values().map(|record| record.undone)))),
-        "compensations" => Some(sum(&mut records().map(|record| record.undone))),
+            .flat_map(|service| service.records.values().map(|record| record.undone))
+            .map(u64::from)
+            .sum::<u64>() as f64,
+        Metric::Compensations => records()
+            .map(|record| record.undone)
+            .map(u64::from)
+            .sum::<u64>() as f64,
         // The review drill needs a single number: 21 means C2, then C1.
-        "undone" => concat_digits(undone(world)),
-        "kept" => {
-            Some(services(world).fold(0_i64, |sum, service| sum.saturating_add(service.balance)))
+        Metric::Undone => concat_digits(undone(world))? as f64,
+        Metric::NetCharges => {
+            services(world).fold(0_i64, |sum, service| sum.saturating_add(service.balance)) as f64
         }
-        "messages" => Some(i64::from(world.messages_sent())),
-        "stuck" => count(stuck_operations(world).len()),
-        "dirty-reads" => count(dirty_reads(world).len()),
-        _ => None,
-    }
+        Metric::Messages => f64::from(world.messages_sent()),
+        Metric::Stuck => stuck_operations(world).len() as f64,
+        Metric::DirtyReads => dirty_reads(world).len() as f64,
+    })
 }
 
 /// Returns the compensated steps of order 1, in the order the orchestrator logged them.

@@ -1,7 +1,7 @@
 //! The lab's challenges and prediction questions.
 
-use super::params;
 use super::params::{CompensationBehavior, StepBehavior};
+use super::{Metric, params};
 use hb_sim::{Challenge, Outcome, Prediction};
 
 /// All challenges.
@@ -32,7 +32,7 @@ fn refund_twice(outcome: &Outcome<'_>) -> Result<(), String> {
     {
         return Err("Leave the parameters unchanged.".to_owned());
     }
-    match outcome.metric("refunds") {
+    match outcome.metric(Metric::Refunds)? {
         0 => Err("No refund has been issued yet.".to_owned()),
         1 => Err("Only the one correct refund has been issued.".to_owned()),
         _ => Ok(()),
@@ -42,7 +42,7 @@ fn refund_twice(outcome: &Outcome<'_>) -> Result<(), String> {
 fn crash_and_commit(outcome: &Outcome<'_>) -> Result<(), String> {
     let crashes = outcome.run.actions.iter();
     let crashes = crashes.filter(|action| action.kind == "crash" && action.on.node() == 2);
-    match (crashes.count(), outcome.metric("outcome")) {
+    match (crashes.count(), outcome.metric(Metric::Outcome)?) {
         (0 | 1, _) => Err("The orchestrator must crash twice.".to_owned()),
         (_, 1) if outcome.any_violated() => {
             Err("The order committed, but an invariant was violated.".to_owned())
@@ -58,7 +58,10 @@ fn unstick(outcome: &Outcome<'_>) -> Result<(), String> {
     {
         return Err("Leave the parameters unchanged.".to_owned());
     }
-    match (outcome.metric("outcome"), outcome.metric("stuck")) {
+    match (
+        outcome.metric(Metric::Outcome)?,
+        outcome.metric(Metric::Stuck)?,
+    ) {
         (2, 0) => Ok(()),
         (3, _) => Err("The refund is still stuck.".to_owned()),
         _ => Err("The saga hasn’t finished.".to_owned()),
@@ -67,7 +70,7 @@ fn unstick(outcome: &Outcome<'_>) -> Result<(), String> {
 
 /// All prediction questions.
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("lost-answer", "kept")
+    Prediction::new("lost-answer", Metric::NetCharges.id())
         .question("Payment issued the €80 refund, but its response was lost, and idempotency keys are off. What is payment’s final balance for this customer?")
         .run("scenario=double-refund;at=86ms")
         .answers(&[
@@ -76,7 +79,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
             (-80, "−€80: the refunds exceed the charge"),
         ])
         .explanation("The orchestrator can’t tell a lost request from a lost response, so it retries, and payment refunds another €80."),
-    Prediction::new("who-waits", "outcome")
+    Prediction::new("who-waits", Metric::Outcome.id())
         .question("There is no orchestrator and no deadline. The hotel service acknowledges the event and then hangs. How does the order end?")
         .run("scenario=silence;at=35ms")
         .answers(&[

@@ -4,7 +4,7 @@ use super::narration::SessionGuarantees;
 use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use hb_sim::followers::Followers;
-use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
+use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The `session-guarantees` lab.
 pub static LAB: Lab = Lab {
@@ -18,7 +18,6 @@ pub static LAB: Lab = Lab {
     predictions: PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: METRICS,
     references: REFERENCES,
     ..Lab::new::<Followers<SessionGuarantees>>(
         "session-guarantees",
@@ -62,12 +61,15 @@ const SYMPTOMS: &[Symptom] = &[
         .observation("Session guarantees apply only within a single session."),
 ];
 
-const METRICS: &[Metric] = &[
-    Metric::new("broken", "Guarantees violated")
-        .help("How many of the four session guarantees are violated."),
-    Metric::new("wait", "Ann’s read wait (ms)")
-        .help("How long Ann’s reload blocks in the first example."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// How many of the four session guarantees are violated.
+        Violated = ("broken", "Guarantees violated"),
+        /// How long Ann’s reload blocks in the first example.
+        ReadWait = ("wait", "Ann’s read wait (ms)"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Analytic, "Guarantees violated when sessions track their reads and writes and servers propagate writes in order, for every lag and reload delay")

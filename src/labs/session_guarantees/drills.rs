@@ -1,9 +1,10 @@
 //! Review drill: how many guarantees a mitigation leaves violated.
 
+use super::Metric;
 use hb_sim::{Draw, Drill};
 
 /// The lab's drills.
-pub(super) const ALL: &[Drill] = &[Drill::new("what-a-cure-leaves", "broken")
+pub(super) const ALL: &[Drill] = &[Drill::new("what-a-cure-leaves", Metric::Violated.id())
     .question("All writes go to a leader. Its followers lag and apply its log {how}. {reads}. How many of the four session guarantees can still be violated?")
     .run("cure={cure};in-order={order}")
     .draws(&[

@@ -15,5 +15,5 @@ mod tests;
 #[cfg(feature = "views")]
 pub mod view;
 
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use narration::SessionGuarantees;

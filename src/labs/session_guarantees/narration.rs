@@ -1,7 +1,7 @@
 //! The four guarantees, checked against the pages served in a run.
 
 use super::declaration::LAB;
-use super::params;
+use super::{Metric, params};
 use hb_sim::followers::{
     FollowerLab, Followers, Guarantee, NAMES, Page, Plan, ReadPolicy, Store, quote_writes,
 };
@@ -20,6 +20,8 @@ pub const GUARANTEES: [(Guarantee, &str); 4] = [
 pub struct SessionGuarantees;
 
 impl FollowerLab for SessionGuarantees {
+    type Metric = Metric;
+
     fn lab() -> &'static Lab {
         &LAB
     }
@@ -70,12 +72,11 @@ impl FollowerLab for SessionGuarantees {
         }
     }
 
-    fn metric(store: &Store, probe: &str) -> Option<u64> {
-        match probe {
-            "broken" => u64::try_from(violated_names(store).len()).ok(),
-            "wait" => Some(store.pages.first()?.waited().0 / 1_000),
-            _ => None,
-        }
+    fn metric(store: &Store, metric: Metric) -> Option<f64> {
+        Some(match metric {
+            Metric::Violated => violated_names(store).len() as f64,
+            Metric::ReadWait => (store.pages.first()?.waited().0 / 1_000) as f64,
+        })
     }
 }
 

@@ -1,6 +1,6 @@
 //! Challenges and predictions.
 
-use super::params;
+use super::{Metric, params};
 use hb_sim::{Challenge, Micros, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
@@ -15,7 +15,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
 ];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("tokens-for-all", "broken")
+    Prediction::new("tokens-for-all", Metric::Violated.id())
         .question("Every session gets a token with the last entry it wrote or read. Followers still apply entries out of order, using two workers. How many of the four guarantees are still violated?")
         .run("cure=token;at=1ms")
         .answers(&[(0, "None"), (1, "One"), (2, "Two"), (4, "All four")])
@@ -28,7 +28,7 @@ fn check_all_four(run: &Outcome<'_>) -> Result<(), String> {
             "Keep r2 at least 23 entries behind, with no delay before a reload.".to_owned(),
         );
     }
-    match run.metric("broken") {
+    match run.metric(Metric::Violated)? {
         0 => Ok(()),
         violations => Err(format!("Still violated: {violations} of the four.")),
     }

@@ -3,7 +3,7 @@
 use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Timeouts;
-use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
+use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The timeouts lab.
 pub static LAB: Lab = Lab {
@@ -21,7 +21,6 @@ pub static LAB: Lab = Lab {
     predictions: PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: METRICS,
     references: REFERENCES,
     ..Lab::new::<Timeouts>(
         "timeouts",
@@ -70,18 +69,23 @@ const SYMPTOMS: &[Symptom] = &[
         ),
 ];
 
-const METRICS: &[Metric] = &[
-    Metric::new("needless", "False timeouts (%)").help(
-        "Percentage of calls (or pages, with fan-out) that timed out even though the server would have responded.",
-    ),
-    Metric::new("needless-count", "False timeouts").help("Number of calls (or pages, with fan-out) that timed out even though the server would have responded."),
-    Metric::new("extra", "Extra requests (%)").help("Retries and hedged requests per 100 calls."),
-    Metric::new("waiting", "No response by 100 ms (per 10,000)").help(
-        "Counts calls (or pages, with fan-out), including those that failed.",
-    ),
-    Metric::new("held", "Connections held by a hung server")
-        .help("By Little’s law, calls per second × the total time one call’s requests spend waiting."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// Percentage of calls (or pages, with fan-out) that timed out even though the server would
+        /// have responded.
+        FalseTimeouts = ("needless", "False timeouts (%)"),
+        /// Number of calls (or pages, with fan-out) that timed out even though the server would
+        /// have responded.
+        FalseTimeoutCount = ("needless-count", "False timeouts"),
+        /// Retries and hedged requests per 100 calls.
+        ExtraRequests = ("extra", "Extra requests (%)"),
+        /// Counts calls (or pages, with fan-out), including those that failed.
+        Waiting = ("waiting", "No response by 100 ms (per 10,000)"),
+        /// By Little’s law, calls per second × the total time one call’s requests spend waiting.
+        HeldConnections = ("held", "Connections held by a hung server"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(

@@ -1,6 +1,6 @@
 //! The lab's challenges and predictions.
 
-use super::params;
+use super::{Metric, params};
 use hb_sim::{Challenge, Outcome, Prediction};
 
 pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("both-promises", "Few timeouts, small pool")
@@ -13,12 +13,12 @@ pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("both-promises", "F
     .check(judge_both_invariants)];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("three-times-as-slow", "extra")
+    Prediction::new("three-times-as-slow", Metric::ExtraRequests.id())
         .question("With a 50 ms timeout, 1 call in 100 times out and is retried. Today the server is three times slower. How much extra load do the retries add?")
         .run("scenario=bad-day;at=0ms")
         .answers(&[(1, "1%, as before"), (3, "3%: three times as much"), (18, "18%")])
         .explanation("The timeout stays fixed while the distribution shifts. A call that took 17 ms yesterday times out today, so the cutoff is now in the body of the distribution, not the tail."),
-    Prediction::new("a-hundred-calls", "needless")
+    Prediction::new("a-hundred-calls", Metric::FalseTimeouts.id())
         .question("One call in 100 times out. A page makes 100 calls in parallel and needs all of them. Out of 100 pages, how many fail?")
         .run("scenario=hundred;at=0ms")
         .answers(&[(1, "1, the same rate as calls"), (63, "About 63"), (100, "All: each page has one slow call")])
@@ -30,7 +30,7 @@ fn judge_both_invariants(outcome: &Outcome<'_>) -> Result<(), String> {
         return Err("Keep the pool at 100 connections.".to_owned());
     }
     if outcome.violated("pool-lasts") {
-        let connections = outcome.metric("held");
+        let connections = outcome.metric(Metric::HeldConnections)?;
         return Err(format!(
             "A hung server would tie up {connections} connections."
         ));

@@ -4,14 +4,16 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
+use super::Metric;
 use super::calls::{self, INTERVALS};
 use super::declaration::LAB;
 use super::params::Params;
-use super::stats::{Stats, TAIL_THRESHOLD, format_percent, scaled_ratio};
+use super::stats::{Stats, TAIL_THRESHOLD, format_percent};
 use hb_sim::prose::format_thousands;
 use hb_sim::{
     Config, EventClass, History, Lab, Micros, Property, Queue, Violation, World, violated,
 };
+use hb_theory::stats::percent;
 
 /// The simulation state of the `timeouts` lab.
 #[derive(Clone, Debug)]
@@ -61,6 +63,7 @@ impl Timeouts {
 impl World for Timeouts {
     type Scheduled = IntervalEnd;
     type Event = Event;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -143,21 +146,17 @@ impl World for Timeouts {
         }
     }
 
-    fn metric(history: &History<Self>, probe: &str) -> Option<i64> {
+    fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
         let (params, stats) = (history.last().params, history.last().stats());
-        let value = match probe {
-            "needless" => scaled_ratio(100, stats.false_timeouts, stats.pages),
-            "needless-count" => stats.false_timeouts,
-            "extra" => scaled_ratio(100, stats.extra_requests, stats.calls),
-            "waiting" => scaled_ratio(
-                10_000,
-                stats.observed.count_above(TAIL_THRESHOLD),
-                stats.pages,
-            ),
-            "held" => params.connections_held(),
-            _ => return None,
-        };
-        i64::try_from(value).ok()
+        Some(match metric {
+            Metric::FalseTimeouts => percent(stats.false_timeouts, stats.pages)?,
+            Metric::FalseTimeoutCount => stats.false_timeouts as f64,
+            Metric::ExtraRequests => percent(stats.extra_requests, stats.calls)?,
+            Metric::Waiting => {
+                100.0 * percent(stats.observed.count_above(TAIL_THRESHOLD), stats.pages)?
+            }
+            Metric::HeldConnections => params.connections_held() as f64,
+        })
     }
 }
 

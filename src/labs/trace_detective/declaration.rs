@@ -3,7 +3,7 @@
 use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Inquiry;
-use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
+use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The lab.
 pub static LAB: Lab = Lab {
@@ -21,7 +21,6 @@ pub static LAB: Lab = Lab {
     predictions: PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: PROBES,
     references: REFERENCES,
     headline_invariants: Some(&["right"]),
     ..Lab::new::<Inquiry>(
@@ -62,19 +61,23 @@ const SYMPTOMS: &[Symptom] = &[
         .observation("A span that starts on arrival doesn’t separate queueing from work."),
 ];
 
-const PROBES: &[Metric] = &[
-    Metric::new("late", "Slow checkouts (%)").help("Checkouts with a latency over 250 ms."),
-    Metric::new("failed", "Failed checkouts (%)")
-        .help("Checkouts that were rejected or failed after three attempts."),
-    Metric::new("stock-busy", "Stock utilization (%)")
-        .help("The mean across the stock service’s eight shards."),
-    Metric::new("stock-span", "Stock span (ms)")
-        .help("The duration of the stock service’s span in the selected trace."),
-    Metric::new("minutes", "Investigation time (min)")
-        .help("Total time spent on charts, the split, and logs."),
-    Metric::new("solved", "Solved")
-        .help("1 if you identified both the service and the fault on the first try."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// Checkouts with a latency over 250 ms.
+        Late = ("late", "Slow checkouts (%)"),
+        /// Checkouts that were rejected or failed after three attempts.
+        Failed = ("failed", "Failed checkouts (%)"),
+        /// The mean across the stock service’s eight shards.
+        StockBusy = ("stock-busy", "Stock utilization (%)"),
+        /// The duration of the stock service’s span in the selected trace.
+        StockSpan = ("stock-span", "Stock span (ms)"),
+        /// Total time spent on charts, the split, and logs.
+        Minutes = ("minutes", "Investigation time (min)"),
+        /// 1 if you identified both the service and the fault on the first try.
+        Solved = ("solved", "Solved"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Internal, "Incidents that a fixed procedure solves within five minutes using only the lab’s views: nine faults, five services, four seeds each")

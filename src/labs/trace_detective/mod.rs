@@ -19,7 +19,7 @@ pub mod view;
 pub mod world;
 
 pub use case::{Case, Fault, SERVICES};
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use evidence::Look;
 pub use shop::Shop;
 pub use world::Inquiry;

@@ -1,7 +1,7 @@
 //! Cases to solve against the clock, and a question about a run.
 
 use super::declaration::LAB;
-use super::params;
+use super::{Metric, params};
 use hb_sim::{Challenge, Outcome, Prediction, Run};
 
 pub(super) const CHALLENGES: &[Challenge] = &[
@@ -22,7 +22,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
         .check(|run| solved(run, "no-gap", 1)),
 ];
 
-pub(super) const PREDICTIONS: &[Prediction] = &[Prediction::new("what-the-chart-says", "stock-busy")
+pub(super) const PREDICTIONS: &[Prediction] = &[Prediction::new("what-the-chart-says", Metric::StockBusy.id())
     .question("One of the stock service’s eight shards is overloaded and rejects 5% of all checkouts. What utilization does the service’s chart show?")
     .run("scenario=pager;charts=on;at=1s")
     .answers(&[(48, "About 50%"), (95, "95%"), (100, "100%, since it’s rejecting calls")])
@@ -38,7 +38,7 @@ fn solved(run: &Outcome<'_>, scenario: &str, most: i64) -> Result<(), String> {
     if !Run::scenario(&LAB, scenario).is_some_and(is_same) {
         return Err("This is a different incident. Restart the challenge.".to_owned());
     }
-    match (run.metric("minutes"), run.metric("solved")) {
+    match (run.metric(Metric::Minutes)?, run.metric(Metric::Solved)?) {
         (minutes, _) if minutes > most => {
             Err(format!("Your investigation took {minutes} minutes."))
         }

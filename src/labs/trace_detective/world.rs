@@ -7,9 +7,9 @@ use serde::Serialize;
 use super::case::{Case, Fault, SERVICES, STOCK};
 use super::declaration::LAB;
 use super::evidence::{LATE, Look, Spans, Trace};
-use super::params;
 use super::params::Incident;
 use super::shop::Shop;
+use super::{Metric, params};
 use hb_sim::prose::format_thousands;
 use hb_sim::{
     Config, EventClass, History, Importance, Lab, Micros, Property, Queue, Violation, World,
@@ -122,6 +122,7 @@ impl Inquiry {
 impl World for Inquiry {
     type Scheduled = Event;
     type Event = Event;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -231,16 +232,15 @@ impl World for Inquiry {
         }
     }
 
-    fn metric(history: &History<Self>, probe: &str) -> Option<i64> {
+    fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
         let world = history.last();
-        Some(match probe {
-            "late" => world.shop.harm().0.into(),
-            "failed" => world.shop.harm().1.into(),
-            "stock-busy" => world.shop.chart(STOCK, world.spans).busy.into(),
-            "stock-span" => world.trace().spanned(STOCK, world.spans).into(),
-            "minutes" => world.minutes().cast_signed(),
-            "solved" => world.is_solved().into(),
-            _ => return None,
+        Some(match metric {
+            Metric::Late => world.shop.harm().0.into(),
+            Metric::Failed => world.shop.harm().1.into(),
+            Metric::StockBusy => world.shop.chart(STOCK, world.spans).busy.into(),
+            Metric::StockSpan => world.trace().spanned(STOCK, world.spans).into(),
+            Metric::Minutes => world.minutes() as f64,
+            Metric::Solved => world.is_solved().into(),
         })
     }
 }

@@ -1,5 +1,6 @@
 //! Analysis of a run: who attacks, what each general knows, and the probability of failure.
 
+use super::Metric;
 use super::narration::{describe_knowledge, receiver};
 use super::protocol::{A, B, General, Generals, Message};
 use hb_sim::protocol::{Cluster, EventKind, NodeId, Protocol as _};
@@ -162,17 +163,16 @@ pub fn solo_attack_probability(loss_rate: f64, copies: u8, length: u8) -> f64 {
 }
 
 /// Returns the named metric for a finished run.
-pub(super) fn metric(world: &Cluster<Generals>, metric: &str) -> Option<i64> {
+pub(super) fn metric(world: &Cluster<Generals>, metric: Metric) -> Option<f64> {
     let attackers = attackers(world);
     Some(match metric {
-        "alone" => i64::from(attackers.len() == 1),
-        "both" => i64::from(attackers.len() == 2),
-        "who" => match attackers[..] {
-            [] => 0,
-            [A] => 1,
-            [_] => 2,
-            _ => 3,
+        Metric::Alone => f64::from(attackers.len() == 1),
+        Metric::Both => f64::from(attackers.len() == 2),
+        Metric::Attackers => match attackers[..] {
+            [] => 0.0,
+            [A] => 1.0,
+            [_] => 2.0,
+            _ => 3.0,
         },
-        _ => return None,
     })
 }

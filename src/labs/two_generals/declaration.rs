@@ -3,7 +3,7 @@
 use super::params;
 use super::protocol::Generals;
 use super::tasks::{CHALLENGES, PREDICTIONS};
-use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
+use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The lab declaration.
 pub static LAB: Lab = Lab {
@@ -20,7 +20,6 @@ pub static LAB: Lab = Lab {
     predictions: PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: METRICS,
     references: REFERENCES,
     ..Lab::for_protocol::<Generals>(
         "two-generals",
@@ -54,12 +53,17 @@ const SCENARIOS: &[Scenario] = &[
         .prompt("The enemy lets four messengers through and captures the rest. A reaches level 5, B reaches level 4, and the threshold is 5. Try any other threshold."),
 ];
 
-const METRICS: &[Metric] = &[
-    Metric::new("alone", "One attacks alone")
-        .help("1 if exactly one general attacks. The mean over many runs estimates the risk."),
-    Metric::new("both", "Both attack").help("1 if both attack."),
-    Metric::new("who", "Who attacks").help("0: neither; 1: A alone; 2: B alone; 3: both."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// 1 if exactly one general attacks. The mean over many runs estimates the risk.
+        Alone = ("alone", "One attacks alone"),
+        /// 1 if both attack.
+        Both = ("both", "Both attack"),
+        /// 0: neither; 1: A alone; 2: B alone; 3: both.
+        Attackers = ("who", "Who attacks"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Analytic, "Whether the search finds a run where one general attacks alone, for chains of one to six messages")

@@ -1,9 +1,10 @@
 //! A review drill on who attacks alone, given the chain length and which messages are lost.
 
+use super::Metric;
 use hb_sim::{Draw, Drill};
 
 /// All drills.
-pub(super) const ALL: &[Drill] = &[Drill::new("who-is-alone", "who")
+pub(super) const ALL: &[Drill] = &[Drill::new("who-is-alone", Metric::Attackers.id())
     .question("A sends B an order to attack, B acknowledges it, A acknowledges the ack, and so on, for {length} messages in total. Each general attacks after receiving every expected message. {caught} Who attacks?")
     .run("scenario=all-arrive;length={length};taken={taken}")
     .draws(&[

@@ -18,6 +18,6 @@ mod tests;
 #[cfg(feature = "views")]
 pub mod view;
 
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use narration::Note;
 pub use protocol::{A, B, General, Generals, Message};

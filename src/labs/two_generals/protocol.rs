@@ -5,7 +5,7 @@ use serde::Serialize;
 use super::declaration::LAB;
 use super::narration::Note;
 use super::params::Variant;
-use super::{analysis, params};
+use super::{Metric, analysis, params};
 use hb_sim::protocol::{Cluster, Context, Label, NodeId, Protocol};
 use hb_sim::{Config, History, Lab, Micros, Property, Random};
 
@@ -135,6 +135,7 @@ impl Protocol for Generals {
     type Message = Message;
     type Timer = ();
     type Note = Note;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -252,7 +253,7 @@ impl Protocol for Generals {
         Some(analysis::outcome(cluster))
     }
 
-    fn metric(history: &History<Cluster<Self>>, probe: &str) -> Option<i64> {
-        analysis::metric(history.last(), probe)
+    fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {
+        analysis::metric(history.last(), metric)
     }
 }

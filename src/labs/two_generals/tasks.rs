@@ -1,7 +1,7 @@
 //! Challenges and predictions.
 
 use super::params::Variant;
-use super::{analysis, params};
+use super::{Metric, analysis, params};
 use hb_sim::{Challenge, Outcome, Prediction};
 
 /// All challenges.
@@ -22,7 +22,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
 
 /// All predictions.
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("fourth-message", "who")
+    Prediction::new("fourth-message", Metric::Attackers.id())
         .question("Three messages weren’t enough: the third was lost, and A attacked alone. Now B acknowledges the third message with a fourth, and that one is lost. Who attacks?")
         .run("scenario=one-more;at=25ms")
         .answers(&[
@@ -32,7 +32,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
             (3, "Both: by now each knows enough"),
         ])
         .explanation("B sends the last message, so B has nothing left to wait for. A waits for a message that never arrives. The extra acknowledgment only moved the uncertainty from A to B."),
-    Prediction::new("number-four", "who")
+    Prediction::new("number-four", Metric::Attackers.id())
         .question("The secret threshold is drawn from 1 to 10. The enemy lets four messages through, each a reply to the previous one. That takes A to level 5 and B to level 4. The threshold is 4. Who attacks?")
         .run("scenario=secret-number;secret=4;at=75ms")
         .answers(&[
@@ -50,7 +50,7 @@ fn judge_shift_uncertainty(outcome: &Outcome<'_>) -> Result<(), String> {
     {
         return Err("Use the acknowledgment protocol, and lose only the last message.".to_owned());
     }
-    match outcome.metric("who") {
+    match outcome.metric(Metric::Attackers)? {
         2 => Ok(()),
         1 => Err("A still attacks alone.".to_owned()),
         _ => Err("Neither general attacks alone.".to_owned()),

@@ -5,7 +5,7 @@ use super::{params, tasks};
 use hb_sim::model_check::Limits;
 use hb_sim::protocol::faults;
 use hb_sim::{
-    ActionKind, Basis, Lab, Metric, ParameterOverride, Reference, Scenario, Symptom, TargetKind,
+    ActionKind, Basis, Lab, ParameterOverride, Reference, Scenario, Symptom, TargetKind, choices,
 };
 
 /// The two-phase commit lab.
@@ -28,7 +28,6 @@ pub static LAB: Lab = Lab {
     predictions: tasks::PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: METRICS,
     references: REFERENCES,
     // A heuristic decision can always break atomicity, so exclude them and let the model checker
     // find other violations.
@@ -44,18 +43,22 @@ pub static LAB: Lab = Lab {
     )
 };
 
-const METRICS: &[Metric] = &[
-    Metric::new("outcome", "Outcome")
-        .help("0: undecided; 1: committed; 2: rolled back; 3: committed on some nodes and rolled back on others."),
-    Metric::new("locked", "Longest lock (ms)")
-        .help("The longest time any row stayed locked, in milliseconds."),
-    Metric::new("in-doubt", "In doubt at the end")
-        .help("Databases that are up but can’t commit or roll back."),
-    Metric::new("messages", "Messages")
-        .help("Number of messages sent."),
-    Metric::new("forced", "Forced writes")
-        .help("Number of times a node waited for a log write to reach disk."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// 0: undecided; 1: committed; 2: rolled back; 3: committed on some nodes and rolled back
+        /// on others.
+        Outcome = ("outcome", "Outcome"),
+        /// The longest time any row stayed locked, in milliseconds.
+        MaxLockTime = ("locked", "Longest lock (ms)"),
+        /// Databases that are up but can’t commit or roll back.
+        InDoubt = ("in-doubt", "In doubt at the end"),
+        /// Number of messages sent.
+        Messages = ("messages", "Messages"),
+        /// Number of times a node waited for a log write to reach disk.
+        ForcedWrites = ("forced", "Forced writes"),
+    }
+}
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Analytic, "Surviving nodes left in doubt when one node crashes after any event and a second crashes after any later event")

@@ -1,11 +1,12 @@
 //! Review drill on which participants are left in doubt when the coordinator crashes.
 
+use super::Metric;
 use hb_sim::{Draw, Drill};
 
 /// The lab's drills.
 pub(super) const ALL: &[Drill] = &[
     // Messages 7 and 8 are the commit messages to inventory and payment.
-    Drill::new("who-is-in-doubt", "in-doubt")
+    Drill::new("who-is-in-doubt", Metric::InDoubt.id())
         .question("Two-phase commit runs across three databases. {when} the coordinator crashes permanently. {ask} How many databases stay in doubt?")
         .run("scenario=commit;doubt={doubt};no={no};moment={moment};back=never;do={lost};picture=locks")
         .draws(&[

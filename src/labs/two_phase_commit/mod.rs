@@ -25,7 +25,7 @@ mod tests;
 #[cfg(feature = "views")]
 pub mod view;
 
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use node::{COORDINATOR, LockState, Message, Node, Outcome, Timer, TxnState};
 pub use note::{Note, NoteKind, Reason};
 pub use params::{Crash, InDoubtPolicy, Params, Variant};

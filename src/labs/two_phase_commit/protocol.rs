@@ -4,7 +4,7 @@ use super::declaration::LAB;
 use super::node::{COORDINATOR, Message, Node, Outcome, Timer, TxnState};
 use super::note::{Note, NoteKind, Reason};
 use super::params::Params;
-use super::{invariants, report};
+use super::{Metric, invariants, report};
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol, faults};
 use hb_sim::{Action, Config, History, Lab, Micros, Property};
 
@@ -95,6 +95,7 @@ impl Protocol for TwoPhaseCommit {
     type Message = Message;
     type Timer = Timer;
     type Note = Note;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -278,7 +279,7 @@ impl Protocol for TwoPhaseCommit {
         report::summarize_at(history, at).1
     }
 
-    fn metric(history: &History<Cluster<Self>>, probe: &str) -> Option<i64> {
-        report::metric(history, probe)
+    fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {
+        report::metric(history, metric)
     }
 }

@@ -1,5 +1,6 @@
 //! Derived views of a run: node statuses, summaries, and metrics.
 
+use super::Metric;
 use super::locks::{LockTimeline, coordinator_timeline, timelines};
 use super::node::{COORDINATOR, LockState, Node, Outcome, TxnState};
 use super::params::Variant;
@@ -43,22 +44,18 @@ pub fn in_doubt(world: &Cluster<TwoPhaseCommit>) -> impl Iterator<Item = &Node> 
 }
 
 /// Returns the value of the named metric at the end of the run.
-pub fn metric(history: &History<Cluster<TwoPhaseCommit>>, metric: &str) -> Option<i64> {
+pub(super) fn metric(history: &History<Cluster<TwoPhaseCommit>>, metric: Metric) -> Option<f64> {
     let world = history.last();
-    let count = |count: usize| i64::try_from(count).unwrap_or(i64::MAX);
-    match metric {
-        "outcome" => Some(outcome(world)),
-        "locked" => Some(longest_lock_ms(&timelines(history), history.end())),
-        "in-doubt" => Some(count(in_doubt(world).count())),
-        "messages" => Some(i64::from(world.messages_sent())),
-        "forced" => Some(
-            world
-                .states()
-                .map(|node| i64::from(node.forced_writes))
-                .sum(),
-        ),
-        _ => None,
-    }
+    Some(match metric {
+        Metric::Outcome => outcome(world) as f64,
+        Metric::MaxLockTime => longest_lock_ms(&timelines(history), history.end()) as f64,
+        Metric::InDoubt => in_doubt(world).count() as f64,
+        Metric::Messages => f64::from(world.messages_sent()),
+        Metric::ForcedWrites => world
+            .states()
+            .map(|node| i64::from(node.forced_writes))
+            .sum::<i64>() as f64,
+    })
 }
 
 /// Returns the longest time any row was locked before `at`, in whole milliseconds.

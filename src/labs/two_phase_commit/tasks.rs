@@ -1,8 +1,8 @@
 //! The lab's challenges and prediction questions.
 
 use super::node::COORDINATOR;
-use super::params;
 use super::params::Variant;
+use super::{Metric, params};
 use hb_sim::{Action, ActionTarget, Challenge, Micros, Outcome, Prediction};
 
 /// All challenges.
@@ -42,7 +42,7 @@ fn block_all_participants(run: &Outcome<'_>) -> Result<(), String> {
     {
         return Err("Use exactly one manual crash and nothing else.".to_owned());
     }
-    match run.metric("in-doubt") {
+    match run.metric(Metric::InDoubt)? {
         3 => Ok(()),
         count => Err(format!(
             "The run ends with {count} of 3 databases in doubt."
@@ -64,8 +64,8 @@ fn harmless_crash(run: &Outcome<'_>) -> Result<(), String> {
             "The coordinator must crash while all three databases are in doubt.".to_owned(),
         );
     }
-    match run.metric("locked") {
-        held if held <= BASELINE_LOCK_MS && run.metric("in-doubt") == 0 => Ok(()),
+    match run.metric(Metric::MaxLockTime)? {
+        held if held <= BASELINE_LOCK_MS && run.metric(Metric::InDoubt)? == 0 => Ok(()),
         held => Err(format!(
             "A row was locked for {held} ms, compared with {BASELINE_LOCK_MS} ms without a crash."
         )),
@@ -80,7 +80,7 @@ fn split_outcome(run: &Outcome<'_>) -> Result<(), String> {
     if run.run.actions.iter().any(is_manual) {
         return Err("Forcing a commit or rollback doesn’t count.".to_owned());
     }
-    match run.metric("outcome") {
+    match run.metric(Metric::Outcome)? {
         3 => Ok(()),
         1 => Err("The order committed everywhere.".to_owned()),
         2 => Err("The order rolled back everywhere.".to_owned()),
@@ -90,7 +90,7 @@ fn split_outcome(run: &Outcome<'_>) -> Result<(), String> {
 
 /// All prediction questions.
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("who-may-decide", "in-doubt")
+    Prediction::new("who-may-decide", Metric::InDoubt.id())
         .question("All three databases have voted yes, and the coordinator crashes permanently at 20 ms. After 100 ms, the databases ask each other for the outcome. How many are still in doubt afterward?")
         .run("scenario=commit;moment=20ms;back=never;at=19ms")
         .answers(&[
@@ -99,7 +99,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
             (3, "All three"),
         ])
         .explanation("Each one responds “prepared”, which fits either outcome: the coordinator may or may not have logged “commit” and told the client. None can safely decide, so the rows stay locked until the coordinator’s log is recovered."),
-    Prediction::new("half-written", "outcome")
+    Prediction::new("half-written", Metric::Outcome.id())
         .question("All three databases have voted yes. The coordinator crashes at 27 ms while writing “commit”, and the record is missing when it restarts. How does the order end?")
         .run("scenario=commit;moment=27ms;torn=off;at=26ms")
         .answers(&[
@@ -108,7 +108,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
             (0, "It never ends"),
         ])
         .explanation("The log record decides the outcome, not the votes. No decision had been announced, so aborting is as valid as committing would have been. With no record, the order aborts."),
-    Prediction::new("after-the-split", "outcome")
+    Prediction::new("after-the-split", Metric::Outcome.id())
         .question("The protocol is three-phase commit, and no node crashes. At 25 ms, a partition separates checkout and inventory from payment and shipping. How does the order end?")
         .run("scenario=split;at=24ms")
         .answers(&[

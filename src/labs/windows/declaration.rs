@@ -3,7 +3,7 @@
 use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Windows;
-use hb_sim::{Basis, Lab, Metric, Reference, Scenario, Symptom};
+use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The stream windowing lab.
 pub static LAB: Lab = Lab {
@@ -17,7 +17,6 @@ pub static LAB: Lab = Lab {
     predictions: PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
-    metrics: METRICS,
     references: REFERENCES,
     ..Lab::new::<Windows>(
         "windows",
@@ -66,16 +65,19 @@ const SYMPTOMS: &[Symptom] = &[
         ),
 ];
 
-const METRICS: &[Metric] = &[
-    Metric::new("first-window", "First window’s sum")
-        .help("As shown on the dashboard at the end of the run."),
-    Metric::new("total", "Dashboard total")
-        .help("The scores total 48 points. With sliding windows, each score counts twice."),
-    Metric::new("dropped", "Points dropped")
-        .help("Points from scores that were dropped from a window."),
-    Metric::new("first-at", "First result (s after 12:00)")
-        .help("When the first result was emitted."),
-];
+choices! {
+    /// The numbers measured from a completed run.
+    pub enum Metric {
+        /// As shown on the dashboard at the end of the run.
+        FirstWindow = ("first-window", "First window’s sum"),
+        /// The scores total 48 points. With sliding windows, each score counts twice.
+        Total = ("total", "Dashboard total"),
+        /// Points from scores that were dropped from a window.
+        Dropped = ("dropped", "Points dropped"),
+        /// When the first result was emitted.
+        FirstResultTime = ("first-at", "First result (s after 12:00)"),
+    }
+}
 
 const BOOK: &str =
     "Akidau, Chernyak, and Lax 2018, Streaming Systems: expected results in the book’s code";

@@ -19,7 +19,7 @@ mod tests;
 pub mod view;
 pub mod world;
 
-pub use declaration::LAB;
+pub use declaration::{LAB, Metric};
 pub use operator::{Disposition, Pane, Timing};
 pub use params::Params;
 pub use scores::{Score, Span};

@@ -1,5 +1,6 @@
 //! The lab's challenges and predictions.
 
+use super::Metric;
 use super::params::{Params, WatermarkSource, WindowKind};
 use super::scores::{DEFAULT_OFFLINE_DELAY, format_hms};
 use hb_sim::{Challenge, Outcome, Prediction};
@@ -17,12 +18,12 @@ pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("early-and-right", 
     .check(judge_early_and_correct)];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("kept-for-three-minutes", "first-window")
+    Prediction::new("kept-for-three-minutes", Metric::FirstWindow.id())
         .question("The first window closed with a sum of 5. A 9 that belongs to it arrives 160 s later, and allowed lateness is 180 s. What does the dashboard end up showing for this window?")
         .run("lateness=180s;at=70s")
         .answers(&[(5, "5: the 9 is dropped"), (9, "9: it replaces the 5"), (14, "14: the sum is corrected")])
         .explanation("Lateness is measured against the watermark, not the wall clock. During those 160 s, the watermark jumped to 12:06:19, which is 259 s past the window’s end."),
-    Prediction::new("sessions-that-merge", "total")
+    Prediction::new("sessions-that-merge", Metric::Total.id())
         .question("Nine scores total 48 points. Late scores merge sessions that were already emitted, nothing is dropped, and the dashboard overwrites each window’s sum. What total does it show?")
         .run("scenario=sessions;at=70s")
         .answers(&[(39, "39: the 9 is missing"), (48, "48: overwriting never double-counts"), (82, "82: more than the true total")])
@@ -40,15 +41,18 @@ fn judge_early_and_correct(outcome: &Outcome<'_>) -> Result<(), String> {
         return Err("Keep the dashboard in add mode with two-minute tumbling windows. Don’t make the 9 arrive sooner or use the perfect watermark.".to_owned());
     }
     if outcome.violated("all-count") {
-        return Err(format!("{} points are dropped.", outcome.metric("dropped")));
+        return Err(format!(
+            "{} points are dropped.",
+            outcome.metric(Metric::Dropped)?
+        ));
     }
     if outcome.violated("ends-right") {
         return Err(format!(
             "The dashboard shows {} points instead of 48.",
-            outcome.metric("total")
+            outcome.metric(Metric::Total)?
         ));
     }
-    match outcome.metric("first-at") {
+    match outcome.metric(Metric::FirstResultTime)? {
         ..=DEADLINE => Ok(()),
         at => Err(format!(
             "The first sum isn’t emitted until {}.",

@@ -4,10 +4,10 @@ use serde::Serialize;
 
 use super::dashboard::{self, Row};
 use super::declaration::LAB;
-use super::narration;
 use super::operator::{Disposition, EARLY_TRIGGER_DELAY, FINAL_WATERMARK, Operator, Pane};
 use super::params::{Params, SECOND, WatermarkSource};
 use super::scores::{self, END_TIME, HEURISTIC_WATERMARK, START_TIME, Score, Span};
+use super::{Metric, narration};
 use hb_sim::{
     Config, EventClass, History, Importance, Lab, Micros, Property, Queue, Violation, World,
     violated,
@@ -154,6 +154,7 @@ impl Windows {
 impl World for Windows {
     type Scheduled = EventKind;
     type Event = Event;
+    type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -247,16 +248,19 @@ impl World for Windows {
         }
     }
 
-    fn metric(history: &History<Self>, probe: &str) -> Option<i64> {
+    fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
         let world = history.last();
         let rows = world.rows();
-        match probe {
-            "first-window" => Some(rows.first()?.shown.unwrap_or(0)),
-            "total" => Some(rows.iter().filter_map(|row| row.shown).sum()),
-            "dropped" => Some(world.dropped().iter().map(|score| score.points).sum()),
-            "first-at" => world.operator.panes.first().map(|pane| pane.at),
-            _ => None,
-        }
+        Some(match metric {
+            Metric::FirstWindow => rows.first()?.shown.unwrap_or(0) as f64,
+            Metric::Total => rows.iter().filter_map(|row| row.shown).sum::<i64>() as f64,
+            Metric::Dropped => world
+                .dropped()
+                .iter()
+                .map(|score| score.points)
+                .sum::<i64>() as f64,
+            Metric::FirstResultTime => world.operator.panes.first()?.at as f64,
+        })
     }
 }
 

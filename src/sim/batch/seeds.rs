@@ -6,8 +6,9 @@ use hb_theory::stats::Sample;
 use super::Batch;
 use super::results::{BatchResults, Bin, Curve, Marker, Plot, Point, Table};
 use super::sweep::Sweep;
-use crate::declaration::Metric;
 use crate::link;
+use crate::parameter::Choice;
+use crate::prose::format_metric;
 use crate::run::Run;
 
 const MAX_BINS: f64 = 40.0;
@@ -69,10 +70,10 @@ impl SeedBatch {
         let names: Vec<&str> = run.lab.metrics.iter().map(|metric| metric.id).collect();
         for (observed, value) in observations
             .iter_mut()
-            .zip((run.lab.engine.metrics)(&run, &names))
+            .zip((run.lab.engine.exact_metrics)(&run, &names))
         {
             if let Some(value) = value {
-                observed.push((seed, value as f64));
+                observed.push((seed, value));
             }
         }
     }
@@ -97,7 +98,7 @@ impl SeedBatch {
         )))
     }
 
-    fn histogram(&self, index: usize, metric: &Metric) -> Plot {
+    fn histogram(&self, index: usize, metric: &Choice) -> Plot {
         let empty = Plot {
             title: metric.label.to_owned(),
             x: metric.label.to_owned(),
@@ -148,7 +149,7 @@ impl SeedBatch {
             .collect()
     }
 
-    fn curve(&self, index: usize, metric: &Metric, sweep: &Sweep) -> Plot {
+    fn curve(&self, index: usize, metric: &Choice, sweep: &Sweep) -> Plot {
         let points = (0..)
             .zip(sweep.axis_positions())
             .filter_map(|(variant, x)| {
@@ -192,8 +193,7 @@ impl SeedBatch {
             let sample = self.sample(0, index);
             let quantile_cell = |p| {
                 sample.as_ref().map_or_else(placeholder, |sample| {
-                    let value = format!("{:.2}", sample.quantile(p).value);
-                    with_minus_sign(value.trim_end_matches(".00"))
+                    with_minus_sign(&format_metric(sample.quantile(p).value))
                 })
             };
             vec![

@@ -23,9 +23,13 @@ pub use record::{Event, Outage, Stage, Write, WriteSet};
 pub use store::{Scheduled, Store};
 
 use super::{Config, EventClass, History, Importance, Lab, Micros, Property, Queue, World};
+use crate::typed::Choices;
 
 /// The lab-specific part of a leader-follower simulation.
 pub trait FollowerLab: Clone + Debug + Send + Sync + 'static {
+    /// The numbers measured from a completed run, declared with [`choices!`](crate::choices).
+    type Metric: Choices;
+
     /// Returns the lab's declaration.
     fn lab() -> &'static Lab;
     /// Returns the invariants to check.
@@ -37,8 +41,8 @@ pub trait FollowerLab: Clone + Debug + Send + Sync + 'static {
     fn outcome(store: &Store) -> String;
     /// Returns the IDs of the violated invariants that the summary explains.
     fn explained_violations(store: &Store) -> &'static [&'static str];
-    /// Returns the value of the named metric at the end of a run.
-    fn metric(store: &Store, metric: &str) -> Option<u64>;
+    /// Returns the value of a metric at the end of a run.
+    fn metric(store: &Store, metric: Self::Metric) -> Option<f64>;
 }
 
 /// The world for a [`FollowerLab`]. The store is not generic, so all labs share one compiled copy.
@@ -52,6 +56,7 @@ pub struct Followers<S> {
 impl<S: FollowerLab> World for Followers<S> {
     type Scheduled = Scheduled;
     type Event = Event;
+    type Metric = S::Metric;
 
     fn lab() -> &'static Lab {
         S::lab()
@@ -101,7 +106,7 @@ impl<S: FollowerLab> World for Followers<S> {
         S::explained_violations(&history.world_at(at).store)
     }
 
-    fn metric(history: &History<Self>, metric: &str) -> Option<i64> {
-        i64::try_from(S::metric(&history.last().store, metric)?).ok()
+    fn metric(history: &History<Self>, metric: Self::Metric) -> Option<f64> {
+        S::metric(&history.last().store, metric)
     }
 }

@@ -463,6 +463,7 @@ impl<P: Protocol> Cluster<P> {
 impl<P: Protocol> World for Cluster<P> {
     type Scheduled = Scheduled<P>;
     type Event = Event<P>;
+    type Metric = P::Metric;
 
     fn lab() -> &'static Lab {
         P::lab()
@@ -575,7 +576,7 @@ impl<P: Protocol> World for Cluster<P> {
         P::explained_violations(history, at)
     }
 
-    fn metric(history: &History<Self>, metric: &str) -> Option<i64> {
+    fn metric(history: &History<Self>, metric: Self::Metric) -> Option<f64> {
         P::metric(history, metric)
     }
 

@@ -141,6 +141,7 @@ mod tests {
         type Message = ();
         type Timer = ();
         type Note = u8;
+        type Metric = crate::NoMetrics;
 
         fn lab() -> &'static Lab {
             &LAB

@@ -39,6 +39,7 @@ use super::export::Format;
 use super::history::History;
 use super::lab::Lab;
 use super::world::Property;
+use crate::typed::Choices;
 use hb_theory::clocks::Clock;
 use hb_theory::random::Random;
 use hb_theory::time::Micros;
@@ -59,6 +60,8 @@ pub trait Protocol: Clone + Debug + PartialEq + Send + Sync + 'static {
     type Timer: Copy + Debug + Ord + Hash + Serialize + Send + Sync + 'static;
     /// A record of what a handler did and why, including the values it based the decision on.
     type Note: Clone + Debug + PartialEq + Serialize + Send + Sync + 'static;
+    /// The numbers measured from a completed run, declared with [`choices!`](crate::choices).
+    type Metric: Choices;
 
     /// Returns the lab's declaration.
     fn lab() -> &'static Lab;
@@ -265,9 +268,9 @@ pub trait Protocol: Clone + Debug + PartialEq + Send + Sync + 'static {
         None
     }
 
-    /// Returns the named metric at the end of a run. See
+    /// Returns a metric at the end of a run. See
     /// [`World::metric`](super::world::World::metric).
-    fn metric(_history: &History<Cluster<Self>>, _metric: &str) -> Option<i64> {
+    fn metric(_history: &History<Cluster<Self>>, _metric: Self::Metric) -> Option<f64> {
         None
     }
 

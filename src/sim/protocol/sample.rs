@@ -3,6 +3,7 @@
 //! A node greets the others on request, and each one that is greeted starts a background timer.
 
 use super::{Cluster, Context, Label, NodeId, Protocol, faults};
+use crate::NoMetrics;
 use crate::action::{Action, ActionKind, TargetKind};
 use crate::config::Config;
 use crate::lab::Lab;
@@ -31,6 +32,7 @@ impl Protocol for Greeting {
     type Message = u16;
     type Timer = ();
     type Note = u32;
+    type Metric = NoMetrics;
 
     fn lab() -> &'static Lab {
         &LAB

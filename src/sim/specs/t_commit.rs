@@ -10,9 +10,9 @@ use crate::config::Config;
 use crate::lab::Lab;
 use crate::model_check::Limits;
 use crate::parameter::Parameter;
-use crate::parameters;
 use crate::protocol::{Cluster, Context, Label, NodeId, Protocol};
 use crate::world::{Property, violated};
+use crate::{NoMetrics, parameters};
 use hb_theory::time::Micros;
 
 parameters! {
@@ -83,6 +83,7 @@ impl Protocol for TCommit {
     type Message = ();
     type Timer = (u8, State);
     type Note = ();
+    type Metric = NoMetrics;
 
     fn lab() -> &'static Lab {
         &LAB

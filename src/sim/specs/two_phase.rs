@@ -12,9 +12,9 @@ use crate::config::Config;
 use crate::lab::Lab;
 use crate::model_check::Limits;
 use crate::parameter::Parameter;
-use crate::parameters;
 use crate::protocol::{Cluster, Context, Label, NodeId, Protocol};
 use crate::world::{Property, violated};
+use crate::{NoMetrics, parameters};
 use hb_theory::time::Micros;
 
 parameters! {
@@ -105,6 +105,7 @@ impl Protocol for TwoPhase {
     type Message = Message;
     type Timer = Step;
     type Note = ();
+    type Metric = NoMetrics;
 
     fn lab() -> &'static Lab {
         &LAB

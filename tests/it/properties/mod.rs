@@ -24,9 +24,9 @@ proptest! {
             prop_assert!((engine.export)(&run, format) == (engine.export)(&run.clone(), format), "{}", format.id());
         }
         let ids: Vec<&str> = run.lab.metrics.iter().map(|metric| metric.id).collect();
-        let values = (engine.metrics)(&run, &ids);
+        let values = (engine.exact_metrics)(&run, &ids);
         prop_assert_eq!(values.len(), ids.len());
-        prop_assert_eq!(values, (engine.metrics)(&run, &ids));
+        prop_assert_eq!(values, (engine.exact_metrics)(&run, &ids));
         prop_assert_eq!(engine.metric(&run, "nonsense"), None);
         prop_assert_eq!((engine.violations)(&run), (engine.violations)(&run));
     }

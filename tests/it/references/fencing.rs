@@ -36,7 +36,7 @@ fn paused_client() -> String {
     let violations = (LAB.engine.violations)(&run);
     let violated: Vec<_> = violations.iter().map(|(id, _)| *id).collect();
     assert_eq!(violated, ["trusting-late", "trusting-lost"]);
-    let metrics = (LAB.engine.metrics)(&run, &["lost", "trusting", "fenced"]);
+    let metrics = LAB.engine.metrics(&run, &["lost", "trusting", "fenced"]);
     let [Some(lost), Some(unfenced), Some(fenced)] = metrics[..] else {
         panic!("missing metric: {metrics:?}");
     };

@@ -23,7 +23,7 @@ enum Outcome {
 
 fn outcome(text: &str) -> Outcome {
     let run = link::decode_strict(&LAB, text).unwrap();
-    let metrics = (LAB.engine.metrics)(&run, &["payments", "untrue"]);
+    let metrics = LAB.engine.metrics(&run, &["payments", "untrue"]);
     match metrics[..] {
         [Some(1), Some(0)] => Outcome::PaidOnce,
         [Some(2..), Some(0)] => Outcome::Duplicated,

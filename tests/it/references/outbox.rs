@@ -34,7 +34,7 @@ fn outcome(strategy: &str, line: i64, consumer_line: i64, inbox: bool) -> Outcom
         run.config.set(parameter, value).unwrap();
     }
     let history = History::<Cluster<Outbox>>::simulate(&run);
-    let count = |metric| report::metric(history.last(), metric).unwrap();
+    let count = |metric| LAB.engine.metric(&run, metric).unwrap();
     // The second order is placed after the crash and must be unaffected.
     let orders = report::order_statuses(history.last());
     let second = orders.get(1).unwrap();

@@ -109,8 +109,9 @@ fn check_trial(run: &Run) -> bool {
     let (r, w) = (usize::from(settings.r), usize::from(settings.w));
     let trial = protocol.trial(WRITER, 1);
     let what = format!("seed {}", run.seed);
-    let metrics =
-        (LAB.engine.metrics)(run, &["write-latency-us", "read-latency-us", "stale-reads"]);
+    let metrics = LAB
+        .engine
+        .metrics(run, &["write-latency-us", "read-latency-us", "stale-reads"]);
     let [Some(write), Some(read), Some(stale)] = metrics[..] else {
         panic!("{what}: {metrics:?}")
     };

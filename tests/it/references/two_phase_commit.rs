@@ -20,8 +20,8 @@ fn run(text: &str) -> Run {
 
 /// The messages and forced writes in a complete run.
 fn cost(text: &str) -> (i64, i64) {
-    let history = CommitHistory::simulate(&run(&format!("scenario=commit;{text}")));
-    let number = |metric| report::metric(&history, metric).unwrap();
+    let run = run(&format!("scenario=commit;{text}"));
+    let number = |metric| LAB.engine.metric(&run, metric).unwrap();
     (number("messages"), number("forced"))
 }
 

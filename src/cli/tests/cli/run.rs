@@ -22,7 +22,7 @@ fn metrics_match_engine() {
         .iter()
         .zip(run.lab.metrics)
     {
-        let expected = run.lab.engine.metric(&run, declared.id).unwrap();
+        let expected = (run.lab.engine.exact_metrics)(&run, &[declared.id])[0].unwrap();
         assert_eq!(metric["id"], declared.id);
         assert_eq!(metric["summary"]["max"], expected, "{}", declared.id);
         assert_eq!(metric["summary"]["standard_error"], Value::Null);

@@ -6,7 +6,7 @@ pub mod view;
 use serde::Serialize;
 
 use hb_sim::protocol::{Cluster, Context, Label, NodeId, Protocol, network};
-use hb_sim::{Config, Lab, Micros, Parameter, Property, Scenario, parameters, violated};
+use hb_sim::{Config, Lab, Micros, NoMetrics, Parameter, Property, Scenario, parameters, violated};
 
 /// The number of attempts n1 makes before giving up.
 const MAX_ATTEMPTS: u32 = 4;
@@ -49,6 +49,7 @@ impl Protocol for Ping {
     type Message = Message;
     type Timer = ();
     type Note = String;
+    type Metric = NoMetrics;
 
     fn lab() -> &'static Lab {
         &LAB
