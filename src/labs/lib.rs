@@ -7,6 +7,10 @@
 // Views are deeply nested types.
 #![recursion_limit = "256"]
 
+#[cfg(test)]
+#[macro_use]
+mod testing;
+
 pub mod backpressure;
 pub mod byzantine_generals;
 pub mod cache;

@@ -7,6 +7,10 @@
     reason = "tests fail by panicking"
 )]
 
+#[macro_use]
+#[path = "../../src/labs/testing.rs"]
+mod testing;
+
 mod book;
 mod causality;
 mod content;

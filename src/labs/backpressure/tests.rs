@@ -2,16 +2,13 @@
 
 use super::line::{Fate, requests};
 use super::tally::Tally;
-use super::{Backpressure, LAB, Params};
-use hb_sim::{History, Micros, Random, Run, link};
+use super::{Backpressure, LAB, Metric, Params};
+use hb_sim::{History, Micros, Random, Run};
 
-fn probe(run: &str, probe: &str) -> i64 {
-    let run = link::decode_strict(&LAB, run).unwrap();
-    LAB.engine.metric(&run, probe).unwrap()
-}
+lab_helpers!(Backpressure);
 
 fn outcome(run: &str) -> String {
-    let run = link::decode_strict(&LAB, run).unwrap();
+    let run = parse_run(run);
     let history = History::<Backpressure>::simulate(&run);
     let world = history.last();
     hb_sim::World::outcome(world).unwrap()
@@ -31,7 +28,7 @@ fn any_run(random: &mut Random) -> Run {
 
 #[test]
 fn a_busier_worker_answers_later_by_the_time_that_is_left() {
-    let took = [50, 80, 90].map(|load| probe(&format!("load={load}%"), "took"));
+    let took = [50, 80, 90].map(|load| metric(&format!("load={load}%"), Metric::MeanLatency));
     for (took, formula) in took.into_iter().zip([20, 50, 100]) {
         let is_near = (took - formula).abs() * 10 <= formula * 2;
         assert!(is_near, "{took} ms, by the formula {formula}");
@@ -40,25 +37,31 @@ fn a_busier_worker_answers_later_by_the_time_that_is_left() {
 
 #[test]
 fn a_fifth_too_much_is_two_minutes_of_queue_after_ten_minutes() {
-    let waiting = probe("scenario=overload", "waiting");
+    let waiting = metric("scenario=overload", Metric::Waiting);
     assert!((11_000..13_000).contains(&waiting), "{waiting}");
-    assert!(probe("scenario=overload", "in-time") < 5);
+    assert!(metric("scenario=overload", Metric::InTime) < 5);
 }
 
 #[test]
 fn a_limit_lets_the_workers_do_as_much_and_answer_in_time() {
     for refused in ["newest", "oldest"] {
         let run = format!("scenario=bounded;refused={refused}");
-        assert!((15..=19).contains(&probe(&run, "refused")), "{refused}");
-        assert!((80..=85).contains(&probe(&run, "in-time")), "{refused}");
+        assert!(
+            (15..=19).contains(&metric(&run, Metric::Rejected)),
+            "{refused}"
+        );
+        assert!(
+            (80..=85).contains(&metric(&run, Metric::InTime)),
+            "{refused}"
+        );
     }
 }
 
 #[test]
 fn the_last_are_served_at_once_and_some_of_the_others_never() {
     let run = "scenario=last-first";
-    assert!((80..=85).contains(&probe(run, "in-time")));
-    assert!(probe(run, "waiting") > 10_000);
+    assert!((80..=85).contains(&metric(run, Metric::InTime)));
+    assert!(metric(run, Metric::Waiting) > 10_000);
 }
 
 #[test]
@@ -113,4 +116,17 @@ fn stretches_that_are_counted_in_one_pass_are_those_that_are_counted_one_by_one(
         let sum = together.iter().fold(Tally::default(), Tally::and);
         assert_eq!(sum, Tally::of(&all, Micros::ZERO, end(20)));
     }
+}
+
+#[test]
+fn mean_latency_keeps_its_fraction() {
+    let link = "load=50%;length=10s";
+    let micros = simulate(link).last().tally().mean().unwrap().0;
+    assert_ne!(micros % 1_000, 0);
+    let exact = (LAB.engine.exact_metrics)(&parse_run(link), &[Metric::MeanLatency.id()]);
+    assert_eq!(exact, [Some(micros as f64 / 1_000.0)]);
+    assert_eq!(
+        metric(link, Metric::MeanLatency),
+        (micros.cast_signed() + 500) / 1_000
+    );
 }

@@ -112,12 +112,10 @@ fn explain_order(stamp: Timestamp, other: Timestamp) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::clock_skew::{ClockSkew, LAB};
-    use hb_sim::{History, World, link};
+    use crate::clock_skew::ClockSkew;
+    use hb_sim::World;
 
-    fn simulate(run: &str) -> History<ClockSkew> {
-        History::simulate(&link::decode_strict(&LAB, run).unwrap())
-    }
+    lab_helpers!(ClockSkew);
 
     fn final_outcome(run: &str) -> String {
         simulate(run).last().outcome().unwrap()

@@ -1,12 +1,9 @@
 //! The runs of chapter 18, and what holds for every run.
 
-use super::{Departure, Discovery, LAB, Params, Tally, Way};
-use hb_sim::{History, Micros, Random, Run, World, link};
+use super::{Departure, Discovery, LAB, Metric, Params, Tally, Way};
+use hb_sim::{History, Micros, Random, Run, World};
 
-fn probe(run: &str, probe: &str) -> i64 {
-    let run = link::decode_strict(&LAB, run).unwrap();
-    LAB.engine.metric(&run, probe).unwrap()
-}
+lab_helpers!(Discovery);
 
 /// Runs with settings and seeds drawn at random.
 fn any_runs() -> impl Iterator<Item = Run> {
@@ -25,30 +22,33 @@ fn any_runs() -> impl Iterator<Item = Run> {
 
 #[test]
 fn to_deregister_and_stop_costs_what_the_chapter_says() {
-    assert_eq!(probe("scenario=at-once", "in-vain"), 250);
-    assert_eq!(probe("scenario=at-once", "release"), 2_600);
+    assert_eq!(metric("scenario=at-once", Metric::InVain), 250);
+    assert_eq!(metric("scenario=at-once", Metric::Release), 2_600);
 }
 
 #[test]
 fn a_wait_before_deregistering_or_before_a_kill_changes_nothing() {
-    assert_eq!(probe("scenario=wrong-order", "lost"), 260);
+    assert_eq!(metric("scenario=wrong-order", Metric::Lost), 260);
     assert_eq!(
-        probe("scenario=killed", "lost"),
-        probe("way=killed", "lost")
+        metric("scenario=killed", Metric::Lost),
+        metric("way=killed", Metric::Lost)
     );
 }
 
 #[test]
 fn who_repeats_refusals_loses_what_was_cut_off_and_all_that_met_silence() {
-    assert_eq!(probe("scenario=killed;repeats=refused", "lost"), 10);
-    assert_eq!(probe("scenario=killed;repeats=all", "lost"), 0);
-    assert_eq!(probe("scenario=hangs", "lost"), probe("way=hangs", "lost"));
+    assert_eq!(metric("scenario=killed;repeats=refused", Metric::Lost), 10);
+    assert_eq!(metric("scenario=killed;repeats=all", Metric::Lost), 0);
+    assert_eq!(
+        metric("scenario=hangs", Metric::Lost),
+        metric("way=hangs", Metric::Lost)
+    );
 }
 
 #[test]
 fn who_avoids_an_address_fails_there_once_or_for_the_length_of_a_timeout() {
-    assert_eq!(probe("scenario=killed;avoids=on", "lost"), 50);
-    assert_eq!(probe("scenario=hangs;avoids=on", "lost"), 100);
+    assert_eq!(metric("scenario=killed;avoids=on", Metric::Lost), 50);
+    assert_eq!(metric("scenario=hangs;avoids=on", Metric::Lost), 100);
 }
 
 #[test]

@@ -8,18 +8,11 @@ use hb_sim::model_check::{
     CheckStatus, Counterexample, DynModelChecker as _, Limits, ModelChecker,
 };
 use hb_sim::protocol::{Cluster, NodeId};
-use hb_sim::{Action, History, Micros, Run, link};
+use hb_sim::{Action, History, Micros};
 
 type ElectionHistory = History<Cluster<Election>>;
 
-/// Parses a run from a link that omits the lab name.
-fn run(text: &str) -> Run {
-    link::decode_strict(&LAB, text).unwrap()
-}
-
-fn simulate(text: &str) -> ElectionHistory {
-    History::simulate(&run(text))
-}
+lab_helpers!(Cluster<Election>);
 
 /// Returns each node's role at the given time, starting with n1.
 fn roles_at(history: &ElectionHistory, millis: u64) -> Vec<Role> {
@@ -31,7 +24,7 @@ fn follower_of(leader: NodeId) -> Role {
     Role::Follows(leader)
 }
 
-fn violations(history: &ElectionHistory) -> Vec<&'static str> {
+fn violations_in(history: &ElectionHistory) -> Vec<&'static str> {
     let verdicts = history.verdicts().iter();
     verdicts
         .filter(|verdict| verdict.violation.is_some())
@@ -56,7 +49,7 @@ fn bully_fails_over_in_seven_messages() {
     assert_eq!(history.end().0 / 1_000, 50);
     assert_eq!(roles_at(&history, 51)[..3], [follower_of(4); 3]);
     assert_eq!(roles_at(&history, 51)[3], Role::Leads);
-    assert_eq!(violations(&history), [""; 0]);
+    assert_eq!(violations_in(&history), [""; 0]);
 }
 
 #[test]
@@ -72,7 +65,7 @@ fn partition_elects_second_bully_leader() {
         leader,
     ];
     assert_eq!(roles_at(&history, 1_000), expected);
-    assert_eq!(violations(&history), ["one-is-obeyed", "one-believes"]);
+    assert_eq!(violations_in(&history), ["one-is-obeyed", "one-believes"]);
     assert_eq!(
         report::outcome(history.last()),
         "p2 and p5 are leaders at the same time after 4 messages."
@@ -94,7 +87,7 @@ fn bully_retries_on_coordinator_timeout() {
 #[test]
 fn restarted_bully_briefly_overlaps_old_leader() {
     let history = simulate("scenario=takes-over");
-    assert_eq!(violations(&history), ["one-is-obeyed", "one-believes"]);
+    assert_eq!(violations_in(&history), ["one-is-obeyed", "one-believes"]);
     assert_eq!(roles_at(&history, 105)[3..], [Role::Leads; 2]);
     assert_eq!(roles_at(&history, 111)[3..], [follower_of(5), Role::Leads]);
 }
@@ -112,13 +105,13 @@ fn ring_message_count_matches_chapter() {
         }
     );
     assert_eq!(roles_at(&history, 1_000)[4], Role::Leads);
-    assert_eq!(violations(&history), [""; 0]);
+    assert_eq!(violations_in(&history), [""; 0]);
 }
 
 #[test]
 fn single_initiator_message_count_matches_exercise() {
     let count = |starter: u16| {
-        let mut run = run("scenario=ring-for-ever;do=;mend=off");
+        let mut run = parse_run("scenario=ring-for-ever;do=;mend=off");
         run.add_action(Action::on_node(0, "miss", starter));
         report::count_messages(&History::simulate(&run), Micros::END)
     };
@@ -141,33 +134,34 @@ fn single_initiator_message_count_matches_exercise() {
 #[test]
 fn ring_election_stalls_at_crashed_node() {
     let history = simulate("scenario=ring-broken");
-    assert_eq!(violations(&history), ["somebody-leads"]);
+    assert_eq!(violations_in(&history), ["somebody-leads"]);
     let repaired = simulate("scenario=ring-broken;mend=on");
-    assert_eq!(violations(&repaired), [""; 0]);
+    assert_eq!(violations_in(&repaired), [""; 0]);
     assert_eq!(roles_at(&repaired, 10_000)[3], Role::Leads);
 }
 
 #[test]
 fn orphaned_id_circulates_until_next_election() {
     let history = simulate("scenario=ring-for-ever");
-    assert_eq!(violations(&history), ["somebody-leads"]);
+    assert_eq!(violations_in(&history), ["somebody-leads"]);
     let recovered = simulate("scenario=ring-for-ever;silence=300ms;do=0ms:miss:n1,55ms:crash:n6");
-    assert_eq!(violations(&recovered), [""; 0]);
+    assert_eq!(violations_in(&recovered), [""; 0]);
     assert_eq!(report::outcome(recovered.last()), "p5 is leader.");
 }
 
 #[test]
 fn only_majority_leader_acknowledges_writes() {
     let history = simulate("scenario=split-brain");
-    assert_eq!(violations(&history), ["one-believes"]);
+    assert_eq!(violations_in(&history), ["one-believes"]);
     let roles = roles_at(&history, 9_999);
     assert_eq!([roles[0], roles[2]], [Role::Leads; 2]);
     assert_eq!(
-        LAB.engine.metric(&run("scenario=split-brain"), "done"),
+        LAB.engine
+            .metric(&parse_run("scenario=split-brain"), "done"),
         Some(1)
     );
     assert_eq!(roles_at(&history, 11_500)[..2], [follower_of(3); 2]);
-    let no_quorum = run("scenario=split-brain;votes=own");
+    let no_quorum = parse_run("scenario=split-brain;votes=own");
     assert_eq!(LAB.engine.metric(&no_quorum, "done"), Some(2));
 }
 
@@ -203,7 +197,7 @@ fn lease_expires_before_next_election() {
             let history = simulate(&format!(
                 "scenario={scenario};lease=on;jitter=20%;seed={seed}"
             ));
-            assert_eq!(violations(&history), [""; 0], "{scenario}, seed {seed}");
+            assert_eq!(violations_in(&history), [""; 0], "{scenario}, seed {seed}");
             let outcome = report::outcome(history.last());
             assert!(
                 outcome.contains(" is leader with a quorum ("),
@@ -301,7 +295,7 @@ fn outcome_reports_unresolved_state() {
 fn random_timeouts_resolve_split_vote() {
     for seed in 1..=50 {
         let history = simulate(&format!("scenario=split-vote;seed={seed}"));
-        assert_eq!(violations(&history), [""; 0]);
+        assert_eq!(violations_in(&history), [""; 0]);
         let outcome = report::outcome(history.last());
         assert!(
             outcome.contains(" is leader after "),
@@ -325,7 +319,7 @@ fn replaces_leader_that_crashes_at_end_of_run() {
 
 /// Model checks the single-leader invariant from the start of a run.
 fn search(text: &str, limits: Limits) -> CheckStatus {
-    let mut run = run(text);
+    let mut run = parse_run(text);
     run.cursor = Micros(100);
     let mut search = ModelChecker::<Election>::new(&run, Some("one-is-obeyed"), limits);
     while search.status() == CheckStatus::Searching {
@@ -350,7 +344,7 @@ fn finds_bully_split_brain_in_two_steps() {
 fn weakened_majority_rules_allow_two_leaders() {
     for text in ["votes=own", "votes=half;nodes=4", "disk=off;nodes=3"] {
         let found = counterexample(&format!("algorithm=majority;do=;{text}"));
-        assert!(violations(&History::simulate(&found.run)).contains(&"one-is-obeyed"));
+        assert!(violations_in(&History::simulate(&found.run)).contains(&"one-is-obeyed"));
         println!("{text}: {} steps: {}", found.steps, found.description);
     }
 }
@@ -393,7 +387,7 @@ fn handles_extreme_params() {
 #[test]
 fn majority_can_elect_leader_missing_acked_write() {
     let history = simulate("scenario=done-and-gone");
-    assert_eq!(violations(&history), ["done-stays"]);
+    assert_eq!(violations_in(&history), ["done-stays"]);
     assert_eq!(
         report::outcome(history.last()),
         "n4 is leader but never received x = 10, which n1 acknowledged."
@@ -402,7 +396,7 @@ fn majority_can_elect_leader_missing_acked_write() {
     let up_to_date = simulate(
         "scenario=done-and-gone;do=1s:write:n1:10,1020ms:cut:n1-n2,1021ms:write:n1:20,1100ms:crash:n1,1200ms:miss:n3",
     );
-    assert_eq!(violations(&up_to_date), [""; 0]);
+    assert_eq!(violations_in(&up_to_date), [""; 0]);
     assert_eq!(
         report::outcome(up_to_date.last()),
         "n3 is leader with a quorum (3 of 5 nodes)."
@@ -427,11 +421,11 @@ fn reports_bully_lost_write_without_checking_invariant() {
 #[test]
 fn slow_clock_breaks_lease() {
     assert_eq!(
-        violations(&simulate("scenario=slow-clock")),
+        violations_in(&simulate("scenario=slow-clock")),
         ["one-believes"]
     );
     assert_eq!(
-        violations(&simulate("scenario=slow-clock;slow=0%")),
+        violations_in(&simulate("scenario=slow-clock;slow=0%")),
         [""; 0]
     );
 }
@@ -446,7 +440,7 @@ fn transcript_notes_clock_jump_has_no_effect() {
         "{}",
         history.transcript()
     );
-    assert_eq!(violations(&history), [""; 0]);
+    assert_eq!(violations_in(&history), [""; 0]);
 }
 
 #[test]

@@ -1,52 +1,61 @@
 //! Tests of the runs in chapter 4 and of properties that hold for every run.
 
 use super::trace::format_seconds;
-use super::{FailureDetector, LAB};
-use hb_sim::{History, Micros, Random, Run, link};
+use super::{FailureDetector, LAB, Metric};
+use hb_sim::{History, Micros, Random, Run};
 
-fn probe(run: &str, probe: &str) -> i64 {
-    let run = link::decode_strict(&LAB, run).unwrap();
-    LAB.engine.metric(&run, probe).unwrap()
-}
+lab_helpers!(FailureDetector);
 
 #[test]
 fn timeout_counts_from_last_heartbeat() {
-    assert_eq!(probe("timeout=2500ms;loss=0%;delay=0ms", "noticed"), 2_100);
+    assert_eq!(
+        metric("timeout=2500ms;loss=0%;delay=0ms", Metric::DetectionTime),
+        2_100
+    );
 }
 
 #[test]
 fn extra_second_tolerates_isolated_losses() {
-    assert_eq!(probe("timeout=1500ms", "false-alarms"), 5);
-    assert_eq!(probe("timeout=2500ms", "false-alarms"), 0);
+    assert_eq!(metric("timeout=1500ms", Metric::FalseAlarms), 5);
+    assert_eq!(metric("timeout=2500ms", Metric::FalseAlarms), 0);
 }
 
 #[test]
 fn no_timeout_satisfies_both_invariants_with_pause() {
     for timeout in (500..=8_000).step_by(100) {
-        let run =
-            link::decode_strict(&LAB, &format!("scenario=pause;timeout={timeout}ms")).unwrap();
+        let run = parse_run(&format!("scenario=pause;timeout={timeout}ms"));
         assert!(!(LAB.engine.violations)(&run).is_empty(), "{timeout}");
     }
 }
 
 #[test]
 fn phi_waits_longer_when_delays_vary() {
-    let wait = |delay| probe(&format!("scenario=phi-learns;delay={delay}ms"), "wait");
+    let wait = |delay| {
+        metric(
+            &format!("scenario=phi-learns;delay={delay}ms"),
+            Metric::FinalTimeout,
+        )
+    };
     assert!(wait(20) < 1_600 && wait(200) > 2_000);
-    assert_eq!(probe("scenario=phi-learns", "false-alarms"), 0);
+    assert_eq!(metric("scenario=phi-learns", Metric::FalseAlarms), 0);
 }
 
 #[test]
 fn phi_tolerates_loss_through_margin_not_threshold() {
-    assert!(probe("scenario=phi-loss;threshold=16", "false-alarms") > 1);
-    assert_eq!(probe("scenario=phi-loss;margin=3s", "false-alarms"), 0);
+    assert!(metric("scenario=phi-loss;threshold=16", Metric::FalseAlarms) > 1);
+    assert_eq!(
+        metric("scenario=phi-loss;margin=3s", Metric::FalseAlarms),
+        0
+    );
 }
 
 #[test]
 fn chen_detection_time_varies_less_than_fixed_timeout() {
     let spread = |detector| {
         let run = |seed| format!("scenario=chen;detector={detector};seed={seed}");
-        let times: Vec<i64> = (1..=20).map(|seed| probe(&run(seed), "noticed")).collect();
+        let times: Vec<i64> = (1..=20)
+            .map(|seed| metric(&run(seed), Metric::DetectionTime))
+            .collect();
         times.iter().max().unwrap() - times.iter().min().unwrap()
     };
     assert!(spread("chen") * 3 < spread("fixed"));

@@ -5,22 +5,9 @@ use super::summary::{lock_intervals, summarize, write_records};
 use super::{C1, C2, Fencing, LAB, WriteResult};
 use super::{params, report};
 use hb_sim::protocol::Cluster;
-use hb_sim::{History, Micros, Run, link};
+use hb_sim::{History, Micros};
 
-fn parse_run(run: &str) -> Run {
-    link::decode_strict(&LAB, run).unwrap()
-}
-
-fn simulate(run: &str) -> History<Cluster<Fencing>> {
-    History::simulate(&parse_run(run))
-}
-
-fn violations(run: &str) -> Vec<&'static str> {
-    let history = simulate(run);
-    let verdicts = history.verdicts().iter();
-    let violated = verdicts.filter(|verdict| verdict.violation.is_some());
-    violated.map(|verdict| verdict.id).collect()
-}
+lab_helpers!(Cluster<Fencing>);
 
 /// Returns the final balances of the unfenced, fenced, and versioned accounts.
 fn balances(run: &str) -> [i64; 3] {

@@ -10,30 +10,13 @@ use super::*;
 use hb_sim::{Action, ActionTarget, History, Micros, Run, link};
 use hb_theory::hashing::{Node, NodeFilter, Ring};
 
-fn parse_run(text: &str) -> Run {
-    link::decode_strict(&LAB, text).unwrap()
-}
-
-fn history(text: &str) -> History<HashRing> {
-    History::simulate(&parse_run(text))
-}
+lab_helpers!(HashRing);
 
 /// Asserts on the narration of a run's last event.
 fn assert_last_narration(text: &str, expected: &str) {
-    let history = history(text);
+    let history = simulate(text);
     let last = history.entries().last().unwrap();
     assert_eq!(last.event.describe(history.last().params()), expected);
-}
-
-fn metric_value(text: &str, probe: &str) -> i64 {
-    LAB.engine.metric(&parse_run(text), probe).unwrap()
-}
-
-fn violated_ids(text: &str) -> Vec<&'static str> {
-    (LAB.engine.violations)(&parse_run(text))
-        .into_iter()
-        .map(|violation| violation.0)
-        .collect()
 }
 
 #[test]
@@ -64,21 +47,21 @@ fn ring_can_be_emptied_and_refilled() {
         "nodes=1;do=1s:remove:n1",
         "n1 leaves: no nodes are left to serve keys.",
     );
-    assert_eq!(metric_value("nodes=1;do=1s:remove:n1", "serving"), 0);
+    assert_eq!(metric("nodes=1;do=1s:remove:n1", Metric::Serving), 0);
     assert_eq!(
-        metric_value(
+        metric(
             "nodes=1;do=1s:remove:n1,2s:add:100%",
-            "largest-share-permille"
+            Metric::LargestSharePermille
         ),
         1_000
     );
-    assert_eq!(violated_ids("nodes=1;do=1s:remove:n1"), ["copy-up"]);
+    assert_eq!(violations("nodes=1;do=1s:remove:n1"), ["copy-up"]);
 }
 
 #[test]
 fn new_node_gets_fresh_id() {
     let text = "nodes=10;do=1s:remove:n10,2s:add:100%";
-    let last = history(text).entries().last().unwrap().event.node;
+    let last = simulate(text).entries().last().unwrap().event.node;
     assert_eq!(last, 11);
 }
 
@@ -90,31 +73,31 @@ fn reuses_free_id_when_fresh_ids_run_out() {
         "Can’t add a node: this run is out of node names. Start with more nodes instead.",
     );
     let freed = "nodes=200;vnodes=1;keys=100;do=1s:remove:n7,2s:add:100%";
-    assert_eq!(history(freed).entries().last().unwrap().event.node, 7);
+    assert_eq!(simulate(freed).entries().last().unwrap().event.node, 7);
 }
 
 #[test]
 fn removing_drained_node_moves_no_keys() {
-    assert_eq!(metric_value("scenario=weights", "moved-permille"), 0);
-    assert_eq!(metric_value("scenario=weights", "nodes"), 9);
+    assert_eq!(metric("scenario=weights", Metric::MovedPermille), 0);
+    assert_eq!(metric("scenario=weights", Metric::Nodes), 9);
 }
 
 #[test]
 fn modulo_violates_minimal_movement_unlike_ring() {
-    assert!(violated_ids("scenario=modulo").contains(&"least-movement"));
-    assert!(!violated_ids("scenario=join").contains(&"least-movement"));
+    assert!(violations("scenario=modulo").contains(&"least-movement"));
+    assert!(!violations("scenario=join").contains(&"least-movement"));
 }
 
 #[test]
 fn surviving_two_failures_requires_three_replicas() {
-    assert!(violated_ids("scenario=two-fail").contains(&"copy-up"));
-    assert!(!violated_ids("scenario=two-fail;copies=3").contains(&"copy-up"));
+    assert!(violations("scenario=two-fail").contains(&"copy-up"));
+    assert!(!violations("scenario=two-fail;copies=3").contains(&"copy-up"));
 }
 
 #[test]
 fn plain_ring_exceeds_bound_unlike_bounded_loads() {
-    assert_eq!(violated_ids("scenario=bounded"), ["least-movement"]);
-    assert!(violated_ids("scenario=bounded;scheme=ring").contains(&"within-bound"));
+    assert_eq!(violations("scenario=bounded"), ["least-movement"]);
+    assert!(violations("scenario=bounded;scheme=ring").contains(&"within-bound"));
 }
 
 #[test]

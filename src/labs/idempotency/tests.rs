@@ -4,15 +4,9 @@ use super::report::{self, BankResult, ResponseStatus};
 use super::{LAB, Metric, Payments, Response};
 use hb_sim::model_check::{CheckStatus, DynModelChecker as _, ModelChecker};
 use hb_sim::protocol::Cluster;
-use hb_sim::{History, Micros, Run, link};
+use hb_sim::{History, Micros};
 
-fn parse_run(text: &str) -> Run {
-    link::decode_strict(&LAB, text).unwrap()
-}
-
-fn simulate(text: &str) -> History<Cluster<Payments>> {
-    History::simulate(&parse_run(text))
-}
+lab_helpers!(Cluster<Payments>);
 
 /// Returns Ada's balance in euros at the given time.
 fn balance(history: &History<Cluster<Payments>>, micros: u64) -> f64 {

@@ -98,13 +98,10 @@ fn concurrent_clause(events: &[usize]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::logical_clocks::LAB;
     use crate::logical_clocks::params;
-    use hb_sim::{History, Micros, link};
+    use hb_sim::Micros;
 
-    fn simulate(run: &str) -> History<LogicalClocks> {
-        History::simulate(&link::decode_strict(&LAB, run).unwrap())
-    }
+    lab_helpers!(LogicalClocks);
 
     fn check(run: &str, expected: &str) {
         let cones = Cones::for_selected(simulate(run).last()).unwrap();

@@ -6,15 +6,13 @@ use super::edit::{add_event, add_message, final_world, materialize, move_to, rem
 use super::event::event_name;
 use super::log_file::{LogLabels, load, save};
 use super::{ClockKind, EditResult, LAB, LogicalClocks, Position, grade, params};
-use hb_sim::{History, Micros, Run, World, link};
+use hb_sim::{History, Micros, Run, World};
 use hb_theory::causality::{Grade, Relation};
 
-fn run(text: &str) -> Run {
-    link::decode_strict(&LAB, text).unwrap()
-}
+lab_helpers!(LogicalClocks);
 
 fn world(text: &str) -> LogicalClocks {
-    final_world(&run(text))
+    final_world(&parse_run(text))
 }
 
 fn timestamp_texts(world: &LogicalClocks, clock_kind: ClockKind) -> Vec<String> {
@@ -35,7 +33,7 @@ const fn position(process: usize, millis: u64) -> Position {
     }
 }
 
-fn metric(run: &Run, metric: &str) -> i64 {
+fn run_metric(run: &Run, metric: &str) -> i64 {
     LAB.engine.metric(run, metric).unwrap()
 }
 
@@ -91,7 +89,10 @@ fn matches_exercise_solution() {
     ];
     expected.sort_unstable();
     assert_eq!(all, expected);
-    assert_eq!(metric(&run("scenario=exercise"), "concurrent-pairs"), 11);
+    assert_eq!(
+        run_metric(&parse_run("scenario=exercise"), "concurrent-pairs"),
+        11
+    );
 }
 
 #[test]
@@ -119,7 +120,7 @@ fn vector_covers_overtaken_message_before_arrival() {
 
 #[test]
 fn narration_explains_timestamp() {
-    let run = run("scenario=three-processes");
+    let run = parse_run("scenario=three-processes");
     let history = History::<LogicalClocks>::simulate(&run);
     let sentences: Vec<String> = history
         .entries()
@@ -163,7 +164,10 @@ fn receive_after_send_is_separate_event() {
 
 #[test]
 fn simultaneous_local_events_stay_separate() {
-    assert_eq!(metric(&run("do=10ms:event:n1,10ms:event:n1"), "events"), 2);
+    assert_eq!(
+        run_metric(&parse_run("do=10ms:event:n1,10ms:event:n1"), "events"),
+        2
+    );
 }
 
 #[test]
@@ -228,7 +232,7 @@ fn skew_inverts_only_physical_timestamps() {
 #[test]
 fn only_vector_order_implies_happens_before() {
     let violations = |stamp: &str| {
-        let run = run(&format!("scenario=three-processes;stamp={stamp}"));
+        let run = parse_run(&format!("scenario=three-processes;stamp={stamp}"));
         let violations = (LAB.engine.violations)(&run).into_iter();
         violations.map(|(id, _)| id).collect::<Vec<_>>()
     };
@@ -240,7 +244,7 @@ fn only_vector_order_implies_happens_before() {
 
 #[test]
 fn adds_event_at_nearest_free_millisecond() {
-    let empty = run("do=");
+    let empty = parse_run("do=");
     let EditResult {
         run,
         position: first,
@@ -256,7 +260,7 @@ fn adds_event_at_nearest_free_millisecond() {
 
 #[test]
 fn message_reuses_or_creates_send_event() {
-    let single = add_event(&run("do="), 0, Micros::from_millis(10)).unwrap();
+    let single = add_event(&parse_run("do="), 0, Micros::from_millis(10)).unwrap();
     let from_event = add_message(&single.run, single.position, 1, Micros::from_millis(30)).unwrap();
     assert_eq!(layout(&from_event.run), [(0, 10), (1, 30)]);
     let from_empty = add_message(&single.run, position(0, 20), 1, Micros::from_millis(30)).unwrap();
@@ -266,14 +270,21 @@ fn message_reuses_or_creates_send_event() {
 
 #[test]
 fn rejects_backward_and_self_messages() {
-    let try_add = |to, at| add_message(&run("do="), position(0, 20), to, Micros::from_millis(at));
+    let try_add = |to, at| {
+        add_message(
+            &parse_run("do="),
+            position(0, 20),
+            to,
+            Micros::from_millis(at),
+        )
+    };
     assert!(try_add(1, 20).unwrap_err().contains("after it is sent"));
     assert!(try_add(0, 40).unwrap_err().contains("another process"));
 }
 
 #[test]
 fn moving_endpoint_keeps_other_fixed() {
-    let before = run("do=10ms:message:n1-n2:20ms");
+    let before = parse_run("do=10ms:message:n1-n2:20ms");
     let sent = move_to(&before, position(0, 10), Micros::from_millis(15)).unwrap();
     assert_eq!(layout(&sent.run), [(0, 15), (1, 30)]);
     let received = move_to(&before, position(1, 30), Micros::from_millis(50)).unwrap();
@@ -286,7 +297,7 @@ fn moving_endpoint_keeps_other_fixed() {
 
 #[test]
 fn remove_deletes_attached_messages() {
-    let before = run("do=5ms:event:n1,10ms:message:n1-n2:20ms");
+    let before = parse_run("do=5ms:event:n1,10ms:message:n1-n2:20ms");
     let after = remove(&before, position(1, 30)).unwrap();
     assert_eq!(layout(&after), [(0, 5)]);
     assert_eq!(remove(&before, position(1, 31)).unwrap(), before);
@@ -294,7 +305,7 @@ fn remove_deletes_attached_messages() {
 
 #[test]
 fn materialize_preserves_random_events() {
-    let generated = run("scenario=random");
+    let generated = parse_run("scenario=random");
     let materialized = materialize(&generated).unwrap();
     assert_eq!(
         (
@@ -312,7 +323,7 @@ fn materialize_preserves_random_events() {
 
 #[test]
 fn rejects_edit_when_run_is_full() {
-    let mut full = run("do=");
+    let mut full = parse_run("do=");
     for at in 0..200 {
         full = add_event(&full, 0, Micros::from_millis(at)).unwrap().run;
     }
@@ -322,7 +333,7 @@ fn rejects_edit_when_run_is_full() {
 
 #[test]
 fn challenge_rejects_random_events() {
-    let random = run("random=10;processes=2;do=");
+    let random = parse_run("random=10;processes=2;do=");
     assert!((LAB.engine.check_challenge)(&random, &LAB.challenges[0]).is_err());
 }
 
@@ -380,8 +391,8 @@ fn log_round_trip_preserves_computation_and_names() {
     assert_eq!(loaded.names.hosts, ["bob", "carol", "alice"]);
     assert_eq!(loaded.names.label(position(0, 10)), Some("writes x"));
     for name in ["events", "ordered-pairs", "concurrent-pairs"] {
-        let before = metric(&run("scenario=three-processes"), name);
-        assert_eq!(metric(&loaded.run, name), before, "{name}");
+        let before = run_metric(&parse_run("scenario=three-processes"), name);
+        assert_eq!(run_metric(&loaded.run, name), before, "{name}");
     }
 }
 

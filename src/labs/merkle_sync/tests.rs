@@ -2,14 +2,9 @@
 
 #![cfg(test)]
 
-use super::LAB;
-use hb_sim::link;
+use super::{LAB, MerkleSync, Metric};
 
-fn metric(run: &str, probe: &str) -> i64 {
-    LAB.engine
-        .metric(&link::decode_strict(&LAB, run).unwrap(), probe)
-        .unwrap()
-}
+lab_helpers!(MerkleSync);
 
 #[test]
 fn finds_all_differences_for_any_depth_and_distribution() {
@@ -21,7 +16,7 @@ fn finds_all_differences_for_any_depth_and_distribution() {
             "lie=together",
         ] {
             let run = format!("differences={differences};{options}");
-            let violations = (LAB.engine.violations)(&link::decode_strict(&LAB, &run).unwrap());
+            let violations = (LAB.engine.violations)(&parse_run(&run));
             assert!(violations.iter().all(|(id, _)| *id != "finds-all"), "{run}");
         }
     }
@@ -29,17 +24,17 @@ fn finds_all_differences_for_any_depth_and_distribution() {
 
 #[test]
 fn full_tree_sends_only_differing_keys() {
-    assert_eq!(metric("scenario=scattered", "sent"), 300);
-    assert_eq!(metric("scenario=one", "bytes"), 21 * 32 + 100);
+    assert_eq!(metric("scenario=scattered", Metric::Sent), 300);
+    assert_eq!(metric("scenario=one", Metric::Bytes), 21 * 32 + 100);
 }
 
 #[test]
 fn shallow_tree_sends_whole_leaves() {
-    assert_eq!(metric("differences=1;levels=5", "sent"), 32);
+    assert_eq!(metric("differences=1;levels=5", Metric::Sent), 32);
 }
 
 #[test]
 fn only_scattered_differences_cost_more_than_flat_list() {
-    assert!(metric("scenario=scattered", "hashes") > 1_024);
-    assert!(metric("scenario=together", "hashes") < 640);
+    assert!(metric("scenario=scattered", Metric::Hashes) > 1_024);
+    assert!(metric("scenario=together", Metric::Hashes) < 640);
 }

@@ -3,11 +3,9 @@
 use super::report::summarize;
 use super::*;
 use hb_sim::protocol::Cluster;
-use hb_sim::{History, Micros, link};
+use hb_sim::{History, Micros};
 
-fn simulate(run: &str) -> History<Cluster<Outbox>> {
-    History::simulate(&link::decode_strict(&LAB, run).unwrap())
-}
+lab_helpers!(Cluster<Outbox>);
 
 /// Returns the time of the first event whose narration contains the given text.
 fn first_time(history: &History<Cluster<Outbox>>, needle: &str) -> Option<Micros> {

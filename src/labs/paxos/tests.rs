@@ -1,34 +1,30 @@
 //! Tests of the lab's scenarios.
 
 use super::report::{self, chosen_values};
-use super::{LAB, Note, Paxos};
+use super::{Metric, Note, Paxos};
+use hb_sim::Micros;
 use hb_sim::protocol::Cluster;
-use hb_sim::{History, Micros, Run, link};
 
-fn parse_run(run: &str) -> Run {
-    link::decode_strict(&LAB, run).unwrap()
-}
-
-fn simulate(run: &str) -> History<Cluster<Paxos>> {
-    History::simulate(&parse_run(run))
-}
-
-fn metric(run: &str, metric: &str) -> i64 {
-    LAB.engine.metric(&parse_run(run), metric).unwrap()
-}
+lab_helpers!(Cluster<Paxos>);
 
 #[test]
 fn each_broken_rule_allows_two_values() {
-    assert_eq!(metric("scenario=red-and-blue", "chosen"), 2);
+    assert_eq!(metric("scenario=red-and-blue", Metric::Chosen), 2);
     for unsafe_rule in ["adopts=own", "adopts=reported", "adopts=majority"] {
         assert_eq!(
-            metric(&format!("scenario=red-and-blue;{unsafe_rule}"), "chosen"),
+            metric(
+                &format!("scenario=red-and-blue;{unsafe_rule}"),
+                Metric::Chosen
+            ),
             4,
             "{unsafe_rule}"
         );
     }
-    assert_eq!(metric("scenario=forgotten-promise", "chosen"), 4);
-    assert_eq!(metric("scenario=forgotten-promise;durable=on", "chosen"), 2);
+    assert_eq!(metric("scenario=forgotten-promise", Metric::Chosen), 4);
+    assert_eq!(
+        metric("scenario=forgotten-promise;durable=on", Metric::Chosen),
+        2
+    );
 }
 
 /// The duel in chapter 10, where each accept request arrives 5 ms too late.
@@ -53,14 +49,14 @@ fn duel_timing_matches_chapter() {
 fn random_backoff_ends_duel() {
     for seed in 1..=20 {
         let run = format!("scenario=random-wait;seed={seed}");
-        assert!(metric(&run, "decided") < 250, "{run}");
+        assert!(metric(&run, Metric::DecisionTime) < 250, "{run}");
     }
 }
 
 /// Lamport 2001, section 3: after phase 1, a leader needs one round trip per command.
 #[test]
 fn stable_leader_decides_one_slot_per_round_trip() {
-    assert_eq!(metric("scenario=stable-leader", "filled"), 5);
+    assert_eq!(metric("scenario=stable-leader", Metric::DecidedSlots), 5);
     let history = simulate("scenario=stable-leader");
     let learned = history.entries().iter().filter_map(|entry| {
         let is_leader = entry.event.node == 1;

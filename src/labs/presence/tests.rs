@@ -2,37 +2,42 @@
 
 use super::params::RUN_DURATION;
 use super::reconnect::CLIENTS_PER_GATEWAY;
-use super::{LAB, Params, ReconnectStorm};
-use hb_sim::{Random, Run, link};
+use super::{LAB, Metric, Params, Presence, ReconnectStorm};
+use hb_sim::{Random, Run};
 
-fn probe(run: &str, probe: &str) -> i64 {
-    let run = link::decode_strict(&LAB, run).unwrap();
-    LAB.engine.metric(&run, probe).unwrap()
-}
+lab_helpers!(Presence);
 
 #[test]
 fn jitter_does_not_speed_recovery_without_timeouts() {
     for (jitter, last) in [(0, 50), (5, 50), (50, 50), (100, 100)] {
         let run = format!("patience=0ms;window={jitter}s");
-        assert!((last..=last + 1).contains(&probe(&run, "last")), "{run}");
+        assert!(
+            (last..=last + 1).contains(&metric(&run, Metric::RecoveryTime)),
+            "{run}"
+        );
     }
 }
 
 #[test]
 fn recovers_when_jitter_plus_timeout_covers_backlog() {
-    assert!(probe("window=36s", "back") < 80);
-    assert_eq!(probe("window=41s", "wasted"), 0);
+    assert!(metric("window=36s", Metric::Reconnected) < 80);
+    assert_eq!(metric("window=41s", Metric::WastedLogins), 0);
 }
 
 #[test]
 fn grace_period_avoids_presence_updates() {
-    assert_eq!(probe("scenario=blink", "notices"), 1_000_000);
-    assert_eq!(probe("scenario=blink;grace=60s", "notices"), 0);
+    assert_eq!(metric("scenario=blink", Metric::Updates), 1_000_000);
+    assert_eq!(metric("scenario=blink;grace=60s", Metric::Updates), 0);
 }
 
 #[test]
 fn shorter_timeout_trades_ghosts_for_flapping() {
-    let ghosts_and_flaps = |run| (probe(run, "ghosts"), probe(run, "flickers"));
+    let ghosts_and_flaps = |run| {
+        (
+            metric(run, Metric::Ghosts),
+            metric(run, Metric::FalselyOffline),
+        )
+    };
     let (long, short) = (
         ghosts_and_flaps("scenario=ghosts"),
         ghosts_and_flaps("scenario=flicker"),

@@ -4,29 +4,18 @@ use super::report::{Freshness, operations};
 use super::summary::summarize;
 use super::*;
 use hb_sim::protocol::{Cluster, Protocol};
-use hb_sim::{Format, History, Micros, Run, link};
+use hb_sim::{Format, History, Micros, Run};
 use hb_theory::histories::{self, Register};
 use hb_theory::pbs::Trial;
 
-fn run(text: &str) -> Run {
-    link::decode_strict(&LAB, text).unwrap()
-}
+lab_helpers!(Cluster<Quorum>);
 
 fn history(run: &Run) -> History<Cluster<Quorum>> {
     History::simulate(run)
 }
 
-fn metric(text: &str, metric: &str) -> i64 {
-    LAB.engine.metric(&run(text), metric).unwrap()
-}
-
-fn violations(text: &str) -> Vec<&'static str> {
-    let violations = (LAB.engine.violations)(&run(text));
-    violations.into_iter().map(|(id, _)| id).collect()
-}
-
 fn is_linearizable(text: &str) -> bool {
-    let history = history(&run(text));
+    let history = history(&parse_run(text));
     let operations = operations(history.last()).unwrap();
     let bound = histories::SearchLimits::default();
     let checked = histories::check(&Register::default(), &operations, bound);
@@ -34,7 +23,7 @@ fn is_linearizable(text: &str) -> bool {
 }
 
 fn explanation(text: &str) -> String {
-    let run = run(text);
+    let run = parse_run(text);
     summarize(&history(&run).world_at(run.cursor)).explanation
 }
 
@@ -42,9 +31,9 @@ fn explanation(text: &str) -> String {
 fn classic_configurations_match_chapter() {
     let case = |text| {
         (
-            metric(text, "write-latency-us"),
-            metric(text, "read-latency-us"),
-            metric(text, "stale-reads"),
+            metric(text, Metric::WriteLatencyUs),
+            metric(text, Metric::ReadLatencyUs),
+            metric(text, Metric::StaleReads),
         )
     };
     assert_eq!(case("scenario=partial"), (1_164, 511, 1));
@@ -54,9 +43,12 @@ fn classic_configurations_match_chapter() {
 
 #[test]
 fn write_all_blocks_with_replica_down() {
-    assert_eq!(metric("scenario=blocked", "acknowledged-writes"), 0);
-    assert_eq!(metric("scenario=blocked", "last-read"), 1);
-    assert_eq!(metric("scenario=blocked;w=2", "acknowledged-writes"), 1);
+    assert_eq!(metric("scenario=blocked", Metric::AcknowledgedWrites), 0);
+    assert_eq!(metric("scenario=blocked", Metric::LastRead), 1);
+    assert_eq!(
+        metric("scenario=blocked;w=2", Metric::AcknowledgedWrites),
+        1
+    );
 }
 
 #[test]
@@ -73,11 +65,12 @@ fn write_back_reads_are_monotonic() {
 
 #[test]
 fn exported_operations_round_trip() {
-    let text = (LAB.engine.export)(&run("scenario=unfinished-write"), Format::Operations).unwrap();
+    let text =
+        (LAB.engine.export)(&parse_run("scenario=unfinished-write"), Format::Operations).unwrap();
     let parsed = histories::parse::edn::<Register>(text.as_bytes()).unwrap();
     assert_eq!(
         Some(parsed),
-        operations(history(&run("scenario=unfinished-write")).last())
+        operations(history(&parse_run("scenario=unfinished-write")).last())
     );
 }
 
@@ -87,16 +80,16 @@ fn sloppy_quorum_reads_are_stale_until_handoff() {
         violations("scenario=sloppy"),
         ["read-your-latest", "kept-by-quorum"]
     );
-    assert_eq!(metric("scenario=sloppy", "hints"), 2);
-    assert_eq!(metric("scenario=sloppy", "stale-reads"), 1);
-    assert_eq!(metric("scenario=sloppy", "last-read"), 1);
-    assert_eq!(metric("scenario=sloppy;sloppy=off;do=", "hints"), 0);
+    assert_eq!(metric("scenario=sloppy", Metric::Hints), 2);
+    assert_eq!(metric("scenario=sloppy", Metric::StaleReads), 1);
+    assert_eq!(metric("scenario=sloppy", Metric::LastRead), 1);
+    assert_eq!(metric("scenario=sloppy;sloppy=off;do=", Metric::Hints), 0);
 }
 
 #[test]
 fn handoff_stops_at_retry_limit() {
     let dead = "scenario=sloppy;w=3;do=0ms:crash:n6";
-    let transcript = LAB.engine.transcript(&run(dead));
+    let transcript = LAB.engine.transcript(&parse_run(dead));
     let attempts = transcript.matches("hands off its hints to r3").count();
     assert_eq!(attempts, 20);
     assert!(transcript.contains("leaves the rest to anti-entropy"));
@@ -104,35 +97,40 @@ fn handoff_stops_at_retry_limit() {
 
 #[test]
 fn read_repair_overtakes_write() {
-    assert_eq!(metric("scenario=repair", "repairs"), 1);
-    let transcript = LAB.engine.transcript(&run("scenario=repair"));
+    assert_eq!(metric("scenario=repair", Metric::Repairs), 1);
+    let transcript = LAB.engine.transcript(&parse_run("scenario=repair"));
     let position = |text| transcript.find(text).unwrap();
     assert!(position("r1 receives repair") < position("r1 receives write"));
 }
 
 #[test]
 fn anti_entropy_delivers_missed_write() {
-    assert_eq!(metric("scenario=anti-entropy", "stale-replicas"), 0);
+    assert_eq!(metric("scenario=anti-entropy", Metric::StaleReplicas), 0);
     let without = "scenario=anti-entropy;anti-entropy=0ms";
-    assert_eq!(metric(without, "stale-replicas"), 1);
+    assert_eq!(metric(without, Metric::StaleReplicas), 1);
 }
 
 #[test]
 fn late_write_wins_without_version_check() {
     let late = "scenario=unfinished-write;r=1;writes=2;gap=100ms;do=2ms:delay:m3:200ms";
-    assert_eq!(metric(late, "stale-replicas"), 0);
-    assert_eq!(metric(&format!("{late};compare=off"), "stale-replicas"), 1);
+    assert_eq!(metric(late, Metric::StaleReplicas), 0);
+    assert_eq!(
+        metric(&format!("{late};compare=off"), Metric::StaleReplicas),
+        1
+    );
 }
 
 #[test]
 fn reports_client_timeout() {
-    let transcript = LAB.engine.transcript(&run("scenario=blocked;timeout=50ms"));
+    let transcript = LAB
+        .engine
+        .transcript(&parse_run("scenario=blocked;timeout=50ms"));
     assert!(transcript.contains("the write may or may not take effect"));
 }
 
 #[test]
 fn clamps_and_reports_oversized_quorum() {
-    let large = run("scenario=partial;n=2;w=7;r=3");
+    let large = parse_run("scenario=partial;n=2;w=7;r=3");
     let transcript = LAB.engine.transcript(&large);
     assert!(transcript.contains("writer starts; a quorum of 7 was requested"));
     assert!(transcript.contains("reader starts; a quorum of 3 was requested"));
@@ -143,7 +141,7 @@ fn clamps_and_reports_oversized_quorum() {
 fn rejects_actions_on_wrong_nodes() {
     let transcript = LAB
         .engine
-        .transcript(&run("scenario=partial;do=50ms:write:n2,51ms:read:n4"));
+        .transcript(&parse_run("scenario=partial;do=50ms:write:n2,51ms:read:n4"));
     assert!(transcript.contains("reader does not write"));
     assert!(transcript.contains("r1 does not initiate requests"));
 }
@@ -182,7 +180,7 @@ fn summary_allows_either_value_for_concurrent_read() {
     let prefix =
         "Old or new, either is valid: the read started before the write of x = 2 completed.";
     assert!(text.starts_with(prefix), "{text}");
-    assert_eq!(metric(run, "stale-reads"), 0);
+    assert_eq!(metric(run, Metric::StaleReads), 0);
 }
 
 #[test]
@@ -205,7 +203,7 @@ fn summary_omits_guarantee_after_data_loss() {
 
 #[test]
 fn summary_shows_incomplete_write() {
-    let run = run("scenario=unfinished-write");
+    let run = parse_run("scenario=unfinished-write");
     let summary = summarize(&history(&run).world_at(run.cursor));
     assert_eq!(summary.write, Some((2, false)));
     assert_eq!(summary.freshness, Some(Freshness::NonMonotonic));
@@ -220,7 +218,7 @@ fn summary_shows_incomplete_write() {
 #[test]
 fn summary_keeps_write_across_both_reads() {
     for write_back in ["off", "on"] {
-        let history = history(&run(&format!(
+        let history = history(&parse_run(&format!(
             "scenario=unfinished-write;write-back={write_back}"
         )));
         for at in 130..=205 {
@@ -234,7 +232,7 @@ fn summary_keeps_write_across_both_reads() {
 fn frequent_anti_entropy_keeps_unreachable_replica_fresh() {
     let with_interval = |time: &str| {
         let read = "scenario=anti-entropy;writes=2;gap=200ms;reads=1;after=100ms";
-        summarize(history(&run(&format!("{read};anti-entropy={time}"))).last())
+        summarize(history(&parse_run(&format!("{read};anti-entropy={time}"))).last())
     };
     let infrequent = with_interval("1s");
     let cut = infrequent
@@ -252,7 +250,7 @@ fn frequent_anti_entropy_keeps_unreachable_replica_fresh() {
 
 #[test]
 fn summary_shows_spare_in_write_quorum() {
-    let run = run("scenario=sloppy");
+    let run = parse_run("scenario=sloppy");
     let summary = summarize(&history(&run).world_at(run.cursor));
     let spare = &summary.nodes[3];
     assert_eq!((spare.name.as_str(), spare.version), ("s1", 1));
@@ -262,7 +260,7 @@ fn summary_shows_spare_in_write_quorum() {
 
 #[test]
 fn uniform_delays_match_experiment() {
-    let run = run("scenario=partial;model=uniform;n=3");
+    let run = parse_run("scenario=partial;model=uniform;n=3");
     let protocol = Quorum::with_seed(&run.config, 9);
     let sampler = <hb_theory::pbs::Sampler>::new(&protocol.settings().model.delays());
     let (actual, expected) = (protocol.trial(WRITER, 1), Trial::draw(&sampler, 3, 9));
@@ -273,14 +271,19 @@ fn uniform_delays_match_experiment() {
 
 #[test]
 fn experiment_points_link_to_matching_runs() {
-    let mut batch = experiment(&run("scenario=partial"));
+    let mut batch = experiment(&parse_run("scenario=partial"));
     batch.advance(50_000);
     let figures = batch.results();
     assert_eq!(figures.runs, 50_000);
     let curve = &figures.plots[0].curves[0];
     for point in curve.points.iter().filter(|point| point.y < 0.999) {
         let text = point.run.as_deref().unwrap();
-        assert_eq!(metric(text, "stale-reads"), 1, "{} ms: {text}", point.x);
+        assert_eq!(
+            metric(text, Metric::StaleReads),
+            1,
+            "{} ms: {text}",
+            point.x
+        );
     }
     // The paper reports 43.9%; allow for the sampling noise of 50,000 trials.
     let first = curve.points[0].y;
@@ -289,7 +292,7 @@ fn experiment_points_link_to_matching_runs() {
 
 #[test]
 fn experiment_includes_all_pairs_and_formula() {
-    let mut batch = experiment(&run("scenario=partial;n=5"));
+    let mut batch = experiment(&parse_run("scenario=partial;n=5"));
     batch.advance(2_000);
     let figures = batch.results();
     assert_eq!(figures.plots[1].curves.len(), 25);
@@ -302,7 +305,7 @@ fn experiment_includes_all_pairs_and_formula() {
 
 #[test]
 fn non_wars_run_uses_seed_batch() {
-    let mut batch = experiment(&run("scenario=sloppy"));
+    let mut batch = experiment(&parse_run("scenario=sloppy"));
     batch.advance(3);
     assert_eq!(
         (batch.done(), batch.results().plots.len()),

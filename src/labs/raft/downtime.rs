@@ -114,11 +114,8 @@ pub(super) fn format_rounded(duration: Micros) -> String {
 mod tests {
     use super::*;
     use crate::raft::LAB;
-    use hb_sim::link;
 
-    fn history(text: &str) -> History<Cluster<Raft>> {
-        History::simulate(&link::decode_strict(&LAB, text).unwrap())
-    }
+    lab_helpers!(Cluster<Raft>);
 
     #[test]
     fn downtime_matches_replayed_state() {
@@ -129,7 +126,7 @@ mod tests {
         let scenarios = LAB.scenarios.iter();
         let scenarios = scenarios.map(|scenario| format!("scenario={}", scenario.id));
         for text in scenarios.chain(extra.map(str::to_owned)) {
-            let history = history(&text);
+            let history = simulate(&text);
             let mut since = Some(Micros::ZERO);
             history.replay(|at, world| {
                 let has_leader = report::leader(world).is_some();

@@ -3,36 +3,21 @@
 
 use super::report::{leader, operations, servers};
 use super::*;
+use hb_sim::DynHistory as _;
 use hb_sim::export::Format;
 use hb_sim::history::History;
 use hb_sim::model_check::{CheckStatus, Counterexample, DynModelChecker, Limits};
 use hb_sim::protocol::{Cluster, Trace};
-use hb_sim::{DynHistory as _, Run, link};
 use hb_theory::histories::{self, Register};
 use hb_theory::time::Micros;
 
 mod actions;
 
-fn run(text: &str) -> Run {
-    link::decode_strict(&LAB, text).unwrap()
-}
-
-fn history(text: &str) -> History<Cluster<Raft>> {
-    History::simulate(&run(text))
-}
-
-fn metric(text: &str, metric: &str) -> i64 {
-    LAB.engine.metric(&run(text), metric).unwrap()
-}
-
-fn violations(text: &str) -> Vec<&'static str> {
-    let found = (LAB.engine.violations)(&run(text));
-    found.into_iter().map(|(id, _)| id).collect()
-}
+lab_helpers!(Cluster<Raft>);
 
 /// Asserts that the transcript contains the expected strings in order.
 fn assert_transcript(text: &str, expected: &[&str]) {
-    let transcript = LAB.engine.transcript(&run(text));
+    let transcript = LAB.engine.transcript(&parse_run(text));
     let mut rest = transcript.as_str();
     for needle in expected {
         let Some(offset) = rest.find(needle) else {
@@ -60,7 +45,7 @@ fn only_unsafe_scenarios_violate_invariants() {
 #[test]
 fn five_servers_elect_stable_leader() {
     for seed in 0..20 {
-        let history = history(&format!("scenario=election;seed={seed};length=2s"));
+        let history = simulate(&format!("scenario=election;seed={seed};length=2s"));
         let terms: Vec<_> = servers(history.last())
             .map(|(_, server)| server.current_term)
             .collect();
@@ -73,14 +58,14 @@ fn five_servers_elect_stable_leader() {
 fn one_and_two_server_clusters_commit_writes() {
     for servers in [1, 2] {
         let text = format!("scenario=writes;servers={servers}");
-        assert_eq!(metric(&text, "writes"), 2, "{servers}");
+        assert_eq!(metric(&text, Metric::Writes), 2, "{servers}");
         assert_eq!(violations(&text), Vec::<&str>::new());
     }
 }
 
 #[test]
 fn write_takes_two_round_trips() {
-    assert_eq!(metric("scenario=writes", "slowest-us") / 1_000, 40);
+    assert_eq!(metric("scenario=writes", Metric::MaxLatencyUs) / 1_000, 40);
     assert_transcript(
         "scenario=writes",
         &[
@@ -94,8 +79,8 @@ fn write_takes_two_round_trips() {
 
 #[test]
 fn simultaneous_timeouts_split_vote() {
-    assert_eq!(metric("scenario=split", "elected"), 0);
-    assert!(metric("scenario=split;spread=150ms", "elected") > 0);
+    assert_eq!(metric("scenario=split", Metric::Elected), 0);
+    assert!(metric("scenario=split;spread=150ms", Metric::Elected) > 0);
 }
 
 #[test]
@@ -109,7 +94,7 @@ fn longest_log_can_lose_election() {
             "wins term 4",
         ],
     );
-    assert_eq!(metric("scenario=longest", "leader"), 2);
+    assert_eq!(metric("scenario=longest", Metric::Leader), 2);
 }
 
 #[test]
@@ -120,7 +105,7 @@ fn does_not_commit_earlier_term_by_counting() {
             "entry 2 is on a majority, but it is from an earlier term (2), so the leader can’t commit it yet",
         ],
     );
-    assert_eq!(metric("scenario=figure-8", "last-read"), 3);
+    assert_eq!(metric("scenario=figure-8", Metric::LastRead), 3);
     assert_transcript(
         "scenario=counted",
         &["entry 2 is committed", "client 2 receives x = 2 from S1"],
@@ -137,13 +122,19 @@ fn uncommitted_write_is_discarded_and_retried() {
             "client 1 receives ack",
         ],
     );
-    assert_eq!((metric(text, "copies"), metric(text, "writes")), (1, 1));
+    assert_eq!(
+        (metric(text, Metric::Copies), metric(text, Metric::Writes)),
+        (1, 1)
+    );
 }
 
 #[test]
 fn retried_committed_write_applies_once() {
     let text = "scenario=after-commit";
-    assert_eq!((metric(text, "copies"), metric(text, "writes")), (2, 1));
+    assert_eq!(
+        (metric(text, Metric::Copies), metric(text, Metric::Writes)),
+        (2, 1)
+    );
     assert_eq!(violations(&format!("{text};sessions=off")), ["once"]);
 }
 
@@ -151,7 +142,7 @@ fn retried_committed_write_applies_once() {
 fn write_survives_leader_crash_at_any_step() {
     // Jitter spreads the events apart, leaving room for a crash after each one.
     let base = "scenario=writes;jitter=20%;timeout=150ms;heartbeat=50ms;patience=100ms;do=10ms:timeout:n3,100ms:write:n1";
-    let baseline = history(base);
+    let baseline = simulate(base);
     let window = Micros::from_millis(100)..Micros::from_millis(150);
     let times = baseline.entries().iter().map(|entry| entry.at);
     let times: Vec<Micros> = times.filter(|at| window.contains(at)).collect();
@@ -162,7 +153,9 @@ fn write_survives_leader_crash_at_any_step() {
         for partition in [String::new(), format!(",{at}us:partition:n3")] {
             let text = format!("{base},{at}us:crash:n3{partition},900ms:read:n2");
             assert_eq!(violations(&text), Vec::<&str>::new(), "{text}");
-            let found = LAB.engine.metrics(&run(&text), &["writes", "last-read"]);
+            let found = LAB
+                .engine
+                .metrics(&parse_run(&text), &["writes", "last-read"]);
             assert_eq!(found, [Some(1), Some(1)], "{text}");
         }
     }
@@ -170,9 +163,9 @@ fn write_survives_leader_crash_at_any_step() {
 
 #[test]
 fn rejoining_server_deposes_leader_without_pre_vote() {
-    assert_eq!(metric("scenario=prevote", "term"), 1);
-    assert!(metric("scenario=returning", "term") > 2);
-    let wins = |text| (metric(text, "elected"), metric(text, "leader"));
+    assert_eq!(metric("scenario=prevote", Metric::Term), 1);
+    assert!(metric("scenario=returning", Metric::Term) > 2);
+    let wins = |text| (metric(text, Metric::Elected), metric(text, Metric::Leader));
     assert_eq!(wins("scenario=prevote"), (1, 1));
     assert!(wins("scenario=returning").0 > 1);
 }
@@ -188,7 +181,7 @@ fn distinguishes_stale_term_from_log_mismatch() {
 
 #[test]
 fn links_appear_on_first_message() {
-    let links = Trace::from_history(&history("scenario=writes")).links();
+    let links = Trace::from_history(&simulate("scenario=writes")).links();
     // S1 requests votes at 10 ms and client 1 writes at 100 ms. S2 and S3 never communicate.
     assert_eq!(links.get(&(3, 4)), Some(&Micros::from_millis(10)));
     assert_eq!(links.get(&(1, 3)), Some(&Micros::from_millis(100)));
@@ -209,20 +202,20 @@ fn leader_ignores_pre_vote_requests() {
 #[test]
 fn check_quorum_deposes_isolated_leader() {
     let isolated = "scenario=writes;timeout=200ms;do=10ms:timeout:n3,100ms:partition:n3;length=1s";
-    assert_eq!(metric(isolated, "leaders"), 2);
+    assert_eq!(metric(isolated, Metric::Leaders), 2);
     let with_check_quorum = format!("{isolated};check=on");
-    assert_eq!(metric(&with_check_quorum, "leaders"), 1);
+    assert_eq!(metric(&with_check_quorum, Metric::Leaders), 1);
     assert_transcript(&with_check_quorum, &["only 1 of 5 responded recently"]);
 }
 
 #[test]
 fn only_local_reads_are_stale() {
-    assert_eq!(metric("scenario=stale-leader", "stale-reads"), 1);
-    assert_eq!(metric("scenario=read-index", "stale-reads"), 0);
-    assert_eq!(metric("scenario=read-index", "last-read"), 2);
+    assert_eq!(metric("scenario=stale-leader", Metric::StaleReads), 1);
+    assert_eq!(metric("scenario=read-index", Metric::StaleReads), 0);
+    assert_eq!(metric("scenario=read-index", Metric::LastRead), 2);
     let base =
         "scenario=writes;heartbeat=50ms;timeout=200ms;check=on;do=10ms:timeout:n3,150ms:read:n2";
-    let read = |mode| metric(&format!("{base};read={mode}"), "slowest-us") / 1_000;
+    let read = |mode| metric(&format!("{base};read={mode}"), Metric::MaxLatencyUs) / 1_000;
     assert_eq!((read("memory"), read("lease"), read("index")), (20, 20, 40));
 }
 
@@ -255,14 +248,14 @@ fn joint_consensus_replaces_servers_and_leader() {
             "it is no longer a member, so it steps down",
         ],
     );
-    assert_eq!(metric(text, "leader"), 3);
+    assert_eq!(metric(text, Metric::Leader), 3);
     assert_eq!(violations(text), Vec::<&str>::new());
 }
 
 #[test]
 fn lagging_follower_receives_snapshot() {
-    assert!(metric("scenario=snapshot", "snapshots") > 0);
-    let history = history("scenario=snapshot");
+    assert!(metric("scenario=snapshot", Metric::Snapshots) > 0);
+    let history = simulate("scenario=snapshot");
     let commits: Vec<_> = servers(history.last())
         .map(|(_, server)| server.commit_index)
         .collect();
@@ -275,9 +268,9 @@ fn lagging_follower_receives_snapshot() {
 #[test]
 fn history_is_linearizable_without_local_reads() {
     let check = |text: &str| {
-        let exported = (LAB.engine.export)(&run(text), Format::Operations).unwrap();
+        let exported = (LAB.engine.export)(&parse_run(text), Format::Operations).unwrap();
         let parsed = histories::parse::edn::<Register>(exported.as_bytes()).unwrap();
-        assert_eq!(Some(&parsed), operations(history(text).last()).as_ref());
+        assert_eq!(Some(&parsed), operations(simulate(text).last()).as_ref());
         let checked = histories::check(
             &Register::default(),
             &parsed,
@@ -293,7 +286,7 @@ fn history_is_linearizable_without_local_reads() {
 #[test]
 fn outcome_reports_leader_and_commit_status() {
     let outcome = |text: &str| {
-        let run = run(text);
+        let run = parse_run(text);
         History::<Cluster<Raft>>::simulate(&run)
             .outcome_at(run.cursor)
             .unwrap()
@@ -377,7 +370,10 @@ fn outcome_reports_leader_and_commit_status() {
 #[test]
 fn minority_entry_is_overwritten() {
     let text = "scenario=partition";
-    assert_eq!((metric(text, "leader"), metric(text, "writes")), (3, 3));
+    assert_eq!(
+        (metric(text, Metric::Leader), metric(text, Metric::Writes)),
+        (3, 3)
+    );
     assert_transcript(
         text,
         &[
@@ -397,7 +393,7 @@ fn search(text: &str, invariant: &str, crashes: u8) -> Result<Box<Counterexample
         crashes,
         ..LAB.limits
     };
-    let mut search = LAB.model_checker.unwrap()(&run(text), Some(invariant), limits);
+    let mut search = LAB.model_checker.unwrap()(&parse_run(text), Some(invariant), limits);
     while search.status() == CheckStatus::Searching {
         search.advance(1_000);
     }
@@ -430,7 +426,8 @@ fn model_checker_finds_violation_per_disabled_rule() {
 /// Runs the model checker with and without symmetry reduction.
 fn search_with_and_without_symmetry(text: &str, limits: Limits) -> [Box<dyn DynModelChecker>; 2] {
     [true, false].map(|alike| {
-        let mut search = LAB.model_checker.unwrap()(&run(text), None, Limits { alike, ..limits });
+        let mut search =
+            LAB.model_checker.unwrap()(&parse_run(text), None, Limits { alike, ..limits });
         while search.status() == CheckStatus::Searching {
             search.advance(1_000);
         }
@@ -479,8 +476,11 @@ fn model_checker_finds_no_violation_with_all_rules() {
         states: 20_000,
         ..LAB.limits
     };
-    let mut search =
-        LAB.model_checker.unwrap()(&run("scenario=election;servers=3;at=1ms"), None, limits);
+    let mut search = LAB.model_checker.unwrap()(
+        &parse_run("scenario=election;servers=3;at=1ms"),
+        None,
+        limits,
+    );
     while search.status() == CheckStatus::Searching {
         search.advance(1_000);
     }

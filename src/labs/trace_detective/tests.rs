@@ -3,16 +3,14 @@
 use super::case::STOCK;
 use super::evidence::Spans;
 use super::{Case, Fault, Inquiry, LAB, SERVICES, Shop};
-use hb_sim::{History, World, link};
+use hb_sim::World;
 
-fn played(run: &str) -> History<Inquiry> {
-    History::simulate(&link::decode_strict(&LAB, run).unwrap())
-}
+lab_helpers!(Inquiry);
 
 #[test]
 fn nothing_names_a_service_or_a_fault_before_the_reader_has() {
     for seed in 1..=30 {
-        let history = played(&format!(
+        let history = simulate(&format!(
             "seed={seed};charts=on;split=on;logs=on;service=cart;accuse=on"
         ));
         let said = history.transcript() + &history.last().outcome().unwrap();
@@ -55,7 +53,7 @@ fn an_answer_is_right_only_if_both_of_its_parts_are() {
             "No, it was a hot key in the stock service.",
         ),
     ] {
-        let history = played(&format!("scenario=pager;split=on;accuse=on;{answer}"));
+        let history = simulate(&format!("scenario=pager;split=on;accuse=on;{answer}"));
         let said = history.last().outcome().unwrap();
         assert!(said.starts_with(begins), "{said}");
     }
@@ -63,7 +61,7 @@ fn an_answer_is_right_only_if_both_of_its_parts_are() {
 
 #[test]
 fn the_trace_of_the_chapter_has_a_call_of_465_ms_with_20_ms_of_work() {
-    let trace = played("scenario=pager").last().trace();
+    let trace = simulate("scenario=pager").last().trace();
     assert_eq!(
         (trace.called(STOCK), trace.spanned(STOCK, Spans::Work)),
         (465, 20)

@@ -1,16 +1,14 @@
 //! Unit tests for the chapter's scenarios.
 
 use super::analysis::{self, MessageStatus};
-use super::{Generals, LAB};
+use super::{Generals, Metric};
+use hb_sim::Micros;
 use hb_sim::protocol::Cluster;
-use hb_sim::{History, Micros, Run, link};
 
-fn run(text: &str) -> Run {
-    link::decode_strict(&LAB, text).unwrap()
-}
+lab_helpers!(Cluster<Generals>);
 
 fn attackers(text: &str) -> i64 {
-    LAB.engine.metric(&run(text), "who").unwrap()
+    metric(text, Metric::Attackers)
 }
 
 #[test]
@@ -32,7 +30,7 @@ fn sender_of_lost_final_message_attacks_alone() {
 #[test]
 fn sender_cannot_detect_loss() {
     let final_state = |text: &str, general: usize| {
-        let history = History::<Cluster<Generals>>::simulate(&run(text));
+        let history = simulate(text);
         history.last().states().nth(general).cloned()
     };
     let (lost, arrived) = ("scenario=last-messenger", "scenario=all-arrive");
@@ -42,7 +40,7 @@ fn sender_cannot_detect_loss() {
 
 #[test]
 fn each_delivery_adds_knowledge_level() {
-    let history = History::<Cluster<Generals>>::simulate(&run("scenario=last-messenger"));
+    let history = simulate("scenario=last-messenger");
     let steps = analysis::chain_steps(&history, Micros::END);
     let actual: Vec<(MessageStatus, &str, &str)> = steps
         .iter()

@@ -8,9 +8,7 @@ use hb_sim::{History, Micros, link};
 
 type CommitHistory = History<Cluster<TwoPhaseCommit>>;
 
-fn simulate(run: &str) -> CommitHistory {
-    History::simulate(&link::decode_strict(&LAB, run).unwrap())
-}
+lab_helpers!(Cluster<TwoPhaseCommit>);
 
 /// Returns each node's decision time and outcome, coordinator first. The time is 0 ms if the node
 /// never decides.

@@ -1,9 +1,9 @@
 //! Validates `consistency-checker` against textbook examples, a brute-force implementation of the
 //! definitions, and the linearizability checker in `hb_theory::histories`.
 
-use hb_labs::consistency_checker::{LAB, Operation};
+use hb_labs::consistency_checker::{Checker, LAB, Operation};
 use hb_sim::prose::format_thousands;
-use hb_sim::{Micros, Run, link};
+use hb_sim::{Micros, Run};
 use hb_theory::histories::{self, OperationResult, Register, SearchLimits, Verdict, register};
 
 references! { LAB: textbook_examples, brute_force_verdicts }
@@ -13,9 +13,7 @@ fn models(run: &Run) -> i64 {
     LAB.engine.metric(run, "models").unwrap()
 }
 
-fn run(text: &str) -> Run {
-    link::decode_strict(&LAB, text).unwrap()
-}
+lab_helpers!(Checker);
 
 fn textbook_examples() -> String {
     const VERDICTS: [&str; 5] = [
@@ -32,7 +30,7 @@ fn textbook_examples() -> String {
         "ben1=none;dora1=x1;dora2=x2",
         "ben1=x1;dora1=x1;dora2=x2",
     ];
-    let counts = examples.map(|example| models(&run(&format!("{common};{example}"))));
+    let counts = examples.map(|example| models(&parse_run(&format!("{common};{example}"))));
     assert_eq!(counts, [3, 2, 1]);
     counts
         .map(|count| VERDICTS[usize::try_from(count).unwrap()])
@@ -68,7 +66,7 @@ fn for_each_four_operation_history(mut visit: impl FnMut(&Run)) {
             ["ann1", "ben1", "ben2", "cleo1"],
         ),
     ] {
-        let mut run = run(rest);
+        let mut run = parse_run(rest);
         for number in 0..7_usize.pow(4) {
             for (slot, unit) in slots.iter().zip([1, 7, 49, 343]) {
                 run.config
@@ -81,7 +79,7 @@ fn for_each_four_operation_history(mut visit: impl FnMut(&Run)) {
 }
 
 fn for_each_six_operation_history(mut visit: impl FnMut(&Run)) {
-    let mut run = run("scenario=one-copy");
+    let mut run = parse_run("scenario=one-copy");
     for number in 0..200_i64 {
         for (bit, (slot, zero)) in [("ben1", 3), ("ann2", 6), ("cleo1", 6), ("cleo2", 3)]
             .iter()
@@ -210,7 +208,7 @@ fn is_linearizable(all: &[Operation]) -> bool {
 fn allowed_history_counts_match_the_chapter() {
     let verdicts = (0..16).map(|answers| {
         let [ben, ann, first, second] = [3, 2, 1, 0].map(|bit| answers >> bit & 1);
-        models(&run(&format!(
+        models(&parse_run(&format!(
             "ben1=x{ben};ann2=y{ann};cleo1=y{first};cleo2=x{second}"
         )))
     });

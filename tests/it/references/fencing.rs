@@ -5,7 +5,7 @@ use hb_labs::fencing::{C1, C2, Fencing, LAB, Note, Params};
 use hb_sim::model_check::{CheckStatus, DynModelChecker as _, Limits, ModelChecker};
 use hb_sim::prose::format_thousands;
 use hb_sim::protocol::{Cluster, NodeId};
-use hb_sim::{Config, History, Micros, Run, link};
+use hb_sim::{Config, History, Micros};
 
 use super::ratio;
 
@@ -13,13 +13,7 @@ references! { LAB: paused_client, redlock_clock_jump, redlock_pause, redlock_val
 
 type Trace = History<Cluster<Fencing>>;
 
-fn parse(run: &str) -> Run {
-    link::decode_strict(&LAB, run).unwrap()
-}
-
-fn simulate(run: &str) -> Trace {
-    History::simulate(&parse(run))
-}
+lab_helpers!(Cluster<Fencing>);
 
 /// The time at which `property` was first violated, if it was.
 fn violated_at(trace: &Trace, property: &str) -> Option<Micros> {
@@ -32,7 +26,7 @@ fn violated_at(trace: &Trace, property: &str) -> Option<Micros> {
 
 /// Client 1 pauses while holding token 33, and client 2 writes with token 34.
 fn paused_client() -> String {
-    let run = parse("scenario=paused-holder");
+    let run = parse_run("scenario=paused-holder");
     let violations = (LAB.engine.violations)(&run);
     let violated: Vec<_> = violations.iter().map(|(id, _)| *id).collect();
     assert_eq!(violated, ["trusting-late", "trusting-lost"]);
@@ -96,7 +90,7 @@ fn redlock_validity() -> String {
 
 /// Model checks `property`, starting after both clients have requested the lock.
 fn search(settings: &str, property: &str, limits: Limits) -> ModelChecker<Fencing> {
-    let run = parse(&format!("jitter=0%;second=0ms;{settings};at=1ms"));
+    let run = parse_run(&format!("jitter=0%;second=0ms;{settings};at=1ms"));
     let mut search = ModelChecker::new(&run, Some(property), limits);
     while search.status() == CheckStatus::Searching {
         search.advance(10_000);

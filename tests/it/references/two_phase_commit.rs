@@ -6,7 +6,7 @@ use hb_labs::two_phase_commit::{
 use hb_sim::model_check::{CheckStatus, DynModelChecker as _, Limits};
 use hb_sim::protocol::{Cluster, NodeId, Protocol, Status};
 use hb_sim::specs::{SPECS, TCommit, TwoPhase};
-use hb_sim::{Action, ActionTarget, History, Micros, Run, link};
+use hb_sim::{Action, ActionTarget, History, Micros, Run};
 
 use super::{search_to_end, with_commas};
 
@@ -14,13 +14,11 @@ references! { LAB: blocking_after_crashes, atomicity_under_partitions, commit_co
 
 type CommitHistory = History<Cluster<TwoPhaseCommit>>;
 
-fn run(text: &str) -> Run {
-    link::decode_strict(&LAB, text).unwrap()
-}
+lab_helpers!(Cluster<TwoPhaseCommit>);
 
 /// The messages and forced writes in a complete run.
 fn cost(text: &str) -> (i64, i64) {
-    let run = run(&format!("scenario=commit;{text}"));
+    let run = parse_run(&format!("scenario=commit;{text}"));
     let number = |metric| LAB.engine.metric(&run, metric).unwrap();
     (number("messages"), number("forced"))
 }
@@ -121,8 +119,8 @@ fn crash_everywhere(base: &Run) -> OutcomeCounts {
 
 /// Skeen 1981: with crash faults only, two-phase commit blocks and three-phase commit does not.
 fn blocking_after_crashes() -> String {
-    let two = crash_everywhere(&run("scenario=commit"));
-    let three = crash_everywhere(&run("scenario=commit;protocol=three-phase"));
+    let two = crash_everywhere(&parse_run("scenario=commit"));
+    let three = crash_everywhere(&parse_run("scenario=commit;protocol=three-phase"));
     assert!(two.blocked > 0 && two.split == 0, "{two:?}");
     assert!(three.blocked == 0 && three.split == 0, "{three:?}");
     assert!(two.runs + three.runs > 6_000, "{two:?} {three:?}");
@@ -139,7 +137,7 @@ fn blocking_after_crashes() -> String {
 /// A single crash blocks only if it hits the coordinator before the first commit message is sent.
 #[test]
 fn coordinator_crash_blocks_until_the_decision_is_sent() {
-    let base = run("scenario=commit");
+    let base = parse_run("scenario=commit");
     let history = CommitHistory::simulate(&base);
     let is_decision_sent = |at: Micros| {
         let world = history.world_at(at);
@@ -162,7 +160,7 @@ fn coordinator_crash_blocks_until_the_decision_is_sent() {
 /// Skeen and Stonebraker 1983: a partition blocks two-phase commit but can split three-phase commit.
 fn atomicity_under_partitions() -> String {
     let partition_everywhere = |protocol: &str| {
-        let base = run(&format!("scenario=commit;protocol={protocol}"));
+        let base = parse_run(&format!("scenario=commit;protocol={protocol}"));
         let mut counts = OutcomeCounts::default();
         for at in event_times(&CommitHistory::simulate(&base), Micros::ZERO) {
             for side in 1..0b1111 {
@@ -218,7 +216,7 @@ fn tla_state_counts() -> String {
 /// Checks the lock durations that the lab draws.
 #[test]
 fn rows_are_locked_from_prepare_until_the_outcome_is_durable() {
-    let history = CommitHistory::simulate(&run("scenario=commit"));
+    let history = CommitHistory::simulate(&parse_run("scenario=commit"));
     for row in locks::timelines(&history) {
         assert_eq!(
             report::round_to_millis(row.longest_lock_until(history.end())),

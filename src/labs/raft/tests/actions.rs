@@ -1,7 +1,7 @@
 //! Tests of actions aimed at a specific server: client requests, membership changes, and leadership
 //! transfers.
 
-use super::{LAB, assert_transcript, metric, run, violations};
+use super::{LAB, Metric, assert_transcript, metric, parse_run, violations};
 use crate::raft::params;
 use hb_sim::link;
 
@@ -23,8 +23,8 @@ fn transfers_leadership_to_caught_up_server() {
     // Servers with a live leader ignore candidates, except for a transfer target.
     for options in ["", ";check=on", ";check=on;prevote=on"] {
         let run = format!("{text}{options};timeout=500ms;heartbeat=100ms");
-        assert_eq!(metric(&run, "leader"), 2, "{options}");
-        assert_eq!(metric(&run, "term"), 2, "{options}");
+        assert_eq!(metric(&run, Metric::Leader), 2, "{options}");
+        assert_eq!(metric(&run, Metric::Term), 2, "{options}");
     }
 }
 
@@ -44,7 +44,10 @@ fn transfer_catches_up_target_and_rejects_writes() {
             "S2 receives vote in term 2",
         ],
     );
-    assert_eq!((metric(&text, "leader"), metric(&text, "term")), (2, 2));
+    assert_eq!(
+        (metric(&text, Metric::Leader), metric(&text, Metric::Term)),
+        (2, 2)
+    );
 }
 
 #[test]
@@ -52,7 +55,7 @@ fn transfer_succeeds_at_any_time_under_load() {
     for at in (1_000..1_050).step_by(3) {
         let text = format!("scenario=crash;do=10ms:timeout:n3,{at}ms:transfer:n3:2;length=2s");
         assert_eq!(
-            (metric(&text, "leader"), metric(&text, "term")),
+            (metric(&text, Metric::Leader), metric(&text, Metric::Term)),
             (2, 2),
             "{at}"
         );
@@ -74,7 +77,7 @@ fn aborts_transfer_to_unreachable_target() {
             "S1 receives write x = 1 from client 1: appends x = 1 at index",
         ],
     );
-    assert_eq!(metric(&text, "writes"), 1);
+    assert_eq!(metric(&text, Metric::Writes), 1);
 }
 
 #[test]
@@ -88,7 +91,7 @@ fn client_sends_to_selected_server() {
             "S1 receives write x = 101 from client 2: appends x = 101 at index 3",
         ],
     );
-    assert_eq!(metric(&format!("{stale_leader};at=end"), "writes"), 2);
+    assert_eq!(metric(&format!("{stale_leader};at=end"), Metric::Writes), 2);
     assert_transcript(
         "scenario=writes;do=10ms:timeout:n3,100ms:write:n6,101ms:read:n5",
         &[
@@ -103,15 +106,15 @@ fn client_sends_to_selected_server() {
 fn removed_leader_never_campaigns() {
     let text = "scenario=election;do=700ms:members:n4:1345;length=5s";
     // Confirm that the server being asked, and removed, is the leader.
-    let leader = metric("scenario=election;length=500ms", "leader");
+    let leader = metric("scenario=election;length=500ms", Metric::Leader);
     assert_eq!(leader, 2, "the run asks the leader");
     assert_transcript(text, &["it is no longer a member, so it steps down"]);
-    let transcript = LAB.engine.transcript(&run(text));
+    let transcript = LAB.engine.transcript(&parse_run(text));
     let (_, after) = transcript.split_once("so it steps down").unwrap();
     assert!(!after.contains("S2 starts an election"), "{after}");
     assert!(!after.contains("S2: its election timer"), "{after}");
-    assert!(metric(text, "leader") > 0);
-    assert_eq!(metric(text, "elected"), 2);
+    assert!(metric(text, Metric::Leader) > 0);
+    assert_eq!(metric(text, Metric::Elected), 2);
     assert_transcript(
         &text.replace("1345", "1345,1500ms:timeout:n4"),
         &["S2 is no longer a member, so it doesn’t start an election"],
@@ -121,7 +124,7 @@ fn removed_leader_never_campaigns() {
 #[test]
 fn removed_server_disrupts_without_pre_vote_or_check_quorum() {
     let text = "scenario=election;do=700ms:members:n4:1234;length=5s";
-    let elected = |extra: &str| metric(&format!("{text}{extra}"), "elected");
+    let elected = |extra: &str| metric(&format!("{text}{extra}"), Metric::Elected);
     assert!(elected("") > 1);
     assert_eq!(elected(";check=on"), 1);
     assert_eq!(elected(";prevote=on"), 1);
@@ -158,7 +161,7 @@ fn any_quorum_response_renews_lease() {
         let text = format!(
             "scenario=writes;check=on;read=lease;do=10ms:timeout:n3,100ms:write:n1,{extra};length=1s"
         );
-        LAB.engine.transcript(&run(&text))
+        LAB.engine.transcript(&parse_run(&text))
     };
     assert!(read("300ms:read:n2").contains("responds immediately, since its lease has"));
     // This read arrives while the first responses are still in flight.
