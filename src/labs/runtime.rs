@@ -11,11 +11,11 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use futures::future::try_join;
+use gloo_events::EventListener;
 use leptos::mount::{hydrate_from, mount_to};
 use leptos::prelude::*;
 use leptos::wasm_split::SplitLoaderError;
 use wasm_bindgen::JsCast;
-use wasm_bindgen::closure::Closure;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlElement;
 
@@ -122,17 +122,15 @@ pub fn start(loaders: ChunkLoaders) {
 
 impl Runtime {
     /// Registers a handler that is called with the target of each `event`.
-    fn on(&self, event: &str, handler: fn(&Self, HtmlElement)) {
+    fn on(&self, event: &'static str, handler: fn(&Self, HtmlElement)) {
         let runtime = self.clone();
-        let listener = Closure::<dyn Fn(web_sys::Event)>::new(move |event: web_sys::Event| {
+        let listener = EventListener::new(&document(), event, move |event| {
             let mount = event.target().and_then(|target| target.dyn_into().ok());
             if let Some(mount) = mount {
                 handler(&runtime, mount);
             }
         });
-        let function = listener.as_ref().unchecked_ref();
-        let _ = document().add_event_listener_with_callback(event, function);
-        // Leak the closure so it lives as long as the page.
+        // The listener lives as long as the page.
         listener.forget();
     }
 

@@ -44,7 +44,7 @@ pub fn Header() -> impl IntoView {
     };
     // Close the menu on an outside click or Escape, as users expect.
     Effect::new(move |_| {
-        let pointer_listener = window_event_listener(leptos::ev::pointerdown, move |event| {
+        browser::on_window(leptos::ev::pointerdown, move |event| {
             let target = browser::target(&event);
             let contains_target =
                 |menu: &web_sys::HtmlDetailsElement| menu.contains(target.as_deref());
@@ -52,16 +52,12 @@ pub fn Header() -> impl IntoView {
                 menu.set_open(false);
             }
         });
-        let key_listener = window_event_listener(leptos::ev::keydown, move |event| {
+        browser::on_window(leptos::ev::keydown, move |event| {
             let menu = menu.get_untracked().filter(|menu| menu.open());
             if let Some(menu) = menu.filter(|_| event.key() == "Escape") {
                 menu.set_open(false);
                 browser::focus_selector(".menu > summary");
             }
-        });
-        on_cleanup(move || {
-            pointer_listener.remove();
-            key_listener.remove();
         });
     });
     view! {

@@ -294,14 +294,8 @@ pub fn prefetch_on_intent() {
         }
     };
     Effect::new(move |_| {
-        let over_listener =
-            window_event_listener(leptos::ev::pointerover, move |event| prefetch(&event));
-        let focus_listener =
-            window_event_listener(leptos::ev::focusin, move |event| prefetch(&event));
-        on_cleanup(move || {
-            over_listener.remove();
-            focus_listener.remove();
-        });
+        browser::on_window(leptos::ev::pointerover, move |event| prefetch(&event));
+        browser::on_window(leptos::ev::focusin, move |event| prefetch(&event));
     });
 }
 

@@ -39,13 +39,12 @@ const EXPANDED_ATTR: &str = "data-unfolded";
 /// paper.
 pub fn expose_site_url() {
     Effect::new(|_| {
-        let listener = window_event_listener_untyped("beforeprint", |_| {
+        browser::on_window(leptos::ev::beforeprint, |_| {
             if let Some(site) = browser::site_url() {
                 // Browsers never return URLs with literal quotes, so no escaping is needed.
                 set_css_property("--site", &format!("\"{site}\""));
             }
         });
-        on_cleanup(move || listener.remove());
     });
 }
 
@@ -57,12 +56,11 @@ pub fn PrintOptions(
 ) -> impl IntoView {
     Effect::new(move |_| {
         let running_head = format!("\"{}\"", title.replace(['"', '\\'], ""));
-        let before =
-            window_event_listener_untyped("beforeprint", move |_| expand_for_print(&running_head));
-        let after = window_event_listener_untyped("afterprint", |_| collapse_after_print());
+        browser::on_window(leptos::ev::beforeprint, move |_| {
+            expand_for_print(&running_head)
+        });
+        browser::on_window(leptos::ev::afterprint, |_| collapse_after_print());
         on_cleanup(move || {
-            before.remove();
-            after.remove();
             for (attribute, ..) in PRINT_OPTIONS {
                 browser::set_root_flag(attribute, false);
             }

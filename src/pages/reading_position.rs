@@ -212,7 +212,7 @@ pub fn track_reading(chapter: &str) {
         tracker.update_value(|tracker| {
             tracker.reading = ReadingTracker::new(extract_run(&format!("#{fragment}")).is_some());
         });
-        let listener = window_event_listener(leptos::ev::scroll, move |_| {
+        browser::on_window(leptos::ev::scroll, move |_| {
             let was_idle = tracker.try_update_value(|tracker| {
                 tracker.samples_left = MAX_IDLE_SAMPLES;
                 !std::mem::replace(&mut tracker.is_sampling, true)
@@ -221,7 +221,6 @@ pub fn track_reading(chapter: &str) {
                 schedule_sample(tracker);
             }
         });
-        on_cleanup(move || listener.remove());
     });
 }
 

@@ -75,10 +75,10 @@ fn Tooltip(active: ActiveTerm, entry: GlossaryEntry) -> impl IntoView {
 /// Adds listeners to the window, since terms are in static HTML with no listeners of their own.
 fn add_window_listeners(active: RwSignal<Option<ActiveTerm>>) {
     let is_touch = StoredValue::new(false);
-    let down = window_event_listener(ev::pointerdown, move |event| {
+    browser::on_window(ev::pointerdown, move |event| {
         is_touch.set_value(event.pointer_type() == "touch");
     });
-    let over = window_event_listener(ev::pointerover, move |event| {
+    browser::on_window(ev::pointerover, move |event| {
         let target = target(&event).filter(|_| event.pointer_type() != "touch");
         let Some(target) = target else { return };
         match closest(&target, TERM_SELECTOR) {
@@ -90,20 +90,20 @@ fn add_window_listeners(active: RwSignal<Option<ActiveTerm>>) {
             None => hide(active),
         }
     });
-    let focus = window_event_listener(ev::focusin, move |event| {
+    browser::on_window(ev::focusin, move |event| {
         let link = target(&event).and_then(|target| closest(&target, TERM_SELECTOR));
         if let Some(link) = link.filter(|_| !is_touch.get_value()) {
             show(active, &link);
         }
     });
-    let blur = window_event_listener(ev::focusout, move |_| hide(active));
-    let escape = window_event_listener(ev::keydown, move |event| {
+    browser::on_window(ev::focusout, move |_| hide(active));
+    browser::on_window(ev::keydown, move |event| {
         if event.key() == "Escape" {
             hide(active);
         }
     });
     // Keep the card next to its term, and hide it once the term leaves the viewport.
-    let scroll = window_event_listener(ev::scroll, move |_| match active_link() {
+    browser::on_window(ev::scroll, move |_| match active_link() {
         Some(link) if is_in_viewport(&link) => show(active, &link),
         _ => hide(active),
     });
@@ -124,14 +124,6 @@ fn add_window_listeners(active: RwSignal<Option<ActiveTerm>>) {
             event.prevent_default();
             show(active, &link);
         }
-    });
-    on_cleanup(move || {
-        down.remove();
-        over.remove();
-        focus.remove();
-        blur.remove();
-        escape.remove();
-        scroll.remove();
     });
 }
 

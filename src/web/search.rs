@@ -6,8 +6,8 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use gloo_events::EventListener;
 use hb_book::search::{Index, SearchRequest, SearchResponse};
-use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent, Response};
@@ -18,17 +18,14 @@ fn main() {
         index: RefCell::new(None),
     });
     let receiver = Rc::clone(&worker);
-    let on_message = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
+    EventListener::new(&worker.scope, "message", move |event| {
+        let event: &MessageEvent = event.unchecked_ref();
         let text = event.data().as_string().unwrap_or_default();
         if let Some(request) = SearchRequest::from_json(&text) {
             receiver.handle(request);
         }
-    });
-    worker
-        .scope
-        .set_onmessage(Some(on_message.as_ref().unchecked_ref()));
-    // Leak the closure so it lives as long as the worker.
-    on_message.forget();
+    })
+    .forget();
     worker.post(&SearchResponse::Ready);
 }
 

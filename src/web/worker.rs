@@ -9,10 +9,10 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use gloo_events::EventListener;
 use hb_labs::each_lab;
 use hb_sim::Lab;
 use hb_sim::batch::{JobRunner, Report};
-use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{DedicatedWorkerGlobalScope, MessageChannel, MessageEvent, Performance};
@@ -96,18 +96,14 @@ struct Worker {
 impl Worker {
     fn listen(self: &Rc<Self>) {
         let worker = Rc::clone(self);
-        let on_message = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
+        EventListener::new(&self.scope, "message", move |event| {
+            let event: &MessageEvent = event.unchecked_ref();
             worker.handle_message(&event.data().as_string().unwrap_or_default());
-        });
-        self.scope
-            .set_onmessage(Some(on_message.as_ref().unchecked_ref()));
-        let worker = Rc::clone(self);
-        let on_wakeup = Closure::<dyn Fn()>::new(move || worker.run_slice());
-        let port = self.channel.port1();
-        port.set_onmessage(Some(on_wakeup.as_ref().unchecked_ref()));
-        // Leak both closures so they live as long as the worker.
-        on_message.forget();
-        on_wakeup.forget();
+        })
+        .forget();
+        let (worker, port) = (Rc::clone(self), self.channel.port1());
+        EventListener::new(&port, "message", move |_| worker.run_slice()).forget();
+        port.start();
     }
 
     fn handle_message(&self, text: &str) {

@@ -3,8 +3,11 @@
 //! None of them panics if the browser rejects the call. They are only called from effects and event
 //! handlers, so they never run during prerendering.
 
-use leptos::prelude::{StoredValue, WithValue, document, on_cleanup, window};
-use wasm_bindgen::closure::Closure;
+use std::borrow::Cow;
+
+use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
+use leptos::ev::EventDescriptor;
+use leptos::prelude::{StoredValue, document, window};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 
@@ -117,15 +120,7 @@ fn clipboard() -> Option<web_sys::Clipboard> {
 /// Prevents touches on an SVG element from scrolling the page, so that it can be dragged. Browsers
 /// honor `touch-action` only on the SVG as a whole.
 pub fn prevent_touch_scroll(element: &web_sys::Element) {
-    let listener =
-        Closure::<dyn Fn(web_sys::Event)>::new(|event: web_sys::Event| event.prevent_default());
-    let options = web_sys::AddEventListenerOptions::new();
-    options.set_passive(false);
-    let _ = element.add_event_listener_with_callback_and_add_event_listener_options(
-        "touchstart",
-        listener.into_js_value().unchecked_ref(),
-        &options,
-    );
+    listen(element, "touchstart", web_sys::Event::prevent_default);
 }
 
 /// Focuses an element without scrolling, even if it is not in the tab order.
@@ -169,21 +164,59 @@ pub fn dispatch(event: &str) {
     }
 }
 
-/// Adds a capture-phase listener to the document, so that it runs before other listeners. It is
-/// removed when the current view is disposed.
+/// Listens for an event until the current view or effect is disposed.
+pub fn listen(
+    target: &web_sys::EventTarget,
+    event: &'static str,
+    callback: impl Fn(&web_sys::Event) + 'static,
+) {
+    add_listener(
+        target,
+        event.into(),
+        EventListenerPhase::Bubble,
+        Box::new(callback),
+    );
+}
+
+/// Like [`listen`], for a typed event on the window.
+pub fn on_window<E: EventDescriptor<EventType: JsCast>>(
+    event: E,
+    callback: impl Fn(E::EventType) + 'static,
+) {
+    let callback = Box::new(move |event: &web_sys::Event| callback(event.clone().unchecked_into()));
+    add_listener(
+        &window(),
+        event.name(),
+        EventListenerPhase::Bubble,
+        callback,
+    );
+}
+
+/// Like [`listen`], but in the document's capture phase, so that it runs before other listeners.
 pub fn on_capture(event: &'static str, callback: impl Fn(&web_sys::Event) + 'static) {
-    let listener = Closure::<dyn Fn(web_sys::Event)>::new(move |event: web_sys::Event| {
-        callback(&event);
-    });
-    let function = listener.as_ref().unchecked_ref();
-    let _ = document().add_event_listener_with_callback_and_bool(event, function, true);
-    let stored = StoredValue::new_local(listener);
-    on_cleanup(move || {
-        stored.try_with_value(|listener| {
-            let function = listener.as_ref().unchecked_ref();
-            let _ = document().remove_event_listener_with_callback_and_bool(event, function, true);
-        });
-    });
+    add_listener(
+        &document(),
+        event.into(),
+        EventListenerPhase::Capture,
+        Box::new(callback),
+    );
+}
+
+fn add_listener(
+    target: &web_sys::EventTarget,
+    event: Cow<'static, str>,
+    phase: EventListenerPhase,
+    callback: Box<dyn Fn(&web_sys::Event)>,
+) {
+    // `gloo` defaults to passive listeners, which can't call `prevent_default`.
+    let options = EventListenerOptions {
+        phase,
+        passive: false,
+    };
+    // The reactive owner drops the listener, which removes it.
+    StoredValue::new_local(EventListener::new_with_options(
+        target, event, options, callback,
+    ));
 }
 
 /// Returns whether the user prefers reduced motion.

@@ -48,9 +48,7 @@ pub fn watch(track_page: impl Fn() + 'static, on_layout: fn()) {
             lay_out_all();
         }
         walker.start(Duration::ZERO);
-        let scroll =
-            window_event_listener(leptos::ev::scroll, move |_| walker.start(POLL_INTERVAL));
-        on_cleanup(move || scroll.remove());
+        browser::on_window(leptos::ev::scroll, move |_| walker.start(POLL_INTERVAL));
     });
 }
 

@@ -3,8 +3,9 @@
 use leptos::html::ElementType;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
-use wasm_bindgen::closure::Closure;
 use web_sys::ResizeObserverEntry;
+
+use super::observer;
 
 /// The width used before the first measurement and during SSR.
 pub const DEFAULT_WIDTH: f64 = 720.0;
@@ -47,28 +48,11 @@ pub fn sync_intrinsic_height<E: ElementType<Output: JsCast + Clone> + 'static>(
 
 fn on_resize<E: ElementType<Output: JsCast + Clone> + 'static>(
     element: NodeRef<E>,
-    callback: impl Fn(&ResizeObserverEntry) + Copy + 'static,
+    callback: impl Fn(ResizeObserverEntry) + Copy + 'static,
 ) {
     Effect::new(move |_| {
         if let Some(element) = element.get() {
-            observe(&element.unchecked_into(), callback);
+            observer::on_resize(&[element.unchecked_into()], callback);
         }
-    });
-}
-
-fn observe(element: &web_sys::Element, callback: impl Fn(&ResizeObserverEntry) + 'static) {
-    let listener = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
-        if let Ok(last) = entries.pop().dyn_into() {
-            callback(&last);
-        }
-    });
-    let Ok(observer) = web_sys::ResizeObserver::new(listener.as_ref().unchecked_ref()) else {
-        return;
-    };
-    observer.observe(element);
-    // Keep the closure alive until the view is disposed, then disconnect the observer.
-    let handles = StoredValue::new_local((observer, listener));
-    on_cleanup(move || {
-        handles.try_with_value(|(observer, _)| observer.disconnect());
     });
 }

@@ -6,9 +6,8 @@ use std::cell::Cell;
 use leptos::html::Div;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
-use wasm_bindgen::closure::Closure;
 
-use super::browser;
+use super::{browser, observer};
 
 /// Zooming never reduces the layout width below this many pixels.
 const MIN_LAYOUT_WIDTH: f64 = 420.0;
@@ -96,7 +95,12 @@ fn observe(container: web_sys::Element) {
             max_scale: f64::INFINITY,
         })
         .collect();
-    let elements: Vec<_> = frames.iter().map(|frame| frame.element.clone()).collect();
+    let mut elements = vec![container.clone()];
+    elements.extend(
+        frames
+            .iter()
+            .map(|frame| web_sys::Element::from(frame.element.clone())),
+    );
     let state = StoredValue::new_local((frames, 0.0));
     let parent = container.clone();
     let fit = move || {
@@ -114,25 +118,14 @@ fn observe(container: web_sys::Element) {
     };
     // Defer to the next frame, since observed elements must not resize inside the observer
     // callback.
-    let (parent, was_presenting) = (container.clone(), Cell::new(false));
-    let on_resize = Closure::<dyn Fn()>::new(move || {
-        let is_presenting = browser::closest(&parent, ".on-stage").is_some();
+    let was_presenting = Cell::new(false);
+    observer::on_resize(&elements, move |_| {
+        let is_presenting = browser::closest(&container, ".on-stage").is_some();
         // Outside presentation mode, a visualization may grow on every tick without needing a
         // refit.
         if was_presenting.replace(is_presenting) || is_presenting {
             request_animation_frame(fit.clone());
         }
-    });
-    let Ok(observer) = web_sys::ResizeObserver::new(on_resize.as_ref().unchecked_ref()) else {
-        return;
-    };
-    observer.observe(&container);
-    for element in &elements {
-        observer.observe(element);
-    }
-    let stored = StoredValue::new_local((observer, on_resize));
-    on_cleanup(move || {
-        stored.try_with_value(|(observer, _)| observer.disconnect());
     });
 }
 

@@ -80,12 +80,11 @@ fn reset_on_width_change(lab: Element) {
     browser::on_capture("pointerdown", move |_| {
         width.set_value(Some(current_width()));
     });
-    let resized = window_event_listener(leptos::ev::resize, move |_| {
+    browser::on_window(leptos::ev::resize, move |_| {
         if width.get_value() != Some(current_width()) {
             hold_min_height(&lab, false);
         }
     });
-    on_cleanup(move || resized.remove());
 }
 
 /// Returns the control that contains `target` and its offset from the top of the viewport.

@@ -16,9 +16,7 @@ const MARKER_ATTRIBUTE: &str = "data-scrolls";
 /// [`update_tab_stops`] themselves when more of the page has been laid out.
 pub fn watch() {
     Effect::new(move |_| {
-        let resize =
-            window_event_listener(leptos::ev::resize, |_| browser::when_idle(update_tab_stops));
-        on_cleanup(move || resize.remove());
+        browser::on_window(leptos::ev::resize, |_| browser::when_idle(update_tab_stops));
         // `toggle` doesn't bubble, so listen in the capture phase.
         browser::on_capture("toggle", |event| {
             if let Some(details) = browser::target(event) {

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
+use gloo_events::{EventListener, EventListenerOptions};
 use leptos::prelude::set_timeout;
-use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::WorkerOptions;
+use web_sys::{MessageEvent, WorkerOptions};
 
 use super::browser;
 
@@ -14,8 +14,7 @@ use super::browser;
 pub struct WorkerHandle {
     worker: web_sys::Worker,
     /// The message and error listeners, kept alive with the worker.
-    _on_message: Closure<dyn Fn(web_sys::MessageEvent)>,
-    _on_error: Closure<dyn Fn(web_sys::Event)>,
+    _listeners: [EventListener; 2],
 }
 
 impl WorkerHandle {
@@ -30,26 +29,25 @@ impl WorkerHandle {
         on_message: impl Fn(&str) + 'static,
         on_error: impl Fn() + Clone + 'static,
     ) -> Option<Self> {
-        let on_message = Closure::<dyn Fn(_)>::new(move |event: web_sys::MessageEvent| {
-            if let Some(text) = event.data().as_string() {
-                on_message(&text);
-            }
-        });
-        let on_error = Closure::<dyn Fn(_)>::new(move |event: web_sys::Event| {
-            event.prevent_default();
-            // Deferred because the callback may drop this closure while it is running.
-            set_timeout(on_error.clone(), Duration::ZERO);
-        });
         let options = WorkerOptions::new();
         options.set_name(worker_name);
         let worker =
             web_sys::Worker::new_with_options(&browser::meta(meta_name)?, &options).ok()?;
-        worker.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
-        worker.set_onerror(Some(on_error.as_ref().unchecked_ref()));
+        let on_message = EventListener::new(&worker, "message", move |event| {
+            if let Some(text) = event.unchecked_ref::<MessageEvent>().data().as_string() {
+                on_message(&text);
+            }
+        });
+        let cancelable = EventListenerOptions::enable_prevent_default();
+        let on_error =
+            EventListener::new_with_options(&worker, "error", cancelable, move |event| {
+                event.prevent_default();
+                // Deferred because the callback may drop this closure while it is running.
+                set_timeout(on_error.clone(), Duration::ZERO);
+            });
         Some(Self {
             worker,
-            _on_message: on_message,
-            _on_error: on_error,
+            _listeners: [on_message, on_error],
         })
     }
 

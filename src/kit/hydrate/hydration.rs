@@ -14,9 +14,8 @@ use std::time::Duration;
 
 use any_spawner::{CustomExecutor, Executor, PinnedFuture, PinnedLocalFuture};
 use futures::channel::oneshot;
+use gloo_events::{EventListener, EventListenerOptions};
 use leptos::prelude::{set_timeout, window};
-use wasm_bindgen::JsCast;
-use wasm_bindgen::closure::Closure;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 
@@ -80,10 +79,10 @@ pub fn take_over<T>(
         // The returned future detects any error again.
         let _ = pending.hydrate_until(f64::INFINITY);
     }
-    let guard = InputGuard::new(Rc::clone(&pending));
+    let listeners = INPUT_EVENTS.map(|event| Rc::clone(&pending).finish_on(event));
     let remaining = async move {
         pending.hydrate_all().await?;
-        drop(guard);
+        drop(listeners);
         run_effects(pending.effects.take()).await;
         Ok(())
     };
@@ -143,42 +142,14 @@ impl PendingWork {
         }
         Ok(())
     }
-}
 
-/// Finishes hydration on user input, ahead of all other listeners. Dropping it removes its
-/// listeners.
-struct InputGuard(Closure<dyn Fn()>);
-
-impl InputGuard {
-    fn new(pending: Rc<PendingWork>) -> Self {
-        // If the DOM has changed, the next time slice detects that too.
-        let guard = Self(Closure::new(move || {
-            let _ = pending.hydrate_until(f64::INFINITY);
-        }));
-        for event_name in INPUT_EVENTS {
-            let _ = window().add_event_listener_with_callback_and_bool(
-                event_name,
-                guard.callback(),
-                true,
-            );
-        }
-        guard
-    }
-
-    fn callback(&self) -> &js_sys::Function {
-        self.0.as_ref().unchecked_ref()
-    }
-}
-
-impl Drop for InputGuard {
-    fn drop(&mut self) {
-        for event_name in INPUT_EVENTS {
-            let _ = window().remove_event_listener_with_callback_and_bool(
-                event_name,
-                self.callback(),
-                true,
-            );
-        }
+    /// Returns a listener that finishes hydration on `event`, ahead of all other listeners.
+    fn finish_on(self: Rc<Self>, event: &'static str) -> EventListener {
+        let options = EventListenerOptions::run_in_capture_phase();
+        EventListener::new_with_options(&window(), event, options, move |_| {
+            // If the DOM has changed, the next time slice detects that too.
+            let _ = self.hydrate_until(f64::INFINITY);
+        })
     }
 }
 

@@ -39,7 +39,7 @@ pub fn PrintFooter(
     let page = RwSignal::new(page.unwrap_or_default());
     let container = NodeRef::<leptos::html::Div>::new();
     Effect::new(move |_| {
-        let listener = window_event_listener_untyped("beforeprint", move |_| {
+        browser::on_window(leptos::ev::beforeprint, move |_| {
             playback.playing.set(false);
             // Deferred until printing, so that the prerendered markup stays unchanged on screen.
             let url = browser::url_with_fragment("");
@@ -48,7 +48,6 @@ pub fn PrintFooter(
                 record_widths(&container);
             }
         });
-        on_cleanup(move || listener.remove());
     });
     let drag = DragState::watch();
     // Nobody reads this during playback, so don't update it on every tick.

@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use leptos::prelude::*;
 
+use crate::dom::browser;
 use crate::player::playback::Playback;
 use crate::reactive::drag_state::DragState;
 use crate::site::study_store;
@@ -77,10 +78,9 @@ fn autosave(playback: Playback) {
     });
     Effect::new(move |_| {
         let pending = on_leave.clone();
-        let listener = window_event_listener(leptos::ev::pagehide, move |_| {
+        browser::on_window(leptos::ev::pagehide, move |_| {
             pending.flush();
         });
-        on_cleanup(move || listener.remove());
     });
     on_cleanup(move || on_dispose.flush());
 }

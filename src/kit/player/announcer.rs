@@ -5,6 +5,7 @@ use leptos::ev;
 use leptos::prelude::*;
 
 use super::playback::Playback;
+use crate::dom::browser;
 
 /// The most recent announcement.
 #[derive(Clone, Debug, Default)]
@@ -60,12 +61,8 @@ pub fn Announcer(
     });
     Effect::new(move |_| {
         if is_rejection.get() {
-            let pointer = window_event_listener(ev::pointerdown, move |_| playback.announce(""));
-            let key = window_event_listener(ev::keydown, move |_| playback.announce(""));
-            on_cleanup(move || {
-                pointer.remove();
-                key.remove();
-            });
+            browser::on_window(ev::pointerdown, move |_| playback.announce(""));
+            browser::on_window(ev::keydown, move |_| playback.announce(""));
         }
     });
     view! {

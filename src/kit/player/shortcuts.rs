@@ -38,12 +38,11 @@ pub fn KeyboardShortcuts(
 ) -> impl IntoView {
     let dialog = full_screen.shortcuts_dialog;
     Effect::new(move |_| {
-        let listener = window_event_listener(leptos::ev::keydown, move |event| {
+        browser::on_window(leptos::ev::keydown, move |event| {
             if !event.default_prevented() && is_unclaimed(full_screen, &event) {
                 handle_key(playback, full_screen, &event, false);
             }
         });
-        on_cleanup(move || listener.remove());
     });
     let close = move |_| {
         if let Some(dialog) = dialog.get_untracked() {

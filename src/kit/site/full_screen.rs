@@ -150,14 +150,13 @@ impl FullScreen {
     fn sync_with_projector(self) {
         Effect::new(move |_| {
             self.is_projected.set(projector::is_enabled());
-            let listener = window_event_listener_untyped(projector::CHANGED_EVENT, move |_| {
+            browser::listen(&window(), projector::CHANGED_EVENT, move |_| {
                 self.show_all_panels.set(false);
                 self.is_projected.set(projector::is_enabled());
                 if projector::is_enabled() {
                     focus_title();
                 }
             });
-            on_cleanup(move || listener.remove());
         });
     }
 
@@ -165,14 +164,13 @@ impl FullScreen {
     fn sync_with_browser(self) {
         Effect::new(move |_| {
             let was_full = StoredValue::new(false);
-            let listener = window_event_listener_untyped("fullscreenchange", move |_| {
+            browser::on_window(leptos::ev::fullscreenchange, move |_| {
                 let is_full = browser::is_fullscreen();
                 if was_full.get_value() && !is_full {
                     self.is_active.set(false);
                 }
                 was_full.set_value(is_full);
             });
-            on_cleanup(move || listener.remove());
         });
     }
 }

@@ -8,11 +8,11 @@
 //! The page and labs bundles share no memory. They communicate through DOM events and attributes on
 //! the element concerned.
 
+use futures::channel::oneshot;
+use gloo_events::EventListener;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use leptos_router::hooks::use_location;
-use wasm_bindgen::closure::Closure;
-use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 
 use super::release::{LoadFailure, diagnose_failure};
@@ -116,10 +116,11 @@ impl LabsBundle {
             return;
         }
         self.0.set(BundleState::Loading);
-        let started = Closure::once_into_js(move || self.0.set(BundleState::Ready));
-        listen_once(&document(), STARTED_EVENT, &started);
-        let failed = Closure::once_into_js(move || self.fail());
-        listen_once(&document(), FAILED_EVENT, &failed);
+        EventListener::once(&document(), STARTED_EVENT, move |_| {
+            self.0.set(BundleState::Ready)
+        })
+        .forget();
+        EventListener::once(&document(), FAILED_EVENT, move |_| self.fail()).forget();
         // Retry under a different URL, because some browsers cache failures.
         let retry_suffix = if matches!(previous, BundleState::Failed(_)) {
             "?again"
@@ -157,10 +158,7 @@ fn insert_script(retry_suffix: &str) -> Option<()> {
         .set_attribute("integrity", &browser::meta(LABS_SCRIPT_HASH_META)?)
         .ok()?;
     prefetch_wasm(&script, &source)?;
-    let failed = Closure::once_into_js(|| dispatch(FAILED_EVENT, &document()));
-    script
-        .add_event_listener_with_callback("error", failed.unchecked_ref())
-        .ok()?;
+    EventListener::once(&script, "error", |_| dispatch(FAILED_EVENT, &document())).forget();
     document().body()?.append_child(&script).ok()?;
     Some(())
 }
@@ -176,16 +174,6 @@ fn prefetch_wasm(script: &web_sys::Element, source: &str) -> Option<()> {
     // The script reports failures, so suppress the browser's unhandled rejection.
     spawn_local(async move { drop(JsFuture::from(response).await) });
     Some(())
-}
-
-fn listen_once(target: &web_sys::EventTarget, event: &str, listener: &JsValue) {
-    let options = web_sys::AddEventListenerOptions::new();
-    options.set_once(true);
-    let _ = target.add_event_listener_with_callback_and_add_event_listener_options(
-        event,
-        listener.unchecked_ref(),
-        &options,
-    );
 }
 
 /// Signals that the labs bundle is listening. Called by that bundle.
@@ -253,10 +241,9 @@ pub fn hydrate_when_near(mount: web_sys::Element, lab: &str) -> RwSignal<bool> {
 /// Returns a signal for whether the user has scrolled.
 fn observe_proximity(mount: web_sys::Element, is_near: RwSignal<bool>) -> RwSignal<bool> {
     let has_scrolled = RwSignal::new(false);
-    let listener = window_event_listener(leptos::ev::scroll, move |_| {
+    browser::on_window(leptos::ev::scroll, move |_| {
         viewport::mark_near(has_scrolled);
     });
-    on_cleanup(move || listener.remove());
     Effect::new(move |_| {
         viewport::watch_near(
             &mount,
@@ -295,12 +282,11 @@ fn follow_links(mount: web_sys::Element, lab: String, is_near: RwSignal<bool>) {
     Effect::new(move |_| show(&fragment.get()));
     // Clicking the link to the current run doesn't change the URL, but should still open it.
     Effect::new(move |_| {
-        let listener = window_event_listener(leptos::ev::click, move |event| {
+        browser::on_window(leptos::ev::click, move |event| {
             if let Some(url) = run_url::clicked_href(&event) {
                 show(&url);
             }
         });
-        on_cleanup(move || listener.remove());
     });
 }
 
@@ -320,10 +306,12 @@ pub enum MetricResult {
 /// Returns the reason if the lab fails to load.
 pub async fn evaluate_metric(element: &web_sys::Element) -> Result<MetricResult, LoadFailure> {
     let _ = element.remove_attribute(ANSWER_ATTR);
-    let answered =
-        js_sys::Promise::new(&mut |resolve, _| listen_once(element, ANSWERED_EVENT, &resolve));
+    let (sender, answered) = oneshot::channel();
+    let _listener = EventListener::once(element, ANSWERED_EVENT, |_| {
+        let _ = sender.send(());
+    });
     dispatch(heard::MEASURE, element);
-    let _ = JsFuture::from(answered).await;
+    let _ = answered.await;
     match element.get_attribute(ANSWER_ATTR) {
         Some(text) => Ok(text
             .parse()

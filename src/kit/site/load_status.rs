@@ -3,9 +3,8 @@
 //! The page updates it until the labs bundle is running. The bundle then takes over until the lab
 //! itself has loaded.
 
+use gloo_events::EventListener;
 use leptos::prelude::*;
-use wasm_bindgen::JsCast;
-use wasm_bindgen::closure::Closure;
 use web_sys::Element;
 
 use super::release::LoadFailure;
@@ -30,16 +29,7 @@ pub fn show_failure(mount: &Element, failure: LoadFailure, recover: impl FnOnce(
         let button = document().create_element("button").ok()?;
         button.set_attribute("type", "button").ok()?;
         button.set_text_content(Some(failure.button_label()));
-        let recover = Closure::once_into_js(recover);
-        let options = web_sys::AddEventListenerOptions::new();
-        options.set_once(true);
-        button
-            .add_event_listener_with_callback_and_add_event_listener_options(
-                "click",
-                recover.unchecked_ref(),
-                &options,
-            )
-            .ok()?;
+        EventListener::once(&button, "click", |_| recover()).forget();
         line.append_child(&button).ok()
     });
 }

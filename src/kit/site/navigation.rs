@@ -92,8 +92,8 @@ impl Navigation {
     }
 
     fn add_listeners(self) {
-        let on_scroll = window_event_listener(leptos::ev::scroll, move |_| self.save_scroll());
-        let on_popstate = window_event_listener(leptos::ev::popstate, move |_| {
+        browser::on_window(leptos::ev::scroll, move |_| self.save_scroll());
+        browser::on_window(leptos::ev::popstate, move |_| {
             if self.path.with_value(|current| *current == current_path()) {
                 self.restore_scroll();
             } else {
@@ -101,15 +101,10 @@ impl Navigation {
             }
         });
         // Let the browser restore the scroll position after a reload.
-        let on_pagehide = window_event_listener(leptos::ev::pagehide, move |_| {
+        browser::on_window(leptos::ev::pagehide, move |_| {
             set_scroll_restoration(web_sys::ScrollRestoration::Auto);
         });
         set_scroll_restoration(web_sys::ScrollRestoration::Manual);
-        on_cleanup(move || {
-            on_scroll.remove();
-            on_popstate.remove();
-            on_pagehide.remove();
-        });
     }
 
     /// Saves the scroll position, except while a history navigation is loading, when the window may

@@ -84,12 +84,11 @@ pub fn Projector() -> impl IntoView {
         apply(enabled);
     });
     Effect::new(move |_| {
-        let keys = window_event_listener(ev::keydown, move |event| {
+        browser::on_window(ev::keydown, move |event| {
             if enabled.get_untracked() && handle_key(enabled, open_at_end, &event) {
                 event.prevent_default();
             }
         });
-        on_cleanup(move || keys.remove());
     });
     view! {
         <button

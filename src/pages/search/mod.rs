@@ -290,7 +290,7 @@ fn add_window_listeners(
     open: impl Fn() + 'static,
     close: impl Fn() + 'static,
 ) {
-    let key_listener = window_event_listener(ev::keydown, move |event| {
+    browser::on_window(ev::keydown, move |event| {
         let is_open = dialog.get_untracked().is_some_and(|dialog| dialog.open());
         let has_modifier = event.ctrl_key() || event.meta_key() || event.alt_key();
         if is_open || has_modifier || event.default_prevented() {
@@ -305,11 +305,7 @@ fn add_window_listeners(
             _ => {}
         }
     });
-    let popstate_listener = window_event_listener(ev::popstate, move |_| close());
-    on_cleanup(move || {
-        key_listener.remove();
-        popstate_listener.remove();
-    });
+    browser::on_window(ev::popstate, move |_| close());
 }
 
 /// The key code that browsers report for a key consumed by an input method editor (IME).

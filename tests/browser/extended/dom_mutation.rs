@@ -40,9 +40,9 @@ const MUTATE_DURING_HYDRATION: &str = touch!(
     performance.now = () => time += 4;
     const listen = window.addEventListener;
     const after = tasks => tasks ? setTimeout(after, 0, tasks - 1) : touch();
-    window.addEventListener = (type, heard, first) => {
-        if (type === 'toggle' && first === true && ++window.begun === window.amid) after(window.tasks);
-        listen.call(window, type, heard, first);
+    window.addEventListener = (type, listener, options) => {
+        if (type === 'toggle' && options?.capture && ++window.begun === window.amid) after(window.tasks);
+        listen.call(window, type, listener, options);
     };"
 );
 const MUTATE_ON_DEMAND: &str = touch!("");

@@ -8,10 +8,10 @@ use crate::support::sweep::{PageCheck, assert_no_findings};
 /// begins.
 const CLICK_DURING_HYDRATION: &str = "const listen = window.addEventListener;
     let begun = 0;
-    window.addEventListener = (type, heard, first) => {
-        if (type === 'toggle' && first === true && ++begun === 2)
+    window.addEventListener = (type, listener, options) => {
+        if (type === 'toggle' && options?.capture && ++begun === 2)
             setTimeout(() => document.querySelector('[data-do=start]').click());
-        listen.call(window, type, heard, first);
+        listen.call(window, type, listener, options);
     };";
 
 /// A script that removes header links one at a time to mimic a partially parsed page. Returns the
