@@ -46,7 +46,7 @@ for (const [site, encoding, address] of served) {
     const readable = await untilReadable(tools, url);
     report.pages.push({ site, encoding, page, url, readable, ...(await lighthouse(tools, url)) });
   }
-  say(`${site}, ${encoding}: from the click on the next chapter to its heading (${tools.runs} runs)`);
+  say(`${site}, ${encoding}: next-chapter navigation (${tools.runs} runs)`);
   const next = chapters[chapters.indexOf(second) + 1];
   report.next.push({ site, encoding, ...(await nextChapter(tools, address + chapterPath(site, second), next.title)) });
   if (site === "book") report.figure.push({ encoding, ...(await firstFigure(tools, address + chapterPath(site, second))) });

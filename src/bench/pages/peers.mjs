@@ -13,6 +13,7 @@ import { join } from "node:path";
 
 const [content, work] = process.argv.slice(2);
 const read = (name) => readFileSync(join(content, name), "utf8");
+const isLab = (kind) => kind === "lab" || kind === "live";
 const value = (toml, key) => toml.match(new RegExp(`^${key} = "?(.*?)"?$`, "m"))[1];
 
 const chapters = readdirSync(join(content, "chapters"))
@@ -31,15 +32,15 @@ function plain(text) {
   for (const line of text.split("\n")) {
     const [, ticks, kind] = line.match(/^(`{3,})(\w*)/) ?? [];
     if (fence && ticks === fence.ticks && line === ticks) {
-      if (fence.kind !== "lab" && fence.kind !== "exercise") lines.push(line);
+      if (!isLab(fence.kind) && fence.kind !== "exercise") lines.push(line);
       fence = fence.within;
     } else if (ticks && (!fence || fence.kind === "exercise")) {
       fence = { ticks, kind, within: fence };
       if (kind === "quiz" || kind === "predict") lines.push(`${ticks}toml`);
-      else if (kind !== "lab" && kind !== "exercise") lines.push(line);
+      else if (!isLab(kind) && kind !== "exercise") lines.push(line);
     } else if (!fence || fence.kind === "exercise") {
       lines.push(plainLine(line));
-    } else if (fence.kind !== "lab") {
+    } else if (!isLab(fence.kind)) {
       lines.push(line);
     }
   }

@@ -15,18 +15,18 @@ const LINES = [
   ["tbt", "total blocking time", milliseconds],
   ["cls", "cumulative layout shift", (shift) => shift.toFixed(3)],
   ["speed_index", "speed index", seconds],
-  ["bytes", "transferred in all", kilobytes],
+  ["bytes", "total transferred", kilobytes],
 ];
 
 export function table(report, say) {
   const { runs, machine, missing } = report;
-  say(`\nMedian of ${runs} runs, in brackets the least and the most. Load of the machine (${machine.processors} processors):`);
-  say(`${machine.load.toFixed(1)} at the start, ${machine.load_at_the_end.toFixed(1)} at the end; above 1 the times are too long.`);
-  for (const site of missing) say(`${NAMES[site]} could not be installed or built on this machine: there are no figures of it.`);
+  say(`\nMedian of ${runs} runs (minimum–maximum). Load average on ${machine.processors} CPUs:`);
+  say(`${machine.load.toFixed(1)} at the start, ${machine.load_at_the_end.toFixed(1)} at the end; other work on the machine inflates the timings.`);
+  for (const site of missing) say(`${NAMES[site]} could not be installed or built, so it was skipped.`);
   const kinds = new Set(report.pages.map(({ page, encoding }) => `${page}, ${encoding}`));
   for (const kind of kinds) lighthouse(report.pages.filter(({ page, encoding }) => kind === `${page}, ${encoding}`), kind, say);
   next(report.next, say);
-  say("\nFrom the moment a figure comes into view until it can be moved");
+  say("\nTime from scrolling to a figure until it is interactive");
   for (const { encoding, median, min, max } of report.figure) say(`  ${encoding}: ${seconds(median)} (${seconds(min)}–${seconds(max)})`);
   for (const [kind, files] of Object.entries(report.sizes)) sizes(kind, files, say);
   failed(report.pages, say);
@@ -48,7 +48,7 @@ function lighthouse(pages, kind, say) {
 
 function next(found, say) {
   if (!found.length) return;
-  say(`\nFrom the click on the next chapter, after ${found[0].hover} ms on the link, until its heading is painted`);
+  say(`\nTime from clicking the next chapter (after a ${found[0].hover} ms hover) until its heading is painted`);
   for (const { site, encoding, median, min, max } of found) {
     say(`  ${NAMES[site]}, ${encoding}: ${milliseconds(median)} (${milliseconds(min)}–${milliseconds(max)})`);
   }
@@ -73,7 +73,7 @@ function failed(pages, say) {
       audits.set(key, (audits.get(key) ?? new Map()).set(page, at));
     }
   }
-  say(audits.size ? "\nWhat keeps the book's accessibility, best practices or SEO below 100" : "\nAccessibility, best practices and SEO: nothing to mend.");
+  say(audits.size ? "\nFailed accessibility, best practices, and SEO audits" : "\nAll accessibility, best practices, and SEO audits passed.");
   for (const [audit, where] of audits) {
     say(`  ${audit}`);
     for (const [page, at] of where) for (const place of at) say(`    ${page}: ${place}`);

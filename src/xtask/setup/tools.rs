@@ -19,7 +19,8 @@ const AXE: &str = "4.14.1";
 /// Lighthouse 13 needs a newer Node.js than many systems have.
 const LIGHTHOUSE: &str = "12.8.2";
 const VITEPRESS: &str = "1.6.4";
-const MDBOOK: &str = "0.5.4";
+/// A version that conda-forge has prebuilt.
+const MDBOOK: &str = "0.5.2";
 
 /// The directories to put on `PATH` for the tools that package the site.
 pub fn bin_dirs() -> Result<Vec<PathBuf>> {
@@ -137,7 +138,9 @@ pub fn mdbook() -> Result<PathBuf> {
         "--features=search",
     ];
     let dir = cached(&format!("mdbook-{MDBOOK}"), |dir| {
-        binstall(dir, &package).or_else(|_| cargo_install(dir, &source))
+        conda_install(dir, &format!("mdbook={MDBOOK}"))
+            .or_else(|_| binstall(dir, &package))
+            .or_else(|_| cargo_install(dir, &source))
     })?;
     Ok(dir.join("bin/mdbook"))
 }
