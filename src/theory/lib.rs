@@ -14,7 +14,6 @@ pub mod hashing;
 pub mod histories;
 pub mod pbs;
 pub mod random;
-pub mod sample_cache;
 pub mod stats;
 pub mod text;
 pub mod time;

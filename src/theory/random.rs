@@ -81,23 +81,8 @@ impl Random {
 
     /// Returns an exponentially distributed duration, rounded to the microsecond.
     pub fn exponential(&mut self, mean: Micros) -> Micros {
-        Exponential::draw(self).with_mean(mean)
-    }
-}
-
-/// An exponential sample with mean 1, to be scaled later.
-#[derive(Clone, Copy, Debug)]
-pub struct Exponential(f64);
-
-impl Exponential {
-    /// Draws the next sample from `random`.
-    pub fn draw(random: &mut Random) -> Self {
-        Self(-libm::log(1.0 - random.unit()))
-    }
-
-    /// Scales the sample to the given mean, rounded to the microsecond.
-    pub fn with_mean(self, mean: Micros) -> Micros {
-        Micros(round_to_u64(self.0 * mean.0 as f64))
+        let sample = -libm::log(1.0 - self.unit());
+        Micros(round_to_u64(sample * mean.0 as f64))
     }
 }
 

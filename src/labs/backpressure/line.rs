@@ -3,14 +3,7 @@
 use std::collections::VecDeque;
 
 use super::params::Params;
-use hb_sim::Micros;
-use hb_theory::random::Exponential;
-use hb_theory::sample_cache::SampleCache;
-
-/// The times from one request to the next.
-static GAPS: SampleCache<Exponential> = SampleCache::new(1, Exponential::draw);
-/// How long each is worked on.
-static WORKS: SampleCache<Exponential> = SampleCache::new(2, Exponential::draw);
+use hb_sim::{Micros, Random};
 
 /// A request, and what became of it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -68,12 +61,12 @@ pub fn requests(params: &Params, seed: u64) -> Vec<Request> {
         waiting: VecDeque::new(),
         all: Vec::with_capacity(arrivals.len()),
     };
-    let mut work = WORKS.for_seed(seed);
+    let mut work = Random::stream(seed, 2);
     let mean = params.work();
     for arrival in arrivals {
         let length = match params.is_even {
             true => mean,
-            false => work.draw().with_mean(mean),
+            false => work.exponential(mean),
         };
         line.take(arrival, length);
     }
@@ -83,12 +76,12 @@ pub fn requests(params: &Params, seed: u64) -> Vec<Request> {
 
 /// When requests come: independently of each other, and those of the burst at once.
 fn arrivals(params: &Params, seed: u64) -> Vec<Micros> {
-    let mut gaps = GAPS.for_seed(seed);
+    let mut gaps = Random::stream(seed, 1);
     let gap = Micros(1_000_000 / params.load.max(1));
     let mut all = Vec::new();
     let mut at = Micros::ZERO;
     loop {
-        at = at.plus(gaps.draw().with_mean(gap).max(Micros(1)));
+        at = at.plus(gaps.exponential(gap).max(Micros(1)));
         if at > params.length {
             break;
         }

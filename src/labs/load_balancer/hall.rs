@@ -4,13 +4,6 @@ use serde::Serialize;
 
 use super::params::{Params, Rule};
 use hb_sim::{Micros, Random};
-use hb_theory::random::Exponential;
-use hb_theory::sample_cache::SampleCache;
-
-/// The times from one request to the next.
-static GAPS: SampleCache<Exponential> = SampleCache::new(1, Exponential::draw);
-/// How long each is worked on.
-static WORKS: SampleCache<Exponential> = SampleCache::new(2, Exponential::draw);
 
 /// How long a server that fails needs for its error.
 const ERROR_TAKES: Micros = Micros::from_millis(1);
@@ -56,7 +49,7 @@ impl Request {
 
 /// The requests of a run, which are the same for every rule.
 pub fn arrivals(params: &Params, seed: u64) -> Vec<Arrival> {
-    let (mut gaps, mut works) = (GAPS.for_seed(seed), WORKS.for_seed(seed));
+    let (mut gaps, mut works) = (Random::stream(seed, 1), Random::stream(seed, 2));
     let rate = params.rate.max(1);
     let mut at = Micros::ZERO;
     let arrival = |number: u64| {
@@ -64,8 +57,8 @@ pub fn arrivals(params: &Params, seed: u64) -> Vec<Arrival> {
         if params.is_regular {
             at = Micros(number * 1_000_000 / rate);
         } else {
-            at = at.plus(gaps.draw().with_mean(Micros(1_000_000 / rate)));
-            work = works.draw().with_mean(work).max(Micros(1));
+            at = at.plus(gaps.exponential(Micros(1_000_000 / rate)));
+            work = works.exponential(work).max(Micros(1));
         }
         Arrival { at, work }
     };

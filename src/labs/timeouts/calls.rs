@@ -4,12 +4,6 @@ use super::latency::{self, NEVER};
 use super::params::{CALL_INTERVAL, Params};
 use super::stats::Stats;
 use hb_sim::{Micros, Random};
-use hb_theory::sample_cache::{SampleCache, SampleStream};
-
-/// Baseline latencies of first requests. They use a separate random stream so that the histogram
-/// doesn't depend on the client's behavior.
-static FIRST_LATENCIES: SampleCache<Micros> =
-    SampleCache::new(1, |random| latency::sample(random, 1));
 
 /// The number of reporting intervals in a run.
 pub const INTERVALS: u64 = 20;
@@ -61,8 +55,8 @@ impl Call {
 
 /// Simulates a run and returns the cumulative statistics at the end of each interval.
 pub fn simulate_run(params: &Params, seed: u64) -> Vec<Stats> {
-    let (mut first_latencies, mut random) =
-        (FIRST_LATENCIES.for_seed(seed), Random::stream(seed, 2));
+    // First requests have their own stream, so the histogram doesn't depend on the client's behavior.
+    let (mut first_latencies, mut random) = (Random::stream(seed, 1), Random::stream(seed, 2));
     let pages = params.duration.0 / INTERVALS / CALL_INTERVAL.0 / params.fan_out;
     let mut stats = Stats::default();
     let simulate_interval = |_| {
@@ -77,13 +71,13 @@ pub fn simulate_run(params: &Params, seed: u64) -> Vec<Stats> {
 /// Simulates and records the calls of one page.
 fn simulate_page(
     params: &Params,
-    first_latencies: &mut SampleStream<'_, Micros>,
+    first_latencies: &mut Random,
     random: &mut Random,
     stats: &mut Stats,
 ) {
     let (mut baseline, mut latency, mut server_responded) = (0, 0, true);
     for _ in 0..params.fan_out {
-        let first = latency::with_slowdown(first_latencies.draw(), params.slowdown);
+        let first = latency::sample(first_latencies, params.slowdown);
         let mut is_correlated = None;
         let call = Call::simulate(params, first, || {
             match *is_correlated.get_or_insert_with(|| random.chance(params.correlation)) {

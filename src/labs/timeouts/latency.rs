@@ -26,12 +26,7 @@ const RANK_SCALE: u32 = 1_000;
 pub fn sample(random: &mut Random, slowdown: u64) -> Micros {
     let rank = random.below((100_000 * RANK_SCALE).into());
     let rank = u32::try_from(rank).unwrap_or_default();
-    with_slowdown(latency_at_rank(rank), slowdown)
-}
-
-/// Scales a baseline latency by the slowdown factor.
-pub fn with_slowdown(latency: Micros, slowdown: u64) -> Micros {
-    match latency {
+    match latency_at_rank(rank) {
         NEVER => NEVER,
         Micros(latency) => Micros(latency * slowdown),
     }
