@@ -234,7 +234,7 @@ struct ScrollTracker {
     samples_left: u32,
 }
 
-/// Schedules the next sample, which schedules the one after it. Waits for page layout to finish.
+/// Schedules the next sample, which schedules the one after it.
 fn schedule_sample(tracker: StoredValue<ScrollTracker, LocalStorage>) {
     let tick = move || {
         // The chapter may have been unmounted by now.
@@ -248,7 +248,7 @@ fn schedule_sample(tracker: StoredValue<ScrollTracker, LocalStorage>) {
             schedule_sample(tracker);
         }
     };
-    set_timeout(move || lazy_layout::when_laid_out(tick), SAMPLE_INTERVAL);
+    set_timeout(tick, SAMPLE_INTERVAL);
 }
 
 /// Samples the viewport and saves any resulting progress.

@@ -5,8 +5,7 @@ use crate::support::site;
 use crate::support::sweep::{PageCheck, assert_no_findings};
 
 /// An expression for whether every section has been laid out.
-const LAYOUT_DONE: &str = "document.documentElement.hasAttribute('data-laid')
-    && !document.querySelector('.chapter-body > :not([data-laid])')";
+const LAYOUT_DONE: &str = "!document.querySelector('.chapter-body > :not([data-laid])')";
 
 /// An expression for the last heading in the chapter text.
 const LAST_HEADING: &str = "[...document.querySelectorAll('.chapter-body > .prose > h2')].at(-1)";

@@ -18,7 +18,7 @@ use web_sys::{
 
 pub use report::{FailureReason, OfflineStatus, Report, Stage};
 
-use crate::dom::{browser, lazy_layout};
+use crate::dom::browser;
 
 /// The name of the `<meta>` tag, present only in release builds, that holds the book's size in
 /// megabytes.
@@ -55,7 +55,7 @@ const REGISTER_DELAY: std::time::Duration = std::time::Duration::from_secs(2);
 pub fn Offline() -> impl IntoView {
     let state = OfflineState::new();
     let OfflineState { status, update, .. } = state;
-    Effect::new(move |_| lazy_layout::when_laid_out(move || state.start()));
+    Effect::new(move |_| browser::when_idle(move || state.start()));
     Effect::new(move |_| browser::set_root_flag("data-edition-bar", update.get().is_some()));
     let progress = move || status.with(OfflineStatus::progress);
     let button = move || status.with(OfflineStatus::button_label);
