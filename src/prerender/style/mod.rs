@@ -12,6 +12,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
+use cssparser::{Parser, ParserInput, Token};
+
 pub use self::critical_css::classes;
 use self::critical_css::critical_css;
 use self::fonts::Fonts;
@@ -190,7 +192,9 @@ fn take_sheet(dir: &Path, link: &str) -> Result<String, String> {
     Ok(sheet)
 }
 
-/// Strips comments and insignificant whitespace, leaving strings intact.
+/// Strips comments and insignificant whitespace, leaving all other tokens as written.
+///
+/// Trunk can't do this, because it never sees the per-lab stylesheets.
 ///
 /// # Errors
 /// Returns an error if the CSS could close the enclosing `<style>` element.
@@ -198,53 +202,35 @@ fn minify(sheet: &str) -> Result<String, String> {
     if sheet.contains("</") {
         return Err("a stylesheet contains “</”, which would close the style element".to_owned());
     }
-    let mut out = String::with_capacity(sheet.len());
-    let mut rest = sheet;
-    while let Some(next) = rest.chars().next() {
-        if let Some(comment) = rest.strip_prefix("/*") {
-            rest = comment.split_once("*/").map_or("", |(_, after)| after);
-            push_space(&mut out);
-        } else if next == '"' || next == '\'' {
-            let (string, after) = rest.split_at(string_end(rest, next));
-            out.push_str(string);
-            rest = after;
-        } else {
-            rest = rest.get(next.len_utf8()..).unwrap_or_default();
-            match next {
-                next if next.is_whitespace() => push_space(&mut out),
-                '{' | '}' | ';' | ',' => {
-                    while out.ends_with(' ') || (next == '}' && out.ends_with(';')) {
-                        out.pop();
-                    }
-                    out.push(next);
-                }
-                next => out.push(next),
-            }
-        }
-    }
-    Ok(out.trim_end().to_owned())
+    Ok(minify_block(&mut Parser::new(&mut ParserInput::new(sheet))))
 }
 
-/// Appends a space if it could be significant. A space after a colon never is, but one before it
-/// distinguishes `a :hover` from `a:hover`.
-fn push_space(out: &mut String) {
-    if !out.is_empty() && !out.ends_with([' ', '{', '}', ';', ',', ':']) {
-        out.push(' ');
-    }
-}
-
-/// Returns the byte offset just past the string literal at the start of `text`.
-fn string_end(text: &str, quote: char) -> usize {
-    let mut escaped = true; // the opening quote itself
-    for (index, c) in text.char_indices() {
-        match c {
-            _ if escaped => escaped = false,
-            '\\' => escaped = true,
-            c if c == quote => return index + c.len_utf8(),
-            _ => {}
+fn minify_block(parser: &mut Parser<'_, '_>) -> String {
+    let mut out = String::new();
+    let mut start = parser.position();
+    while let Ok(token) = parser.next_including_whitespace_and_comments().cloned() {
+        if matches!(token, Token::CurlyBracketBlock | Token::Semicolon) {
+            out.truncate(out.trim_end().len());
         }
+        match token {
+            Token::WhiteSpace(_) | Token::Comment(_)
+                if out.ends_with([' ', '}', ';', ',', ':']) => {}
+            Token::WhiteSpace(_) | Token::Comment(_) => out.push(' '),
+            _ => out.push_str(parser.slice_from(start)),
+        }
+        let closing = match token {
+            Token::CurlyBracketBlock => Some("}"),
+            Token::SquareBracketBlock => Some("]"),
+            Token::ParenthesisBlock | Token::Function(_) => Some(")"),
+            _ => None,
+        };
+        if let Some(closing) = closing {
+            let block = parser.parse_nested_block::<_, _, ()>(|block| Ok(minify_block(block)));
+            out.extend([block.unwrap_or_default().trim_end_matches(';'), closing]);
+        }
+        start = parser.position();
     }
-    text.len()
+    out.trim().to_owned()
 }
 
 #[cfg(test)]
