@@ -2,7 +2,7 @@
 
 use std::fs;
 use std::path::Path;
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 
 use hb_book::{Book, add_link_notes};
 use hb_kit::panels::batch_jobs::WORKER_META;
@@ -12,7 +12,6 @@ use hb_pages::head::{PageMeta, all_pages};
 use hb_pages::layout::chapter_url;
 use hb_pages::library::{Library, SharedBook};
 use hb_pages::search::SEARCH_WORKER;
-use hb_pages::text;
 use hydration_context::SsrSharedContext;
 use leptos::prelude::*;
 use leptos_router::location::RequestUrl;
@@ -26,7 +25,7 @@ use crate::offline::BuildMode;
 use crate::parallel::par_try_for_each;
 use crate::preview_images::PreviewImages;
 use crate::site_url::{SiteUrl, preview_tags, robots_txt};
-use crate::style::{Styles, classes};
+use crate::style::Styles;
 use crate::{
     bootstrap, bundles, dependencies, embed, licenses, live_reload, text_only, web_manifest,
     whole_book,
@@ -60,9 +59,6 @@ pub struct Pages<'a> {
     heads: Vec<PageMeta>,
     /// The link preview images.
     previews: PreviewImages,
-    /// An element with the CSS classes of all questions. It gives every question page the same
-    /// style, so the offline pack needs only one copy.
-    question_classes: OnceLock<String>,
 }
 
 /// A job that writes some of the files.
@@ -113,7 +109,6 @@ impl<'a> Site<'a> {
             stock: SharedBook::new(&book),
             heads: all_pages(&book.contents, &book.chapters, &book.bank.questions),
             previews: PreviewImages::render(source, self.mode)?,
-            question_classes: OnceLock::new(),
             book,
         })
     }
@@ -175,17 +170,8 @@ impl Pages<'_> {
             page_data(&self.book, head)?,
         );
         let page = document(shell, head, &self.preview(head, &head.path), &html, &data)?;
-        let extra_classes = match head.path.starts_with("/question/") {
-            true => self
-                .question_classes
-                .get_or_init(|| question_classes(self.source)),
-            false => "",
-        };
         let start = bundles.as_ref().map(|(start, _)| start.as_str());
-        self.write_document(
-            head,
-            &bootstrap::inject(&styles.inject(&page, extra_classes), start),
-        )
+        self.write_document(head, &bootstrap::inject(&styles.inject(&page), start))
     }
 
     fn write_whole_book(&self) -> Result<(), String> {
@@ -228,7 +214,7 @@ impl Pages<'_> {
             &self.preview(head, preview_path),
             html,
         )?;
-        let page = bootstrap::inject(&self.site.styles.inject_all(&page), None);
+        let page = bootstrap::inject(&self.site.styles.inject_static(&page), None);
         self.write_document(head, &with_style(&page, style)?)
     }
 
@@ -317,12 +303,4 @@ fn render(stock: &SharedBook, path: &str) -> String {
     });
     owner.cleanup();
     html
-}
-
-fn question_classes(book: &Book) -> String {
-    let questions = book.chapters.iter().flat_map(|chapter| &chapter.questions);
-    let texts = questions.flat_map(|question| [question.ask.clone(), text::answer(question)]);
-    let texts: String = texts.filter_map(|markup| markup.0).collect();
-    let classes: Vec<_> = classes(&texts).into_iter().collect();
-    format!("<i class=\"{}\">", classes.join(" "))
 }

@@ -1,5 +1,5 @@
 //! Web fonts. Stylesheets refer to files in `style/fonts/`, which are served under content-hashed
-//! names. The `@font-face` rules appear only inline in each page, because declaring a font again in
+//! names. Their `@font-face` rules appear only inline in each page, because declaring a font again in
 //! a second stylesheet would reload it and shift the text.
 //!
 //! On a first visit, fonts load after first paint so that they don't compete with the text on slow
@@ -28,12 +28,10 @@ const SCRIPT: &str = include_str!("faces.js");
 pub struct Fonts {
     /// The rules for the web fonts.
     pub rules: String,
-    /// The rules for the system fallback fonts.
-    pub fallbacks: String,
 }
 
 impl Fonts {
-    /// Extracts the `@font-face` rules from a minified stylesheet, copies the font files into
+    /// Extracts the web font rules from a minified stylesheet, copies the font files into
     /// `dir`, and returns the remaining CSS.
     ///
     /// # Errors
@@ -44,7 +42,7 @@ impl Fonts {
         for part in parts {
             let (rule, after) = part.split_once('}').unwrap_or((part, ""));
             let _ = if rule.contains(LOCAL_SOURCE) {
-                write!(self.fallbacks, "{RULE_PREFIX}{rule}}}")
+                write!(rest, "{RULE_PREFIX}{rule}}}")
             } else {
                 write!(self.rules, "{RULE_PREFIX}{}}}", copy_font(rule, dir)?)
             };
@@ -102,11 +100,11 @@ mod tests {
     }
 
     #[test]
-    fn separates_fallback_rules() {
+    fn leaves_fallback_rules_in_stylesheet() {
         let mut fonts = Fonts::default();
         let rule = "@font-face{src:local(\"Georgia\")}";
-        assert_eq!(fonts.extract(rule, Path::new(".")).unwrap(), "");
-        assert_eq!((fonts.fallbacks.as_str(), fonts.rules.as_str()), (rule, ""));
+        assert_eq!(fonts.extract(rule, Path::new(".")).unwrap(), rule);
+        assert_eq!(fonts.rules, "");
     }
 
     #[test]

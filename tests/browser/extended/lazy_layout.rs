@@ -1,8 +1,7 @@
-//! Tests that lazy section layout and per-page critical CSS have no visible effect.
+//! Tests that lazy section layout has no visible effect.
 
 use crate::support::session::{Session, browser};
 use crate::support::site;
-use crate::support::sweep::{PageCheck, assert_no_findings};
 
 /// An expression for whether every section has been laid out.
 const LAYOUT_DONE: &str = "!document.querySelector('.chapter-body > :not([data-laid])')";
@@ -135,11 +134,6 @@ fn reload_restores_scroll_position() {
             )
             .await;
     });
-}
-
-#[test]
-fn critical_css_matches_full_stylesheet() {
-    assert_no_findings(PageCheck::CriticalCssMismatch);
 }
 
 #[test]

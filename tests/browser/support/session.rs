@@ -260,9 +260,6 @@ impl Session {
     pub async fn wait_for_hydration(&self) {
         let ready = "document.documentElement.hasAttribute('data-ready')";
         self.wait_until("the page is hydrated", ready).await;
-        let style = "!document.querySelector('head > noscript') || document.querySelector('head > link[rel=stylesheet]')?.sheet";
-        self.wait_until("the full stylesheet is loaded", style)
-            .await;
     }
 
     /// Reloads the page and waits until it is ready.

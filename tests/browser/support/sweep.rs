@@ -33,8 +33,6 @@ pub enum PageCheck {
     ThirdPartyResource,
     /// The resolved URL of an internal link, recorded once per occurrence.
     Link,
-    /// An element that renders differently with the critical CSS than with the full stylesheet.
-    CriticalCssMismatch,
     /// A Content Security Policy violation.
     CspViolation,
     /// An accessibility violation reported by axe.
@@ -110,30 +108,12 @@ const DESKTOP_CHECKS: &[ScriptCheck] = &[
             .filter(e => e.rel !== 'canonical').map(e => e.src || e.href.baseVal || e.href)
             .filter(address => !address.startsWith('data:') && new URL(address, document.baseURI).origin !== location.origin)"),
     (PageCheck::Link, INTERNAL_LINKS),
-    (PageCheck::CriticalCssMismatch, CRITICAL_CSS_DIFF),
 ];
 
 /// An expression for the resolved URLs of a page's internal links, including duplicates.
 pub const INTERNAL_LINKS: &str = "[...document.querySelectorAll('a[href]')]
     .map(a => a.href.baseVal === undefined ? a.href : new URL(a.href.baseVal, document.baseURI).href)
     .filter(address => address.startsWith(new URL('.', document.baseURI)))";
-
-/// An expression that lists elements that render differently with the critical CSS than with the
-/// full stylesheet.
-const CRITICAL_CSS_DIFF: &str = "(() => {
-    const all = document.querySelector('head > link[rel=stylesheet]').sheet;
-    const look = () => [...document.querySelectorAll('body *')].map(element => {
-        const { x, y, width, height } = element.getBoundingClientRect();
-        const { color, backgroundColor, display, visibility, fontSize } = getComputedStyle(element);
-        return `${element.tagName}.${element.getAttribute('class')} ` + [x, y, width, height, color,
-            backgroundColor, display, visibility, fontSize].join(' ');
-    });
-    const whole = look();
-    all.disabled = true;
-    const own = look();
-    all.disabled = false;
-    return own.filter((words, place) => words !== whole[place]).slice(0, 5);
-})()";
 
 /// An expression that lists the causes of horizontal overflow: elements that extend past the
 /// viewport's right edge and aren't inside a scroll container.
@@ -231,8 +211,6 @@ impl Sweeper<'_> {
     }
 
     async fn check_mobile(&mut self) {
-        self.run_check((PageCheck::CriticalCssMismatch, CRITICAL_CSS_DIFF))
-            .await;
         self.run_check((PageCheck::MobileOverflow, HORIZONTAL_OVERFLOW))
             .await;
         self.session.set_viewport_width(320).await;
