@@ -13,8 +13,8 @@ use sha2::{Digest, Sha256};
 /// this URL.
 pub const WORKER: &str = "sw.js";
 
-const TEMPLATE: &str = include_str!("sw.js");
-const UNREGISTER_SCRIPT: &str = include_str!("sw_leave.js");
+const TEMPLATE: &str = include_str!("js/service_worker.js");
+const UNREGISTER_SCRIPT: &str = include_str!("js/unregister.js");
 
 /// The placeholder in index.html for the tag that marks a release build as available offline.
 const MARKER: &str = "<!-- offline:";
