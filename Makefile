@@ -10,7 +10,7 @@ else
 XTASK = @cargo xtask
 endif
 
-.PHONY: help setup serve dev dist check test ci unit browser corpus lint fmt doc fuzz bench bench-pages clean
+.PHONY: help setup serve dev dist check test test-hosts ci unit browser corpus lint fmt doc fuzz bench bench-pages clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' Makefile
@@ -35,6 +35,9 @@ unit: ## run the native tests (FILTER=name)
 
 browser: ## run the browser journeys, or the browser tests that match FILTER=name
 	$(XTASK) browser $(FILTER)
+
+test-hosts: ## test the site on nginx, Python's http.server, and serve (ZIP=file)
+	$(XTASK) test-hosts $(if $(ZIP),"$(ZIP)")
 
 corpus: ## run the tests that need third-party data (CORPUS=dir)
 	$(XTASK) corpus $(if $(CORPUS),"$(CORPUS)")

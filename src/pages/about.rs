@@ -38,6 +38,11 @@ pub fn AboutPage() -> impl IntoView {
                 <a href=super::your_data::URL>"your data"</a>
                 " at any time."
             </p>
+            <h2>"Offline reading"</h2>
+            <p>
+                "The pages you open and the labs you use work without a connection. You can also "
+                <a href=super::offline::URL>"download the whole book"</a>"."
+            </p>
             <h2>"Self-hosting"</h2>
             <p>
                 "The site is a folder of static files. Any static host can serve it, at any path, without a "

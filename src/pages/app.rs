@@ -16,6 +16,7 @@ use crate::lab::LabPage;
 use crate::layout::{Footer, Header, StrayRunRedirect, UnknownFragmentNotice};
 use crate::library::{Library, prefetch_on_intent};
 use crate::not_found::NotFoundPage;
+use crate::offline::{BookDownload, OfflinePage};
 use crate::question::QuestionPage;
 use crate::reference::ReferencePage;
 use crate::review::ReviewPage;
@@ -47,6 +48,7 @@ pub fn App(
     base: String,
 ) -> impl IntoView {
     provide_context(library);
+    BookDownload::provide();
     let navigation = Navigation::new();
     provide_context(navigation);
     provide_context(plan::PlanExpanded::default());
@@ -74,6 +76,7 @@ pub fn App(
                         <Route path=path!("/glossary") view=GlossaryPage />
                         <Route path=path!("/about") view=AboutPage />
                         <Route path=path!("/your-data") view=YourDataPage />
+                        <Route path=path!("/offline") view=OfflinePage />
                         <Route path=path!("/questions") view=BankPage />
                         <Route path=path!("/review") view=ReviewPage />
                         <Route path=path!("/interview") view=InterviewPage />

@@ -47,6 +47,11 @@ pub fn all_pages(
             "Your reading progress is stored only in this browser. View it, save it as a file, merge another file, or delete it.",
         ),
         page(
+            "/offline/",
+            page_title(super::offline::TITLE),
+            "Pages you open work offline. Download the whole book, or remove the saved files.",
+        ),
+        page(
             "/questions/",
             page_title(super::bank::TITLE),
             "Distributed systems interview questions at three levels, each with a short answer and a full answer.",

@@ -12,7 +12,6 @@ use super::text;
 use hb_kit::dom::{browser, lazy_layout, url_codec};
 use hb_kit::hydrate::hydration_boundary::HydrationBoundary;
 use hb_kit::site::navigation::{Navigation, decode_fragment};
-use hb_kit::site::offline::Offline;
 use hb_kit::site::projector::Projector;
 use hb_kit::site::run_url::{
     FRAGMENT_PREFIX, extract_run, is_unknown_lab, lab_id, lab_url, normalize,
@@ -213,11 +212,12 @@ pub fn Footer() -> impl IntoView {
             <p>
                 "Text under CC BY 4.0, code under MIT or Apache 2.0. "
                 "Nothing you do here leaves this browser. "
+                <a href=super::offline::URL>{super::offline::TITLE}</a>
+                " · "
                 <a href=super::your_data::URL>{super::your_data::TITLE}</a>
                 " · "
                 <a href="about/">"About this book"</a>
             </p>
-            <Offline />
         </footer>
     }
 }

@@ -18,6 +18,7 @@ pub mod layout;
 pub mod library;
 pub mod markup;
 pub mod not_found;
+pub mod offline;
 pub mod plan;
 pub mod print;
 pub mod question;

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use serde::{Deserialize, Serialize};
+use web_sys::RequestCache;
 
 use super::layout::chapter_url;
 #[cfg(feature = "ssr")]
@@ -15,7 +16,7 @@ use hb_book::{
     Card, Chapter, ChapterCard, Contents, GlossaryEntry, Page, Question, QuestionBank, QuestionCard,
 };
 use hb_kit::dom::browser;
-use hb_kit::site::release::{LoadFailure, diagnose_failure};
+use hb_kit::site::release::diagnose_failure;
 
 /// The data embedded in a prerendered page for hydration.
 ///
@@ -336,11 +337,12 @@ where
 }
 
 async fn fetch<T: for<'a> Deserialize<'a>>(path: &str) -> LoadState<T> {
-    match browser::fetch_text(path).await {
-        Ok(text) => match serde_json::from_str(&text) {
-            Ok(value) => LoadState::ready(value),
-            Err(_) => LoadState::Failed(LoadFailure::NewRelease.message().to_owned()),
-        },
-        Err(_) => LoadState::Failed(diagnose_failure().await.message().to_owned()),
+    // The second attempt replaces a bad response in the HTTP cache.
+    for cache in [RequestCache::Default, RequestCache::Reload] {
+        let text = browser::fetch_text(path, cache).await;
+        if let Some(value) = text.and_then(|text| serde_json::from_str(&text).ok()) {
+            return LoadState::ready(value);
+        }
     }
+    LoadState::Failed(diagnose_failure().await.message().to_owned())
 }

@@ -7,6 +7,8 @@
 use std::fs;
 use std::path::Path;
 
+use crate::bundles::FETCH_WASM;
+use crate::head_script::strip_comments;
 use crate::web_manifest::MANIFEST;
 use crate::{digest, tags};
 
@@ -20,13 +22,6 @@ pub const AFTER_FIRST_PAINT: &str = "new Promise(go => {
         new PerformanceObserver(go).observe({ type: \"paint\", buffered: true });
         requestAnimationFrame(() => setTimeout(go, 300));
       })";
-
-/// JavaScript chained onto a bundle's `fetch` to read it as bytes.
-///
-/// An integrity-checked response arrives all at once. The browser would process all of it on the
-/// main thread as a stream, but handles bytes on another thread. Verifying, reading, and starting
-/// each run as a separate task.
-pub const AS_BYTES: &str = ".then(answer => new Promise(go => setTimeout(go, 0, answer))).then(answer => answer.arrayBuffer()).then(bytes => new Promise(go => setTimeout(go, 0, bytes)))";
 
 /// Inserts the bootstrap script into a page. Pass `None` for pages that don't run the app.
 pub fn inject(page: &str, script: Option<&str>) -> String {
@@ -73,14 +68,17 @@ pub fn extract(shell: &mut String, dir: &Path) -> Result<String, String> {
 /// absolute URL because Safari resolves it against the page URL instead of `<base>`. The manifest
 /// is linked late because browsers fetch it and its icons as soon as they see the link.
 fn bootstrap_script(glue: &str, glue_hash: &str, wasm: &str, wasm_hash: &str) -> String {
+    let fetch_wasm = strip_comments(FETCH_WASM);
     format!(
-        "<script type=\"importmap\">{{\"integrity\":{{\"{glue}\":\"{glue_hash}\"}}}}</script>
+        "<script type=\"importmap\">{{\"integrity\":{{\"{glue}\":\"{glue_hash}\",\"{glue}?retry\":\"{glue_hash}\"}}}}</script>
     <script type=\"module\">
       {AFTER_FIRST_PAINT}.then(async () => {{
         document.head.append(Object.assign(document.createElement(\"link\"), {{ rel: \"manifest\", href: \"{MANIFEST}\" }}));
-        const program = fetch(\"{wasm}\", {{ integrity: \"{wasm_hash}\" }}){AS_BYTES};
-        const {{ default: start }} = await import(new URL(\"{glue}\", document.baseURI).href);
-        await start({{ module_or_path: program }});
+        {fetch_wasm}
+        const wasm = fetchWasm(\"{wasm}\", \"{wasm_hash}\");
+        const glue = new URL(\"{glue}\", document.baseURI).href;
+        const {{ default: start }} = await import(glue).catch(async () => import(await refetch(glue)));
+        await start({{ module_or_path: wasm }});
       }});
     </script>"
     )
@@ -119,7 +117,7 @@ mod tests {
             "{shell}"
         );
         assert!(shell.contains(&format!("\"./a-1.js\":\"{}\"", digest::sha256(b"joint"))));
-        assert!(shell.contains(&format!("integrity: \"{}\"", digest::sha256(b"program"))));
+        assert!(shell.contains(&format!("_bg.wasm\", \"{}\"", digest::sha256(b"program"))));
         fs::remove_dir_all(dir).unwrap();
     }
 

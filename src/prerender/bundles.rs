@@ -6,9 +6,11 @@ use std::path::Path;
 
 use hb_kit::site::lab_loader::{FAILED_EVENT, WASM_FETCH_PROPERTY};
 
-use crate::bootstrap::AS_BYTES;
 use crate::chunks::{self, ChunkConfig};
 use crate::digest;
+
+/// Defines `fetchWasm`, which loads every bundle and chunk.
+pub const FETCH_WASM: &str = include_str!("js/fetch_wasm.js");
 
 /// A bundle's name, and how its script handles a failure to start.
 #[derive(Clone, Copy, Debug)]
@@ -86,9 +88,9 @@ pub fn fingerprint(dir: &Path, bundle: Bundle) -> Result<Script, String> {
 fn start_script(glue: &str, name: &str, wasm_hash: &str, bundle: Bundle) -> String {
     let on_failure = (bundle.on_failure)();
     format!(
-        "(() => {{\n{glue}\nconst asked = self.document?.currentScript?.{WASM_FETCH_PROPERTY};\n\
-         const program = (asked ?? fetch(\"{name}.wasm\", {{ integrity: \"{wasm_hash}\" }})){AS_BYTES};\n\
-         wasm_bindgen({{ module_or_path: program }}).catch(why => {on_failure});\n}})();\n"
+        "(() => {{\n{FETCH_WASM}{glue}\nconst prefetched = self.document?.currentScript?.{WASM_FETCH_PROPERTY};\n\
+         wasm_bindgen({{ module_or_path: fetchWasm(\"{name}.wasm\", \"{wasm_hash}\", prefetched) }})\
+         .catch(error => {on_failure});\n}})();\n"
     )
 }
 
@@ -144,10 +146,7 @@ mod tests {
         let wasm = first.file.replace(".js", ".wasm");
         assert_eq!(fs::read(one.join(&wasm)).unwrap(), b"one");
         let script = fs::read_to_string(one.join(&first.file)).unwrap();
-        let fetched = format!(
-            "(\"{wasm}\", {{ integrity: \"{}\" }})",
-            digest::sha256(b"one")
-        );
+        let fetched = format!("fetchWasm(\"{wasm}\", \"{}\"", digest::sha256(b"one"));
         assert!(script.contains(&fetched), "{script}");
         assert_eq!(first.integrity, digest::sha256(script.as_bytes()));
         assert!(!one.join("search.parts").exists());

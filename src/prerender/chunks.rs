@@ -41,23 +41,23 @@ pub const PAGE_CHUNKS: ChunkConfig = ChunkConfig {
 /// promise, since the page wouldn't see them otherwise.
 pub const WORKER_CHUNKS: ChunkConfig = ChunkConfig {
     preload: || "[self.name]".to_owned(),
-    on_failure: "setTimeout(() => { throw why; })",
+    on_failure: "setTimeout(() => { throw error; })",
 };
 
 /// Starts fetching the preloaded chunks in parallel with the main bundle. A chunk that fails is
 /// fetched again the next time it is requested.
-const PRELOAD_SCRIPT: &str = "const begun = {};
-const begin = (name) => {
-  if (!begun[name]) {
-    begun[name] = fetch(files[name][0], { integrity: files[name][1] });
-    begun[name].catch(failed);
+const PRELOAD_SCRIPT: &str = "const pending = {};
+const preload = (name) => {
+  if (!pending[name]) {
+    pending[name] = fetchWasm(...files[name]);
+    pending[name].catch(failed);
   }
-  return begun[name];
+  return pending[name];
 };
-const part = (name) => {
-  const coming = begin(name);
-  delete begun[name];
-  return coming;
+const fetchChunk = (name) => {
+  const bytes = preload(name);
+  delete pending[name];
+  return bytes;
 };
 ";
 
@@ -83,7 +83,8 @@ fn fingerprint_chunks(
     from: &Path,
     to: &Path,
 ) -> Result<String, String> {
-    let loader = read_text(&from.join(LOADER))?;
+    let loader =
+        read_text(&from.join(LOADER))?.replace("instantiateStreaming(", "instantiate(await ");
     let mut pieces = loader.split(FETCH_PREFIX);
     let mut loader = pieces.next().unwrap_or_default().to_owned();
     let mut files = String::new();
@@ -98,12 +99,12 @@ fn fingerprint_chunks(
         rename(&old_path, &to.join(&name))?;
         let hash = digest::sha256(&bytes);
         files += &format!("\n  \"{chunk}\": [\"{name}\", \"{hash}\"],");
-        loader += &format!("part(\"{chunk}\"){rest}");
+        loader += &format!("fetchChunk(\"{chunk}\"){rest}");
     }
     let (preload, on_failure) = ((config.preload)(), config.on_failure);
     Ok(format!(
-        "const files = {{{files}\n}};\nconst failed = (why) => {{ {on_failure} }};\n{PRELOAD_SCRIPT}\
-         {preload}.filter(name => name in files).forEach(begin);\n{loader}"
+        "const files = {{{files}\n}};\nconst failed = (error) => {{ {on_failure} }};\n{PRELOAD_SCRIPT}\
+         {preload}.filter(name => name in files).forEach(preload);\n{loader}"
     ))
 }
 
@@ -172,7 +173,7 @@ mod tests {
         );
         assert!(script.contains(&file), "{script}");
         assert!(
-            script.contains("const src = part(\"hash-ring\");"),
+            script.contains("const src = fetchChunk(\"hash-ring\");"),
             "{script}"
         );
         assert_eq!(fs::read(dir.join(name)).unwrap(), b"ring");

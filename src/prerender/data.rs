@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use hb_book::search::{self, Document, Kind};
-use hb_book::{Book, Card, GlossaryEntry, Markup, Page, cards};
+use hb_book::{Book, Card, GlossaryEntry, Markup, Page, PageCard, cards};
 use hb_labs::catalog;
 use hb_pages::head::{BOOK_TITLE, PageMeta, all_pages};
 use hb_pages::library::{PageContent, PageData};
@@ -84,6 +84,36 @@ fn search_documents(book: &Book) -> Vec<Document> {
         aliases: Vec::new(),
     }));
     documents
+}
+
+/// Returns the data files that client-side navigation to `path` fetches in place of its HTML.
+pub fn files_for<'a>(book: &'a Book, path: &str) -> Vec<&'a str> {
+    let contents = &book.contents;
+    let chapter = |slug: &str| {
+        let card = contents.chapters.iter().find(|card| card.slug == slug);
+        card.map(|card| card.data.as_str())
+    };
+    let page = |cards: &'a [PageCard], slug: &str| {
+        let card = cards.iter().find(|card| card.slug == slug);
+        card.map(|card| card.data.as_str())
+    };
+    let path = path.trim_matches('/');
+    match path.split_once('/').unwrap_or((path, "")) {
+        ("", _) => vec![&contents.home],
+        ("glossary", _) => vec![&contents.glossary],
+        ("questions", _) => vec![&contents.questions],
+        ("question", id) => {
+            let card = book.bank.questions.iter().find(|card| card.id == id);
+            let chapter = card.and_then(|card| chapter(&card.chapter));
+            chapter
+                .into_iter()
+                .chain([contents.questions.as_str()])
+                .collect()
+        }
+        ("chapter", slug) => Vec::from_iter(chapter(slug)),
+        ("lab", slug) => Vec::from_iter(page(&contents.labs, slug)),
+        (slug, _) => Vec::from_iter(page(&contents.pages, slug)),
+    }
 }
 
 /// Returns the JSON embedded in a page: the skeleton of its content.

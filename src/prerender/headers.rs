@@ -6,10 +6,9 @@ use std::collections::BTreeSet;
 /// Returns the `_headers` file for the pages at `paths`.
 ///
 /// Only pages under `embed/` may be framed by other sites. Rules are additive, so every other
-/// directory is listed instead of excluding that one. `/data/*` is included because the service
-/// worker caches question pages with the headers of the data file they arrive in.
+/// directory is listed instead of excluding that one.
 pub fn headers<'a>(paths: impl Iterator<Item = &'a str>) -> String {
-    let mut rules = BTreeSet::from(["/data/*".to_owned()]);
+    let mut rules = BTreeSet::new();
     for path in paths {
         match path.trim_matches('/').split('/').next() {
             Some("embed") => {}
@@ -40,13 +39,13 @@ mod tests {
         let paths = ["/", "/about/", "/chapter/a/", "/chapter/b/", "/embed/c/"];
         let file = headers(paths.into_iter());
         let frame_policy = "\n  Content-Security-Policy: frame-ancestors 'self'\n";
-        for rule in ["/", "/index.html", "/about/*", "/chapter/*", "/data/*"] {
+        for rule in ["/", "/index.html", "/about/*", "/chapter/*"] {
             assert!(
                 file.contains(&format!("\n{rule}{frame_policy}")),
                 "{rule}: {file}"
             );
         }
-        assert_eq!(file.matches("frame-ancestors").count(), 5);
+        assert_eq!(file.matches("frame-ancestors").count(), 4);
         assert!(!file.contains("embed"));
     }
 }

@@ -13,6 +13,7 @@ mod dependencies;
 mod digest;
 mod document;
 mod embed;
+mod head_script;
 mod headers;
 pub mod lab_index;
 mod labs;

@@ -27,8 +27,8 @@ use crate::preview_images::PreviewImages;
 use crate::site_url::{SiteUrl, preview_tags, robots_txt};
 use crate::style::Styles;
 use crate::{
-    bootstrap, bundles, dependencies, embed, licenses, live_reload, text_only, web_manifest,
-    whole_book,
+    bootstrap, bundles, dependencies, embed, head_script, licenses, live_reload, text_only,
+    web_manifest, whole_book,
 };
 
 /// The 404 page. It is self-contained because a host may serve it at any path depth.
@@ -218,14 +218,17 @@ impl Pages<'_> {
         self.write_document(head, &with_style(&page, style)?)
     }
 
-    /// Adds the Content-Security-Policy to a page and writes it.
+    /// Adds the head script and the Content-Security-Policy to a page and writes it.
     fn write_document(&self, head: &PageMeta, page: &str) -> Result<(), String> {
         let file = format!("{}index.html", head.path.trim_start_matches('/'));
         let page = match self.site.mode {
-            BuildMode::Release => with_csp(page)?,
-            BuildMode::Dev => with_csp(&live_reload::inject(page))?,
+            BuildMode::Release => {
+                let files = data::files_for(&self.book, &head.path);
+                head_script::inject(page, &head.path, Some(&files))
+            }
+            BuildMode::Dev => head_script::inject(&live_reload::inject(page), &head.path, None),
         };
-        write_atomic(self.site.dir, &file, page)
+        write_atomic(self.site.dir, &file, with_csp(&page)?)
     }
 
     fn preview(&self, head: &PageMeta, preview_path: &str) -> String {

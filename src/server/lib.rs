@@ -22,8 +22,9 @@ use tower_http::set_status::SetStatus;
 pub struct Server {
     /// The URL of the home page, such as `http://127.0.0.1:8080/a/b/`.
     pub url: String,
+    /// The routes, which callers may wrap in middleware.
+    pub router: Router,
     listener: TcpListener,
-    router: Router,
 }
 
 impl Server {

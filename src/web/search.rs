@@ -10,7 +10,7 @@ use gloo_events::EventListener;
 use hb_book::search::{Index, SearchRequest, SearchResponse};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{DedicatedWorkerGlobalScope, MessageEvent, Response};
+use web_sys::{DedicatedWorkerGlobalScope, MessageEvent, RequestCache, RequestInit, Response};
 
 fn main() {
     let worker = Rc::new(Worker {
@@ -53,10 +53,15 @@ impl Worker {
     }
 
     async fn load(&self, path: &str) {
-        let result = match self.fetch(path).await {
+        let fetch_index = async |cache| match self.fetch(path, cache).await {
             Some(text) => Index::from_json(&text),
             None => Err("Couldn’t load the search index. Check your connection.".to_owned()),
         };
+        let mut result = fetch_index(RequestCache::Default).await;
+        if result.is_err() {
+            // The HTTP cache may have a bad response.
+            result = fetch_index(RequestCache::Reload).await;
+        }
         let report = match result {
             Ok(index) => {
                 self.index.replace(Some(index));
@@ -68,8 +73,11 @@ impl Worker {
     }
 
     /// Fetches a file relative to the site root, where the worker's script is.
-    async fn fetch(&self, path: &str) -> Option<String> {
-        let response = JsFuture::from(self.scope.fetch_with_str(path)).await.ok()?;
+    async fn fetch(&self, path: &str, cache: RequestCache) -> Option<String> {
+        let options = RequestInit::new();
+        options.set_cache(cache);
+        let request = self.scope.fetch_with_str_and_init(path, &options);
+        let response = JsFuture::from(request).await.ok()?;
         let response: Response = response.dyn_into().ok()?;
         if !response.ok() {
             return None;

@@ -137,6 +137,34 @@ pub fn browser(filter: &[&str]) -> Result<()> {
     }
 }
 
+/// Tests a zipped site, or else the local build, on third-party web servers.
+pub fn hosts(zip: Option<&Path>) -> Result<()> {
+    let sh = shell()?;
+    sh.set_var("CHROME", setup::system::chrome()?);
+    sh.set_var("HB_NGINX", setup::tools::nginx()?);
+    sh.set_var("HB_SERVE", setup::tools::serve()?);
+    setup::system::python()?;
+    let scratch = sh.create_temp_dir()?;
+    if let Some(zip) = zip {
+        ensure!(
+            zip.is_file(),
+            "{} does not exist; run `make release`",
+            zip.display()
+        );
+        let dir = scratch.path().join("hb");
+        cmd!(sh, "python3 -m zipfile --extract {zip} {dir}").run()?;
+        sh.set_var("HB_SITE", dir);
+    } else {
+        site::build(Profile::Local)?;
+        sh.set_var("HB_SITE", Profile::Local.site_dir());
+    }
+    let test = cmd!(
+        sh,
+        "cargo test --locked --workspace --test browser -- --ignored hosts::"
+    );
+    Ok(test.run()?)
+}
+
 fn journeys() -> Result<()> {
     browser_tests(Profile::Local, &["journeys::"])
 }

@@ -45,6 +45,8 @@ fn run(args: &[&str]) -> Result<()> {
         ["test"] => checks::test(),
         ["ci"] => checks::ci(None),
         ["ci", corpus] => checks::ci(Some(Path::new(corpus))),
+        ["test-hosts"] => checks::hosts(None),
+        ["test-hosts", zip] => checks::hosts(Some(Path::new(zip))),
         ["lint"] => checks::lint(),
         ["doc"] => checks::doc(),
         ["unit", ref filter @ ..] => checks::unit(filter),

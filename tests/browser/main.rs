@@ -10,5 +10,6 @@
 )]
 
 mod extended;
+mod hosts;
 mod journeys;
 mod support;

@@ -40,7 +40,7 @@ export async function firstFigure(tools, url) {
 
 async function leap(page, url) {
   await page.setViewport({ width: 360, height: 740 });
-  // Otherwise the service worker would cache the book, including the labs.
+  // Otherwise the service worker would fetch the labs, bypassing network throttling.
   await page.evaluateOnNewDocument(() => delete Navigator.prototype.serviceWorker);
   await page.goto(url, { waitUntil: "networkidle0" });
   await slowDown(page);

@@ -25,7 +25,7 @@ const BUILT_IN_PAGES: [&str; 7] = [
 ];
 
 /// Slugs that standalone pages can't use because built-in pages and directories have them.
-const RESERVED_SLUGS: [&str; 12] = [
+const RESERVED_SLUGS: [&str; 13] = [
     "about",
     "chapter",
     "data",
@@ -34,6 +34,7 @@ const RESERVED_SLUGS: [&str; 12] = [
     "interview",
     "lab",
     "labs",
+    "offline",
     "question",
     "questions",
     "review",

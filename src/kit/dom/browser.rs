@@ -45,41 +45,15 @@ pub fn set_root_flag(attribute: &str, enabled: bool) {
     }
 }
 
-/// Fetches a text file. `path` is relative to the site root.
-///
-/// # Errors
-/// Returns a user-facing message if the request fails.
-pub async fn fetch_text(path: &str) -> Result<String, String> {
-    let response = JsFuture::from(window().fetch_with_str(path))
-        .await
-        .map_err(|_error| "Couldn’t load the page. Check your network connection.".to_owned())?;
-    let response: web_sys::Response = response
-        .dyn_into()
-        .map_err(|_value| "The server sent an invalid response.".to_owned())?;
-    if !response.ok() {
-        return Err(format!(
-            "The server returned {} for {path}.",
-            response.status()
-        ));
-    }
-    response_text(&response)
-        .await
-        .ok_or_else(|| "The connection dropped while the page was loading.".to_owned())
-}
-
-/// Fetches a page, bypassing all caches. Returns `None` on failure.
-pub async fn fetch_uncached(url: &str) -> Option<String> {
+/// Fetches a text file. `url` may be relative to the site root. Returns `None` on failure.
+pub async fn fetch_text(url: &str, cache: web_sys::RequestCache) -> Option<String> {
     let options = web_sys::RequestInit::new();
-    options.set_cache(web_sys::RequestCache::NoStore);
+    options.set_cache(cache);
     let response = JsFuture::from(window().fetch_with_str_and_init(url, &options)).await;
     let response: web_sys::Response = response.ok()?.dyn_into().ok()?;
     if !response.ok() {
         return None;
     }
-    response_text(&response).await
-}
-
-async fn response_text(response: &web_sys::Response) -> Option<String> {
     let text = JsFuture::from(response.text().ok()?).await.ok()?;
     text.as_string()
 }

@@ -31,8 +31,10 @@ impl WorkerHandle {
     ) -> Option<Self> {
         let options = WorkerOptions::new();
         options.set_name(worker_name);
-        let worker =
-            web_sys::Worker::new_with_options(&browser::meta(meta_name)?, &options).ok()?;
+        // A worker's script can't have an integrity check, so the query keeps it from coming out of
+        // the HTTP cache, where a bad copy could be stuck. The service worker ignores the query.
+        let url = format!("{}?{}", browser::meta(meta_name)?, js_sys::Date::now());
+        let worker = web_sys::Worker::new_with_options(&url, &options).ok()?;
         let on_message = EventListener::new(&worker, "message", move |event| {
             if let Some(text) = event.unchecked_ref::<MessageEvent>().data().as_string() {
                 on_message(&text);

@@ -121,13 +121,7 @@ impl LabsBundle {
         })
         .forget();
         EventListener::once(&document(), FAILED_EVENT, move |_| self.fail()).forget();
-        // Retry under a different URL, because some browsers cache failures.
-        let retry_suffix = if matches!(previous, BundleState::Failed(_)) {
-            "?again"
-        } else {
-            ""
-        };
-        if insert_script(retry_suffix).is_none() {
+        if insert_script().is_none() {
             self.fail();
         }
     }
@@ -148,12 +142,10 @@ impl LabsBundle {
 }
 
 /// Adds the bundle's script to the page. Returns `None` if the page doesn't reference one.
-fn insert_script(retry_suffix: &str) -> Option<()> {
+fn insert_script() -> Option<()> {
     let source = browser::meta(LABS_SCRIPT_META)?;
     let script = document().create_element("script").ok()?;
-    script
-        .set_attribute("src", &format!("{source}{retry_suffix}"))
-        .ok()?;
+    script.set_attribute("src", &source).ok()?;
     script
         .set_attribute("integrity", &browser::meta(LABS_SCRIPT_HASH_META)?)
         .ok()?;

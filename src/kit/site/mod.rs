@@ -1,4 +1,4 @@
-//! Site-wide services: navigation, themes, offline support, saved progress, and lab loading.
+//! Site-wide services: navigation, themes, saved progress, and lab loading.
 
 pub mod backup;
 pub mod clock;
@@ -6,7 +6,6 @@ pub mod full_screen;
 pub mod lab_loader;
 pub mod load_status;
 pub mod navigation;
-pub mod offline;
 pub mod projector;
 pub mod qr_code;
 pub mod release;

@@ -52,6 +52,10 @@ impl Navigation {
             self.is_initial_load.set_value(false);
             return;
         }
+        // Tells src/prerender/js/head.js to save this page for offline reading.
+        if let Ok(event) = web_sys::Event::new("navigated") {
+            let _ = window().dispatch_event(&event);
+        }
         let via_history = self.via_history.get_value();
         let pending_callback = self
             .pending_callback

@@ -5,7 +5,7 @@
 //! Retrying cannot fix that, but reloading the page does.
 
 use leptos::prelude::{document, window};
-use web_sys::{Document, DomParser, SupportedType};
+use web_sys::{Document, DomParser, RequestCache, SupportedType};
 
 use crate::dom::browser;
 
@@ -25,7 +25,9 @@ impl LoadFailure {
     #[must_use]
     pub fn message(self) -> &'static str {
         match self {
-            Self::Network => "Check your network connection.",
+            Self::Network => {
+                "The site is unreachable, and this part of the book isn’t saved for offline reading. Check your network connection."
+            }
             Self::NewRelease => {
                 "A new version of the book was published after you opened this page. Reload to get it. You won’t lose your place or your progress."
             }
@@ -47,21 +49,32 @@ impl LoadFailure {
 
 /// Determines why a download failed by fetching the current page again.
 pub async fn diagnose_failure() -> LoadFailure {
-    match fetch_page().await {
-        None => LoadFailure::Network,
-        Some(page) if is_current_release(&page) => LoadFailure::FileUnavailable,
-        Some(_) => LoadFailure::NewRelease,
+    // The service worker never answers a `no-store` request with a saved page.
+    let live = fetch_page_with(RequestCache::NoStore).await;
+    let (page, failure) = match live {
+        Some(page) => (Some(page), LoadFailure::FileUnavailable),
+        None => (fetch_page().await, LoadFailure::Network),
+    };
+    match page {
+        Some(page) if !is_current_release(&page) => LoadFailure::NewRelease,
+        _ => failure,
     }
 }
 
-/// Fetches the latest version of the current page. Returns `None` on failure.
+/// Fetches the latest version of the current page, or the saved one when offline. Returns `None` on
+/// failure.
 pub async fn fetch_page() -> Option<Document> {
-    let url = window().location().href().ok()?;
-    let text = browser::fetch_uncached(url.split('#').next()?).await?;
+    fetch_page_with(RequestCache::Reload).await
+}
+
+async fn fetch_page_with(cache: RequestCache) -> Option<Document> {
+    let text = browser::fetch_text(&window().location().pathname().ok()?, cache).await?;
     let parser = DomParser::new().ok()?;
-    parser
+    let page = parser
         .parse_from_string(&text, SupportedType::TextHtml)
-        .ok()
+        .ok()?;
+    // A captive portal answers with its own page.
+    page.query_selector("meta[name=labs]").ok()?.map(|_| page)
 }
 
 /// Returns whether `page` references the same bundles and data files as the displayed page. File
@@ -77,9 +90,14 @@ fn asset_names(page: &Document) -> Vec<Option<String>> {
         let meta = page.query_selector(&format!("meta[name={name}]"));
         meta.ok().flatten()?.get_attribute("content")
     });
-    let data = page.get_element_by_id(PAGE_DATA_ID);
-    head.chain([data.and_then(|data| data.text_content())])
-        .collect()
+    head.chain([table_of_contents(page)]).collect()
+}
+
+/// Returns the part of the page data that is the same on every page. After client-side navigation,
+/// the rest still describes the first page.
+fn table_of_contents(page: &Document) -> Option<String> {
+    let data = page.get_element_by_id(PAGE_DATA_ID)?.text_content()?;
+    data.split(",\"shown\":").next().map(str::to_owned)
 }
 
 /// The ID of the element that holds the page's data, which lists the data files for the whole book.

@@ -1,262 +1,234 @@
-// Service worker that caches the whole book for offline reading.
+// The service worker. It saves the files that the reader uses, and the rest of the book on request.
 //
-// Each worker corresponds to one release, whose files are listed below. The browser installs a new
-// release's worker alongside the active one, and installation fetches every file that isn't cached
-// yet. If any file is missing, installation fails and the active release is unaffected. A new release
-// activates when the reader accepts it or when no page of the old release is open.
-//
-// Files are cached by name and content hash. Releases therefore share unchanged files and can't
-// overwrite each other's files, and an interrupted download resumes where it stopped.
+// Pages are network-first and other files are cache-first. A file is checked against its hash on the
+// way into the cache and on the way out, so a bad response can't outlast its cause.
 "use strict";
 
-// Filled in by the prerenderer (offline.rs).
-const EDITION = "/* edition */";
-// [name, hash, bytes]. A name that is empty or ends with a slash is that directory's index page.
-const FILES = [/* files */];
-// [name, hash, cached bytes, pages]. A bundle packs many small pages into one download.
-const BUNDLES = [/* bundles */];
-// The printable page, which isn't cached.
-const PAPER = "/* paper */";
+// This release's files, as `{ path: [hash, size] }`. Filled in by offline.rs.
+const FILES = new Map(Object.entries(/* files */));
+// What a full download includes. The printable page only repeats the others.
+const BOOK = [...FILES.keys()].filter(path => !path.startsWith("book/"));
 
-// The book's root URL, such as `https://host/a/b/`. File names are relative to it.
-const ROOT = self.registration.scope;
-// The origin may also serve other copies of the book, or unrelated sites.
-const STORE = `happens-before ${ROOT}`;
-// The cache key for a JSON list of the client IDs that were open when this release activated.
-const BEFORE = `${ROOT}?before`;
-// The maximum number of concurrent fetches, which leaves bandwidth for the page itself.
-const AT_ONCE = 4;
+const ROOT = registration.scope;
+const CACHE = `happens-before v2 ${ROOT}`;
+// Earlier workers saved the whole book unasked. That copy is never updated, but it stays readable
+// offline until the reader replaces or removes it.
+const LEGACY_CACHE = `happens-before ${ROOT}`;
+// The key of an empty entry that records that the reader downloaded the whole book.
+const WHOLE_BOOK = `${ROOT}.whole-book`;
 
-const ALL = [...FILES, ...BUNDLES];
-const BYTES = ALL.reduce((sum, [, , bytes]) => sum + bytes, 0);
-// Maps each name to the hash it is cached under. Pages in a bundle use the bundle's hash.
-const HASHES = new Map(ALL.map(([name, hash]) => [name, hash]));
-for (const [, hash, , pages] of BUNDLES) for (const page of pages) HASHES.set(page, hash);
+const BATCH_SIZE = 16;
+// How long to wait for a page before showing the saved copy.
+const PAGE_TIMEOUT_MS = 3000;
+// Browsers enforce these types, and hosts get them wrong.
+const MIME_TYPES = { css: "text/css", js: "text/javascript", wasm: "application/wasm" };
 
-const keyOf = (name, hash) => `${ROOT}${name}?${hash}`;
+const isPage = path => path === "" || path.endsWith("/");
+const cacheKey = path => `${ROOT}${path}?${FILES.get(path)[0]}`;
+const withoutHash = path => path.replace(/-[0-9a-f]{8,16}(?=[._])/, "");
+const ignore = () => {};
 
-// ---- Installation (all or nothing)
-
-// Whether another release is active while this one installs.
-let isNew = false;
-
-addEventListener("install", event => {
-  isNew = Boolean(self.registration.active);
-  event.waitUntil(keep());
-});
-
-// Fetches all uncached files. The lock prevents concurrent cleanup.
-const keep = () => navigator.locks.request(STORE, async () => {
-  const store = await caches.open(STORE);
-  const added = [];
-  let coming = await missing(store);
-  await report("going", coming);
-  try {
-    await inParallel(coming.slice(), async file => {
-      await (file.length > 3 ? keepBundle(store, file, added) : keepFile(store, file, added));
-      coming = coming.filter(other => other !== file);
-      await report("going", coming);
-    });
-    // The browser may have evicted entries in the meantime.
-    coming = await missing(store);
-    if (coming.length > 0) throw new Failure("room", coming[0][0]);
-  } catch (failure) {
-    const why = failure instanceof Failure ? failure
-      : new Failure(failure.name === "QuotaExceededError" ? "room" : "network", "");
-    // Free the space if storage is full. Otherwise keep the files for the next attempt.
-    if (why.kind === "room") for (const key of added) await store.delete(key);
-    await report("failed", coming, `${why.kind} ${why.file}`);
-    throw failure;
-  }
-  await report("whole", coming);
-});
-
-class Failure extends Error {
-  constructor(kind, file) {
-    super(`${kind}: ${file}`);
-    Object.assign(this, { kind, file });
-  }
+// Returns a URL's path from the site root. `a`, `a/`, and `a/index.html` are all the page `a/`.
+function pathOf(url) {
+  const path = url.slice(ROOT.length).replace(/[?#].*/, "").replace(/(^|\/)index(\.html)?$/, "$1");
+  return FILES.has(`${path}/`) ? `${path}/` : path;
 }
 
-async function missing(store) {
-  const kept = new Set((await store.keys()).map(request => request.url));
-  const isKept = ([name, hash, , pages = [name]]) => pages.every(page => kept.has(keyOf(page, hash)));
-  return ALL.filter(file => !isKept(file));
+// Returns this release's versions of the files at `urls`, which may be from any release.
+function currentPaths(urls) {
+  const names = new Set(urls.filter(url => url.startsWith(ROOT)).map(pathOf).map(withoutHash));
+  return [...FILES.keys()].filter(path => names.has(withoutHash(path)));
 }
 
-async function keepFile(store, [name, hash], added) {
-  const { answer, bytes } = await fetchExactly(name, hash);
-  const key = keyOf(name, hash);
-  added.push(key);
-  await store.put(key, new Response(bytes, { headers: headersOf(answer) }));
-}
+// ---- Cache
 
-// Caches each page in a bundle, using the bundle's response headers.
-async function keepBundle(store, [name, hash], added) {
-  const { answer, bytes } = await fetchExactly(name, hash);
-  const headers = headersOf(answer);
-  headers.set("content-type", "text/html; charset=utf-8");
-  // Content shared by all pages is stored once, under the empty key.
-  const { "": same, ...pages } = JSON.parse(new TextDecoder().decode(bytes));
-  for (const [page, text] of Object.entries(pages)) {
-    const key = keyOf(page, hash);
-    added.push(key);
-    await store.put(key, new Response(text.replace("\0", () => same), { headers }));
-  }
-}
-
-// Fetches a file and verifies its hash, since a URL may serve an older or newer version during a
-// deployment. Tries the HTTP cache first, which has whatever the page just loaded, and goes to the
-// server only on a mismatch.
-async function fetchExactly(name, hash) {
-  let answer;
-  for (const cache of ["default", "reload"]) {
-    answer = await fetch(ROOT + name, { cache, priority: "low" }).catch(() => {
-      throw new Failure("network", name);
-    });
-    if (!answer.ok) continue;
-    const bytes = await answer.arrayBuffer().catch(() => {
-      throw new Failure("network", name);
-    });
-    if (await hashOf(bytes) === hash) return { answer, bytes };
-  }
-  throw new Failure(answer.ok ? "other" : "missing", name);
-}
-
-async function hashOf(bytes) {
-  const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
-  return Array.from(digest, byte => byte.toString(16).padStart(2, "0")).join("").slice(0, 16);
-}
-
-// Returns the response headers, minus those that only describe the transfer.
-function headersOf(answer) {
-  const headers = new Headers(answer.headers);
+// Rebuilds a response with the right type, and with no trace of redirects or compression.
+function normalize(path, body, original) {
+  const headers = new Headers(original.headers);
   for (const name of ["content-encoding", "content-length", "vary"]) headers.delete(name);
-  return headers;
+  const type = isPage(path) ? "text/html; charset=utf-8" : MIME_TYPES[path.split(".").pop()];
+  if (type) headers.set("content-type", type);
+  return new Response(body, { headers });
 }
 
-// Runs `work` on each item with limited concurrency. After a failure, starts no new work and waits for
-// the work in progress.
-async function inParallel(list, work) {
-  const next = async () => {
-    while (list.length > 0) {
-      await work(list.shift()).catch(failure => {
-        list.length = 0;
-        throw failure;
-      });
-    }
-  };
-  const ends = await Promise.allSettled(Array.from({ length: AT_ONCE }, next));
-  const failed = ends.find(end => end.status === "rejected");
-  if (failed) throw failed.reason;
+class BadResponse extends Error {}
+
+async function verify(path, response) {
+  const body = await response.arrayBuffer();
+  const digest = new DataView(await crypto.subtle.digest("SHA-256", body));
+  if (digest.getBigUint64(0) !== BigInt(`0x${FILES.get(path)[0]}`)) throw new BadResponse(path);
+  return normalize(path, body, response);
 }
 
-// ---- Activation
+// Tries the HTTP cache first, since it has whatever the page just loaded.
+function download(path, signal) {
+  const attempt = async cache => verify(path, await fetch(ROOT + path, { cache, signal }));
+  return attempt("force-cache").catch(() => attempt("reload"));
+}
 
-addEventListener("activate", event => event.waitUntil(begin()));
+// Returns the saved copy of a file, if there is one. Deletes it if it is corrupt.
+async function read(path) {
+  if (!FILES.has(path)) return;
+  const cache = await caches.open(CACHE);
+  const saved = await cache.match(cacheKey(path));
+  return saved && verify(path, saved).catch(() => cache.delete(cacheKey(path)).then(ignore));
+}
 
-async function begin() {
-  isNew = false;
-  const store = await caches.open(STORE);
-  const open = (await pages()).map(page => page.id);
-  await store.put(BEFORE, new Response(JSON.stringify(open)));
-  // Take control of the page on a first visit without a reload.
+async function readLegacy(path) {
+  const saved = await caches.match(ROOT + path, { cacheName: LEGACY_CACHE, ignoreSearch: true }).catch(ignore);
+  return saved && normalize(path, saved.body, saved);
+}
+
+// Saves the files that aren't saved yet. One failure doesn't stop the others.
+async function save(paths, signal) {
+  const cache = await caches.open(CACHE);
+  const results = await Promise.allSettled(paths.map(async path => {
+    if (!await cache.match(cacheKey(path))) await cache.put(cacheKey(path), await download(path, signal));
+  }));
+  const failure = results.find(result => result.status === "rejected");
+  if (failure) throw failure.reason;
+}
+
+async function savedKeys() {
+  const requests = await caches.open(CACHE).then(cache => cache.keys()).catch(() => []);
+  return new Set(requests.map(request => request.url));
+}
+
+// ---- Releases
+
+addEventListener("install", event => event.waitUntil(install()));
+addEventListener("activate", event => event.waitUntil(activate()));
+
+// Updates everything that is saved. If that fails, the previous worker and its files stay in use, and
+// the browser tries again on the next visit.
+async function install() {
+  const keys = await savedKeys();
+  const paths = [...currentPaths([...keys]), ...keys.has(WHOLE_BOOK) ? BOOK : []];
+  while (paths.length > 0) await save(paths.splice(0, BATCH_SIZE));
+  skipWaiting();
+}
+
+async function activate() {
   await clients.claim();
-  await clearUp();
+  const cache = await caches.open(CACHE);
+  const current = new Set([...FILES.keys()].map(cacheKey)).add(WHOLE_BOOK);
+  const stale = [...await savedKeys()].filter(key => !current.has(key));
+  await Promise.all(stale.map(key => cache.delete(key)));
 }
 
-// Deletes files from other releases. Does nothing while a page from before activation is open, since
-// it may still request its own release's files, or while another release is installing or waiting,
-// since it would lose its files.
-const clearUp = () => navigator.locks.request(STORE, { ifAvailable: true }, async lock => {
-  if (!lock || self.registration.installing || self.registration.waiting) return;
-  const store = await caches.open(STORE);
-  const before = await store.match(BEFORE);
-  if (!before) return;
-  const open = new Set((await pages()).map(page => page.id));
-  if ((await before.json()).some(id => open.has(id))) return;
-  const own = new Set([...HASHES].map(([name, hash]) => keyOf(name, hash)));
-  for (const request of await store.keys()) if (!own.has(request.url)) await store.delete(request);
-});
-
-// ---- Request handling
+// ---- Requests
 
 addEventListener("fetch", event => {
   const { request } = event;
   if (request.method !== "GET" || !request.url.startsWith(ROOT)) return;
-  event.respondWith(answerTo(request));
-  if (request.mode === "navigate") event.waitUntil(clearUp());
+  const path = pathOf(request.url);
+  if (request.mode === "navigate") {
+    event.respondWith(respondWithPage(request, path).catch(offlinePage));
+  } else if (isPage(path)) {
+    // The app uses `no-store` to find out whether the server is reachable.
+    if (request.cache !== "no-store") event.respondWith(respondWithPage(request, path));
+  } else {
+    event.respondWith(respondWithFile(event, path));
+  }
 });
 
-async function answerTo(request) {
-  const isPage = request.mode === "navigate";
-  const address = new URL(request.url);
-  const name = (address.origin + address.pathname).slice(ROOT.length);
-  // Redirect like a web server would, since a page's relative URLs require the trailing slash.
-  const folder = name.endsWith("index.html") ? name.slice(0, -"index.html".length) : `${name}/`;
-  if (isPage && !HASHES.has(name) && HASHES.has(folder)) {
-    return Response.redirect(ROOT + folder + address.search);
-  }
-  const kept = await find(name, isPage).catch(() => undefined);
-  if (kept) return kept;
-  try {
-    return await fetch(request);
-  } catch (lost) {
-    const page = isPage && await find("404.html", true);
-    if (!page) throw lost;
-    return withoutNetwork(page, folder.startsWith(PAPER));
-  }
+async function respondWithPage(request, path) {
+  if (!FILES.has(path)) return fetch(request);
+  const saved = await read(path).catch(ignore) ?? await readLegacy(path);
+  if (!saved) return fetch(request, { cache: "reload" });
+  const timeout = new Promise(resolve => setTimeout(resolve, PAGE_TIMEOUT_MS));
+  return await Promise.race([latestPage(path).catch(ignore), timeout]) ?? saved;
 }
 
-// Offline, there is no way to tell whether the page exists. Reuses `404.html` and its list of links
-// with a different message.
-async function withoutNetwork(page, isForPaper) {
-  const why = isForPaper
-    ? "The printable page isn’t saved for offline use because it duplicates the other pages. Reconnect to open it."
-    : "You’re offline, and this page isn’t in your saved copy.";
-  const text = (await page.text())
-    .replace("Not found", "Offline")
-    .replace(/<h1>.*?<\/p>/s, `<h1>This page isn’t available offline</h1><p>${why}</p>`);
-  return new Response(text, { status: 503, statusText: "Offline", headers: page.headers });
+// The page may be from a newer release, so its hash is unknown. Its markup is enough to rule out
+// error pages, captive portals, and truncation.
+async function latestPage(path) {
+  const response = await fetch(ROOT + path, { cache: "no-cache" });
+  const html = await response.text();
+  const isValid = html.includes(`<meta name="page" content="/${path}"`) && html.includes("</html>");
+  return isValid ? normalize(path, html, response) : undefined;
 }
 
-// Pages always come from this release. An unknown file may be requested by a page from the previous
-// release that is still open. Its name contains a hash, so any cached match is correct.
-async function find(name, isPage) {
-  const store = await caches.open(STORE);
-  const hash = HASHES.get(name);
-  if (hash !== undefined) return store.match(keyOf(name, hash));
-  return isPage ? undefined : store.match(ROOT + name, { ignoreSearch: true });
+async function respondWithFile(event, path) {
+  const saved = await read(path).catch(ignore);
+  if (saved) return saved;
+  const response = FILES.has(path) && await download(path).catch(ignore);
+  if (!response) return await readLegacy(path) ?? fetch(event.request);
+  const copy = response.clone();
+  // The book still works online when storage is full.
+  event.waitUntil(caches.open(CACHE).then(cache => cache.put(cacheKey(path), copy)).catch(ignore));
+  return response;
 }
 
-// ---- Messaging
+async function offlinePage() {
+  const pages = BOOK.filter(path => isPage(path) && !/^(embed|question)\//.test(path));
+  const links = await Promise.all(pages.map(async path => {
+    const html = await (await read(path).catch(ignore))?.text();
+    return html ? `<li><a href="${ROOT}${path}">${html.match(/<title>([^<·]*)/)[1].trim()}</a></li>` : "";
+  }));
+  const html = `<!DOCTYPE html><html lang="en"><title>Offline · Happens Before</title>
+    <meta name="viewport" content="width=device-width, initial-scale=1"><meta name="color-scheme" content="light dark">
+    <main style="max-width: 36rem; margin: 10vh auto; padding: 0 1rem; font: 1.125rem/1.6 Charter, Georgia, serif">
+      <h1 style="line-height: 1.2">This page isn’t available offline</h1>
+      <p>The site is unreachable, and this page isn’t saved in your browser. Reconnect and reload it.
+        Once you’re online, you can also <a href="${ROOT}offline/">download the whole book</a>.</p>
+      ${links.some(Boolean) ? `<h2>Saved pages</h2><ul>${links.join("")}</ul>` : ""}
+    </main></html>`;
+  return new Response(html, { status: 503, headers: { "content-type": "text/html; charset=utf-8" } });
+}
 
-const ORDERS = {
-  // The reader accepted the new release.
-  "take over": () => self.skipWaiting(),
-  // Refetch any files that the browser evicted.
-  "keep": () => keep(),
-  // A page requested the cache status.
-  "report": async () => {
-    const coming = await missing(await caches.open(STORE));
-    await report(coming.length > 0 ? "partial" : "whole", coming);
-    await clearUp();
+// ---- Messages
+
+let downloads = new AbortController();
+
+// Sent by src/pages/offline.rs. It asks for one batch at a time, because browsers stop a worker that
+// spends too long on one event.
+const COMMANDS = {
+  // A hard reload leaves the page without a worker.
+  status: () => clients.claim().catch(ignore),
+  async download() {
+    const { signal } = downloads;
+    const keys = await savedKeys();
+    const missing = BOOK.filter(path => !keys.has(cacheKey(path)));
+    await save(missing.slice(0, BATCH_SIZE), signal);
+    signal.throwIfAborted();
+    if (missing.length > BATCH_SIZE) return;
+    await caches.delete(LEGACY_CACHE);
+    await (await caches.open(CACHE)).put(WHOLE_BOOK, new Response());
+  },
+  async cancel() {
+    downloads.abort();
+    downloads = new AbortController();
+  },
+  async remove() {
+    await this.cancel();
+    for (const cacheName of [CACHE, LEGACY_CACHE]) await caches.delete(cacheName);
   },
 };
 
 addEventListener("message", event => {
-  if (Object.hasOwn(ORDERS, event.data)) event.waitUntil(ORDERS[event.data]().catch(() => {}));
+  const { data, source } = event;
+  // head.js sends the URLs that its page has used.
+  if (Array.isArray(data)) event.waitUntil(save(currentPaths(data)).catch(ignore));
+  else if (Object.hasOwn(COMMANDS, data)) event.waitUntil(runCommand(data, source));
 });
 
-// Sends a status line to every open page. Parsed by src/kit/site/offline/report.rs.
-async function report(state, coming, why = "") {
-  const bytes = coming.reduce((sum, [, , bytes]) => sum - bytes, BYTES);
-  const line = [isNew ? "new" : "own", state, EDITION, ALL.length - coming.length, ALL.length, bytes, BYTES, why];
-  for (const page of await pages()) page.postMessage(line.join(" ").trim());
-}
-
-// Returns the book's open pages, from any release.
-async function pages() {
-  const all = await clients.matchAll({ includeUncontrolled: true, type: "window" });
-  return all.filter(page => page.url.startsWith(ROOT));
+async function runCommand(command, client) {
+  let error;
+  try {
+    await COMMANDS[command]();
+  } catch (cause) {
+    if (cause.name === "AbortError") return;
+    if (cause instanceof BadResponse) {
+      error = { file: `/${cause.message}` };
+      // The server may have moved on to a new release.
+      registration.update().catch(ignore);
+    } else {
+      error = cause instanceof TypeError ? "network" : "storage";
+    }
+  }
+  const keys = await savedKeys();
+  const size = paths => paths.reduce((sum, path) => sum + FILES.get(path)[1], 0);
+  const saved = size(BOOK.filter(path => keys.has(cacheKey(path))));
+  client.postMessage(JSON.stringify({ command, progress: { saved, total: size(BOOK) }, error }));
 }

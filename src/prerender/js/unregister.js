@@ -1,13 +1,15 @@
-// Replaces the service worker in dev builds. Deletes anything a release cached at this URL,
+// Replaces the service worker in dev builds. Deletes anything a release saved at this URL,
 // unregisters itself, and reloads the open pages.
 "use strict";
 
-addEventListener("install", () => self.skipWaiting());
-addEventListener("activate", event => event.waitUntil(leave()));
+addEventListener("install", () => skipWaiting());
+addEventListener("activate", event => event.waitUntil(unregister()));
 
-async function leave() {
-  await caches.delete(`happens-before ${self.registration.scope}`);
+async function unregister() {
+  for (const name of await caches.keys()) {
+    if (name.endsWith(` ${registration.scope}`)) await caches.delete(name);
+  }
   const pages = await clients.matchAll({ type: "window" });
-  await self.registration.unregister();
+  await registration.unregister();
   for (const page of pages) page.navigate(page.url);
 }

@@ -71,12 +71,25 @@ pub fn npm() -> Result<()> {
     install("This task needs npm", &["npm"], "brew install node")
 }
 
+/// Makes sure Python 3 exists.
+pub fn python() -> Result<()> {
+    if on_path("python3") {
+        return Ok(());
+    }
+    install(
+        "This task needs Python 3",
+        &["python3"],
+        "brew install python",
+    )
+}
+
 fn is_root() -> bool {
     let id = Command::new("id").arg("-u").output();
     id.is_ok_and(|id| id.stdout.trim_ascii() == b"0")
 }
 
-fn install(reason: &str, debian_packages: &[&str], macos_command: &str) -> Result<()> {
+/// Installs Debian packages or, on macOS, fails with the command to run.
+pub fn install(reason: &str, debian_packages: &[&str], macos_command: &str) -> Result<()> {
     if cfg!(target_os = "macos") {
         bail!("{reason}. Run:\n    {macos_command}");
     }

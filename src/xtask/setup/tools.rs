@@ -18,6 +18,7 @@ const WASM_SPLIT: &str = "0.2.4";
 const AXE: &str = "4.14.1";
 /// Lighthouse 13 needs a newer Node.js than many systems have.
 const LIGHTHOUSE: &str = "12.8.2";
+const SERVE: &str = "14.2.8";
 const VITEPRESS: &str = "1.6.4";
 /// A version that conda-forge has prebuilt.
 const MDBOOK: &str = "0.5.2";
@@ -125,6 +126,36 @@ pub fn lighthouse() -> Result<PathBuf> {
 /// Returns the directory whose `node_modules` contains VitePress.
 pub fn vitepress() -> Result<PathBuf> {
     npm_package("vitepress", VITEPRESS)
+}
+
+/// Returns the path of npm's `serve`.
+pub fn serve() -> Result<PathBuf> {
+    Ok(npm_package("serve", SERVE)?.join("node_modules/.bin/serve"))
+}
+
+/// Returns the path of the distribution's nginx.
+pub fn nginx() -> Result<PathBuf> {
+    let installed = || which::which("nginx").or_else(|_| which::which("/usr/sbin/nginx"));
+    // Unlike installing the packages, unpacking them doesn't need root or start a service on port 80.
+    let unpack = |dir: &Path| {
+        let sh = shell()?;
+        sh.change_dir(dir);
+        run_silently(cmd!(sh, "apt-get download nginx nginx-common"))?;
+        for package in sh.read_dir(dir)? {
+            run_silently(cmd!(sh, "dpkg --extract {package} ."))?;
+        }
+        run_silently(cmd!(sh, "{dir}/usr/sbin/nginx -v"))
+    };
+    installed()
+        .or_else(|_| cached("nginx", unpack).map(|dir| dir.join("usr/sbin/nginx")))
+        .or_else(|_| {
+            system::install(
+                "The host tests need nginx",
+                &["nginx"],
+                "brew install nginx",
+            )?;
+            Ok(installed()?)
+        })
 }
 
 /// Returns the path of the mdBook binary.

@@ -2,6 +2,7 @@
 
 pub mod accessibility;
 mod animation;
+mod bad_responses;
 mod batch_runs;
 mod dates;
 mod desktop_layout;

@@ -1,6 +1,7 @@
 //! Tests that the server behaves like an ordinary static file host.
 
-use crate::support::site;
+use crate::support::session::browser;
+use crate::support::{site, smoke};
 use hb_server::Server;
 
 /// Requests `url` and returns the status code and `Location` header.
@@ -29,6 +30,13 @@ fn redirects_directory_to_trailing_slash() {
         status_and_location(&format!("{base_url}about")),
         (307, Some("/a/b/about/".to_owned()))
     );
+}
+
+#[test]
+fn page_opens_at_every_form_of_its_url() {
+    browser().with_base_path().run_test(|session| async move {
+        smoke::open_url_variants(&session).await;
+    });
 }
 
 #[test]

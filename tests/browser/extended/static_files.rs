@@ -87,7 +87,8 @@ fn chapter_html_contains_all_content() {
 #[test]
 fn bundle_is_served_as_wasm_and_contains_no_prose() {
     let home = site::get(site::root_url()).body;
-    let name = between(&home, "fetch(\"./", "\"").expect("the page should reference its bundle");
+    let name =
+        between(&home, "fetchWasm(\"./", "\"").expect("the page should reference its bundle");
     let wasm = site::get(&format!("{}{name}", site::root_url()));
     assert!(
         wasm.headers.contains("content-type: application/wasm"),

@@ -12,8 +12,8 @@ const FIELD_HAS_FOCUS: &str =
     "document.activeElement === document.querySelector('.search-line input')";
 const STATUS: &str = "document.querySelector('.search-state [role=status]').textContent";
 
-/// A script that makes the first request for the search data fail. Workers do their own fetching,
-/// so it starts the worker with a patched `fetch`.
+/// A script that makes the first request for the search data fail, along with its automatic retry.
+/// Workers do their own fetching, so it starts the worker with a patched `fetch`.
 const DATA_FAILS_ONCE: &str = "
     const Real = window.Worker;
     window.Worker = class extends Real {
@@ -21,11 +21,10 @@ const DATA_FAILS_ONCE: &str = "
             const script = new URL(address, document.baseURI).href;
             const root = new URL('.', script).href;
             const source = `
-                let failed = false;
+                let failures = 0;
                 const real = self.fetch.bind(self);
                 self.fetch = (path, ...rest) => {
-                    if (String(path).startsWith('data/') && !failed) {
-                        failed = true;
+                    if (String(path).startsWith('data/') && failures++ < 2) {
                         return Promise.reject(new TypeError('no network'));
                     }
                     return real(new URL(path instanceof Request ? path.url : path, ${JSON.stringify(root)}), ...rest);

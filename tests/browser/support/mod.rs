@@ -3,8 +3,10 @@
 pub mod browser_pool;
 pub mod driver;
 pub mod lab;
+pub mod offline;
 pub mod sample_pages;
 pub mod session;
 pub mod site;
+pub mod smoke;
 pub mod sweep;
 pub mod test_server;

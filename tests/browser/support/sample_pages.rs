@@ -5,7 +5,7 @@ use hb_book::{Chapter, Segment};
 use crate::support::{lab, site};
 
 /// The pages that are the only one of their kind.
-const SINGLETON_PAGES: [&str; 11] = [
+const SINGLETON_PAGES: [&str; 12] = [
     "/",
     "/glossary/",
     "/questions/",
@@ -16,6 +16,7 @@ const SINGLETON_PAGES: [&str; 11] = [
     "/cheat-sheets/",
     "/labs/",
     "/your-data/",
+    "/offline/",
     "/about/",
 ];
 

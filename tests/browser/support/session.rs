@@ -37,8 +37,7 @@ pub struct SessionBuilder {
     init_script: Option<&'static str>,
 }
 
-/// An init script that disables service workers. Otherwise, every test would download the whole
-/// book, and some requests would bypass the server.
+/// An init script that disables service workers. Otherwise, some requests would bypass the server.
 const DISABLE_SERVICE_WORKERS: &str = "delete Navigator.prototype.serviceWorker;";
 
 /// A script that lays out all deferred sections and has the app process them.
@@ -87,7 +86,7 @@ impl SessionBuilder {
         }
     }
 
-    /// Enables service workers, so that the book is cached for offline reading.
+    /// Enables service workers, so that pages are saved for offline reading.
     pub fn with_service_workers(self) -> Self {
         Self {
             service_workers: true,

@@ -1,10 +1,14 @@
-//! A per-test server that can be stopped and whose files can be modified.
+//! A per-test server that can be stopped and whose files and responses can be modified.
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::sync::mpsc;
+use std::sync::{Arc, Mutex, mpsc};
 use std::thread::JoinHandle;
 
+use axum::body::{Body, Bytes, to_bytes};
+use axum::extract::{Request, State};
+use axum::http::{Response, StatusCode, header};
+use axum::middleware::{self, Next};
 use tokio::sync::oneshot;
 
 use crate::support::site;
@@ -18,6 +22,42 @@ pub struct TestServer {
     dir: PathBuf,
     base_path: &'static str,
     running: Option<ServerThread>,
+    traffic: Arc<Mutex<Traffic>>,
+}
+
+/// Modifies the response for a path.
+type Fault = Box<dyn Fn(&str, &mut Response<Bytes>) + Send>;
+
+#[derive(Default)]
+struct Traffic {
+    fault: Option<Fault>,
+    stalled_path: Option<&'static str>,
+    requests: Vec<String>,
+}
+
+async fn intercept(
+    State(traffic): State<Arc<Mutex<Traffic>>>,
+    mut request: Request,
+    next: Next,
+) -> Response<Body> {
+    let path = request.uri().path().to_owned();
+    traffic.lock().unwrap().requests.push(path.clone());
+    if traffic.lock().unwrap().stalled_path == Some(&path) {
+        return std::future::pending().await;
+    }
+    // Modification times have a resolution of one second, and tests edit files faster than that.
+    if path.ends_with('/') || path.ends_with("sw.js") {
+        request.headers_mut().remove(header::IF_MODIFIED_SINCE);
+    }
+    let (mut parts, body) = next.run(request).await.into_parts();
+    parts.headers.remove(header::CONTENT_LENGTH);
+    let mut response = Response::from_parts(parts, to_bytes(body, usize::MAX).await.unwrap());
+    if let Some(fault) = &traffic.lock().unwrap().fault
+        && response.status() == StatusCode::OK
+    {
+        fault(&path, &mut response);
+    }
+    response.map(Body::from)
 }
 
 struct ServerThread {
@@ -40,6 +80,7 @@ impl TestServer {
             dir,
             base_path,
             running: None,
+            traffic: Arc::default(),
         };
         server.url = Box::leak(server.start(0).into_boxed_str());
         server
@@ -66,6 +107,7 @@ impl TestServer {
         let (shutdown, shutdown_rx) = oneshot::channel();
         let (url_tx, url_rx) = mpsc::channel();
         let (dir, base_path) = (self.dir.clone(), self.base_path);
+        let layer = middleware::from_fn_with_state(self.traffic.clone(), intercept);
         let thread = std::thread::spawn(move || {
             let runtime = tokio::runtime::Builder::new_current_thread()
                 .enable_all()
@@ -73,9 +115,10 @@ impl TestServer {
                 .expect("failed to build the server runtime");
             // Dropping the runtime cancels the connection tasks.
             runtime.block_on(async {
-                let server = Server::bind(&dir, base_path, port)
+                let mut server = Server::bind(&dir, base_path, port)
                     .await
                     .expect("failed to bind the server");
+                server.router = server.router.layer(layer);
                 url_tx
                     .send(server.url.clone())
                     .expect("failed to send the server URL");
@@ -87,6 +130,31 @@ impl TestServer {
         });
         self.running = Some(ServerThread { shutdown, thread });
         url_rx.recv().expect("failed to receive the server URL")
+    }
+
+    /// Applies `fault` to every successful response until [`Self::repair`] is called.
+    pub fn set_fault(&self, fault: impl Fn(&str, &mut Response<Bytes>) + Send + 'static) {
+        self.traffic.lock().unwrap().fault = Some(Box::new(fault));
+    }
+
+    /// Never answers the requests for `path` that arrive before [`Self::repair`] is called.
+    pub fn stall(&self, path: &'static str) {
+        self.traffic.lock().unwrap().stalled_path = Some(path);
+    }
+
+    /// Answers normally again, and clears the request log.
+    pub fn repair(&self) {
+        *self.traffic.lock().unwrap() = Traffic::default();
+    }
+
+    /// Returns the path of every request so far.
+    pub fn requests(&self) -> Vec<String> {
+        self.traffic.lock().unwrap().requests.clone()
+    }
+
+    /// Creates or replaces `file`.
+    pub fn write(&self, file: &str, text: &str) {
+        fs::write(self.dir.join(file), text).expect(file);
     }
 
     /// Replaces `from` with `to` in `file`.
@@ -104,7 +172,7 @@ impl TestServer {
 
     /// Publishes the current files as a new release.
     pub fn publish(&self) {
-        offline::write_worker(&self.dir).expect("failed to write the release");
+        offline::write(&self.dir, BuildMode::Release).expect("failed to write the release");
     }
 
     /// Replaces the release with a dev build, as if `make dev` were run at the same URL.
@@ -113,7 +181,7 @@ impl TestServer {
         self.replace_in_file(
             "index.html",
             "<meta name=\"offline\"",
-            "<meta name=\"no-edition\"",
+            "<meta name=\"dev-build\"",
         );
     }
 }

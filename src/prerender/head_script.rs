@@ -1,0 +1,24 @@
+//! The script at the top of every page. It normalizes the URL, retries files that fail to load, and
+//! registers the service worker.
+
+use maud::{PreEscaped, html};
+
+/// Inserts the script into the page at `path`, before any relative URL is resolved.
+///
+/// `offline_files` are saved along with the page. With `None`, the page doesn't register the service
+/// worker.
+pub fn inject(page: &str, path: &str, offline_files: Option<&[&str]>) -> String {
+    let head = html! {
+        // The service worker recognizes a genuine page by this tag.
+        meta name="page" content=(path);
+        @if let Some(files) = offline_files { meta name="offline" content=(files.join(" ")); }
+        script { (PreEscaped(strip_comments(include_str!("js/head.js")))) }
+    };
+    page.replacen("<base ", &format!("{}<base ", head.0), 1)
+}
+
+/// Removes indentation and comment lines from a script.
+pub fn strip_comments(script: &str) -> String {
+    let lines = script.split_inclusive('\n').map(str::trim_start);
+    lines.filter(|line| !line.starts_with("//")).collect()
+}

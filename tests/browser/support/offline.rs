@@ -1,0 +1,74 @@
+//! Helpers for tests that use the service worker.
+
+use serde_json::json;
+
+use crate::support::session::{Session, SessionBuilder, browser};
+
+/// The button that starts, cancels, and resumes the download.
+pub const DOWNLOAD: &str = ".offline-controls:not([hidden]) [data-do=download]";
+
+/// Configures a browser with service workers. Console messages are allowed because failed requests
+/// log errors.
+pub fn offline_browser(url: &'static str) -> SessionBuilder {
+    browser()
+        .with_base_url(url)
+        .with_service_workers()
+        .allow_console_messages()
+}
+
+/// Waits until the current page and everything it has loaded are saved.
+pub async fn wait_until_saved(session: &Session) {
+    let is_saved = r"(async () => {
+        const registration = await navigator.serviceWorker.getRegistration(document.baseURI);
+        const loaded = performance.getEntriesByType('resource').filter(entry => entry.responseStatus === 200);
+        const data = document.querySelector('meta[name=offline]').content.split(' ').filter(Boolean);
+        const urls = [location.href, ...loaded.map(entry => entry.name), ...data];
+        const saved = await Promise.all(urls.map(url => caches.match(url, { ignoreSearch: true })));
+        return registration?.active?.state === 'activated' && saved.every(Boolean);
+    })()";
+    session
+        .wait_until_async("the page is saved", is_saved)
+        .await;
+}
+
+/// Clears the HTTP cache, so that it can't stand in for the service worker.
+pub async fn clear_http_cache(session: &Session) {
+    session
+        .devtools("Network.clearBrowserCache", json!({}))
+        .await;
+}
+
+/// Waits for a message on the "Read offline" page.
+pub async fn wait_for_status(session: &Session, message: &str) {
+    let status = "document.querySelector('.offline [role=status]').textContent";
+    let condition = format!("{status}.includes({})", json!(message));
+    session.wait_until("the status appears", &condition).await;
+}
+
+/// Starts or resumes the download on the "Read offline" page, and waits for it to finish.
+pub async fn download_book(session: &Session) {
+    session.click(DOWNLOAD).await;
+    wait_for_status(session, "The whole book is available offline").await;
+}
+
+/// Checks for a new service worker, and returns whether it installed and took over.
+pub async fn update_worker(session: &Session) -> bool {
+    let update = "(async () => {
+        const registration = await navigator.serviceWorker.ready;
+        await registration.update();
+        const worker = registration.installing ?? registration.waiting ?? registration.active;
+        while (!['activated', 'redundant'].includes(worker.state))
+            await new Promise(resolve => worker.onstatechange = resolve);
+        return worker.state;
+    })()";
+    session.eval_string(update).await == "activated"
+}
+
+/// Asserts that opening `page` explains that it isn't saved.
+pub async fn expect_unavailable(session: &Session, page: &str) {
+    session.goto(&session.url(page)).await;
+    let heading = session
+        .eval_string("document.querySelector('h1').textContent")
+        .await;
+    assert_eq!(heading, "This page isn’t available offline");
+}
