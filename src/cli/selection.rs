@@ -6,9 +6,6 @@ use hb_sim::{self as sim, Lab, Micros, Run, link};
 
 use super::output::{CliError, warn};
 
-/// The prefix of a run link in a URL.
-const FRAGMENT: &str = "#run=";
-
 /// The valid range of `--at`.
 const AT_PARAMETER: Parameter = Parameter::number(
     "--at",
@@ -53,7 +50,8 @@ pub struct RunSelection {
 impl RunSelection {
     /// Builds the run. Out-of-range values are clamped with a warning.
     pub fn run(&self) -> Result<Run, CliError> {
-        let link = self.link.as_deref().map(strip_url);
+        let from_url = self.link.as_deref().and_then(link::from_url);
+        let link = from_url.as_deref().or(self.link.as_deref());
         let lab = self.lab(link)?;
         let mut run = match (link, &self.scenario) {
             (Some(link), _) => parse_link(lab, link)?,
@@ -125,11 +123,6 @@ fn parse_time(text: &str) -> Result<Micros, CliError> {
         Err(rejected) => nearest_valid(&AT_PARAMETER, rejected)?,
     };
     Ok(Micros::from_signed(value))
-}
-
-/// Strips the surrounding URL from a run link.
-fn strip_url(text: &str) -> &str {
-    text.split_once(FRAGMENT).map_or(text, |(_, link)| link)
 }
 
 fn parse_link(lab: &'static Lab, text: &str) -> Result<Run, CliError> {
