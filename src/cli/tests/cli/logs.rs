@@ -65,7 +65,7 @@ fn accepts_custom_expressions() {
     );
     assert_rejected(
         &["analyse-log", path, "--delimiter", "("],
-        "invalid value '(' for '--delimiter <REGEX>': unclosed (",
+        "invalid value '(' for '--delimiter <REGEX>': found open group without closing ')'",
     );
 }
 

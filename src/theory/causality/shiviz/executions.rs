@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use super::line::find_clock;
 use super::parse::LogError;
-use super::regex::Regex;
+use super::regex::{Budget, Regex};
 
 /// The regular expressions that ShiViz uses to parse a log.
 #[derive(Clone, Debug, Default)]
@@ -37,12 +37,13 @@ impl Header {
         let mut candidates = candidates
             .map(|(index, line)| (index, line.trim()))
             .peekable();
+        let mut delimiter = None;
         while let Some((index, line)) = candidates.next() {
             let next = candidates.peek().is_some_and(|(_, next)| is_parser(next));
             if is_parser(line) {
                 header.patterns.parser = header.compile(index, line);
                 if let Some((index, line)) = candidates.next_if(|(_, line)| is_delimiter(line)) {
-                    header.patterns.delimiter = header.compile(index, line);
+                    delimiter = Some((index, line));
                 } else if candidates
                     .peek()
                     .is_some_and(|(next, line)| *next == index + 1 && looks_like_regex(line))
@@ -55,9 +56,10 @@ impl Header {
             }
             // If there is no parser expression, its line is left blank.
             if (next || line.contains("(?<trace>")) && is_delimiter(line) {
-                header.patterns.delimiter = header.compile(index, line);
+                delimiter = Some((index, line));
             }
         }
+        header.patterns.delimiter = delimiter.and_then(|(index, line)| header.compile(index, line));
         header
     }
 
@@ -74,7 +76,7 @@ impl Header {
 
     /// Compiles the expression on the given zero-based line.
     fn compile(&mut self, index: usize, text: &str) -> Option<Regex> {
-        self.line_count = index + 1;
+        self.line_count = self.line_count.max(index + 1);
         match Regex::new(text) {
             Ok(regex) => Some(regex),
             Err(error) => {
@@ -129,9 +131,13 @@ impl<'a> Section<'a> {
     ///
     /// # Errors
     /// Fails if the delimiter exceeds its step limit.
-    pub(super) fn split(&self, delimiter: &Regex) -> Result<Vec<Self>, LogError> {
+    pub(super) fn split(
+        &self,
+        delimiter: &Regex,
+        budget: &mut Budget,
+    ) -> Result<Vec<Self>, LogError> {
         let text = self.text;
-        let markers = delimiter.find_all(text).map_err(|error| {
+        let markers = delimiter.find_all(text, budget).map_err(|error| {
             let prefix = text.get(..error.0).unwrap_or_default();
             LogError::step_limit(prefix.matches('\n').count() + 1).offset_by(self.line_offset)
         })?;

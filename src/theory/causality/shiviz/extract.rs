@@ -7,19 +7,23 @@ use super::clock;
 use super::layout::{Extracted, FORMAT_HINT, Layout, RawEvent};
 use super::line::host_at_end;
 use super::parse::LogError;
-use super::regex::Regex;
+use super::regex::{Budget, Regex};
 
 /// Returns the events that `parser` matches and their layout, or `None` if nothing matches.
 ///
 /// # Errors
 /// Fails if a clock is malformed or the expression exceeds its step limit.
-pub(super) fn events(text: &str, parser: &Regex) -> Result<Option<(Layout, Extracted)>, LogError> {
+pub(super) fn events(
+    text: &str,
+    parser: &Regex,
+    budget: &mut Budget,
+) -> Result<Option<(Layout, Extracted)>, LogError> {
     // The last line may lack the newline that an expression containing `\n` requires.
     let indexed = IndexedText::new(format!("{text}\n"));
     let mut found = Extracted::default();
     let mut layout = None;
     let matches = parser
-        .find_all(&indexed.text)
+        .find_all(&indexed.text, budget)
         .map_err(|error| LogError::step_limit(indexed.line_index(error.0) + 1))?;
     for captures in matches {
         let Some((host, clock_span)) = captures.group("host").zip(captures.group("clock")) else {

@@ -8,13 +8,18 @@ use std::ops::Range;
 use super::executions::{Header, Patterns, Section};
 use super::extract;
 use super::layout::{self, Extracted, FORMAT_HINT, HostPosition, Layout};
-use super::regex::Regex;
+use super::regex::{Budget, Regex};
 use super::{reconstruct, tlc};
 use crate::causality::{Computation, EventId};
 use crate::text::decode;
 
 /// The maximum log size in bytes, enough for the largest computation with about 40 hosts.
 pub const MAX_BYTES: usize = 16 * 1024 * 1024;
+
+/// The regex step limit of [`parse`], which runs on the page's main thread.
+const INTERACTIVE_STEPS: u64 = 100_000_000;
+/// The regex step limit of [`executions`], enough for a typical expression and [`MAX_BYTES`].
+const BATCH_STEPS: u64 = 10_000_000_000;
 
 /// One execution parsed from a log.
 #[derive(Clone, Debug)]
@@ -59,7 +64,7 @@ impl LogError {
         Self {
             line,
             message: "the expression would take too long".to_owned(),
-            hint: "reduce backtracking, for example by using \\S* instead of .* and avoiding nested quantifiers".to_owned(),
+            hint: "use a simpler expression or a shorter excerpt".to_owned(),
         }
     }
 
@@ -98,7 +103,7 @@ impl std::error::Error for LogError {}
 /// [`Computation::MAX_EVENTS`] events or [`Computation::MAX_PROCESSES`] hosts, or has clocks that
 /// no computation could produce.
 pub fn parse(log: &[u8]) -> Result<Log, LogError> {
-    let mut logs = executions(log, &Patterns::default())?;
+    let mut logs = parse_executions(log, &Patterns::default(), &mut Budget(INTERACTIVE_STEPS))?;
     let count = logs.len();
     let mut first = logs.swap_remove(0);
     if count > 1 {
@@ -117,6 +122,14 @@ pub fn parse(log: &[u8]) -> Result<Log, LogError> {
 /// # Errors
 /// See [`parse`].
 pub fn executions(log: &[u8], patterns: &Patterns) -> Result<Vec<Log>, LogError> {
+    parse_executions(log, patterns, &mut Budget(BATCH_STEPS))
+}
+
+fn parse_executions(
+    log: &[u8],
+    patterns: &Patterns,
+    budget: &mut Budget,
+) -> Result<Vec<Log>, LogError> {
     let text = decode_log(log)?;
     let header = Header::parse(&text);
     let parser = patterns.parser.as_ref();
@@ -125,17 +138,17 @@ pub fn executions(log: &[u8], patterns: &Patterns) -> Result<Vec<Log>, LogError>
     let delimiter = delimiter.or(header.patterns.delimiter.as_ref());
     let body = header.body(&text);
     let sections = match delimiter {
-        Some(delimiter) => body.split(delimiter)?,
+        Some(delimiter) => body.split(delimiter, budget)?,
         None => vec![body.clone()],
     };
-    let parsed = parse_sections(&sections, parser).or_else(|error| {
-        if let Some(trace) = tlc::events(body.text) {
+    let parsed = parse_sections(&sections, parser, budget).or_else(|error| {
+        if let Some(trace) = tlc::events(body.text, budget) {
             return Ok(vec![build_execution(&body, trace)?]);
         }
         let mut guesses = body.guess_splits().filter(|sections| sections.len() > 1);
         let mut parsed = guesses
             .find_map(|sections| {
-                parse_sections(&sections, parser)
+                parse_sections(&sections, parser, budget)
                     .ok()
                     .filter(|parsed| has_repeated_host(parsed))
             })
@@ -193,10 +206,11 @@ struct ParsedExecution {
 fn parse_sections(
     sections: &[Section<'_>],
     parser: Option<&Regex>,
+    budget: &mut Budget,
 ) -> Result<Vec<ParsedExecution>, LogError> {
     let mut parsed = Vec::new();
     for section in sections {
-        parsed.extend(parse_section(section, parser)?);
+        parsed.extend(parse_section(section, parser, budget)?);
     }
     if parsed.is_empty() {
         return Err(LogError {
@@ -212,12 +226,13 @@ fn parse_sections(
 fn parse_section(
     section: &Section<'_>,
     parser: Option<&Regex>,
+    budget: &mut Budget,
 ) -> Result<Option<ParsedExecution>, LogError> {
     let Some(parser) = parser else {
         return parse_with_detected_layout(section);
     };
-    let matched =
-        extract::events(section.text, parser).map_err(|error| error.offset_by(section.line_offset));
+    let matched = extract::events(section.text, parser, budget)
+        .map_err(|error| error.offset_by(section.line_offset));
     let matched = matched.and_then(|extracted| {
         extracted
             .map(|extracted| build_execution(section, extracted))

@@ -223,26 +223,38 @@ fn parses_model_checker_clocks_with_expression() {
 }
 
 #[test]
-fn supports_lookaround_and_backreferences() {
-    check(
-        &format!("(?<host>\\S+) (?<clock>{{.*?}})\\s+(?<event>.*)(?=\\n|$)\n{ONE_LINE}"),
-        Layout::OneLine,
-        &[1],
-        &EVENTS,
-    );
-    check(
-        "^(?!#)(?<host>\\S+) (?<mark>['\"])(?<event>.*?)\\k<mark> (?<clock>{.*})\n\n\
-         # a \"note\" {\"a\":7}\na \"start 'x'\" {\"a\":1}\na 'stop' {\"a\":2}",
-        Layout::OneLine,
-        &[1, 3],
-        &["a: start 'x'", "a: stop"],
+fn ignores_unsupported_expression_with_note() {
+    let expression = r"^(?!#)(?<host>\S+) (?<clock>{.*?}) (?<event>.*)";
+    let log = parse(format!("{expression}\n{ONE_LINE}").as_bytes()).unwrap();
+    assert_eq!(events(&log), EVENTS);
+    assert_eq!(
+        log.notes,
+        ["The expression on line 1 was not used: look-around is not supported."]
     );
 }
 
 #[test]
+fn executions_share_one_step_limit() {
+    let header = "(?<host>\\S+) (?<clock>{.*}) (?<event>.*)|x{1900}\n^===$\n";
+    let execution = format!("a {{\"a\":1}} {}\n===\n", "y".repeat(1_000));
+    // The last execution repeats a clock, so the error tells what became of the expression.
+    let hits_limit = |count| {
+        let log = format!(
+            "{header}{}a {{\"a\":1}} z\n{execution}",
+            execution.repeat(count)
+        );
+        parse(log.as_bytes())
+            .unwrap_err()
+            .message
+            .contains("would take too long")
+    };
+    assert_eq!([1, 100].map(hits_limit), [false, true]);
+}
+
+#[test]
 fn ignores_slow_expression_with_note() {
-    let slow = "(?=(?:\\w+\\s?)*;)(?<host>\\S+) (?<clock>{.*}) (?<event>.*)";
-    let long_text = "many words ".repeat(20);
+    let slow = "(?:.?){300}(?<host>\\S+) (?<clock>{.*}) (?<event>.*)";
+    let long_text = "many words ".repeat(20_000);
     let log = parse(format!("{slow}\n\na {{\"a\":1}} {long_text}\n").as_bytes()).unwrap();
     assert_eq!(log.lines, [3]);
     assert!(

@@ -5,7 +5,7 @@ use super::*;
 /// Checks all matches of a regex.
 fn check(expression: &str, text: &str, expected: &[&str]) {
     let expression = Regex::new(expression).unwrap();
-    let found = expression.find_all(text).unwrap();
+    let found = expression.find_all(text, &mut Budget(u64::MAX)).unwrap();
     let found: Vec<&str> = found
         .iter()
         .map(|found| &text[found.span.clone()])
@@ -16,9 +16,14 @@ fn check(expression: &str, text: &str, expected: &[&str]) {
 /// Checks the groups of the first match. `-` stands for a group that did not participate.
 fn check_groups(expression: &str, text: &str, expected: &[&str]) {
     let expression = Regex::new(expression).unwrap();
-    let matches = expression.find_all(text).unwrap();
-    let group = |name: &String| matches[0].group(name).map_or("-", |range| &text[range]);
-    let found: Vec<&str> = expression.names.iter().map(group).collect();
+    let matches = expression.find_all(text, &mut Budget(u64::MAX)).unwrap();
+    let group = |name| matches[0].group(name).map_or("-", |range| &text[range]);
+    let found: Vec<&str> = expression
+        .inner
+        .capture_names()
+        .flatten()
+        .map(group)
+        .collect();
     assert_eq!(found, expected, "{expression:?}");
 }
 
@@ -84,48 +89,40 @@ fn empty_match_at_every_position() {
 }
 
 #[test]
-fn bounds_backtracking() {
+fn follows_javascript_where_rust_differs() {
+    check(r"\<\a\z\>", "<az>", &["<az>"]);
+    check(r"[\w-.]+", "a-b.c d", &["a-b.c", "d"]);
+    check(r"[.-\d]+", "1-2.3/", &["1-2.3"]);
+    check("[[&&]+]", "a[&]", &["[&]"]);
+    check("a[^]b|c[]", "a\nb c]", &["a\nb"]);
+    check(r"[\b]\0", "\x08\0", &["\x08\0"]);
+}
+
+#[test]
+fn nested_quantifiers_terminate() {
     check("(a*)*b", &"a".repeat(2_000), &[]);
     check("(a|a)*(a|a)*b", &"a".repeat(2_000), &[]);
-    let exponential = Regex::new("(?=(?:a|a)*b)a").unwrap();
-    let found = exponential.find_all(&"a".repeat(2_000));
-    assert!(matches!(found, Err(StepLimitExceeded(_))), "{found:?}");
 }
 
 #[test]
-fn lookahead_consumes_no_input() {
-    check("a(?=b)", "ac ab", &["a"]);
-    check("a(?!b).", "ab ac", &["ac"]);
-    check("(?!.*no).+$", "no\nyes\na no b", &["o", "yes", "o b"]);
-    check("^(?!#).+", "# a\nb\n#c", &["b"]);
-    check_groups("(?=.*(?<y>\\d))(?<x>\\w)", "a 5", &["5", "a"]);
-    check_groups("(?!(?<y>b))(?<x>.)", "ba", &["-", "a"]);
+fn matches_and_gaps_may_exceed_the_window() {
+    let block = "é\n".repeat(2 * MIN_WINDOW);
+    let text = format!("{block}x\n{block}");
+    check(r"(?:é\n)+", &text, &[&block, &block]);
+    check("^x$", &text, &["x"]);
+    let line = format!("{{}}{}}}", "é".repeat(MIN_WINDOW));
+    check("{.*}", &format!("{line}\n{block}"), &[&line]);
 }
 
 #[test]
-fn lookbehind_matches_backward() {
-    check("(?<=a)b", "b ab", &["b"]);
-    check("(?<!a)b", "ab cb", &["b"]);
-    check("(?<=\\[\\d+ x*)\\w", "[12 xxa 12 b", &["x", "x", "a"]);
-    check_groups("(?<=(?<x>\\d+)(?<y>\\d+))a", "1053a", &["1", "053"]);
-    check("(?<=^|,)\\w*(?=,|$)", "a,bc\nd", &["a", "bc", "d"]);
-}
-
-#[test]
-fn matches_backreferences() {
-    check("(\\w)\\1", "abbc dd", &["bb", "dd"]);
-    check("(?<q>['\"]).*?\\k<q>", "'a\"b' \"c\"", &["'a\"b'", "\"c\""]);
-    check("(?P<q>a)(?P=q)", "aa", &["aa"]);
-    check("(?i)(a)\\1", "aA", &["aA"]);
-    check("(?<=\\1(\\w))-", "aa- ab-", &["-"]);
-    // An unset group matches the empty string.
-    check("\\1(a)", "a", &["a"]);
-}
-
-#[test]
-fn empty_loops_terminate_without_memoization() {
-    check("(a*)*\\1b", "aab", &["aab"]);
-    check("(?=(x*)*)a", "a", &["a"]);
+fn iteration_is_linear_or_exceeds_the_budget() {
+    let regex = Regex::new("[^]*x|a").unwrap();
+    let count = |text: String| {
+        let mut budget = Budget(20 * text.len() as u64 * regex.steps_per_byte);
+        regex.find_all(&text, &mut budget).map(|found| found.len())
+    };
+    assert_eq!(count(format!("{:99}\n", "a").repeat(200)), Ok(200));
+    assert_eq!(count("a".repeat(5_000)), Err(StepLimitExceeded(20)));
 }
 
 #[test]
@@ -141,25 +138,28 @@ fn supports_javascript_flags() {
 
 #[test]
 fn reports_syntax_errors() {
-    check_error("(a", "unclosed (");
-    check_error("a)", "unmatched )");
-    check_error("[a", "unclosed [");
-    check_error("*", "* has nothing to repeat");
-    check_error("a++", "+ has nothing to repeat");
-    check_error("a\\", "trailing \\");
-    check_error(
-        "(?>a)",
-        "JavaScript does not support groups that start with (?>",
-    );
-    check_error(
-        "(?x)a",
-        "JavaScript does not support groups that start with (?x",
-    );
-    check_error("(?<x", "missing >");
-    check_error("(?<x[>(a)", "invalid group name \"x[\"");
-    check_error("(a)\\2", "backreference to nonexistent group 2");
-    check_error("\\k<x>", "backreference to nonexistent group x");
-    check_error("(){999999999}", "repeat count exceeds 1000");
-    check_error("(a{200}){200}", "it compiles to more than 1000 steps");
-    check_error(&"(".repeat(100), "groups are nested more than 20 deep");
+    check_error("(a", "found open group without closing ')'");
+    for invalid in ["a)", "[a", "*", "a\\", "(?>a)", "(?<x"] {
+        assert!(Regex::new(invalid).is_err(), "{invalid}");
+    }
+}
+
+#[test]
+fn names_unsupported_syntax() {
+    for pattern in ["a(?=b)", "a(?!b)", "(?<=a)b", "(?<!a)b"] {
+        check_error(pattern, "look-around is not supported");
+    }
+    for pattern in [r"(a)\1", r"(?<q>a)\k<q>", "(?P<q>a)(?P=q)"] {
+        check_error(pattern, "backreferences are not supported");
+    }
+    check_error(r"\p{L}", "Unicode character classes are not supported");
+}
+
+#[test]
+fn rejects_huge_expressions() {
+    for pattern in ["(){999999999}", "(?:){999999999}", "(a{200}){200}"] {
+        check_error(pattern, "compiled regex exceeded size limit");
+    }
+    check_error(&"(".repeat(100), "pattern has too much nesting");
+    check_error(&"a".repeat(5_000), "it is longer than 4096 bytes");
 }
