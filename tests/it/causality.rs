@@ -34,7 +34,7 @@ fn event_spec() -> impl Strategy<Value = EventSpec> {
 /// Builds a computation one event at a time. Messages may be lost, duplicated, or reordered.
 fn build_computation(processes: usize, specs: Vec<EventSpec>) -> Computation {
     let names = (0..processes).map(|number| format!("p{number}"));
-    let mut computation = Computation::new(names).unwrap();
+    let mut events = Vec::new();
     let mut sent: Vec<MessageId> = Vec::new();
     for (number, (process, received, sends, label)) in (0..).zip(specs) {
         let mut receives: Vec<MessageId> = Vec::new();
@@ -48,10 +48,23 @@ fn build_computation(processes: usize, specs: Vec<EventSpec>) -> Computation {
             sends: sends.then_some(MessageId(number)),
             label,
         };
-        computation.push(event).unwrap();
+        events.push(event);
         sent.extend(sends.then_some(MessageId(number)));
     }
+    Computation::from_events(names, events).unwrap()
+}
+
+/// Returns whether every message received in a cut was also sent in it. The cut contains the first
+/// `cut[p]` events of each process `p`.
+fn is_consistent(computation: &Computation, cut: &[u32]) -> bool {
+    let inside = |id: &EventId| {
+        computation.local_index(*id).unwrap() < cut[computation.events()[id.0].process] as usize
+    };
     computation
+        .ids()
+        .filter(inside)
+        .flat_map(|id| &computation.events()[id.0].receives)
+        .all(|message| inside(&computation.sender(*message).unwrap()))
 }
 
 fn computation() -> impl Strategy<Value = Computation> {
@@ -211,12 +224,12 @@ proptest! {
     fn vector_clock_is_minimal_consistent_cut(computation in computation()) {
         for id in computation.ids() {
             let cut = computation.vector(id).to_vec();
-            prop_assert!(computation.is_consistent(&cut));
+            prop_assert!(is_consistent(&computation, &cut));
             let process = computation.event(id).unwrap().process;
             for other in (0..cut.len()).filter(|other| *other != process && cut[*other] > 0) {
                 let mut smaller = cut.clone();
                 smaller[other] -= 1;
-                prop_assert!(!computation.is_consistent(&smaller));
+                prop_assert!(!is_consistent(&computation, &smaller));
             }
         }
     }
@@ -234,7 +247,7 @@ proptest! {
             .ids()
             .filter(|id| inside(*id))
             .all(|id| computation.past(id).into_iter().all(inside));
-        prop_assert_eq!(computation.is_consistent(&cut), closed);
+        prop_assert_eq!(is_consistent(&computation, &cut), closed);
     }
 
     #[test]

@@ -79,7 +79,8 @@ fn with_overlap(run: &Run) -> Run {
         .with(params::SLOPPY, false)
         .with(params::COMPARE, true)
         .with(params::R, run.config.get(params::R).max(n - w + 1));
-    assert!(Settings::from_config(&run.config).quorums_overlap());
+    let settings = Settings::from_config(&run.config);
+    assert!(settings.w + settings.r > settings.n);
     run
 }
 

@@ -28,5 +28,4 @@ pub use declaration::{LAB, Metric, OFFSET_RANGE};
 pub use entry::{ClockKind, LogEntry, Operation, OrderKey, Timestamp, Timestamps};
 pub use event::{Correction, Event, NtpResponse};
 pub use machine::{Machine, NtpRequest, PendingEntry};
-pub use scheduled::InFlight;
 pub use world::ClockSkew;

@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use super::entry::LogEntry;
-use hb_sim::Micros;
 
 /// An event waiting in the queue.
 #[derive(Clone, Debug, PartialEq)]
@@ -46,15 +45,4 @@ pub enum Scheduled {
         /// The machine number.
         machine: u8,
     },
-}
-
-/// A replicated write in flight.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct InFlight {
-    /// The write, which was sent at `write.done`.
-    pub write: Arc<LogEntry>,
-    /// The destination machine.
-    pub to: u8,
-    /// The true time of arrival.
-    pub arrives_at: Micros,
 }

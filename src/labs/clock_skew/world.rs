@@ -7,7 +7,7 @@ use super::entry::{ClockKind, LogEntry, Operation};
 use super::event::Event;
 use super::machine::{Machine, PendingEntry};
 use super::params::{self, FOLLOW_UP_DELAY, MIN_DURATION, Params, machine_bit};
-use super::scheduled::{InFlight, Scheduled};
+use super::scheduled::Scheduled;
 use super::{Metric, analysis, invariants, ranking};
 use hb_sim::{Action, Config, EventClass, History, Lab, Micros, Property, Queue, Random, World};
 
@@ -37,20 +37,6 @@ impl ClockSkew {
     /// Returns all committed entries, in commit order.
     pub fn log(&self) -> &[Arc<LogEntry>] {
         &self.log
-    }
-
-    /// Returns the writes in flight.
-    pub fn in_flight(&self) -> impl Iterator<Item = InFlight> + '_ {
-        self.queue
-            .iter()
-            .filter_map(|(arrives, scheduled)| match scheduled {
-                Scheduled::Deliver { to, write } => Some(InFlight {
-                    write: Arc::clone(write),
-                    to: *to,
-                    arrives_at: arrives,
-                }),
-                _ => None,
-            })
     }
 
     /// Returns the time of the most recent event.

@@ -56,7 +56,7 @@ fn weight_and_total(nodes: &[Node], node: u16) -> (u64, u64) {
     )
 }
 
-/// Returns 1 − gcd/max. See [`expected::moved_by_modulo`].
+/// Returns the fraction of keys that modulo hashing moves: 1 − gcd/max of the node counts.
 fn modulo_movement(from: u64, to: u64) -> Fraction {
     if from == to {
         return Fraction::new(0, 1);

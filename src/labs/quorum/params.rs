@@ -86,11 +86,6 @@ impl Settings {
             timeout: config.get(TIMEOUT),
         }
     }
-
-    /// Returns whether every read quorum intersects every write quorum, that is, W + R > N.
-    pub fn quorums_overlap(&self) -> bool {
-        self.w + self.r > self.n
-    }
 }
 
 impl LatencyModel {

@@ -40,11 +40,6 @@ pub enum Node {
 }
 
 impl Saga {
-    /// Creates the protocol with the given parameters.
-    pub fn from_params(params: Params) -> Self {
-        Self(params)
-    }
-
     /// Returns the lab's parameters.
     pub fn params(&self) -> &Params {
         &self.0

@@ -1,11 +1,10 @@
 //! A shop with one hidden fault (chapter 22): the reader looks at traces, charts and logs, and names it.
 //!
 //! [`case`] draws the fault from the seed, [`shop`] plays four seconds of checkouts with it, [`evidence`] is what
-//! monitors show of them, and [`detective`] finds the fault from that alone. The time of a run is that of the search.
+//! monitors show of them. The time of a run is that of the search.
 
 pub mod case;
 mod declaration;
-pub mod detective;
 #[cfg(not(target_arch = "wasm32"))]
 mod drills;
 pub mod evidence;

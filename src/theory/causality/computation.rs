@@ -75,8 +75,9 @@ impl Computation {
     /// send, as when events are grouped by process.
     ///
     /// # Errors
-    /// Fails for the same reasons as [`Self::new`] and [`Self::push`], or if the events form a
-    /// causal cycle.
+    /// Fails for the same reasons as [`Self::new`], or if there are more than [`Self::MAX_EVENTS`]
+    /// events, an event's process does not exist, a message is sent twice or received without being
+    /// sent, or the events form a causal cycle.
     pub fn from_events<N: Into<String>>(
         names: impl IntoIterator<Item = N>,
         events: impl IntoIterator<Item = Event>,
@@ -94,25 +95,6 @@ impl Computation {
             computation.stamp(id);
         }
         Ok(computation)
-    }
-
-    /// Appends an event to its process. Any message it receives must already have been sent.
-    ///
-    /// # Errors
-    /// Fails if the process does not exist, there are already [`Self::MAX_EVENTS`] events, another
-    /// event sent the same message, or a received message was never sent. The computation is
-    /// unchanged on error.
-    pub fn push(&mut self, event: Event) -> Result<EventId, ComputationError> {
-        let id = EventId(self.events.len());
-        let is_unsent = |message: &&MessageId| self.sender(**message).is_none();
-        if let Some(&message) = event.receives.iter().find(is_unsent) {
-            return Err(ComputationError::NeverSent { message, event: id });
-        }
-        let id = self.insert_unstamped(event)?;
-        self.order.push(id);
-        self.vectors.resize(self.events.len() * self.names.len(), 0);
-        self.stamp(id);
-        Ok(id)
     }
 
     /// Returns the process names.

@@ -58,7 +58,8 @@ pub struct Event {
 
 impl Event {
     /// Creates a local event.
-    pub fn local(process: usize, label: impl Into<String>) -> Self {
+    #[cfg(test)]
+    pub(super) fn local(process: usize, label: impl Into<String>) -> Self {
         Self {
             process,
             receives: Vec::new(),
@@ -68,7 +69,8 @@ impl Event {
     }
 
     /// Creates a send event.
-    pub fn send(process: usize, message: MessageId, label: impl Into<String>) -> Self {
+    #[cfg(test)]
+    pub(super) fn send(process: usize, message: MessageId, label: impl Into<String>) -> Self {
         Self {
             sends: Some(message),
             ..Self::local(process, label)
@@ -76,7 +78,8 @@ impl Event {
     }
 
     /// Creates a receive event.
-    pub fn receive(process: usize, message: MessageId, label: impl Into<String>) -> Self {
+    #[cfg(test)]
+    pub(super) fn receive(process: usize, message: MessageId, label: impl Into<String>) -> Self {
         Self {
             receives: vec![message],
             ..Self::local(process, label)

@@ -21,5 +21,5 @@ pub use compare::{Comparison, EventPair, compare, pairs};
 pub use computation::Computation;
 pub use error::ComputationError;
 pub use event::{Event, EventId, Kind, MessageId};
-pub use order::{CausalEdge, Hop, OrphanMessage, PairCounts, Relation};
+pub use order::{CausalEdge, Hop, PairCounts, Relation};
 pub use rules::{ClockRule, HybridRule, LamportRule, StampInput, VectorRule, VectorStamp, stamps};

@@ -1,4 +1,4 @@
-//! Causal order queries: happens-before, witness paths, causal past and future, and cuts.
+//! Causal order queries: happens-before, witness paths, and causal past and future.
 
 use serde::Serialize;
 
@@ -43,17 +43,6 @@ pub struct PairCounts {
     pub ordered: u64,
     /// Pairs of concurrent events.
     pub concurrent: u64,
-}
-
-/// A message received inside a cut but sent outside it, which makes the cut inconsistent.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub struct OrphanMessage {
-    /// The message.
-    pub message: MessageId,
-    /// The send event, after the cut.
-    pub sent: EventId,
-    /// The receive event, before the cut.
-    pub received: EventId,
 }
 
 impl Computation {
@@ -153,37 +142,6 @@ impl Computation {
         self.ids()
             .filter(|other| self.happens_before(id, *other))
             .collect()
-    }
-
-    /// Returns whether a cut is consistent, meaning that every message received in it was also sent
-    /// in it.
-    ///
-    /// `cut` gives the number of events of each process that precede the cut. A missing entry
-    /// counts as 0, and an oversized one as all events. An event's vector timestamp is the smallest
-    /// consistent cut that contains it.
-    pub fn is_consistent(&self, cut: &[u32]) -> bool {
-        self.find_orphan(cut).is_none()
-    }
-
-    /// Returns the first message, in causal order, that is received but not sent within the cut, or
-    /// `None` if the cut is consistent. See [`Self::is_consistent`].
-    pub fn find_orphan(&self, cut: &[u32]) -> Option<OrphanMessage> {
-        let in_cut = |id: EventId| {
-            let cut_len = self.event(id).and_then(|event| cut.get(event.process));
-            let index = self.local_index(id).map(u32::try_from);
-            matches!((cut_len, index), (Some(cut_len), Some(Ok(index))) if index < *cut_len)
-        };
-        let received = self.in_causal_order().iter().filter(|id| in_cut(**id));
-        received
-            .flat_map(|received| {
-                self.sources(*received)
-                    .map(|(message, sent)| OrphanMessage {
-                        message,
-                        sent,
-                        received: *received,
-                    })
-            })
-            .find(|orphan| !in_cut(orphan.sent))
     }
 
     /// Returns the outgoing edges of an event.

@@ -31,11 +31,6 @@ impl Vector {
     pub fn before(&self, other: &Self) -> bool {
         self.partial_cmp(other) == Some(Ordering::Less)
     }
-
-    /// Returns the entries, indexed by process.
-    pub fn counts(&self) -> &[u32] {
-        &self.0
-    }
 }
 
 impl PartialOrd for Vector {

@@ -1,7 +1,6 @@
 //! Consistent hashing with bounded loads (Mirrokni, Thorup, and Zadimoghaddam, "Consistent Hashing
 //! with Bounded Loads", 2016). A key moves clockwise to the first node with spare capacity.
 
-use super::node::NodeFilter;
 use super::ring::Ring;
 
 /// A hash ring in which each node has a capacity.
@@ -44,21 +43,6 @@ impl BoundedRing {
         self.loads[index] += 1;
         Some(self.ring.nodes()[index].id)
     }
-
-    /// Returns the capacity of each node, in the order of the ring's nodes.
-    pub fn capacities(&self) -> &[u64] {
-        &self.capacities
-    }
-
-    /// Returns the number of keys on each node, in the order of the ring's nodes.
-    pub fn loads(&self) -> &[u64] {
-        &self.loads
-    }
-
-    /// Returns the node that would own the key if no node were full.
-    pub fn unbounded_owner(&self, hash: u64) -> Option<u16> {
-        self.ring.owner(hash, NodeFilter::Up)
-    }
 }
 
 /// Returns a node's capacity: ⌈(1 + `slack`/100) · `keys` · `weight` / `total_weight`⌉. Uses integer
@@ -75,6 +59,7 @@ mod tests {
 
     use super::super::node::Node;
     use super::*;
+    use crate::hashing::NodeFilter;
 
     #[test]
     fn capacity_rounds_up_exactly() {
@@ -91,7 +76,10 @@ mod tests {
         let mut bounded = BoundedRing::new(Ring::new(&nodes, 20, 1), 1_000, 400);
         for key in 0..1_000 {
             let hash = bounded.ring.hash(key);
-            assert_eq!(bounded.place(hash), bounded.unbounded_owner(hash));
+            assert_eq!(
+                bounded.place(hash),
+                bounded.ring.owner(hash, NodeFilter::Up)
+            );
         }
     }
 
@@ -126,10 +114,10 @@ mod tests {
                 let hash = bounded.ring.hash(key);
                 prop_assert_eq!(bounded.place(hash).is_some(), any_serving);
             }
-            for (load, capacity) in bounded.loads().iter().zip(bounded.capacities()) {
+            for (load, capacity) in bounded.loads.iter().zip(&bounded.capacities) {
                 prop_assert!(load <= capacity);
             }
-            let total: u64 = bounded.loads().iter().sum();
+            let total: u64 = bounded.loads.iter().sum();
             prop_assert_eq!(total, if any_serving { u64::from(keys) } else { 0 });
         }
     }

@@ -6,14 +6,11 @@
 //! [`expected`] gives the theoretical values.
 
 pub mod bounded;
-pub mod crc16;
 pub mod expected;
 pub mod jump;
-pub mod ketama;
 pub mod load_stats;
 pub mod modulo;
 pub mod moves;
-pub mod murmur3;
 pub mod node;
 pub mod placement;
 pub mod rendezvous;
@@ -21,7 +18,6 @@ pub mod ring;
 pub mod splitmix;
 
 pub use bounded::BoundedRing;
-pub use ketama::Continuum;
 pub use load_stats::LoadStats;
 pub use moves::{KeyMoves, moved};
 pub use node::{Node, NodeFilter};

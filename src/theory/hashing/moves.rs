@@ -55,16 +55,6 @@ impl KeyMoves {
         self.moved
     }
 
-    /// Returns the number of keys that moved from `from` to `to`, or that stayed if both are the
-    /// same node.
-    pub fn between(&self, from: u16, to: u16) -> u32 {
-        let index_of = |id: u16| self.nodes.binary_search(&id).ok();
-        match (index_of(from), index_of(to)) {
-            (Some(from), Some(to)) => self.counts[from * self.nodes.len() + to],
-            _ => 0,
-        }
-    }
-
     /// Returns `(from, to, count)` for each pair of distinct nodes between which keys moved.
     pub fn iter(&self) -> impl Iterator<Item = (u16, u16, u32)> {
         let pairs = self
@@ -98,8 +88,6 @@ mod tests {
         let all: Vec<(u16, u16, u32)> = moves.iter().collect();
         assert_eq!(all, [(1, 9, 1), (4, 9, 2)]);
         assert_eq!((moves.moved(), moves.share()), (3, 0.6));
-        assert_eq!((moves.between(1, 1), moves.between(4, 9)), (1, 2));
-        assert_eq!(moves.between(9, 77), 0);
     }
 
     #[test]

@@ -74,24 +74,6 @@ impl Rendezvous {
         }
         Some(best.id)
     }
-
-    /// Returns up to `replicas` nodes in descending order of score.
-    pub fn owners(&self, hash: u64, replicas: usize) -> Vec<u16> {
-        let mut scores: Vec<(f64, u64, u16)> = self
-            .candidates
-            .iter()
-            .map(|candidate| {
-                let draw = candidate.draw(hash);
-                if self.equal_weights {
-                    (0.0, draw, candidate.id)
-                } else {
-                    (candidate.score(draw), 0, candidate.id)
-                }
-            })
-            .collect();
-        scores.sort_unstable_by(|a, b| b.0.total_cmp(&a.0).then(b.1.cmp(&a.1)).then(a.2.cmp(&b.2)));
-        scores.iter().take(replicas).map(|entry| entry.2).collect()
-    }
 }
 
 impl Candidate {
@@ -136,23 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn owners_are_distinct_and_start_with_owner() {
-        for weights in [&[100; 9][..], &[100, 50, 300, 100]] {
-            let rendezvous = Rendezvous::new(&nodes(weights), 1);
-            for hash in hashes().take(2_000) {
-                let mut owners = rendezvous.owners(hash, 3);
-                assert_eq!(owners.first().copied(), rendezvous.owner(hash));
-                owners.sort_unstable();
-                owners.dedup();
-                assert_eq!(owners.len(), 3);
-            }
-        }
-    }
-
-    #[test]
-    fn owners_are_limited_to_node_count() {
-        let rendezvous = Rendezvous::new(&nodes(&[100; 2]), 1);
-        assert_eq!(rendezvous.owners(5, 3).len(), 2);
+    fn has_no_owner_without_weight() {
         assert_eq!(Rendezvous::new(&[], 1).owner(5), None);
         assert_eq!(Rendezvous::new(&nodes(&[0]), 1).owner(5), None);
     }
@@ -164,9 +130,8 @@ mod tests {
         nodes[2].up = false;
         let after = Rendezvous::new(&nodes, 1);
         for hash in hashes() {
-            let owners = before.owners(hash, 2);
-            let successor = if owners[0] == 2 { owners[1] } else { owners[0] };
-            assert_eq!(after.owner(hash), Some(successor));
+            let (old, new) = (before.owner(hash).unwrap(), after.owner(hash).unwrap());
+            assert_eq!(old != new, old == 2);
         }
     }
 

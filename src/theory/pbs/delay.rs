@@ -1,5 +1,5 @@
-//! Message delay distributions: the shapes fitted to measurements, mixtures of them, and a shift
-//! for distance. Everything here is exact; [`QuantileTable`](super::table::QuantileTable) is the fast sampler.
+//! Message delay distributions: the shapes fitted to measurements, and mixtures of them.
+//! Everything here is exact; [`QuantileTable`](super::table::QuantileTable) is the fast sampler.
 //!
 //! Durations are `f64` milliseconds. Quantiles are indexed by the *upper* tail probability q, the
 //! chance that a delay is longer. This lab is about the tail, and floating point is much more
@@ -104,11 +104,10 @@ impl DelayShape {
     }
 }
 
-/// A delay distribution: a weighted mixture of shapes plus a constant shift.
+/// A delay distribution: a weighted mixture of shapes.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Delay {
     parts: Vec<(f64, DelayShape)>,
-    shift: f64,
 }
 
 impl Delay {
@@ -136,34 +135,12 @@ impl Delay {
         if parts.is_empty() {
             parts.push((1.0, DelayShape::Constant { length: 0.0 }));
         }
-        Self { parts, shift: 0.0 }
-    }
-
-    /// Adds `shift` ms to the existing shift, clamping the total to between 0 and [`MAX_DELAY_MS`].
-    #[must_use]
-    pub fn shifted(mut self, shift: f64) -> Self {
-        self.shift = clamp_or_low(self.shift + shift, 0.0, MAX_DELAY_MS);
-        self
+        Self { parts }
     }
 
     /// Returns the shapes and their weights, which sum to 1.
     pub fn components(&self) -> &[(f64, DelayShape)] {
         &self.parts
-    }
-
-    /// Returns the constant added to every delay, in ms.
-    pub const fn shift(&self) -> f64 {
-        self.shift
-    }
-
-    /// Returns P(X > x), for x in ms.
-    pub fn survival(&self, x: f64) -> f64 {
-        self.unshifted_survival(x - self.shift)
-    }
-
-    /// Returns the cumulative distribution function P(X ≤ x), for x in ms.
-    pub fn cdf(&self, x: f64) -> f64 {
-        1.0 - self.survival(x)
     }
 
     /// Returns the smallest delay in ms that is exceeded with probability at most `q`, which is
@@ -180,24 +157,14 @@ impl Delay {
             high = high.max(x);
         }
         if q >= 1.0 {
-            return low + self.shift;
+            return low;
         }
-        self.bisect(low, high, q) + self.shift
-    }
-
-    /// Returns the p-quantile in ms: the smallest delay that is not exceeded with probability `p`.
-    pub fn quantile(&self, p: f64) -> f64 {
-        self.upper_quantile(1.0 - p)
+        self.bisect(low, high, q)
     }
 
     /// Samples a delay in ms by exact inversion. Always consumes one random number.
     pub fn sample(&self, random: &mut Random) -> f64 {
         self.upper_quantile(1.0 - random.unit())
-    }
-
-    /// Samples a delay rounded to the microsecond. Always consumes one random number.
-    pub fn sample_micros(&self, random: &mut Random) -> Micros {
-        millis_to_micros(self.sample(random))
     }
 
     /// Returns the tail probabilities in (0, 1) at which the quantile function has a kink or a
@@ -206,7 +173,7 @@ impl Delay {
         let mut breakpoints: Vec<f64> = Vec::new();
         for (_, shape) in &self.parts {
             for (x, atom) in shape.discontinuities() {
-                let q = self.unshifted_survival(x);
+                let q = self.survival(x);
                 breakpoints.push(q);
                 if atom {
                     breakpoints.push(q + self.point_mass(x));
@@ -219,14 +186,14 @@ impl Delay {
         breakpoints
     }
 
-    fn unshifted_survival(&self, x: f64) -> f64 {
+    fn survival(&self, x: f64) -> f64 {
         self.parts
             .iter()
             .map(|(weight, shape)| weight * shape.survival(x))
             .sum()
     }
 
-    /// Returns the probability of exactly this delay, before the shift.
+    /// Returns the probability of exactly this delay.
     fn point_mass(&self, x: f64) -> f64 {
         self.parts
             .iter()
@@ -243,7 +210,7 @@ impl Delay {
         let (mut low, mut high) = (low.to_bits(), high.to_bits());
         while high.saturating_sub(low) > TOLERANCE_ULPS {
             let mid = low.midpoint(high);
-            if self.unshifted_survival(f64::from_bits(mid)) > q {
+            if self.survival(f64::from_bits(mid)) > q {
                 low = mid;
             } else {
                 high = mid;
@@ -283,7 +250,7 @@ mod tests {
     };
 
     fn check_quantile(delay: &Delay, p: f64, expected: f64) {
-        let actual = delay.quantile(p);
+        let actual = delay.upper_quantile(1.0 - p);
         assert!(
             (actual - expected).abs() <= 1e-11 * expected.max(1.0),
             "{delay:?} at {p}: {actual}, expected {expected}"
@@ -300,14 +267,13 @@ mod tests {
             0.3,
             7.0,
         );
-        check_quantile(&Delay::from_shape(PARETO).shifted(75.0), 0.999, 95.0);
     }
 
     #[test]
     fn cdf_inverts_quantile() {
         let mixture = Delay::mixture(&[(2.0, EXPONENTIAL), (1.0, PARETO), (1.0, UNIFORM)]);
         for p in [0.001, 0.1, 0.5, 0.9, 0.999, 0.99999] {
-            let round_trip = mixture.cdf(mixture.quantile(p));
+            let round_trip = 1.0 - mixture.survival(mixture.upper_quantile(1.0 - p));
             assert!(
                 (round_trip - p).abs() < 1e-12,
                 "{p} came back as {round_trip}"
@@ -345,7 +311,7 @@ mod tests {
         };
         check_quantile(&Delay::from_shape(inverted), 0.9, 5.0);
         let nan_rate = Delay::from_shape(DelayShape::Exponential { rate: f64::NAN });
-        assert!(nan_rate.quantile(0.999).is_finite());
+        assert!(nan_rate.upper_quantile(0.001).is_finite());
         let out_of_range = DelayShape::Pareto {
             least: f64::INFINITY,
             alpha: -3.0,
@@ -356,17 +322,5 @@ mod tests {
                 .is_finite()
         );
         assert_eq!(millis_to_micros(f64::NAN), Micros::ZERO);
-    }
-
-    #[test]
-    fn sample_micros_rounds_sample() {
-        let delay = Delay::from_shape(EXPONENTIAL);
-        let (mut first, mut second) = (Random::from_seed(5), Random::from_seed(5));
-        for _ in 0..100 {
-            assert_eq!(
-                delay.sample_micros(&mut first),
-                millis_to_micros(delay.sample(&mut second))
-            );
-        }
     }
 }

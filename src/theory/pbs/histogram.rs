@@ -81,16 +81,6 @@ impl Histogram {
         cell.count += 1;
     }
 
-    /// Adds the counts from `other`.
-    pub fn merge(&mut self, other: &Self) {
-        self.zero.add(other.zero);
-        for (bin, cell) in (other.first_bin..).zip(&other.cells) {
-            if cell.count > 0 {
-                self.grow(bin).add(*cell);
-            }
-        }
-    }
-
     /// Returns the nonempty bins in ascending order. `per_octave` is clamped to between 1 and 1,024
     /// and rounded down to a power of two.
     pub fn bins(&self, per_octave: u16) -> Vec<Bin> {
@@ -245,7 +235,6 @@ fn index(bin: u64) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Random;
 
     /// Builds a histogram of `count` evenly spaced values from just above 0 to 1,000 ms.
     fn uniform(count: u32) -> Histogram {
@@ -299,22 +288,6 @@ mod tests {
             bin.map(|bin| (bin.high, bin.count, bin.trial)),
             Some((512.0, 256, 256))
         );
-    }
-
-    #[test]
-    fn merge_is_order_independent() {
-        let mut random = Random::from_seed(2);
-        let (mut whole, mut a, mut b) = Default::default();
-        for trial in 0..5_000 {
-            let value = libm::exp(40.0 * random.unit() - 20.0);
-            let part: &mut Histogram = if trial < 1_000 { &mut a } else { &mut b };
-            part.add(value, trial);
-            Histogram::add(&mut whole, value, trial);
-        }
-        let mut reversed = b.clone();
-        reversed.merge(&a);
-        a.merge(&b);
-        assert_eq!((&a, &reversed), (&whole, &whole));
     }
 
     #[test]

@@ -21,7 +21,7 @@ pub mod wars;
 pub use delay::{Delay, DelayShape};
 pub use histogram::{Bin, CumulativeHistogram, Histogram};
 pub use model::{Delays, MODELS, Model, model};
-pub use study::{MergeError, Outcome, Quorums, Study, StudyConfig, trial_seed};
+pub use study::{Outcome, Quorums, Study, StudyConfig, trial_seed};
 pub use sweep::Sweep;
 pub use table::{LazyQuantileTable, QuantileTable};
 pub use trial_set::TrialSet;

@@ -2,7 +2,7 @@
 //!
 //! Trial i has its own seed, derived from the study's seed and i, and [`Trial::draw`] reproduces
 //! the trial from it. The result therefore depends only on the configuration, the seed, and the
-//! number of trials, not on how they were batched or divided among workers. Any trial behind a
+//! number of trials, not on how they were batched. Any trial behind a
 //! result can be opened as a single run.
 
 use super::histogram::{CumulativeHistogram, Histogram};
@@ -48,65 +48,15 @@ impl StudyConfig {
         };
         Self { n, quorums, delays }
     }
-
-    /// Returns the number of replicas.
-    pub const fn n(&self) -> usize {
-        self.n
-    }
-
-    /// Returns the quorum sizes to measure.
-    pub const fn quorums(&self) -> Quorums {
-        self.quorums
-    }
-
-    /// Returns the delay distributions.
-    pub const fn delays(&self) -> &Delays {
-        &self.delays
-    }
-
-    /// Returns the measured (r, w) pairs.
-    pub fn pairs(&self) -> Vec<(usize, usize)> {
-        match self.quorums {
-            Quorums::One { r, w } => vec![(r, w)],
-            Quorums::All => (1..=self.n)
-                .flat_map(|r| (1..=self.n).map(move |w| (r, w)))
-                .collect(),
-        }
-    }
 }
 
-/// The reason that two studies cannot be merged.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MergeError {
-    /// They have different configurations or seeds.
-    DifferentStudy,
-    /// The other study does not start right after this one's last trial. Parts must be merged in
-    /// order.
-    NotContiguous,
-}
-
-impl std::fmt::Display for MergeError {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(match self {
-            Self::DifferentStudy => {
-                "cannot merge studies with different settings or seeds: merge only parts of the same study"
-            }
-            Self::NotContiguous => {
-                "the other part does not start where this one ends: merge the parts in order"
-            }
-        })
-    }
-}
-
-/// A Monte Carlo study, or one worker's part of it.
+/// A Monte Carlo study.
 #[derive(Clone, Debug)]
 pub struct Study {
     config: StudyConfig,
-    seed: u64,
     /// The seed from which all trial seeds are derived.
     base_seed: u64,
     sampler: Sampler,
-    first_trial: u64,
     next_trial: u64,
     /// Latency histograms indexed by r and by w, or one of each if only one pair is measured.
     reads: Vec<Histogram>,
@@ -119,12 +69,6 @@ impl Study {
     /// Creates a study with no trials. Building each delay table takes a few hundredths of a
     /// second.
     pub fn new(config: StudyConfig, seed: u64) -> Self {
-        Self::starting_at(config, seed, 0)
-    }
-
-    /// Creates a partial study that starts at trial number `first_trial`, to be [merged](Self::merge)
-    /// later.
-    pub fn starting_at(config: StudyConfig, seed: u64, first_trial: u64) -> Self {
         let size_count = match config.quorums {
             Quorums::One { .. } => 1,
             Quorums::All => config.n,
@@ -136,20 +80,13 @@ impl Study {
             writes: vec![Histogram::default(); size_count],
             visibility_delays: vec![Histogram::default(); size_count * size_count],
             config,
-            seed,
-            first_trial,
-            next_trial: first_trial,
+            next_trial: 0,
         }
-    }
-
-    /// Returns the configuration.
-    pub const fn config(&self) -> &StudyConfig {
-        &self.config
     }
 
     /// Returns the number of trials run.
     pub const fn trials(&self) -> u64 {
-        self.next_trial - self.first_trial
+        self.next_trial
     }
 
     /// Returns the seed of a trial. Passing it to [`Trial::draw`] with the study's sampler and n
@@ -182,30 +119,6 @@ impl Study {
             }),
             Quorums::All => self.run(end, Self::record_all),
         }
-    }
-
-    /// Merges in a part of the same study that starts where this one ends.
-    ///
-    /// # Errors
-    /// Returns [`MergeError`] if the parts are incompatible, leaving `self` unchanged.
-    pub fn merge(&mut self, other: &Self) -> Result<(), MergeError> {
-        if self.seed != other.seed || self.config != other.config {
-            return Err(MergeError::DifferentStudy);
-        }
-        if self.next_trial != other.first_trial {
-            return Err(MergeError::NotContiguous);
-        }
-        self.next_trial = other.next_trial;
-        for (histograms, others) in [
-            (&mut self.reads, &other.reads),
-            (&mut self.writes, &other.writes),
-            (&mut self.visibility_delays, &other.visibility_delays),
-        ] {
-            for (histogram, other) in histograms.iter_mut().zip(others) {
-                histogram.merge(other);
-            }
-        }
-        Ok(())
     }
 
     /// Returns the latencies of reads that wait for `r` responses, or `None` if that size is not
@@ -309,11 +222,6 @@ impl Outcome {
     /// Exact at t = 0; elsewhere, the error is equivalent to changing t by up to 0.1%.
     pub fn consistency_at(&self, t: f64) -> Estimate {
         self.visibility_delays.cdf(t)
-    }
-
-    /// Evaluates [`Self::consistency_at`] at each of the given times.
-    pub fn consistency_curve(&self, times: &[f64]) -> Vec<Estimate> {
-        times.iter().map(|t| self.consistency_at(*t)).collect()
     }
 
     /// Returns the t-visibility: the time in ms after which a fraction `level` of reads see the

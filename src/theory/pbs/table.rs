@@ -284,7 +284,7 @@ mod tests {
             least: 1.0,
             alpha: 1.0,
         };
-        check(&Delay::from_shape(heavy).shifted(75.0), 4e-6, 0.0);
+        check(&Delay::from_shape(heavy), 4e-6, 0.0);
     }
 
     #[test]
@@ -313,7 +313,7 @@ mod tests {
             (0.7, DelayShape::Exponential { rate: 0.5 }),
         ];
         let mut delays: Vec<Delay> = MODELS.iter().map(|model| model.delays().write).collect();
-        delays.push(Delay::mixture(&parts).shifted(2.0));
+        delays.push(Delay::mixture(&parts));
         for delay in delays {
             let (table, sparse) = (
                 QuantileTable::from_delay(&delay),

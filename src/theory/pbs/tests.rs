@@ -116,7 +116,8 @@ fn batching_does_not_change_result() {
 }
 
 fn check_same(left: &Study, right: &Study) {
-    for (r, w) in left.config().pairs() {
+    let pairs = (1..=MAX_REPLICAS).flat_map(|r| (1..=MAX_REPLICAS).map(move |w| (r, w)));
+    for (r, w) in pairs.filter(|(r, w)| left.outcome(*r, *w).is_some()) {
         assert_eq!(left.reads(r), right.reads(r), "reads of {r}");
         assert_eq!(left.writes(w), right.writes(w), "writes of {w}");
         assert_eq!(
@@ -125,19 +126,6 @@ fn check_same(left: &Study, right: &Study) {
             "{r} and {w}"
         );
     }
-}
-
-#[test]
-fn merged_parts_equal_whole_study() {
-    let whole = study("wan", 3, Quorums::All, 5_000);
-    let mut first = study("wan", 3, Quorums::All, 2_000);
-    let mut second = Study::starting_at(first.config().clone(), SEED, 2_000);
-    second.advance(3_000);
-    first.merge(&second).unwrap();
-    check_same(&whole, &first);
-    assert_eq!(first.merge(&second), Err(MergeError::NotContiguous));
-    let other_seed = Study::starting_at(first.config().clone(), SEED + 1, 5_000);
-    assert_eq!(first.merge(&other_seed), Err(MergeError::DifferentStudy));
 }
 
 #[test]
@@ -209,27 +197,35 @@ fn staleness_is_monotonic_and_zero_with_overlap() {
                 assert!(trial.read_latency(r) <= trial.read_latency(r + 1));
                 assert!(trial.write_latency(w) <= trial.write_latency(w + 1));
                 if r + w > trial.n {
-                    assert!(!trial.is_stale(r, w, 0.0), "{r}, {w}: {trial:?}");
+                    assert_eq!(delay, 0.0, "{r}, {w}: {trial:?}");
                 }
             }
         }
     }
 }
 
+/// Returns the first `r` replicas to respond to the read. Ties go to the lower index.
+fn responders(trial: &Trial, r: usize) -> Vec<usize> {
+    let mut order: Vec<usize> = (0..trial.n).collect();
+    let arrival = |replica: &usize| trial.read[*replica] + trial.answer[*replica];
+    order.sort_by(|a, b| arrival(a).total_cmp(&arrival(b)));
+    order.truncate(r);
+    order
+}
+
 #[test]
-fn is_stale_matches_definition() {
+fn staleness_matches_definition() {
     for trial in trials() {
         for (r, w) in [(1, 1), (2, 1), (1, 2), (3, 2)] {
             for t in [0.0, 0.1, 1.0, 5.0, 80.0] {
                 let read_start = trial.write_latency(w) + t;
-                let by_definition = trial
-                    .responders(r)
+                let by_definition = responders(&trial, r)
                     .into_iter()
                     .all(|replica| read_start + trial.read[replica] < trial.write[replica]);
                 // If both sides are equal up to rounding, either answer is correct.
                 if (trial.visibility_delay(r, w) - t).abs() > 1e-9 {
                     assert_eq!(
-                        trial.is_stale(r, w, t),
+                        t < trial.visibility_delay(r, w),
                         by_definition,
                         "{r}, {w}, {t}: {trial:?}"
                     );
@@ -255,7 +251,7 @@ fn fast_path_matches_general_case() {
 fn read_uses_fastest_responders() {
     for trial in trials() {
         for r in 1..=trial.n {
-            let responders = trial.responders(r);
+            let responders = responders(&trial, r);
             let last = responders[r - 1];
             assert_eq!(responders.len(), r);
             let latency = trial.read[last] + trial.answer[last];
@@ -304,13 +300,13 @@ fn clamps_out_of_range_sizes() {
     assert_eq!(Trial::draw(&sampler, 0, 1).n, 1);
     let trial = Trial::draw(&sampler, 99, 1);
     assert_eq!(trial.n, MAX_REPLICAS);
-    assert_eq!(trial.responders(0).len(), 1);
+    assert_eq!(trial.read_latency(0), trial.read_latency(1));
     assert_eq!(
         trial.write_latency(99).to_bits(),
         trial.write_latency(7).to_bits()
     );
     let config = StudyConfig::new(2, Quorums::One { r: 0, w: 9 }, delays("lnkd-ssd"));
-    assert_eq!(config.pairs(), [(1, 2)]);
+    assert!(Study::new(config, 1).outcome(1, 2).is_some());
     let mut single_replica = Study::new(StudyConfig::new(0, Quorums::All, delays("wan")), 1);
     single_replica.advance(100);
     let actual = single_replica.outcome(1, 1).unwrap().consistency_at(0.0);

@@ -36,13 +36,13 @@ impl QuantileFn for MixtureSampler {
         let mut fallback = 0.0;
         for (weight, shape) in self.0.components() {
             if q <= *weight {
-                return shape.upper_quantile(q / weight) + self.0.shift();
+                return shape.upper_quantile(q / weight);
             }
             q -= weight;
             fallback = shape.upper_quantile(1.0);
         }
         // Reached only if rounding makes the weights sum to slightly less than 1.
-        fallback + self.0.shift()
+        fallback
     }
 }
 
@@ -120,7 +120,7 @@ mod tests {
             let mut study =
                 Study::new(StudyConfig::new(n, Quorums::All, MODELS[model].delays()), 1);
             study.advance(100_000);
-            for (r, w) in study.config().pairs() {
+            for (r, w) in (1..=n).flat_map(|r| (1..=n).map(move |w| (r, w))) {
                 let exact = study.outcome(r, w).unwrap().consistency_at(t).value;
                 let actual = trial_set.fresh_fraction(r, w, t).value;
                 assert!(

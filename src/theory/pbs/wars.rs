@@ -130,16 +130,6 @@ impl Trial {
         self.responses()[self.quorum_index(r)].at
     }
 
-    /// Returns the replicas whose responses the read uses, in order of arrival. Ties go to the
-    /// lower index. `r` is clamped as in [`read_latency`](Self::read_latency).
-    pub fn responders(&self, r: usize) -> Vec<usize> {
-        let mut order: Vec<usize> = (0..self.n).collect();
-        let arrival = |replica: &usize| self.read[*replica] + self.answer[*replica];
-        order.sort_by(|a, b| arrival(a).total_cmp(&arrival(b)));
-        order.truncate(self.quorum_index(r) + 1);
-        order
-    }
-
     /// Returns the smallest t ≥ 0, in ms, such that a read starting t after the commit sees the
     /// write. `r` and `w` are clamped to between 1 and n. The result is 0 if r + w > n, because a
     /// replica in both quorums has W ≤ C.
@@ -148,11 +138,6 @@ impl Trial {
             self.responses()[self.quorum_index(r)].visible_from,
             self.write_latency(w),
         )
-    }
-
-    /// Returns whether a read that starts `t` ms after the commit misses the write.
-    pub fn is_stale(&self, r: usize, w: usize, t: f64) -> bool {
-        t < self.visibility_delay(r, w)
     }
 
     /// Returns the write latency for each w from 1 to n, in the first n entries.

@@ -3,8 +3,7 @@
 use hb_labs::hash_ring::{HashRing, LAB};
 use hb_sim::{History, Run};
 use hb_theory::hashing::{
-    Continuum, LoadStats, Node, NodeFilter, Placer, Popularity, Ring, Scheme, crc16, expected,
-    jump, ketama, moved, murmur3,
+    LoadStats, Node, NodeFilter, Placer, Popularity, Ring, Scheme, jump, moved,
 };
 
 use super::{assert_near, assert_relative};
@@ -57,7 +56,7 @@ fn moved_on_ring() -> String {
         .map(|seed| moved_by_join("ring", seed))
         .sum::<f64>()
         / 200.0;
-    assert_relative("keys moved", mean, expected::moved_by_join(10), 0.03);
+    assert_relative("keys moved", mean, 1.0 / 11.0, 0.03);
     format!("{:.2}%", 100.0 * mean)
 }
 
@@ -93,7 +92,7 @@ fn bounded_loads() -> String {
         let after = place_keys(&ring);
         for (placement, serving) in [(&before, count), (&after, count - 1)] {
             let max_load = placement.keys.iter().max().copied().unwrap();
-            let bound = expected::bounded_load(keys, u32::from(serving), slack);
+            let bound = u64::from(keys * (100 + slack)).div_ceil(100 * u64::from(serving));
             violations += u32::from(max_load > bound);
             placements += 1;
         }
@@ -101,27 +100,4 @@ fn bounded_loads() -> String {
     }
     assert_eq!(violations, 0);
     format!("exceeded in {violations} of {placements} placements")
-}
-
-#[test]
-fn redis_slots_match_the_documentation() {
-    assert_eq!(crc16::slot(b"somekey"), 11_058);
-    assert_eq!(crc16::slot(b"foo{hash_tag}"), 2_515);
-}
-
-#[test]
-fn murmur3_matches_known_vectors() {
-    assert_eq!(murmur3::x86_32(b"", 1), 0x514E_28B7);
-    assert_eq!(murmur3::x86_32(b"Hello, world!", 0x9747_B28C), 0x2488_4CBA);
-}
-
-/// libketama gives a server of average weight 160 points.
-#[test]
-fn ketama_maps_a_key_to_the_next_point() {
-    let continuum = Continuum::new(&[("10.0.1.1:11211", 600), ("10.0.1.2:11211", 600)]);
-    assert_eq!(continuum.points().count(), 320);
-    let (point, _) = continuum.server(b"key").unwrap();
-    assert!(
-        point >= ketama::hash(b"key") || continuum.points().all(|p| p.0 < ketama::hash(b"key"))
-    );
 }

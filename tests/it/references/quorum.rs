@@ -123,7 +123,7 @@ fn check_trial(run: &Run) -> bool {
     let is_tie = r < trial.n && trial.read_latency(r + 1) - trial.read_latency(r) < RESOLUTION_MS;
     let is_comparable = !is_tie && (trial.visibility_delay(r, w) - delay).abs() > RESOLUTION_MS;
     if is_comparable {
-        assert_eq!(stale == 1, trial.is_stale(r, w, delay), "{what}");
+        assert_eq!(stale == 1, delay < trial.visibility_delay(r, w), "{what}");
     }
     is_comparable
 }

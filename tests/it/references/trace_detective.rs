@@ -1,13 +1,15 @@
 //! Validates `trace-detective` against queueing theory and the chapter's incident.
 
+mod solver;
+
 use std::sync::LazyLock;
 
 use hb_labs::trace_detective::case::{SHARDS, STOCK};
-use hb_labs::trace_detective::detective::solve;
 use hb_labs::trace_detective::evidence::Spans;
 use hb_labs::trace_detective::shop::Call;
 use hb_labs::trace_detective::{Case, Fault, LAB, SERVICES, Shop};
 
+use self::solver::solve;
 use super::{assert_near, assert_relative};
 
 references! { LAB: incidents_solved, queueing_delay, hot_shard_incident, retry_amplification }

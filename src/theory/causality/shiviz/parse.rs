@@ -10,7 +10,7 @@ use super::extract;
 use super::layout::{self, Extracted, FORMAT_HINT, HostPosition, Layout};
 use super::regex::{Budget, Regex};
 use super::{reconstruct, tlc};
-use crate::causality::{Computation, EventId};
+use crate::causality::Computation;
 use crate::text::decode;
 
 /// The maximum log size in bytes, enough for the largest computation with about 40 hosts.
@@ -37,14 +37,6 @@ pub struct Log {
     pub skipped: Vec<usize>,
     /// Notes about assumptions made during parsing and about inconsistent clocks.
     pub notes: Vec<String>,
-}
-
-impl Log {
-    /// Returns the one-based line number of an event's clock, or `None` if the event does not
-    /// exist.
-    pub fn line(&self, event: EventId) -> Option<usize> {
-        self.lines.get(event.0).copied()
-    }
 }
 
 /// An error from parsing a log.

@@ -57,7 +57,7 @@ fn infers_sender_from_clock() {
     let log = parse(log.as_bytes()).unwrap();
     let message = log.computation.events()[2].receives[0];
     assert_eq!(log.computation.sender(message), Some(EventId(0)));
-    assert_eq!(log.line(EventId(2)), Some(6));
+    assert_eq!(log.lines[2], 6);
 }
 
 #[test]

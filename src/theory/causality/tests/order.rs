@@ -2,8 +2,8 @@
 
 use super::relay;
 use crate::causality::{
-    CausalEdge, Computation, ComputationError, Event, EventId, Hop, Kind, MessageId, OrphanMessage,
-    PairCounts, Relation,
+    CausalEdge, Computation, ComputationError, Event, EventId, Hop, Kind, MessageId, PairCounts,
+    Relation,
 };
 
 const M1: MessageId = MessageId(1);
@@ -74,12 +74,15 @@ fn path_lists_process_and_message_edges() {
 
 #[test]
 fn returns_shortest_path() {
-    let mut computation = Computation::new(["a", "b"]).unwrap();
-    let first = computation.push(Event::send(0, M1, "")).unwrap();
-    computation.push(Event::local(0, "")).unwrap();
-    computation.push(Event::send(0, M2, "")).unwrap();
-    computation.push(Event::receive(1, M2, "")).unwrap();
-    let last = computation.push(Event::receive(1, M1, "")).unwrap();
+    let events = [
+        Event::send(0, M1, ""),
+        Event::local(0, ""),
+        Event::send(0, M2, ""),
+        Event::receive(1, M2, ""),
+        Event::receive(1, M1, ""),
+    ];
+    let computation = Computation::from_events(["a", "b"], events).unwrap();
+    let (first, last) = (EventId(0), EventId(4));
     let path = computation.path(first, last).unwrap();
     assert_eq!(
         path,
@@ -105,21 +108,6 @@ fn counts_ordered_and_concurrent_pairs() {
 fn computes_causal_past_and_future() {
     assert_eq!(relay().past(EventId(3)), [0, 1, 2].map(EventId));
     assert_eq!(relay().future(EventId(3)), [EventId(6)]);
-}
-
-#[test]
-fn orphan_message_makes_cut_inconsistent() {
-    let relay = relay();
-    assert!(relay.is_consistent(&[2, 1, 0]));
-    assert!(relay.is_consistent(&[]));
-    assert!(relay.is_consistent(&[9, 9, 9]));
-    let orphan = OrphanMessage {
-        message: M1,
-        sent: EventId(1),
-        received: EventId(2),
-    };
-    assert_eq!(relay.find_orphan(&[1, 1, 0]), Some(orphan));
-    assert!(!relay.is_consistent(&[3, 1, 2]));
 }
 
 #[test]
@@ -233,21 +221,6 @@ fn rejects_unknown_process() {
         },
         "numbered from 0",
     );
-}
-
-#[test]
-fn failed_push_leaves_computation_unchanged() {
-    let mut computation = relay();
-    let before = format!("{computation:?}");
-    let invalid = [
-        Event::receive(0, MessageId(9), ""),
-        Event::send(0, M1, ""),
-        Event::local(3, ""),
-    ];
-    for event in invalid {
-        assert!(computation.push(event).is_err());
-    }
-    assert_eq!(format!("{computation:?}"), before);
 }
 
 #[test]

@@ -83,25 +83,25 @@ fn keys_are_unplaced_without_serving_nodes() {
 fn ring_join_moves_new_nodes_share() {
     // The new node's share has a relative standard deviation of 9.5% across rings. Allow four times
     // that.
-    check_join(Scheme::Ring, expected::moved_by_join(10), 0.035);
+    check_join(Scheme::Ring, 1.0 / 11.0, 0.035);
 }
 
 #[test]
 fn rendezvous_and_jump_join_moves_minimal_share() {
-    check_join(Scheme::Rendezvous, expected::moved_by_join(10), 0.009);
-    check_join(Scheme::Jump, expected::moved_by_join(10), 0.009);
+    check_join(Scheme::Rendezvous, 1.0 / 11.0, 0.009);
+    check_join(Scheme::Jump, 1.0 / 11.0, 0.009);
 }
 
 #[test]
 fn modulo_join_moves_nearly_all_keys() {
-    check_join(Scheme::Modulo, expected::moved_by_modulo(10, 11), 0.009);
+    check_join(Scheme::Modulo, 10.0 / 11.0, 0.009);
 }
 
 #[test]
 fn bounded_loads_respect_theoretical_bound() {
     let placement = place(Scheme::Bounded { slack: 10 }, &ring(7), 10_000);
     let max_load = placement.keys.iter().max().copied();
-    let bound = expected::bounded_load(10_000, 7, 10);
+    let bound = 11_000_u64.div_ceil(7);
     assert!(max_load <= Some(bound), "{max_load:?} of {bound}");
     assert_eq!(placement.keys.iter().sum::<u64>(), 10_000);
 }

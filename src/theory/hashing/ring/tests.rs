@@ -104,7 +104,7 @@ fn join_moves_one_in_n_plus_one_on_average() {
             after.share(10, NodeFilter::All).unwrap()
         })
         .sum();
-    let (mean, expected) = (total / 200.0, expected::moved_by_join(10));
+    let (mean, expected) = (total / 200.0, 1.0 / 11.0);
     assert!((mean / expected - 1.0).abs() < 0.027, "{mean}");
 }
 

@@ -1,9 +1,9 @@
 //! The chapter's comparisons as a procedure. It sees no more than the pictures show, so where it finds the
 //! fault, a reader can.
 
-use super::case::{Fault, SERVICES};
-use super::evidence::{Look, Trace, millis};
-use super::shop::{Call, Shop};
+use hb_labs::trace_detective::case::{Fault, SERVICES};
+use hb_labs::trace_detective::evidence::{Look, Trace, millis};
+use hb_labs::trace_detective::shop::{Call, Shop};
 
 /// What the detective says.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
