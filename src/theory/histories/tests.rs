@@ -352,3 +352,22 @@ fn run_all_parsers(bytes: &[u8]) {
     let _kv = parse::edn::<Kv>(bytes);
     let _kv = parse::porcupine_kv(bytes);
 }
+
+/// Builds a register operation without a key.
+pub(super) fn register_operation<I, O>(
+    process: u32,
+    call: u64,
+    input: I,
+    returned: Option<(u64, O)>,
+) -> Operation<I, O> {
+    Operation {
+        process,
+        key: None,
+        call: Micros(call),
+        input,
+        returned: returned.map(|(at, output)| OperationResult {
+            at: Micros(at),
+            output,
+        }),
+    }
+}

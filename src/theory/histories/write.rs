@@ -95,27 +95,8 @@ fn nanoseconds(at: Micros) -> Value {
 mod tests {
     use super::*;
     use crate::histories::cas_register::{CasRegister, Input, Output};
-    use crate::histories::operation::OperationResult;
     use crate::histories::parse;
-
-    /// Builds a register operation without a key.
-    fn operation(
-        process: u32,
-        call: u64,
-        input: Input,
-        returned: Option<(u64, Output)>,
-    ) -> Operation<Input, Output> {
-        Operation {
-            process,
-            key: None,
-            call: Micros(call),
-            input,
-            returned: returned.map(|(at, output)| OperationResult {
-                at: Micros(at),
-                output,
-            }),
-        }
-    }
+    use crate::histories::tests::register_operation as operation;
 
     fn history() -> History<Input, Output> {
         History::new(vec![

@@ -2,22 +2,9 @@
 
 use super::*;
 use crate::histories::cas_register::{CasRegister, Input, Output};
-use crate::histories::operation::OperationResult;
+use crate::histories::tests::register_operation as operation;
 
 type RegisterOp = Operation<Input, Output>;
-
-fn operation(process: u32, call: u64, input: Input, returned: Option<(u64, Output)>) -> RegisterOp {
-    Operation {
-        process,
-        key: None,
-        call: Micros(call),
-        input,
-        returned: returned.map(|(at, output)| OperationResult {
-            at: Micros(at),
-            output,
-        }),
-    }
-}
 
 /// Builds a write with the given call and return times.
 fn write(process: u32, (call, at): (u64, u64), value: i64) -> RegisterOp {

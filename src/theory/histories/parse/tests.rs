@@ -4,8 +4,7 @@ mod versions;
 
 use super::*;
 use crate::histories::cas_register::{CasRegister, Input, Output};
-use crate::histories::{Operation, OperationResult};
-use crate::time::Micros;
+use crate::histories::tests::register_operation;
 
 type ParseResult = Result<History<Input, Output>, ParseError>;
 
@@ -19,16 +18,7 @@ fn parse_edn(text: &str) -> ParseResult {
 
 /// Checks that the history has exactly one operation, by process 3.
 fn check(result: ParseResult, call: u64, input: Input, returned: Option<(u64, Output)>) {
-    let expected = Operation {
-        process: 3,
-        key: None,
-        call: Micros(call),
-        input,
-        returned: returned.map(|(at, output)| OperationResult {
-            at: Micros(at),
-            output,
-        }),
-    };
+    let expected = register_operation(3, call, input, returned);
     assert_eq!(result.unwrap().operations(), [expected]);
 }
 
