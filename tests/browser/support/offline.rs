@@ -20,7 +20,8 @@ pub fn offline_browser(url: &'static str) -> SessionBuilder {
 pub async fn wait_until_saved(session: &Session) {
     let is_saved = r"(async () => {
         const registration = await navigator.serviceWorker.getRegistration(document.baseURI);
-        const loaded = performance.getEntriesByType('resource').filter(entry => entry.responseStatus === 200);
+        const loaded = performance.getEntriesByType('resource')
+            .filter(entry => entry.responseStatus === 200 && !entry.name.endsWith('/sw.js'));
         const data = document.querySelector('meta[name=offline]').content.split(' ').filter(Boolean);
         const urls = [location.href, ...loaded.map(entry => entry.name), ...data];
         const saved = await Promise.all(urls.map(url => caches.match(url, { ignoreSearch: true })));
@@ -55,6 +56,8 @@ pub async fn download_book(session: &Session) {
 pub async fn update_worker(session: &Session) -> bool {
     let update = "(async () => {
         const registration = await navigator.serviceWorker.ready;
+        // The first call may join a check that started before the release was published.
+        await registration.update().catch(() => {});
         await registration.update();
         const worker = registration.installing ?? registration.waiting ?? registration.active;
         while (!['activated', 'redundant'].includes(worker.state))
