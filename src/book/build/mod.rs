@@ -42,7 +42,6 @@ mod syllabus;
 mod toml_string;
 mod toml_table;
 mod writer;
-mod xml;
 
 pub use catalog::{Catalog, CatalogError, LabInfo};
 pub use files::Files;

@@ -1,18 +1,22 @@
 //! Validates SVG figures and prepares them for inlining in a page.
 //!
 //! Only drawing elements are allowed: no scripts, no styles that could affect the rest of the page,
-//! and no external references. IDs are prefixed with the figure's name.
+//! and no external references. IDs are prefixed with the figure's name. The output is written from
+//! the parsed tree, so nothing that XML treats as text can become markup in HTML.
 
 use super::{
+    html::escape,
     problem::Problems,
     source_text::{Location, SourceFile},
     suggest::hint,
-    xml::{self, Attribute, Token},
 };
-use std::collections::BTreeMap;
+use roxmltree::{Attribute, Document, Error, Node, NodeType, TextPos};
+use std::collections::BTreeSet;
 
 /// The maximum width of a figure in SVG units. On a phone, one unit is about one pixel.
 const MAX_WIDTH: f64 = 400.0;
+
+const SVG_NAMESPACE: &str = "http://www.w3.org/2000/svg";
 
 /// The elements allowed in a figure.
 const ALLOWED_ELEMENTS: [&str; 21] = [
@@ -42,51 +46,28 @@ const ALLOWED_ELEMENTS: [&str; 21] = [
 /// Validates a figure and returns the markup to inline. The markup is hidden from screen readers,
 /// which get the alt text instead.
 pub(super) fn sanitize(name: &str, file: &SourceFile, problems: &Problems) -> String {
-    let report = |offset, message: String, help: &str| {
-        problems.report(Location { file, offset }, message, help);
-    };
-    let tokens = match xml::tokenize(&file.text) {
-        Ok(tokens) => tokens,
-        Err(error) => {
-            let help = "use well-formed XML: close every element and quote every attribute";
-            report(
-                error.offset,
-                format!("the figure is not well-formed: {}", error.message),
-                help,
-            );
-            return String::new();
-        }
-    };
-    let figure = Figure {
+    let mut figure = Figure {
         name,
         file,
         problems,
-        ids: collect_ids(&tokens, &report),
+        ids: BTreeSet::new(),
     };
-    figure.write(&tokens)
-}
-
-/// Returns the offset of each ID.
-fn collect_ids<'t>(
-    tokens: &[Token<'t>],
-    report: &dyn Fn(usize, String, &str),
-) -> BTreeMap<&'t str, usize> {
-    let mut ids = BTreeMap::new();
-    let attributes = tokens.iter().filter_map(Token::attributes).flatten();
-    for id in attributes.filter(|attribute| attribute.name == "id") {
-        if ids.insert(id.value, id.offset).is_some() {
-            let message = format!("ID `{}` is used twice in the figure", id.value);
-            report(id.offset, message, "give each element a unique ID");
+    let mut out = String::new();
+    match Document::parse(&file.text) {
+        Ok(document) => {
+            figure.collect_ids(&document);
+            figure.write_children(document.root(), &mut out);
         }
+        Err(error) => figure.report_syntax_error(&error),
     }
-    ids
+    out
 }
 
 struct Figure<'f> {
     name: &'f str,
     file: &'f SourceFile,
     problems: &'f Problems,
-    ids: BTreeMap<&'f str, usize>,
+    ids: BTreeSet<String>,
 }
 
 impl Figure<'_> {
@@ -98,43 +79,87 @@ impl Figure<'_> {
         self.problems.report(location, message, help);
     }
 
-    fn write(&self, tokens: &[Token<'_>]) -> String {
-        let mut out = String::new();
-        let mut is_root = true;
-        for token in tokens {
-            match token {
-                Token::Open {
-                    name,
-                    offset,
-                    attributes,
-                    self_closing: closed,
-                } => {
-                    self.check_element(name, *offset, is_root, attributes);
-                    out.push_str(&format!("<{name}"));
-                    for attribute in attributes {
-                        self.write_attribute(attribute, is_root, &mut out);
-                    }
-                    if is_root {
-                        out.push_str(" aria-hidden=\"true\" focusable=\"false\" translate=\"no\"");
-                    }
-                    out.push_str(if *closed { "/>" } else { ">" });
-                    is_root = false;
-                }
-                Token::Close { name } => out.push_str(&format!("</{name}>")),
-                Token::Text(text) => out.push_str(text),
+    fn report_syntax_error(&self, error: &Error) {
+        let (text, position) = (&self.file.text, error.pos());
+        let offset = match error {
+            Error::UnclosedRootNode | Error::UnexpectedEndOfStream => text.len(),
+            Error::DtdDetected => text.find("<!DOCTYPE").unwrap_or_default(),
+            _ => byte_offset(text, position),
+        };
+        let reason = match error {
+            Error::UnexpectedCloseTag(open, close, _) => format!("`</{close}>` closes `<{open}>`"),
+            Error::MalformedEntityReference(_) | Error::UnknownEntityReference(..) => {
+                "`&` must be escaped as `&amp;`".to_owned()
             }
-        }
-        out.trim().to_owned()
+            Error::InvalidChar(b'"' | b'\'', b'<', _) => {
+                "`<` in a value must be escaped as `&lt;`".to_owned()
+            }
+            Error::DtdDetected => "only elements, text, and comments are supported".to_owned(),
+            _ => error.to_string().replace(&format!(" at {position}"), ""),
+        };
+        self.report(
+            offset,
+            format!("the figure is not well-formed: {reason}"),
+            "use well-formed XML: close every element and quote every attribute",
+        );
     }
 
-    fn check_element(
-        &self,
-        name: &str,
-        offset: usize,
-        is_root: bool,
-        attributes: &[Attribute<'_>],
-    ) {
-        if is_root != (name == "svg") {
+    fn collect_ids(&mut self, document: &Document<'_>) {
+        for id in document
+            .descendants()
+            .filter_map(|node| node.attribute_node("id"))
+        {
+            if !self.ids.insert(id.value().to_owned()) {
+                let message = format!("ID `{}` is used twice in the figure", id.value());
+                self.report(id.range().start, message, "give each element a unique ID");
+            }
+        }
+    }
+
+    fn write_children(&self, parent: Node<'_, '_>, out: &mut String) {
+        for node in parent.children() {
+            match node.node_type() {
+                NodeType::Element => self.write_element(node, parent.is_root(), out),
+                NodeType::Text => out.push_str(&escape(node.text().unwrap_or_default())),
+                NodeType::PI => {
+                    let message = "a figure cannot contain processing instructions".to_owned();
+                    self.report(node.range().start, message, "remove it");
+                }
+                NodeType::Root | NodeType::Comment => {}
+            }
+        }
+    }
+
+    fn write_element(&self, element: Node<'_, '_>, is_root: bool, out: &mut String) {
+        let name = element.tag_name().name();
+        self.check_element(element, is_root);
+        out.push_str(&format!("<{name}"));
+        for attribute in element.attributes() {
+            self.write_attribute(attribute, is_root, out);
+        }
+        if is_root {
+            out.push_str(" aria-hidden=\"true\" focusable=\"false\" translate=\"no\"");
+        }
+        if element.has_children() {
+            out.push('>');
+            self.write_children(element, out);
+            out.push_str(&format!("</{name}>"));
+        } else {
+            out.push_str("/>");
+        }
+    }
+
+    fn check_element(&self, element: Node<'_, '_>, is_root: bool) {
+        let (tag, offset) = (element.tag_name(), element.range().start);
+        let name = tag.name();
+        if let Some(namespace) = tag.namespace().filter(|&uri| uri != SVG_NAMESPACE) {
+            let message = format!("a figure cannot contain `<{name}>` from `{namespace}`");
+            self.report(
+                offset,
+                message,
+                "remove it, or export the figure as plain SVG",
+            );
+        } else if is_root != (name == "svg") {
             let message = format!("`<{name}>` is not allowed here");
             self.report(offset, message, "wrap everything in a single `<svg>`");
         } else if !ALLOWED_ELEMENTS.contains(&name) {
@@ -146,59 +171,62 @@ impl Figure<'_> {
             );
         }
         if is_root && name == "svg" {
-            self.check_width(offset, attributes);
+            self.check_width(element);
         }
     }
 
     /// Rejects wide figures, which would be clipped or unreadably small on a phone.
-    fn check_width(&self, offset: usize, attributes: &[Attribute<'_>]) {
-        let Some(view_box) = attributes.iter().find(|a| a.name == "viewBox") else {
+    fn check_width(&self, root: Node<'_, '_>) {
+        let Some(view_box) = root.attribute_node("viewBox") else {
             let message = "the figure has no `viewBox`".to_owned();
             return self.report(
-                offset,
+                root.range().start,
                 message,
                 "add one, for example `viewBox=\"0 0 380 240\"`",
             );
         };
-        let width = view_box.value.split([' ', ',']).nth(2);
+        let width = view_box.value().split([' ', ',']).nth(2);
         let width = width.and_then(|width| width.parse::<f64>().ok());
         if width.is_none_or(|width| width > MAX_WIDTH) {
-            let message = format!("the figure's `viewBox` is `{}`", view_box.value);
+            let message = format!("the figure's `viewBox` is `{}`", view_box.value());
             let help = format!("make it at most {MAX_WIDTH} units wide so it fits on a phone");
-            self.report(view_box.offset, message, help);
+            self.report(view_box.range().start, message, help);
         }
     }
 
-    fn write_attribute(&self, write_attribute: &Attribute<'_>, is_root: bool, out: &mut String) {
-        let Attribute {
-            name,
-            value,
-            offset,
-        } = write_attribute;
+    fn write_attribute(&self, attribute: Attribute<'_, '_>, is_root: bool, out: &mut String) {
+        let name = &self.file.text[attribute.range_qname()];
+        let (value, offset) = (attribute.value(), attribute.range().start);
+        // Unlike XML, HTML ignores the case of attribute names.
+        let lowercase = name.to_ascii_lowercase();
         let reject = |help: &str| {
             self.report(
-                *offset,
+                offset,
                 format!("a figure cannot have the `{name}` attribute"),
                 help,
             );
         };
-        match *name {
-            "xmlns" | "xmlns:xlink" | "aria-hidden" | "focusable" | "role" | "xml:space" => return,
+        match lowercase.as_str() {
+            "aria-hidden" | "focusable" | "role" | "xml:space" => return,
             "width" | "height" if is_root => {
                 reject("remove it and keep `viewBox`; the page sets the size");
             }
             "style" => reject("set colors with attributes: `fill=\"var(--accent)\"`"),
             "tabindex" => reject("remove it; figures are not focusable"),
-            _ if name.starts_with("on") => reject("remove it; figures cannot run scripts"),
+            _ if lowercase.starts_with("on") => reject("remove it; figures cannot run scripts"),
             _ => {}
         }
-        let value = match *name {
+        let value = match lowercase.as_str() {
             "id" => format!("{}-{value}", self.name),
-            "href" | "xlink:href" => self.prefix_reference(value, *offset),
-            _ => self.prefix_urls(value, *offset),
+            "href" | "xlink:href" => self.prefix_reference(value, offset),
+            _ => self.prefix_urls(value, offset),
         };
-        let name = if *name == "xlink:href" { "href" } else { name };
-        out.push_str(&format!(" {name}=\"{}\"", value.replace('"', "&quot;")));
+        let name = if lowercase == "xlink:href" {
+            "href"
+        } else {
+            name
+        };
+        out.push_str(&format!(" {name}=\"{}\"", escape(&value)));
     }
 
     /// Validates a local `#id` reference and adds the figure's prefix.
@@ -212,8 +240,8 @@ impl Figure<'_> {
             );
             return String::new();
         };
-        if !self.ids.contains_key(id) {
-            let known: Vec<&str> = self.ids.keys().copied().collect();
+        if !self.ids.contains(id) {
+            let known: Vec<&str> = self.ids.iter().map(String::as_str).collect();
             let message = format!("the figure has no element with ID `{id}`");
             self.report(offset, message, hint("IDs", id, &known));
         }
@@ -234,4 +262,12 @@ impl Figure<'_> {
         }
         out
     }
+}
+
+/// Converts a 1-based line and character column to a byte offset.
+fn byte_offset(text: &str, position: TextPos) -> usize {
+    let lines = text.split_inclusive('\n').take(position.row as usize - 1);
+    let line_start: usize = lines.map(str::len).sum();
+    let chars = text[line_start..].chars().take(position.col as usize - 1);
+    line_start + chars.map(char::len_utf8).sum::<usize>()
 }

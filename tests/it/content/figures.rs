@@ -152,6 +152,63 @@ fn rejects_malformed_svg() {
 }
 
 #[test]
+fn locates_syntax_errors() {
+    for (from, to, reason) in [
+        (
+            "</text>",
+            "é → ‸& b</text>",
+            "`&` must be escaped as `&amp;`",
+        ),
+        (
+            "</text>",
+            "‸&nbsp;</text>",
+            "`&` must be escaped as `&amp;`",
+        ),
+        (
+            "<text x=\"9\"",
+            "<text x=\"‸<\"",
+            "`<` in a value must be escaped as `&lt;`",
+        ),
+        (
+            "<text x=\"9\"",
+            "<text x=\"9\" ‸x=\"8\"",
+            "attribute 'x' is already defined",
+        ),
+        (
+            "<svg",
+            "\n‸<!DOCTYPE svg [<!ENTITY a 'b'>]><svg",
+            "only elements, text, and comments are supported",
+        ),
+    ] {
+        let message = format!("the figure is not well-formed: {reason}");
+        let help = "use well-formed XML: close every element and quote every attribute";
+        check_svg(from, to, &[(&message, help)]);
+    }
+}
+
+#[test]
+fn rejects_disguised_markup() {
+    check_svg(
+        "<text x=\"9\"",
+        "‸<a:g xmlns:a=\"urn:a\"/><text ‸ONCLICK=\"x()\" ‸fill=\"&#117;rl(//a.org)\" x=\"9\"",
+        &[
+            (
+                "a figure cannot contain `<g>` from `urn:a`",
+                "remove it, or export the figure as plain SVG",
+            ),
+            (
+                "a figure cannot have the `ONCLICK` attribute",
+                "remove it; figures cannot run scripts",
+            ),
+            (
+                "the figure has an external reference to `//a.org`",
+                "reference only IDs in the same file: `#arrow`",
+            ),
+        ],
+    );
+}
+
+#[test]
 fn rejects_scripts() {
     check_svg(
         "<text x=\"9\"",
