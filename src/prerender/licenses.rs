@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use hb_pages::head::{BOOK_TITLE, PageMeta, page_title};
+use spdx::{Expression, Licensee, ParseMode};
 
 use crate::dependencies::Dependency;
 use crate::document::escape;
@@ -137,19 +138,16 @@ fn applicable_licenses(library: &Dependency) -> Option<Vec<&'static str>> {
 /// Chooses licenses from an SPDX expression such as `(MIT OR Apache-2.0) AND Zlib`. Returns `None`
 /// if a required license is unknown.
 fn choose_licenses(expression: &str) -> Option<Vec<&'static str>> {
-    let parts = expression.split(" AND ");
-    let choose = |part: &str| {
-        let part = part.replace('/', " OR ");
-        let offered: Vec<_> = part
-            .split(" OR ")
-            .map(|id| id.trim_matches(['(', ')', ' ']))
-            .collect();
-        let known = KNOWN_LICENSES
-            .iter()
-            .find(|known| offered.contains(&known.id))?;
-        Some(known.id)
-    };
-    parts.map(choose).collect()
+    // Lax parsing accepts Cargo's old `MIT/Apache-2.0` syntax.
+    let expression = Expression::parse_mode(expression, ParseMode::LAX).ok()?;
+    let accepted = KNOWN_LICENSES.map(|known| Licensee::parse(known.id));
+    let chosen = expression
+        .minimized_requirements(accepted.iter().flatten())
+        .ok()?;
+    chosen
+        .iter()
+        .map(|requirement| Some(requirement.license.id()?.name))
+        .collect()
 }
 
 /// Returns the copyright lines and the text of a library's license.
@@ -230,8 +228,8 @@ impl LicenseTexts {
     }
 }
 
-fn text_section((index, (id, text_section)): (usize, &(String, String))) -> String {
-    let paragraphs: String = text_section
+fn text_section((index, (id, text)): (usize, &(String, String))) -> String {
+    let paragraphs: String = text
         .replace("\r\n", "\n")
         .split("\n\n")
         .map(|paragraph| {
@@ -284,6 +282,11 @@ mod tests {
             Some(vec!["MIT", "Unicode-3.0"])
         );
         assert_eq!(choose_licenses("MIT AND Secret-1.0"), None);
+        assert_eq!(choose_licenses("MIT AND MPL-2.0"), None);
+        assert_eq!(
+            choose_licenses("MIT OR (Zlib AND MPL-2.0)"),
+            Some(vec!["MIT"])
+        );
     }
 
     #[test]
