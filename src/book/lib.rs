@@ -8,14 +8,14 @@
 mod build;
 mod drill;
 #[cfg(not(target_arch = "wasm32"))]
+pub mod html;
+#[cfg(not(target_arch = "wasm32"))]
 mod link_notes;
 mod model;
 #[cfg(not(target_arch = "wasm32"))]
 mod review_cards;
 pub mod search;
 mod skeleton;
-#[cfg(not(target_arch = "wasm32"))]
-pub mod tags;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use build::{Book, Catalog, CatalogError, Files, LabInfo, Problem, build};

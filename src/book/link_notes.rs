@@ -6,8 +6,10 @@
 
 use std::collections::BTreeMap;
 
+use lol_html::html_content::ContentType;
+
+use super::html;
 use super::model::{Chapter, GlossaryEntry, Markup, Question, Segment};
-use super::tags::{HtmlToken, Tag, tokenize_html};
 
 /// Numbers the links in each chapter and builds its list of notes.
 pub fn add_link_notes(chapters: &mut [Chapter], glossary: &[GlossaryEntry]) {
@@ -188,30 +190,21 @@ impl<'a> Notes<'a> {
 
     /// Returns the HTML with a note number after each link.
     fn number_links(&mut self, html: &str, region: Region) -> String {
-        let mut out = String::with_capacity(html.len());
-        let mut number = None;
-        for token in tokenize_html(html) {
-            match token {
-                HtmlToken::Text(text) => out.push_str(text),
-                HtmlToken::Tag(tag) => {
-                    out.push_str(tag.source());
-                    match tag.name() {
-                        "a" => number = self.number_of(tag, region),
-                        "/a" => out.push_str(&note_marker(number.take())),
-                        _ => {}
-                    }
-                }
+        html::edit(html, "a:not(.anchor)", |link| {
+            if let Some(url) = link.get_attribute("href")
+                && let Some(number) = self.note_number(&url, region)
+            {
+                let marker = format!("<sup class=\"to-note\" data-note=\"{number}\"></sup>");
+                link.after(&marker, ContentType::Html);
             }
-        }
-        out
+            Ok(())
+        })
     }
 
     /// Returns a link's note number, or `None` if it needs no note.
-    fn number_of(&mut self, link: Tag<'_>, region: Region) -> Option<usize> {
-        let url = link.attribute("href")?;
+    fn note_number(&mut self, url: &str, region: Region) -> Option<usize> {
         // Local anchors and cited sources are already in the printed chapter.
-        let is_local = url.starts_with(&self.chapter_url) && !url.contains("#run=");
-        if is_local || link.attribute("class") == Some("anchor") {
+        if url.starts_with(&self.chapter_url) && !url.contains("#run=") {
             return None;
         }
         let known = self.entries.iter().position(|(other, _)| other == url);
@@ -237,12 +230,6 @@ impl<'a> Notes<'a> {
             .collect();
         format!("<h2>Links</h2><ol>{lines}</ol>")
     }
-}
-
-fn note_marker(number: Option<usize>) -> String {
-    number.map_or_else(String::new, |number| {
-        format!("<sup class=\"to-note\" data-note=\"{number}\"></sup>")
-    })
 }
 
 fn escape(text: &str) -> String {

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use super::build::Book;
-use super::tags::{HtmlToken, tokenize_html};
+use super::html;
 use super::{Card, CardFace, Chapter, DrillTemplate, GlossaryEntry, Heading, Quiz, Segment};
 
 /// Returns all cards in book order. Within a section, interview questions follow definitions and
@@ -53,7 +53,8 @@ fn chapter_cards(
     for segment in &chapter.segments {
         match segment {
             Segment::Html(markup) => {
-                for id in ids(markup.0.as_deref().unwrap_or_default()) {
+                let ids = html::attributes(markup.0.as_deref().unwrap_or_default(), "[id]", "id");
+                for id in ids.iter().map(String::as_str) {
                     if let Some(index) = headings.iter().position(|heading| heading.id == id) {
                         section = index + 1;
                     } else if let Some(entry) = terms.get(id) {
@@ -147,12 +148,4 @@ fn term_face(entry: &GlossaryEntry) -> CardFace {
 
 fn quiz_face(quiz: &Quiz) -> CardFace {
     CardFace::Quiz(quiz.clone())
-}
-
-/// Returns the `id` attributes in an HTML fragment, in order.
-fn ids(html: &str) -> impl Iterator<Item = &str> {
-    tokenize_html(html).filter_map(|token| match token {
-        HtmlToken::Tag(tag) => tag.attribute("id"),
-        HtmlToken::Text(_) => None,
-    })
 }

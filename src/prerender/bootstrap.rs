@@ -7,10 +7,12 @@
 use std::fs;
 use std::path::Path;
 
+use hb_book::html;
+
 use crate::bundles::FETCH_WASM;
+use crate::digest;
 use crate::head_script::strip_comments;
 use crate::web_manifest::MANIFEST;
-use crate::{digest, tags};
 
 /// The placeholder for the bootstrap script.
 const PLACEHOLDER: &str = "<!-- start -->";
@@ -36,10 +38,10 @@ pub fn extract(shell: &mut String, dir: &Path) -> Result<String, String> {
     let unrecognized = || {
         "the built index.html does not contain the expected Trunk 0.21 startup script".to_owned()
     };
-    let scripts = tags::elements(shell, "script");
-    let (_, trunk) = scripts
-        .into_iter()
-        .find(|(_, text)| text.contains("module_or_path"))
+    let [scripts] = html::text_nodes(shell, ["script"]);
+    let trunk = scripts
+        .iter()
+        .find(|text| text.contains("module_or_path"))
         .ok_or_else(unrecognized)?;
     let glue = between(trunk, "from '", "'").ok_or_else(unrecognized)?;
     let wasm = between(trunk, "module_or_path: '", "'").ok_or_else(unrecognized)?;
@@ -50,15 +52,11 @@ pub fn extract(shell: &mut String, dir: &Path) -> Result<String, String> {
         &digest::sha256(&read(dir, wasm)?),
     );
     let element = format!("<script type=\"module\">{trunk}</script>");
-    let files = [glue.to_owned(), wasm.to_owned()];
     if !shell.contains(&element) {
         return Err(unrecognized());
     }
     *shell = shell.replacen(&element, PLACEHOLDER, 1);
-    for file in files {
-        let is_preload = |tag: &str| tags::attribute(tag, "href") == Some(file.as_str());
-        while tags::take(shell, "<link ", is_preload).is_some() {}
-    }
+    *shell = html::remove(shell, "link[rel=preload], link[rel=modulepreload]");
     Ok(bootstrap)
 }
 

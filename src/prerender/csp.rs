@@ -1,7 +1,12 @@
 //! Generates a page's Content-Security-Policy. It is a `<meta>` element because static hosts can't
 //! set headers. Inline scripts and styles are allowed by hashes computed from the final page.
 
-use crate::{digest, tags};
+use hb_book::html;
+
+use crate::digest;
+
+/// The scripts that need a hash. JSON isn't executed, and `'self'` covers external scripts.
+const INLINE_SCRIPTS: &str = "script:not([src]):not([type$=json])";
 
 /// The policy goes right after this tag, since it must precede everything it governs.
 const CHARSET_TAG: &str = "<meta charset=\"utf-8\" />";
@@ -23,12 +28,7 @@ pub fn with_csp(page: &str) -> Result<String, String> {
 /// Returns a policy that allows only the page's own scripts, WebAssembly, and same-origin
 /// resources.
 fn policy(page: &str) -> String {
-    let scripts = hash_sources(
-        tags::elements(page, "script")
-            .into_iter()
-            .filter(|(tag, _)| is_inline_script(tag)),
-    );
-    let styles = hash_sources(tags::elements(page, "style").into_iter());
+    let [scripts, styles] = html::text_nodes(page, [INLINE_SCRIPTS, "style"]).map(hash_sources);
     [
         "default-src 'none'".to_owned(),
         format!("script-src 'self' 'wasm-unsafe-eval'{scripts}"),
@@ -50,15 +50,10 @@ fn policy(page: &str) -> String {
     .join("; ")
 }
 
-/// Returns whether a script needs a hash. JSON isn't executed, and external scripts are covered by
-/// `'self'`.
-fn is_inline_script(tag: &str) -> bool {
-    let kind = tags::attribute(tag, "type");
-    tags::attribute(tag, "src").is_none() && !kind.is_some_and(|kind| kind.ends_with("json"))
-}
-
-fn hash_sources<'a>(elements: impl Iterator<Item = (&'a str, &'a str)>) -> String {
-    let hashes = elements.map(|(_, text)| format!(" '{}'", digest::sha256(text.as_bytes())));
+fn hash_sources(texts: Vec<String>) -> String {
+    let hashes = texts
+        .iter()
+        .map(|text| format!(" '{}'", digest::sha256(text.as_bytes())));
     hashes.collect()
 }
 
@@ -115,8 +110,8 @@ mod tests {
     #[test]
     fn covers_not_found_page() {
         let page = include_str!("not_found.html");
-        let scripts = tags::elements(page, "script");
+        let [scripts] = html::text_nodes(page, ["script"]);
         assert_eq!(scripts.len(), 1);
-        assert!(directive(page, "script-src").contains(&digest::sha256(scripts[0].1.as_bytes())));
+        assert!(directive(page, "script-src").contains(&digest::sha256(scripts[0].as_bytes())));
     }
 }

@@ -2,22 +2,13 @@
 
 use std::borrow::Cow;
 
+use html_escape::{decode_html_entities, encode_double_quoted_attribute};
+
+use crate::html::{edit, remove};
+
 /// Escapes text for use in element content or a double-quoted attribute.
 pub(super) fn escape(text: &str) -> Cow<'_, str> {
-    if !text.contains(['&', '<', '>', '"']) {
-        return Cow::Borrowed(text);
-    }
-    let mut out = String::with_capacity(text.len() + 16);
-    for c in text.chars() {
-        match c {
-            '&' => out.push_str("&amp;"),
-            '<' => out.push_str("&lt;"),
-            '>' => out.push_str("&gt;"),
-            '"' => out.push_str("&quot;"),
-            _ => out.push(c),
-        }
-    }
-    Cow::Owned(out)
+    encode_double_quoted_attribute(text)
 }
 
 /// Escapes a URL for use in `href`, percent-encoding invalid characters.
@@ -71,23 +62,15 @@ pub(super) fn slugify(text: &str) -> String {
 
 /// Removes `id` attributes so that rendered HTML can be shown a second time.
 pub(super) fn strip_ids(html: &str) -> String {
-    let mut parts = html.split(" id=\"");
-    let mut out = parts.next().unwrap_or_default().to_owned();
-    for part in parts {
-        out.push_str(part.split_once('"').map_or("", |(_, rest)| rest));
-    }
-    out
+    edit(html, "[id]", |element| {
+        element.remove_attribute("id");
+        Ok(())
+    })
 }
 
 /// Removes citations from rendered HTML, since their numbers are meaningless on another page.
 pub(super) fn strip_citations(html: &str) -> String {
-    let mut rest = html;
-    let mut out = String::with_capacity(html.len());
-    while let Some((before, cite)) = rest.split_once("<sup class=\"cite\">") {
-        out.push_str(before);
-        rest = cite.split_once("</sup>").map_or("", |(_, after)| after);
-    }
-    out + rest
+    remove(html, "sup.cite")
 }
 
 /// Uppercases the first letter of a term.
@@ -99,21 +82,11 @@ pub(super) fn capitalize(term: &str) -> String {
 
 /// Converts rendered HTML to plain text, truncated at a word boundary to `max_chars` characters.
 pub(super) fn excerpt(html: &str, max_chars: usize) -> String {
-    let mut text = String::new();
-    let mut in_tag = false;
-    for c in html.chars() {
-        match c {
-            '<' => in_tag = true,
-            '>' if in_tag => in_tag = false,
-            _ if in_tag => {}
-            c => text.push(c),
-        }
-    }
-    let text = text
-        .replace("&lt;", "<")
-        .replace("&gt;", ">")
-        .replace("&quot;", "\"")
-        .replace("&amp;", "&");
+    let text = edit(html, "*", |element| {
+        element.remove_and_keep_content();
+        Ok(())
+    });
+    let text = decode_html_entities(&text);
     let mut truncated = String::new();
     for word in text.split_whitespace() {
         if truncated.chars().count() + 1 + word.chars().count() > max_chars {

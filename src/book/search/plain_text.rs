@@ -1,5 +1,14 @@
-//! Extracts plain text from rendered HTML, split at headings. Assumes the well-formed HTML that the
-//! build produces.
+//! Extracts plain text from rendered HTML, split at headings.
+
+use std::cell::RefCell;
+use std::mem;
+use std::rc::Rc;
+
+use html_escape::decode_html_entities;
+use lol_html::html_content::Element;
+use lol_html::{RewriteStrSettings, doc_text, element, end_tag};
+
+use crate::html;
 
 /// The text under a heading.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -12,36 +21,85 @@ pub(super) struct Section {
     pub(super) concepts: Vec<String>,
 }
 
-/// Elements that aren't indexed: cheat sheets (copies of chapter summaries), drawings, display
-/// formulas, and citation numbers.
-const SKIPPED_ELEMENTS: [(&str, &str); 4] = [
-    ("section", "class=\"cheat-sheet\""),
-    ("svg", ""),
-    ("math", "display=\"block\""),
-    ("sup", "class=\"cite\""),
-];
+/// How an element affects the extracted text.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Role {
+    /// Starts a section, but isn't part of its text.
+    Heading,
+    /// Isn't indexed.
+    Skipped,
+    Block,
+    /// A block whose newlines are preserved.
+    Code,
+    Cell,
+    Space,
+}
 
-/// Elements that end a line.
-const BLOCK_ELEMENTS: [&str; 18] = [
-    "p",
-    "li",
-    "tr",
-    "div",
-    "pre",
-    "dt",
-    "dd",
-    "figcaption",
-    "caption",
-    "summary",
-    "section",
-    "aside",
-    "figure",
-    "h2",
-    "h3",
-    "h4",
-    "ul",
-    "ol",
-];
+fn role(element: &Element<'_, '_>) -> Option<Role> {
+    let has = |name, value| element.get_attribute(name).as_deref() == Some(value);
+    Some(match element.tag_name().as_str() {
+        "h2" | "h3" | "h4" if element.has_attribute("id") => Role::Heading,
+        // Cheat sheets repeat the chapter summaries.
+        "section" if has("class", "cheat-sheet") => Role::Skipped,
+        "math" if has("display", "block") => Role::Skipped,
+        "sup" if has("class", "cite") => Role::Skipped,
+        "svg" => Role::Skipped,
+        "pre" => Role::Code,
+        "td" | "th" => Role::Cell,
+        "br" | "mspace" => Role::Space,
+        "aside" | "caption" | "dd" | "div" | "dt" | "figcaption" | "figure" | "h2" | "h3"
+        | "h4" | "li" | "ol" | "p" | "section" | "summary" | "tr" | "ul" => Role::Block,
+        _ => return None,
+    })
+}
+
+#[derive(Default)]
+struct Extractor {
+    sections: Vec<Section>,
+    /// The roles of the open elements, outermost first.
+    open: Vec<Role>,
+}
+
+impl Extractor {
+    fn is_skipping(&self) -> bool {
+        matches!(self.open.last(), Some(Role::Heading | Role::Skipped))
+    }
+
+    fn start(&mut self, element: &Element<'_, '_>, role: Role) {
+        self.open.push(role);
+        let id = element.get_attribute("id");
+        if role == Role::Heading {
+            self.sections.push(Section {
+                anchor: id.unwrap_or_default(),
+                ..Section::default()
+            });
+        } else if matches!(role, Role::Block | Role::Code) {
+            push_text(&mut self.sections, "\n", true);
+            if element.get_attribute("class").as_deref() == Some("define")
+                && let Some(section) = self.sections.last_mut()
+            {
+                section.concepts.extend(id);
+            }
+        }
+    }
+
+    fn end(&mut self) {
+        let separator = match self.open.pop() {
+            Some(Role::Block | Role::Code) => "\n",
+            Some(Role::Cell) => " · ",
+            Some(Role::Space) => " ",
+            _ => "",
+        };
+        push_text(&mut self.sections, separator, true);
+    }
+
+    fn text(&mut self, text: &str) {
+        if !self.is_skipping() {
+            let is_code = self.open.contains(&Role::Code);
+            push_text(&mut self.sections, &decode_html_entities(text), is_code);
+        }
+    }
+}
 
 /// Returns the plain text of an HTML fragment, ignoring section boundaries.
 pub(super) fn extract(html: &str) -> String {
@@ -53,63 +111,40 @@ pub(super) fn extract(html: &str) -> String {
 
 /// Appends text to the last section, starting a new section at each heading that has an anchor.
 pub(super) fn append_sections(html: &str, sections: &mut Vec<Section>) {
-    let mut rest = html;
-    let mut is_code = false;
-    while let Some((before, tag_and_rest)) = rest.split_once('<') {
-        push_text(sections, &decode_entities(before), is_code);
-        let Some((tag, after)) = tag_and_rest.split_once('>') else {
-            return;
+    let extractor = Rc::new(RefCell::new(Extractor {
+        sections: mem::take(sections),
+        open: Vec::new(),
+    }));
+    // Text arrives in chunks, which can end in the middle of a character reference.
+    let mut node = String::new();
+    let on_element = element!("*", |element| {
+        let Some(role) = role(element).filter(|_| !extractor.borrow().is_skipping()) else {
+            return Ok(());
         };
-        rest = after;
-        let name = tag.trim_start_matches('/');
-        let name = name.split([' ', '/']).next().unwrap_or_default();
-        if name == "pre" {
-            is_code = !tag.starts_with('/');
+        extractor.borrow_mut().start(element, role);
+        if !element.can_have_content() {
+            extractor.borrow_mut().end();
+            return Ok(());
         }
-        if let Some(id) = tag.strip_prefix("div class=\"define\" id=\"")
-            && let Some(section) = sections.last_mut()
-        {
-            section.concepts.push(id.trim_end_matches('"').to_owned());
+        let extractor = Rc::clone(&extractor);
+        element.on_end_tag(end_tag!(move |_| {
+            extractor.borrow_mut().end();
+            Ok(())
+        }))
+    });
+    let on_text = doc_text!(|chunk| {
+        node.push_str(chunk.as_str());
+        if chunk.last_in_text_node() {
+            extractor.borrow_mut().text(&mem::take(&mut node));
         }
-        if let Some(anchor) = heading_anchor(name, tag) {
-            rest = skip_element(rest, name);
-            sections.push(Section {
-                anchor: anchor.to_owned(),
-                ..Section::default()
-            });
-        } else if is_skipped(name, tag) {
-            rest = skip_element(rest, name);
-        } else if BLOCK_ELEMENTS.contains(&name) {
-            push_text(sections, "\n", true);
-        } else if tag == "/td" || tag == "/th" {
-            push_text(sections, " · ", false);
-        } else if name == "mspace" || name == "br" {
-            push_text(sections, " ", false);
-        }
-    }
-    push_text(sections, &decode_entities(rest), is_code);
+        Ok(())
+    });
+    let settings = RewriteStrSettings::new()
+        .append_element_content_handler(on_element)
+        .append_document_content_handler(on_text);
+    html::rewrite(html, settings);
+    *sections = extractor.take().sections;
     push_text(sections, "\n", true);
-}
-
-fn is_skipped(name: &str, tag: &str) -> bool {
-    let is_match =
-        |(element, attribute): &(&str, &str)| *element == name && tag.contains(attribute);
-    !tag.starts_with('/') && SKIPPED_ELEMENTS.iter().any(is_match)
-}
-
-/// Returns the tag's anchor if it is a heading.
-fn heading_anchor<'a>(name: &str, tag: &'a str) -> Option<&'a str> {
-    if tag.starts_with('/') || !matches!(name, "h2" | "h3" | "h4") {
-        return None;
-    }
-    let (_, id) = tag.split_once(" id=\"")?;
-    id.split('"').next()
-}
-
-/// Returns the HTML after the end of the element that just started.
-fn skip_element<'a>(rest: &'a str, name: &str) -> &'a str {
-    let end = format!("</{name}>");
-    rest.split_once(&end).map_or("", |(_, after)| after)
 }
 
 /// Appends text with whitespace collapsed. Newlines are preserved only if `keep_newlines` is set.
@@ -140,19 +175,6 @@ fn push_text(sections: &mut [Section], fragment: &str, keep_newlines: bool) {
             c => text.push(c),
         }
     }
-}
-
-fn decode_entities(text: &str) -> String {
-    if !text.contains('&') {
-        return text.to_owned();
-    }
-    text.replace("&lt;", "<")
-        .replace("&gt;", ">")
-        .replace("&quot;", "\"")
-        .replace("&#39;", "'")
-        .replace("&#x27;", "'")
-        .replace("&nbsp;", "\u{a0}")
-        .replace("&amp;", "&")
 }
 
 #[cfg(test)]

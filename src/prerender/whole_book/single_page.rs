@@ -3,8 +3,10 @@
 
 use std::collections::BTreeMap;
 
-use hb_book::tags::{HtmlToken, Tag, tokenize_html};
+use hb_book::html;
 use hb_pages::print::WHOLE_BOOK_URL;
+use lol_html::html_content::ContentType;
+use lol_html::{RewriteStrSettings, doc_comments, element};
 
 /// The path of the single-page book from the site root.
 pub const PATH: &str = WHOLE_BOOK_URL;
@@ -23,7 +25,7 @@ const ID_ATTRIBUTES: [&str; 6] = [
 ];
 
 /// Interactive elements, which do nothing on this page.
-const CONTROLS: [&str; 5] = ["button", "select", "label", "form", "details"];
+const CONTROLS: &str = "button, input, select, label, form, details";
 
 /// The context needed to rewrite HTML for the single-page book.
 #[derive(Clone, Debug, Default)]
@@ -47,33 +49,38 @@ pub fn link(id: &str) -> String {
 impl SinglePage {
     /// Rewrites the HTML of the chapter `slug` for this page.
     pub fn rewrite(&self, slug: &str, html: &str) -> String {
-        let mut out = String::with_capacity(html.len() + html.len() / 8);
-        // The citation number that replaces the chapter's own.
-        let mut number: Option<String> = None;
-        for piece in tokenize_html(html) {
-            match piece {
-                HtmlToken::Text(text) => match number.take() {
-                    Some(number) => out.push_str(&number),
-                    None => out.push_str(text),
-                },
-                HtmlToken::Tag(tag) => {
-                    number = self.citation(tag).map(|number| number.to_string());
-                    out.push_str(&self.tag(slug, tag, number.as_deref()));
+        html::edit(html, "*", |element| {
+            let citation = element
+                .get_attribute("href")
+                .and_then(|url| self.sources.get(source_key(&url)?).copied());
+            if let Some(number) = citation {
+                element.set_inner_content(&number.to_string(), ContentType::Text);
+            }
+            let mut changes = Vec::new();
+            for attribute in element.attributes() {
+                let name = attribute.name();
+                if let Some(value) = self.attribute(slug, &name, &attribute.value(), citation) {
+                    changes.push((name, value));
                 }
             }
-        }
-        out
+            for (name, value) in changes {
+                element.set_attribute(&name, &value)?;
+            }
+            Ok(())
+        })
     }
 
-    /// Returns the source's number in the combined bibliography if `tag` opens a citation.
-    fn citation(&self, tag: Tag<'_>) -> Option<usize> {
-        let key = source_key(tag.attribute("href")?)?;
-        self.sources.get(key).copied()
-    }
-
-    fn tag(&self, slug: &str, tag: Tag<'_>, number: Option<&str>) -> String {
-        tag.map_attributes(|name, value| match name {
-            "href" => self.address(value),
+    /// Returns an attribute's new value, if it changes. For a citation, `number` is the source's
+    /// number in the combined bibliography.
+    fn attribute(
+        &self,
+        slug: &str,
+        name: &str,
+        value: &str,
+        number: Option<usize>,
+    ) -> Option<String> {
+        match name {
+            "href" => self.local_link(value),
             "aria-label" => {
                 let (_, source) = value.strip_prefix("source ")?.split_once(": ")?;
                 Some(format!("source {}: {source}", number?))
@@ -90,21 +97,21 @@ impl SinglePage {
                 Some(value.replace("url(#", &format!("url(#{slug}{ID_SEPARATOR}")))
             }
             _ => None,
-        })
+        }
     }
 
     /// Returns the in-page target of a link, or `None` if the link leaves the page.
-    fn address(&self, address: &str) -> Option<String> {
-        if let Some(key) = source_key(address) {
+    fn local_link(&self, url: &str) -> Option<String> {
+        if let Some(key) = source_key(url) {
             return Some(link(&id("source", key)));
         }
-        if let Some(term) = address.strip_prefix("glossary/") {
+        if let Some(term) = url.strip_prefix("glossary/") {
             return Some(match term.strip_prefix('#') {
                 Some(term) => link(&id("glossary", term)),
                 None => link("glossary"),
             });
         }
-        let (slug, anchor) = address.strip_prefix("chapter/")?.split_once('/')?;
+        let (slug, anchor) = url.strip_prefix("chapter/")?.split_once('/')?;
         if !self.chapters.iter().any(|known| known == slug) || anchor.starts_with("#run=") {
             return None;
         }
@@ -123,34 +130,16 @@ fn source_key(url: &str) -> Option<&str> {
 
 /// Returns `html` without interactive controls or comments.
 pub fn without_controls(html: &str) -> String {
-    let mut out = String::with_capacity(html.len());
-    // The name of the element being skipped, and its nesting depth within elements of that name.
-    let mut skipping: Option<(&str, usize)> = None;
-    for piece in tokenize_html(html) {
-        match (piece, &mut skipping) {
-            (HtmlToken::Tag(tag), Some((name, depth))) => {
-                if tag.name() == *name {
-                    *depth += 1;
-                } else if tag.name().strip_prefix('/') == Some(*name) {
-                    *depth -= 1;
-                    if *depth == 0 {
-                        skipping = None;
-                    }
-                }
-            }
-            (HtmlToken::Text(_), Some(_)) => {}
-            (HtmlToken::Tag(tag), None) if CONTROLS.contains(&tag.name()) => {
-                skipping = Some((tag.name(), 1));
-            }
-            (HtmlToken::Tag(tag), None) => {
-                if !(tag.name() == "input" || tag.name().starts_with('!')) {
-                    out.push_str(tag.source());
-                }
-            }
-            (HtmlToken::Text(text), None) => out.push_str(text),
-        }
-    }
-    out
+    let settings = RewriteStrSettings::new()
+        .append_element_content_handler(element!(CONTROLS, |control| {
+            control.remove();
+            Ok(())
+        }))
+        .append_document_content_handler(doc_comments!(|comment| {
+            comment.remove();
+            Ok(())
+        }));
+    html::rewrite(html, settings)
 }
 
 #[cfg(test)]
