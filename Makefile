@@ -10,7 +10,7 @@ else
 XTASK = @cargo xtask
 endif
 
-.PHONY: help setup serve dev dist check test test-hosts ci unit browser corpus lint fmt doc fuzz bench bench-pages clean
+.PHONY: help setup serve dev dist release check test test-hosts ci unit browser corpus lint fmt doc fuzz bench bench-pages clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' Makefile
@@ -26,6 +26,9 @@ dev: ## serve, and rebuild after every change (PORT=8080)
 
 dist: ## build the optimized static site in dist/ (SITE_ADDRESS=https://...)
 	$(XTASK) dist
+
+release: ## package the site as a zip, a PDF, and Anki cards in target/release-files/
+	$(XTASK) release
 
 check: ## validate content/
 	$(XTASK) check

@@ -6,6 +6,7 @@ use anyhow::{Result, bail, ensure};
 use xshell::cmd;
 
 use crate::process::{join, shell, step};
+use crate::release;
 use crate::setup::{self, wasm};
 use crate::site::{self, Profile};
 
@@ -34,6 +35,7 @@ pub fn ci(corpus_dir: Option<&Path>) -> Result<()> {
     run_all(&[
         ("Reference corpus", &corpus),
         ("Static checks and release build", &checks_and_build),
+        ("Release files", &release::build),
         ("Extended browser tests", &extended),
     ])
 }

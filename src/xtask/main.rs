@@ -10,6 +10,7 @@ mod bundles;
 mod checks;
 mod files;
 mod process;
+mod release;
 mod serve;
 mod setup;
 mod site;
@@ -40,6 +41,7 @@ fn run(args: &[&str]) -> Result<()> {
         ["serve", port] => serve::serve(number("PORT", port)?),
         ["dev", port] => serve::dev(number("PORT", port)?),
         ["dist"] => site::build(Profile::Release),
+        ["release"] => release::build(),
         ["trunk-hook"] => site::trunk_hook(),
         ["check"] => checks::content(),
         ["test"] => checks::test(),

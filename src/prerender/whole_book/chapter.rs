@@ -51,7 +51,7 @@ pub fn html(page: &SinglePage, chapter: &Chapter, preamble: &str) -> String {
 fn lab_html(block: &LabBlock) -> String {
     let url = lab_url(&block.lab);
     format!(
-        "<p id=\"lab-{}\">Full lab: <a href=\"{url}\"><span class=\"address\">{url}</span></a></p>",
+        "<p id=\"lab-{}\" class=\"on-paper-link\">Full lab: <a href=\"{url}\"><span class=\"address\">{url}</span></a></p>",
         block.lab
     )
 }
@@ -145,7 +145,7 @@ impl Tasks<'_> {
         let run = match predict.address.as_str() {
             "" => String::new(),
             url => format!(
-                "<p>Watch the run: <a class=\"run-link\" href=\"{0}\"><span class=\"address\">{0}</span></a></p>",
+                "<p class=\"on-paper-link\">Watch the run: <a class=\"run-link\" href=\"{0}\"><span class=\"address\">{0}</span></a></p>",
                 escape(url)
             ),
         };
@@ -211,7 +211,7 @@ fn question_html(question_html: &Question) -> String {
         .iter()
         .map(|follow_up| {
             format!(
-                "<li><p>{}</p><p>{}</p></li>",
+                "<li><p><em>{}</em></p><p>{}</p></li>",
                 html_of(&follow_up.ask),
                 html_of(&follow_up.answer)
             )
@@ -219,7 +219,7 @@ fn question_html(question_html: &Question) -> String {
         .collect();
     let proof = question_html.proof.as_ref().map(|url| {
         format!(
-            "<p>See it in the lab: <a class=\"run-link\" href=\"{0}\"><span class=\"address\">{0}</span></a></p>",
+            "<p class=\"on-paper-link\">See it in the lab: <a class=\"run-link\" href=\"{0}\"><span class=\"address\">{0}</span></a></p>",
             escape(url)
         )
     });

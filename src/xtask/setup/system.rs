@@ -23,8 +23,21 @@ const CHROME_NAMES: &[&str] = &[
     "/Applications/Chromium.app/Contents/MacOS/Chromium",
 ];
 
-/// Returns the path of Chrome or Chromium (`$CHROME`, if set), and makes sure ChromeDriver exists.
+/// Like [`chrome_browser`], but also makes sure ChromeDriver exists.
 pub fn chrome() -> Result<PathBuf> {
+    let browser = chrome_browser()?;
+    if !on_path("chromedriver") {
+        install(
+            "The browser tests need a `chromedriver` on PATH that matches your browser's version",
+            &["chromium-driver"],
+            "brew install --cask chromedriver",
+        )?;
+    }
+    Ok(browser)
+}
+
+/// Returns the path of Chrome or Chromium (`$CHROME`, if set).
+pub fn chrome_browser() -> Result<PathBuf> {
     let find = || match env::var_os("CHROME") {
         Some(path) => which::which(&path)
             .map(Some)
@@ -33,19 +46,24 @@ pub fn chrome() -> Result<PathBuf> {
     };
     if find()?.is_none() {
         install(
-            "The browser tests need Chrome or Chromium, and ChromeDriver",
-            &["chromium", "chromium-driver"],
-            "brew install --cask google-chrome chromedriver",
-        )?;
-    }
-    if !on_path("chromedriver") {
-        install(
-            "The browser tests need a `chromedriver` on PATH that matches your browser's version",
-            &["chromium-driver"],
-            "brew install --cask chromedriver",
+            "This task needs Chrome or Chromium",
+            &["chromium"],
+            "brew install --cask google-chrome",
         )?;
     }
     find()?.context("no browser was found; set CHROME to the path of Chrome or Chromium")
+}
+
+/// Makes sure `zip` and `unzip` exist.
+pub fn zip() -> Result<()> {
+    if on_path("zip") && on_path("unzip") {
+        return Ok(());
+    }
+    install(
+        "This task needs zip and unzip",
+        &["zip", "unzip"],
+        "brew install zip unzip",
+    )
 }
 
 /// Makes sure WebKitGTK's WebDriver and a virtual display exist.

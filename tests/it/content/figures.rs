@@ -1,6 +1,6 @@
 //! Tests for errors in figures.
 
-use super::support::check;
+use super::support::{build_ok, check};
 
 const CLOCKS: &str = "chapters/clocks.md";
 const SVG: &str = "figures/two-clocks.svg";
@@ -206,6 +206,13 @@ fn rejects_disguised_markup() {
             ),
         ],
     );
+}
+
+#[test]
+fn escapes_cdata() {
+    let book = build_ok(&[(SVG, "</text>", "<![CDATA[><script>]]></text>")]);
+    let chapters = format!("{:?}", book.chapters);
+    assert!(chapters.contains("&gt;&lt;script&gt;</text>"));
 }
 
 #[test]

@@ -1,0 +1,53 @@
+name: Release
+
+on:
+  push:
+    tags: ["v*"]
+
+permissions:
+  contents: read
+
+env:
+  # The same version as in ci.yml.
+  RUSTUP_TOOLCHAIN: 1.95.0
+
+jobs:
+  package:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+      - uses: ./.github/actions/setup
+      # The runner image already has Chrome and zip, but the PDF also needs a math font.
+      - run: sudo apt-get update && sudo apt-get install --yes fonts-dejavu-extra
+      - run: make release
+        env:
+          # Optional; see docs/deploy.md.
+          SITE_ADDRESS: ${{ vars.SITE_ADDRESS }}
+      - uses: actions/upload-artifact@v4
+        with:
+          name: release-files
+          path: target/release-files/
+          if-no-files-found: error
+
+  # A separate job, so that third-party build scripts never run with write access.
+  publish:
+    needs: package
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v5
+        with:
+          name: release-files
+      - name: Attach the files to the release
+        run: |
+          if gh release view "$GITHUB_REF_NAME" > /dev/null; then
+            gh release upload "$GITHUB_REF_NAME" --clobber ./*
+          else
+            gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes ./*
+          fi
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}

@@ -1,0 +1,39 @@
+//! Packages a built site for a release: `release SITE OUT CHROME`. `make release` runs it.
+//!
+//! This crate is separate from the prerenderer so that `make serve` never compiles it.
+
+mod anki;
+mod pdf;
+mod site;
+
+use std::path::{self, Path, PathBuf};
+use std::{env, fs};
+
+use anyhow::{Result, bail};
+use xshell::{Shell, cmd};
+
+use site::Site;
+
+fn main() -> Result<()> {
+    let args: Vec<PathBuf> = env::args_os().skip(1).map(PathBuf::from).collect();
+    let [site, out, chrome] = &args[..] else {
+        bail!("usage: release SITE OUT CHROME");
+    };
+    let site = Site::read(site)?;
+    let out = path::absolute(out)?;
+    fs::create_dir_all(&out)?;
+    write_zip(&site, &out.join("happens-before-site.zip"))?;
+    let notes = anki::notes(&site.chapters, site.public_url.as_ref())?;
+    fs::write(out.join("happens-before-anki.txt"), notes)?;
+    pdf::write(&site, chrome, &out.join("happens-before.pdf"))
+}
+
+/// Archives the site with `index.html` at the top level.
+fn write_zip(site: &Site, zip: &Path) -> Result<()> {
+    let sh = Shell::new()?;
+    // `zip` would add to an existing archive.
+    sh.remove_path(zip)?;
+    sh.change_dir(&site.dir);
+    cmd!(sh, "zip -q -r -X {zip} .").run()?;
+    Ok(cmd!(sh, "unzip -q -t {zip} index.html sw.js").run()?)
+}

@@ -1,0 +1,53 @@
+//! Reads a built site, and adapts its links for use outside of it.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context, Result};
+use hb_book::{Chapter, Contents, html};
+use lol_html::HandlerResult;
+use lol_html::html_content::Element;
+use url::Url;
+
+/// The output of the prerenderer.
+pub struct Site {
+    /// The absolute path of the site's directory.
+    pub dir: PathBuf,
+    /// The `SITE_ADDRESS` that the site was built with, if any.
+    pub public_url: Option<Url>,
+    pub chapters: Vec<Chapter>,
+    /// The HTML of the page that has the whole book.
+    pub book_page: String,
+}
+
+impl Site {
+    pub fn read(dir: &Path) -> Result<Self> {
+        let read = |name: &str| {
+            let path = dir.join(name);
+            fs::read_to_string(&path)
+                .with_context(|| format!("can't read {}; run `make dist`", path.display()))
+        };
+        let canonical = html::attributes(&read("index.html")?, "link[rel=canonical]", "href");
+        let contents: Contents = serde_json::from_str(&read("data/contents.json")?)?;
+        let chapters = contents
+            .chapters
+            .iter()
+            .map(|card| Ok(serde_json::from_str(&read(&card.data)?)?));
+        Ok(Self {
+            dir: dir.canonicalize()?,
+            public_url: canonical.first().map(|url| url.parse()).transpose()?,
+            chapters: chapters.collect::<Result<_>>()?,
+            book_page: read("book/index.html")?,
+        })
+    }
+}
+
+/// Resolves a link against `base`. Without a base, a relative link becomes plain text.
+pub fn make_absolute(link: &mut Element<'_, '_>, base: Option<&Url>) -> HandlerResult {
+    let href = link.get_attribute("href").unwrap_or_default();
+    match Url::options().base_url(base).parse(&href) {
+        Ok(url) => link.set_attribute("href", url.as_str())?,
+        Err(_) => link.remove_and_keep_content(),
+    }
+    Ok(())
+}

@@ -1,0 +1,33 @@
+//! Builds the files that are attached to a release: the site as a zip, a PDF, and Anki cards.
+
+use std::path::PathBuf;
+
+use anyhow::Result;
+use xshell::cmd;
+
+use crate::files::{self, target_dir};
+use crate::process::{shell, step};
+use crate::setup::system;
+use crate::site::{self, Profile};
+
+/// Where the files go.
+pub fn dir() -> PathBuf {
+    target_dir().join("release-files")
+}
+
+/// Builds `dist/` unless it is up to date, and packages it.
+pub fn build() -> Result<()> {
+    let chrome = system::chrome_browser()?;
+    system::zip()?;
+    site::build(Profile::Release)?;
+
+    let (sh, dist, out) = (shell()?, Profile::Release.site_dir(), dir());
+    files::empty_dir(&out)?;
+    step("Packaging the release", || {
+        cmd!(sh, "cargo build --locked --quiet --workspace --bin release").run()?;
+        let release = site::native_tool("release");
+        Ok(cmd!(sh, "{release} {dist} {out} {chrome}").run()?)
+    })?;
+    eprintln!("The release files are in {}", out.display());
+    Ok(())
+}
