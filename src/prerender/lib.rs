@@ -28,7 +28,6 @@ mod site;
 mod site_url;
 mod stopwatch;
 mod style;
-mod tags;
 mod text_only;
 mod web_manifest;
 mod whole_book;

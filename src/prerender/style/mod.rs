@@ -7,9 +7,11 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use cssparser::{Parser, ParserInput, Token};
+use hb_book::html;
+use lol_html::html_content::ContentType;
 
 use self::fonts::Fonts;
-use crate::{digest, tags};
+use crate::digest;
 
 /// The placeholder for the per-lab stylesheets, and their directory. New files there are included
 /// automatically.
@@ -33,18 +35,22 @@ impl Styles {
     /// # Errors
     /// Returns an error if a stylesheet can't be read or the shell links none.
     pub fn extract(shell: &mut String, dir: &Path) -> Result<Self, String> {
-        let is_sheet = |tag: &str| tags::attribute(tag, "rel") == Some("stylesheet");
-        let (mut fonts, mut combined) = (Fonts::default(), String::new());
-        let mut position = None;
         link_lab_sheets(shell, dir)?;
-        while let Some((start, _)) = tags::find(shell, "<link ", is_sheet) {
-            position.get_or_insert(start);
-            let tag = tags::take(shell, "<link ", is_sheet).unwrap_or_default();
-            let sheet = minify(&take_sheet(dir, &tag)?);
+        let mut names = Vec::new();
+        *shell = html::edit(shell, "link[rel=stylesheet]", |link| {
+            let replacement = if names.is_empty() { PLACEHOLDER } else { "" };
+            link.replace(replacement, ContentType::Html);
+            names.extend(link.get_attribute("href"));
+            Ok(())
+        });
+        if names.is_empty() {
+            return Err("index.html does not link any stylesheets".to_owned());
+        }
+        let (mut fonts, mut combined) = (Fonts::default(), String::new());
+        for name in names {
+            let sheet = minify(&take_sheet(dir, &name)?);
             combined.push_str(&fonts.extract(&sheet, dir)?);
         }
-        let position = position.ok_or("index.html does not link any stylesheets")?;
-        shell.insert_str(position, PLACEHOLDER);
         let hash = digest::sha256(combined.as_bytes());
         let file = format!("style-{}.css", digest::short(combined.as_bytes()));
         fs::write(dir.join(&file), combined)
@@ -88,9 +94,8 @@ fn link_lab_sheets(shell: &mut String, dir: &Path) -> Result<(), String> {
     Ok(())
 }
 
-/// Reads and deletes the stylesheet that `link` refers to.
-fn take_sheet(dir: &Path, link: &str) -> Result<String, String> {
-    let name = tags::attribute(link, "href").unwrap_or_default();
+/// Reads and deletes a stylesheet.
+fn take_sheet(dir: &Path, name: &str) -> Result<String, String> {
     let name = name.trim_start_matches("./");
     let io_error = |error: std::io::Error| format!("stylesheet {name:?}: {error}");
     let file = dir.join(name);
@@ -182,7 +187,8 @@ mod tests {
             .to_owned();
         let styles = Styles::extract(&mut shell, &dir).unwrap();
 
-        let css = take_sheet(&dir, &styles.link).unwrap();
+        let names = html::attributes(&styles.link, "link", "href");
+        let css = take_sheet(&dir, &names[0]).unwrap();
         assert!(css.starts_with("p{top:0}") && css.ends_with("p{top:2px}"));
         assert!(css.contains(".raft-row{"));
         for page in [styles.inject(&shell), styles.inject_static(&shell)] {
