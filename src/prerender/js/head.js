@@ -10,7 +10,12 @@ async function refetch(url) {
   return retry;
 }
 
-if (location.protocol !== "file:") {
+if (location.protocol === "file:") {
+  // Browsers can't check the integrity of a local file.
+  document.addEventListener("error", ({ target }) => {
+    if (target.matches("link[integrity]")) target.replaceWith(Object.assign(target.cloneNode(), { integrity: "" }));
+  }, { capture: true, once: true });
+} else {
   // `<base>` and the router need a trailing slash. A redirect would loop on hosts that remove it.
   const path = `${location.pathname.replace(/\/index(\.html)?$/, "")}/`.replace(/\/+/g, "/");
   const isOutOfScope = path === `${location.pathname}/` && document.querySelector("meta[name=page]").content === "/";
