@@ -45,7 +45,7 @@ test-hosts: ## test the site on nginx, Python's http.server, and serve (ZIP=file
 corpus: ## run the tests that need third-party data (CORPUS=dir)
 	$(XTASK) corpus $(if $(CORPUS),"$(CORPUS)")
 
-ci: test ## also run lints, docs, and the extended browser tests on a release build (CORPUS=dir)
+ci: test ## also run lints, docs, and the host and extended browser tests on a release build (CORPUS=dir)
 	$(XTASK) ci $(if $(CORPUS),"$(CORPUS)")
 
 lint: ## check formatting and run Clippy

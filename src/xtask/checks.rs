@@ -32,10 +32,12 @@ pub fn ci(corpus_dir: Option<&Path>) -> Result<()> {
     // Link-time optimization keeps only one core busy, so the other checks run alongside it.
     let static_checks = || run_all(&[("Lints", &lint), ("Documentation", &doc)]);
     let checks_and_build = || join(static_checks, || site::build(Profile::Release));
+    let site_zip = release::dir().join("happens-before-site.zip");
     run_all(&[
         ("Reference corpus", &corpus),
         ("Static checks and release build", &checks_and_build),
         ("Release files", &release::build),
+        ("Real web servers", &|| hosts(Some(&site_zip))),
         ("Extended browser tests", &extended),
     ])
 }
