@@ -11,6 +11,7 @@
 #[macro_use]
 mod testing;
 
+mod aliases;
 pub mod backpressure;
 pub mod byzantine_generals;
 pub mod cache;

@@ -7,6 +7,15 @@ use super::lab::Outcome;
 use super::typed::{Param, ParamValue};
 use hb_theory::time::Micros;
 
+/// Former IDs that links and the CLI still accept, as (old, current) pairs.
+#[derive(Clone, Copy, Debug)]
+pub struct Aliases {
+    /// Renamed parameters.
+    pub parameters: &'static [(&'static str, &'static str)],
+    /// Renamed options. Each applies to the choice parameters that have the current option.
+    pub options: &'static [(&'static str, &'static str)],
+}
+
 /// A renamed parameter value. Old links keep their original behavior, and newer versions can reuse
 /// the old name for something better.
 #[derive(Clone, Copy, Debug)]

@@ -32,8 +32,8 @@ pub use action::{Action, ActionKind, ActionTarget, NodeDigits, TargetKind};
 pub use batch::Batch;
 pub use config::Config;
 pub use declaration::{
-    Basis, Challenge, ChallengeCheck, Draw, Drill, LinkMigration, ParameterOverride, Prediction,
-    Reference, Scenario, Symptom,
+    Aliases, Basis, Challenge, ChallengeCheck, Draw, Drill, LinkMigration, ParameterOverride,
+    Prediction, Reference, Scenario, Symptom,
 };
 pub use divergence::{Divergence, first_divergence};
 pub use export::Format;

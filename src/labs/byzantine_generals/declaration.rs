@@ -9,6 +9,7 @@ use hb_sim::{Basis, Lab, ParameterOverride, Reference, Scenario, Symptom, choice
 pub static LAB: Lab = Lab {
     question: "You are the traitor. How many generals does it take before your lies stop working?",
     parameters: params::PARAMETERS,
+    aliases: crate::aliases::BYZANTINE_GENERALS,
     key_parameters: &[
         params::GENERALS.id(),
         params::TRAITORS.id(),
@@ -35,7 +36,7 @@ const SCENARIOS: &[Scenario] = &[
         .run("b-a=opposite")
         .prompt("You are b, and one lie makes lieutenant a disobey a loyal commander. Add a fourth general and see whether any lie still works."),
     Scenario::new("believe", "Trusting the commander")
-        .run("traitors=p;doubt=believe;p-b=opposite")
+        .run("traitors=p;tiebreaker=trust-commander;p-b=opposite")
         .visualization("twins")
         .prompt("Trusting p defeats a lying b. But now you are p, and a receives the same messages. Try to find a tiebreaker that works for both traitors and both orders."),
     Scenario::new("four", "Four generals, one traitor")

@@ -196,7 +196,7 @@ parameters! {
         .help("In round 1, p gives the order. In each later round, the lieutenants relay what they received. The protocol needs one more round than there are traitors. Without signatures, a third round is also another chance to lie: with four generals, it lets a single traitor win.");
     ORDER: Order = Parameter::choice("order", "Commander’s order", Order::Attack.as_default())
         .help("The order p gives when telling the truth.");
-    TIEBREAKER: Tiebreaker = Parameter::choice("doubt", "Tiebreaker", Tiebreaker::Retreat.as_default())
+    TIEBREAKER: Tiebreaker = Parameter::choice("tiebreaker", "Tiebreaker", Tiebreaker::Retreat.as_default())
         .help("What a lieutenant does when both orders have equal support.");
     P_A: Strategy = strategy_parameter("p-a", "p tells a").group("Messages from p");
     P_B: Strategy = strategy_parameter("p-b", "p tells b");
@@ -236,7 +236,7 @@ choices! {
         /// The opposite default.
         Attack = ("attack", "attack"),
         /// Follows the order received directly from the commander.
-        TrustCommander = ("believe", "trust p"),
+        TrustCommander = ("trust-commander", "trust p"),
     }
 
     /// How a traitor treats every message to one recipient. Variants are in the same order as the

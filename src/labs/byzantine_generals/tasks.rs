@@ -15,9 +15,9 @@ pub(super) const CHALLENGES: &[Challenge] = &[
         .check(judge_two_traitors),
     Challenge::new("five-believers", "Five trusting generals")
         .task("Five generals is more than enough for one traitor, but these lieutenants break ties by trusting the commander. You are the commander. Split them.")
-        .start("scenario=four;generals=5;doubt=believe;p-c=truth")
+        .start("scenario=four;generals=5;tiebreaker=trust-commander;p-c=truth")
         .hint("Four reports can end in a tie.")
-        .solution("scenario=four;generals=5;doubt=believe;p-d=opposite")
+        .solution("scenario=four;generals=5;tiebreaker=trust-commander;p-d=opposite")
         .lesson("All four lieutenants have the same reports. That helps only if they also derive the same decision from them.")
         .check(judge_five_trusting),
 ];

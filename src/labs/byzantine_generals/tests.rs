@@ -29,7 +29,7 @@ fn third_oral_round_breaks_four_generals() {
 
 #[test]
 fn trusting_commander_shifts_vulnerability() {
-    check("scenario=three;doubt=believe", &[]);
+    check("scenario=three;tiebreaker=trust-commander", &[]);
     check("scenario=believe", &["agree"]);
 }
 

@@ -9,6 +9,7 @@ use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 pub static LAB: Lab = Lab {
     question: "A site is partitioned, and a customer there checks their balance. Do you respond or return an error?",
     parameters: params::PARAMETERS,
+    aliases: crate::aliases::CAP_PARTITION,
     slowdown: 60,
     key_parameters: &[params::WRITE_QUORUM.id(), params::READ_QUORUM.id()],
     scenarios: SCENARIOS,
@@ -30,19 +31,19 @@ const SCENARIOS: &[Scenario] = &[
     Scenario::new("answer", "Choose availability")
         .prompt("West has made a payment, but East still shows the old balance: look for a configuration in which all three clients get a correct response."),
     Scenario::new("refuse", "Choose consistency")
-        .run("writes=majority;reads=majority")
+        .run("write-quorum=majority;read-quorum=majority")
         .prompt("No client gets a wrong result, but East gets an error: take down the last link too, then restore the links one at a time."),
     Scenario::new("half", "Majority write, stale read")
-        .run("writes=majority")
+        .run("write-quorum=majority")
         .prompt("Two of three sites acknowledged the payment, but East still shows the old balance: check how many sites a read requires."),
     Scenario::new("one-link", "Partial partition")
-        .run("writes=majority;reads=majority;north-east=whole")
+        .run("write-quorum=majority;read-quorum=majority;north-east=up")
         .prompt("West and East can’t reach each other, but each forms a majority with North: make the North–East link one-way."),
     Scenario::new("twice", "Double spend")
-        .run("second=on;heals=on")
+        .run("east-pays=on;heals=on")
         .prompt("The bank paid $400 from a $300 balance, and after the partition heals, every replica says $100: change the merge strategy to keep all payments."),
     Scenario::new("whole", "Latency without a partition")
-        .run("writes=majority;reads=majority;north-east=whole;west-east=whole;pause=10ms")
+        .run("write-quorum=majority;read-quorum=majority;north-east=up;west-east=up;request-interval=10ms")
         .visualization("waits")
         .prompt("There’s no partition, but every request waits for a remote site: set reads and payments to local only, and see which read is stale."),
 ];
@@ -66,17 +67,17 @@ choices! {
     /// The numbers measured from a completed run.
     pub enum Metric {
         /// Responses that a single copy of the data could not have returned.
-        IncorrectResponses = ("wrong", "Incorrect responses"),
+        IncorrectResponses = ("incorrect-responses", "Incorrect responses"),
         /// Requests that failed because too few sites responded in time.
         Errors = ("errors", "Errors"),
         /// Reads that returned a balance, correct or not.
-        SuccessfulReads = ("shown", "Successful reads"),
+        SuccessfulReads = ("successful-reads", "Successful reads"),
         /// The balance covers only one payment.
         Payments = ("payments", "Payments made"),
         /// The longest time from a request to its response or error.
-        MaxLatency = ("longest", "Max latency (ms)"),
+        MaxLatency = ("max-latency", "Max latency (ms)"),
         /// The balance stored on East’s replica at the end of the run.
-        EastBalance = ("east", "East’s final balance ($)"),
+        EastBalance = ("east-balance", "East’s final balance ($)"),
     }
 }
 

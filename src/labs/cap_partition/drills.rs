@@ -6,16 +6,16 @@ use hb_sim::{Draw, Drill};
 /// The lab's drills.
 pub(super) const ALL: &[Drill] = &[Drill::new("who-is-refused", Metric::Errors.id())
     .question("West, North, and East each receive one request that requires {rule} sites, including the local one. {cut}. How many requests fail?")
-    .run("writes={id};reads={id};west-north={wn};north-east={ne};west-east={we}")
+    .run("write-quorum={id};read-quorum={id};west-north={wn};north-east={ne};west-east={we}")
     .draws(&[
         Draw::new(&["id", "rule", "others"], &[&["majority", "two of the three", "one other site"], &["all", "all three", "both other sites"]]),
         Draw::new(
             &["cut", "wn", "ne", "we", "hears"],
             &[
-                &["Only the West–East link is down", "whole", "whole", "cut", "North hears from two, while West and East each hear from one"],
-                &["Only the West–North link is down", "cut", "whole", "whole", "East hears from two, while West and North each hear from one"],
-                &["Both of East’s links are down", "whole", "cut", "cut", "West and North each hear from one, while East hears from none"],
-                &["East can receive messages, but everything it sends is lost", "whole", "eastward", "eastward", "West and North each hear from one, while East’s requests never arrive"],
+                &["Only the West–East link is down", "up", "up", "down", "North hears from two, while West and East each hear from one"],
+                &["Only the West–North link is down", "down", "up", "up", "East hears from two, while West and North each hear from one"],
+                &["Both of East’s links are down", "up", "down", "down", "West and North each hear from one, while East hears from none"],
+                &["East can receive messages, but everything it sends is lost", "up", "eastward", "eastward", "West and North each hear from one, while East’s requests never arrive"],
             ],
         ),
     ])

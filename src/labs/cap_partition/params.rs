@@ -41,9 +41,9 @@ choices! {
     /// The replies a site waits for before responding.
     pub enum QuorumRule {
         /// Responds from the local replica and replicates asynchronously.
-        Local = ("here", "local only"),
+        Local = ("local", "local only"),
         /// Tries the other sites, then falls back to the local replica if neither responds in time.
-        MajorityOrLocal = ("try", "majority, else local"),
+        MajorityOrLocal = ("best-effort", "majority, else local"),
         /// Returns an error unless one other site responds in time.
         Majority = ("majority", "majority (2 of 3)"),
         /// Returns an error unless both other sites respond in time.
@@ -140,10 +140,10 @@ impl Params {
 }
 
 parameters! {
-    WRITE_QUORUM: QuorumRule = Parameter::choice("writes", "Payment quorum", QuorumRule::Local.as_default())
+    WRITE_QUORUM: QuorumRule = Parameter::choice("write-quorum", "Payment quorum", QuorumRule::Local.as_default())
         .group("Consistency")
         .help("The sites that a payment waits for, first to read the balance and then to write the new one.");
-    READ_QUORUM: QuorumRule = Parameter::choice("reads", "Read quorum", QuorumRule::Local.as_default())
+    READ_QUORUM: QuorumRule = Parameter::choice("read-quorum", "Read quorum", QuorumRule::Local.as_default())
         .help("The sites that a read waits for before returning the balance.");
     TIMEOUT: Micros = Parameter::time("timeout", "Timeout", (10, 300), 100, 10)
         .help("How long a site waits for responses in each round of requests.");
@@ -152,12 +152,12 @@ parameters! {
         .help("The state of this link. Sites don’t relay messages for each other.");
     NORTH_EAST: LinkState = Parameter::choice("north-east", "North–East", LinkState::Down.as_default()).help("The state of this link.");
     WEST_EAST: LinkState = Parameter::choice("west-east", "West–East", LinkState::Down.as_default()).help("The state of this link.");
-    RTT: Micros = Parameter::time("trip", "Round-trip time", (2, 200), 60, 2)
+    RTT: Micros = Parameter::time("rtt", "Round-trip time", (2, 200), 60, 2)
         .help("Round-trip time between any two sites.");
-    REQUEST_INTERVAL: Micros = Parameter::time("pause", "Time between requests", (0, 100), 40, 2)
+    REQUEST_INTERVAL: Micros = Parameter::time("request-interval", "Time between requests", (0, 100), 40, 2)
         .group("Clients")
         .help("Clients take turns. Each sends its request this long after the previous one gets a response.");
-    EAST_PAYS: bool = Parameter::switch("second", "East also pays", false)
+    EAST_PAYS: bool = Parameter::switch("east-pays", "East also pays", false)
         .help("East pays another $200 if the balance it sees is high enough.");
     HEALS: bool = Parameter::switch("heals", "Heal the partition", false)
         .group("Recovery")
@@ -170,9 +170,9 @@ choices! {
     /// The state of a link until the partition heals.
     pub enum LinkState {
         /// All messages are delivered.
-        Up = ("whole", "up"),
+        Up = ("up", "up"),
         /// All messages are dropped.
-        Down = ("cut", "down"),
+        Down = ("down", "down"),
         /// Messages to the first site in the link’s name are dropped.
         EastwardOnly = ("eastward", "only →"),
         /// Messages to the second site in the link’s name are dropped.
@@ -182,8 +182,8 @@ choices! {
     /// The options for “Merge strategy”.
     pub enum MergeStrategy {
         /// Replicates the resulting balance and keeps the newer one.
-        Lww = ("newest", "last write wins"),
+        Lww = ("lww", "last write wins"),
         /// Replicates the operations and applies each one once.
-        Union = ("payments", "keep all payments"),
+        Union = ("union", "keep all payments"),
     }
 }

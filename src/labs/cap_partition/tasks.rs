@@ -9,7 +9,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
         .task("Keep East partitioned from both other sites. Make North and East both return the correct balance.")
         .start("scenario=answer")
         .hint("East can’t learn about any changes. What if no change can commit without East’s acknowledgment?")
-        .solution("writes=all")
+        .solution("write-quorum=all")
         .lesson("CAP lets you choose which requests fail, not whether any do. Here it’s the payment on the majority side.")
         .follow_up("refuse")
         .check(check_correct_reads_in_partition),
@@ -17,7 +17,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
         .task("With every link up and both quorums set to majority, make all three clients get an error.")
         .start("scenario=whole")
         .hint("How does a site know that a link is down?")
-        .solution("scenario=whole;trip=120ms")
+        .solution("scenario=whole;rtt=120ms")
         .lesson("A site never observes a partition, only a timeout. A slow network forces the same trade-off.")
         .check(check_errors_without_partition),
 ];

@@ -16,7 +16,7 @@ fn partitioned_site_is_stale_or_unavailable() {
         "Every request completes within 2 ms, but East shows $300 when only $100 is left.",
     );
     check(
-        "reads=majority",
+        "read-quorum=majority",
         "No response is wrong, but East gets an error.",
     );
     check(
@@ -24,11 +24,11 @@ fn partitioned_site_is_stale_or_unavailable() {
         "Every request completes within 122 ms, but East shows $300 when only $100 is left.",
     );
     check(
-        "reads=try",
+        "read-quorum=best-effort",
         "Every request completes within 102 ms, but East shows $300 when only $100 is left.",
     );
     check(
-        "writes=all",
+        "write-quorum=all",
         "No response is wrong, but West gets an error.",
     );
 }
@@ -53,11 +53,11 @@ fn last_write_wins_hides_overdraft() {
         &format!("{prefix} Every replica shows $100: one payment is lost."),
     );
     check(
-        "scenario=twice;merge=payments",
+        "scenario=twice;merge=union",
         &format!("{prefix} Every replica shows −\u{2060}$100: the bank sees the overdraft."),
     );
     check(
-        "scenario=twice;writes=majority;reads=majority",
+        "scenario=twice;write-quorum=majority;read-quorum=majority",
         "No response is wrong, but East gets an error.",
     );
 }
@@ -65,11 +65,11 @@ fn last_write_wins_hides_overdraft() {
 #[test]
 fn reply_at_exact_timeout_succeeds() {
     check(
-        "scenario=whole;trip=100ms",
+        "scenario=whole;rtt=100ms",
         "Every response is correct, and the slowest takes 202 ms.",
     );
     check(
-        "scenario=whole;trip=102ms",
+        "scenario=whole;rtt=102ms",
         "No response is wrong, but West, North, and East get errors.",
     );
 }

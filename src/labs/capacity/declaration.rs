@@ -9,6 +9,7 @@ use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 pub static LAB: Lab = Lab {
     question: "360 million clicks per day. How many machines does that take, and what’s the bottleneck?",
     parameters: params::PARAMETERS,
+    aliases: crate::aliases::CAPACITY,
     slowdown: 1,
     key_parameters: &[params::USERS.id(), params::PEAK.id()],
     scenarios: SCENARIOS,
@@ -43,7 +44,7 @@ const SCENARIOS: &[Scenario] = &[
         .run("design=netflix;peak=1")
         .prompt("After video, the least important data needs the most machines. Try saving playback progress less often."),
     Scenario::new("zone", "Zone outage")
-        .run("fleet=2")
+        .run("servers-per-zone=2")
         .visualization("sums")
         .prompt("Redirects need five servers, and six are provisioned, two per zone. Check the last two rows."),
 ];
@@ -62,13 +63,13 @@ choices! {
     /// The numbers measured from a completed run.
     pub enum Metric {
         /// Machines needed for the largest estimate, at 100% utilization.
-        MaxMachines = ("most", "Max machines"),
+        MaxMachines = ("max-machines", "Max machines"),
         /// For the URL shortener, this is redirects.
-        FirstBarMachines = ("first", "Machines for first bar"),
+        FirstBarMachines = ("first-bar-machines", "Machines for first bar"),
         /// For the URL shortener, this is new links.
-        SecondBarMachines = ("second", "Machines for second bar"),
+        SecondBarMachines = ("second-bar-machines", "Machines for second bar"),
         /// Relative to provisioned capacity, or 0 if no servers are provisioned.
-        FailoverLoad = ("busy", "Load, one zone down (%)"),
+        FailoverLoad = ("failover-load", "Load, one zone down (%)"),
     }
 }
 

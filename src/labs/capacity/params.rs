@@ -13,7 +13,7 @@ parameters! {
     PEAK: u32 = Parameter::stops("peak", "Peak-to-average ratio", Unit::Count, 5)
         .with_stops(&[1, 2, 3, 5, 10, 20])
         .help("Multiplies rates, but not storage.");
-    SERVERS_PER_ZONE: u32 = Parameter::stops("fleet", "Servers per zone", Unit::Count, 0)
+    SERVERS_PER_ZONE: u32 = Parameter::stops("servers-per-zone", "Servers per zone", Unit::Count, 0)
         .with_stops(&[0, 1, 2, 3, 4, 5, 6, 8, 10, 20, 50, 100, 200, 300, 500, 1_000])
         .zero_label("none yet")
         .help("Servers provisioned in each of three zones. They handle the load in the first bar.");
@@ -27,10 +27,10 @@ parameters! {
     MEMORY: u32 = Parameter::stops("memory", "Memory (GB)", Unit::Count, 256)
         .with_stops(&[16, 32, 64, 128, 256, 512, 1_024])
         .help("Holds feeds and driver locations.");
-    RESTORE_TIME: u32 = Parameter::stops("restore", "Max restore time (hours)", Unit::Count, 1)
+    RESTORE_TIME: u32 = Parameter::stops("restore-time", "Max restore time (hours)", Unit::Count, 1)
         .with_stops(&[1, 2, 3, 4, 6, 8, 12, 24])
         .help("Restoring at 500 MB/s, a machine can hold 1.8 TB for each hour allowed.");
-    BANDWIDTH: u32 = Parameter::stops("line", "Bandwidth (Gb/s)", Unit::Count, 200)
+    BANDWIDTH: u32 = Parameter::stops("bandwidth", "Bandwidth (Gb/s)", Unit::Count, 200)
         .with_stops(&[1, 10, 25, 100, 200, 400])
         .help("A Netflix video server reached 200 Gb/s in 2020, after years of tuning.");
     CONNECTIONS: u32 = Parameter::stops("connections", "Open connections", Unit::Count, 2_277_845)
@@ -44,13 +44,13 @@ parameters! {
     LINKS: u32 = Parameter::stops("links", "New links/day (millions)", Unit::Count, 7)
         .with_stops(&[1, 2, 5, 7, 10, 20, 50, 100, 200, 500, 1_000])
         .help("Bitly saw 6 to 7 million in 2023. Storage depends only on active links.");
-    ACTIVE_LINKS: u32 = Parameter::stops("active", "Active links (billions)", Unit::Count, 40)
+    ACTIVE_LINKS: u32 = Parameter::stops("active-links", "Active links (billions)", Unit::Count, 40)
         .with_stops(&[1, 2, 5, 10, 20, 40, 100, 200, 500])
         .help("Bitly had 40 billion in 2023.");
     LINK_SIZE: u32 = Parameter::stops("link-size", "Link size (bytes)", Unit::Count, 500)
         .with_stops(&[100, 200, 500, 1_000, 2_000])
         .help("An assumption. Used for both storage and the size of each redirect.");
-    DAILY_USERS: u32 = Parameter::stops("people", "Daily users (millions)", Unit::Count, 500)
+    DAILY_USERS: u32 = Parameter::stops("daily-users", "Daily users (millions)", Unit::Count, 500)
         .with_stops(&[1, 10, 50, 100, 200, 500, 1_000, 2_000])
         .group("Instagram")
         .only_with(DESIGN, &[Design::Instagram.id()])
@@ -58,13 +58,13 @@ parameters! {
     POSTS: u32 = Parameter::stops("posts", "Photos/day per 100 users", Unit::Count, 20)
         .with_stops(&[5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000])
         .help("At 20, each user posts one photo every five days.");
-    FEED_VIEWS: u32 = Parameter::stops("opens", "Feed views per day", Unit::Count, 10)
+    FEED_VIEWS: u32 = Parameter::stops("feed-views", "Feed views per day", Unit::Count, 10)
         .with_stops(&[1, 2, 5, 10, 20, 50])
         .help("Per user.");
     FOLLOWS: u32 = Parameter::stops("follows", "Follows per user", Unit::Count, 200)
         .with_stops(&[20, 50, 100, 200, 500, 1_000])
         .help("This is also the average number of followers per user.");
-    CELEBRITY_FOLLOWERS: u32 = Parameter::stops("star", "Celebrity fans (millions)", Unit::Count, 100)
+    CELEBRITY_FOLLOWERS: u32 = Parameter::stops("celebrity-followers", "Celebrity fans (millions)", Unit::Count, 100)
         .with_stops(&[1, 2, 3, 5, 10, 20, 50, 100, 200, 500])
         .help("With fan-out on write, a celebrity’s post must reach every follower’s feed within 30 s.");
     PHOTO_SIZE: u32 = Parameter::stops("photo-size", "Photo size (kB)", Unit::Count, 2_000)
@@ -84,10 +84,10 @@ parameters! {
     OFFLINE: u32 = Parameter::stops("offline", "Offline recipients", Unit::Percent, 10)
         .with_stops(&[1, 2, 5, 10, 20, 50, 100])
         .help("Share of messages queued for an offline phone. The rest are delivered immediately.");
-    QUEUE_TIME: u32 = Parameter::stops("wait", "Time queued (hours)", Unit::Count, 8)
+    QUEUE_TIME: u32 = Parameter::stops("queue-time", "Time queued (hours)", Unit::Count, 8)
         .with_stops(&[1, 2, 4, 8, 24, 72, 720])
         .help("Average wait for an undelivered message.");
-    RETENTION: u32 = Parameter::stops("history", "Retention (days)", Unit::Count, 0)
+    RETENTION: u32 = Parameter::stops("retention", "Retention (days)", Unit::Count, 0)
         .with_stops(&[0, 1, 2, 7, 30, 90, 365])
         .zero_label("none")
         .help("How long messages are kept after delivery. With none, history lives only on the phones.");
@@ -99,10 +99,10 @@ parameters! {
     DRIVERS: u32 = Parameter::stops("drivers", "Drivers (thousands)", Unit::Count, 2_000)
         .with_stops(&[1, 10, 100, 500, 1_000, 2_000, 5_000])
         .help("Drivers online at the same time. An assumption.");
-    UPDATE_INTERVAL: u32 = Parameter::stops("report", "Update interval (s)", Unit::Count, 4)
+    UPDATE_INTERVAL: u32 = Parameter::stops("update-interval", "Update interval (s)", Unit::Count, 4)
         .with_stops(&[1, 2, 4, 8, 15, 30, 60])
         .help("How often each phone reports its location.");
-    LOCATION_SIZE: u32 = Parameter::stops("position-size", "Location size (bytes)", Unit::Count, 100)
+    LOCATION_SIZE: u32 = Parameter::stops("location-size", "Location size (bytes)", Unit::Count, 100)
         .with_stops(&[20, 50, 100, 200, 500, 1_000])
         .help("Only each driver’s latest location is kept.");
     HOURS: u32 = Parameter::stops("hours", "Hours watched (billions)", Unit::Count, 96)
@@ -110,13 +110,13 @@ parameters! {
         .group("Netflix")
         .only_with(DESIGN, &[Design::Netflix.id()])
         .help("Per six months. Netflix members watched 96 billion hours in the second half of 2025.");
-    BITRATE: u32 = Parameter::stops("quality", "Stream bitrate (Mb/s)", Unit::Count, 5)
+    BITRATE: u32 = Parameter::stops("bitrate", "Stream bitrate (Mb/s)", Unit::Count, 5)
         .with_stops(&[1, 2, 3, 5, 8, 15, 25])
         .help("Netflix recommends a 5 Mb/s connection for full HD.");
-    SAVE_INTERVAL: u32 = Parameter::stops("save", "Save interval (s)", Unit::Count, 30)
+    SAVE_INTERVAL: u32 = Parameter::stops("save-interval", "Save interval (s)", Unit::Count, 30)
         .with_stops(&[5, 10, 30, 60, 120, 300, 600])
         .help("How often playback progress is saved, and so how much a TV can lose in a crash.");
-    SESSION_LENGTH: u32 = Parameter::stops("film", "Session length (min)", Unit::Count, 40)
+    SESSION_LENGTH: u32 = Parameter::stops("session-length", "Session length (min)", Unit::Count, 40)
         .with_stops(&[5, 10, 20, 40, 60, 120])
         .help("Average viewing time per playback.");
 }

@@ -8,7 +8,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("half-with-a-zone-l
     .task("Provision the fewest redirect servers that keep peak utilization at or below 50% with one of three zones down. Don’t change any assumptions.")
     .start("scenario=zone")
     .hint("Two zones must provide twice the estimated capacity.")
-    .solution("fleet=5")
+    .solution("servers-per-zone=5")
     .lesson("The estimate called for five servers, and you provisioned fifteen. An estimate gives you the order of magnitude; headroom and fault tolerance determine the rest.")
     .check(judge_zone_headroom)];
 

@@ -97,7 +97,7 @@ parameters! {
         .help("How much a delay can vary above or below the mean.");
     ASYMMETRY: i64 = Parameter::number("asymmetry", "Asymmetry", Unit::Percent, (-90, 90), 0, 5)
         .help("Slows outbound messages (to the time server or a higher-numbered machine) and speeds up return messages by this much.");
-    WRITE_INTERVAL: Micros = Parameter::stops("gap", "Time between writes", Unit::Time, 30 * MS)
+    WRITE_INTERVAL: Micros = Parameter::stops("write-interval", "Time between writes", Unit::Time, 30 * MS)
         .with_stops(&millis([
             1, 2, 5, 10, 20, 30, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 60_000,
         ]))
@@ -105,12 +105,12 @@ parameters! {
         .group("Writes");
     WRITES: i64 = Parameter::count("writes", "Writes", (0, 40), 12)
         .help("Number of independent writes, each on a randomly chosen machine.");
-    FOLLOW_UPS: i64 = Parameter::number("react", "Follow-up writes", Unit::Percent, (0, 100), 30, 5)
+    FOLLOW_UPS: i64 = Parameter::number("follow-ups", "Follow-up writes", Unit::Percent, (0, 100), 30, 5)
         .help("Probability that a machine overwrites an update right after receiving it.");
     ORDER: ClockKind = Parameter::choice("order", "Order by", ClockKind::Wall.as_default())
         .help("The timestamp used to order the register and the log.")
         .group("Timestamps");
-    COMMIT_WAIT: bool = Parameter::switch("wait", "Commit wait", true)
+    COMMIT_WAIT: bool = Parameter::switch("commit-wait", "Commit wait", true)
         .help("With TrueTime, an entry commits only after its timestamp has definitely passed.");
 }
 

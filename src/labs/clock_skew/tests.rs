@@ -145,7 +145,7 @@ fn truetime_order_requires_commit_wait() {
     let stats = analysis::order_stats(&history);
     assert!((7_000..9_000).contains(&stats.mean_wait.0), "{stats:?}");
     let mut run = Run::scenario(&LAB, "truetime").unwrap();
-    run.config.set_text("wait", "off").unwrap();
+    run.config.set_text("commit-wait", "off").unwrap();
     assert!(analysis::order_stats(&History::simulate(&run)).wrong_pairs > 0);
 }
 

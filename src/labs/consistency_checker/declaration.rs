@@ -9,6 +9,7 @@ use hb_sim::{Basis, Lab, MS, ParameterOverride, Reference, Scenario, Symptom, ch
 pub static LAB: Lab = Lab {
     question: "Three clients got these results. Could a single copy of the data have produced them?",
     parameters: params::PARAMETERS,
+    aliases: crate::aliases::CONSISTENCY_CHECKER,
     key_parameters: &[params::MODEL.id()],
     inline_overrides: &[ParameterOverride::new(
         params::SLOTS[4].start,
@@ -46,7 +47,7 @@ const SCENARIOS: &[Scenario] = &[
         .run("ann2=y1;cleo1=y1;cleo2=x0;model=causal")
         .prompt("A causal chain leads from Ann’s write to the read that misses it: break the chain by changing what Ben read."),
     Scenario::new("quorum", "Quorum overlap isn’t enough")
-        .run("ann1-at=20ms;ann1-takes=58ms;ann2=none;ben2=none;cleo1=x0;cleo1-at=56ms;cleo2=x1")
+        .run("ann1-at=20ms;ann1-duration=58ms;ann2=none;ben2=none;cleo1=x0;cleo1-at=56ms;cleo2=x1")
         .prompt("No read misses a completed write, which is all that W + R > N guarantees, yet there’s no valid order: drag Ben’s read to the right."),
 ];
 
@@ -67,7 +68,7 @@ choices! {
         Models = ("models", "Models satisfied"),
         /// Size of the smallest set of operations that violates the selected model, counting each
         /// read with its write; 0 if the model holds.
-        ConflictingOperations = ("blamed", "Conflicting operations"),
+        ConflictingOperations = ("conflicting-operations", "Conflicting operations"),
     }
 }
 

@@ -32,7 +32,7 @@ macro_rules! slot {
                 .help("The operation and, for a read, its result. Writes to each object use the values 1, 2, 3, from top to bottom.")),
             start: Param::new(&Parameter::time(concat!($id, "-at"), concat!($name, "’s ", $which, " start"), (0, END_MS - DURATION_RANGE.0), $at, STEP_MS)
                 .help("When the operation is invoked. A client’s operations can’t overlap, and all must end by 120 ms.")),
-            duration: Param::new(&Parameter::time(concat!($id, "-takes"), concat!($name, "’s ", $which, " duration"), DURATION_RANGE, $takes, STEP_MS)
+            duration: Param::new(&Parameter::time(concat!($id, "-duration"), concat!($name, "’s ", $which, " duration"), DURATION_RANGE, $takes, STEP_MS)
                 .help("Time from invocation to response.")),
         }
     };
@@ -101,7 +101,7 @@ pub const MODEL: Param<Model> = Param::new(
     .help("The model that the store claims to provide."),
 );
 /// The client whose order is shown.
-pub const CLIENT: Param<Client> = Param::new(&Parameter::choice("whose", "Order shown", Client::Cleo.as_default())
+pub const CLIENT: Param<Client> = Param::new(&Parameter::choice("client", "Order shown", Client::Cleo.as_default())
         .help("Under causal consistency and PRAM, each client has its own order. Choose which one to show."));
 
 const fn build_parameters() -> [Parameter; 2 + 3 * SLOTS.len()] {

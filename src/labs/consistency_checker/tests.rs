@@ -29,7 +29,7 @@ fn rejects_stale_read_unless_concurrent() {
 #[test]
 fn rejects_read_from_future_write() {
     check(
-        "scenario=one-copy;ann2-at=22ms;ann2-takes=10ms",
+        "scenario=one-copy;ann2-at=22ms;ann2-duration=10ms",
         "Not linearizable: Ben’s W(y,1) must precede Ann’s R(y) = 1, but starts 18 ms after the latter completes.",
     );
 }
@@ -50,7 +50,7 @@ fn causal_allows_different_orders() {
         &format!("{prefix} Cleo’s is W(y,1), R(y) = 1, R(x) = 0, W(x,1)."),
     );
     check(
-        "scenario=two-orders;whose=ann",
+        "scenario=two-orders;client=ann",
         &format!("{prefix} Ann’s is W(x,1), R(y) = 0, W(y,1)."),
     );
 }

@@ -11,6 +11,7 @@ use hb_sim::{
 pub static LAB: Lab = Lab {
     question: "Two phones are edited during a partition. Which merge loses nothing, even if it runs twice?",
     parameters: params::PARAMETERS,
+    aliases: crate::aliases::CRDT,
     key_parameters: &[params::COUNTER.id(), params::CART.id()],
     actions: ACTIONS,
     scenarios: SCENARIOS,
@@ -99,11 +100,11 @@ choices! {
     /// The numbers measured from a completed run.
     pub enum Metric {
         /// The integer part of n1’s count, or the number of items in its cart.
-        N1Value = ("at-n1", "Value on n1"),
+        N1Value = ("n1-value", "Value on n1"),
         /// The integer part of n2’s count, or the number of items in its cart.
-        N2Value = ("at-n2", "Value on n2"),
+        N2Value = ("n2-value", "Value on n2"),
         /// Number of phones whose cart contains milk.
-        CartsWithMilk = ("with-milk", "Carts with milk"),
+        CartsWithMilk = ("carts-with-milk", "Carts with milk"),
     }
 }
 

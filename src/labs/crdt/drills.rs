@@ -10,10 +10,10 @@ pub(super) const ALL: &[Drill] = &[Drill::new("after-the-cut", Metric::N1Value.i
     .draws(&[
         Draw::new(&["a", "b"], &[&["5", "2"], &["7", "4"], &["6", "3"], &["8", "2"]]),
         Draw::new(&["rule", "how"], &[
-            &["later", "keep the most recently written count"],
-            &["larger", "keep the larger count"],
+            &["lww", "keep the most recently written count"],
+            &["max", "keep the larger count"],
             &["g-counter", "merge it as a G-counter"],
-            &["add", "add the two counts"],
+            &["sum", "add the two counts"],
         ]),
     ])
     .answers(&[

@@ -18,11 +18,11 @@ choices! {
     /// The options for “Counter merge”.
     pub enum CounterKind {
         /// An LWW register, with perfectly synchronized clocks.
-        Lww = ("later", "Last write wins"),
+        Lww = ("lww", "Last write wins"),
         /// Commutative, associative, and idempotent, but it loses increments.
-        Max = ("larger", "Max"),
+        Max = ("max", "Max"),
         /// Not idempotent: anything both sides already know is counted twice.
-        Sum = ("add", "Sum"),
+        Sum = ("sum", "Sum"),
         /// Correct only if every message is delivered exactly once.
         Increments = ("increments", "Send increments"),
         /// One entry per phone, merged by taking the max of each. It can’t decrement; if you try,
@@ -31,7 +31,7 @@ choices! {
         /// One G-counter for increments and one for decrements.
         PnCounter = ("pn-counter", "PN-counter"),
         /// Takes the incoming value. Not commutative: two phones swap their counts.
-        Overwrite = ("incoming", "Overwrite"),
+        Overwrite = ("overwrite", "Overwrite"),
         /// Not associative: the result depends on which phones sync first.
         Average = ("average", "Average"),
     }

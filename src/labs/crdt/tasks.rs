@@ -18,7 +18,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("milk-that-stays", 
 pub(super) const PREDICTIONS: &[Prediction] = &[
     Prediction::new("adding-up", Metric::N1Value.id())
         .question("Starting from 10 likes, n1 reaches 13 and n2 reaches 12. The partition heals, and each adds the other’s count to its own. What does n1 show?")
-        .run("scenario=likes;counter=add;at=35ms")
+        .run("scenario=likes;counter=sum;at=35ms")
         .answers(&[(13, "13"), (15, "15"), (25, "25")])
         .explanation("Both counts include the first 10 likes, and a single number can’t say which likes the other side already has."),
     Prediction::new("eggs-again", Metric::N1Value.id())

@@ -45,16 +45,16 @@ fn random_run(overrides: &str, random: &mut Random) -> Run {
 
 #[test]
 fn like_counts_match_chapter_table() {
-    assert_states("counter=later", "12 (timestamp 3) | 12 (timestamp 3)");
-    assert_states("counter=larger", "13 | 13");
-    assert_states("counter=add", "25 | 25");
+    assert_states("counter=lww", "12 (timestamp 3) | 12 (timestamp 3)");
+    assert_states("counter=max", "13 | 13");
+    assert_states("counter=sum", "25 | 25");
     assert_states("scenario=twice", "15 | 18");
     assert_states("scenario=twice;counter=g-counter", "[9,6] | [9,6]");
 }
 
 #[test]
 fn overwrite_swaps_values_and_average_depends_on_path() {
-    assert_states("counter=incoming", "12 | 13");
+    assert_states("counter=overwrite", "12 | 13");
     assert_states("scenario=relay", "13.25 | 11 | 14.5");
 }
 
@@ -98,7 +98,7 @@ fn vector_entries_are_labeled_by_phone() {
         let lines = labeled_state_lines(&history.last().phones()[1].state, 2);
         assert_eq!(lines.join(" | ").replace('\u{a0}', " "), expected);
     };
-    check("counter=larger", "state: 13");
+    check("counter=max", "state: 13");
     check("counter=g-counter", "state: 9 by n1, 6 by n2");
     check(
         "scenario=account",

@@ -12,6 +12,7 @@ use hb_sim::{
 pub static LAB: Lab = Lab {
     question: "Can two nodes both be sure they’re the leader?",
     parameters: params::PARAMETERS,
+    aliases: crate::aliases::ELECTION,
     key_parameters: &[params::ALGORITHM.id(), params::LEASE.id()],
     inline_overrides: &[
         // There are five nodes, and the highest is down.
@@ -37,20 +38,20 @@ choices! {
     /// The numbers measured from a completed run.
     pub enum Metric {
         /// How many nodes are acting as leader, with enough followers, at the end of the run.
-        ActiveLeaders = ("acting", "Active leaders"),
+        ActiveLeaders = ("active-leaders", "Active leaders"),
         /// How many nodes think they are leader at the end of the run, with or without enough
         /// followers.
-        SelfDeclaredLeaders = ("believers", "Self-declared leaders"),
+        SelfDeclaredLeaders = ("self-declared-leaders", "Self-declared leaders"),
         /// The active leader’s node number at the end of the run, or 0 if there is none or more
         /// than one.
         Leader = ("leader", "Leader"),
         /// Election messages, excluding the winner’s announcement. Messages to crashed nodes count.
-        MessagesToDecide = ("contest", "Messages to decide"),
+        MessagesToDecide = ("messages-to-decide", "Messages to decide"),
         /// Election messages, including the winner’s announcement. Heartbeats, acks, and writes
         /// don’t count.
         Messages = ("messages", "Election messages"),
         /// How many writes a leader acknowledged.
-        AcknowledgedWrites = ("done", "Acknowledged writes"),
+        AcknowledgedWrites = ("acknowledged-writes", "Acknowledged writes"),
     }
 }
 
@@ -73,13 +74,13 @@ const REFERENCES: &[Reference] = &[
 const SCENARIOS: &[Scenario] = &[
     // The client tries writing 20 to each node in turn, and only a leader accepts.
     Scenario::new("one-cut", "Split brain")
-        .run("seed=3;silence=3s;jitter=0%;do=0ms:partition:n4.n5,5s:write:n5:10,6s:write:n1:20,6010ms:write:n2:20,6020ms:write:n3:20,10s:heal;at=8s")
+        .run("seed=3;leader-timeout=3s;jitter=0%;do=0ms:partition:n4.n5,5s:write:n5:10,6s:write:n1:20,6010ms:write:n2:20,6020ms:write:n3:20,10s:heal;at=8s")
         .prompt("A partition isolates p4 and the leader, p5, so there are two leaders. Switch to majority vote (p5 becomes n5), then turn on the leader lease."),
     Scenario::new("two-leaders", "Partitioned bully election")
         .run("jitter=0%;do=0ms:partition:n1.n2,5ms:miss:n2")
         .prompt("p1 and p2 are partitioned from p5, so p2 runs the bully algorithm. Watch which leader each node follows, then switch to majority vote."),
     Scenario::new("bully", "Leader crash")
-        .run("notices=3;jitter=0%;do=0ms:crash:n5")
+        .run("first-detector=3;jitter=0%;do=0ms:crash:n5")
         .prompt("p5 crashes, and p3 detects it. Count the seven messages it takes to elect p4. Then have p1 detect the crash instead."),
     // Messages 18 and 20 are the winner's announcements to p2 and p4.
     Scenario::new("half-announced", "Winner crashes too")
@@ -89,25 +90,25 @@ const SCENARIOS: &[Scenario] = &[
         .run("jitter=0%;do=0ms:crash:n5,0ms:miss:n4,100ms:restart:n5")
         .prompt("p4 is a healthy leader when p5 restarts at 100 ms. Watch p5 take over, and count the leaders during the next 10 ms."),
     Scenario::new("ring", "Ring election")
-        .run("seed=4;algorithm=ring;leader=nobody;jitter=0%")
+        .run("seed=4;algorithm=ring;leader=none;jitter=0%")
         .prompt("All five nodes start an election. Follow ID 3 until it reaches node 5. Then compare message counts for ascending and descending rings."),
     Scenario::new("ring-broken", "Broken ring")
         .run("algorithm=ring;jitter=0%;do=0ms:crash:n5,0ms:miss:n1")
         .prompt("p5 is down, leaving a gap in the ring. Watch how far the IDs get and whether any node notices. Then turn on ring repair."),
     Scenario::new("ring-for-ever", "Orphaned ID")
-        .run("seed=219;algorithm=ring;nodes=6;mend=on;jitter=0%;do=0ms:miss:n1,55ms:crash:n6")
+        .run("seed=219;algorithm=ring;nodes=6;ring-repair=on;jitter=0%;do=0ms:miss:n1,55ms:crash:n6")
         .prompt("p6 crashes after sending its ID, and the ring routes around it. Can any node stop that ID? Watch, then set the leader timeout to 300 ms."),
     Scenario::new("split-brain", "Leader in the minority")
-        .run("algorithm=majority;leader=lowest;silence=3s;jitter=0%;do=0ms:partition:n1.n2,5s:write:n1:10,6s:write:n3:20,10s:heal")
+        .run("algorithm=majority;leader=lowest;leader-timeout=3s;jitter=0%;do=0ms:partition:n1.n2,5s:write:n1:10,6s:write:n3:20,10s:heal")
         .prompt("n1, the leader in epoch 7, is isolated with n2, and both sides get a write. Watch which write is acknowledged and what n1 learns at 10 s. Then turn on the leader lease and see when n1 steps down."),
     Scenario::new("done-and-gone", "Acknowledged write lost")
-        .run("algorithm=majority;leader=lowest;silence=3s;jitter=0%;do=900ms:cut:n1-n4,901ms:cut:n1-n5,1s:write:n1:10,1100ms:crash:n1,1200ms:miss:n4")
+        .run("algorithm=majority;leader=lowest;leader-timeout=3s;jitter=0%;do=900ms:cut:n1-n4,901ms:cut:n1-n5,1s:write:n1:10,1100ms:crash:n1,1200ms:miss:n4")
         .prompt("Three of five nodes store x = 10, and n1 acknowledges the write and crashes. Watch which node wins and what data it has. Raft’s voters would reject it because they compare logs."),
     Scenario::new("slow-clock", "Lease with a slow clock")
-        .run("algorithm=majority;leader=lowest;silence=3s;lease=on;slow=50%;jitter=0%;do=0ms:partition:n1.n2")
+        .run("algorithm=majority;leader=lowest;leader-timeout=3s;lease=on;clock-slowdown=50%;jitter=0%;do=0ms:partition:n1.n2")
         .prompt("n1 is isolated with n2, and its clock runs at half speed. Compare when its lease expires with when n3 through n5 elect a leader. Then set the clock slowdown to none."),
     Scenario::new("split-vote", "Split vote")
-        .run("algorithm=majority;leader=nobody;jitter=0%")
+        .run("algorithm=majority;leader=none;jitter=0%")
         .prompt("All five nodes become candidates at the same time, so none gets three votes. Watch how the tie is broken."),
 ];
 

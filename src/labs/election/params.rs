@@ -145,33 +145,33 @@ parameters! {
         .help("The cluster size, including crashed nodes.");
     LEADER: InitialLeader = Parameter::choice("leader", "Initial leader", InitialLeader::Highest.as_default())
         .help("Which node is leader at the start of the run.");
-    FIRST_DETECTOR: NodeId = Parameter::count("notices", "First to detect", (0, 16), 0)
+    FIRST_DETECTOR: NodeId = Parameter::count("first-detector", "First to detect", (0, 16), 0)
         .zero_label("none")
         .help("This node suspects, rightly or not, that the leader has failed as soon as the run starts.");
-    RESPONSE_TIMEOUT: Micros = Parameter::stops("answer", "Response timeout", Unit::Time, 30 * MS)
+    RESPONSE_TIMEOUT: Micros = Parameter::stops("response-timeout", "Response timeout", Unit::Time, 30 * MS)
         .with_stops(TIMEOUT_STOPS)
         .help("How long a node waits for a response before it assumes the other node has crashed.");
-    LEADER_TIMEOUT: Micros = Parameter::stops("silence", "Leader timeout", Unit::Time, 0)
+    LEADER_TIMEOUT: Micros = Parameter::stops("leader-timeout", "Leader timeout", Unit::Time, 0)
         .with_stops(&millis([0, 100, 200, 300, 500, 1_000, 2_000, 3_000, 5_000, 10_000, 60_000]))
         .zero_label("manual only")
         .help("How long nodes go without hearing from the leader before they suspect it. The leader sends three heartbeats per timeout.");
-    COORDINATOR_TIMEOUT: Micros = Parameter::stops("result", "COORDINATOR timeout", Unit::Time, 60 * MS)
+    COORDINATOR_TIMEOUT: Micros = Parameter::stops("coordinator-timeout", "COORDINATOR timeout", Unit::Time, 60 * MS)
         .with_stops(TIMEOUT_STOPS)
         .help("How long a node waits for COORDINATOR after an ANSWER before it restarts the election.")
         .group("Bully");
     ORDER: RingOrder = Parameter::choice("order", "Ring order", RingOrder::Shuffled.as_default())
         .help("Determines each node’s successor on the ring.")
         .group("Ring");
-    RING_REPAIR: bool = Parameter::switch("mend", "Ring repair", false)
+    RING_REPAIR: bool = Parameter::switch("ring-repair", "Ring repair", false)
         .help("On: every message is acknowledged. A sender that gets no ack in time skips to the next node.");
-    QUORUM: QuorumSize = Parameter::choice("votes", "Quorum size", QuorumSize::Majority.as_default())
+    QUORUM: QuorumSize = Parameter::choice("quorum", "Quorum size", QuorumSize::Majority.as_default())
         .help("How many nodes must vote for a leader and store each of its writes.")
         .group("Majority vote");
-    DURABLE_VOTES: bool = Parameter::switch("disk", "Durable votes", true)
+    DURABLE_VOTES: bool = Parameter::switch("durable-votes", "Durable votes", true)
         .help("Off: a node forgets its epoch and vote when it crashes, so it can vote again.");
     LEASE: bool = Parameter::switch("lease", "Leader lease", false)
         .help("On: the leader holds a lease and steps down unless a quorum renews it within the leader timeout.");
-    CLOCK_SLOWDOWN: i64 = Parameter::number("slow", "Node 1 clock slowdown", Unit::Percent, (0, 50), 0, 5)
+    CLOCK_SLOWDOWN: i64 = Parameter::number("clock-slowdown", "Node 1 clock slowdown", Unit::Percent, (0, 50), 0, 5)
         .zero_label("none")
         .help("All of node 1’s timers expire late, including its lease. Only the clock’s rate matters here, because clock jumps don’t affect timers.");
     DELAY: Micros = network::DELAY;
@@ -200,7 +200,7 @@ choices! {
         /// Every node follows node 1.
         Lowest = ("lowest", "lowest ID"),
         /// All nodes start an election at the same time.
-        None = ("nobody", "none"),
+        None = ("none", "none"),
     }
 
     /// The options for “Ring order”.
@@ -208,9 +208,9 @@ choices! {
         /// A random order. Change the seed to get a different ring.
         Shuffled = ("shuffled", "random"),
         /// Each node sends to the next higher ID (the best case).
-        Ascending = ("rising", "ascending"),
+        Ascending = ("ascending", "ascending"),
         /// Each node sends to the next lower ID (the worst case).
-        Descending = ("falling", "descending"),
+        Descending = ("descending", "descending"),
     }
 
     /// The options for “Quorum size”.

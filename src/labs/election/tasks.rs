@@ -8,9 +8,9 @@ use hb_sim::{Challenge, Micros, Outcome, Prediction};
 pub(super) const CHALLENGES: &[Challenge] = &[
     Challenge::new("four-messages", "The shortest election")
         .task("Five nodes use the bully algorithm, and p5 crashes. Elect a new leader with only four messages.")
-        .start("scenario=bully;notices=0;do=0ms:crash:n5;at=0ms")
+        .start("scenario=bully;first-detector=0;do=0ms:crash:n5;at=0ms")
         .hint("The more nodes rank above the one that detects the crash, the more messages the election takes.")
-        .solution("scenario=bully;notices=4;do=0ms:crash:n5")
+        .solution("scenario=bully;first-detector=4;do=0ms:crash:n5")
         .check(judge_four_messages),
     Challenge::new("two-without-a-cut", "Two leaders on a perfect network")
         .task("Get two active leaders at the same time with no crashes, partitions, or lost or delayed messages. Leave the settings unchanged.")
@@ -115,7 +115,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
         .explanation("p2 and p4 got an ANSWER from a higher node, so they wait 60 ms for COORDINATOR. When none arrives, they restart the election, and this time no node responds to p4."),
     Prediction::new("falling-ring", Metric::MessagesToDecide.id())
         .question("Five nodes start an election at the same time on a descending ring: 5, 4, 3, 2, 1, and back to 5. How many ELECTION messages are sent before an ID returns to its owner?")
-        .run("scenario=ring;order=falling;at=5ms")
+        .run("scenario=ring;order=descending;at=5ms")
         .answers(&[
             (9, "9: every ID but the highest is dropped after one hop"),
             (15, "15: 1 + 2 + 3 + 4 + 5"),

@@ -111,7 +111,7 @@ fn ring_message_count_matches_chapter() {
 #[test]
 fn single_initiator_message_count_matches_exercise() {
     let count = |starter: u16| {
-        let mut run = parse_run("scenario=ring-for-ever;do=;mend=off");
+        let mut run = parse_run("scenario=ring-for-ever;do=;ring-repair=off");
         run.add_action(Action::on_node(0, "miss", starter));
         report::count_messages(&History::simulate(&run), Micros::END)
     };
@@ -135,7 +135,7 @@ fn single_initiator_message_count_matches_exercise() {
 fn ring_election_stalls_at_crashed_node() {
     let history = simulate("scenario=ring-broken");
     assert_eq!(violations_in(&history), ["somebody-leads"]);
-    let repaired = simulate("scenario=ring-broken;mend=on");
+    let repaired = simulate("scenario=ring-broken;ring-repair=on");
     assert_eq!(violations_in(&repaired), [""; 0]);
     assert_eq!(roles_at(&repaired, 10_000)[3], Role::Leads);
 }
@@ -144,7 +144,8 @@ fn ring_election_stalls_at_crashed_node() {
 fn orphaned_id_circulates_until_next_election() {
     let history = simulate("scenario=ring-for-ever");
     assert_eq!(violations_in(&history), ["somebody-leads"]);
-    let recovered = simulate("scenario=ring-for-ever;silence=300ms;do=0ms:miss:n1,55ms:crash:n6");
+    let recovered =
+        simulate("scenario=ring-for-ever;leader-timeout=300ms;do=0ms:miss:n1,55ms:crash:n6");
     assert_eq!(violations_in(&recovered), [""; 0]);
     assert_eq!(report::outcome(recovered.last()), "p5 is leader.");
 }
@@ -157,12 +158,15 @@ fn only_majority_leader_acknowledges_writes() {
     assert_eq!([roles[0], roles[2]], [Role::Leads; 2]);
     assert_eq!(
         LAB.engine
-            .metric(&parse_run("scenario=split-brain"), "done"),
+            .metric(&parse_run("scenario=split-brain"), "acknowledged-writes"),
         Some(1)
     );
     assert_eq!(roles_at(&history, 11_500)[..2], [follower_of(3); 2]);
-    let no_quorum = parse_run("scenario=split-brain;votes=own");
-    assert_eq!(LAB.engine.metric(&no_quorum, "done"), Some(2));
+    let no_quorum = parse_run("scenario=split-brain;quorum=own");
+    assert_eq!(
+        LAB.engine.metric(&no_quorum, "acknowledged-writes"),
+        Some(2)
+    );
 }
 
 /// The chapter's worked example, with the leader on the minority side.
@@ -192,7 +196,7 @@ fn lease_expires_before_next_election() {
         for scenario in [
             "one-cut;algorithm=majority",
             "split-brain",
-            "split-vote;silence=1s",
+            "split-vote;leader-timeout=1s",
         ] {
             let history = simulate(&format!(
                 "scenario={scenario};lease=on;jitter=20%;seed={seed}"
@@ -209,7 +213,7 @@ fn lease_expires_before_next_election() {
 
 #[test]
 fn lease_grantor_refuses_to_vote() {
-    let text = "algorithm=majority;lease=on;silence=3s;do=1s:miss:n2,1500ms:write:n5:10";
+    let text = "algorithm=majority;lease=on;leader-timeout=3s;do=1s:miss:n2,1500ms:write:n5:10";
     let history = simulate(text);
     assert_eq!(roles_at(&history, 2_000)[1], follower_of(5));
     assert!(
@@ -254,7 +258,7 @@ fn timeline_shows_split_brain_and_acked_writes() {
 
 #[test]
 fn descending_ring_message_rows_form_triangle() {
-    let history = simulate("scenario=ring;order=falling");
+    let history = simulate("scenario=ring;order=descending");
     let rows = stats::rows(&history, Micros::END);
     let count_requests = |row: &stats::Row| {
         let sent = row.sent.iter();
@@ -267,8 +271,9 @@ fn descending_ring_message_rows_form_triangle() {
 
 #[test]
 fn lower_detector_causes_more_messages() {
-    let outcome_for =
-        |node: i32| report::outcome(simulate(&format!("scenario=bully;notices={node}")).last());
+    let outcome_for = |node: i32| {
+        report::outcome(simulate(&format!("scenario=bully;first-detector={node}")).last())
+    };
     let expected = [19, 12, 7, 4].map(|count| format!("p4 is leader after {count} messages."));
     assert_eq!([1, 2, 3, 4].map(outcome_for), expected);
 }
@@ -309,9 +314,9 @@ fn replaces_leader_that_crashes_at_end_of_run() {
     for (algorithm, expected) in [
         ("bully", "p4 is leader."),
         ("majority", " is leader with a quorum (3 of 5 nodes)."),
-        ("ring;mend=on", "p4 is leader."),
+        ("ring;ring-repair=on", "p4 is leader."),
     ] {
-        let text = format!("algorithm={algorithm};silence=200ms;do=9s:crash:n5;at=end");
+        let text = format!("algorithm={algorithm};leader-timeout=200ms;do=9s:crash:n5;at=end");
         let outcome = report::outcome(simulate(&text).last());
         assert!(outcome.ends_with(expected), "{algorithm}: {outcome}");
     }
@@ -342,7 +347,11 @@ fn finds_bully_split_brain_in_two_steps() {
 
 #[test]
 fn weakened_majority_rules_allow_two_leaders() {
-    for text in ["votes=own", "votes=half;nodes=4", "disk=off;nodes=3"] {
+    for text in [
+        "quorum=own",
+        "quorum=half;nodes=4",
+        "durable-votes=off;nodes=3",
+    ] {
         let found = counterexample(&format!("algorithm=majority;do=;{text}"));
         assert!(violations_in(&History::simulate(&found.run)).contains(&"one-is-obeyed"));
         println!("{text}: {} steps: {}", found.steps, found.description);
@@ -364,14 +373,14 @@ fn majority_of_three_never_has_two_leaders() {
 
 #[test]
 fn handles_extreme_params() {
-    for algorithm in ["bully", "ring", "ring;mend=on", "majority"] {
+    for algorithm in ["bully", "ring", "ring;ring-repair=on", "majority"] {
         for nodes in [1, 2, 16] {
             for rest in [
-                "silence=100ms;delay=100us;do=",
-                "leader=nobody;loss=100%;do=",
-                "leader=nobody;answer=5ms;delay=500ms;do=",
-                "silence=60s;do=3600s:miss:n1",
-                "silence=1s;do=0ms:partition:n1,5s:crash:n1,6s:restart:n1",
+                "leader-timeout=100ms;delay=100us;do=",
+                "leader=none;loss=100%;do=",
+                "leader=none;response-timeout=5ms;delay=500ms;do=",
+                "leader-timeout=60s;do=3600s:miss:n1",
+                "leader-timeout=1s;do=0ms:partition:n1,5s:crash:n1,6s:restart:n1",
             ] {
                 let history = simulate(&format!("algorithm={algorithm};nodes={nodes};{rest}"));
                 let world = history.start();
@@ -425,14 +434,14 @@ fn slow_clock_breaks_lease() {
         ["one-believes"]
     );
     assert_eq!(
-        violations_in(&simulate("scenario=slow-clock;slow=0%")),
+        violations_in(&simulate("scenario=slow-clock;clock-slowdown=0%")),
         [""; 0]
     );
 }
 
 #[test]
 fn transcript_notes_clock_jump_has_no_effect() {
-    let text = "scenario=slow-clock;slow=0%;do=0ms:partition:n1.n2,1s:skew:n1:-10s";
+    let text = "scenario=slow-clock;clock-slowdown=0%;do=0ms:partition:n1.n2,1s:skew:n1:-10s";
     let history = simulate(text);
     let expected = "n1’s clock jumps by −10 s; this has no effect because n1 uses monotonic timers";
     assert!(
@@ -446,7 +455,7 @@ fn transcript_notes_clock_jump_has_no_effect() {
 #[test]
 fn every_node_has_message_row() {
     for node in 1..=4 {
-        let history = simulate(&format!("scenario=bully;notices={node}"));
+        let history = simulate(&format!("scenario=bully;first-detector={node}"));
         assert_eq!(stats::rows(&history, Micros::END).len(), 5);
     }
 }
@@ -454,7 +463,7 @@ fn every_node_has_message_row() {
 #[test]
 fn response_timeout_determines_failover_time() {
     let outcome_for = |timeout: &str| {
-        let history = simulate(&format!("scenario=bully;answer={timeout}"));
+        let history = simulate(&format!("scenario=bully;response-timeout={timeout}"));
         report::outcome(&history.world_at(Micros::from_millis(45)))
     };
     assert!(outcome_for("30ms").starts_with("p4 is leader"));

@@ -73,9 +73,9 @@ choices! {
         /// Number of times n2 was suspected while alive.
         FalseAlarms = ("false-alarms", "False alarms"),
         /// Time from the crash until n2 is permanently suspected.
-        DetectionTime = ("noticed", "Detection time (ms)"),
+        DetectionTime = ("detection-time", "Detection time (ms)"),
         /// How long n1 waited after the last heartbeat.
-        FinalTimeout = ("wait", "Final timeout (ms)"),
+        FinalTimeout = ("final-timeout", "Final timeout (ms)"),
     }
 }
 

@@ -84,7 +84,9 @@ fn metrics_match_trace_for_random_params() {
         }
         let history = History::<FailureDetector>::simulate(&run);
         let trace = history.last().trace();
-        let probes = LAB.engine.metrics(&run, &["false-alarms", "noticed"]);
+        let probes = LAB
+            .engine
+            .metrics(&run, &["false-alarms", "detection-time"]);
         let expected = [
             trace.false_alarms().cast_signed(),
             trace.detection_time().signed() / 1_000,

@@ -9,6 +9,7 @@ use hb_sim::{Basis, Lab, ParameterOverride, Reference, Scenario, Symptom, choice
 pub static LAB: Lab = Lab {
     question: "You acquire the lock, then you write. What can go wrong in between?",
     parameters: params::PARAMETERS,
+    aliases: crate::aliases::FENCING,
     forced_value: params::overruled,
     slowdown: 1,
     key_parameters: &[params::PAUSE.id(), params::TTL.id()],
@@ -42,15 +43,15 @@ choices! {
     /// The numbers measured from a completed run.
     pub enum Metric {
         /// Final balance of the account that checks nothing, in euros.
-        Unfenced = ("trusting", "Unfenced account (€)"),
+        Unfenced = ("unfenced", "Unfenced account (€)"),
         /// Final balance of the account that checks fencing tokens, in euros.
         Fenced = ("fenced", "Fenced account (€)"),
         /// Final balance of the account that checks versions, in euros.
-        Versioned = ("comparing", "Versioned account (€)"),
+        Versioned = ("versioned", "Versioned account (€)"),
         /// Deposits that the unfenced account accepted but then lost, in euros.
         Lost = ("lost", "Money lost (€)"),
         /// Writes that any account accepted after the writer’s lock had expired.
-        WritesAfterExpiry = ("after-expiry", "Writes after expiry"),
+        WritesAfterExpiry = ("writes-after-expiry", "Writes after expiry"),
     }
 }
 
@@ -100,20 +101,20 @@ const SCENARIOS: &[Scenario] = &[
         .prompt("The lock’s TTL is 10 s, and c1 pauses for 14 s. Two accounts reject its late write, so it retries. Try a shorter pause, then a longer one."),
     // In an undisturbed run, c1's write is the fifth message.
     Scenario::new("held-up", "Delayed write")
-        .run("delay=1ms;jitter=0%;pause=0ms;look=on;do=204500us:delay:m5:14s")
+        .run("delay=1ms;jitter=0%;pause=0ms;check-expiry=on;do=204500us:delay:m5:14s")
         .prompt("c1 checks its clock, sees 9.8 s left, and writes, but the network delays the write by 14 s. See which accounts catch it when it arrives."),
     Scenario::new("unraised", "Fencing only on writes")
-        .run("delay=1ms;jitter=0%;pause=0ms;pace=300ms;raise=off;do=204500us:delay:m5:10800ms")
+        .run("delay=1ms;jitter=0%;pause=0ms;c2-step=300ms;fence-on-read=off;do=204500us:delay:m5:10800ms")
         .prompt("The fenced account checks the token on every write but still loses c1’s €20. Turn on “Raise fence on read” to fix it."),
     Scenario::new("wrong-winner", "Unordered tokens")
-        .run("delay=1ms;jitter=0%;pause=11900ms;when=read;pace=800ms;tokens=unique")
+        .run("delay=1ms;jitter=0%;pause=11900ms;pause-point=read;c2-step=800ms;tokens=unique")
         .prompt("Tokens are unique but unordered. The fenced account loses no money, but compare whose write it rejects with whose lock expired. Then switch to increasing numbers."),
     // Redis instances A to E are n4 to n8.
     Scenario::new("redlock-clock", "Redlock with a clock jump")
-        .run("delay=1ms;jitter=0%;lock=redlock;pause=6s;second=2100ms;do=0ms:cut:n1-n7,0ms:cut:n1-n8,1s:heal,2s:skew:n6:10s")
+        .run("delay=1ms;jitter=0%;lock=redlock;pause=6s;c2-start=2100ms;do=0ms:cut:n1-n7,0ms:cut:n1-n8,1s:heal,2s:skew:n6:10s")
         .prompt("c1 has set its key on A, B, and C. At 2 s, C’s clock jumps ahead by 10 s. See who holds the lock at 3 s."),
     Scenario::new("redlock-pause", "Redlock with a pause")
-        .run("delay=1ms;jitter=0%;lock=redlock;pause=0ms;second=10500ms;do=1ms:pause:n1,11s:resume:n1")
+        .run("delay=1ms;jitter=0%;lock=redlock;pause=0ms;c2-start=10500ms;do=1ms:pause:n1,11s:resume:n1")
         .prompt("All five instances grant the lock while c1 is paused. It reads the responses 11 s later, when c2 holds the lock. See what the clock recheck prevents, then turn it off."),
 ];
 

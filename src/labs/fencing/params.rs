@@ -76,13 +76,13 @@ parameters! {
         .zero_label("none")
         .help("How long c1 pauses while it holds the lock, or believes it does.")
         .group("Clients");
-    PAUSE_POINT: PausePoint = Parameter::choice("when", "Pause point", PausePoint::Write.as_default())
+    PAUSE_POINT: PausePoint = Parameter::choice("pause-point", "Pause point", PausePoint::Write.as_default())
         .help("Where c1 is in its work when it pauses.");
-    C2_START: Micros = Parameter::time("second", "c2 start time", (0, 20_000), 500, 100)
+    C2_START: Micros = Parameter::time("c2-start", "c2 start time", (0, 20_000), 500, 100)
         .help("When c2 first requests the lock. If the lock is held, c2 retries every 5 s.");
-    C2_STEP: Micros = Parameter::time("pace", "c2 step time", (10, 5_000), 500, 10)
+    C2_STEP: Micros = Parameter::time("c2-step", "c2 step time", (10, 5_000), 500, 10)
         .help("How long c2 takes before each of its read, write, and unlock steps. c1 takes 100 ms.");
-    CHECK_EXPIRY: bool = Parameter::switch("look", "Check expiry first", false)
+    CHECK_EXPIRY: bool = Parameter::switch("check-expiry", "Check expiry first", false)
         .help("When on, a client checks its own clock right before writing to see whether its lock has expired.");
     TTL: Micros = Parameter::time("ttl", "Lock TTL", (100, 30_000), 10_000, 100)
         .help("The lock expires after this long unless its holder releases it first.")
@@ -94,7 +94,7 @@ parameters! {
     TOKENS: TokenKind = Parameter::choice("tokens", "Tokens", TokenKind::Ordered.as_default())
         .help("The kind of token the lock issues for the fenced account to check.")
         .group("Accounts");
-    FENCE_ON_READ: bool = Parameter::switch("raise", "Raise fence on read", true)
+    FENCE_ON_READ: bool = Parameter::switch("fence-on-read", "Raise fence on read", true)
         .help("When on, the fenced account records a token on reads as well as writes.");
     DELAY: Micros = network::DELAY;
     JITTER: i64 = network::JITTER;
@@ -114,7 +114,7 @@ choices! {
     /// The options for “Lock service”.
     pub enum LockKind {
         /// Grants the lock to one holder at a time, with a token.
-        Single = ("one", "single service"),
+        Single = ("single", "single service"),
         /// Five Redis instances. A client that sets its key on three of them holds the lock.
         Redlock = ("redlock", "Redlock (5 nodes)"),
     }

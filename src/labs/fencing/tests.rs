@@ -54,7 +54,10 @@ fn delayed_write_acts_like_pause() {
 #[test]
 fn unseen_token_does_not_fence() {
     assert_eq!(balances("scenario=unraised"), [130, 130, 150]);
-    assert_eq!(balances("scenario=unraised;raise=on"), [130, 150, 150]);
+    assert_eq!(
+        balances("scenario=unraised;fence-on-read=on"),
+        [130, 150, 150]
+    );
 }
 
 #[test]

@@ -9,6 +9,7 @@ use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 pub static LAB: Lab = Lab {
     question: "Every node that gets an update passes it on. Why do some never get it?",
     parameters: params::PARAMETERS,
+    aliases: crate::aliases::GOSSIP,
     slowdown: 1,
     key_parameters: &[params::REDUNDANT_LIMIT.id(), params::MODE.id()],
     scenarios: SCENARIOS,
@@ -33,20 +34,20 @@ const SCENARIOS: &[Scenario] = &[
         .run("seed=88")
         .prompt("A node stops after two redundant calls in a row, so the hollow nodes never get the update. Play the run, then raise the redundant call limit."),
     Scenario::new("push", "Push without stopping")
-        .run("scenario=rumour;stop=0")
+        .run("scenario=rumour;redundant-limit=0")
         .prompt("Ten doublings would cover 1,000 nodes. Play the run and see where the extra rounds go."),
     Scenario::new("pull", "Pull gossip")
-        .run("scenario=rumour;stop=0;way=pull")
+        .run("scenario=rumour;redundant-limit=0;mode=pull")
         .visualization("left")
         .prompt("Pull starts no faster than push. Compare how each one finishes, then try ten times as many nodes."),
     Scenario::new("lossy", "50% message loss")
-        .run("scenario=rumour;stop=0;loss=50%")
+        .run("scenario=rumour;redundant-limit=0;loss=50%")
         .prompt("Lost calls are never detected or retried, yet every node gets the update. See how many extra rounds it takes; five are due to bad luck at the start."),
     Scenario::new("large", "Large cluster")
-        .run("scenario=rumour;stop=5;nodes=10000")
+        .run("scenario=rumour;redundant-limit=5;nodes=10000")
         .prompt("A limit of five redundant calls reaches nearly 99.9% of nodes, which sounds like all of them. See how many of 10,000 are missed."),
     Scenario::new("repaired", "Anti-entropy repair")
-        .run("scenario=rumour;stop=1;repair=30")
+        .run("scenario=rumour;redundant-limit=1;anti-entropy=30")
         .prompt("The rumor dies early, but every 30 rounds each node syncs with a peer. See how many nodes are still missed after one pass."),
 ];
 
@@ -66,11 +67,11 @@ choices! {
         /// Rounds until the last node to get the update receives it.
         Rounds = ("rounds", "Rounds"),
         /// The residue: nodes still uninformed when gossip stops.
-        Missed = ("left-out", "Nodes missed"),
+        Missed = ("missed", "Nodes missed"),
         /// As a share of all nodes.
-        MissedPercent = ("left-out-share", "Nodes missed (%)"),
+        MissedPercent = ("missed-percent", "Nodes missed (%)"),
         /// Deliveries of the update, including redundant ones, rounded to the nearest ten.
-        Messages = ("copies", "Messages per 100 nodes"),
+        Messages = ("messages", "Messages per 100 nodes"),
     }
 }
 

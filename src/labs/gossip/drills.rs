@@ -6,7 +6,7 @@ use hb_sim::{Draw, Drill};
 /// The lab's drills.
 pub(super) const ALL: &[Drill] = &[Drill::new("who-never-hears", Metric::Missed.id())
     .question("One of 1,000 nodes has an update. Each round, every node that has it pushes it to one random peer, {until}. {network} How many nodes never get it?")
-    .run("stop={stop};loss={loss}%")
+    .run("redundant-limit={stop};loss={loss}%")
     .draws(&[
         Draw::new(
             &["stop", "until"],

@@ -11,7 +11,7 @@ fn simulate(run: &str) -> Epidemic {
 #[test]
 fn round_counts_match_chapter_table() {
     let rounds = ["push", "pull", "push-pull"].map(|mode| {
-        simulate(&format!("scenario=push;way={mode}"))
+        simulate(&format!("scenario=push;mode={mode}"))
             .last_round()
             .number
     });

@@ -13,6 +13,7 @@ use hb_sim::{
 pub static LAB: Lab = Lab {
     question: "One of five nodes fails. How many keys have to move?",
     parameters: params::PARAMETERS,
+    aliases: crate::aliases::HASH_RING,
     slowdown: 3,
     key_parameters: &[params::NODES.id(), params::VNODES.id()],
     // Twelve keys are too few to illustrate larger rings.
@@ -51,7 +52,7 @@ choices! {
         /// Standard deviation of keys per node divided by the mean, over the first 10,000 keys.
         VariationPermille = ("variation-permille", "Variation (‰)"),
         /// Share of the first 10,000 keys whose replicas are all on failed nodes. Ring only.
-        UnavailablePermille = ("without-copy-permille", "Unavailable keys (‰)"),
+        UnavailablePermille = ("unavailable-permille", "Unavailable keys (‰)"),
         /// The busiest node’s share of requests for the first 10,000 keys.
         HottestPermille = ("hottest-permille", "Hottest node (‰)"),
     }
@@ -100,10 +101,10 @@ const SCENARIOS: &[Scenario] = &[
         .run("seed=47;scheme=modulo;do=1s:add:100%")
         .prompt("The same node joins with the same keys, but placement is hash mod N. Notice how few keys keep their color."),
     Scenario::new("one-point", "No virtual nodes")
-        .run("seed=47;vnodes=1;copies=1;do=1s:fail:n6")
+        .run("seed=47;vnodes=1;replicas=1;do=1s:fail:n6")
         .prompt("With one point per node, arc sizes vary widely. Find the largest arc and see which node inherits its keys on failure."),
     Scenario::new("two-fail", "Two failures, two replicas")
-        .run("seed=47;copies=2;do=1s:fail:n3,2s:fail:n7")
+        .run("seed=47;replicas=2;do=1s:fail:n3,2s:fail:n7")
         .prompt("Each key has two replicas, and two of ten nodes fail. Look for keys that had both replicas on those two nodes."),
     Scenario::new("jump-middle", "Node failure with jump hashing")
         .run("seed=47;scheme=jump;do=1s:fail:n10,2s:recover:n10,3s:fail:n3")

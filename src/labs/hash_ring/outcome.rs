@@ -150,7 +150,7 @@ mod tests {
             "scenario=two-fail",
             "n7 fails: 1.0% of keys have no live replica, and 11.3% move on the ring.",
         );
-        let summary = summary_for("scenario=two-fail;copies=3").unwrap();
+        let summary = summary_for("scenario=two-fail;replicas=3").unwrap();
         assert!(
             summary.starts_with("n7 fails too, but no key is lost: 11.3% move"),
             "{summary}"
@@ -162,7 +162,7 @@ mod tests {
         let summary_with =
             |overrides| summary_for(&format!("scenario=two-fail;keys=20000;{overrides}")).unwrap();
         assert!(summary_with("vnodes=1").contains("none of the first 10,000 keys is lost"));
-        assert!(summary_with("copies=3").contains("no key is lost"));
+        assert!(summary_with("replicas=3").contains("no key is lost"));
     }
 
     #[test]

@@ -116,7 +116,7 @@ parameters! {
             1, 2, 3, 5, 8, 10, 16, 20, 32, 50, 64, 100, 128, 150, 200, 256, 320, 500, 700, 1_000,
         ])
         .help("Points on the ring for each node with weight 100%.");
-    REPLICAS: usize = Parameter::count("copies", "Replicas", (1, 5), 3)
+    REPLICAS: usize = Parameter::count("replicas", "Replicas", (1, 5), 3)
         .help("Number of distinct nodes, going clockwise, that store each key. Ring only.");
     SLACK: u32 = Parameter::number("slack", "Slack ε", Unit::Percent, (0, 200), 25, 5)
         .help("With bounded loads, how far a node may exceed its fair share of keys.");

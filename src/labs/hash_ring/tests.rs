@@ -91,7 +91,7 @@ fn modulo_violates_minimal_movement_unlike_ring() {
 #[test]
 fn surviving_two_failures_requires_three_replicas() {
     assert!(violations("scenario=two-fail").contains(&"copy-up"));
-    assert!(!violations("scenario=two-fail;copies=3").contains(&"copy-up"));
+    assert!(!violations("scenario=two-fail;replicas=3").contains(&"copy-up"));
 }
 
 #[test]
@@ -133,7 +133,7 @@ fn any_run() -> impl Strategy<Value = Run> {
                 for (id, value) in [
                     ("nodes", nodes),
                     ("vnodes", vnodes),
-                    ("copies", copies),
+                    ("replicas", copies),
                     ("keys", keys),
                     ("scheme", scheme),
                     ("slack", slack),

@@ -9,6 +9,7 @@ use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 pub static LAB: Lab = Lab {
     question: "The payment request timed out. Is it safe to retry?",
     parameters: params::PARAMETERS,
+    aliases: crate::aliases::IDEMPOTENCY,
     key_parameters: &[params::KEY.id()],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
@@ -32,22 +33,22 @@ const SCENARIOS: &[Scenario] = &[
         .run("key=attempt")
         .prompt("Every request has a key, but Ada still pays twice: look at the key in the second request."),
     Scenario::new("halfway", "Crash before storing the key")
-        .run("key=payment;store=after;crash=on;lost=0")
+        .run("key=payment;store=after;crash=on;lost-responses=0")
         .prompt("The bank moves the money, then crashes before storing the key: watch how it handles the retry, then change the key storage."),
     Scenario::new("nothing-paid", "Crash before paying")
-        .run("key=payment;store=before;crash=on;lost=0")
+        .run("key=payment;store=before;crash=on;lost-responses=0")
         .prompt("This bank stores the key first: compare what the phone shows with the balance."),
     Scenario::new("at-once", "Concurrent retry")
-        .run("key=payment;store=after;patience=15ms;attempts=2;lost=0")
+        .run("key=payment;store=after;timeout=15ms;attempts=2;lost-responses=0")
         .prompt("The phone retries while the first request is still in progress: see what each request finds when it looks up the key."),
     Scenario::new("other-amount", "Same key, different amount")
-        .run("key=payment;other-amount=on")
+        .run("key=payment;change-amount=on")
         .prompt("The retry reuses the key but asks for €50: see how the bank responds, then turn off the payload check."),
     Scenario::new("out-of-reach", "Key store outage")
-        .run("key=payment;store=after;outage=300ms;blindly=on")
+        .run("key=payment;store=after;outage=300ms;fail-open=on")
         .prompt("The key store is down for 300 ms, and the bank pays anyway: check the balance, then make the bank fail closed."),
     Scenario::new("forgotten", "Expired key")
-        .run("key=payment;kept=100ms")
+        .run("key=payment;retention=100ms")
         .prompt("Keys expire after 100 ms, but the phone retries after 200 ms: how long does the bank need to keep them?"),
 ];
 
@@ -73,9 +74,9 @@ choices! {
         /// What remains of her €100.
         Balance = ("balance", "Ada’s balance (€)"),
         /// 1 if the money moved more than once. The mean over many runs is the probability.
-        DuplicatePayment = ("twice", "Duplicate payment"),
+        DuplicatePayment = ("duplicate-payment", "Duplicate payment"),
         /// 1 if the phone confirms a payment that wasn’t made.
-        FalseConfirmation = ("untrue", "False confirmation"),
+        FalseConfirmation = ("false-confirmation", "False confirmation"),
     }
 }
 

@@ -89,27 +89,27 @@ parameters! {
     KEY: KeyPolicy = Parameter::choice("key", "Idempotency key", KeyPolicy::None.as_default())
         .help("An ID the phone sends so that the bank can tell a retry from a new payment.")
         .group("Phone");
-    LOST_RESPONSES: u8 = Parameter::count("lost", "Lost responses", (0, 5), 1)
+    LOST_RESPONSES: u8 = Parameter::count("lost-responses", "Lost responses", (0, 5), 1)
         .help("How many of the bank’s responses are lost, starting with the first.");
-    TIMEOUT: Micros = Parameter::time("patience", "Retry timeout", (5, 1_000), 200, 5)
+    TIMEOUT: Micros = Parameter::time("timeout", "Retry timeout", (5, 1_000), 200, 5)
         .help("How long the phone waits for a response before it retries.");
     ATTEMPTS: u8 = Parameter::count("attempts", "Max attempts", (1, 5), 3)
         .help("The phone gives up after this many attempts.");
-    CHANGE_AMOUNT: bool = Parameter::switch("other-amount", "Retry with €50", false)
+    CHANGE_AMOUNT: bool = Parameter::switch("change-amount", "Retry with €50", false)
         .help("Simulates a bug: the phone’s retries carry a different amount.");
     STORE: KeyStorage = Parameter::choice("store", "Key storage", KeyStorage::SameTransaction.as_default())
         .help("Where and when the bank records the keys it has seen.")
         .group("Bank");
     CRASH: bool = Parameter::switch("crash", "Mid-payment crash", false).help("The bank crashes once during the first payment (between its two writes, if there are two) and restarts after 100 ms.");
-    CHECK_PAYLOAD: bool = Parameter::switch("compares", "Payload check", true)
+    CHECK_PAYLOAD: bool = Parameter::switch("check-payload", "Payload check", true)
         .help("On: the bank rejects a key that is reused with a different amount. Off: it replays the stored response.");
-    RETENTION: Micros = Parameter::time("kept", "Key retention", (0, 1_000), 0, 10)
+    RETENTION: Micros = Parameter::time("retention", "Key retention", (0, 1_000), 0, 10)
         .zero_label("forever")
         .help("The bank deletes keys after this long.");
     OUTAGE: Micros = Parameter::time("outage", "Key store outage", (0, 1_000), 0, 10)
         .zero_label("none")
         .help("How long a separate key store is unavailable, from the start of the run. Keys stored with the balance are always available.");
-    FAIL_OPEN: bool = Parameter::switch("blindly", "Fail open", false)
+    FAIL_OPEN: bool = Parameter::switch("fail-open", "Fail open", false)
         .help("On: the bank pays even while the key store is down. Off: it rejects the request, and the phone retries.");
     LOSS: i64 = network::LOSS;
 }
@@ -128,7 +128,7 @@ choices! {
     /// Where and when the bank stores the keys it has seen.
     pub enum KeyStorage {
         /// One transaction moves the money and stores the key.
-        SameTransaction = ("together", "same transaction"),
+        SameTransaction = ("atomic", "same transaction"),
         /// The bank moves the money, then writes the key to a separate store.
         AfterPayment = ("after", "separate, after payment"),
         /// The bank writes the key to a separate store, then moves the money.

@@ -10,7 +10,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
         .task("The bank crashes mid-payment, and Ada pays twice. Keep the crash, but change the key storage so that she pays once and her phone’s “done” is correct.")
         .start("scenario=halfway")
         .hint("A crash can happen between any two separate writes.")
-        .solution("scenario=halfway;store=together")
+        .solution("scenario=halfway;store=atomic")
         .check(crash_proof),
     Challenge::new("twice-with-a-key", "Double payment despite a key")
         .task("Every request has the same key, the bank stores it right after the payment, and there are no crashes or lost messages. Make Ada pay twice by tampering with a single message.")

@@ -59,7 +59,7 @@ fn reports_result_of_each_attempt() {
         results_at(with_key, 300),
         [(BankResult::Paid(30), ResponseStatus::Lost), replayed]
     );
-    let crashed = results_at("scenario=halfway;store=together", 100);
+    let crashed = results_at("scenario=halfway;store=atomic", 100);
     assert_eq!(
         crashed,
         [(BankResult::NotProcessed, ResponseStatus::NotSent)]
@@ -79,27 +79,27 @@ fn summarizes_outcome() {
     check("scenario=lost-answer;key=payment", once);
     check("scenario=new-key", twice);
     check("scenario=halfway", twice);
-    check("scenario=halfway;store=together", once);
+    check("scenario=halfway;store=atomic", once);
     check(
         "scenario=nothing-paid",
         "The phone shows “done,” but Ben wasn’t paid.",
     );
     check("scenario=at-once", twice);
-    check("scenario=at-once;store=together", once);
+    check("scenario=at-once;store=atomic", once);
     check(
         "scenario=other-amount",
         "Ada paid €30 once; the retry with a different amount was rejected.",
     );
     check(
-        "scenario=other-amount;compares=off",
+        "scenario=other-amount;check-payload=off",
         "The phone confirms €50, but Ben received €30.",
     );
     check("scenario=out-of-reach", twice);
-    check("scenario=out-of-reach;blindly=off", once);
+    check("scenario=out-of-reach;fail-open=off", once);
     check("scenario=forgotten", twice);
-    check("scenario=forgotten;kept=300ms", once);
+    check("scenario=forgotten;retention=300ms", once);
     check(
-        "scenario=lost-answer;key=payment;lost=5",
+        "scenario=lost-answer;key=payment;lost-responses=5",
         "Ada paid once, but her phone got no confirmation.",
     );
     check("scenario=lost-answer;loss=100%", "No payment was made.");
@@ -107,9 +107,9 @@ fn summarizes_outcome() {
 
 #[test]
 fn model_checker_finds_double_payment_with_separate_store() {
-    for (store, expect_violation) in [("after", true), ("together", false)] {
+    for (store, expect_violation) in [("after", true), ("atomic", false)] {
         let mut start = parse_run(&format!(
-            "scenario=lost-answer;key=payment;lost=0;attempts=2;store={store}"
+            "scenario=lost-answer;key=payment;lost-responses=0;attempts=2;store={store}"
         ));
         start.cursor = Micros(10);
         let mut search = ModelChecker::<Payments>::new(&start, Some("paid-once"), LAB.limits);

@@ -11,6 +11,7 @@ use hb_sim::{
 pub static LAB: Lab = Lab {
     question: "If you can’t trust clocks, how do you tell which event came first?",
     parameters: params::PARAMETERS,
+    aliases: crate::aliases::LOGICAL_CLOCKS,
     actions: ACTIONS,
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
@@ -50,7 +51,7 @@ choices! {
         LamportFalseOrders = ("lamport-false-orders", "False orderings (Lamport)"),
         /// Concurrent pairs in which the event with the lower Lamport timestamp is later in true
         /// time.
-        LamportInversions = ("lamport-against-time", "Lamport inversions"),
+        LamportInversions = ("lamport-inversions", "Lamport inversions"),
         /// Concurrent pairs with different hybrid timestamps.
         HybridFalseOrders = ("hybrid-false-orders", "False orderings (HLC)"),
         /// Number of events on the longest causal path, which equals the highest Lamport timestamp.
@@ -87,25 +88,25 @@ const REFERENCES: &[Reference] = &[
 /// All scenarios. The first is the default.
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("three-processes", "Three processes")
-        .run("stamp=lamport;skew=0ms;event=d;do=10ms:message:n2-n1:25ms,25ms:event:n3,55ms:message:n1-n3:40ms,70ms:event:n3")
+        .run("clock=lamport;skew=0ms;event=d;do=10ms:message:n2-n1:25ms,25ms:event:n3,55ms:message:n1-n3:40ms,70ms:event:n3")
         .prompt("Select d and e. The diagram shows e to the right of d, but no causal path connects them."),
     Scenario::new("cones", "Causal past and future")
-        .run("stamp=vector;skew=0ms;event=e;do=10ms:message:n1-n2:20ms,20ms:event:n3,40ms:event:n3,50ms:message:n2-n3:20ms,60ms:event:n1,80ms:message:n3-n1:20ms,90ms:event:n2")
+        .run("clock=vector;skew=0ms;event=e;do=10ms:message:n1-n2:20ms,20ms:event:n3,40ms:event:n3,50ms:message:n2-n3:20ms,60ms:event:n1,80ms:message:n3-n1:20ms,90ms:event:n2")
         .prompt("Select e, then f. Although f is later, nothing e did could have reached it."),
     Scenario::new("smaller-not-first", "Lower timestamp, later event")
-        .run("processes=2;stamp=lamport;skew=0ms;do=10ms:event:n1,20ms:event:n1,30ms:event:n1,40ms:event:n1,55ms:event:n2,70ms:event:n2,85ms:message:n1-n2:15ms")
+        .run("processes=2;clock=lamport;skew=0ms;do=10ms:event:n1,20ms:event:n1,30ms:event:n1,40ms:event:n1,55ms:event:n2,70ms:event:n2,85ms:message:n1-n2:15ms")
         .prompt("Compare c and f. The event with the higher Lamport timestamp is earlier in true time. Then switch to vector timestamps."),
     Scenario::new("slow-message", "Overtaken message")
-        .run("stamp=vector;skew=0ms;do=10ms:message:n1-n3:85ms,25ms:message:n1-n2:15ms,55ms:message:n2-n3:20ms")
+        .run("clock=vector;skew=0ms;do=10ms:message:n1-n3:85ms,25ms:message:n1-n2:15ms,55ms:message:n2-n3:20ms")
         .prompt("n1 sends m1 to n3, then m2 to n2, which sends a message to n3. Check n3’s vector at e, while m1 is still in flight."),
     Scenario::new("fast-clock", "HLC with a fast clock")
-        .run("processes=2;stamp=hlc;skew=50ms;do=10ms:message:n2-n1:5ms,35ms:event:n1,50ms:event:n1,61ms:event:n1,80ms:event:n2")
+        .run("processes=2;clock=hlc;skew=50ms;do=10ms:message:n2-n1:5ms,35ms:event:n1,50ms:event:n1,61ms:event:n1,80ms:event:n2")
         .prompt("n1 receives a message from n2, whose clock is 50 ms fast. Watch how long n1’s timestamps stay at 60 and what the counter does meanwhile."),
     Scenario::new("exercise", "Timestamp exercise")
-        .run("stamp=vector;skew=0ms;do=5ms:event:n1,10ms:event:n3,20ms:message:n1-n2:20ms,30ms:message:n3-n1:65ms,60ms:message:n2-n3:25ms")
+        .run("clock=vector;skew=0ms;do=5ms:event:n1,10ms:event:n3,20ms:message:n1-n2:20ms,30ms:message:n3-n1:65ms,60ms:message:n2-n3:25ms")
         .prompt("This is the run from the exercise. Open the “Practice” view and fill in all eight timestamps."),
     Scenario::new("random", "Random execution")
-        .run("seed=7;processes=4;stamp=lamport;random=12")
+        .run("seed=7;processes=4;clock=lamport;random=12")
         .prompt("The seed generates 12 events and messages. Use the table to compare how each kind of timestamp treats concurrent pairs."),
 ];
 

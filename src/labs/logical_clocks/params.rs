@@ -13,7 +13,7 @@ parameters! {
     SKEW: i64 = Parameter::time("skew", "Clock skew", (-100, 100), 20, 1)
         .help("How far ahead n2’s physical clock is. n3’s is the same amount behind; n4’s and n5’s are off by half as much. Affects only hybrid timestamps.")
         .zero_label("none");
-    CLOCK: ClockKind = Parameter::choice("stamp", "Timestamps", ClockKind::Lamport.as_default())
+    CLOCK: ClockKind = Parameter::choice("clock", "Timestamps", ClockKind::Lamport.as_default())
         .help("The kind of timestamp shown on each event.")
         .group("Timestamps");
     RANDOM: u64 = Parameter::count("random", "Random events", (0, 40), 0)

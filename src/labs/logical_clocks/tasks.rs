@@ -7,9 +7,9 @@ use hb_sim::{Challenge, Outcome, Prediction};
 pub(super) const CHALLENGES: &[Challenge] = &[
     Challenge::new("against-time", "Invert true time")
         .task("Draw two concurrent events where the later one in true time has the lower Lamport timestamp. Use at most four events in total.")
-        .start("processes=2;stamp=lamport;random=0;do=")
+        .start("processes=2;clock=lamport;random=0;do=")
         .hint("A mostly idle process has a low counter, no matter how much time has passed.")
-        .solution("processes=2;stamp=lamport;random=0;do=10ms:event:n1,30ms:event:n1,50ms:event:n2")
+        .solution("processes=2;clock=lamport;random=0;do=10ms:event:n1,30ms:event:n1,50ms:event:n2")
         .check(|outcome| {
             require_hand_drawn(outcome, 4)?;
             match outcome.metric(Metric::LamportInversions)? {
@@ -22,9 +22,9 @@ pub(super) const CHALLENGES: &[Challenge] = &[
         }),
     Challenge::new("seven-concurrent", "Exactly seven")
         .task("Using three processes, at most six events, and at least one message, create exactly seven concurrent pairs.")
-        .start("processes=3;stamp=vector;random=0;do=")
+        .start("processes=3;clock=vector;random=0;do=")
         .hint("Six events form 15 pairs, so eight must be ordered. Events on the same process are always ordered. A message orders everything up to the send before everything from the receive on.")
-        .solution("processes=3;stamp=vector;random=0;do=10ms:event:n1,20ms:message:n1-n2:30ms,30ms:event:n1,60ms:event:n2,70ms:event:n3")
+        .solution("processes=3;clock=vector;random=0;do=10ms:event:n1,20ms:message:n1-n2:30ms,30ms:event:n1,60ms:event:n2,70ms:event:n3")
         .check(|outcome| {
             require_hand_drawn(outcome, 6)?;
             if outcome.value(params::PROCESSES) != 3 {
@@ -55,7 +55,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
         .explanation("a and b both have timestamp 1, and c and e both have 2. The other four pairs have different timestamps, which suggests an order where there is no causality."),
     Prediction::new("one-more-message", Metric::ConcurrentPairs.id())
         .question("n1 and n2 have three events each and exchange no messages, so nine pairs are concurrent. Now n1’s second event sends a message that n2’s second event receives. How many pairs are still concurrent?")
-        .run("processes=2;stamp=vector;random=0;do=10ms:event:n1,20ms:event:n2,30ms:message:n1-n2:20ms,70ms:event:n1,80ms:event:n2;at=0ms")
+        .run("processes=2;clock=vector;random=0;do=10ms:event:n1,20ms:event:n2,30ms:message:n1-n2:20ms,70ms:event:n1,80ms:event:n2;at=0ms")
         .answers(&[
             (8, "Eight: one pair is ordered"),
             (5, "Five"),

@@ -232,7 +232,7 @@ fn skew_inverts_only_physical_timestamps() {
 #[test]
 fn only_vector_order_implies_happens_before() {
     let violations = |stamp: &str| {
-        let run = parse_run(&format!("scenario=three-processes;stamp={stamp}"));
+        let run = parse_run(&format!("scenario=three-processes;clock={stamp}"));
         let violations = (LAB.engine.violations)(&run).into_iter();
         violations.map(|(id, _)| id).collect::<Vec<_>>()
     };
@@ -357,7 +357,7 @@ fn accepts_common_answer_formats() {
     };
     assert_correct("scenario=three-processes", &["1", " 1 ", "2"]);
     assert_correct(
-        "scenario=three-processes;stamp=vector",
+        "scenario=three-processes;clock=vector",
         &["[0,1,0]", "0 0 1", "(1; 1; 0)"],
     );
     assert_correct("scenario=fast-clock", &["(60, 0)", "60,1", "60 2"]);
@@ -365,7 +365,7 @@ fn accepts_common_answer_formats() {
 
 #[test]
 fn reports_malformed_and_missing_answers() {
-    let grades = grade_answers("scenario=three-processes;stamp=vector", &["[1,0]", ""]);
+    let grades = grade_answers("scenario=three-processes;clock=vector", &["[1,0]", ""]);
     assert_eq!(
         grades[0],
         (

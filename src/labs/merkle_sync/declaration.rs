@@ -9,6 +9,7 @@ use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 pub static LAB: Lab = Lab {
     question: "Two replicas disagree on ten keys out of a thousand. How do they find those ten without sending every key?",
     parameters: params::PARAMETERS,
+    aliases: crate::aliases::MERKLE_SYNC,
     key_parameters: &[params::DIFFERENCES.id(), params::LEVELS.id()],
     slowdown: 50,
     scenarios: SCENARIOS,
@@ -36,7 +37,7 @@ const SCENARIOS: &[Scenario] = &[
         .run("differences=300")
         .prompt("Almost every branch contains a difference, so a flat list of hashes would be cheaper: find the break-even point."),
     Scenario::new("together", "300 contiguous keys")
-        .run("differences=300;lie=together")
+        .run("differences=300;distribution=contiguous")
         .prompt("300 adjacent keys share most of their path from the root: compare the hash count with that for 300 scattered keys."),
     Scenario::new("short", "Shallow tree")
         .run("levels=5")

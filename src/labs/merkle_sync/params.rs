@@ -9,7 +9,7 @@ parameters! {
         .help("Number of keys, out of 1,024, for which the second replica missed a write.");
     LEVELS: u32 = Parameter::count("levels", "Tree depth", (1, 10), 10)
         .help("Levels below the root. At 10, each key has its own leaf. Each level you remove doubles the keys per leaf.");
-    DISTRIBUTION: Distribution = Parameter::choice("lie", "Distribution", Distribution::Scattered.as_default()).help("How the differing keys are spread across the key space.");
+    DISTRIBUTION: Distribution = Parameter::choice("distribution", "Distribution", Distribution::Scattered.as_default()).help("How the differing keys are spread across the key space.");
     KEY: u32 = Parameter::count("key", "Selected key", (0, 1_023), 700)
         .help("The differing key that you can drag in the diagram. A contiguous range starts here if it fits.");
     SIZE: u32 = Parameter::stops("size", "Entry size (bytes)", Unit::Count, 100)
@@ -23,7 +23,7 @@ choices! {
         /// At random positions, as in a store that orders keys by hash.
         Scattered = ("scattered", "scattered"),
         /// In a single range, like the most recent keys in a time-ordered store.
-        Contiguous = ("together", "contiguous"),
+        Contiguous = ("contiguous", "contiguous"),
     }
 }
 

@@ -11,9 +11,9 @@ fn finds_all_differences_for_any_depth_and_distribution() {
     for differences in [0, 1, 10, 1_023, 1_024] {
         for options in [
             "levels=1;key=0",
-            "levels=6;lie=together;key=1023",
+            "levels=6;distribution=contiguous;key=1023",
             "key=1023",
-            "lie=together",
+            "distribution=contiguous",
         ] {
             let run = format!("differences={differences};{options}");
             let violations = (LAB.engine.violations)(&parse_run(&run));

@@ -9,6 +9,7 @@ use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 pub static LAB: Lab = Lab {
     question: "The order is committed. Will its message ever be published?",
     parameters: params::PARAMETERS,
+    aliases: crate::aliases::OUTBOX,
     key_parameters: &[
         params::CRASH_LINE.id(),
         params::STRATEGY.id(),
@@ -31,25 +32,25 @@ pub static LAB: Lab = Lab {
 /// All scenarios. The first is the default.
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("database-first", "Lost message")
-        .run("line=4")
+        .run("crash-line=4")
         .prompt("The service crashes right after the commit. See what happens to order 4711 and whether anything notices. Then move the crash to another line."),
     Scenario::new("broker-first", "Phantom message")
-        .run("way=broker-first;line=4")
+        .run("strategy=broker-first;crash-line=4")
         .prompt("Now the message is sent first. Compare what gets shipped with what is in the database."),
     Scenario::new("refused", "Rejected commit")
-        .run("way=broker-first;refuses=on")
+        .run("strategy=broker-first;reject-first=on")
         .prompt("Nothing crashes, but the message is already published when the database rejects the order. Watch what shipping does."),
     Scenario::new("outbox", "Outbox, duplicate shipment")
-        .run("way=outbox;line=7")
+        .run("strategy=outbox;crash-line=7")
         .prompt("No messages are lost now, but the relay crashes between publishing and marking the row as sent. Count the shipments, then turn on the inbox."),
     Scenario::new("inbox", "Outbox with inbox")
-        .run("way=outbox;line=7;inbox=on")
+        .run("strategy=outbox;crash-line=7;inbox=on")
         .prompt("The same crash, but the consumer deduplicates. Watch how it handles the second message."),
     Scenario::new("capture", "Change data capture")
-        .run("way=capture;line=7")
+        .run("strategy=cdc;crash-line=7")
         .prompt("The service writes only the order. See what turns it into a message, and what is repeated after a crash."),
     Scenario::new("consumer", "Consumer crash before ack")
-        .run("way=outbox;consumer-line=5")
+        .run("strategy=outbox;consumer-crash-line=5")
         .visualization("consumer")
         .prompt("Each message is published once, but one order ships twice. Check the consumer’s last two lines."),
 ];
@@ -72,7 +73,7 @@ choices! {
         /// Orders that have a message in the broker but no row in the database.
         Phantoms = ("phantoms", "Phantom messages"),
         /// Orders with more than one shipment.
-        Duplicates = ("repeated", "Duplicated orders"),
+        Duplicates = ("duplicates", "Duplicated orders"),
         /// Total shipments across all orders.
         Shipments = ("shipments", "Shipments"),
         /// Number of messages the broker has stored.

@@ -6,7 +6,7 @@ use hb_sim::{Draw, Drill};
 /// The lab's drills.
 pub(super) const ALL: &[Drill] = &[Drill::new("how-many-parcels", Metric::Shipments.id())
     .question("{way} It crashes right after {line}, then restarts. Shipping {inbox}. How many shipments go out for this order?")
-    .run("way={set};line={number};inbox={on};orders=1;picture=sender")
+    .run("strategy={set};crash-line={number};inbox={on};orders=1;picture=sender")
     .draws(&[
         Draw::new(
             &["way", "set", "number", "line", "so"],
@@ -14,7 +14,7 @@ pub(super) const ALL: &[Drill] = &[Drill::new("how-many-parcels", Metric::Shipme
                 &[DATABASE_FIRST, "database-first", "4", "the commit", "The order is committed, but nothing will ever send its message."],
                 &[OUTBOX, "outbox", "7", "sending, before marking the row as sent", WHY_RESENT],
                 &[BROKER_FIRST, "broker-first", "3", "sending", "The message is published and processed even though the order was never committed."],
-                &[CAPTURE, "capture", "7", "sending, before saving its log position", WHY_RESENT],
+                &[CAPTURE, "cdc", "7", "sending, before saving its log position", WHY_RESENT],
                 &[DATABASE_FIRST, "database-first", "6", "sending", "A message in flight still arrives after its sender crashes."],
             ],
         ),

@@ -88,26 +88,26 @@ pub fn order_number(order: OrderId) -> u32 {
 }
 
 parameters! {
-    STRATEGY: PublishStrategy = Parameter::choice("way", "Publishing strategy", PublishStrategy::DatabaseFirst.as_default())
+    STRATEGY: PublishStrategy = Parameter::choice("strategy", "Publishing strategy", PublishStrategy::DatabaseFirst.as_default())
         .help("How the order’s message gets to the broker.")
         .group("Orders");
-    CRASH_LINE: u8 = Parameter::count("line", "Crash after line", (0, 8), 0)
+    CRASH_LINE: u8 = Parameter::count("crash-line", "Crash after line", (0, 8), 0)
         .zero_label("none")
         .help("The process that runs this line crashes right after it, one time only.")
         .group("Crash");
     INBOX: bool = Parameter::switch("inbox", "Inbox", false)
         .help("When on, the consumer records each message in the same transaction as its effect and skips duplicates.")
         .group("Consumer");
-    CONSUMER_CRASH_LINE: u8 = Parameter::count("consumer-line", "Consumer crash after line", (0, 6), 0)
+    CONSUMER_CRASH_LINE: u8 = Parameter::count("consumer-crash-line", "Consumer crash after line", (0, 6), 0)
         .zero_label("none")
         .help("The consumer crashes right after this line of its own code, one time only.");
-    RESTART_DELAY: Micros = Parameter::time("down", "Restart delay", (10, 1_000), 100, 10)
+    RESTART_DELAY: Micros = Parameter::time("restart-delay", "Restart delay", (10, 1_000), 100, 10)
         .help("How long a crashed process stays down.")
         .group("Crash");
     ORDER_COUNT: OrderId = Parameter::count("orders", "Orders", (1, 4), 2)
         .help("Number of orders placed, one after another.")
         .group("Orders");
-    REJECT_FIRST: bool = Parameter::switch("refuses", "Reject first order", false)
+    REJECT_FIRST: bool = Parameter::switch("reject-first", "Reject first order", false)
         .help("When on, the database rejects the first order at commit time because of a constraint violation.");
     LOSS: i64 = network::LOSS;
 }

@@ -14,7 +14,7 @@ choices! {
         /// The message is written as a row in the same transaction, and a relay publishes it.
         Outbox = ("outbox", "outbox and relay"),
         /// A connector tails the database log and publishes committed changes.
-        ChangeDataCapture = ("capture", "change data capture"),
+        ChangeDataCapture = ("cdc", "change data capture"),
     }
 }
 

@@ -7,15 +7,15 @@ use hb_sim::{Challenge, Outcome, Prediction};
 pub(super) const CHALLENGES: &[Challenge] = &[
     Challenge::new("lose-by-hand", "The dual-write gap")
         .task("No crash is scheduled. Crash the service manually so that an order is committed but never published.")
-        .start("scenario=database-first;line=none;at=0ms")
+        .start("scenario=database-first;crash-line=none;at=0ms")
         .hint("The database commits the order at 3.5 ms. When is the message sent?")
-        .solution("scenario=database-first;line=none;do=4ms:crash:n1;at=end")
+        .solution("scenario=database-first;crash-line=none;do=4ms:crash:n1;at=end")
         .check(lose_message_manually),
     Challenge::new("twice-without-a-death", "A duplicate without a crash")
         .task("There is an outbox but no inbox, and nothing crashes. Get an order shipped twice by dropping a single message.")
-        .start("scenario=outbox;line=none;at=0ms")
+        .start("scenario=outbox;crash-line=none;at=0ms")
         .hint("Which response does the relay wait for before it marks the row as sent?")
-        .solution("scenario=outbox;line=none;do=17ms:drop:m9;at=end")
+        .solution("scenario=outbox;crash-line=none;do=17ms:drop:m9;at=end")
         .check(duplicate_without_crash),
 ];
 
@@ -23,7 +23,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
 pub(super) const PREDICTIONS: &[Prediction] = &[
     Prediction::new("after-the-send", Metric::Shipments.id())
         .question("The service writes to the database first. It crashes after line 6, when the message is sent but not yet acknowledged. Does shipping receive order 4711?")
-        .run("scenario=database-first;line=6;orders=1;at=5ms")
+        .run("scenario=database-first;crash-line=6;orders=1;at=5ms")
         .answers(&[
             (0, "No: the sender has crashed"),
             (1, "Yes: the message is in flight and arrives"),

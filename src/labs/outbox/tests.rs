@@ -16,7 +16,7 @@ fn first_time(history: &History<Cluster<Outbox>>, needle: &str) -> Option<Micros
 
 #[test]
 fn timings_match_chapter() {
-    let history = simulate("scenario=database-first;line=none;orders=1");
+    let history = simulate("scenario=database-first;crash-line=none;orders=1");
     let at = |needle: &str| first_time(&history, needle).unwrap().signed() / 1_000;
     assert_eq!(
         at("runs line 4, db.commit()"),
@@ -39,7 +39,7 @@ fn summarizes_outcome() {
         "Order 4711 is committed but will never be published.",
     );
     check(
-        "scenario=database-first;line=2",
+        "scenario=database-first;crash-line=2",
         "Order 4711 was never placed: no row, no message, no shipment.",
     );
     check(
@@ -55,7 +55,8 @@ fn summarizes_outcome() {
 
 #[test]
 fn relay_catches_up_after_restart() {
-    let history = simulate("scenario=outbox;line=none;do=1ms:crash:n5,300ms:restart:n5;at=end");
+    let history =
+        simulate("scenario=outbox;crash-line=none;do=1ms:crash:n5,300ms:restart:n5;at=end");
     let statuses = report::order_statuses(history.last());
     assert!(
         statuses
@@ -69,7 +70,7 @@ fn relay_catches_up_after_restart() {
 /// Returns the narration of the order service's first timeout.
 fn retry_narration(strategy: &str, lost: &str) -> String {
     let history = simulate(&format!(
-        "way={strategy};line=none;orders=1;do={lost};at=end"
+        "strategy={strategy};crash-line=none;orders=1;do={lost};at=end"
     ));
     let transcript = history.transcript();
     let mut lines = transcript.lines();
@@ -97,7 +98,8 @@ fn retries_timed_out_commit_with_same_id() {
         );
         assert_eq!(text, expected, "{strategy}");
     }
-    let history = simulate("way=database-first;line=none;orders=1;do=4ms:drop:m2;at=end");
+    let history =
+        simulate("strategy=database-first;crash-line=none;orders=1;do=4ms:drop:m2;at=end");
     let duplicate_note = "already has order 4711 and skips the duplicate insert";
     assert!(
         first_time(&history, duplicate_note).is_some(),

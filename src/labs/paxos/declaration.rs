@@ -9,6 +9,7 @@ use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 pub static LAB: Lab = Lab {
     question: "You control the network. Can you get two values chosen?",
     parameters: params::PARAMETERS,
+    aliases: crate::aliases::PAXOS,
     key_parameters: &[params::VALUE_RULE.id(), params::BACKOFF.id()],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
@@ -36,13 +37,13 @@ choices! {
         /// slot.
         Chosen = ("chosen", "Chosen value"),
         /// How long it took to choose a value, in milliseconds.
-        DecisionTime = ("decided", "Time to decide (ms)"),
+        DecisionTime = ("decision-time", "Time to decide (ms)"),
         /// How many ballots were started.
         Ballots = ("ballots", "Ballots"),
         /// How many proposers and learners know the chosen value at the end of the run.
         Informed = ("informed", "Informed nodes"),
         /// How many log slots have a chosen value.
-        DecidedSlots = ("filled", "Slots decided"),
+        DecidedSlots = ("decided-slots", "Slots decided"),
         /// How many messages were sent.
         Messages = ("messages", "Messages"),
     }
@@ -78,23 +79,23 @@ const SCENARIOS: &[Scenario] = &[
         .prompt("The same run, but a2 crashes at 95 ms with nothing on disk. p1 follows the protocol. Watch which value it proposes."),
     // The duel ends only when one proposer gives up.
     Scenario::new("duel", "Dueling proposers")
-        .run("jitter=0%;disk=10ms;second=25ms;wait=0ms;at=250ms")
+        .run("jitter=0%;disk-latency=10ms;p2-start=25ms;backoff=0ms;at=250ms")
         .prompt("No node has failed, yet nothing is chosen after 250 ms. Watch why each accept is rejected, then add a random backoff."),
     Scenario::new("random-wait", "Duel with backoff")
-        .run("scenario=duel;wait=50ms;at=end")
+        .run("scenario=duel;backoff=50ms;at=end")
         .prompt("The same duel, but a rejected proposer backs off for up to 50 ms. Watch which one gets enough time to finish. Another seed can change the winner."),
     Scenario::new("you-are-the-network", "Manual delivery")
-        .run("jitter=0%;second=0ms;wait=0ms;learners=0;do=1ms:hold")
+        .run("jitter=0%;p2-start=0ms;backoff=0ms;learners=0;do=1ms:hold")
         .prompt("Both proposers have started, and a message arrives only when you select it under “Deliver messages.” Try to get two values chosen. Then try again with proposers that always propose their own value."),
     Scenario::new("stable-leader", "Stable leader")
-        .run("jitter=0%;proposers=1;positions=5")
+        .run("jitter=0%;proposers=1;slots=5")
         .prompt("One prepare phase covers the whole log, and then each command takes one round trip. Count the messages between two decisions."),
     // Messages 13 to 15 are the accept requests for slot 3.
     Scenario::new("new-leader", "New leader, log gap")
-        .run("jitter=0%;positions=6;window=4;do=25ms:drop:m13,25ms:drop:m14,25ms:drop:m15,25ms:crash:n1")
+        .run("jitter=0%;slots=6;window=4;do=25ms:drop:m13,25ms:drop:m14,25ms:drop:m15,25ms:crash:n1")
         .prompt("p1 proposed slots 1 to 4 concurrently and crashed. All of its messages for slot 3 were lost. Watch how p2 handles each slot."),
     Scenario::new("moved-command", "Command changes slots")
-        .run("scenario=new-leader;numbered=on;positions=8;do=25ms:drop:m13,25ms:drop:m14,25ms:drop:m15,25ms:crash:n1,75ms:restart:n1")
+        .run("scenario=new-leader;numbered=on;slots=8;do=25ms:drop:m13,25ms:drop:m14,25ms:drop:m15,25ms:crash:n1,75ms:restart:n1")
         .prompt("The same message loss, but commands are numbered and p1 restarts at 75 ms. Watch which slot red-3 ends up in and what happens to p2’s commands."),
 ];
 

@@ -136,22 +136,22 @@ impl Params {
 }
 
 parameters! {
-    VALUE_RULE: ValueRule = Parameter::choice("adopts", "Value to propose", ValueRule::HighestBallot.as_default())
+    VALUE_RULE: ValueRule = Parameter::choice("value-rule", "Value to propose", ValueRule::HighestBallot.as_default())
         .help("How a proposer picks its value, given the values that acceptors report in their promises.")
         .group("Rules");
-    KEEP_PROMISES: bool = Parameter::switch("keeps", "Acceptors keep promises", true)
+    KEEP_PROMISES: bool = Parameter::switch("keep-promises", "Acceptors keep promises", true)
         .help("Off: an acceptor accepts proposals from ballots lower than the one it promised.");
     DURABLE: bool = Parameter::switch("durable", "Durable acceptor state", true)
         .help("Off: an acceptor loses its promises and accepted values when it crashes.");
-    P2_START: Micros = Parameter::time("second", "p2 start delay", (0, 1_000), 50, 5)
+    P2_START: Micros = Parameter::time("p2-start", "p2 start delay", (0, 1_000), 50, 5)
         .help("p1 starts immediately. If there is a p3, it starts after twice this delay.")
         .group("Proposers");
-    BACKOFF: Micros = Parameter::time("wait", "Random backoff", (0, 500), 50, 5)
+    BACKOFF: Micros = Parameter::time("backoff", "Random backoff", (0, 500), 50, 5)
         .zero_label("none")
         .help("A rejected proposer waits a random time, up to this long, before it retries with a higher ballot.");
-    TIMEOUT: Micros = Parameter::time("patience", "Ballot timeout", (10, 5_000), 300, 10)
+    TIMEOUT: Micros = Parameter::time("timeout", "Ballot timeout", (10, 5_000), 300, 10)
         .help("How long a proposer waits for a majority before it retries with a higher ballot.");
-    MAX_BALLOTS: u32 = Parameter::count("tries", "Max ballots", (1, 50), 12)
+    MAX_BALLOTS: u32 = Parameter::count("max-ballots", "Max ballots", (1, 50), 12)
         .help("How many ballots each proposer tries before it gives up.");
     PROPOSERS: NodeId = Parameter::count("proposers", "Proposers", (1, 3), 2)
         .help("Each proposer wants its own value: red, blue, or green.")
@@ -160,14 +160,14 @@ parameters! {
         .help("A quorum is a majority of the acceptors.");
     LEARNERS: NodeId = Parameter::count("learners", "Learners", (0, 2), 1)
         .help("Nodes that only learn which value is chosen.");
-    SLOTS: Slot = Parameter::count("positions", "Log slots", (1, 8), 1)
+    SLOTS: Slot = Parameter::count("slots", "Log slots", (1, 8), 1)
         .help("With 1 slot, Paxos decides a single value. With more, it decides one value per log slot (Multi-Paxos).")
         .group("Log");
     WINDOW: usize = Parameter::count("window", "Pipeline depth", (1, 8), 1)
         .help("How many log slots a leader works on concurrently.");
     NUMBERED: bool = Parameter::switch("numbered", "Numbered commands", false)
         .help("Applies to logs only. On: a proposer has distinct commands (red-1, red-2, and so on) and proposes any that are missing from the log. Off: its commands are identical.");
-    DISK_LATENCY: Micros = Parameter::time("disk", "Disk write latency", (0, 100), 0, 1)
+    DISK_LATENCY: Micros = Parameter::time("disk-latency", "Disk write latency", (0, 100), 0, 1)
         .zero_label("instant")
         .help("How long an acceptor takes to persist its state before it promises or accepts. Rejections need no disk write.")
         .group("Network");

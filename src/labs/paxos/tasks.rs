@@ -8,9 +8,9 @@ use hb_sim::{Challenge, Micros, Outcome, Prediction};
 pub(super) const CHALLENGES: &[Challenge] = &[
     Challenge::new("two-values", "Choose two values")
         .task("One rule is broken: a proposer with a majority of promises always proposes its own value. Deliver messages so that both red and blue are chosen.")
-        .start("scenario=you-are-the-network;adopts=own")
+        .start("scenario=you-are-the-network;value-rule=own")
         .hint("Let p1 finish first. Then deliver p2’s messages to two acceptors.")
-        .solution("scenario=you-are-the-network;adopts=own;do=1ms:hold,2ms:deliver:m1,3ms:deliver:m2,4ms:deliver:m7,5ms:deliver:m8,6ms:deliver:m9,7ms:deliver:m10,8ms:deliver:m5,9ms:deliver:m6,10ms:deliver:m14,11ms:deliver:m15,12ms:deliver:m17,13ms:deliver:m18")
+        .solution("scenario=you-are-the-network;value-rule=own;do=1ms:hold,2ms:deliver:m1,3ms:deliver:m2,4ms:deliver:m7,5ms:deliver:m8,6ms:deliver:m9,7ms:deliver:m10,8ms:deliver:m5,9ms:deliver:m6,10ms:deliver:m14,11ms:deliver:m15,12ms:deliver:m17,13ms:deliver:m18")
         .check(judge_two_values),
     Challenge::new("chosen-in-secret", "Chosen but not learned")
         .task("With every rule on, get a value chosen without any proposer or learner finding out.")

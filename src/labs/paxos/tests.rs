@@ -10,7 +10,11 @@ lab_helpers!(Cluster<Paxos>);
 #[test]
 fn each_broken_rule_allows_two_values() {
     assert_eq!(metric("scenario=red-and-blue", Metric::Chosen), 2);
-    for unsafe_rule in ["adopts=own", "adopts=reported", "adopts=majority"] {
+    for unsafe_rule in [
+        "value-rule=own",
+        "value-rule=reported",
+        "value-rule=majority",
+    ] {
         assert_eq!(
             metric(
                 &format!("scenario=red-and-blue;{unsafe_rule}"),
@@ -69,7 +73,7 @@ fn stable_leader_decides_one_slot_per_round_trip() {
 #[test]
 fn rejected_ballot_can_still_be_chosen() {
     // p2's prepare reaches only a1.
-    let history = simulate("jitter=0%;second=15ms;do=0ms:cut:n2-n4,0ms:cut:n2-n5;at=end");
+    let history = simulate("jitter=0%;p2-start=15ms;do=0ms:cut:n2-n4,0ms:cut:n2-n5;at=end");
     let transcript = history.transcript();
     assert!(
         transcript.contains("its own may be preempted"),

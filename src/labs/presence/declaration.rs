@@ -9,6 +9,7 @@ use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 pub static LAB: Lab = Lab {
     question: "The gateways could log every user back in within 50 seconds. Why do most of them stay offline?",
     parameters: params::PARAMETERS,
+    aliases: crate::aliases::PRESENCE,
     slowdown: 1,
     key_parameters: &[params::JITTER.id(), params::TIMEOUT.id()],
     scenarios: SCENARIOS,
@@ -32,11 +33,11 @@ const SCENARIOS: &[Scenario] = &[
         .prompt("25,000 clients try to reconnect at the same time, and after 10 seconds no more logins succeed. Drag the handle to the right until every client reconnects."),
     Scenario::new("five-seconds", "Five seconds of jitter")
         .visualization("lamps")
-        .run("window=5s")
+        .run("jitter=5s")
         .prompt("The WebSocket spec suggests a random delay of up to 5 s. See how many more clients get through, then turn on “Session resumption” under “Reconnects.”"),
     Scenario::new("blink", "A million presence updates")
         .visualization("lamps")
-        .run("window=50s")
+        .run("jitter=50s")
         .prompt("Every client reconnects, but 20 contacts see each user go offline and come back. Under “Presence,” set the grace period to 60 s."),
     // This seed ends the run with close to the expected number of ghosts.
     Scenario::new("ghosts", "Ghost users")
@@ -66,18 +67,18 @@ choices! {
     /// The numbers measured from a completed run.
     pub enum Metric {
         /// The share of gateway D’s 25,000 clients that have reconnected by the end of the run.
-        Reconnected = ("back", "Reconnected (%)"),
+        Reconnected = ("reconnected", "Reconnected (%)"),
         /// Time until the last client reconnects, or 120 (the run duration) if some never do.
-        RecoveryTime = ("last", "Recovery time (s)"),
+        RecoveryTime = ("recovery-time", "Recovery time (s)"),
         /// Logins processed for clients that had already timed out.
-        WastedLogins = ("wasted", "Wasted logins"),
+        WastedLogins = ("wasted-logins", "Wasted logins"),
         /// 20 presence updates for each user marked offline, and 20 more when the user is back
         /// online.
-        Updates = ("notices", "Updates after the crash"),
+        Updates = ("updates", "Updates after the crash"),
         /// Users who have left but still show as online at the end of the run.
         Ghosts = ("ghosts", "Ghost users"),
         /// The share of late heartbeats that caused a user to be marked offline.
-        FalselyOffline = ("flickers", "Falsely offline (%)"),
+        FalselyOffline = ("falsely-offline", "Falsely offline (%)"),
     }
 }
 

@@ -56,10 +56,10 @@ parameters! {
     CRASH: bool = Parameter::switch("crash", "Gateway D crashes", true)
         .group("Reconnects")
         .help("Gateway D’s 25,000 connections drop at the start of the run.");
-    JITTER: Micros = Parameter::time("window", "Reconnect jitter", (0, 100_000), 0, 1_000)
+    JITTER: Micros = Parameter::time("jitter", "Reconnect jitter", (0, 100_000), 0, 1_000)
         .zero_label("none")
         .help("Each client waits a random delay of up to this long before its first attempt.");
-    LOGIN_TIMEOUT: Micros = Parameter::stops("patience", "Login timeout", Unit::Time, 10_000_000)
+    LOGIN_TIMEOUT: Micros = Parameter::stops("login-timeout", "Login timeout", Unit::Time, 10_000_000)
         .with_stops(&millis([0, 2_000, 5_000, 10_000, 20_000, 30_000]))
         .zero_label("none")
         .help("After a timeout, the client retries immediately. Its abandoned login stays in the queue and wastes capacity.");

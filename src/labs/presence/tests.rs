@@ -10,7 +10,7 @@ lab_helpers!(Presence);
 #[test]
 fn jitter_does_not_speed_recovery_without_timeouts() {
     for (jitter, last) in [(0, 50), (5, 50), (50, 50), (100, 100)] {
-        let run = format!("patience=0ms;window={jitter}s");
+        let run = format!("login-timeout=0ms;jitter={jitter}s");
         assert!(
             (last..=last + 1).contains(&metric(&run, Metric::RecoveryTime)),
             "{run}"
@@ -20,8 +20,8 @@ fn jitter_does_not_speed_recovery_without_timeouts() {
 
 #[test]
 fn recovers_when_jitter_plus_timeout_covers_backlog() {
-    assert!(metric("window=36s", Metric::Reconnected) < 80);
-    assert_eq!(metric("window=41s", Metric::WastedLogins), 0);
+    assert!(metric("jitter=36s", Metric::Reconnected) < 80);
+    assert_eq!(metric("jitter=41s", Metric::WastedLogins), 0);
 }
 
 #[test]

@@ -11,6 +11,7 @@ use hb_sim::{
 pub static LAB: Lab = Lab {
     question: "The write was acknowledged. Can the next read still return the old value?",
     parameters: params::PARAMETERS,
+    aliases: crate::aliases::QUORUM,
     slowdown: 1_000,
     // Excludes "never", which would sit next to the shortest interval.
     inline_overrides: &[ParameterOverride::new(
@@ -49,7 +50,7 @@ choices! {
         /// started.
         VersionsBehind = ("versions-behind", "Versions behind"),
         /// Reads that returned an older version than a read that completed before they started.
-        NonMonotonicReads = ("went-back", "Non-monotonic reads"),
+        NonMonotonicReads = ("non-monotonic-reads", "Non-monotonic reads"),
         /// The value returned by the last completed read, or 0 for no value.
         LastRead = ("last-read", "Last value read"),
         /// Writes that received W acks.
@@ -107,7 +108,7 @@ const SCENARIOS: &[Scenario] = &[
         .run("at=4ms")
         .prompt("The write is acknowledged, but the very next read misses it: check which replica responded first."),
     Scenario::new("old-value", "Stale read")
-        .run("writes=2;gap=10ms;seed=8;at=22ms")
+        .run("writes=2;write-interval=10ms;seed=8;at=22ms")
         .prompt("x = 2 is acknowledged, but the next read still returns x = 1: check which replica responded first. Then raise W and R."),
     Scenario::new("majority", "W = 2, R = 2")
         .run("w=2;r=2;at=4ms")
@@ -119,14 +120,14 @@ const SCENARIOS: &[Scenario] = &[
         .run("w=3;do=0ms:crash-keep:n4,20ms:read:n2")
         .prompt("r1 is down, so a write that needs all three replicas is never acknowledged: see what a read returns in the meantime."),
     Scenario::new("unfinished-write", "Non-monotonic reads")
-        .run("w=2;r=2;model=uniform;jitter=0%;writes=2;gap=100ms;reads=0;do=102ms:delay:m8:200ms,102ms:delay:m9:200ms,130ms:read:n2,131ms:delay:m13:60ms,180ms:read:n3,181ms:delay:m16:60ms;at=205ms")
+        .run("w=2;r=2;model=uniform;jitter=0%;writes=2;write-interval=100ms;reads=0;do=102ms:delay:m8:200ms,102ms:delay:m9:200ms,130ms:read:n2,131ms:delay:m13:60ms,180ms:read:n3,181ms:delay:m16:60ms;at=205ms")
         .prompt("W + R > N and no node crashes: watch what the two readers see while the second write is in flight."),
     Scenario::new("write-back", "Write-back reads")
         .run("scenario=unfinished-write;write-back=on;do=102ms:delay:m8:200ms,102ms:delay:m9:200ms,130ms:read:n2,131ms:delay:m13:60ms,180ms:read:n3,181ms:delay:m20:60ms")
         .prompt("The same race, with write-back enabled: watch what the first reader does before returning and what the second one sees."),
     // The writer, r1, s1, and s2 are on the same side of the partition.
     Scenario::new("sloppy", "Sloppy quorum")
-        .run("w=2;r=2;model=uniform;jitter=0%;reads=0;sloppy=on;patience=30ms;do=0ms:partition:n1.n4.n7.n8,80ms:read:n2,150ms:heal,230ms:read:n3;at=110ms")
+        .run("w=2;r=2;model=uniform;jitter=0%;reads=0;sloppy=on;fallback-timeout=30ms;do=0ms:partition:n1.n4.n7.n8,80ms:read:n2,150ms:heal,230ms:read:n3;at=110ms")
         .prompt("A partition isolates the writer with r1 and two fallback nodes: watch which two nodes ack the write, which two serve the read, and what happens when the partition heals."),
     Scenario::new("repair", "Read repair")
         .run("r=2;repair=on")

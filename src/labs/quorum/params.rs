@@ -149,12 +149,12 @@ parameters! {
     WRITES: u32 = Parameter::count("writes", "Writes", (0, 20), 1)
         .help("Number of writes in the run.")
         .group("Workload");
-    WRITE_INTERVAL: Micros = Parameter::stops("gap", "Write interval", Unit::Time, 50 * MS)
+    WRITE_INTERVAL: Micros = Parameter::stops("write-interval", "Write interval", Unit::Time, 50 * MS)
         .with_stops(&millis([1, 2, 5, 10, 20, 50, 100, 500, 1_000]))
         .help("Time from the start of one write to the start of the next. If a write is still pending, the writer abandons it.");
     READS: u8 = Parameter::count("reads", "Readers per write", (0, 2), 1)
         .help("Number of readers that are notified of each acknowledged write and then read.");
-    READ_DELAY: Micros = Parameter::stops("after", "Delay before read", Unit::Time, 0)
+    READ_DELAY: Micros = Parameter::stops("read-delay", "Delay before read", Unit::Time, 0)
         .with_stops(&[
             0, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000, 200_000,
             500_000, 1_000_000, 2_000_000, 5_000_000, 10_000_000,
@@ -179,10 +179,10 @@ parameters! {
     SLOPPY: bool = Parameter::switch("sloppy", "Sloppy quorum", false)
         .help("Two fallback nodes stand in for unresponsive replicas and store hints for them.")
         .group("Sloppy quorum");
-    FALLBACK_TIMEOUT: Micros = Parameter::stops("patience", "Fallback timeout", Unit::Time, 20 * MS)
+    FALLBACK_TIMEOUT: Micros = Parameter::stops("fallback-timeout", "Fallback timeout", Unit::Time, 20 * MS)
         .with_stops(&millis([1, 2, 5, 10, 20, 50, 100, 200, 500]))
         .help("How long a client waits for the replicas before trying the fallback nodes.");
-    HANDOFF: Micros = Parameter::stops("hand-off", "Handoff interval", Unit::Time, 50 * MS)
+    HANDOFF: Micros = Parameter::stops("handoff", "Handoff interval", Unit::Time, 50 * MS)
         .with_stops(&millis([5, 10, 20, 50, 100, 200, 500]))
         .help("How often a fallback node tries to deliver its hints, for up to 20 attempts.");
 }

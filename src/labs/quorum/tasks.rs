@@ -14,9 +14,9 @@ pub(super) const CHALLENGES: &[Challenge] = &[
         .check(check_back_in_time),
     Challenge::new("acknowledged-and-lost", "Acknowledged but lost")
         .task("With W + R > N and strict quorums, make a read miss a write that was acknowledged before the read started.")
-        .start("scenario=majority;after=20ms")
+        .start("scenario=majority;read-delay=20ms")
         .hint("Overlap only guarantees that some replica is in both quorums. What does that replica need to remember?")
-        .solution("scenario=majority;after=20ms;do=10ms:crash:n4,10ms:crash:n5,10ms:crash:n6,11ms:restart:n4,11ms:restart:n5,11ms:restart:n6")
+        .solution("scenario=majority;read-delay=20ms;do=10ms:crash:n4,10ms:crash:n5,10ms:crash:n6,11ms:restart:n4,11ms:restart:n5,11ms:restart:n6")
         .lesson("W + R > N only guarantees overlap. A read is sure to be fresh only if the replicas that acknowledged the write still have it.")
         .check(check_acknowledged_and_lost),
     Challenge::new("two-down", "Two of five replicas down")

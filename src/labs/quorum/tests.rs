@@ -112,7 +112,7 @@ fn anti_entropy_delivers_missed_write() {
 
 #[test]
 fn late_write_wins_without_version_check() {
-    let late = "scenario=unfinished-write;r=1;writes=2;gap=100ms;do=2ms:delay:m3:200ms";
+    let late = "scenario=unfinished-write;r=1;writes=2;write-interval=100ms;do=2ms:delay:m3:200ms";
     assert_eq!(metric(late, Metric::StaleReplicas), 0);
     assert_eq!(
         metric(&format!("{late};compare=off"), Metric::StaleReplicas),
@@ -231,7 +231,7 @@ fn summary_keeps_write_across_both_reads() {
 #[test]
 fn frequent_anti_entropy_keeps_unreachable_replica_fresh() {
     let with_interval = |time: &str| {
-        let read = "scenario=anti-entropy;writes=2;gap=200ms;reads=1;after=100ms";
+        let read = "scenario=anti-entropy;writes=2;write-interval=200ms;reads=1;read-delay=100ms";
         summarize(history(&parse_run(&format!("{read};anti-entropy={time}"))).last())
     };
     let infrequent = with_interval("1s");

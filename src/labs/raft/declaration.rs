@@ -15,6 +15,7 @@ pub static LAB: Lab = Lab {
     version: 2,
     migrations: LINK_MIGRATIONS,
     parameters: params::PARAMETERS,
+    aliases: crate::aliases::RAFT,
     key_parameters: &[params::SERVERS.id(), params::TIMEOUT_JITTER.id()],
     actions: ACTIONS,
     scenarios: SCENARIOS,
@@ -43,7 +44,7 @@ const LINK_MIGRATIONS: &[LinkMigration] = &[LinkMigration {
     max_version: 1,
     parameter: params::READ.id(),
     old_value: "lease",
-    new_value: "beats",
+    new_value: "heartbeat-lease",
 }];
 
 choices! {
@@ -64,7 +65,7 @@ choices! {
         /// Writes whose clients received an acknowledgment.
         Writes = ("writes", "Acknowledged writes"),
         /// The highest latency of any completed operation, in microseconds.
-        MaxLatencyUs = ("slowest-us", "Max latency (µs)"),
+        MaxLatencyUs = ("max-latency-us", "Max latency (µs)"),
         /// The value returned by the last completed read, or 0 if none.
         LastRead = ("last-read", "Last value read"),
         /// Reads that missed a value some client had seen before the read began.
@@ -72,7 +73,7 @@ choices! {
         /// How many times the same command appears in the leader’s log at the end of the run.
         Copies = ("copies", "Copies of a command"),
         /// How many times a follower rejected AppendEntries because it lacked the preceding entry.
-        RejectedAppends = ("refusals", "Rejected appends"),
+        RejectedAppends = ("rejected-appends", "Rejected appends"),
         /// Snapshots that reached a follower.
         Snapshots = ("snapshots", "Snapshots sent"),
         /// How many messages were sent.
@@ -134,7 +135,7 @@ const SCENARIOS: &[Scenario] = &[
         .prompt("The client has sent x = 1. Watch when the entry reaches a majority and when the client gets its ack."),
     Scenario::new("partition", "Leader in the minority")
         .pause_at(821)
-        .run("scenario=writes;patience=50ms;length=1s;do=10ms:timeout:n3,100ms:write:n1,150ms:partition:n2.n3.n4,160ms:write:n2,200ms:timeout:n5,230ms:write:n1,600ms:heal;at=400ms")
+        .run("scenario=writes;client-timeout=50ms;length=1s;do=10ms:timeout:n3,100ms:write:n1,150ms:partition:n2.n3.n4,160ms:write:n2,200ms:timeout:n5,230ms:write:n1,600ms:heal;at=400ms")
         .prompt("S1 and S2 are partitioned from the rest, and each side has a leader. Watch which one can commit, and what happens to x = 101 when the partition heals."),
     Scenario::new("lost", "Committed entry lost")
         .pause_at(211)
@@ -142,7 +143,7 @@ const SCENARIOS: &[Scenario] = &[
         .prompt("x = 1 is committed, S3 doesn’t have it, and voters don’t compare logs. Watch what S3 does to the entry, then turn on “Election restriction.”"),
     Scenario::new("split", "Split vote")
         .pause_at(178)
-        .run("spread=5ms;length=2s;at=165ms")
+        .run("timeout-jitter=5ms;length=2s;at=165ms")
         .prompt("All five timers expire within 5 ms, and a message takes 10 ms. Watch how the votes split, then increase the election timeout jitter."),
     Scenario::new("longest", "Longest log loses")
         .pause_at(81)
@@ -150,13 +151,13 @@ const SCENARIOS: &[Scenario] = &[
         .prompt("S1 has crashed, and S3, which has the longest log, requests votes. Watch which servers deny their votes and why."),
     Scenario::new("figure-7", "Figure 7: divergent logs")
         .pause_at(201)
-        .run("scenario=writes;servers=7;logs=figure-7;skip=off;do=10ms:timeout:n3;at=45ms")
+        .run("scenario=writes;servers=7;logs=figure-7;fast-backtrack=off;do=10ms:timeout:n3;at=45ms")
         .prompt("S1 just won term 8, and all six followers’ logs differ from its own. Watch it find the last matching entry in each."),
     // (c): S1 returns in term 4 and replicates its term 2 entry to S3, but its new entry reaches no
     // one. (d): S1 crashes, and S5 wins term 5.
     Scenario::new("figure-8", "Figure 8: replicated but not safe")
         .pause_at(261)
-        .run("scenario=writes;logs=figure-8;batch=1;read=memory;do=1ms:crash:n7,10ms:timeout:n3,25ms:cut:n3-n6,55ms:cut:n3-n4,92ms:read:n2,95ms:cut:n3-n5,120ms:crash:n3,121ms:heal,122ms:restart:n7,130ms:timeout:n7,160ms:timeout:n7,230ms:restart:n3,300ms:read:n2;at=91ms")
+        .run("scenario=writes;logs=figure-8;batch=1;read=local;do=1ms:crash:n7,10ms:timeout:n3,25ms:cut:n3-n6,55ms:cut:n3-n4,92ms:read:n2,95ms:cut:n3-n5,120ms:crash:n3,121ms:heal,122ms:restart:n7,130ms:timeout:n7,160ms:timeout:n7,230ms:restart:n3,300ms:read:n2;at=91ms")
         .prompt("x = 2 is on three of five servers (S1, S2, and S3), but S1 won’t commit it. Keep playing to see why."),
     Scenario::new("counted", "Figure 8: unsafe commit")
         .pause_at(241)
@@ -168,7 +169,7 @@ const SCENARIOS: &[Scenario] = &[
         .prompt("S1 has crashed, and only S2 has x = 1. Watch what S3 does to the entry and how the client reacts."),
     Scenario::new("after-commit", "Crash before response")
         .pause_at(251)
-        .run("scenario=writes;length=1s;patience=100ms;do=10ms:timeout:n3,100ms:write:n1,125ms:cut:n3-n1,135ms:crash:n3,175ms:timeout:n5;at=136ms")
+        .run("scenario=writes;length=1s;client-timeout=100ms;do=10ms:timeout:n3,100ms:write:n1,125ms:cut:n3-n1,135ms:crash:n3,175ms:timeout:n5;at=136ms")
         .prompt("x = 1 is committed, but S1 crashes before the client gets its ack. Count how many times x = 1 ends up in the log."),
     Scenario::new("returning", "Rejoin with a higher term")
         .pause_at(1188)
@@ -180,7 +181,7 @@ const SCENARIOS: &[Scenario] = &[
     // S1 is partitioned with client 2. The others elect S2, where client 1 writes x = 2.
     Scenario::new("stale-leader", "Stale leader")
         .pause_at(371)
-        .run("scenario=writes;servers=3;patience=50ms;read=memory;do=10ms:timeout:n3,100ms:write:n1,160ms:partition:n2.n3,170ms:timeout:n4,200ms:write:n1,350ms:read:n2,450ms:heal;at=355ms")
+        .run("scenario=writes;servers=3;client-timeout=50ms;read=local;do=10ms:timeout:n3,100ms:write:n1,160ms:partition:n2.n3,170ms:timeout:n4,200ms:write:n1,350ms:read:n2,450ms:heal;at=355ms")
         .prompt("S2 is now leader and x is 2, but client 2 can reach only S1. Watch what it reads."),
     Scenario::new("read-index", "Stale leader with ReadIndex")
         .pause_at(591)
@@ -196,16 +197,16 @@ const SCENARIOS: &[Scenario] = &[
         .prompt("S5 was partitioned, and the entries it missed have been compacted. Watch what the leader sends instead."),
     Scenario::new("forgotten-vote", "Forgotten vote")
         .pause_at(71)
-        .run("scenario=writes;servers=3;keep-vote=off;do=1ms:cut:n3-n5,10ms:timeout:n3,35ms:crash:n4,45ms:restart:n4,50ms:timeout:n5;at=55ms")
+        .run("scenario=writes;servers=3;durable-votes=off;do=1ms:cut:n3-n5,10ms:timeout:n3,35ms:crash:n4,45ms:restart:n4,50ms:timeout:n5;at=55ms")
         .prompt("S2 voted for S1, crashed, and forgot its vote. Watch it vote again in the same term."),
     // The 2015 bug: S1 adds S5 and is partitioned with it, S2 removes S1, and then S1 returns.
     Scenario::new("two-changes", "Membership change bug")
         .pause_at(411)
-        .run("scenario=writes;servers=4;spares=1;settle=off;do=10ms:timeout:n3,100ms:members:n3:12345,125ms:partition:n3.n7,200ms:timeout:n4,215ms:cut:n4-n6,225ms:members:n4:234,280ms:crash:n3,285ms:heal,286ms:partition:n4.n5,290ms:restart:n3,300ms:timeout:n3,330ms:timeout:n3,400ms:heal;at=265ms")
+        .run("scenario=writes;servers=4;spares=1;commit-before-reconfig=off;do=10ms:timeout:n3,100ms:members:n3:12345,125ms:partition:n3.n7,200ms:timeout:n4,215ms:cut:n4-n6,225ms:members:n4:234,280ms:crash:n3,285ms:heal,286ms:partition:n4.n5,290ms:restart:n3,300ms:timeout:n3,330ms:timeout:n3,400ms:heal;at=265ms")
         .prompt("S1 added S5 and S2 is removing S1, each with a different majority. Watch what S1 does after it restarts."),
     Scenario::new("one-after-the-other", "Membership change fix")
         .pause_at(411)
-        .run("scenario=two-changes;settle=on")
+        .run("scenario=two-changes;commit-before-reconfig=on")
         .prompt("The same run, but S2 must commit an entry in its own term before it changes the membership. Watch what happens to the request."),
 ];
 

@@ -112,7 +112,7 @@ parameters! {
         .group("Cluster");
     SPARES: u16 = Parameter::count("spares", "Spare servers", (0, 2), 0)
         .help("Servers with empty logs that are not in the cluster yet. Add them with “Change members.”");
-    CONF_CHANGE: ConfChangeMode = Parameter::choice("change", "Membership changes", ConfChangeMode::Single.as_default())
+    CONF_CHANGE: ConfChangeMode = Parameter::choice("conf-change", "Membership changes", ConfChangeMode::Single.as_default())
         .help("How the cluster moves from one configuration to the next.");
     LOGS: LogPreset = Parameter::choice("logs", "Initial logs", LogPreset::Empty.as_default())
         .help("What each server has on disk at the start of the run.");
@@ -120,7 +120,7 @@ parameters! {
         .with_stops(&millis([50, 100, 150, 200, 300, 500, 1_000, 2_000, 5_000, 10_000]))
         .help("A follower waits at least this long to hear from a leader before it starts an election.")
         .group("Elections");
-    TIMEOUT_JITTER: Micros = Parameter::stops("spread", "Election timeout jitter", Unit::Time, 150 * MS)
+    TIMEOUT_JITTER: Micros = Parameter::stops("timeout-jitter", "Election timeout jitter", Unit::Time, 150 * MS)
         .with_stops(&millis([0, 5, 10, 20, 50, 100, 150, 300, 500, 1_000]))
         .help("Each election timeout is the minimum plus a random amount up to this value.")
         .zero_label("none");
@@ -129,12 +129,12 @@ parameters! {
         .help("How often the leader sends heartbeats.");
     PREVOTE: bool = Parameter::switch("prevote", "PreVote", false)
         .help("On: a server checks that it could win an election before it increments its term.");
-    CHECK_QUORUM: bool = Parameter::switch("check", "CheckQuorum", false)
+    CHECK_QUORUM: bool = Parameter::switch("check-quorum", "CheckQuorum", false)
         .help("On: a leader steps down if it doesn’t hear from a majority, and followers with a live leader ignore candidates.");
     BATCH: usize = Parameter::count("batch", "Batch size", (1, 100), 10)
         .help("The maximum number of entries the leader sends in one message.")
         .group("Log");
-    FAST_BACKTRACK: bool = Parameter::switch("skip", "Fast backtracking", true)
+    FAST_BACKTRACK: bool = Parameter::switch("fast-backtrack", "Fast backtracking", true)
         .help("On: a follower’s rejection includes the first index of the conflicting term. Off: the leader backs up one entry at a time.");
     SNAPSHOT: Index = Parameter::count("snapshot", "Snapshot threshold", (0, 100), 0)
         .help("After this many committed entries, a server compacts them into a snapshot.")
@@ -147,7 +147,7 @@ parameters! {
         .group("Clients");
     KEYS: u32 = Parameter::count("keys", "Keys", (1, 3), 1)
         .help("How many keys each client cycles through: x, y, z.");
-    CLIENT_TIMEOUT: Micros = Parameter::stops("patience", "Client timeout", Unit::Time, 200 * MS)
+    CLIENT_TIMEOUT: Micros = Parameter::stops("client-timeout", "Client timeout", Unit::Time, 200 * MS)
         .with_stops(&millis([20, 50, 100, 200, 500, 1_000, 2_000, 10_000]))
         .help("How long a client waits for a response before it tries the next server.");
     LENGTH: Micros = Parameter::stops("length", "Run length", Unit::Time, 1_000 * MS)
@@ -157,8 +157,8 @@ parameters! {
     UP_TO_DATE: bool = rule_switch("up-to-date", "Election restriction").help("Off: a server votes even for candidates whose logs are less up to date than its own.");
     OWN_TERM: bool = rule_switch("own-term", "Current-term commits")
         .help("Off: a leader also commits entries from earlier terms as soon as a majority stores them.");
-    DURABLE_VOTES: bool = rule_switch("keep-vote", "Durable votes").help("Off: a server forgets its vote when it crashes.");
-    COMMIT_BEFORE_RECONFIG: bool = rule_switch("settle", "Commit before reconfig")
+    DURABLE_VOTES: bool = rule_switch("durable-votes", "Durable votes").help("Off: a server forgets its vote when it crashes.");
+    COMMIT_BEFORE_RECONFIG: bool = rule_switch("commit-before-reconfig", "Commit before reconfig")
         .help("Off: a new leader can change the membership before it commits an entry in its own term, as in Ongaro’s 2014 thesis.");
     SESSIONS: bool = rule_switch("sessions", "Deduplication")
         .help("Off: a command that a client sends twice is applied twice.");
@@ -173,7 +173,7 @@ choices! {
     /// The options for “Membership changes”.
     pub enum ConfChangeMode {
         /// Each change adds or removes one server.
-        Single = ("one", "one server at a time"),
+        Single = ("single", "one server at a time"),
         /// Allows any change. The transition requires majorities of both the old and new
         /// configurations.
         Joint = ("joint", "joint consensus"),
@@ -182,14 +182,14 @@ choices! {
     /// How a leader serves reads.
     pub enum ReadMode {
         /// Responds immediately from its own committed state.
-        Local = ("memory", "local read"),
+        Local = ("local", "local read"),
         /// First confirms with a majority that it is still the leader.
         ReadIndex = ("index", "ReadIndex"),
         /// Responds immediately as long as no other leader could have been elected. Requires
         /// CheckQuorum.
         Lease = ("lease", "lease"),
         /// A lease that is renewed only by scheduled heartbeats, not by replicating entries.
-        HeartbeatLease = ("beats", "heartbeat-only lease"),
+        HeartbeatLease = ("heartbeat-lease", "heartbeat-only lease"),
     }
 
     /// The options for “Initial logs”.

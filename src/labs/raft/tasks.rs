@@ -25,9 +25,9 @@ pub(super) const CHALLENGES: &[Challenge] = &[
         .check(judge_no_leader),
     Challenge::new("stale-lease", "Break the lease")
         .task("With lease reads and CheckQuorum on, make a read return a stale value.")
-        .start("scenario=stale-leader;read=lease;check=on;timeout=200ms;heartbeat=50ms")
+        .start("scenario=stale-leader;read=lease;check-quorum=on;timeout=200ms;heartbeat=50ms")
         .hint("A follower won’t vote if, by its own clock, it heard from a leader recently. One of the faults makes a clock jump.")
-        .solution("scenario=stale-leader;read=lease;check=on;timeout=200ms;heartbeat=50ms;do=10ms:timeout:n3,100ms:write:n1,160ms:partition:n2.n3,175ms:skew:n5:300ms,180ms:timeout:n4,210ms:write:n1,305ms:read:n2")
+        .solution("scenario=stale-leader;read=lease;check-quorum=on;timeout=200ms;heartbeat=50ms;do=10ms:timeout:n3,100ms:write:n1,160ms:partition:n2.n3,175ms:skew:n5:300ms,180ms:timeout:n4,210ms:write:n1,305ms:read:n2")
         .check(judge_stale_lease),
 ];
 

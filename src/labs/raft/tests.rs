@@ -80,7 +80,7 @@ fn write_takes_two_round_trips() {
 #[test]
 fn simultaneous_timeouts_split_vote() {
     assert_eq!(metric("scenario=split", Metric::Elected), 0);
-    assert!(metric("scenario=split;spread=150ms", Metric::Elected) > 0);
+    assert!(metric("scenario=split;timeout-jitter=150ms", Metric::Elected) > 0);
 }
 
 #[test]
@@ -141,7 +141,7 @@ fn retried_committed_write_applies_once() {
 #[test]
 fn write_survives_leader_crash_at_any_step() {
     // Jitter spreads the events apart, leaving room for a crash after each one.
-    let base = "scenario=writes;jitter=20%;timeout=150ms;heartbeat=50ms;patience=100ms;do=10ms:timeout:n3,100ms:write:n1";
+    let base = "scenario=writes;jitter=20%;timeout=150ms;heartbeat=50ms;client-timeout=100ms;do=10ms:timeout:n3,100ms:write:n1";
     let baseline = simulate(base);
     let window = Micros::from_millis(100)..Micros::from_millis(150);
     let times = baseline.entries().iter().map(|entry| entry.at);
@@ -203,7 +203,7 @@ fn leader_ignores_pre_vote_requests() {
 fn check_quorum_deposes_isolated_leader() {
     let isolated = "scenario=writes;timeout=200ms;do=10ms:timeout:n3,100ms:partition:n3;length=1s";
     assert_eq!(metric(isolated, Metric::Leaders), 2);
-    let with_check_quorum = format!("{isolated};check=on");
+    let with_check_quorum = format!("{isolated};check-quorum=on");
     assert_eq!(metric(&with_check_quorum, Metric::Leaders), 1);
     assert_transcript(&with_check_quorum, &["only 1 of 5 responded recently"]);
 }
@@ -213,10 +213,9 @@ fn only_local_reads_are_stale() {
     assert_eq!(metric("scenario=stale-leader", Metric::StaleReads), 1);
     assert_eq!(metric("scenario=read-index", Metric::StaleReads), 0);
     assert_eq!(metric("scenario=read-index", Metric::LastRead), 2);
-    let base =
-        "scenario=writes;heartbeat=50ms;timeout=200ms;check=on;do=10ms:timeout:n3,150ms:read:n2";
+    let base = "scenario=writes;heartbeat=50ms;timeout=200ms;check-quorum=on;do=10ms:timeout:n3,150ms:read:n2";
     let read = |mode| metric(&format!("{base};read={mode}"), Metric::MaxLatencyUs) / 1_000;
-    assert_eq!((read("memory"), read("lease"), read("index")), (20, 20, 40));
+    assert_eq!((read("local"), read("lease"), read("index")), (20, 20, 40));
 }
 
 #[test]
@@ -239,7 +238,7 @@ fn new_server_catches_up_before_voting() {
 
 #[test]
 fn joint_consensus_replaces_servers_and_leader() {
-    let text = "scenario=fourth-server;spares=2;change=joint;do=10ms:timeout:n3,250ms:members:n3:2345,500ms:timeout:n5;length=1s";
+    let text = "scenario=fourth-server;spares=2;conf-change=joint;do=10ms:timeout:n3,250ms:members:n3:2345,500ms:timeout:n5;length=1s";
     assert_transcript(
         text,
         &[
@@ -297,7 +296,7 @@ fn outcome_reports_leader_and_commit_status() {
             "No leader for 6 ms, and no election has started yet.",
         ),
         (
-            "scenario=writes;jitter=0%;spread=0ms;do=10ms:timeout:n3,100ms:crash:n3;at=140ms",
+            "scenario=writes;jitter=0%;timeout-jitter=0ms;do=10ms:timeout:n3,100ms:crash:n3;at=140ms",
             "No leader for 40 ms, and the next election timeout is 1.92 s away unless you trigger one.",
         ),
         (

@@ -10,6 +10,7 @@ use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 pub static LAB: Lab = Lab {
     question: "The page said “saved.” Why is the comment gone after a reload?",
     parameters: params::PARAMETERS,
+    aliases: crate::aliases::REPLICATION_LAG,
     slowdown: 5,
     key_parameters: &[params::DELAY.id(), params::LEVEL.id()],
     scenarios: SCENARIOS,
@@ -31,10 +32,10 @@ const SCENARIOS: &[Scenario] = &[
     Scenario::new("reload", "Missing comment")
         .prompt("Ann’s last comment was saved, but it’s missing when she reloads: drag the reload to the right until it appears."),
     Scenario::new("synchronous", "Synchronous but stale")
-        .run("level=on;after=50ms")
+        .run("level=on;delay=50ms")
         .prompt("The leader waited for r1 to flush the comment to disk, but r1 still doesn’t show it: find the commit level that fixes this."),
     Scenario::new("failover", "Leader failover")
-        .run("then=death;after=50ms")
+        .run("next-event=crash;delay=50ms")
         .visualization("logs")
         .prompt("Order 103 was acknowledged, but only p1 had it: raise the commit level until the order survives."),
     Scenario::new("wrong-heir", "Wrong follower promoted")
@@ -42,7 +43,7 @@ const SCENARIOS: &[Scenario] = &[
         .visualization("logs")
         .prompt("Every commit waited for a follower, but an order is still lost: check which follower has it."),
     Scenario::new("fallback", "Semi-sync timeout")
-        .run("scenario=failover;level=on;cut=on;fallback=on")
+        .run("scenario=failover;level=on;partition=on;fallback=on")
         .prompt("The followers are unreachable, so after 10 s the leader acknowledges on its own: turn off the fallback and see what happens to Ann’s write."),
 ];
 
@@ -66,7 +67,7 @@ choices! {
         /// Each write is 2,560 bytes.
         LostBytes = ("lost-bytes", "Log bytes lost"),
         /// Time until the last write is acknowledged.
-        CommitLatency = ("wait", "Commit latency (ms)"),
+        CommitLatency = ("commit-latency", "Commit latency (ms)"),
     }
 }
 

@@ -20,13 +20,13 @@ const ANN: Person = Person {
 };
 
 parameters! {
-    DELAY: Micros = Parameter::time("after", "Time after “saved”", (0, 800), 150, 10)
+    DELAY: Micros = Parameter::time("delay", "Time after “saved”", (0, 800), 150, 10)
         .group("Timeline")
         .help("Time from the last acknowledgment to the reload or failure.");
-    NEXT_EVENT: NextEvent = Parameter::choice("then", "Next event", NextEvent::Reload.as_default()).help("What happens after Ann’s three writes.");
-    READ_FROM: Server = Parameter::choice("asks", "Reload served by", Server::R1.as_default())
+    NEXT_EVENT: NextEvent = Parameter::choice("next-event", "Next event", NextEvent::Reload.as_default()).help("What happens after Ann’s three writes.");
+    READ_FROM: Server = Parameter::choice("read-from", "Reload served by", Server::R1.as_default())
         .help("The server that the load balancer picks. After a failure, it’s always the new leader.");
-    PARTITION: bool = Parameter::switch("cut", "Partition the followers", false)
+    PARTITION: bool = Parameter::switch("partition", "Partition the followers", false)
         .help("The leader loses contact with both followers just before the last write.");
     LEVEL: SynchronousCommit = Parameter::choice("level", "Commit level", SynchronousCommit::Local.as_default())
         .group("Leader")
@@ -34,10 +34,10 @@ parameters! {
     FALLBACK: bool = Parameter::switch("fallback", "Async fallback (10 s)", false)
         .help("Stop waiting for a follower after 10 s, as MySQL’s semi-synchronous plugin does by default. PostgreSQL waits forever.");
     PROMOTE: Promotion = Parameter::choice("promote", "Promote", Promotion::MostRecent.as_default()).help("The follower that becomes leader if p1 dies.");
-    R1_DELAY: Micros = Parameter::time("ship", "Network delay to r1", (1, 300), 100, 1)
+    R1_DELAY: Micros = Parameter::time("r1-delay", "Network delay to r1", (1, 300), 100, 1)
         .group("Latency")
         .help("Time from the leader’s disk to r1’s memory. The ack takes just as long.");
-    R2_EXTRA_DELAY: Micros = Parameter::time("further", "Extra delay to r2", (0, 500), 300, 10).help("r2 is farther from the leader than r1.");
+    R2_EXTRA_DELAY: Micros = Parameter::time("r2-extra-delay", "Extra delay to r2", (0, 500), 300, 10).help("r2 is farther from the leader than r1.");
     FLUSH: Micros = Parameter::time("flush", "Disk flush time", (1, 100), 10, 1)
         .help("The same on all three servers.");
     APPLY: Micros = Parameter::time("apply", "Apply time", (10, 500), 240, 10)
@@ -50,12 +50,12 @@ choices! {
         /// Nothing fails.
         Reload = ("reload", "Ann reloads"),
         /// A follower is promoted.
-        Crash = ("death", "p1 dies"),
+        Crash = ("crash", "p1 dies"),
         /// p1 comes back as leader with whatever is on its disk.
         Restart = ("restart", "p1 restarts"),
         /// All three servers lose power. Only the followers come back, with whatever is on their
         /// disks.
-        PowerOutage = ("blackout", "power outage"),
+        PowerOutage = ("power-outage", "power outage"),
     }
 
     /// The options for “Reload served by”.
@@ -85,7 +85,7 @@ choices! {
     /// The options for “Promote”.
     pub enum Promotion {
         /// Promotes the follower with the highest log position.
-        MostRecent = ("furthest", "most up to date"),
+        MostRecent = ("most-recent", "most up to date"),
         /// Promotes r2 regardless of its log position.
         R2 = ("r2", "r2"),
     }

@@ -9,7 +9,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
         .task("The leader waits for a follower to apply each write. Without changing that or causing a failure, make Ann’s reload miss a comment.")
         .start("level=remote-apply")
         .hint("How many followers does the leader wait for?")
-        .solution("level=remote-apply;asks=r2")
+        .solution("level=remote-apply;read-from=r2")
         .lesson("An acknowledgment covers only the servers that the leader waited for. That applies to failover as well as to reads.")
         .follow_up("wrong-heir")
         .check(check_applied_and_missing),

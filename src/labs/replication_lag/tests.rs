@@ -17,17 +17,17 @@ fn check(run: &str, metric: &str, expected: Option<i64>) {
 
 #[test]
 fn reload_sees_comment_once_applied() {
-    check("after=340ms", "missing", Some(1));
-    check("after=350ms", "missing", Some(0));
-    check("after=0ms;asks=p1", "missing", Some(0));
+    check("delay=340ms", "missing", Some(1));
+    check("delay=350ms", "missing", Some(0));
+    check("delay=0ms;read-from=p1", "missing", Some(0));
 }
 
 #[test]
 fn apply_backlog_increases_lag() {
     // On its own, the write would be applied after 510 ms. Each of the two earlier writes adds 100
     // ms.
-    check("apply=400ms;after=700ms", "missing", Some(1));
-    check("apply=400ms;after=710ms", "missing", Some(0));
+    check("apply=400ms;delay=700ms", "missing", Some(1));
+    check("apply=400ms;delay=710ms", "missing", Some(0));
 }
 
 #[test]
@@ -39,22 +39,22 @@ fn commit_latency_grows_with_level() {
         ("on", 220),
         ("remote-apply", 460),
     ] {
-        check(&format!("level={level}"), "wait", Some(wait));
+        check(&format!("level={level}"), "commit-latency", Some(wait));
     }
 }
 
 #[test]
 fn partitioned_leader_loses_write_or_blocks() {
-    check("scenario=fallback", "wait", Some(10_000));
+    check("scenario=fallback", "commit-latency", Some(10_000));
     check("scenario=fallback", "lost", Some(1));
-    check("scenario=fallback;fallback=off", "wait", None);
+    check("scenario=fallback;fallback=off", "commit-latency", None);
     check("scenario=fallback;fallback=off", "lost", Some(0));
 }
 
 #[test]
 fn sync_commit_requires_promoting_sync_follower() {
     check("scenario=wrong-heir", "lost", Some(1));
-    check("scenario=wrong-heir;promote=furthest", "lost", Some(0));
+    check("scenario=wrong-heir;promote=most-recent", "lost", Some(0));
 }
 
 #[test]

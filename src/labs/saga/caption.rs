@@ -87,7 +87,7 @@ mod tests {
 
     #[test]
     fn captions_show_charges_refunds_and_rejections() {
-        let run = "scenario=checkout;t3=refuses";
+        let run = "scenario=checkout;t3=rejects";
         assert_eq!(captions(run, "payment"), ["charge €80", "refund €80"]);
         assert_eq!(captions(run, "shipping"), ["✗ rejected"]);
         assert_eq!(captions(run, "client"), ["accepted", "compensated"]);

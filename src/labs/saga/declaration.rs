@@ -12,6 +12,7 @@ use hb_sim::{
 pub static LAB: Lab = Lab {
     question: "The flight and hotel are booked, but no car is available. What gets undone?",
     parameters: params::PARAMETERS,
+    aliases: crate::aliases::SAGA,
     key_parameters: &[params::T2.id(), params::T3.id()],
     inline_overrides: &[
         // The booking and checkout sagas both have three steps.
@@ -48,7 +49,7 @@ choices! {
         /// Number of compensations that took effect.
         Compensations = ("compensations", "Compensations"),
         /// Charges minus refunds across all services at the end of the run, in euros.
-        NetCharges = ("kept", "Net charges (€)"),
+        NetCharges = ("net-charges", "Net charges (€)"),
         /// Number of messages sent.
         Messages = ("messages", "Messages"),
         /// Operations that ran out of retries and need an operator.
@@ -71,35 +72,35 @@ const REFERENCES: &[Reference] = &[
 /// All scenarios. The first is the default.
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("no-car", "No car available")
-        .run("jitter=0%;t3=refuses")
+        .run("jitter=0%;t3=rejects")
         .prompt("The flight and hotel are booked, but no car is available. Watch the order in which the bookings are canceled."),
     Scenario::new("refused", "Rejected step")
-        .run("jitter=0%;refuses=3")
+        .run("jitter=0%;rejected-step=3")
         .prompt("Reject an early step, then a later one. The further the saga gets, the more compensations it has to run."),
     Scenario::new("checkout", "Successful checkout")
         .run("saga=checkout;jitter=0%")
         .prompt("Each of the three steps commits on its own. Check what the customer has paid for halfway through the saga."),
     Scenario::new("payment-declined", "Payment declined")
-        .run("saga=checkout;jitter=0%;t2=refuses")
+        .run("saga=checkout;jitter=0%;t2=rejects")
         .prompt("The item is reserved, but the card is declined. See which step is compensated and which never runs. Then reject a later step."),
     Scenario::new("not-shipped", "Paid but not shipped")
-        .run("saga=checkout;jitter=0%;t3=refuses")
+        .run("saga=checkout;jitter=0%;t3=rejects")
         .prompt("The card is charged, but shipping rejects the order. Watch what happens to the money."),
     Scenario::new("crash", "Crash after the charge")
         .run("saga=checkout;jitter=0%;do=45ms:crash:n2,305ms:restart:n2")
         .prompt("The card is charged, but the orchestrator crashes before the response arrives and restarts 260 ms later. Check its log, and see how payment handles the retry."),
     // Message 10 is the reply to the first refund.
     Scenario::new("double-refund", "Double refund")
-        .run("saga=checkout;jitter=0%;t3=refuses;keys=off;do=85ms:drop:m10")
+        .run("saga=checkout;jitter=0%;t3=rejects;keys=off;do=85ms:drop:m10")
         .prompt("Shipping rejects the order and payment issues a refund, but the response is lost. Check payment’s balance after the retry. Then turn on idempotency keys."),
     Scenario::new("stuck-refund", "Stuck refund")
-        .run("saga=checkout;jitter=0%;t3=refuses;c2=fails")
+        .run("saga=checkout;jitter=0%;t3=rejects;c2=fails")
         .prompt("Shipping rejects the order, and every refund attempt fails. See what is left uncompensated. Then select payment, repair it, and retry manually from the orchestrator."),
     Scenario::new("last-item", "Race for the last item")
-        .run("saga=checkout;jitter=0%;stock=1;second=30ms;t3=refuses-first")
+        .run("saga=checkout;jitter=0%;stock=1;second-order=30ms;t3=rejects-first")
         .prompt("Two orders want the last item. Order 2 is rejected because order 1 holds it, but order 1 later releases it. Check the final stock, then turn on the semantic lock."),
     Scenario::new("choreography", "Choreography")
-        .run("jitter=0%;style=choreography;t3=refuses")
+        .run("jitter=0%;style=choreography;t3=rejects")
         .prompt("There is no orchestrator. See what each service knows, and compare the message count with the first scenario."),
     Scenario::new("silence", "Silent stall")
         .run("jitter=0%;style=choreography;t2=hangs")

@@ -19,10 +19,10 @@ pub(super) const ALL: &[Drill] = &[Drill::new("what-is-taken-back", Metric::Undo
         Draw::new(
             &["set", "retries", "fate", "so", "order"],
             &[
-                &["refuses", "3", "is permanently rejected", WHY_REJECTED, WHY_REVERSE_ORDER],
+                &["rejects", "3", "is permanently rejected", WHY_REJECTED, WHY_REVERSE_ORDER],
                 &["late", "0", "times out and is abandoned", WHY_UNKNOWN, WHY_REVERSE_ORDER],
                 &["fails-once", "3", "fails once, then succeeds on retry", WHY_SUCCEEDS, WHY_SUCCEEDS],
-                &["refuses", "3", "is permanently rejected", WHY_REJECTED, WHY_REVERSE_ORDER],
+                &["rejects", "3", "is permanently rejected", WHY_REJECTED, WHY_REVERSE_ORDER],
                 &["late", "0", "times out and is abandoned", WHY_UNKNOWN, WHY_REVERSE_ORDER],
             ],
         ),

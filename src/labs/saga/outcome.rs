@@ -195,19 +195,19 @@ mod tests {
     #[test]
     fn lists_compensations_before_rejected_step() {
         check(
-            "scenario=refused;refuses=1",
+            "scenario=refused;rejected-step=1",
             "“book flight” failed, and there was nothing to compensate.",
         );
         check(
-            "scenario=refused;refuses=2",
+            "scenario=refused;rejected-step=2",
             "“book hotel” failed, so the saga compensated with “cancel flight”.",
         );
         check(
-            "scenario=refused;refuses=3",
+            "scenario=refused;rejected-step=3",
             "“rent car” failed, so the saga compensated with “cancel hotel” and then “cancel flight”.",
         );
         check(
-            "scenario=refused;refuses=none",
+            "scenario=refused;rejected-step=none",
             "All 3 steps committed, and the customer paid €800.",
         );
     }
@@ -243,7 +243,7 @@ mod tests {
             "“book flight” is done, but the saga has silently stalled.",
         );
         check(
-            "t2=late;retries=0;t3=works",
+            "t2=late;retries=0;t3=succeeds",
             "The order was abandoned, so the saga compensated with “cancel hotel” and then “cancel flight”.",
         );
     }

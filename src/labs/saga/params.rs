@@ -178,12 +178,12 @@ parameters! {
         .help("Number of steps in the custom saga.");
     STYLE: Coordination = Parameter::choice("style", "Coordination", Coordination::Orchestration.as_default())
         .help("Whether an orchestrator or the services themselves drive the saga.");
-    SECOND_ORDER: Micros = Parameter::time("second", "Second order delay", (0, 2_000), 0, 5)
+    SECOND_ORDER: Micros = Parameter::time("second-order", "Second order delay", (0, 2_000), 0, 5)
         .zero_label("never")
         .help("Time between the client’s first and second orders.");
     STOCK: i64 = Parameter::count("stock", "Stock", (1, 6), 5)
         .help("Number of seats or items the first service has available.");
-    REJECTED_STEP: usize = Parameter::count("refuses", "Rejected step", (0, 5), 0)
+    REJECTED_STEP: usize = Parameter::count("rejected-step", "Rejected step", (0, 5), 0)
         .zero_label("none")
         .help("This step is permanently rejected, overriding its setting below.")
         .group("Steps");
@@ -222,11 +222,11 @@ choices! {
     #[derive(Serialize)]
     pub enum StepBehavior {
         /// The step takes effect and responds.
-        Works = ("works", "succeeds"),
+        Works = ("succeeds", "succeeds"),
         /// A permanent failure, such as a declined card or a sold-out item.
-        Refuses = ("refuses", "is rejected"),
+        Refuses = ("rejects", "is rejected"),
         /// A permanent failure for the first order only.
-        RefusesFirst = ("refuses-first", "rejects order 1"),
+        RefusesFirst = ("rejects-first", "rejects order 1"),
         /// The step has no effect and never responds.
         Hangs = ("hangs", "hangs"),
         /// The step takes effect but responds after the timeout.
@@ -239,7 +239,7 @@ choices! {
     #[derive(Serialize)]
     pub enum CompensationBehavior {
         /// The compensation takes effect and responds.
-        Works = ("works", "succeeds"),
+        Works = ("succeeds", "succeeds"),
         /// The first attempt fails, and the retry succeeds.
         FailsOnce = ("fails-once", "fails once"),
         /// Every attempt fails until you repair the service.

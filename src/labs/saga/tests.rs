@@ -10,7 +10,7 @@ use hb_sim::{History, Run, link};
 /// Parses a run. Unless it names a scenario, only the failures it lists occur.
 fn parse_run(run: &str) -> Run {
     let text = match (run.contains("scenario"), run.contains("t3=")) {
-        (false, false) => format!("{run};t3=works"),
+        (false, false) => format!("{run};t3=succeeds"),
         _ => run.to_owned(),
     };
     link::decode_strict(&LAB, &text).unwrap()
@@ -67,12 +67,12 @@ fn runs_all_steps_in_order() {
 
 #[test]
 fn compensates_in_reverse_order() {
-    check("saga=custom;steps=5;t4=refuses", "T1 T2 T3 C3 C2 C1");
+    check("saga=custom;steps=5;t4=rejects", "T1 T2 T3 C3 C2 C1");
 }
 
 #[test]
 fn rejected_first_step_needs_no_compensation() {
-    check("saga=custom;t1=refuses", "");
+    check("saga=custom;t1=rejects", "");
 }
 
 #[test]
@@ -104,20 +104,20 @@ fn last_step_commits_despite_late_response() {
 
 #[test]
 fn failing_compensation_blocks_saga() {
-    check("t3=refuses;c1=fails", "T1 T2 C2");
-    check("t3=refuses;c2=fails", "T1 T2");
-    assert_eq!(metric("t3=refuses;c2=fails", "outcome"), 3);
+    check("t3=rejects;c1=fails", "T1 T2 C2");
+    check("t3=rejects;c2=fails", "T1 T2");
+    assert_eq!(metric("t3=rejects;c2=fails", "outcome"), 3);
 }
 
 #[test]
 fn retries_failed_compensation() {
-    check("t3=refuses;c2=fails-once", "T1 T2 C2 C1");
+    check("t3=rejects;c2=fails-once", "T1 T2 C2 C1");
 }
 
 #[test]
 fn lost_reply_duplicates_refund_without_keys() {
     assert_eq!(metric("scenario=double-refund", "refunds"), 2);
-    assert_eq!(metric("scenario=double-refund", "kept"), -80);
+    assert_eq!(metric("scenario=double-refund", "net-charges"), -80);
     assert_eq!(
         violations("scenario=double-refund"),
         ["no-double-effect", "money-is-conserved"]
@@ -150,7 +150,7 @@ fn semantic_lock_prevents_dirty_read() {
 
 #[test]
 fn choreography_matches_orchestration() {
-    check("style=choreography;t3=refuses", "T1 T2 C2 C1");
+    check("style=choreography;t3=rejects", "T1 T2 C2 C1");
     check("style=choreography", "T1 T2 T3");
     check("style=choreography;t2=fails-once", "T1 T2 T3");
     check("style=choreography;t2=late", "T1 T2 T3");
@@ -168,7 +168,7 @@ fn choreography_stalls_without_deadline() {
 fn choreography_survives_any_service_crash() {
     for node in 2..=5 {
         let run = format!(
-            "style=choreography;t3=refuses;jitter=0%;do=25ms:crash:n{node},200ms:restart:n{node}"
+            "style=choreography;t3=rejects;jitter=0%;do=25ms:crash:n{node},200ms:restart:n{node}"
         );
         check(&run, "T1 T2 C2 C1");
     }
@@ -250,7 +250,7 @@ fn rejects_step_arriving_after_compensation() {
         |entry: &&hb_sim::Entry<_>| request_result(entry) == Some(RequestResult::Barred);
     let entry = history.entries().iter().find(is_canceled).unwrap();
     assert_eq!(entry.at.0 / 1_000, 540);
-    assert_eq!(metric(run, "kept"), 0);
+    assert_eq!(metric(run, "net-charges"), 0);
 }
 
 fn request_result(entry: &hb_sim::Entry<hb_sim::protocol::Event<Saga>>) -> Option<RequestResult> {
@@ -263,8 +263,8 @@ fn request_result(entry: &hb_sim::Entry<hb_sim::protocol::Event<Saga>>) -> Optio
 #[test]
 fn message_counts_match_chapter() {
     let runs = [
-        ("scenario=no-car;t3=works", 9),
-        ("scenario=choreography;t3=works", 11),
+        ("scenario=no-car;t3=succeeds", 9),
+        ("scenario=choreography;t3=succeeds", 11),
         ("scenario=no-car", 13),
         ("scenario=choreography", 15),
     ];

@@ -10,6 +10,7 @@ use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 pub static LAB: Lab = Lab {
     question: "A comment is missing, disappears, or shows up after its own reply. Which fix prevents which anomaly?",
     parameters: params::PARAMETERS,
+    aliases: crate::aliases::SESSION_GUARANTEES,
     slowdown: 25,
     key_parameters: &[params::STRATEGY.id(), params::LAG.id()],
     scenarios: SCENARIOS,
@@ -31,18 +32,18 @@ const SCENARIOS: &[Scenario] = &[
     Scenario::new("four-pages", "Four anomalies")
         .prompt("Each page violates a different guarantee: try the three read strategies and see which pages each one fixes."),
     Scenario::new("token", "Session token")
-        .run("cure=token;in-order=on")
+        .run("strategy=token;in-order=on")
         .visualization("reload")
         .prompt("Ann’s read blocks until r2 has applied her write: increase r2’s lag and watch her read latency."),
     Scenario::new("other-device", "Token on another device")
-        .run("scenario=token;device=on")
+        .run("scenario=token;switch-device=on")
         .prompt("Tokens are enabled, but Ann’s comment is still missing: the token is on the device she posted from."),
     Scenario::new("short-window", "Lag exceeds leader window")
-        .run("cure=leader;in-order=on;behind=40;after=60ms")
+        .run("strategy=leader;in-order=on;lag=40;delay=60ms")
         .visualization("reload")
         .prompt("Ann reads from the leader for 50 ms after her write, but r2 needs 80 ms to catch up: drag the reload in both directions."),
     Scenario::new("unpinned", "Sticky session lost")
-        .run("cure=sticky;in-order=on;unpin=on")
+        .run("strategy=sticky;in-order=on;unpin=on")
         .prompt("The load balancer loses Cleo’s sticky session, and her page goes back in time: give her a token instead."),
 ];
 
@@ -52,7 +53,7 @@ const SYMPTOMS: &[Symptom] = &[
         .run("scenario=four-pages")
         .observation("The second read goes to a follower with more lag than the first."),
     Symptom::new("A reply appears before the message it responds to")
-        .run("cure=token")
+        .run("strategy=token")
         .observation(
             "A follower applies entries out of order, which the reader’s token can’t prevent.",
         ),
@@ -65,9 +66,9 @@ choices! {
     /// The numbers measured from a completed run.
     pub enum Metric {
         /// How many of the four session guarantees are violated.
-        Violated = ("broken", "Guarantees violated"),
+        Violated = ("violated", "Guarantees violated"),
         /// How long Ann’s reload blocks in the first example.
-        ReadWait = ("wait", "Ann’s read wait (ms)"),
+        ReadWait = ("read-wait", "Ann’s read wait (ms)"),
     }
 }
 

@@ -6,7 +6,7 @@ use hb_sim::{Draw, Drill};
 /// The lab's drills.
 pub(super) const ALL: &[Drill] = &[Drill::new("what-a-cure-leaves", Metric::Violated.id())
     .question("All writes go to a leader. Its followers lag and apply its log {how}. {reads}. How many of the four session guarantees can still be violated?")
-    .run("cure={cure};in-order={order}")
+    .run("strategy={cure};in-order={order}")
     .draws(&[
         Draw::new(
             &["cure", "reads", "gives"],

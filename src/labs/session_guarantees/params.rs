@@ -15,16 +15,16 @@ const SCENE_GAP: Micros = Micros::from_millis(120);
 const STEP_GAP: Micros = Micros::from_millis(5);
 
 parameters! {
-    STRATEGY: ReadStrategy = Parameter::choice("cure", "Read strategy", ReadStrategy::None.as_default()).group("Fixes").help("How a session routes its reads to get a consistent view.");
+    STRATEGY: ReadStrategy = Parameter::choice("strategy", "Read strategy", ReadStrategy::None.as_default()).group("Fixes").help("How a session routes its reads to get a consistent view.");
     IN_ORDER: bool = Parameter::switch("in-order", "Apply log in order", false)
         .help("When off, each follower has two apply workers, so a later entry can overtake an earlier one.");
     WINDOW: Micros = Parameter::time("window", "Leader read window", (10, 100), 50, 10).help("How long a session reads from the leader after a write. Applies only to the “leader after write” strategy.");
-    LAG: u64 = Parameter::count("behind", "r2 lag (entries)", (2, 50), 23)
+    LAG: u64 = Parameter::count("lag", "r2 lag (entries)", (2, 50), 23)
         .group("Followers")
         .help("Lag at the start of each example, including its first write. r1 is 2 entries behind, and each entry takes 2 ms to apply.");
-    DELAY: Micros = Parameter::time("after", "Delay before reload", (0, 100), 0, 2).group("Readers").help("Delay before the last page load in each example.");
-    READ_FROM: Follower = Parameter::choice("asks", "Ann’s reload goes to", Follower::R2.as_default()).help("The follower that the load balancer picks in the first example. The other examples end on r2.");
-    SWITCH_DEVICE: bool = Parameter::switch("device", "Ann switches devices", false).help("She reloads in a new session that has no record of her write.");
+    DELAY: Micros = Parameter::time("delay", "Delay before reload", (0, 100), 0, 2).group("Readers").help("Delay before the last page load in each example.");
+    READ_FROM: Follower = Parameter::choice("read-from", "Ann’s reload goes to", Follower::R2.as_default()).help("The follower that the load balancer picks in the first example. The other examples end on r2.");
+    SWITCH_DEVICE: bool = Parameter::switch("switch-device", "Ann switches devices", false).help("She reloads in a new session that has no record of her write.");
     UNPIN: bool = Parameter::switch("unpin", "Drop sticky sessions", false).help("The load balancer loses its session affinity between Cleo’s two reads.");
 }
 

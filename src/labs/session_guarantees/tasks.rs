@@ -8,7 +8,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
         .task("r2 is 23 entries behind, and there’s no delay before a reload. Without changing either, make all four guarantees hold.")
         .start("scenario=four-pages")
         .hint("On two of the pages, the reader hasn’t written or read anything yet. What else could know which writes belong there?")
-        .solution("cure=token;in-order=on")
+        .solution("strategy=token;in-order=on")
         .lesson("A session token protects only its own session. Other readers depend on followers applying that session’s writes in order.")
         .follow_up("other-device")
         .check(check_all_four),
@@ -17,7 +17,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
 pub(super) const PREDICTIONS: &[Prediction] = &[
     Prediction::new("tokens-for-all", Metric::Violated.id())
         .question("Every session gets a token with the last entry it wrote or read. Followers still apply entries out of order, using two workers. How many of the four guarantees are still violated?")
-        .run("cure=token;at=1ms")
+        .run("strategy=token;at=1ms")
         .answers(&[(0, "None"), (1, "One"), (2, "Two"), (4, "All four")])
         .explanation("On the last two pages, Cleo hasn’t written or read anything, so her token imposes no constraint. Monotonic writes and writes follow reads depend on the followers."),
 ];

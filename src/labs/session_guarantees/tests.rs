@@ -29,28 +29,28 @@ fn check(run: &str, expected: &str) {
 
 #[test]
 fn each_mitigation_fixes_expected_pages() {
-    check("cure=none", "xxxx");
-    check("cure=leader", ".xxx");
-    check("cure=sticky", "x.xx");
-    check("cure=token", "..xx");
+    check("strategy=none", "xxxx");
+    check("strategy=leader", ".xxx");
+    check("strategy=sticky", "x.xx");
+    check("strategy=token", "..xx");
     check("in-order=on", "xx..");
 }
 
 #[test]
 fn session_state_is_per_device() {
     check("scenario=other-device", "x...");
-    check("scenario=other-device;cure=leader", "xx..");
+    check("scenario=other-device;strategy=leader", "xx..");
 }
 
 #[test]
 fn token_survives_lost_affinity() {
     check("scenario=unpinned", "xx..");
-    check("scenario=unpinned;cure=token", "....");
+    check("scenario=unpinned;strategy=token", "....");
 }
 
 #[test]
 fn comment_is_missing_when_lag_outlasts_window() {
-    check("scenario=short-window;after=48ms", ".x..");
-    check("scenario=short-window;after=50ms", "xx..");
-    check("scenario=short-window;after=80ms", "....");
+    check("scenario=short-window;delay=48ms", ".x..");
+    check("scenario=short-window;delay=50ms", "xx..");
+    check("scenario=short-window;delay=80ms", "....");
 }

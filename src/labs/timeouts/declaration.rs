@@ -9,6 +9,7 @@ use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 pub static LAB: Lab = Lab {
     question: "Mean latency is 13 ms. How long should the timeout be?",
     parameters: params::PARAMETERS,
+    aliases: crate::aliases::TIMEOUTS,
     slowdown: 1,
     key_parameters: &[
         params::TIMEOUT.id(),
@@ -38,7 +39,7 @@ const SCENARIOS: &[Scenario] = &[
         .run("timeout=200ms;seed=3")
         .prompt("At p99.9, few calls time out, but a hung server would exhaust the connection pool. Try 50 ms with one retry."),
     Scenario::new("bad-day", "Slow server")
-        .run("timeout=50ms;retries=1;slower=3")
+        .run("timeout=50ms;retries=1;slowdown=3")
         .prompt("The timeout is set at yesterday’s p99, and today the server is three times slower. See how much extra load the retries add."),
     // This seed gives the expected page failure rate.
     Scenario::new("hundred", "Fan-out of 100")
@@ -49,7 +50,7 @@ const SCENARIOS: &[Scenario] = &[
         .visualization("waiting")
         .prompt("Hedging the slowest 5% of calls removes the long tail. Drag the hedge delay and watch the extra load."),
     Scenario::new("slow-everywhere", "Slow on every replica")
-        .run("scenario=hedge;alike=100%")
+        .run("scenario=hedge;correlation=100%")
         .visualization("waiting")
         .prompt("Here the request itself is slow, not the replica. Try to find a hedge delay that helps."),
 ];
@@ -74,16 +75,16 @@ choices! {
     pub enum Metric {
         /// Percentage of calls (or pages, with fan-out) that timed out even though the server would
         /// have responded.
-        FalseTimeouts = ("needless", "False timeouts (%)"),
+        FalseTimeouts = ("false-timeouts", "False timeouts (%)"),
         /// Number of calls (or pages, with fan-out) that timed out even though the server would
         /// have responded.
-        FalseTimeoutCount = ("needless-count", "False timeouts"),
+        FalseTimeoutCount = ("false-timeout-count", "False timeouts"),
         /// Retries and hedged requests per 100 calls.
-        ExtraRequests = ("extra", "Extra requests (%)"),
+        ExtraRequests = ("extra-requests", "Extra requests (%)"),
         /// Counts calls (or pages, with fan-out), including those that failed.
         Waiting = ("waiting", "No response by 100 ms (per 10,000)"),
         /// By Little’s law, calls per second × the total time one call’s requests spend waiting.
-        HeldConnections = ("held", "Connections held by a hung server"),
+        HeldConnections = ("held-connections", "Connections held by a hung server"),
     }
 }
 

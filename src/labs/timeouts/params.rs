@@ -89,10 +89,10 @@ parameters! {
     POOL: u64 = Parameter::stops("pool", "Connection pool size", Unit::Count, 100)
         .with_stops(&[50, 100, 200, 300, 600])
         .help("Each pending request holds one connection. The pool size is used only to estimate whether a hung server would exhaust it; the simulation never rejects a call.");
-    SLOWDOWN: u64 = Parameter::count("slower", "Slowdown factor", (1, 5), 1)
+    SLOWDOWN: u64 = Parameter::count("slowdown", "Slowdown factor", (1, 5), 1)
         .group("Server")
         .help("Multiplies every response time. Unlike a real server, this one doesn’t slow down further under extra load.");
-    CORRELATION: i64 = Parameter::number("alike", "Latency correlation", Unit::Percent, (0, 100), 0, 5)
+    CORRELATION: i64 = Parameter::number("correlation", "Latency correlation", Unit::Percent, (0, 100), 0, 5)
         .help("Percentage of calls whose latency depends on the request, not the replica. Every retry or hedge takes as long as the original.");
     LENGTH: Micros = Parameter::stops("length", "Run length", Unit::Time, 100_000_000)
         .with_stops(&[10_000_000, 20_000_000, 50_000_000, 100_000_000])

@@ -9,6 +9,7 @@ use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 pub static LAB: Lab = Lab {
     question: "How many acknowledgments does it take before both sides are sure?",
     parameters: params::PARAMETERS,
+    aliases: crate::aliases::TWO_GENERALS,
     key_parameters: &[
         params::LENGTH.id(),
         params::LOST.id(),
@@ -38,18 +39,18 @@ const SYMPTOMS: &[Symptom] =
 /// All scenarios. The first is the default.
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("last-messenger", "Last message lost")
-        .run("taken=1")
+        .run("lost=1")
         .prompt("The third of three messages is lost, and A attacks alone. Check whether A could have noticed, then make the chain longer."),
     Scenario::new("all-arrive", "No messages lost")
         .prompt("Both attack, but one general can’t be sure of that. See which one, then drop the last message."),
     Scenario::new("one-more", "One more acknowledgment")
-        .run("length=4;taken=1")
+        .run("length=4;lost=1")
         .prompt("With a fourth message, B attacks alone instead. See how the extra acknowledgment moves the uncertainty from one general to the other."),
     Scenario::new("ten-messengers", "Ten messengers, no ack")
-        .run("length=1;copies=10;loss=30%")
+        .run("length=1;messengers=10;loss=30%")
         .prompt("Each messenger has a 30% chance of capture, and only one needs to arrive. Run it many times to see how often A attacks alone, then add an acknowledgment."),
     Scenario::new("secret-number", "Secret threshold")
-        .run("way=secret;length=10;taken=6;secret=5")
+        .run("protocol=secret;length=10;lost=6;secret=5")
         .prompt("The enemy lets four messengers through and captures the rest. A reaches level 5, B reaches level 4, and the threshold is 5. Try any other threshold."),
 ];
 
@@ -61,7 +62,7 @@ choices! {
         /// 1 if both attack.
         Both = ("both", "Both attack"),
         /// 0: neither; 1: A alone; 2: B alone; 3: both.
-        Attackers = ("who", "Who attacks"),
+        Attackers = ("attackers", "Who attacks"),
     }
 }
 

@@ -6,7 +6,7 @@ use hb_sim::{Draw, Drill};
 /// All drills.
 pub(super) const ALL: &[Drill] = &[Drill::new("who-is-alone", Metric::Attackers.id())
     .question("A sends B an order to attack, B acknowledges it, A acknowledges the ack, and so on, for {length} messages in total. Each general attacks after receiving every expected message. {caught} Who attacks?")
-    .run("scenario=all-arrive;length={length};taken={taken}")
+    .run("scenario=all-arrive;length={length};lost={taken}")
     .draws(&[
         Draw::new(&["length"], &[&["3"], &["4"], &["5"], &["6"]]),
         Draw::new(

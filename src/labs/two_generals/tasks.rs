@@ -14,9 +14,9 @@ pub(super) const CHALLENGES: &[Challenge] = &[
         .check(judge_shift_uncertainty),
     Challenge::new("one-in-a-thousand", "Less than one in a thousand")
         .task("The enemy captures 30% of messengers. Using at most eight in total, get the probability that one general attacks alone below 1 in 1,000. Both must attack if no messenger is captured.")
-        .start("scenario=ten-messengers;copies=2;length=4")
+        .start("scenario=ten-messengers;messengers=2;length=4")
         .hint("Which lowers the risk: an acknowledgment or a second messenger?")
-        .solution("scenario=ten-messengers;copies=6;length=1")
+        .solution("scenario=ten-messengers;messengers=6;length=1")
         .check(judge_one_in_a_thousand),
 ];
 

@@ -17,11 +17,11 @@ fn sender_of_lost_final_message_attacks_alone() {
         let base = format!("scenario=all-arrive;length={length}");
         assert_eq!(attackers(&base), 3, "{length}: nobody is caught");
         let sender = if length % 2 == 1 { 1 } else { 2 };
-        assert_eq!(attackers(&format!("{base};taken=1")), sender, "{length}");
+        assert_eq!(attackers(&format!("{base};lost=1")), sender, "{length}");
         for lost in 2..=10 {
             // With a chain of length 1, A never waits for an acknowledgment.
             let expected = if length == 1 { 1 } else { 0 };
-            let actual = attackers(&format!("{base};taken={lost}"));
+            let actual = attackers(&format!("{base};lost={lost}"));
             assert_eq!(actual, expected, "{length}, {lost}");
         }
     }

@@ -12,6 +12,7 @@ use hb_sim::{
 pub static LAB: Lab = Lab {
     question: "Every participant has voted yes, and the coordinator crashes. Who can decide?",
     parameters: params::PARAMETERS,
+    aliases: crate::aliases::TWO_PHASE_COMMIT,
     key_parameters: &[
         params::CRASH_AT.id(),
         params::CRASH_NODE.id(),
@@ -50,13 +51,13 @@ choices! {
         /// on others.
         Outcome = ("outcome", "Outcome"),
         /// The longest time any row stayed locked, in milliseconds.
-        MaxLockTime = ("locked", "Longest lock (ms)"),
+        MaxLockTime = ("max-lock-time", "Longest lock (ms)"),
         /// Databases that are up but can’t commit or roll back.
         InDoubt = ("in-doubt", "In doubt at the end"),
         /// Number of messages sent.
         Messages = ("messages", "Messages"),
         /// Number of times a node waited for a log write to reach disk.
-        ForcedWrites = ("forced", "Forced writes"),
+        ForcedWrites = ("forced-writes", "Forced writes"),
     }
 }
 
@@ -86,28 +87,28 @@ const REFERENCES: &[Reference] = &[
 /// All scenarios. The first is the default.
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("in-doubt", "Coordinator crash")
-        .run("moment=30ms;back=never")
+        .run("crash-at=30ms;restart-at=never")
         .prompt("Every database votes yes. Checkout, the coordinator, logs “commit” and crashes before sending it. Drag the crash and watch when the locks are released."),
     Scenario::new("back-again", "Coordinator recovery")
-        .run("moment=30ms")
+        .run("crash-at=30ms")
         .prompt("The same crash, but the coordinator restarts at 305 ms. See what it finds in its log and how long the rows stay locked."),
     Scenario::new("commit", "Successful commit")
         .prompt("No node crashes. Watch when each database enters and leaves the in-doubt state."),
     // Messages 7 and 8 are the commit messages to inventory and payment.
     Scenario::new("one-knows", "One participant knows")
-        .run("moment=32ms;back=never;do=31ms:drop:m7,31ms:drop:m8")
+        .run("crash-at=32ms;restart-at=never;do=31ms:drop:m7,31ms:drop:m8")
         .prompt("The coordinator crashes permanently, and only shipping has received “commit”. Watch the others learn the outcome by asking."),
     Scenario::new("guess", "Rollback on timeout")
-        .run("moment=32ms;doubt=abort;do=31ms:drop:m7,31ms:drop:m8")
+        .run("crash-at=32ms;in-doubt-policy=abort;do=31ms:drop:m7,31ms:drop:m8")
         .prompt("In-doubt databases time out and roll back, which seems safe. But shipping has already received “commit”. Compare inventory, payment, and shipping."),
     Scenario::new("by-hand", "Manual rollback at 3 a.m.")
-        .run("moment=30ms;do=200ms:roll-back:n3")
+        .run("crash-at=30ms;do=200ms:roll-back:n3")
         .prompt("Payment’s locked row is blocking the store, so an operator forces a rollback at 200 ms. See what the coordinator’s log says at 305 ms."),
     Scenario::new("three-phase", "3PC with a crash")
-        .run("protocol=three-phase;moment=30ms;back=never")
+        .run("protocol=three-phase;crash-at=30ms;restart-at=never")
         .prompt("The coordinator crashes permanently before any node commits. See which node takes over and how it decides."),
     Scenario::new("split", "3PC with a partition")
-        .run("protocol=three-phase;patience=40ms;disk=0ms;do=25ms:partition:n1.n2")
+        .run("protocol=three-phase;timeout=40ms;disk-latency=0ms;do=25ms:partition:n1.n2")
         .prompt("No node crashes. The network partitions at 25 ms, and each side assumes the other has crashed. See how the order ends."),
     // Without the last action, the run would end before the coordinator asks again.
     Scenario::new("two-majorities", "Two successive majorities")

@@ -8,22 +8,22 @@ pub(super) const ALL: &[Drill] = &[
     // Messages 7 and 8 are the commit messages to inventory and payment.
     Drill::new("who-is-in-doubt", Metric::InDoubt.id())
         .question("Two-phase commit runs across three databases. {when} the coordinator crashes permanently. {ask} How many databases stay in doubt?")
-        .run("scenario=commit;doubt={doubt};no={no};moment={moment};back=never;do={lost};picture=locks")
+        .run("scenario=commit;in-doubt-policy={doubt};no-voter={no};crash-at={moment};restart-at=never;do={lost};picture=locks")
         .draws(&[
             Draw::new(
                 &["when", "no", "moment", "lost", "so"],
                 &[
-                    &["All three have voted yes, and none has learned the outcome when", "nobody", "30ms", "", "A participant that voted yes can’t commit or roll back on its own, and no live node knows the outcome."],
-                    &["“Commit” has reached only one of them when", "nobody", "32ms", "31ms:drop:m7,31ms:drop:m8", "One database knows the outcome, so it can unblock the others if they ask it."],
+                    &["All three have voted yes, and none has learned the outcome when", "none", "30ms", "", "A participant that voted yes can’t commit or roll back on its own, and no live node knows the outcome."],
+                    &["“Commit” has reached only one of them when", "none", "32ms", "31ms:drop:m7,31ms:drop:m8", "One database knows the outcome, so it can unblock the others if they ask it."],
                     &["One has voted no and two yes, and no decision has been sent when", "payment", "20ms", "", "A participant that votes no rolls back immediately and knows the outcome, so it can unblock the others if they ask it."],
-                    &["“Commit” is in flight to all three when", "nobody", "32ms", "", "Messages in flight still arrive after their sender crashes."],
+                    &["“Commit” is in flight to all three when", "none", "32ms", "", "Messages in flight still arrive after their sender crashes."],
                 ],
             ),
             Draw::new(
                 &["ask", "doubt"],
                 &[
-                    &["In-doubt databases ask each other.", "ask"],
-                    &["In-doubt databases ask only the coordinator.", "checkout"],
+                    &["In-doubt databases ask each other.", "ask-all"],
+                    &["In-doubt databases ask only the coordinator.", "ask-coordinator"],
                 ],
             ),
         ])

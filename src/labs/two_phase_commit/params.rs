@@ -189,32 +189,32 @@ parameters! {
     PROTOCOL: Variant = Parameter::choice("protocol", "Protocol", Variant::PresumedAbort.as_default())
         .help("The atomic commit protocol: a variant of two-phase commit (2PC), or three-phase commit (3PC).")
         .group("Protocol");
-    CRASH_NODE: CrashNode = Parameter::choice("who", "Node to crash", CrashNode::Checkout.as_default())
+    CRASH_NODE: CrashNode = Parameter::choice("crash-node", "Node to crash", CrashNode::Checkout.as_default())
         .help("The node that goes down at the crash time.")
         .capped_by(DATABASE_COUNT)
         .group("Crash");
-    CRASH_AT: Micros = Parameter::time("moment", "Crash time", (0, 100), 0, 1)
+    CRASH_AT: Micros = Parameter::time("crash-at", "Crash time", (0, 100), 0, 1)
         .zero_label("never")
         .help("When the node crashes, ahead of any other event due at the same time.");
-    RESTART_AT: Micros = Parameter::time("back", "Restart time", (0, 2_000), 305, 5)
+    RESTART_AT: Micros = Parameter::time("restart-at", "Restart time", (0, 2_000), 305, 5)
         .zero_label("never")
         .help("When the node restarts. A time before the crash means it never does.");
-    WRITE_SURVIVES: bool = Parameter::switch("torn", "Pending write survives", true).help("When on, a log record that is being written during the crash is on disk afterward. When off, it is lost.");
+    WRITE_SURVIVES: bool = Parameter::switch("write-survives", "Pending write survives", true).help("When on, a log record that is being written during the crash is on disk afterward. When off, it is lost.");
     DATABASE_COUNT: NodeId = Parameter::count("databases", "Databases", (1, 5), 3)
         .help("Number of databases that take part in the order.")
         .group("Order");
-    NO_VOTER: NoVoter = Parameter::choice("no", "Database voting no", NoVoter::None.as_default())
+    NO_VOTER: NoVoter = Parameter::choice("no-voter", "Database voting no", NoVoter::None.as_default())
         .help("The database that can’t commit its part of the order.")
         .capped_by(DATABASE_COUNT);
-    READ_ONLY: u16 = Parameter::count("readers", "Read-only databases", (0, 5), 0).help("This many databases, counting from the last, write nothing and leave the protocol after voting.");
-    IN_DOUBT_POLICY: InDoubtAction = Parameter::choice("doubt", "In-doubt policy", InDoubtAction::AskAll.as_default())
+    READ_ONLY: u16 = Parameter::count("read-only", "Read-only databases", (0, 5), 0).help("This many databases, counting from the last, write nothing and leave the protocol after voting.");
+    IN_DOUBT_POLICY: InDoubtAction = Parameter::choice("in-doubt-policy", "In-doubt policy", InDoubtAction::AskAll.as_default())
         .help("What a database does in two-phase commit when it has voted yes and no decision arrives.")
         .group("Policies");
     MAJORITY: bool = Parameter::switch("majority", "Require a majority", false)
         .help("Three-phase commit only: a side with at most half of the nodes must wait. This isn’t a full fix, because two successive majorities can still decide differently.");
-    TIMEOUT: Micros = Parameter::time("patience", "Timeout", (10, 1_000), 100, 10)
+    TIMEOUT: Micros = Parameter::time("timeout", "Timeout", (10, 1_000), 100, 10)
         .help("How long a node waits for the next message before it acts.");
-    DISK_LATENCY: Micros = Parameter::time("disk", "Forced write latency", (0, 50), 5, 1)
+    DISK_LATENCY: Micros = Parameter::time("disk-latency", "Forced write latency", (0, 50), 5, 1)
         .help("How long it takes to flush a log record to disk.");
     DELAY: Micros = network::DELAY;
     LOSS: i64 = network::LOSS;
@@ -240,7 +240,7 @@ choices! {
     /// The options for “Database voting no”.
     pub enum NoVoter {
         /// Every database votes yes.
-        None = ("nobody", "none"),
+        None = ("none", "none"),
         /// The item is sold out.
         Inventory = ("inventory", "inventory"),
         /// The account has insufficient funds.
@@ -252,9 +252,9 @@ choices! {
     /// The options for “In-doubt policy”.
     pub enum InDoubtAction {
         /// Any node that knows the outcome responds.
-        AskAll = ("ask", "ask all nodes"),
+        AskAll = ("ask-all", "ask all nodes"),
         /// The database doesn’t ask the other participants.
-        AskCoordinator = ("checkout", "ask the coordinator"),
+        AskCoordinator = ("ask-coordinator", "ask the coordinator"),
         /// Unsafe, but tempting because no commit has arrived.
         Abort = ("abort", "roll back"),
         /// Unsafe, but tempting because it voted yes.

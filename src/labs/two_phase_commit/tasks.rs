@@ -21,9 +21,9 @@ pub(super) const CHALLENGES: &[Challenge] = &[
         .check(harmless_crash),
     Challenge::new("half-an-order", "Split outcome")
         .task("Three-phase commit doesn’t block. Without forcing a decision, get the order to commit on one node and roll back on another.")
-        .start("scenario=three-phase;moment=never;at=0ms")
+        .start("scenario=three-phase;crash-at=never;at=0ms")
         .hint("The survivors treat silence as a crash. What else causes silence?")
-        .solution("scenario=three-phase;moment=never;do=30ms:partition:n1.n2;at=end")
+        .solution("scenario=three-phase;crash-at=never;do=30ms:partition:n1.n2;at=end")
         .check(split_outcome),
 ];
 
@@ -92,7 +92,7 @@ fn split_outcome(run: &Outcome<'_>) -> Result<(), String> {
 pub(super) const PREDICTIONS: &[Prediction] = &[
     Prediction::new("who-may-decide", Metric::InDoubt.id())
         .question("All three databases have voted yes, and the coordinator crashes permanently at 20 ms. After 100 ms, the databases ask each other for the outcome. How many are still in doubt afterward?")
-        .run("scenario=commit;moment=20ms;back=never;at=19ms")
+        .run("scenario=commit;crash-at=20ms;restart-at=never;at=19ms")
         .answers(&[
             (0, "None: no commit arrived, so they all roll back"),
             (1, "One: the other two form a majority and decide"),
@@ -101,7 +101,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
         .explanation("Each one responds “prepared”, which fits either outcome: the coordinator may or may not have logged “commit” and told the client. None can safely decide, so the rows stay locked until the coordinator’s log is recovered."),
     Prediction::new("half-written", Metric::Outcome.id())
         .question("All three databases have voted yes. The coordinator crashes at 27 ms while writing “commit”, and the record is missing when it restarts. How does the order end?")
-        .run("scenario=commit;moment=27ms;torn=off;at=26ms")
+        .run("scenario=commit;crash-at=27ms;write-survives=off;at=26ms")
         .answers(&[
             (1, "Committed: every database voted yes"),
             (2, "Rolled back"),

@@ -43,7 +43,7 @@ const ABORT: &str = "abort";
 #[test]
 fn run_continues_until_manual_decision_spreads() {
     check(
-        "scenario=by-hand;back=never",
+        "scenario=by-hand;restart-at=never",
         [(30, COMMIT), (335, ABORT), (200, ABORT), (335, ABORT)],
     );
 }
@@ -91,26 +91,26 @@ fn rows_stay_locked_until_coordinator_restarts() {
 fn crash_outcomes_match_exercise() {
     // (a) There is no record, so any inquiry after 305 ms gets “abort”.
     check(
-        "scenario=commit;moment=5ms",
+        "scenario=commit;crash-at=5ms",
         [(305, ABORT), (335, ABORT), (335, ABORT), (335, ABORT)],
     );
     // (b) The write was in progress, and the outcome depends on whether it survives.
     check(
-        "scenario=commit;moment=27ms",
+        "scenario=commit;crash-at=27ms",
         [(27, COMMIT), (320, COMMIT), (320, COMMIT), (320, COMMIT)],
     );
     check(
-        "scenario=commit;moment=27ms;torn=off",
+        "scenario=commit;crash-at=27ms;write-survives=off",
         [(305, ABORT), (335, ABORT), (335, ABORT), (335, ABORT)],
     );
     // (c) Inventory has not voted, so the coordinator times out after 100 ms.
     check(
-        "scenario=commit;who=inventory;moment=12ms;torn=off",
+        "scenario=commit;crash-node=inventory;crash-at=12ms;write-survives=off",
         [(100, ABORT), (12, ABORT), (110, ABORT), (110, ABORT)],
     );
     // (d) Inventory has voted, so the others are unaffected.
     check(
-        "scenario=commit;who=inventory;moment=20ms",
+        "scenario=commit;crash-node=inventory;crash-at=20ms",
         [(30, COMMIT), (330, COMMIT), (45, COMMIT), (45, COMMIT)],
     );
     // (e) Only shipping received the outcome, and the others ask for it.
@@ -131,7 +131,7 @@ fn partition_splits_three_phase_commit() {
 #[test]
 fn message_delays_split_three_phase_commit() {
     // From 20 ms on, messages between the two sides take 60 ms longer.
-    let run = "scenario=commit;protocol=three-phase;patience=40ms;disk=0ms;\
+    let run = "scenario=commit;protocol=three-phase;timeout=40ms;disk-latency=0ms;\
                do=22ms:delay:m8:60ms,22ms:delay:m9:60ms,55ms:delay:m11:60ms,55ms:delay:m13:60ms,\
                65ms:delay:m16:60ms,65ms:delay:m17:60ms";
     let history = simulate(run);
@@ -294,13 +294,13 @@ fn check_transcript(run: &str, present: &[&str], absent: &[&str]) {
 fn explains_why_coordinator_can_forget() {
     // Inventory's inquiries are dropped.
     check_transcript(
-        "scenario=commit;moment=17ms;back=50ms;do=60ms:cut:n2-n1,61ms:cut:n2-n3,62ms:cut:n2-n4;at=end",
+        "scenario=commit;crash-at=17ms;restart-at=50ms;do=60ms:cut:n2-n1,61ms:cut:n2-n3,62ms:cut:n2-n4;at=end",
         &["can forget the order, even if a participant is still in doubt"],
         &["no participant is in doubt"],
     );
     // Under presumed commit, no participant list means no prepare was sent.
     check_transcript(
-        "scenario=commit;protocol=presumed-commit;moment=2ms;back=50ms;torn=off;at=end",
+        "scenario=commit;protocol=presumed-commit;crash-at=2ms;restart-at=50ms;write-survives=off;at=end",
         &["no prepare was sent, so no participant is in doubt"],
         &["asks inventory", "any later query"],
     );
@@ -309,9 +309,9 @@ fn explains_why_coordinator_can_forget() {
 #[test]
 fn presumed_commit_aborts_without_logged_decision() {
     for crash in [
-        "moment=27ms;back=305ms",
-        "moment=2ms;back=50ms",
-        "no=payment;moment=32ms",
+        "crash-at=27ms;restart-at=305ms",
+        "crash-at=2ms;restart-at=50ms",
+        "no-voter=payment;crash-at=32ms",
     ] {
         check_transcript(
             &format!("scenario=commit;protocol=presumed-commit;{crash};at=end"),
@@ -412,7 +412,7 @@ fn unforced_record_is_not_reported_as_durable() {
         let coordinator = world.states().next().unwrap().clone();
         report::status_label(world.protocol().params().variant, &coordinator, true)
     };
-    let run = "scenario=commit;no=payment;moment=40ms";
+    let run = "scenario=commit;no-voter=payment;crash-at=40ms";
     assert_eq!(status(run), "down, no decision on disk");
     let basic = format!("{run};protocol=basic");
     assert_eq!(status(&basic), "down, “abort” on disk");

@@ -9,6 +9,7 @@ use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 pub static LAB: Lab = Lab {
     question: "One phone was offline. When is it safe to report the total for 12:00 to 12:02?",
     parameters: params::PARAMETERS,
+    aliases: crate::aliases::WINDOWS,
     slowdown: 1,
     key_parameters: &[params::WATERMARK_DELAY.id(), params::LATENESS.id()],
     scenarios: SCENARIOS,
@@ -30,10 +31,10 @@ const SCENARIOS: &[Scenario] = &[
     Scenario::new("late", "Late event")
         .prompt("The 9 arrives after its window has closed: drag the watermark left until the 9 counts, and see how that delays the other sums."),
     Scenario::new("patient", "Long watermark delay")
-        .run("allowance=280s")
+        .run("watermark-delay=280s")
         .prompt("A 280 s watermark delay captures all nine scores: see when the sums are emitted."),
     Scenario::new("longer", "Even later event")
-        .run("allowance=280s;offline=450s")
+        .run("watermark-delay=280s;arrival-delay=450s")
         .prompt("With the same watermark delay, the phone stays offline 37 s longer: the sums are just as slow, and the first one is still wrong."),
     Scenario::new("corrected", "Emit early, correct later")
         .run("lateness=300s")
@@ -75,7 +76,7 @@ choices! {
         /// Points from scores that were dropped from a window.
         Dropped = ("dropped", "Points dropped"),
         /// When the first result was emitted.
-        FirstResultTime = ("first-at", "First result (s after 12:00)"),
+        FirstResultTime = ("first-result-time", "First result (s after 12:00)"),
     }
 }
 

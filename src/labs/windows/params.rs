@@ -69,14 +69,14 @@ impl Params {
 }
 
 parameters! {
-    WATERMARK_DELAY: Micros = Parameter::time("allowance", "Watermark delay", (0, MAX_WATERMARK_DELAY * 1_000), 20_000, 5_000)
+    WATERMARK_DELAY: Micros = Parameter::time("watermark-delay", "Watermark delay", (0, MAX_WATERMARK_DELAY * 1_000), 20_000, 5_000)
         .zero_label("none")
         .reversed()
         .group("Watermark")
         .help("How far the watermark trails its source. A window closes when the watermark passes its end.");
     WATERMARK: WatermarkSource = Parameter::choice("watermark", "Watermark source", WatermarkSource::Latest.as_default())
         .help("The timestamp that the delay is subtracted from.");
-    ARRIVAL_DELAY: Micros = Parameter::time("offline", "Arrival delay of the 9", (220_000, 480_000), DEFAULT_OFFLINE_DELAY * 1_000, 1_000)
+    ARRIVAL_DELAY: Micros = Parameter::time("arrival-delay", "Arrival delay of the 9", (220_000, 480_000), DEFAULT_OFFLINE_DELAY * 1_000, 1_000)
         .help("How long the phone is offline: from the event at 12:01:26 until it arrives.");
     KIND: WindowKind = Parameter::choice("kind", "Window type", WindowKind::Tumbling.as_default())
         .group("Windows")
@@ -89,7 +89,7 @@ parameters! {
         .help("A closed window keeps its state and emits corrections until the watermark is this far past its end.");
     EARLY: bool = Parameter::switch("early", "Early results", false)
         .help("An open window emits a partial sum one minute after it receives new data.");
-    ACCUMULATION: AccumulationMode = Parameter::choice("gives", "Accumulation mode", AccumulationMode::Accumulating.as_default())
+    ACCUMULATION: AccumulationMode = Parameter::choice("accumulation", "Accumulation mode", AccumulationMode::Accumulating.as_default())
         .help("What a window emits when it has already emitted a result.");
     DASHBOARD: DashboardMode = Parameter::choice("dashboard", "Dashboard mode", DashboardMode::Overwrites.as_default())
         .help("How the dashboard handles a second result for the same window.");
@@ -101,7 +101,7 @@ choices! {
         /// The latest event time seen so far.
         Latest = ("latest", "latest event time"),
         /// The heuristic watermark from the book Streaming Systems.
-        Heuristic = ("guessed", "heuristic"),
+        Heuristic = ("heuristic", "heuristic"),
         /// The event time of the oldest score still in flight. With real phones, you can’t know
         /// this.
         Perfect = ("perfect", "perfect"),
@@ -121,11 +121,11 @@ choices! {
     /// What a window emits when it fires (*The Dataflow Model*, section 2.3).
     pub enum AccumulationMode {
         /// Emits the full sum so far.
-        Accumulating = ("sum", "accumulating"),
+        Accumulating = ("accumulating", "accumulating"),
         /// Emits only the delta since the previous result.
-        Discarding = ("difference", "discarding"),
+        Discarding = ("discarding", "discarding"),
         /// Retracts the previous result, then emits the full sum.
-        Retracting = ("retraction", "retracting"),
+        Retracting = ("retracting", "retracting"),
     }
 
     /// The options for “Dashboard mode”.

@@ -12,7 +12,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("early-and-right", 
     .task("The dashboard adds up every result it receives, and you can’t change that. Emit the first sum by 12:06, and make all four final sums correct.")
     .start("dashboard=adds")
     .hint("No watermark delay achieves both. What state must a window keep, and what should it emit when the 9 arrives?")
-    .solution("dashboard=adds;lateness=300s;gives=difference")
+    .solution("dashboard=adds;lateness=300s;accumulation=discarding")
     .lesson("A result can be early and eventually correct if the producer and consumer agree on what a correction means. When windows merge, the old results must also be retracted.")
     .follow_up("sessions")
     .check(judge_early_and_correct)];

@@ -13,16 +13,16 @@ fn check(run: &str, expected: &str) {
 #[test]
 fn no_watermark_delay_is_both_early_and_correct() {
     check(
-        "allowance=0s",
+        "watermark-delay=0s",
         "The 8 and the 9 arrived too late: the dashboard shows 5, 10, 4, 12 instead",
     );
     check(
-        "allowance=20s",
+        "watermark-delay=20s",
         "5, 18, 4, 12 instead of 14, 18, 4, 12. First sum at 12:05:39.",
     );
-    check("allowance=275s", "The 9 arrived too late");
+    check("watermark-delay=275s", "The 9 arrived too late");
     check(
-        "allowance=280s",
+        "watermark-delay=280s",
         "14, 18, 4, 12, which is correct. Waiting for the 9 delays the first sum until 12:08:39.",
     );
     check("scenario=longer", "The 9 arrived too late");
@@ -37,14 +37,14 @@ fn lateness_is_relative_to_watermark() {
 #[test]
 fn accumulation_mode_must_match_dashboard_mode() {
     check("scenario=twice", "shows 19, 18");
-    check("scenario=twice;gives=difference", "which is correct");
-    check("scenario=corrected;gives=difference", "shows 9, 18");
+    check("scenario=twice;accumulation=discarding", "which is correct");
+    check("scenario=corrected;accumulation=discarding", "shows 9, 18");
     check(
         "scenario=sessions",
         "shows 5, 36, 7, 22, 12 instead of 36, 12",
     );
     check(
-        "scenario=sessions;gives=retraction",
+        "scenario=sessions;accumulation=retracting",
         "36, 12, which is correct",
     );
 }
@@ -52,10 +52,13 @@ fn accumulation_mode_must_match_dashboard_mode() {
 #[test]
 fn sliding_and_session_sums_match_chapter() {
     check(
-        "kind=sliding;allowance=280s",
+        "kind=sliding;watermark-delay=280s",
         "14, 32, 22, 16, 12, which is correct",
     );
-    check("kind=session;allowance=280s", "36, 12, which is correct");
+    check(
+        "kind=session;watermark-delay=280s",
+        "36, 12, which is correct",
+    );
 }
 
 #[test]

@@ -174,7 +174,7 @@ fn parse(lab: &'static Lab, text: &str, notices: &mut Notices) -> (Run, String) 
         ));
         return fallback();
     }
-    let mut pairs = parse_pairs(&text, notices);
+    let mut pairs = parse_pairs(lab, &text, notices);
     let version = find(&pairs, "v");
     // Encoded links have a version and no scenario. Handwritten ones may omit anything.
     if lab_id(&text).and(version).is_some()
@@ -191,7 +191,7 @@ fn parse(lab: &'static Lab, text: &str, notices: &mut Notices) -> (Run, String) 
 /// Decodes a scenario's run, with notices for any invalid parts.
 pub fn scenario(lab: &'static Lab, scenario: &Scenario) -> (Run, Vec<Notice>) {
     let mut notices = Notices::default();
-    let pairs = parse_pairs(scenario.run, &mut notices);
+    let pairs = parse_pairs(lab, scenario.run, &mut notices);
     let earlier = lab.scenarios.iter();
     let mut earlier = earlier.take_while(|other| other.id != scenario.id);
     let start = match find(&pairs, "scenario") {
@@ -216,8 +216,8 @@ fn strip_prefixes(text: &str) -> &str {
     text.strip_prefix("lab:").unwrap_or(text)
 }
 
-/// Parses the `key=value` pairs, keeping the first value for each key.
-fn parse_pairs<'a>(text: &'a str, notices: &mut Notices) -> Vec<(&'a str, &'a str)> {
+/// Parses the `key=value` pairs, resolving aliases and keeping the first value for each key.
+fn parse_pairs<'a>(lab: &Lab, text: &'a str, notices: &mut Notices) -> Vec<(&'a str, &'a str)> {
     let mut pairs: Vec<(&str, &str)> = Vec::new();
     let skip = usize::from(lab_id(text).is_some());
     for part in text
@@ -230,14 +230,14 @@ fn parse_pairs<'a>(text: &'a str, notices: &mut Notices) -> Vec<(&'a str, &'a st
             notices.push(format!("{} was ignored: expected name=value.", quote(part)));
             continue;
         };
-        let key = key.trim();
+        let (key, value) = lab.resolve_aliases(key.trim(), value.trim());
         if pairs.iter().any(|(seen, _)| *seen == key) {
             notices.push(format!(
                 "{} appears more than once; using the first value.",
                 quote(key)
             ));
         } else {
-            pairs.push((key, value.trim()));
+            pairs.push((key, value));
         }
     }
     pairs

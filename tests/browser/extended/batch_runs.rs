@@ -13,7 +13,7 @@ use crate::support::session::{Session, SessionBuilder, browser};
 use hb_labs::clock_skew::params;
 
 /// A run whose metrics vary with the seed.
-const RUN: &str = "clock-skew;scenario=lost-update;writes=20;react=60%;seed=5;at=end";
+const RUN: &str = "clock-skew;scenario=lost-update;writes=20;follow-ups=60%;seed=5;at=end";
 
 const PANEL: &str = "#lab-clock-skew .many-runs";
 

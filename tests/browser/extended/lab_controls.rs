@@ -69,7 +69,7 @@ fn parameters_change_run() {
             ("offset", "-400000"),
             ("drift", "500"),
             ("writes", "30"),
-            ("react", "100"),
+            ("follow-ups", "100"),
             ("order", "wall"),
             ("seed", "4711"),
         ] {
@@ -107,12 +107,12 @@ fn commit_wait_toggle_changes_run() {
         let before = (lab.visualization_html().await, lab.log().await);
         let was_on = lab
             .session
-            .eval("document.querySelector('[data-parameter=wait]').checked")
+            .eval("document.querySelector('[data-parameter=commit-wait]').checked")
             .await;
-        lab.set("wait", "").await;
+        lab.set("commit-wait", "").await;
         lab.wait_until(
             "the toggle changes state",
-            &format!("lab.querySelector('[data-parameter=wait]').checked !== {was_on}"),
+            &format!("lab.querySelector('[data-parameter=commit-wait]').checked !== {was_on}"),
         )
         .await;
         wait_for_visualization_change(&lab, &before.0, "commit wait changes the visualization")

@@ -54,7 +54,7 @@ fn randomized_runs_match_native() {
     browser().run_test(|session| async move {
         for seed in [0, 7, 4711, u64::MAX] {
             let text = format!(
-                "clock-skew;scenario=lost-update;seed={seed};machines=5;writes=40;react=60%;at=end"
+                "clock-skew;scenario=lost-update;seed={seed};machines=5;writes=40;follow-ups=60%;at=end"
             );
             let run = sim::link::decode(labs::lab(NAME).unwrap(), &text).run;
             let lab = Lab::open_run(session.clone(), &text).await;

@@ -162,7 +162,7 @@ fn hides_controls_irrelevant_to_visualization() {
     browser().run_test(|session| async move {
         let knobs = "[...document.querySelectorAll('.lab-knobs [data-parameter]')]
             .map(knob => knob.dataset.parameter).join()";
-        for (visualization, knob) in [("silence", "timeout"), ("lamps", "window")] {
+        for (visualization, knob) in [("silence", "timeout"), ("lamps", "jitter")] {
             let page = format!(
                 "{}#run=presence;picture={visualization}",
                 lab::page("presence")

@@ -141,7 +141,7 @@ fn inline_controls_show_effective_values() {
             .expect("the third step is rejected", &with_lab(&is_rejected))
             .await;
         session
-            .set(&format!("{LAB} [data-parameter='t3']"), "works")
+            .set(&format!("{LAB} [data-parameter='t3']"), "succeeds")
             .await;
         let done = "lab.querySelector('.saga-head .chip').dataset.outcome === 'committed'";
         session

@@ -12,7 +12,7 @@ use super::runs::{run, with_values};
 fn run_without_jumps() -> impl Strategy<Value = Run> {
     (run(&LAB), 1_000..200_000_i64).prop_map(|(mut run, gap)| {
         run.actions.retain(|action| action.kind != "jump");
-        run.config.set("gap", gap).unwrap();
+        run.config.set("write-interval", gap).unwrap();
         run
     })
 }
@@ -58,7 +58,7 @@ proptest! {
     #[test]
     fn true_history_is_independent_of_ordering(run in run(&LAB)) {
         let true_history = |order| {
-            let history = history(&with_values(&run, &[("order", order), ("wait", "off")]));
+            let history = history(&with_values(&run, &[("order", order), ("commit-wait", "off")]));
             history.last().log().iter().map(|entry| (entry.what, entry.begun, entry.stamps)).collect::<Vec<_>>()
         };
         let wall = true_history("wall");
@@ -76,7 +76,7 @@ proptest! {
 
     #[test]
     fn ntp_error_is_at_most_half_the_delay(run in run_without_jumps(), sync in 100_000..3_000_000_i64) {
-        let run = with_values(&run, &[("sync", &format!("{sync}us")), ("gap", "200ms")]);
+        let run = with_values(&run, &[("sync", &format!("{sync}us")), ("write-interval", "200ms")]);
         let history = history(&run);
         for sample in analysis::exchanges(&history) {
             prop_assert!(sample.error().abs() <= sample.exchange.error_bound(), "{sample:?}");
@@ -86,7 +86,7 @@ proptest! {
 
     #[test]
     fn commit_wait_orders_non_overlapping_writes(run in run_without_jumps(), drift in -200..=200_i64, sync in select(vec!["0", "100ms", "700ms", "5s"])) {
-        let run = with_values(&run, &[("order", "truetime"), ("wait", "on"), ("drift", &format!("{drift}ppm")), ("sync", sync)]);
+        let run = with_values(&run, &[("order", "truetime"), ("commit-wait", "on"), ("drift", &format!("{drift}ppm")), ("sync", sync)]);
         let history = history(&run);
         prop_assert_eq!(analysis::misordered_pairs(history.last().log(), ClockKind::TrueTime), []);
         let violated: Vec<_> = history.verdicts().iter().filter(|verdict| verdict.violation.is_some()).collect();

@@ -48,7 +48,7 @@ proptest! {
     }
 
     #[test]
-    fn arbitrary_values_decode_to_valid_run(parts in prop::collection::vec((select(vec!["v", "seed", "scenario", "machines", "offset", "sync", "order", "wait", "do", "at", "nonsense"]), "[-−+]?[0-9]{0,25}(\\.[0-9]{0,8})?(us|ms|s|ppm|%|pct|e999)?(:(write|jump|sync))?(:n[0-9]{1,4})?(:-?[0-9]{1,20}ms)?"), 0..30)) {
+    fn arbitrary_values_decode_to_valid_run(parts in prop::collection::vec((select(vec!["v", "seed", "scenario", "machines", "offset", "sync", "order", "commit-wait", "do", "at", "nonsense"]), "[-−+]?[0-9]{0,25}(\\.[0-9]{0,8})?(us|ms|s|ppm|%|pct|e999)?(:(write|jump|sync))?(:n[0-9]{1,4})?(:-?[0-9]{1,20}ms)?"), 0..30)) {
         let text: Vec<String> = parts.iter().map(|(key, value)| format!("{key}={value}")).collect();
         let decoded = link::decode(&LAB, &text.join(";"));
         assert_valid(&decoded.run);

@@ -14,7 +14,7 @@ proptest! {
 
     #[test]
     fn raft_is_safe_with_all_rules_enabled(run in run(&raft::LAB)) {
-        let rules = ["vote-once", "up-to-date", "own-term", "keep-vote", "settle", "sessions"];
+        let rules = ["vote-once", "up-to-date", "own-term", "durable-votes", "commit-before-reconfig", "sessions"];
         let values: Vec<_> = rules.iter().map(|rule| (*rule, "on")).collect();
         let run = with_values(&with_values(&run, &values), &[("read", "index")]);
         prop_assert_eq!((run.lab.engine.violations)(&run), [], "{}", link::encode(&run));
@@ -60,7 +60,7 @@ proptest! {
     fn two_phase_commit_is_atomic(
         (mut run, protocol, doubt) in (run(&two_phase_commit::LAB), 0..3_i64, 0..2_i64)
     ) {
-        for (parameter, value) in [("protocol", protocol), ("doubt", doubt)] {
+        for (parameter, value) in [("protocol", protocol), ("in-doubt-policy", doubt)] {
             run.config.set(parameter, value).unwrap();
         }
         run.actions.retain(|action| !matches!(action.kind, "commit" | "roll-back"));
@@ -73,7 +73,7 @@ proptest! {
     /// requests may confirm the wrong amount.
     #[test]
     fn atomically_stored_key_pays_once(mut run in run(&idempotency::LAB)) {
-        for (parameter, value) in [("key", "payment"), ("store", "together"), ("kept", "0ms"), ("compares", "on")] {
+        for (parameter, value) in [("key", "payment"), ("store", "atomic"), ("retention", "0ms"), ("check-payload", "on")] {
             run.config.set_text(parameter, value).unwrap();
         }
         let violations = (idempotency::LAB.engine.violations)(&run);
@@ -86,7 +86,7 @@ proptest! {
     fn outbox_with_inbox_preserves_invariants(
         (mut run, strategy) in (run(&outbox::LAB), 2..4_i64)
     ) {
-        for (parameter, value) in [("way", strategy), ("inbox", 1)] {
+        for (parameter, value) in [("strategy", strategy), ("inbox", 1)] {
             run.config.set(parameter, value).unwrap();
         }
         let violations = (outbox::LAB.engine.violations)(&run);
@@ -101,7 +101,7 @@ proptest! {
     /// pauses, and crashes.
     #[test]
     fn majority_follows_at_most_one_leader(mut run in run(&election::LAB)) {
-        for (parameter, value) in [("algorithm", "majority"), ("votes", "majority"), ("disk", "on")] {
+        for (parameter, value) in [("algorithm", "majority"), ("quorum", "majority"), ("durable-votes", "on")] {
             run.config.set_text(parameter, value).unwrap();
         }
         let violations = (election::LAB.engine.violations)(&run);
@@ -112,7 +112,7 @@ proptest! {
     /// paused node and one whose timers are fired manually, since neither sees its lease expire.
     #[test]
     fn leases_prevent_overlapping_leaders(mut run in run(&election::LAB)) {
-        for (parameter, value) in [("algorithm", "majority"), ("votes", "majority"), ("disk", "on"), ("lease", "on"), ("silence", "500ms"), ("slow", "0%")] {
+        for (parameter, value) in [("algorithm", "majority"), ("quorum", "majority"), ("durable-votes", "on"), ("lease", "on"), ("leader-timeout", "500ms"), ("clock-slowdown", "0%")] {
             run.config.set_text(parameter, value).unwrap();
         }
         run.actions.retain(|action| !["pause", "hold", "fire"].contains(&action.kind));
@@ -125,13 +125,13 @@ proptest! {
     #[test]
     fn fault_free_election_has_one_leader(mut run in run(&election::LAB)) {
         run.actions.clear();
-        let fault_free = [("loss", "0%"), ("duplicates", "0%"), ("delay", "10ms"), ("jitter", "20%"), ("answer", "60ms"), ("notices", "0"), ("slow", "0%")];
+        let fault_free = [("loss", "0%"), ("duplicates", "0%"), ("delay", "10ms"), ("jitter", "20%"), ("response-timeout", "60ms"), ("first-detector", "0"), ("clock-slowdown", "0%")];
         for (parameter, value) in fault_free {
             run.config.set_text(parameter, value).unwrap();
         }
         // A timeout that expires before a heartbeat can arrive is itself a fault.
         if (1..100_000).contains(&run.config.get(params::LEADER_TIMEOUT).signed()) {
-            run.config.set_text("silence", "100ms").unwrap();
+            run.config.set_text("leader-timeout", "100ms").unwrap();
         }
         prop_assume!(run.config.get(params::ALGORITHM) != Algorithm::Majority || run.config.get(params::QUORUM) == QuorumSize::Majority);
         prop_assert_eq!((election::LAB.engine.violations)(&run), [], "{}", link::encode(&run));

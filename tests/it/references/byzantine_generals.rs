@@ -34,7 +34,11 @@ fn wins(rules: &str, traitors: [&str; 2]) -> (usize, usize) {
 }
 
 fn three_generals() -> String {
-    let tiebreakers = ["doubt=retreat", "doubt=attack", "doubt=believe"];
+    let tiebreakers = [
+        "tiebreaker=retreat",
+        "tiebreaker=attack",
+        "tiebreaker=trust-commander",
+    ];
     let results = tiebreakers.map(|rule| wins(rule, ["p", "b"]));
     assert_eq!(results, [(2, 24), (1, 24), (8, 24)]);
     let [retreat, attack, trust] = results.map(|(won, _)| won);

@@ -8,8 +8,8 @@ use hb_theory::histories::{self, Operation, OperationResult, Register, SearchLim
 
 references! { LAB: cap_theorem, latency_bound, majority_latency }
 
-const RULES: [&str; 4] = ["here", "try", "majority", "all"];
-const STATES: [&str; 4] = ["whole", "cut", "eastward", "westward"];
+const RULES: [&str; 4] = ["local", "best-effort", "majority", "all"];
+const STATES: [&str; 4] = ["up", "down", "eastward", "westward"];
 
 fn simulate(run: &str) -> Bank {
     History::<Bank>::simulate(&link::decode_strict(&LAB, run).unwrap())
@@ -22,7 +22,9 @@ fn with_all_quorums(run: &str) -> impl Iterator<Item = Bank> {
     let pairs = RULES
         .into_iter()
         .flat_map(|reads| RULES.map(|writes| (reads, writes)));
-    pairs.map(move |(reads, writes)| simulate(&format!("{run};reads={reads};writes={writes}")))
+    pairs.map(move |(reads, writes)| {
+        simulate(&format!("{run};read-quorum={reads};write-quorum={writes}"))
+    })
 }
 
 fn latency(request: &ClientRequest) -> Micros {
@@ -93,7 +95,9 @@ fn cap_theorem() -> String {
 fn latency_bound() -> String {
     let (mut runs, mut fast, mut fast_and_correct) = (0, 0, 0);
     for round_trip in (2..=100).step_by(2) {
-        for bank in with_all_quorums(&format!("scenario=whole;pause=0ms;trip={round_trip}ms")) {
+        for bank in with_all_quorums(&format!(
+            "scenario=whole;request-interval=0ms;rtt={round_trip}ms"
+        )) {
             let (payment, read) = (&bank.requests[0], &bank.requests[1]);
             assert!(payment.has_reply(Reply::Paid) && read.has_reply(Reply::Shown));
             if latency(payment).plus(latency(read)) < Micros(round_trip * 500) {
@@ -110,7 +114,7 @@ fn latency_bound() -> String {
 
 fn majority_latency() -> String {
     let [_, at_60_ms, _] = [2, 60, 100].map(|round_trip| {
-        let bank = simulate(&format!("scenario=whole;trip={round_trip}ms"));
+        let bank = simulate(&format!("scenario=whole;rtt={round_trip}ms"));
         let latencies: Vec<Micros> = bank.requests.iter().map(latency).collect();
         assert_eq!(
             latencies,

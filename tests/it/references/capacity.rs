@@ -20,7 +20,7 @@ fn check<const N: usize>(run: &str, results: [(&str, f64, &str); N]) -> [String;
 
 fn max_machines(run: &str) -> i64 {
     LAB.engine
-        .metric(&link::decode_strict(&LAB, run).unwrap(), "most")
+        .metric(&link::decode_strict(&LAB, run).unwrap(), "max-machines")
         .unwrap()
 }
 
@@ -58,7 +58,7 @@ fn whatsapp() -> String {
         ],
     );
     let [one_year] = check(
-        "scenario=whatsapp;history=365",
+        "scenario=whatsapp;retention=365",
         [("Storage", 36.5e15, "36.5 PB")],
     );
     let servers = max_machines("scenario=whatsapp");

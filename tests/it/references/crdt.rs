@@ -91,7 +91,7 @@ fn dynamo_cart() -> String {
 
 #[test]
 fn counters_that_break_a_merge_law_diverge() {
-    for counter in ["add", "incoming", "average"] {
+    for counter in ["sum", "overwrite", "average"] {
         let (_, divergent) = all_runs(&format!("counter={counter}"), ["add", "subtract"]);
         assert!(divergent > 0, "{counter}");
     }

@@ -26,15 +26,11 @@ fn run(nodes: i64, seed: u64, values: &[(&str, &str)]) -> Run {
 }
 
 fn election_messages(run: &Run) -> u32 {
-    u32::try_from(LAB.engine.metric(run, "contest").unwrap()).unwrap()
+    u32::try_from(LAB.engine.metric(run, "messages-to-decide").unwrap()).unwrap()
 }
 
 fn ring(nodes: i64, seed: u64, order: &str) -> Run {
-    let values = [
-        ("algorithm", "ring"),
-        ("leader", "nobody"),
-        ("order", order),
-    ];
+    let values = [("algorithm", "ring"), ("leader", "none"), ("order", order)];
     run(nodes, seed, &values)
 }
 
@@ -67,8 +63,11 @@ fn ring_messages() -> String {
     });
     let mut worst = 0;
     for n in 1..=16_u32 {
-        assert_eq!(election_messages(&ring(n.into(), 1, "rising")), 2 * n - 1);
-        worst = election_messages(&ring(n.into(), 1, "falling"));
+        assert_eq!(
+            election_messages(&ring(n.into(), 1, "ascending")),
+            2 * n - 1
+        );
+        worst = election_messages(&ring(n.into(), 1, "descending"));
         assert_eq!(worst, n * (n + 1) / 2);
     }
     format!(

@@ -30,7 +30,7 @@ fn paused_client() -> String {
     let violations = (LAB.engine.violations)(&run);
     let violated: Vec<_> = violations.iter().map(|(id, _)| *id).collect();
     assert_eq!(violated, ["trusting-late", "trusting-lost"]);
-    let metrics = LAB.engine.metrics(&run, &["lost", "trusting", "fenced"]);
+    let metrics = LAB.engine.metrics(&run, &["lost", "unfenced", "fenced"]);
     let [Some(lost), Some(unfenced), Some(fenced)] = metrics[..] else {
         panic!("missing metric: {metrics:?}");
     };
@@ -90,7 +90,7 @@ fn redlock_validity() -> String {
 
 /// Model checks `property`, starting after both clients have requested the lock.
 fn search(settings: &str, property: &str, limits: Limits) -> ModelChecker<Fencing> {
-    let run = parse_run(&format!("jitter=0%;second=0ms;{settings};at=1ms"));
+    let run = parse_run(&format!("jitter=0%;c2-start=0ms;{settings};at=1ms"));
     let mut search = ModelChecker::new(&run, Some(property), limits);
     while search.status() == CheckStatus::Searching {
         search.advance(10_000);
@@ -100,7 +100,7 @@ fn search(settings: &str, property: &str, limits: Limits) -> ModelChecker<Fencin
 
 /// Asserts that `property` holds in every state, and returns the finished search.
 fn check_holds(property: &str) -> ModelChecker<Fencing> {
-    let search = search("raise=on", property, Limits::EXHAUSTIVE);
+    let search = search("fence-on-read=on", property, Limits::EXHAUSTIVE);
     assert_eq!(search.status(), CheckStatus::Holds, "{property}");
     assert_eq!(search.states(), 60_616);
     search
@@ -121,7 +121,7 @@ fn late_writes() -> String {
     let fenced = check_holds("fenced-late");
     let violations = u8::from(fenced.status() != CheckStatus::Holds);
     let states = format_thousands(fenced.states().try_into().unwrap());
-    let steps = check_counterexample("raise=on", "trusting-late", 11);
+    let steps = check_counterexample("fence-on-read=on", "trusting-late", 11);
     format!("{violations} in {states} states; without tokens, one after {steps} steps")
 }
 
@@ -139,14 +139,14 @@ fn a_duplicate_is_not_a_late_write() {
         states: 120_000,
         ..Limits::EXHAUSTIVE
     };
-    let search = search("raise=on", "fenced-late", limits);
+    let search = search("fence-on-read=on", "fenced-late", limits);
     assert_eq!(search.status(), CheckStatus::Inconclusive);
     assert!(search.depth() > 14, "{}", search.depth());
 }
 
 #[test]
 fn missing_or_weakened_fencing_has_counterexamples() {
-    check_counterexample("raise=on", "trusting-lost", 14);
-    check_counterexample("raise=off", "fenced-lost", 14);
+    check_counterexample("fence-on-read=on", "trusting-lost", 14);
+    check_counterexample("fence-on-read=off", "fenced-lost", 14);
     check_counterexample("tokens=unique", "fenced-late", 11);
 }

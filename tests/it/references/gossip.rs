@@ -12,7 +12,7 @@ references! { LAB: residue, traffic, push_rounds }
 
 /// The runs for redundant call limits of 1, 2, and 3, shared by the first two rows.
 static RUMOR_RUNS: LazyLock<[Vec<Epidemic>; 3]> =
-    LazyLock::new(|| [1, 2, 3].map(|limit| runs(&format!("stop={limit}"), 300)));
+    LazyLock::new(|| [1, 2, 3].map(|limit| runs(&format!("redundant-limit={limit}"), 300)));
 
 /// Simulates `run` with seeds `1..=seeds`.
 fn runs(run: &str, seeds: u32) -> Vec<Epidemic> {
@@ -62,7 +62,7 @@ fn traffic() -> String {
 fn push_rounds() -> String {
     let [(small, small_constant), (large, large_constant)] =
         [(100, 500), (1_000, 300)].map(|(nodes, seeds)| {
-            let runs = runs(&format!("stop=0;nodes={nodes}"), seeds);
+            let runs = runs(&format!("redundant-limit=0;nodes={nodes}"), seeds);
             let (rounds, nodes) = (mean(&runs, Epidemic::last_informed_round), f64::from(nodes));
             let constant = rounds - libm::log2(nodes) - libm::log(nodes);
             assert!((0.0..2.0).contains(&constant), "{nodes} nodes: {constant}");

@@ -23,7 +23,9 @@ enum Outcome {
 
 fn outcome(text: &str) -> Outcome {
     let run = link::decode_strict(&LAB, text).unwrap();
-    let metrics = LAB.engine.metrics(&run, &["payments", "untrue"]);
+    let metrics = LAB
+        .engine
+        .metrics(&run, &["payments", "false-confirmation"]);
     match metrics[..] {
         [Some(1), Some(0)] => Outcome::PaidOnce,
         [Some(2..), Some(0)] => Outcome::Duplicated,
@@ -53,12 +55,12 @@ fn crash_failures(store: &str) -> Vec<(u32, Outcome)> {
 /// Retries once after each timeout, with no message loss.
 fn retry_failures(store: &str) -> Vec<(u32, Outcome)> {
     failures(TIMEOUTS, |timeout| {
-        format!("key=payment;store={store};lost=0;attempts=2;patience={timeout}ms;at=end")
+        format!("key=payment;store={store};lost-responses=0;attempts=2;timeout={timeout}ms;at=end")
     })
 }
 
 fn atomic_key_storage() -> String {
-    let failures = [crash_failures("together"), retry_failures("together")].concat();
+    let failures = [crash_failures("atomic"), retry_failures("atomic")].concat();
     assert_eq!(failures, []);
     let runs = CRASH_TIMES.len() + TIMEOUTS.len();
     format!("paid once in {} of {runs} runs", runs - failures.len())

@@ -24,10 +24,10 @@ enum Outcome {
 /// Crashes the producer after `line` and the consumer after `consumer_line`; 0 means no crash.
 fn outcome(strategy: &str, line: i64, consumer_line: i64, inbox: bool) -> Outcome {
     let mut run = Run::new(&LAB);
-    run.config.set_text("way", strategy).unwrap();
+    run.config.set_text("strategy", strategy).unwrap();
     let values = [
-        ("line", line),
-        ("consumer-line", consumer_line),
+        ("crash-line", line),
+        ("consumer-crash-line", consumer_line),
         ("inbox", i64::from(inbox)),
     ];
     for (parameter, value) in values {
@@ -43,7 +43,7 @@ fn outcome(strategy: &str, line: i64, consumer_line: i64, inbox: bool) -> Outcom
         "{strategy}, line {line}: {second:?}\n{}",
         history.transcript()
     );
-    match (count("lost"), count("phantoms"), count("repeated")) {
+    match (count("lost"), count("phantoms"), count("duplicates")) {
         (0, 0, 0) => Consistent,
         (1, 0, 0) => Lost,
         (0, 1, 0) => Phantom,
@@ -95,7 +95,7 @@ fn dual_write_crashes() -> String {
 }
 
 fn relay_crashes() -> String {
-    let results = [("outbox", "relay"), ("capture", "CDC")].map(|(strategy, label)| {
+    let results = [("outbox", "relay"), ("cdc", "CDC")].map(|(strategy, label)| {
         check_crashes(strategy, true, Duplicate, &[]);
         let outcomes = check_crashes(strategy, false, Duplicate, &[7]);
         format!(
@@ -110,7 +110,7 @@ fn relay_crashes() -> String {
 
 #[test]
 fn inbox_prevents_duplicates_for_every_pair_of_crashes() {
-    for strategy in ["database-first", "broker-first", "outbox", "capture"] {
+    for strategy in ["database-first", "broker-first", "outbox", "cdc"] {
         for line in 0..=8 {
             for consumer_line in 0..=6 {
                 assert_ne!(outcome(strategy, line, consumer_line, true), Duplicate);

@@ -12,7 +12,7 @@ references! { LAB: single_value_is_chosen, broken_rules_choose_two_values, new_l
 
 /// Searches from just after startup, with one ballot per proposer.
 fn search(settings: &str, limits: Limits) -> ModelChecker<Paxos> {
-    let text = format!("jitter=0%;learners=0;second=0ms;tries=1;{settings}at=1ms");
+    let text = format!("jitter=0%;learners=0;p2-start=0ms;max-ballots=1;{settings}at=1ms");
     search_to_end(&link::decode_strict(&LAB, &text).unwrap(), limits)
 }
 
@@ -35,8 +35,8 @@ fn single_value_is_chosen() -> String {
 }
 
 fn broken_rules_choose_two_values() -> String {
-    let steps =
-        ["adopts=own", "keeps=off"].map(|rule| steps_to_violation(rule, Limits::EXHAUSTIVE));
+    let steps = ["value-rule=own", "keep-promises=off"]
+        .map(|rule| steps_to_violation(rule, Limits::EXHAUSTIVE));
     assert_eq!(steps, [12, 12]);
     format!(
         "two values are chosen after {} and {} steps, respectively",

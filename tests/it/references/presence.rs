@@ -42,7 +42,7 @@ fn mean_ghosts() -> String {
 
 fn peak_reconnect_rate() -> String {
     let peaks = [(5, 5_000_u64), (50, 500), (100, 250)].map(|(window, expected)| {
-        let run = format!("window={window}s");
+        let run = format!("jitter={window}s");
         let storm = ReconnectStorm::simulate(&params(&run), 1);
         let attempts = |second| storm.at(Micros::from_secs(second)).called;
         let per_second = (0..window).map(|second| attempts(second + 1) - attempts(second));
@@ -50,7 +50,7 @@ fn peak_reconnect_rate() -> String {
         let tolerance = (16 * expected).isqrt();
         check_count(&run, per_second.max().unwrap(), expected, tolerance)
     });
-    let burst = ReconnectStorm::simulate(&params("window=0ms"), 1).at(Micros::from_millis(100));
+    let burst = ReconnectStorm::simulate(&params("jitter=0ms"), 1).at(Micros::from_millis(100));
     let burst = check_count("no jitter", burst.called, 25_000, 0);
     format!("{}; {burst}", peaks.join("; "))
 }
@@ -60,7 +60,7 @@ fn peak_reconnect_rate() -> String {
 fn reconnects_before_timeouts() -> String {
     let cases = [(0, 5_000), (5, 5_556), (20, 8_333), (30, 12_500)];
     let means = cases.map(|(window, expected)| {
-        let run = format!("window={window}s");
+        let run = format!("jitter={window}s");
         let params = params(&run);
         let reconnected = (1..=10).map(|seed| {
             ReconnectStorm::simulate(&params, seed)

@@ -132,9 +132,9 @@ fn runs_match_trials() -> String {
     let (mut runs, mut compared) = (0, 0);
     for text in [
         "scenario=partial",
-        "scenario=partial;after=5ms;w=2;n=5",
+        "scenario=partial;read-delay=5ms;w=2;n=5",
         "scenario=partial;model=ymmr;r=2",
-        "scenario=partial;model=wan;after=20ms",
+        "scenario=partial;model=wan;read-delay=20ms",
     ] {
         let mut run = link::decode_strict(&LAB, text).unwrap();
         for trial in 0..500 {

@@ -111,7 +111,11 @@ fn split_vote_rate() -> String {
         let formula = split_vote_probability(5, 4, f64::from(delay_ms) / 100.0);
         assert_near("formula", formula, expected, 5e-5);
         let delay = format!("{delay_ms}ms");
-        let values = [("spread", "100ms"), ("delay", &delay), ("jitter", "0%")];
+        let values = [
+            ("timeout-jitter", "100ms"),
+            ("delay", &delay),
+            ("jitter", "0%"),
+        ];
         let splits = (0..RUNS).filter(|seed| {
             let mut driver = Driver::without_s1(&values, u64::from(*seed));
             driver.run_until_elected();
@@ -133,7 +137,7 @@ fn wan_election_time() -> String {
     const PERCENTILES: [usize; 5] = [10, 30, 50, 70, 85];
     let values = [
         ("timeout", "300ms"),
-        ("spread", "300ms"),
+        ("timeout-jitter", "300ms"),
         ("delay", "35ms"),
         ("jitter", "14%"),
     ];
@@ -162,7 +166,7 @@ fn wan_election_time() -> String {
 fn lan_downtime() -> String {
     let [narrow, wide] = [("50ms", 146.5), ("150ms", 171.3)].map(|(spread, expected)| {
         let values = [
-            ("spread", spread),
+            ("timeout-jitter", spread),
             ("delay", "7500us"),
             ("jitter", "10%"),
             ("logs", "different"),
@@ -252,7 +256,7 @@ fn figure_7_log_repair() -> String {
         let values = [
             ("servers", "7"),
             ("logs", "figure-7"),
-            ("skip", skip),
+            ("fast-backtrack", skip),
             ("jitter", "0%"),
             ("timeout", "5s"),
             ("heartbeat", "1s"),

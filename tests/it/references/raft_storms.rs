@@ -26,17 +26,17 @@ impl FaultInjector {
     const SETTINGS: [Values<'static>; 6] = [
         &[],
         &[("servers", "3"), ("snapshot", "3")],
-        &[("prevote", "on"), ("check", "on"), ("read", "lease")],
-        &[("batch", "1"), ("skip", "off"), ("keys", "3")],
-        &[("spares", "2"), ("change", "joint"), ("snapshot", "7")],
-        &[("servers", "4"), ("spares", "1"), ("check", "on")],
+        &[("prevote", "on"), ("check-quorum", "on"), ("read", "lease")],
+        &[("batch", "1"), ("fast-backtrack", "off"), ("keys", "3")],
+        &[("spares", "2"), ("conf-change", "joint"), ("snapshot", "7")],
+        &[("servers", "4"), ("spares", "1"), ("check-quorum", "on")],
     ];
 
     fn new(overrides: Values<'_>, seed: u64) -> Self {
         let mut values = vec![
             ("writes", "20ms"),
             ("reads", "20ms"),
-            ("patience", "50ms"),
+            ("client-timeout", "50ms"),
             ("reorder", "on"),
         ];
         values.extend(Self::SETTINGS[usize::try_from(seed % 6).unwrap()]);
@@ -259,16 +259,16 @@ fn check_disabled_rules() -> usize {
         // Needs two candidates in one term, and a voter that crashes between their requests.
         (
             &[
-                ("keep-vote", "off"),
+                ("durable-votes", "off"),
                 ("timeout", "50ms"),
-                ("spread", "20ms"),
+                ("timeout-jitter", "20ms"),
             ],
             ONE_LEADER,
         ),
         (&[("up-to-date", "off")], NOTHING_LOST),
         (&[("own-term", "off"), ("logs", "figure-8")], NOTHING_LOST),
         (&[("sessions", "off")], &["once"]),
-        (&[("read", "memory")], &["fresh-reads"]),
+        (&[("read", "local")], &["fresh-reads"]),
     ];
     for (values, guarded) in cases {
         let found = (0..2_000).find_map(|seed| {

@@ -15,7 +15,7 @@ fn keeps_writes(level: &str, event: &str) -> bool {
         for (flush, apply) in [(1, 10), (1, 500), (100, 10), (100, 500)] {
             for after in [0, 10, 200, 800] {
                 let run = format!(
-                    "level={level};then={event};ship={ship}ms;flush={flush}ms;apply={apply}ms;after={after}ms"
+                    "level={level};next-event={event};r1-delay={ship}ms;flush={flush}ms;apply={apply}ms;delay={after}ms"
                 );
                 let run = link::decode_strict(&LAB, &run).unwrap();
                 holds &= LAB.engine.metric(&run, "missing") == Some(0);
@@ -37,7 +37,7 @@ fn commit_level_guarantees() -> String {
     ];
     let table = expected.map(|(level, expected)| {
         let row =
-            ["restart", "death", "blackout", "reload"].map(|event| keeps_writes(level, event));
+            ["restart", "crash", "power-outage", "reload"].map(|event| keeps_writes(level, event));
         assert_eq!(row, expected, "{level}");
         (level, row)
     });
@@ -50,7 +50,7 @@ fn commit_level_guarantees() -> String {
 
 fn failover_data_loss() -> String {
     let cases = [
-        ("furthest", "0/5001400", "“Order 103”", 2_560),
+        ("most-recent", "0/5001400", "“Order 103”", 2_560),
         ("r2", "0/5000A00", "“Order 102” and “Order 103”", 5_120),
     ];
     let results = cases.map(

@@ -17,9 +17,9 @@ fn tokens_provide_all_guarantees() -> String {
     let (mut runs, mut violations) = (0, 0);
     for behind in 2..=50 {
         for after in (0..=100).step_by(2) {
-            let run = format!("cure=token;in-order=on;behind={behind};after={after}ms");
+            let run = format!("strategy=token;in-order=on;lag={behind};delay={after}ms");
             runs += 1;
-            violations += probe(&run, "broken");
+            violations += probe(&run, "violated");
             assert_eq!(violations, 0, "{run}");
         }
     }
@@ -27,7 +27,8 @@ fn tokens_provide_all_guarantees() -> String {
 }
 
 fn token_wait_time() -> String {
-    let waits = ["scenario=token", "scenario=token;asks=r1"].map(|run| probe(run, "wait"));
+    let waits =
+        ["scenario=token", "scenario=token;read-from=r1"].map(|run| probe(run, "read-wait"));
     assert_eq!(waits, [46, 4]);
     waits.map(|wait| format!("{wait} ms")).join("; ")
 }

@@ -35,9 +35,9 @@ fn secret_threshold_risk() -> String {
     const ROUNDS: usize = 10;
     // 0 is neither general, 1 or 2 is one alone, and 3 is both.
     let attackers = |lost: usize, threshold: usize| {
-        let text = format!("scenario=secret-number;taken={lost};secret={threshold}");
+        let text = format!("scenario=secret-number;lost={lost};secret={threshold}");
         LAB.engine
-            .metric(&link::decode_strict(&LAB, &text).unwrap(), "who")
+            .metric(&link::decode_strict(&LAB, &text).unwrap(), "attackers")
             .unwrap()
     };
     for threshold in 1..=ROUNDS {
@@ -66,10 +66,10 @@ fn lone_attack_rate_matches_the_formula() {
         assert_near("formula", formula, expected, 5e-5);
         let mut run = Run::new(&LAB);
         run.cursor = Micros::END;
-        for (parameter, value) in [("loss", 30), ("taken", 0)] {
+        for (parameter, value) in [("loss", 30), ("lost", 0)] {
             run.config.set(parameter, value).unwrap();
         }
-        run.config.set("copies", copies.into()).unwrap();
+        run.config.set("messengers", copies.into()).unwrap();
         run.config.set("length", length.into()).unwrap();
         let lone_attacks = (0..RUNS).filter(|seed| {
             run.seed = (*seed).into();

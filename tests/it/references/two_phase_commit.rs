@@ -20,7 +20,7 @@ lab_helpers!(Cluster<TwoPhaseCommit>);
 fn cost(text: &str) -> (i64, i64) {
     let run = parse_run(&format!("scenario=commit;{text}"));
     let number = |metric| LAB.engine.metric(&run, metric).unwrap();
-    (number("messages"), number("forced"))
+    (number("messages"), number("forced-writes"))
 }
 
 /// Mohan, Lindsay and Obermarck 1986, sections 2 to 4, for a coordinator and three participants.
@@ -41,9 +41,9 @@ fn commit_cost() -> String {
 #[test]
 fn cost_depends_on_readers_aborts_and_participant_count() {
     let cases = [
-        ("protocol=presumed-abort;readers=2", (8, 3)),
-        ("protocol=basic;no=payment", (10, 6)),
-        ("protocol=presumed-abort;no=payment", (8, 2)),
+        ("protocol=presumed-abort;read-only=2", (8, 3)),
+        ("protocol=basic;no-voter=payment", (10, 6)),
+        ("protocol=presumed-abort;no-voter=payment", (8, 2)),
     ];
     for (text, expected) in cases {
         assert_eq!(cost(text), expected, "{text}");

@@ -5,7 +5,7 @@ use hb_sim::batch::*;
 use hb_sim::{Run, link};
 
 fn base() -> Run {
-    link::decode(&LAB, "scenario=lost-update;writes=20;react=60%").run
+    link::decode(&LAB, "scenario=lost-update;writes=20;follow-ups=60%").run
 }
 
 fn sweep(id: &str, max_values: u16) -> Sweep {

@@ -1,5 +1,6 @@
 //! Tests of `hb_sim` that need a real lab, which that crate can't depend on.
 
+mod aliases;
 mod batch;
 mod batch_bench;
 mod batch_message;

@@ -72,7 +72,7 @@ mod tests {
     /// durations.
     fn spans([first, second]: [(i64, i64); 2]) -> Vec<Span> {
         let run = format!(
-            "ann1-at={}ms;ann1-takes={}ms;ann2-at={}ms;ann2-takes={}ms",
+            "ann1-at={}ms;ann1-duration={}ms;ann2-at={}ms;ann2-duration={}ms",
             first.0, first.1, second.0, second.1
         );
         let ops = Operation::from_config(&link::decode_strict(&LAB, &run).unwrap().config);

@@ -52,7 +52,7 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
         Visualization::new("silence", "Ghost users", move || {
             view! { <GhostsFigure player /> }.into_any()
         })
-        .without_knobs(&["window"])
+        .without_knobs(&["jitter"])
         .with_legend(ghosts::legend),
     ];
     view! { <Shell playback=player.playback caption visualizations /> }.into_any()

@@ -6,7 +6,7 @@ use crate::raft::params;
 use hb_sim::link;
 
 /// S1 is leader from 30 ms on, every message takes 10 ms, and no other server times out on its own.
-const STABLE_LEADER: &str = "scenario=writes;servers=3;patience=1s";
+const STABLE_LEADER: &str = "scenario=writes;servers=3;client-timeout=1s";
 
 #[test]
 fn transfers_leadership_to_caught_up_server() {
@@ -21,7 +21,7 @@ fn transfers_leadership_to_caught_up_server() {
         ],
     );
     // Servers with a live leader ignore candidates, except for a transfer target.
-    for options in ["", ";check=on", ";check=on;prevote=on"] {
+    for options in ["", ";check-quorum=on", ";check-quorum=on;prevote=on"] {
         let run = format!("{text}{options};timeout=500ms;heartbeat=100ms");
         assert_eq!(metric(&run, Metric::Leader), 2, "{options}");
         assert_eq!(metric(&run, Metric::Term), 2, "{options}");
@@ -126,13 +126,13 @@ fn removed_server_disrupts_without_pre_vote_or_check_quorum() {
     let text = "scenario=election;do=700ms:members:n4:1234;length=5s";
     let elected = |extra: &str| metric(&format!("{text}{extra}"), Metric::Elected);
     assert!(elected("") > 1);
-    assert_eq!(elected(";check=on"), 1);
+    assert_eq!(elected(";check-quorum=on"), 1);
     assert_eq!(elected(";prevote=on"), 1);
 }
 
 #[test]
 fn membership_accepts_spares_and_rejects_unknown_servers() {
-    let base = "scenario=writes;servers=7;spares=2;change=joint;do=10ms:timeout:n3";
+    let base = "scenario=writes;servers=7;spares=2;conf-change=joint;do=10ms:timeout:n3";
     assert_transcript(
         &format!("{base},100ms:members:n3:189"),
         &[
@@ -159,7 +159,7 @@ fn membership_accepts_spares_and_rejects_unknown_servers() {
 fn any_quorum_response_renews_lease() {
     let read = |extra: &str| {
         let text = format!(
-            "scenario=writes;check=on;read=lease;do=10ms:timeout:n3,100ms:write:n1,{extra};length=1s"
+            "scenario=writes;check-quorum=on;read=lease;do=10ms:timeout:n3,100ms:write:n1,{extra};length=1s"
         );
         LAB.engine.transcript(&parse_run(&text))
     };
@@ -176,7 +176,7 @@ fn any_quorum_response_renews_lease() {
 fn timeout_now_revokes_lease() {
     // TimeoutNow may still be in flight, and followers would vote for its target despite hearing
     // from S1.
-    let text = "scenario=writes;servers=3;check=on;read=lease;timeout=200ms;heartbeat=50ms;do=10ms:timeout:n3,100ms:partition:n4,120ms:transfer:n3:2,350ms:read:n2;length=1s";
+    let text = "scenario=writes;servers=3;check-quorum=on;read=lease;timeout=200ms;heartbeat=50ms;do=10ms:timeout:n3,100ms:partition:n4,120ms:transfer:n3:2,350ms:read:n2;length=1s";
     assert_transcript(
         text,
         &[
@@ -193,7 +193,7 @@ fn v1_links_keep_heartbeat_only_lease() {
         assert_eq!(decoded.notices, [], "{text}");
         decoded.run.config.get(params::READ).id()
     };
-    assert_eq!(read("raft;v=1;read=lease"), "beats");
+    assert_eq!(read("raft;v=1;read=lease"), "heartbeat-lease");
     assert_eq!(read("raft;v=2;read=lease"), "lease");
     assert_eq!(read("raft;read=lease"), "lease");
     assert_eq!(read("raft;v=1;read=index"), "index");

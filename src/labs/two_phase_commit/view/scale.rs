@@ -131,10 +131,10 @@ mod tests {
 
     #[test]
     fn main_axis_is_independent_of_crash_time() {
-        let first = scale("scenario=commit;moment=1ms").main;
+        let first = scale("scenario=commit;crash-at=1ms").main;
         for millis in [10, 16, 24, 35, 60] {
             for restart in ["never", "305ms"] {
-                let run = format!("scenario=commit;moment={millis}ms;back={restart}");
+                let run = format!("scenario=commit;crash-at={millis}ms;restart-at={restart}");
                 assert_eq!(scale(&run).main, first, "{run}");
             }
         }
