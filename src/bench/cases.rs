@@ -283,8 +283,8 @@ fn trials(count: u64) -> Measurement {
     let Some(model) = pbs::model("lnkd-disk") else {
         return timed(|| 0);
     };
-    let setting = StudyConfig::new(3, Quorums::One { r: 1, w: 1 }, model.delays());
-    let mut study = Study::new(setting, 1);
+    let config = StudyConfig::new(3, Quorums::One { r: 1, w: 1 }, model.delays());
+    let mut study = Study::new(config, 1);
     timed(|| {
         study.advance(u32::try_from(count).unwrap_or(u32::MAX));
         count

@@ -4,7 +4,7 @@
 #[cfg(not(target_arch = "wasm32"))]
 #[expect(
     clippy::disallowed_types,
-    reason = "measuring is what this program is for"
+    reason = "benchmarks measure wall-clock time"
 )]
 pub fn now() -> f64 {
     use std::sync::OnceLock;
@@ -36,7 +36,7 @@ pub fn cpu_time() -> f64 {
 
 /// Returns wall-clock time, since browsers don't expose CPU time.
 #[cfg(target_arch = "wasm32")]
-pub fn worked() -> f64 {
+pub fn cpu_millis() -> f64 {
     now()
 }
 

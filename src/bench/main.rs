@@ -8,7 +8,7 @@ mod clock;
 mod replicate;
 
 #[cfg(not(target_arch = "wasm32"))]
-#[expect(clippy::print_stdout, reason = "it is what the program is for")]
+#[expect(clippy::print_stdout, reason = "the results are written to stdout")]
 fn main() {
     for case in cases::ALL {
         for size in case.sizes {

@@ -183,7 +183,7 @@ impl Protocol for Replicate {
         const {
             &[
                 Property::new("committed-is-written", "Committed entries are written")
-                    .promise("No node commits an entry it has not written.")
+                    .description("No node commits an entry it has not written.")
                     .check(|world| {
                         let holds = world
                             .states()

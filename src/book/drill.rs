@@ -18,15 +18,15 @@ pub struct DrillTemplate {
     /// means no narration.
     pub at: String,
     /// The visualization shown with the answer. Empty means the lab's first.
-    pub picture: String,
+    pub visualization: String,
     /// The metric to predict.
-    pub probe: String,
+    pub metric: String,
     /// The question.
-    pub ask: String,
+    pub prompt: String,
     /// The answer options.
     pub answers: Vec<Answer<String>>,
     /// An explanation that applies to every outcome.
-    pub why: String,
+    pub explanation: String,
     /// The variable tables, evaluated in order.
     pub draws: Vec<VariableTable>,
 }
@@ -61,11 +61,11 @@ pub struct DrillInstance {
     /// The metric to predict.
     pub metric: String,
     /// The question.
-    pub ask: String,
+    pub prompt: String,
     /// The answer options, in display order.
     pub answers: Vec<Answer<i64>>,
     /// The explanation of the outcome.
-    pub why: String,
+    pub explanation: String,
 }
 
 impl DrillTemplate {
@@ -95,10 +95,10 @@ impl DrillTemplate {
         DrillInstance {
             run: format!("{};seed={seed}", interpolate(&self.run)),
             at: self.at.clone(),
-            metric: interpolate(&self.probe),
-            ask: interpolate(&self.ask),
+            metric: interpolate(&self.metric),
+            prompt: interpolate(&self.prompt),
             answers,
-            why: interpolate(&self.why),
+            explanation: interpolate(&self.explanation),
         }
     }
 
@@ -195,7 +195,7 @@ mod tests {
         };
         DrillTemplate {
             run: "n={n};w={w}".to_owned(),
-            ask: "{both}: {n-w+1} or {x}?".to_owned(),
+            prompt: "{both}: {n-w+1} or {x}?".to_owned(),
             answers: ["{n}", "{w}", "{n+w}"].map(answer).to_vec(),
             draws: vec![
                 table(&["n"], &[&["3"], &["5"]]),
@@ -209,7 +209,7 @@ mod tests {
     fn interpolates_variables_and_sums() {
         let drill = template().instantiate(3);
         assert_eq!(drill.run, "n=5;w=2;seed=3");
-        assert_eq!(drill.ask, "5 and 2: 4 or {x}?");
+        assert_eq!(drill.prompt, "5 and 2: 4 or {x}?");
     }
 
     #[test]

@@ -66,20 +66,23 @@ fn for_each_markup(chapter: &mut Chapter, region: Region, visit: &mut impl FnMut
             (Segment::Lab(lab), Region::Text) => visit(&mut lab.caption),
             (Segment::Live(figure), Region::Text) => visit(&mut figure.caption),
             (Segment::Quiz(quiz), Region::Text) => {
-                visit(&mut quiz.ask);
+                visit(&mut quiz.prompt);
                 let texts = quiz.options.iter_mut().map(|option| &mut option.text);
                 texts.for_each(&mut *visit);
             }
             (Segment::Quiz(quiz), Region::Explanation) => {
-                let explanations = quiz.options.iter_mut().map(|option| &mut option.why);
+                let explanations = quiz
+                    .options
+                    .iter_mut()
+                    .map(|option| &mut option.explanation);
                 explanations.for_each(&mut *visit);
             }
             (Segment::Predict(predict), Region::Text) => {
-                visit(&mut predict.ask);
+                visit(&mut predict.prompt);
                 let texts = predict.options.iter_mut().map(|option| &mut option.text);
                 texts.for_each(&mut *visit);
             }
-            (Segment::Predict(predict), Region::Explanation) => visit(&mut predict.explain),
+            (Segment::Predict(predict), Region::Explanation) => visit(&mut predict.explanation),
             (Segment::Exercise(exercise), Region::Text) => visit(&mut exercise.task),
             (Segment::Exercise(exercise), Region::Solution) => visit(&mut exercise.solution),
             _ => {}
@@ -99,13 +102,13 @@ fn for_each_question_markup(
     visit: &mut impl FnMut(&mut Markup),
 ) {
     match region {
-        Region::Text => visit(&mut question.ask),
+        Region::Text => visit(&mut question.prompt),
         Region::Answer => {
             visit(&mut question.short);
             visit(&mut question.full);
             visit(&mut question.mistakes);
             for follow_up in &mut question.follow_ups {
-                visit(&mut follow_up.ask);
+                visit(&mut follow_up.prompt);
                 visit(&mut follow_up.answer);
             }
         }

@@ -107,7 +107,7 @@ pub struct Chapter {
     /// The key takeaway (inline).
     pub insight: Markup,
     /// The chapters to read first.
-    pub needs: Vec<Prerequisite>,
+    pub prerequisites: Vec<Prerequisite>,
     /// The word count, excluding quizzes, exercises, and questions.
     pub words: usize,
     /// The headings, in order.
@@ -206,20 +206,20 @@ pub struct LiveFigure {
     /// The initial run, in the format that follows `lab:<name>;` in a link.
     pub run: String,
     /// The visualization to show. Empty means the lab's first.
-    pub shows: String,
+    pub visualization: String,
     /// The parameters that get controls. Empty means the lab's default controls.
-    pub knobs: Vec<String>,
+    pub controls: Vec<String>,
     /// Whether the figure has playback controls.
-    pub plays: bool,
+    pub has_playback: bool,
     /// Whether there is a button to rerun with a new seed.
-    pub again: bool,
+    pub can_reseed: bool,
     /// The name of the action applied when a node is clicked, such as `crash`. Empty means none.
-    pub press: String,
+    pub click_action: String,
     /// Instructions on what to do and what to look for (inline).
     pub caption: Markup,
     /// The figure in its initial state (block). Filled in by the prerenderer, since this crate
     /// can't render labs.
-    pub picture: Markup,
+    pub html: Markup,
 }
 
 /// A multiple-choice question that tests one idea.
@@ -228,7 +228,7 @@ pub struct Quiz {
     /// The anchor, which is also the key in the reader's saved progress.
     pub id: String,
     /// The question (block).
-    pub ask: Markup,
+    pub prompt: Markup,
     /// Two or more options, exactly one of which is correct.
     pub options: Vec<QuizOption>,
 }
@@ -239,9 +239,9 @@ pub struct QuizOption {
     /// The label (inline).
     pub text: Markup,
     /// Whether this is the correct option.
-    pub right: bool,
+    pub is_correct: bool,
     /// An explanation of why it is correct or incorrect (block).
-    pub why: Markup,
+    pub explanation: Markup,
 }
 
 /// A prediction: the reader guesses a run's result, and the simulator checks it.
@@ -250,19 +250,19 @@ pub struct Predict {
     /// The anchor, which is also the key in the reader's saved progress.
     pub id: String,
     /// The question (block).
-    pub ask: Markup,
+    pub prompt: Markup,
     /// The lab's name.
     pub lab: String,
     /// The run, in the format that follows `lab:<name>;` in a link.
     pub run: String,
     /// The run's URL relative to the site root. Empty if no chapter includes the lab.
-    pub address: String,
+    pub url: String,
     /// The metric to predict.
-    pub probe: String,
+    pub metric: String,
     /// Two or more options, exactly one of which matches the simulator's result.
     pub options: Vec<PredictOption>,
     /// The explanation shown after any answer (block).
-    pub explain: Markup,
+    pub explanation: Markup,
 }
 
 /// A prediction option.
@@ -295,7 +295,7 @@ pub struct Question {
     /// The concepts covered. Never empty.
     pub concepts: Vec<String>,
     /// The question (block).
-    pub ask: Markup,
+    pub prompt: Markup,
     /// A short answer suitable for saying aloud (block).
     pub short: Markup,
     /// The full answer, with the reasoning, trade-off, and failure case (block).
@@ -312,7 +312,7 @@ pub struct Question {
 #[derive(Serialize, Deserialize, Clone, Debug, PartialEq)]
 pub struct FollowUp {
     /// The question (inline).
-    pub ask: Markup,
+    pub prompt: Markup,
     /// A short answer suitable for saying aloud (inline).
     pub answer: Markup,
 }
@@ -350,7 +350,7 @@ pub enum CardFace {
     /// An interview question.
     Question {
         /// The question (block).
-        ask: Markup,
+        prompt: Markup,
         /// A short answer suitable for saying aloud (block).
         short: Markup,
     },
@@ -381,7 +381,7 @@ pub struct QuestionCard {
     /// The concepts covered.
     pub concepts: Vec<String>,
     /// The question (block).
-    pub ask: Markup,
+    pub prompt: Markup,
 }
 
 /// The difficulty level of an interview question.
@@ -411,7 +411,7 @@ pub struct Source {
     /// The year of publication.
     pub year: i32,
     /// The venue: a journal, conference, website, or section.
-    pub place: String,
+    pub venue: String,
     /// The URL.
     pub url: String,
     /// A note on why the source is worth reading.

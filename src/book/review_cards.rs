@@ -98,7 +98,7 @@ fn chapter_cards(
         let section = concept.and_then(|concept| sections.get(concept).copied());
         let section = section.unwrap_or(headings.len());
         let face = CardFace::Question {
-            ask: question.ask.clone(),
+            prompt: question.prompt.clone(),
             short: question.short.clone(),
         };
         let name = format!("question/{}", question.id);

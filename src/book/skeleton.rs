@@ -77,7 +77,7 @@ impl QuestionCard {
     /// Returns a copy without the question text.
     pub fn skeleton(&self) -> Self {
         Self {
-            ask: PRERENDERED,
+            prompt: PRERENDERED,
             ..self.clone()
         }
     }
@@ -87,7 +87,7 @@ impl Question {
     /// Returns a copy without the question and answer text.
     pub fn skeleton(&self) -> Self {
         Self {
-            ask: PRERENDERED,
+            prompt: PRERENDERED,
             short: PRERENDERED,
             full: PRERENDERED,
             mistakes: PRERENDERED,
@@ -111,12 +111,12 @@ mod tests {
             id: "gone-comment".into(),
             level: Level::Senior,
             concepts: vec!["clock-skew".into()],
-            ask: prose(),
+            prompt: prose(),
             short: prose(),
             full: prose(),
             mistakes: prose(),
             follow_ups: vec![FollowUp {
-                ask: prose(),
+                prompt: prose(),
                 answer: prose(),
             }],
             proof: Some("chapter/time-and-clocks/#run=clock-skew".into()),
@@ -126,7 +126,7 @@ mod tests {
                 title: "Time".into(),
                 ..ChapterCard::default()
             },
-            needs: vec![Prerequisite {
+            prerequisites: vec![Prerequisite {
                 slug: "words".into(),
                 title: Some("Words".into()),
             }],
@@ -148,7 +148,7 @@ mod tests {
     fn keeps_metadata() {
         let (chapter, skeleton) = (chapter(), chapter().skeleton());
         assert_eq!(skeleton.card, chapter.card);
-        assert_eq!(skeleton.needs, chapter.needs);
+        assert_eq!(skeleton.prerequisites, chapter.prerequisites);
     }
 
     #[test]

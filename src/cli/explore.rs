@@ -35,7 +35,7 @@ pub struct Args {
 /// Runs the command.
 #[expect(
     clippy::disallowed_types,
-    reason = "how long it took is part of the answer"
+    reason = "the output includes the elapsed time"
 )]
 pub fn command(args: Args) -> Result<CommandOutput, CliError> {
     let mut run = args.selection.run()?;
@@ -118,8 +118,8 @@ impl LimitOverrides {
             duplicates: self.duplicates.unwrap_or(defaults.duplicates),
             crashes: self.crashes.unwrap_or(defaults.crashes),
             requests: self.requests.unwrap_or(defaults.requests),
-            kept: self.redelivery.unwrap_or(defaults.kept),
-            alike: self.symmetry.unwrap_or(defaults.alike),
+            redelivery: self.redelivery.unwrap_or(defaults.redelivery),
+            symmetry: self.symmetry.unwrap_or(defaults.symmetry),
         }
     }
 }
@@ -169,7 +169,7 @@ fn format_limits(limits: Limits) -> String {
         limits.duplicates,
         limits.crashes,
         limits.requests,
-        if limits.kept {
+        if limits.redelivery {
             ", unlimited redelivery"
         } else {
             ""
@@ -211,8 +211,8 @@ fn json_output(
             "duplicates": limits.duplicates,
             "crashes": limits.crashes,
             "requests": limits.requests,
-            "kept": limits.kept,
-            "alike": limits.alike,
+            "kept": limits.redelivery,
+            "alike": limits.symmetry,
         },
         "seconds": seconds,
     });

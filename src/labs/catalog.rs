@@ -22,13 +22,13 @@ impl Catalog for Labs {
         decode(lab, run).map(|_| ())
     }
 
-    fn metric(&self, lab: &str, run: &str, probe: &str) -> Result<i64, CatalogError> {
+    fn metric(&self, lab: &str, run: &str, metric: &str) -> Result<i64, CatalogError> {
         let run = decode(lab, run)?;
         run.lab
             .engine
-            .metric(&run, probe)
+            .metric(&run, metric)
             .ok_or_else(|| CatalogError {
-                message: format!("the run has no metric {probe:?}"),
+                message: format!("the run has no metric {metric:?}"),
                 help: format!(
                     "the lab's metrics are: {}",
                     lab_card(run.lab).metrics.join(", ")
@@ -106,21 +106,21 @@ fn drill_card(lab: &str, drill: &Drill) -> DrillTemplate {
         lab: lab.to_owned(),
         run: parts().filter(is_parameter).collect::<Vec<_>>().join(";"),
         at: value_of("at=").unwrap_or_default().to_owned(),
-        picture: value_of("picture=").unwrap_or_default().to_owned(),
-        probe: drill.metric.to_owned(),
-        ask: drill.question.to_owned(),
+        visualization: value_of("picture=").unwrap_or_default().to_owned(),
+        metric: drill.metric.to_owned(),
+        prompt: drill.question.to_owned(),
         answers: drill.answers.iter().map(answer).collect(),
-        why: drill.explanation.to_owned(),
+        explanation: drill.explanation.to_owned(),
         draws: drill.draws.iter().map(convert_draw).collect(),
     }
 }
 
-fn convert_draw(convert_draw: &Draw) -> book::VariableTable {
+fn convert_draw(draw: &Draw) -> book::VariableTable {
     let to_strings =
         |to_strings: &&[&str]| to_strings.iter().map(|word| (*word).to_owned()).collect();
     book::VariableTable {
-        names: to_strings(&convert_draw.names),
-        rows: convert_draw.rows.iter().map(to_strings).collect(),
+        names: to_strings(&draw.names),
+        rows: draw.rows.iter().map(to_strings).collect(),
     }
 }
 

@@ -21,13 +21,13 @@ use web_sys::HtmlElement;
 
 use super::render::{CAPTION, Presentation, ViewFn, caption, view};
 use hb_kit::dom::browser;
-use hb_kit::hydrate::hydration::{DomChanged, HydrationMode, take_over, yield_to_browser};
+use hb_kit::hydrate::hydration::{DomChanged, HydrationMode, run_hydration, yield_to_browser};
 use hb_kit::hydrate::hydration_guard::{ELEMENT_COUNT_ATTR, is_unmodified};
 use hb_kit::layout::shell::WorkbenchRenderer;
 use hb_kit::panels::share::RequestedRun;
 use hb_kit::site::lab_loader::{
     self, ANSWER_ATTR, FIGURE_ATTR, INITIAL_RUN_ATTR, LAB_ATTR, METRIC_ATTR, READY_ATTR,
-    REQUESTED_RUN_ATTR, STANDALONE_ATTR, heard,
+    REQUESTED_RUN_ATTR, STANDALONE_ATTR, events,
 };
 use hb_kit::site::release::{LoadFailure, diagnose_failure};
 use hb_kit::site::{load_status, storage_notice};
@@ -105,10 +105,10 @@ pub fn start(loaders: ChunkLoaders) {
         loaders,
         mounts: Rc::default(),
     };
-    runtime.on(heard::OPEN, |runtime, mount| runtime.open(mount, || ()));
-    runtime.on(heard::CLOSE, |runtime, mount| runtime.close(&mount));
-    runtime.on(heard::SHOW, |runtime, mount| runtime.show(&mount));
-    runtime.on(heard::MEASURE, |runtime, mount| {
+    runtime.on(events::OPEN, |runtime, mount| runtime.open(mount, || ()));
+    runtime.on(events::CLOSE, |runtime, mount| runtime.close(&mount));
+    runtime.on(events::SHOW, |runtime, mount| runtime.show(&mount));
+    runtime.on(events::MEASURE, |runtime, mount| {
         runtime.answer_prediction(mount);
     });
     // Use a separate task so that compiling the bundle and hydrating a lab don't form one long
@@ -212,7 +212,7 @@ impl Runtime {
             view(chunk.view, &run, form, caption(caption_html))
         };
         while self.pending_request(mount).is_some() {
-            let (view, hydrated) = take_over(mount, HydrationMode::Incremental, || {
+            let (view, hydrated) = run_hydration(mount, HydrationMode::Incremental, || {
                 attach(mount, app.clone())
             });
             self.set_view(mount, Some(view));

@@ -147,7 +147,7 @@ async fn attach(
     use wasm_bindgen::JsCast;
 
     use hb_kit::dom::browser::{mark_ready, site_path};
-    use hb_kit::hydrate::hydration::take_over;
+    use hb_kit::hydrate::hydration::run_hydration;
 
     let owner = std::rc::Rc::new(std::cell::Cell::new(None));
     let owner_slot = owner.clone();
@@ -157,7 +157,7 @@ async fn attach(
     };
     // Dropping the handle would unmount the text.
     let elements = || hydrate_from(root.clone().unchecked_into(), app).forget();
-    let ((), hydration) = take_over(root, pace, elements);
+    let ((), hydration) = run_hydration(root, pace, elements);
     let is_hydrated = hydration.await.is_ok();
     match is_hydrated {
         true => mark_ready(),

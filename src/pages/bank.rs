@@ -236,7 +236,7 @@ fn QuestionEntry(
             false => _ = ids.remove(&stored_id.get_value()),
         });
     };
-    let prompt = card.ask.clone();
+    let prompt = card.prompt.clone();
     let hidden = move || !filter.with(|filter| filter.matches(&card));
     let answer = {
         let (id, chapter) = (id.clone(), chapter.clone());
@@ -299,7 +299,7 @@ mod tests {
             chapter: "replication".to_owned(),
             level: Level::Senior,
             concepts: vec!["quorum".to_owned(), "read-repair".to_owned()],
-            ask: hb_book::Markup::default(),
+            prompt: hb_book::Markup::default(),
         }
     }
 

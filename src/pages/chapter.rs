@@ -109,7 +109,7 @@ fn ChapterView(chapter: Arc<Chapter>) -> impl IntoView {
                 <HydrationBoundary>
                     <ChapterHeader card=chapter.card.clone() />
                     <ResumeBanner chapter=slug.clone() />
-                    <Prerequisites needs=chapter.needs.clone() />
+                    <Prerequisites prerequisites=chapter.prerequisites.clone() />
                     <div
                         class="chapter-body"
                         node_ref=body
@@ -144,8 +144,8 @@ fn ChapterHeader(card: ChapterCard) -> impl IntoView {
 
 /// Links to the prerequisite chapters, skipping any that aren't written yet.
 #[component]
-fn Prerequisites(needs: Vec<Prerequisite>) -> impl IntoView {
-    let links: Vec<_> = needs
+fn Prerequisites(prerequisites: Vec<Prerequisite>) -> impl IntoView {
+    let links: Vec<_> = prerequisites
         .into_iter()
         .filter_map(|need| need.title.map(|title| (need.slug, title)))
         .map(|(slug, title)| view! { <span><a href=chapter_url(&slug)>{title}</a></span> })

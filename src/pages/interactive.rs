@@ -217,7 +217,7 @@ impl Prediction {
         });
     }
 
-    /// Sets `class` on exactly those options whose value satisfies `is_so`.
+    /// Sets `class` on exactly those options whose value satisfies `predicate`.
     fn toggle_class(&self, class: &str, predicate: impl Fn(i64) -> bool) {
         for input in self.inputs() {
             let value = input.value().parse();

@@ -77,7 +77,7 @@ fn find(library: &Library, id: &str) -> Option<LoadState<QuestionData>> {
 #[component]
 fn QuestionView(data: Arc<QuestionData>) -> impl IntoView {
     let (card, question) = (*data).clone();
-    let prompt = question.ask.clone();
+    let prompt = question.prompt.clone();
     view! {
         <article class="page question-alone">
             <h1 tabindex="-1">"Interview question"</h1>

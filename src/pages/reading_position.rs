@@ -86,7 +86,7 @@ pub fn ResumeBanner(
         study_store::open();
         // Snapshot the position on open, since it follows the reader from here on.
         target.set(study_store::with_untracked(|doc| {
-            let position = doc.places.get(&chapter)?;
+            let position = doc.positions.get(&chapter)?;
             let (id, _) = parse_position(position.value.text());
             let heading = headings().into_iter().find(|heading| heading.id() == id)?;
             let title = heading.text_content().unwrap_or_default();
@@ -168,7 +168,7 @@ pub fn ContinueReading() -> impl IntoView {
     view! { <p class="return">{move || target().map(render)}</p> }
 }
 
-/// Scrolls to the block with index `piece` after the heading in the URL fragment.
+/// Scrolls to the block with index `block` after the heading in the URL fragment.
 fn scroll_to_block(block: usize) {
     let heading = document().get_element_by_id(&browser::fragment());
     if let Some(element) = heading

@@ -77,9 +77,9 @@ fn search_documents(book: &Book) -> Vec<Document> {
     });
     documents.extend(app_pages.map(|head| Document {
         kind: Kind::Section,
-        address: head.path.trim_start_matches('/').to_owned(),
+        url: head.path.trim_start_matches('/').to_owned(),
         title: head.title.replace(&format!(" · {BOOK_TITLE}"), ""),
-        of: String::new(),
+        parent: String::new(),
         text: head.description.clone(),
         aliases: Vec::new(),
     }));

@@ -47,14 +47,14 @@ mod tests {
 
     #[test]
     fn links_to_book_and_loads_only_labs_bundle() {
-        let picture = Markup(Some("<section></section>".into()));
+        let markup = Markup(Some("<section></section>".into()));
         let lab = Page {
             card: PageCard {
                 slug: "quorum".into(),
                 title: "Quorums".into(),
                 ..PageCard::default()
             },
-            text: Markup(Some(text::workbench("quorum", &picture))),
+            text: Markup(Some(text::workbench("quorum", &markup))),
             ..Page::default()
         };
         let script = Script {

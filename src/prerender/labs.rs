@@ -21,13 +21,13 @@ fn opening_figure() -> LiveFigure {
         id: "opening".to_owned(),
         lab: "clock-skew".to_owned(),
         run: "scenario=two-writes".to_owned(),
-        shows: "order".to_owned(),
-        knobs: vec!["offset".to_owned()],
-        plays: false,
-        again: false,
-        press: String::new(),
+        visualization: "order".to_owned(),
+        controls: vec!["offset".to_owned()],
+        has_playback: false,
+        can_reseed: false,
+        click_action: String::new(),
         caption: Markup(Some(String::new())),
-        picture: Markup(None),
+        html: Markup(None),
     }
 }
 
@@ -73,20 +73,20 @@ impl RenderCache {
         Ok(())
     }
 
-    fn render_figure(&self, render_figure: &mut LiveFigure, page: &str) -> Result<(), String> {
-        let caption = render_figure.caption.0.as_deref().unwrap_or_default();
-        let html = self.get_or_render(format!("{page} {render_figure:?}"), || {
-            let form = Some(text::figure_config(render_figure));
-            render::to_html(&render_figure.lab, &render_figure.run, form, page, caption)
+    fn render_figure(&self, figure: &mut LiveFigure, page: &str) -> Result<(), String> {
+        let caption = figure.caption.0.as_deref().unwrap_or_default();
+        let html = self.get_or_render(format!("{page} {figure:?}"), || {
+            let form = Some(text::figure_config(figure));
+            render::to_html(&figure.lab, &figure.run, form, page, caption)
         });
-        let attribute = format!("data-picture=\"{}\"", render_figure.shows);
-        if !render_figure.shows.is_empty() && !html.contains(&attribute) {
+        let attribute = format!("data-picture=\"{}\"", figure.visualization);
+        if !figure.visualization.is_empty() && !html.contains(&attribute) {
             return Err(format!(
                 "{page}#{}: lab `{}` has no view `{}`",
-                render_figure.id, render_figure.lab, render_figure.shows
+                figure.id, figure.lab, figure.visualization
             ));
         }
-        render_figure.picture = Markup(Some(html));
+        figure.html = Markup(Some(html));
         Ok(())
     }
 
@@ -190,7 +190,7 @@ mod tests {
                 ..opening_figure()
             };
             cache.render_figure(&mut figure, "").unwrap();
-            figure.picture
+            figure.html
         };
         let first = render("scenario=two-writes");
         assert_ne!(render("scenario=two-writes;offset=3ms"), first);
@@ -200,7 +200,7 @@ mod tests {
     #[test]
     fn rejects_unknown_visualization() {
         let mut figure = LiveFigure {
-            shows: "nothing".into(),
+            visualization: "nothing".into(),
             ..opening_figure()
         };
         let error = RenderCache::default()

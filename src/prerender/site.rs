@@ -55,7 +55,7 @@ pub struct Pages<'a> {
     source: &'a Book,
     /// The book with links numbered for print, labs rendered, and data files named.
     book: Book,
-    stock: SharedBook,
+    shared_book: SharedBook,
     heads: Vec<PageMeta>,
     /// The link preview images.
     previews: PreviewImages,
@@ -106,7 +106,7 @@ impl<'a> Site<'a> {
         Ok(Pages {
             site: self,
             source,
-            stock: SharedBook::new(&book),
+            shared_book: SharedBook::new(&book),
             heads: all_pages(&book.contents, &book.chapters, &book.bank.questions),
             previews: PreviewImages::render(source, self.mode)?,
             book,
@@ -135,7 +135,7 @@ impl Pages<'_> {
         })
     }
 
-    /// Writes everything that Trunk doesn't, stopping early if `is_wanted` returns false. Returns
+    /// Writes everything that Trunk doesn't, stopping early if `keep_going` returns false. Returns
     /// whether it finished.
     ///
     /// # Errors
@@ -166,7 +166,7 @@ impl Pages<'_> {
             ..
         } = self.site;
         let (html, data) = (
-            render(&self.stock, &head.path),
+            render(&self.shared_book, &head.path),
             page_data(&self.book, head)?,
         );
         let page = document(shell, head, &self.preview(head, &head.path), &html, &data)?;
@@ -199,7 +199,7 @@ impl Pages<'_> {
         self.book.labs.iter().try_for_each(write_embed)
     }
 
-    /// Writes a page that doesn't run the app. It uses the preview image of the page at `like`, and
+    /// Writes a page that doesn't run the app. It uses the preview image of the page at `preview_path`, and
     /// `style` is added after the site's styles.
     fn write_static_page(
         &self,
@@ -297,11 +297,11 @@ fn with_notes(book: &Book) -> Book {
 }
 
 /// Renders the app at `path` to HTML.
-fn render(stock: &SharedBook, path: &str) -> String {
+fn render(shared_book: &SharedBook, path: &str) -> String {
     let owner = Owner::new_root(Some(Arc::new(SsrSharedContext::new())));
     let html = owner.with(|| {
         provide_context(RequestUrl::new(path));
-        let library = Library::from_book(stock);
+        let library = Library::from_book(shared_book);
         view! { <App library base="" /> }.to_html()
     });
     owner.cleanup();

@@ -2,7 +2,7 @@
 
 #![expect(
     clippy::disallowed_types,
-    reason = "the time is told to whoever builds, and is in no page"
+    reason = "build timings are logged and don't affect the output"
 )]
 
 use std::time::Instant;

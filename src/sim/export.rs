@@ -72,8 +72,10 @@ struct RunRecord<'a, W: World> {
     version: u16,
     link: String,
     end: u64,
-    cut_short: bool,
-    broken: Vec<ViolationRecord<'a>>,
+    #[serde(rename = "cut_short")]
+    truncated: bool,
+    #[serde(rename = "broken")]
+    violations: Vec<ViolationRecord<'a>>,
     events: Vec<EventRecord<'a, W>>,
 }
 
@@ -120,8 +122,8 @@ fn run_record<'a, W: World>(run: &Run, history: &'a History<W>) -> RunRecord<'a,
         version: run.lab.version,
         link: link::encode(run),
         end: history.end().0,
-        cut_short: history.truncated(),
-        broken: violations.collect(),
+        truncated: history.truncated(),
+        violations: violations.collect(),
         events: events.collect(),
     }
 }

@@ -28,7 +28,7 @@ pub struct Verdict {
     /// The invariant's display name.
     pub name: &'static str,
     /// The statement of the invariant.
-    pub promise: &'static str,
+    pub description: &'static str,
     /// Why the invariant doesn't apply to this run, or `None` if it does.
     pub skip_reason: Option<&'static str>,
     /// The first violation and its time, or `None` if the invariant held throughout.
@@ -120,7 +120,7 @@ impl<W: World> History<W> {
         let new_verdict = |property: &super::world::Property<W>| Verdict {
             id: property.id,
             name: property.name,
-            promise: property.promise,
+            description: property.description,
             skip_reason: (property.skip_reason)(start),
             violation: None,
         };

@@ -241,13 +241,13 @@ impl Outcome<'_> {
 
 /// An invariant's metadata, independent of the world type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Promise {
+pub struct PropertyInfo {
     /// The identifier used in tests and model checks, such as `no-lost-update`.
     pub id: &'static str,
     /// The display name.
     pub name: &'static str,
     /// A one-sentence statement of the invariant.
-    pub promise: &'static str,
+    pub description: &'static str,
 }
 
 /// Type-erased functions for simulating a [`Lab`]'s runs.
@@ -262,7 +262,7 @@ pub struct Engine {
     /// Checks whether the run solves a challenge. The error says what is missing.
     pub check_challenge: fn(&Run, &Challenge) -> Result<(), String>,
     /// Returns the world's invariants.
-    pub properties: fn() -> Vec<Promise>,
+    pub properties: fn() -> Vec<PropertyInfo>,
     /// Returns the ID and description of each violation in the run.
     pub violations: fn(&Run) -> Vec<(&'static str, String)>,
     /// Simulates the run and returns its history.
@@ -291,12 +291,12 @@ impl Engine {
                 })
             },
             properties: || {
-                let promise = |property: &super::world::Property<W>| Promise {
+                let description = |property: &super::world::Property<W>| PropertyInfo {
                     id: property.id,
                     name: property.name,
-                    promise: property.promise,
+                    description: property.description,
                 };
-                W::properties().iter().map(promise).collect()
+                W::properties().iter().map(description).collect()
             },
             violations: |run| {
                 let history = History::<W>::simulate(run);

@@ -12,9 +12,9 @@ pub mod config;
 pub mod declaration;
 pub mod divergence;
 pub mod export;
-pub mod followers;
 pub mod history;
 pub mod lab;
+pub mod leader_follower;
 pub mod link;
 pub mod model_check;
 pub mod parameter;
@@ -39,7 +39,7 @@ pub use divergence::{Divergence, first_divergence};
 pub use export::Format;
 pub use hb_theory::{Micros, Random};
 pub use history::{DynHistory, Entry, History, Verdict};
-pub use lab::{Engine, ForcedValue, Lab, Outcome, Promise};
+pub use lab::{Engine, ForcedValue, Lab, Outcome, PropertyInfo};
 pub use link::{Decoded, Notice};
 pub use parameter::{
     Choice, InvalidValue, Kind, MS, Parameter, Scale, Unit, inherit_groups, millis,

@@ -141,7 +141,7 @@ pub struct Property<W> {
     /// The display name.
     pub name: &'static str,
     /// A one-sentence statement of the invariant.
-    pub promise: &'static str,
+    pub description: &'static str,
     /// Checks the invariant. Called after every event until the first violation.
     pub check: fn(&W) -> Result<(), Violation>,
     /// Given the initial world, returns why the invariant doesn't apply to the run, or `None` if it
@@ -155,7 +155,7 @@ impl<W> Property<W> {
         Self {
             id,
             name,
-            promise: "",
+            description: "",
             check: |_| violated("this invariant has no check"),
             skip_reason: |_| None,
         }
@@ -163,8 +163,11 @@ impl<W> Property<W> {
 
     /// Sets the statement of the invariant.
     #[must_use]
-    pub const fn promise(self, promise: &'static str) -> Self {
-        Self { promise, ..self }
+    pub const fn description(self, description: &'static str) -> Self {
+        Self {
+            description,
+            ..self
+        }
     }
 
     /// Sets the check function.

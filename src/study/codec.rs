@@ -79,11 +79,11 @@ impl Document {
         for (name, value) in [
             (BOOK_FIELD, BOOK_ID.into()),
             (VERSION_FIELD, VERSION.into()),
-            ("places", self.places.to_json()),
+            ("places", self.positions.to_json()),
             ("sections", self.sections.to_json()),
             ("chapters", self.chapters.to_json()),
             ("runs", self.runs.to_json()),
-            ("met", self.met.to_json()),
+            ("met", self.challenges.to_json()),
             ("answers", self.answers.to_json()),
             ("cards", self.cards.to_json()),
             ("plan", self.plan.to_json()),
@@ -158,11 +158,11 @@ fn build_document(
         map.remove(name);
     }
     let unbounded = Document {
-        places: take_map(&mut map, "places", ValueKind::Texts, &mut warnings),
+        positions: take_map(&mut map, "places", ValueKind::Texts, &mut warnings),
         sections: take_map(&mut map, "sections", ValueKind::Flags, &mut warnings),
         chapters: take_map(&mut map, "chapters", ValueKind::Flags, &mut warnings),
         runs: take_map(&mut map, "runs", ValueKind::Texts, &mut warnings),
-        met: take_map(&mut map, "met", ValueKind::Flags, &mut warnings),
+        challenges: take_map(&mut map, "met", ValueKind::Flags, &mut warnings),
         answers: take_map(&mut map, "answers", ValueKind::Numbers, &mut warnings),
         cards: take_map(&mut map, "cards", ValueKind::Answers, &mut warnings),
         plan: take_map(&mut map, "plan", ValueKind::Texts, &mut warnings),

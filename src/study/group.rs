@@ -118,7 +118,7 @@ impl Document {
             .cloned()
             .partition(|chapter| self.is_read(chapter));
         let is_started = |chapter: &String| {
-            self.places.get(chapter).is_some() || self.sections_read(chapter) > 0
+            self.positions.get(chapter).is_some() || self.sections_read(chapter) > 0
         };
         let started: Vec<_> = rest.into_iter().filter(is_started).collect();
         let labs = meeting.runs.iter().filter_map(|run| run.split(';').next());

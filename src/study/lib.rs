@@ -40,7 +40,7 @@ pub use formatting::{
     format_age, format_datetime, format_day, format_iso_date, parse_iso_date, pluralize, weekday,
 };
 pub use group::{MAX_NAME_CHARS, MAX_RESPONSE_CHARS, Participant, QuestionResponse};
-pub use meeting::{MAX_ITEMS as MOST_PREPARED, Meeting, is_valid_run};
+pub use meeting::{MAX_ITEMS as MAX_MEETING_ITEMS, Meeting, is_valid_run};
 pub use memory::{LocalTime, MemoryState, TARGET_RETENTION};
 pub use plan::{Goal, PlannedChapter, Schedule};
 pub use reading::{ReadingProgress, ReadingTracker, SectionSample, ViewportSample, parse_position};
@@ -71,7 +71,7 @@ const MAX_GROUP_ENTRIES: usize = 600;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Document {
     /// The anchor of the last heading passed, keyed by chapter.
-    pub places: LwwMap,
+    pub positions: LwwMap,
     /// Whether each section has been read, keyed by `chapter/section`.
     pub sections: LwwMap,
     /// Whether each chapter has been read, keyed by chapter.
@@ -79,7 +79,7 @@ pub struct Document {
     /// The link to the last run, keyed by lab.
     pub runs: LwwMap,
     /// Solved challenges, keyed by `lab/challenge`.
-    pub met: LwwMap,
+    pub challenges: LwwMap,
     /// The value of the selected option, keyed by prediction.
     pub answers: LwwMap,
     /// The answer history of each review card, keyed by card: `term/clock-skew`, `quiz/…`,
@@ -98,11 +98,11 @@ impl Document {
     #[must_use]
     pub fn merged(&self, other: &Self) -> Self {
         Self {
-            places: self.places.merged(&other.places, MAX_CHAPTERS),
+            positions: self.positions.merged(&other.positions, MAX_CHAPTERS),
             sections: self.sections.merged(&other.sections, MAX_SECTIONS),
             chapters: self.chapters.merged(&other.chapters, MAX_CHAPTERS),
             runs: self.runs.merged(&other.runs, MAX_RUNS),
-            met: self.met.merged(&other.met, MAX_CHALLENGES),
+            challenges: self.challenges.merged(&other.challenges, MAX_CHALLENGES),
             answers: self.answers.merged(&other.answers, MAX_PREDICTIONS),
             cards: self.cards.merged(&other.cards, MAX_CARDS),
             plan: self.plan.merged(&other.plan, MAX_PLAN_ENTRIES),
@@ -118,11 +118,11 @@ impl Document {
         let recent =
             |map: &LwwMap| map.filter(|_, register| time.day_of(register.at / 1_000) >= day);
         Self {
-            places: recent(&self.places),
+            positions: recent(&self.positions),
             sections: recent(&self.sections),
             chapters: recent(&self.chapters),
             runs: recent(&self.runs),
-            met: recent(&self.met),
+            challenges: recent(&self.challenges),
             answers: recent(&self.answers),
             cards: recent(&self.cards),
             plan: recent(&self.plan),
@@ -142,7 +142,7 @@ impl Document {
     pub fn is_worth_keeping(&self) -> bool {
         let maps = [
             &self.chapters,
-            &self.met,
+            &self.challenges,
             &self.cards,
             &self.plan,
             &self.group,
@@ -154,11 +154,11 @@ impl Document {
     #[must_use]
     pub fn len(&self) -> usize {
         let maps = [
-            &self.places,
+            &self.positions,
             &self.sections,
             &self.chapters,
             &self.runs,
-            &self.met,
+            &self.challenges,
             &self.answers,
             &self.cards,
             &self.plan,
@@ -183,7 +183,7 @@ impl Document {
         // Make this the latest position, even if another was written by a clock that is ahead.
         let min_timestamp = last.map_or(0, |(_, position)| position.at + 1);
         Self {
-            places: self.places.set_not_before(
+            positions: self.positions.set_not_before(
                 chapter,
                 RegisterValue::Text(anchor.to_owned()),
                 now,
@@ -258,9 +258,11 @@ impl Document {
     #[must_use]
     pub fn solve_challenge(&self, lab: &str, challenge: &str, now: u64) -> Self {
         Self {
-            met: self
-                .met
-                .set_if_absent(&child_key(lab, challenge), RegisterValue::Flag(true), now),
+            challenges: self.challenges.set_if_absent(
+                &child_key(lab, challenge),
+                RegisterValue::Flag(true),
+                now,
+            ),
             ..Self::default()
         }
     }
@@ -306,13 +308,16 @@ impl Document {
     /// Returns whether a challenge has been solved.
     #[must_use]
     pub fn is_solved(&self, lab: &str, challenge: &str) -> bool {
-        self.met.is_set(&child_key(lab, challenge))
+        self.challenges.is_set(&child_key(lab, challenge))
     }
 
     /// Returns the most recent chapter and position among the chapters that satisfy `is_known`.
     #[must_use]
     pub fn last_position(&self, is_known: impl Fn(&str) -> bool) -> Option<(&str, &Register)> {
-        let known = self.places.iter().filter(|(chapter, _)| is_known(chapter));
+        let known = self
+            .positions
+            .iter()
+            .filter(|(chapter, _)| is_known(chapter));
         known.max_by_key(|(_, position)| position.at)
     }
 
@@ -321,11 +326,17 @@ impl Document {
     #[must_use]
     pub fn summarize_changes(&self, base: &Self) -> Vec<String> {
         let counts = [
-            (self.places.count_changed(&base.places), "reading position"),
+            (
+                self.positions.count_changed(&base.positions),
+                "reading position",
+            ),
             (self.sections.count_changed(&base.sections), "section mark"),
             (self.chapters.count_changed(&base.chapters), "chapter mark"),
             (self.runs.count_changed(&base.runs), "lab run"),
-            (self.met.count_changed(&base.met), "solved challenge"),
+            (
+                self.challenges.count_changed(&base.challenges),
+                "solved challenge",
+            ),
             (self.answers.count_changed(&base.answers), "answer"),
             (self.cards.count_changed(&base.cards), "review card"),
             (self.plan.count_changed(&base.plan), "plan setting"),

@@ -68,9 +68,9 @@ impl Schedule {
 
     /// Returns the unread chapter that is due today, if any.
     #[must_use]
-    pub fn chapter_for(&self, chapter_for: i64) -> Option<usize> {
+    pub fn chapter_for(&self, day: i64) -> Option<usize> {
         let mut chapters = self.chapters.iter();
-        let next = chapters.find(|entry| !entry.is_read && entry.day <= chapter_for)?;
+        let next = chapters.find(|entry| !entry.is_read && entry.day <= day)?;
         Some(next.chapter)
     }
 }

@@ -101,14 +101,14 @@ fn lww_map(kind: ValueKind) -> impl Strategy<Value = LwwMap> {
 
 prop_compose! {
     fn document()(
-        places in lww_map(ValueKind::Texts),
+        positions in lww_map(ValueKind::Texts),
         sections in lww_map(ValueKind::Flags),
         chapters in lww_map(ValueKind::Flags),
         answers in lww_map(ValueKind::Numbers),
         cards in lww_map(ValueKind::Answers),
         extra in extra(),
     ) -> Document {
-        Document { places, sections, chapters, answers, cards, extra, ..Document::default() }
+        Document { positions, sections, chapters, answers, cards, extra, ..Document::default() }
     }
 }
 
@@ -369,7 +369,7 @@ fn largest_document_round_trips() {
         LwwMap::from_json(&Value::Object(map), kind, &mut |name| panic!("{name}"))
     };
     let document = Document {
-        places: full(
+        positions: full(
             MAX_CHAPTERS,
             ValueKind::Texts,
             json!("a".repeat(MAX_KEY_LEN)),
@@ -377,7 +377,7 @@ fn largest_document_round_trips() {
         sections: full(MAX_SECTIONS, ValueKind::Flags, json!(false)),
         chapters: full(MAX_CHAPTERS, ValueKind::Flags, json!(false)),
         runs: full(MAX_RUNS, ValueKind::Texts, json!("a".repeat(MAX_TEXT_LEN))),
-        met: full(MAX_CHALLENGES, ValueKind::Flags, json!(false)),
+        challenges: full(MAX_CHALLENGES, ValueKind::Flags, json!(false)),
         answers: full(MAX_PREDICTIONS, ValueKind::Numbers, json!(i64::MIN)),
         cards: full(MAX_CARDS, ValueKind::Answers, json!(longest_answers())),
         plan: full(

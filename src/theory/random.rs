@@ -89,7 +89,7 @@ impl Random {
 /// Returns the high and low halves of the 128-bit product.
 #[allow(
     clippy::cast_possible_truncation,
-    reason = "each cast keeps the half that it is for"
+    reason = "the casts extract the high and low halves"
 )]
 #[inline]
 fn widening_mul(a: u64, b: u64) -> (u64, u64) {
@@ -106,7 +106,7 @@ fn widening_mul(a: u64, b: u64) -> (u64, u64) {
 /// Rounds to the nearest integer. The cast saturates, so it cannot overflow.
 #[allow(
     clippy::cast_possible_truncation,
-    reason = "the argument is not negative, and too large a one saturates"
+    reason = "the value is nonnegative, and the cast saturates"
 )]
 fn round_to_u64(value: f64) -> u64 {
     // Equivalent to `round` for nonnegative values. WebAssembly has no instruction for `round`.

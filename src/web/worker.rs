@@ -66,7 +66,7 @@ fn start(scope: DedicatedWorkerGlobalScope, lab: &'static Lab) {
             &scope,
             &Report::Failed {
                 id: None,
-                why: "This browser doesn’t support batch runs. Try a newer one.".to_owned(),
+                reason: "This browser doesn’t support batch runs. Try a newer one.".to_owned(),
             },
         );
         return;

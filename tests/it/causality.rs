@@ -117,7 +117,7 @@ proptest! {
         }
         prop_assert_eq!(computation.pair_counts().ordered, ordered);
         let counts = compare(&computation, &stamps(&computation, &VectorRule));
-        let exact = (counts.agreeing, counts.recognised);
+        let exact = (counts.agreeing, counts.recognized);
         let pairs = computation.pair_counts();
         prop_assert_eq!(exact, (pairs.ordered, pairs.concurrent));
     }

@@ -20,7 +20,7 @@ const MAX_QUESTION_CHARS: usize = 330;
 /// A drill instantiated with one seed, and its measured result.
 struct Case {
     label: String,
-    asked: DrillInstance,
+    instance: DrillInstance,
     result: i64,
 }
 
@@ -29,22 +29,22 @@ impl Case {
     /// in `cache`.
     fn simulate(run: &DrillTemplate, seed: u64, cache: &mut BTreeMap<String, i64>) -> Self {
         let label = format!("{}/{} under seed {seed}", run.lab, run.id);
-        let asked = run.instantiate(seed);
+        let instance = run.instantiate(seed);
         let measure = || {
-            let result = Labs.metric(&run.lab, &asked.run, &asked.metric);
+            let result = Labs.metric(&run.lab, &instance.run, &instance.metric);
             result.unwrap_or_else(|error| panic!("{label}: {error:?}"))
         };
-        let key = format!("{} {}", asked.metric, asked.run);
+        let key = format!("{} {}", instance.metric, instance.run);
         let result = *cache.entry(key).or_insert_with(measure);
         Self {
             label,
-            asked,
+            instance,
             result,
         }
     }
 
     fn correct(&self) -> &Answer<i64> {
-        self.asked.correct_answer(self.result).unwrap()
+        self.instance.correct_answer(self.result).unwrap()
     }
 }
 
@@ -72,14 +72,19 @@ fn drills_have_one_answer_and_no_placeholders() {
     for case in CASES.iter().flatten() {
         let Case {
             label,
-            asked,
+            instance,
             result,
         } = case;
-        let answers = asked.answers.iter();
+        let answers = instance.answers.iter();
         let texts = answers
             .clone()
             .flat_map(|answer| [&answer.words, &answer.mistake]);
-        for text in texts.chain([&asked.ask, &asked.why, &asked.run, &asked.metric]) {
+        for text in texts.chain([
+            &instance.prompt,
+            &instance.explanation,
+            &instance.run,
+            &instance.metric,
+        ]) {
             assert!(!text.contains(['{', '}']), "{label}: {text}");
         }
         let mut distances: Vec<_> = answers
@@ -91,7 +96,7 @@ fn drills_have_one_answer_and_no_placeholders() {
         assert!(
             is_unambiguous,
             "{label}: result {result} does not match exactly one of {:?}",
-            asked.answers
+            instance.answers
         );
     }
 }
@@ -103,7 +108,7 @@ fn correct_answer_varies_across_seeds() {
         for case in cases {
             let correct = case.correct();
             let position = case
-                .asked
+                .instance
                 .answers
                 .iter()
                 .position(|answer| answer == correct);
@@ -137,11 +142,13 @@ fn questions_are_short_and_explain_wrong_answers() {
     for cases in CASES.iter() {
         print(&cases[4]);
         for case in cases {
-            let DrillInstance { ask, answers, .. } = &case.asked;
-            assert!(ask.ends_with('?'), "{}: {ask}", case.label);
+            let DrillInstance {
+                prompt, answers, ..
+            } = &case.instance;
+            assert!(prompt.ends_with('?'), "{}: {prompt}", case.label);
             assert!(
-                ask.chars().count() <= MAX_QUESTION_CHARS,
-                "{}: {ask}",
+                prompt.chars().count() <= MAX_QUESTION_CHARS,
+                "{}: {prompt}",
                 case.label
             );
             let wrong = answers.iter().filter(|answer| *answer != case.correct());
@@ -153,8 +160,8 @@ fn questions_are_short_and_explain_wrong_answers() {
 }
 
 fn print(case: &Case) {
-    eprintln!("{}: {}", case.label, case.asked.ask);
-    for answer in &case.asked.answers {
+    eprintln!("{}: {}", case.label, case.instance.prompt);
+    for answer in &case.instance.answers {
         let mark = if answer == case.correct() {
             "✓"
         } else {
@@ -162,5 +169,5 @@ fn print(case: &Case) {
         };
         eprintln!("  {mark} {}: {}", answer.words, answer.mistake);
     }
-    eprintln!("  {}", case.asked.why);
+    eprintln!("  {}", case.instance.explanation);
 }

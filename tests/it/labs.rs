@@ -58,7 +58,7 @@ fn declarations_have_no_empty_fields() {
             );
         }
         for property in (lab.engine.properties)() {
-            assert_non_empty(lab, property.id, &[property.name, property.promise]);
+            assert_non_empty(lab, property.id, &[property.name, property.description]);
         }
     }
 }
@@ -170,11 +170,11 @@ fn knobs_and_overrides_are_valid() {
             let (from, to) = parameter_override.range;
             assert!(min <= from && from < to && to <= max, "{}: {id}", lab.id);
         }
-        for knob in lab.key_parameters {
+        for control in lab.key_parameters {
             let mut parameters = lab.parameters.iter();
             assert!(
-                parameters.any(|parameter| parameter.id == *knob),
-                "{}: {knob}",
+                parameters.any(|parameter| parameter.id == *control),
+                "{}: {control}",
                 lab.id
             );
         }
@@ -259,14 +259,14 @@ fn controls_show_effective_values() {
 }
 
 /// Simulates `run` to completion and asserts that its last event and its outcome have descriptions.
-fn assert_narrated(run: &Run, what: &str) {
+fn assert_narrated(run: &Run, kind: &str) {
     let history = (run.lab.engine.history)(run);
     let summary = RunSummary::at(run.lab, history.as_ref(), history.end());
     // A run with no events has nothing to describe.
     if let Some(last) = history.event_count().checked_sub(1) {
         let sentence = history.describe(last).unwrap();
         let outcome = summary.violation.or(summary.status).unwrap_or_default();
-        assert_non_empty(run.lab, what, &[sentence.as_str(), outcome.as_str()]);
+        assert_non_empty(run.lab, kind, &[sentence.as_str(), outcome.as_str()]);
     }
 }
 

@@ -12,11 +12,11 @@ use leptos::prelude::*;
 use leptos_router::location::RequestUrl;
 
 /// Renders the page at `path` and returns the contents of `<main>`.
-fn render_main(stock: &SharedBook, path: &str) -> String {
+fn render_main(shared_book: &SharedBook, path: &str) -> String {
     let owner = Owner::new_root(Some(Arc::new(SsrSharedContext::new())));
     let html = owner.with(|| {
         provide_context(RequestUrl::new(path));
-        let library = Library::from_book(stock);
+        let library = Library::from_book(shared_book);
         view! { <App library base="" /> }.to_html()
     });
     owner.cleanup();
@@ -33,7 +33,7 @@ fn prerenders_new_reader_state() {
     let _ = any_spawner::Executor::init_futures_executor();
     let files =
         Files::read(&hb_tests::repo_root().join("content")).expect("failed to read content/");
-    let stock = SharedBook::new(&book::build(&files, &Labs).0);
+    let shared_book = SharedBook::new(&book::build(&files, &Labs).0);
     for (path, expected) in [
         ("/review/", "No cards yet"),
         ("/review/", "requires JavaScript"),
@@ -44,7 +44,7 @@ fn prerenders_new_reader_state() {
         ("/", "Prepare for an interview"),
         ("/", "href=\"review/\""),
     ] {
-        let html = render_main(&stock, path);
+        let html = render_main(&shared_book, path);
         assert!(
             html.contains(expected),
             "{path} does not contain “{expected}”: {html}"

@@ -78,8 +78,8 @@ impl Results {
             format!(
                 "  {} | {} | {}\n     {}\n",
                 line(&hit.title),
-                line(&hit.of),
-                hit.address,
+                line(&hit.parent),
+                hit.url,
                 line(&hit.sentence)
             )
         };
@@ -114,7 +114,7 @@ fn assert_top_hit(query: &str, kind: Kind, url: &str) {
         results.dump()
     );
     assert_eq!(
-        results.first().address,
+        results.first().url,
         url,
         "results for {query}:\n{}",
         results.dump()
@@ -126,7 +126,7 @@ fn assert_top_hit_of_kind(query: &str, kind: Kind, url: &str) {
     let results = find(query);
     let hits = results.hits_of(kind);
     assert_eq!(
-        hits.first().map(|hit| hit.address.as_str()),
+        hits.first().map(|hit| hit.url.as_str()),
         Some(url),
         "results for {query}:\n{}",
         results.dump()
@@ -155,7 +155,7 @@ fn finds_lab_by_scenario_or_challenge() {
         let results = find(query);
         let hits = results.hits_of(Kind::Lab);
         assert!(
-            hits.iter().any(|hit| hit.address == url),
+            hits.iter().any(|hit| hit.url == url),
             "results for {query}:\n{}",
             results.dump()
         );
@@ -192,9 +192,10 @@ fn symptom_query_ranks_lab_near_top() {
         );
         let labs = results.hits_of(Kind::Lab);
         let first = labs.first().expect("expected a lab result");
-        let is_marked = [&first.of, &first.title].map(|pieces| text(pieces).starts_with("Lab: "));
+        let is_marked =
+            [&first.parent, &first.title].map(|pieces| text(pieces).starts_with("Lab: "));
         assert!(
-            first.address.starts_with(&format!("lab/{lab}/")) && is_marked.contains(&true),
+            first.url.starts_with(&format!("lab/{lab}/")) && is_marked.contains(&true),
             "results for {query}:\n{}",
             results.dump()
         );
@@ -217,7 +218,7 @@ fn surname_finds_section_and_sources() {
     assert_top_hit_of_kind("lamport", Kind::Section, "chapter/time-and-clocks/#lamport");
     let sources = find("lamport");
     let sources = sources.hits_of(Kind::Source);
-    let is_by_lamport = |hit: &&Hit| text(&hit.of).contains("Leslie Lamport");
+    let is_by_lamport = |hit: &&Hit| text(&hit.parent).contains("Leslie Lamport");
     assert!(sources.len() >= 4 && sources.iter().all(is_by_lamport));
 }
 
@@ -277,9 +278,9 @@ fn multi_topic_query_finds_paper() {
 fn ranks_exact_then_prefix_then_fuzzy() {
     let document = |title: &str| Document {
         kind: Kind::Term,
-        address: title.to_owned(),
+        url: title.to_owned(),
         title: title.to_owned(),
-        of: String::new(),
+        parent: String::new(),
         text: String::new(),
         aliases: Vec::new(),
     };
@@ -293,14 +294,14 @@ fn ranks_exact_then_prefix_then_fuzzy() {
         panic!("expected search results")
     };
     let hits = groups.iter().flat_map(|group| &group.hits);
-    let order: Vec<&str> = hits.map(|hit| hit.address.as_str()).collect();
+    let order: Vec<&str> = hits.map(|hit| hit.url.as_str()).collect();
     assert_eq!(order, ["Quorum", "Quorums", "Quorumness"]);
     let index = Index::new(["Quarum", "Quorumness"].map(document).to_vec());
     let SearchResponse::Found { groups, .. } = index.search(1, "quorum") else {
         panic!("expected search results")
     };
     let hits = groups.iter().flat_map(|group| &group.hits);
-    let order: Vec<&str> = hits.map(|hit| hit.address.as_str()).collect();
+    let order: Vec<&str> = hits.map(|hit| hit.url.as_str()).collect();
     assert_eq!(order, ["Quorumness", "Quarum"]);
 }
 
@@ -308,9 +309,9 @@ fn ranks_exact_then_prefix_then_fuzzy() {
 fn heading_match_outranks_body_matches() {
     let document = |url: &str, title: &str, text: &str| Document {
         kind: Kind::Section,
-        address: url.to_owned(),
+        url: url.to_owned(),
         title: title.to_owned(),
-        of: String::new(),
+        parent: String::new(),
         text: text.to_owned(),
         aliases: Vec::new(),
     };
@@ -322,7 +323,7 @@ fn heading_match_outranks_body_matches() {
         panic!("expected search results")
     };
     let first = groups.first().and_then(|group| group.hits.first());
-    assert_eq!(first.map(|hit| hit.address.as_str()), Some("heading"));
+    assert_eq!(first.map(|hit| hit.url.as_str()), Some("heading"));
 }
 
 #[test]
@@ -444,16 +445,16 @@ fn documents_have_titles_and_unique_urls() {
     let mut seen = std::collections::BTreeSet::new();
     for document in documents() {
         assert!(
-            seen.insert(&document.address),
+            seen.insert(&document.url),
             "duplicate URL: {}",
-            document.address
+            document.url
         );
         assert!(
             !document.title.trim().is_empty(),
             "{} has no title",
-            document.address
+            document.url
         );
-        assert!(!document.address.starts_with('/'), "{}", document.address);
+        assert!(!document.url.starts_with('/'), "{}", document.url);
     }
     for kind in Kind::ALL {
         assert!(index().count(kind) > 50, "{kind:?}");
@@ -467,7 +468,7 @@ fn indexed_text_has_no_html() {
             assert!(
                 !document.text.contains(markup),
                 "{} contains {markup}",
-                document.address
+                document.url
             );
         }
     }
@@ -576,7 +577,7 @@ const INTERVIEW_QUERIES: [(&str, &[&str]); 60] = [
 /// The URLs of the first three results, in the order the UI lists them.
 fn top_three(query: &str) -> Vec<String> {
     let hits = find(query).groups.into_iter().flat_map(|group| group.hits);
-    hits.take(3).map(|hit| hit.address).collect()
+    hits.take(3).map(|hit| hit.url).collect()
 }
 
 #[test]
@@ -589,9 +590,7 @@ fn interview_queries_rank_in_top_three() {
     for (query, answers) in INTERVIEW_QUERIES {
         let answers: Vec<String> = answers.iter().map(url).collect();
         for answer in &answers {
-            let exists = documents()
-                .iter()
-                .any(|document| document.address == *answer);
+            let exists = documents().iter().any(|document| document.url == *answer);
             assert!(exists, "{query}: {answer} is not in the book");
         }
         let top = top_three(query);
@@ -610,16 +609,16 @@ fn aliases_find_term_and_defining_section() {
         let chapter = format!("chapter/{}/", entry.chapter);
         for alias in &entry.aliases {
             let defines = |document: &&Document| {
-                document.address.starts_with(&chapter) && document.aliases.contains(alias)
+                document.url.starts_with(&chapter) && document.aliases.contains(alias)
             };
             let section = documents()
                 .iter()
                 .find(defines)
                 .expect("a section should define the alias");
             let results = find(alias);
-            for (kind, url) in [(Kind::Term, &term), (Kind::Section, &section.address)] {
+            for (kind, url) in [(Kind::Term, &term), (Kind::Section, &section.url)] {
                 let hits = results.hits_of(kind);
-                let is_near_top = hits.iter().take(3).any(|hit| hit.address == *url);
+                let is_near_top = hits.iter().take(3).any(|hit| hit.url == *url);
                 assert!(is_near_top, "results for {alias}:\n{}", results.dump());
             }
         }
@@ -664,8 +663,8 @@ fn ignores_trailing_single_letter() {
 
 #[test]
 fn cheat_sheet_summaries_are_not_indexed() {
-    let addresses = documents().iter().map(|place| place.address.as_str());
-    let sections: Vec<&str> = addresses
+    let urls = documents().iter().map(|document| document.url.as_str());
+    let sections: Vec<&str> = urls
         .filter(|url| url.starts_with("cheat-sheets/#"))
         .collect();
     assert_eq!(sections, ["cheat-sheets/#themes"]);

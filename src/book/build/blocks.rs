@@ -70,46 +70,53 @@ fn parse_live_figure<'a>(
     let lab = table.string("lab", problems);
     let or_empty =
         |text: Option<SourceText<'_>>| text.map_or_else(String::new, |text| text.text().to_owned());
-    let shows = or_empty(table.optional_string("picture", problems));
-    let press = or_empty(table.optional_string("press", problems));
-    let (plays, again) = (table.flag("plays", problems), table.flag("again", problems));
-    let knobs = table.optional_strings("knobs", problems);
+    let visualization = or_empty(table.optional_string("picture", problems));
+    let click_action = or_empty(table.optional_string("press", problems));
+    let (has_playback, can_reseed) = (table.flag("plays", problems), table.flag("again", problems));
+    let controls = table.optional_strings("knobs", problems);
     let caption = table.string("caption", problems);
     let lab = lab?;
     let lab_info = run::find_lab(writer.ctx, lab.text(), lab.start())?;
-    check_knobs(writer, lab.text(), &lab_info.keys, &knobs);
+    check_controls(writer, lab.text(), &lab_info.keys, &controls);
     let run = parse_run(writer, lab.text(), fence, table)?;
     Some(Segment::Live(LiveFigure {
         id: fence.id.clone(),
         lab: lab.text().to_owned(),
         run,
-        shows,
-        knobs: knobs.iter().map(|knob| knob.text().to_owned()).collect(),
-        plays,
-        again,
-        press,
+        visualization,
+        controls: controls
+            .iter()
+            .map(|control| control.text().to_owned())
+            .collect(),
+        has_playback,
+        can_reseed,
+        click_action,
         caption: writer.inline_or_empty(Some(caption?)),
-        picture: Markup(None),
+        html: Markup(None),
     }))
 }
 
 /// The maximum number of controls on a figure. With more, readers cannot tell which one matters.
-const MAX_KNOBS: usize = 3;
+const MAX_CONTROLS: usize = 3;
 
-fn check_knobs(writer: &Writer<'_>, lab: &str, known: &[String], knobs: &[SourceText<'_>]) {
-    for knob in knobs {
-        if !known.iter().any(|key| key == knob.text()) {
-            let message = format!("lab `{lab}` has no parameter `{}`", knob.text());
+fn check_controls(writer: &Writer<'_>, lab: &str, known: &[String], controls: &[SourceText<'_>]) {
+    for control in controls {
+        if !known.iter().any(|key| key == control.text()) {
+            let message = format!("lab `{lab}` has no parameter `{}`", control.text());
             writer.report(
-                knob.start(),
+                control.start(),
                 message,
-                hint("parameters", knob.text(), known),
+                hint("parameters", control.text(), known),
             );
         }
     }
-    if let Some(extra) = knobs.get(MAX_KNOBS) {
-        let message = format!("the figure has {} controls", knobs.len());
-        writer.report(extra.start(), message, format!("use at most {MAX_KNOBS}"));
+    if let Some(extra) = controls.get(MAX_CONTROLS) {
+        let message = format!("the figure has {} controls", controls.len());
+        writer.report(
+            extra.start(),
+            message,
+            format!("use at most {MAX_CONTROLS}"),
+        );
     }
 }
 
@@ -158,7 +165,7 @@ fn parse_run<'a>(
 
 fn parse_quiz<'a>(writer: &mut Writer<'a>, fence: &Fence<'a>, mut table: Table<'_, 'a>) -> Segment {
     let problems = writer.ctx.problems;
-    let ask = table.string("ask", problems);
+    let prompt = table.string("ask", problems);
     let mut options = Vec::new();
     let mut correct = Vec::new();
     for mut option in table.tables("option", problems) {
@@ -167,22 +174,22 @@ fn parse_quiz<'a>(writer: &mut Writer<'a>, fence: &Fence<'a>, mut table: Table<'
             correct.push(option.location());
         }
         let text = option.string("text", problems);
-        let why = option.string("why", problems);
+        let explanation = option.string("why", problems);
         option.finish(problems);
-        options.push((text, is_correct, why));
+        options.push((text, is_correct, explanation));
     }
     table.finish(problems);
     check_options(writer, fence, options.len());
     check_correct_options(writer, fence, &correct);
     Segment::Quiz(Quiz {
         id: fence.id.clone(),
-        ask: writer.block_or_empty(ask),
+        prompt: writer.block_or_empty(prompt),
         options: options
             .into_iter()
-            .map(|(text, right, why)| QuizOption {
+            .map(|(text, is_correct, explanation)| QuizOption {
                 text: writer.inline_or_empty(text),
-                right,
-                why: writer.block_or_empty(why),
+                is_correct,
+                explanation: writer.block_or_empty(explanation),
             })
             .collect(),
     })
@@ -218,10 +225,10 @@ fn parse_prediction<'a>(
     mut table: Table<'_, 'a>,
 ) -> Option<Segment> {
     let problems = writer.ctx.problems;
-    let ask = table.string("ask", problems);
+    let prompt = table.string("ask", problems);
     let lab = table.string("lab", problems);
     let run = table.string("run", problems);
-    let probe = table.string("probe", problems);
+    let metric = table.string("probe", problems);
     let explain = table.string("explain", problems);
     let mut options = Vec::new();
     for mut option in table.tables("option", problems) {
@@ -232,10 +239,10 @@ fn parse_prediction<'a>(
     }
     table.finish(problems);
     check_options(writer, fence, options.len());
-    let (lab, run, probe) = (lab?, run?, probe?);
+    let (lab, run, metric) = (lab?, run?, metric?);
     let values: Vec<_> = options.iter().filter_map(|(_, value)| *value).collect();
     if values.len() == options.len() {
-        check_answer(writer, fence, (&lab, &run, &probe), &values);
+        check_answer(writer, fence, (&lab, &run, &metric), &values);
     }
     let options = options.into_iter().map(|(text, value)| PredictOption {
         text: writer.inline_or_empty(text),
@@ -244,12 +251,12 @@ fn parse_prediction<'a>(
     Some(Segment::Predict(Predict {
         id: fence.id.clone(),
         options: options.collect(),
-        ask: writer.block_or_empty(ask),
-        address: run::url(lab.text(), &format!("{};{}", lab.text(), run.text())),
+        prompt: writer.block_or_empty(prompt),
+        url: run::url(lab.text(), &format!("{};{}", lab.text(), run.text())),
         lab: lab.text().to_owned(),
         run: run.text().to_owned(),
-        probe: probe.text().to_owned(),
-        explain: writer.block_or_empty(explain),
+        metric: metric.text().to_owned(),
+        explanation: writer.block_or_empty(explain),
     }))
 }
 
@@ -257,21 +264,21 @@ fn parse_prediction<'a>(
 fn check_answer(
     writer: &Writer<'_>,
     fence: &Fence<'_>,
-    (lab, run, probe): (&SourceText<'_>, &SourceText<'_>, &SourceText<'_>),
+    (lab, run, metric): (&SourceText<'_>, &SourceText<'_>, &SourceText<'_>),
     values: &[(i64, Location<'_>)],
 ) {
     let ctx = writer.ctx;
     let Some(lab_info) = run::find_lab(ctx, lab.text(), lab.start()) else {
         return;
     };
-    let is_known_metric = run::check_metric(ctx, lab.text(), &lab_info, probe);
+    let is_known_metric = run::check_metric(ctx, lab.text(), &lab_info, metric);
     if !run::check(ctx, lab.text(), &lab_info, run) || !is_known_metric {
         return;
     }
-    let answer = match ctx.catalog.metric(lab.text(), run.text(), probe.text()) {
+    let answer = match ctx.catalog.metric(lab.text(), run.text(), metric.text()) {
         Ok(answer) => answer,
         Err(error) => {
-            run::report_if_err::<()>(ctx, Err(error), probe.start());
+            run::report_if_err::<()>(ctx, Err(error), metric.start());
             return;
         }
     };

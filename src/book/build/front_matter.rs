@@ -31,7 +31,7 @@ pub(super) struct FrontMatter<'a> {
     pub(super) question: String,
     pub(super) description: String,
     pub(super) insight: Option<SourceText<'a>>,
-    pub(super) needs: Vec<SourceText<'a>>,
+    pub(super) prerequisites: Vec<SourceText<'a>>,
     pub(super) concepts: Vec<SourceText<'a>>,
     /// The prerequisites of each concept.
     pub(super) builds_on: Vec<(SourceText<'a>, Vec<SourceText<'a>>)>,
@@ -107,7 +107,7 @@ fn parse_front_matter<'a>(
     let insight = string("insight");
     let number = table.integer("number", 1..=99, problems);
     let part = table.integer("part", 1..=99, problems);
-    let needs = table.strings("needs", problems);
+    let prerequisites = table.strings("needs", problems);
     let concepts = table.strings("concepts", problems);
     let builds_on = table.table("builds_on", problems);
     let builds_on = builds_on.map(|builds_on| builds_on.lists(problems));
@@ -115,8 +115,8 @@ fn parse_front_matter<'a>(
 
     check_description(description.as_ref(), problems);
     check_names("concept", &concepts, problems);
-    check_names("chapter", &needs, problems);
-    for need in needs.iter().filter(|need| need.text() == slug) {
+    check_names("chapter", &prerequisites, problems);
+    for need in prerequisites.iter().filter(|need| need.text() == slug) {
         problems.report(
             need.start(),
             "the chapter lists itself as a prerequisite",
@@ -131,7 +131,7 @@ fn parse_front_matter<'a>(
         question: trimmed_or_empty(question),
         description: trimmed_or_empty(description),
         insight,
-        needs,
+        prerequisites,
         concepts,
         builds_on: builds_on.unwrap_or_default(),
     })

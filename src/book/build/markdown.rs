@@ -206,8 +206,8 @@ impl<'w, 'a> Renderer<'w, 'a, '_> {
         }
     }
 
-    fn handle_event(&mut self, handle_event: Event<'_>, range: Range<usize>) {
-        match handle_event {
+    fn handle_event(&mut self, event: Event<'_>, range: Range<usize>) {
+        match event {
             Event::Start(tag) => self.start(tag, range),
             Event::End(end) => self.end(end),
             Event::Text(text) => self.text(&text, &range),

@@ -169,13 +169,13 @@ fn question_cards(chapter: &Chapter) -> Vec<QuestionCard> {
     let card = |question: &super::Question| QuestionCard {
         id: question.id.clone(),
         title: html::excerpt(
-            question.ask.0.as_deref().unwrap_or_default(),
+            question.prompt.0.as_deref().unwrap_or_default(),
             MAX_QUESTION_TITLE_CHARS,
         ),
         chapter: chapter.card.slug.clone(),
         level: question.level,
         concepts: question.concepts.clone(),
-        ask: question.ask.clone(),
+        prompt: question.prompt.clone(),
     };
     chapter.questions.iter().map(card).collect()
 }
@@ -207,14 +207,14 @@ fn render_chapter<'a>(
         practice_minutes: saturating_u16(practice_minutes(&segments) + 3 * questions.len()),
         data: String::new(),
     };
-    let needs = front.needs.iter().map(|need| Prerequisite {
+    let prerequisites = front.prerequisites.iter().map(|need| Prerequisite {
         slug: need.text().to_owned(),
         title: ctx.chapters.get(need.text()).cloned(),
     });
     let chapter = Chapter {
         card,
         insight,
-        needs: needs.collect(),
+        prerequisites: prerequisites.collect(),
         words: writer.word_count,
         outline: writer.outline,
         segments,
@@ -236,8 +236,8 @@ fn practice_minutes(segments: &[Segment]) -> usize {
     segments.iter().map(minutes).sum()
 }
 
-fn saturating_u16(saturating_u16: usize) -> u16 {
-    u16::try_from(saturating_u16).unwrap_or(u16::MAX)
+fn saturating_u16(value: usize) -> u16 {
+    u16::try_from(value).unwrap_or(u16::MAX)
 }
 
 /// Returns the sources that a chapter cites, numbered in citation order.

@@ -37,7 +37,7 @@ fn parse_question<'a>(writer: &mut Writer<'a>, mut table: Table<'_, 'a>) -> Opti
     let id = table.string("id", problems);
     let level = table.string("level", problems);
     let concepts = table.strings("concepts", problems);
-    let [ask, short, full, mistakes] =
+    let [prompt, short, full, mistakes] =
         ["ask", "short", "full", "mistakes"].map(|key| table.string(key, problems));
     let follow_ups = table.tables("follow_ups", problems);
     let proof = table.optional_string("proof", problems);
@@ -67,7 +67,7 @@ fn parse_question<'a>(writer: &mut Writer<'a>, mut table: Table<'_, 'a>) -> Opti
             .iter()
             .map(|concept| concept.text().to_owned())
             .collect(),
-        ask: writer.block_or_empty(ask),
+        prompt: writer.block_or_empty(prompt),
         short: writer.block_or_empty(short),
         full: writer.block_or_empty(full),
         mistakes: writer.block_or_empty(mistakes),
@@ -81,10 +81,10 @@ fn parse_question<'a>(writer: &mut Writer<'a>, mut table: Table<'_, 'a>) -> Opti
 
 fn parse_follow_up<'a>(writer: &mut Writer<'a>, mut table: Table<'_, 'a>) -> Option<FollowUp> {
     let problems = writer.ctx.problems;
-    let [ask, answer] = ["ask", "answer"].map(|key| table.string(key, problems));
+    let [prompt, answer] = ["ask", "answer"].map(|key| table.string(key, problems));
     table.finish(problems);
     Some(FollowUp {
-        ask: writer.inline(&ask?),
+        prompt: writer.inline(&prompt?),
         answer: writer.inline(&answer?),
     })
 }

@@ -285,9 +285,9 @@ impl<'t, 'a> Table<'t, 'a> {
         }
     }
 
-    fn key_text(&self, key_text: &Spanned<toml::de::DeString<'t>>) -> SourceText<'a> {
-        let location = self.source.location(key_text.span().start);
-        SourceText::synthetic(key_text.get_ref(), location)
+    fn key_text(&self, key: &Spanned<toml::de::DeString<'t>>) -> SourceText<'a> {
+        let location = self.source.location(key.span().start);
+        SourceText::synthetic(key.get_ref(), location)
     }
 
     fn as_string(

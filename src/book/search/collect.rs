@@ -40,9 +40,9 @@ pub fn collect(book: &Book, lab_text: &dyn Fn(&str) -> Option<LabText>) -> Vec<D
         lines.extend(entry.also_called());
         Document {
             kind: Kind::Term,
-            address: format!("glossary/#{}", entry.id),
+            url: format!("glossary/#{}", entry.id),
             title: entry.term.clone(),
-            of: chapter.map_or(String::new(), |chapter| chapter.card.title.clone()),
+            parent: chapter.map_or(String::new(), |chapter| chapter.card.title.clone()),
             text: lines.join("\n"),
             aliases: entry.aliases.clone(),
         }
@@ -72,12 +72,12 @@ fn add_chapter(
         match segment {
             Segment::Html(markup) => append_markup(markup, &mut sections),
             Segment::Quiz(quiz) => {
-                append_markup(&quiz.ask, &mut sections);
+                append_markup(&quiz.prompt, &mut sections);
                 let options = quiz.options.iter().map(|option| &option.text);
                 options.for_each(|option| append_markup(option, &mut sections));
             }
             Segment::Predict(predict) => {
-                append_markup(&predict.ask, &mut sections);
+                append_markup(&predict.prompt, &mut sections);
                 let options = predict.options.iter().map(|option| &option.text);
                 options.for_each(|option| append_markup(option, &mut sections));
             }
@@ -91,18 +91,18 @@ fn add_chapter(
                 });
                 let run_document = |[run_document, name, text]: &[String; 3]| Document {
                     kind: Kind::Lab,
-                    address: format!("lab/{lab}/#run={lab};{run_document}", lab = block.lab),
+                    url: format!("lab/{lab}/#run={lab};{run_document}", lab = block.lab),
                     title: name.clone(),
-                    of: format!("Lab: {}", lab_info.title),
+                    parent: format!("Lab: {}", lab_info.title),
                     text: text.clone(),
                     aliases: Vec::new(),
                 };
                 documents.extend(lab_info.runs.iter().map(run_document));
                 documents.push(Document {
                     kind: Kind::Lab,
-                    address: format!("lab/{}/", block.lab),
+                    url: format!("lab/{}/", block.lab),
                     title: format!("Lab: {}", lab_info.title),
-                    of: card.title.clone(),
+                    parent: card.title.clone(),
                     text: format!("{}\n{}", plain_text(&block.caption), lab_info.text),
                     aliases: Vec::new(),
                 });
@@ -169,9 +169,9 @@ fn add_sections(
         };
         documents.push(Document {
             kind: Kind::Section,
-            address: url,
+            url,
             title: title.to_owned(),
-            of: parent.to_owned(),
+            parent: parent.to_owned(),
             text: text.trim().to_owned(),
             aliases: names.cloned().collect(),
         });
@@ -182,7 +182,7 @@ fn question_document(question: &Question, book: &Book, chapter: &str) -> Documen
     let mut cards = book.bank.questions.iter();
     let card = cards.find(|card| card.id == question.id);
     let mut parts = vec![
-        plain_text(&question.ask),
+        plain_text(&question.prompt),
         plain_text(&question.short),
         plain_text(&question.full),
         plain_text(&question.mistakes),
@@ -192,13 +192,13 @@ fn question_document(question: &Question, book: &Book, chapter: &str) -> Documen
         question
             .follow_ups
             .iter()
-            .map(|follow_up| plain_text(&follow_up.ask)),
+            .map(|follow_up| plain_text(&follow_up.prompt)),
     );
     Document {
         kind: Kind::Question,
-        address: format!("question/{}/", question.id),
+        url: format!("question/{}/", question.id),
         title: card.map_or(String::new(), |card| card.title.clone()),
-        of: chapter.to_owned(),
+        parent: chapter.to_owned(),
         text: parts.join("\n"),
         aliases: Vec::new(),
     }
@@ -215,10 +215,10 @@ fn add_sources(
         if cited.insert(source.key.clone()) {
             documents.push(Document {
                 kind: Kind::Source,
-                address: format!("{url}#source-{}", source.key),
+                url: format!("{url}#source-{}", source.key),
                 title: source.title.clone(),
-                of: format!("{}, {}", source.authors, source.year),
-                text: format!("{}\n{}", source.read_for, source.place),
+                parent: format!("{}, {}", source.authors, source.year),
+                text: format!("{}\n{}", source.read_for, source.venue),
                 aliases: Vec::new(),
             });
         }

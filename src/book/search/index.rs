@@ -99,7 +99,7 @@ impl Index {
             for title in document.titles() {
                 count(title, |posting| &mut posting.title);
             }
-            count(&document.of, |posting| &mut posting.parent);
+            count(&document.parent, |posting| &mut posting.parent);
             lengths.push(count(&document.text, |posting| &mut posting.text));
         }
         let numbered = lists.keys().zip(0u64..);
@@ -168,7 +168,7 @@ impl Index {
             first(kind).is_some_and(|document| predicate(document, &term_masks, expansions.len()))
         };
         let matches_lab_name = first(Kind::Lab).is_some_and(|lab| {
-            let name = lab.address.split('/').nth(1);
+            let name = lab.url.split('/').nth(1);
             name.is_some_and(|name| name.split('-').all(|word| term_masks.contains_key(word)))
         });
         let promote_labs = matches_lab_name

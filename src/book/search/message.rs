@@ -53,11 +53,11 @@ pub struct Group {
 #[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
 pub struct Hit {
     /// The URL, relative to the site root.
-    pub address: String,
+    pub url: String,
     /// The title.
     pub title: Vec<TextSpan>,
     /// The parent's title, or a source's authors and year.
-    pub of: Vec<TextSpan>,
+    pub parent: Vec<TextSpan>,
     /// The sentence that matches the most query terms.
     pub sentence: Vec<TextSpan>,
     /// The normalized words that matched, to be highlighted on the target page.

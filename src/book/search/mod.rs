@@ -84,7 +84,7 @@ impl Document {
     /// Returns the name in the URL: a term's ID or a chapter's slug. Readers who know it search for
     /// it (`or-set`, `crdts`), and the title may be worded differently.
     fn name(&self) -> &str {
-        let (page, anchor) = self.address.split_once('#').unwrap_or((&self.address, ""));
+        let (page, anchor) = self.url.split_once('#').unwrap_or((&self.url, ""));
         match self.kind {
             Kind::Term => anchor,
             Kind::Section if anchor.is_empty() => page
@@ -105,7 +105,7 @@ impl Document {
 
     /// Whether this section only recaps others: an "At a glance" or a page such as the reading list.
     fn is_recap(&self) -> bool {
-        let anchor = self.address.split_once('#').map(|(_, anchor)| anchor);
+        let anchor = self.url.split_once('#').map(|(_, anchor)| anchor);
         self.kind == Kind::Section
             && anchor
                 .is_some_and(|anchor| anchor == crate::Chapter::SUMMARY_ID || !self.is_primary())
@@ -116,7 +116,7 @@ impl Document {
     fn is_primary(&self) -> bool {
         match self.kind {
             Kind::Term => true,
-            Kind::Section => self.address.starts_with(CHAPTER_URL_PREFIX),
+            Kind::Section => self.url.starts_with(CHAPTER_URL_PREFIX),
             Kind::Lab | Kind::Question | Kind::Source => false,
         }
     }
@@ -136,11 +136,11 @@ pub struct Document {
     /// The kind of document.
     pub kind: Kind,
     /// The URL, relative to the site root.
-    pub address: String,
+    pub url: String,
     /// The heading, term, question, or title.
     pub title: String,
     /// The parent chapter's title, or a source's authors and year.
-    pub of: String,
+    pub parent: String,
     /// The plain text, with one paragraph per line.
     pub text: String,
     /// Other names that match like the title: a term's aliases, or the terms that a section

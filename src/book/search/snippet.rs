@@ -15,17 +15,21 @@ const LEADING_CONTEXT_BYTES: usize = 60;
 /// Builds the hit for a matching document.
 pub(super) fn hit(document: &Document, term_masks: &TermMasks) -> Hit {
     let mut matched = BTreeSet::new();
-    for text in [&document.title, &document.of, &document.text] {
+    for text in [&document.title, &document.parent, &document.text] {
         let found = words(text).into_iter().map(|word| word.folded);
         matched.extend(found.filter(|word| term_masks.contains_key(word)));
     }
     Hit {
-        address: document.address.clone(),
+        url: document.url.clone(),
         title: highlight(&document.title, 0..document.title.len(), term_masks),
-        of: match document.kind {
-            Kind::Source => highlight(&document.of, 0..document.of.len(), term_masks),
+        parent: match document.kind {
+            Kind::Source => highlight(&document.parent, 0..document.parent.len(), term_masks),
             // Don't highlight the chapter title, which repeats for each of its sections.
-            _ => highlight(&document.of, 0..document.of.len(), &TermMasks::new()),
+            _ => highlight(
+                &document.parent,
+                0..document.parent.len(),
+                &TermMasks::new(),
+            ),
         },
         sentence: best_sentence(&document.text, term_masks),
         words: matched.into_iter().collect(),

@@ -7,7 +7,7 @@ use std::fmt::Write as _;
 
 #[expect(
     clippy::disallowed_types,
-    reason = "how long the runs took is not part of what they gave"
+    reason = "elapsed time doesn't affect the results"
 )]
 use std::time::Instant;
 
@@ -88,7 +88,7 @@ struct Report {
 impl Report {
     #[expect(
         clippy::disallowed_types,
-        reason = "how long the runs took is not part of what they gave"
+        reason = "elapsed time doesn't affect the results"
     )]
     fn simulate(run: Run, runs: u64, max_study_runs: u64) -> Result<Self, CliError> {
         let start = Instant::now();

@@ -55,7 +55,7 @@ impl ContextAction {
     }
 }
 
-/// Returns the actions available for `on` in a cluster of `nodes` nodes. `can_apply` reports which
+/// Returns the actions available for `target` in a cluster of `nodes` nodes. `can_apply` reports which
 /// actions would have an effect.
 pub fn context_actions(
     lab: &'static Lab,
@@ -152,8 +152,10 @@ impl Playback {
     /// Returns the actions available for the selection at time `at`.
     #[must_use]
     pub fn context_actions(&self, at: Micros) -> Vec<ContextAction> {
-        let can_apply =
-            |actions: &[Action]| self.history_handle.with(|tape| tape.can_apply(at, actions));
+        let can_apply = |actions: &[Action]| {
+            self.history_handle
+                .with(|history| history.can_apply(at, actions))
+        };
         context_actions(self.lab, self.selection.get(), self.node_count(), can_apply)
     }
 
@@ -167,7 +169,7 @@ impl Playback {
         let actions: Vec<Action> = (1..=self.node_count()).map(action).collect();
         let checked = self
             .history_handle
-            .with(|tape| tape.can_apply(self.at(), &actions));
+            .with(|history| history.can_apply(self.at(), &actions));
         let capable = (1..).zip(checked).filter(|(_, applies)| *applies);
         capable.map(|(node, _)| node).collect()
     }
@@ -186,8 +188,10 @@ impl Playback {
         amount: i64,
     ) -> ActionTarget {
         let at = self.at();
-        let can_apply =
-            |actions: &[Action]| self.history_handle.with(|tape| tape.can_apply(at, actions));
+        let can_apply = |actions: &[Action]| {
+            self.history_handle
+                .with(|history| history.can_apply(at, actions))
+        };
         resolve_actor(
             self.lab,
             kind,

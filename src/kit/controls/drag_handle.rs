@@ -42,7 +42,7 @@ impl DragRange {
     fn after_drag(self, value: i64, delta: f64) -> i64 {
         #[expect(
             clippy::cast_possible_truncation,
-            reason = "a whole number of steps in a picture, and it saturates"
+            reason = "the step count is rounded, and the cast saturates"
         )]
         let steps = (delta / self.stride).round() as i64;
         self.after_steps(value, steps)

@@ -18,32 +18,32 @@ pub fn MainControls(
     ids: Vec<String>,
     /// The available visualizations. A control is shown only while it affects the selected one.
     #[prop(optional)]
-    pictures: Vec<Visualization>,
+    visualizations: Vec<Visualization>,
 ) -> impl IntoView {
     let lab = playback.lab;
-    let lookup = |knob: &String| lab.parameter(knob);
-    let pictures = StoredValue::new(pictures);
-    let knob = |parameter: &'static Parameter| {
+    let lookup = |control: &String| lab.parameter(control);
+    let visualizations = StoredValue::new(visualizations);
+    let control = |parameter: &'static Parameter| {
         let is_visible = Memo::new(move |_| {
             let selected = playback.visualization.get();
-            pictures.with_value(|all| {
+            visualizations.with_value(|all| {
                 visualizations::find_or_first(all, &selected)
-                    .is_none_or(|visualization| visualization.shows_knob(parameter.id))
+                    .is_none_or(|visualization| visualization.shows_control(parameter.id))
             })
         });
         move || {
             is_visible
                 .get()
-                .then(|| view! { <Control playback parameter is_knob=true /> })
+                .then(|| view! { <Control playback parameter is_main=true /> })
         }
     };
-    let knobs: Vec<_> = ids.iter().filter_map(lookup).map(knob).collect();
+    let controls: Vec<_> = ids.iter().filter_map(lookup).map(control).collect();
     let name = format!("Main controls for {}", lab.title);
-    (!knobs.is_empty()).then(|| {
+    (!controls.is_empty()).then(|| {
         view! {
             // Not a `<form>`: a named form is an ARIA landmark, and a chapter has many of these.
             <div class="lab-knobs needs-program" role="group" aria-label=name>
-                {knobs}
+                {controls}
             </div>
         }
     })
@@ -55,9 +55,9 @@ pub fn Parameters(
     /// The playback state.
     playback: Playback,
 ) -> impl IntoView {
-    let knobs = playback.lab.key_parameters;
+    let controls = playback.lab.key_parameters;
     let others = playback.lab.parameters.iter();
-    let groups = group_params(others.filter(|parameter| !knobs.contains(&parameter.id)))
+    let groups = group_params(others.filter(|parameter| !controls.contains(&parameter.id)))
         .into_iter()
         .map(|(name, parameters)| view! { <HydrationBoundary><Group playback name parameters /></HydrationBoundary> })
         .collect_view();
@@ -80,7 +80,7 @@ fn Group(
     let all: Vec<&Parameter> = all.filter(|parameter| parameter.group == name).collect();
     let controls = parameters
         .iter()
-        .map(|parameter| view! { <Control playback parameter is_knob=false /> })
+        .map(|parameter| view! { <Control playback parameter is_main=false /> })
         .collect_view();
     let summary = move || {
         let non_default = all.iter().filter_map(|parameter| {
@@ -123,11 +123,11 @@ fn group_params(
 }
 
 #[component]
-fn Control(playback: Playback, parameter: &'static Parameter, is_knob: bool) -> impl IntoView {
+fn Control(playback: Playback, parameter: &'static Parameter, is_main: bool) -> impl IntoView {
     match parameter.kind {
         Kind::Number {
             min, max, scale, ..
-        } => view! { <Slider playback parameter is_knob slider=SliderScale { min, max, scale } /> }
+        } => view! { <Slider playback parameter is_main slider=SliderScale { min, max, scale } /> }
             .into_any(),
         Kind::Switch { .. } => view! { <Switch playback parameter /> }.into_any(),
         Kind::Choice { options, .. } => view! { <Menu playback parameter options /> }.into_any(),
@@ -240,7 +240,7 @@ fn find_override(lab: &'static Lab, parameter: &Parameter) -> Option<&'static Pa
 fn Slider(
     playback: Playback,
     parameter: &'static Parameter,
-    is_knob: bool,
+    is_main: bool,
     slider: SliderScale,
 ) -> impl IntoView {
     let id = control_id(playback, parameter.id);
@@ -308,7 +308,7 @@ fn Slider(
         buttons.reverse();
     }
     let [left, right] =
-        buttons.map(|(name, sign, direction)| is_knob.then(|| nudge(name, sign, direction)));
+        buttons.map(|(name, sign, direction)| is_main.then(|| nudge(name, sign, direction)));
     view! {
         <div class="parameter parameter-slider" hidden=move || !state.get().is_relevant>
             <label for=id.clone()>{label}</label>

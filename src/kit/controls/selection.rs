@@ -46,23 +46,23 @@ pub fn ActionBar(
     let row = Memo::new(
         move |previous: Option<&(ActionTarget, Vec<ContextAction>)>| {
             let target = playback.selection.get();
-            let offers = match previous {
+            let actions = match previous {
                 _ if target == ActionTarget::World => Vec::new(),
                 Some((previous_target, previous)) if *previous_target == target => {
                     merge_stable(playback.lab, previous, playback.context_actions(at()))
                 }
                 _ => playback.context_actions(at()),
             };
-            (target, offers)
+            (target, actions)
         },
     );
-    let offers = Memo::new(move |_| row.get().1);
-    let is_empty = Memo::new(move |_| offers.with(Vec::is_empty));
+    let actions = Memo::new(move |_| row.get().1);
+    let is_empty = Memo::new(move |_| actions.with(Vec::is_empty));
     let can_act = !playback.lab.actions.is_empty();
     can_act.then(|| {
         view! {
             <div class="lab-acts" class:has-picked=move || !is_empty.get()>
-                {move || (!is_empty.get()).then(|| view! { <SelectionActions playback offers /> })}
+                {move || (!is_empty.get()).then(|| view! { <SelectionActions playback actions /> })}
                 <Actions playback targets />
             </div>
         }
@@ -80,7 +80,7 @@ fn keep_focus() {
 
 /// The name of the selection and a button for each available action.
 #[component]
-fn SelectionActions(playback: Playback, offers: Memo<Vec<ContextAction>>) -> impl IntoView {
+fn SelectionActions(playback: Playback, actions: Memo<Vec<ContextAction>>) -> impl IntoView {
     let name = move || playback.describe_target(playback.selection.get());
     let buttons = move || {
         let button = |ContextAction {
@@ -108,7 +108,7 @@ fn SelectionActions(playback: Playback, offers: Memo<Vec<ContextAction>>) -> imp
                 </button>
             }
         };
-        offers.get().into_iter().map(button).collect_view()
+        actions.get().into_iter().map(button).collect_view()
     };
     view! {
         <div

@@ -128,7 +128,9 @@ impl Targets {
                 return Vec::new();
             }
             let at = sample_time.get();
-            playback.history_handle.with(|tape| tape.messages_at(at))
+            playback
+                .history_handle
+                .with(|history| history.messages_at(at))
         });
         Self {
             playback,
@@ -181,7 +183,7 @@ fn message_sample_time(playback: Playback) -> Micros {
     let count = playback.event_count();
     playback
         .history_handle
-        .with(|tape| tape.event_time(count.checked_sub(1)?))
+        .with(|history| history.event_time(count.checked_sub(1)?))
         .unwrap_or_default()
 }
 

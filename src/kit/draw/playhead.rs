@@ -111,15 +111,15 @@ impl CursorTrack {
         }
     }
 
-    /// Clips `picture` at the cursor.
-    fn clip(self, picture: AnyView) -> impl IntoView {
+    /// Clips `visualization` at the cursor.
+    fn clip(self, visualization: AnyView) -> impl IntoView {
         // The outer element moves left and the inner one moves right by the same amount, so the
         // content stays in place.
         let (outer, outer_transform) = self.animated(|x| format!("translateX(calc({x} - 100%))"));
         let (inner, inner_transform) = self.animated(|x| format!("translateX(calc(100% - {x}))"));
         view! {
             <div class="past" node_ref=outer style:transform=outer_transform>
-                <div class="past-inside" node_ref=inner style:transform=inner_transform>{picture}</div>
+                <div class="past-inside" node_ref=inner style:transform=inner_transform>{visualization}</div>
             </div>
         }
     }

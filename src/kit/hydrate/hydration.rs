@@ -61,7 +61,7 @@ pub enum HydrationMode {
 
 /// Calls `attach`, which attaches a view to `root`. Returns its result and a future that
 /// completes once all boundaries are hydrated and their effects have run.
-pub fn take_over<T>(
+pub fn run_hydration<T>(
     root: &Element,
     mode: HydrationMode,
     attach: impl FnOnce() -> T,

@@ -25,12 +25,12 @@ pub fn view(
     caption: AnyView,
     visualizations: &[Visualization],
 ) -> AnyView {
-    if figure.is_told {
+    if figure.events_only {
         return event_list(playback);
     }
     playback_driver::drive(playback);
-    act_on_press(playback, &figure.press);
-    let visualization = find_or_first(visualizations, &figure.picture);
+    act_on_click(playback, &figure.click_action);
+    let visualization = find_or_first(visualizations, &figure.visualization);
     let name = visualization.map(|visualization| visualization.id);
     let outcome = match visualization.and_then(Visualization::summary) {
         Some(summary) => {
@@ -41,14 +41,14 @@ pub fn view(
         None => view! { <OutcomeLine playback /> }.into_any(),
     };
     let visualization = visualization.cloned();
-    let knobs = match figure.knobs.is_empty() {
+    let controls = match figure.controls.is_empty() {
         true => playback
             .lab
             .key_parameters
             .iter()
             .map(|id| (*id).to_owned())
             .collect(),
-        false => figure.knobs.clone(),
+        false => figure.controls.clone(),
     };
     // Don't update the link on every tick. Nobody follows it during playback.
     let run = Memo::new(move |_| playback.whole_run());
@@ -56,7 +56,7 @@ pub fn view(
         let url = run.with(workbench_url);
         name.map_or(url.clone(), |name| format!("{url};picture={name}"))
     };
-    let can_reseed = figure.again;
+    let can_reseed = figure.can_reseed;
     let reseed = move |_| playback.reseed(untrack(|| playback.seed()).wrapping_add(1));
     let element = NodeRef::<leptos::html::Figure>::new();
     anchor_controls(element);
@@ -67,8 +67,8 @@ pub fn view(
                 <HydrationBoundary>{visualization.as_ref().map(Visualization::draw)}</HydrationBoundary>
             </div>
             <HydrationBoundary>{outcome}</HydrationBoundary>
-            <HydrationBoundary><MainControls playback ids=knobs /></HydrationBoundary>
-            {figure.plays.then(|| view! { <HydrationBoundary><PlayerBar playback /></HydrationBoundary> })}
+            <HydrationBoundary><MainControls playback ids=controls /></HydrationBoundary>
+            {figure.has_playback.then(|| view! { <HydrationBoundary><PlayerBar playback /></HydrationBoundary> })}
             <HydrationBoundary>
                 <div class="live-ways">
                     {can_reseed.then(|| view! { <button type="button" class="needs-program" data-do="reseed" on:click=reseed>"Run again"</button> })}
@@ -111,7 +111,7 @@ fn event_list(playback: Playback) -> AnyView {
 }
 
 /// Applies `action` to a node as soon as it is clicked, then resumes playback.
-fn act_on_press(playback: Playback, action: &str) {
+fn act_on_click(playback: Playback, action: &str) {
     let Some(kind) = playback.lab.action(action) else {
         return;
     };

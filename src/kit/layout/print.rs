@@ -59,7 +59,7 @@ pub fn PrintFooter(
         let link = run.with(link::encode);
         page.with(|page| format!("{page}#{FRAGMENT_PREFIX}{link}"))
     };
-    let end = move || drag.throttled(|| playback.history_handle.with(|tape| tape.end));
+    let end = move || drag.throttled(|| playback.history_handle.with(|history| history.end));
     view! {
         <div class="on-paper" node_ref=container>
             <p class="on-paper-run">{move || run.with(|run| describe_run(run, end()))}</p>
@@ -70,7 +70,7 @@ pub fn PrintFooter(
 
 /// Exposes the drawn width of each of the lab's visualizations to the style sheet.
 fn record_widths(container: &web_sys::Element) {
-    let Some(pictures) = container
+    let Some(visualizations) = container
         .closest(".lab")
         .ok()
         .flatten()
@@ -78,12 +78,15 @@ fn record_widths(container: &web_sys::Element) {
     else {
         return;
     };
-    for index in 0..pictures.length() {
-        let picture = pictures.item(index);
-        let picture = picture.and_then(|node| node.dyn_into::<web_sys::HtmlElement>().ok());
-        if let Some(picture) = picture.filter(|picture| picture.client_width() > 0) {
-            let width = picture.client_width().to_string();
-            let _ = picture.style().set_property("--drawn", &width);
+    for index in 0..visualizations.length() {
+        let visualization = visualizations.item(index);
+        let visualization =
+            visualization.and_then(|node| node.dyn_into::<web_sys::HtmlElement>().ok());
+        if let Some(visualization) =
+            visualization.filter(|visualization| visualization.client_width() > 0)
+        {
+            let width = visualization.client_width().to_string();
+            let _ = visualization.style().set_property("--drawn", &width);
         }
     }
 }
@@ -91,12 +94,13 @@ fn record_widths(container: &web_sys::Element) {
 /// Renders the lab as a static figure: its visualization, its outcome, and a description of the
 /// run.
 #[cfg(feature = "ssr")]
-pub fn figure(playback: Playback, caption: AnyView, pictures: &[Visualization]) -> AnyView {
+pub fn figure(playback: Playback, caption: AnyView, visualizations: &[Visualization]) -> AnyView {
     let options = use_context::<Figure>().unwrap_or_default();
-    let picture = find_or_first(pictures, &options.picture).map(Visualization::draw);
+    let visualization =
+        find_or_first(visualizations, &options.visualization).map(Visualization::draw);
     view! {
         <figure class="lab live" data-lab=playback.lab.id>
-            <div class="lab-stage">{picture}</div>
+            <div class="lab-stage">{visualization}</div>
             <OutcomeLine playback />
             <PrintFooter playback />
             <figcaption class="live-caption">{caption}</figcaption>

@@ -110,12 +110,12 @@ fn Workbench(
     anchor_controls(full_screen.element);
     let lab = playback.lab;
     let targets = Targets::new(playback);
-    let knobs = lab
+    let controls = lab
         .key_parameters
         .iter()
         .map(|id| (*id).to_owned())
         .collect();
-    let knob_visualizations = visualizations.clone();
+    let control_visualizations = visualizations.clone();
     view! {
         <section
             class="lab workbench"
@@ -142,7 +142,7 @@ fn Workbench(
                     <ActionBar playback targets />
                     <Inspector />
                 </HydrationBoundary>
-                <HydrationBoundary><MainControls playback ids=knobs pictures=knob_visualizations /></HydrationBoundary>
+                <HydrationBoundary><MainControls playback ids=controls visualizations=control_visualizations /></HydrationBoundary>
                 <HydrationBoundary><PlayerBar playback /></HydrationBoundary>
                 <HydrationBoundary><PrintFooter playback /></HydrationBoundary>
             </div>

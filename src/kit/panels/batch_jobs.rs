@@ -34,7 +34,7 @@ pub enum JobPhase {
     /// All runs have completed.
     Finished,
     /// The user canceled the job.
-    Cancelled,
+    Canceled,
     /// The job failed. The message gives the cause and a remedy.
     Failed(String),
 }
@@ -100,11 +100,11 @@ impl Jobs {
     }
 
     /// Starts a job based on `run`, a link that includes the lab ID. Any running job is abandoned.
-    pub fn start(&self, run: String, work: JobKind) {
+    pub fn start(&self, run: String, kind: JobKind) {
         let job = self.state.try_update_value(|state| {
             state.last_id += 1;
             let id = state.last_id;
-            let job = Job { id, run, work };
+            let job = Job { id, run, kind };
             state.current = Some(job.clone());
             job
         });
@@ -116,7 +116,7 @@ impl Jobs {
 
     /// Cancels the running job and keeps its partial results.
     pub fn cancel(&self) {
-        self.abort(JobPhase::Cancelled);
+        self.abort(JobPhase::Canceled);
     }
 
     /// Cancels the running job because another is about to replace it.
@@ -218,11 +218,9 @@ impl Jobs {
         match report {
             Report::Ready => {}
             Report::Progress { done, total, .. } => self.progress.set(Some((done, total))),
-            Report::Figures {
-                figures: results, ..
-            } => self.results.set(Some(Shared::new(results))),
+            Report::Results { results, .. } => self.results.set(Some(Shared::new(results))),
             Report::Finished(_) => self.finish(JobPhase::Finished),
-            Report::Failed { why: reason, .. } => self.finish(JobPhase::Failed(reason)),
+            Report::Failed { reason, .. } => self.finish(JobPhase::Failed(reason)),
         }
     }
 

@@ -29,12 +29,12 @@ pub fn EventLog(
     let visible = Memo::new(move |previous| visible_range(playback, drag, previous));
     let has_routine = Memo::new(move |_| {
         playback.history_handle.with(|history| {
-            (0..history.event_count()).any(|index| history.weight(index) == Importance::Routine)
+            (0..history.event_count()).any(|index| history.importance(index) == Importance::Routine)
         })
     });
     let show_routine = RwSignal::new(false);
     let is_shown = move |history: &HistoryHandle, index: usize| {
-        show_routine.get() || history.weight(index) != Importance::Routine
+        show_routine.get() || history.importance(index) != Importance::Routine
     };
     let expansions = RwSignal::new(0_usize);
     let is_fully_expanded = move || expansions.get() + 1 >= MOBILE_PAGE_SIZES.len();
@@ -50,7 +50,7 @@ pub fn EventLog(
                         index,
                         at: history.event_time(index)?,
                         sentence: history.describe(index)?,
-                        weight: history.weight(index),
+                        importance: history.importance(index),
                     })
                 })
                 .collect::<Vec<_>>()
@@ -132,7 +132,7 @@ struct LogEntry {
     index: usize,
     at: hb_sim::Micros,
     sentence: String,
-    weight: Importance,
+    importance: Importance,
 }
 
 impl LogEntry {
@@ -152,14 +152,14 @@ fn LogEntryView(playback: Playback, newest: Memo<Option<usize>>, line: LogEntry)
     };
     // Severity is shown by a symbol and bold type as well as by color, and the text stands on its
     // own.
-    let weight = match line.weight {
+    let importance = match line.importance {
         Importance::Routine | Importance::Normal => None,
         Importance::Milestone => Some("turn"),
         Importance::Setback => Some("setback"),
         Importance::Fault => Some("fault"),
     };
     view! {
-        <li aria-current=is_current data-weight=weight>
+        <li aria-current=is_current data-weight=importance>
             <button type="button" on:click=jump>
                 <span class="log-time">{at.rounded().to_string()}</span>
                 " "

@@ -141,7 +141,10 @@ async fn open_file(
     selected: &web_sys::File,
     lab_exists: fn(&str) -> bool,
 ) -> String {
-    #[expect(clippy::cast_precision_loss, reason = "a round limit")]
+    #[expect(
+        clippy::cast_precision_loss,
+        reason = "the limit is exactly representable"
+    )]
     let is_too_large = selected.size() > file::MAX_FILE_SIZE as f64;
     if is_too_large {
         return format!(

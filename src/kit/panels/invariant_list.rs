@@ -13,7 +13,7 @@ pub fn InvariantList(
 ) -> impl IntoView {
     let count = playback
         .history_handle
-        .with_untracked(|tape| tape.verdicts.len());
+        .with_untracked(|history| history.verdicts.len());
     let lines = (0..count)
         .map(|index| view! { <InvariantItem playback index /> })
         .collect_view();
@@ -23,8 +23,8 @@ pub fn InvariantList(
 /// Returns the number of invariants violated at or before the cursor.
 pub fn count_violated(playback: Playback) -> usize {
     let at = playback.at();
-    playback.history_handle.with(|tape| {
-        let verdicts = tape.verdicts.iter();
+    playback.history_handle.with(|history| {
+        let verdicts = history.verdicts.iter();
         verdicts
             .filter(|verdict| verdict.violation_by(at).is_some())
             .count()
@@ -36,10 +36,10 @@ fn InvariantItem(playback: Playback, index: usize) -> impl IntoView {
     let verdict = Memo::new(move |_| {
         playback
             .history_handle
-            .with(|tape| tape.verdicts.get(index).cloned())
+            .with(|history| history.verdicts.get(index).cloned())
     });
     let name = move || verdict.get().map(|verdict| verdict.name);
-    let promise = move || verdict.get().map(|verdict| verdict.promise);
+    let description = move || verdict.get().map(|verdict| verdict.description);
     let id = verdict.get_untracked().map(|verdict| verdict.id);
     let violation = Memo::new(move |_| {
         let at = playback.at();
@@ -68,7 +68,7 @@ fn InvariantItem(playback: Playback, index: usize) -> impl IntoView {
             data-broken=move || violation.get().is_some().to_string()
             data-judged=move || unchecked_reason.get().is_none().to_string()
         >
-            <p class="verdict-name" title=promise>
+            <p class="verdict-name" title=description>
                 {name} ": " <strong>{status}</strong>
             </p>
             <div class="verdict-why" hidden=move || violation.get().is_none() && unchecked_reason.get().is_none()>

@@ -58,7 +58,7 @@ impl ModelCheck {
         let property = self.property.get_untracked();
         self.jobs.start(
             link::encode(&untrack(|| self.playback.run())),
-            JobKind::Search {
+            JobKind::ModelCheck {
                 property: (!property.is_empty()).then_some(property),
                 limits: self.limits.get_untracked(),
             },
@@ -74,7 +74,7 @@ impl ModelCheck {
 
     fn report(self) -> Option<Box<ModelCheckProgress>> {
         let results = self.jobs.results.get()?;
-        results.hunted.clone()
+        results.model_check.clone()
     }
 
     /// Plays the counterexample up to the violation, in the visualization that shows individual
@@ -120,10 +120,10 @@ fn SearchForm(check: ModelCheck) -> impl IntoView {
     let invariants = (check.playback.lab.engine.properties)()
         .into_iter()
         .map(|invariant| {
-            let tape = check.playback.history_handle;
+            let history = check.playback.history_handle;
             let is_unchecked = move || {
-                tape.with(|tape| {
-                    let mut verdicts = tape.verdicts.iter();
+                history.with(|history| {
+                    let mut verdicts = history.verdicts.iter();
                     let matching = verdicts.find(|verdict| verdict.id == invariant.id);
                     matching.is_some_and(|verdict| verdict.skip_reason.is_some())
                 })
@@ -195,7 +195,7 @@ fn SearchStatus(check: ModelCheck) -> impl IntoView {
     let status_text = move || match check.jobs.phase.get() {
         JobPhase::Idle => "No search has run yet.".to_owned(),
         JobPhase::Running | JobPhase::Restarting => "Searching…".to_owned(),
-        JobPhase::Cancelled => "Canceled. No violation found so far.".to_owned(),
+        JobPhase::Canceled => "Canceled. No violation found so far.".to_owned(),
         JobPhase::Failed(why) => why,
         JobPhase::Finished => {
             let steps = check.limits.with(|limits| limits.depth);
@@ -205,7 +205,7 @@ fn SearchStatus(check: ModelCheck) -> impl IntoView {
         }
     };
     let counterexample = Memo::new(move |_| match check.report()?.outcome {
-        ModelCheckOutcome::Broken { run, property, .. }
+        ModelCheckOutcome::Violated { run, property, .. }
             if check.jobs.phase.get() == JobPhase::Finished =>
         {
             Some(Counterexample { property, run })
@@ -236,11 +236,11 @@ fn status_id(check: ModelCheck) -> &'static str {
     match check.jobs.phase.get() {
         JobPhase::Idle => "idle",
         JobPhase::Running | JobPhase::Restarting => "searching",
-        JobPhase::Cancelled => "cancelled",
+        JobPhase::Canceled => "cancelled",
         JobPhase::Failed(_) => "failed",
         JobPhase::Finished => match check.report().map(|report| report.outcome) {
-            Some(ModelCheckOutcome::Broken { .. }) => "broken",
-            Some(ModelCheckOutcome::GaveUp) => "gave-up",
+            Some(ModelCheckOutcome::Violated { .. }) => "broken",
+            Some(ModelCheckOutcome::Inconclusive) => "gave-up",
             _ => "holds",
         },
     }
@@ -254,7 +254,7 @@ fn describe_report(
     invariant_name: impl Fn(&str) -> &'static str,
 ) -> String {
     match report.outcome {
-        ModelCheckOutcome::Broken {
+        ModelCheckOutcome::Violated {
             sentence,
             steps,
             property,
@@ -263,7 +263,7 @@ fn describe_report(
             let (name, sentence) = (invariant_name(&property), sentence.trim_end_matches('.'));
             format!("“{name}” is violated in {steps} steps (shortest counterexample): {sentence}.")
         }
-        ModelCheckOutcome::GaveUp => {
+        ModelCheckOutcome::Inconclusive => {
             let covered = report.covered;
             format!(
                 "No invariant can be violated within {covered} steps: every state up to that depth was checked. Beyond it, there are too many states to check here."
@@ -287,7 +287,7 @@ mod tests {
             states: 40,
             depth: 6,
             covered: 5,
-            outcome: ModelCheckOutcome::Broken {
+            outcome: ModelCheckOutcome::Violated {
                 property: "monotonic-reads".to_owned(),
                 sentence: "reader 2 read x = 1".to_owned(),
                 steps: 6,

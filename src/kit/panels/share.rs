@@ -133,8 +133,12 @@ pub fn ShareMore(
         let fragment = fragment_with_note(playback, &untrack(|| active.note_or_question(playback)));
         copied.copy(WatchMode::Group.append_to(&browser::url_with_fragment(&fragment)));
     };
-    let pause_text =
-        move || describe_pause(playback.at(), playback.history_handle.with(|tape| tape.end));
+    let pause_text = move || {
+        describe_pause(
+            playback.at(),
+            playback.history_handle.with(|history| history.end),
+        )
+    };
     view! {
         <div class="lab-share">
             <label class="lab-note-field">

@@ -28,12 +28,12 @@ impl Playback {
     /// Announces the last event at or before the cursor.
     pub(crate) fn announce_current_event(&self) {
         let now = self.at_untracked();
-        let message = self.history_handle.with_untracked(|tape| {
-            let last = tape.count_until(now).checked_sub(1)?;
+        let message = self.history_handle.with_untracked(|history| {
+            let last = history.count_until(now).checked_sub(1)?;
             Some(format!(
                 "{}: {}",
-                tape.event_time(last)?,
-                tape.describe(last)?
+                history.event_time(last)?,
+                history.describe(last)?
             ))
         });
         self.announce(&message.unwrap_or_default());

@@ -8,16 +8,16 @@ use hb_sim::Micros;
 
 impl Playback {
     /// Opens a run and plays it up to the time of interest: the violation of the invariant
-    /// `promise`, or else the scenario's declared stop.
+    /// `property`, or else the scenario's declared stop.
     ///
     /// If that time isn't after the link's cursor, the run plays from the start up to the cursor
     /// instead.
-    pub fn open_and_play(&self, link: &str, promise: Option<&str>) {
+    pub fn open_and_play(&self, link: &str, property: Option<&str>) {
         self.open_link(link);
         let start = self.at_untracked();
-        let violated_at = self.history_handle.with_untracked(|tape| {
-            let mut verdicts = tape.verdicts.iter();
-            let verdict = verdicts.find(|verdict| Some(verdict.id) == promise)?;
+        let violated_at = self.history_handle.with_untracked(|history| {
+            let mut verdicts = history.verdicts.iter();
+            let verdict = verdicts.find(|verdict| Some(verdict.id) == property)?;
             verdict.violation.as_ref().map(|(at, _)| *at)
         });
         let target = violated_at.or_else(|| untrack(|| self.scenario_stop()));

@@ -8,17 +8,17 @@ pub struct Figure {
     /// The figure's ID within the chapter, which may embed the same lab several times.
     pub id: String,
     /// The ID of the visualization to show, or empty for the first one.
-    pub picture: String,
+    pub visualization: String,
     /// The parameters to show controls for, or empty for the lab's defaults.
-    pub knobs: Vec<String>,
+    pub controls: Vec<String>,
     /// Whether to show playback controls. Use this only when timing is the point.
-    pub plays: bool,
+    pub has_playback: bool,
     /// Whether to show a button that reruns with a new seed.
-    pub again: bool,
+    pub can_reseed: bool,
     /// The action to apply when a node is clicked, such as `crash`, or empty for none.
-    pub press: String,
+    pub click_action: String,
     /// Whether to show only a text list of the events up to the cursor, so that the user can
     /// predict what happens next.
     #[serde(default)]
-    pub is_told: bool,
+    pub events_only: bool,
 }

@@ -64,7 +64,7 @@ impl HistoryHandle {
 
     /// Returns the prominence of the event at the given zero-based index.
     #[must_use]
-    pub fn weight(&self, index: usize) -> Importance {
+    pub fn importance(&self, index: usize) -> Importance {
         self.inner.importance(index)
     }
 

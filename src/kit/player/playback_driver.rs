@@ -61,7 +61,7 @@ pub fn drive(playback: Playback) {
         }
         let (from, end) = (
             playback.at_untracked(),
-            playback.history_handle.with(|tape| tape.end),
+            playback.history_handle.with(|history| history.end),
         );
         let Segment { to, pace } = stops.with(|stops| Segment::containing(from, stops, end));
         if browser::prefers_reduced_motion() {
@@ -103,7 +103,7 @@ fn step_to_next_event(playback: Playback, to: Micros) {
     let now = playback.at_untracked();
     let next = playback
         .history_handle
-        .with_untracked(|tape| tape.event_time(tape.count_until(now)));
+        .with_untracked(|history| history.event_time(history.count_until(now)));
     if !(next.is_some_and(|next| next < to) && playback.step()) {
         pause_at(playback, to);
     }
@@ -112,7 +112,11 @@ fn step_to_next_event(playback: Playback, to: Micros) {
 /// Pauses playback at time `at`.
 fn pause_at(playback: Playback, at: Micros) {
     playback.playing.set(false);
-    if at >= playback.history_handle.with_untracked(|tape| tape.end) {
+    if at
+        >= playback
+            .history_handle
+            .with_untracked(|history| history.end)
+    {
         playback.seek(Micros::END);
     } else {
         playback.seek(at);

@@ -58,7 +58,11 @@ fn step(playback: Playback) {
 #[component]
 fn Scrubber(playback: Playback) -> impl IntoView {
     let at = move || playback.at().0.to_string();
-    let end = move || playback.history_handle.with(|tape| tape.end.0.to_string());
+    let end = move || {
+        playback
+            .history_handle
+            .with(|history| history.end.0.to_string())
+    };
     let on_change = move |event: leptos::ev::Event| {
         if let Ok(at) = event_target_value(&event).parse() {
             playback.playing.set(false);
@@ -90,7 +94,9 @@ fn Scrubber(playback: Playback) -> impl IntoView {
 #[component]
 fn TimeDisplay(playback: Playback) -> impl IntoView {
     let events = move || {
-        let total = playback.history_handle.with(|tape| tape.event_count());
+        let total = playback
+            .history_handle
+            .with(|history| history.event_count());
         format!("event {} of {total}", playback.event_count())
     };
     view! {

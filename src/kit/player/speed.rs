@@ -82,7 +82,10 @@ impl Speed {
     }
 }
 
-#[expect(clippy::cast_precision_loss, reason = "a position on the screen")]
+#[expect(
+    clippy::cast_precision_loss,
+    reason = "screen coordinates need not be exact"
+)]
 const fn micros_f64(length: Micros) -> f64 {
     length.signed() as f64
 }

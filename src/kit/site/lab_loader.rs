@@ -51,7 +51,7 @@ pub const WANTED_ATTR: &str = "data-wanted";
 pub const READY_ATTR: &str = "data-ready";
 
 /// Events that the page sends to the labs bundle.
-pub mod heard {
+pub mod events {
     /// Hydrates the target mount point.
     pub const OPEN: &str = "lab-open";
     /// Signals that the mount point is being removed.
@@ -216,9 +216,9 @@ pub fn hydrate_when_near(mount: web_sys::Element, lab: &str) -> RwSignal<bool> {
                 load_status::show_failure(&element, failure, move || bundle.recover());
             }
             BundleState::Ready => {
-                dispatch(heard::OPEN, &element);
+                dispatch(events::OPEN, &element);
                 let element = element.clone();
-                on_cleanup(move || dispatch(heard::CLOSE, &element));
+                on_cleanup(move || dispatch(events::CLOSE, &element));
             }
         }
     });
@@ -229,7 +229,7 @@ pub fn hydrate_when_near(mount: web_sys::Element, lab: &str) -> RwSignal<bool> {
     is_near
 }
 
-/// Sets `near` when the mount point enters the viewport, or earlier once the user has scrolled.
+/// Sets `is_near` when the mount point enters the viewport, or earlier once the user has scrolled.
 /// Returns a signal for whether the user has scrolled.
 fn observe_proximity(mount: web_sys::Element, is_near: RwSignal<bool>) -> RwSignal<bool> {
     let has_scrolled = RwSignal::new(false);
@@ -253,7 +253,7 @@ fn observe_proximity(mount: web_sys::Element, is_near: RwSignal<bool>) -> RwSign
 /// Shows a run in a lab's mount point. `run` starts with the lab's ID.
 pub fn show_run(mount: &web_sys::Element, run: &str) {
     let _ = mount.set_attribute(REQUESTED_RUN_ATTR, run);
-    dispatch(heard::SHOW, mount);
+    dispatch(events::SHOW, mount);
 }
 
 /// Opens the runs named by the URL and by links in the text.
@@ -302,7 +302,7 @@ pub async fn evaluate_metric(element: &web_sys::Element) -> Result<MetricResult,
     let _listener = EventListener::once(element, ANSWERED_EVENT, |_| {
         let _ = sender.send(());
     });
-    dispatch(heard::MEASURE, element);
+    dispatch(events::MEASURE, element);
     let _ = answered.await;
     match element.get_attribute(ANSWER_ATTR) {
         Some(text) => Ok(text

@@ -36,7 +36,7 @@ pub fn OutcomeLine(
         let at = playback.at();
         playback
             .history_handle
-            .with(|tape| tape.summary_at(playback.lab, at))
+            .with(|history| history.summary_at(playback.lab, at))
     });
     let state = move || match summary.with(|summary| summary.violation.is_some()) {
         true => "broken",

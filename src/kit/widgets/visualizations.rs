@@ -27,7 +27,7 @@ pub struct Visualization {
     keep_mounted: bool,
     legend: Option<fn() -> AnyView>,
     companion: Option<&'static str>,
-    hidden_knobs: &'static [&'static str],
+    hidden_controls: &'static [&'static str],
 }
 
 impl Visualization {
@@ -47,7 +47,7 @@ impl Visualization {
             keep_mounted: true,
             legend: None,
             companion: None,
-            hidden_knobs: &[],
+            hidden_controls: &[],
         }
     }
 
@@ -90,17 +90,17 @@ impl Visualization {
 
     /// Hides the main controls that have no effect on this visualization.
     #[must_use]
-    pub fn without_knobs(self, hidden_knobs: &'static [&'static str]) -> Self {
+    pub fn without_controls(self, hidden_controls: &'static [&'static str]) -> Self {
         Self {
-            hidden_knobs,
+            hidden_controls,
             ..self
         }
     }
 
     /// Returns whether the given main control affects this visualization.
     #[must_use]
-    pub fn shows_knob(&self, knob: &str) -> bool {
-        !self.hidden_knobs.contains(&knob)
+    pub fn shows_control(&self, control: &str) -> bool {
+        !self.hidden_controls.contains(&control)
     }
 
     /// Sets a summary that replaces the run's outcome in an inline figure. Use it when the
@@ -151,7 +151,7 @@ pub fn find_or_first<'a>(
 /// lab's first.
 #[must_use]
 pub fn is_shown(playback: Playback, id: &'static str) -> Memo<bool> {
-    let in_figure = use_context::<Figure>().map(|figure| figure.picture == id);
+    let in_figure = use_context::<Figure>().map(|figure| figure.visualization == id);
     Memo::new(move |_| {
         in_figure.unwrap_or_else(|| playback.visualization.with(|selected| selected == id))
     })
@@ -301,8 +301,8 @@ mod tests {
     #[test]
     fn shows_all_knobs_except_excluded() {
         let visualization = Visualization::new("lamps", "Lamps", || ().into_any());
-        assert!(visualization.shows_knob("timeout"));
-        let visualization = visualization.without_knobs(&["timeout"]);
-        assert!(visualization.shows_knob("window") && !visualization.shows_knob("timeout"));
+        assert!(visualization.shows_control("timeout"));
+        let visualization = visualization.without_controls(&["timeout"]);
+        assert!(visualization.shows_control("window") && !visualization.shows_control("timeout"));
     }
 }

@@ -120,7 +120,7 @@ impl World for Backpressure {
         &mut self.queue
     }
 
-    fn handle(&mut self, planned: Planned, _duty: EventClass) -> Option<Event> {
+    fn handle(&mut self, planned: Planned, _class: EventClass) -> Option<Event> {
         Some(match planned {
             Planned::Burst => Event::Burst(self.params.burst),
             Planned::Stretch(number) => {
@@ -172,7 +172,7 @@ impl World for Backpressure {
 
 /// What the lab promises.
 const PROMISES: &[Property<Backpressure>] = &[Property::new("keeps-up", "The workers keep up")
-    .promise("The queue never exceeds 1,000 requests, or ten seconds of work.")
+    .description("The queue never exceeds 1,000 requests, or ten seconds of work.")
     .check(keeps_up)];
 
 fn keeps_up(world: &Backpressure) -> Result<(), Violation> {

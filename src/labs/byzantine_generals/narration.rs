@@ -39,12 +39,12 @@ pub(super) fn describe_broadcast(execution: &Execution, index: usize) -> Option<
 }
 
 /// Describes a lieutenant's decision and its reason.
-pub(super) fn describe_decision(params: &Params, describe_decision: Decision) -> String {
-    match params.is_loyal(describe_decision.who) {
-        true => format!("{}.", explain_decision(params, describe_decision)),
+pub(super) fn describe_decision(params: &Params, decision: Decision) -> String {
+    match params.is_loyal(decision.general) {
+        true => format!("{}.", explain_decision(params, decision)),
         false => format!(
             "The guarantees don’t apply to traitor {}.",
-            name(describe_decision.who)
+            name(decision.general)
         ),
     }
 }
@@ -65,7 +65,7 @@ pub(super) fn describe_disagreement(world: &Generals) -> Option<String> {
     Some(format!(
         "Loyal lieutenants disagree: {}, but {} {}s.",
         explain_decision(&world.execution().params, first),
-        name(second.who),
+        name(second.general),
         second.order.as_str()
     ))
 }
@@ -80,7 +80,7 @@ pub(super) fn describe_agreement(world: &Generals) -> Option<String> {
     let others = world
         .loyal_decisions()
         .skip(1)
-        .map(|decision| name(decision.who));
+        .map(|decision| name(decision.general));
     let others: Vec<&str> = others.collect();
     let suffix = match others.len() {
         0 => String::new(),
@@ -121,5 +121,5 @@ fn explain_decision(params: &Params, decision: Decision) -> String {
         Tiebreaker::TrustCommander => " and, trusting p,",
         _ => " and, by default,",
     };
-    format!("{} {evidence}{connective} {word}s", name(decision.who))
+    format!("{} {evidence}{connective} {word}s", name(decision.general))
 }

@@ -29,7 +29,8 @@ pub struct Broadcast {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Decision {
     /// The deciding lieutenant.
-    pub who: General,
+    #[serde(rename = "who")]
+    pub general: General,
     /// The number of reports for attack. With signatures, 1 if the lieutenant holds that order and
     /// 0 otherwise.
     pub attack: usize,
@@ -102,7 +103,7 @@ impl Execution {
         broadcasts.map(|broadcast| broadcast.messages.len()).sum()
     }
 
-    /// Computes the recursive majority of OM(m): the value that `who` attributes to the last
+    /// Computes the recursive majority of OM(m): the value that `lieutenant` attributes to the last
     /// general in `chain`, given all other lieutenants' reports.
     pub fn oral_majority(&self, chain: &[General], lieutenant: General) -> Decision {
         let direct = self
@@ -132,7 +133,7 @@ impl Execution {
         genuine.map(|message| message.order)
     }
 
-    /// Returns the first chain along which `who` received `order` with valid signatures.
+    /// Returns the first chain along which `lieutenant` received `order` with valid signatures.
     fn first_chain_with(&self, order: Order, lieutenant: General) -> Option<&[General]> {
         let is_match = |message: &Message| {
             message.to == lieutenant && message.order == order && !message.is_forged
@@ -222,7 +223,7 @@ impl Execution {
             Tiebreaker::TrustCommander => direct,
         };
         Decision {
-            who: lieutenant,
+            general: lieutenant,
             attack,
             retreat,
             order,

@@ -12,14 +12,14 @@ pub(super) const CHALLENGES: &[Challenge] = &[
         .solution("scenario=four;traitors=p-and-b;b-c=opposite")
         .lesson("Tolerating two traitors takes seven generals and a third round.")
         .follow_up("seven")
-        .check(judge_two_traitors),
+        .check(check_two_traitors),
     Challenge::new("five-believers", "Five trusting generals")
         .task("Five generals is more than enough for one traitor, but these lieutenants break ties by trusting the commander. You are the commander. Split them.")
         .start("scenario=four;generals=5;tiebreaker=trust-commander;p-c=truth")
         .hint("Four reports can end in a tie.")
         .solution("scenario=four;generals=5;tiebreaker=trust-commander;p-d=opposite")
         .lesson("All four lieutenants have the same reports. That helps only if they also derive the same decision from them.")
-        .check(judge_five_trusting),
+        .check(check_five_trusting),
 ];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
@@ -39,14 +39,14 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
         .explanation("Signed orders aren’t counted as votes. Each lieutenant ends up with both orders, which proves the commander is a traitor. They all fall back to the same default: retreat."),
 ];
 
-fn judge_two_traitors(run: &Outcome<'_>) -> Result<(), String> {
+fn check_two_traitors(run: &Outcome<'_>) -> Result<(), String> {
     if run.value(params::GENERALS) != 4 || run.value(params::TIEBREAKER) != Tiebreaker::Retreat {
         return Err("Use four generals, with “retreat” as the tiebreaker.".to_owned());
     }
     require_disagreement(run, Traitors::PAndB)
 }
 
-fn judge_five_trusting(run: &Outcome<'_>) -> Result<(), String> {
+fn check_five_trusting(run: &Outcome<'_>) -> Result<(), String> {
     if run.value(params::GENERALS) != 5 {
         return Err("Use five generals.".to_owned());
     }

@@ -28,7 +28,8 @@ pub struct Generals {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Event {
     /// The broadcast at this index in [`Execution::broadcasts`] was sent.
-    Spoke(usize),
+    #[serde(rename = "Spoke")]
+    Broadcast(usize),
     /// A lieutenant decided.
     Decided(Decision),
 }
@@ -62,7 +63,7 @@ impl Generals {
     pub fn loyal_decisions(&self) -> impl Iterator<Item = Decision> {
         let decisions = self.execution.decisions.iter().copied();
         let decisions = decisions.take(self.steps_done - self.broadcasts_sent());
-        decisions.filter(|decision| self.execution.params.is_loyal(decision.who))
+        decisions.filter(|decision| self.execution.params.is_loyal(decision.general))
     }
 
     /// Returns two conflicting decisions by loyal lieutenants, which violate the paper's condition
@@ -89,10 +90,10 @@ impl Generals {
 
 const INVARIANTS: &[Property<Generals>] = &[
     Property::new("agree", "Loyal lieutenants agree")
-        .promise("All loyal lieutenants make the same decision.")
+        .description("All loyal lieutenants make the same decision.")
         .check(|world| narration::describe_disagreement(world).map_or(Ok(()), violated)),
     Property::new("obey", "A loyal commander is obeyed")
-        .promise("If the commander is loyal, every loyal lieutenant follows its order.")
+        .description("If the commander is loyal, every loyal lieutenant follows its order.")
         .check(|world| narration::describe_disobedience(world).map_or(Ok(()), violated))
         .skip_reason(|world: &Generals| {
             (!world.execution.params.is_loyal(P)).then_some("The commander is a traitor.")
@@ -126,7 +127,7 @@ impl World for Generals {
         &mut self.queue
     }
 
-    fn handle(&mut self, (): (), _duty: EventClass) -> Option<Event> {
+    fn handle(&mut self, (): (), _class: EventClass) -> Option<Event> {
         let step = self.steps_done;
         self.steps_done += 1;
         if !self.is_finished() {
@@ -137,7 +138,7 @@ impl World for Generals {
         if let Some(broadcast) = broadcasts.get(step) {
             // Most round 3 broadcasts have nothing new to sign, so don't report the empty ones.
             let is_notable = broadcast.chain.len() < 3 || !broadcast.messages.is_empty();
-            return is_notable.then_some(Event::Spoke(step));
+            return is_notable.then_some(Event::Broadcast(step));
         }
         let decision = self.execution.decisions.get(step - broadcasts.len());
         decision.copied().map(Event::Decided)
@@ -145,7 +146,7 @@ impl World for Generals {
 
     fn describe(&self, event: &Event) -> String {
         match *event {
-            Event::Spoke(index) => {
+            Event::Broadcast(index) => {
                 narration::describe_broadcast(&self.execution, index).unwrap_or_default()
             }
             Event::Decided(decision) => {
@@ -156,7 +157,7 @@ impl World for Generals {
 
     fn importance(&self, event: &Event) -> Importance {
         match event {
-            Event::Decided(decision) if self.execution.params.is_loyal(decision.who) => {
+            Event::Decided(decision) if self.execution.params.is_loyal(decision.general) => {
                 Importance::Milestone
             }
             _ => Importance::Normal,
@@ -194,7 +195,7 @@ impl World for Generals {
             Metric::Attack => following(Order::Attack).count(),
             Metric::Retreat => following(Order::Retreat).count(),
             Metric::AAttacks => following(Order::Attack)
-                .filter(|decision| decision.who == A)
+                .filter(|decision| decision.general == A)
                 .count(),
             Metric::Messages => (1..=execution.params.rounds)
                 .map(|round| execution.messages_in_round(round))

@@ -8,12 +8,12 @@ use hb_sim::{Property, Violation, violated};
 /// All promises, in the order of the page.
 pub(super) const ALL: &[Property<Cache>] = &[
     Property::new("recent-stays", "Recently used keys stay")
-        .promise("A key is never evicted while a less recently used key stays. LRU guarantees this, which makes it vulnerable to scans.")
+        .description("A key is never evicted while a less recently used key stays. LRU guarantees this, which makes it vulnerable to scans.")
         .check(|world| {
             check(world, "was used more recently", |goes, stays| goes.used > stays.used)
         }),
     Property::new("popular-stays", "Frequently used keys stay")
-        .promise("A key is never evicted while a key with fewer requests since insertion stays. LFU guarantees this, so it holds on to keys that are no longer popular.")
+        .description("A key is never evicted while a key with fewer requests since insertion stays. LFU guarantees this, so it holds on to keys that are no longer popular.")
         .check(|world| {
             check(world, "was used more often", |goes, stays| goes.uses > stays.uses)
         }),

@@ -99,7 +99,7 @@ impl World for Cache {
         &mut self.queue
     }
 
-    fn handle(&mut self, _planned: Request, _duty: EventClass) -> Option<Event> {
+    fn handle(&mut self, _scheduled: Request, _class: EventClass) -> Option<Event> {
         let book = self.ahead().first().copied()?;
         self.over += 1;
         if !self.ahead().is_empty() {

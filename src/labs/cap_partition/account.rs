@@ -16,7 +16,8 @@ pub struct Account {
     /// Whether each site's payment is included. A site pays at most once.
     paid: [bool; 3],
     /// The time of the latest included payment. Clocks are perfect in this lab.
-    stamp: Micros,
+    #[serde(rename = "stamp")]
+    timestamp: Micros,
 }
 
 impl Account {
@@ -34,7 +35,7 @@ impl Account {
     /// Records a payment.
     pub fn pay(&mut self, site: Site, now: Micros) {
         self.paid[site.index()] = true;
-        self.stamp = now;
+        self.timestamp = now;
     }
 
     /// Merges another replica into this one: the union of their payments if `merge_payments` is set, and
@@ -43,8 +44,8 @@ impl Account {
         if merge_payments {
             self.paid =
                 Site::ALL.map(|site| self.includes_payment(site) || other.includes_payment(site));
-            self.stamp = self.stamp.max(other.stamp);
-        } else if other.stamp > self.stamp {
+            self.timestamp = self.timestamp.max(other.timestamp);
+        } else if other.timestamp > self.timestamp {
             *self = other;
         }
     }

@@ -87,7 +87,7 @@ impl Bank {
     }
 
     fn quorum_rule(&self, request: &ClientRequest) -> QuorumRule {
-        if request.pays {
+        if request.is_payment {
             self.params.write_rule
         } else {
             self.params.read_rule
@@ -124,7 +124,7 @@ impl Bank {
         self.round = Round {
             number: self.round.number + 1,
             pending_replies,
-            is_write: message != Message::Ask,
+            is_write: message != Message::Read,
             deadline: self.schedule_after(self.params.timeout.plus(GRACE), Scheduled::Timeout),
         };
         self.broadcast(from, message);
@@ -134,11 +134,11 @@ impl Bank {
         let (site, is_payment) = *self.params.script().get(self.requests.len())?;
         let request = ClientRequest {
             site,
-            pays: is_payment,
-            began: self.queue.now(),
-            ended: None,
-            seen: 0,
-            really: 0,
+            is_payment,
+            started_at: self.queue.now(),
+            response: None,
+            observed_balance: 0,
+            true_balance: 0,
             timed_out: false,
         };
         self.requests.push(request);
@@ -152,30 +152,34 @@ impl Bank {
         if required == 0 {
             return self.decide();
         }
-        self.start_round(request.site, Message::Ask, required);
-        Some(Event::Asked(request.site, required))
+        self.start_round(request.site, Message::Read, required);
+        Some(Event::ReadStarted(request.site, required))
     }
 
     /// Decides the request from the local replica, which now includes all replies received.
     fn decide(&mut self) -> Option<Event> {
         let request = self.requests.last_mut()?;
-        request.seen = self.replicas[request.site.index()].balance();
-        request.really = self.ground_truth.balance();
+        request.observed_balance = self.replicas[request.site.index()].balance();
+        request.true_balance = self.ground_truth.balance();
         let request = *request;
-        if !request.pays {
-            return self.finish_request(Reply::Shown);
+        if !request.is_payment {
+            return self.finish_request(Reply::Balance);
         }
-        if request.seen < PRICE {
+        if request.observed_balance < PRICE {
             return self.finish_request(Reply::Declined);
         }
         let account = self.pay(request.site);
         let required = self.quorum_rule(&request).required_replies();
         if required == 0 || request.timed_out {
-            self.broadcast(request.site, Message::Copy(account));
+            self.broadcast(request.site, Message::Replicate(account));
             return self.finish_request(Reply::Paid);
         }
-        self.start_round(request.site, Message::Store(account), required);
-        Some(Event::Storing(request.site, request.seen, required))
+        self.start_round(request.site, Message::Write(account), required);
+        Some(Event::WriteStarted(
+            request.site,
+            request.observed_balance,
+            required,
+        ))
     }
 
     fn pay(&mut self, site: Site) -> Account {
@@ -213,9 +217,9 @@ impl Bank {
             self.schedule_after(self.params.think_time, Scheduled::Request);
         }
         let request = self.requests.last_mut()?;
-        let latency = Micros::from_millis(self.queue.now().minus(request.began).0 / 1_000);
-        request.ended = Some((latency, reply));
-        Some(Event::Ended(*request))
+        let latency = Micros::from_millis(self.queue.now().minus(request.started_at).0 / 1_000);
+        request.response = Some((latency, reply));
+        Some(Event::Completed(*request))
     }
 
     fn deliver(&mut self, envelope: Envelope) -> Event {
@@ -225,7 +229,10 @@ impl Bank {
             round,
             message,
         } = envelope;
-        if let Message::Tell(account) | Message::Store(account) | Message::Copy(account) = message {
+        if let Message::ReadResponse(account)
+        | Message::Write(account)
+        | Message::Replicate(account) = message
+        {
             self.merge_into(to, account);
         }
         let local = self.replicas[to.index()];
@@ -237,16 +244,16 @@ impl Bank {
         };
         let is_awaited = round == self.round.number && self.round.pending_replies > 0;
         match message {
-            Message::Ask => self.send(reply(Message::Tell(local))),
-            Message::Store(_) => self.send(reply(Message::Stored)),
-            Message::Tell(_) | Message::Stored if is_awaited => {
+            Message::Read => self.send(reply(Message::ReadResponse(local))),
+            Message::Write(_) => self.send(reply(Message::WriteAck)),
+            Message::ReadResponse(_) | Message::WriteAck if is_awaited => {
                 self.round.pending_replies -= 1;
                 if self.round.pending_replies == 0 {
                     self.queue.cancel(self.round.deadline);
                     self.schedule_after(Micros::ZERO, Scheduled::QuorumReached);
                 }
             }
-            Message::Tell(_) | Message::Stored | Message::Copy(_) => {}
+            Message::ReadResponse(_) | Message::WriteAck | Message::Replicate(_) => {}
         }
         Event::Arrived(envelope, local.balance())
     }
@@ -268,7 +275,7 @@ impl Bank {
     fn heal(&mut self) -> Event {
         self.is_healed = true;
         for site in Site::ALL {
-            self.broadcast(site, Message::Copy(self.replicas[site.index()]));
+            self.broadcast(site, Message::Replicate(self.replicas[site.index()]));
         }
         let one_way_delay = Micros(self.params.rtt.0 / 2);
         self.schedule_after(

@@ -10,7 +10,8 @@ use hb_sim::Micros;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Reply {
     /// A read returned the balance.
-    Shown,
+    #[serde(rename = "Shown")]
+    Balance,
     /// The payment succeeded.
     Paid,
     /// The balance was insufficient. This still counts as a response.
@@ -25,15 +26,20 @@ pub struct ClientRequest {
     /// The client's site.
     pub site: Site,
     /// Whether the request is a payment rather than a read.
-    pub pays: bool,
+    #[serde(rename = "pays")]
+    pub is_payment: bool,
     /// The start time.
-    pub began: Micros,
+    #[serde(rename = "began")]
+    pub started_at: Micros,
     /// The latency in whole milliseconds and the response, or `None` while pending.
-    pub ended: Option<(Micros, Reply)>,
+    #[serde(rename = "ended")]
+    pub response: Option<(Micros, Reply)>,
     /// The balance that the site acted on, in dollars.
-    pub seen: i64,
+    #[serde(rename = "seen")]
+    pub observed_balance: i64,
     /// The balance that a single copy would have had at that time.
-    pub really: i64,
+    #[serde(rename = "really")]
+    pub true_balance: i64,
     /// Whether the wait for other sites timed out.
     pub timed_out: bool,
 }
@@ -41,12 +47,12 @@ pub struct ClientRequest {
 impl ClientRequest {
     /// Returns whether the client received `reply`.
     pub fn has_reply(&self, reply: Reply) -> bool {
-        self.ended.is_some_and(|(_, actual)| actual == reply)
+        self.response.is_some_and(|(_, actual)| actual == reply)
     }
 
     /// Returns whether the response differs from what a single copy would have given.
     pub fn is_wrong(&self) -> bool {
-        self.ended.is_some() && self.seen != self.really
+        self.response.is_some() && self.observed_balance != self.true_balance
     }
 }
 
@@ -54,15 +60,20 @@ impl ClientRequest {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Message {
     /// Requests the receiver's replica.
-    Ask,
-    /// The response to [`Message::Ask`].
-    Tell(Account),
+    #[serde(rename = "Ask")]
+    Read,
+    /// The response to [`Message::Read`].
+    #[serde(rename = "Tell")]
+    ReadResponse(Account),
     /// Asks the receiver to merge this state and acknowledge it.
-    Store(Account),
-    /// Acknowledges a [`Message::Store`].
-    Stored,
+    #[serde(rename = "Store")]
+    Write(Account),
+    /// Acknowledges a [`Message::Write`].
+    #[serde(rename = "Stored")]
+    WriteAck,
     /// Asks the receiver to merge this state, with no acknowledgment.
-    Copy(Account),
+    #[serde(rename = "Copy")]
+    Replicate(Account),
 }
 
 /// A message in flight.
@@ -103,15 +114,18 @@ pub enum Event {
     /// A client sent a request.
     Requested(ClientRequest),
     /// A site queried the others and needs this many replies.
-    Asked(Site, u8),
+    #[serde(rename = "Asked")]
+    ReadStarted(Site, u8),
     /// A site paid from this balance and needs this many acks.
-    Storing(Site, i64, u8),
+    #[serde(rename = "Storing")]
+    WriteStarted(Site, i64, u8),
     /// A message arrived, leaving the receiver with this balance.
     Arrived(Envelope, i64),
     /// A message was dropped.
     Lost(Envelope),
     /// A client received a response or an error.
-    Ended(ClientRequest),
+    #[serde(rename = "Ended")]
+    Completed(ClientRequest),
     /// The partition healed.
     Healed,
 }

@@ -10,13 +10,13 @@ use hb_sim::{Micros, Property, Violation, join_names, violated};
 /// All invariants, in display order.
 pub(super) const INVARIANTS: &[Property<Bank>] = &[
     Property::new("one-copy", "C: consistency")
-        .promise("Every response reflects all payments that completed before the request started: the account is linearizable.")
+        .description("Every response reflects all payments that completed before the request started: the account is linearizable.")
         .check(|bank| require_none(bank, ClientRequest::is_wrong)),
     Property::new("answers", "A: availability")
-        .promise("Every request gets a non-error response. “Declined” counts as a response.")
+        .description("Every request gets a non-error response. “Declined” counts as a response.")
         .check(|bank| require_none(bank, |request| request.has_reply(Reply::Error))),
     Property::new("nothing-forgotten", "No payment is lost")
-        .promise("Once the replicas converge, they include every payment that was made.")
+        .description("Once the replicas converge, they include every payment that was made.")
         .check(|bank| match converged_balance(bank) {
             Some(balance) if is_overdrawn(bank) && balance != bank.ground_truth.balance() => violated(describe_overdraft(bank)),
             _ => Ok(()),
@@ -27,7 +27,7 @@ pub(super) const INVARIANTS: &[Property<Bank>] = &[
 pub(super) fn describe_event(event: &Event) -> String {
     let awaited = |required: u8| if required == 1 { "one of them" } else { "both" };
     match *event {
-        Event::Requested(request) if request.pays => {
+        Event::Requested(request) if request.is_payment => {
             format!(
                 "The client at {} requests a ${PRICE} payment.",
                 request.site.name()
@@ -39,12 +39,12 @@ pub(super) fn describe_event(event: &Event) -> String {
                 request.site.name()
             )
         }
-        Event::Asked(site, required) => format!(
+        Event::ReadStarted(site, required) => format!(
             "{} queries the other replicas and waits for {}.",
             site.name(),
             awaited(required)
         ),
-        Event::Storing(site, observed, required) => format!(
+        Event::WriteStarted(site, observed, required) => format!(
             "{} deducts ${PRICE} from {}, sends the result to the other replicas, and waits for {}.",
             site.name(),
             format_dollars(observed),
@@ -61,7 +61,7 @@ pub(super) fn describe_event(event: &Event) -> String {
             describe_message(envelope),
             envelope.to.name()
         ),
-        Event::Ended(request) => describe_result(&request),
+        Event::Completed(request) => describe_result(&request),
         Event::Healed => {
             "The partition heals, and each site sends its state to the others.".to_owned()
         }
@@ -121,7 +121,7 @@ pub(super) fn metric(bank: &Bank, metric: Metric) -> Option<f64> {
     Some(match metric {
         Metric::IncorrectResponses => count(ClientRequest::is_wrong) as f64,
         Metric::Errors => count(|request| request.has_reply(Reply::Error)) as f64,
-        Metric::SuccessfulReads => count(|request| request.has_reply(Reply::Shown)) as f64,
+        Metric::SuccessfulReads => count(|request| request.has_reply(Reply::Balance)) as f64,
         Metric::Payments => count(|request| request.has_reply(Reply::Paid)) as f64,
         Metric::MaxLatency => (max_latency(bank)?.signed() / 1_000) as f64,
         Metric::EastBalance => bank.replicas[Site::East.index()].balance() as f64,
@@ -131,24 +131,27 @@ pub(super) fn metric(bank: &Bank, metric: Metric) -> Option<f64> {
 fn describe_message(envelope: Envelope) -> String {
     let from = envelope.from.name();
     match envelope.message {
-        Message::Ask => format!("{from}’s read request"),
-        Message::Stored => format!("{from}’s ack"),
-        Message::Tell(account) => {
+        Message::Read => format!("{from}’s read request"),
+        Message::WriteAck => format!("{from}’s ack"),
+        Message::ReadResponse(account) => {
             format!("{from}’s response ({})", format_dollars(account.balance()))
         }
-        Message::Store(account) | Message::Copy(account) => {
+        Message::Write(account) | Message::Replicate(account) => {
             format!("{from}’s update ({})", format_dollars(account.balance()))
         }
     }
 }
 
 fn describe_result(request: &ClientRequest) -> String {
-    let (site, observed) = (request.site.name(), format_dollars(request.seen));
-    let Some((latency, reply)) = request.ended else {
+    let (site, observed) = (
+        request.site.name(),
+        format_dollars(request.observed_balance),
+    );
+    let Some((latency, reply)) = request.response else {
         return format!("{site} is waiting.");
     };
     let action = match reply {
-        Reply::Shown => format!("returns {observed}"),
+        Reply::Balance => format!("returns {observed}"),
         Reply::Paid => format!("pays ${PRICE} from a balance of {observed}"),
         Reply::Declined => format!("declines to pay ${PRICE} from a balance of {observed}"),
         Reply::Error => "returns an error".to_owned(),
@@ -159,7 +162,10 @@ fn describe_result(request: &ClientRequest) -> String {
         ""
     };
     let correction = match request.is_wrong() {
-        true => format!("; the true balance was {}", format_dollars(request.really)),
+        true => format!(
+            "; the true balance was {}",
+            format_dollars(request.true_balance)
+        ),
         false => String::new(),
     };
     format!("After {latency}, {site} {action}{reason}{correction}.")
@@ -193,7 +199,7 @@ fn describe_sites(
 fn max_latency(bank: &Bank) -> Option<Micros> {
     bank.requests
         .iter()
-        .filter_map(|request| Some(request.ended?.0))
+        .filter_map(|request| Some(request.response?.0))
         .max()
 }
 

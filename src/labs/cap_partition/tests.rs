@@ -90,9 +90,9 @@ fn invariants_hold_for_random_parameters() {
         let completed = bank
             .requests
             .iter()
-            .filter(|request| request.ended.is_some());
+            .filter(|request| request.response.is_some());
         assert_eq!(completed.count(), bank.params.script().len(), "{run:?}");
-        for request in bank.requests.iter().filter(|request| request.pays) {
+        for request in bank.requests.iter().filter(|request| request.is_payment) {
             assert_eq!(
                 bank.ground_truth.includes_payment(request.site),
                 request.has_reply(Reply::Paid),

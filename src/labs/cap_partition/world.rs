@@ -28,7 +28,7 @@ impl World for Bank {
         &mut self.queue
     }
 
-    fn handle(&mut self, scheduled: Scheduled, _duty: EventClass) -> Option<Event> {
+    fn handle(&mut self, scheduled: Scheduled, _class: EventClass) -> Option<Event> {
         self.step(scheduled)
     }
 

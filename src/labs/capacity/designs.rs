@@ -23,7 +23,7 @@ impl Assumptions<'_> {
         self.0.get(key).into()
     }
 
-    /// Reads a parameter and multiplies it by `each`.
+    /// Reads a parameter and multiplies it by `scale`.
     fn amount(&self, key: Param<u32>, scale: f64, unit: QuantityUnit) -> Quantity {
         Quantity(self.get(key) * scale, unit)
     }

@@ -148,7 +148,7 @@ impl fmt::Display for Quantity {
 /// Rounds to the nearest integer.
 #[expect(
     clippy::cast_possible_truncation,
-    reason = "it is rounded before, and it saturates"
+    reason = "the value is rounded, and the cast saturates"
 )]
 pub fn round_to_u64(value: f64) -> u64 {
     value.round() as u64

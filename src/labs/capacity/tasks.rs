@@ -10,7 +10,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("half-with-a-zone-l
     .hint("Two zones must provide twice the estimated capacity.")
     .solution("servers-per-zone=5")
     .lesson("The estimate called for five servers, and you provisioned fifteen. An estimate gives you the order of magnitude; headroom and fault tolerance determine the rest.")
-    .check(judge_zone_headroom)];
+    .check(check_zone_headroom)];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
     Prediction::new("a-hundred-million-links", Metric::SecondBarMachines.id())
@@ -25,7 +25,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
         .explanation("That’s 725,000 writes per second, 80 times the rate of playback starts."),
 ];
 
-fn judge_zone_headroom(outcome: &Outcome<'_>) -> Result<(), String> {
+fn check_zone_headroom(outcome: &Outcome<'_>) -> Result<(), String> {
     let mut assumptions = PARAMETERS
         .iter()
         .filter(|parameter| parameter.id != params::SERVERS_PER_ZONE.id);

@@ -146,7 +146,7 @@ impl World for Capacity {
         &mut self.queue
     }
 
-    fn handle(&mut self, index: usize, _duty: EventClass) -> Option<usize> {
+    fn handle(&mut self, index: usize, _class: EventClass) -> Option<usize> {
         Some(index)
     }
 
@@ -194,7 +194,9 @@ impl World for Capacity {
 const INVARIANTS: &[Property<Capacity>] =
     &[
         Property::new("bears-the-peak", "Fleet survives a zone outage")
-            .promise("The provisioned servers can handle peak load with one of three zones down.")
+            .description(
+                "The provisioned servers can handle peak load with one of three zones down.",
+            )
             .check(survives_zone_outage)
             .skip_reason(|world| {
                 world

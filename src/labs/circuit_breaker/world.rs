@@ -81,7 +81,7 @@ impl World for Chain {
         &mut self.queue
     }
 
-    fn handle(&mut self, (): (), _duty: EventClass) -> Option<Frame> {
+    fn handle(&mut self, (): (), _class: EventClass) -> Option<Frame> {
         self.played += 1;
         self.plan_next();
         Some(self.now())
@@ -136,7 +136,7 @@ impl World for Chain {
 /// What the lab promises.
 const PROMISES: &[Property<Chain>] = &[
     Property::new("stays-there", "No cascading failure")
-        .promise("No page has to queue for a worker in web or product.")
+        .description("No page has to queue for a worker in web or product.")
         .check(|world| match world.now().queued() {
             0 => Ok(()),
             _ => {
@@ -144,7 +144,9 @@ const PROMISES: &[Property<Chain>] = &[
             }
         }),
     Property::new("dates-return", "Delivery dates return")
-        .promise("After delivery recovers, at most 100 calls (one second’s worth) are rejected.")
+        .description(
+            "After delivery recovers, at most 100 calls (one second’s worth) are rejected.",
+        )
         .skip_reason(|world: &Chain| {
             let Params {
                 well_at, length, ..

@@ -25,7 +25,8 @@ pub struct MisorderedPair {
     /// Whether the first entry could have caused the second.
     pub causal: bool,
     /// The true time between the first entry's commit and the second's start.
-    pub apart: Micros,
+    #[serde(rename = "apart")]
+    pub gap: Micros,
     /// The first timestamp minus the second, in microseconds, or in ticks for Lamport timestamps.
     pub reversed_by: i64,
 }
@@ -56,9 +57,11 @@ pub struct OrderStats {
     /// The number of log entries.
     pub entries: usize,
     /// The number of misordered pairs.
-    pub wrong_pairs: usize,
+    #[serde(rename = "wrong_pairs")]
+    pub misordered_pairs: usize,
     /// The number of misordered pairs that are causally related.
-    pub wrong_causal_pairs: usize,
+    #[serde(rename = "wrong_causal_pairs")]
+    pub misordered_causal_pairs: usize,
     /// The number of lost updates.
     pub lost_updates: usize,
     /// The mean commit wait per entry.
@@ -89,11 +92,11 @@ pub fn misordered_pairs(entries: &[Arc<LogEntry>], order: ClockKind) -> Vec<Miso
                     first: first.id,
                     second: second.id,
                     causal: first.causes(second),
-                    apart: second.begun.minus(first.done),
+                    gap: second.started_at.minus(first.committed_at),
                     reversed_by: first
-                        .stamps
+                        .timestamps
                         .get(order)
-                        .offset_from(&second.stamps.get(order)),
+                        .offset_from(&second.timestamps.get(order)),
                 }),
         );
     }
@@ -105,7 +108,7 @@ pub fn misordered_pairs(entries: &[Arc<LogEntry>], order: ClockKind) -> Vec<Miso
 pub fn lost_updates(entries: &[Arc<LogEntry>], order: ClockKind) -> Vec<LostUpdate> {
     let writes: Vec<&Arc<LogEntry>> = entries
         .iter()
-        .filter(|entry| entry.what.is_write())
+        .filter(|entry| entry.operation.is_write())
         .collect();
     let lost = writes.iter().filter_map(|write| {
         let earlier = writes
@@ -114,10 +117,10 @@ pub fn lost_updates(entries: &[Arc<LogEntry>], order: ClockKind) -> Vec<LostUpda
         let winner = earlier.clone().max_by_key(|other| other.key_by(order))?;
         Some(LostUpdate {
             write: write.id,
-            value: write.what.value(),
+            value: write.operation.value(),
             machine: write.machine,
             winner: winner.id,
-            winner_value: winner.what.value(),
+            winner_value: winner.operation.value(),
             causal: earlier.into_iter().any(|other| other.causes(write)),
         })
     });
@@ -149,8 +152,8 @@ pub fn order_stats(history: &History<ClockSkew>) -> OrderStats {
     OrderStats {
         order,
         entries: log.len(),
-        wrong_pairs: pairs.len(),
-        wrong_causal_pairs: pairs.iter().filter(|pair| pair.causal).count(),
+        misordered_pairs: pairs.len(),
+        misordered_causal_pairs: pairs.iter().filter(|pair| pair.causal).count(),
         lost_updates: lost_updates(log, order).len(),
         mean_wait: Micros(total.checked_div(log.len() as u64).unwrap_or(0)),
         longest_wait: log
@@ -182,7 +185,7 @@ pub fn exchanges(history: &History<ClockSkew>) -> Vec<NtpResponse> {
         .entries()
         .iter()
         .filter_map(|entry| match &entry.event {
-            Event::Answered(answer) => Some(*answer),
+            Event::NtpResponded(answer) => Some(*answer),
             _ => None,
         });
     answers.collect()
@@ -194,8 +197,8 @@ pub(super) fn metric(history: &History<ClockSkew>, metric: Metric) -> Option<f64
     Some(match metric {
         Metric::FinalValue => final_value(history)? as f64,
         Metric::LostUpdates => stats.lost_updates as f64,
-        Metric::MisorderedPairs => stats.wrong_pairs as f64,
-        Metric::MisorderedCausalPairs => stats.wrong_causal_pairs as f64,
+        Metric::MisorderedPairs => stats.misordered_pairs as f64,
+        Metric::MisorderedCausalPairs => stats.misordered_causal_pairs as f64,
         Metric::LargestErrorMs => largest_error(history) as f64 / 1_000.0,
     })
 }

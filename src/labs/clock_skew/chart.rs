@@ -137,7 +137,7 @@ fn segments(machine: &Machine, history: &History<ClockSkew>) -> Vec<ClockSegment
     let mut bound = machine.bound;
     for entry in history.entries() {
         let clock = match &entry.event {
-            Event::Answered(answer) if answer.machine == machine.number => {
+            Event::NtpResponded(answer) if answer.machine == machine.number => {
                 bound = answer.bound;
                 answer.clock
             }

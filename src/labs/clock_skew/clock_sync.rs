@@ -12,7 +12,7 @@ impl ClockSkew {
         let (now, params) = (self.now(), self.params);
         let machine = self.machine(number)?;
         if machine.ntp_request.is_some() {
-            return Some(Event::StillAsking { machine: number });
+            return Some(Event::PollSkipped { machine: number });
         }
         let arrives = now.plus(params.sample_delay(true, &mut machine.ntp_rng));
         let leaves = arrives.plus(NTP_PROCESSING_TIME);
@@ -28,7 +28,7 @@ impl ClockSkew {
             leaves.plus(return_delay),
             Scheduled::NtpResponse { machine: number },
         );
-        Some(Event::Asked {
+        Some(Event::NtpRequested {
             machine: number,
             reading,
         })
@@ -42,27 +42,27 @@ impl ClockSkew {
         let exchange = machine.exchange(&request, now);
         let true_offset = -machine.clock.error(now);
         let correction = match (exchange.delay() < 0, slew) {
-            (true, _) => Correction::Refused,
+            (true, _) => Correction::Discarded,
             (false, true) => Correction::Slew,
             (false, false) => Correction::Step,
         };
-        if correction != Correction::Refused {
+        if correction != Correction::Discarded {
             machine.correct(&exchange, now, slew);
         }
         let (clock, bound) = (machine.clock, machine.bound);
         self.reschedule_commits(number);
         let NtpRequest {
-            sent_at: asked,
-            server_receives_at: arrived,
+            sent_at,
+            server_receives_at: server_received_at,
             server_replies_at: left,
             ..
         } = request;
-        Some(Event::Answered(NtpResponse {
+        Some(Event::NtpResponded(NtpResponse {
             machine: number,
-            asked,
-            arrived,
-            left,
-            answered: now,
+            sent_at,
+            server_received_at,
+            server_replied_at: left,
+            received_at: now,
             exchange,
             true_offset,
             correction,
@@ -98,7 +98,7 @@ impl ClockSkew {
             let Some(entry) = machine.pending.get(index).map(|waiting| waiting.entry) else {
                 return;
             };
-            self.queue.cancel(entry.done);
+            self.queue.cancel(entry.committed_at);
             let commit_at = machine.commit_time(&entry, params.order, params.commit_wait, now);
             let scheduled_at = self.queue.schedule(
                 commit_at,
@@ -108,7 +108,7 @@ impl ClockSkew {
                 },
             );
             if let Some(waiting) = machine.pending.get_mut(index) {
-                waiting.entry.done = scheduled_at;
+                waiting.entry.committed_at = scheduled_at;
             }
         }
     }

@@ -91,7 +91,8 @@ impl fmt::Display for Timestamp {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct OrderKey {
     /// The timestamp.
-    pub stamp: Timestamp,
+    #[serde(rename = "stamp")]
+    pub timestamp: Timestamp,
     /// The 1-based machine number.
     pub machine: u8,
     /// The entry ID.
@@ -106,7 +107,8 @@ pub enum Operation {
         /// The value written.
         value: u32,
         /// For a follow-up write, the just-received value that it overwrites.
-        upon: Option<u32>,
+        #[serde(rename = "upon")]
+        overwrites: Option<u32>,
     },
     /// The machine received a replicated write and compared it with its register.
     Apply {
@@ -142,27 +144,33 @@ pub struct LogEntry {
     /// The 1-based machine number.
     pub machine: u8,
     /// The operation performed.
-    pub what: Operation,
+    #[serde(rename = "what")]
+    pub operation: Operation,
     /// The true time at which the entry started and was timestamped.
-    pub begun: Micros,
+    #[serde(rename = "begun")]
+    pub started_at: Micros,
     /// The true time at which the entry committed and became visible, or is scheduled to if still
-    /// pending. Equals `begun` unless there was a commit wait.
-    pub done: Micros,
+    /// pending. Equals `started_at` unless there was a commit wait.
+    #[serde(rename = "done")]
+    pub committed_at: Micros,
     /// The timestamps from every clock.
-    pub stamps: Timestamps,
+    #[serde(rename = "stamps")]
+    pub timestamps: Timestamps,
     /// The entry's causal history. This is ground truth, tracked outside the simulated machines.
     pub vector: Vector,
     /// The timestamp used for ordering in this run.
-    pub stamp: Timestamp,
+    #[serde(rename = "stamp")]
+    pub timestamp: Timestamp,
     /// The register's value when the entry committed, or 0 until then.
-    pub holds: u32,
+    #[serde(rename = "holds")]
+    pub register_value: u32,
 }
 
 impl LogEntry {
     /// Returns the sort key used in this run.
     pub const fn key(&self) -> OrderKey {
         OrderKey {
-            stamp: self.stamp,
+            timestamp: self.timestamp,
             machine: self.machine,
             id: self.id,
         }
@@ -171,7 +179,7 @@ impl LogEntry {
     /// Returns the sort key under `order`.
     pub const fn key_by(&self, order: ClockKind) -> OrderKey {
         OrderKey {
-            stamp: self.stamps.get(order),
+            timestamp: self.timestamps.get(order),
             machine: self.machine,
             id: self.id,
         }
@@ -179,7 +187,7 @@ impl LogEntry {
 
     /// Returns `true` if this entry committed before `other` started, in true time.
     pub fn precedes(&self, other: &Self) -> bool {
-        self.done < other.begun
+        self.committed_at < other.started_at
     }
 
     /// Returns `true` if this entry committed before `other` started and could have caused it.
@@ -189,14 +197,14 @@ impl LogEntry {
 
     /// Returns the time spent in commit wait.
     pub fn commit_wait(&self) -> Micros {
-        self.done.minus(self.begun)
+        self.committed_at.minus(self.started_at)
     }
 }
 
 impl fmt::Display for LogEntry {
     /// Formats the entry as `n2's write of x = 1 at 14:00:00.040`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let kind = if self.what.is_write() {
+        let kind = if self.operation.is_write() {
             "write"
         } else {
             "receipt"
@@ -205,8 +213,8 @@ impl fmt::Display for LogEntry {
             f,
             "n{}'s {kind} of x = {} at {}",
             self.machine,
-            self.what.value(),
-            self.stamp
+            self.operation.value(),
+            self.timestamp
         )
     }
 }

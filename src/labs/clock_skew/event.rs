@@ -12,24 +12,29 @@ use hb_theory::time::span;
 pub enum Event {
     /// An entry was timestamped and entered commit wait, which lasts until the timestamp has
     /// definitely passed.
-    Stamped(LogEntry),
+    #[serde(rename = "Stamped")]
+    CommitWaitStarted(LogEntry),
     /// An entry committed: the register was compared, any write was replicated, and the log line
     /// became visible.
-    Logged(LogEntry),
+    #[serde(rename = "Logged")]
+    Committed(LogEntry),
     /// A machine polled the time server.
-    Asked {
+    #[serde(rename = "Asked")]
+    NtpRequested {
         /// The machine number.
         machine: u8,
         /// The send time on the machine's own clock.
         reading: Reading,
     },
     /// A machine skipped a poll because its previous request is still outstanding.
-    StillAsking {
+    #[serde(rename = "StillAsking")]
+    PollSkipped {
         /// The machine number.
         machine: u8,
     },
     /// A response arrived from the time server.
-    Answered(NtpResponse),
+    #[serde(rename = "Answered")]
+    NtpResponded(NtpResponse),
     /// The user made a clock jump.
     Jumped {
         /// The machine number.
@@ -42,7 +47,8 @@ pub enum Event {
         clock: Clock,
     },
     /// The user targeted a machine that does not exist.
-    Nobody {
+    #[serde(rename = "Nobody")]
+    UnknownMachine {
         /// The machine number.
         machine: u8,
     },
@@ -54,13 +60,17 @@ pub struct NtpResponse {
     /// The machine number.
     pub machine: u8,
     /// The true time at which the request was sent.
-    pub asked: Micros,
+    #[serde(rename = "asked")]
+    pub sent_at: Micros,
     /// The true time at which the server received the request.
-    pub arrived: Micros,
+    #[serde(rename = "arrived")]
+    pub server_received_at: Micros,
     /// The true time at which the server sent the response.
-    pub left: Micros,
+    #[serde(rename = "left")]
+    pub server_replied_at: Micros,
     /// The true time at which the response arrived.
-    pub answered: Micros,
+    #[serde(rename = "answered")]
+    pub received_at: Micros,
     /// The four NTP timestamps.
     pub exchange: Exchange,
     /// True time minus the machine's clock reading when the response arrived, in microseconds.
@@ -82,7 +92,8 @@ pub enum Correction {
     Slew,
     /// Discards the estimate because, by the local clock, the response arrived before the request
     /// was sent.
-    Refused,
+    #[serde(rename = "Refused")]
+    Discarded,
 }
 
 impl NtpResponse {
@@ -101,21 +112,21 @@ impl Event {
     /// Describes the event and its cause in one sentence.
     pub fn describe(&self) -> String {
         match self {
-            Self::Stamped(entry) => format!(
+            Self::CommitWaitStarted(entry) => format!(
                 "n{} {}, timestamp {}; it waits {} until that time has definitely passed",
                 entry.machine,
                 describe_start(entry),
-                entry.stamp,
+                entry.timestamp,
                 span(entry.commit_wait().signed())
             ),
-            Self::Logged(entry) => describe_commit(entry),
-            Self::Asked { machine, reading } => {
+            Self::Committed(entry) => describe_commit(entry),
+            Self::NtpRequested { machine, reading } => {
                 format!("n{machine} polls the time server; its clock reads {reading}")
             }
-            Self::StillAsking { machine } => format!(
+            Self::PollSkipped { machine } => format!(
                 "n{machine} skips this poll: its previous request to the time server is still pending"
             ),
-            Self::Answered(response) => describe_response(response),
+            Self::NtpResponded(response) => describe_response(response),
             Self::Jumped {
                 machine,
                 by,
@@ -129,7 +140,7 @@ impl Event {
                     from.plus(*by)
                 )
             }
-            Self::Nobody { machine } => {
+            Self::UnknownMachine { machine } => {
                 format!("nothing happens: n{machine} does not exist")
             }
         }
@@ -137,48 +148,66 @@ impl Event {
 }
 
 fn describe_start(entry: &LogEntry) -> String {
-    match entry.what {
-        Operation::Write { value, upon: None } => format!("starts writing x = {value}"),
+    match entry.operation {
         Operation::Write {
             value,
-            upon: Some(upon),
-        } => format!("starts writing x = {value} after reading x = {upon}"),
+            overwrites: None,
+        } => format!("starts writing x = {value}"),
+        Operation::Write {
+            value,
+            overwrites: Some(overwrites),
+        } => format!("starts writing x = {value} after reading x = {overwrites}"),
         Operation::Apply { value, by, .. } => format!("receives x = {value} from n{by}"),
     }
 }
 
 fn describe_commit(entry: &LogEntry) -> String {
-    let (machine, holds) = (entry.machine, entry.holds);
-    let action = match (entry.what, entry.commit_wait() > Micros::ZERO) {
-        (what, true) => {
-            let kind = if what.is_write() { "write" } else { "receipt" };
+    let (machine, register_value) = (entry.machine, entry.register_value);
+    let action = match (entry.operation, entry.commit_wait() > Micros::ZERO) {
+        (operation, true) => {
+            let kind = if operation.is_write() {
+                "write"
+            } else {
+                "receipt"
+            };
             let waited = span(entry.commit_wait().signed());
             format!(
                 "n{machine} commits its {kind} of x = {} after waiting {waited}",
-                what.value()
+                operation.value()
             )
         }
-        (Operation::Write { value, upon: None }, _) => format!("n{machine} writes x = {value}"),
         (
             Operation::Write {
                 value,
-                upon: Some(upon),
+                overwrites: None,
             },
             _,
-        ) => format!("n{machine} writes x = {value} after reading x = {upon}"),
+        ) => format!("n{machine} writes x = {value}"),
+        (
+            Operation::Write {
+                value,
+                overwrites: Some(overwrites),
+            },
+            _,
+        ) => format!("n{machine} writes x = {value} after reading x = {overwrites}"),
         (Operation::Apply { value, by, .. }, _) => {
             format!("n{machine} receives x = {value} from n{by}")
         }
     };
-    let outcome = match (entry.what.is_write(), holds == entry.what.value()) {
+    let outcome = match (
+        entry.operation.is_write(),
+        register_value == entry.operation.value(),
+    ) {
         (true, true) => "and replicates it".to_owned(),
         (false, true) => "and applies it because its timestamp is the highest so far".to_owned(),
         (true, false) => {
-            format!("and replicates it, but keeps x = {holds}, which has a higher timestamp")
+            format!(
+                "and replicates it, but keeps x = {register_value}, which has a higher timestamp"
+            )
         }
-        (false, false) => format!("but keeps x = {holds}, which has a higher timestamp"),
+        (false, false) => format!("but keeps x = {register_value}, which has a higher timestamp"),
     };
-    format!("{action}, logged at {}, {outcome}", entry.stamp)
+    format!("{action}, logged at {}, {outcome}", entry.timestamp)
 }
 
 fn describe_response(response: &NtpResponse) -> String {
@@ -192,7 +221,7 @@ fn describe_response(response: &NtpResponse) -> String {
     );
     let magnitude = span(estimate.saturating_abs());
     match (response.correction, estimate < 0) {
-        (Correction::Refused, _) => format!(
+        (Correction::Discarded, _) => format!(
             "{prefix}, but by its clock the response arrived before the request was sent, so it ignores the response"
         ),
         (Correction::Step, _) if estimate == 0 => {

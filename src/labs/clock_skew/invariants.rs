@@ -10,22 +10,22 @@ use hb_theory::time::span;
 /// All invariants.
 pub(super) const ALL: &[Property<ClockSkew>] = &[
     Property::new("cause-before-effect", "Causes precede effects")
-        .promise("The log lists every cause before its effect.")
+        .description("The log lists every cause before its effect.")
         .check(cause_before_effect),
     Property::new("no-lost-update", "No lost updates")
-        .promise("A write is never discarded in favor of one that finished before it started.")
+        .description("A write is never discarded in favor of one that finished before it started.")
         .check(no_lost_update),
     Property::new("ntp-within-bound", "NTP error is bounded")
-        .promise("When the response arrives, the estimated offset is within half the round-trip delay of the true offset.")
+        .description("When the response arrives, the estimated offset is within half the round-trip delay of the true offset.")
         .check(ntp_within_bound),
     Property::new("interval-holds-truth", "TrueTime contains true time")
-        .promise("Every machine’s interval contains true time.")
+        .description("Every machine’s interval contains true time.")
         .check(interval_contains_true_time),
 ];
 
 /// Returns the newest log entry and all earlier ones, or `None` unless the last event was a commit.
 fn just_committed(world: &ClockSkew) -> Option<(&LogEntry, impl Iterator<Item = &LogEntry>)> {
-    let Some(Event::Logged(_)) = world.last_event() else {
+    let Some(Event::Committed(_)) = world.last_event() else {
         return None;
     };
     let (last, earlier) = world.log().split_last()?;
@@ -48,15 +48,17 @@ fn cause_before_effect(world: &ClockSkew) -> Result<(), Violation> {
 }
 
 fn no_lost_update(world: &ClockSkew) -> Result<(), Violation> {
-    let Some((lost, earlier)) = just_committed(world).filter(|(last, _)| last.what.is_write())
+    let Some((lost, earlier)) = just_committed(world).filter(|(last, _)| last.operation.is_write())
     else {
         return Ok(());
     };
     let winner = earlier
-        .filter(|write| write.what.is_write() && write.precedes(lost) && write.key() > lost.key())
+        .filter(|write| {
+            write.operation.is_write() && write.precedes(lost) && write.key() > lost.key()
+        })
         .max_by_key(|write| write.key());
     let Some(winner) = winner else { return Ok(()) };
-    let gap = span(lost.begun.minus(winner.done).signed());
+    let gap = span(lost.started_at.minus(winner.committed_at).signed());
     let sentence = format!("{lost} loses to {winner}, which finished {gap} before it started");
     Err(Violation {
         sentence,
@@ -65,10 +67,10 @@ fn no_lost_update(world: &ClockSkew) -> Result<(), Violation> {
 }
 
 fn ntp_within_bound(world: &ClockSkew) -> Result<(), Violation> {
-    let Some(Event::Answered(response)) = world.last_event() else {
+    let Some(Event::NtpResponded(response)) = world.last_event() else {
         return Ok(());
     };
-    if response.is_within_bound() || response.correction == Correction::Refused {
+    if response.is_within_bound() || response.correction == Correction::Discarded {
         return Ok(());
     }
     let sentence = format!(

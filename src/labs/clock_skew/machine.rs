@@ -36,7 +36,7 @@ pub struct Machine {
 /// An entry in commit wait.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PendingEntry {
-    /// The entry. Its `done` field holds the scheduled commit time.
+    /// The entry. Its `committed_at` field holds the scheduled commit time.
     pub entry: LogEntry,
     /// The write being applied, or `None` if the entry is itself a write.
     pub write: Option<Arc<LogEntry>>,
@@ -78,11 +78,13 @@ impl Machine {
 
     /// Returns the register's value, or 0 before the first write.
     pub fn value(&self) -> u32 {
-        self.register.as_ref().map_or(0, |write| write.what.value())
+        self.register
+            .as_ref()
+            .map_or(0, |write| write.operation.value())
     }
 
     /// Timestamps an event with every clock. For a receive event, `message` is the write received.
-    pub(super) fn stamp(
+    pub(super) fn timestamp(
         &mut self,
         now: Micros,
         message: Option<&LogEntry>,
@@ -99,8 +101,8 @@ impl Machine {
                 self.vector.local(process),
             ),
             Some(write) => (
-                self.lamport.receive(write.stamps.lamport),
-                self.hybrid.receive(write.stamps.hybrid, wall),
+                self.lamport.receive(write.timestamps.lamport),
+                self.hybrid.receive(write.timestamps.hybrid, wall),
                 self.vector.receive(process, &write.vector),
             ),
         };
@@ -160,7 +162,7 @@ impl Machine {
     ) -> Micros {
         if order == ClockKind::TrueTime && commit_wait {
             self.bound
-                .commit_wait_end(&self.clock, entry.stamps.truetime.latest, now)
+                .commit_wait_end(&self.clock, entry.timestamps.truetime.latest, now)
         } else {
             now
         }

@@ -31,9 +31,9 @@ pub struct RankedWrite {
 /// Returns up to `limit` of the latest writes, sorted by true start time. The winning write is
 /// always included.
 pub fn rank_writes(entries: &[Arc<LogEntry>], order: ClockKind, limit: usize) -> Vec<RankedWrite> {
-    let writes = entries.iter().filter(|entry| entry.what.is_write());
+    let writes = entries.iter().filter(|entry| entry.operation.is_write());
     let mut writes: Vec<LogEntry> = writes.map(|write| **write).collect();
-    writes.sort_by_key(|write| write.begun);
+    writes.sort_by_key(|write| write.started_at);
     let winner = writes.iter().map(|write| write.key_by(order)).max();
     let wins = |write: &LogEntry| Some(write.key_by(order)) == winner;
     while writes.len() > limit.max(1) {
@@ -62,7 +62,7 @@ pub(super) fn outcome(entries: &[Arc<LogEntry>], order: ClockKind) -> Option<Str
     let Some((last, earlier)) = ranked.split_last() else {
         return Some("No writes to x yet.".to_owned());
     };
-    let value = last.write.what.value();
+    let value = last.write.operation.value();
     let adverb = if earlier.len() == 1 { "later" } else { "last" };
     let lost = earlier
         .iter()
@@ -78,12 +78,12 @@ pub(super) fn outcome(entries: &[Arc<LogEntry>], order: ClockKind) -> Option<Str
             format!("x = {value} came last and wins. Earlier writes lost: {lost}.")
         }
         WriteOutcome::Lost => {
-            let reason = explain_order(last.write.stamp, winner.write.stamp);
+            let reason = explain_order(last.write.timestamp, winner.write.timestamp);
             format!("x = {value} came {adverb} but is lost: {reason}.")
         }
         WriteOutcome::Replaced => format!(
             "x = {value} and x = {} were concurrent, so the higher timestamp wins.",
-            winner.write.what.value()
+            winner.write.operation.value()
         ),
     })
 }
@@ -96,10 +96,10 @@ pub(super) fn is_last_lost(entries: &[Arc<LogEntry>], order: ClockKind) -> bool 
         .is_some_and(|last| last.outcome == WriteOutcome::Lost)
 }
 
-/// Explains why `stamp` sorts before `other`.
-fn explain_order(stamp: Timestamp, other: Timestamp) -> String {
-    match (other.offset_from(&stamp), stamp) {
-        _ if stamp == other => {
+/// Explains why `timestamp` sorts before `other`.
+fn explain_order(timestamp: Timestamp, other: Timestamp) -> String {
+    match (other.offset_from(&timestamp), timestamp) {
+        _ if timestamp == other => {
             "the timestamps tie, and the higher-numbered machine wins".to_owned()
         }
         (gap @ 1.., Timestamp::Wall(_) | Timestamp::TrueTime(_) | Timestamp::Hybrid(_)) => {
@@ -129,7 +129,7 @@ mod tests {
         ranked.sort_by_key(|write| write.log_index);
         let outcomes = ranked
             .iter()
-            .map(|write| (write.write.what.value(), write.outcome));
+            .map(|write| (write.write.operation.value(), write.outcome));
         outcomes.collect()
     }
 

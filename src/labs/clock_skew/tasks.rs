@@ -11,13 +11,13 @@ pub(super) const CHALLENGES: &[Challenge] = &[
         .start("scenario=fast-clock")
         .hint("An update is lost when the later write has the lower timestamp. How close together do the two writes need to be?")
         .solution("scenario=fast-clock;offset=10ms;do=100ms:write:n2,105ms:write:n1")
-        .check(judge_small_error_lost_update),
+        .check(check_small_error_lost_update),
     Challenge::new("truetime-without-a-jump", "Make TrueTime lie")
         .task("Violate the invariant that every machine’s interval contains true time, without jumping any clock.")
         .start("scenario=truetime")
         .hint("Between polls, the interval widens at an assumed drift rate of 200 ppm. What if a clock drifts faster?")
         .solution("scenario=truetime;drift=500ppm")
-        .check(judge_interval_violation),
+        .check(check_interval_violation),
 ];
 
 /// Predictions about two runs that differ in one parameter.
@@ -42,7 +42,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
         .explanation("At 95 ms, n1 received the first write, timestamped 140 ms. A hybrid clock never falls behind a timestamp it has received, so n1’s write gets a slightly higher timestamp and wins."),
 ];
 
-fn judge_small_error_lost_update(outcome: &Outcome<'_>) -> Result<(), String> {
+fn check_small_error_lost_update(outcome: &Outcome<'_>) -> Result<(), String> {
     let (error, lost) = (
         outcome.metric(Metric::LargestErrorMs)?,
         outcome.metric(Metric::LostUpdates)?,
@@ -59,7 +59,7 @@ fn judge_small_error_lost_update(outcome: &Outcome<'_>) -> Result<(), String> {
     }
 }
 
-fn judge_interval_violation(outcome: &Outcome<'_>) -> Result<(), String> {
+fn check_interval_violation(outcome: &Outcome<'_>) -> Result<(), String> {
     if outcome.has_action("jump") {
         return Err("This run includes a clock jump. Undo it.".to_owned());
     }

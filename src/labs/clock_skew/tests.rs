@@ -21,7 +21,7 @@ fn writes(history: &History<ClockSkew>) -> Vec<LogEntry> {
         .last()
         .log()
         .iter()
-        .filter(|entry| entry.what.is_write())
+        .filter(|entry| entry.operation.is_write())
         .map(|entry| **entry)
         .collect()
 }
@@ -31,7 +31,13 @@ fn fast_clock_reorders_writes_and_keeps_first() {
     let history = simulate("fast-clock");
     let actual: Vec<_> = writes(&history)
         .iter()
-        .map(|write| (write.machine, write.begun, write.stamps.wall.to_string()))
+        .map(|write| {
+            (
+                write.machine,
+                write.started_at,
+                write.timestamps.wall.to_string(),
+            )
+        })
         .collect();
     let (first, second) = (Micros::from_millis(90), Micros::from_millis(130));
     assert_eq!(
@@ -52,8 +58,8 @@ fn fast_clock_reorders_writes_and_keeps_first() {
     let order = analysis::sorted_log(history.last().log(), ClockKind::Wall);
     let values: Vec<u32> = order
         .iter()
-        .filter(|entry| entry.what.is_write())
-        .map(|entry| entry.what.value())
+        .filter(|entry| entry.operation.is_write())
+        .map(|entry| entry.operation.value())
         .collect();
     assert_eq!(values, [2, 1]);
 }
@@ -71,14 +77,14 @@ fn wall_clock_loses_follow_up_writes_but_hlc_does_not() {
         analysis::lost_updates(hybrid.last().log(), ClockKind::Hybrid),
         []
     );
-    assert_eq!(analysis::order_stats(&hybrid).wrong_causal_pairs, 0);
+    assert_eq!(analysis::order_stats(&hybrid).misordered_causal_pairs, 0);
     assert_eq!(violations(&hybrid), [""; 0]);
     let true_history = |history: &History<ClockSkew>| {
         history
             .last()
             .log()
             .iter()
-            .map(|entry| (entry.begun, entry.what))
+            .map(|entry| (entry.started_at, entry.operation))
             .collect::<Vec<_>>()
     };
     assert_eq!(true_history(&hybrid), true_history(&history));
@@ -95,7 +101,7 @@ fn drift_misorders_causes_late_in_poll_interval() {
             .any(|pair| pair.causal && pair.first == entry.id)
     });
     let seconds: Vec<u64> = misordered
-        .map(|entry| entry.begun.0 / 1_000_000 % 64)
+        .map(|entry| entry.started_at.0 / 1_000_000 % 64)
         .collect();
     assert!(
         seconds.iter().all(|second| *second >= 10) && seconds.len() > 10,
@@ -125,7 +131,7 @@ fn step_breaks_monotonicity_but_slew_does_not() {
         writes(history)
             .iter()
             .filter(|write| write.machine == 2)
-            .map(|write| write.stamps.wall.0)
+            .map(|write| write.timestamps.wall.0)
             .collect()
     };
     assert!(!n2_timestamps(&simulate("step-back")).is_sorted());
@@ -146,7 +152,7 @@ fn truetime_order_requires_commit_wait() {
     assert!((7_000..9_000).contains(&stats.mean_wait.0), "{stats:?}");
     let mut run = Run::scenario(&LAB, "truetime").unwrap();
     run.config.set_text("commit-wait", "off").unwrap();
-    assert!(analysis::order_stats(&History::simulate(&run)).wrong_pairs > 0);
+    assert!(analysis::order_stats(&History::simulate(&run)).misordered_pairs > 0);
 }
 
 #[test]
@@ -166,7 +172,7 @@ fn comparison_covers_every_clock_kind() {
     );
     let causal: Vec<bool> = all_stats
         .iter()
-        .map(|stats| stats.wrong_causal_pairs > 0)
+        .map(|stats| stats.misordered_causal_pairs > 0)
         .collect();
     assert_eq!(causal, [true, false, false, false]);
     let waits: Vec<bool> = all_stats
@@ -215,7 +221,7 @@ fn backward_jump_extends_commit_wait() {
             .iter()
             .find(|write| write.machine == 2)
             .unwrap()
-            .done
+            .committed_at
     };
     // The write at 90 ms has ε = 50.018 ms, so it waits 100.036 ms plus the growth of ε during the
     // wait.

@@ -96,7 +96,7 @@ impl ClockSkew {
             machine,
             Operation::Write {
                 value,
-                upon: after_value,
+                overwrites: after_value,
             },
             None,
         )?;
@@ -107,7 +107,7 @@ impl ClockSkew {
     /// Delivers a replicated write to `machine`.
     fn receive(&mut self, machine: u8, write: &Arc<LogEntry>) -> Option<Event> {
         let operation = Operation::Apply {
-            value: write.what.value(),
+            value: write.operation.value(),
             write: write.id,
             by: write.machine,
         };
@@ -127,26 +127,26 @@ impl ClockSkew {
             self.entries_started.saturating_add(1),
         );
         let machine = self.machine(number)?;
-        let (stamps, vector) = machine.stamp(now, write.as_deref());
-        let stamp = stamps.get(params.order);
+        let (timestamps, vector) = machine.timestamp(now, write.as_deref());
+        let timestamp = timestamps.get(params.order);
         let mut entry = LogEntry {
             id,
             machine: number,
-            what: operation,
-            begun: now,
-            done: now,
-            stamps,
+            operation,
+            started_at: now,
+            committed_at: now,
+            timestamps,
             vector,
-            stamp,
-            holds: 0,
+            timestamp,
+            register_value: 0,
         };
-        entry.done = machine.commit_time(&entry, params.order, params.commit_wait, now);
+        entry.committed_at = machine.commit_time(&entry, params.order, params.commit_wait, now);
         self.entries_started = id;
-        if entry.done <= now {
+        if entry.committed_at <= now {
             return self.commit(entry, write);
         }
-        entry.done = self.queue.schedule(
-            entry.done,
+        entry.committed_at = self.queue.schedule(
+            entry.committed_at,
             Scheduled::Commit {
                 machine: number,
                 entry: id,
@@ -155,7 +155,7 @@ impl ClockSkew {
         self.machine(number)?
             .pending
             .push(PendingEntry { entry, write });
-        Some(Event::Stamped(entry))
+        Some(Event::CommitWaitStarted(entry))
     }
 
     /// Commits an entry whose commit wait has ended.
@@ -172,16 +172,16 @@ impl ClockSkew {
     /// Commits an entry: updates the register, then replicates a write or possibly follows up on a
     /// receipt.
     fn commit(&mut self, mut entry: LogEntry, write: Option<Arc<LogEntry>>) -> Option<Event> {
-        entry.done = self.now();
+        entry.committed_at = self.now();
         let number = entry.machine;
         let written = write.unwrap_or_else(|| Arc::new(entry));
-        entry.holds = self.machine(number)?.apply_write(&written);
-        match entry.what {
+        entry.register_value = self.machine(number)?.apply_write(&written);
+        match entry.operation {
             Operation::Write { .. } => self.replicate(&written),
             Operation::Apply { value, .. } => self.maybe_follow_up(number, value),
         }
         self.log.push(Arc::new(entry));
-        Some(Event::Logged(entry))
+        Some(Event::Committed(entry))
     }
 
     /// Sends a write to all other machines.
@@ -288,7 +288,7 @@ impl World for ClockSkew {
         &mut self.queue
     }
 
-    fn handle(&mut self, scheduled: Scheduled, _duty: EventClass) -> Option<Event> {
+    fn handle(&mut self, scheduled: Scheduled, _class: EventClass) -> Option<Event> {
         self.last_event = self.dispatch(&scheduled);
         self.last_event.clone()
     }
@@ -304,7 +304,7 @@ impl World for ClockSkew {
             }
             _ => None,
         };
-        self.last_event = Some(event.unwrap_or(Event::Nobody { machine: node }));
+        self.last_event = Some(event.unwrap_or(Event::UnknownMachine { machine: node }));
         self.last_event.clone()
     }
 

@@ -25,14 +25,14 @@ pub(super) struct Slot {
 }
 
 macro_rules! slot {
-    ($id:literal, $name:literal, $which:literal, $kind:ident, $at:literal, $takes:literal) => {
+    ($id:literal, $name:literal, $which:literal, $kind:ident, $at:literal, $duration:literal) => {
         Slot {
             kind: Param::new(&Parameter::choice($id, concat!($name, "’s ", $which, " operation"), OperationKind::$kind.as_default())
                 .group($name)
                 .help("The operation and, for a read, its result. Writes to each object use the values 1, 2, 3, from top to bottom.")),
             start: Param::new(&Parameter::time(concat!($id, "-at"), concat!($name, "’s ", $which, " start"), (0, END_MS - DURATION_RANGE.0), $at, STEP_MS)
                 .help("When the operation is invoked. A client’s operations can’t overlap, and all must end by 120 ms.")),
-            duration: Param::new(&Parameter::time(concat!($id, "-duration"), concat!($name, "’s ", $which, " duration"), DURATION_RANGE, $takes, STEP_MS)
+            duration: Param::new(&Parameter::time(concat!($id, "-duration"), concat!($name, "’s ", $which, " duration"), DURATION_RANGE, $duration, STEP_MS)
                 .help("Time from invocation to response.")),
         }
     };

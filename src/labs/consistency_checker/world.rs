@@ -37,7 +37,8 @@ pub struct Event {
     /// The operation's index.
     pub operation: usize,
     /// The number of models that rejected the history before and after this event.
-    pub refusals: (usize, usize),
+    #[serde(rename = "refusals")]
+    pub violated_counts: (usize, usize),
 }
 
 impl Checker {
@@ -117,7 +118,7 @@ impl World for Checker {
         &mut self.queue
     }
 
-    fn handle(&mut self, operation: usize, _duty: EventClass) -> Option<Event> {
+    fn handle(&mut self, operation: usize, _class: EventClass) -> Option<Event> {
         self.returned = self.returned.with(operation);
         let (before, checked_operations) = (self.violated_models, self.checked_operations());
         // Once a model rejects the history, no later operation can change that.
@@ -127,7 +128,7 @@ impl World for Checker {
             .count();
         Some(Event {
             operation,
-            refusals: (before, self.violated_models),
+            violated_counts: (before, self.violated_models),
         })
     }
 
@@ -135,7 +136,7 @@ impl World for Checker {
         let Some(op) = self.operations.get(event.operation) else {
             return String::new();
         };
-        let (before, now) = event.refusals;
+        let (before, now) = event.violated_counts;
         let newly_violated = Model::ALL.into_iter().take(now).skip(before);
         let newly_violated: Vec<_> = newly_violated.map(Model::adjective).collect();
         let status = match (newly_violated.as_slice(), Model::ALL.get(now)) {
@@ -153,7 +154,7 @@ impl World for Checker {
     }
 
     fn importance(&self, event: &Event) -> Importance {
-        match event.refusals.0 == event.refusals.1 {
+        match event.violated_counts.0 == event.violated_counts.1 {
             true => Importance::Normal,
             false => Importance::Setback,
         }
@@ -192,18 +193,18 @@ impl World for Checker {
 /// The models as invariants. Only the selected model and those it implies are checked.
 const INVARIANTS: &[Property<Checker>] = &[
     Property::new("linearizable", "Linearizable")
-        .promise("Every operation takes effect at a single point between its invocation and its response.")
+        .description("Every operation takes effect at a single point between its invocation and its response.")
         .check(|world: &Checker| world.check(Model::Linearizable))
         .skip_reason(|world| world.skip_reason(Model::Linearizable)),
     Property::new("sequential", "Sequentially consistent")
-        .promise("A single order of all operations explains every read and preserves each client’s program order.")
+        .description("A single order of all operations explains every read and preserves each client’s program order.")
         .check(|world: &Checker| world.check(Model::Sequential))
         .skip_reason(|world| world.skip_reason(Model::Sequential)),
     Property::new("causal", "Causally consistent")
-        .promise("Each client’s reads are explained by an order in which causes precede their effects.")
+        .description("Each client’s reads are explained by an order in which causes precede their effects.")
         .check(|world: &Checker| world.check(Model::Causal))
         .skip_reason(|world| world.skip_reason(Model::Causal)),
     Property::new("pram", "PRAM (pipelined RAM)")
-        .promise("Each client’s reads are explained by an order that preserves each writer’s program order.")
+        .description("Each client’s reads are explained by an order that preserves each writer’s program order.")
         .check(|world: &Checker| world.check(Model::Pram)),
 ];

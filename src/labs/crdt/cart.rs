@@ -24,16 +24,21 @@ type Siblings = [Option<(Items, Vector)>; MAX_PHONES];
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Cart {
     /// A last-write-wins register: the whole cart and the timestamp of its last edit.
-    Stamped(Items, u32),
+    #[serde(rename = "Stamped")]
+    LwwRegister(Items, u32),
     /// A multi-value register whose siblings are read as their union, like Dynamo's cart.
-    Siblings(Siblings),
+    #[serde(rename = "Siblings")]
+    MvRegister(Siblings),
     /// A G-set. It doesn't support removal, so a phone just drops the item from its local copy.
-    Growing(Items),
+    #[serde(rename = "Growing")]
+    GSet(Items),
     /// A 2P-set: the added items and the removed items.
-    TwoPhase(Items, Items),
+    #[serde(rename = "TwoPhase")]
+    TwoPhaseSet(Items, Items),
     /// An OR-set: a tag counter per item and phone (0 for no tag), and a version vector of observed
     /// tags.
-    Observed([Vector; 3], Vector),
+    #[serde(rename = "Observed")]
+    OrSet([Vector; 3], Vector),
 }
 
 impl Cart {
@@ -41,12 +46,12 @@ impl Cart {
     /// synced.
     pub fn new(kind: CartKind, items: Items) -> Self {
         match kind {
-            CartKind::Lww => Self::Stamped(items, 0),
-            CartKind::MultiValue => Self::Siblings([Some((items, [0; MAX_PHONES])), None, None]),
-            CartKind::GSet => Self::Growing(items),
-            CartKind::TwoPhaseSet => Self::TwoPhase(items, [false; 3]),
+            CartKind::Lww => Self::LwwRegister(items, 0),
+            CartKind::MultiValue => Self::MvRegister([Some((items, [0; MAX_PHONES])), None, None]),
+            CartKind::GSet => Self::GSet(items),
+            CartKind::TwoPhaseSet => Self::TwoPhaseSet(items, [false; 3]),
             CartKind::OrSet => {
-                let mut cart = Self::Observed([[0; MAX_PHONES]; 3], [0; MAX_PHONES]);
+                let mut cart = Self::OrSet([[0; MAX_PHONES]; 3], [0; MAX_PHONES]);
                 for item in (0..ITEMS.len()).filter(|item| items[*item]) {
                     cart.set(item, true, 0, 0);
                 }
@@ -58,10 +63,10 @@ impl Cart {
     /// Returns the cart's contents.
     pub fn items(&self) -> Items {
         from_fn(|item| match self {
-            Self::Stamped(items, _) | Self::Growing(items) => items[item],
-            Self::Siblings(siblings) => siblings.iter().flatten().any(|(items, _)| items[item]),
-            Self::TwoPhase(added, removed) => added[item] && !removed[item],
-            Self::Observed(tags, _) => tags[item] != [0; MAX_PHONES],
+            Self::LwwRegister(items, _) | Self::GSet(items) => items[item],
+            Self::MvRegister(siblings) => siblings.iter().flatten().any(|(items, _)| items[item]),
+            Self::TwoPhaseSet(added, removed) => added[item] && !removed[item],
+            Self::OrSet(tags, _) => tags[item] != [0; MAX_PHONES],
         })
     }
 
@@ -70,11 +75,11 @@ impl Cart {
         let mut updated = self.items();
         updated[item] = present;
         match self {
-            Self::Stamped(items, last) => (*items, *last) = (updated, timestamp),
-            Self::Growing(items) => *items = updated,
-            Self::TwoPhase(added, _) if present => added[item] = true,
-            Self::TwoPhase(_, removed) => removed[item] = true,
-            Self::Siblings(siblings) => {
+            Self::LwwRegister(items, last) => (*items, *last) = (updated, timestamp),
+            Self::GSet(items) => *items = updated,
+            Self::TwoPhaseSet(added, _) if present => added[item] = true,
+            Self::TwoPhaseSet(_, removed) => removed[item] = true,
+            Self::MvRegister(siblings) => {
                 let mut version = [0; MAX_PHONES];
                 for (_, seen) in siblings.iter_mut().filter_map(Option::take) {
                     vector::merge(&mut version, &seen);
@@ -82,7 +87,7 @@ impl Cart {
                 version[replica] += 1;
                 siblings[replica] = Some((updated, version));
             }
-            Self::Observed(tags, seen) => {
+            Self::OrSet(tags, seen) => {
                 // Like a remove, an add discards the tags it has observed.
                 tags[item] = [0; MAX_PHONES];
                 if present {
@@ -97,15 +102,20 @@ impl Cart {
     pub fn merge(&mut self, other: &Self) {
         let union = |ours: Items, other: Items| from_fn(|item| ours[item] || other[item]);
         *self = match (*self, *other) {
-            (Self::Stamped(_, ours), Self::Stamped(_, timestamp)) if timestamp > ours => *other,
-            (Self::Growing(ours), Self::Growing(other)) => Self::Growing(union(ours, other)),
-            (Self::TwoPhase(added, removed), Self::TwoPhase(other_added, other_removed)) => {
-                Self::TwoPhase(union(added, other_added), union(removed, other_removed))
+            (Self::LwwRegister(_, ours), Self::LwwRegister(_, timestamp)) if timestamp > ours => {
+                *other
             }
-            (Self::Siblings(ours), Self::Siblings(other)) => Self::Siblings(from_fn(|phone| {
-                unless_superseded(ours[phone], &other).or(unless_superseded(other[phone], &ours))
-            })),
-            (Self::Observed(ours, mut seen), Self::Observed(other, other_seen)) => {
+            (Self::GSet(ours), Self::GSet(other)) => Self::GSet(union(ours, other)),
+            (Self::TwoPhaseSet(added, removed), Self::TwoPhaseSet(other_added, other_removed)) => {
+                Self::TwoPhaseSet(union(added, other_added), union(removed, other_removed))
+            }
+            (Self::MvRegister(ours), Self::MvRegister(other)) => {
+                Self::MvRegister(from_fn(|phone| {
+                    unless_superseded(ours[phone], &other)
+                        .or(unless_superseded(other[phone], &ours))
+                }))
+            }
+            (Self::OrSet(ours, mut seen), Self::OrSet(other, other_seen)) => {
                 let tag = |item: usize, origin: usize| {
                     let (ours, other) = (ours[item][origin], other[item][origin]);
                     surviving_tag(ours, other, other_seen[origin]).max(surviving_tag(
@@ -116,7 +126,7 @@ impl Cart {
                 };
                 let tags = from_fn(|item| from_fn(|origin| tag(item, origin)));
                 vector::merge(&mut seen, &other_seen);
-                Self::Observed(tags, seen)
+                Self::OrSet(tags, seen)
             }
             _ => *self,
         };
@@ -125,11 +135,11 @@ impl Cart {
     /// Describes the merge as a verb phrase that follows a phone's name.
     pub fn merge_description(&self) -> &'static str {
         match self {
-            Self::Stamped(..) => "keeps the latest write",
-            Self::Siblings(_) => "keeps all concurrent versions",
-            Self::Growing(_) => "takes the union",
-            Self::TwoPhase(..) => "takes the union of the adds and of the removes",
-            Self::Observed(..) => "drops any tag that one side has seen and removed",
+            Self::LwwRegister(..) => "keeps the latest write",
+            Self::MvRegister(_) => "keeps all concurrent versions",
+            Self::GSet(_) => "takes the union",
+            Self::TwoPhaseSet(..) => "takes the union of the adds and of the removes",
+            Self::OrSet(..) => "drops any tag that one side has seen and removed",
         }
     }
 
@@ -137,23 +147,23 @@ impl Cart {
     pub fn state_lines(&self, phones: usize) -> Vec<String> {
         let set = |items: &Items| Value::Items(*items).to_text();
         match self {
-            Self::Stamped(items, timestamp) => {
+            Self::LwwRegister(items, timestamp) => {
                 vec![format!("{} (timestamp {timestamp})", set(items))]
             }
-            Self::Growing(items) => vec![set(items)],
-            Self::TwoPhase(added, removed) => {
+            Self::GSet(items) => vec![set(items)],
+            Self::TwoPhaseSet(added, removed) => {
                 vec![
                     format!("A = {}", set(added)),
                     format!("R = {}", set(removed)),
                 ]
             }
-            Self::Siblings(siblings) => {
+            Self::MvRegister(siblings) => {
                 let line = |(items, seen): &(Items, Vector)| {
                     format!("{} {}", set(items), format_vector(seen, phones))
                 };
                 siblings.iter().flatten().map(line).collect()
             }
-            Self::Observed(tags, seen) => {
+            Self::OrSet(tags, seen) => {
                 let entries = ITEMS.iter().zip(tags);
                 let lines = entries.filter_map(|(name, tags)| format_tags(name, tags));
                 let placeholder = (self.items() == [false; 3]).then(|| "no tags".to_owned());

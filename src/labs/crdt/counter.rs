@@ -20,22 +20,28 @@ pub enum Counter {
     /// A single value, in hundredths, and its merge rule.
     Plain(i64, MergeRule),
     /// A last-write-wins register: the value in hundredths and the timestamp of its last edit.
-    Stamped(i64, u32),
+    #[serde(rename = "Stamped")]
+    LwwRegister(i64, u32),
     /// A G-counter. It doesn't support decrements, so a phone just lowers its own entry.
-    Growing(Entries),
+    #[serde(rename = "Growing")]
+    GrowOnly(Entries),
     /// A PN-counter: each phone's increments and decrements.
-    UpAndDown(Entries, Entries),
+    #[serde(rename = "UpAndDown")]
+    PositiveNegative(Entries, Entries),
 }
 
 /// A rule for merging two plain values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum MergeRule {
     /// Takes the maximum. Satisfies all three merge laws but loses updates.
-    Larger,
+    #[serde(rename = "Larger")]
+    Max,
     /// Takes the sum. Not idempotent.
-    Add,
+    #[serde(rename = "Add")]
+    Sum,
     /// Takes the incoming value. Not commutative.
-    Incoming,
+    #[serde(rename = "Incoming")]
+    Overwrite,
     /// Takes the average. Not associative.
     Average,
     /// Messages carry the sender's increments since its last message instead of its state, and the
@@ -49,14 +55,14 @@ impl Counter {
     pub fn new(kind: CounterKind, entries: Entries) -> Self {
         let sum = entries.iter().sum::<i64>() * SCALE;
         match kind {
-            CounterKind::Lww => Self::Stamped(sum, 0),
-            CounterKind::Max => Self::Plain(sum, MergeRule::Larger),
-            CounterKind::Sum => Self::Plain(sum, MergeRule::Add),
-            CounterKind::Overwrite => Self::Plain(sum, MergeRule::Incoming),
+            CounterKind::Lww => Self::LwwRegister(sum, 0),
+            CounterKind::Max => Self::Plain(sum, MergeRule::Max),
+            CounterKind::Sum => Self::Plain(sum, MergeRule::Sum),
+            CounterKind::Overwrite => Self::Plain(sum, MergeRule::Overwrite),
             CounterKind::Average => Self::Plain(sum, MergeRule::Average),
             CounterKind::Increments => Self::Plain(sum, MergeRule::Increments),
-            CounterKind::GCounter => Self::Growing(entries),
-            CounterKind::PnCounter => Self::UpAndDown(entries, [0; MAX_PHONES]),
+            CounterKind::GCounter => Self::GrowOnly(entries),
+            CounterKind::PnCounter => Self::PositiveNegative(entries, [0; MAX_PHONES]),
         }
     }
 
@@ -64,9 +70,9 @@ impl Counter {
     pub fn value(&self) -> i64 {
         let sum = |entries: &Entries| entries.iter().sum::<i64>() * SCALE;
         match self {
-            Self::Plain(number, _) | Self::Stamped(number, _) => *number,
-            Self::Growing(entries) => sum(entries),
-            Self::UpAndDown(up, down) => sum(up) - sum(down),
+            Self::Plain(number, _) | Self::LwwRegister(number, _) => *number,
+            Self::GrowOnly(entries) => sum(entries),
+            Self::PositiveNegative(up, down) => sum(up) - sum(down),
         }
     }
 
@@ -74,9 +80,11 @@ impl Counter {
     pub fn increment(&mut self, delta: i64, replica: usize, timestamp: u32) {
         match self {
             Self::Plain(number, _) => *number += delta * SCALE,
-            Self::Stamped(number, last) => (*number, *last) = (*number + delta * SCALE, timestamp),
-            Self::UpAndDown(_, down) if delta < 0 => down[replica] -= delta,
-            Self::Growing(up) | Self::UpAndDown(up, _) => up[replica] += delta,
+            Self::LwwRegister(number, last) => {
+                (*number, *last) = (*number + delta * SCALE, timestamp)
+            }
+            Self::PositiveNegative(_, down) if delta < 0 => down[replica] -= delta,
+            Self::GrowOnly(up) | Self::PositiveNegative(up, _) => up[replica] += delta,
         }
     }
 
@@ -85,19 +93,21 @@ impl Counter {
         match (self, *other) {
             (Self::Plain(ours, rule), Self::Plain(other, _)) => {
                 *ours = match rule {
-                    MergeRule::Larger => other.max(*ours),
-                    MergeRule::Add | MergeRule::Increments => {
+                    MergeRule::Max => other.max(*ours),
+                    MergeRule::Sum | MergeRule::Increments => {
                         (*ours + other).clamp(-MAX_VALUE, MAX_VALUE)
                     }
-                    MergeRule::Incoming => other,
+                    MergeRule::Overwrite => other,
                     MergeRule::Average => ours.midpoint(other),
                 };
             }
-            (Self::Stamped(ours, last), Self::Stamped(other, timestamp)) if timestamp > *last => {
+            (Self::LwwRegister(ours, last), Self::LwwRegister(other, timestamp))
+                if timestamp > *last =>
+            {
                 (*ours, *last) = (other, timestamp);
             }
-            (Self::Growing(ours), Self::Growing(other)) => merge_max(ours, other),
-            (Self::UpAndDown(up, down), Self::UpAndDown(other_up, other_down)) => {
+            (Self::GrowOnly(ours), Self::GrowOnly(other)) => merge_max(ours, other),
+            (Self::PositiveNegative(up, down), Self::PositiveNegative(other_up, other_down)) => {
                 merge_max(up, other_up);
                 merge_max(down, other_down);
             }
@@ -108,12 +118,12 @@ impl Counter {
     /// Describes the merge as a verb phrase that follows a phone's name.
     pub fn merge_description(&self) -> &'static str {
         match self {
-            Self::Plain(_, MergeRule::Larger) => "takes the max",
-            Self::Plain(_, MergeRule::Add | MergeRule::Increments) => "adds them",
-            Self::Plain(_, MergeRule::Incoming) => "takes the incoming value",
+            Self::Plain(_, MergeRule::Max) => "takes the max",
+            Self::Plain(_, MergeRule::Sum | MergeRule::Increments) => "adds them",
+            Self::Plain(_, MergeRule::Overwrite) => "takes the incoming value",
             Self::Plain(_, MergeRule::Average) => "takes the average",
-            Self::Stamped(..) => "keeps the latest write",
-            Self::Growing(_) | Self::UpAndDown(..) => "takes the max of each entry",
+            Self::LwwRegister(..) => "keeps the latest write",
+            Self::GrowOnly(_) | Self::PositiveNegative(..) => "takes the max of each entry",
         }
     }
 
@@ -122,9 +132,9 @@ impl Counter {
         let number = Value::Number(self.value()).to_text();
         match self {
             Self::Plain(..) => vec![number],
-            Self::Stamped(_, timestamp) => vec![format!("{number} (timestamp {timestamp})")],
-            Self::Growing(entries) => vec![format_vector(entries, phones)],
-            Self::UpAndDown(up, down) => vec![
+            Self::LwwRegister(_, timestamp) => vec![format!("{number} (timestamp {timestamp})")],
+            Self::GrowOnly(entries) => vec![format_vector(entries, phones)],
+            Self::PositiveNegative(up, down) => vec![
                 format!("P = {}", format_vector(up, phones)),
                 format!("N = {}", format_vector(down, phones)),
             ],

@@ -11,13 +11,13 @@ use hb_sim::{Property, join_names, violated};
 /// The invariants, in display order.
 pub(super) const ALL: &[Property<Crdt>] = &[
     Property::new("converges", "Replicas converge")
-        .promise("Phones that have received the same edits show the same value, regardless of delivery order or duplicates.")
+        .description("Phones that have received the same edits show the same value, regardless of delivery order or duplicates.")
         .check(|world| divergence(world).map_or(Ok(()), violated)),
     Property::new("counts-once", "Every edit counts exactly once")
-        .promise("A count equals the sum of the edits its phone has received. An item is in the cart if it was added and no phone that saw that add removed it.")
+        .description("A count equals the sum of the edits its phone has received. An item is in the cart if it was added and no phone that saw that add removed it.")
         .check(|world| wrong_value(world).map_or(Ok(()), violated)),
     Property::new("not-overdrawn", "Balance is never negative")
-        .promise("The balance never drops below zero. Each phone checks it before allowing a withdrawal.")
+        .description("The balance never drops below zero. Each phone checks it before allowing a withdrawal.")
         .check(|world| overdraft(world).map_or(Ok(()), violated))
         .skip_reason(|world| (world.data() != DataKind::Account).then_some("This run has no account.")),
 ];
@@ -37,8 +37,8 @@ impl EditRecord {
     /// Returns the edit's change to a counter, or 0 for a cart edit.
     pub fn delta(&self) -> i64 {
         match self.edit {
-            Edit::Count(delta) => delta,
-            Edit::Put(_) | Edit::Take(_) => 0,
+            Edit::Increment(delta) => delta,
+            Edit::Add(_) | Edit::Remove(_) => 0,
         }
     }
 
@@ -59,8 +59,8 @@ pub fn expected_value(initial: Value, edits: &[EditRecord], version: Vector) -> 
             Value::Number(initial + known().map(EditRecord::delta).sum::<i64>() * SCALE)
         }
         Value::Items(initial) => Value::Items(std::array::from_fn(|item| {
-            let removes = || known().filter(|record| record.edit == Edit::Take(item));
-            let mut adds = known().filter(|record| record.edit == Edit::Put(item));
+            let removes = || known().filter(|record| record.edit == Edit::Remove(item));
+            let mut adds = known().filter(|record| record.edit == Edit::Add(item));
             let survives =
                 |add: &EditRecord| !removes().any(|remove| add.is_included_in(remove.version));
             (initial[item] && removes().next().is_none()) || adds.any(survives)

@@ -10,7 +10,7 @@ use hb_sim::join_names;
 
 /// Describes a user action and each resulting merge, including the states involved.
 pub fn describe_event(world: &Crdt, event: &Event) -> String {
-    let lead = match event.deed {
+    let lead = match event.kind {
         EventKind::Edited(origin, edit, state) => {
             format!(
                 "n{} {} and now has {}.",
@@ -19,7 +19,7 @@ pub fn describe_event(world: &Crdt, event: &Event) -> String {
                 format_state(world, &state)
             )
         }
-        EventKind::Refused(origin, edit, value) => {
+        EventKind::Rejected(origin, edit, value) => {
             format!(
                 "n{} shows {}, so it rejects {}.",
                 origin + 1,
@@ -27,16 +27,16 @@ pub fn describe_event(world: &Crdt, event: &Event) -> String {
                 edit_label(edit)
             )
         }
-        EventKind::Cut => "The network is partitioned, so edits stay local.".to_owned(),
+        EventKind::Partitioned => "The network is partitioned, so edits stay local.".to_owned(),
         // Describing six merges individually would fill a page.
-        EventKind::Mended if world.phones().len() > 2 => return describe_full_sync(world, event),
-        EventKind::Mended => "The partition heals.".to_owned(),
+        EventKind::Healed if world.phones().len() > 2 => return describe_full_sync(world, event),
+        EventKind::Healed => "The partition heals.".to_owned(),
         EventKind::Sent => "One message is delivered.".to_owned(),
-        EventKind::Repeated if event.merges.is_empty() => {
+        EventKind::Redelivered if event.merges.is_empty() => {
             "No message has been sent in that direction yet, so there is nothing to redeliver."
                 .to_owned()
         }
-        EventKind::Repeated => "A duplicate message arrives.".to_owned(),
+        EventKind::Redelivered => "A duplicate message arrives.".to_owned(),
     };
     event.merges.iter().fold(lead, |text, merge| {
         text + " " + &describe_merge(world, merge)
@@ -46,10 +46,10 @@ pub fn describe_event(world: &Crdt, event: &Event) -> String {
 /// Returns a short label for an edit, such as `+3` or `−eggs`.
 pub fn edit_label(edit: Edit) -> String {
     match edit {
-        Edit::Count(delta) if delta < 0 => format!("−{}", -delta),
-        Edit::Count(delta) => format!("+{delta}"),
-        Edit::Put(item) => format!("+{}", ITEMS[item]),
-        Edit::Take(item) => format!("−{}", ITEMS[item]),
+        Edit::Increment(delta) if delta < 0 => format!("−{}", -delta),
+        Edit::Increment(delta) => format!("+{delta}"),
+        Edit::Add(item) => format!("+{}", ITEMS[item]),
+        Edit::Remove(item) => format!("−{}", ITEMS[item]),
     }
 }
 
@@ -59,7 +59,7 @@ pub fn increment_label(message: &State) -> Option<String> {
         message,
         State::Counter(Counter::Plain(_, MergeRule::Increments))
     );
-    is_increment.then(|| edit_label(Edit::Count(message.value().size())))
+    is_increment.then(|| edit_label(Edit::Increment(message.value().size())))
 }
 
 /// Returns `n1 shows 13`, or `Both show 13` if all phones have the same edits and value.
@@ -112,17 +112,17 @@ pub fn disagreement_summary(world: &Crdt) -> Option<String> {
 pub fn labeled_state_lines(state: &State, phones: usize) -> Vec<String> {
     let counts = |entries: &[i64]| label_entries((1..=phones).zip(entries), "by").replace('-', "−");
     match state {
-        State::Counter(Counter::Growing(entries)) => vec![format!("state: {}", counts(entries))],
-        State::Counter(Counter::UpAndDown(up, down)) => {
+        State::Counter(Counter::GrowOnly(entries)) => vec![format!("state: {}", counts(entries))],
+        State::Counter(Counter::PositiveNegative(up, down)) => {
             vec![
                 format!("up: {}", counts(up)),
                 format!("down: {}", counts(down)),
             ]
         }
-        State::Cart(Cart::Siblings(siblings)) => {
+        State::Cart(Cart::MvRegister(siblings)) => {
             siblings.iter().flatten().map(format_sibling).collect()
         }
-        State::Cart(Cart::Observed(tags, seen)) => {
+        State::Cart(Cart::OrSet(tags, seen)) => {
             let tagged = ITEMS.iter().zip(tags);
             let tagged = tagged.filter_map(|(name, tags)| {
                 Some(format!("{name}: tag {}", format_nonzero_entries(tags)?))
@@ -172,9 +172,9 @@ fn is_converged(world: &Crdt) -> bool {
 
 fn describe_edit(edit: Edit) -> String {
     match edit {
-        Edit::Count(_) => format!("applies {}", edit_label(edit)),
-        Edit::Put(item) => format!("adds {}", ITEMS[item]),
-        Edit::Take(item) => format!("removes {}", ITEMS[item]),
+        Edit::Increment(_) => format!("applies {}", edit_label(edit)),
+        Edit::Add(item) => format!("adds {}", ITEMS[item]),
+        Edit::Remove(item) => format!("removes {}", ITEMS[item]),
     }
 }
 

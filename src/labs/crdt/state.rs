@@ -58,11 +58,14 @@ impl DataKind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Edit {
     /// Adds this amount, which may be negative, to the counter.
-    Count(i64),
+    #[serde(rename = "Count")]
+    Increment(i64),
     /// Adds the item with this index.
-    Put(usize),
+    #[serde(rename = "Put")]
+    Add(usize),
     /// Removes the item with this index.
-    Take(usize),
+    #[serde(rename = "Take")]
+    Remove(usize),
 }
 
 /// The value that a user sees.
@@ -137,20 +140,20 @@ impl State {
     /// Returns `true` if the edit is allowed. A user can't remove more than the phone shows.
     pub fn allows(&self, edit: Edit) -> bool {
         match edit {
-            Edit::Count(delta) => delta > 0 || self.value().size() >= -delta,
-            Edit::Put(_) => true,
-            Edit::Take(item) => self.value().contains(item),
+            Edit::Increment(delta) => delta > 0 || self.value().size() >= -delta,
+            Edit::Add(_) => true,
+            Edit::Remove(item) => self.value().contains(item),
         }
     }
 
     /// Applies an edit on phone `replica`. The timestamp must be unique across edits.
     pub fn edit(&mut self, edit: Edit, replica: usize, timestamp: u32) {
         match (self, edit) {
-            (Self::Counter(counter), Edit::Count(delta)) => {
+            (Self::Counter(counter), Edit::Increment(delta)) => {
                 counter.increment(delta, replica, timestamp);
             }
-            (Self::Cart(cart), Edit::Put(item)) => cart.set(item, true, replica, timestamp),
-            (Self::Cart(cart), Edit::Take(item)) => cart.set(item, false, replica, timestamp),
+            (Self::Cart(cart), Edit::Add(item)) => cart.set(item, true, replica, timestamp),
+            (Self::Cart(cart), Edit::Remove(item)) => cart.set(item, false, replica, timestamp),
             _ => {}
         }
     }

@@ -13,7 +13,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("milk-that-stays", 
     .solution("scenario=milk;do=10ms:put-milk:n1,20ms:line,30ms:put-milk:n2,40ms:take-milk:n1,50ms:line")
     .lesson("An OR-set resolves conflicts by which edits saw which, not by which came last. That settles each item on its own, but it can’t enforce an invariant over the whole value.")
     .follow_up("account")
-    .check(judge_add_wins)];
+    .check(check_add_wins)];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
     Prediction::new("adding-up", Metric::N1Value.id())
@@ -28,7 +28,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
         .explanation("The eggs are in the remove set, which only grows. It doesn’t record which add a remove applied to."),
 ];
 
-fn judge_add_wins(run: &Outcome<'_>) -> Result<(), String> {
+fn check_add_wins(run: &Outcome<'_>) -> Result<(), String> {
     let problem = if run.value(params::CART) != CartKind::OrSet {
         "The cart must be an OR-set."
     } else if !last_milk_edit_is_remove(run.run) {
@@ -45,9 +45,9 @@ fn judge_add_wins(run: &Outcome<'_>) -> Result<(), String> {
 pub(super) fn last_milk_edit_is_remove(run: &Run) -> bool {
     let history = History::<Crdt>::simulate(run);
     let mut latest_first = history.entries().iter().rev();
-    let is_remove = latest_first.find_map(|entry| match entry.event.deed {
-        EventKind::Edited(_, Edit::Take(0), _) => Some(true),
-        EventKind::Edited(_, Edit::Put(0), _) => Some(false),
+    let is_remove = latest_first.find_map(|entry| match entry.event.kind {
+        EventKind::Edited(_, Edit::Remove(0), _) => Some(true),
+        EventKind::Edited(_, Edit::Add(0), _) => Some(false),
         _ => None,
     });
     is_remove == Some(true)

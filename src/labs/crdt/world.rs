@@ -49,7 +49,8 @@ pub struct Message {
     /// The step at which the sender had this state.
     pub step: u32,
     /// The edits included in the message, as a version vector.
-    heard: Vector,
+    #[serde(rename = "heard")]
+    version: Vector,
 }
 
 /// The result of delivering a message.
@@ -69,22 +70,27 @@ pub enum EventKind {
     /// A phone applied an edit, producing this state.
     Edited(usize, Edit, State),
     /// A phone rejected an edit because it shows this value.
-    Refused(usize, Edit, Value),
+    #[serde(rename = "Refused")]
+    Rejected(usize, Edit, Value),
     /// The network was partitioned.
-    Cut,
+    #[serde(rename = "Cut")]
+    Partitioned,
     /// The partition healed, and all phones sent their state at once.
-    Mended,
+    #[serde(rename = "Mended")]
+    Healed,
     /// One message was delivered, regardless of any partition.
     Sent,
     /// The last message on a link, if any, was delivered again.
-    Repeated,
+    #[serde(rename = "Repeated")]
+    Redelivered,
 }
 
 /// A user action and the resulting merges.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Event {
     /// What the user did.
-    pub deed: EventKind,
+    #[serde(rename = "deed")]
+    pub kind: EventKind,
     /// The merges, in delivery order.
     pub merges: Vec<Merge>,
 }
@@ -122,10 +128,10 @@ impl Crdt {
         let item = |kinds: [&str; 3]| kinds.iter().position(|kind| *kind == action.kind);
         match action.kind {
             _ if self.data.is_cart() => item(ADD_ITEM_IDS)
-                .map(Edit::Put)
-                .or(item(REMOVE_ITEM_IDS).map(Edit::Take)),
-            "add" => Some(Edit::Count(action.amount)),
-            "subtract" => Some(Edit::Count(-action.amount)),
+                .map(Edit::Add)
+                .or(item(REMOVE_ITEM_IDS).map(Edit::Remove)),
+            "add" => Some(Edit::Increment(action.amount)),
+            "subtract" => Some(Edit::Increment(-action.amount)),
             _ => None,
         }
     }
@@ -134,7 +140,7 @@ impl Crdt {
         let phone = &mut self.phones[origin];
         if !phone.state.allows(edit) {
             return (
-                EventKind::Refused(origin, edit, phone.state.value()),
+                EventKind::Rejected(origin, edit, phone.state.value()),
                 Vec::new(),
             );
         }
@@ -142,14 +148,11 @@ impl Crdt {
         let step = self.steps + 1;
         phone.state.edit(edit, origin, step);
         phone.version[origin] += 1;
-        let Phone {
-            state,
-            version: heard,
-        } = *phone;
+        let Phone { state, version } = *phone;
         self.edits.push(EditRecord {
             origin,
             edit,
-            version: heard,
+            version,
         });
         (
             EventKind::Edited(origin, edit, state),
@@ -162,9 +165,9 @@ impl Crdt {
         let messages = (0..self.phones.len()).flat_map(|from| self.broadcast(from, self.steps));
         (
             if self.is_partitioned {
-                EventKind::Cut
+                EventKind::Partitioned
             } else {
-                EventKind::Mended
+                EventKind::Healed
             },
             messages.collect(),
         )
@@ -179,25 +182,25 @@ impl Crdt {
     fn message(&self, from: usize, to: usize, step: u32) -> Message {
         let Phone {
             mut state,
-            version: mut heard,
+            mut version,
         } = self.phones[from];
         if let State::Counter(Counter::Plain(number, MergeRule::Increments)) = &mut state {
             // Send only the sender's own edits since its last message, not edits received from
             // others.
-            let already_sent = self.last_sent[from][to].map_or(0, |last| last.heard[from]);
+            let already_sent = self.last_sent[from][to].map_or(0, |last| last.version[from]);
             let unsent = self
                 .edits
                 .iter()
                 .filter(|record| record.origin == from && record.version[from] > already_sent);
             *number = unsent.map(EditRecord::delta).sum::<i64>() * SCALE;
-            heard = std::array::from_fn(|phone| if phone == from { heard[from] } else { 0 });
+            version = std::array::from_fn(|phone| if phone == from { version[from] } else { 0 });
         }
         Message {
             from,
             to,
             state,
             step,
-            heard,
+            version,
         }
     }
 
@@ -206,7 +209,7 @@ impl Crdt {
         let phone = &mut self.phones[message.to];
         let before = phone.state;
         phone.state.merge(&message.state);
-        vector::merge(&mut phone.version, &message.heard);
+        vector::merge(&mut phone.version, &message.version);
         Merge {
             message,
             before,
@@ -248,7 +251,7 @@ impl World for Crdt {
         &mut self.queue
     }
 
-    fn handle(&mut self, (): (), _duty: EventClass) -> Option<Event> {
+    fn handle(&mut self, (): (), _class: EventClass) -> Option<Event> {
         None
     }
 
@@ -263,7 +266,7 @@ impl World for Crdt {
                 match action.kind {
                     "send" => (EventKind::Sent, vec![self.message(from, to, self.steps)]),
                     _ => (
-                        EventKind::Repeated,
+                        EventKind::Redelivered,
                         self.last_sent[from][to].into_iter().collect(),
                     ),
                 }
@@ -273,7 +276,7 @@ impl World for Crdt {
         self.steps += 1;
         let merges = messages.into_iter().map(|message| self.deliver(message));
         Some(Event {
-            deed: kind,
+            kind,
             merges: merges.collect(),
         })
     }
@@ -283,10 +286,10 @@ impl World for Crdt {
     }
 
     fn importance(&self, event: &Event) -> Importance {
-        match event.deed {
-            EventKind::Cut | EventKind::Repeated => Importance::Fault,
-            EventKind::Mended => Importance::Milestone,
-            EventKind::Refused(..) => Importance::Setback,
+        match event.kind {
+            EventKind::Partitioned | EventKind::Redelivered => Importance::Fault,
+            EventKind::Healed => Importance::Milestone,
+            EventKind::Rejected(..) => Importance::Setback,
             EventKind::Edited(..) | EventKind::Sent => Importance::Normal,
         }
     }

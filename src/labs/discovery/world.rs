@@ -97,7 +97,7 @@ impl World for Discovery {
         &mut self.queue
     }
 
-    fn handle(&mut self, step: Step, _duty: EventClass) -> Option<Event> {
+    fn handle(&mut self, step: Step, _class: EventClass) -> Option<Event> {
         let callers = match step {
             Step::Learns(place) => self.departure.callers.get(place..=place)?,
             _ => &self.departure.callers,
@@ -153,10 +153,10 @@ pub(super) const NOTHING_LOST: &str = "nothing-lost";
 /// What one would like of a departure. Callers that repeat keep the first without the second.
 const PROMISES: &[Property<Discovery>] = &[
     Property::new(NOTHING_LOST, "No lost requests")
-        .promise("Every request is served, either by s3 or by another instance.")
+        .description("Every request is served, either by s3 or by another instance.")
         .check(|world| none(world.tally().lost(), "lost")),
     Property::new("somebody-there", "No requests to a dead address")
-        .promise("No request is sent to s3 after it stops responding.")
+        .description("No request is sent to s3 after it stops responding.")
         .check(|world| none(world.tally().in_vain, "sent to a dead address")),
 ];
 

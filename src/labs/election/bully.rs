@@ -16,26 +16,34 @@ use hb_sim::protocol::{Context, NodeId, Protocol as _};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum BullyNote {
     /// Started or won an election.
-    Elects(ElectionReason, BullyStep),
+    #[serde(rename = "Elects")]
+    Election(ElectionReason, BullyStep),
     /// Reminded a lower ID that this node is already leader.
-    LeadsAlready,
+    #[serde(rename = "LeadsAlready")]
+    AlreadyLeader,
     /// Answered the given node while its own election was in progress.
-    AnswersOnly(NodeId),
+    #[serde(rename = "AnswersOnly")]
+    AlreadyElecting(NodeId),
     /// Backed off because the given higher ID is up.
-    StandsBack(NodeId),
+    #[serde(rename = "StandsBack")]
+    BackedOff(NodeId),
     /// Ignored a late answer. Holds the node's role.
-    AnsweredLate(Role),
+    #[serde(rename = "AnsweredLate")]
+    LateAnswer(Role),
     /// This node and the given lower ID are both leaders.
-    Outranks(NodeId),
+    #[serde(rename = "Outranks")]
+    LeaderConflict(NodeId),
 }
 
 /// A node's next step in a bully election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum BullyStep {
     /// Sends ELECTION to the given ID and all higher ones.
-    Asks(NodeId),
+    #[serde(rename = "Asks")]
+    SentElection(NodeId),
     /// Becomes leader and notifies all IDs up to and including the given one.
-    Leads(NodeId),
+    #[serde(rename = "Leads")]
+    BecameLeader(NodeId),
 }
 
 impl Election {
@@ -46,18 +54,18 @@ impl Election {
         ctx: &mut Context<'_, Self>,
     ) -> BullyStep {
         let me = ctx.me();
-        ctx.cancel_timer(Timer::Result);
+        ctx.cancel_timer(Timer::Coordinator);
         if me >= self.node_count() {
             return self.declare_victory(node, ctx);
         }
-        node.role = Role::Asks;
-        ctx.cancel_timer(Timer::Silence);
-        ctx.cancel_timer(Timer::Alive);
+        node.role = Role::Candidate;
+        ctx.cancel_timer(Timer::LeaderTimeout);
+        ctx.cancel_timer(Timer::Heartbeat);
         for higher in ctx.others().filter(|other| *other > me) {
             ctx.send(higher, Message::Election);
         }
         ctx.set_timer(Timer::Answer, self.response_timeout);
-        BullyStep::Asks(me.saturating_add(1))
+        BullyStep::SentElection(me.saturating_add(1))
     }
 
     /// Becomes leader and sends COORDINATOR to all lower IDs.
@@ -72,32 +80,32 @@ impl Election {
         for lower in ctx.others().filter(|other| *other < me) {
             ctx.send(lower, Message::Coordinator);
         }
-        BullyStep::Leads(me.saturating_sub(1))
+        BullyStep::BecameLeader(me.saturating_sub(1))
     }
 
     /// Handles ELECTION from a lower ID.
     pub(super) fn on_election(&self, node: &mut Node, from: NodeId, ctx: &mut Context<'_, Self>) {
-        if node.role == Role::Leads {
+        if node.role == Role::Leader {
             ctx.send(from, Message::Coordinator);
-            return ctx.note(BullyNote::LeadsAlready.into());
+            return ctx.note(BullyNote::AlreadyLeader.into());
         }
         ctx.send(from, Message::Answer);
-        if matches!(node.role, Role::Follows(_)) {
+        if matches!(node.role, Role::Follower(_)) {
             let step = self.start_bully_election(node, ctx);
-            return ctx.note(BullyNote::Elects(ElectionReason::Challenged(from), step).into());
+            return ctx.note(BullyNote::Election(ElectionReason::Challenged(from), step).into());
         }
-        ctx.note(BullyNote::AnswersOnly(from).into());
+        ctx.note(BullyNote::AlreadyElecting(from).into());
     }
 
     /// Handles ANSWER from a higher ID.
     pub(super) fn on_answer(&self, node: &mut Node, from: NodeId, ctx: &mut Context<'_, Self>) {
-        if node.role == Role::Asks {
-            node.role = Role::Waits;
+        if node.role == Role::Candidate {
+            node.role = Role::Waiting;
             ctx.cancel_timer(Timer::Answer);
-            ctx.set_timer(Timer::Result, self.coordinator_timeout);
-            return ctx.note(BullyNote::StandsBack(from).into());
+            ctx.set_timer(Timer::Coordinator, self.coordinator_timeout);
+            return ctx.note(BullyNote::BackedOff(from).into());
         }
-        ctx.note(BullyNote::AnsweredLate(node.role).into());
+        ctx.note(BullyNote::LateAnswer(node.role).into());
     }
 
     /// Handles COORDINATOR from a higher ID.
@@ -109,78 +117,80 @@ impl Election {
     ) {
         let previous_role = node.role;
         ctx.cancel_timer(Timer::Answer);
-        ctx.cancel_timer(Timer::Result);
+        ctx.cancel_timer(Timer::Coordinator);
         self.become_follower(node, from, ctx);
-        ctx.note(Note::Obeys(from, previous_role));
+        ctx.note(Note::BecameFollower(from, previous_role));
     }
 
     /// Handles a heartbeat. After a partition there may be two leaders, and the higher ID wins.
-    pub(super) fn on_alive(&self, node: &mut Node, from: NodeId, ctx: &mut Context<'_, Self>) {
+    pub(super) fn on_heartbeat(&self, node: &mut Node, from: NodeId, ctx: &mut Context<'_, Self>) {
         let me = ctx.me();
         match node.role {
-            Role::Follows(leader) if leader == from => {
+            Role::Follower(leader) if leader == from => {
                 self.reset_leader_timer(ctx);
-                ctx.note(Note::LeaderLives);
+                ctx.note(Note::HeartbeatReceived);
             }
-            Role::Follows(leader) if leader > from => ctx.note(Note::Outranked(from, leader)),
-            Role::Leads if me > from => {
+            Role::Follower(leader) if leader > from => ctx.note(Note::ClaimIgnored(from, leader)),
+            Role::Leader if me > from => {
                 ctx.send(from, Message::Coordinator);
-                ctx.note(BullyNote::Outranks(from).into());
+                ctx.note(BullyNote::LeaderConflict(from).into());
             }
-            Role::Asks | Role::Waits if me > from => ctx.note(Note::Outranked(from, me)),
+            Role::Candidate | Role::Waiting if me > from => ctx.note(Note::ClaimIgnored(from, me)),
             _ => self.on_coordinator(node, from, ctx),
         }
     }
 
     pub(super) fn describe_bully_note(&self, note: BullyNote) -> String {
         match note {
-            BullyNote::Elects(reason @ ElectionReason::Challenged(_), step) => {
+            BullyNote::Election(reason @ ElectionReason::Challenged(_), step) => {
                 format!(
                     "{} and {}",
                     self.describe_reason(reason),
                     self.describe_step(step)
                 )
             }
-            BullyNote::Elects(reason, step) => {
+            BullyNote::Election(reason, step) => {
                 format!(
                     "{}, so it {}",
                     self.describe_reason(reason),
                     self.describe_step(step)
                 )
             }
-            BullyNote::LeadsAlready => "is already leader and announces it".to_owned(),
-            BullyNote::AnswersOnly(from) => format!(
+            BullyNote::AlreadyLeader => "is already leader and announces it".to_owned(),
+            BullyNote::AlreadyElecting(from) => format!(
                 "responds to {}; its own election is already in progress",
                 self.name(from)
             ),
-            BullyNote::StandsBack(from) => format!(
+            BullyNote::BackedOff(from) => format!(
                 "backs off because {} is up, and waits up to {} for COORDINATOR",
                 self.name(from),
                 format_duration(self.coordinator_timeout)
             ),
-            BullyNote::AnsweredLate(Role::Leads) => "too late: it is already leader".to_owned(),
-            BullyNote::AnsweredLate(Role::Follows(leader)) => {
+            BullyNote::LateAnswer(Role::Leader) => "too late: it is already leader".to_owned(),
+            BullyNote::LateAnswer(Role::Follower(leader)) => {
                 format!("it already follows {}", self.name(leader))
             }
-            BullyNote::AnsweredLate(_) => "it has already backed off".to_owned(),
-            BullyNote::Outranks(from) => format!(
+            BullyNote::LateAnswer(_) => "it has already backed off".to_owned(),
+            BullyNote::LeaderConflict(from) => format!(
                 "is also leader and has the higher ID, so it announces itself to {}",
                 self.name(from)
             ),
         }
     }
 
-    fn describe_step(&self, describe_step: BullyStep) -> String {
-        match describe_step {
-            BullyStep::Asks(first) if first == self.node_count() => {
+    fn describe_step(&self, step: BullyStep) -> String {
+        match step {
+            BullyStep::SentElection(first) if first == self.node_count() => {
                 format!("sends ELECTION to {}", self.name(first))
             }
-            BullyStep::Asks(first) => format!(
+            BullyStep::SentElection(first) => format!(
                 "sends ELECTION to {}",
                 self.format_node_range(first, self.node_count())
             ),
-            BullyStep::Leads(0) => "becomes leader, with no lower nodes to notify".to_owned(),
-            BullyStep::Leads(last) => format!(
+            BullyStep::BecameLeader(0) => {
+                "becomes leader, with no lower nodes to notify".to_owned()
+            }
+            BullyStep::BecameLeader(last) => format!(
                 "becomes leader and notifies {}",
                 self.format_node_range(1, last)
             ),

@@ -10,16 +10,16 @@ use hb_sim::{Property, Violation, violated};
 /// The lab's invariants.
 pub(super) const ALL: &[Property<Cluster<Election>>] = &[
     Property::new("one-is-obeyed", "At most one active leader")
-        .promise("No two nodes are active leaders at the same time. A leader is active if it has as many followers as the algorithm requires.")
+        .description("No two nodes are active leaders at the same time. A leader is active if it has as many followers as the algorithm requires.")
         .check(single_active_leader),
     Property::new("one-believes", "At most one self-declared leader")
-        .promise("No two live nodes think they are leader at the same time, with or without enough followers.")
+        .description("No two live nodes think they are leader at the same time, with or without enough followers.")
         .check(single_self_declared_leader),
     Property::new("somebody-leads", "A leader is eventually elected")
-        .promise("Elections never stall: while a node is waiting for a leader, a message is in flight or a timer is running.")
+        .description("Elections never stall: while a node is waiting for a leader, a message is in flight or a timer is running.")
         .check(leader_eventually_elected),
     Property::new("done-stays", "No lost writes")
-        .promise("An active leader has seen every write that was acknowledged to a client.")
+        .description("An active leader has seen every write that was acknowledged to a client.")
         .check(no_lost_writes)
         .skip_reason(|world| (world.protocol().algorithm != Algorithm::Majority).then_some(NO_QUORUM_WRITES)),
 ];
@@ -32,7 +32,7 @@ pub(super) fn self_declared_leaders(
 ) -> impl Iterator<Item = (NodeId, &Node)> {
     let nodes = (1..).zip(world.members());
     nodes
-        .filter(|(_, member)| member.status == Status::Up && member.state.role == Role::Leads)
+        .filter(|(_, member)| member.status == Status::Up && member.state.role == Role::Leader)
         .map(|(node, member)| (node, &member.state))
 }
 
@@ -45,7 +45,7 @@ pub(super) fn follower_count(world: &Cluster<Election>, (leader, state): (NodeId
         let is_reachable = network.can_reach(leader, *node) && network.can_reach(*node, leader);
         let accepts_leader = match world.protocol().algorithm {
             Algorithm::Majority => other.epoch <= state.epoch,
-            Algorithm::Bully | Algorithm::Ring => other.role == Role::Follows(leader),
+            Algorithm::Bully | Algorithm::Ring => other.role == Role::Follower(leader),
         };
         *node == leader || member.status == Status::Up && is_reachable && accepts_leader
     };
@@ -126,7 +126,7 @@ fn single_self_declared_leader(world: &Cluster<Election>) -> Result<(), Violatio
 }
 
 fn leader_eventually_elected(world: &Cluster<Election>) -> Result<(), Violation> {
-    let is_waiting = |role| matches!(role, Role::Asks | Role::Waits);
+    let is_waiting = |role| matches!(role, Role::Candidate | Role::Waiting);
     let mut up = (1..)
         .zip(world.members())
         .filter(|(_, member)| member.status == Status::Up);

@@ -22,24 +22,30 @@ pub enum LeaseNote {
     /// Renewed the lease with the given number of grants.
     Renewed(u32),
     /// Has the given number of grants, which is short of a quorum.
-    NeedsMore(u32),
+    #[serde(rename = "NeedsMore")]
+    AwaitingQuorum(u32),
     /// Ignored a grant for an outdated request.
-    GrantedLate,
+    #[serde(rename = "GrantedLate")]
+    StaleGrant,
     /// The lease expired, so the leader stepped down.
-    Ends,
+    #[serde(rename = "Ends")]
+    Expired,
     /// Stepped down after a restart because the lease may have expired.
-    EndedMeanwhile,
+    #[serde(rename = "EndedMeanwhile")]
+    ResignedAfterRestart,
     /// Backed off because the given node has granted a lease to another.
-    StandsBack(NodeId),
+    #[serde(rename = "StandsBack")]
+    BackedOff(NodeId),
     /// Refused to vote because of an unexpired lease. Holds the node's role.
-    KeepsPromise(Role),
+    #[serde(rename = "KeepsPromise")]
+    VoteDenied(Role),
 }
 
 impl Election {
     /// Returns whether a lease bars the node from electing a new leader. A leader is bound by its
     /// own lease.
     pub(super) fn is_lease_bound(&self, node: &Node) -> bool {
-        self.lease.is_some() && (node.lease_holder.is_some() || node.role == Role::Leads)
+        self.lease.is_some() && (node.lease_holder.is_some() || node.role == Role::Leader)
     }
 
     /// Binds the node to the leader it follows or the candidate it voted for, until the leader
@@ -90,7 +96,7 @@ impl Election {
         round: u32,
         ctx: &mut Context<'_, Self>,
     ) {
-        if self.lease.is_some() && node.role == Role::Follows(leader) {
+        if self.lease.is_some() && node.role == Role::Follower(leader) {
             ctx.send(leader, Message::Grant(node.epoch, round));
         }
     }
@@ -103,14 +109,14 @@ impl Election {
         request: (u32, u32),
         ctx: &mut Context<'_, Self>,
     ) {
-        if node.role != Role::Leads || request != (node.epoch, node.lease_round) {
-            return ctx.note(LeaseNote::GrantedLate.into());
+        if node.role != Role::Leader || request != (node.epoch, node.lease_round) {
+            return ctx.note(LeaseNote::StaleGrant.into());
         }
         node.lease_grants |= node_bit(from);
         let grants = node.lease_grants.count_ones();
         let note = match self.try_renew_lease(node, ctx) {
             true => LeaseNote::Renewed(grants),
-            false => LeaseNote::NeedsMore(grants),
+            false => LeaseNote::AwaitingQuorum(grants),
         };
         ctx.note(note.into());
     }
@@ -119,37 +125,37 @@ impl Election {
     /// loses its votes.
     pub(super) fn on_lease_expired(&self, node: &mut Node, ctx: &mut Context<'_, Self>) {
         match node.role {
-            Role::Leads => {
+            Role::Leader => {
                 self.step_down(node, ctx);
-                ctx.note(LeaseNote::Ends.into());
+                ctx.note(LeaseNote::Expired.into());
             }
-            Role::Asks => {
+            Role::Candidate => {
                 let votes = node.acks.count_ones();
                 self.campaign(node, ElectionReason::TooFewVotes(votes), ctx);
             }
-            Role::Follows(_) | Role::Waits => {}
+            Role::Follower(_) | Role::Waiting => {}
         }
     }
 
     /// Steps down after a restart, since the node doesn't know how long it was down.
     pub(super) fn resign_after_restart(&self, node: &mut Node, ctx: &mut Context<'_, Self>) {
         self.step_down(node, ctx);
-        ctx.note(LeaseNote::EndedMeanwhile.into());
+        ctx.note(LeaseNote::ResignedAfterRestart.into());
     }
 
     /// Handles a vote refusal from a node that has granted a lease to another.
-    pub(super) fn on_promised(&self, node: &mut Node, from: NodeId, ctx: &mut Context<'_, Self>) {
-        if node.role == Role::Asks {
+    pub(super) fn on_lease_held(&self, node: &mut Node, from: NodeId, ctx: &mut Context<'_, Self>) {
+        if node.role == Role::Candidate {
             self.step_down(node, ctx);
         }
-        ctx.note(LeaseNote::StandsBack(from).into());
+        ctx.note(LeaseNote::BackedOff(from).into());
     }
 
     /// Steps down and waits for a leader.
     fn step_down(&self, node: &mut Node, ctx: &mut Context<'_, Self>) {
-        node.role = Role::Waits;
-        ctx.cancel_timer(Timer::Alive);
-        ctx.cancel_timer(Timer::Votes);
+        node.role = Role::Waiting;
+        ctx.cancel_timer(Timer::Heartbeat);
+        ctx.cancel_timer(Timer::Election);
         self.cancel_leases(node, ctx);
         self.reset_leader_timer(ctx);
     }
@@ -161,28 +167,28 @@ impl Election {
             LeaseNote::Renewed(grants) => format!(
                 "{grants} of {count} nodes granted the lease, so it is valid for {duration} from the time of the request"
             ),
-            LeaseNote::NeedsMore(grants) => {
+            LeaseNote::AwaitingQuorum(grants) => {
                 format!("has {grants} of {quorum} required lease grants")
             }
-            LeaseNote::GrantedLate => "ignores the late lease grant".to_owned(),
-            LeaseNote::Ends => {
+            LeaseNote::StaleGrant => "ignores the late lease grant".to_owned(),
+            LeaseNote::Expired => {
                 format!("fewer than {quorum} nodes renewed the lease, so it steps down")
             }
-            LeaseNote::EndedMeanwhile => {
+            LeaseNote::ResignedAfterRestart => {
                 "its lease may have expired in the meantime, so it steps down".to_owned()
             }
-            LeaseNote::StandsBack(from) => format!(
+            LeaseNote::BackedOff(from) => format!(
                 "{} has granted a lease to another node, so it waits to hear from a leader",
                 self.name(from)
             ),
-            LeaseNote::KeepsPromise(Role::Leads) => {
+            LeaseNote::VoteDenied(Role::Leader) => {
                 "denies the vote: it is leader and its lease hasn’t expired".to_owned()
             }
-            LeaseNote::KeepsPromise(Role::Follows(leader)) => format!(
+            LeaseNote::VoteDenied(Role::Follower(leader)) => format!(
                 "won’t vote: it granted {} a lease that expires only after {duration} of silence",
                 self.name(leader)
             ),
-            LeaseNote::KeepsPromise(_) => {
+            LeaseNote::VoteDenied(_) => {
                 format!("won’t vote: a lease it granted lasts for {duration}")
             }
         }

@@ -23,29 +23,40 @@ const MAX_BACKOFF_FACTOR: u64 = 5;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum VoteNote {
     /// Became a candidate in the given epoch.
-    Stands(ElectionReason, u32),
+    #[serde(rename = "Stands")]
+    BecameCandidate(ElectionReason, u32),
     /// Won the given epoch with only its own vote.
-    NeedsNobody(ElectionReason, u32),
+    #[serde(rename = "NeedsNobody")]
+    SelfElected(ElectionReason, u32),
     /// Cast a vote. Holds the candidate, the epoch, and whether the voter was leader until now.
-    Votes(NodeId, u32, bool),
+    #[serde(rename = "Votes")]
+    VoteGranted(NodeId, u32, bool),
     /// Already voted for the given node in the given epoch.
-    HasVoted(NodeId, u32),
+    #[serde(rename = "HasVoted")]
+    AlreadyVoted(NodeId, u32),
     /// Rejected a stale message. Holds the stale epoch and the current one.
-    RefusesOld(u32, u32),
+    #[serde(rename = "RefusesOld")]
+    StaleEpoch(u32, u32),
     /// Is no longer a candidate in the given epoch.
-    VoteTooLate(u32),
+    #[serde(rename = "VoteTooLate")]
+    LateVote(u32),
     /// Has the given number of votes, which is short of a quorum.
-    NeedsMore(u32),
+    #[serde(rename = "NeedsMore")]
+    AwaitingQuorum(u32),
     /// Won the election. Holds the vote count and the epoch.
     Elected(u32, u32),
     /// Adopted a newer epoch. Holds the old epoch, the new one, and whether the node was leader.
-    StepsDown(u32, u32, bool),
+    #[serde(rename = "StepsDown")]
+    SteppedDown(u32, u32, bool),
     /// Was denied a vote.
-    VoteRefused,
+    #[serde(rename = "VoteRefused")]
+    VoteDenied,
     /// The given node is also leader in this node's epoch.
-    TwoInOneEpoch(NodeId, u32),
+    #[serde(rename = "TwoInOneEpoch")]
+    LeaderConflict(NodeId, u32),
     /// Restarted and is waiting for a leader to avoid disrupting the cluster.
-    Listens,
+    #[serde(rename = "Listens")]
+    AwaitingLeader,
 }
 
 impl Election {
@@ -60,23 +71,23 @@ impl Election {
         reason: ElectionReason,
         ctx: &mut Context<'_, Self>,
     ) {
-        if node.role != Role::Asks || node.was_refused {
+        if node.role != Role::Candidate || node.was_rejected {
             node.epoch = node.epoch.saturating_add(1);
             node.voted_for = Some(ctx.me());
-            node.was_refused = false;
+            node.was_rejected = false;
         }
         node.acks = node_bit(ctx.me());
         self.cancel_leases(node, ctx);
         self.request_lease(node, ctx);
         if self.has_quorum(node) {
             self.win_election(node, ctx);
-            return ctx.note(VoteNote::NeedsNobody(reason, node.epoch).into());
+            return ctx.note(VoteNote::SelfElected(reason, node.epoch).into());
         }
-        node.role = Role::Asks;
-        ctx.cancel_timer(Timer::Silence);
-        ctx.cancel_timer(Timer::Alive);
+        node.role = Role::Candidate;
+        ctx.cancel_timer(Timer::LeaderTimeout);
+        ctx.cancel_timer(Timer::Heartbeat);
         for other in ctx.others() {
-            ctx.send(other, Message::Candidate(node.epoch, node.lease_round));
+            ctx.send(other, Message::RequestVote(node.epoch, node.lease_round));
         }
         let max_jitter = self
             .response_timeout
@@ -85,8 +96,8 @@ impl Election {
         let timeout = self
             .response_timeout
             .plus(Micros(ctx.random().below(max_jitter + 1)));
-        ctx.set_timer(Timer::Votes, timeout);
-        ctx.note(VoteNote::Stands(reason, node.epoch).into());
+        ctx.set_timer(Timer::Election, timeout);
+        ctx.note(VoteNote::BecameCandidate(reason, node.epoch).into());
     }
 
     /// Returns whether a quorum has voted for the node or stored its latest write.
@@ -100,7 +111,7 @@ impl Election {
     }
 
     fn win_election(&self, node: &mut Node, ctx: &mut Context<'_, Self>) {
-        ctx.cancel_timer(Timer::Votes);
+        ctx.cancel_timer(Timer::Election);
         self.become_leader(node, ctx);
         for other in ctx.others() {
             ctx.send(other, Message::Leader(node.epoch));
@@ -113,19 +124,19 @@ impl Election {
         if epoch <= node.epoch {
             return false;
         }
-        let was_leader = node.role == Role::Leads;
+        let was_leader = node.role == Role::Leader;
         node.epoch = epoch;
         node.voted_for = None;
-        node.role = Role::Waits;
-        ctx.cancel_timer(Timer::Votes);
-        ctx.cancel_timer(Timer::Alive);
+        node.role = Role::Waiting;
+        ctx.cancel_timer(Timer::Election);
+        ctx.cancel_timer(Timer::Heartbeat);
         self.cancel_leases(node, ctx);
         self.reset_leader_timer(ctx);
         was_leader
     }
 
     /// Handles a vote request.
-    pub(super) fn on_candidate(
+    pub(super) fn on_request_vote(
         &self,
         node: &mut Node,
         from: NodeId,
@@ -133,22 +144,22 @@ impl Election {
         ctx: &mut Context<'_, Self>,
     ) {
         if self.is_lease_bound(node) && node.lease_holder != Some(from) {
-            ctx.send(from, Message::Promised);
-            return ctx.note(LeaseNote::KeepsPromise(node.role).into());
+            ctx.send(from, Message::LeaseHeld);
+            return ctx.note(LeaseNote::VoteDenied(node.role).into());
         }
         let was_leader = self.advance_epoch(node, epoch, ctx);
         if epoch < node.epoch {
-            ctx.send(from, Message::Refusal(node.epoch));
-            return ctx.note(VoteNote::RefusesOld(epoch, node.epoch).into());
+            ctx.send(from, Message::Reject(node.epoch));
+            return ctx.note(VoteNote::StaleEpoch(epoch, node.epoch).into());
         }
         if let Some(other) = node.voted_for.filter(|vote| *vote != from) {
-            ctx.send(from, Message::Refusal(node.epoch));
-            return ctx.note(VoteNote::HasVoted(other, epoch).into());
+            ctx.send(from, Message::Reject(node.epoch));
+            return ctx.note(VoteNote::AlreadyVoted(other, epoch).into());
         }
         node.voted_for = Some(from);
         self.bind_lease(node, from, ctx);
         ctx.send(from, Message::Vote(epoch, round));
-        ctx.note(VoteNote::Votes(from, epoch, was_leader).into());
+        ctx.note(VoteNote::VoteGranted(from, epoch, was_leader).into());
     }
 
     /// Handles a granted vote.
@@ -159,8 +170,8 @@ impl Election {
         (epoch, round): (u32, u32),
         ctx: &mut Context<'_, Self>,
     ) {
-        if node.role != Role::Asks || (epoch, round) != (node.epoch, node.lease_round) {
-            return ctx.note(VoteNote::VoteTooLate(epoch).into());
+        if node.role != Role::Candidate || (epoch, round) != (node.epoch, node.lease_round) {
+            return ctx.note(VoteNote::LateVote(epoch).into());
         }
         node.acks |= node_bit(from);
         let votes = node.acks.count_ones();
@@ -168,17 +179,17 @@ impl Election {
             self.win_election(node, ctx);
             return ctx.note(VoteNote::Elected(votes, epoch).into());
         }
-        ctx.note(VoteNote::NeedsMore(votes).into());
+        ctx.note(VoteNote::AwaitingQuorum(votes).into());
     }
 
     /// Handles a denied vote or a rejected leadership claim.
-    pub(super) fn on_refusal(&self, node: &mut Node, epoch: u32, ctx: &mut Context<'_, Self>) {
+    pub(super) fn on_reject(&self, node: &mut Node, epoch: u32, ctx: &mut Context<'_, Self>) {
         let old = node.epoch;
-        node.was_refused = true;
+        node.was_rejected = true;
         let was_leader = self.advance_epoch(node, epoch, ctx);
         let note = match epoch > old {
-            true => VoteNote::StepsDown(old, epoch, was_leader),
-            false => VoteNote::VoteRefused,
+            true => VoteNote::SteppedDown(old, epoch, was_leader),
+            false => VoteNote::VoteDenied,
         };
         ctx.note(note.into());
     }
@@ -192,53 +203,53 @@ impl Election {
         ctx: &mut Context<'_, Self>,
     ) {
         if epoch < node.epoch {
-            ctx.send(from, Message::Refusal(node.epoch));
-            return ctx.note(VoteNote::RefusesOld(epoch, node.epoch).into());
+            ctx.send(from, Message::Reject(node.epoch));
+            return ctx.note(VoteNote::StaleEpoch(epoch, node.epoch).into());
         }
         let previous_role = node.role;
         self.advance_epoch(node, epoch, ctx);
-        if node.role == Role::Leads {
-            return ctx.note(VoteNote::TwoInOneEpoch(from, epoch).into());
+        if node.role == Role::Leader {
+            return ctx.note(VoteNote::LeaderConflict(from, epoch).into());
         }
-        ctx.cancel_timer(Timer::Votes);
+        ctx.cancel_timer(Timer::Election);
         self.become_follower(node, from, ctx);
         ctx.note(match previous_role {
-            Role::Follows(leader) if leader == from => Note::LeaderLives,
-            previous_role => Note::Obeys(from, previous_role),
+            Role::Follower(leader) if leader == from => Note::HeartbeatReceived,
+            previous_role => Note::BecameFollower(from, previous_role),
         });
     }
 
     pub(super) fn describe_vote_note(&self, note: VoteNote) -> String {
         let quorum = self.quorum;
         match note {
-            VoteNote::Stands(reason, epoch) => format!(
+            VoteNote::BecameCandidate(reason, epoch) => format!(
                 "{}, so it starts an election for epoch {epoch} and needs {quorum} of {} votes",
                 self.describe_reason(reason),
                 self.node_count()
             ),
-            VoteNote::NeedsNobody(reason, epoch) => format!(
+            VoteNote::SelfElected(reason, epoch) => format!(
                 "{}, so it becomes leader in epoch {epoch}; its own vote is enough",
                 self.describe_reason(reason)
             ),
-            VoteNote::Votes(from, epoch, true) => format!(
+            VoteNote::VoteGranted(from, epoch, true) => format!(
                 "steps down because epoch {epoch} is newer than its own, and votes for {}",
                 self.name(from)
             ),
-            VoteNote::Votes(from, epoch, false) => {
+            VoteNote::VoteGranted(from, epoch, false) => {
                 format!(
                     "casts its one vote in epoch {epoch} for {}",
                     self.name(from)
                 )
             }
-            VoteNote::HasVoted(other, epoch) => format!(
+            VoteNote::AlreadyVoted(other, epoch) => format!(
                 "denies the vote: it already voted for {} in epoch {epoch}",
                 self.name(other)
             ),
-            VoteNote::RefusesOld(old, new) => {
+            VoteNote::StaleEpoch(old, new) => {
                 format!("rejects it: epoch {old} is stale, and the current epoch is {new}")
             }
-            VoteNote::VoteTooLate(epoch) => format!("no longer needs votes for epoch {epoch}"),
-            VoteNote::NeedsMore(votes) => {
+            VoteNote::LateVote(epoch) => format!("no longer needs votes for epoch {epoch}"),
+            VoteNote::AwaitingQuorum(votes) => {
                 format!("has {votes} of {quorum} required votes")
             }
             VoteNote::Elected(votes, epoch) => {
@@ -247,15 +258,15 @@ impl Election {
                     self.node_count()
                 )
             }
-            VoteNote::StepsDown(old, new, true) => {
+            VoteNote::SteppedDown(old, new, true) => {
                 format!("steps down as leader of epoch {old} because epoch {new} has started")
             }
-            VoteNote::StepsDown(_, new, false) => format!("learns that epoch {new} has started"),
-            VoteNote::VoteRefused => "doesn’t get that node’s vote".to_owned(),
-            VoteNote::TwoInOneEpoch(from, epoch) => {
+            VoteNote::SteppedDown(_, new, false) => format!("learns that epoch {new} has started"),
+            VoteNote::VoteDenied => "doesn’t get that node’s vote".to_owned(),
+            VoteNote::LeaderConflict(from, epoch) => {
                 format!("is leader in epoch {epoch}, but so is {}", self.name(from))
             }
-            VoteNote::Listens => "waits to hear from a leader".to_owned(),
+            VoteNote::AwaitingLeader => "waits to hear from a leader".to_owned(),
         }
     }
 }

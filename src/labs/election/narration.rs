@@ -28,15 +28,20 @@ pub enum Note {
     /// A step in processing a write.
     Write(WriteNote),
     /// Follows the given leader. Also holds the node's previous role.
-    Obeys(NodeId, Role),
+    #[serde(rename = "Obeys")]
+    BecameFollower(NodeId, Role),
     /// Ignored the first node's leadership claim because the second has a higher ID.
-    Outranked(NodeId, NodeId),
+    #[serde(rename = "Outranked")]
+    ClaimIgnored(NodeId, NodeId),
     /// Sent a heartbeat.
-    ShowsLife,
+    #[serde(rename = "ShowsLife")]
+    HeartbeatSent,
     /// Received a heartbeat from its leader.
-    LeaderLives,
+    #[serde(rename = "LeaderLives")]
+    HeartbeatReceived,
     /// Has no leader to suspect because it is the leader.
-    MissesNobody,
+    #[serde(rename = "MissesNobody")]
+    AlreadyLeader,
 }
 
 impl Note {
@@ -44,15 +49,15 @@ impl Note {
     pub fn is_leadership_change(&self) -> bool {
         matches!(
             self,
-            Self::Bully(BullyNote::Elects(_, BullyStep::Leads(_)))
-                | Self::Ring(RingNote::ComesHome(_))
+            Self::Bully(BullyNote::Election(_, BullyStep::BecameLeader(_)))
+                | Self::Ring(RingNote::Elected(_))
                 | Self::Vote(
                     VoteNote::Elected(..)
-                        | VoteNote::NeedsNobody(..)
-                        | VoteNote::StepsDown(_, _, true)
-                        | VoteNote::Votes(_, _, true)
+                        | VoteNote::SelfElected(..)
+                        | VoteNote::SteppedDown(_, _, true)
+                        | VoteNote::VoteGranted(_, _, true)
                 )
-                | Self::Lease(LeaseNote::Ends)
+                | Self::Lease(LeaseNote::Expired)
         )
     }
 }
@@ -91,15 +96,19 @@ impl From<WriteNote> for Note {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum ElectionReason {
     /// The node just started and has no leader.
-    KnowsNobody,
+    #[serde(rename = "KnowsNobody")]
+    NoLeader,
     /// The user made the node suspect its leader. Holds the node's role.
-    Misses(Role),
+    #[serde(rename = "Misses")]
+    LeaderSuspected(Role),
     /// The leader timeout expired. Holds the node's role.
-    Silence(Role),
+    #[serde(rename = "Silence")]
+    LeaderTimeout(Role),
     /// Bully: no higher ID answered.
     NoAnswer,
     /// Bully: no COORDINATOR message arrived.
-    NoResult,
+    #[serde(rename = "NoResult")]
+    NoCoordinator,
     /// Majority: the candidate got only the given number of votes.
     TooFewVotes(u32),
     /// Bully: the given lower ID started an election.
@@ -114,29 +123,31 @@ impl Election {
             Note::Vote(note) => self.describe_vote_note(note),
             Note::Lease(note) => self.describe_lease_note(note),
             Note::Write(note) => self.describe_write_note(note),
-            Note::Obeys(leader, previous_role) => self.describe_follow(leader, previous_role),
-            Note::Outranked(from, higher) => format!(
+            Note::BecameFollower(leader, previous_role) => {
+                self.describe_follow(leader, previous_role)
+            }
+            Note::ClaimIgnored(from, higher) => format!(
                 "ignores {}, whose ID is lower than {}’s",
                 self.name(from),
                 self.name(higher)
             ),
-            Note::ShowsLife => "sends a heartbeat".to_owned(),
-            Note::LeaderLives => "its leader is alive".to_owned(),
-            Note::MissesNobody => "is the leader, so it has no leader to suspect".to_owned(),
+            Note::HeartbeatSent => "sends a heartbeat".to_owned(),
+            Note::HeartbeatReceived => "its leader is alive".to_owned(),
+            Note::AlreadyLeader => "is the leader, so it has no leader to suspect".to_owned(),
         }
     }
 
-    pub(super) fn describe_reason(&self, describe_reason: ElectionReason) -> String {
-        match describe_reason {
-            ElectionReason::KnowsNobody => "has no leader".to_owned(),
-            ElectionReason::Misses(Role::Follows(leader)) => {
+    pub(super) fn describe_reason(&self, reason: ElectionReason) -> String {
+        match reason {
+            ElectionReason::NoLeader => "has no leader".to_owned(),
+            ElectionReason::LeaderSuspected(Role::Follower(leader)) => {
                 format!("suspects that {} has failed", self.name(leader))
             }
-            ElectionReason::Misses(_) => "suspects that there is no leader".to_owned(),
-            ElectionReason::Silence(role) => {
+            ElectionReason::LeaderSuspected(_) => "suspects that there is no leader".to_owned(),
+            ElectionReason::LeaderTimeout(role) => {
                 let timeout = format_duration(self.leader_timeout.unwrap_or_default());
                 match role {
-                    Role::Follows(leader) => {
+                    Role::Follower(leader) => {
                         format!("hasn’t heard from {} for {timeout}", self.name(leader))
                     }
                     _ => format!("hasn’t heard from a leader for {timeout}"),
@@ -146,7 +157,7 @@ impl Election {
                 "got no response within {}",
                 format_duration(self.response_timeout)
             ),
-            ElectionReason::NoResult => format!(
+            ElectionReason::NoCoordinator => format!(
                 "got no COORDINATOR within {}",
                 format_duration(self.coordinator_timeout)
             ),
@@ -162,12 +173,12 @@ impl Election {
     fn describe_follow(&self, leader: NodeId, previous_role: Role) -> String {
         let leader_name = self.name(leader);
         match previous_role {
-            Role::Leads => format!("steps down and follows {leader_name}"),
-            Role::Follows(old) if old == leader => format!("keeps following {leader_name}"),
-            Role::Follows(old) => {
+            Role::Leader => format!("steps down and follows {leader_name}"),
+            Role::Follower(old) if old == leader => format!("keeps following {leader_name}"),
+            Role::Follower(old) => {
                 format!("follows {leader_name} instead of {}", self.name(old))
             }
-            Role::Asks | Role::Waits => format!("follows {leader_name}"),
+            Role::Candidate | Role::Waiting => format!("follows {leader_name}"),
         }
     }
 }

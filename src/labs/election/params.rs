@@ -90,9 +90,9 @@ impl Election {
     pub(super) fn initial_node(&self, node: NodeId) -> Node {
         Node {
             role: match self.initial_leader {
-                Some(initial_leader) if initial_leader == node => Role::Leads,
-                Some(initial_leader) => Role::Follows(initial_leader),
-                None => Role::Waits,
+                Some(initial_leader) if initial_leader == node => Role::Leader,
+                Some(initial_leader) => Role::Follower(initial_leader),
+                None => Role::Waiting,
             },
             epoch: match self.algorithm {
                 Algorithm::Majority => INITIAL_EPOCH,
@@ -105,7 +105,7 @@ impl Election {
             is_write_acked: true,
             seen_writes: VersionVector::default(),
             last_acked_write: None,
-            was_refused: false,
+            was_rejected: false,
             lease_round: 0,
             lease_grants: 0,
             lease_holder: None,

@@ -42,7 +42,7 @@ pub struct Node {
     /// `seen_writes`, it only serves to detect lost writes and doesn't affect the protocol.
     pub last_acked_write: Option<(u8, i64)>,
     /// Majority: whether this node was denied a vote in the current epoch.
-    pub was_refused: bool,
+    pub was_rejected: bool,
     /// Leases: the number of the latest lease request.
     pub lease_round: u32,
     /// Leases: bitset of the nodes that granted the latest request. Bit 0 is n1.
@@ -56,13 +56,17 @@ pub struct Node {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum Role {
     /// Considers itself leader.
-    Leads,
+    #[serde(rename = "Leads")]
+    Leader,
     /// Follows the given leader.
-    Follows(NodeId),
+    #[serde(rename = "Follows")]
+    Follower(NodeId),
     /// Is a candidate waiting for responses.
-    Asks,
+    #[serde(rename = "Asks")]
+    Candidate,
     /// Is waiting for other nodes to elect a leader.
-    Waits,
+    #[serde(rename = "Waits")]
+    Waiting,
 }
 
 /// A message between nodes.
@@ -77,26 +81,32 @@ pub enum Message {
     /// Ring: a circulating token.
     Ring(Token),
     /// Ring: acknowledges a token when ring repair is on.
-    Receipt(Token),
+    #[serde(rename = "Receipt")]
+    TokenAck(Token),
     /// Majority: requests a vote. Holds the epoch and the lease round.
-    Candidate(u32, u32),
+    #[serde(rename = "Candidate")]
+    RequestVote(u32, u32),
     /// Majority: grants a vote and a lease. Holds the epoch and the lease round.
     Vote(u32, u32),
     /// Majority: a rejection, with the sender's current epoch.
-    Refusal(u32),
+    #[serde(rename = "Refusal")]
+    Reject(u32),
     /// Leases: denies a vote because the sender has granted a lease to another node.
-    Promised,
+    #[serde(rename = "Promised")]
+    LeaseHeld,
     /// Majority: announces the leader of the given epoch.
     Leader(u32),
     /// Bully and majority: a heartbeat. Holds the epoch and the lease round.
-    Alive(u32, u32),
+    #[serde(rename = "Alive")]
+    Heartbeat(u32, u32),
     /// Leases: grants a lease in reply to a heartbeat. Holds the epoch and the lease round.
     Grant(u32, u32),
     /// Replicates a write. Holds the leader's epoch, the value of `x`, and the writes that preceded
     /// it.
     Write(u32, i64, VersionVector),
     /// Majority: acknowledges a write. Holds the epoch and the value.
-    Stored(u32, i64),
+    #[serde(rename = "Stored")]
+    WriteAck(u32, i64),
 }
 
 /// A node's timers.
@@ -105,19 +115,25 @@ pub enum Timer {
     /// Bully: timeout for ANSWER.
     Answer,
     /// Bully: timeout for COORDINATOR.
-    Result,
+    #[serde(rename = "Result")]
+    Coordinator,
     /// Majority: election timeout.
-    Votes,
+    #[serde(rename = "Votes")]
+    Election,
     /// Timeout for the leader's heartbeat.
-    Silence,
+    #[serde(rename = "Silence")]
+    LeaderTimeout,
     /// The leader's heartbeat interval.
-    Alive,
+    #[serde(rename = "Alive")]
+    Heartbeat,
     /// Ring: timeout for the given node to acknowledge the token.
-    Receipt(NodeId, Token),
+    #[serde(rename = "Receipt")]
+    TokenAck(NodeId, Token),
     /// Leases: expiry of the lease requested in the given round.
     Lease(u32),
     /// Makes the first detector suspect its leader.
-    Notice,
+    #[serde(rename = "Notice")]
+    Suspect,
 }
 
 impl Election {
@@ -126,7 +142,7 @@ impl Election {
         match self.algorithm {
             Algorithm::Bully => {
                 let step = self.start_bully_election(node, ctx);
-                ctx.note(BullyNote::Elects(reason, step).into());
+                ctx.note(BullyNote::Election(reason, step).into());
             }
             Algorithm::Ring => self.start_ring_election(node, reason, ctx),
             Algorithm::Majority => self.campaign(node, reason, ctx),
@@ -136,17 +152,17 @@ impl Election {
     /// Makes the node suspect, rightly or not, that its leader has failed.
     fn suspect_leader(&self, node: &mut Node, ctx: &mut Context<'_, Self>) {
         match node.role {
-            Role::Leads => ctx.note(Note::MissesNobody),
-            role if self.is_lease_bound(node) => ctx.note(LeaseNote::KeepsPromise(role).into()),
-            role => self.start_election(node, ElectionReason::Misses(role), ctx),
+            Role::Leader => ctx.note(Note::AlreadyLeader),
+            role if self.is_lease_bound(node) => ctx.note(LeaseNote::VoteDenied(role).into()),
+            role => self.start_election(node, ElectionReason::LeaderSuspected(role), ctx),
         }
     }
 
     /// Makes the node leader.
     pub(super) fn become_leader(&self, node: &mut Node, ctx: &mut Context<'_, Self>) {
-        node.role = Role::Leads;
+        node.role = Role::Leader;
         node.is_write_acked = true;
-        ctx.cancel_timer(Timer::Silence);
+        ctx.cancel_timer(Timer::LeaderTimeout);
         self.schedule_heartbeat(ctx);
     }
 
@@ -157,8 +173,8 @@ impl Election {
         leader: NodeId,
         ctx: &mut Context<'_, Self>,
     ) {
-        node.role = Role::Follows(leader);
-        ctx.cancel_timer(Timer::Alive);
+        node.role = Role::Follower(leader);
+        ctx.cancel_timer(Timer::Heartbeat);
         self.cancel_leases(node, ctx);
         self.bind_lease(node, leader, ctx);
     }
@@ -166,7 +182,7 @@ impl Election {
     /// Schedules the next heartbeat. A leader sends three per leader timeout.
     pub(super) fn schedule_heartbeat(&self, ctx: &mut Context<'_, Self>) {
         if let Some(timeout) = self.leader_timeout {
-            ctx.set_timer(Timer::Alive, Micros((timeout.0 / 3).max(1)));
+            ctx.set_timer(Timer::Heartbeat, Micros((timeout.0 / 3).max(1)));
         }
     }
 
@@ -175,22 +191,22 @@ impl Election {
     pub(super) fn reset_leader_timer(&self, ctx: &mut Context<'_, Self>) {
         if let Some(timeout) = self.leader_timeout {
             let jitter = ctx.random().below(timeout.0 / 10 + 1);
-            ctx.set_timer(Timer::Silence, timeout.plus(Micros(jitter)));
+            ctx.set_timer(Timer::LeaderTimeout, timeout.plus(Micros(jitter)));
         }
     }
 
     fn send_heartbeat(&self, node: &mut Node, ctx: &mut Context<'_, Self>) {
-        if node.role != Role::Leads {
+        if node.role != Role::Leader {
             return;
         }
         self.schedule_heartbeat(ctx);
-        ctx.note(Note::ShowsLife);
+        ctx.note(Note::HeartbeatSent);
         if self.algorithm == Algorithm::Ring {
-            return self.forward(node, Token::new(TokenKind::Alive, ctx.me(), node), ctx);
+            return self.forward(node, Token::new(TokenKind::Heartbeat, ctx.me(), node), ctx);
         }
         self.request_lease(node, ctx);
         for other in ctx.others() {
-            ctx.send(other, Message::Alive(node.epoch, node.lease_round));
+            ctx.send(other, Message::Heartbeat(node.epoch, node.lease_round));
         }
     }
 }
@@ -222,31 +238,33 @@ impl Protocol for Election {
 
     fn on_start(&self, node: &mut Node, ctx: &mut Context<'_, Self>) {
         match node.role {
-            Role::Leads if self.lease.is_some() && node.lease_round > 0 => {
+            Role::Leader if self.lease.is_some() && node.lease_round > 0 => {
                 self.resign_after_restart(node, ctx);
             }
-            Role::Leads => {
+            Role::Leader => {
                 self.schedule_heartbeat(ctx);
                 self.request_lease(node, ctx);
             }
-            Role::Follows(leader) => {
+            Role::Follower(leader) => {
                 self.bind_lease(node, leader, ctx);
                 if self.first_detector == ctx.me() {
-                    ctx.set_timer(Timer::Notice, INITIAL_SUSPICION_DELAY);
+                    ctx.set_timer(Timer::Suspect, INITIAL_SUSPICION_DELAY);
                 }
             }
             // A node that voted before crashing doesn't campaign on restart. There may already be a
             // leader, which a newer epoch would depose.
-            Role::Asks | Role::Waits
+            Role::Candidate | Role::Waiting
                 if self.algorithm == Algorithm::Majority
                     && self.leader_timeout.is_some()
                     && (node.voted_for.is_some() || node.lease_holder.is_some()) =>
             {
-                node.role = Role::Waits;
+                node.role = Role::Waiting;
                 self.reset_leader_timer(ctx);
-                ctx.note(VoteNote::Listens.into());
+                ctx.note(VoteNote::AwaitingLeader.into());
             }
-            Role::Asks | Role::Waits => self.start_election(node, ElectionReason::KnowsNobody, ctx),
+            Role::Candidate | Role::Waiting => {
+                self.start_election(node, ElectionReason::NoLeader, ctx)
+            }
         }
     }
 
@@ -262,27 +280,27 @@ impl Protocol for Election {
             Message::Answer => self.on_answer(node, from, ctx),
             Message::Coordinator => self.on_coordinator(node, from, ctx),
             Message::Ring(token) => self.on_token(node, from, token, ctx),
-            Message::Receipt(token) => {
-                ctx.cancel_timer(Timer::Receipt(from, token));
-                ctx.note(RingNote::HasReceipt(from).into());
+            Message::TokenAck(token) => {
+                ctx.cancel_timer(Timer::TokenAck(from, token));
+                ctx.note(RingNote::AckReceived(from).into());
             }
-            Message::Candidate(epoch, round) => {
-                self.on_candidate(node, from, (epoch, round), ctx);
+            Message::RequestVote(epoch, round) => {
+                self.on_request_vote(node, from, (epoch, round), ctx);
             }
             Message::Vote(epoch, round) => self.on_vote(node, from, (epoch, round), ctx),
-            Message::Promised => self.on_promised(node, from, ctx),
-            Message::Refusal(epoch) => self.on_refusal(node, epoch, ctx),
+            Message::LeaseHeld => self.on_lease_held(node, from, ctx),
+            Message::Reject(epoch) => self.on_reject(node, epoch, ctx),
             Message::Leader(epoch) => self.on_leader(node, from, epoch, ctx),
-            Message::Alive(epoch, round) if self.algorithm == Algorithm::Majority => {
+            Message::Heartbeat(epoch, round) if self.algorithm == Algorithm::Majority => {
                 self.on_leader(node, from, epoch, ctx);
                 self.grant_lease(node, from, round, ctx);
             }
-            Message::Alive(..) => self.on_alive(node, from, ctx),
+            Message::Heartbeat(..) => self.on_heartbeat(node, from, ctx),
             Message::Grant(epoch, round) => self.on_grant(node, from, (epoch, round), ctx),
             Message::Write(epoch, value, seen_writes) => {
                 self.on_write(node, from, (epoch, value, seen_writes), ctx);
             }
-            Message::Stored(epoch, value) => self.on_stored(node, from, (epoch, value), ctx),
+            Message::WriteAck(epoch, value) => self.on_write_ack(node, from, (epoch, value), ctx),
         }
     }
 
@@ -291,18 +309,18 @@ impl Protocol for Election {
         match timer {
             Timer::Answer => {
                 let step = self.declare_victory(node, ctx);
-                ctx.note(BullyNote::Elects(ElectionReason::NoAnswer, step).into());
+                ctx.note(BullyNote::Election(ElectionReason::NoAnswer, step).into());
             }
-            Timer::Result => self.start_election(node, ElectionReason::NoResult, ctx),
-            Timer::Votes => self.start_election(node, ElectionReason::TooFewVotes(votes), ctx),
-            Timer::Silence => {
+            Timer::Coordinator => self.start_election(node, ElectionReason::NoCoordinator, ctx),
+            Timer::Election => self.start_election(node, ElectionReason::TooFewVotes(votes), ctx),
+            Timer::LeaderTimeout => {
                 node.lease_holder = None;
-                self.start_election(node, ElectionReason::Silence(role), ctx);
+                self.start_election(node, ElectionReason::LeaderTimeout(role), ctx);
             }
             Timer::Lease(_) => self.on_lease_expired(node, ctx),
-            Timer::Notice => self.suspect_leader(node, ctx),
-            Timer::Alive => self.send_heartbeat(node, ctx),
-            Timer::Receipt(unresponsive, token) => {
+            Timer::Suspect => self.suspect_leader(node, ctx),
+            Timer::Heartbeat => self.send_heartbeat(node, ctx),
+            Timer::TokenAck(unresponsive, token) => {
                 self.skip_successor(node, (unresponsive, token), ctx);
             }
         }
@@ -317,7 +335,7 @@ impl Protocol for Election {
     }
 
     fn on_crash(&self, node: &mut Node) {
-        node.role = Role::Waits;
+        node.role = Role::Waiting;
         node.acks = 0;
         node.is_write_acked = true;
         // The lease holder is forgotten, so the node abstains for a full lease duration.
@@ -339,16 +357,16 @@ impl Protocol for Election {
             Message::Answer => Label::reply("ANSWER"),
             Message::Coordinator => Label::request("COORDINATOR"),
             Message::Ring(token) => Label::request(token.to_string()),
-            Message::Receipt(_) => Label::reply("ACK"),
-            Message::Candidate(epoch, _) => Label::request(format!("CANDIDATE {epoch}")),
+            Message::TokenAck(_) => Label::reply("ACK"),
+            Message::RequestVote(epoch, _) => Label::request(format!("CANDIDATE {epoch}")),
             Message::Vote(epoch, _) => Label::reply(format!("VOTE {epoch}")),
-            Message::Refusal(epoch) => Label::reply(format!("NO {epoch}")),
-            Message::Promised => Label::reply("PROMISED"),
+            Message::Reject(epoch) => Label::reply(format!("NO {epoch}")),
+            Message::LeaseHeld => Label::reply("PROMISED"),
             Message::Leader(epoch) => Label::request(format!("LEADER {epoch}")),
-            Message::Alive(..) => Label::request("ALIVE"),
+            Message::Heartbeat(..) => Label::request("ALIVE"),
             Message::Grant(..) => Label::reply("LEASE"),
             Message::Write(_, value, _) => Label::request(format!("x = {value}")),
-            Message::Stored(_, value) => Label::reply(format!("STORED {value}")),
+            Message::WriteAck(_, value) => Label::reply(format!("STORED {value}")),
         }
     }
 
@@ -371,11 +389,11 @@ impl Protocol for Election {
     fn timer_label(&self, timer: Timer) -> String {
         match timer {
             Timer::Answer => "its response timer",
-            Timer::Result => "its COORDINATOR timer",
-            Timer::Votes => "its election timer",
-            Timer::Silence | Timer::Notice => "its leader timer",
-            Timer::Alive => "its heartbeat timer",
-            Timer::Receipt(..) => "its ack timer",
+            Timer::Coordinator => "its COORDINATOR timer",
+            Timer::Election => "its election timer",
+            Timer::LeaderTimeout | Timer::Suspect => "its leader timer",
+            Timer::Heartbeat => "its heartbeat timer",
+            Timer::TokenAck(..) => "its ack timer",
             Timer::Lease(_) => "its lease",
         }
         .to_owned()
@@ -386,7 +404,7 @@ impl Protocol for Election {
     }
 
     fn role(&self, node: &Node) -> Option<&'static str> {
-        (node.role == Role::Leads).then_some("leader")
+        (node.role == Role::Leader).then_some("leader")
     }
 
     fn layout(&self) -> Layout {
@@ -400,7 +418,7 @@ impl Protocol for Election {
     fn is_background_timer(&self, timer: Timer) -> bool {
         matches!(
             timer,
-            Timer::Alive | Timer::Silence | Timer::Votes | Timer::Lease(_)
+            Timer::Heartbeat | Timer::LeaderTimeout | Timer::Election | Timer::Lease(_)
         )
     }
 

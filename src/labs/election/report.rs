@@ -104,10 +104,10 @@ impl Election {
 /// Returns a short description of a node's state.
 pub(super) fn state(protocol: &Election, node: &Node) -> String {
     let role = match node.role {
-        Role::Leads => String::new(),
-        Role::Follows(leader) => format!("with {}", protocol.name(leader)),
-        Role::Asks => "candidate".to_owned(),
-        Role::Waits => "waiting".to_owned(),
+        Role::Leader => String::new(),
+        Role::Follower(leader) => format!("with {}", protocol.name(leader)),
+        Role::Candidate => "candidate".to_owned(),
+        Role::Waiting => "waiting".to_owned(),
     };
     let epoch = match protocol.algorithm {
         Algorithm::Majority => format!("epoch {}", node.epoch),
@@ -144,10 +144,10 @@ pub fn role_rows(world: &Cluster<Election>) -> Vec<RoleRow> {
         role: match (member.status, member.state.role) {
             (Status::Crashed, _) => "down".to_owned(),
             (Status::Paused, _) => "paused".to_owned(),
-            (_, Role::Leads) => "leader".to_owned(),
-            (_, Role::Follows(leader)) => format!("follows {}", protocol.name(leader)),
-            (_, Role::Asks) => "candidate".to_owned(),
-            (_, Role::Waits) => "waiting for a leader".to_owned(),
+            (_, Role::Leader) => "leader".to_owned(),
+            (_, Role::Follower(leader)) => format!("follows {}", protocol.name(leader)),
+            (_, Role::Candidate) => "candidate".to_owned(),
+            (_, Role::Waiting) => "waiting for a leader".to_owned(),
         },
         epoch: (protocol.algorithm == Algorithm::Majority).then_some(member.state.epoch),
         followers: leaders.contains(&node).then(|| {
@@ -177,12 +177,13 @@ fn describe_pending(world: &Cluster<Election>) -> Option<String> {
             .filter(|(_, member)| member.status == Status::Up && member.state.role == role);
         found.map(|(node, _)| node).collect()
     };
-    if self_declared_leaders(world).next().is_none() && !live_with_role(Role::Asks).is_empty() {
+    if self_declared_leaders(world).next().is_none() && !live_with_role(Role::Candidate).is_empty()
+    {
         return Some("An election is in progress.".to_owned());
     }
     let mut dead = members().filter(|(_, member)| member.status == Status::Crashed);
     dead.find_map(|(leader, _)| {
-        let subject = match live_with_role(Role::Follows(leader))[..] {
+        let subject = match live_with_role(Role::Follower(leader))[..] {
             [] => return None,
             [follower] => format!("{} still follows", protocol.name(follower)),
             ref several => format!("{} nodes still follow", several.len()),
@@ -309,7 +310,9 @@ fn is_write_ack(entry: &&Entry<Event<Election>>) -> bool {
     let note = entry.event.note;
     matches!(
         note,
-        Some(Note::Write(WriteNote::Done(..) | WriteNote::WritesAlone(_)))
+        Some(Note::Write(
+            WriteNote::Committed(..) | WriteNote::AckedLocally(_)
+        ))
     )
 }
 

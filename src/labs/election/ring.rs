@@ -23,7 +23,8 @@ const MAX_LAPS: u16 = 3;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Token {
     /// The kind of token.
-    pub lap: TokenKind,
+    #[serde(rename = "lap")]
+    pub kind: TokenKind,
     /// The candidate or leader it refers to.
     pub id: NodeId,
     /// The election number.
@@ -40,24 +41,25 @@ pub enum TokenKind {
     /// Announces the winner.
     Elected,
     /// Carries the leader's heartbeat.
-    Alive,
+    #[serde(rename = "Alive")]
+    Heartbeat,
 }
 
 impl fmt::Display for Token {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.lap {
+        match self.kind {
             TokenKind::Election => write!(f, "ELECTION {}", self.id),
             TokenKind::Elected => write!(f, "ELECTED {}", self.id),
-            TokenKind::Alive => write!(f, "ALIVE {}", self.id),
+            TokenKind::Heartbeat => write!(f, "ALIVE {}", self.id),
         }
     }
 }
 
 impl Token {
     /// Creates a token for node `id` in its current election.
-    pub(super) fn new(lap: TokenKind, id: NodeId, node: &Node) -> Self {
+    pub(super) fn new(kind: TokenKind, id: NodeId, node: &Node) -> Self {
         Self {
-            lap,
+            kind,
             id,
             number: node.epoch,
             hops: 0,
@@ -69,27 +71,36 @@ impl Token {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum RingNote {
     /// Started an election by sending its ID to the given node.
-    SendsOwnId(ElectionReason, NodeId),
+    #[serde(rename = "SendsOwnId")]
+    ElectionStarted(ElectionReason, NodeId),
     /// Forwarded a higher ID. Holds that ID and the successor.
-    PassesOn(NodeId, NodeId),
+    #[serde(rename = "PassesOn")]
+    Forwarded(NodeId, NodeId),
     /// Replaced a lower ID with its own. Holds the lower ID and the successor.
-    Replaces(NodeId, NodeId),
+    #[serde(rename = "Replaces")]
+    Replaced(NodeId, NodeId),
     /// Dropped the given lower ID because its own is already circulating.
-    Swallows(NodeId),
+    #[serde(rename = "Swallows")]
+    LowerIdDropped(NodeId),
     /// Got its own ID back after the given number of hops.
-    ComesHome(u16),
+    #[serde(rename = "ComesHome")]
+    Elected(u16),
     /// Dropped an orphaned ID after the given number of hops.
-    Circles(NodeId, u16),
+    #[serde(rename = "Circles")]
+    OrphanDropped(NodeId, u16),
     /// Dropped a stale token. Holds the token's election number and the current one.
     Outdated(u32, u32),
     /// Dropped a token because the given election is over.
     Decided(u32),
     /// The announcement for the given leader has reached every node.
-    AllKnow(NodeId),
+    #[serde(rename = "AllKnow")]
+    AnnouncementComplete(NodeId),
     /// Received an ack from the given node.
-    HasReceipt(NodeId),
+    #[serde(rename = "HasReceipt")]
+    AckReceived(NodeId),
     /// Skipped the first node, which sent no ack, and sent to the second.
-    Skips(NodeId, NodeId),
+    #[serde(rename = "Skips")]
+    SuccessorSkipped(NodeId, NodeId),
 }
 
 impl Election {
@@ -101,7 +112,7 @@ impl Election {
         };
         ctx.send(node.next, Message::Ring(token));
         if self.repairs_ring {
-            ctx.set_timer(Timer::Receipt(node.next, token), self.response_timeout);
+            ctx.set_timer(Timer::TokenAck(node.next, token), self.response_timeout);
         }
     }
 
@@ -117,12 +128,12 @@ impl Election {
         node.next = self.successor(ctx.me());
         self.join_election(node, ctx);
         self.forward(node, Token::new(TokenKind::Election, ctx.me(), node), ctx);
-        ctx.note(RingNote::SendsOwnId(reason, node.next).into());
+        ctx.note(RingNote::ElectionStarted(reason, node.next).into());
     }
 
     fn join_election(&self, node: &mut Node, ctx: &mut Context<'_, Self>) {
-        node.role = Role::Waits;
-        ctx.cancel_timer(Timer::Alive);
+        node.role = Role::Waiting;
+        ctx.cancel_timer(Timer::Heartbeat);
         self.reset_leader_timer(ctx);
     }
 
@@ -135,22 +146,22 @@ impl Election {
         ctx: &mut Context<'_, Self>,
     ) {
         if self.repairs_ring {
-            ctx.send(from, Message::Receipt(token));
+            ctx.send(from, Message::TokenAck(token));
         }
         if token.number < node.epoch {
             return ctx.note(RingNote::Outdated(token.number, node.epoch).into());
         }
-        match token.lap {
+        match token.kind {
             TokenKind::Election => self.on_election_token(node, token, ctx),
             TokenKind::Elected => self.on_elected(node, token, ctx),
-            TokenKind::Alive => self.on_heartbeat_token(node, token, ctx),
+            TokenKind::Heartbeat => self.on_heartbeat_token(node, token, ctx),
         }
     }
 
     /// Applies the paper's rule: forward higher IDs and drop lower ones.
     fn on_election_token(&self, node: &mut Node, token: Token, ctx: &mut Context<'_, Self>) {
         let is_new = token.number > node.epoch;
-        if !is_new && node.role != Role::Waits {
+        if !is_new && node.role != Role::Waiting {
             return ctx.note(RingNote::Decided(token.number).into());
         }
         node.epoch = token.number;
@@ -158,53 +169,53 @@ impl Election {
             Ordering::Equal => {
                 self.become_leader(node, ctx);
                 self.forward(node, Token::new(TokenKind::Elected, ctx.me(), node), ctx);
-                ctx.note(RingNote::ComesHome(token.hops).into());
+                ctx.note(RingNote::Elected(token.hops).into());
             }
             Ordering::Greater if token.hops >= self.node_count().saturating_mul(MAX_LAPS) => {
-                ctx.note(RingNote::Circles(token.id, token.hops).into());
+                ctx.note(RingNote::OrphanDropped(token.id, token.hops).into());
             }
             Ordering::Greater => {
                 self.join_election(node, ctx);
                 self.forward(node, token, ctx);
-                ctx.note(RingNote::PassesOn(token.id, node.next).into());
+                ctx.note(RingNote::Forwarded(token.id, node.next).into());
             }
             Ordering::Less if is_new => {
                 self.join_election(node, ctx);
                 self.forward(node, Token::new(TokenKind::Election, ctx.me(), node), ctx);
-                ctx.note(RingNote::Replaces(token.id, node.next).into());
+                ctx.note(RingNote::Replaced(token.id, node.next).into());
             }
-            Ordering::Less => ctx.note(RingNote::Swallows(token.id).into()),
+            Ordering::Less => ctx.note(RingNote::LowerIdDropped(token.id).into()),
         }
     }
 
     /// Handles the winner's announcement.
     fn on_elected(&self, node: &mut Node, token: Token, ctx: &mut Context<'_, Self>) {
-        let is_known = token.number == node.epoch && node.role == Role::Follows(token.id);
+        let is_known = token.number == node.epoch && node.role == Role::Follower(token.id);
         if token.id == ctx.me() || is_known {
-            return ctx.note(RingNote::AllKnow(token.id).into());
+            return ctx.note(RingNote::AnnouncementComplete(token.id).into());
         }
         let previous_role = node.role;
         node.epoch = token.number;
         self.become_follower(node, token.id, ctx);
         self.forward(node, token, ctx);
-        ctx.note(Note::Obeys(token.id, previous_role));
+        ctx.note(Note::BecameFollower(token.id, previous_role));
     }
 
     /// Handles the leader's heartbeat, which makes one lap.
     fn on_heartbeat_token(&self, node: &mut Node, token: Token, ctx: &mut Context<'_, Self>) {
         if token.id == ctx.me() || token.hops >= self.node_count() {
-            return ctx.note(RingNote::AllKnow(token.id).into());
+            return ctx.note(RingNote::AnnouncementComplete(token.id).into());
         }
-        if node.role == Role::Leads && token.id < ctx.me() {
-            return ctx.note(Note::Outranked(token.id, ctx.me()));
+        if node.role == Role::Leader && token.id < ctx.me() {
+            return ctx.note(Note::ClaimIgnored(token.id, ctx.me()));
         }
         let previous_role = node.role;
         node.epoch = token.number;
         self.become_follower(node, token.id, ctx);
         self.forward(node, token, ctx);
         ctx.note(match previous_role {
-            Role::Follows(leader) if leader == token.id => Note::LeaderLives,
-            previous_role => Note::Obeys(token.id, previous_role),
+            Role::Follower(leader) if leader == token.id => Note::HeartbeatReceived,
+            previous_role => Note::BecameFollower(token.id, previous_role),
         });
     }
 
@@ -219,35 +230,35 @@ impl Election {
             node.next = self.successor(unresponsive);
         }
         ctx.send(node.next, Message::Ring(token));
-        ctx.set_timer(Timer::Receipt(node.next, token), self.response_timeout);
-        ctx.note(RingNote::Skips(unresponsive, node.next).into());
+        ctx.set_timer(Timer::TokenAck(node.next, token), self.response_timeout);
+        ctx.note(RingNote::SuccessorSkipped(unresponsive, node.next).into());
     }
 
     pub(super) fn describe_ring_note(&self, note: RingNote) -> String {
         match note {
-            RingNote::SendsOwnId(reason, next) => {
+            RingNote::ElectionStarted(reason, next) => {
                 format!(
                     "{}, so it sends its ID to {}",
                     self.describe_reason(reason),
                     self.name(next)
                 )
             }
-            RingNote::PassesOn(id, next) => format!(
+            RingNote::Forwarded(id, next) => format!(
                 "{id} is higher than its own ID, so it forwards the message to {}",
                 self.name(next)
             ),
-            RingNote::Replaces(id, next) => format!(
+            RingNote::Replaced(id, next) => format!(
                 "{id} is lower than its own ID, so it sends its own to {} instead",
                 self.name(next)
             ),
-            RingNote::Swallows(id) => {
+            RingNote::LowerIdDropped(id) => {
                 format!("drops it: {id} is lower than its own ID, which is already circulating")
             }
-            RingNote::ComesHome(hops) => format!(
+            RingNote::Elected(hops) => format!(
                 "its own ID is back after {}, so it is the highest; it becomes leader and notifies the ring",
                 pluralize(hops.into(), "message")
             ),
-            RingNote::Circles(id, hops) => format!(
+            RingNote::OrphanDropped(id, hops) => format!(
                 "{} is down, and only {0} can remove its ID from the ring; the lab stops it after {}, or it would circulate forever",
                 self.name(id),
                 pluralize(hops.into(), "message")
@@ -256,12 +267,12 @@ impl Election {
                 format!("drops it: it is from election {old}, and the current election is {new}")
             }
             RingNote::Decided(number) => format!("drops it: election {number} is over"),
-            RingNote::AllKnow(leader) => format!(
+            RingNote::AnnouncementComplete(leader) => format!(
                 "the announcement for {} has gone all the way around",
                 self.name(leader)
             ),
-            RingNote::HasReceipt(from) => format!("{} is up", self.name(from)),
-            RingNote::Skips(unresponsive, next) => format!(
+            RingNote::AckReceived(from) => format!("{} is up", self.name(from)),
+            RingNote::SuccessorSkipped(unresponsive, next) => format!(
                 "no ack from {} within {}, so it skips to {}",
                 self.name(unresponsive),
                 format_duration(self.response_timeout),

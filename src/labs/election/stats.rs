@@ -36,17 +36,20 @@ pub struct Row {
 pub fn rows(history: &History<Cluster<Election>>, until: Micros) -> Vec<Row> {
     let mut sent = BTreeMap::new();
     for entry in history.entries() {
-        if let EventKind::Received(arrival) | EventKind::Lost(arrival, _) = &entry.event.what
-            && !arrival.copy
+        if let EventKind::Received(arrival) | EventKind::Lost(arrival, _) = &entry.event.kind
+            && !arrival.is_duplicate
             && arrival.sent <= until
         {
             let route = (arrival.from, entry.event.node);
             sent.insert(arrival.id, (route, arrival.message));
         }
     }
-    for (_, flight) in history.last().in_flight() {
-        if !flight.copy && flight.sent <= until {
-            sent.insert(flight.id, ((flight.from, flight.to), flight.message));
+    for (_, envelope) in history.last().in_flight() {
+        if !envelope.is_duplicate && envelope.sent <= until {
+            sent.insert(
+                envelope.id,
+                ((envelope.from, envelope.to), envelope.message),
+            );
         }
     }
     let protocol = history.start().protocol();
@@ -78,20 +81,20 @@ fn row_order(protocol: &Election) -> Vec<NodeId> {
 
 fn classify(message: &Message) -> Option<MessageKind> {
     match message {
-        Message::Election | Message::Candidate(..) => Some(MessageKind::Request),
-        Message::Answer | Message::Vote(..) | Message::Refusal(_) | Message::Promised => {
+        Message::Election | Message::RequestVote(..) => Some(MessageKind::Request),
+        Message::Answer | Message::Vote(..) | Message::Reject(_) | Message::LeaseHeld => {
             Some(MessageKind::Response)
         }
         Message::Coordinator | Message::Leader(_) => Some(MessageKind::Announcement),
-        Message::Ring(token) => match token.lap {
+        Message::Ring(token) => match token.kind {
             TokenKind::Election => Some(MessageKind::Request),
             TokenKind::Elected => Some(MessageKind::Announcement),
-            TokenKind::Alive => None,
+            TokenKind::Heartbeat => None,
         },
-        Message::Receipt(_)
-        | Message::Alive(..)
+        Message::TokenAck(_)
+        | Message::Heartbeat(..)
         | Message::Grant(..)
         | Message::Write(..)
-        | Message::Stored(..) => None,
+        | Message::WriteAck(..) => None,
     }
 }

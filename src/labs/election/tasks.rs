@@ -11,19 +11,19 @@ pub(super) const CHALLENGES: &[Challenge] = &[
         .start("scenario=bully;first-detector=0;do=0ms:crash:n5;at=0ms")
         .hint("The more nodes rank above the one that detects the crash, the more messages the election takes.")
         .solution("scenario=bully;first-detector=4;do=0ms:crash:n5")
-        .check(judge_four_messages),
+        .check(check_four_messages),
     Challenge::new("two-without-a-cut", "Two leaders on a perfect network")
         .task("Get two active leaders at the same time with no crashes, partitions, or lost or delayed messages. Leave the settings unchanged.")
         .start("scenario=two-leaders;do=;at=0ms")
         .hint("What does a long garbage collection pause look like to the other nodes?")
         .solution("scenario=two-leaders;do=0ms:pause:n5,5ms:miss:n4,100ms:resume:n5")
-        .check(judge_two_leaders),
+        .check(check_two_leaders),
     Challenge::new("nobody-leads", "All nodes up, no leader")
         .task("Five nodes use majority voting. Without stopping any of them, partition the network so that the run ends with no active leader.")
         .start("scenario=split-brain;do=;at=0ms")
         .hint("A single partition leaves a majority on one side. You can add more than one.")
         .solution("scenario=split-brain;do=0ms:partition:n1.n2,1ms:partition:n3")
-        .check(judge_no_leader),
+        .check(check_no_leader),
 ];
 
 /// Returns whether the user performed an action of any of the given kinds.
@@ -32,7 +32,7 @@ fn used_action(outcome: &Outcome<'_>, kinds: &[&str]) -> bool {
     actions.any(|action| kinds.contains(&action.kind))
 }
 
-fn judge_four_messages(outcome: &Outcome<'_>) -> Result<(), String> {
+fn check_four_messages(outcome: &Outcome<'_>) -> Result<(), String> {
     let crashes = outcome.run.actions.iter();
     let crashes = crashes.filter(|action| action.kind == "crash" && action.on.node() == 5);
     if crashes.count() == 0
@@ -51,7 +51,7 @@ fn judge_four_messages(outcome: &Outcome<'_>) -> Result<(), String> {
     }
 }
 
-fn judge_two_leaders(outcome: &Outcome<'_>) -> Result<(), String> {
+fn check_two_leaders(outcome: &Outcome<'_>) -> Result<(), String> {
     let faults = [
         "crash",
         "crash-keep",
@@ -77,7 +77,7 @@ fn judge_two_leaders(outcome: &Outcome<'_>) -> Result<(), String> {
     }
 }
 
-fn judge_no_leader(outcome: &Outcome<'_>) -> Result<(), String> {
+fn check_no_leader(outcome: &Outcome<'_>) -> Result<(), String> {
     if used_action(outcome, &["crash", "crash-keep", "pause", "hold", "drop"]) {
         return Err("Don’t crash or pause nodes, and don’t hold or drop messages.".to_owned());
     }

@@ -21,7 +21,7 @@ fn roles_at(history: &ElectionHistory, millis: u64) -> Vec<Role> {
 }
 
 fn follower_of(leader: NodeId) -> Role {
-    Role::Follows(leader)
+    Role::Follower(leader)
 }
 
 fn violations_in(history: &ElectionHistory) -> Vec<&'static str> {
@@ -48,7 +48,7 @@ fn bully_fails_over_in_seven_messages() {
     );
     assert_eq!(history.end().0 / 1_000, 50);
     assert_eq!(roles_at(&history, 51)[..3], [follower_of(4); 3]);
-    assert_eq!(roles_at(&history, 51)[3], Role::Leads);
+    assert_eq!(roles_at(&history, 51)[3], Role::Leader);
     assert_eq!(violations_in(&history), [""; 0]);
 }
 
@@ -56,7 +56,7 @@ fn bully_fails_over_in_seven_messages() {
 fn partition_elects_second_bully_leader() {
     let history = simulate("scenario=two-leaders");
     assert_eq!(report::count_messages(&history, Micros::END).total(), 4);
-    let leader = Role::Leads;
+    let leader = Role::Leader;
     let expected = [
         follower_of(2),
         leader,
@@ -77,10 +77,10 @@ fn bully_retries_on_coordinator_timeout() {
     let history = simulate("scenario=half-announced");
     assert_eq!(
         roles_at(&history, 60)[..4],
-        [follower_of(5), Role::Waits, follower_of(5), Role::Waits]
+        [follower_of(5), Role::Waiting, follower_of(5), Role::Waiting]
     );
-    assert_eq!(roles_at(&history, 119)[3], Role::Asks);
-    assert_eq!(roles_at(&history, 121)[3], Role::Leads);
+    assert_eq!(roles_at(&history, 119)[3], Role::Candidate);
+    assert_eq!(roles_at(&history, 121)[3], Role::Leader);
     assert_eq!(roles_at(&history, 131)[..3], [follower_of(4); 3]);
 }
 
@@ -88,8 +88,8 @@ fn bully_retries_on_coordinator_timeout() {
 fn restarted_bully_briefly_overlaps_old_leader() {
     let history = simulate("scenario=takes-over");
     assert_eq!(violations_in(&history), ["one-is-obeyed", "one-believes"]);
-    assert_eq!(roles_at(&history, 105)[3..], [Role::Leads; 2]);
-    assert_eq!(roles_at(&history, 111)[3..], [follower_of(5), Role::Leads]);
+    assert_eq!(roles_at(&history, 105)[3..], [Role::Leader; 2]);
+    assert_eq!(roles_at(&history, 111)[3..], [follower_of(5), Role::Leader]);
 }
 
 #[test]
@@ -104,7 +104,7 @@ fn ring_message_count_matches_chapter() {
             announcement
         }
     );
-    assert_eq!(roles_at(&history, 1_000)[4], Role::Leads);
+    assert_eq!(roles_at(&history, 1_000)[4], Role::Leader);
     assert_eq!(violations_in(&history), [""; 0]);
 }
 
@@ -137,7 +137,7 @@ fn ring_election_stalls_at_crashed_node() {
     assert_eq!(violations_in(&history), ["somebody-leads"]);
     let repaired = simulate("scenario=ring-broken;ring-repair=on");
     assert_eq!(violations_in(&repaired), [""; 0]);
-    assert_eq!(roles_at(&repaired, 10_000)[3], Role::Leads);
+    assert_eq!(roles_at(&repaired, 10_000)[3], Role::Leader);
 }
 
 #[test]
@@ -155,7 +155,7 @@ fn only_majority_leader_acknowledges_writes() {
     let history = simulate("scenario=split-brain");
     assert_eq!(violations_in(&history), ["one-believes"]);
     let roles = roles_at(&history, 9_999);
-    assert_eq!([roles[0], roles[2]], [Role::Leads; 2]);
+    assert_eq!([roles[0], roles[2]], [Role::Leader; 2]);
     assert_eq!(
         LAB.engine
             .metric(&parse_run("scenario=split-brain"), "acknowledged-writes"),
@@ -420,11 +420,11 @@ fn reports_bully_lost_write_without_checking_invariant() {
         report::outcome(history.last()),
         "p5 is leader but never received x = 20, which p3 acknowledged."
     );
-    let unjudged = history
+    let skipped = history
         .verdicts()
         .iter()
         .find(|verdict| verdict.skip_reason.is_some());
-    assert_eq!(unjudged.unwrap().id, "done-stays");
+    assert_eq!(skipped.unwrap().id, "done-stays");
 }
 
 #[test]

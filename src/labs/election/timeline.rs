@@ -177,9 +177,9 @@ fn accepted_writes(history: &History<Cluster<Election>>) -> Vec<AcceptedWrite> {
     for entry in history.entries() {
         let node = entry.event.node;
         let (value, is_acked) = match entry.event.note {
-            Some(Note::Write(WriteNote::WritesAlone(value))) => (value, true),
-            Some(Note::Write(WriteNote::Writes(value))) => (value, false),
-            Some(Note::Write(WriteNote::Done(value, _))) => {
+            Some(Note::Write(WriteNote::AckedLocally(value))) => (value, true),
+            Some(Note::Write(WriteNote::Replicating(value))) => (value, false),
+            Some(Note::Write(WriteNote::Committed(value, _))) => {
                 let mut newest_first = writes.iter_mut().rev();
                 if let Some(write) =
                     newest_first.find(|write| (write.node, write.value) == (node, value))

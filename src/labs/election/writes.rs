@@ -45,28 +45,36 @@ impl VersionVector {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum WriteNote {
     /// Rejected the write because it isn't leader. Holds the node's role.
-    RefusesWrite(Role),
+    #[serde(rename = "RefusesWrite")]
+    NotLeader(Role),
     /// Wrote the value and acknowledged it immediately.
-    WritesAlone(i64),
+    #[serde(rename = "WritesAlone")]
+    AckedLocally(i64),
     /// Wrote the value and is waiting for a quorum to store it.
-    Writes(i64),
+    #[serde(rename = "Writes")]
+    Replicating(i64),
     /// Stored the value.
-    Stores(i64),
+    #[serde(rename = "Stores")]
+    Stored(i64),
     /// Ignored a write from a node it doesn't follow. Also holds its own role.
-    Disobeys(NodeId, Role),
+    #[serde(rename = "Disobeys")]
+    WrongLeader(NodeId, Role),
     /// Holds the number of copies and whether the write was already acknowledged.
-    HasCopies(u32, bool),
+    #[serde(rename = "HasCopies")]
+    AckReceived(u32, bool),
     /// Acknowledged the write. Holds the value and the number of copies.
-    Done(i64, u32),
+    #[serde(rename = "Done")]
+    Committed(i64, u32),
     /// Ignored a late ack for the given value.
-    StoredLate(i64),
+    #[serde(rename = "StoredLate")]
+    LateAck(i64),
 }
 
 impl Election {
     /// Handles a client request to set `x`.
     pub(super) fn write(&self, node: &mut Node, value: i64, ctx: &mut Context<'_, Self>) {
-        if node.role != Role::Leads {
-            return ctx.note(WriteNote::RefusesWrite(node.role).into());
+        if node.role != Role::Leader {
+            return ctx.note(WriteNote::NotLeader(node.role).into());
         }
         node.value = value;
         node.acks = node_bit(ctx.me());
@@ -79,8 +87,8 @@ impl Election {
             ctx.send(other, Message::Write(node.epoch, value, node.seen_writes));
         }
         let note = match node.is_write_acked {
-            true => WriteNote::WritesAlone(value),
-            false => WriteNote::Writes(value),
+            true => WriteNote::AckedLocally(value),
+            false => WriteNote::Replicating(value),
         };
         ctx.note(note.into());
     }
@@ -94,77 +102,75 @@ impl Election {
         ctx: &mut Context<'_, Self>,
     ) {
         if self.algorithm != Algorithm::Majority {
-            if node.role == Role::Follows(from) {
+            if node.role == Role::Follower(from) {
                 node.value = value;
                 node.seen_writes.merge(seen_writes);
-                return ctx.note(WriteNote::Stores(value).into());
+                return ctx.note(WriteNote::Stored(value).into());
             }
-            return ctx.note(WriteNote::Disobeys(from, node.role).into());
+            return ctx.note(WriteNote::WrongLeader(from, node.role).into());
         }
         self.on_leader(node, from, epoch, ctx);
-        if node.epoch == epoch && node.role == Role::Follows(from) {
+        if node.epoch == epoch && node.role == Role::Follower(from) {
             node.value = value;
             node.seen_writes.merge(seen_writes);
-            ctx.send(from, Message::Stored(epoch, value));
-            ctx.note(WriteNote::Stores(value).into());
+            ctx.send(from, Message::WriteAck(epoch, value));
+            ctx.note(WriteNote::Stored(value).into());
         }
     }
 
     /// Handles a follower's ack of a write.
-    pub(super) fn on_stored(
+    pub(super) fn on_write_ack(
         &self,
         node: &mut Node,
         from: NodeId,
         (epoch, value): (u32, i64),
         ctx: &mut Context<'_, Self>,
     ) {
-        if node.role != Role::Leads || (epoch, value) != (node.epoch, node.value) {
-            return ctx.note(WriteNote::StoredLate(value).into());
+        if node.role != Role::Leader || (epoch, value) != (node.epoch, node.value) {
+            return ctx.note(WriteNote::LateAck(value).into());
         }
         node.acks |= node_bit(from);
         let copies = node.acks.count_ones();
         if node.is_write_acked || !self.has_quorum(node) {
-            return ctx.note(WriteNote::HasCopies(copies, node.is_write_acked).into());
+            return ctx.note(WriteNote::AckReceived(copies, node.is_write_acked).into());
         }
         node.is_write_acked = true;
         node.last_acked_write = Some((node.seen_writes.get(ctx.me()), value));
-        ctx.note(WriteNote::Done(value, copies).into());
+        ctx.note(WriteNote::Committed(value, copies).into());
     }
 
     pub(super) fn describe_write_note(&self, note: WriteNote) -> String {
         let quorum = self.quorum;
         match note {
-            WriteNote::RefusesWrite(Role::Follows(leader)) => format!(
+            WriteNote::NotLeader(Role::Follower(leader)) => format!(
                 "rejects the write and redirects the client to {}",
                 self.name(leader)
             ),
-            WriteNote::RefusesWrite(_) => {
-                "rejects the write: it doesn’t know of a leader".to_owned()
-            }
-            WriteNote::WritesAlone(value) => {
+            WriteNote::NotLeader(_) => "rejects the write: it doesn’t know of a leader".to_owned(),
+            WriteNote::AckedLocally(value) => {
                 format!("writes x = {value} and acknowledges it without waiting for replication")
             }
-            WriteNote::Writes(value) => format!(
+            WriteNote::Replicating(value) => format!(
                 "writes x = {value} and will acknowledge it once {quorum} of {} nodes store it",
                 self.node_count()
             ),
-            WriteNote::Stores(value) => format!("stores x = {value}"),
-            WriteNote::Disobeys(from, Role::Follows(leader)) => format!(
+            WriteNote::Stored(value) => format!("stores x = {value}"),
+            WriteNote::WrongLeader(from, Role::Follower(leader)) => format!(
                 "ignores {} because it follows {}",
                 self.name(from),
                 self.name(leader)
             ),
-            WriteNote::Disobeys(from, _) => format!("doesn’t follow {}", self.name(from)),
-            WriteNote::HasCopies(copies, true) => {
+            WriteNote::WrongLeader(from, _) => format!("doesn’t follow {}", self.name(from)),
+            WriteNote::AckReceived(copies, true) => {
                 format!("{copies} nodes have stored the write, which was already acknowledged")
             }
-            WriteNote::HasCopies(copies, false) => {
+            WriteNote::AckReceived(copies, false) => {
                 format!("the write is on {copies} of {quorum} required nodes")
             }
-            WriteNote::Done(value, copies) => {
+            WriteNote::Committed(value, copies) => {
                 format!("{copies} nodes have stored x = {value}, so it acknowledges the write")
             }
-            WriteNote::StoredLate(value) => format!("is no longer waiting on x = {value}"),
+            WriteNote::LateAck(value) => format!("is no longer waiting on x = {value}"),
         }
     }
 }

@@ -158,7 +158,7 @@ fn deviations_at(threshold: u32) -> f64 {
 
 #[expect(
     clippy::cast_possible_truncation,
-    reason = "a wait of seconds, rounded to microseconds"
+    reason = "the timeout is a few seconds, rounded to microseconds"
 )]
 fn round_micros(micros: f64) -> Micros {
     Micros::from_signed(libm::round(micros) as i64)

@@ -11,7 +11,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("calm-phi", "Stop Ï
     .solution("scenario=phi-loss;margin=1s")
     .lesson("When delays are steady, the threshold barely changes the timeout. The margin is what tolerates loss, and a margin is just another fixed timeout.")
     .follow_up("pause")
-    .check(judge_no_false_alarms)];
+    .check(check_no_false_alarms)];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
     Prediction::new("longer-than-the-pause", Metric::FalseAlarms.id())
@@ -26,7 +26,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
         .explanation("Cassandra assumes exponentially distributed gaps, no matter how regular they are. In that model, every 2.3 mean intervals of silence add 1 to Ï†."),
 ];
 
-fn judge_no_false_alarms(run: &Outcome<'_>) -> Result<(), String> {
+fn check_no_false_alarms(run: &Outcome<'_>) -> Result<(), String> {
     if run.value(params::DETECTOR) != DetectorKind::Akka
         || run.value(params::LOSS) < 10
         || run.value(params::DELAY) != Micros::from_millis(20)

@@ -84,14 +84,14 @@ fn metrics_match_trace_for_random_params() {
         }
         let history = History::<FailureDetector>::simulate(&run);
         let trace = history.last().trace();
-        let probes = LAB
+        let metrics = LAB
             .engine
             .metrics(&run, &["false-alarms", "detection-time"]);
         let expected = [
             trace.false_alarms().cast_signed(),
             trace.detection_time().signed() / 1_000,
         ];
-        assert_eq!(probes, expected.map(Some));
+        assert_eq!(metrics, expected.map(Some));
         assert!(trace.gaps.iter().all(|gap| gap.from < gap.deadline));
     }
 }

@@ -35,7 +35,8 @@ pub struct FailureDetector {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Event {
     /// A heartbeat arrives.
-    Heard {
+    #[serde(rename = "Heard")]
+    Heartbeat {
         /// The heartbeat's sequence number.
         number: u64,
         /// How long n1 will wait for the next heartbeat.
@@ -57,7 +58,8 @@ pub enum Event {
     /// n2 crashes.
     Crashed,
     /// n2 becomes permanently suspected, this long after the crash.
-    Noticed(Micros),
+    #[serde(rename = "Noticed")]
+    Detected(Micros),
 }
 
 impl FailureDetector {
@@ -106,11 +108,11 @@ impl World for FailureDetector {
         &mut self.queue
     }
 
-    fn handle(&mut self, event: Event, _duty: EventClass) -> Option<Event> {
+    fn handle(&mut self, event: Event, _class: EventClass) -> Option<Event> {
         match event {
             Event::FalseAlarm(_) => self.false_alarms += 1,
             Event::Crashed => self.has_crashed = true,
-            Event::Noticed(elapsed) => self.detection_time = Some(elapsed),
+            Event::Detected(elapsed) => self.detection_time = Some(elapsed),
             _ => {}
         }
         Some(event)
@@ -118,7 +120,7 @@ impl World for FailureDetector {
 
     fn describe(&self, event: &Event) -> String {
         match *event {
-            Event::Heard {
+            Event::Heartbeat {
                 number,
                 wait,
                 suspected,
@@ -147,10 +149,10 @@ impl World for FailureDetector {
                 format_seconds(wait)
             ),
             Event::Crashed => "n2 crashes.".to_owned(),
-            Event::Noticed(Micros::ZERO) => {
+            Event::Detected(Micros::ZERO) => {
                 "n1 already suspects n2, and the suspicion is now correct.".to_owned()
             }
-            Event::Noticed(elapsed) => format!(
+            Event::Detected(elapsed) => format!(
                 "After {} of silence, n1 permanently suspects n2, {} after the crash.",
                 format_seconds(self.trace.final_gap().timeout()),
                 format_seconds(elapsed)
@@ -160,13 +162,15 @@ impl World for FailureDetector {
 
     fn importance(&self, event: &Event) -> Importance {
         match event {
-            Event::Heard {
+            Event::Heartbeat {
                 suspected: None, ..
             } => Importance::Routine,
-            Event::Heard { .. } | Event::Outdated(_) | Event::Suspected(_) => Importance::Normal,
+            Event::Heartbeat { .. } | Event::Outdated(_) | Event::Suspected(_) => {
+                Importance::Normal
+            }
             Event::Lost(_) | Event::Paused(_) | Event::Crashed => Importance::Fault,
             Event::FalseAlarm(_) => Importance::Setback,
-            Event::Noticed(_) => Importance::Milestone,
+            Event::Detected(_) => Importance::Milestone,
         }
     }
 
@@ -219,10 +223,10 @@ impl World for FailureDetector {
 /// The lab's invariants.
 const INVARIANTS: &[Property<FailureDetector>] = &[
     Property::new("accurate", "No false alarms")
-        .promise("n1 never suspects n2 before it crashes.")
+        .description("n1 never suspects n2 before it crashes.")
         .check(no_false_alarms),
     Property::new("in-time", "Crash is detected in time")
-        .promise("n1 permanently suspects n2 within 5 s of the crash.")
+        .description("n1 permanently suspects n2 within 5 s of the crash.")
         .check(detected_in_time),
 ];
 
@@ -264,7 +268,7 @@ fn schedule_heartbeats(
         let wait = gap.timeout();
         queue.schedule(
             arrival.at,
-            Event::Heard {
+            Event::Heartbeat {
                 number,
                 wait,
                 suspected,
@@ -293,5 +297,5 @@ fn schedule_suspicions(queue: &mut Queue<Event>, trace: &DetectorTrace) {
         }
     }
     let elapsed = trace.detection_time();
-    queue.schedule(trace.crash_time.plus(elapsed), Event::Noticed(elapsed));
+    queue.schedule(trace.crash_time.plus(elapsed), Event::Detected(elapsed));
 }

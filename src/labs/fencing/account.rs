@@ -20,23 +20,25 @@ pub type PerAccount<T> = [T; 3];
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum WritePolicy {
     /// Accepts every write.
-    Trusting,
+    #[serde(rename = "Trusting")]
+    Unfenced,
     /// Rejects a token older than the newest one seen.
     Fenced,
     /// Rejects a write if the version has changed since the writer's read.
-    Comparing,
+    #[serde(rename = "Comparing")]
+    Versioned,
 }
 
 impl WritePolicy {
     /// All policies.
-    pub const ALL: PerAccount<Self> = [Self::Trusting, Self::Fenced, Self::Comparing];
+    pub const ALL: PerAccount<Self> = [Self::Unfenced, Self::Fenced, Self::Versioned];
 
     /// Returns the account's display name, such as `unfenced`.
     pub const fn name(self) -> &'static str {
         match self {
-            Self::Trusting => "unfenced",
+            Self::Unfenced => "unfenced",
             Self::Fenced => "fenced",
-            Self::Comparing => "versioned",
+            Self::Versioned => "versioned",
         }
     }
 }
@@ -54,21 +56,26 @@ pub struct Snapshot {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum WriteResult {
     /// Accepted. Holds the new balance in euros.
-    Taken(i64),
+    #[serde(rename = "Taken")]
+    Accepted(i64),
     /// Ignored as a duplicate of an applied write. Holds the current balance in euros.
-    Known(i64),
+    #[serde(rename = "Known")]
+    Duplicate(i64),
     /// Rejected because the account has seen the given newer token.
-    OldToken(u32),
+    #[serde(rename = "OldToken")]
+    StaleToken(u32),
     /// Rejected because another holder has recorded the given unique token.
-    OtherMark(u32),
+    #[serde(rename = "OtherMark")]
+    TokenMismatch(u32),
     /// Rejected because of a version mismatch. Holds the version read and the current one.
-    Changed(u32, u32),
+    #[serde(rename = "Changed")]
+    VersionMismatch(u32, u32),
 }
 
 impl WriteResult {
     /// Returns whether the write was rejected and must be retried.
     pub const fn is_rejected(self) -> bool {
-        !matches!(self, Self::Taken(_) | Self::Known(_))
+        !matches!(self, Self::Accepted(_) | Self::Duplicate(_))
     }
 }
 
@@ -128,24 +135,26 @@ impl Account {
         params: &Params,
     ) -> WriteResult {
         // Acknowledge a duplicate without applying it again.
-        if self.policy != WritePolicy::Trusting && self.applied.contains_key(&token) {
-            return WriteResult::Known(self.balance);
+        if self.policy != WritePolicy::Unfenced && self.applied.contains_key(&token) {
+            return WriteResult::Duplicate(self.balance);
         }
         match self.policy {
             WritePolicy::Fenced if params.unordered_tokens && token != self.fence => {
-                return WriteResult::OtherMark(self.fence);
+                return WriteResult::TokenMismatch(self.fence);
             }
-            WritePolicy::Fenced if token < self.fence => return WriteResult::OldToken(self.fence),
+            WritePolicy::Fenced if token < self.fence => {
+                return WriteResult::StaleToken(self.fence);
+            }
             WritePolicy::Fenced => self.fence = token,
-            WritePolicy::Comparing if snapshot.version != self.version => {
-                return WriteResult::Changed(snapshot.version, self.version);
+            WritePolicy::Versioned if snapshot.version != self.version => {
+                return WriteResult::VersionMismatch(snapshot.version, self.version);
             }
-            WritePolicy::Trusting | WritePolicy::Comparing => {}
+            WritePolicy::Unfenced | WritePolicy::Versioned => {}
         }
         self.balance = snapshot.balance.saturating_add(amount);
         self.version = self.version.saturating_add(1);
         self.applied.insert(token, amount);
-        WriteResult::Taken(self.balance)
+        WriteResult::Accepted(self.balance)
     }
 
     /// Returns the balance the account would have if no accepted deposit had been lost.
@@ -199,7 +208,7 @@ impl Accounts {
         for ((account, snapshot), slot) in self.all.iter_mut().zip(snapshot).zip(&mut results) {
             let Some(snapshot) = snapshot else { continue };
             let result = account.write(token, amount, snapshot, params);
-            if matches!(result, WriteResult::Taken(_)) {
+            if matches!(result, WriteResult::Accepted(_)) {
                 account.late_write = account.late_write.or(late_write);
             }
             *slot = Some(result);
@@ -225,16 +234,16 @@ mod tests {
         let snapshot = accounts.read(33, &params);
         let newer = accounts.read(34, &params);
         let accepted = accounts.write(34, 30, newer, &params);
-        assert_eq!(accepted, [Some(WriteResult::Taken(130)); 3]);
+        assert_eq!(accepted, [Some(WriteResult::Accepted(130)); 3]);
         accounts.write(33, 20, snapshot, &params)
     }
 
     #[test]
     fn only_unfenced_account_accepts_late_write() {
         let expected = [
-            WriteResult::Taken(120),
-            WriteResult::OldToken(34),
-            WriteResult::Changed(7, 8),
+            WriteResult::Accepted(120),
+            WriteResult::StaleToken(34),
+            WriteResult::VersionMismatch(7, 8),
         ];
         assert_eq!(late_write_results(false), expected.map(Some));
     }
@@ -243,7 +252,7 @@ mod tests {
     fn unordered_token_rejects_late_write() {
         assert_eq!(
             late_write_results(true)[1],
-            Some(WriteResult::OtherMark(34))
+            Some(WriteResult::TokenMismatch(34))
         );
     }
 
@@ -254,9 +263,9 @@ mod tests {
         let snapshot = accounts.read(33, &params);
         accounts.write(33, 20, snapshot, &params);
         let expected = [
-            WriteResult::Taken(120),
-            WriteResult::Known(120),
-            WriteResult::Known(120),
+            WriteResult::Accepted(120),
+            WriteResult::Duplicate(120),
+            WriteResult::Duplicate(120),
         ];
         assert_eq!(
             accounts.write(33, 20, snapshot, &params),

@@ -101,7 +101,7 @@ impl Fencing {
             Phase::NotStarted if ctx.me() != C1 && c2_start > Micros::ZERO => {
                 self.wait(client, c2_start, ctx);
             }
-            Phase::Idle => ctx.note(Note::Forgot),
+            Phase::Idle => ctx.note(Note::StateLost),
             Phase::Writing(_) => self.on_response_timeout(client, ctx),
             _ => self.request_lock(client, ctx),
         }
@@ -118,23 +118,25 @@ impl Fencing {
             (Message::Granted(token), Phase::Acquiring | Phase::Waiting) => {
                 ctx.cancel_timer(Timer::Wait);
                 let pause = self.on_acquired(client, *token, ctx);
-                ctx.note(Note::Holds(*token, pause));
+                ctx.note(Note::LockAcquired(*token, pause));
             }
             (Message::Granted(token), _) if client.token() != Some(*token) => {
                 ctx.send(LOCK, Message::Unlock(*token));
-                ctx.note(Note::NeedsNoLock(*token));
+                ctx.note(Note::UnneededGrant(*token));
             }
             (Message::Busy, Phase::Acquiring) => {
                 self.wait(client, RETRY_DELAY, ctx);
-                ctx.note(Note::Waits(RETRY_DELAY));
+                ctx.note(Note::RetryScheduled(RETRY_DELAY));
             }
-            (Message::Answer(value, granted), Phase::AcquiringRedlock { .. }) => {
+            (Message::SetResponse(value, granted), Phase::AcquiringRedlock { .. }) => {
                 self.on_redis_reply(client, from, (*value, *granted), ctx);
             }
             (Message::Balances(token, snapshots), Phase::Reading(current)) if *token == current => {
                 self.on_balances(client, *token, *snapshots, ctx);
             }
-            (Message::Rulings(token, results), Phase::Writing(current)) if *token == current => {
+            (Message::WriteResults(token, results), Phase::Writing(current))
+                if *token == current =>
+            {
                 self.on_write_results(client, *token, *results, ctx);
             }
             _ => {}
@@ -149,14 +151,14 @@ impl Fencing {
         ctx: &mut Context<'_, Self>,
     ) {
         match (timer, client.phase) {
-            (Timer::Patience, Phase::AcquiringRedlock { .. }) => self.finish_redlock(client, ctx),
-            (Timer::Patience, _) => self.on_response_timeout(client, ctx),
+            (Timer::Timeout, Phase::AcquiringRedlock { .. }) => self.finish_redlock(client, ctx),
+            (Timer::Timeout, _) => self.on_response_timeout(client, ctx),
             (_, Phase::Waiting) => self.request_lock(client, ctx),
             (_, Phase::Acquired(token)) => {
                 client.phase = Phase::Reading(token);
                 ctx.send(ACCOUNTS, Message::Read(token));
-                ctx.set_timer(Timer::Patience, RESPONSE_TIMEOUT);
-                ctx.note(Note::Reads(token));
+                ctx.set_timer(Timer::Timeout, RESPONSE_TIMEOUT);
+                ctx.note(Note::ReadSent(token));
             }
             (_, Phase::Computing(token, snapshots)) => self.write(client, token, snapshots, ctx),
             (_, Phase::Releasing(token)) => self.release(client, token, ctx),
@@ -166,7 +168,7 @@ impl Fencing {
 
     fn wait(&self, client: &mut Client, delay: Micros, ctx: &mut Context<'_, Self>) {
         client.phase = Phase::Waiting;
-        ctx.cancel_timer(Timer::Patience);
+        ctx.cancel_timer(Timer::Timeout);
         ctx.set_timer(Timer::Wait, delay);
     }
 
@@ -177,9 +179,9 @@ impl Fencing {
         client.attempts = client.attempts.saturating_add(1);
         if !params.redlock {
             client.phase = Phase::Acquiring;
-            ctx.send(LOCK, Message::Ask);
-            ctx.set_timer(Timer::Patience, RESPONSE_TIMEOUT);
-            return ctx.note(Note::Asks);
+            ctx.send(LOCK, Message::Lock);
+            ctx.set_timer(Timer::Timeout, RESPONSE_TIMEOUT);
+            return ctx.note(Note::LockRequested);
         }
         let value = client
             .attempts
@@ -193,8 +195,8 @@ impl Fencing {
         for instance in INSTANCES {
             ctx.send(instance, Message::Set(value));
         }
-        ctx.set_timer(Timer::Patience, REDIS_TIMEOUT);
-        ctx.note(Note::AsksAll(value));
+        ctx.set_timer(Timer::Timeout, REDIS_TIMEOUT);
+        ctx.note(Note::RedlockRequested(value));
     }
 
     /// Handles acquiring the lock. Returns the length of the pause that follows, if any.
@@ -205,7 +207,7 @@ impl Fencing {
         ctx: &mut Context<'_, Self>,
     ) -> Option<Micros> {
         client.phase = Phase::Acquired(token);
-        ctx.cancel_timer(Timer::Patience);
+        ctx.cancel_timer(Timer::Timeout);
         self.schedule_step(client, self.params().pause_before_read, ctx)
     }
 
@@ -228,7 +230,7 @@ impl Fencing {
             ctx.set_timer(Timer::Pause, step_time.plus(params.pause));
             return Some(params.pause);
         }
-        ctx.set_timer(Timer::Think, step_time);
+        ctx.set_timer(Timer::Step, step_time);
         None
     }
 
@@ -242,7 +244,7 @@ impl Fencing {
     ) {
         let Phase::AcquiringRedlock {
             value,
-            grants: yes,
+            grants,
             responses,
         } = &mut client.phase
         else {
@@ -252,23 +254,20 @@ impl Fencing {
             return;
         }
         if reply.1 {
-            *yes |= instance_bit(from);
+            *grants |= instance_bit(from);
         }
         *responses = responses.saturating_add(1);
         if usize::from(*responses) == INSTANCES.len() {
             self.finish_redlock(client, ctx);
         } else {
-            ctx.note(Note::Counts(yes.count_ones()));
+            ctx.note(Note::GrantCounted(grants.count_ones()));
         }
     }
 
     /// Redlock steps 3 to 5. The lock is acquired if a majority granted it and it is still valid.
     /// Otherwise, the key is deleted on every instance, including those that didn't respond.
     fn finish_redlock(&self, client: &mut Client, ctx: &mut Context<'_, Self>) {
-        let Phase::AcquiringRedlock {
-            value, grants: yes, ..
-        } = client.phase
-        else {
+        let Phase::AcquiringRedlock { value, grants, .. } = client.phase else {
             return;
         };
         let now = ctx.now();
@@ -278,13 +277,13 @@ impl Fencing {
         let remaining = client
             .valid_until
             .map_or(0, |valid_until| valid_until.since(now));
-        let has_majority = instances(yes).count() > INSTANCES.len() / 2;
+        let has_majority = instances(grants).count() > INSTANCES.len() / 2;
         if has_majority && remaining > 0 {
             let pause = self.on_acquired(client, value, ctx);
-            return ctx.note(Note::HasMajority {
+            return ctx.note(Note::RedlockAcquired {
                 value,
-                yes,
-                left: remaining,
+                grants,
+                validity: remaining,
                 pause,
             });
         }
@@ -295,9 +294,9 @@ impl Fencing {
         let half = RETRY_DELAY.signed() / 2;
         let delay = ctx.random().between(half, RETRY_DELAY.signed());
         self.wait(client, Micros::from_signed(delay), ctx);
-        ctx.note(Note::Fails {
-            yes,
-            left: remaining,
+        ctx.note(Note::RedlockFailed {
+            grants,
+            validity: remaining,
         });
     }
 
@@ -314,12 +313,12 @@ impl Fencing {
         }
         if to_write == [None; 3] {
             self.wait(client, C1_STEP_TIME, ctx);
-            return ctx.note(Note::IsOld(token));
+            return ctx.note(Note::StaleToken(token));
         }
-        ctx.cancel_timer(Timer::Patience);
+        ctx.cancel_timer(Timer::Timeout);
         client.phase = Phase::Computing(token, to_write);
         let pause = self.schedule_step(client, !self.params().pause_before_read, ctx);
-        ctx.note(Note::Learns(to_write, pause));
+        ctx.note(Note::ReadCompleted(to_write, pause));
     }
 
     fn write(
@@ -333,17 +332,17 @@ impl Fencing {
         let remaining = valid_until.map(|valid_until| valid_until.since(ctx.now()));
         if let Some(remaining) = remaining.filter(|remaining| *remaining <= 0) {
             self.wait(client, C1_STEP_TIME, ctx);
-            return ctx.note(Note::IsTooLate(remaining.saturating_neg()));
+            return ctx.note(Note::ExpiryDetected(remaining.saturating_neg()));
         }
         let amount = deposit_amount(ctx.me());
         client.phase = Phase::Writing(token);
         ctx.send(ACCOUNTS, Message::Write(token, amount, snapshots));
-        ctx.set_timer(Timer::Patience, RESPONSE_TIMEOUT);
-        ctx.note(Note::Writes {
+        ctx.set_timer(Timer::Timeout, RESPONSE_TIMEOUT);
+        ctx.note(Note::WriteSent {
             token,
             amount,
             seen: snapshots,
-            left: remaining,
+            validity: remaining,
         });
     }
 
@@ -358,9 +357,9 @@ impl Fencing {
             *pending &= result.is_none_or(WriteResult::is_rejected);
         }
         client.phase = Phase::Releasing(token);
-        ctx.cancel_timer(Timer::Patience);
+        ctx.cancel_timer(Timer::Timeout);
         self.schedule_step(client, false, ctx);
-        ctx.note(Note::IsTold(client.pending));
+        ctx.note(Note::WriteCompleted(client.pending));
     }
 
     fn release(&self, client: &mut Client, token: u32, ctx: &mut Context<'_, Self>) {
@@ -378,17 +377,17 @@ impl Fencing {
         } else {
             client.phase = Phase::Idle;
         }
-        ctx.note(Note::Leaves(token, must_retry));
+        ctx.note(Note::UnlockSent(token, must_retry));
     }
 
     /// Handles a response timeout.
     fn on_response_timeout(&self, client: &mut Client, ctx: &mut Context<'_, Self>) {
         if matches!(client.phase, Phase::Writing(_)) {
             client.phase = Phase::Idle;
-            return ctx.note(Note::IsUnsure(deposit_amount(ctx.me())));
+            return ctx.note(Note::WriteTimedOut(deposit_amount(ctx.me())));
         }
         self.wait(client, RETRY_DELAY, ctx);
-        ctx.note(Note::HearsNothing);
+        ctx.note(Note::TimedOut);
     }
 }
 

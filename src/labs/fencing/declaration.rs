@@ -10,7 +10,7 @@ pub static LAB: Lab = Lab {
     question: "You acquire the lock, then you write. What can go wrong in between?",
     parameters: params::PARAMETERS,
     aliases: crate::aliases::FENCING,
-    forced_value: params::overruled,
+    forced_value: params::forced_value,
     slowdown: 1,
     key_parameters: &[params::PAUSE.id(), params::TTL.id()],
     inline_overrides: &[

@@ -13,7 +13,9 @@ const fn invariant(
     description: &'static str,
     check: fn(&Cluster<Fencing>) -> Result<(), Violation>,
 ) -> Property<Cluster<Fencing>> {
-    Property::new(id, name).promise(description).check(check)
+    Property::new(id, name)
+        .description(description)
+        .check(check)
 }
 
 /// Builds a late-write invariant. It isn't checked with Redlock, whose tokens are unordered.
@@ -36,19 +38,19 @@ const NO_LOST_MONEY: &str = "The balance includes every deposit the account acce
 /// The lab's invariants.
 pub(super) const ALL: &[Property<Cluster<Fencing>>] = &[
     late_write_invariant("trusting-late", "Unfenced: no late writes", |world| {
-        no_late_writes(world, WritePolicy::Trusting)
+        no_late_writes(world, WritePolicy::Unfenced)
     }),
     late_write_invariant("fenced-late", "Fenced: no late writes", |world| {
         no_late_writes(world, WritePolicy::Fenced)
     }),
     late_write_invariant("comparing-late", "Versioned: no late writes", |world| {
-        no_late_writes(world, WritePolicy::Comparing)
+        no_late_writes(world, WritePolicy::Versioned)
     }),
     invariant(
         "trusting-lost",
         "Unfenced: no lost money",
         NO_LOST_MONEY,
-        |world| no_lost_money(world, WritePolicy::Trusting),
+        |world| no_lost_money(world, WritePolicy::Unfenced),
     ),
     invariant(
         "fenced-lost",
@@ -60,7 +62,7 @@ pub(super) const ALL: &[Property<Cluster<Fencing>>] = &[
         "comparing-lost",
         "Versioned: no lost money",
         NO_LOST_MONEY,
-        |world| no_lost_money(world, WritePolicy::Comparing),
+        |world| no_lost_money(world, WritePolicy::Versioned),
     ),
     invariant(
         "one-holder",

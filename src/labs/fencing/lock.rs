@@ -41,24 +41,24 @@ impl Fencing {
         ctx: &mut Context<'_, Self>,
     ) {
         match (message, lock.holder) {
-            (Message::Ask, None) => {
+            (Message::Lock, None) => {
                 lock.last_token = lock.last_token.saturating_add(1);
                 lock.holder = Some((from, lock.last_token));
                 ctx.send(from, Message::Granted(lock.last_token));
                 ctx.set_timer(Timer::Expiry, self.params().ttl);
-                ctx.note(Note::Grants(from, lock.last_token));
+                ctx.note(Note::LockGranted(from, lock.last_token));
             }
-            (Message::Ask, Some((holder, token))) => {
+            (Message::Lock, Some((holder, token))) => {
                 ctx.send(from, Message::Busy);
-                ctx.note(Note::IsTaken(holder, token));
+                ctx.note(Note::LockBusy(holder, token));
             }
             (Message::Unlock(token), Some((holder, current))) if current == *token => {
                 lock.holder = None;
                 ctx.cancel_timer(Timer::Expiry);
-                ctx.note(Note::Frees(holder, current));
+                ctx.note(Note::LockReleased(holder, current));
             }
             (Message::Unlock(token), holder) => {
-                ctx.note(Note::IsNoHolder(*token, holder.map(|(_, current)| current)));
+                ctx.note(Note::NotHolder(*token, holder.map(|(_, current)| current)));
             }
             _ => {}
         }
@@ -67,7 +67,7 @@ impl Fencing {
     /// Expires a lock that wasn't released in time.
     pub(super) fn on_expiry(&self, lock: &mut LockService, ctx: &mut Context<'_, Self>) {
         if let Some((holder, token)) = lock.holder.take() {
-            ctx.note(Note::Expires(holder, token));
+            ctx.note(Note::LockExpired(holder, token));
         }
     }
 
@@ -76,7 +76,7 @@ impl Fencing {
     pub(super) fn on_lock_start(&self, lock: &LockService, ctx: &mut Context<'_, Self>) {
         if let Some((holder, token)) = lock.holder {
             ctx.set_timer(Timer::Expiry, self.params().ttl);
-            ctx.note(Note::Remembers(holder, token));
+            ctx.note(Note::HolderRecovered(holder, token));
         }
     }
 
@@ -95,21 +95,21 @@ impl Fencing {
             (Message::Set(value), None) => {
                 let expires_at = now.plus(self.params().ttl.signed());
                 instance.key = Some((*value, expires_at));
-                ctx.send(from, Message::Answer(*value, true));
-                ctx.note(Note::Sets {
+                ctx.send(from, Message::SetResponse(*value, true));
+                ctx.note(Note::KeySet {
                     value: *value,
                     expired: expired.map(|(value, _)| value),
                 });
             }
             (Message::Set(value), Some((other, expires_at))) => {
-                ctx.send(from, Message::Answer(*value, false));
-                ctx.note(Note::HasKey(other, expires_at.since(now)));
+                ctx.send(from, Message::SetResponse(*value, false));
+                ctx.note(Note::KeyExists(other, expires_at.since(now)));
             }
             (Message::Delete(value), Some((current, _))) if current == *value => {
                 instance.key = None;
-                ctx.note(Note::Deletes(*value));
+                ctx.note(Note::KeyDeleted(*value));
             }
-            (Message::Delete(value), _) => ctx.note(Note::HasNoSuchKey(*value)),
+            (Message::Delete(value), _) => ctx.note(Note::KeyNotFound(*value)),
             _ => {}
         }
     }

@@ -14,45 +14,62 @@ use hb_theory::time::span;
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub enum Note {
     /// A client requested the lock.
-    Asks,
+    #[serde(rename = "Asks")]
+    LockRequested,
     /// A client asked all Redis instances to set the key to this value.
-    AsksAll(u32),
+    #[serde(rename = "AsksAll")]
+    RedlockRequested(u32),
     /// A client acquired the lock. Holds the token and the upcoming pause, if any.
-    Holds(u32, Option<Micros>),
+    #[serde(rename = "Holds")]
+    LockAcquired(u32, Option<Micros>),
     /// The number of instances that have granted the lock so far.
-    Counts(u32),
+    #[serde(rename = "Counts")]
+    GrantCounted(u32),
     /// A client acquired the lock on a majority of instances.
-    HasMajority {
+    #[serde(rename = "HasMajority")]
+    RedlockAcquired {
         /// The key's value, which serves as the token.
         value: u32,
         /// Bitset of the instances that granted the lock. Bit 0 is A.
-        yes: u8,
+        #[serde(rename = "yes")]
+        grants: u8,
         /// The lock's remaining validity.
-        left: i64,
+        #[serde(rename = "left")]
+        validity: i64,
         /// The upcoming pause, if any.
         pause: Option<Micros>,
     },
     /// A client failed to get a majority in time.
-    Fails {
+    #[serde(rename = "Fails")]
+    RedlockFailed {
         /// Bitset of the instances that granted the lock. Bit 0 is A.
-        yes: u8,
+        #[serde(rename = "yes")]
+        grants: u8,
         /// The validity the lock would have had left.
-        left: i64,
+        #[serde(rename = "left")]
+        validity: i64,
     },
     /// The lock is held, so the client retries after this delay.
-    Waits(Micros),
+    #[serde(rename = "Waits")]
+    RetryScheduled(Micros),
     /// A client was granted a lock it no longer needs.
-    NeedsNoLock(u32),
+    #[serde(rename = "NeedsNoLock")]
+    UnneededGrant(u32),
     /// A client requested the balances.
-    Reads(u32),
+    #[serde(rename = "Reads")]
+    ReadSent(u32),
     /// A client received the balances. Also holds the upcoming pause, if any.
-    Learns(PerAccount<Option<Snapshot>>, Option<Micros>),
+    #[serde(rename = "Learns")]
+    ReadCompleted(PerAccount<Option<Snapshot>>, Option<Micros>),
     /// The client's token is stale, so it has no balance to update.
-    IsOld(u32),
+    #[serde(rename = "IsOld")]
+    StaleToken(u32),
     /// A client checked its clock and found that its lock expired this long ago.
-    IsTooLate(i64),
+    #[serde(rename = "IsTooLate")]
+    ExpiryDetected(i64),
     /// A client wrote the balances it read plus its deposit.
-    Writes {
+    #[serde(rename = "Writes")]
+    WriteSent {
         /// The client's token.
         token: u32,
         /// The deposit in euros.
@@ -60,47 +77,65 @@ pub enum Note {
         /// The snapshots it read.
         seen: PerAccount<Option<Snapshot>>,
         /// The lock's remaining validity, if the client checked its clock.
-        left: Option<i64>,
+        #[serde(rename = "left")]
+        validity: Option<i64>,
     },
     /// A client received its write results. Holds which accounts still need the deposit.
-    IsTold(PerAccount<bool>),
+    #[serde(rename = "IsTold")]
+    WriteCompleted(PerAccount<bool>),
     /// A client released the lock. Holds the token and whether it must retry.
-    Leaves(u32, bool),
+    #[serde(rename = "Leaves")]
+    UnlockSent(u32, bool),
     /// A client got no response to its deposit of this many euros.
-    IsUnsure(i64),
+    #[serde(rename = "IsUnsure")]
+    WriteTimedOut(i64),
     /// A client got no response and will start over later.
-    HearsNothing,
+    #[serde(rename = "HearsNothing")]
+    TimedOut,
     /// A client lost its state in a crash.
-    Forgot,
+    #[serde(rename = "Forgot")]
+    StateLost,
     /// The lock service granted the lock to this client with this token.
-    Grants(NodeId, u32),
+    #[serde(rename = "Grants")]
+    LockGranted(NodeId, u32),
     /// The lock is already held by this client with this token.
-    IsTaken(NodeId, u32),
+    #[serde(rename = "IsTaken")]
+    LockBusy(NodeId, u32),
     /// The holder released the lock.
-    Frees(NodeId, u32),
+    #[serde(rename = "Frees")]
+    LockReleased(NodeId, u32),
     /// A client released a lock it no longer holds. Holds its token and the current one, if any.
-    IsNoHolder(u32, Option<u32>),
+    #[serde(rename = "IsNoHolder")]
+    NotHolder(u32, Option<u32>),
     /// The holder's lock expired.
-    Expires(NodeId, u32),
+    #[serde(rename = "Expires")]
+    LockExpired(NodeId, u32),
     /// The lock service recovered the holder after a crash and restarted the TTL.
-    Remembers(NodeId, u32),
+    #[serde(rename = "Remembers")]
+    HolderRecovered(NodeId, u32),
     /// A Redis instance set its key.
-    Sets {
+    #[serde(rename = "Sets")]
+    KeySet {
         /// The key's new value.
         value: u32,
         /// The previous value, if it had expired.
         expired: Option<u32>,
     },
     /// A Redis instance already has a key. Holds its value and remaining TTL.
-    HasKey(u32, i64),
+    #[serde(rename = "HasKey")]
+    KeyExists(u32, i64),
     /// A Redis instance deleted its key.
-    Deletes(u32),
+    #[serde(rename = "Deletes")]
+    KeyDeleted(u32),
     /// A Redis instance has no key with this value.
-    HasNoSuchKey(u32),
+    #[serde(rename = "HasNoSuchKey")]
+    KeyNotFound(u32),
     /// The accounts served a read. Holds the token, the snapshots, and the fenced account's fence.
-    Shows(u32, PerAccount<Option<Snapshot>>, u32),
+    #[serde(rename = "Shows")]
+    ReadServed(u32, PerAccount<Option<Snapshot>>, u32),
     /// The accounts processed a write. Holds the token and each account's response.
-    Rules(u32, PerAccount<Option<WriteResult>>),
+    #[serde(rename = "Rules")]
+    WriteProcessed(u32, PerAccount<Option<WriteResult>>),
 }
 
 impl Fencing {
@@ -108,77 +143,82 @@ impl Fencing {
     pub(super) fn describe_note(&self, note: &Note) -> String {
         let format_token = |format_token: &u32| self.params().token(*format_token);
         match note {
-            Note::Asks => "requests the lock".to_owned(),
-            Note::AsksAll(value) => {
+            Note::LockRequested => "requests the lock".to_owned(),
+            Note::RedlockRequested(value) => {
                 format!(
                     "asks all five instances to set the key to {}",
                     format_token(value)
                 )
             }
-            Note::Holds(token, pause) => {
+            Note::LockAcquired(token, pause) => {
                 format!(
                     "holds the lock with token {}{}",
                     format_token(token),
                     pause_suffix(*pause)
                 )
             }
-            Note::Counts(1) => "1 of 5 has granted the lock so far".to_owned(),
-            Note::Counts(count) => format!("{count} of 5 have granted the lock so far"),
-            Note::HasMajority {
-                yes, left, pause, ..
+            Note::GrantCounted(1) => "1 of 5 has granted the lock so far".to_owned(),
+            Note::GrantCounted(count) => format!("{count} of 5 have granted the lock so far"),
+            Note::RedlockAcquired {
+                grants,
+                validity,
+                pause,
+                ..
             } => format!(
                 "holds the lock: {} granted it, with {} remaining{}",
-                format_instances(*yes),
-                span(*left),
+                format_instances(*grants),
+                span(*validity),
                 pause_suffix(*pause)
             ),
-            Note::Fails { yes, left } => describe_redlock_failure(*yes, *left),
-            Note::Waits(delay) => format!("the lock is held; retries in {delay}"),
-            Note::NeedsNoLock(token) => {
+            Note::RedlockFailed { grants, validity } => {
+                describe_redlock_failure(*grants, *validity)
+            }
+            Note::RetryScheduled(delay) => format!("the lock is held; retries in {delay}"),
+            Note::UnneededGrant(token) => {
                 format!(
                     "no longer needs the lock and releases token {}",
                     format_token(token)
                 )
             }
-            Note::Reads(token) => {
+            Note::ReadSent(token) => {
                 format!("requests the balances with token {}", format_token(token))
             }
-            Note::Learns(snapshots, pause) => {
+            Note::ReadCompleted(snapshots, pause) => {
                 format!(
                     "reads {}{}",
                     report::format_balances(snapshots),
                     pause_suffix(*pause)
                 )
             }
-            Note::IsOld(token) => format!(
+            Note::StaleToken(token) => format!(
                 "token {} is stale because a later holder has accessed the account; starts over",
                 format_token(token)
             ),
-            Note::IsTooLate(ago) => format!(
+            Note::ExpiryDetected(ago) => format!(
                 "checks its clock: the lock expired {} ago; skips the write and starts over",
                 span(*ago)
             ),
-            Note::Writes {
+            Note::WriteSent {
                 token,
                 amount,
                 seen: snapshots,
-                left,
+                validity,
             } => format!(
                 "{}adds €{amount} to the balance it read and writes {} with token {}",
-                clock_check_prefix(*left),
+                clock_check_prefix(*validity),
                 report::format_new_balances(snapshots, *amount),
                 format_token(token)
             ),
-            Note::IsTold(pending) => describe_pending(pending),
-            Note::Leaves(_, false) => "is done and releases the lock".to_owned(),
-            Note::Leaves(_, true) => {
+            Note::WriteCompleted(pending) => describe_pending(pending),
+            Note::UnlockSent(_, false) => "is done and releases the lock".to_owned(),
+            Note::UnlockSent(_, true) => {
                 "releases the lock and will retry the rejected write".to_owned()
             }
-            Note::IsUnsure(amount) => format!(
+            Note::WriteTimedOut(amount) => format!(
                 "got no response and can’t tell whether its €{amount} deposit was written; gives up"
             ),
-            Note::HearsNothing => "got no response; starts over in 5 s".to_owned(),
-            Note::Forgot => "has lost track of its operation".to_owned(),
+            Note::TimedOut => "got no response; starts over in 5 s".to_owned(),
+            Note::StateLost => "has lost track of its operation".to_owned(),
             _ => self.describe_server_note(note),
         }
     }
@@ -187,65 +227,67 @@ impl Fencing {
     fn describe_server_note(&self, note: &Note) -> String {
         let format_token = |format_token: &u32| self.params().token(*format_token);
         match note {
-            Note::Grants(client, token) => format!(
+            Note::LockGranted(client, token) => format!(
                 "grants the lock to {} for {} with token {}",
                 self.name(*client),
                 self.params().ttl,
                 format_token(token)
             ),
-            Note::IsTaken(client, token) => {
+            Note::LockBusy(client, token) => {
                 format!(
                     "{} holds the lock with token {}",
                     self.name(*client),
                     format_token(token)
                 )
             }
-            Note::Frees(client, token) => {
+            Note::LockReleased(client, token) => {
                 format!(
                     "{} releases token {}; the lock is free",
                     self.name(*client),
                     format_token(token)
                 )
             }
-            Note::IsNoHolder(token, None) => {
+            Note::NotHolder(token, None) => {
                 format!(
                     "token {} has already expired; no change",
                     format_token(token)
                 )
             }
-            Note::IsNoHolder(token, Some(current)) => format!(
+            Note::NotHolder(token, Some(current)) => format!(
                 "token {} has expired and token {} holds the lock; no change",
                 format_token(token),
                 format_token(current)
             ),
-            Note::Expires(client, token) => format!(
+            Note::LockExpired(client, token) => format!(
                 "{} didn’t release token {} in time; the lock is free, but {0} isn’t notified",
                 self.name(*client),
                 format_token(token)
             ),
-            Note::Remembers(client, token) => format!(
+            Note::HolderRecovered(client, token) => format!(
                 "its disk shows that {} holds the lock with token {}; waits another {} before expiring it",
                 self.name(*client),
                 format_token(token),
                 self.params().ttl
             ),
-            Note::Sets { value, expired } => {
+            Note::KeySet { value, expired } => {
                 let expired = expired.map_or(String::new(), |old| {
                     format!("{} has expired by its clock; ", format_token(&old))
                 });
                 format!("{expired}sets the key to {}", format_token(value))
             }
-            Note::HasKey(value, left) => {
+            Note::KeyExists(value, validity) => {
                 format!(
                     "the key is already set to {}, with {} remaining",
                     format_token(value),
-                    span(*left)
+                    span(*validity)
                 )
             }
-            Note::Deletes(value) => format!("deletes key {}", format_token(value)),
-            Note::HasNoSuchKey(value) => format!("has no key {}; no change", format_token(value)),
-            Note::Shows(token, snapshots, fence) => self.describe_read(*token, snapshots, *fence),
-            Note::Rules(token, results) => self.describe_write(*token, results),
+            Note::KeyDeleted(value) => format!("deletes key {}", format_token(value)),
+            Note::KeyNotFound(value) => format!("has no key {}; no change", format_token(value)),
+            Note::ReadServed(token, snapshots, fence) => {
+                self.describe_read(*token, snapshots, *fence)
+            }
+            Note::WriteProcessed(token, results) => self.describe_write(*token, results),
             _ => String::new(),
         }
     }
@@ -278,7 +320,7 @@ impl Fencing {
     /// Describes each account's response to a write.
     fn describe_write(&self, token: u32, results: &PerAccount<Option<WriteResult>>) -> String {
         let accepted = results.map(|result| match result {
-            Some(WriteResult::Taken(balance)) => Some(balance),
+            Some(WriteResult::Accepted(balance)) => Some(balance),
             _ => None,
         });
         if let [Some(first), Some(second), Some(third)] = accepted
@@ -302,28 +344,28 @@ impl Fencing {
     }
 
     /// Describes one account's response to a write, including the values it compared.
-    pub fn describe_result(&self, token: u32, describe_result: WriteResult) -> String {
+    pub fn describe_result(&self, token: u32, result: WriteResult) -> String {
         let format_token = |format_token| self.params().token(format_token);
-        match describe_result {
-            WriteResult::Taken(balance) => format!("accepts it and holds €{balance}"),
-            WriteResult::Known(balance) => {
+        match result {
+            WriteResult::Accepted(balance) => format!("accepts it and holds €{balance}"),
+            WriteResult::Duplicate(balance) => {
                 format!("ignores the duplicate and still holds €{balance}")
             }
-            WriteResult::OldToken(fence) => {
+            WriteResult::StaleToken(fence) => {
                 format!(
                     "rejects it: token {} is older than {}",
                     format_token(token),
                     format_token(fence)
                 )
             }
-            WriteResult::OtherMark(owner) => {
+            WriteResult::TokenMismatch(owner) => {
                 format!(
                     "rejects it: its owner is {}, not {}",
                     format_token(owner),
                     format_token(token)
                 )
             }
-            WriteResult::Changed(read, current) => {
+            WriteResult::VersionMismatch(read, current) => {
                 format!("rejects it: expected version {read}, found {current}")
             }
         }
@@ -336,17 +378,17 @@ fn pause_suffix(pause: Option<Micros>) -> String {
     })
 }
 
-fn clock_check_prefix(left: Option<i64>) -> String {
-    left.map_or(String::new(), |left| {
+fn clock_check_prefix(validity: Option<i64>) -> String {
+    validity.map_or(String::new(), |validity| {
         format!(
             "checks its clock and sees {} left on the lock; ",
-            span(left)
+            span(validity)
         )
     })
 }
 
 /// Describes why a client failed to acquire a Redlock.
-fn describe_redlock_failure(grants: u8, left: i64) -> String {
+fn describe_redlock_failure(grants: u8, validity: i64) -> String {
     let count = grants.count_ones();
     let reason = match instances(grants).count() {
         0 => "no instance granted the lock".to_owned(),
@@ -356,7 +398,7 @@ fn describe_redlock_failure(grants: u8, left: i64) -> String {
         ),
         _ => format!(
             "{count} of 5 granted the lock, but by its clock it expired {} ago",
-            span(left.saturating_neg())
+            span(validity.saturating_neg())
         ),
     };
     format!("{reason}; deletes its key on every instance and retries later")

@@ -47,7 +47,8 @@ pub enum Node {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum Message {
     /// Requests the lock from the lock service.
-    Ask,
+    #[serde(rename = "Ask")]
+    Lock,
     /// Grants the lock with this token.
     Granted(u32),
     /// Denies the lock because another client holds it.
@@ -57,7 +58,8 @@ pub enum Message {
     /// Asks a Redis instance to set the key to this value if it isn't set.
     Set(u32),
     /// Reports whether the key was set.
-    Answer(u32, bool),
+    #[serde(rename = "Answer")]
+    SetResponse(u32, bool),
     /// Deletes the key if it has this value.
     Delete(u32),
     /// Requests the balances.
@@ -67,7 +69,8 @@ pub enum Message {
     /// Sets each balance to the one read plus this many euros.
     Write(u32, i64, PerAccount<Option<Snapshot>>),
     /// Returns each account's response to a write.
-    Rulings(u32, PerAccount<Option<WriteResult>>),
+    #[serde(rename = "Rulings")]
+    WriteResults(u32, PerAccount<Option<WriteResult>>),
 }
 
 /// A node's timers.
@@ -76,11 +79,13 @@ pub enum Timer {
     /// Client: delay before requesting the lock.
     Wait,
     /// Client: the duration of one step.
-    Think,
+    #[serde(rename = "Think")]
+    Step,
     /// Client: the duration of one step plus the pause.
     Pause,
     /// Client: response timeout.
-    Patience,
+    #[serde(rename = "Patience")]
+    Timeout,
     /// Lock service: the lock's TTL.
     Expiry,
 }
@@ -103,12 +108,12 @@ impl Fencing {
                 let snapshots = accounts.read(token, self.params());
                 ctx.send(from, Message::Balances(token, snapshots));
                 let [_, fenced, _] = &accounts.all;
-                ctx.note(Note::Shows(token, snapshots, fenced.fence));
+                ctx.note(Note::ReadServed(token, snapshots, fenced.fence));
             }
             Message::Write(token, amount, snapshots) => {
                 let results = accounts.write(token, amount, snapshots, self.params());
-                ctx.send(from, Message::Rulings(token, results));
-                ctx.note(Note::Rules(token, results));
+                ctx.send(from, Message::WriteResults(token, results));
+                ctx.note(Note::WriteProcessed(token, results));
             }
             _ => {}
         }
@@ -182,13 +187,13 @@ impl Protocol for Fencing {
     fn label(&self, message: &Message) -> Label {
         let format_token = |format_token: &u32| self.0.token(*format_token);
         match message {
-            Message::Ask => Label::request("lock?"),
+            Message::Lock => Label::request("lock?"),
             Message::Granted(token) => Label::reply(format!("lock, token {}", format_token(token))),
             Message::Busy => Label::reply("busy"),
             Message::Unlock(token) => Label::request(format!("unlock {}", format_token(token))),
             Message::Set(value) => Label::request(format!("set {}", format_token(value))),
-            Message::Answer(_, true) => Label::reply("yes"),
-            Message::Answer(_, false) => Label::reply("no"),
+            Message::SetResponse(_, true) => Label::reply("yes"),
+            Message::SetResponse(_, false) => Label::reply("no"),
             Message::Delete(value) => Label::request(format!("delete {}", format_token(value))),
             Message::Read(token) => Label::request(format!("read, token {}", format_token(token))),
             Message::Balances(_, snapshots) => Label::reply(report::format_balances(snapshots)),
@@ -197,7 +202,7 @@ impl Protocol for Fencing {
                 report::format_new_balances(snapshots, *amount),
                 format_token(token)
             )),
-            Message::Rulings(_, results) => Label::reply(report::format_results(results)),
+            Message::WriteResults(_, results) => Label::reply(report::format_results(results)),
         }
     }
 
@@ -206,7 +211,7 @@ impl Protocol for Fencing {
     }
 
     fn is_milestone(&self, note: &Note) -> bool {
-        matches!(note, Note::Grants(..) | Note::Expires(..))
+        matches!(note, Note::LockGranted(..) | Note::LockExpired(..))
     }
 
     fn name(&self, node: NodeId) -> String {
@@ -221,9 +226,9 @@ impl Protocol for Fencing {
     fn timer_label(&self, timer: Timer) -> String {
         match timer {
             Timer::Wait => "its wait timer",
-            Timer::Think => "its step timer",
+            Timer::Step => "its step timer",
             Timer::Pause => "its pause",
-            Timer::Patience => "its response timer",
+            Timer::Timeout => "its response timer",
             Timer::Expiry => "the lock’s TTL",
         }
         .to_owned()

@@ -34,17 +34,17 @@ pub(super) fn metric(history: &History<Cluster<Fencing>>, metric: Metric) -> Opt
         all.iter().find(|account| account.policy == policy)
     };
     Some(match metric {
-        Metric::Unfenced => account(WritePolicy::Trusting)?.balance as f64,
+        Metric::Unfenced => account(WritePolicy::Unfenced)?.balance as f64,
         Metric::Fenced => account(WritePolicy::Fenced)?.balance as f64,
-        Metric::Versioned => account(WritePolicy::Comparing)?.balance as f64,
-        Metric::Lost => account(WritePolicy::Trusting)
+        Metric::Versioned => account(WritePolicy::Versioned)?.balance as f64,
+        Metric::Lost => account(WritePolicy::Unfenced)
             .map(|account| (account.expected_balance() - account.balance) as f64)?,
         Metric::WritesAfterExpiry => {
             let locks = lock_intervals(history.entries(), history.end());
             let is_late = |write: &&WriteRecord| {
                 let writer_lock = locks.iter().find(|lock| lock.token == write.token);
                 let is_accepted =
-                    |result: &Option<WriteResult>| matches!(result, Some(WriteResult::Taken(_)));
+                    |result: &Option<WriteResult>| matches!(result, Some(WriteResult::Accepted(_)));
                 writer_lock.is_some_and(|lock| lock.to < write.arrived_at)
                     && write.results.iter().any(is_accepted)
             };
@@ -103,7 +103,7 @@ pub(super) fn state(params: &Params, node: &Node) -> String {
             Phase::NotStarted => String::new(),
             Phase::Waiting => "waiting".to_owned(),
             Phase::Acquiring => "acquiring".to_owned(),
-            Phase::AcquiringRedlock { grants: yes, .. } => format!("{} of 5", yes.count_ones()),
+            Phase::AcquiringRedlock { grants, .. } => format!("{} of 5", grants.count_ones()),
             Phase::Acquired(token)
             | Phase::Reading(token)
             | Phase::Computing(token, _)
@@ -140,8 +140,8 @@ pub(super) fn outcome(world: &Cluster<Fencing>) -> Option<String> {
         .collect();
     let in_flight_write = world
         .in_flight()
-        .find_map(|(_, flight)| match flight.message {
-            Message::Write(token, _, _) => Some((flight.from, token)),
+        .find_map(|(_, envelope)| match envelope.message {
+            Message::Write(token, _, _) => Some((envelope.from, token)),
             _ => None,
         });
     match (&lost[..], in_flight_write) {

@@ -118,7 +118,7 @@ fn truncation_time(history: &History<Cluster<Fencing>>) -> Option<Micros> {
         .map(|write| write.arrived_at);
     let pauses = pause_intervals(entries, end).into_iter();
     let pauses = pauses.map(|(_, from, to)| if to < end { to } else { from });
-    let faults = entries.iter().filter(|entry| entry.event.what.is_fault());
+    let faults = entries.iter().filter(|entry| entry.event.kind.is_fault());
     let notable = writes.chain(pauses).chain(faults.map(|entry| entry.at));
     let last_notable = notable.max().unwrap_or_default();
     let acquisitions = lock_intervals(entries, end)
@@ -135,8 +135,10 @@ fn resume_time(entries: &Entries, params: &Params) -> Option<Micros> {
     let is_pause_point = |entry: &&Entry<Event<Fencing>>| {
         entry.event.node == C1
             && match &entry.event.note {
-                Some(Note::Holds(..) | Note::HasMajority { .. }) => params.pause_before_read,
-                Some(Note::Learns(..)) => !params.pause_before_read,
+                Some(Note::LockAcquired(..) | Note::RedlockAcquired { .. }) => {
+                    params.pause_before_read
+                }
+                Some(Note::ReadCompleted(..)) => !params.pause_before_read,
                 _ => false,
             }
     };
@@ -151,16 +153,20 @@ pub fn lock_intervals(entries: &Entries, now: Micros) -> Vec<LockInterval> {
     let mut open: BTreeMap<u32, Vec<usize>> = BTreeMap::new();
     for entry in entries {
         let (client, token, to) = match &entry.event.note {
-            Some(Note::Grants(client, token)) => (*client, *token, now),
-            Some(Note::HasMajority {
+            Some(Note::LockGranted(client, token)) => (*client, *token, now),
+            Some(Note::RedlockAcquired {
                 value,
-                left: remaining,
+                validity: remaining,
                 ..
             }) => {
                 let to = entry.at.plus(Micros::from_signed(*remaining));
                 (entry.event.node, *value, to.min(now))
             }
-            Some(Note::Expires(_, token) | Note::Frees(_, token) | Note::Leaves(token, _)) => {
+            Some(
+                Note::LockExpired(_, token)
+                | Note::LockReleased(_, token)
+                | Note::UnlockSent(token, _),
+            ) => {
                 for index in open.remove(token).unwrap_or_default() {
                     if let Some(interval) = intervals.get_mut(index) {
                         interval.to = interval.to.min(entry.at);
@@ -185,8 +191,8 @@ pub fn lock_intervals(entries: &Entries, now: Micros) -> Vec<LockInterval> {
 pub fn write_records(entries: &Entries) -> Vec<WriteRecord> {
     let records = entries
         .iter()
-        .filter_map(|entry| match (&entry.event.what, &entry.event.note) {
-            (EventKind::Received(arrival), Some(Note::Rules(token, results))) => {
+        .filter_map(|entry| match (&entry.event.kind, &entry.event.note) {
+            (EventKind::Received(arrival), Some(Note::WriteProcessed(token, results))) => {
                 Some(WriteRecord {
                     client: arrival.from,
                     token: *token,
@@ -206,15 +212,15 @@ fn pause_intervals(entries: &Entries, now: Micros) -> Vec<(NodeId, Micros, Micro
     for entry in entries {
         let (node, at) = (entry.event.node, entry.at);
         let pause = match &entry.event.note {
-            Some(Note::Holds(_, pause) | Note::Learns(_, pause)) => *pause,
-            Some(Note::HasMajority { pause, .. }) => *pause,
+            Some(Note::LockAcquired(_, pause) | Note::ReadCompleted(_, pause)) => *pause,
+            Some(Note::RedlockAcquired { pause, .. }) => *pause,
             _ => None,
         };
         if let Some(pause) = pause {
             let from = at.plus(C1_STEP_TIME);
             intervals.push((node, from, from.plus(pause)));
         }
-        match entry.event.what {
+        match entry.event.kind {
             EventKind::Paused if node == C1 || node == C2 => {
                 intervals.push((node, at, Micros::END));
             }
@@ -246,13 +252,13 @@ fn summarize_account(
             .find(|(policy, _)| *policy == account.policy)?;
         let token = |token| protocol.params().token(token);
         let (is_accepted, detail) = match result? {
-            WriteResult::Taken(balance) => (true, format!("€{balance}")),
-            WriteResult::Known(_) => return None,
-            WriteResult::OldToken(fence) => {
+            WriteResult::Accepted(balance) => (true, format!("€{balance}")),
+            WriteResult::Duplicate(_) => return None,
+            WriteResult::StaleToken(fence) => {
                 (false, format!("{} < {}", token(write.token), token(fence)))
             }
-            WriteResult::OtherMark(mark) => (false, format!("owner {}", token(mark))),
-            WriteResult::Changed(read, now) => (false, format!("v{read} ≠ v{now}")),
+            WriteResult::TokenMismatch(mark) => (false, format!("owner {}", token(mark))),
+            WriteResult::VersionMismatch(read, now) => (false, format!("v{read} ≠ v{now}")),
         };
         Some((write.client, is_accepted, detail))
     };

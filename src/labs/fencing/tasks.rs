@@ -11,22 +11,22 @@ pub(super) const CHALLENGES: &[Challenge] = &[
         .start("scenario=paused-holder")
         .hint("c2 gets the lock at 10.5 s and reads half a second later. A write that lands before that read won’t be lost.")
         .solution("scenario=paused-holder;pause=10400ms")
-        .check(judge_late_but_harmless),
+        .check(check_late_but_harmless),
     Challenge::new("beat-the-token", "Beat the token")
         .task("The fenced account checks every token, but it only sees a token when its holder writes. Make it lose money without changing any parameters.")
         .start("scenario=unraised;do=;at=0ms")
         .hint("Two writes that arrive in token order are both accepted. What did the second writer read?")
         .solution("scenario=unraised")
-        .check(judge_beat_the_token),
+        .check(check_beat_the_token),
     Challenge::new("two-holders", "Two holders, no clock skew")
         .task("c1 has set its key on A, B, and C. Without changing any clock or parameter, get c2 to acquire the same Redlock while c1 still holds it.")
         .start("scenario=redlock-clock;do=0ms:cut:n1-n7,0ms:cut:n1-n8,1s:heal")
         .hint("These instances keep their keys in memory.")
         .solution("scenario=redlock-clock;do=0ms:cut:n1-n7,0ms:cut:n1-n8,1s:heal,1500ms:crash:n6,1600ms:restart:n6")
-        .check(judge_two_holders),
+        .check(check_two_holders),
 ];
 
-fn judge_late_but_harmless(outcome: &Outcome<'_>) -> Result<(), String> {
+fn check_late_but_harmless(outcome: &Outcome<'_>) -> Result<(), String> {
     if !outcome.run.actions.is_empty() || outcome.value(params::TTL) != Micros::from_secs(10) {
         return Err("Change only the pause.".to_owned());
     }
@@ -39,7 +39,7 @@ fn judge_late_but_harmless(outcome: &Outcome<'_>) -> Result<(), String> {
     }
 }
 
-fn judge_beat_the_token(outcome: &Outcome<'_>) -> Result<(), String> {
+fn check_beat_the_token(outcome: &Outcome<'_>) -> Result<(), String> {
     if outcome.value(params::FENCE_ON_READ)
         || outcome.value(params::TOKENS) != TokenKind::Ordered
         || outcome.value(params::LOCK) != LockKind::Single
@@ -52,7 +52,7 @@ fn judge_beat_the_token(outcome: &Outcome<'_>) -> Result<(), String> {
     }
 }
 
-fn judge_two_holders(outcome: &Outcome<'_>) -> Result<(), String> {
+fn check_two_holders(outcome: &Outcome<'_>) -> Result<(), String> {
     if outcome.has_action("skew") {
         return Err("Leave the clocks unchanged.".to_owned());
     }

@@ -39,7 +39,7 @@ fn paused_holder_timing_matches_chapter() {
         .iter()
         .map(|write| (write.client, tenths(write.arrived_at), write.results[0]))
         .collect();
-    let accepted = |balance| Some(WriteResult::Taken(balance));
+    let accepted = |balance| Some(WriteResult::Accepted(balance));
     assert_eq!(
         writes[..2],
         [(C2, 115, accepted(130)), (C1, 142, accepted(120))]

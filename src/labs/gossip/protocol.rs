@@ -56,21 +56,26 @@ pub struct Round {
     /// The round number. Round 0 is the initial state.
     pub number: u32,
     /// Whether the round ended with anti-entropy.
-    pub repairs: bool,
+    #[serde(rename = "repairs")]
+    pub ran_anti_entropy: bool,
     /// The number of calls made. Rumor calls aren't counted while no node is spreading the update.
     pub calls: u32,
     /// The number of calls lost.
     pub lost: u32,
     /// The number of deliveries of the update, including redundant ones.
-    pub copies: u32,
+    #[serde(rename = "copies")]
+    pub deliveries: u32,
     /// The number of newly informed nodes.
-    pub heard: u32,
+    #[serde(rename = "heard")]
+    pub newly_informed: u32,
     /// The number of nodes that stopped spreading the update in this round.
     pub stopped: u32,
     /// The number of nodes spreading the update after this round.
-    pub telling: u32,
+    #[serde(rename = "telling")]
+    pub infective: u32,
     /// The number of uninformed nodes.
-    pub unaware: u32,
+    #[serde(rename = "unaware")]
+    pub susceptible: u32,
 }
 
 /// A complete simulated run.
@@ -115,14 +120,14 @@ impl Epidemic {
     /// Returns the number of the last round in which any node was newly informed.
     pub fn last_informed_round(&self) -> u32 {
         let mut rounds = self.rounds.iter().rev();
-        let found = rounds.find(|round| round.heard > 0);
+        let found = rounds.find(|round| round.newly_informed > 0);
         found.map_or(0, |round| round.number)
     }
 
     /// Returns the number of deliveries in the whole run. This is the paper's traffic, summed over
     /// all nodes.
     pub fn total_deliveries(&self) -> u32 {
-        self.rounds.iter().map(|round| round.copies).sum()
+        self.rounds.iter().map(|round| round.deliveries).sum()
     }
 }
 
@@ -148,8 +153,8 @@ impl Simulator {
             params,
             nodes: (0..params.nodes).map(node).collect(),
             round: Round {
-                telling: 1,
-                unaware: params.nodes - 1,
+                infective: 1,
+                susceptible: params.nodes - 1,
                 ..Round::default()
             },
             peer_rng: Random::stream(seed, 1),
@@ -165,20 +170,20 @@ impl Simulator {
             anti_entropy_interval: repair,
             ..
         } = self.params;
-        let is_rumor_alive = stop > 0 && self.round.telling > 0;
-        is_rumor_alive || (self.round.unaware > 0 && (stop == 0 || repair > 0))
+        let is_rumor_alive = stop > 0 && self.round.infective > 0;
+        is_rumor_alive || (self.round.susceptible > 0 && (stop == 0 || repair > 0))
     }
 
     fn run_round(&mut self) {
         let number = self.round.number + 1;
         self.round = Round {
             number,
-            repairs: number.is_multiple_of(self.params.anti_entropy_interval),
-            telling: self.round.telling,
-            unaware: self.round.unaware,
+            ran_anti_entropy: number.is_multiple_of(self.params.anti_entropy_interval),
+            infective: self.round.infective,
+            susceptible: self.round.susceptible,
             ..Round::default()
         };
-        if self.round.telling == 0 && !self.round.repairs {
+        if self.round.infective == 0 && !self.round.ran_anti_entropy {
             // No call could have any effect, so skip drawing them.
             return;
         }
@@ -188,12 +193,13 @@ impl Simulator {
                 (0..self.params.fanout).for_each(|_| self.gossip(caller));
             }
         }
-        if self.round.repairs {
+        if self.round.ran_anti_entropy {
             (0..self.nodes.len()).for_each(|caller| self.anti_entropy(caller));
         }
         self.update_counters();
-        self.round.unaware -= self.round.heard;
-        self.round.telling = self.round.telling + self.round.heard - self.round.stopped;
+        self.round.susceptible -= self.round.newly_informed;
+        self.round.infective =
+            self.round.infective + self.round.newly_informed - self.round.stopped;
     }
 
     fn was_informed(&self, node: usize) -> bool {
@@ -250,11 +256,11 @@ impl Simulator {
     }
 
     fn deliver(&mut self, from: usize, to: usize) {
-        self.round.copies += 1;
+        self.round.deliveries += 1;
         let node = &mut self.nodes[to];
         if node.informed_round == NEVER {
             (node.informed_round, node.informed_by) = (self.round.number, from);
-            self.round.heard += 1;
+            self.round.newly_informed += 1;
         }
     }
 

@@ -11,7 +11,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("all-and-cheaply", 
     .solution("scenario=rumour;redundant-limit=1;anti-entropy=20")
     .lesson("Rumor spreading is cheap while most nodes are uninformed, and anti-entropy catches the rest. Its cost doesn’t show up in this message count: every node keeps comparing state, even when nothing has changed.")
     .follow_up("repaired")
-    .check(judge_coverage_on_budget)];
+    .check(check_coverage_on_budget)];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
     Prediction::new("ten-times-the-nodes", Metric::Rounds.id())
@@ -35,7 +35,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
         .explanation("The update is sent about 1.7 times per node, each time to a random peer. The probability that all those calls miss a given node is e to the power of −1.7."),
 ];
 
-fn judge_coverage_on_budget(run: &Outcome<'_>) -> Result<(), String> {
+fn check_coverage_on_budget(run: &Outcome<'_>) -> Result<(), String> {
     if run.value(params::NODES) < 1_000 || run.value(params::MODE) != GossipMode::Push {
         return Err("Use push with at least 1,000 nodes.".to_owned());
     }

@@ -21,22 +21,25 @@ fn round_counts_match_chapter_table() {
 #[test]
 fn push_at_most_doubles_per_round() {
     for round in simulate("scenario=push").rounds {
-        assert!(1_000 - round.unaware <= 1 << round.number, "{round:?}");
+        assert!(1_000 - round.susceptible <= 1 << round.number, "{round:?}");
     }
 }
 
 #[test]
 fn message_loss_slows_gossip_but_misses_no_nodes() {
     let last = simulate("scenario=lossy").last_round();
-    assert!(last.unaware == 0 && last.number > 25, "{last:?}");
+    assert!(last.susceptible == 0 && last.number > 25, "{last:?}");
 }
 
 #[test]
 fn anti_entropy_reaches_nodes_missed_by_rumor() {
     let epidemic = simulate("scenario=repaired");
     let before = epidemic.round(29);
-    assert!(before.telling == 0 && before.unaware > 100, "{before:?}");
-    assert_eq!(epidemic.last_round().unaware, 0);
+    assert!(
+        before.infective == 0 && before.susceptible > 100,
+        "{before:?}"
+    );
+    assert_eq!(epidemic.last_round().susceptible, 0);
 }
 
 #[test]
@@ -63,8 +66,8 @@ fn node_histories_are_causal_and_match_round_counts() {
                     .filter(|node| node.state_after(round.number) == state);
                 u32::try_from(matching.count()).unwrap()
             };
-            assert_eq!(count(NodeState::Susceptible), round.unaware);
-            assert_eq!(count(NodeState::Infective), round.telling);
+            assert_eq!(count(NodeState::Susceptible), round.susceptible);
+            assert_eq!(count(NodeState::Infective), round.infective);
         }
     }
 }

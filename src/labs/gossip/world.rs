@@ -69,7 +69,7 @@ impl World for Gossip {
         &mut self.queue
     }
 
-    fn handle(&mut self, (): (), _duty: EventClass) -> Option<Round> {
+    fn handle(&mut self, (): (), _class: EventClass) -> Option<Round> {
         self.round = self.epidemic.round(self.round.number + 1);
         if !self.is_over() {
             self.queue
@@ -82,7 +82,7 @@ impl World for Gossip {
         if round.calls == 0 {
             return format!("Round {}: no node spreads the update.", round.number);
         }
-        let repairs = if round.repairs {
+        let ran_anti_entropy = if round.ran_anti_entropy {
             ", with anti-entropy"
         } else {
             ""
@@ -96,11 +96,11 @@ impl World for Gossip {
             count => format!(", {}", pluralize(count, "stops", "stop")),
         };
         format!(
-            "Round {}{repairs}: {}{lost}; {} the update for the first time{stopped}. {}.",
+            "Round {}{ran_anti_entropy}: {}{lost}; {} the update for the first time{stopped}. {}.",
             round.number,
             pluralize(round.calls, "call", "calls"),
-            pluralize(round.heard, "node gets", "nodes get"),
-            match round.unaware {
+            pluralize(round.newly_informed, "node gets", "nodes get"),
+            match round.susceptible {
                 0 => "Every node has it".to_owned(),
                 count => pluralize(count, "is still uninformed", "are still uninformed"),
             }
@@ -108,7 +108,7 @@ impl World for Gossip {
     }
 
     fn importance(&self, round: &Round) -> Importance {
-        match (round.unaware, round.heard, round.telling) {
+        match (round.susceptible, round.newly_informed, round.infective) {
             _ if round.calls == 0 => Importance::Routine,
             (0, 1.., _) => Importance::Milestone,
             (1.., _, 0) if round.stopped > 0 => Importance::Setback,
@@ -131,7 +131,7 @@ impl World for Gossip {
             format_rounds(round.number),
             format_rounds(epidemic.last_informed_round()),
         );
-        Some(match (round.unaware, self.is_over()) {
+        Some(match (round.susceptible, self.is_over()) {
             _ if round.number == 0 => format!("One of {total} nodes has the update."),
             (0, true) => format!("All nodes have it after {needed}, at {cost}."),
             (0, false) => format!("All nodes have it after {needed}, but gossip continues."),
@@ -162,9 +162,9 @@ impl World for Gossip {
         let epidemic = history.last().epidemic();
         Some(match metric {
             Metric::Rounds => epidemic.last_informed_round() as f64,
-            Metric::Missed => epidemic.last_round().unaware as f64,
+            Metric::Missed => epidemic.last_round().susceptible as f64,
             Metric::MissedPercent => percent(
-                epidemic.last_round().unaware.into(),
+                epidemic.last_round().susceptible.into(),
                 epidemic.params.nodes.into(),
             )?,
             Metric::Messages => (deliveries_per_node_tenths(epidemic) * 10) as f64,
@@ -176,12 +176,12 @@ impl World for Gossip {
 const INVARIANTS: &[Property<Gossip>] =
     &[
         Property::new("everybody-hears", "Every node gets the update")
-            .promise("Gossip doesn’t stop until every node has the update.")
+            .description("Gossip doesn’t stop until every node has the update.")
             .check(all_nodes_informed),
     ];
 
 fn all_nodes_informed(world: &Gossip) -> Result<(), Violation> {
-    match world.round.unaware {
+    match world.round.susceptible {
         uninformed @ 1.. if world.is_over() => violated(format!(
             "gossip has stopped, and {} not received the update",
             pluralize(uninformed, "node has", "nodes have")

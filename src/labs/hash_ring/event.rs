@@ -13,11 +13,13 @@ pub struct Event {
     /// The ID of the affected node, or 0 for the initial event.
     pub node: u16,
     /// What happened to the node.
-    pub what: EventKind,
+    #[serde(rename = "what")]
+    pub kind: EventKind,
     /// The resulting key movement, or `None` if nothing changed.
     pub effect: Option<Effect>,
     /// The share of keys with no live replica. Applies to the ring scheme.
-    pub without_copy: Share,
+    #[serde(rename = "without_copy")]
+    pub unavailable: Share,
     /// The largest and smallest share of keys among serving nodes.
     pub extremes: Option<(Share, Share)>,
     /// The nodes after the event, used by the visualizations.
@@ -29,7 +31,8 @@ pub struct Event {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum EventKind {
     /// The run started.
-    Began {
+    #[serde(rename = "Began")]
+    Started {
         /// The initial number of nodes.
         nodes: u16,
         /// The total number of points on the ring.
@@ -47,19 +50,21 @@ pub enum EventKind {
     /// The node recovered.
     Recovered,
     /// The node's weight changed.
-    Weighed {
+    #[serde(rename = "Weighed")]
+    Reweighted {
         /// The old weight, as a percentage of a standard node.
         from: u32,
         /// The new weight, as a percentage of a standard node.
         to: u32,
     },
     /// The user's action was invalid.
-    Refused(Refusal),
+    #[serde(rename = "Refused")]
+    Rejected(Rejection),
 }
 
 /// The reason an action was rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub enum Refusal {
+pub enum Rejection {
     /// No node IDs are left.
     Full,
     /// The node does not exist.
@@ -80,12 +85,12 @@ impl Event {
 
     /// Returns the event's narration.
     pub fn describe(&self, params: &Params) -> String {
-        match self.what {
-            EventKind::Began { nodes, points } => {
+        match self.kind {
+            EventKind::Started { nodes, points } => {
                 return self.describe_start(params, nodes, points);
             }
-            EventKind::Refused(refusal) => {
-                return describe_refusal(&format!("n{}", self.node), refusal);
+            EventKind::Rejected(rejection) => {
+                return describe_rejection(&format!("n{}", self.node), rejection);
             }
             _ => {}
         }
@@ -97,8 +102,8 @@ impl Event {
             return format!("{change}: no nodes are left to serve keys.");
         };
         let moved = self.describe_movement(effect, params.scheme);
-        let lost = if self.without_copy > Share::NONE {
-            format!(" {} of keys have no live replica.", self.without_copy)
+        let lost = if self.unavailable > Share::NONE {
+            format!(" {} of keys have no live replica.", self.unavailable)
         } else {
             String::new()
         };
@@ -112,17 +117,17 @@ impl Event {
     /// Describes the change to the node without its effect on keys, such as `n3 fails`.
     pub fn describe_change(&self) -> String {
         let name = format!("n{}", self.node);
-        match self.what {
-            EventKind::Began { .. } | EventKind::Refused(_) => "nothing changes".to_owned(),
+        match self.kind {
+            EventKind::Started { .. } | EventKind::Rejected(_) => "nothing changes".to_owned(),
             EventKind::Joined { weight: 100 } => format!("{name} joins"),
             EventKind::Joined { weight } => format!("{name} joins with weight {weight}%"),
             EventKind::Left => format!("{name} leaves"),
             EventKind::Failed => format!("{name} fails"),
             EventKind::Recovered => format!("{name} recovers"),
-            EventKind::Weighed { from, to: 0 } => {
+            EventKind::Reweighted { from, to: 0 } => {
                 format!("{name} is drained from weight {from}%")
             }
-            EventKind::Weighed { from, to } => {
+            EventKind::Reweighted { from, to } => {
                 format!("{name}’s weight changes from {from}% to {to}%")
             }
         }
@@ -132,7 +137,9 @@ impl Event {
     fn describe_movement(&self, effect: &Effect, scheme: Scheme) -> String {
         if effect.moved == Share::NONE {
             return match scheme {
-                Scheme::Modulo | Scheme::Jump if matches!(self.what, EventKind::Weighed { .. }) => {
+                Scheme::Modulo | Scheme::Jump
+                    if matches!(self.kind, EventKind::Reweighted { .. }) =>
+                {
                     "nothing moves, because this scheme ignores weights".to_owned()
                 }
                 _ => "nothing moves".to_owned(),
@@ -150,16 +157,16 @@ impl Event {
     }
 
     fn describe_direction(&self, effect: &Effect) -> String {
-        if effect.astray > Share::NONE {
+        if effect.collateral > Share::NONE {
             return format!(
                 "{} of that between nodes other than n{}",
-                Share::from_ratio(u128::from(effect.astray.0), u128::from(effect.moved.0)),
+                Share::from_ratio(u128::from(effect.collateral.0), u128::from(effect.moved.0)),
                 self.node
             );
         }
-        let gains = match self.what {
+        let gains = match self.kind {
             EventKind::Joined { .. } | EventKind::Recovered => true,
-            EventKind::Weighed { from, to } => to > from,
+            EventKind::Reweighted { from, to } => to > from,
             _ => false,
         };
         let counterpart = match (effect.other, effect.others) {
@@ -205,16 +212,16 @@ fn share_basis(scheme: Scheme) -> &'static str {
     }
 }
 
-fn describe_refusal(name: &str, refusal: Refusal) -> String {
-    let reason = match refusal {
-        Refusal::Full => {
+fn describe_rejection(name: &str, rejection: Rejection) -> String {
+    let reason = match rejection {
+        Rejection::Full => {
             return "Can’t add a node: this run is out of node names. Start with more nodes instead."
                 .to_owned();
         }
-        Refusal::Absent => "doesn’t exist",
-        Refusal::Down => "is already down",
-        Refusal::Up => "is already up",
-        Refusal::SameWeight => "already has that weight",
+        Rejection::Absent => "doesn’t exist",
+        Rejection::Down => "is already down",
+        Rejection::Up => "is already up",
+        Rejection::SameWeight => "already has that weight",
     };
     format!("{name} {reason}, so nothing changes.")
 }

@@ -307,8 +307,8 @@ mod tests {
     #[test]
     fn variation_matches_theory_within_four_standard_errors() {
         // 20 nodes and 40 rings per virtual node count. Half the interval is 1.96 standard errors.
-        let figures = run_experiment(20, 400).results();
-        let [measured, expected] = figures.plots[0].curves.as_slice() else {
+        let results = run_experiment(20, 400).results();
+        let [measured, expected] = results.plots[0].curves.as_slice() else {
             panic!("two curves")
         };
         for (point, theory) in measured.points.iter().zip(&expected.points) {
@@ -323,8 +323,8 @@ mod tests {
 
     #[test]
     fn every_point_links_to_valid_run() {
-        let figures = run_experiment(5, 30).results();
-        let points = figures.plots.iter().flat_map(|plot| &plot.curves);
+        let results = run_experiment(5, 30).results();
+        let points = results.plots.iter().flat_map(|plot| &plot.curves);
         for point in points
             .filter(|curve| !curve.theory)
             .flat_map(|curve| &curve.points)
@@ -332,14 +332,14 @@ mod tests {
             let run = point.run.as_deref().unwrap();
             assert_eq!(link::decode(&LAB, run).notices, []);
         }
-        let histogram = figures.plots.last().unwrap();
+        let histogram = results.plots.last().unwrap();
         assert_eq!(histogram.bins.iter().map(|bin| bin.count).sum::<u64>(), 3);
     }
 
     #[test]
     fn plots_are_empty_before_first_ring() {
-        let figures = run_experiment(5, 0);
-        assert_eq!(figures.done(), 1);
+        let results = run_experiment(5, 0);
+        assert_eq!(results.done(), 1);
         let empty = BalanceExperiment::new(&Run::new(&LAB)).results();
         assert!(empty.plots.iter().all(|plot| plot.bins.is_empty()));
     }

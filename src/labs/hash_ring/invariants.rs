@@ -8,13 +8,13 @@ use hb_sim::{Property, Violation, violated};
 /// The invariants, in display order.
 pub(super) const ALL: &[Property<HashRing>] = &[
     Property::new("least-movement", "Only the changed node’s keys move")
-        .promise("When a node joins, leaves, fails, recovers, or is resized, no key moves between two other nodes.")
+        .description("When a node joins, leaves, fails, recovers, or is resized, no key moves between two other nodes.")
         .check(minimal_movement),
     Property::new("copy-up", "Every key has a live replica")
-        .promise("At least one node that stores each key is up. Replicas are checked only for the ring; every scheme needs at least one serving node.")
+        .description("At least one node that stores each key is up. Replicas are checked only for the ring; every scheme needs at least one serving node.")
         .check(has_live_replica),
     Property::new("within-bound", "No node exceeds its load bound")
-        .promise("No node holds more than (1 + ε) times its fair share of keys, rounded up. Only the bounded-loads scheme enforces this.")
+        .description("No node holds more than (1 + ε) times its fair share of keys, rounded up. Only the bounded-loads scheme enforces this.")
         .check(within_bound),
 ];
 
@@ -23,9 +23,9 @@ fn minimal_movement(world: &HashRing) -> Result<(), Violation> {
         return Ok(());
     };
     match event.effect {
-        Some(effect) if effect.astray > Share::NONE => violated(format!(
+        Some(effect) if effect.collateral > Share::NONE => violated(format!(
             "n{} changed, but {} of keys moved between other nodes.",
-            event.node, effect.astray
+            event.node, effect.collateral
         )),
         _ => Ok(()),
     }
@@ -38,7 +38,7 @@ fn has_live_replica(world: &HashRing) -> Result<(), Violation> {
     if event.extremes.is_none() {
         return violated("No node is available to serve keys.");
     }
-    if event.without_copy > Share::NONE {
+    if event.unavailable > Share::NONE {
         let reason = match world.params().replicas {
             1 => "their only replica is down".to_owned(),
             2 => "both of their replicas are down".to_owned(),
@@ -46,7 +46,7 @@ fn has_live_replica(world: &HashRing) -> Result<(), Violation> {
         };
         return violated(format!(
             "{} of keys are unavailable: {reason}.",
-            event.without_copy
+            event.unavailable
         ));
     }
     Ok(())

@@ -25,7 +25,7 @@ pub mod view;
 pub mod world;
 
 pub use declaration::{LAB, Metric};
-pub use event::{Event, EventKind, Refusal};
+pub use event::{Event, EventKind, Rejection};
 pub use key_counter::{KeyCounter, KeyStats, NodeLoad, SchemeSet, SchemeStats};
 pub use movement::Effect;
 pub use params::Params;

@@ -22,7 +22,8 @@ pub struct Effect {
     /// For other schemes, it is measured on the first keys, up to [`SAMPLE_SIZE`].
     pub moved: Share,
     /// The share of keys that moved between two nodes other than the changed one.
-    pub astray: Share,
+    #[serde(rename = "astray")]
+    pub collateral: Share,
     /// The number of other nodes that exchanged keys with the changed node.
     pub others: u16,
     /// The other node's ID, if there is exactly one.
@@ -81,7 +82,7 @@ impl Effect {
         let theory = theory::moved(scheme, before.ring.nodes(), after.ring.nodes(), node, kind);
         Self {
             moved: flows.moved,
-            astray: flows.collateral,
+            collateral: flows.collateral,
             others: u16::try_from(flows.others.len()).unwrap_or(u16::MAX),
             other: match flows.others.as_slice() {
                 [only] => Some(*only),

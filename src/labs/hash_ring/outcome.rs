@@ -18,7 +18,7 @@ pub fn outcome(world: &HashRing) -> Option<String> {
     let ring = world.ring();
     let moved = |scheme| moved(world.params(), event, (before, ring), scheme);
     let (change, share) = (event.describe_change(), moved(selected));
-    let (lost, collateral) = (event.without_copy, event.effect?.astray);
+    let (lost, collateral) = (event.unavailable, event.effect?.collateral);
     if lost > Share::NONE {
         return Some(format!(
             "{change}: {lost} of keys have no live replica, and {share} move on the ring."
@@ -32,7 +32,7 @@ pub fn outcome(world: &HashRing) -> Option<String> {
         ));
     }
     let is_repeat_failure =
-        event.what == EventKind::Failed && before.nodes().iter().any(|node| !node.up);
+        event.kind == EventKind::Failed && before.nodes().iter().any(|node| !node.up);
     if is_repeat_failure && selected == Scheme::Ring {
         return Some(format!(
             "{change} too, but {} is lost: {share} move on the ring.",
@@ -62,8 +62,8 @@ pub(super) fn covered_invariants(world: &HashRing) -> &'static [&'static str] {
     };
     let has_collateral = event
         .effect
-        .is_some_and(|effect| effect.astray > Share::NONE);
-    match (has_collateral, event.without_copy > Share::NONE) {
+        .is_some_and(|effect| effect.collateral > Share::NONE);
+    match (has_collateral, event.unavailable > Share::NONE) {
         (true, true) => &["least-movement", "copy-up"],
         (true, false) => &["least-movement"],
         (false, true) => &["copy-up"],
@@ -86,7 +86,7 @@ pub fn moved(
         return moved_by_modulo(params, before, ring);
     }
     let sampled = |ring: &Ring| SampledRing::new(Params { scheme, ..*params }, ring.clone());
-    Effect::between(&sampled(before), &sampled(ring), event.node, event.what).moved
+    Effect::between(&sampled(before), &sampled(ring), event.node, event.kind).moved
 }
 
 /// Names the keys known not to be lost. Only a sample is checked, so the claim extends to all keys

@@ -45,31 +45,33 @@ impl fmt::Display for Share {
 /// A theoretical value, as a fraction in lowest terms.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Fraction {
-    above: u64,
-    below: u64,
+    #[serde(rename = "above")]
+    numerator: u64,
+    #[serde(rename = "below")]
+    denominator: u64,
 }
 
 impl Fraction {
-    /// Reduces `above` / `below` to lowest terms. 0/0 becomes 0/1.
+    /// Reduces `numerator` / `denominator` to lowest terms. 0/0 becomes 0/1.
     pub fn new(numerator: u64, denominator: u64) -> Self {
         let divisor = gcd(numerator, denominator).max(1);
         Self {
-            above: numerator / divisor,
-            below: (denominator / divisor).max(1),
+            numerator: numerator / divisor,
+            denominator: (denominator / divisor).max(1),
         }
     }
 
     /// Converts the fraction to the nearest share.
     pub fn share(self) -> Share {
-        Share::from_ratio(u128::from(self.above), u128::from(self.below))
+        Share::from_ratio(u128::from(self.numerator), u128::from(self.denominator))
     }
 }
 
 impl fmt::Display for Fraction {
     /// Formats as `1/11 = 9.1%`, or as just the percentage if the fraction is trivial or unwieldy.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if (2..1_000).contains(&self.below) && self.above > 0 {
-            write!(f, "{}/{} = ", self.above, self.below)?;
+        if (2..1_000).contains(&self.denominator) && self.numerator > 0 {
+            write!(f, "{}/{} = ", self.numerator, self.denominator)?;
         }
         self.share().fmt(f)
     }

@@ -10,25 +10,25 @@ pub(super) const CHALLENGES: &[Challenge] = &[
         .start("scenario=one-point;do=")
         .hint("Variation shrinks with the square root of the number of virtual nodes.")
         .solution("scenario=one-point;vnodes=1000;do=")
-        .check(judge_balanced_ring),
+        .check(check_balanced_ring),
     Challenge::new("two-fail-nothing-lost", "Two failures, no data loss")
         .task("With ten nodes and two replicas per key, fail two nodes without any key losing both replicas.")
         .start("scenario=two-fail;do=")
         .hint("With many virtual nodes, every pair of nodes is adjacent somewhere on the ring. When is that not true?")
         .solution("scenario=two-fail;vnodes=1;do=1s:fail:n3,2s:fail:n7")
-        .check(judge_no_data_loss),
+        .check(check_no_data_loss),
     Challenge::new("cheap-jump", "Remove a node cheaply")
         .task("With jump hashing, permanently remove one of ten nodes while moving at most 15% of the keys.")
         .start("scenario=jump-middle;do=")
         .hint("Jump hashing uses list indexes, not names. Which node can leave without shifting the others?")
         .solution("scenario=jump-middle;do=1s:remove:n10")
-        .check(judge_cheap_removal),
+        .check(check_cheap_removal),
     Challenge::new("bound-and-ring", "Balance with few virtual nodes")
         .task("With ten nodes and ten virtual nodes each, add n11 while moving less than a third of the keys. The most loaded node may hold at most 10.5%.")
         .start("scenario=bounded;scheme=ring;do=1s:add:100%")
         .hint("A full node can pass keys to the next one. The smaller ε is, the more keys are displaced.")
         .solution("scenario=bounded;slack=5%;do=1s:add:100%")
-        .check(judge_bounded_balance),
+        .check(check_bounded_balance),
 ];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
@@ -68,7 +68,7 @@ fn require_ten_nodes(outcome: &Outcome<'_>) -> Result<(), String> {
     Ok(())
 }
 
-fn judge_balanced_ring(outcome: &Outcome<'_>) -> Result<(), String> {
+fn check_balanced_ring(outcome: &Outcome<'_>) -> Result<(), String> {
     require_ten_nodes(outcome)?;
     if outcome.value(params::SCHEME) != SchemeKind::Ring {
         return Err("Use the ring scheme.".to_owned());
@@ -85,7 +85,7 @@ fn judge_balanced_ring(outcome: &Outcome<'_>) -> Result<(), String> {
     Ok(())
 }
 
-fn judge_no_data_loss(outcome: &Outcome<'_>) -> Result<(), String> {
+fn check_no_data_loss(outcome: &Outcome<'_>) -> Result<(), String> {
     require_ten_nodes(outcome)?;
     if outcome.value(params::SCHEME) != SchemeKind::Ring || outcome.value(params::REPLICAS) != 2 {
         return Err("Use the ring scheme with two replicas.".to_owned());
@@ -99,7 +99,7 @@ fn judge_no_data_loss(outcome: &Outcome<'_>) -> Result<(), String> {
     Ok(())
 }
 
-fn judge_cheap_removal(outcome: &Outcome<'_>) -> Result<(), String> {
+fn check_cheap_removal(outcome: &Outcome<'_>) -> Result<(), String> {
     if outcome.value(params::SCHEME) != SchemeKind::Jump {
         return Err("Use jump hashing.".to_owned());
     }
@@ -113,7 +113,7 @@ fn judge_cheap_removal(outcome: &Outcome<'_>) -> Result<(), String> {
     Ok(())
 }
 
-fn judge_bounded_balance(outcome: &Outcome<'_>) -> Result<(), String> {
+fn check_bounded_balance(outcome: &Outcome<'_>) -> Result<(), String> {
     if outcome.value(params::NODES) != 10 || outcome.value(params::VNODES) != 10 {
         return Err("Use ten nodes with ten virtual nodes each.".to_owned());
     }

@@ -182,8 +182,8 @@ proptest! {
             let narration = entry.event.describe(history.last().params());
             prop_assert!(narration.ends_with('.') && narration.len() > 10, "{narration}");
         }
-        for probe in LAB.metrics {
-            prop_assert!(LAB.engine.metric(&run, probe.id).is_some_and(|value| value >= 0));
+        for metric in LAB.metrics {
+            prop_assert!(LAB.engine.metric(&run, metric.id).is_some_and(|value| value >= 0));
         }
     }
 
@@ -192,9 +192,9 @@ proptest! {
         let run = run.with(params::SCHEME, SchemeKind::Ring);
         let history: History<HashRing> = History::simulate(&run);
         for (event, before, after) in ring_transitions(&history) {
-            let gains = match event.what {
+            let gains = match event.kind {
                 EventKind::Joined { .. } | EventKind::Recovered => true,
-                EventKind::Weighed { from, to } => to > from,
+                EventKind::Reweighted { from, to } => to > from,
                 _ => false,
             };
             let mut moved = 0_u32;
@@ -202,12 +202,12 @@ proptest! {
                 let (old_owner, new_owner) = (before.owner(before.hash(key), NodeFilter::Up), after.owner(after.hash(key), NodeFilter::Up));
                 if old_owner != new_owner {
                     moved += 1;
-                    prop_assert_eq!(if gains { new_owner } else { old_owner }, Some(event.node), "{:?}", event.what);
+                    prop_assert_eq!(if gains { new_owner } else { old_owner }, Some(event.node), "{:?}", event.kind);
                 }
             }
             // For a share measured on 500 keys, five standard errors are at most 0.112.
             let reported = event.effect.map_or(0.0, |effect| f64::from(effect.moved.0) / 1e6);
-            prop_assert!((f64::from(moved) / 500.0 - reported).abs() < 0.12, "{reported}: {:?}", event.what);
+            prop_assert!((f64::from(moved) / 500.0 - reported).abs() < 0.12, "{reported}: {:?}", event.kind);
         }
     }
 
@@ -216,7 +216,7 @@ proptest! {
         let run = run.with(params::SCHEME, SchemeKind::Rendezvous);
         let history: History<HashRing> = History::simulate(&run);
         for entry in history.entries() {
-            prop_assert!(entry.event.effect.is_none_or(|effect| effect.astray == Share::NONE));
+            prop_assert!(entry.event.effect.is_none_or(|effect| effect.collateral == Share::NONE));
         }
     }
 

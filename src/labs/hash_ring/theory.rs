@@ -20,7 +20,7 @@ pub fn moved(
     kind: EventKind,
 ) -> Option<Fraction> {
     let (old_ids, new_ids) = (serving(before), serving(after));
-    if old_ids == new_ids && !matches!(kind, EventKind::Weighed { .. }) {
+    if old_ids == new_ids && !matches!(kind, EventKind::Reweighted { .. }) {
         return Some(Fraction::new(0, 1));
     }
     match scheme {
@@ -164,7 +164,7 @@ mod tests {
     fn reweighting_moves_change_in_weight_share() {
         let mut after = nodes(10);
         after[0].weight = 200;
-        let kind = EventKind::Weighed { from: 100, to: 200 };
+        let kind = EventKind::Reweighted { from: 100, to: 200 };
         let actual = moved(Scheme::Ring, &nodes(10), &after, 1, kind);
         // 2/11 − 1/10.
         assert_eq!(actual, Some(Fraction::new(9, 110)));

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::declaration::LAB;
-use super::event::{Event, EventKind, Refusal};
+use super::event::{Event, EventKind, Rejection};
 use super::movement::{self, Effect, SampledRing};
 use super::params::{Params, max_node_id};
 use super::share::Share;
@@ -82,7 +82,7 @@ impl HashRing {
 
     fn join(&mut self, weight: u32) -> Event {
         let Some(id) = self.next_free_id() else {
-            return self.reject(0, Refusal::Full);
+            return self.reject(0, Rejection::Full);
         };
         self.highest_id = self.highest_id.max(id);
         let node = Node {
@@ -100,7 +100,7 @@ impl HashRing {
 
     fn fail(&mut self, node: Node) -> Event {
         if !node.up {
-            return self.reject(node.id, Refusal::Down);
+            return self.reject(node.id, Rejection::Down);
         }
         self.change(node.id, EventKind::Failed, |ring| {
             ring.set_up(node.id, false);
@@ -109,7 +109,7 @@ impl HashRing {
 
     fn recover(&mut self, node: Node) -> Event {
         if node.up {
-            return self.reject(node.id, Refusal::Up);
+            return self.reject(node.id, Rejection::Up);
         }
         self.change(node.id, EventKind::Recovered, |ring| {
             ring.set_up(node.id, true);
@@ -118,9 +118,9 @@ impl HashRing {
 
     fn set_weight(&mut self, node: Node, weight: u32) -> Event {
         if node.weight == weight {
-            return self.reject(node.id, Refusal::SameWeight);
+            return self.reject(node.id, Rejection::SameWeight);
         }
-        let kind = EventKind::Weighed {
+        let kind = EventKind::Reweighted {
             from: node.weight,
             to: weight,
         };
@@ -138,12 +138,12 @@ impl HashRing {
         self.make_event(node, kind, Some(effect))
     }
 
-    fn reject(&self, node: u16, refusal: Refusal) -> Event {
-        self.make_event(node, EventKind::Refused(refusal), None)
+    fn reject(&self, node: u16, rejection: Rejection) -> Event {
+        self.make_event(node, EventKind::Rejected(rejection), None)
     }
 
     fn make_event(&self, node: u16, kind: EventKind, effect: Option<Effect>) -> Event {
-        let without_copy = match self.params.scheme {
+        let unavailable = match self.params.scheme {
             Scheme::Ring => {
                 movement::unavailable_share(self.ring(), self.params.keys, self.params.replicas)
             }
@@ -151,9 +151,9 @@ impl HashRing {
         };
         Event {
             node,
-            what: kind,
+            kind,
             effect,
-            without_copy,
+            unavailable,
             extremes: self.extremes(),
             nodes: self.ring().nodes().to_vec(),
         }
@@ -238,8 +238,8 @@ impl World for HashRing {
         &mut self.queue
     }
 
-    fn handle(&mut self, _planned: Start, _duty: EventClass) -> Option<Event> {
-        let kind = EventKind::Began {
+    fn handle(&mut self, _scheduled: Start, _class: EventClass) -> Option<Event> {
+        let kind = EventKind::Started {
             nodes: self.params.nodes,
             points: u32::try_from(self.ring().points().len()).unwrap_or(u32::MAX),
         };
@@ -254,7 +254,7 @@ impl World for HashRing {
         self.before = None;
         let event = match (action.kind, self.node(id)) {
             ("add", _) => self.join(amount),
-            (_, None) => self.reject(id, Refusal::Absent),
+            (_, None) => self.reject(id, Rejection::Absent),
             ("remove", Some(_)) => self.leave(id),
             ("fail", Some(node)) => self.fail(node),
             ("recover", Some(node)) => self.recover(node),
@@ -299,7 +299,7 @@ impl World for HashRing {
             Metric::VariationPermille => permille(world.variation()) as f64,
             Metric::UnavailablePermille => {
                 let last = history.entries().last();
-                last.map_or(0, |entry| entry.event.without_copy.permille()) as f64
+                last.map_or(0, |entry| entry.event.unavailable.permille()) as f64
             }
             Metric::HottestPermille => permille(world.hottest_share()) as f64,
         })

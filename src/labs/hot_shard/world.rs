@@ -88,7 +88,7 @@ impl World for HotShard {
         &mut self.queue
     }
 
-    fn handle(&mut self, tenths: u32, _duty: EventClass) -> Option<Event> {
+    fn handle(&mut self, tenths: u32, _class: EventClass) -> Option<Event> {
         self.tenths = tenths;
         let loads = self.loads();
         let (fullest, load) = loads.fullest();
@@ -179,7 +179,7 @@ impl World for HotShard {
 
 /// What the lab promises.
 const PROMISES: &[Property<HotShard>] = &[Property::new("all-served", "No request is throttled")
-    .promise("No shard receives more requests per second than it can handle.")
+    .description("No shard receives more requests per second than it can handle.")
     .check(all_served)];
 
 fn all_served(world: &HotShard) -> Result<(), Violation> {

@@ -82,8 +82,8 @@ pub(super) fn on_request(bank: &mut Bank, request: Request, ctx: Ctx<'_, '_>) ->
     };
     start_step(bank, free_id.unwrap_or(u8::MAX), Job { request, step }, ctx);
     match request.key {
-        Some(key) => Note::Looks(key),
-        None => Note::Begins(request.amount),
+        Some(key) => Note::LookupStarted(key),
+        None => Note::PaymentStarted(request.amount),
     }
 }
 
@@ -92,14 +92,14 @@ pub(super) fn resume_jobs(bank: &mut Bank, ctx: Ctx<'_, '_>) -> Option<Note> {
     for (id, job) in bank.jobs.clone() {
         start_step(bank, id, job, ctx);
     }
-    (!bank.jobs.is_empty()).then_some(Note::GoesOn)
+    (!bank.jobs.is_empty()).then_some(Note::Resumed)
 }
 
 impl Payments {
     /// Completes a job's current step.
     pub(super) fn finish_step(&self, bank: &mut Bank, id: u8, ctx: Ctx<'_, '_>) -> Note {
         let Some(job) = bank.jobs.remove(&id) else {
-            return Note::NoUse;
+            return Note::Ignored;
         };
         match (job.step, job.request.key) {
             (Step::Lookup | Step::Wait, Some(key)) => self.finish_lookup(bank, (id, job, key), ctx),
@@ -123,10 +123,10 @@ impl Payments {
         if self.is_key_store_down(ctx) {
             if self.0.fail_open {
                 start_step(bank, id, pay_job, ctx);
-                return Note::PaysBlindly(key);
+                return Note::FailedOpen(key);
             }
-            respond(request, Response::TryLater, ctx);
-            return Note::CannotLook(key);
+            respond(request, Response::Unavailable, ctx);
+            return Note::FailedClosed(key);
         }
         // The unique index blocks a second insert of the same key until the first commits.
         let holds_key = |other: &Job| other.request.key == Some(key) && other.step == Step::Pay;
@@ -136,16 +136,16 @@ impl Payments {
                 ..job
             };
             start_step(bank, id, wait, ctx);
-            return Note::Waits(key);
+            return Note::KeyInProgress(key);
         }
         match self.find_key(bank, key, ctx.now()) {
             Some(record) if record.amount != request.amount && self.0.checks_payload => {
-                respond(request, Response::OtherAmount, ctx);
-                Note::Differs(key, record.amount, request.amount)
+                respond(request, Response::PayloadMismatch, ctx);
+                Note::PayloadMismatch(key, record.amount, request.amount)
             }
             Some(_) => {
-                respond(request, Response::Repeated, ctx);
-                Note::Knows(key)
+                respond(request, Response::Replayed, ctx);
+                Note::KeyFound(key)
             }
             None => {
                 let next = match self.0.key_storage {
@@ -156,7 +156,7 @@ impl Payments {
                     KeyStorage::SameTransaction | KeyStorage::AfterPayment => pay_job,
                 };
                 start_step(bank, id, next, ctx);
-                Note::IsNew(key)
+                Note::KeyNotFound(key)
             }
         }
     }
@@ -171,7 +171,7 @@ impl Payments {
         let store = key.map(|_| self.0.key_storage);
         let crashes = store != Some(KeyStorage::BeforePayment) && self.maybe_crash(bank, ctx);
         if crashes && store == Some(KeyStorage::SameTransaction) {
-            return Note::RollsBack(amount);
+            return Note::RolledBack(amount);
         }
         bank.payments.push(Payment { attempt, amount });
         let balance = balance(bank);
@@ -190,9 +190,9 @@ impl Payments {
             Some(key) => {
                 store_key(bank, key, job.request, ctx);
                 wake_waiters(bank, key, ctx);
-                Note::PaysAndStores(amount, balance, key)
+                Note::PaidAndStored(amount, balance, key)
             }
-            None => Note::Pays(amount, balance),
+            None => Note::Paid(amount, balance),
         }
     }
 
@@ -217,9 +217,9 @@ impl Payments {
             start_step(bank, id, next, ctx);
         }
         if is_stored {
-            Note::Stores(key)
+            Note::KeyStored(key)
         } else {
-            Note::CannotStore(key)
+            Note::KeyNotStored(key)
         }
     }
 
@@ -251,7 +251,7 @@ impl Payments {
 }
 
 fn respond(request: Request, respond: Response, ctx: Ctx<'_, '_>) {
-    ctx.send(PHONE, Message::Answer(request.attempt, respond));
+    ctx.send(PHONE, Message::Response(request.attempt, respond));
 }
 
 /// Starts a job's next step.

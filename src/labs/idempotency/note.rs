@@ -11,98 +11,119 @@ use super::report::euros;
 pub enum Note {
     /// The phone sent a request. Includes the attempt, amount, key, and whether the previous
     /// attempt used the same key.
-    Asks(u8, i64, Option<Key>, bool),
+    #[serde(rename = "Asks")]
+    RequestSent(u8, i64, Option<Key>, bool),
     /// The phone received a response.
-    Hears(Response),
+    #[serde(rename = "Hears")]
+    ResponseReceived(Response),
     /// The phone already had a response.
-    HasHeard,
+    #[serde(rename = "HasHeard")]
+    DuplicateResponse,
     /// The phone gave up after this many attempts.
-    GivesUp(u8),
+    #[serde(rename = "GivesUp")]
+    GaveUp(u8),
     /// The bank started looking up the key.
-    Looks(Key),
+    #[serde(rename = "Looks")]
+    LookupStarted(Key),
     /// The request has no key, so the bank started the payment.
-    Begins(i64),
+    #[serde(rename = "Begins")]
+    PaymentStarted(i64),
     /// The key was not found.
-    IsNew(Key),
+    #[serde(rename = "IsNew")]
+    KeyNotFound(Key),
     /// The key was found, so the request is a duplicate.
-    Knows(Key),
+    #[serde(rename = "Knows")]
+    KeyFound(Key),
     /// Another request with this key is in progress.
-    Waits(Key),
+    #[serde(rename = "Waits")]
+    KeyInProgress(Key),
     /// The key was first used with one amount and is now reused with another.
-    Differs(Key, i64, i64),
+    #[serde(rename = "Differs")]
+    PayloadMismatch(Key, i64, i64),
     /// The key store is down, so the bank rejected the request.
-    CannotLook(Key),
+    #[serde(rename = "CannotLook")]
+    FailedClosed(Key),
     /// The key store is down, but the bank started the payment anyway.
-    PaysBlindly(Key),
+    #[serde(rename = "PaysBlindly")]
+    FailedOpen(Key),
     /// The key store is down, so the key was not stored.
-    CannotStore(Key),
+    #[serde(rename = "CannotStore")]
+    KeyNotStored(Key),
     /// The bank transferred the money. Includes the amount and the new balance.
-    Pays(i64, i64),
+    #[serde(rename = "Pays")]
+    Paid(i64, i64),
     /// The bank transferred the money and stored the key in one transaction.
-    PaysAndStores(i64, i64, Key),
+    #[serde(rename = "PaysAndStores")]
+    PaidAndStored(i64, i64, Key),
     /// The bank stored the key.
-    Stores(Key),
+    #[serde(rename = "Stores")]
+    KeyStored(Key),
     /// The bank crashed before the commit.
-    RollsBack(i64),
+    #[serde(rename = "RollsBack")]
+    RolledBack(i64),
     /// The bank resumed its jobs after a restart.
-    GoesOn,
+    #[serde(rename = "GoesOn")]
+    Resumed,
     /// The event had no effect.
-    NoUse,
+    #[serde(rename = "NoUse")]
+    Ignored,
 }
 
 impl Note {
     /// Returns the narration sentence, without its subject.
     pub fn describe(self) -> String {
         match self {
-            Self::Asks(attempt, amount, key, is_same_key) => {
+            Self::RequestSent(attempt, amount, key, is_same_key) => {
                 describe_request(attempt, amount, key, is_same_key)
             }
-            Self::Hears(response) => describe_response(response).to_owned(),
-            Self::HasHeard => "already has a response".to_owned(),
-            Self::GivesUp(attempts) => {
+            Self::ResponseReceived(response) => describe_response(response).to_owned(),
+            Self::DuplicateResponse => "already has a response".to_owned(),
+            Self::GaveUp(attempts) => {
                 format!("gives up after attempt {attempts}, not knowing whether Ben was paid")
             }
-            Self::Looks(key) => format!("looks up {}", key_label(key)),
-            Self::Begins(amount) => {
+            Self::LookupStarted(key) => format!("looks up {}", key_label(key)),
+            Self::PaymentStarted(amount) => {
                 format!("has no key to look up, so it starts paying €{amount}")
             }
-            Self::IsNew(key) => format!("doesn’t find {} and starts the payment", key_label(key)),
-            Self::Knows(key) => format!(
+            Self::KeyNotFound(key) => {
+                format!("doesn’t find {} and starts the payment", key_label(key))
+            }
+            Self::KeyFound(key) => format!(
                 "finds {} and replays the stored “done” without moving money",
                 key_label(key)
             ),
-            Self::Waits(key) => format!(
+            Self::KeyInProgress(key) => format!(
                 "is already processing a request with {}, so this one waits",
                 key_label(key)
             ),
-            Self::Differs(key, original, requested) => format!(
+            Self::PayloadMismatch(key, original, requested) => format!(
                 "rejects the request: {} was used for €{original}, not €{requested}",
                 key_label(key)
             ),
-            Self::CannotLook(key) => {
+            Self::FailedClosed(key) => {
                 format!("can’t look up {} and rejects the request", key_label(key))
             }
-            Self::PaysBlindly(key) => {
+            Self::FailedOpen(key) => {
                 format!(
                     "can’t look up {} but starts the payment anyway",
                     key_label(key)
                 )
             }
-            Self::CannotStore(key) => format!("can’t store {}", key_label(key)),
-            Self::Pays(amount, balance) => {
+            Self::KeyNotStored(key) => format!("can’t store {}", key_label(key)),
+            Self::Paid(amount, balance) => {
                 format!("transfers €{amount} to Ben; Ada has {}", euros(balance))
             }
-            Self::PaysAndStores(amount, balance, key) => format!(
+            Self::PaidAndStored(amount, balance, key) => format!(
                 "transfers €{amount} to Ben and stores {} in one transaction; Ada has {}",
                 key_label(key),
                 euros(balance)
             ),
-            Self::Stores(key) => format!("stores {}", key_label(key)),
-            Self::RollsBack(amount) => {
+            Self::KeyStored(key) => format!("stores {}", key_label(key)),
+            Self::RolledBack(amount) => {
                 format!("crashes before the commit: the €{amount} transfer rolls back")
             }
-            Self::GoesOn => "continues its work".to_owned(),
-            Self::NoUse => "ignores it".to_owned(),
+            Self::Resumed => "continues its work".to_owned(),
+            Self::Ignored => "ignores it".to_owned(),
         }
     }
 }
@@ -122,8 +143,8 @@ fn describe_request(attempt: u8, amount: i64, key: Option<Key>, is_same_key: boo
 
 const fn describe_response(response: Response) -> &'static str {
     match response {
-        Response::Done | Response::Repeated => "shows “done”",
-        Response::OtherAmount => "shows an error: the key was used for a different request",
-        Response::TryLater => "will retry",
+        Response::Done | Response::Replayed => "shows “done”",
+        Response::PayloadMismatch => "shows an error: the key was used for a different request",
+        Response::Unavailable => "will retry",
     }
 }

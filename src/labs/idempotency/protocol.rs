@@ -64,11 +64,14 @@ pub enum Response {
     /// The payment was just made.
     Done,
     /// The payment was made earlier, and this is the stored response.
-    Repeated,
+    #[serde(rename = "Repeated")]
+    Replayed,
     /// The key was already used with a different amount.
-    OtherAmount,
+    #[serde(rename = "OtherAmount")]
+    PayloadMismatch,
     /// The key store is unavailable.
-    TryLater,
+    #[serde(rename = "TryLater")]
+    Unavailable,
 }
 
 /// A message between the phone and the bank.
@@ -77,14 +80,16 @@ pub enum Message {
     /// A payment request from the phone.
     Pay(Request),
     /// The bank's response to the given attempt.
-    Answer(u8, Response),
+    #[serde(rename = "Answer")]
+    Response(u8, Response),
 }
 
 /// A node's timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum Timer {
     /// The phone timed out waiting for a response.
-    Patience,
+    #[serde(rename = "Patience")]
+    Timeout,
     /// The bank finished a step of the job with this ID.
     Step(u8),
 }
@@ -99,7 +104,7 @@ impl Payments {
     fn send_request(&self, phone: &mut Phone, ctx: &mut Context<'_, Self>) -> Note {
         if phone.attempts >= self.0.max_attempts {
             phone.gave_up = true;
-            return Note::GivesUp(phone.attempts);
+            return Note::GaveUp(phone.attempts);
         }
         let previous_key = self.0.key(phone.attempts);
         phone.attempts = phone.attempts.saturating_add(1);
@@ -116,9 +121,9 @@ impl Payments {
         } else {
             Micros::ZERO
         };
-        ctx.set_timer(Timer::Patience, self.0.timeout.max(min_timeout));
+        ctx.set_timer(Timer::Timeout, self.0.timeout.max(min_timeout));
         let is_same_key = attempt > 1 && request.key == previous_key;
-        Note::Asks(attempt, request.amount, request.key, is_same_key)
+        Note::RequestSent(attempt, request.amount, request.key, is_same_key)
     }
 
     /// Handles the bank's response to an attempt.
@@ -129,13 +134,13 @@ impl Payments {
         ctx: &mut Context<'_, Self>,
     ) -> Note {
         if phone.displayed.is_some() {
-            return Note::HasHeard;
+            return Note::DuplicateResponse;
         }
-        if response != Response::TryLater {
-            ctx.cancel_timer(Timer::Patience);
+        if response != Response::Unavailable {
+            ctx.cancel_timer(Timer::Timeout);
             phone.displayed = Some((response, self.0.amount(attempt)));
         }
-        Note::Hears(response)
+        Note::ResponseReceived(response)
     }
 }
 
@@ -177,20 +182,20 @@ impl Protocol for Payments {
         ctx: &mut Context<'_, Self>,
     ) {
         let note = match (node, message) {
-            (Node::Phone(phone), Message::Answer(attempt, response)) => {
+            (Node::Phone(phone), Message::Response(attempt, response)) => {
                 self.on_response(phone, (attempt, response), ctx)
             }
             (Node::Bank(bank), Message::Pay(request)) => on_request(bank, request, ctx),
-            _ => Note::NoUse,
+            _ => Note::Ignored,
         };
         ctx.note(note);
     }
 
     fn on_timer(&self, node: &mut Node, timer: Timer, ctx: &mut Context<'_, Self>) {
         let note = match (node, timer) {
-            (Node::Phone(phone), Timer::Patience) => self.send_request(phone, ctx),
+            (Node::Phone(phone), Timer::Timeout) => self.send_request(phone, ctx),
             (Node::Bank(bank), Timer::Step(id)) => self.finish_step(bank, id, ctx),
-            _ => Note::NoUse,
+            _ => Note::Ignored,
         };
         ctx.note(note);
     }
@@ -208,7 +213,7 @@ impl Protocol for Payments {
 
     /// Drops the responses to the first attempts, as configured.
     fn is_intercepted(&self, _: NodeId, message: &Message) -> bool {
-        matches!(message, Message::Answer(attempt, _) if *attempt <= self.0.lost_responses)
+        matches!(message, Message::Response(attempt, _) if *attempt <= self.0.lost_responses)
     }
 
     fn label(&self, message: &Message) -> Label {
@@ -218,9 +223,9 @@ impl Protocol for Payments {
                 let text = format!("pay €{}{}", request.amount, key.unwrap_or_default());
                 Label::request(text).attempt(request.attempt.into())
             }
-            Message::Answer(_, Response::Done | Response::Repeated) => Label::reply("done"),
-            Message::Answer(_, Response::OtherAmount) => Label::reply("422, key reused"),
-            Message::Answer(_, Response::TryLater) => Label::reply("503, try later"),
+            Message::Response(_, Response::Done | Response::Replayed) => Label::reply("done"),
+            Message::Response(_, Response::PayloadMismatch) => Label::reply("422, key reused"),
+            Message::Response(_, Response::Unavailable) => Label::reply("503, try later"),
         }
     }
 
@@ -238,7 +243,7 @@ impl Protocol for Payments {
 
     fn timer_label(&self, timer: Timer) -> String {
         match timer {
-            Timer::Patience => "its retry timer",
+            Timer::Timeout => "its retry timer",
             Timer::Step(_) => "",
         }
         .to_owned()
@@ -249,7 +254,7 @@ impl Protocol for Payments {
     }
 
     fn is_milestone(&self, note: &Note) -> bool {
-        matches!(note, Note::Pays(..) | Note::PaysAndStores(..))
+        matches!(note, Note::Paid(..) | Note::PaidAndStored(..))
     }
 
     fn is_within_bounds(&self, cluster: &Cluster<Self>) -> bool {

@@ -10,7 +10,7 @@ use hb_sim::{History, Micros, Property, violated};
 /// The lab's invariants.
 pub(super) const INVARIANTS: &[Property<Cluster<Payments>>] = &[
     Property::new("paid-once", "Ada pays once")
-        .promise("No matter how many times her phone retries, the money moves at most once.")
+        .description("No matter how many times her phone retries, the money moves at most once.")
         .check(|world| match payments(world) {
             [] | [_] => Ok(()),
             all => violated(format!(
@@ -20,7 +20,9 @@ pub(super) const INVARIANTS: &[Property<Cluster<Payments>>] = &[
             )),
         }),
     Property::new("done-is-done", "“Done” means done")
-        .promise("If the phone confirms the payment, Ben has the money or is about to receive it.")
+        .description(
+            "If the phone confirms the payment, Ben has the money or is about to receive it.",
+        )
         .check(|world| match false_confirmation(world) {
             Some(amount) => violated(format!(
                 "the phone confirms a €{amount} payment that wasn’t made"
@@ -73,7 +75,7 @@ pub(super) fn euros(amount: i64) -> String {
 
 /// Returns the amount in euros that the phone confirmed, if it has not been paid and never will be.
 fn false_confirmation(world: &Cluster<Payments>) -> Option<i64> {
-    let (Response::Done | Response::Repeated, amount) = phone(world)?.displayed? else {
+    let (Response::Done | Response::Replayed, amount) = phone(world)?.displayed? else {
         return None;
     };
     let is_paid = payments(world)
@@ -125,7 +127,7 @@ pub fn outcome(world: &Cluster<Payments>) -> String {
     let displayed = phone(world).and_then(|phone| phone.displayed);
     let gave_up = phone(world).is_some_and(|phone| phone.gave_up);
     match (first, displayed) {
-        (Some(_), Some((Response::Done | Response::Repeated, _))) => {
+        (Some(_), Some((Response::Done | Response::Replayed, _))) => {
             "Ada paid once, and her phone confirms it.".to_owned()
         }
         (Some(paid), Some(_)) => {
@@ -192,7 +194,7 @@ enum Transit {
 pub fn attempts(history: &History<Cluster<Payments>>, at: Micros) -> Vec<Attempt> {
     let world = history.world_at(at);
     let past = history.entries().iter().take_while(|entry| entry.at <= at);
-    let finished = past.filter_map(|entry| match &entry.event.what {
+    let finished = past.filter_map(|entry| match &entry.event.kind {
         EventKind::Received(envelope) => Some((envelope.sent, envelope.message, Transit::Arrived)),
         EventKind::Lost(envelope, _) => Some((envelope.sent, envelope.message, Transit::Lost)),
         _ => None,
@@ -230,7 +232,9 @@ fn attempt_status(
         messages
             .iter()
             .filter_map(|(_, message, transit)| match message {
-                Message::Answer(number, answer) if *number == attempt => Some((*answer, *transit)),
+                Message::Response(number, answer) if *number == attempt => {
+                    Some((*answer, *transit))
+                }
                 _ => None,
             })
     };
@@ -266,7 +270,7 @@ pub(super) fn state(node: &Node) -> String {
     match node {
         Node::Bank(bank) => format!("Ada: {}", euros(balance(bank))),
         Node::Phone(phone) => match phone.displayed {
-            Some((Response::Done | Response::Repeated, _)) => "“done”".to_owned(),
+            Some((Response::Done | Response::Replayed, _)) => "“done”".to_owned(),
             Some(_) => "error".to_owned(),
             None if phone.gave_up => "gave up".to_owned(),
             None => "waiting".to_owned(),

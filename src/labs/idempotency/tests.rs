@@ -52,8 +52,8 @@ fn reports_result_of_each_attempt() {
         [(BankResult::Paid(30), ResponseStatus::Lost)]
     );
     let replayed = (
-        BankResult::Responded(Response::Repeated),
-        ResponseStatus::Received(Response::Repeated),
+        BankResult::Responded(Response::Replayed),
+        ResponseStatus::Received(Response::Replayed),
     );
     assert_eq!(
         results_at(with_key, 300),

@@ -40,10 +40,10 @@ pub(super) fn events(params: &Params, halls: &[Vec<Request>; 2]) -> Vec<(Micros,
 /// The mean time to an answer that a run in that hall ends with.
 pub fn mean(params: &Params, requests: &[Request]) -> Option<Micros> {
     let mut tally = Tally::default();
-    let is_told = |one: &&Request| params.is_short() || one.ends < params.length;
+    let events_only = |one: &&Request| params.is_short() || one.ends < params.length;
     requests
         .iter()
-        .filter(is_told)
+        .filter(events_only)
         .for_each(|one| tally.answer(one));
     tally.mean()
 }

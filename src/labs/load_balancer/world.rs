@@ -90,7 +90,7 @@ impl World for LoadBalancer {
         &mut self.queue
     }
 
-    fn handle(&mut self, event: Event, _duty: EventClass) -> Option<Event> {
+    fn handle(&mut self, event: Event, _class: EventClass) -> Option<Event> {
         for (place, tally) in self.tallies.iter_mut().enumerate() {
             match &event {
                 Event::Came(_, both) => tally.arrive(&both[place]),
@@ -142,9 +142,9 @@ impl World for LoadBalancer {
 /// What one would like of a balancer, in both halls.
 const PROMISES: &[Property<LoadBalancer>] = &[
     Property::new("idle-first", "No queueing while a server is idle")
-        .promise("No request is queued while another server is idle. This requires live load data for every server, or a shared queue.")
+        .description("No request is queued while another server is idle. This requires live load data for every server, or a shared queue.")
         .check(|world| world.at_most(0, |tally| tally.misplaced, "requests queued while a server was idle")),
     Property::new("few-errors", "Errors are contained")
-        .promise("At most 20 requests fail in each pool.")
+        .description("At most 20 requests fail in each pool.")
         .check(|world| world.at_most(TOO_MANY, |tally| tally.failed, "failed requests")),
 ];

@@ -12,7 +12,7 @@ use hb_theory::clocks::{Hybrid, Lamport, Reading};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GradedAnswer {
     /// The grade, or `None` if the answer could not be parsed.
-    pub judgement: Option<Grade>,
+    pub grade: Option<Grade>,
     /// A one-sentence explanation. It doesn't reveal the solution for unanswered events.
     pub feedback: String,
 }
@@ -69,11 +69,11 @@ fn grade_with<R: ClockRule>(
         .zip(&parsed)
         .map(|(result, answer)| match answer {
             Some(Err(message)) => GradedAnswer {
-                judgement: None,
+                grade: None,
                 feedback: message.clone(),
             },
             _ => GradedAnswer {
-                judgement: Some(result.grade),
+                grade: Some(result.grade),
                 feedback: result.explanation,
             },
         })

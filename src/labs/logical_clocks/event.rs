@@ -9,17 +9,22 @@ use hb_theory::causality::MessageId;
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Event {
     /// The 0-based index, in time order, of the process event that this step belongs to.
-    pub happening: usize,
+    #[serde(rename = "happening")]
+    pub index: usize,
     /// What the process did.
-    pub deed: EventKind,
+    #[serde(rename = "deed")]
+    pub kind: EventKind,
     /// Whether this step merged into an event that started earlier in the same millisecond.
-    pub joined: bool,
+    #[serde(rename = "joined")]
+    pub is_merged: bool,
     /// The event's timestamps.
     pub stamps: Timestamps,
     /// The timestamps of the previous event on the same process.
-    pub own: Option<Timestamps>,
+    #[serde(rename = "own")]
+    pub previous: Option<Timestamps>,
     /// The timestamps of the messages received.
-    pub told: Vec<Timestamps>,
+    #[serde(rename = "told")]
+    pub received: Vec<Timestamps>,
 }
 
 /// The kind of step a process took. Processes are 0-based.
@@ -59,20 +64,20 @@ impl Event {
     /// Describes the event and explains its timestamp in one sentence.
     pub fn describe(&self, names: &[String], clock_kind: ClockKind) -> String {
         let process = names.get(self.stamps.process).map_or("", String::as_str);
-        let (name, action) = (event_name(self.happening), self.deed.describe(names));
-        if self.joined && matches!(self.deed, EventKind::Sent { .. }) {
+        let (name, action) = (event_name(self.index), self.kind.describe(names));
+        if self.is_merged && matches!(self.kind, EventKind::Sent { .. }) {
             return format!(
                 "{name}: {process} also {action} in the same step; the timestamp is still {}",
                 self.stamps.display(clock_kind, names)
             );
         }
-        let also = if self.joined { "also " } else { "" };
+        let also = if self.is_merged { "also " } else { "" };
         let explanation = explain(
             clock_kind,
             &self.stamps,
             names,
-            self.own.as_ref(),
-            &self.told,
+            self.previous.as_ref(),
+            &self.received,
         );
         format!("{name}: {process} {also}{action}: {explanation}")
     }

@@ -11,13 +11,13 @@ use hb_sim::{Property, Violation};
 /// All invariants.
 pub(super) const ALL: &[Property<LogicalClocks>] = &[
     Property::new("cause-has-smaller-stamp", "Causes have lower timestamps")
-        .promise("If one event happened before another, it has the lower timestamp.")
+        .description("If one event happened before another, it has the lower timestamp.")
         .check(cause_has_lower_timestamp),
     Property::new("smaller-stamp-means-before", "Lower timestamp implies happens-before")
-        .promise("If one event has a lower timestamp than another, it happened before the other. Only vector clocks guarantee this.")
+        .description("If one event has a lower timestamp than another, it happened before the other. Only vector clocks guarantee this.")
         .check(lower_timestamp_implies_before),
     Property::new("hybrid-near-clock", "HLC stays close to physical time")
-        .promise("l is never behind the process’s physical clock, and never ahead of it by more than the clock skew.")
+        .description("l is never behind the process’s physical clock, and never ahead of it by more than the clock skew.")
         .check(hybrid_near_clock),
 ];
 
@@ -37,7 +37,7 @@ fn pairs_with_latest(
         })
 }
 
-/// Returns `true` if `first` happened before `other`. Always uses vector clocks, whichever clock is
+/// Returns `true` if `first` happened before `second`. Always uses vector clocks, whichever clock is
 /// displayed. Tests validate these against causal paths.
 fn happened_before(first: &ProcessEvent, second: &ProcessEvent) -> bool {
     first.stamps.vector < second.stamps.vector

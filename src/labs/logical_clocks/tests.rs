@@ -207,7 +207,7 @@ fn only_vectors_detect_concurrency() {
         .iter()
         .map(|accuracy| {
             let counts = accuracy.counts;
-            (counts.recognised, counts.concurrent_tied, counts.invented)
+            (counts.recognized, counts.concurrent_tied, counts.invented)
         })
         .collect();
     // Lamport, Lamport + process ID, vector, hybrid, and physical. The physical clocks are accurate
@@ -341,18 +341,18 @@ fn grade_answers(scenario: &str, answers: &[&str]) -> Vec<(Option<Grade>, String
     let texts: Vec<String> = answers.iter().map(|text| (*text).to_owned()).collect();
     grade(&world(scenario), &texts)
         .into_iter()
-        .map(|graded| (graded.judgement, graded.feedback))
+        .map(|graded| (graded.grade, graded.feedback))
         .collect()
 }
 
 #[test]
 fn accepts_common_answer_formats() {
     let assert_correct = |scenario: &str, answers: &[&str]| {
-        for (judgement, sentence) in grade_answers(scenario, answers)
+        for (grade, sentence) in grade_answers(scenario, answers)
             .into_iter()
             .take(answers.len())
         {
-            assert_eq!(judgement, Some(Grade::Correct), "{sentence}");
+            assert_eq!(grade, Some(Grade::Correct), "{sentence}");
         }
     };
     assert_correct("scenario=three-processes", &["1", " 1 ", "2"]);

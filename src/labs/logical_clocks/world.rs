@@ -9,7 +9,7 @@ use super::{Metric, analysis, invariants, log_file, params};
 use hb_sim::{
     Action, ActionTarget, Config, EventClass, Format, History, Lab, Micros, Property, Queue, World,
 };
-use hb_theory::causality::{Computation, ComputationError, Event as Cause, MessageId};
+use hb_theory::causality::{Computation, ComputationError, Event as CausalEvent, MessageId};
 use hb_theory::clocks::Reading;
 
 /// The minimum length of a run, so that an empty run still shows its processes.
@@ -150,7 +150,7 @@ impl LogicalClocks {
         names: &[String],
         label: impl Fn(&ProcessEvent) -> String,
     ) -> Result<Computation, ComputationError> {
-        let events = self.events.iter().map(|process_event| Cause {
+        let events = self.events.iter().map(|process_event| CausalEvent {
             process: process_event.process,
             receives: process_event.receives.clone(),
             sends: process_event.sends,
@@ -285,12 +285,12 @@ impl LogicalClocks {
         let (process, reading) = (process_event.process, process_event.stamps.reading);
         let stamps = Timestamps::new(&self.names, process, reading, previous, &received);
         let event = Event {
-            happening: index,
-            deed: part.kind,
-            joined: merged,
+            index,
+            kind: part.kind,
+            is_merged: merged,
             stamps: stamps.clone(),
-            own: previous.cloned(),
-            told: received.into_iter().cloned().collect(),
+            previous: previous.cloned(),
+            received: received.into_iter().cloned().collect(),
         };
         let process_event = self.events.get_mut(index)?;
         process_event.parts.push(part);
@@ -346,7 +346,7 @@ impl World for LogicalClocks {
         &mut self.queue
     }
 
-    fn handle(&mut self, scheduled: Scheduled, _duty: EventClass) -> Option<Event> {
+    fn handle(&mut self, scheduled: Scheduled, _class: EventClass) -> Option<Event> {
         match scheduled {
             Scheduled::Deliver {
                 message,

@@ -7,13 +7,13 @@ use hb_sim::{Property, Violation, violated};
 /// The lab's invariants.
 pub(super) const ALL: &[Property<MerkleSync>] = &[
     Property::new("finds-all", "Every difference is found")
-        .promise("By the end of the comparison, every differing key has been sent.")
+        .description("By the end of the comparison, every differing key has been sent.")
         .check(finds_all_differences),
     Property::new("few-hashes", "The tree beats a flat list")
-        .promise("The tree compares no more hashes than a flat list with one hash per key.")
+        .description("The tree compares no more hashes than a flat list with one hash per key.")
         .check(beats_flat_list),
     Property::new("nothing-in-vain", "No overstreaming")
-        .promise("No key is sent that is already identical on both replicas.")
+        .description("No key is sent that is already identical on both replicas.")
         .check(no_overstreaming),
 ];
 

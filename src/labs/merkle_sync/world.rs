@@ -161,7 +161,7 @@ impl World for MerkleSync {
         &mut self.queue
     }
 
-    fn handle(&mut self, step: Step, _duty: EventClass) -> Option<Event> {
+    fn handle(&mut self, step: Step, _class: EventClass) -> Option<Event> {
         Some(match step {
             Step::Compare => self.compare_level(),
             Step::Send => {

@@ -9,7 +9,7 @@ use hb_sim::{Property, Violation, violated};
 /// All invariants.
 pub(super) const ALL: &[Property<Cluster<Outbox>>] = &[
     Property::new("order-has-message", "No lost messages")
-        .promise("Every committed order eventually reaches the broker.")
+        .description("Every committed order eventually reaches the broker.")
         .check(|world| {
             check_none(world, OrderStatus::is_lost, |status| {
                 format!(
@@ -19,7 +19,9 @@ pub(super) const ALL: &[Property<Cluster<Outbox>>] = &[
             })
         }),
     Property::new("message-has-order", "No phantom messages")
-        .promise("Every message in the broker is for an order that is committed or about to be.")
+        .description(
+            "Every message in the broker is for an order that is committed or about to be.",
+        )
         .check(|world| {
             check_none(world, OrderStatus::is_phantom, |status| {
                 format!(
@@ -29,7 +31,7 @@ pub(super) const ALL: &[Property<Cluster<Outbox>>] = &[
             })
         }),
     Property::new("effect-once", "No duplicate effects")
-        .promise("No order ships twice, no matter how many times its message is delivered.")
+        .description("No order ships twice, no matter how many times its message is delivered.")
         .check(|world| {
             check_none(world, OrderStatus::is_duplicated, |status| {
                 format!(

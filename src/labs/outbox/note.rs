@@ -11,37 +11,53 @@ use hb_sim::protocol::NodeId;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Note {
     /// A new order arrived.
-    Takes(OrderId),
+    #[serde(rename = "Takes")]
+    OrderReceived(OrderId),
     /// A line of code finished. Includes the node, line number, order, and result.
-    Ran(NodeId, u8, OrderId, LineResult),
+    #[serde(rename = "Ran")]
+    LineFinished(NodeId, u8, OrderId, LineResult),
     /// The database rejected the order, so the order service gave up.
-    GivesUp(OrderId),
+    #[serde(rename = "GivesUp")]
+    GaveUp(OrderId),
     /// The request timed out, so the line is retried.
-    AsksAgain(NodeId, u8),
+    #[serde(rename = "AsksAgain")]
+    Retried(NodeId, u8),
     /// The commit on this line timed out, so the order's transaction is retried.
-    CannotKnow(NodeId, u8, OrderId),
+    #[serde(rename = "CannotKnow")]
+    CommitTimedOut(NodeId, u8, OrderId),
     /// The message was no longer relevant.
-    NoUse,
+    #[serde(rename = "NoUse")]
+    Ignored,
     /// The consumer was busy with another delivery.
-    IsBusy,
+    #[serde(rename = "IsBusy")]
+    ConsumerBusy,
     /// The database committed an order.
-    Commits(OrderId),
+    #[serde(rename = "Commits")]
+    Committed(OrderId),
     /// The database recognized an already committed order by its ID.
-    HasIt(OrderId),
+    #[serde(rename = "HasIt")]
+    AlreadyCommitted(OrderId),
     /// The database rejected an order.
-    Refuses(OrderId),
+    #[serde(rename = "Refuses")]
+    Rejected(OrderId),
     /// The database returned the next order to publish, or 0 if there is none.
-    Gives(OrderId),
+    #[serde(rename = "Gives")]
+    RowReturned(OrderId),
     /// The database marked a row as sent.
-    Marks(OrderId),
+    #[serde(rename = "Marks")]
+    MarkedSent(OrderId),
     /// The broker stored a message and now has this many for the order.
-    Stores(OrderId, u8),
+    #[serde(rename = "Stores")]
+    Stored(OrderId, u8),
     /// The broker delivered the next message. The order is 0 if none remain.
-    Delivers(OrderId),
+    #[serde(rename = "Delivers")]
+    Delivered(OrderId),
     /// The broker redelivered a message.
-    DeliversAgain(OrderId, u8),
+    #[serde(rename = "DeliversAgain")]
+    Redelivered(OrderId, u8),
     /// The relay started polling.
-    Looks,
+    #[serde(rename = "Looks")]
+    PollStarted,
     /// The relay found nothing to send.
     NothingToSend,
 }
@@ -52,7 +68,8 @@ pub enum LineResult {
     /// Nothing beyond what the code itself says.
     Plain,
     /// Whether the inbox already contained the message.
-    Known(bool),
+    #[serde(rename = "Known")]
+    InInbox(bool),
     /// The order's new shipment count.
     Shipments(u8),
 }
@@ -61,56 +78,58 @@ impl Note {
     /// Returns the narration sentence, without its subject.
     pub fn describe(self, params: &Params) -> String {
         match self {
-            Self::Takes(order) => format!("starts processing order {}", order_number(order)),
-            Self::Ran(node, line, order, result) => {
+            Self::OrderReceived(order) => {
+                format!("starts processing order {}", order_number(order))
+            }
+            Self::LineFinished(node, line, order, result) => {
                 describe_line(params, node, line, order, result)
             }
-            Self::GivesUp(order) => format!(
+            Self::GaveUp(order) => format!(
                 "order {} was rejected: gives up and responds “failed”",
                 order_number(order)
             ),
-            Self::AsksAgain(node, line) => {
+            Self::Retried(node, line) => {
                 format!("retries line {line}: {}", line_code(params, node, line))
             }
-            Self::CannotKnow(node, line, order) => format!(
+            Self::CommitTimedOut(node, line, order) => format!(
                 "can’t tell whether order {} committed: retries lines {} to {line} with the same order ID",
                 order_number(order),
                 transaction_start(params, node, line)
             ),
-            Self::NoUse => "no longer needs it".to_owned(),
-            Self::IsBusy => "is busy with a message; this one will be redelivered".to_owned(),
-            Self::Commits(order) => format!("order {} is committed", order_number(order)),
-            Self::HasIt(order) => format!(
+            Self::Ignored => "no longer needs it".to_owned(),
+            Self::ConsumerBusy => "is busy with a message; this one will be redelivered".to_owned(),
+            Self::Committed(order) => format!("order {} is committed", order_number(order)),
+            Self::AlreadyCommitted(order) => format!(
                 "already has order {} and skips the duplicate insert",
                 order_number(order)
             ),
-            Self::Refuses(order) => {
+            Self::Rejected(order) => {
                 format!(
                     "rejects order {}: constraint violation",
                     order_number(order)
                 )
             }
-            Self::Gives(0) => "has nothing new".to_owned(),
-            Self::Gives(order) => format!("order {} is next", order_number(order)),
-            Self::Marks(order) => {
+            Self::RowReturned(0) => "has nothing new".to_owned(),
+            Self::RowReturned(order) => format!("order {} is next", order_number(order)),
+            Self::MarkedSent(order) => {
                 format!("marks the row for order {} as sent", order_number(order))
             }
-            Self::Stores(order, 1) => {
+            Self::Stored(order, 1) => {
                 format!("stores the message for order {}", order_number(order))
             }
-            Self::Stores(order, count) => format!(
+            Self::Stored(order, count) => format!(
                 "can’t detect the duplicate and stores it, so it now has {count} messages for order {}",
                 order_number(order)
             ),
-            Self::Delivers(0) => "has nothing left to deliver".to_owned(),
-            Self::Delivers(order) => {
+            Self::Delivered(0) => "has nothing left to deliver".to_owned(),
+            Self::Delivered(order) => {
                 format!("delivers the message for order {}", order_number(order))
             }
-            Self::DeliversAgain(order, attempt) => format!(
+            Self::Redelivered(order, attempt) => format!(
                 "no ack: redelivers the message for order {} (attempt {attempt})",
                 order_number(order)
             ),
-            Self::Looks => "polls for unsent messages".to_owned(),
+            Self::PollStarted => "polls for unsent messages".to_owned(),
             Self::NothingToSend => "has nothing to send".to_owned(),
         }
     }
@@ -126,7 +145,7 @@ fn line_code(params: &Params, node: NodeId, line: u8) -> &'static str {
 fn transaction_start(params: &Params, node: NodeId, commit: u8) -> u8 {
     let is_inside = |line: &u8| {
         let line = params.line(node, *line);
-        line.is_some_and(|line| line.kind == LineKind::State)
+        line.is_some_and(|line| line.kind == LineKind::Statement)
     };
     let inside = (1..commit).rev().take_while(is_inside);
     inside.last().unwrap_or(commit)
@@ -141,8 +160,8 @@ fn describe_line(
 ) -> String {
     let order = order_number(order);
     let suffix = match (result, params.line(node, line).map(|line| line.kind)) {
-        (LineResult::Known(true), _) => "; it is a duplicate, so the work is skipped".to_owned(),
-        (LineResult::Known(false), _) => "; the message is new".to_owned(),
+        (LineResult::InInbox(true), _) => "; it is a duplicate, so the work is skipped".to_owned(),
+        (LineResult::InInbox(false), _) => "; the message is new".to_owned(),
         (LineResult::Shipments(1), _) => format!("; order {order} has 1 shipment"),
         (LineResult::Shipments(count), _) => format!("; order {order} has {count} shipments"),
         (_, Some(LineKind::Commit)) => format!("; order {order} is committed"),
@@ -150,7 +169,7 @@ fn describe_line(
         (_, Some(LineKind::Confirm | LineKind::Publish)) => {
             format!("; the broker has the message for order {order}")
         }
-        (_, Some(LineKind::Next)) => format!("; order {order} is next to publish"),
+        (_, Some(LineKind::FetchNext)) => format!("; order {order} is next to publish"),
         _ => String::new(),
     };
     format!(

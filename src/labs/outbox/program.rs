@@ -47,9 +47,11 @@ impl PublishStrategy {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum LineKind {
     /// Local computation that takes negligible time and has no visible effect.
-    Think,
+    #[serde(rename = "Think")]
+    Compute,
     /// A statement in an open transaction, invisible to others until it commits.
-    State,
+    #[serde(rename = "State")]
+    Statement,
     /// Commits the transaction and waits for the database's response.
     Commit,
     /// Sends the message without waiting.
@@ -59,15 +61,20 @@ pub enum LineKind {
     /// Sends the message and waits for the broker's confirmation.
     Publish,
     /// Queries the database for the next message to publish.
-    Next,
+    #[serde(rename = "Next")]
+    FetchNext,
     /// Marks an outbox row as sent.
-    Mark,
+    #[serde(rename = "Mark")]
+    MarkSent,
     /// Saves the connector's log position.
-    Remember,
+    #[serde(rename = "Remember")]
+    SavePosition,
     /// Checks the consumer's inbox for a duplicate.
-    Look,
+    #[serde(rename = "Look")]
+    CheckInbox,
     /// Commits the consumer's local transaction.
-    Finish,
+    #[serde(rename = "Finish")]
+    CommitLocal,
     /// Acknowledges the delivery to the broker.
     Acknowledge,
 }
@@ -78,11 +85,11 @@ impl LineKind {
     /// acknowledgment 10 ms after sending.
     pub const fn duration(self) -> Option<Micros> {
         match self {
-            Self::Think | Self::Send | Self::Acknowledge => Some(Micros::ZERO),
-            Self::State | Self::Look | Self::Remember | Self::Finish => {
+            Self::Compute | Self::Send | Self::Acknowledge => Some(Micros::ZERO),
+            Self::Statement | Self::CheckInbox | Self::SavePosition | Self::CommitLocal => {
                 Some(Micros::from_millis(1))
             }
-            Self::Commit | Self::Confirm | Self::Publish | Self::Next | Self::Mark => None,
+            Self::Commit | Self::Confirm | Self::Publish | Self::FetchNext | Self::MarkSent => None,
         }
     }
 }
@@ -101,56 +108,56 @@ const fn line(code: &'static str, kind: LineKind) -> Line {
 }
 
 const DATABASE_FIRST: &[Line] = &[
-    line("let order = request.read();", LineKind::Think),
-    line("db.begin();", LineKind::State),
-    line("db.insert(order);", LineKind::State),
+    line("let order = request.read();", LineKind::Compute),
+    line("db.begin();", LineKind::Statement),
+    line("db.insert(order);", LineKind::Statement),
     line("db.commit();", LineKind::Commit),
-    line("let message = placed(order);", LineKind::Think),
+    line("let message = placed(order);", LineKind::Compute),
     line("broker.send(message);", LineKind::Send),
     line("broker.wait_until_stored();", LineKind::Confirm),
-    line("request.answer(\"placed\");", LineKind::Think),
+    line("request.answer(\"placed\");", LineKind::Compute),
 ];
 
 const BROKER_FIRST: &[Line] = &[
-    line("let order = request.read();", LineKind::Think),
-    line("let message = placed(order);", LineKind::Think),
+    line("let order = request.read();", LineKind::Compute),
+    line("let message = placed(order);", LineKind::Compute),
     line("broker.send(message);", LineKind::Send),
     line("broker.wait_until_stored();", LineKind::Confirm),
-    line("db.begin();", LineKind::State),
-    line("db.insert(order);", LineKind::State),
+    line("db.begin();", LineKind::Statement),
+    line("db.insert(order);", LineKind::Statement),
     line("db.commit();", LineKind::Commit),
-    line("request.answer(\"placed\");", LineKind::Think),
+    line("request.answer(\"placed\");", LineKind::Compute),
 ];
 
 const OUTBOX: &[Line] = &[
-    line("db.begin();", LineKind::State),
-    line("db.insert(order);", LineKind::State),
-    line("outbox.insert(placed(order));", LineKind::State),
+    line("db.begin();", LineKind::Statement),
+    line("db.insert(order);", LineKind::Statement),
+    line("outbox.insert(placed(order));", LineKind::Statement),
     line("db.commit();", LineKind::Commit),
-    line("request.answer(\"placed\");", LineKind::Think),
-    line("let row = outbox.next_unsent();", LineKind::Next),
+    line("request.answer(\"placed\");", LineKind::Compute),
+    line("let row = outbox.next_unsent();", LineKind::FetchNext),
     line("broker.publish(row);", LineKind::Publish),
-    line("outbox.mark_as_sent(row);", LineKind::Mark),
+    line("outbox.mark_as_sent(row);", LineKind::MarkSent),
 ];
 
 const CAPTURE: &[Line] = &[
-    line("let order = request.read();", LineKind::Think),
-    line("db.begin();", LineKind::State),
-    line("db.insert(order);", LineKind::State),
+    line("let order = request.read();", LineKind::Compute),
+    line("db.begin();", LineKind::Statement),
+    line("db.insert(order);", LineKind::Statement),
     line("db.commit();", LineKind::Commit),
-    line("request.answer(\"placed\");", LineKind::Think),
-    line("let change = log.after(position);", LineKind::Next),
+    line("request.answer(\"placed\");", LineKind::Compute),
+    line("let change = log.after(position);", LineKind::FetchNext),
     line("broker.publish(change);", LineKind::Publish),
-    line("position = change.position;", LineKind::Remember),
+    line("position = change.position;", LineKind::SavePosition),
 ];
 
 /// The consumer's code. The third line is skipped when there is no inbox.
 pub const CONSUMER: &[Line] = &[
-    line("let message = broker.receive();", LineKind::Think),
-    line("db.begin();", LineKind::State),
-    line("if !inbox.insert(message) { skip }", LineKind::Look),
-    line("shipments.create(message.order);", LineKind::State),
-    line("db.commit();", LineKind::Finish),
+    line("let message = broker.receive();", LineKind::Compute),
+    line("db.begin();", LineKind::Statement),
+    line("if !inbox.insert(message) { skip }", LineKind::CheckInbox),
+    line("shipments.create(message.order);", LineKind::Statement),
+    line("db.commit();", LineKind::CommitLocal),
     line("broker.acknowledge(message);", LineKind::Acknowledge),
 ];
 

@@ -42,25 +42,25 @@ impl Outbox {
                 self.on_response(node, &[LineKind::Commit], order, ctx)
             }
             Message::Committed(order, false) => self.on_rejected(node, order, ctx),
-            Message::Row(order) => self.on_response(node, &[LineKind::Next], order, ctx),
-            Message::Marked(order) => self.on_response(node, &[LineKind::Mark], order, ctx),
+            Message::Row(order) => self.on_response(node, &[LineKind::FetchNext], order, ctx),
+            Message::Marked(order) => self.on_response(node, &[LineKind::MarkSent], order, ctx),
             Message::Stored(order) => {
                 self.on_response(node, &[LineKind::Confirm, LineKind::Publish], order, ctx)
             }
             Message::Deliver(offset, order) => self.on_delivery(node, (offset, order), ctx),
             Message::Wake => self.poll(node, ctx),
-            _ => Note::NoUse,
+            _ => Note::Ignored,
         }
     }
 
     /// Polls for messages to publish, unless the relay is busy and will poll next anyway.
     fn poll(&self, node: &mut Node, ctx: Ctx<'_, '_>) -> Note {
         if process_mut(node).is_some_and(|process| process.line > 0) {
-            return Note::NoUse;
+            return Note::Ignored;
         }
-        ctx.cancel_timer(Timer::Look);
+        ctx.cancel_timer(Timer::Poll);
         self.start_line(node, self.0.line_range(RELAY).0, ctx);
-        Note::Looks
+        Note::PollStarted
     }
 }
 
@@ -136,9 +136,9 @@ impl Protocol for Outbox {
         let note = match (timer, ctx.me()) {
             (Timer::Request, _) => self.on_order(node, ctx),
             (Timer::Line, _) => self.finish_line(node, ctx),
-            (Timer::Patience(_), BROKER) => self.redeliver(node, ctx),
-            (Timer::Patience(_), _) => self.retry_request(node, ctx),
-            (Timer::Look, _) => self.poll(node, ctx),
+            (Timer::Timeout(_), BROKER) => self.redeliver(node, ctx),
+            (Timer::Timeout(_), _) => self.retry_request(node, ctx),
+            (Timer::Poll, _) => self.poll(node, ctx),
         };
         ctx.note(note);
     }
@@ -188,8 +188,8 @@ impl Protocol for Outbox {
     fn timer_label(&self, timer: Timer) -> String {
         match timer {
             Timer::Request | Timer::Line => "",
-            Timer::Patience(_) => "its timer",
-            Timer::Look => "its poll timer",
+            Timer::Timeout(_) => "its timer",
+            Timer::Poll => "its poll timer",
         }
         .to_owned()
     }

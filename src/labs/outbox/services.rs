@@ -17,7 +17,7 @@ impl Outbox {
         node: &mut Node,
         from: NodeId,
         message: Message,
-        turn: Ctx<'_, '_>,
+        ctx: Ctx<'_, '_>,
     ) -> Note {
         let Node::Database {
             committed,
@@ -25,25 +25,25 @@ impl Outbox {
             rejected: refused,
         } = node
         else {
-            return Note::NoUse;
+            return Note::Ignored;
         };
         match message {
             Message::Commit(order) if committed.contains(&order) => {
-                turn.send(from, Message::Committed(order, true));
-                Note::HasIt(order)
+                ctx.send(from, Message::Committed(order, true));
+                Note::AlreadyCommitted(order)
             }
             Message::Commit(order) if self.0.reject_first && order == 1 => {
                 refused.insert(order);
-                turn.send(from, Message::Committed(order, false));
-                Note::Refuses(order)
+                ctx.send(from, Message::Committed(order, false));
+                Note::Rejected(order)
             }
             Message::Commit(order) => {
                 committed.push(order);
-                turn.send(from, Message::Committed(order, true));
+                ctx.send(from, Message::Committed(order, true));
                 if self.0.strategy.has_relay() {
-                    turn.send(RELAY, Message::Wake);
+                    ctx.send(RELAY, Message::Wake);
                 }
-                Note::Commits(order)
+                Note::Committed(order)
             }
             Message::Next(position) => {
                 let next = match self.0.strategy {
@@ -51,15 +51,15 @@ impl Outbox {
                     _ => committed.iter().find(|order| !sent.contains(order)),
                 };
                 let order = next.copied().unwrap_or_default();
-                turn.send(from, Message::Row(order));
-                Note::Gives(order)
+                ctx.send(from, Message::Row(order));
+                Note::RowReturned(order)
             }
             Message::Mark(order) => {
                 sent.insert(order);
-                turn.send(from, Message::Marked(order));
-                Note::Marks(order)
+                ctx.send(from, Message::Marked(order));
+                Note::MarkedSent(order)
             }
-            _ => Note::NoUse,
+            _ => Note::Ignored,
         }
     }
 
@@ -70,7 +70,7 @@ impl Outbox {
         node: &mut Node,
         from: NodeId,
         message: Message,
-        turn: Ctx<'_, '_>,
+        ctx: Ctx<'_, '_>,
     ) -> Note {
         let Node::Broker {
             topic,
@@ -78,62 +78,62 @@ impl Outbox {
             attempt,
         } = node
         else {
-            return Note::NoUse;
+            return Note::Ignored;
         };
         match message {
             Message::Publish(order) => {
                 topic.push(order);
-                turn.send(from, Message::Stored(order));
+                ctx.send(from, Message::Stored(order));
                 let copies = topic.iter().filter(|id| **id == order).count();
                 if topic.len() == usize::from(*acknowledged) + 1 {
-                    deliver((topic, *acknowledged, *attempt), turn);
+                    deliver((topic, *acknowledged, *attempt), ctx);
                 }
-                Note::Stores(order, u8::try_from(copies).unwrap_or(u8::MAX))
+                Note::Stored(order, u8::try_from(copies).unwrap_or(u8::MAX))
             }
             Message::Acknowledge(offset) if offset == *acknowledged => {
-                turn.cancel_timer(Timer::Patience(*attempt));
+                ctx.cancel_timer(Timer::Timeout(*attempt));
                 *acknowledged = acknowledged.saturating_add(1);
                 *attempt = 0;
-                Note::Delivers(deliver((topic, *acknowledged, *attempt), turn))
+                Note::Delivered(deliver((topic, *acknowledged, *attempt), ctx))
             }
-            _ => Note::NoUse,
+            _ => Note::Ignored,
         }
     }
 
     /// Resumes delivery after a broker restart. The topic and the acknowledged offset are durable.
-    pub(super) fn resume_delivery(&self, node: &mut Node, turn: Ctx<'_, '_>) -> Option<Note> {
+    pub(super) fn resume_delivery(&self, node: &mut Node, ctx: Ctx<'_, '_>) -> Option<Note> {
         let Node::Broker { topic, .. } = node else {
             return None;
         };
-        (!topic.is_empty()).then(|| self.redeliver(node, turn))
+        (!topic.is_empty()).then(|| self.redeliver(node, ctx))
     }
 
     /// Redelivers a message that the consumer has not acknowledged.
-    pub(super) fn redeliver(&self, node: &mut Node, turn: Ctx<'_, '_>) -> Note {
+    pub(super) fn redeliver(&self, node: &mut Node, ctx: Ctx<'_, '_>) -> Note {
         let Node::Broker {
             topic,
             acknowledged,
             attempt,
         } = node
         else {
-            return Note::NoUse;
+            return Note::Ignored;
         };
         *attempt = Timer::next_attempt(*attempt);
-        match deliver((topic, *acknowledged, *attempt), turn) {
-            0 => Note::Delivers(0),
-            order => Note::DeliversAgain(order, attempt.saturating_add(1)),
+        match deliver((topic, *acknowledged, *attempt), ctx) {
+            0 => Note::Delivered(0),
+            order => Note::Redelivered(order, attempt.saturating_add(1)),
         }
     }
 }
 
 /// Sends the next message to the consumer and returns its order, or 0 if there is none.
-fn deliver((topic, next, attempt): (&[OrderId], u16, u8), turn: Ctx<'_, '_>) -> OrderId {
+fn deliver((topic, next, attempt): (&[OrderId], u16, u8), ctx: Ctx<'_, '_>) -> OrderId {
     let Some(order) = topic.get(usize::from(next)).copied() else {
         return 0;
     };
-    turn.send(SHIPPING, Message::Deliver(next, order));
-    turn.set_timer(
-        Timer::Patience(attempt),
+    ctx.send(SHIPPING, Message::Deliver(next, order));
+    ctx.set_timer(
+        Timer::Timeout(attempt),
         backoff(VISIBILITY_TIMEOUT, attempt),
     );
     order

@@ -130,9 +130,11 @@ pub enum Timer {
     /// The current line of code has finished.
     Line,
     /// This attempt timed out.
-    Patience(u8),
+    #[serde(rename = "Patience")]
+    Timeout(u8),
     /// The relay should poll again.
-    Look,
+    #[serde(rename = "Look")]
+    Poll,
 }
 
 impl Timer {
@@ -143,10 +145,7 @@ impl Timer {
 
     /// Returns whether this is a background timer, which may repeat indefinitely.
     pub const fn is_routine(self) -> bool {
-        matches!(
-            self,
-            Self::Look | Self::Patience(Self::BACKGROUND_ATTEMPT..)
-        )
+        matches!(self, Self::Poll | Self::Timeout(Self::BACKGROUND_ATTEMPT..))
     }
 
     /// Returns the next attempt number, saturating at the maximum.

@@ -38,13 +38,13 @@ impl Paxos {
     ) {
         let promised = acceptor.promised;
         if ballot < promised {
-            ctx.send(from, Message::Refused(ballot, promised));
-            return ctx.note(Note::RefusesPrepare(ballot, promised));
+            ctx.send(from, Message::Nack(ballot, promised));
+            return ctx.note(Note::PrepareRejected(ballot, promised));
         }
         acceptor.promised = ballot;
         let reported = acceptor.accepted.clone();
         ctx.send(from, Message::Promise(ballot, reported.clone()));
-        ctx.note(Note::Promises(ballot, reported));
+        ctx.note(Note::Promised(ballot, reported));
     }
 
     /// Phase 2: accepts the proposal unless a higher ballot was promised.
@@ -57,8 +57,8 @@ impl Paxos {
     ) {
         let promised = acceptor.promised;
         if proposal.ballot < promised && self.params().keeps_promises {
-            ctx.send(from, Message::Refused(proposal.ballot, promised));
-            return ctx.note(Note::RefusesAccept(slot, proposal, promised));
+            ctx.send(from, Message::Nack(proposal.ballot, promised));
+            return ctx.note(Note::AcceptRejected(slot, proposal, promised));
         }
         acceptor.promised = promised.max(proposal.ballot);
         acceptor.accepted.insert(slot, proposal);
@@ -67,7 +67,7 @@ impl Paxos {
         for learner in self.params().learner_ids() {
             ctx.send(learner, Message::Accepted(slot, proposal));
         }
-        ctx.note(Note::Accepts(slot, proposal, promised));
+        ctx.note(Note::Accepted(slot, proposal, promised));
     }
 }
 

@@ -10,10 +10,10 @@ use hb_sim::{Property, Violation, violated};
 /// All invariants.
 pub(super) const ALL: &[Property<Cluster<Paxos>>] = &[
     Property::new("one-value", "Only one value is chosen")
-        .promise("Once a majority accepts a value in a single ballot, no other ballot gets a majority for a different value in that slot.")
+        .description("Once a majority accepts a value in a single ballot, no other ballot gets a majority for a different value in that slot.")
         .check(single_value_chosen),
     Property::new("learned-is-chosen", "Only chosen values are learned")
-        .promise("A node learns a value only if a majority accepted it in a single ballot.")
+        .description("A node learns a value only if a majority accepted it in a single ballot.")
         .check(learned_is_chosen),
 ];
 

@@ -29,9 +29,9 @@ impl Paxos {
         acceptors.insert(from);
         let count = acceptors.len();
         if count < self.params().majority() {
-            return ctx.note(Note::Counts(slot, proposal, count));
+            return ctx.note(Note::AcceptanceCounted(slot, proposal, count));
         }
         learner.learned.entry(slot).or_insert(proposal.value);
-        ctx.note(Note::Learns(slot, proposal));
+        ctx.note(Note::Learned(slot, proposal));
     }
 }

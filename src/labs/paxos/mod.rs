@@ -49,7 +49,8 @@ pub enum Value {
     /// A no-op that fills a gap in the log.
     Noop,
     /// The given proposer's own value.
-    Of(NodeId),
+    #[serde(rename = "Of")]
+    Proposer(NodeId),
     /// A numbered command: the proposer and a sequence number starting at 1.
     Command(NodeId, u8),
 }
@@ -59,7 +60,7 @@ impl Value {
     pub const fn proposer(self) -> Option<NodeId> {
         match self {
             Self::Noop => None,
-            Self::Of(proposer) | Self::Command(proposer, _) => Some(proposer),
+            Self::Proposer(proposer) | Self::Command(proposer, _) => Some(proposer),
         }
     }
 }

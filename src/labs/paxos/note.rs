@@ -12,11 +12,14 @@ use hb_sim::Micros;
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub enum Note {
     /// A proposer started a ballot. The second field is the ballot that preempted it, or 0.
-    Prepares(Ballot, Ballot),
+    #[serde(rename = "Prepares")]
+    BallotStarted(Ballot, Ballot),
     /// A proposer has this many promises, which is not yet a majority.
-    HasPromises(usize),
+    #[serde(rename = "HasPromises")]
+    PromiseCounted(usize),
     /// A proposer has promises from a majority and started phase 2.
-    Proposes {
+    #[serde(rename = "Proposes")]
+    Proposed {
         /// The proposer's ballot.
         ballot: Ballot,
         /// The highest-ballot proposal reported for each slot.
@@ -25,24 +28,33 @@ pub enum Note {
         plan: BTreeMap<Slot, Value>,
     },
     /// A proposer was preempted by this ballot and backs off for this long.
-    Withdraws(Ballot, Micros),
+    #[serde(rename = "Withdraws")]
+    Preempted(Ballot, Micros),
     /// A proposer gave up after this many ballots. The second field is the ballot that last
     /// preempted it, or 0.
-    GivesUp(u32, Ballot),
+    #[serde(rename = "GivesUp")]
+    GaveUp(u32, Ballot),
     /// An acceptor promised a ballot and reported its accepted proposals.
-    Promises(Ballot, Proposals),
+    #[serde(rename = "Promises")]
+    Promised(Ballot, Proposals),
     /// An acceptor rejected a prepare for the first ballot because it promised the second.
-    RefusesPrepare(Ballot, Ballot),
+    #[serde(rename = "RefusesPrepare")]
+    PrepareRejected(Ballot, Ballot),
     /// An acceptor accepted a proposal. The last field is the ballot it had promised before.
-    Accepts(Slot, Proposal, Ballot),
+    #[serde(rename = "Accepts")]
+    Accepted(Slot, Proposal, Ballot),
     /// An acceptor rejected a proposal because it promised this higher ballot.
-    RefusesAccept(Slot, Proposal, Ballot),
+    #[serde(rename = "RefusesAccept")]
+    AcceptRejected(Slot, Proposal, Ballot),
     /// This many acceptors have accepted the proposal, which is not yet a majority.
-    Counts(Slot, Proposal, usize),
+    #[serde(rename = "Counts")]
+    AcceptanceCounted(Slot, Proposal, usize),
     /// A proposer ignored an acceptance for a ballot it has abandoned.
-    CountsNoMore(Ballot),
+    #[serde(rename = "CountsNoMore")]
+    StaleAcceptance(Ballot),
     /// A node learned that a majority has accepted the proposal.
-    Learns(Slot, Proposal),
+    #[serde(rename = "Learns")]
+    Learned(Slot, Proposal),
 }
 
 impl Paxos {
@@ -51,55 +63,55 @@ impl Paxos {
         let params = self.params();
         let majority = params.majority();
         match note {
-            Note::Prepares(ballot, 0) => {
+            Note::BallotStarted(ballot, 0) => {
                 format!("sends prepare for ballot {ballot} to all acceptors")
             }
-            Note::Prepares(ballot, promised) => format!(
+            Note::BallotStarted(ballot, promised) => format!(
                 "ballot {promised} has been promised, so its own may be preempted; retries immediately with ballot {ballot}"
             ),
-            Note::HasPromises(count) => {
+            Note::PromiseCounted(count) => {
                 format!("has {count} of {majority} required promises")
             }
-            Note::Proposes {
+            Note::Proposed {
                 ballot,
                 reported,
                 plan,
             } => self.describe_proposal(*ballot, reported, plan),
-            Note::Withdraws(promised, backoff) => format!(
+            Note::Preempted(promised, backoff) => format!(
                 "ballot {promised} has been promised, so its own may be preempted; backs off for {backoff} before retrying with a higher ballot"
             ),
-            Note::GivesUp(1, _) => "gives up at its limit of 1 ballot".to_owned(),
-            Note::GivesUp(attempts, _) => format!("gives up at its limit of {attempts} ballots"),
-            Note::Promises(ballot, reported) if reported.is_empty() => {
+            Note::GaveUp(1, _) => "gives up at its limit of 1 ballot".to_owned(),
+            Note::GaveUp(attempts, _) => format!("gives up at its limit of {attempts} ballots"),
+            Note::Promised(ballot, reported) if reported.is_empty() => {
                 format!("promises ballot {ballot}; it hasn’t accepted anything yet")
             }
-            Note::Promises(ballot, reported) => format!(
+            Note::Promised(ballot, reported) => format!(
                 "promises ballot {ballot} and reports what it has accepted: {}",
                 report::format_proposals(params, reported)
             ),
-            Note::RefusesPrepare(ballot, promised) => {
+            Note::PrepareRejected(ballot, promised) => {
                 format!("rejects ballot {ballot}: it already promised the higher ballot {promised}")
             }
-            Note::Accepts(slot, proposal, promised) if proposal.ballot < *promised => format!(
+            Note::Accepted(slot, proposal, promised) if proposal.ballot < *promised => format!(
                 "accepts {} even though it promised ballot {promised}",
                 report::format_proposal(params, *slot, *proposal)
             ),
-            Note::Accepts(slot, proposal, _) => format!(
+            Note::Accepted(slot, proposal, _) => format!(
                 "accepts {}; it hasn’t promised a higher ballot",
                 report::format_proposal(params, *slot, *proposal)
             ),
-            Note::RefusesAccept(slot, proposal, promised) => format!(
+            Note::AcceptRejected(slot, proposal, promised) => format!(
                 "rejects {}: it already promised ballot {promised}",
                 report::format_proposal(params, *slot, *proposal)
             ),
-            Note::Counts(slot, proposal, count) => format!(
+            Note::AcceptanceCounted(slot, proposal, count) => format!(
                 "{} has {count} of {majority} required votes",
                 report::format_proposal(params, *slot, *proposal)
             ),
-            Note::CountsNoMore(ballot) => {
+            Note::StaleAcceptance(ballot) => {
                 format!("has abandoned ballot {ballot} and ignores its votes")
             }
-            Note::Learns(slot, proposal) => format!(
+            Note::Learned(slot, proposal) => format!(
                 "a majority has accepted {}, so it is chosen",
                 report::format_proposal(params, *slot, *proposal)
             ),

@@ -113,9 +113,9 @@ impl Params {
     pub fn value_name(&self, value: Value) -> &'static str {
         match value {
             Value::Noop => "no-op",
-            Value::Of(1) => "red",
-            Value::Of(2) => "blue",
-            Value::Of(_) => "green",
+            Value::Proposer(1) => "red",
+            Value::Proposer(2) => "blue",
+            Value::Proposer(_) => "green",
             Value::Command(proposer, number) => {
                 let to_index = |number: usize| number.checked_sub(1);
                 let names = to_index(proposer.into()).and_then(|row| COMMAND_NAMES.get(row));

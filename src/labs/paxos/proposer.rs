@@ -56,7 +56,7 @@ impl ValueSource {
     /// `taken`.
     fn next(self, taken: &mut BTreeSet<Value>) -> Value {
         if !self.numbered {
-            return Value::Of(self.proposer);
+            return Value::Proposer(self.proposer);
         }
         let mut commands = (1..=u8::MAX).map(|number| Value::Command(self.proposer, number));
         let unused = commands.find(|command| taken.insert(*command));
@@ -159,7 +159,7 @@ impl Paxos {
         match proposer.phase {
             Phase::Done | Phase::GaveUp => {}
             Phase::Waiting if proposer.ballot == 0 && start_delay > Micros::ZERO => {
-                ctx.set_timer(Timer::Again, start_delay);
+                ctx.set_timer(Timer::Backoff, start_delay);
             }
             _ => self.prepare(proposer, 0, ctx),
         }
@@ -176,8 +176,8 @@ impl Paxos {
         let params = self.params();
         if proposer.attempts >= params.max_ballots {
             proposer.phase = Phase::GaveUp;
-            ctx.cancel_timer(Timer::Patience);
-            return ctx.note(Note::GivesUp(proposer.attempts, preempted_by));
+            ctx.cancel_timer(Timer::Timeout);
+            return ctx.note(Note::GaveUp(proposer.attempts, preempted_by));
         }
         proposer.attempts = proposer.attempts.saturating_add(1);
         proposer.ballot = params.next_ballot(ctx.me(), proposer.ballot);
@@ -185,8 +185,8 @@ impl Paxos {
         for acceptor in params.acceptor_ids() {
             ctx.send(acceptor, Message::Prepare(proposer.ballot));
         }
-        ctx.set_timer(Timer::Patience, params.ballot_timeout);
-        ctx.note(Note::Prepares(proposer.ballot, preempted_by));
+        ctx.set_timer(Timer::Timeout, params.ballot_timeout);
+        ctx.note(Note::BallotStarted(proposer.ballot, preempted_by));
     }
 
     /// Handles a promise from an acceptor.
@@ -205,7 +205,7 @@ impl Paxos {
         }
         promises.insert(from, reported);
         if promises.len() < self.params().majority() {
-            return ctx.note(Note::HasPromises(promises.len()));
+            return ctx.note(Note::PromiseCounted(promises.len()));
         }
         let params = self.params();
         let source = ValueSource {
@@ -220,7 +220,7 @@ impl Paxos {
             params.slots,
             params.value_rule,
         );
-        let note = Note::Proposes {
+        let note = Note::Proposed {
             ballot,
             reported: highest_proposals(&reports),
             plan: plan.clone(),
@@ -253,9 +253,9 @@ impl Paxos {
         }
         if open.is_empty() {
             proposer.phase = Phase::Done;
-            ctx.cancel_timer(Timer::Patience);
+            ctx.cancel_timer(Timer::Timeout);
         } else {
-            ctx.set_timer(Timer::Patience, self.params().ballot_timeout);
+            ctx.set_timer(Timer::Timeout, self.params().ballot_timeout);
         }
     }
 
@@ -269,7 +269,7 @@ impl Paxos {
     ) {
         let is_done = matches!(proposer.phase, Phase::Done);
         if proposal.ballot < proposer.ballot && !is_done {
-            return ctx.note(Note::CountsNoMore(proposal.ballot));
+            return ctx.note(Note::StaleAcceptance(proposal.ballot));
         }
         let Phase::Proposing {
             in_flight: open, ..
@@ -283,12 +283,12 @@ impl Paxos {
         acceptors.insert(from);
         let count = acceptors.len();
         if count < self.params().majority() {
-            return ctx.note(Note::Counts(slot, proposal, count));
+            return ctx.note(Note::AcceptanceCounted(slot, proposal, count));
         }
         open.remove(&slot);
         proposer.chosen.insert(slot, proposal.value);
         self.propose(proposer, ctx);
-        ctx.note(Note::Learns(slot, proposal));
+        ctx.note(Note::Learned(slot, proposal));
     }
 
     /// Handles a rejection from an acceptor that promised a higher ballot. One rejection is not a
@@ -314,9 +314,9 @@ impl Paxos {
         }
         let backoff = Micros::from_signed(ctx.random().between(0, max_backoff.signed()));
         proposer.phase = Phase::Waiting;
-        ctx.cancel_timer(Timer::Patience);
-        ctx.set_timer(Timer::Again, backoff);
-        ctx.note(Note::Withdraws(promised, backoff));
+        ctx.cancel_timer(Timer::Timeout);
+        ctx.set_timer(Timer::Backoff, backoff);
+        ctx.note(Note::Preempted(promised, backoff));
     }
 }
 
@@ -341,7 +341,7 @@ mod tests {
 
     fn proposals(proposals: &[(Slot, Ballot, NodeId)]) -> Proposals {
         let proposal = |(slot, ballot, proposer): &(Slot, Ballot, NodeId)| {
-            let value = Value::Of(*proposer);
+            let value = Value::Proposer(*proposer);
             (
                 *slot,
                 Proposal {
@@ -358,7 +358,7 @@ mod tests {
         let reports: Vec<Proposals> = reports.iter().map(|report| proposals(report)).collect();
         let reports: Vec<&Proposals> = reports.iter().collect();
         let plan = plan(&BTreeMap::new(), &reports, RED, 1, rule);
-        assert_eq!(plan, BTreeMap::from([(1, Value::Of(expected))]));
+        assert_eq!(plan, BTreeMap::from([(1, Value::Proposer(expected))]));
     }
 
     #[test]

@@ -39,16 +39,19 @@ pub enum Message {
     /// Phase 2b: a notification that the proposal was accepted.
     Accepted(Slot, Proposal),
     /// A rejection of the first ballot, because the second, higher one was promised.
-    Refused(Ballot, Ballot),
+    #[serde(rename = "Refused")]
+    Nack(Ballot, Ballot),
 }
 
 /// A proposer's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum Timer {
     /// The start delay or retry backoff.
-    Again,
+    #[serde(rename = "Again")]
+    Backoff,
     /// The timeout for hearing from a majority.
-    Patience,
+    #[serde(rename = "Patience")]
+    Timeout,
 }
 
 impl Paxos {
@@ -106,7 +109,7 @@ impl Protocol for Paxos {
             (Node::Proposer(proposer), Message::Accepted(slot, proposal)) => {
                 self.on_proposal_accepted(proposer, from, (slot, proposal), ctx);
             }
-            (Node::Proposer(proposer), Message::Refused(ballot, promised)) => {
+            (Node::Proposer(proposer), Message::Nack(ballot, promised)) => {
                 self.on_rejected(proposer, (ballot, promised), ctx);
             }
             (Node::Learner(learner), Message::Accepted(slot, proposal)) => {
@@ -152,7 +155,7 @@ impl Protocol for Paxos {
                 "accepted {}",
                 report::format_proposal(&self.0, *slot, *proposal)
             )),
-            Message::Refused(ballot, promised) => {
+            Message::Nack(ballot, promised) => {
                 Label::reply(format!("rejected {ballot}, promised {promised}"))
             }
         }
@@ -163,7 +166,7 @@ impl Protocol for Paxos {
     }
 
     fn is_milestone(&self, note: &Note) -> bool {
-        matches!(note, Note::Learns(..) | Note::GivesUp(..))
+        matches!(note, Note::Learned(..) | Note::GaveUp(..))
     }
 
     fn name(&self, node: NodeId) -> String {
@@ -172,8 +175,8 @@ impl Protocol for Paxos {
 
     fn timer_label(&self, timer: Timer) -> String {
         match timer {
-            Timer::Again => "its wait timer",
-            Timer::Patience => "its ballot timer",
+            Timer::Backoff => "its wait timer",
+            Timer::Timeout => "its ballot timer",
         }
         .to_owned()
     }

@@ -114,22 +114,22 @@ fn ballot_update(note: &Note) -> Option<(Ballot, Option<Value>, AcceptorResponse
         accept: Some(response),
     };
     match note {
-        Note::Prepares(ballot, _) => Some((*ballot, None, AcceptorResponses::default())),
-        Note::Proposes { ballot, plan, .. } => {
+        Note::BallotStarted(ballot, _) => Some((*ballot, None, AcceptorResponses::default())),
+        Note::Proposed { ballot, plan, .. } => {
             Some((*ballot, plan.get(&1).copied(), AcceptorResponses::default()))
         }
-        Note::Promises(ballot, reported) => Some((
+        Note::Promised(ballot, reported) => Some((
             *ballot,
             None,
             prepare_response(Ok(reported.get(&1).copied())),
         )),
-        Note::RefusesPrepare(ballot, _) => Some((*ballot, None, prepare_response(Err(Rejected)))),
-        Note::Accepts(1, proposal, _) => Some((
+        Note::PrepareRejected(ballot, _) => Some((*ballot, None, prepare_response(Err(Rejected)))),
+        Note::Accepted(1, proposal, _) => Some((
             proposal.ballot,
             Some(proposal.value),
             accept_response(Ok(())),
         )),
-        Note::RefusesAccept(1, proposal, _) => Some((
+        Note::AcceptRejected(1, proposal, _) => Some((
             proposal.ballot,
             Some(proposal.value),
             accept_response(Err(Rejected)),
@@ -164,7 +164,7 @@ pub fn decision_time(history: &History<Cluster<Paxos>>) -> Option<Micros> {
     let majority = history.start().protocol().params().majority();
     let mut acceptances: BTreeMap<Proposal, BTreeSet<NodeId>> = BTreeMap::new();
     let is_deciding = |entry: &&Entry<Event<Paxos>>| match &entry.event.note {
-        Some(Note::Accepts(1, proposal, _)) => {
+        Some(Note::Accepted(1, proposal, _)) => {
             let acceptor_ids = acceptances.entry(*proposal).or_default();
             acceptor_ids.insert(entry.event.node);
             acceptor_ids.len() >= majority
@@ -193,7 +193,7 @@ fn gave_up_before_decision(history: &History<Cluster<Paxos>>) -> Option<NodeId> 
     let decided_at = decision_time(history)?;
     let entries = history.entries().iter();
     let mut before = entries.take_while(|entry| entry.at < decided_at);
-    let gave_up = before.find(|entry| matches!(entry.event.note, Some(Note::GivesUp(..))));
+    let gave_up = before.find(|entry| matches!(entry.event.note, Some(Note::GaveUp(..))));
     gave_up.map(|entry| entry.event.node)
 }
 
@@ -251,17 +251,17 @@ pub(super) fn slot_suffix(params: &Params, slot: Slot) -> String {
 }
 
 /// Formats a proposal as `1 red`, or as `#3: 1 red` if there are multiple slots.
-pub(super) fn format_proposal(params: &Params, slot: Slot, format_proposal: Proposal) -> String {
-    let value_name = params.value_name(format_proposal.value);
+pub(super) fn format_proposal(params: &Params, slot: Slot, proposal: Proposal) -> String {
+    let value_name = params.value_name(proposal.value);
     match params.slots {
-        1 => format!("{} {value_name}", format_proposal.ballot),
-        _ => format!("#{slot}: {} {value_name}", format_proposal.ballot),
+        1 => format!("{} {value_name}", proposal.ballot),
+        _ => format!("#{slot}: {} {value_name}", proposal.ballot),
     }
 }
 
 /// Formats proposals in slot order.
-pub(super) fn format_proposals(params: &Params, format_proposals: &Proposals) -> String {
-    let parts = format_proposals
+pub(super) fn format_proposals(params: &Params, proposals: &Proposals) -> String {
+    let parts = proposals
         .iter()
         .map(|(slot, proposal)| format_proposal(params, *slot, *proposal));
     parts.collect::<Vec<_>>().join(", ")

@@ -11,22 +11,22 @@ pub(super) const CHALLENGES: &[Challenge] = &[
         .start("scenario=you-are-the-network;value-rule=own")
         .hint("Let p1 finish first. Then deliver p2’s messages to two acceptors.")
         .solution("scenario=you-are-the-network;value-rule=own;do=1ms:hold,2ms:deliver:m1,3ms:deliver:m2,4ms:deliver:m7,5ms:deliver:m8,6ms:deliver:m9,7ms:deliver:m10,8ms:deliver:m5,9ms:deliver:m6,10ms:deliver:m14,11ms:deliver:m15,12ms:deliver:m17,13ms:deliver:m18")
-        .check(judge_two_values),
+        .check(check_two_values),
     Challenge::new("chosen-in-secret", "Chosen but not learned")
         .task("With every rule on, get a value chosen without any proposer or learner finding out.")
         .start("scenario=you-are-the-network")
         .hint("A value is chosen as soon as a majority accepts it. Does any node have to know?")
         .solution("scenario=you-are-the-network;do=1ms:hold,2ms:deliver:m1,3ms:deliver:m2,4ms:deliver:m7,5ms:deliver:m8,6ms:deliver:m9,7ms:deliver:m10")
-        .check(judge_chosen_not_learned),
+        .check(check_chosen_not_learned),
     Challenge::new("end-the-duel", "End the duel manually")
         .task("The proposers preempt each other every 25 ms. Get a value chosen within 250 ms without changing the settings.")
         .start("scenario=duel")
         .hint("Each accept arrives 5 ms after the other proposer’s prepare. What if one proposer is delayed or paused?")
         .solution("scenario=duel;do=30ms:pause:n2,60ms:resume:n2")
-        .check(judge_end_duel),
+        .check(check_end_duel),
 ];
 
-fn judge_two_values(outcome: &Outcome<'_>) -> Result<(), String> {
+fn check_two_values(outcome: &Outcome<'_>) -> Result<(), String> {
     if outcome.value(params::VALUE_RULE) != ValueRule::AlwaysOwn
         || !outcome.value(params::KEEP_PROMISES)
         || !outcome.value(params::DURABLE)
@@ -40,7 +40,7 @@ fn judge_two_values(outcome: &Outcome<'_>) -> Result<(), String> {
     }
 }
 
-fn judge_chosen_not_learned(outcome: &Outcome<'_>) -> Result<(), String> {
+fn check_chosen_not_learned(outcome: &Outcome<'_>) -> Result<(), String> {
     if outcome.value(params::VALUE_RULE) != ValueRule::HighestBallot
         || !outcome.value(params::KEEP_PROMISES)
         || !outcome.value(params::DURABLE)
@@ -57,7 +57,7 @@ fn judge_chosen_not_learned(outcome: &Outcome<'_>) -> Result<(), String> {
     }
 }
 
-fn judge_end_duel(outcome: &Outcome<'_>) -> Result<(), String> {
+fn check_end_duel(outcome: &Outcome<'_>) -> Result<(), String> {
     let is_unchanged = outcome.value(params::BACKOFF) == Micros::ZERO
         && outcome.value(params::P2_START) == Micros::from_millis(25)
         && outcome.value(params::DISK_LATENCY) == Micros::from_millis(10)

@@ -37,7 +37,7 @@ fn duel_timing_matches_chapter() {
     let history = simulate("scenario=duel");
     let rejections = history.entries().iter().filter_map(|entry| {
         let note = entry.event.note.as_ref()?;
-        let is_accept = matches!(note, Note::RefusesAccept(..));
+        let is_accept = matches!(note, Note::AcceptRejected(..));
         is_accept.then_some((entry.event.node, entry.at.0 / 1_000))
     });
     let a1_times: Vec<u64> = rejections
@@ -64,7 +64,7 @@ fn stable_leader_decides_one_slot_per_round_trip() {
     let history = simulate("scenario=stable-leader");
     let learned = history.entries().iter().filter_map(|entry| {
         let is_leader = entry.event.node == 1;
-        let learns = matches!(entry.event.note, Some(Note::Learns(..)));
+        let learns = matches!(entry.event.note, Some(Note::Learned(..)));
         (is_leader && learns).then_some(entry.at.0 / 1_000)
     });
     assert_eq!(learned.collect::<Vec<_>>(), [40, 60, 80, 100, 120]);

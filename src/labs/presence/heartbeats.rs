@@ -1,4 +1,4 @@
-//! Missing heartbeats, from clients that have left for good and from clients that briefly lost
+//! Missing heartbeats, from clients that have left permanently and from clients that briefly lost
 //! signal. A gateway can't tell them apart and applies one timeout to both.
 
 use super::params::{Params, RUN_DURATION};
@@ -37,13 +37,14 @@ pub struct PresenceStats {
     /// Late heartbeats since the start of the run.
     pub late: u64,
     /// Late heartbeats that arrived after the user was marked offline.
-    pub flickers: u64,
+    #[serde(rename = "flickers")]
+    pub flaps: u64,
 }
 
 impl PresenceStats {
     /// Returns the rounded percentage of late heartbeats that caused a user to be marked offline.
     pub fn flap_percent(&self) -> u64 {
-        (self.flickers * 100 + self.late / 2) / self.late.max(1)
+        (self.flaps * 100 + self.late / 2) / self.late.max(1)
     }
 }
 
@@ -110,7 +111,7 @@ impl HeartbeatGaps {
                 .map(|gap| u64::from(shows_online(gap)))
                 .sum(),
             late: self.late_gaps(at).map(|_| 1).sum(),
-            flickers: self
+            flaps: self
                 .late_gaps(at)
                 .map(|gap| u64::from(!shows_online(gap)))
                 .sum(),

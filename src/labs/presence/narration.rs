@@ -8,8 +8,8 @@ use hb_sim::Micros;
 use hb_sim::prose::format_thousands;
 
 /// Describes an event, including the values it was based on.
-pub(super) fn describe_event(params: &Params, describe_event: &Event) -> String {
-    match describe_event {
+pub(super) fn describe_event(params: &Params, event: &Event) -> String {
+    match event {
         Event::Crash if params.jitter == Micros::ZERO => {
             "Gateway D crashes. Its 25,000 clients immediately try the other gateways.".to_owned()
         }
@@ -17,26 +17,26 @@ pub(super) fn describe_event(params: &Params, describe_event: &Event) -> String 
             "Gateway D crashes. Each of its 25,000 clients waits a random delay of up to {}, then tries another gateway.",
             params.jitter
         ),
-        Event::GiveUp(stats) => format!(
+        Event::FirstTimeout(stats) => format!(
             "The first clients time out after {} and retry. Their abandoned logins stay in the queue, which now holds {}.",
             params.login_timeout.unwrap_or_default(),
             format_thousands(stats.queued())
         ),
-        Event::Grey(users) => format!(
+        Event::MarkedOffline(users) => format!(
             "{} users are marked offline. With {CONTACTS_PER_USER} contacts each, that’s {} presence updates.",
             format_thousands(*users),
             format_thousands(users * CONTACTS_PER_USER)
         ),
-        Event::AllBack(stats) => format!(
+        Event::Recovered(stats) => format!(
             "The last client reconnects, after {} attempts across all clients.",
-            format_thousands(stats.called + stats.again)
+            format_thousands(stats.first_attempts + stats.retries)
         ),
-        Event::Returning(before, after) => describe_interval(before, after),
-        Event::Quiet(stats) => format!(
+        Event::Reconnecting(before, after) => describe_interval(before, after),
+        Event::Steady(stats) => format!(
             "{} users have left but still show as online. Of {} late heartbeats so far, {} arrived after more than {} of silence.",
             format_thousands(stats.ghosts),
             format_thousands(stats.late),
-            format_thousands(stats.flickers),
+            format_thousands(stats.flaps),
             params.offline_after()
         ),
     }
@@ -57,7 +57,7 @@ pub(super) fn reconnect_outcome(world: &Presence) -> String {
         None => format!(
             "After {}, {} of {} have reconnected",
             Micros(world.now().0 / 1_000 * 1_000),
-            format_thousands(stats.back),
+            format_thousands(stats.reconnected),
             format_thousands(CLIENTS_PER_GATEWAY)
         ),
     };
@@ -90,8 +90,10 @@ fn describe_interval(before: &ReconnectStats, after: &ReconnectStats) -> String 
     };
     format!(
         "In the last {REPORT_INTERVAL}, there were {} attempts, and {} clients reconnected.{wasted} Queue length: {}.",
-        format_thousands(after.called + after.again - before.called - before.again),
-        format_thousands(after.back - before.back),
+        format_thousands(
+            after.first_attempts + after.retries - before.first_attempts - before.retries
+        ),
+        format_thousands(after.reconnected - before.reconnected),
         format_thousands(after.queued())
     )
 }

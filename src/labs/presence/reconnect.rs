@@ -19,11 +19,14 @@ const TICKS_PER_SECOND: u64 = 10;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize)]
 pub struct ReconnectStats {
     /// Clients that have made their first attempt.
-    pub called: u64,
+    #[serde(rename = "called")]
+    pub first_attempts: u64,
     /// Retries by clients that timed out.
-    pub again: u64,
+    #[serde(rename = "again")]
+    pub retries: u64,
     /// Clients that have logged back in.
-    pub back: u64,
+    #[serde(rename = "back")]
+    pub reconnected: u64,
     /// Logins processed for clients that had already timed out.
     pub wasted: u64,
 }
@@ -31,7 +34,7 @@ pub struct ReconnectStats {
 impl ReconnectStats {
     /// Returns the number of queued logins, including abandoned ones.
     pub fn queued(&self) -> u64 {
-        self.called + self.again - self.back - self.wasted
+        self.first_attempts + self.retries - self.reconnected - self.wasted
     }
 }
 
@@ -68,7 +71,7 @@ impl ReconnectStorm {
 
     /// Returns when the last client reconnects, if that happens within the run.
     pub fn recovery_time(&self) -> Option<Micros> {
-        self.first_time_when(|stats| stats.back == CLIENTS_PER_GATEWAY)
+        self.first_time_when(|stats| stats.reconnected == CLIENTS_PER_GATEWAY)
     }
 }
 
@@ -104,8 +107,8 @@ fn simulate_queue(params: &Params, mut queue: Vec<u64>) -> Vec<ReconnectStats> {
             .copied()
             .unwrap_or(0);
         if let Some(attempts) = queue.get_mut(now) {
-            stats.called += *attempts;
-            stats.again += retries;
+            stats.first_attempts += *attempts;
+            stats.retries += retries;
             *attempts += retries;
         }
         // Subtract cumulative totals so that rounding doesn't lose fractional logins.
@@ -121,7 +124,7 @@ fn simulate_queue(params: &Params, mut queue: Vec<u64>) -> Vec<ReconnectStats> {
             if expired.is_some_and(|tick| oldest <= tick) {
                 stats.wasted += served;
             } else {
-                stats.back += served;
+                stats.reconnected += served;
             }
             oldest += usize::from(*attempts == 0);
         }

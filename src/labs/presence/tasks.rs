@@ -11,14 +11,14 @@ pub(super) const CHALLENGES: &[Challenge] = &[
         .solution("scenario=five-seconds;resume=on;grace=10s")
         .lesson("Jitter removes the spike, but only cheaper reconnects shorten recovery. The grace period hides the remaining gap, at a cost of 10 ghosts for each second.")
         .follow_up("ghosts")
-        .check(judge_invisible_crash),
+        .check(check_invisible_crash),
     Challenge::new("fewer-of-both", "Fewer ghosts, less flapping")
         .task("Get below 520 ghosts, with at most 6% of late heartbeats marking a user offline.")
         .start("scenario=ghosts")
         .hint("The timeout only trades one error for the other. How much of the silence is signal loss, and how much is the heartbeat interval?")
         .solution("scenario=ghosts;heartbeat=5s;timeout=50s")
         .lesson("More frequent heartbeats allow a shorter timeout, but even six times as many gain little: the timeout still has to outlast a signal loss.")
-        .check(judge_ghosts_and_flapping),
+        .check(check_ghosts_and_flapping),
 ];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
@@ -33,7 +33,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
         .explanation("After just over a second, the queueing delay reaches 10 s. From then on, every login is for a client that has already timed out and retried."),
 ];
 
-fn judge_invisible_crash(outcome: &Outcome<'_>) -> Result<(), String> {
+fn check_invisible_crash(outcome: &Outcome<'_>) -> Result<(), String> {
     if !outcome.value(params::CRASH)
         || outcome.value(params::LOGINS) > 500
         || outcome.value(params::GRACE) > Micros::from_secs(10)
@@ -46,7 +46,7 @@ fn judge_invisible_crash(outcome: &Outcome<'_>) -> Result<(), String> {
     }
 }
 
-fn judge_ghosts_and_flapping(outcome: &Outcome<'_>) -> Result<(), String> {
+fn check_ghosts_and_flapping(outcome: &Outcome<'_>) -> Result<(), String> {
     match (
         outcome.metric(Metric::Ghosts)?,
         outcome.metric(Metric::FalselyOffline)?,

@@ -59,12 +59,13 @@ fn counts_respect_client_total_and_capacity() {
         let params = Params::from_config(&run.config);
         let stats = ReconnectStorm::simulate(&params, seed).at(RUN_DURATION);
         assert!(
-            stats.back <= stats.called && stats.called <= CLIENTS_PER_GATEWAY,
+            stats.reconnected <= stats.first_attempts
+                && stats.first_attempts <= CLIENTS_PER_GATEWAY,
             "{params:?}"
         );
-        assert!(stats.wasted <= stats.again, "{params:?}");
+        assert!(stats.wasted <= stats.retries, "{params:?}");
         assert!(
-            stats.back + stats.wasted <= params.capacity * 120,
+            stats.reconnected + stats.wasted <= params.capacity * 120,
             "{params:?}"
         );
         assert!(!LAB.engine.transcript(&run).is_empty());

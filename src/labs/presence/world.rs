@@ -50,15 +50,20 @@ pub enum Event {
     /// Gateway D crashed.
     Crash,
     /// The first clients timed out.
-    GiveUp(ReconnectStats),
+    #[serde(rename = "GiveUp")]
+    FirstTimeout(ReconnectStats),
     /// This many users were marked offline.
-    Grey(u64),
+    #[serde(rename = "Grey")]
+    MarkedOffline(u64),
     /// The last client reconnected.
-    AllBack(ReconnectStats),
+    #[serde(rename = "AllBack")]
+    Recovered(ReconnectStats),
     /// An interval ended while clients were reconnecting. Holds the counts at its start and end.
-    Returning(ReconnectStats, ReconnectStats),
+    #[serde(rename = "Returning")]
+    Reconnecting(ReconnectStats, ReconnectStats),
     /// An interval ended with no clients left to reconnect.
-    Quiet(PresenceStats),
+    #[serde(rename = "Quiet")]
+    Steady(PresenceStats),
 }
 
 impl Presence {
@@ -95,7 +100,7 @@ impl Presence {
     /// Returns how many of gateway D's clients are disconnected.
     pub fn disconnected(&self) -> u64 {
         if self.params.crashes {
-            CLIENTS_PER_GATEWAY - self.reconnect_stats().back
+            CLIENTS_PER_GATEWAY - self.reconnect_stats().reconnected
         } else {
             0
         }
@@ -107,7 +112,7 @@ impl Presence {
         if !self.params.crashes || self.now() < self.params.grace_period {
             return 0;
         }
-        CLIENTS_PER_GATEWAY - self.storm.at(self.params.grace_period).back
+        CLIENTS_PER_GATEWAY - self.storm.at(self.params.grace_period).reconnected
     }
 
     /// Returns how many presence updates the crash caused, for users going offline and coming back
@@ -119,8 +124,8 @@ impl Presence {
 
     fn report_interval(&self) -> Event {
         match self.disconnected() {
-            0 => Event::Quiet(self.presence_stats()),
-            _ => Event::Returning(
+            0 => Event::Steady(self.presence_stats()),
+            _ => Event::Reconnecting(
                 self.storm.at(self.now().minus(REPORT_INTERVAL)),
                 self.reconnect_stats(),
             ),
@@ -148,7 +153,7 @@ impl World for Presence {
         for interval in 1..=RUN_DURATION.0 / REPORT_INTERVAL.0 {
             queue.schedule(Micros(REPORT_INTERVAL.0 * interval), ScheduledEvent::Report);
         }
-        if let Some(at) = storm.first_time_when(|stats| stats.again > 0) {
+        if let Some(at) = storm.first_time_when(|stats| stats.retries > 0) {
             queue.schedule(at, ScheduledEvent::FirstTimeout);
         }
         if let Some(at) = storm.recovery_time() {
@@ -170,14 +175,14 @@ impl World for Presence {
         &mut self.queue
     }
 
-    fn handle(&mut self, event: ScheduledEvent, _duty: EventClass) -> Option<Event> {
+    fn handle(&mut self, event: ScheduledEvent, _class: EventClass) -> Option<Event> {
         match event {
             ScheduledEvent::Crash => Some(Event::Crash),
-            ScheduledEvent::FirstTimeout => Some(Event::GiveUp(self.reconnect_stats())),
+            ScheduledEvent::FirstTimeout => Some(Event::FirstTimeout(self.reconnect_stats())),
             ScheduledEvent::MarkOffline => {
-                (self.marked_offline() > 0).then(|| Event::Grey(self.marked_offline()))
+                (self.marked_offline() > 0).then(|| Event::MarkedOffline(self.marked_offline()))
             }
-            ScheduledEvent::Recovered => Some(Event::AllBack(self.reconnect_stats())),
+            ScheduledEvent::Recovered => Some(Event::Recovered(self.reconnect_stats())),
             ScheduledEvent::Report => Some(self.report_interval()),
         }
     }
@@ -189,10 +194,10 @@ impl World for Presence {
     fn importance(&self, event: &Event) -> Importance {
         match event {
             Event::Crash => Importance::Fault,
-            Event::GiveUp(_) => Importance::Setback,
-            Event::Grey(_) | Event::AllBack(_) => Importance::Milestone,
-            Event::Quiet(_) if self.params.crashes => Importance::Routine,
-            Event::Returning(..) | Event::Quiet(_) => Importance::Normal,
+            Event::FirstTimeout(_) => Importance::Setback,
+            Event::MarkedOffline(_) | Event::Recovered(_) => Importance::Milestone,
+            Event::Steady(_) if self.params.crashes => Importance::Routine,
+            Event::Reconnecting(..) | Event::Steady(_) => Importance::Normal,
         }
     }
 
@@ -221,7 +226,8 @@ impl World for Presence {
         let world = history.last();
         let value = match metric {
             Metric::Reconnected => {
-                (world.reconnect_stats().back * 100 + CLIENTS_PER_GATEWAY / 2) / CLIENTS_PER_GATEWAY
+                (world.reconnect_stats().reconnected * 100 + CLIENTS_PER_GATEWAY / 2)
+                    / CLIENTS_PER_GATEWAY
             }
             Metric::RecoveryTime if !world.params.crashes => 0,
             Metric::RecoveryTime => {
@@ -239,11 +245,11 @@ impl World for Presence {
 /// The lab's invariants.
 const INVARIANTS: &[Property<Presence>] = &[
     Property::new("no-waste", "No wasted logins")
-        .promise("No login is processed for a client that has already timed out.")
+        .description("No login is processed for a client that has already timed out.")
         .check(no_wasted_logins)
         .skip_reason(|world| (!world.params.crashes).then_some("No gateway crashes in this run.")),
     Property::new("steady-dots", "Status rarely flaps")
-        .promise("Over the whole run, at most 10% of late heartbeats mark a user offline.")
+        .description("Over the whole run, at most 10% of late heartbeats mark a user offline.")
         .check(status_rarely_flaps)
         .skip_reason(|world| {
             world

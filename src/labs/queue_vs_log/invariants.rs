@@ -10,13 +10,13 @@ use hb_sim::{Property, Violation, violated};
 /// None of the three promises all of it.
 pub(super) const PROMISES: &[Property<QueueVsLog>] = &[
     Property::new("in-order", "Per-key ordering")
-        .promise("In the queue and the log, no message is processed before an earlier message for the same order.")
+        .description("In the queue and the log, no message is processed before an earlier message for the same order.")
         .check(in_order),
     Property::new("once", "No duplicates")
-        .promise("Each message is processed at most once (in the topic, at most once per subscriber).")
+        .description("Each message is processed at most once (in the topic, at most once per subscriber).")
         .check(once),
     Property::new("nothing-lost", "No message loss")
-        .promise("Every message is retained until it is processed or dead-lettered.")
+        .description("Every message is retained until it is processed or dead-lettered.")
         .check(nothing_lost),
 ];
 

@@ -164,7 +164,7 @@ impl World for QueueVsLog {
         &mut self.queue
     }
 
-    fn handle(&mut self, second: u32, _duty: EventClass) -> Option<Event> {
+    fn handle(&mut self, second: u32, _class: EventClass) -> Option<Event> {
         let steps = self.courses.iter().flat_map(|course| {
             let due = course.steps.iter().filter(move |(at, _)| *at == second);
             due.map(|(_, step)| (course.model, *step))

@@ -45,7 +45,7 @@ impl Quorum {
             ctx.send(node, Message::Write { op, version });
         }
         self.start_timers(ctx);
-        ctx.note(Note::Writes(version, abandoned));
+        ctx.note(Note::WriteStarted(version, abandoned));
     }
 
     /// Starts a read.
@@ -61,12 +61,12 @@ impl Quorum {
             ctx.send(node, Message::Read { op });
         }
         self.start_timers(ctx);
-        ctx.note(Note::Reads(abandoned));
+        ctx.note(Note::ReadStarted(abandoned));
     }
 
     fn start_timers(&self, ctx: &mut Context<'_, Self>) {
         if self.settings.sloppy {
-            ctx.set_timer(Timer::Patience, self.settings.fallback_timeout);
+            ctx.set_timer(Timer::Fallback, self.settings.fallback_timeout);
         }
         if self.settings.timeout > Micros::ZERO {
             ctx.set_timer(Timer::Timeout, self.settings.timeout);
@@ -81,9 +81,9 @@ impl Quorum {
         ctx: &mut Context<'_, Self>,
     ) {
         match message {
-            Message::Told { .. } => self.read(client, ctx),
+            Message::WriteCompleted { .. } => self.read(client, ctx),
             Message::Ack { op, replica } => self.on_ack(client, op, (replica, from), ctx),
-            Message::Answer {
+            Message::ReadResponse {
                 op,
                 replica,
                 version,
@@ -95,7 +95,9 @@ impl Quorum {
                 };
                 self.on_read_response(client, op, response, ctx);
             }
-            Message::Backed { op, replica } => self.on_write_back_ack(client, op, replica, ctx),
+            Message::WriteBackAck { op, replica } => {
+                self.on_write_back_ack(client, op, replica, ctx)
+            }
             _ => ctx.note(Note::Late),
         }
     }
@@ -111,23 +113,23 @@ impl Quorum {
         let Some(PendingOperation {
             phase: Phase::Acks(version),
             is_scripted: scripted,
-            responses: heard,
+            responses,
         }) = client.pending.as_mut().filter(|_| op == current_op)
         else {
             return ctx.note(Note::Late);
         };
         let (version, scripted) = (*version, *scripted);
         record_response(
-            heard,
+            responses,
             Response {
                 replica,
                 version,
                 from,
             },
         );
-        if heard.len() < usize::from(self.settings.w) {
-            let count = u8::try_from(heard.len()).unwrap_or(u8::MAX);
-            return ctx.note(Note::Acknowledgements(count));
+        if responses.len() < usize::from(self.settings.w) {
+            let count = u8::try_from(responses.len()).unwrap_or(u8::MAX);
+            return ctx.note(Note::AckCounted(count));
         }
         finish_operation(client, version, ctx);
         if scripted {
@@ -135,7 +137,7 @@ impl Quorum {
                 .into_iter()
                 .take(usize::from(self.settings.readers))
             {
-                ctx.send(reader, Message::Told { version });
+                ctx.send(reader, Message::WriteCompleted { version });
             }
         }
         ctx.note(Note::Written(version));
@@ -153,13 +155,13 @@ impl Quorum {
         match client.pending.as_mut().filter(|_| op == current_op) {
             Some(PendingOperation {
                 phase: Phase::Responses,
-                responses: heard,
+                responses,
                 ..
             }) => {
-                record_response(heard, response);
-                if heard.len() < usize::from(settings.r) {
-                    let count = u8::try_from(heard.len()).unwrap_or(u8::MAX);
-                    return ctx.note(Note::Answers(count));
+                record_response(responses, response);
+                if responses.len() < usize::from(settings.r) {
+                    let count = u8::try_from(responses.len()).unwrap_or(u8::MAX);
+                    return ctx.note(Note::ResponseCounted(count));
                 }
                 self.complete_read(client, ctx);
             }
@@ -182,16 +184,22 @@ impl Quorum {
         let Some(pending) = client.pending.as_mut() else {
             return;
         };
-        let newest = pending.responses.iter().map(|heard| heard.version).max();
+        let newest = pending
+            .responses
+            .iter()
+            .map(|responses| responses.version)
+            .max();
         let newest = newest.unwrap_or(0);
         let (up_to_date, stale): (Vec<Response>, Vec<Response>) = pending
             .responses
             .iter()
             .copied()
-            .partition(|heard| heard.version >= newest);
+            .partition(|responses| responses.version >= newest);
         if self.settings.write_back && newest > 0 {
-            let up_to_date: BTreeSet<u8> =
-                up_to_date.into_iter().map(|heard| heard.replica).collect();
+            let up_to_date: BTreeSet<u8> = up_to_date
+                .into_iter()
+                .map(|responses| responses.replica)
+                .collect();
             if up_to_date.len() < usize::from(self.settings.w) {
                 for (replica, node) in self.replicas() {
                     if !up_to_date.contains(&replica) {
@@ -201,18 +209,21 @@ impl Quorum {
                 }
                 let count = u8::try_from(up_to_date.len()).unwrap_or(u8::MAX);
                 pending.phase = Phase::WriteBack(newest, up_to_date);
-                return ctx.note(Note::WritesBack(newest, count));
+                return ctx.note(Note::WriteBackStarted(newest, count));
             }
         }
         let mut repaired = 0;
         if self.settings.read_repair {
-            for heard in stale.iter().filter(|heard| !self.is_spare(heard.from)) {
-                ctx.send(heard.from, Message::Repair { version: newest });
+            for responses in stale
+                .iter()
+                .filter(|responses| !self.is_spare(responses.from))
+            {
+                ctx.send(responses.from, Message::Repair { version: newest });
                 repaired += 1;
             }
         }
         finish_operation(client, newest, ctx);
-        ctx.note(Note::Returns(newest, repaired));
+        ctx.note(Note::ReadCompleted(newest, repaired));
     }
 
     fn on_write_back_ack(
@@ -246,11 +257,11 @@ impl Quorum {
         };
         if up_to_date.len() < usize::from(self.settings.w) {
             let count = u8::try_from(up_to_date.len()).unwrap_or(u8::MAX);
-            return ctx.note(Note::Acknowledgements(count));
+            return ctx.note(Note::AckCounted(count));
         }
         let version = *version;
         finish_operation(client, version, ctx);
-        ctx.note(Note::Returns(version, 0));
+        ctx.note(Note::ReadCompleted(version, 0));
     }
 
     /// Handles a response to a completed read, which can still trigger read repair.
@@ -288,7 +299,7 @@ impl Quorum {
     pub(super) fn on_fallback_timeout(&self, client: &Client, ctx: &mut Context<'_, Self>) {
         let op = client.op();
         let Some(pending) = &client.pending else {
-            return ctx.note(Note::NobodyMissing);
+            return ctx.note(Note::AllResponded);
         };
         let missing: Vec<u8> = self
             .replicas()
@@ -297,7 +308,7 @@ impl Quorum {
                 pending
                     .responses
                     .iter()
-                    .all(|heard| heard.replica != *replica)
+                    .all(|responses| responses.replica != *replica)
             })
             .collect();
         let spares: Vec<NodeId> = self.spares().collect();
@@ -307,7 +318,7 @@ impl Quorum {
                 replica,
                 version,
             }),
-            Phase::Responses => Some(Message::ReadInstead { op, replica }),
+            Phase::Responses => Some(Message::FallbackRead { op, replica }),
             Phase::WriteBack(..) => None,
         };
         for (replica, spare) in missing.iter().zip(spares.iter().cycle()) {
@@ -316,16 +327,16 @@ impl Quorum {
             }
         }
         ctx.note(if missing.is_empty() {
-            Note::NobodyMissing
+            Note::AllResponded
         } else {
-            Note::TurnsToSpares(missing)
+            Note::FellBack(missing)
         });
     }
 
     pub(super) fn on_timeout(&self, client: &mut Client, ctx: &mut Context<'_, Self>) {
         if let Some(pending) = client.pending.take() {
-            ctx.cancel_timer(Timer::Patience);
-            ctx.note(Note::GivesUp(matches!(pending.phase, Phase::Acks(_))));
+            ctx.cancel_timer(Timer::Fallback);
+            ctx.note(Note::TimedOut(matches!(pending.phase, Phase::Acks(_))));
         }
     }
 }
@@ -348,7 +359,7 @@ fn begin_operation(
     ctx: &mut Context<'_, Quorum>,
 ) -> bool {
     let abandoned = client.pending.take().is_some();
-    ctx.cancel_timer(Timer::Patience);
+    ctx.cancel_timer(Timer::Fallback);
     ctx.cancel_timer(Timer::Timeout);
     client.log.push(Operation {
         is_write,
@@ -362,7 +373,7 @@ fn begin_operation(
 
 /// Completes the pending operation with the version that was written or read.
 fn finish_operation(client: &mut Client, version: u32, ctx: &mut Context<'_, Quorum>) {
-    ctx.cancel_timer(Timer::Patience);
+    ctx.cancel_timer(Timer::Fallback);
     ctx.cancel_timer(Timer::Timeout);
     if let (Some(pending), Some(operation)) = (client.pending.take(), client.log.last_mut()) {
         operation.version = version;

@@ -53,7 +53,7 @@ impl Quorum {
         message: &Message,
         random: &mut Random,
     ) -> Micros {
-        if matches!(message, Message::Told { .. }) {
+        if matches!(message, Message::WriteCompleted { .. }) {
             return self.settings.read_delay;
         }
         let index = [from, to]
@@ -67,14 +67,14 @@ impl Quorum {
                 self.trial(to, *op).acknowledge.get(index).copied()
             }
             Message::Read { op } => self.trial(from, *op).read.get(index).copied(),
-            Message::Answer { op, .. } if !is_spare => {
-                self.trial(to, *op).answer.get(index).copied()
+            Message::ReadResponse { op, .. } if !is_spare => {
+                self.trial(to, *op).response.get(index).copied()
             }
-            Message::Ack { .. } | Message::Backed { .. } | Message::Handed { .. } => {
+            Message::Ack { .. } | Message::WriteBackAck { .. } | Message::HandoffAck { .. } => {
                 self.sample_trial(random).acknowledge.get(index).copied()
             }
-            Message::Answer { .. } | Message::Digest { .. } => {
-                self.sample_trial(random).answer.get(index).copied()
+            Message::ReadResponse { .. } | Message::Digest { .. } => {
+                self.sample_trial(random).response.get(index).copied()
             }
             _ => self.sample_trial(random).write.get(index).copied(),
         };
@@ -99,15 +99,15 @@ fn uniform_trial(low: u64, high: u64, n: usize, random: &mut Random) -> Trial {
         write: [0.0; MAX_REPLICAS],
         acknowledge: [0.0; MAX_REPLICAS],
         read: [0.0; MAX_REPLICAS],
-        answer: [0.0; MAX_REPLICAS],
-        near: None,
+        response: [0.0; MAX_REPLICAS],
+        local_replicas: None,
     };
     for index in 0..trial.n {
         for delays in [
             &mut trial.write,
             &mut trial.acknowledge,
             &mut trial.read,
-            &mut trial.answer,
+            &mut trial.response,
         ] {
             delays[index] = delay.sample(random);
         }

@@ -10,13 +10,13 @@ use hb_sim::{Property, Violation};
 /// All invariants.
 pub(super) const ALL: &[Property<Cluster<Quorum>>] = &[
     Property::new("read-your-latest", "Reads are fresh")
-        .promise("A read that starts after a write is acknowledged returns that write or a newer one.")
+        .description("A read that starts after a write is acknowledged returns that write or a newer one.")
         .check(read_your_latest),
     Property::new("monotonic-reads", "Reads are monotonic")
-        .promise("No read returns an older version than any client’s read that completed before it started.")
+        .description("No read returns an older version than any client’s read that completed before it started.")
         .check(monotonic_reads),
     Property::new("kept-by-quorum", "Acked writes are on W replicas")
-        .promise("The latest acknowledged version, or a newer one, is stored on at least W of the N replicas.")
+        .description("The latest acknowledged version, or a newer one, is stored on at least W of the N replicas.")
         .check(stored_on_quorum),
 ];
 

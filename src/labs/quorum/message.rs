@@ -30,7 +30,8 @@ pub enum Message {
         op: u32,
     },
     /// A response to a read.
-    Answer {
+    #[serde(rename = "Answer")]
+    ReadResponse {
         /// The client's operation number.
         op: u32,
         /// The replica that responded, or that a spare responded for.
@@ -51,7 +52,8 @@ pub enum Message {
         version: u32,
     },
     /// Acknowledges a write-back.
-    Backed {
+    #[serde(rename = "Backed")]
+    WriteBackAck {
         /// The client's operation number.
         op: u32,
         /// The replica that stored the version.
@@ -67,7 +69,8 @@ pub enum Message {
         version: u32,
     },
     /// Asks a spare to serve a read in place of a replica.
-    ReadInstead {
+    #[serde(rename = "ReadInstead")]
+    FallbackRead {
         /// The client's operation number.
         op: u32,
         /// The replica that did not respond.
@@ -79,7 +82,8 @@ pub enum Message {
         version: u32,
     },
     /// Acknowledges a handoff.
-    Handed {
+    #[serde(rename = "Handed")]
+    HandoffAck {
         /// The version that was handed off.
         version: u32,
     },
@@ -94,7 +98,8 @@ pub enum Message {
         version: u32,
     },
     /// An out-of-band notification from the writer to a reader that a write has completed.
-    Told {
+    #[serde(rename = "Told")]
+    WriteCompleted {
         /// The version that was written.
         version: u32,
     },
@@ -106,11 +111,13 @@ pub enum Timer {
     /// Starts the next scripted write.
     Script,
     /// Makes a client fall back to the spares.
-    Patience,
+    #[serde(rename = "Patience")]
+    Fallback,
     /// Makes a client abandon its operation.
     Timeout,
     /// Makes a spare attempt a handoff.
-    HandOff,
+    #[serde(rename = "HandOff")]
+    Handoff,
     /// Makes a replica compare versions with a peer.
     AntiEntropy,
 }
@@ -122,61 +129,84 @@ pub enum Note {
     Clamped(u8, u8),
     /// The client started writing this version. The flag is set if it abandoned a pending
     /// operation.
-    Writes(u32, bool),
+    #[serde(rename = "Writes")]
+    WriteStarted(u32, bool),
     /// The client started a read. The flag is set if it abandoned a pending operation.
-    Reads(bool),
+    #[serde(rename = "Reads")]
+    ReadStarted(bool),
     /// A client other than the writer was asked to write.
-    OnlyTheWriter,
+    #[serde(rename = "OnlyTheWriter")]
+    NotWriter,
     /// A replica or spare was asked to issue a request.
-    NoClient,
+    #[serde(rename = "NoClient")]
+    NotClient,
     /// An ack arrived. Holds the count so far.
-    Acknowledgements(u8),
+    #[serde(rename = "Acknowledgements")]
+    AckCounted(u8),
     /// The write of this version reached its quorum.
     Written(u32),
     /// A message arrived for an operation that is no longer pending.
     Late,
     /// A read response arrived. Holds the count so far.
-    Answers(u8),
+    #[serde(rename = "Answers")]
+    ResponseCounted(u8),
     /// The read completed. Holds the version returned and the number of repairs sent.
-    Returns(u32, u8),
+    #[serde(rename = "Returns")]
+    ReadCompleted(u32, u8),
     /// The read reached its quorum but must first write the version back. Holds the version and the
     /// number of replicas that have it.
-    WritesBack(u32, u8),
+    #[serde(rename = "WritesBack")]
+    WriteBackStarted(u32, u8),
     /// A late response was no newer than the version returned. The flag is set if a repair was
     /// sent.
     LateAndOlder(u32, bool),
     /// A late response was newer than the version already returned.
     LateAndNewer(u32),
     /// A replica stored the first version, replacing the older second one.
-    Takes(u32, u32),
+    #[serde(rename = "Takes")]
+    Stored(u32, u32),
     /// A replica overwrote a newer version because version comparison is off.
-    TakesOlder(u32, u32),
+    #[serde(rename = "TakesOlder")]
+    OverwroteNewer(u32, u32),
     /// A replica already had the incoming version or a newer one.
-    Has(u32),
+    #[serde(rename = "Has")]
+    AlreadyStored(u32),
     /// A node responded with its version.
-    Gives(u32),
+    #[serde(rename = "Gives")]
+    ReadServed(u32),
     /// A spare stored a version as a hint for a replica.
-    Keeps(u32, u8),
+    #[serde(rename = "Keeps")]
+    HintStored(u32, u8),
     /// The client fell back to spares for these replicas.
-    TurnsToSpares(Vec<u8>),
+    #[serde(rename = "TurnsToSpares")]
+    FellBack(Vec<u8>),
     /// All replicas have responded.
-    NobodyMissing,
+    #[serde(rename = "NobodyMissing")]
+    AllResponded,
     /// The client timed out. The flag is set for a write.
-    GivesUp(bool),
+    #[serde(rename = "GivesUp")]
+    TimedOut(bool),
     /// A spare attempted a handoff to these replicas.
-    HandsOver(Vec<u8>),
+    #[serde(rename = "HandsOver")]
+    HandoffAttempted(Vec<u8>),
     /// A spare reached its retry limit.
-    StopsTrying,
+    #[serde(rename = "StopsTrying")]
+    HandoffAbandoned,
     /// A spare deleted its hint for this replica after a successful handoff.
-    Forgets(u8),
+    #[serde(rename = "Forgets")]
+    HintDeleted(u8),
     /// A replica sent its digest to this peer.
-    Compares(u8),
+    #[serde(rename = "Compares")]
+    DigestSent(u8),
     /// A replica was ahead of its peer and sent it this version.
-    IsAhead(u32),
+    #[serde(rename = "IsAhead")]
+    AheadOfPeer(u32),
     /// A replica was behind its peer and replied with its own digest.
-    IsBehind(u32),
+    #[serde(rename = "IsBehind")]
+    BehindPeer(u32),
     /// Both replicas had the same version.
-    IsEven,
+    #[serde(rename = "IsEven")]
+    InSync,
 }
 
 impl Quorum {
@@ -185,11 +215,11 @@ impl Quorum {
             Message::Write { version, .. } => {
                 Label::request(format!("write {}", format_version(version)))
             }
-            Message::Ack { .. } | Message::Backed { .. } | Message::Handed { .. } => {
+            Message::Ack { .. } | Message::WriteBackAck { .. } | Message::HandoffAck { .. } => {
                 Label::reply("ack")
             }
             Message::Read { .. } => Label::request("read x"),
-            Message::Answer { version, .. } => Label::reply(format_version(version)),
+            Message::ReadResponse { version, .. } => Label::reply(format_version(version)),
             Message::Repair { version } => {
                 Label::request(format!("repair {}", format_version(version)))
             }
@@ -199,7 +229,7 @@ impl Quorum {
             Message::Hint {
                 replica, version, ..
             } => Label::request(format!("hint for r{replica}: {}", format_version(version))),
-            Message::ReadInstead { replica, .. } => {
+            Message::FallbackRead { replica, .. } => {
                 Label::request(format!("read x (fallback for r{replica})"))
             }
             Message::Handoff { version } => {
@@ -209,7 +239,7 @@ impl Quorum {
             Message::Sync { version } => {
                 Label::request(format!("sync {}", format_version(version)))
             }
-            Message::Told { version } => Label::request(format!("“v{version} is acked”")),
+            Message::WriteCompleted { version } => Label::request(format!("“v{version} is acked”")),
         }
     }
 
@@ -219,18 +249,18 @@ impl Quorum {
             Note::Clamped(requested, used) => format!(
                 "starts; a quorum of {requested} was requested, but there are only {n} replicas, so it uses {used}"
             ),
-            Note::Writes(version, abandoned) => format!(
+            Note::WriteStarted(version, abandoned) => format!(
                 "{}writes {} to all {n} replicas and waits for W = {w} acks",
                 abandoned_prefix(*abandoned),
                 format_version(*version)
             ),
-            Note::Reads(abandoned) => format!(
+            Note::ReadStarted(abandoned) => format!(
                 "{}reads x from all {n} replicas and waits for the first R = {r} responses",
                 abandoned_prefix(*abandoned)
             ),
-            Note::OnlyTheWriter => "does not write: this lab has a single writer".to_owned(),
-            Note::NoClient => "does not initiate requests: only clients read and write".to_owned(),
-            Note::Acknowledgements(count) => format!("{count} of W = {w} acks"),
+            Note::NotWriter => "does not write: this lab has a single writer".to_owned(),
+            Note::NotClient => "does not initiate requests: only clients read and write".to_owned(),
+            Note::AckCounted(count) => format!("{count} of W = {w} acks"),
             Note::Written(version) => {
                 format!(
                     "quorum of W = {w} reached, so {} is acknowledged",
@@ -238,18 +268,18 @@ impl Quorum {
                 )
             }
             Note::Late => "ignores the late response".to_owned(),
-            Note::Answers(count) => format!("{count} of R = {r} responses"),
-            Note::Returns(version, 0) => {
+            Note::ResponseCounted(count) => format!("{count} of R = {r} responses"),
+            Note::ReadCompleted(version, 0) => {
                 format!(
                     "quorum reached; the read returns {}",
                     format_version(*version)
                 )
             }
-            Note::Returns(version, count) => format!(
+            Note::ReadCompleted(version, count) => format!(
                 "quorum reached; the read returns {} and repairs {count} of the replicas that responded",
                 format_version(*version)
             ),
-            Note::WritesBack(version, count) => format!(
+            Note::WriteBackStarted(version, count) => format!(
                 "quorum of R = {r} reached; {} is confirmed on only {count} of the required W = {w} replicas, so the read writes it back before returning",
                 format_version(*version)
             ),
@@ -267,49 +297,53 @@ impl Quorum {
                 "{} is newer than the value returned but arrived too late",
                 format_version(*version)
             ),
-            Note::Takes(version, previous) => {
+            Note::Stored(version, previous) => {
                 format!(
                     "stores {}, replacing {}",
                     format_version(*version),
                     format_version(*previous)
                 )
             }
-            Note::TakesOlder(version, previous) => format!(
+            Note::OverwroteNewer(version, previous) => format!(
                 "skips the version check and stores {}, overwriting {}",
                 format_version(*version),
                 format_version(*previous)
             ),
-            Note::Has(version) => format!("keeps its current value, {}", format_version(*version)),
-            Note::Gives(version) => format!("responds with {}", format_version(*version)),
-            Note::Keeps(version, replica) => format!(
+            Note::AlreadyStored(version) => {
+                format!("keeps its current value, {}", format_version(*version))
+            }
+            Note::ReadServed(version) => format!("responds with {}", format_version(*version)),
+            Note::HintStored(version, replica) => format!(
                 "stores {} as a hint for r{replica} and acks on its behalf",
                 format_version(*version)
             ),
-            Note::TurnsToSpares(replicas) => format!(
+            Note::FellBack(replicas) => format!(
                 "no response from {} yet, so it tries the fallback nodes",
                 format_replicas(replicas)
             ),
-            Note::NobodyMissing => "all replicas have responded".to_owned(),
-            Note::GivesUp(true) => "gives up; the write may or may not take effect".to_owned(),
-            Note::GivesUp(false) => "gives up and returns an error".to_owned(),
-            Note::HandsOver(replicas) => {
+            Note::AllResponded => "all replicas have responded".to_owned(),
+            Note::TimedOut(true) => "gives up; the write may or may not take effect".to_owned(),
+            Note::TimedOut(false) => "gives up and returns an error".to_owned(),
+            Note::HandoffAttempted(replicas) => {
                 format!("hands off its hints to {}", format_replicas(replicas))
             }
-            Note::StopsTrying => {
+            Note::HandoffAbandoned => {
                 "reaches its retry limit and leaves the rest to anti-entropy".to_owned()
             }
-            Note::Forgets(replica) => format!("r{replica} has the write, so the hint is deleted"),
-            Note::Compares(replica) => format!("sends its version digest to r{replica}"),
-            Note::IsAhead(version) => {
+            Note::HintDeleted(replica) => {
+                format!("r{replica} has the write, so the hint is deleted")
+            }
+            Note::DigestSent(replica) => format!("sends its version digest to r{replica}"),
+            Note::AheadOfPeer(version) => {
                 format!("has a newer version and sends {}", format_version(*version))
             }
-            Note::IsBehind(version) => {
+            Note::BehindPeer(version) => {
                 format!(
                     "has only {} and replies with its own digest",
                     format_version(*version)
                 )
             }
-            Note::IsEven => "already in sync".to_owned(),
+            Note::InSync => "already in sync".to_owned(),
         }
     }
 }

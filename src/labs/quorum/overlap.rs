@@ -157,12 +157,12 @@ fn collect_replies(
     });
     let mut replies: Vec<Reply> = Vec::new();
     for entry in history.entries() {
-        let EventKind::Received(arrival) = &entry.event.what else {
+        let EventKind::Received(arrival) = &entry.event.kind else {
             continue;
         };
         let (op, replica, version) = match arrival.message {
             Message::Ack { op, replica } => (op, replica, 0),
-            Message::Answer {
+            Message::ReadResponse {
                 op,
                 replica,
                 version,

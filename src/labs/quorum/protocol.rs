@@ -63,7 +63,7 @@ impl Protocol for Quorum {
             Node::Spare(spare) if spare.hints.is_empty() => {}
             Node::Spare(spare) => {
                 spare.attempts = 0;
-                ctx.set_timer(Timer::HandOff, self.settings.handoff_interval);
+                ctx.set_timer(Timer::Handoff, self.settings.handoff_interval);
             }
         }
     }
@@ -92,7 +92,7 @@ impl Protocol for Quorum {
                 self.write(client, true, ctx);
                 self.schedule_next_write(client, ctx);
             }
-            (Node::Client(client), Timer::Patience) => self.on_fallback_timeout(client, ctx),
+            (Node::Client(client), Timer::Fallback) => self.on_fallback_timeout(client, ctx),
             (Node::Client(client), _) => self.on_timeout(client, ctx),
             (Node::Replica(stored), _) => {
                 let replica = self.replica_number(ctx.me()).unwrap_or(0);
@@ -107,9 +107,9 @@ impl Protocol for Quorum {
             (Node::Client(client), "write") if ctx.me() == WRITER => {
                 self.write(client, false, ctx);
             }
-            (Node::Client(_), "write") => ctx.note(Note::OnlyTheWriter),
+            (Node::Client(_), "write") => ctx.note(Note::NotWriter),
             (Node::Client(client), "read") => self.read(client, ctx),
-            _ => ctx.note(Note::NoClient),
+            _ => ctx.note(Note::NotClient),
         }
     }
 
@@ -136,9 +136,9 @@ impl Protocol for Quorum {
     fn timer_label(&self, timer: Timer) -> String {
         match timer {
             Timer::Script => "next-write timer",
-            Timer::Patience => "fallback timer",
+            Timer::Fallback => "fallback timer",
             Timer::Timeout => "operation timer",
-            Timer::HandOff => "handoff timer",
+            Timer::Handoff => "handoff timer",
             Timer::AntiEntropy => "anti-entropy timer",
         }
         .to_owned()

@@ -151,9 +151,9 @@ pub(super) fn metric(history: &History<Cluster<Quorum>>, metric: Metric) -> Opti
             history,
             |kind, _| matches!(kind, EventKind::Received(arrival) if matches!(arrival.message, Message::Repair { .. })),
         ) as f64,
-        Metric::Hints => {
-            count_events(history, |_, note| matches!(note, Some(Note::Keeps(..)))) as f64
-        }
+        Metric::Hints => count_events(history, |_, note| {
+            matches!(note, Some(Note::HintStored(..)))
+        }) as f64,
         Metric::StaleReplicas => {
             let newest = completed(true)
                 .map(|write| write.version)
@@ -172,6 +172,6 @@ fn count_events(
 ) -> usize {
     let events = history.entries().iter();
     events
-        .filter(|entry| predicate(&entry.event.what, entry.event.note.as_ref()))
+        .filter(|entry| predicate(&entry.event.kind, entry.event.note.as_ref()))
         .count()
 }

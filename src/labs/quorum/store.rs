@@ -25,11 +25,11 @@ impl Quorum {
             }
             Message::WriteBack { op, version } => {
                 self.store_version(stored, version, ctx);
-                ctx.send(from, Message::Backed { op, replica: me });
+                ctx.send(from, Message::WriteBackAck { op, replica: me });
             }
             Message::Handoff { version } => {
                 self.store_version(stored, version, ctx);
-                ctx.send(from, Message::Handed { version });
+                ctx.send(from, Message::HandoffAck { version });
             }
             Message::Repair { version } | Message::Sync { version } => {
                 self.store_version(stored, version, ctx);
@@ -38,24 +38,24 @@ impl Quorum {
                 let version = *stored;
                 ctx.send(
                     from,
-                    Message::Answer {
+                    Message::ReadResponse {
                         op,
                         replica: me,
                         version,
                     },
                 );
-                ctx.note(Note::Gives(version));
+                ctx.note(Note::ReadServed(version));
             }
             Message::Digest { version } => {
                 let local = *stored;
                 if local > version {
                     ctx.send(from, Message::Sync { version: local });
-                    ctx.note(Note::IsAhead(local));
+                    ctx.note(Note::AheadOfPeer(local));
                 } else if local < version {
                     ctx.send(from, Message::Digest { version: local });
-                    ctx.note(Note::IsBehind(local));
+                    ctx.note(Note::BehindPeer(local));
                 } else {
-                    ctx.note(Note::IsEven);
+                    ctx.note(Note::InSync);
                 }
             }
             _ => ctx.note(Note::Late),
@@ -66,11 +66,11 @@ impl Quorum {
     fn store_version(&self, stored: &mut u32, version: u32, ctx: &mut Context<'_, Self>) {
         let previous = *stored;
         let note = match version.cmp(&previous) {
-            std::cmp::Ordering::Greater => Note::Takes(version, previous),
+            std::cmp::Ordering::Greater => Note::Stored(version, previous),
             std::cmp::Ordering::Less if !self.settings.compare_versions => {
-                Note::TakesOlder(version, previous)
+                Note::OverwroteNewer(version, previous)
             }
-            _ => return ctx.note(Note::Has(previous)),
+            _ => return ctx.note(Note::AlreadyStored(previous)),
         };
         *stored = version;
         ctx.note(note);
@@ -86,7 +86,7 @@ impl Quorum {
         let sample = u8::try_from(ctx.random().below(peers)).unwrap_or(0) + 1;
         let peer = if sample < me { sample } else { sample + 1 };
         ctx.send(self.replica_node(peer), Message::Digest { version: stored });
-        ctx.note(Note::Compares(peer));
+        ctx.note(Note::DigestSent(peer));
     }
 
     pub(super) fn schedule_anti_entropy(&self, ctx: &mut Context<'_, Self>) {
@@ -110,26 +110,26 @@ impl Quorum {
             } => {
                 if spare.hints.is_empty() {
                     spare.attempts = 0;
-                    ctx.set_timer(Timer::HandOff, self.settings.handoff_interval);
+                    ctx.set_timer(Timer::Handoff, self.settings.handoff_interval);
                 }
                 let hinted = spare.hints.entry(replica).or_insert(version);
                 *hinted = version.max(*hinted);
                 ctx.send(from, Message::Ack { op, replica });
-                ctx.note(Note::Keeps(version, replica));
+                ctx.note(Note::HintStored(version, replica));
             }
-            Message::ReadInstead { op, replica } => {
+            Message::FallbackRead { op, replica } => {
                 let version = spare.hints.values().copied().max().unwrap_or(0);
                 ctx.send(
                     from,
-                    Message::Answer {
+                    Message::ReadResponse {
                         op,
                         replica,
                         version,
                     },
                 );
-                ctx.note(Note::Gives(version));
+                ctx.note(Note::ReadServed(version));
             }
-            Message::Handed { version } => {
+            Message::HandoffAck { version } => {
                 let Some(replica) = self.replica_number(from) else {
                     return;
                 };
@@ -141,9 +141,9 @@ impl Quorum {
                     spare.hints.remove(&replica);
                 }
                 if spare.hints.is_empty() {
-                    ctx.cancel_timer(Timer::HandOff);
+                    ctx.cancel_timer(Timer::Handoff);
                 }
-                ctx.note(Note::Forgets(replica));
+                ctx.note(Note::HintDeleted(replica));
             }
             _ => ctx.note(Note::Late),
         }
@@ -151,14 +151,16 @@ impl Quorum {
 
     pub(super) fn attempt_handoff(&self, spare: &mut Spare, ctx: &mut Context<'_, Self>) {
         if spare.attempts >= MAX_HANDOFF_ATTEMPTS {
-            return ctx.note(Note::StopsTrying);
+            return ctx.note(Note::HandoffAbandoned);
         }
         spare.attempts += 1;
         for (replica, version) in &spare.hints {
             let version = *version;
             ctx.send(self.replica_node(*replica), Message::Handoff { version });
         }
-        ctx.set_timer(Timer::HandOff, self.settings.handoff_interval);
-        ctx.note(Note::HandsOver(spare.hints.keys().copied().collect()));
+        ctx.set_timer(Timer::Handoff, self.settings.handoff_interval);
+        ctx.note(Note::HandoffAttempted(
+            spare.hints.keys().copied().collect(),
+        ));
     }
 }

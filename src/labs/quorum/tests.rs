@@ -273,9 +273,9 @@ fn uniform_delays_match_experiment() {
 fn experiment_points_link_to_matching_runs() {
     let mut batch = experiment(&parse_run("scenario=partial"));
     batch.advance(50_000);
-    let figures = batch.results();
-    assert_eq!(figures.runs, 50_000);
-    let curve = &figures.plots[0].curves[0];
+    let results = batch.results();
+    assert_eq!(results.runs, 50_000);
+    let curve = &results.plots[0].curves[0];
     for point in curve.points.iter().filter(|point| point.y < 0.999) {
         let text = point.run.as_deref().unwrap();
         assert_eq!(
@@ -294,10 +294,10 @@ fn experiment_points_link_to_matching_runs() {
 fn experiment_includes_all_pairs_and_formula() {
     let mut batch = experiment(&parse_run("scenario=partial;n=5"));
     batch.advance(2_000);
-    let figures = batch.results();
-    assert_eq!(figures.plots[1].curves.len(), 25);
-    assert_eq!(figures.tables[0].rows.len(), 25);
-    let formula = &figures.plots[2].curves[1].points[1];
+    let results = batch.results();
+    assert_eq!(results.plots[1].curves.len(), 25);
+    assert_eq!(results.tables[0].rows.len(), 25);
+    let formula = &results.plots[2].curves[1].points[1];
     let expected = 1.0 - 0.8 * 0.8;
     assert!((formula.y - expected).abs() < 1e-12);
     assert_eq!(batch.total(), 300_000);

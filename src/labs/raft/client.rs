@@ -94,7 +94,7 @@ impl Raft {
         ctx: &mut Context<'_, Self>,
     ) -> Decision {
         if let (Some(last), Some(_)) = (client.operations.last(), client.attempt) {
-            return Decision::IsBusy(last.op);
+            return Decision::ClientBusy(last.op);
         }
         client.leader_hint = server.unwrap_or(client.leader_hint);
         let key = u8::try_from(client.serial % self.params().keys).unwrap_or(0);
@@ -112,18 +112,18 @@ impl Raft {
         });
         client.attempt = Some(1);
         self.send_request(client, op, ctx);
-        Decision::Sends(op, client.leader_hint)
+        Decision::RequestSent(op, client.leader_hint)
     }
 
     fn send_request(&self, client: &Client, op: ClientOp, ctx: &mut Context<'_, Self>) {
         let (serial, attempt) = (client.serial, client.attempt.unwrap_or(1));
-        ctx.set_timer(Timer::Patience, self.params().client_timeout);
+        ctx.set_timer(Timer::Request, self.params().client_timeout);
         ctx.send(
             client.leader_hint,
             Message::Request {
                 serial,
                 attempt,
-                wish: op,
+                op,
             },
         );
     }
@@ -136,12 +136,12 @@ impl Raft {
         ctx: &mut Context<'_, Self>,
     ) -> Decision {
         let Some(Operation { op, .. }) = client.operations.last().copied() else {
-            return Decision::IsLate;
+            return Decision::IgnoredStale;
         };
         client.leader_hint = to;
         client.attempt = client.attempt.map(|attempt| attempt.saturating_add(1));
         self.send_request(client, op, ctx);
-        Decision::SendsAgain(op, to)
+        Decision::RequestRetried(op, to)
     }
 
     pub(super) fn on_request_timeout(
@@ -150,7 +150,7 @@ impl Raft {
         ctx: &mut Context<'_, Self>,
     ) -> Decision {
         if client.attempt.is_none() {
-            return Decision::IsLate;
+            return Decision::IgnoredStale;
         }
         let next = client.leader_hint.saturating_add(1);
         let exists = usize::from(next) < usize::from(S1) + self.server_count();
@@ -160,30 +160,32 @@ impl Raft {
     pub(super) fn handle_reply(
         &self,
         client: &mut Client,
-        (serial, answer): (u32, ClientResponse),
+        (serial, response): (u32, ClientResponse),
         ctx: &mut Context<'_, Self>,
     ) -> Decision {
         if client.attempt.is_none() || serial != client.serial {
-            return Decision::IsLate;
+            return Decision::IgnoredStale;
         }
-        let (value, index) = match answer {
-            ClientResponse::Elsewhere(Some(leader)) => {
+        let (value, index) = match response {
+            ClientResponse::NotLeader(Some(leader)) => {
                 return self.retry_request(client, leader, ctx);
             }
-            ClientResponse::Elsewhere(None) => {
+            ClientResponse::NotLeader(None) => {
                 let pending = client.operations.last();
-                return pending.map_or(Decision::IsLate, |last| Decision::Waits(last.op));
+                return pending.map_or(Decision::IgnoredStale, |last| {
+                    Decision::AwaitingLeader(last.op)
+                });
             }
             ClientResponse::Written(index) => (None, index),
             ClientResponse::Value(_, value, index) => (Some(value), index),
         };
         let at = ctx.now();
-        ctx.cancel_timer(Timer::Patience);
+        ctx.cancel_timer(Timer::Request);
         client.attempt = None;
         let Some(last) = client.operations.last_mut() else {
-            return Decision::IsLate;
+            return Decision::IgnoredStale;
         };
         last.outcome = Some(Outcome { at, value, index });
-        Decision::Has(last.op, value, at.since(last.invoked_at))
+        Decision::ResponseReceived(last.op, value, at.since(last.invoked_at))
     }
 }

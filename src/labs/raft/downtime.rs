@@ -41,11 +41,11 @@ impl Downtime {
             let note_matches =
                 |predicate: fn(&Note) -> bool| event.note.as_ref().is_some_and(predicate);
             let lost_leadership =
-                matches!(event.what, EventKind::Crashed { .. }) || note_matches(Note::stepped_down);
+                matches!(event.kind, EventKind::Crashed { .. }) || note_matches(Note::stepped_down);
             if lost_leadership && leaders.remove(&event.node) && leaders.is_empty() {
                 since = Some(now);
             }
-            if note_matches(|note| matches!(note.deed, Decision::Stands(..))) {
+            if note_matches(|note| matches!(note.decision, Decision::BecameCandidate(..))) {
                 campaign_start = campaign_start.or(Some(now));
             }
             if note_matches(Note::became_leader) {
@@ -60,8 +60,12 @@ impl Downtime {
             .iter()
             .skip(history.count_until(at))
             .take_while(|entry| entry.at <= at.plus(SOON));
-        let starts_campaign =
-            |note: &Note| matches!(note.deed, Decision::Stands(..) | Decision::AsksFirst(..));
+        let starts_campaign = |note: &Note| {
+            matches!(
+                note.decision,
+                Decision::BecameCandidate(..) | Decision::BecamePreCandidate(..)
+            )
+        };
         since.map_or(last, |since| Self {
             ends_soon: upcoming.any(|entry| entry.event.note.as_ref().is_some_and(starts_campaign)),
             ..Self::between(since, campaign_start, at, had_leader)

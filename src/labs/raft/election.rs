@@ -23,7 +23,7 @@ impl Raft {
         if !server.members.all().is_empty() {
             self.reset_election_timer(step);
         }
-        Decision::Begins(server.current_term, server.log.last())
+        Decision::Started(server.current_term, server.log.last())
     }
 
     /// Records contact with the leader of the current term and resets the election timer.
@@ -62,15 +62,15 @@ impl Raft {
         step: &mut Step<'_, '_>,
     ) -> Decision {
         if server.is_leader() {
-            return Decision::LeadsAlready(server.current_term);
+            return Decision::AlreadyLeader(server.current_term);
         }
         if server.is_removed(step.me()) {
             step.ctx.cancel_timer(Timer::Election);
-            return Decision::IsOut;
+            return Decision::Removed;
         }
         self.reset_election_timer(step);
         if server.members.all().is_empty() {
-            return Decision::IsNoMember;
+            return Decision::NotMember;
         }
         server.leader = None;
         if self.params().pre_vote {
@@ -88,7 +88,7 @@ impl Raft {
         step: &mut Step<'_, '_>,
     ) -> Decision {
         if term != server.current_term || server.is_leader() {
-            return Decision::IsLate;
+            return Decision::IgnoredStale;
         }
         self.reset_election_timer(step);
         server.leader = None;
@@ -100,7 +100,7 @@ impl Raft {
         server.role = Role::PreCandidate(self_vote(step.me()));
         self.broadcast_request_vote(server, term, (true, false), step);
         self.tally_votes(server, step)
-            .unwrap_or(Decision::AsksFirst(term, server.members))
+            .unwrap_or(Decision::BecamePreCandidate(term, server.members))
     }
 
     fn start_election(
@@ -115,14 +115,17 @@ impl Raft {
         server.role = Role::Candidate(self_vote(me));
         self.broadcast_request_vote(server, server.current_term, (false, is_transfer), step);
         self.tally_votes(server, step)
-            .unwrap_or(Decision::Stands(server.current_term, server.members))
+            .unwrap_or(Decision::BecameCandidate(
+                server.current_term,
+                server.members,
+            ))
     }
 
     fn broadcast_request_vote(
         &self,
         server: &Server,
         term: Term,
-        (pre, is_transfer): (bool, bool),
+        (is_pre_vote, is_transfer): (bool, bool),
         step: &mut Step<'_, '_>,
     ) {
         let last = server.log.last();
@@ -131,11 +134,11 @@ impl Raft {
             .all()
             .difference(Voters::default().with(step.me()));
         for peer in peers.iter() {
-            let request = Message::Ask {
+            let request = Message::RequestVote {
                 term,
                 last,
-                pre,
-                told: is_transfer,
+                is_pre_vote,
+                is_transfer,
             };
             step.ctx.send(peer, request);
         }
@@ -160,23 +163,32 @@ impl Raft {
         &self,
         server: &mut Server,
         (from, term, last): (NodeId, Term, EntryId),
-        (pre, is_transfer): (bool, bool),
+        (is_pre_vote, is_transfer): (bool, bool),
         step: &mut Step<'_, '_>,
     ) -> Decision {
-        if (pre || self.params().check_quorum) && !is_transfer && self.has_live_leader(server, step)
+        if (is_pre_vote || self.params().check_quorum)
+            && !is_transfer
+            && self.has_live_leader(server, step)
         {
-            if pre {
+            if is_pre_vote {
                 let term = server.current_term;
                 let granted = false;
-                step.ctx.send(from, Message::Vote { term, granted, pre });
+                step.ctx.send(
+                    from,
+                    Message::VoteResponse {
+                        term,
+                        granted,
+                        is_pre_vote,
+                    },
+                );
             }
             return if server.is_leader() {
-                Decision::IsLeading
+                Decision::VoteIgnoredAsLeader
             } else {
-                Decision::IsLoyal(server.leader)
+                Decision::VoteIgnoredLeaderAlive(server.leader)
             };
         }
-        if term > server.current_term && !pre {
+        if term > server.current_term && !is_pre_vote {
             self.become_follower(server, term, step);
         }
         let denial = self.vote_denial(server, (from, term, last));
@@ -184,22 +196,22 @@ impl Raft {
         let reply_term = if granted { term } else { server.current_term };
         step.ctx.send(
             from,
-            Message::Vote {
+            Message::VoteResponse {
                 term: reply_term,
                 granted,
-                pre,
+                is_pre_vote,
             },
         );
         let own_last = server.log.last();
         match denial {
             Some(denial) => denial,
-            None if pre => Decision::WouldVote(from, own_last, last),
+            None if is_pre_vote => Decision::PreVoteGranted(from, own_last, last),
             None => {
                 server.voted_for = Some(from);
                 if !server.is_leader() {
                     self.reset_election_timer(step);
                 }
-                Decision::Votes(from, own_last, last)
+                Decision::VoteGranted(from, own_last, last)
             }
         }
     }
@@ -221,40 +233,42 @@ impl Raft {
         let rules = self.params().rules;
         let own_last = server.log.last();
         if term < server.current_term {
-            return Some(Decision::IsAhead(server.current_term, term));
+            return Some(Decision::VoteDeniedStaleTerm(server.current_term, term));
         }
         match server
             .voted_for
             .filter(|vote| *vote != from && term == server.current_term)
         {
-            Some(vote) if rules.one_vote_per_term => return Some(Decision::HasVoted(vote, term)),
+            Some(vote) if rules.one_vote_per_term => {
+                return Some(Decision::AlreadyVoted(vote, term));
+            }
             _ => {}
         }
         (rules.election_restriction && last < own_last)
-            .then_some(Decision::KnowsMore(own_last, last))
+            .then_some(Decision::VoteDeniedStaleLog(own_last, last))
     }
 
     /// Handles a RequestVote or PreVote response.
     pub(super) fn handle_vote_response(
         &self,
         server: &mut Server,
-        (from, term, granted, pre): (NodeId, Term, bool, bool),
+        (from, term, granted, is_pre_vote): (NodeId, Term, bool, bool),
         step: &mut Step<'_, '_>,
     ) -> Decision {
         if !granted && term > server.current_term {
             self.become_follower(server, term, step);
-            return Decision::GivesWay;
+            return Decision::BecameFollower;
         }
-        let is_current = match (pre, granted) {
+        let is_current = match (is_pre_vote, granted) {
             (true, true) => term == server.current_term.saturating_add(1),
             // A denied pre-vote carries the voter's own term.
             (true, false) => true,
             (false, _) => term == server.current_term,
         };
         let votes = match &mut server.role {
-            Role::PreCandidate(votes) if pre && is_current => votes,
-            Role::Candidate(votes) if !pre && is_current => votes,
-            _ => return Decision::IsLate,
+            Role::PreCandidate(votes) if is_pre_vote && is_current => votes,
+            Role::Candidate(votes) if !is_pre_vote && is_current => votes,
+            _ => return Decision::IgnoredStale,
         };
         if granted {
             votes.yes = votes.yes.with(from);
@@ -263,7 +277,7 @@ impl Raft {
         }
         let received = *votes;
         self.tally_votes(server, step)
-            .unwrap_or(Decision::Counts(received, server.members))
+            .unwrap_or(Decision::VoteCounted(received, server.members))
     }
 
     /// Becomes leader after winning an election.
@@ -282,12 +296,13 @@ impl Raft {
             .set_timer(Timer::Heartbeat, self.params().heartbeat_interval);
         if self.params().check_quorum {
             step.ctx
-                .set_timer(Timer::Check, self.params().election_timeout);
+                .set_timer(Timer::CheckQuorum, self.params().election_timeout);
         }
-        let decision = Decision::Wins(server.current_term, votes.yes, server.members, noop_index);
+        let decision =
+            Decision::BecameLeader(server.current_term, votes.yes, server.members, noop_index);
         server.push(Entry {
             term: server.current_term,
-            command: Command::Empty,
+            command: Command::Noop,
         });
         self.broadcast_append(server, step);
         self.advance_commit_index(server, step);
@@ -296,7 +311,7 @@ impl Raft {
 
     /// Becomes a follower in a newer term (§5.1). A candidate's election timer is not reset.
     pub(super) fn become_follower(&self, server: &mut Server, term: Term, step: &mut Step<'_, '_>) {
-        step.effects.left =
+        step.effects.previous_term =
             (server.current_term > 0).then(|| (server.current_term, server.is_leader()));
         self.step_down(server, step);
         server.role = Role::Follower;
@@ -311,8 +326,8 @@ impl Raft {
             server.role = Role::Follower;
             server.leader = None;
             step.ctx.cancel_timer(Timer::Heartbeat);
-            step.ctx.cancel_timer(Timer::Check);
-            step.ctx.cancel_timer(Timer::HandOver);
+            step.ctx.cancel_timer(Timer::CheckQuorum);
+            step.ctx.cancel_timer(Timer::Transfer);
             self.reset_election_timer(step);
         }
     }

@@ -125,10 +125,17 @@ fn describe_log(log: &Log) -> String {
 fn message_fields(envelope: &Envelope<Raft>) -> InspectorFields {
     let from = || node_name(envelope.from);
     let (title, fields) = match &envelope.message {
-        Message::Ask {
-            term, last, pre, ..
+        Message::RequestVote {
+            term,
+            last,
+            is_pre_vote,
+            ..
         } => (
-            if *pre { "PreVote" } else { "RequestVote" },
+            if *is_pre_vote {
+                "PreVote"
+            } else {
+                "RequestVote"
+            },
             vec![
                 ("term", term.to_string()),
                 ("candidateId", from()),
@@ -136,16 +143,16 @@ fn message_fields(envelope: &Envelope<Raft>) -> InspectorFields {
                 ("lastLogTerm", last.term.to_string()),
             ],
         ),
-        Message::Vote { term, granted, .. } => (
+        Message::VoteResponse { term, granted, .. } => (
             "RequestVote response",
             vec![
                 ("term", term.to_string()),
                 ("voteGranted", granted.to_string()),
             ],
         ),
-        Message::Append {
+        Message::AppendEntries {
             term,
-            before,
+            prev: before,
             entries,
             commit,
             ..
@@ -160,7 +167,7 @@ fn message_fields(envelope: &Envelope<Raft>) -> InspectorFields {
                 ("leaderCommit", commit.to_string()),
             ],
         ),
-        Message::Snapshot { term, snapshot, .. } => (
+        Message::InstallSnapshot { term, snapshot, .. } => (
             "InstallSnapshot",
             vec![
                 ("term", term.to_string()),
@@ -170,16 +177,14 @@ fn message_fields(envelope: &Envelope<Raft>) -> InspectorFields {
                 ("data[]", snapshot.machine.describe()),
             ],
         ),
-        Message::Matches { term, upto, .. } => {
-            append_response_fields(*term, true, ("match index", *upto))
-        }
-        Message::Refuses { term, next, .. } => {
+        Message::AppendAccepted {
+            term, match_index, ..
+        } => append_response_fields(*term, true, ("match index", *match_index)),
+        Message::AppendRejected { term, next, .. } => {
             append_response_fields(*term, false, ("next index", *next))
         }
-        Message::Request {
-            serial, wish: op, ..
-        } => request_fields(from(), *serial, *op),
-        Message::Reply { answer, .. } => ("Client response", response_fields(*answer)),
+        Message::Request { serial, op, .. } => request_fields(from(), *serial, *op),
+        Message::Reply { response, .. } => ("Client response", response_fields(*response)),
         Message::TimeoutNow { term } => ("TimeoutNow", vec![("term", term.to_string())]),
     };
     InspectorFields { title, fields }
@@ -231,16 +236,16 @@ fn request_fields(client: String, serial: u32, op: ClientOp) -> TitledFields {
     }
 }
 
-fn response_fields(answer: ClientResponse) -> Vec<(&'static str, String)> {
+fn response_fields(response: ClientResponse) -> Vec<(&'static str, String)> {
     let ok = ("status", "OK".to_owned());
-    match answer {
+    match response {
         ClientResponse::Written(index) => {
             vec![ok, ("response", format!("written at index {index}"))]
         }
         ClientResponse::Value(key, value, _) => {
             vec![ok, ("response", format_key_value(key, value))]
         }
-        ClientResponse::Elsewhere(leader) => vec![
+        ClientResponse::NotLeader(leader) => vec![
             ("status", "NOT_LEADER".to_owned()),
             (
                 "leaderHint",

@@ -17,25 +17,25 @@ use hb_sim::{Property, Violation};
 /// All invariants.
 pub(super) const ALL: &[Property<Cluster<Raft>>] = &[
     Property::new("election-safety", "Election safety")
-        .promise("Each term has at most one leader.")
+        .description("Each term has at most one leader.")
         .check(election_safety),
     Property::new("append-only", "Leader append-only")
-        .promise("A leader never overwrites or deletes entries in its own log.")
+        .description("A leader never overwrites or deletes entries in its own log.")
         .check(append_only),
     Property::new("log-matching", "Log matching")
-        .promise("If two logs have an entry with the same index and term, they are identical up to that index.")
+        .description("If two logs have an entry with the same index and term, they are identical up to that index.")
         .check(log_matching),
     Property::new("leader-completeness", "Leader completeness")
-        .promise("An entry committed in one term is in the log of every leader of a later term.")
+        .description("An entry committed in one term is in the log of every leader of a later term.")
         .check(leader_completeness),
     Property::new("state-machine-safety", "State machine safety")
-        .promise("No two servers apply different entries at the same index.")
+        .description("No two servers apply different entries at the same index.")
         .check(state_machine_safety),
     Property::new("fresh-reads", "No stale reads")
-        .promise("A read reflects every write acknowledged, and every value read, before it began.")
+        .description("A read reflects every write acknowledged, and every value read, before it began.")
         .check(no_stale_reads),
     Property::new("once", "At-most-once execution")
-        .promise("A retried command takes effect only once.")
+        .description("A retried command takes effect only once.")
         .check(at_most_once),
 ];
 
@@ -71,7 +71,7 @@ fn election_safety(world: &Cluster<Raft>) -> Result<(), Violation> {
         me,
         _,
         Note {
-            deed: Decision::Wins(term, ..),
+            decision: Decision::BecameLeader(term, ..),
             ..
         },
     )) = last_step(world)
@@ -97,7 +97,7 @@ fn append_only(world: &Cluster<Raft>) -> Result<(), Violation> {
             me,
             server,
             Note {
-                deed: Decision::Stores(_, last_index, dropped @ 1.., true),
+                decision: Decision::EntriesAppended(_, last_index, dropped @ 1.., true),
                 ..
             },
         )) => violation(
@@ -114,12 +114,12 @@ fn append_only(world: &Cluster<Raft>) -> Result<(), Violation> {
 
 /// Returns the first log index that the last event could have changed.
 fn first_changed_index(world: &Cluster<Raft>, server: &Server) -> Index {
-    let arrival = match world.last_event().map(|event| &event.what) {
+    let arrival = match world.last_event().map(|event| &event.kind) {
         Some(EventKind::Received(arrival)) => Some(&arrival.message),
         _ => None,
     };
     match arrival {
-        Some(Message::Append { before, .. }) => before.index.saturating_add(1),
+        Some(Message::AppendEntries { prev: before, .. }) => before.index.saturating_add(1),
         // A leader appends one entry per event.
         _ => server.log.last().index,
     }
@@ -164,8 +164,8 @@ fn leader_completeness(world: &Cluster<Raft>) -> Result<(), Violation> {
     };
     // A new leader must have every entry that others committed, and a newly committed entry must be
     // in the log of every leader of a later term.
-    let won = matches!(note.deed, Decision::Wins(..));
-    let committed = note.also.commits.is_some() && server.is_leader();
+    let won = matches!(note.decision, Decision::BecameLeader(..));
+    let committed = note.effects.committed.is_some() && server.is_leader();
     for (peer, other) in other_servers(world, me) {
         if let Some((id, term)) = other
             .ghost
@@ -219,7 +219,7 @@ fn state_machine_safety(world: &Cluster<Raft>) -> Result<(), Violation> {
             [index],
         );
     }
-    if note.also.commits.is_none() {
+    if note.effects.committed.is_none() {
         return Ok(());
     }
     for (peer, other) in other_servers(world, me) {
@@ -282,7 +282,7 @@ fn no_stale_reads(world: &Cluster<Raft>) -> Result<(), Violation> {
     let got_response = matches!(
         note,
         Some(Note {
-            deed: Decision::Has(..),
+            decision: Decision::ResponseReceived(..),
             ..
         })
     );
@@ -324,7 +324,7 @@ pub(super) fn client_clocks_in_sync(world: &Cluster<Raft>) -> bool {
 fn at_most_once(world: &Cluster<Raft>) -> Result<(), Violation> {
     match last_step(world) {
         Some((me, server, note))
-            if server.state_machine.repeated > 0 && note.also.commits.is_some() =>
+            if server.state_machine.duplicates > 0 && note.effects.committed.is_some() =>
         {
             violation(
                 format!(

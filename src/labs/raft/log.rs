@@ -38,11 +38,13 @@ pub struct Entry {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum Command {
     /// The no-op that a new leader appends to learn which entries are committed (§8).
-    Empty,
+    #[serde(rename = "Empty")]
+    Noop,
     /// A client write.
     Write(Write),
     /// A configuration that takes effect from this entry on.
-    Members(Membership),
+    #[serde(rename = "Members")]
+    ConfChange(Membership),
 }
 
 /// A write, tagged with its client's serial number (dissertation, section 6.3).
@@ -262,7 +264,7 @@ mod tests {
         for term in terms {
             log.push(Entry {
                 term: *term,
-                command: Command::Empty,
+                command: Command::Noop,
             });
         }
         log

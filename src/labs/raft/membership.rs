@@ -19,15 +19,15 @@ impl Raft {
         step: &mut Step<'_, '_>,
     ) -> Decision {
         if !server.is_leader() {
-            return Decision::PointsTo(server.leader);
+            return Decision::Redirected(server.leader);
         }
         let count = u16::try_from(self.server_count()).unwrap_or(u16::MAX);
         if let Some(number) = first_unknown_server(digits, count) {
-            return Decision::Keeps(ConfChangeError::Missing(number));
+            return Decision::ConfChangeRejected(ConfChangeError::UnknownServer(number));
         }
         let target = parse_servers(digits, count);
         if let Some(error) = self.check_conf_change(server, target) {
-            return Decision::Keeps(error);
+            return Decision::ConfChangeRejected(error);
         }
         let joining = target.difference(server.members.all());
         if let Role::Leader(leader_state) = &mut server.role {
@@ -37,7 +37,7 @@ impl Raft {
             self.broadcast_append(server, step);
         }
         self.maybe_append_conf_change(server, step);
-        Decision::Prepares(target, joining)
+        Decision::ConfChangeStarted(target, joining)
     }
 
     fn check_conf_change(&self, server: &Server, target: Voters) -> Option<ConfChangeError> {
@@ -50,20 +50,20 @@ impl Raft {
             .union(current.new.difference(target))
             .count();
         if target.is_empty() {
-            Some(ConfChangeError::Nobody)
+            Some(ConfChangeError::Empty)
         } else if leader_state.transfer.is_some() {
-            Some(ConfChangeError::HandsOver)
+            Some(ConfChangeError::TransferInProgress)
         } else if current.is_joint()
             || server.members_index > server.commit_index
             || leader_state.pending_members.is_some()
         {
-            Some(ConfChangeError::UnderWay)
+            Some(ConfChangeError::ChangeInProgress)
         } else if changed == 0 {
-            Some(ConfChangeError::Same)
+            Some(ConfChangeError::Unchanged)
         } else if params.rules.commit_before_reconfig
             && server.commit_index < leader_state.noop_index
         {
-            Some(ConfChangeError::Unsettled)
+            Some(ConfChangeError::NoCommitInTerm)
         } else if !params.joint_consensus && changed > 1 {
             Some(ConfChangeError::TooMany(changed))
         } else {
@@ -101,7 +101,7 @@ impl Raft {
                     Voters::default()
                 },
             };
-            self.append_command(server, Command::Members(members), step);
+            self.append_command(server, Command::ConfChange(members), step);
         }
     }
 
@@ -116,13 +116,13 @@ impl Raft {
         if members.is_joint() {
             self.append_command(
                 server,
-                Command::Members(Membership::non_joint(members.new)),
+                Command::ConfChange(Membership::non_joint(members.new)),
                 step,
             );
         } else if !members.new.contains(step.me()) {
             self.step_down(server, step);
             step.ctx.cancel_timer(Timer::Election);
-            step.effects.retires = true;
+            step.effects.removed_self = true;
         }
     }
 }

@@ -11,32 +11,39 @@ use hb_sim::protocol::{Label, NodeId};
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum Message {
     /// A RequestVote or PreVote request.
-    Ask {
+    #[serde(rename = "Ask")]
+    RequestVote {
         /// The candidate's term or, for PreVote, the term it would campaign in.
         term: Term,
         /// The candidate's last log entry (lastLogIndex and lastLogTerm).
         last: EntryId,
         /// Whether this is a PreVote request.
-        pre: bool,
+        #[serde(rename = "pre")]
+        is_pre_vote: bool,
         /// Whether a leadership transfer triggered the election. If so, servers consider the
         /// request even if they have a live leader (dissertation, section 4.2.3).
-        told: bool,
+        #[serde(rename = "told")]
+        is_transfer: bool,
     },
     /// A RequestVote or PreVote response.
-    Vote {
+    #[serde(rename = "Vote")]
+    VoteResponse {
         /// The requested term if the vote is granted, or else the voter's term.
         term: Term,
         /// Whether the vote is granted.
         granted: bool,
         /// Whether this responds to a PreVote request.
-        pre: bool,
+        #[serde(rename = "pre")]
+        is_pre_vote: bool,
     },
     /// An AppendEntries request. With no entries, it is a heartbeat.
-    Append {
+    #[serde(rename = "Append")]
+    AppendEntries {
         /// The leader's term.
         term: Term,
         /// The entry preceding the new ones (prevLogIndex and prevLogTerm).
-        before: EntryId,
+        #[serde(rename = "before")]
+        prev: EntryId,
         /// The entries to store.
         entries: Entries,
         /// The leader's commit index (leaderCommit).
@@ -45,16 +52,19 @@ pub enum Message {
         round: u32,
     },
     /// A successful AppendEntries response.
-    Matches {
+    #[serde(rename = "Matches")]
+    AppendAccepted {
         /// The follower's term.
         term: Term,
         /// The heartbeat round being acknowledged.
         round: u32,
         /// The index up to which the logs match.
-        upto: Index,
+        #[serde(rename = "upto")]
+        match_index: Index,
     },
     /// An AppendEntries rejection, caused by a log mismatch or a stale term.
-    Refuses {
+    #[serde(rename = "Refuses")]
+    AppendRejected {
         /// The follower's term.
         term: Term,
         /// The heartbeat round being acknowledged.
@@ -65,7 +75,8 @@ pub enum Message {
         next: Index,
     },
     /// An InstallSnapshot request.
-    Snapshot {
+    #[serde(rename = "Snapshot")]
+    InstallSnapshot {
         /// The leader's term.
         term: Term,
         /// The leader's heartbeat round.
@@ -80,14 +91,16 @@ pub enum Message {
         /// The attempt number, starting at 1.
         attempt: u32,
         /// The requested operation.
-        wish: ClientOp,
+        #[serde(rename = "wish")]
+        op: ClientOp,
     },
     /// A response to a client.
     Reply {
         /// The serial number of the request.
         serial: u32,
         /// The result.
-        answer: ClientResponse,
+        #[serde(rename = "answer")]
+        response: ClientResponse,
     },
     /// A TimeoutNow request, which transfers leadership (dissertation, section 3.10).
     TimeoutNow {
@@ -113,7 +126,8 @@ pub enum ClientResponse {
     /// The key, its value, and the last applied index at the time of the read.
     Value(u8, u32, Index),
     /// A redirect to the leader, if one is known.
-    Elsewhere(Option<NodeId>),
+    #[serde(rename = "Elsewhere")]
+    NotLeader(Option<NodeId>),
 }
 
 /// A timer set by a server or client.
@@ -124,13 +138,16 @@ pub enum Timer {
     /// The leader's heartbeat interval.
     Heartbeat,
     /// The leader's CheckQuorum interval.
-    Check,
+    #[serde(rename = "Check")]
+    CheckQuorum,
     /// The delay until a client's next scripted operation.
     Script,
     /// A client's request timeout.
-    Patience,
+    #[serde(rename = "Patience")]
+    Request,
     /// The deadline for a leadership transfer.
-    HandOver,
+    #[serde(rename = "HandOver")]
+    Transfer,
 }
 
 impl ClientOp {
@@ -145,17 +162,27 @@ impl ClientOp {
 
 pub(super) fn label(message: &Message) -> Label {
     match message {
-        Message::Ask {
-            term, pre: false, ..
+        Message::RequestVote {
+            term,
+            is_pre_vote: false,
+            ..
         } => Label::request(format!("vote request for term {term}")),
-        Message::Ask { term, .. } => Label::request(format!("pre-vote request for term {term}")),
-        Message::Vote { term, granted, pre } => {
+        Message::RequestVote { term, .. } => {
+            Label::request(format!("pre-vote request for term {term}"))
+        }
+        Message::VoteResponse {
+            term,
+            granted,
+            is_pre_vote,
+        } => {
             let negation = if *granted { "" } else { "no " };
-            let vote = if *pre { "pre-vote" } else { "vote" };
+            let vote = if *is_pre_vote { "pre-vote" } else { "vote" };
             Label::reply(format!("{negation}{vote} in term {term}"))
         }
-        Message::Append {
-            before, entries, ..
+        Message::AppendEntries {
+            prev: before,
+            entries,
+            ..
         } => {
             let first = before.index.saturating_add(1);
             Label::request(match &entries[..] {
@@ -167,20 +194,24 @@ pub(super) fn label(message: &Message) -> Label {
                 }
             })
         }
-        Message::Matches { upto, .. } => Label::reply(format!("ok up to {upto}")),
+        Message::AppendAccepted { match_index, .. } => {
+            Label::reply(format!("ok up to {match_index}"))
+        }
         // There is no index to try next, so the rejection is due to the term.
-        Message::Refuses { term, next: 0, .. } => Label::reply(format!("rejection (term {term})")),
-        Message::Refuses { at, .. } => Label::reply(format!("mismatch at {at}")),
-        Message::Snapshot { snapshot, .. } => {
+        Message::AppendRejected { term, next: 0, .. } => {
+            Label::reply(format!("rejection (term {term})"))
+        }
+        Message::AppendRejected { at, .. } => Label::reply(format!("mismatch at {at}")),
+        Message::InstallSnapshot { snapshot, .. } => {
             Label::request(format!("snapshot up to {}", snapshot.last.index))
         }
         Message::TimeoutNow { term } => Label::request(format!("TimeoutNow (term {term})")),
-        Message::Request { attempt, wish, .. } => Label::request(wish.describe()).attempt(*attempt),
-        Message::Reply { answer, .. } => Label::reply(match answer {
+        Message::Request { attempt, op, .. } => Label::request(op.describe()).attempt(*attempt),
+        Message::Reply { response, .. } => Label::reply(match response {
             ClientResponse::Written(_) => "ack".to_owned(),
             ClientResponse::Value(key, value, _) => format_key_value(*key, *value),
-            ClientResponse::Elsewhere(Some(leader)) => format!("try {}", node_name(*leader)),
-            ClientResponse::Elsewhere(None) => "no leader".to_owned(),
+            ClientResponse::NotLeader(Some(leader)) => format!("try {}", node_name(*leader)),
+            ClientResponse::NotLeader(None) => "no leader".to_owned(),
         }),
     }
 }
@@ -188,13 +219,20 @@ pub(super) fn label(message: &Message) -> Label {
 /// Returns an abbreviated label, such as `vote? t2`, `♥`, or `+6`.
 pub(super) fn short_label(message: &Message) -> String {
     match message {
-        Message::Ask { term, pre, .. } => {
-            format!("{} t{term}", if *pre { "pre-vote?" } else { "vote?" })
+        Message::RequestVote {
+            term, is_pre_vote, ..
+        } => {
+            format!(
+                "{} t{term}",
+                if *is_pre_vote { "pre-vote?" } else { "vote?" }
+            )
         }
-        Message::Vote { granted: true, .. } => "yes".to_owned(),
-        Message::Vote { .. } => "no".to_owned(),
-        Message::Append {
-            before, entries, ..
+        Message::VoteResponse { granted: true, .. } => "yes".to_owned(),
+        Message::VoteResponse { .. } => "no".to_owned(),
+        Message::AppendEntries {
+            prev: before,
+            entries,
+            ..
         } => {
             let first = before.index.saturating_add(1);
             match entries.len() {
@@ -204,12 +242,12 @@ pub(super) fn short_label(message: &Message) -> String {
                 _ => format!("+{first}…"),
             }
         }
-        Message::Matches { upto, .. } => format!("ok {upto}"),
-        Message::Refuses { term, next: 0, .. } => format!("no: t{term}"),
-        Message::Refuses { at, .. } => format!("no: {at}"),
-        Message::Snapshot { .. } => "snapshot".to_owned(),
+        Message::AppendAccepted { match_index, .. } => format!("ok {match_index}"),
+        Message::AppendRejected { term, next: 0, .. } => format!("no: t{term}"),
+        Message::AppendRejected { at, .. } => format!("no: {at}"),
+        Message::InstallSnapshot { .. } => "snapshot".to_owned(),
         Message::TimeoutNow { .. } => "take over".to_owned(),
-        Message::Request { wish, .. } => match wish {
+        Message::Request { op, .. } => match op {
             ClientOp::Write(key, value) => format_key_value(*key, *value),
             ClientOp::Read(key) => format!("{}?", key_name(*key)),
         },
@@ -217,13 +255,13 @@ pub(super) fn short_label(message: &Message) -> String {
     }
 }
 
-pub(super) fn timer_name(timer_name: Timer) -> &'static str {
-    match timer_name {
+pub(super) fn timer_name(timer: Timer) -> &'static str {
+    match timer {
         Timer::Election => "its election timer",
         Timer::Heartbeat => "its heartbeat timer",
-        Timer::Check => "its CheckQuorum timer",
+        Timer::CheckQuorum => "its CheckQuorum timer",
         Timer::Script => "its request interval",
-        Timer::Patience => "its request timer",
-        Timer::HandOver => "its transfer timer",
+        Timer::Request => "its request timer",
+        Timer::Transfer => "its transfer timer",
     }
 }

@@ -9,62 +9,62 @@ use super::vote_summary;
 use hb_theory::time::span;
 
 pub(super) fn describe(note: &Note) -> String {
-    let mut text = describe_term_change(&note.also);
-    text.push_str(&describe_decision(&note.deed));
+    let mut text = describe_term_change(&note.effects);
+    text.push_str(&describe_decision(&note.decision));
     append_side_effects(&mut text, note);
     text
 }
 
 /// Describes a term change, which comes first because it ends whatever the server was doing.
 fn describe_term_change(effects: &SideEffects) -> String {
-    match effects.left {
+    match effects.previous_term {
         None => String::new(),
         Some((term, true)) => format!("steps down because term {term} is over; "),
         Some((term, false)) => format!("leaves term {term}; "),
     }
 }
 
-fn append_side_effects(text: &mut String, Note { deed, also }: &Note) {
+fn append_side_effects(text: &mut String, Note { decision, effects }: &Note) {
     let mut add = |clause: String| {
         text.push_str("; ");
         text.push_str(&clause);
     };
-    if let Some((first, last)) = also.commits {
+    if let Some((first, last)) = effects.committed {
         // The entries were already committed, and a follower only learns of it.
-        let prefix = match deed {
-            Decision::Agrees(_) | Decision::Stores(..) => "learns that ",
+        let prefix = match decision {
+            Decision::LogUpToDate(_) | Decision::EntriesAppended(..) => "learns that ",
             _ => "",
         };
         add(format!("{prefix}{} committed", entries_are(first, last)));
     }
-    if let Some(EntryId { term, index }) = also.waits {
+    if let Some(EntryId { term, index }) = effects.commit_blocked {
         add(format!(
             "entry {index} is on a majority, but it is from an earlier term ({term}), so the leader can’t commit it yet"
         ));
     }
-    match also.answers {
+    match effects.reads_served {
         0 => {}
         1 => add("a majority has confirmed its leadership, so it serves the read".to_owned()),
         count => add(format!(
             "a majority has confirmed its leadership, so it serves {count} reads"
         )),
     }
-    if let Some(members) = also.proposes {
+    if let Some(members) = effects.new_config {
         add(describe_new_config(members));
     }
-    if also.retires {
+    if effects.removed_self {
         add("it is no longer a member, so it steps down".to_owned());
     }
-    if let Some(index) = also.compacts {
+    if let Some(index) = effects.compacted_to {
         add(format!("compacts the log up to {index} into a snapshot"));
     }
-    if let Some(target) = also.tells {
+    if let Some(target) = effects.timeout_now_sent_to {
         add(format!(
             "{} has caught up, so the leader sends it TimeoutNow",
             node_name(target)
         ));
     }
-    if let Some(node) = also.sends_snapshot {
+    if let Some(node) = effects.snapshot_sent_to {
         add(format!(
             "the entries {} needs were compacted, so the leader sends a snapshot",
             node_name(node)
@@ -101,69 +101,69 @@ fn describe_log_end(id: EntryId) -> String {
     }
 }
 
-fn describe_decision(describe_decision: &Decision) -> String {
-    match describe_decision {
-        Decision::Begins(term, last) if last.index == 0 => {
+fn describe_decision(decision: &Decision) -> String {
+    match decision {
+        Decision::Started(term, last) if last.index == 0 => {
             format!("is a follower in term {term} with an empty log")
         }
-        Decision::Begins(term, last) => {
+        Decision::Started(term, last) => {
             format!(
                 "is a follower in term {term} (last entry: {})",
                 describe_log_end(*last)
             )
         }
-        Decision::IsNoMember => "is not in any configuration it knows of, so it waits".to_owned(),
-        Decision::IsOut => "is no longer a member, so it doesn’t start an election".to_owned(),
-        Decision::LeadsAlready(term) => format!("is already leader in term {term}"),
-        Decision::AsksFirst(term, members) => format!(
+        Decision::NotMember => "is not in any configuration it knows of, so it waits".to_owned(),
+        Decision::Removed => "is no longer a member, so it doesn’t start an election".to_owned(),
+        Decision::AlreadyLeader(term) => format!("is already leader in term {term}"),
+        Decision::BecamePreCandidate(term, members) => format!(
             "starts a pre-vote for term {term} without incrementing its own term; it needs {}",
             vote_summary::quorum(*members)
         ),
-        Decision::Stands(term, members) => format!(
+        Decision::BecameCandidate(term, members) => format!(
             "starts an election for term {term}; it needs {}",
             vote_summary::votes_needed(*members)
         ),
-        Decision::IsLoyal(leader) => format!(
+        Decision::VoteIgnoredLeaderAlive(leader) => format!(
             "ignores it, having heard from {} within the minimum election timeout",
             leader.map_or_else(|| "a leader".to_owned(), node_name)
         ),
-        Decision::IsLeading => "ignores it, since it is the leader".to_owned(),
-        Decision::Votes(candidate, own, theirs) => format!(
+        Decision::VoteIgnoredAsLeader => "ignores it, since it is the leader".to_owned(),
+        Decision::VoteGranted(candidate, own, theirs) => format!(
             "votes for {} (candidate’s log: {}; its own: {})",
             node_name(*candidate),
             describe_log_end(*theirs),
             describe_log_end(*own)
         ),
-        Decision::WouldVote(candidate, own, theirs) => format!(
+        Decision::PreVoteGranted(candidate, own, theirs) => format!(
             "has no live leader and would vote for {} (candidate’s log: {}; its own: {})",
             node_name(*candidate),
             describe_log_end(*theirs),
             describe_log_end(*own)
         ),
-        Decision::IsAhead(own, theirs) => {
+        Decision::VoteDeniedStaleTerm(own, theirs) => {
             format!("denies the vote: the current term is {own}, not {theirs}")
         }
-        Decision::HasVoted(node, term) => {
+        Decision::AlreadyVoted(node, term) => {
             format!(
                 "denies the vote: it already voted for {} in term {term}",
                 node_name(*node)
             )
         }
-        Decision::KnowsMore(own, theirs) => format!(
+        Decision::VoteDeniedStaleLog(own, theirs) => format!(
             "denies the vote: its log ({}) is more up to date than the candidate’s ({})",
             describe_log_end(*own),
             describe_log_end(*theirs)
         ),
-        Decision::Counts(votes, members) => {
+        Decision::VoteCounted(votes, members) => {
             format!("has {}", vote_summary::vote_count(*votes, *members))
         }
-        Decision::Wins(term, granted, members, noop_index) => format!(
+        Decision::BecameLeader(term, granted, members, noop_index) => format!(
             "wins term {term} with {} and appends a no-op at index {noop_index}",
             vote_summary::votes_won(*granted, *members)
         ),
-        Decision::GivesWay => "becomes a follower".to_owned(),
-        Decision::IsLate => "ignores the late response".to_owned(),
-        Decision::PointsTo(leader) => match leader {
+        Decision::BecameFollower => "becomes a follower".to_owned(),
+        Decision::IgnoredStale => "ignores the late response".to_owned(),
+        Decision::Redirected(leader) => match leader {
             Some(leader) => format!("is not the leader; redirects to {}", node_name(*leader)),
             None => "is not the leader and doesn’t know of one".to_owned(),
         },
@@ -174,32 +174,32 @@ fn describe_decision(describe_decision: &Decision) -> String {
 /// Describes a decision about a leadership transfer.
 fn describe_transfer(decision: &Decision) -> Option<String> {
     Some(match decision {
-        Decision::HandsOver(target) => format!(
+        Decision::TimeoutNowSent(target) => format!(
             "transfers leadership to {}, which is caught up, by sending TimeoutNow",
             node_name(*target)
         ),
-        Decision::BringsUp(target) => format!(
+        Decision::TransferStarted(target) => format!(
             "starts a leadership transfer to {}: it stops accepting requests and brings that server up to date",
             node_name(*target)
         ),
-        Decision::HandsOverAlready(target) => {
+        Decision::TransferInProgress(target) => {
             format!(
                 "is already transferring leadership to {}",
                 node_name(*target)
             )
         }
-        Decision::HasNoHeir => {
+        Decision::InvalidTransferTarget => {
             "can’t transfer leadership: the target must be another member".to_owned()
         }
-        Decision::KeepsLeading(target, true) => format!(
+        Decision::TransferAborted(target, true) => format!(
             "remains leader because {} didn’t take over after TimeoutNow",
             node_name(*target)
         ),
-        Decision::KeepsLeading(target, false) => format!(
+        Decision::TransferAborted(target, false) => format!(
             "remains leader because {} isn’t known to have caught up",
             node_name(*target)
         ),
-        Decision::SendsOn(target) => format!(
+        Decision::RedirectedToTransferee(target) => format!(
             "rejects requests while it transfers leadership to {}",
             node_name(*target)
         ),
@@ -210,39 +210,41 @@ fn describe_transfer(decision: &Decision) -> Option<String> {
 /// Describes a decision about log replication.
 fn describe_replication(decision: &Decision) -> String {
     match decision {
-        Decision::RefusesOld(theirs, own) => {
+        Decision::StaleLeaderRejected(theirs, own) => {
             format!("rejects it: term {theirs} is stale, and the current term is {own}")
         }
-        Decision::Misses(prev, Some(term), _) => format!(
+        Decision::LogMismatch(prev, Some(term), _) => format!(
             "rejects it: its entry {} is from term {term}, not {}",
             prev.index, prev.term
         ),
-        Decision::Misses(prev, None, last) => format!(
+        Decision::LogMismatch(prev, None, last) => format!(
             "rejects it: it has no entry {} (its log: {})",
             prev.index,
             describe_log_end(*last)
         ),
-        Decision::Agrees(0) => "accepts it, since there is no previous entry to check".to_owned(),
-        Decision::Agrees(match_index) => format!("its log matches up to {match_index}"),
-        Decision::Stores(appended, last, 0, _) => {
+        Decision::LogUpToDate(0) => {
+            "accepts it, since there is no previous entry to check".to_owned()
+        }
+        Decision::LogUpToDate(match_index) => format!("its log matches up to {match_index}"),
+        Decision::EntriesAppended(appended, last, 0, _) => {
             format!("appends {}", describe_entry_range(*appended, *last))
         }
-        Decision::Stores(appended, last, removed, _) => format!(
+        Decision::EntriesAppended(appended, last, removed, _) => format!(
             "discards {removed} of its entries, which conflict, and appends {}",
             describe_entry_range(*appended, *last)
         ),
-        Decision::Knows(node, match_index) => {
+        Decision::MatchIndexUpdated(node, match_index) => {
             format!("{} matches up to {match_index}", node_name(*node))
         }
-        Decision::GoesBack(node, next) => {
+        Decision::NextIndexLowered(node, next) => {
             format!("lowers nextIndex for {} to {next}", node_name(*node))
         }
-        Decision::Beats(1) => "sends a heartbeat to 1 follower".to_owned(),
-        Decision::Beats(count) => format!("sends heartbeats to {count} followers"),
-        Decision::Checks(active, members, has_quorum) => {
+        Decision::HeartbeatsSent(1) => "sends a heartbeat to 1 follower".to_owned(),
+        Decision::HeartbeatsSent(count) => format!("sends heartbeats to {count} followers"),
+        Decision::QuorumChecked(active, members, has_quorum) => {
             vote_summary::check_quorum(*active, *members, *has_quorum)
         }
-        Decision::Installs(last, keeps_suffix) => {
+        Decision::SnapshotInstalled(last, keeps_suffix) => {
             let rest = if *keeps_suffix {
                 "keeps the entries after it"
             } else {
@@ -250,37 +252,39 @@ fn describe_replication(decision: &Decision) -> String {
             };
             format!("installs the snapshot up to entry {last} and {rest}")
         }
-        Decision::Appends(index, entry_command) => format!(
+        Decision::CommandAppended(index, entry_command) => format!(
             "appends {} at index {index}",
             describe_command(entry_command)
         ),
-        Decision::HasAlready => "has already appended it and is waiting for a majority".to_owned(),
-        Decision::Repeats(index) => {
+        Decision::AlreadyAppended => {
+            "has already appended it and is waiting for a majority".to_owned()
+        }
+        Decision::AlreadyApplied(index) => {
             format!("skips the duplicate, which was already applied at index {index}")
         }
-        Decision::Reads(key, value) => {
+        Decision::LocalRead(key, value) => {
             format!(
                 "responds immediately from local state: {}",
                 format_key_value(*key, *value)
             )
         }
-        Decision::ReadsUnderLease(key, value, remaining) => format!(
+        Decision::LeaseRead(key, value, remaining) => format!(
             "responds immediately, since its lease has {} left: {}",
             span(*remaining),
             format_key_value(*key, *value)
         ),
-        Decision::Confirms(index) => {
+        Decision::ReadDeferred(index) => {
             format!("records read index {index} and confirms its leadership before responding")
         }
-        Decision::Prepares(members, joining) if joining.is_empty() => {
+        Decision::ConfChangeStarted(members, joining) if joining.is_empty() => {
             format!("starts a membership change to {}", server_names(*members))
         }
-        Decision::Prepares(members, joining) => format!(
+        Decision::ConfChangeStarted(members, joining) => format!(
             "starts a membership change to {}; {} must catch up first",
             server_names(*members),
             server_names(*joining)
         ),
-        Decision::Keeps(error) => format!(
+        Decision::ConfChangeRejected(error) => format!(
             "rejects the membership change: {}",
             describe_conf_change_error(*error)
         ),
@@ -290,18 +294,18 @@ fn describe_replication(decision: &Decision) -> String {
 
 fn describe_client(decision: &Decision) -> String {
     match decision {
-        Decision::Sends(op, to) => format!("asks {} to {}", node_name(*to), op.describe()),
-        Decision::SendsAgain(op, to) => format!("retries, asking {} to {}", node_name(*to), op.describe()),
-        Decision::IsBusy(op) => format!("is still waiting for a response to “{}”", op.describe()),
-        Decision::Has(ClientOp::Read(key), value, latency) => format!(
+        Decision::RequestSent(op, to) => format!("asks {} to {}", node_name(*to), op.describe()),
+        Decision::RequestRetried(op, to) => format!("retries, asking {} to {}", node_name(*to), op.describe()),
+        Decision::ClientBusy(op) => format!("is still waiting for a response to “{}”", op.describe()),
+        Decision::ResponseReceived(ClientOp::Read(key), value, latency) => format!(
             "reads {} after {}",
             format_key_value(*key, value.unwrap_or(0)),
             span(*latency)
         ),
-        Decision::Has(ClientOp::Write(key, value), _, latency) => {
+        Decision::ResponseReceived(ClientOp::Write(key, value), _, latency) => {
             format!("{} is acknowledged after {}", format_key_value(*key, *value), span(*latency))
         }
-        Decision::Waits(op) => format!("will retry “{}” on another server", op.describe()),
+        Decision::AwaitingLeader(op) => format!("will retry “{}” on another server", op.describe()),
         _ => "ignores the action: only clients read and write, only servers start elections, and only the leader changes the membership".to_owned(),
     }
 }
@@ -316,12 +320,14 @@ fn describe_entry_range(count: u32, last: u32) -> String {
 
 fn describe_conf_change_error(error: ConfChangeError) -> String {
     match error {
-        ConfChangeError::Missing(number) => format!("there is no S{number}"),
-        ConfChangeError::HandsOver => "a leadership transfer is in progress".to_owned(),
-        ConfChangeError::Nobody => "no members would be left".to_owned(),
-        ConfChangeError::Same => "the members are the same".to_owned(),
-        ConfChangeError::UnderWay => "the previous change isn’t committed yet".to_owned(),
-        ConfChangeError::Unsettled => "it hasn’t committed an entry in its own term yet".to_owned(),
+        ConfChangeError::UnknownServer(number) => format!("there is no S{number}"),
+        ConfChangeError::TransferInProgress => "a leadership transfer is in progress".to_owned(),
+        ConfChangeError::Empty => "no members would be left".to_owned(),
+        ConfChangeError::Unchanged => "the members are the same".to_owned(),
+        ConfChangeError::ChangeInProgress => "the previous change isn’t committed yet".to_owned(),
+        ConfChangeError::NoCommitInTerm => {
+            "it hasn’t committed an entry in its own term yet".to_owned()
+        }
         ConfChangeError::TooMany(count) => {
             format!("it would add or remove {count} servers, and the limit is one at a time")
         }

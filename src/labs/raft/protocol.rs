@@ -70,19 +70,26 @@ impl Raft {
         step: &mut Step<'_, '_>,
     ) -> Decision {
         match *message {
-            Message::Ask {
+            Message::RequestVote {
                 term,
                 last,
-                pre,
-                told,
-            } => self.handle_request_vote(server, (from, term, last), (pre, told), step),
+                is_pre_vote,
+                is_transfer,
+            } => self.handle_request_vote(
+                server,
+                (from, term, last),
+                (is_pre_vote, is_transfer),
+                step,
+            ),
             Message::TimeoutNow { term } => self.handle_timeout_now(server, term, step),
-            Message::Vote { term, granted, pre } => {
-                self.handle_vote_response(server, (from, term, granted, pre), step)
-            }
-            Message::Append {
+            Message::VoteResponse {
                 term,
-                before,
+                granted,
+                is_pre_vote,
+            } => self.handle_vote_response(server, (from, term, granted, is_pre_vote), step),
+            Message::AppendEntries {
+                term,
+                prev: before,
                 ref entries,
                 commit,
                 round,
@@ -92,24 +99,26 @@ impl Raft {
                 (before, entries, commit),
                 step,
             ),
-            Message::Matches { term, round, upto } => {
-                self.handle_append_success(server, (from, term, round), upto, step)
-            }
-            Message::Refuses {
+            Message::AppendAccepted {
+                term,
+                round,
+                match_index,
+            } => self.handle_append_success(server, (from, term, round), match_index, step),
+            Message::AppendRejected {
                 term,
                 round,
                 at,
                 next,
             } => self.handle_append_rejection(server, (from, term, round), (at, next), step),
-            Message::Snapshot {
+            Message::InstallSnapshot {
                 term,
                 round,
                 snapshot,
             } => self.handle_install_snapshot(server, (from, term, round), snapshot, step),
-            Message::Request { serial, wish, .. } => {
-                self.handle_client_request(server, (from, serial), wish, step)
+            Message::Request { serial, op, .. } => {
+                self.handle_client_request(server, (from, serial), op, step)
             }
-            Message::Reply { .. } => Decision::DoesNot,
+            Message::Reply { .. } => Decision::Unsupported,
         }
     }
 }
@@ -122,19 +131,16 @@ fn run_step(ctx: &mut Context<'_, Raft>, handler: impl FnOnce(&mut Step<'_, '_>)
     };
     let decision = handler(&mut step);
     let note = Note {
-        deed: decision,
-        also: step.effects,
+        decision,
+        effects: step.effects,
     };
     ctx.note(note);
 }
 
 /// Records a decision with no side effects, as made by a client.
 fn record_decision(ctx: &mut Context<'_, Raft>, decision: Decision) {
-    let also = SideEffects::default();
-    ctx.note(Note {
-        deed: decision,
-        also,
-    });
+    let effects = SideEffects::default();
+    ctx.note(Note { decision, effects });
 }
 
 impl Protocol for Raft {
@@ -167,7 +173,7 @@ impl Protocol for Raft {
                 if client.attempt.is_some() {
                     // The client restarted with its memory intact and is still waiting for a
                     // response.
-                    ctx.set_timer(Timer::Patience, self.0.client_timeout);
+                    ctx.set_timer(Timer::Request, self.0.client_timeout);
                 }
             }
             Node::Server(server) => run_step(ctx, |step| self.start_server(server, step)),
@@ -189,10 +195,10 @@ impl Protocol for Raft {
             }
             Node::Client(client) => {
                 let decision = match message {
-                    Message::Reply { serial, answer } => {
-                        self.handle_reply(client, (serial, answer), ctx)
+                    Message::Reply { serial, response } => {
+                        self.handle_reply(client, (serial, response), ctx)
                     }
-                    _ => Decision::DoesNot,
+                    _ => Decision::Unsupported,
                 };
                 record_decision(ctx, decision);
             }
@@ -203,8 +209,8 @@ impl Protocol for Raft {
         match node {
             Node::Server(server) => run_step(ctx, |step| match timer {
                 Timer::Heartbeat => self.send_heartbeats(server, step),
-                Timer::Check => self.check_quorum(server, step),
-                Timer::HandOver => self.abort_transfer(server),
+                Timer::CheckQuorum => self.check_quorum(server, step),
+                Timer::Transfer => self.abort_transfer(server),
                 _ => self.on_election_timeout(server, step),
             }),
             Node::Client(client) => {
@@ -237,7 +243,7 @@ impl Protocol for Raft {
                     self.propose_conf_change(server, action.amount, step)
                 });
             }
-            _ => record_decision(ctx, Decision::DoesNot),
+            _ => record_decision(ctx, Decision::Unsupported),
         }
     }
 

@@ -43,10 +43,10 @@ impl Raft {
             let snapshot = server.snapshot;
             peer.next_index = snapshot.last.index.saturating_add(1);
             peer.is_replicating = false;
-            step.effects.sends_snapshot = Some(to);
+            step.effects.snapshot_sent_to = Some(to);
             return step.ctx.send(
                 to,
-                Message::Snapshot {
+                Message::InstallSnapshot {
                     term,
                     round,
                     snapshot,
@@ -66,9 +66,9 @@ impl Raft {
         peer.next_index = last_index_of(index, &entries).saturating_add(1);
         step.ctx.send(
             to,
-            Message::Append {
+            Message::AppendEntries {
                 term,
-                before,
+                prev: before,
                 entries,
                 commit,
                 round,
@@ -81,14 +81,14 @@ impl Raft {
         step.ctx
             .set_timer(Timer::Heartbeat, self.params().heartbeat_interval);
         self.start_lease_round(ReadMode::HeartbeatLease, server, step);
-        Decision::Beats(self.broadcast_append(server, step))
+        Decision::HeartbeatsSent(self.broadcast_append(server, step))
     }
 
     /// Steps down if a quorum has not responded since the last check (dissertation, section 6.2).
     pub(super) fn check_quorum(&self, server: &mut Server, step: &mut Step<'_, '_>) -> Decision {
         let (me, members) = (step.me(), server.members);
         let Role::Leader(leader_state) = &mut server.role else {
-            return Decision::IsLate;
+            return Decision::IgnoredStale;
         };
         let active: Voters = members
             .all()
@@ -106,11 +106,11 @@ impl Raft {
         let has_quorum = members.is_quorum(active);
         if has_quorum {
             step.ctx
-                .set_timer(Timer::Check, self.params().election_timeout);
+                .set_timer(Timer::CheckQuorum, self.params().election_timeout);
         } else {
             self.step_down(server, step);
         }
-        Decision::Checks(active, members, has_quorum)
+        Decision::QuorumChecked(active, members, has_quorum)
     }
 
     /// Follows the sender of a leader's message. Returns `false` if the sender's term is stale.
@@ -145,18 +145,18 @@ impl Raft {
     ) -> Decision {
         let current_term = server.current_term;
         if !self.accept_leader(server, (from, term), step) {
-            let rejection = Message::Refuses {
+            let rejection = Message::AppendRejected {
                 term: current_term,
                 round,
                 at: before.index,
                 next: 0,
             };
             step.ctx.send(from, rejection);
-            return Decision::RefusesOld(term, current_term);
+            return Decision::StaleLeaderRejected(term, current_term);
         }
         if !server.log.contains(before) {
             let next = self.conflict_index(server, before.index);
-            let rejection = Message::Refuses {
+            let rejection = Message::AppendRejected {
                 term,
                 round,
                 at: before.index,
@@ -164,15 +164,24 @@ impl Raft {
             };
             step.ctx.send(from, rejection);
             let local_term = server.log.term_at(before.index);
-            return Decision::Misses(before, local_term, server.log.last());
+            return Decision::LogMismatch(before, local_term, server.log.last());
         }
-        let upto = last_index_of(before.index, entries);
+        let match_index = last_index_of(before.index, entries);
         let result = server.append_entries(before.index, entries);
-        self.commit_and_apply(server, commit.min(upto), step);
-        step.ctx.send(from, Message::Matches { term, round, upto });
+        self.commit_and_apply(server, commit.min(match_index), step);
+        step.ctx.send(
+            from,
+            Message::AppendAccepted {
+                term,
+                round,
+                match_index,
+            },
+        );
         match result.appended {
-            0 => Decision::Agrees(upto),
-            appended => Decision::Stores(appended, upto, result.removed, server.is_leader()),
+            0 => Decision::LogUpToDate(match_index),
+            appended => {
+                Decision::EntriesAppended(appended, match_index, result.removed, server.is_leader())
+            }
         }
     }
 
@@ -197,24 +206,31 @@ impl Raft {
         snapshot: Snapshot,
         step: &mut Step<'_, '_>,
     ) -> Decision {
-        let (current_term, upto) = (server.current_term, snapshot.last.index);
+        let (current_term, match_index) = (server.current_term, snapshot.last.index);
         if !self.accept_leader(server, (from, term), step) {
             step.ctx.send(
                 from,
-                Message::Refuses {
+                Message::AppendRejected {
                     term: current_term,
                     round,
-                    at: upto,
+                    at: match_index,
                     next: 0,
                 },
             );
-            return Decision::RefusesOld(term, current_term);
+            return Decision::StaleLeaderRejected(term, current_term);
         }
-        step.ctx.send(from, Message::Matches { term, round, upto });
-        if upto <= server.commit_index {
-            return Decision::Agrees(upto);
+        step.ctx.send(
+            from,
+            Message::AppendAccepted {
+                term,
+                round,
+                match_index,
+            },
+        );
+        if match_index <= server.commit_index {
+            return Decision::LogUpToDate(match_index);
         }
-        Decision::Installs(upto, server.install_snapshot(snapshot))
+        Decision::SnapshotInstalled(match_index, server.install_snapshot(snapshot))
     }
 
     /// Handles a successful AppendEntries response.
@@ -222,22 +238,22 @@ impl Raft {
         &self,
         server: &mut Server,
         (from, term, round): (NodeId, Term, u32),
-        upto: Index,
+        match_index: Index,
         step: &mut Step<'_, '_>,
     ) -> Decision {
         if term != server.current_term {
-            return Decision::IsLate;
+            return Decision::IgnoredStale;
         }
         let Role::Leader(leader_state) = &mut server.role else {
-            return Decision::IsLate;
+            return Decision::IgnoredStale;
         };
         let Some(peer) = leader_state.peer_mut(from) else {
-            return Decision::IsLate;
+            return Decision::IgnoredStale;
         };
         peer.recent_active = true;
         peer.is_replicating = true;
         peer.acked_round = peer.acked_round.max(round);
-        peer.match_index = peer.match_index.max(upto);
+        peer.match_index = peer.match_index.max(match_index);
         peer.next_index = peer.next_index.max(peer.match_index.saturating_add(1));
         let match_index = peer.match_index;
         self.advance_commit_index(server, step);
@@ -247,7 +263,7 @@ impl Raft {
         if server.has_unsent_entries(from) {
             self.send_append(server, from, step);
         }
-        Decision::Knows(from, match_index)
+        Decision::MatchIndexUpdated(from, match_index)
     }
 
     /// Handles a rejection caused by a log mismatch or a newer term.
@@ -260,16 +276,16 @@ impl Raft {
     ) -> Decision {
         if term > server.current_term {
             self.become_follower(server, term, step);
-            return Decision::GivesWay;
+            return Decision::BecameFollower;
         }
         let Role::Leader(leader_state) = &mut server.role else {
-            return Decision::IsLate;
+            return Decision::IgnoredStale;
         };
         let Some(peer) = leader_state
             .peer_mut(from)
             .filter(|_| term == server.current_term)
         else {
-            return Decision::IsLate;
+            return Decision::IgnoredStale;
         };
         peer.recent_active = true;
         peer.acked_round = peer.acked_round.max(round);
@@ -279,7 +295,7 @@ impl Raft {
             at.saturating_add(1) != peer.next_index
         };
         if is_stale {
-            return Decision::IsLate;
+            return Decision::IgnoredStale;
         }
         let min_next = peer.match_index.saturating_add(1);
         // If the match point is already known, a message was lost. Resume after the last
@@ -293,7 +309,7 @@ impl Raft {
         let next = peer.next_index;
         self.send_append(server, from, step);
         self.confirm_leadership(server, step);
-        Decision::GoesBack(from, next)
+        Decision::NextIndexLowered(from, next)
     }
 
     /// Commits the highest entry stored on a quorum if it is from the leader's own term. All
@@ -327,7 +343,7 @@ impl Raft {
         };
         let id = EntryId { term, index };
         if term != server.current_term && self.params().rules.commit_current_term_only {
-            step.effects.waits = Some(id);
+            step.effects.commit_blocked = Some(id);
             return;
         }
         server.ghost.last_committed = Some((id, server.current_term));
@@ -335,10 +351,10 @@ impl Raft {
         self.finish_conf_change(server, step);
     }
 
-    /// Commits and immediately applies all entries up to `upto`.
-    fn commit_and_apply(&self, server: &mut Server, upto: Index, step: &mut Step<'_, '_>) {
+    /// Commits and immediately applies all entries up to `match_index`.
+    fn commit_and_apply(&self, server: &mut Server, match_index: Index, step: &mut Step<'_, '_>) {
         let first = server.commit_index.saturating_add(1);
-        for index in first..=upto {
+        for index in first..=match_index {
             let Some(Entry { command, .. }) = server.log.get(index).copied() else {
                 break;
             };
@@ -352,14 +368,14 @@ impl Raft {
         if server.commit_index < first {
             return;
         }
-        step.effects.commits = Some((first, server.commit_index));
+        step.effects.committed = Some((first, server.commit_index));
         server.ghost.max_applied = server.ghost.max_applied.max(server.commit_index);
         let uncompacted = server
             .commit_index
             .saturating_sub(server.log.last_included().index);
         if (1..=uncompacted).contains(&self.params().snapshot_threshold) {
             server.take_snapshot();
-            step.effects.compacts = Some(server.commit_index);
+            step.effects.compacted_to = Some(server.commit_index);
         }
     }
 
@@ -382,8 +398,8 @@ impl Raft {
             (pending, server.state_machine.applied_index(client, serial))
         {
             *pending = 0;
-            let answer = ClientResponse::Written(index);
-            step.ctx.send(client, Message::Reply { serial, answer });
+            let response = ClientResponse::Written(index);
+            step.ctx.send(client, Message::Reply { serial, response });
         }
     }
 
@@ -396,8 +412,8 @@ impl Raft {
     ) -> Index {
         let term = server.current_term;
         let index = server.push(Entry { term, command });
-        if let Command::Members(members) = command {
-            step.effects.proposes = Some(members);
+        if let Command::ConfChange(members) = command {
+            step.effects.new_config = Some(members);
         }
         self.broadcast_append(server, step);
         // In a single-server cluster, the leader alone is a quorum.

@@ -92,7 +92,7 @@ fn describe_result(op: ClientOp, read: Option<u32>) -> String {
 /// Describes the outcome of the run: a lost entry, a stale read, or else the leader and commit
 /// status. Returns `None` if a command was applied twice, which the invariant reports instead.
 pub(super) fn outcome(world: &Cluster<Raft>, downtime: &Downtime) -> Option<String> {
-    let has_duplicates = |(_, server): (NodeId, &Server)| server.state_machine.repeated > 0;
+    let has_duplicates = |(_, server): (NodeId, &Server)| server.state_machine.duplicates > 0;
     describe_lost_entry(world)
         .or_else(|| describe_stale_read(world))
         .or_else(|| (!servers(world).any(has_duplicates)).then(|| describe_status(world, downtime)))
@@ -225,7 +225,7 @@ pub(super) fn metric(history: &History<Cluster<Raft>>, metric: Metric) -> Option
             .unwrap_or(0)
             .into(),
         Metric::Elected => decisions(history)
-            .filter(|decision| matches!(decision, Decision::Wins(..)))
+            .filter(|decision| matches!(decision, Decision::BecameLeader(..)))
             .count() as f64,
         Metric::ElectedUs => last_election_time(history) as f64,
         Metric::Committed => max_commit_index(world).into(),
@@ -244,10 +244,10 @@ pub(super) fn metric(history: &History<Cluster<Raft>>, metric: Metric) -> Option
             .count() as f64,
         Metric::Copies => max_copies(world) as f64,
         Metric::RejectedAppends => count_received(history, |message| {
-            matches!(message, Message::Refuses { .. })
+            matches!(message, Message::AppendRejected { .. })
         }) as f64,
         Metric::Snapshots => count_received(history, |message| {
-            matches!(message, Message::Snapshot { .. })
+            matches!(message, Message::InstallSnapshot { .. })
         }) as f64,
         Metric::Messages => world.messages_sent().into(),
     })
@@ -260,7 +260,7 @@ fn latency(operation: &Operation) -> i64 {
 
 fn decisions(history: &History<Cluster<Raft>>) -> impl Iterator<Item = &Decision> {
     let notes = history.entries().iter();
-    notes.filter_map(|entry| entry.event.note.as_ref().map(|note| &note.deed))
+    notes.filter_map(|entry| entry.event.note.as_ref().map(|note| &note.decision))
 }
 
 /// Counts the delivered messages that match a predicate.
@@ -270,14 +270,14 @@ fn count_received(history: &History<Cluster<Raft>>, predicate: impl Fn(&Message)
         _ => false,
     };
     let events = history.entries().iter();
-    events.filter(|entry| is_match(&entry.event.what)).count()
+    events.filter(|entry| is_match(&entry.event.kind)).count()
 }
 
 /// Returns the time of the last election win in microseconds, or 0 if there was none.
 fn last_election_time(history: &History<Cluster<Raft>>) -> i64 {
     let is_win = |event: &Event<Raft>| {
         let note = event.note.as_ref();
-        note.is_some_and(|note| matches!(note.deed, Decision::Wins(..)))
+        note.is_some_and(|note| matches!(note.decision, Decision::BecameLeader(..)))
     };
     let mut events = history.entries().iter().rev();
     events

@@ -23,14 +23,14 @@ impl Raft {
         step: &mut Step<'_, '_>,
     ) -> Decision {
         if !server.is_leader() {
-            let answer = ClientResponse::Elsewhere(server.leader);
-            step.ctx.send(client, Message::Reply { serial, answer });
-            return Decision::PointsTo(server.leader);
+            let response = ClientResponse::NotLeader(server.leader);
+            step.ctx.send(client, Message::Reply { serial, response });
+            return Decision::Redirected(server.leader);
         }
         if let Some(target) = self.transfer_target(server) {
-            let answer = ClientResponse::Elsewhere(Some(target));
-            step.ctx.send(client, Message::Reply { serial, answer });
-            return Decision::SendsOn(target);
+            let response = ClientResponse::NotLeader(Some(target));
+            step.ctx.send(client, Message::Reply { serial, response });
+            return Decision::RedirectedToTransferee(target);
         }
         match op {
             ClientOp::Write(key, value) => {
@@ -50,9 +50,9 @@ impl Raft {
         let Write { client, serial, .. } = write;
         let applied_at = server.state_machine.applied_index(client, serial);
         if let Some(index) = applied_at.filter(|_| self.params().rules.deduplicate) {
-            let answer = ClientResponse::Written(index);
-            step.ctx.send(client, Message::Reply { serial, answer });
-            return Decision::Repeats(index);
+            let response = ClientResponse::Written(index);
+            step.ctx.send(client, Message::Reply { serial, response });
+            return Decision::AlreadyApplied(index);
         }
         if let Role::Leader(leader_state) = &mut server.role
             && let Some(pending) = leader_state
@@ -60,12 +60,12 @@ impl Raft {
                 .get_mut(usize::from(client).saturating_sub(1))
         {
             if *pending == serial {
-                return Decision::HasAlready;
+                return Decision::AlreadyAppended;
             }
             *pending = serial;
         }
         let command = Command::Write(write);
-        Decision::Appends(self.append_command(server, command, step), command)
+        Decision::CommandAppended(self.append_command(server, command, step), command)
     }
 
     fn handle_read(
@@ -81,17 +81,17 @@ impl Raft {
             server.state_machine.value(key),
         );
         let Role::Leader(leader_state) = &mut server.role else {
-            return Decision::IsLate;
+            return Decision::IgnoredStale;
         };
         let lease_remaining = leader_state
             .lease_expiry
             .map_or(0, |expiry| expiry.since(now));
         let decision = match self.params().read_mode {
-            ReadMode::Local => Decision::Reads(key, value),
+            ReadMode::Local => Decision::LocalRead(key, value),
             ReadMode::Lease | ReadMode::HeartbeatLease
                 if lease_remaining > 0 && commit_index >= leader_state.noop_index =>
             {
-                Decision::ReadsUnderLease(key, value, lease_remaining)
+                Decision::LeaseRead(key, value, lease_remaining)
             }
             _ => {
                 // A new leader doesn't know the commit index until its no-op entry is committed
@@ -108,11 +108,11 @@ impl Raft {
                 });
                 self.broadcast_append(server, step);
                 self.confirm_leadership(server, step);
-                return Decision::Confirms(read_index);
+                return Decision::ReadDeferred(read_index);
             }
         };
-        let answer = ClientResponse::Value(key, value, commit_index);
-        step.ctx.send(client, Message::Reply { serial, answer });
+        let response = ClientResponse::Value(key, value, commit_index);
+        step.ctx.send(client, Message::Reply { serial, response });
         decision
     }
 
@@ -177,10 +177,10 @@ impl Raft {
             let is_ready = read.round <= confirmed && read.read_index <= commit_index;
             if is_ready {
                 let (serial, value) = (read.serial, machine.value(read.key));
-                let answer = ClientResponse::Value(read.key, value, commit_index);
+                let response = ClientResponse::Value(read.key, value, commit_index);
                 step.ctx
-                    .send(read.client, Message::Reply { serial, answer });
-                step.effects.answers = step.effects.answers.saturating_add(1);
+                    .send(read.client, Message::Reply { serial, response });
+                step.effects.reads_served = step.effects.reads_served.saturating_add(1);
             }
             !is_ready
         });

@@ -92,16 +92,16 @@ pub fn format_key_value(key: u8, value: u32) -> String {
 }
 
 /// Returns a short description of a command.
-pub fn describe_command(describe_command: &Command) -> String {
-    match describe_command {
-        Command::Empty => "no-op".to_owned(),
+pub fn describe_command(command: &Command) -> String {
+    match command {
+        Command::Noop => "no-op".to_owned(),
         Command::Write(write) => format_key_value(write.key, write.value),
-        Command::Members(members) if members.is_joint() => format!(
+        Command::ConfChange(members) if members.is_joint() => format!(
             "new members {}, old members {}",
             server_names(members.new),
             server_names(members.old)
         ),
-        Command::Members(members) => format!("members {}", server_names(members.new)),
+        Command::ConfChange(members) => format!("members {}", server_names(members.new)),
     }
 }
 

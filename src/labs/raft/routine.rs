@@ -8,27 +8,29 @@ use hb_sim::protocol::{Event, EventKind};
 
 /// Returns `true` if the event is a heartbeat or response that had no effect.
 pub(super) fn is_routine(event: &Event<Raft>) -> bool {
-    if let EventKind::Lost(delivery, _) = &event.what {
+    if let EventKind::Lost(delivery, _) = &event.kind {
         return is_heartbeat(&delivery.message);
     }
     event.note.as_ref().is_some_and(|note| {
         let is_steady_state = matches!(
-            note.deed,
-            Decision::Beats(_) | Decision::Agrees(_) | Decision::Knows(..)
+            note.decision,
+            Decision::HeartbeatsSent(_)
+                | Decision::LogUpToDate(_)
+                | Decision::MatchIndexUpdated(..)
         );
         // A heartbeat also tells a follower the commit index, but that commit was already narrated
         // for the leader.
-        let effects = match &event.what {
+        let effects = match &event.kind {
             EventKind::Received(delivery) if is_heartbeat(&delivery.message) => SideEffects {
-                commits: None,
-                ..note.also
+                committed: None,
+                ..note.effects
             },
-            _ => note.also,
+            _ => note.effects,
         };
         is_steady_state && effects == SideEffects::default()
     })
 }
 
 fn is_heartbeat(message: &Message) -> bool {
-    matches!(message, Message::Append { entries, .. } if entries.is_empty())
+    matches!(message, Message::AppendEntries { entries, .. } if entries.is_empty())
 }

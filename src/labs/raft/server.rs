@@ -246,7 +246,7 @@ impl Server {
     /// Appends an entry. A configuration entry takes effect immediately.
     pub fn push(&mut self, entry: Entry) -> Index {
         let index = self.log.push(entry);
-        if let Command::Members(members) = entry.command {
+        if let Command::ConfChange(members) = entry.command {
             (self.members, self.members_index) = (members, index);
         }
         index
@@ -299,7 +299,7 @@ impl Server {
             (start + 1..=index)
                 .rev()
                 .find_map(|index| match self.log.get(index)?.command {
-                    Command::Members(members) => Some((members, index)),
+                    Command::ConfChange(members) => Some((members, index)),
                     _ => None,
                 });
         found.unwrap_or((self.snapshot.members, self.snapshot.last.index))

@@ -19,7 +19,8 @@ pub struct StateMachine {
     /// The last applied command of each client and its log index.
     sessions: [Session; CLIENT_COUNT],
     /// The number of duplicate commands that were applied.
-    pub repeated: u32,
+    #[serde(rename = "repeated")]
+    pub duplicates: u32,
 }
 
 /// A client session. There are only a few clients, so sessions never expire.
@@ -53,7 +54,7 @@ impl StateMachine {
         if is_duplicate && dedup {
             return;
         }
-        self.repeated += u32::from(is_duplicate);
+        self.duplicates += u32::from(is_duplicate);
         if let Some(value) = self.values.get_mut(usize::from(write.key)) {
             *value = write.value;
         }
@@ -105,7 +106,7 @@ mod tests {
             machine.apply(write(1, 1, 7), 1, dedup);
             machine.apply(write(2, 1, 8), 2, dedup);
             machine.apply(write(1, 1, 7), 3, dedup);
-            (machine.value(0), machine.repeated)
+            (machine.value(0), machine.duplicates)
         };
         assert_eq!((replay(true), replay(false)), ((8, 0), (7, 1)));
     }

@@ -59,16 +59,18 @@ fn permute_server(server: &mut Server, permutation: &Permutation) {
 
 pub(super) fn permute_message(message: &mut Message, permutation: &Permutation) {
     match message {
-        Message::Append { entries, .. } => {
+        Message::AppendEntries { entries, .. } => {
             let permuted = entries.iter().map(|entry| Entry {
                 command: permute_command(entry.command, permutation),
                 ..*entry
             });
             *entries = permuted.collect::<Entries>();
         }
-        Message::Snapshot { snapshot: sent, .. } => *sent = permute_snapshot(*sent, permutation),
+        Message::InstallSnapshot { snapshot: sent, .. } => {
+            *sent = permute_snapshot(*sent, permutation)
+        }
         Message::Reply {
-            answer: ClientResponse::Elsewhere(Some(leader)),
+            response: ClientResponse::NotLeader(Some(leader)),
             ..
         } => *leader = permutation.apply(*leader),
         _ => {}
@@ -77,28 +79,27 @@ pub(super) fn permute_message(message: &mut Message, permutation: &Permutation) 
 
 fn permute_command(command: Command, permutation: &Permutation) -> Command {
     match command {
-        Command::Members(membership) => Command::Members(permute_members(membership, permutation)),
+        Command::ConfChange(membership) => {
+            Command::ConfChange(permute_members(membership, permutation))
+        }
         other => other,
     }
 }
 
-fn permute_snapshot(permute_snapshot: Snapshot, permutation: &Permutation) -> Snapshot {
+fn permute_snapshot(snapshot: Snapshot, permutation: &Permutation) -> Snapshot {
     Snapshot {
-        members: permute_members(permute_snapshot.members, permutation),
-        ..permute_snapshot
+        members: permute_members(snapshot.members, permutation),
+        ..snapshot
     }
 }
 
-fn permute_members(permute_members: Membership, permutation: &Permutation) -> Membership {
+fn permute_members(members: Membership, permutation: &Permutation) -> Membership {
     Membership {
-        new: permute_voters(permute_members.new, permutation),
-        old: permute_voters(permute_members.old, permutation),
+        new: permute_voters(members.new, permutation),
+        old: permute_voters(members.old, permutation),
     }
 }
 
-fn permute_voters(permute_voters: Voters, permutation: &Permutation) -> Voters {
-    permute_voters
-        .iter()
-        .map(|node| permutation.apply(node))
-        .collect()
+fn permute_voters(voters: Voters, permutation: &Permutation) -> Voters {
+    voters.iter().map(|node| permutation.apply(node)).collect()
 }

@@ -10,25 +10,25 @@ pub(super) const CHALLENGES: &[Challenge] = &[
         .start("scenario=figure-8")
         .hint("Three of five servers have x = 2. Which rule stops S1 from committing it?")
         .solution("scenario=counted")
-        .check(judge_lost_entry),
+        .check(check_lost_entry),
     Challenge::new("two-at-once", "Two leaders at once")
         .task("With every rule on, get two servers to think they are leader at the same time.")
         .start("scenario=writes")
         .hint("A leader learns of its successor only through a message. What if none gets through?")
         .solution("scenario=writes;do=10ms:timeout:n3,200ms:partition:n1.n3,210ms:timeout:n4;length=500ms")
-        .check(judge_two_leaders),
+        .check(check_two_leaders),
     Challenge::new("nobody-for-long", "No leader")
         .task("With all five servers up and no message loss, keep the cluster from electing a leader for 2 seconds.")
         .start("scenario=election;length=2s")
         .hint("A candidate wins if its vote requests arrive before the other servers time out.")
         .solution("scenario=split")
-        .check(judge_no_leader),
+        .check(check_no_leader),
     Challenge::new("stale-lease", "Break the lease")
         .task("With lease reads and CheckQuorum on, make a read return a stale value.")
         .start("scenario=stale-leader;read=lease;check-quorum=on;timeout=200ms;heartbeat=50ms")
         .hint("A follower won’t vote if, by its own clock, it heard from a leader recently. One of the faults makes a clock jump.")
         .solution("scenario=stale-leader;read=lease;check-quorum=on;timeout=200ms;heartbeat=50ms;do=10ms:timeout:n3,100ms:write:n1,160ms:partition:n2.n3,175ms:skew:n5:300ms,180ms:timeout:n4,210ms:write:n1,305ms:read:n2")
-        .check(judge_stale_lease),
+        .check(check_stale_lease),
 ];
 
 /// The safety rules that can be disabled.
@@ -45,7 +45,7 @@ fn disabled_rule_count(outcome: &Outcome<'_>) -> usize {
     RULES.iter().filter(|rule| !outcome.value(**rule)).count()
 }
 
-fn judge_lost_entry(outcome: &Outcome<'_>) -> Result<(), String> {
+fn check_lost_entry(outcome: &Outcome<'_>) -> Result<(), String> {
     match disabled_rule_count(outcome) {
         0 => return Err("All rules are still on.".to_owned()),
         1 => {}
@@ -57,7 +57,7 @@ fn judge_lost_entry(outcome: &Outcome<'_>) -> Result<(), String> {
     Ok(())
 }
 
-fn judge_two_leaders(outcome: &Outcome<'_>) -> Result<(), String> {
+fn check_two_leaders(outcome: &Outcome<'_>) -> Result<(), String> {
     if disabled_rule_count(outcome) > 0 {
         return Err("All rules must be on.".to_owned());
     }
@@ -69,7 +69,7 @@ fn judge_two_leaders(outcome: &Outcome<'_>) -> Result<(), String> {
     Ok(())
 }
 
-fn judge_no_leader(outcome: &Outcome<'_>) -> Result<(), String> {
+fn check_no_leader(outcome: &Outcome<'_>) -> Result<(), String> {
     if outcome.value(params::SERVERS) != 5
         || !outcome.run.actions.is_empty()
         || outcome.value(params::LOSS) > 0
@@ -88,7 +88,7 @@ fn judge_no_leader(outcome: &Outcome<'_>) -> Result<(), String> {
     Ok(())
 }
 
-fn judge_stale_lease(outcome: &Outcome<'_>) -> Result<(), String> {
+fn check_stale_lease(outcome: &Outcome<'_>) -> Result<(), String> {
     if outcome.value(params::READ) != ReadMode::Lease || !outcome.value(params::CHECK_QUORUM) {
         return Err("The read mode must be “lease,” and CheckQuorum must be on.".to_owned());
     }

@@ -255,12 +255,12 @@ fn joint_consensus_replaces_servers_and_leader() {
 fn lagging_follower_receives_snapshot() {
     assert!(metric("scenario=snapshot", Metric::Snapshots) > 0);
     let history = simulate("scenario=snapshot");
-    let commits: Vec<_> = servers(history.last())
+    let committed: Vec<_> = servers(history.last())
         .map(|(_, server)| server.commit_index)
         .collect();
     assert!(
-        commits.iter().all(|commit| *commit + 2 >= commits[0]),
-        "{commits:?}"
+        committed.iter().all(|commit| *commit + 2 >= committed[0]),
+        "{committed:?}"
     );
 }
 
@@ -424,9 +424,9 @@ fn model_checker_finds_violation_per_disabled_rule() {
 
 /// Runs the model checker with and without symmetry reduction.
 fn search_with_and_without_symmetry(text: &str, limits: Limits) -> [Box<dyn DynModelChecker>; 2] {
-    [true, false].map(|alike| {
+    [true, false].map(|symmetry| {
         let mut search =
-            LAB.model_checker.unwrap()(&parse_run(text), None, Limits { alike, ..limits });
+            LAB.model_checker.unwrap()(&parse_run(text), None, Limits { symmetry, ..limits });
         while search.status() == CheckStatus::Searching {
             search.advance(1_000);
         }

@@ -21,15 +21,15 @@ impl Raft {
     ) -> Decision {
         let members = server.members.new;
         let Role::Leader(leader_state) = &mut server.role else {
-            return Decision::PointsTo(server.leader);
+            return Decision::Redirected(server.leader);
         };
         if let Some(transfer) = leader_state.transfer {
-            return Decision::HandsOverAlready(transfer.target);
+            return Decision::TransferInProgress(transfer.target);
         }
         let count = u16::try_from(self.server_count()).unwrap_or(u16::MAX);
         let targets = parse_servers(number, count).difference(Voters::default().with(step.me()));
         let Some(node) = targets.intersection(members).iter().next() else {
-            return Decision::HasNoHeir;
+            return Decision::InvalidTransferTarget;
         };
         let timeout_now_sent = false;
         leader_state.transfer = Some(LeadershipTransfer {
@@ -37,14 +37,14 @@ impl Raft {
             timeout_now_sent,
         });
         step.ctx
-            .set_timer(Timer::HandOver, self.params().election_timeout);
+            .set_timer(Timer::Transfer, self.params().election_timeout);
         self.maybe_send_timeout_now(server, step);
-        if step.effects.tells.take().is_some() {
-            return Decision::HandsOver(node);
+        if step.effects.timeout_now_sent_to.take().is_some() {
+            return Decision::TimeoutNowSent(node);
         }
         // The entries the target is missing may have been lost. Its response will reveal that.
         self.send_append(server, node, step);
-        Decision::BringsUp(node)
+        Decision::TransferStarted(node)
     }
 
     /// Returns the target of the transfer in progress, if any.
@@ -80,7 +80,7 @@ impl Raft {
         leader_state.lease_expiry = None;
         leader_state.lease_rounds.clear();
         step.ctx.send(node, Message::TimeoutNow { term });
-        step.effects.tells = Some(node);
+        step.effects.timeout_now_sent_to = Some(node);
     }
 
     /// Aborts a transfer that did not finish within an election timeout.
@@ -89,8 +89,8 @@ impl Raft {
             Role::Leader(leader_state) => leader_state.transfer.take(),
             _ => None,
         };
-        transfer.map_or(Decision::IsLate, |transfer| {
-            Decision::KeepsLeading(transfer.target, transfer.timeout_now_sent)
+        transfer.map_or(Decision::IgnoredStale, |transfer| {
+            Decision::TransferAborted(transfer.target, transfer.timeout_now_sent)
         })
     }
 }

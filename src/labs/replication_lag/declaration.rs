@@ -3,7 +3,7 @@
 use super::narration::ReplicationLag;
 use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
-use hb_sim::followers::Followers;
+use hb_sim::leader_follower::LeaderFollower;
 use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The `replication-lag` lab.
@@ -20,7 +20,7 @@ pub static LAB: Lab = Lab {
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
     references: REFERENCES,
-    ..Lab::new::<Followers<ReplicationLag>>(
+    ..Lab::new::<LeaderFollower<ReplicationLag>>(
         "replication-lag",
         "Replication lag",
         "Ann writes to a leader with two followers and sees “saved.” Then she reloads, or the leader dies. Choose when that happens and what the leader waits for before it acknowledges a write.",

@@ -3,9 +3,9 @@
 use super::Metric;
 use super::declaration::LAB;
 use super::params::{self, LAST_WRITE, WRITE_BYTES};
-use hb_sim::followers::{
-    FollowerLab, Followers, NAMES, Node, Page, Plan, Stage, Store, Write, WriteSet, quote_writes,
-    rounded_interval,
+use hb_sim::leader_follower::{
+    LeaderFollower, LeaderFollowerLab, NAMES, Node, Page, Plan, Stage, Store, Write, WriteSet,
+    quote_writes, rounded_interval,
 };
 use hb_sim::prose::format_thousands;
 use hb_sim::{Config, Lab, Micros, Property, violated};
@@ -14,14 +14,14 @@ use hb_sim::{Config, Lab, Micros, Property, violated};
 #[derive(Clone, Copy, Debug)]
 pub struct ReplicationLag;
 
-impl FollowerLab for ReplicationLag {
+impl LeaderFollowerLab for ReplicationLag {
     type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
     }
 
-    fn invariants() -> &'static [Property<Followers<Self>>] {
+    fn invariants() -> &'static [Property<LeaderFollower<Self>>] {
         INVARIANTS
     }
 
@@ -70,14 +70,14 @@ impl FollowerLab for ReplicationLag {
     }
 }
 
-const INVARIANTS: &[Property<Followers<ReplicationLag>>] = &[
-    Property::<Followers<ReplicationLag>>::new("read-your-writes", "Read your writes")
-        .promise("Ann’s reload shows every write that was acknowledged to her.")
+const INVARIANTS: &[Property<LeaderFollower<ReplicationLag>>] = &[
+    Property::<LeaderFollower<ReplicationLag>>::new("read-your-writes", "Read your writes")
+        .description("Ann’s reload shows every write that was acknowledged to her.")
         .check(|world| {
             require_none_missing(&world.store, missing_on_reload(&world.store), "Ann’s page")
         }),
-    Property::<Followers<ReplicationLag>>::new("nothing-lost", "Acknowledged writes survive")
-        .promise("After a failure, the leader has every acknowledged write.")
+    Property::<LeaderFollower<ReplicationLag>>::new("nothing-lost", "Acknowledged writes survive")
+        .description("After a failure, the leader has every acknowledged write.")
         .check(|world| require_none_missing(&world.store, world.store.lost(), "the leader")),
 ];
 
@@ -119,14 +119,14 @@ fn describe_reload(store: &Store, page: &Page, last: &Write) -> String {
             format_commit_latency(last)
         );
     }
-    let reason = match last.stage(page.from, page.answered) {
+    let reason = match last.stage(page.from, page.responded_at) {
         None => "hasn’t received it",
         Some(_) => "received it but hasn’t applied it",
     };
     let detail = match last.reached_at(page.from, Stage::Applied) {
         Some(applied) => format!(
             " The reload came {} too early.",
-            rounded_interval(page.answered, applied)
+            rounded_interval(page.responded_at, applied)
         ),
         None if store.is_partitioned => " It’s partitioned.".to_owned(),
         None => String::new(),

@@ -1,7 +1,7 @@
 //! The lab's parameters and the plan built from them.
 
-use hb_sim::followers::{
-    CommitLevel, Delays, Failure, Load, Node, Person, Plan, Post, Stage, Step,
+use hb_sim::leader_follower::{
+    CommitLevel, Delays, Failure, Node, Plan, Post, ReadRequest, Stage, Step, User,
 };
 use hb_sim::{Config, Micros, Parameter, choices, parameters};
 
@@ -14,7 +14,7 @@ const THINK_TIME: Micros = Micros::from_millis(290);
 /// The default value of MySQL's `rpl_semi_sync_source_timeout`.
 const SEMI_SYNC_TIMEOUT: Micros = Micros::from_secs(10);
 
-const ANN: Person = Person {
+const ANN: User = User {
     name: "Ann",
     device: 0,
 };
@@ -123,9 +123,9 @@ pub(super) fn build_plan(config: &Config) -> Plan {
 fn script(config: &Config) -> Vec<(Micros, Step)> {
     let failure = match config.get(NEXT_EVENT) {
         NextEvent::Reload => None,
-        NextEvent::Crash => Some(Failure::Death),
+        NextEvent::Crash => Some(Failure::Crash),
         NextEvent::Restart => Some(Failure::Restart),
-        NextEvent::PowerOutage => Some(Failure::Blackout),
+        NextEvent::PowerOutage => Some(Failure::PowerOutage),
     };
     // A delayed comment is only a nuisance, so use orders when a failure can lose data.
     let texts = match failure {
@@ -142,13 +142,13 @@ fn script(config: &Config) -> Vec<(Micros, Step)> {
     });
     let mut script = vec![(THINK_TIME, first), (THINK_TIME, second)];
     match config.get(PARTITION) {
-        true => script.extend([(THINK_TIME, Step::Cut), (Micros::ZERO, last)]),
+        true => script.extend([(THINK_TIME, Step::Partition), (Micros::ZERO, last)]),
         false => script.push((THINK_TIME, last)),
     }
-    let load = Step::Load(Load {
-        who: ANN,
+    let load = Step::Read(ReadRequest {
+        user: ANN,
         topic: 0,
-        offered: config.get(READ_FROM) as Node,
+        routed_to: config.get(READ_FROM) as Node,
     });
     let after = config.get(DELAY);
     match failure {

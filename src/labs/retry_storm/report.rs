@@ -13,12 +13,12 @@ const GRACE: u64 = 3 * SECOND;
 /// What the lab promises.
 pub(super) const PROMISES: &[Property<RetryStorm>] = &[
     Property::new("comes-back", "The service recovers")
-        .promise(
+        .description(
             "Three seconds after the fault ends, at least half of users get a response in time.",
         )
         .check(comes_back),
     Property::new("not-for-nobody", "No wasted work")
-        .promise("The service never processes a request whose client has timed out.")
+        .description("The service never processes a request whose client has timed out.")
         .check(not_for_nobody),
 ];
 

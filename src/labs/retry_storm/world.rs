@@ -100,8 +100,8 @@ impl RetryStorm {
         for event in self.turns(&tenth) {
             self.queue.schedule(now, Planned::Told(event));
         }
-        let is_told = self.step.is_multiple_of(SECOND) || is_last;
-        is_told.then(|| Event::Second(self.last_second()))
+        let events_only = self.step.is_multiple_of(SECOND) || is_last;
+        events_only.then(|| Event::Second(self.last_second()))
     }
 
     /// What has changed with this tenth.
@@ -170,7 +170,7 @@ impl World for RetryStorm {
         &mut self.queue
     }
 
-    fn handle(&mut self, planned: Planned, _duty: EventClass) -> Option<Event> {
+    fn handle(&mut self, planned: Planned, _class: EventClass) -> Option<Event> {
         match planned {
             Planned::Tenth => self.tenth(),
             Planned::Told(event) => Some(event),

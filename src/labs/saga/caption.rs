@@ -1,7 +1,7 @@
 //! Short captions for message results in the whole-run diagram.
 
 use super::message::{Message, Operation, Response};
-use super::note::{Note, ending_label};
+use super::note::{Note, outcome_label};
 use super::protocol::Saga;
 use super::service::RequestResult;
 
@@ -12,20 +12,20 @@ impl Saga {
         let (saga, text) = match (message, note) {
             (
                 _,
-                Some(Note::Deals {
+                Some(Note::Handled {
                     saga,
                     step,
-                    deed,
-                    deal,
+                    op,
+                    result,
                     ..
                 }),
-            ) => (*saga, self.result_caption(*step, *deed, *deal).to_owned()),
+            ) => (*saga, self.result_caption(*step, *op, *result).to_owned()),
             // Kept short because the requester receives replies in quick succession.
-            (Message::Reply(saga, step, Operation::Do, Response::Refused), _) => {
+            (Message::Reply(saga, step, Operation::Execute, Response::Rejected), _) => {
                 (*saga, format!("✗ T{step}"))
             }
             (Message::Accepted(saga), _) => (*saga, "accepted".to_owned()),
-            (Message::Ended(saga, ending), _) => (*saga, ending_label(*ending).to_owned()),
+            (Message::Ended(saga, outcome), _) => (*saga, outcome_label(*outcome).to_owned()),
             _ => return None,
         };
         Some(match saga {
@@ -38,25 +38,25 @@ impl Saga {
     fn result_caption(&self, step: u8, op: Operation, result: RequestResult) -> &'static str {
         let definition = self.params().step(step);
         match (result, op) {
-            (RequestResult::Effect | RequestResult::EffectLate, Operation::Do) => {
+            (RequestResult::Applied | RequestResult::AppliedSlowly, Operation::Execute) => {
                 definition.map_or("", |step| step.action)
             }
-            (RequestResult::Effect | RequestResult::EffectLate, Operation::Undo) => {
+            (RequestResult::Applied | RequestResult::AppliedSlowly, Operation::Compensate) => {
                 definition.map_or("", |step| step.compensation)
             }
-            (RequestResult::Effect | RequestResult::EffectLate, Operation::Confirm)
-            | (RequestResult::Confirms, _) => "confirmed",
+            (RequestResult::Applied | RequestResult::AppliedSlowly, Operation::Confirm)
+            | (RequestResult::Confirmed, _) => "confirmed",
             (
-                RequestResult::Refuses
-                | RequestResult::Barred
-                | RequestResult::Known(Response::Refused),
+                RequestResult::Rejected
+                | RequestResult::Canceled
+                | RequestResult::Duplicate(Response::Rejected),
                 _,
             ) => "✗ rejected",
-            (RequestResult::Known(_), _) => "duplicate",
+            (RequestResult::Duplicate(_), _) => "duplicate",
             (RequestResult::SoldOut, _) => "✗ sold out",
             (RequestResult::Locked(_), _) => "retry later",
-            (RequestResult::Fails, _) => "✗ failed",
-            (RequestResult::Hangs, _) => "✗ hangs",
+            (RequestResult::Failed, _) => "✗ failed",
+            (RequestResult::Hung, _) => "✗ hangs",
             (RequestResult::NothingToUndo, _) => "nothing to undo",
             (RequestResult::TooLate, _) => "too late",
         }
@@ -67,7 +67,7 @@ impl Saga {
 mod tests {
     use super::*;
     use crate::saga::LAB;
-    use hb_sim::protocol::{Cluster, StepKind as Step, Trace};
+    use hb_sim::protocol::{Cluster, StepKind, Trace};
     use hb_sim::{History, link};
 
     /// Returns the captions on a node's timeline.
@@ -79,7 +79,7 @@ mod tests {
         let node_steps = steps.filter(|step| usize::from(step.node) == lane);
         node_steps
             .filter_map(|step| match &step.kind {
-                Step::Received(travel) => Some(travel.label.text.clone()),
+                StepKind::Received(travel) => Some(travel.label.text.clone()),
                 _ => None,
             })
             .collect()

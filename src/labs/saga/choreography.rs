@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::message::{Ending, Message, Operation, SagaEvent, SagaId, Timer};
+use super::message::{Message, Operation, SagaEvent, SagaId, SagaOutcome, Timer};
 use super::note::Note;
 use super::protocol::{CLIENT, ORCHESTRATOR, Saga, service_node};
 use super::service::{RequestResult, Service};
@@ -25,7 +25,7 @@ pub struct Outbox {
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct OrderService {
     /// The outcome of each order, or `None` while it is in progress.
-    pub endings: BTreeMap<SagaId, Option<Ending>>,
+    pub outcomes: BTreeMap<SagaId, Option<SagaOutcome>>,
     /// Orders canceled because they missed their deadline.
     pub canceled: BTreeSet<SagaId>,
     /// The service's unacknowledged events.
@@ -37,13 +37,13 @@ impl Saga {
     fn subscriber(&self, event: SagaEvent) -> NodeId {
         match event {
             SagaEvent::Placed | SagaEvent::Complete => service_node(1),
-            SagaEvent::Did(step) if self.params().is_last(step) => ORCHESTRATOR,
-            SagaEvent::Did(step) => service_node(step.saturating_add(1)),
-            SagaEvent::Failed(1) | SagaEvent::Undid(1) => ORCHESTRATOR,
-            SagaEvent::Failed(step) | SagaEvent::Undid(step) => {
+            SagaEvent::Committed(step) if self.params().is_last(step) => ORCHESTRATOR,
+            SagaEvent::Committed(step) => service_node(step.saturating_add(1)),
+            SagaEvent::Failed(1) | SagaEvent::Compensated(1) => ORCHESTRATOR,
+            SagaEvent::Failed(step) | SagaEvent::Compensated(step) => {
                 service_node(step.saturating_sub(1))
             }
-            SagaEvent::CalledOff => service_node(self.params().step_count()),
+            SagaEvent::Canceled => service_node(self.params().step_count()),
         }
     }
 
@@ -75,7 +75,7 @@ impl Saga {
         outbox.unacked.remove(&(saga, event));
         outbox.dead_letters.remove(&(saga, event));
         ctx.cancel_timer(Timer::Event(saga, event));
-        ctx.note(Note::IsReceived(saga, event));
+        ctx.note(Note::EventAcked(saga, event));
     }
 
     /// Resends an event whose acknowledgment timed out, or dead-letters it if it is out of retries.
@@ -95,7 +95,7 @@ impl Saga {
             return ctx.note(Note::Undelivered(saga, event));
         }
         self.publish(outbox, saga, event, ctx);
-        ctx.note(Note::TellsAgain(saga, event, attempts + 1));
+        ctx.note(Note::EventResent(saga, event, attempts + 1));
     }
 
     /// Handles an order from the client.
@@ -105,17 +105,17 @@ impl Saga {
         saga: SagaId,
         ctx: &mut Context<'_, Self>,
     ) {
-        match orders.endings.get(&saga) {
-            Some(Some(ending)) => ctx.send(CLIENT, Message::Ended(saga, *ending)),
+        match orders.outcomes.get(&saga) {
+            Some(Some(outcome)) => ctx.send(CLIENT, Message::Ended(saga, *outcome)),
             _ => ctx.send(CLIENT, Message::Accepted(saga)),
         }
-        if orders.endings.contains_key(&saga) {
-            return ctx.note(Note::KnowsOrder(saga));
+        if orders.outcomes.contains_key(&saga) {
+            return ctx.note(Note::DuplicateOrder(saga));
         }
-        orders.endings.insert(saga, None);
+        orders.outcomes.insert(saga, None);
         self.publish(&mut orders.outbox, saga, SagaEvent::Placed, ctx);
         self.start_deadline(saga, ctx);
-        ctx.note(Note::TakesIn(saga));
+        ctx.note(Note::OrderAccepted(saga));
     }
 
     fn start_deadline(&self, saga: SagaId, ctx: &mut Context<'_, Self>) {
@@ -132,21 +132,21 @@ impl Saga {
         from: NodeId,
         ctx: &mut Context<'_, Self>,
     ) {
-        ctx.send(from, Message::Received(saga, event));
-        let ending = match event {
-            SagaEvent::Did(_) => Ending::Committed,
-            _ => Ending::Compensated,
+        ctx.send(from, Message::EventAck(saga, event));
+        let outcome = match event {
+            SagaEvent::Committed(_) => SagaOutcome::Committed,
+            _ => SagaOutcome::Compensated,
         };
-        if orders.endings.get(&saga) == Some(&Some(ending)) {
-            return ctx.note(Note::Closes(saga, ending));
+        if orders.outcomes.get(&saga) == Some(&Some(outcome)) {
+            return ctx.note(Note::OrderClosed(saga, outcome));
         }
-        orders.endings.insert(saga, Some(ending));
+        orders.outcomes.insert(saga, Some(outcome));
         ctx.cancel_timer(Timer::Deadline(saga));
-        ctx.send(CLIENT, Message::Ended(saga, ending));
-        if ending == Ending::Committed && self.params().semantic_lock {
+        ctx.send(CLIENT, Message::Ended(saga, outcome));
+        if outcome == SagaOutcome::Committed && self.params().semantic_lock {
             self.publish(&mut orders.outbox, saga, SagaEvent::Complete, ctx);
         }
-        ctx.note(Note::Closes(saga, ending));
+        ctx.note(Note::OrderClosed(saga, outcome));
     }
 
     /// Cancels an order that missed its deadline.
@@ -156,9 +156,9 @@ impl Saga {
         saga: SagaId,
         ctx: &mut Context<'_, Self>,
     ) {
-        if orders.endings.get(&saga) == Some(&None) && orders.canceled.insert(saga) {
-            self.publish(&mut orders.outbox, saga, SagaEvent::CalledOff, ctx);
-            ctx.note(Note::CallsOff(saga));
+        if orders.outcomes.get(&saga) == Some(&None) && orders.canceled.insert(saga) {
+            self.publish(&mut orders.outbox, saga, SagaEvent::Canceled, ctx);
+            ctx.note(Note::OrderCanceled(saga));
         }
     }
 
@@ -170,10 +170,12 @@ impl Saga {
         from: NodeId,
         ctx: &mut Context<'_, Self>,
     ) {
-        ctx.send(from, Message::Received(saga, event));
+        ctx.send(from, Message::EventAck(saga, event));
         let op = match event {
-            SagaEvent::Placed | SagaEvent::Did(_) => Operation::Do,
-            SagaEvent::Failed(_) | SagaEvent::Undid(_) | SagaEvent::CalledOff => Operation::Undo,
+            SagaEvent::Placed | SagaEvent::Committed(_) => Operation::Execute,
+            SagaEvent::Failed(_) | SagaEvent::Compensated(_) | SagaEvent::Canceled => {
+                Operation::Compensate
+            }
             SagaEvent::Complete => Operation::Confirm,
         };
         if service.retrying.contains_key(&(saga, op)) && self.params().idempotency_keys {
@@ -192,42 +194,42 @@ impl Saga {
         ctx: &mut Context<'_, Self>,
     ) {
         let step = service.step;
-        if op == Operation::Undo {
-            service.retrying.remove(&(saga, Operation::Do));
-            ctx.cancel_timer(Timer::Again(saga, Operation::Do));
+        if op == Operation::Compensate {
+            service.retrying.remove(&(saga, Operation::Execute));
+            ctx.cancel_timer(Timer::Retry(saga, Operation::Execute));
         }
         service.retrying.remove(&(saga, op));
-        let deal = service.execute(saga, op, self.params());
-        let tells = match (op, deal) {
-            (Operation::Do, RequestResult::Effect | RequestResult::EffectLate) => {
-                Some(SagaEvent::Did(step))
+        let result = service.execute(saga, op, self.params());
+        let published = match (op, result) {
+            (Operation::Execute, RequestResult::Applied | RequestResult::AppliedSlowly) => {
+                Some(SagaEvent::Committed(step))
             }
-            (Operation::Do, RequestResult::Refuses | RequestResult::SoldOut) => {
+            (Operation::Execute, RequestResult::Rejected | RequestResult::SoldOut) => {
                 Some(SagaEvent::Failed(step))
             }
-            (Operation::Undo, RequestResult::Effect | RequestResult::NothingToUndo) => {
-                Some(SagaEvent::Undid(step))
+            (Operation::Compensate, RequestResult::Applied | RequestResult::NothingToUndo) => {
+                Some(SagaEvent::Compensated(step))
             }
-            (_, RequestResult::Fails | RequestResult::Locked(_)) => {
+            (_, RequestResult::Failed | RequestResult::Locked(_)) => {
                 self.retry_or_give_up(service, saga, op, attempt, ctx)
             }
             _ => None,
         };
-        ctx.note(Note::Deals {
+        ctx.note(Note::Handled {
             saga,
             step,
-            deed: op,
-            deal,
+            op,
+            result,
             balance: service.balance,
-            tells: tells.filter(|_| deal != RequestResult::EffectLate),
+            published: published.filter(|_| result != RequestResult::AppliedSlowly),
         });
-        let Some(event) = tells else {
+        let Some(event) = published else {
             if service.dead_letters.contains(&(saga, op)) {
-                ctx.note(Note::Dead(saga, step, op));
+                ctx.note(Note::DeadLettered(saga, step, op));
             }
             return;
         };
-        if deal == RequestResult::EffectLate {
+        if result == RequestResult::AppliedSlowly {
             service.outbox.unacked.entry((saga, event)).or_insert(0);
             ctx.set_timer(Timer::Late(saga), self.params().late_response_delay());
         } else {
@@ -247,10 +249,10 @@ impl Saga {
     ) -> Option<SagaEvent> {
         if attempt <= self.params().retries {
             service.retrying.insert((saga, op), attempt);
-            ctx.set_timer(Timer::Again(saga, op), self.params().timeout);
+            ctx.set_timer(Timer::Retry(saga, op), self.params().timeout);
             return None;
         }
-        if op == Operation::Do {
+        if op == Operation::Execute {
             service.records.entry(saga).or_default().rejected = true;
             return Some(SagaEvent::Failed(service.step));
         }
@@ -261,7 +263,7 @@ impl Saga {
     /// Resumes the unfinished work that a service persisted before it crashed.
     pub(super) fn start_service(&self, service: &mut Service, ctx: &mut Context<'_, Self>) {
         for (saga, op) in service.retrying.keys() {
-            ctx.set_timer(Timer::Again(*saga, *op), self.params().timeout);
+            ctx.set_timer(Timer::Retry(*saga, *op), self.params().timeout);
         }
         self.republish_all(&mut service.outbox, ctx);
     }
@@ -271,8 +273,8 @@ impl Saga {
         orders: &mut OrderService,
         ctx: &mut Context<'_, Self>,
     ) {
-        for (saga, ending) in &orders.endings {
-            if ending.is_none() && !orders.canceled.contains(saga) {
+        for (saga, outcome) in &orders.outcomes {
+            if outcome.is_none() && !orders.canceled.contains(saga) {
                 self.start_deadline(*saga, ctx);
             }
         }
@@ -294,7 +296,7 @@ impl Saga {
         saga: SagaId,
         ctx: &mut Context<'_, Self>,
     ) {
-        let event = SagaEvent::Did(service.step);
+        let event = SagaEvent::Committed(service.step);
         if service.outbox.unacked.contains_key(&(saga, event)) {
             self.publish(&mut service.outbox, saga, event, ctx);
         }
@@ -318,7 +320,7 @@ impl Saga {
             self.try_operation(service, saga, op, 1, ctx);
         }
         if count > 0 {
-            ctx.note(Note::Redrives(count));
+            ctx.note(Note::Redriven(count));
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::message::{Ending, Message, SagaId, Timer};
+use super::message::{Message, SagaId, SagaOutcome, Timer};
 use super::note::Note;
 use super::protocol::{ORCHESTRATOR, Saga};
 use hb_sim::protocol::Context;
@@ -22,7 +22,7 @@ pub enum OrderStatus {
     /// Accepted and in progress.
     Accepted,
     /// Finished with this outcome.
-    Ended(Ending),
+    Ended(SagaOutcome),
 }
 
 /// The maximum number of orders the client places.
@@ -57,12 +57,12 @@ impl Saga {
             Some(_) => return,
         };
         if attempt > self.params().retries.saturating_add(1) {
-            return ctx.note(Note::GivesUp(saga));
+            return ctx.note(Note::GaveUp(saga));
         }
         client.orders.insert(saga, OrderStatus::Placed(attempt));
         ctx.send(ORCHESTRATOR, Message::Order(saga, attempt));
         ctx.set_timer(Timer::Order(saga), self.params().timeout);
-        ctx.note(Note::Orders(saga, attempt));
+        ctx.note(Note::OrderPlaced(saga, attempt));
     }
 
     /// Places another order at the user's request.
@@ -85,12 +85,12 @@ impl Saga {
                 if let Some(status @ OrderStatus::Placed(_)) = client.orders.get_mut(&saga) {
                     *status = OrderStatus::Accepted;
                 }
-                ctx.note(Note::IsAccepted(saga));
+                ctx.note(Note::AcceptanceReceived(saga));
             }
-            Message::Ended(saga, ending) => {
+            Message::Ended(saga, outcome) => {
                 ctx.cancel_timer(Timer::Order(saga));
-                client.orders.insert(saga, OrderStatus::Ended(ending));
-                ctx.note(Note::Learns(saga, ending));
+                client.orders.insert(saga, OrderStatus::Ended(outcome));
+                ctx.note(Note::OutcomeReceived(saga, outcome));
             }
             _ => {}
         }

@@ -18,7 +18,7 @@ pub static LAB: Lab = Lab {
         // The booking and checkout sagas both have three steps.
         ParameterOverride::new(params::REJECTED_STEP, "Rejected step", (0, 3)),
     ],
-    forced_value: params::overruled,
+    forced_value: params::forced_value,
     actions: ACTIONS,
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,

@@ -10,16 +10,16 @@ use hb_sim::{Property, Violation, violated};
 /// All invariants.
 pub(super) const ALL: &[Property<Cluster<Saga>>] = &[
     Property::new("saga-order", "T1 … Tn, or T1 … Tj Cj … C1")
-        .promise("The effects so far are a prefix of a valid sequence: all steps in order, or some steps in order followed by their compensations in reverse.")
+        .description("The effects so far are a prefix of a valid sequence: all steps in order, or some steps in order followed by their compensations in reverse.")
         .check(saga_order),
     Property::new("no-double-effect", "No duplicate effects")
-        .promise("No step or compensation takes effect twice for the same order.")
+        .description("No step or compensation takes effect twice for the same order.")
         .check(no_double_effect),
     Property::new("money-is-conserved", "Balances are correct")
-        .promise("Each service’s balance equals the total of its uncompensated charges.")
+        .description("Each service’s balance equals the total of its uncompensated charges.")
         .check(money_is_conserved),
     Property::new("isolation", "No dirty reads")
-        .promise("No order is rejected because of a change that another, unfinished order later compensates.")
+        .description("No order is rejected because of a change that another, unfinished order later compensates.")
         .check(isolation),
 ];
 
@@ -92,8 +92,8 @@ fn no_double_effect(world: &Cluster<Saga>) -> Result<(), Violation> {
     for service in services(world) {
         for (saga, record) in &service.records {
             let counts = [
-                (record.done, Operation::Do),
-                (record.undone, Operation::Undo),
+                (record.done, Operation::Execute),
+                (record.undone, Operation::Compensate),
             ];
             if let Some((count, op)) = counts.into_iter().find(|(count, _)| *count > 1) {
                 return violated(format!(

@@ -9,9 +9,11 @@ pub type SagaId = u8;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum Operation {
     /// Run the transaction Tⱼ.
-    Do,
+    #[serde(rename = "Do")]
+    Execute,
     /// Run the compensation Cⱼ. The last step has none, so this cancels it if it has not run yet.
-    Undo,
+    #[serde(rename = "Undo")]
+    Compensate,
     /// Make the reservation permanent because the saga is complete.
     Confirm,
 }
@@ -22,7 +24,8 @@ pub enum Response {
     /// The operation succeeded. After a compensation, the step is not in effect and never will be.
     Done,
     /// The operation was permanently rejected.
-    Refused,
+    #[serde(rename = "Refused")]
+    Rejected,
     /// The operation failed but may succeed on retry.
     Error,
     /// The step cannot be undone because it is the last one and has already committed.
@@ -31,7 +34,7 @@ pub enum Response {
 
 /// The final outcome of an order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-pub enum Ending {
+pub enum SagaOutcome {
     /// The saga ran T1 … Tn.
     Committed,
     /// The saga ran T1 … Tj Cj … C1.
@@ -44,14 +47,17 @@ pub enum SagaEvent {
     /// The order was placed. Sent to the first service.
     Placed,
     /// Tⱼ committed. Sent to the next service, or to the order service after the last step.
-    Did(u8),
+    #[serde(rename = "Did")]
+    Committed(u8),
     /// Tⱼ was rejected. Sent to the previous service or the order service.
     Failed(u8),
     /// Cⱼ committed, or there was nothing to undo. Sent to the previous service or the order
     /// service.
-    Undid(u8),
+    #[serde(rename = "Undid")]
+    Compensated(u8),
     /// The order missed its deadline and was canceled. Sent to the last service.
-    CalledOff,
+    #[serde(rename = "CalledOff")]
+    Canceled,
     /// The order is complete. Sent to the first service, which holds the semantic lock.
     Complete,
 }
@@ -64,7 +70,7 @@ pub enum Message {
     /// The order was accepted and will be either committed or compensated.
     Accepted(SagaId),
     /// The order's final outcome.
-    Ended(SagaId, Ending),
+    Ended(SagaId, SagaOutcome),
     /// A command from the orchestrator to run an operation on a step. The last field is the attempt
     /// number.
     Command(SagaId, u8, Operation, u32),
@@ -73,7 +79,8 @@ pub enum Message {
     /// An event from a service or the order service. The last field is the attempt number.
     Event(SagaId, SagaEvent, u32),
     /// An acknowledgment that an event was received and persisted.
-    Received(SagaId, SagaEvent),
+    #[serde(rename = "Received")]
+    EventAck(SagaId, SagaEvent),
 }
 
 /// A node's timer.
@@ -88,7 +95,8 @@ pub enum Timer {
     /// An event was not acknowledged in time.
     Event(SagaId, SagaEvent),
     /// A service should retry a failed operation.
-    Again(SagaId, Operation),
+    #[serde(rename = "Again")]
+    Retry(SagaId, Operation),
     /// An order missed its deadline.
     Deadline(SagaId),
 }

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::message::{Ending, Operation, Response, SagaEvent, SagaId};
+use super::message::{Operation, Response, SagaEvent, SagaId, SagaOutcome};
 use super::protocol::Saga;
 use super::report::euros;
 use super::saga_log::{Entry, Position};
@@ -12,59 +12,81 @@ use super::service::RequestResult;
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub enum Note {
     /// The client placed an order. Includes the attempt number.
-    Orders(SagaId, u32),
+    #[serde(rename = "Orders")]
+    OrderPlaced(SagaId, u32),
     /// The client ran out of retries without a response.
-    GivesUp(SagaId),
+    #[serde(rename = "GivesUp")]
+    GaveUp(SagaId),
     /// The client learned that the order was accepted.
-    IsAccepted(SagaId),
+    #[serde(rename = "IsAccepted")]
+    AcceptanceReceived(SagaId),
     /// The client learned the order's outcome.
-    Learns(SagaId, Ending),
+    #[serde(rename = "Learns")]
+    OutcomeReceived(SagaId, SagaOutcome),
     /// The orchestrator logged an entry and continued from the resulting position.
-    Logs(Entry, Position),
+    #[serde(rename = "Logs")]
+    Logged(Entry, Position),
     /// A duplicate order arrived.
-    KnowsOrder(SagaId),
+    #[serde(rename = "KnowsOrder")]
+    DuplicateOrder(SagaId),
     /// The orchestrator retried a command. Includes the attempt number and whether the previous
     /// attempt failed (`true`) or timed out (`false`).
-    AsksAgain(SagaId, u8, Operation, u32, bool),
+    #[serde(rename = "AsksAgain")]
+    Retried(SagaId, u8, Operation, u32, bool),
     /// The attempt failed, and the orchestrator will retry when its timer fires.
-    Waits(SagaId, u8, Operation),
+    #[serde(rename = "Waits")]
+    RetryScheduled(SagaId, u8, Operation),
     /// A stale reply was ignored.
-    Ignores(SagaId, u8, Operation),
+    #[serde(rename = "Ignores")]
+    StaleReply(SagaId, u8, Operation),
     /// The orchestrator recovered the position of each unfinished saga from its log.
-    Recovers(Vec<(SagaId, Position)>),
+    #[serde(rename = "Recovers")]
+    Recovered(Vec<(SagaId, Position)>),
     /// An operator retried this many stuck operations.
-    Redrives(u32),
+    #[serde(rename = "Redrives")]
+    Redriven(u32),
     /// A service handled a request.
-    Deals {
+    #[serde(rename = "Deals")]
+    Handled {
         /// The saga the request belongs to.
         saga: SagaId,
         /// The 1-based step number.
         step: u8,
         /// The requested operation.
-        deed: Operation,
+        #[serde(rename = "deed")]
+        op: Operation,
         /// The result of the request.
-        deal: RequestResult,
+        #[serde(rename = "deal")]
+        result: RequestResult,
         /// The customer money the service holds afterward, in euros.
         balance: i64,
         /// The event the service published (choreography only).
-        tells: Option<SagaEvent>,
+        #[serde(rename = "tells")]
+        published: Option<SagaEvent>,
     },
     /// An operation ran out of retries.
-    Dead(SagaId, u8, Operation),
+    #[serde(rename = "Dead")]
+    DeadLettered(SagaId, u8, Operation),
     /// A service sent its delayed response.
-    AnswersLate(SagaId, u8, Response),
+    #[serde(rename = "AnswersLate")]
+    LateResponseSent(SagaId, u8, Response),
     /// An unacknowledged event was resent.
-    TellsAgain(SagaId, SagaEvent, u32),
+    #[serde(rename = "TellsAgain")]
+    EventResent(SagaId, SagaEvent, u32),
     /// An event ran out of retries without being acknowledged.
     Undelivered(SagaId, SagaEvent),
     /// An event was acknowledged.
-    IsReceived(SagaId, SagaEvent),
+    #[serde(rename = "IsReceived")]
+    EventAcked(SagaId, SagaEvent),
     /// The order service accepted an order and notified the first service.
-    TakesIn(SagaId),
+    #[serde(rename = "TakesIn")]
+    OrderAccepted(SagaId),
     /// The order service learned a saga's outcome.
-    Closes(SagaId, Ending),
+    #[serde(rename = "Closes")]
+    OrderClosed(SagaId, SagaOutcome),
     /// The order service canceled an order that missed its deadline.
-    CallsOff(SagaId),
+    #[serde(rename = "CallsOff")]
+    OrderCanceled(SagaId),
     /// A service was repaired.
     Repaired,
 }
@@ -74,41 +96,43 @@ impl Saga {
     /// [`Protocol::describe`](hb_sim::protocol::Protocol::describe).
     pub(super) fn describe_note(&self, note: &Note) -> String {
         match note {
-            Note::Orders(saga, 1) => format!("places order {saga}"),
-            Note::Orders(saga, attempt) => {
+            Note::OrderPlaced(saga, 1) => format!("places order {saga}"),
+            Note::OrderPlaced(saga, attempt) => {
                 format!("got no response, so it retries order {saga} (attempt {attempt})")
             }
-            Note::GivesUp(saga) => format!("gives up: order {saga} was never accepted"),
-            Note::IsAccepted(saga) => format!("order {saga} is in progress"),
-            Note::Learns(saga, ending) => format!("order {saga} is {}", ending_label(*ending)),
-            Note::Logs(entry, position) => {
+            Note::GaveUp(saga) => format!("gives up: order {saga} was never accepted"),
+            Note::AcceptanceReceived(saga) => format!("order {saga} is in progress"),
+            Note::OutcomeReceived(saga, outcome) => {
+                format!("order {saga} is {}", outcome_label(*outcome))
+            }
+            Note::Logged(entry, position) => {
                 format!(
                     "logs “{}” and {}",
                     self.entry_label(*entry),
                     self.describe_next_step(*position)
                 )
             }
-            Note::KnowsOrder(saga) => {
+            Note::DuplicateOrder(saga) => {
                 format!("order {saga} is already in the log, so it doesn’t start a new saga")
             }
-            Note::AsksAgain(saga, step, deed, attempt, true) => format!(
+            Note::Retried(saga, step, op, attempt, true) => format!(
                 "retries {} for order {saga} (attempt {attempt})",
-                self.op_label(*step, *deed)
+                self.op_label(*step, *op)
             ),
-            Note::AsksAgain(saga, step, deed, attempt, false) => format!(
+            Note::Retried(saga, step, op, attempt, false) => format!(
                 "no response to {} for order {saga}; can’t tell a lost request from a lost response, so it retries (attempt {attempt})",
-                self.op_label(*step, *deed)
+                self.op_label(*step, *op)
             ),
-            Note::Waits(saga, step, deed) => format!(
+            Note::RetryScheduled(saga, step, op) => format!(
                 "{} for order {saga} failed with a transient error; waits to retry",
-                self.op_label(*step, *deed)
+                self.op_label(*step, *op)
             ),
-            Note::Ignores(saga, step, deed) => format!(
+            Note::StaleReply(saga, step, op) => format!(
                 "is no longer waiting on {} for order {saga}",
-                self.op_label(*step, *deed)
+                self.op_label(*step, *op)
             ),
-            Note::Recovers(sagas) => self.describe_recovery(sagas),
-            Note::Redrives(count) => match count {
+            Note::Recovered(sagas) => self.describe_recovery(sagas),
+            Note::Redriven(count) => match count {
                 1 => "retries 1 stuck operation".to_owned(),
                 _ => format!("retries {count} stuck operations"),
             },
@@ -119,50 +143,52 @@ impl Saga {
 
     fn describe_service_note(&self, note: &Note) -> String {
         match note {
-            Note::Deals {
+            Note::Handled {
                 saga,
                 step,
-                deed,
-                deal,
+                op,
+                result,
                 balance,
-                tells,
+                published,
             } => {
-                let published = match tells {
-                    Some(what) => format!("; publishes “{}”", self.event_label(*what)),
+                let published = match published {
+                    Some(event) => format!("; publishes “{}”", self.event_label(*event)),
                     None => String::new(),
                 };
-                let deal = self.describe_result(*saga, *step, *deed, *deal, *balance);
-                format!("{deal}{published}")
+                let result = self.describe_result(*saga, *step, *op, *result, *balance);
+                format!("{result}{published}")
             }
-            Note::Dead(saga, step, deed) => format!(
+            Note::DeadLettered(saga, step, op) => format!(
                 "{} for order {saga} is out of retries; escalates to an operator",
-                self.op_label(*step, *deed)
+                self.op_label(*step, *op)
             ),
-            Note::AnswersLate(saga, step, _) => {
+            Note::LateResponseSent(saga, step, _) => {
                 format!("responds late: T{step} for order {saga} is done")
             }
-            Note::TellsAgain(saga, what, attempt) => format!(
+            Note::EventResent(saga, event, attempt) => format!(
                 "no ack of “{}” for order {saga}; resends it (attempt {attempt})",
-                self.event_label(*what)
+                self.event_label(*event)
             ),
-            Note::Undelivered(saga, what) => format!(
+            Note::Undelivered(saga, event) => format!(
                 "“{}” for order {saga} is out of retries; escalates to an operator",
-                self.event_label(*what)
+                self.event_label(*event)
             ),
-            Note::IsReceived(saga, what) => {
+            Note::EventAcked(saga, event) => {
                 format!(
                     "“{}” for order {saga} was delivered",
-                    self.event_label(*what)
+                    self.event_label(*event)
                 )
             }
-            Note::TakesIn(saga) => {
+            Note::OrderAccepted(saga) => {
                 format!(
                     "records order {saga} and publishes “{}”",
                     self.event_label(SagaEvent::Placed)
                 )
             }
-            Note::Closes(saga, ending) => format!("order {saga} is {}", ending_label(*ending)),
-            Note::CallsOff(saga) => {
+            Note::OrderClosed(saga, outcome) => {
+                format!("order {saga} is {}", outcome_label(*outcome))
+            }
+            Note::OrderCanceled(saga) => {
                 format!("order {saga} missed its deadline; cancels it, starting with the last step")
             }
             _ => String::new(),
@@ -174,46 +200,46 @@ impl Saga {
         &self,
         saga: SagaId,
         step: u8,
-        deed: Operation,
-        describe_result: RequestResult,
+        op: Operation,
+        result: RequestResult,
         balance: i64,
     ) -> String {
-        let operation = self.op_label(step, deed);
+        let operation = self.op_label(step, op);
         let money = match self.params().step(step) {
             Some(step) if step.price > 0 => {
                 format!("; {} now holds {}", step.service, euros(balance))
             }
             _ => String::new(),
         };
-        match describe_result {
-            RequestResult::Effect => format!("{operation} takes effect for order {saga}{money}"),
-            RequestResult::EffectLate => {
+        match result {
+            RequestResult::Applied => format!("{operation} takes effect for order {saga}{money}"),
+            RequestResult::AppliedSlowly => {
                 format!(
                     "{operation} takes effect for order {saga}{money}; the response will be late"
                 )
             }
-            RequestResult::Known(Response::Refused) => {
+            RequestResult::Duplicate(Response::Rejected) => {
                 format!(
                     "duplicate idempotency key: {operation} for order {saga} was already rejected"
                 )
             }
-            RequestResult::Known(_) => {
+            RequestResult::Duplicate(_) => {
                 format!(
                     "duplicate idempotency key: {operation} for order {saga} is already done, so it isn’t repeated"
                 )
             }
-            RequestResult::Refuses => format!("permanently rejects {operation} for order {saga}"),
+            RequestResult::Rejected => format!("permanently rejects {operation} for order {saga}"),
             RequestResult::SoldOut => {
                 format!("sold out: permanently rejects {operation} for order {saga}")
             }
-            RequestResult::Barred => {
+            RequestResult::Canceled => {
                 format!("rejects {operation} for order {saga}: it was canceled before it arrived")
             }
             RequestResult::Locked(holder) => {
                 format!("the last item is pending for order {holder}, so order {saga} must retry")
             }
-            RequestResult::Fails => format!("{operation} for order {saga} fails on this attempt"),
-            RequestResult::Hangs => {
+            RequestResult::Failed => format!("{operation} for order {saga} fails on this attempt"),
+            RequestResult::Hung => {
                 format!("hangs on {operation} for order {saga} and never responds")
             }
             RequestResult::NothingToUndo => format!(
@@ -224,20 +250,20 @@ impl Saga {
                     "T{step} for order {saga} is already done, and the last step can’t be undone"
                 )
             }
-            RequestResult::Confirms => format!("the reservation for order {saga} is confirmed"),
+            RequestResult::Confirmed => format!("the reservation for order {saga} is confirmed"),
         }
     }
 
     /// Returns the label of a step's transaction or compensation, such as `T2 charge €80` or
     /// `C2 refund €80`.
-    pub fn op_label(&self, step: u8, op_label: Operation) -> String {
+    pub fn op_label(&self, step: u8, op: Operation) -> String {
         let definition = self.params().step(step);
-        match op_label {
-            Operation::Do => format!("T{step} {}", definition.map_or("", |step| step.action)),
-            Operation::Undo if self.params().is_last(step) => {
+        match op {
+            Operation::Execute => format!("T{step} {}", definition.map_or("", |step| step.action)),
+            Operation::Compensate if self.params().is_last(step) => {
                 definition.map_or("", |step| step.compensation).to_owned()
             }
-            Operation::Undo => format!(
+            Operation::Compensate => format!(
                 "C{step} {}",
                 definition.map_or("", |step| step.compensation)
             ),
@@ -246,48 +272,50 @@ impl Saga {
     }
 
     /// Returns the label of a choreography event.
-    pub fn event_label(&self, event_label: SagaEvent) -> String {
-        match event_label {
+    pub fn event_label(&self, event: SagaEvent) -> String {
+        match event {
             SagaEvent::Placed => "order placed".to_owned(),
-            SagaEvent::Did(step) => format!("T{step} done"),
+            SagaEvent::Committed(step) => format!("T{step} done"),
             SagaEvent::Failed(step) => format!("T{step} failed"),
-            SagaEvent::Undid(step) => format!("T{step} undone"),
-            SagaEvent::CalledOff => "order canceled".to_owned(),
+            SagaEvent::Compensated(step) => format!("T{step} undone"),
+            SagaEvent::Canceled => "order canceled".to_owned(),
             SagaEvent::Complete => "order complete".to_owned(),
         }
     }
 
     /// Returns the label of a log entry.
-    pub fn entry_label(&self, entry_label: Entry) -> String {
-        match entry_label {
+    pub fn entry_label(&self, entry: Entry) -> String {
+        match entry {
             Entry::Begin(saga) => format!("begin order {saga}"),
             Entry::Done(saga, step) => format!("order {saga}: T{step} done"),
-            Entry::Refused(saga, step) => format!("order {saga}: T{step} rejected"),
-            Entry::GivenUp(saga, step) => {
+            Entry::Rejected(saga, step) => format!("order {saga}: T{step} rejected"),
+            Entry::Abandoned(saga, step) => {
                 format!("order {saga}: T{step} abandoned, outcome unknown")
             }
-            Entry::Undone(saga, step) if self.params().is_last(step) => {
+            Entry::Compensated(saga, step) if self.params().is_last(step) => {
                 format!("order {saga}: T{step} canceled")
             }
-            Entry::Undone(saga, step) => format!("order {saga}: C{step} done"),
+            Entry::Compensated(saga, step) => format!("order {saga}: C{step} done"),
             Entry::Stuck(saga) => format!("order {saga}: stuck"),
-            Entry::Tried(saga) => format!("order {saga}: manual retry"),
-            Entry::End(saga, ending) => format!("end order {saga}: {}", ending_label(ending)),
+            Entry::Redriven(saga) => format!("order {saga}: manual retry"),
+            Entry::End(saga, outcome) => format!("end order {saga}: {}", outcome_label(outcome)),
         }
     }
 
     /// Describes the orchestrator's next action for a saga at `position`.
     fn describe_next_step(&self, position: Position) -> String {
         match position {
-            Position::Forward(step) => format!("requests {}", self.op_label(step, Operation::Do)),
+            Position::Forward(step) => {
+                format!("requests {}", self.op_label(step, Operation::Execute))
+            }
             Position::Backward(step) => {
-                format!("requests {}", self.op_label(step, Operation::Undo))
+                format!("requests {}", self.op_label(step, Operation::Compensate))
             }
             Position::Confirming => "confirms the reservation".to_owned(),
-            Position::Ended(ending) => {
+            Position::Ended(outcome) => {
                 format!(
                     "tells the client that the order is {}",
-                    ending_label(ending)
+                    outcome_label(outcome)
                 )
             }
         }
@@ -305,9 +333,9 @@ impl Saga {
 }
 
 /// Returns the one-word label of an order's outcome.
-pub(super) fn ending_label(ending: Ending) -> &'static str {
-    match ending {
-        Ending::Committed => "committed",
-        Ending::Compensated => "compensated",
+pub(super) fn outcome_label(outcome: SagaOutcome) -> &'static str {
+    match outcome {
+        SagaOutcome::Committed => "committed",
+        SagaOutcome::Compensated => "compensated",
     }
 }

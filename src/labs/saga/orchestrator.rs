@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use super::message::{Ending, Message, Operation, Response, SagaId, Timer};
+use super::message::{Message, Operation, Response, SagaId, SagaOutcome, Timer};
 use super::note::Note;
 use super::protocol::{CLIENT, Saga, service_node};
 use super::saga_log::{Entry, Log, Position};
@@ -47,13 +47,13 @@ impl Saga {
             }
             if let (Position::Forward(step), true) = (position, self.params().backward_recovery) {
                 // The command may already have been sent, so the step's outcome is unknown.
-                state.log.append(Entry::GivenUp(saga, step));
+                state.log.append(Entry::Abandoned(saga, step));
                 position = Position::Backward(step);
             }
             self.send_command(state, saga, position, 1, ctx);
             unfinished.push((saga, position));
         }
-        ctx.note(Note::Recovers(unfinished));
+        ctx.note(Note::Recovered(unfinished));
     }
 
     pub(super) fn on_order(
@@ -67,13 +67,13 @@ impl Saga {
                 ctx.send(CLIENT, Message::Accepted(saga));
                 self.log_and_advance(state, Entry::Begin(saga), ctx);
             }
-            Some(Position::Ended(ending)) => {
-                ctx.send(CLIENT, Message::Ended(saga, ending));
-                ctx.note(Note::KnowsOrder(saga));
+            Some(Position::Ended(outcome)) => {
+                ctx.send(CLIENT, Message::Ended(saga, outcome));
+                ctx.note(Note::DuplicateOrder(saga));
             }
             Some(_) => {
                 ctx.send(CLIENT, Message::Accepted(saga));
-                ctx.note(Note::KnowsOrder(saga));
+                ctx.note(Note::DuplicateOrder(saga));
             }
         }
     }
@@ -85,7 +85,7 @@ impl Saga {
         let Some(position) = state.log.position(saga, self.params()) else {
             return;
         };
-        ctx.note(Note::Logs(entry, position));
+        ctx.note(Note::Logged(entry, position));
         self.send_command(state, saga, position, 1, ctx);
     }
 
@@ -99,17 +99,17 @@ impl Saga {
         ctx: &mut Context<'_, Self>,
     ) {
         let (step, op) = match position {
-            Position::Ended(ending) => {
+            Position::Ended(outcome) => {
                 if !state.log.has_ended(saga) {
-                    state.log.append(Entry::End(saga, ending));
+                    state.log.append(Entry::End(saga, outcome));
                 }
                 state.retries.remove(&saga);
                 ctx.cancel_timer(Timer::Reply(saga));
-                ctx.send(CLIENT, Message::Ended(saga, ending));
+                ctx.send(CLIENT, Message::Ended(saga, outcome));
                 return;
             }
-            Position::Forward(step) => (step, Operation::Do),
-            Position::Backward(step) => (step, Operation::Undo),
+            Position::Forward(step) => (step, Operation::Execute),
+            Position::Backward(step) => (step, Operation::Compensate),
             Position::Confirming => (1, Operation::Confirm),
         };
         let retry = RetryState {
@@ -133,27 +133,27 @@ impl Saga {
     ) {
         let position = state.log.position(saga, self.params());
         let is_expected = match position {
-            Some(Position::Forward(current)) => op == Operation::Do && current == step,
-            Some(Position::Backward(current)) => op == Operation::Undo && current == step,
+            Some(Position::Forward(current)) => op == Operation::Execute && current == step,
+            Some(Position::Backward(current)) => op == Operation::Compensate && current == step,
             Some(Position::Confirming) => op == Operation::Confirm,
             _ => false,
         };
         if !is_expected || state.log.is_stuck(saga) {
-            return ctx.note(Note::Ignores(saga, step, op));
+            return ctx.note(Note::StaleReply(saga, step, op));
         }
         let entry = match (op, response) {
             (_, Response::Error) => {
                 if let Some(retry) = state.retries.get_mut(&saga) {
                     retry.failed = true;
                 }
-                return ctx.note(Note::Waits(saga, step, op));
+                return ctx.note(Note::RetryScheduled(saga, step, op));
             }
-            (Operation::Do, Response::Done) | (Operation::Undo, Response::TooLate) => {
+            (Operation::Execute, Response::Done) | (Operation::Compensate, Response::TooLate) => {
                 Entry::Done(saga, step)
             }
-            (Operation::Do, _) => Entry::Refused(saga, step),
-            (Operation::Undo, _) => Entry::Undone(saga, step),
-            (Operation::Confirm, _) => Entry::End(saga, Ending::Committed),
+            (Operation::Execute, _) => Entry::Rejected(saga, step),
+            (Operation::Compensate, _) => Entry::Compensated(saga, step),
+            (Operation::Confirm, _) => Entry::End(saga, SagaOutcome::Committed),
         };
         self.log_and_advance(state, entry, ctx);
     }
@@ -171,20 +171,20 @@ impl Saga {
         let RetryState { attempts, failed } = state.retries.get(&saga).copied().unwrap_or_default();
         let (step, op) = match position {
             Position::Ended(_) => return,
-            Position::Forward(step) => (step, Operation::Do),
-            Position::Backward(step) => (step, Operation::Undo),
+            Position::Forward(step) => (step, Operation::Execute),
+            Position::Backward(step) => (step, Operation::Compensate),
             Position::Confirming => (1, Operation::Confirm),
         };
         if attempts <= self.params().retries {
             self.send_command(state, saga, position, attempts + 1, ctx);
-            return ctx.note(Note::AsksAgain(saga, step, op, attempts + 1, failed));
+            return ctx.note(Note::Retried(saga, step, op, attempts + 1, failed));
         }
-        if op == Operation::Do {
-            return self.log_and_advance(state, Entry::GivenUp(saga, step), ctx);
+        if op == Operation::Execute {
+            return self.log_and_advance(state, Entry::Abandoned(saga, step), ctx);
         }
         state.retries.remove(&saga);
         state.log.append(Entry::Stuck(saga));
-        ctx.note(Note::Dead(saga, step, op));
+        ctx.note(Note::DeadLettered(saga, step, op));
     }
 
     /// Retries stuck sagas at an operator's request.
@@ -195,14 +195,14 @@ impl Saga {
             if !state.log.is_stuck(saga) {
                 continue;
             }
-            state.log.append(Entry::Tried(saga));
+            state.log.append(Entry::Redriven(saga));
             if let Some(position) = state.log.position(saga, self.params()) {
                 self.send_command(state, saga, position, 1, ctx);
                 count += 1;
             }
         }
         if count > 0 {
-            ctx.note(Note::Redrives(count));
+            ctx.note(Note::Redriven(count));
         }
     }
 }

@@ -94,7 +94,7 @@ impl Params {
         };
         let rejected_step: usize = config.get(REJECTED_STEP);
         let step_behavior = |number: usize| match number == rejected_step {
-            true => StepBehavior::Refuses,
+            true => StepBehavior::Rejects,
             false => config.get(STEP_KEYS[number - 1]),
         };
         Self {
@@ -135,7 +135,7 @@ impl Params {
         let index = usize::from(step).checked_sub(1);
         index
             .and_then(|index| self.step_behaviors.get(index).copied())
-            .unwrap_or(StepBehavior::Works)
+            .unwrap_or(StepBehavior::Succeeds)
     }
 
     /// Returns the behavior of the given step's compensation.
@@ -143,7 +143,7 @@ impl Params {
         let index = usize::from(step).checked_sub(1);
         index
             .and_then(|index| self.compensation_behaviors.get(index).copied())
-            .unwrap_or(CompensationBehavior::Works)
+            .unwrap_or(CompensationBehavior::Succeeds)
     }
 
     /// Returns the delay of a late response, which is 1.5 times the timeout.
@@ -154,7 +154,7 @@ impl Params {
 
 /// Builds the parameter that controls how a step behaves.
 const fn step_behavior(id: &'static str, label: &'static str, help: &'static str) -> Parameter {
-    Parameter::choice(id, label, StepBehavior::Works.as_default())
+    Parameter::choice(id, label, StepBehavior::Succeeds.as_default())
         .help(help)
         .group("Steps")
 }
@@ -165,7 +165,7 @@ const fn compensation_behavior(
     label: &'static str,
     help: &'static str,
 ) -> Parameter {
-    Parameter::choice(id, label, CompensationBehavior::Works.as_default())
+    Parameter::choice(id, label, CompensationBehavior::Succeeds.as_default())
         .help(help)
         .group("Compensations")
 }
@@ -222,11 +222,11 @@ choices! {
     #[derive(Serialize)]
     pub enum StepBehavior {
         /// The step takes effect and responds.
-        Works = ("succeeds", "succeeds"),
+        Succeeds = ("succeeds", "succeeds"),
         /// A permanent failure, such as a declined card or a sold-out item.
-        Refuses = ("rejects", "is rejected"),
+        Rejects = ("rejects", "is rejected"),
         /// A permanent failure for the first order only.
-        RefusesFirst = ("rejects-first", "rejects order 1"),
+        RejectsFirst = ("rejects-first", "rejects order 1"),
         /// The step has no effect and never responds.
         Hangs = ("hangs", "hangs"),
         /// The step takes effect but responds after the timeout.
@@ -239,7 +239,7 @@ choices! {
     #[derive(Serialize)]
     pub enum CompensationBehavior {
         /// The compensation takes effect and responds.
-        Works = ("succeeds", "succeeds"),
+        Succeeds = ("succeeds", "succeeds"),
         /// The first attempt fails, and the retry succeeds.
         FailsOnce = ("fails-once", "fails once"),
         /// Every attempt fails until you repair the service.
@@ -274,10 +274,10 @@ choices! {
 }
 
 /// Returns the override that “Rejected step” applies to that step's behavior parameter.
-pub(super) fn overruled(config: &Config, parameter: &Parameter) -> Option<ForcedValue> {
+pub(super) fn forced_value(config: &Config, parameter: &Parameter) -> Option<ForcedValue> {
     let rejected = STEP_KEYS.get(config.get(REJECTED_STEP).checked_sub(1)?)?;
     (parameter.id == rejected.id).then_some(ForcedValue {
-        value: StepBehavior::Refuses.into_raw(),
+        value: StepBehavior::Rejects.into_raw(),
         by: REJECTED_STEP.untyped(),
     })
 }

@@ -49,35 +49,35 @@ impl Saga {
     fn on_command(
         &self,
         service: &mut Service,
-        (saga, step, deed): (SagaId, u8, Operation),
+        (saga, step, op): (SagaId, u8, Operation),
         ctx: &mut Context<'_, Self>,
     ) {
-        let deal = service.execute(saga, deed, self.params());
-        ctx.note(Note::Deals {
+        let result = service.execute(saga, op, self.params());
+        ctx.note(Note::Handled {
             saga,
             step,
-            deed,
-            deal,
+            op,
+            result,
             balance: service.balance,
-            tells: None,
+            published: None,
         });
         let effects = service.records.get(&saga).map_or(0, |record| record.done);
-        if deal == RequestResult::EffectLate && effects == 1 {
+        if result == RequestResult::AppliedSlowly && effects == 1 {
             ctx.set_timer(Timer::Late(saga), self.params().late_response_delay());
         }
-        if let Some(response) = deal.response() {
-            ctx.send(ORCHESTRATOR, Message::Reply(saga, step, deed, response));
+        if let Some(response) = result.response() {
+            ctx.send(ORCHESTRATOR, Message::Reply(saga, step, op, response));
         }
     }
 
     /// Sends a slow service's delayed response.
     fn on_late(&self, service: &mut Service, saga: SagaId, ctx: &mut Context<'_, Self>) {
         let step = service.step;
-        ctx.note(Note::AnswersLate(saga, step, Response::Done));
+        ctx.note(Note::LateResponseSent(saga, step, Response::Done));
         if self.params().choreography {
             self.publish_late(service, saga, ctx);
         } else {
-            let reply = Message::Reply(saga, step, Operation::Do, Response::Done);
+            let reply = Message::Reply(saga, step, Operation::Execute, Response::Done);
             ctx.send(ORCHESTRATOR, reply);
         }
     }
@@ -133,23 +133,23 @@ impl Protocol for Saga {
             (Node::Orchestrator(state), Message::Order(saga, _)) => {
                 self.on_order(state, saga, ctx);
             }
-            (Node::Orchestrator(state), Message::Reply(saga, step, deed, response)) => {
-                self.on_reply(state, (saga, step, deed, response), ctx);
+            (Node::Orchestrator(state), Message::Reply(saga, step, op, response)) => {
+                self.on_reply(state, (saga, step, op, response), ctx);
             }
             (Node::Orders(orders), Message::Order(saga, _)) => self.accept_order(orders, saga, ctx),
             (Node::Orders(orders), Message::Event(saga, event, _)) => {
                 self.close_order(orders, (saga, event), from, ctx);
             }
-            (Node::Orders(orders), Message::Received(saga, event)) => {
+            (Node::Orders(orders), Message::EventAck(saga, event)) => {
                 self.on_ack(&mut orders.outbox, saga, event, ctx);
             }
-            (Node::Service(service), Message::Command(saga, step, deed, _)) => {
-                self.on_command(service, (saga, step, deed), ctx);
+            (Node::Service(service), Message::Command(saga, step, op, _)) => {
+                self.on_command(service, (saga, step, op), ctx);
             }
             (Node::Service(service), Message::Event(saga, event, _)) => {
                 self.on_event(service, (saga, event), from, ctx);
             }
-            (Node::Service(service), Message::Received(saga, event)) => {
+            (Node::Service(service), Message::EventAck(saga, event)) => {
                 self.on_ack(&mut service.outbox, saga, event, ctx);
             }
             _ => {}
@@ -170,9 +170,9 @@ impl Protocol for Saga {
                 self.on_ack_timeout(&mut service.outbox, saga, event, ctx);
             }
             (Node::Service(service), Timer::Late(saga)) => self.on_late(service, saga, ctx),
-            (Node::Service(service), Timer::Again(saga, deed)) => {
-                let attempts = service.retrying.get(&(saga, deed)).copied().unwrap_or(0);
-                self.try_operation(service, saga, deed, attempts + 1, ctx);
+            (Node::Service(service), Timer::Retry(saga, op)) => {
+                let attempts = service.retrying.get(&(saga, op)).copied().unwrap_or(0);
+                self.try_operation(service, saga, op, attempts + 1, ctx);
             }
             _ => {}
         }
@@ -189,7 +189,7 @@ impl Protocol for Saga {
             ("redrive", Node::Orders(orders)) => {
                 let count = self.redrive_outbox(&mut orders.outbox, ctx);
                 if count > 0 {
-                    ctx.note(Note::Redrives(count));
+                    ctx.note(Note::Redriven(count));
                 }
             }
             ("redrive", Node::Service(service)) => self.redrive_service(service, ctx),
@@ -210,23 +210,23 @@ impl Protocol for Saga {
                 Label::request(format!("order {saga}")).attempt(attempt)
             }
             Message::Accepted(saga) => Label::reply(format!("order {saga} accepted")),
-            Message::Ended(saga, ending) => Label::reply(format!(
+            Message::Ended(saga, outcome) => Label::reply(format!(
                 "order {saga} {}",
-                super::note::ending_label(ending)
+                super::note::outcome_label(outcome)
             )),
-            Message::Command(saga, step, deed, attempt) => {
-                Label::request(with_order_suffix(saga, self.op_label(step, deed))).attempt(attempt)
+            Message::Command(saga, step, op, attempt) => {
+                Label::request(with_order_suffix(saga, self.op_label(step, op))).attempt(attempt)
             }
-            Message::Reply(saga, step, deed, response) => {
-                let name = match deed {
-                    Operation::Do => format!("T{step}"),
-                    Operation::Undo if self.0.is_last(step) => format!("cancel T{step}"),
-                    Operation::Undo => format!("C{step}"),
+            Message::Reply(saga, step, op, response) => {
+                let name = match op {
+                    Operation::Execute => format!("T{step}"),
+                    Operation::Compensate if self.0.is_last(step) => format!("cancel T{step}"),
+                    Operation::Compensate => format!("C{step}"),
                     Operation::Confirm => "confirm".to_owned(),
                 };
                 let response = match response {
                     Response::Done => "done",
-                    Response::Refused => "rejected",
+                    Response::Rejected => "rejected",
                     Response::Error => "error",
                     Response::TooLate => "too late",
                 };
@@ -235,7 +235,7 @@ impl Protocol for Saga {
             Message::Event(saga, event, attempt) => {
                 Label::request(with_order_suffix(saga, self.event_label(event))).attempt(attempt)
             }
-            Message::Received(saga, event) => Label::reply(with_order_suffix(
+            Message::EventAck(saga, event) => Label::reply(with_order_suffix(
                 saga,
                 format!("ack of “{}”", self.event_label(event)),
             )),
@@ -247,7 +247,7 @@ impl Protocol for Saga {
     }
 
     fn is_setback(&self, note: &Note) -> bool {
-        matches!(note, Note::Deals { deal, .. } if deal.is_setback())
+        matches!(note, Note::Handled { result, .. } if result.is_setback())
     }
 
     fn delivery_label(&self, message: &Message, note: Option<&Note>) -> Option<String> {
@@ -269,7 +269,7 @@ impl Protocol for Saga {
                     self.event_label(event)
                 )
             }
-            Timer::Again(saga, _) => format!("its retry delay for order {saga}"),
+            Timer::Retry(saga, _) => format!("its retry delay for order {saga}"),
             Timer::Deadline(saga) => format!("its deadline for order {saga}"),
         }
     }

@@ -3,7 +3,7 @@
 use super::Metric;
 use super::client::OrderStatus;
 use super::invariants::{dirty_reads, sagas, services};
-use super::message::{Ending, Message, Operation, SagaEvent, SagaId};
+use super::message::{Message, Operation, SagaEvent, SagaId, SagaOutcome};
 use super::protocol::{Node, Saga, service_node};
 use super::saga_log::{Entry, Log, Position};
 use super::service::{Record, Service};
@@ -106,11 +106,13 @@ fn step_report(world: &Cluster<Saga>, service: &Service, saga: SagaId) -> Option
     let record = service.records.get(&saga).cloned().unwrap_or_default();
     let position = log(world).and_then(|log| log.position(saga, params));
     let requested = |op: Operation| match op {
-        Operation::Do => position == Some(Position::Forward(service.step)),
+        Operation::Execute => position == Some(Position::Forward(service.step)),
         _ => position == Some(Position::Backward(service.step)),
     } || service.retrying.contains_key(&(saga, op))
         || in_flight_to(world, service.step, saga, op);
-    let stuck = service.dead_letters.contains(&(saga, Operation::Undo))
+    let stuck = service
+        .dead_letters
+        .contains(&(saga, Operation::Compensate))
         || (position == Some(Position::Backward(service.step))
             && log(world).is_some_and(|log| log.is_stuck(saga)));
     Some(StepReport {
@@ -119,11 +121,11 @@ fn step_report(world: &Cluster<Saga>, service: &Service, saga: SagaId) -> Option
         action: step.action,
         compensation: (!params.is_last(service.step)).then_some(step.compensation),
         forward: (
-            transaction_status(&record, requested(Operation::Do)),
+            transaction_status(&record, requested(Operation::Execute)),
             record.done,
         ),
         backward: (
-            compensation_status(&record, stuck, requested(Operation::Undo)),
+            compensation_status(&record, stuck, requested(Operation::Compensate)),
             record.undone,
         ),
     })
@@ -163,10 +165,10 @@ fn in_flight_to(world: &Cluster<Saga>, step: u8, saga: SagaId, op: Operation) ->
             && match envelope.message {
                 Message::Command(id, _, requested, _) => id == saga && requested == op,
                 Message::Event(id, event, _) => {
-                    let is_forward = matches!(event, SagaEvent::Placed | SagaEvent::Did(_));
+                    let is_forward = matches!(event, SagaEvent::Placed | SagaEvent::Committed(_));
                     id == saga
                         && event != SagaEvent::Complete
-                        && is_forward == (op == Operation::Do)
+                        && is_forward == (op == Operation::Execute)
                 }
                 _ => false,
             }
@@ -229,18 +231,18 @@ pub fn ledger(world: &Cluster<Saga>) -> Vec<Account> {
 /// stuck.
 pub fn outcome(world: &Cluster<Saga>, saga: SagaId) -> i64 {
     let params = world.protocol().params();
-    let ending = world.states().find_map(|node| match node {
+    let outcome = world.states().find_map(|node| match node {
         Node::Orchestrator(state) => match state.log.position(saga, params)? {
-            Position::Ended(ending) => Some(ending),
-            Position::Confirming => Some(Ending::Committed),
+            Position::Ended(outcome) => Some(outcome),
+            Position::Confirming => Some(SagaOutcome::Committed),
             _ => None,
         },
-        Node::Orders(orders) => *orders.endings.get(&saga)?,
+        Node::Orders(orders) => *orders.outcomes.get(&saga)?,
         _ => None,
     });
-    match ending {
-        Some(Ending::Committed) => 1,
-        Some(Ending::Compensated) => 2,
+    match outcome {
+        Some(SagaOutcome::Committed) => 1,
+        Some(SagaOutcome::Compensated) => 2,
         None if is_stuck(world, saga) => 3,
         None => 0,
     }
@@ -307,7 +309,7 @@ fn undone(world: &Cluster<Saga>) -> impl Iterator<Item = u32> {
         _ => None,
     });
     logs.flatten().filter_map(|entry| match entry {
-        Entry::Undone(1, step) => Some(u32::from(*step)),
+        Entry::Compensated(1, step) => Some(u32::from(*step)),
         _ => None,
     })
 }
@@ -327,7 +329,7 @@ pub(super) fn state(protocol: &Saga, node: &Node) -> String {
             let status = match status {
                 OrderStatus::Placed(_) => "placed",
                 OrderStatus::Accepted => "accepted",
-                OrderStatus::Ended(ending) => super::note::ending_label(*ending),
+                OrderStatus::Ended(outcome) => super::note::outcome_label(*outcome),
             };
             format!("order {saga} {status}")
         })),
@@ -338,13 +340,13 @@ pub(super) fn state(protocol: &Saga, node: &Node) -> String {
                 Position::Forward(step) => format!("waiting for T{step}"),
                 Position::Backward(step) => format!("waiting for C{step}"),
                 Position::Confirming => "confirming".to_owned(),
-                Position::Ended(ending) => super::note::ending_label(ending).to_owned(),
+                Position::Ended(outcome) => super::note::outcome_label(outcome).to_owned(),
             };
             Some(format!("order {saga} {status}"))
         })),
-        Node::Orders(orders) => join_statuses(orders.endings.iter().map(|(saga, ending)| {
-            let ending = ending.map_or("pending", super::note::ending_label);
-            format!("order {saga} {ending}")
+        Node::Orders(orders) => join_statuses(orders.outcomes.iter().map(|(saga, outcome)| {
+            let outcome = outcome.map_or("pending", super::note::outcome_label);
+            format!("order {saga} {outcome}")
         })),
         Node::Service(service) => {
             let has_stock = service.step == 1;

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::message::{Ending, SagaId};
+use super::message::{SagaId, SagaOutcome};
 use super::params::Params;
 
 /// A log entry. It is persisted before any message that depends on it is sent.
@@ -13,17 +13,21 @@ pub enum Entry {
     /// Tⱼ committed.
     Done(SagaId, u8),
     /// Tⱼ was rejected and will never take effect, so compensation starts at the previous step.
-    Refused(SagaId, u8),
+    #[serde(rename = "Refused")]
+    Rejected(SagaId, u8),
     /// The outcome of Tⱼ is unknown, so compensation starts with Cⱼ.
-    GivenUp(SagaId, u8),
+    #[serde(rename = "GivenUp")]
+    Abandoned(SagaId, u8),
     /// Cⱼ committed.
-    Undone(SagaId, u8),
+    #[serde(rename = "Undone")]
+    Compensated(SagaId, u8),
     /// Cⱼ or the final confirmation ran out of retries and needs an operator.
     Stuck(SagaId),
     /// An operator retried the stuck operation.
-    Tried(SagaId),
+    #[serde(rename = "Tried")]
+    Redriven(SagaId),
     /// The saga finished.
-    End(SagaId, Ending),
+    End(SagaId, SagaOutcome),
 }
 
 impl Entry {
@@ -32,11 +36,11 @@ impl Entry {
         match self {
             Self::Begin(saga)
             | Self::Done(saga, _)
-            | Self::Refused(saga, _)
-            | Self::GivenUp(saga, _)
-            | Self::Undone(saga, _)
+            | Self::Rejected(saga, _)
+            | Self::Abandoned(saga, _)
+            | Self::Compensated(saga, _)
             | Self::Stuck(saga)
-            | Self::Tried(saga)
+            | Self::Redriven(saga)
             | Self::End(saga, _) => saga,
         }
     }
@@ -52,7 +56,7 @@ pub enum Position {
     /// All steps committed, and the first service's reservation still needs to be confirmed.
     Confirming,
     /// The saga has finished.
-    Ended(Ending),
+    Ended(SagaOutcome),
 }
 
 /// An append-only log of saga progress.
@@ -87,13 +91,15 @@ impl Log {
                 Entry::Begin(_) => Some(Position::Forward(1)),
                 Entry::Done(_, step) if params.is_last(step) => Some(match params.semantic_lock {
                     true => Position::Confirming,
-                    false => Position::Ended(Ending::Committed),
+                    false => Position::Ended(SagaOutcome::Committed),
                 }),
                 Entry::Done(_, step) => Some(Position::Forward(step + 1)),
-                Entry::Refused(_, step) | Entry::Undone(_, step) => Some(position_after_undo(step)),
-                Entry::GivenUp(_, step) => Some(Position::Backward(step)),
-                Entry::Stuck(_) | Entry::Tried(_) => position,
-                Entry::End(_, ending) => Some(Position::Ended(ending)),
+                Entry::Rejected(_, step) | Entry::Compensated(_, step) => {
+                    Some(position_after_undo(step))
+                }
+                Entry::Abandoned(_, step) => Some(Position::Backward(step)),
+                Entry::Stuck(_) | Entry::Redriven(_) => position,
+                Entry::End(_, outcome) => Some(Position::Ended(outcome)),
             };
         }
         position
@@ -116,7 +122,7 @@ impl Log {
 /// or the end.
 fn position_after_undo(step: u8) -> Position {
     match step {
-        0 | 1 => Position::Ended(Ending::Compensated),
+        0 | 1 => Position::Ended(SagaOutcome::Compensated),
         _ => Position::Backward(step - 1),
     }
 }

@@ -55,55 +55,63 @@ pub struct Record {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum RequestResult {
     /// The request took effect.
-    Effect,
+    #[serde(rename = "Effect")]
+    Applied,
     /// The request took effect, but the response will be late.
-    EffectLate,
+    #[serde(rename = "EffectLate")]
+    AppliedSlowly,
     /// The request is a duplicate and gets the original response.
-    Known(Response),
+    #[serde(rename = "Known")]
+    Duplicate(Response),
     /// The request was permanently rejected.
-    Refuses,
+    #[serde(rename = "Refuses")]
+    Rejected,
     /// The service is out of stock.
     SoldOut,
     /// The step was canceled before the request arrived.
-    Barred,
+    #[serde(rename = "Barred")]
+    Canceled,
     /// The last item is reserved by an unfinished saga.
     Locked(SagaId),
     /// The request failed but may succeed on retry.
-    Fails,
+    #[serde(rename = "Fails")]
+    Failed,
     /// The service hangs and never responds.
-    Hangs,
+    #[serde(rename = "Hangs")]
+    Hung,
     /// There is nothing to compensate, and there never will be.
     NothingToUndo,
     /// The last step already committed and cannot be undone.
     TooLate,
     /// The reservation is now permanent.
-    Confirms,
+    #[serde(rename = "Confirms")]
+    Confirmed,
 }
 
 impl RequestResult {
     /// Returns the response to send immediately, if any.
     pub fn response(self) -> Option<Response> {
         match self {
-            Self::Effect | Self::NothingToUndo | Self::Confirms => Some(Response::Done),
-            Self::Known(response) => Some(response),
-            Self::Refuses | Self::SoldOut | Self::Barred => Some(Response::Refused),
-            Self::Locked(_) | Self::Fails => Some(Response::Error),
+            Self::Applied | Self::NothingToUndo | Self::Confirmed => Some(Response::Done),
+            Self::Duplicate(response) => Some(response),
+            Self::Rejected | Self::SoldOut | Self::Canceled => Some(Response::Rejected),
+            Self::Locked(_) | Self::Failed => Some(Response::Error),
             Self::TooLate => Some(Response::TooLate),
-            Self::EffectLate | Self::Hangs => None,
+            Self::AppliedSlowly | Self::Hung => None,
         }
     }
 
     /// Returns whether the request was rejected, failed, or hung.
     pub fn is_setback(self) -> bool {
         match self {
-            Self::Refuses | Self::SoldOut | Self::Barred | Self::Fails | Self::Hangs => true,
-            Self::Known(response) => response == Response::Refused,
-            Self::Effect
-            | Self::EffectLate
+            Self::Rejected | Self::SoldOut | Self::Canceled | Self::Failed | Self::Hung => true,
+            Self::Duplicate(response) => response == Response::Rejected,
+            Self::Applied
+            | Self::AppliedSlowly
             | Self::Locked(_)
             | Self::NothingToUndo
             | Self::TooLate
-            | Self::Confirms => false,
+            | Self::Confirmed => false,
         }
     }
 }
@@ -121,11 +129,11 @@ impl Service {
     /// Executes an operation and returns the result.
     pub fn execute(&mut self, saga: SagaId, op: Operation, params: &Params) -> RequestResult {
         match op {
-            Operation::Do => self.transaction(saga, params),
-            Operation::Undo => self.compensation(saga, params),
+            Operation::Execute => self.transaction(saga, params),
+            Operation::Compensate => self.compensation(saga, params),
             Operation::Confirm => {
                 self.pending.remove(&saga);
-                RequestResult::Confirms
+                RequestResult::Confirmed
             }
         }
     }
@@ -135,28 +143,28 @@ impl Service {
         let record = self.records.entry(saga).or_default();
         if params.idempotency_keys {
             if record.done > 0 {
-                return RequestResult::Known(Response::Done);
+                return RequestResult::Duplicate(Response::Done);
             }
             if record.canceled {
-                return RequestResult::Barred;
+                return RequestResult::Canceled;
             }
             if record.rejected {
-                return RequestResult::Known(Response::Refused);
+                return RequestResult::Duplicate(Response::Rejected);
             }
         }
         record.attempts = record.attempts.saturating_add(1);
         let behavior = match (self.repaired, params.step_behavior(self.step)) {
-            (true, _) => StepBehavior::Works,
-            (false, StepBehavior::RefusesFirst) if saga == 1 => StepBehavior::Refuses,
-            (false, StepBehavior::RefusesFirst) => StepBehavior::Works,
+            (true, _) => StepBehavior::Succeeds,
+            (false, StepBehavior::RejectsFirst) if saga == 1 => StepBehavior::Rejects,
+            (false, StepBehavior::RejectsFirst) => StepBehavior::Succeeds,
             (false, behavior) => behavior,
         };
         match behavior {
-            StepBehavior::Hangs => return RequestResult::Hangs,
-            StepBehavior::FailsOnce if record.attempts == 1 => return RequestResult::Fails,
-            StepBehavior::Refuses => {
+            StepBehavior::Hangs => return RequestResult::Hung,
+            StepBehavior::FailsOnce if record.attempts == 1 => return RequestResult::Failed,
+            StepBehavior::Rejects => {
                 record.rejected = true;
-                return RequestResult::Refuses;
+                return RequestResult::Rejected;
             }
             _ => {}
         }
@@ -170,8 +178,8 @@ impl Service {
             self.pending.insert(saga);
         }
         match behavior {
-            StepBehavior::Late => RequestResult::EffectLate,
-            _ => RequestResult::Effect,
+            StepBehavior::Late => RequestResult::AppliedSlowly,
+            _ => RequestResult::Applied,
         }
     }
 
@@ -206,7 +214,7 @@ impl Service {
         }
         if params.idempotency_keys {
             if record.undone > 0 {
-                return RequestResult::Known(Response::Done);
+                return RequestResult::Duplicate(Response::Done);
             }
             record.canceled = true;
         }
@@ -216,12 +224,12 @@ impl Service {
         record.undo_attempts = record.undo_attempts.saturating_add(1);
         let fails = match params.compensation_behavior(self.step) {
             _ if self.repaired => false,
-            CompensationBehavior::Works => false,
+            CompensationBehavior::Succeeds => false,
             CompensationBehavior::FailsOnce => record.undo_attempts == 1,
             CompensationBehavior::Fails => true,
         };
         if fails {
-            return RequestResult::Fails;
+            return RequestResult::Failed;
         }
         record.undone = record.undone.saturating_add(1);
         self.balance = self.balance.saturating_sub(self.price(params));
@@ -229,7 +237,7 @@ impl Service {
         if self.step == 1 {
             self.stock = self.stock.saturating_add(1);
         }
-        RequestResult::Effect
+        RequestResult::Applied
     }
 
     fn price(&self, params: &Params) -> i64 {

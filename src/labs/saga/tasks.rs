@@ -54,7 +54,7 @@ fn crash_and_commit(outcome: &Outcome<'_>) -> Result<(), String> {
 
 fn unstick(outcome: &Outcome<'_>) -> Result<(), String> {
     if outcome.value(params::C2) != CompensationBehavior::Fails
-        || outcome.value(params::T3) != StepBehavior::Refuses
+        || outcome.value(params::T3) != StepBehavior::Rejects
     {
         return Err("Leave the parameters unchanged.".to_owned());
     }

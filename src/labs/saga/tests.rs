@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::report::{StepStatus, ledger, saga_reports};
 use super::{LAB, Message, Note, RequestResult, Saga};
-use hb_sim::protocol::{Cluster, EventKind as Happened};
+use hb_sim::protocol::{Cluster, EventKind};
 use hb_sim::{History, Run, link};
 
 /// Parses a run. Unless it names a scenario, only the failures it lists occur.
@@ -24,17 +24,17 @@ fn simulate(run: &str) -> History<Cluster<Saga>> {
 fn effects(history: &History<Cluster<Saga>>, order: u8) -> String {
     let mut effects = Vec::new();
     for entry in history.entries() {
-        if let Some(Note::Deals {
+        if let Some(Note::Handled {
             saga,
             step,
-            deed,
-            deal: RequestResult::Effect | RequestResult::EffectLate,
+            op,
+            result: RequestResult::Applied | RequestResult::AppliedSlowly,
             ..
         }) = &entry.event.note
             && *saga == order
         {
-            let letter = match deed {
-                super::Operation::Do => 'T',
+            let letter = match op {
+                super::Operation::Execute => 'T',
                 _ => 'C',
             };
             effects.push(format!("{letter}{step}"));
@@ -189,7 +189,7 @@ fn ignores_stale_reply() {
     let ignored = history.entries().iter();
     assert!(
         ignored
-            .filter(|entry| matches!(entry.event.note, Some(Note::Ignores(..))))
+            .filter(|entry| matches!(entry.event.note, Some(Note::StaleReply(..))))
             .count()
             > 0
     );
@@ -232,12 +232,12 @@ fn double_refund_scenario_drops_refund_reply() {
     let lost: BTreeSet<Message> = history
         .entries()
         .iter()
-        .filter_map(|entry| match &entry.event.what {
-            Happened::Lost(arrival, _) => Some(arrival.message),
+        .filter_map(|entry| match &entry.event.kind {
+            EventKind::Lost(arrival, _) => Some(arrival.message),
             _ => None,
         })
         .collect();
-    let reply = Message::Reply(1, 2, super::Operation::Undo, super::Response::Done);
+    let reply = Message::Reply(1, 2, super::Operation::Compensate, super::Response::Done);
     assert_eq!(lost, BTreeSet::from([reply]));
 }
 
@@ -247,7 +247,7 @@ fn rejects_step_arriving_after_compensation() {
     check(run, "T1 C1");
     let history = simulate(run);
     let is_canceled =
-        |entry: &&hb_sim::Entry<_>| request_result(entry) == Some(RequestResult::Barred);
+        |entry: &&hb_sim::Entry<_>| request_result(entry) == Some(RequestResult::Canceled);
     let entry = history.entries().iter().find(is_canceled).unwrap();
     assert_eq!(entry.at.0 / 1_000, 540);
     assert_eq!(metric(run, "net-charges"), 0);
@@ -255,7 +255,7 @@ fn rejects_step_arriving_after_compensation() {
 
 fn request_result(entry: &hb_sim::Entry<hb_sim::protocol::Event<Saga>>) -> Option<RequestResult> {
     match entry.event.note {
-        Some(Note::Deals { deal, .. }) => Some(deal),
+        Some(Note::Handled { result, .. }) => Some(result),
         _ => None,
     }
 }

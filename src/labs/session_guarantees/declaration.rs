@@ -3,7 +3,7 @@
 use super::narration::SessionGuarantees;
 use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
-use hb_sim::followers::Followers;
+use hb_sim::leader_follower::LeaderFollower;
 use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The `session-guarantees` lab.
@@ -20,7 +20,7 @@ pub static LAB: Lab = Lab {
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
     references: REFERENCES,
-    ..Lab::new::<Followers<SessionGuarantees>>(
+    ..Lab::new::<LeaderFollower<SessionGuarantees>>(
         "session-guarantees",
         "Session guarantees",
         "A lagging follower serves four pages, each with a different anomaly. Try reading from the leader, sticky sessions, or a session token, and see which anomalies each one fixes.",

@@ -2,8 +2,9 @@
 
 use super::declaration::LAB;
 use super::{Metric, params};
-use hb_sim::followers::{
-    FollowerLab, Followers, Guarantee, NAMES, Page, Plan, ReadPolicy, Store, quote_writes,
+use hb_sim::leader_follower::{
+    Guarantee, LeaderFollower, LeaderFollowerLab, NAMES, Page, Plan, ReadPolicy, Store,
+    quote_writes,
 };
 use hb_sim::{Config, Lab, Micros, Property, Violation, join_names, violated};
 
@@ -19,14 +20,14 @@ pub const GUARANTEES: [(Guarantee, &str); 4] = [
 #[derive(Clone, Copy, Debug)]
 pub struct SessionGuarantees;
 
-impl FollowerLab for SessionGuarantees {
+impl LeaderFollowerLab for SessionGuarantees {
     type Metric = Metric;
 
     fn lab() -> &'static Lab {
         &LAB
     }
 
-    fn invariants() -> &'static [Property<Followers<Self>>] {
+    fn invariants() -> &'static [Property<LeaderFollower<Self>>] {
         INVARIANTS
     }
 
@@ -82,7 +83,10 @@ impl FollowerLab for SessionGuarantees {
 
 /// Returns the final page of a scene, once it has been served.
 pub fn last_page(store: &Store, scene: usize) -> Option<&Page> {
-    let mut pages = store.pages.iter().filter(|page| page.load.topic == scene);
+    let mut pages = store
+        .pages
+        .iter()
+        .filter(|page| page.request.topic == scene);
     // The second and fourth scenes include an earlier read, by Cleo and Ben respectively.
     pages.nth(scene % 2)
 }
@@ -95,7 +99,7 @@ pub fn describe_reload(store: &Store) -> String {
     let (name, entry) = (NAMES[page.from], store.format_position(0));
     if !page.missing().is_empty() {
         let reason = match store.plan.read_policy {
-            ReadPolicy::Token | ReadPolicy::Leader(_) if page.load.who.device > 0 => {
+            ReadPolicy::Token | ReadPolicy::Leader(_) if page.request.user.device > 0 => {
                 "Her other device has no record of the write. "
             }
             ReadPolicy::Leader(_) => "Her leader window has expired. ",
@@ -113,20 +117,20 @@ pub fn describe_reload(store: &Store) -> String {
     }
 }
 
-type SessionProperty = Property<Followers<SessionGuarantees>>;
+type SessionProperty = Property<LeaderFollower<SessionGuarantees>>;
 
 const INVARIANTS: &[SessionProperty] = &[
     SessionProperty::new("read-your-writes", "Read your writes")
-        .promise("A page includes its reader’s own writes. This lab checks that per user; a real store guarantees it only per session.")
+        .description("A page includes its reader’s own writes. This lab checks that per user; a real store guarantees it only per session.")
         .check(|world| check(&world.store, Guarantee::ReadYourWrites, "her own write")),
     SessionProperty::new("monotonic-reads", "Monotonic reads")
-        .promise("A page includes everything its reader has already seen.")
+        .description("A page includes everything its reader has already seen.")
         .check(|world| check(&world.store, Guarantee::MonotonicReads, "which she has already seen")),
     SessionProperty::new("monotonic-writes", "Monotonic writes")
-        .promise("A page that shows a write also shows that author’s earlier writes.")
+        .description("A page that shows a write also shows that author’s earlier writes.")
         .check(|world| check(&world.store, Guarantee::MonotonicWrites, "but shows the same author’s next write")),
     SessionProperty::new("writes-follow-reads", "Writes follow reads")
-        .promise("A page that shows a write also shows what the author had read before writing it.")
+        .description("A page that shows a write also shows what the author had read before writing it.")
         .check(|world| check(&world.store, Guarantee::WritesFollowReads, "but shows the reply to it")),
 ];
 
@@ -135,7 +139,7 @@ fn check(store: &Store, guarantee: Guarantee, detail: &str) -> Result<(), Violat
         return Ok(());
     };
     let (reader, missing) = (
-        page.load.who.name,
+        page.request.user.name,
         quote_writes(store, page.missing_for(guarantee)),
     );
     violated(format!("{reader}’s page is missing {missing}, {detail}"))
@@ -158,7 +162,7 @@ fn violated_names(store: &Store) -> Vec<&'static str> {
 
 /// Returns whether a page is missing a write that its reader made on another device.
 fn misses_write_from_other_device(page: &Page) -> bool {
-    page.load.who.device > 0 && !page.missing().is_empty()
+    page.request.user.device > 0 && !page.missing().is_empty()
 }
 
 fn longest_wait(store: &Store) -> Micros {

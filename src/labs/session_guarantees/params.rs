@@ -1,6 +1,6 @@
 //! The lab's parameters and the four scenes built from them.
 
-use hb_sim::followers::{Delays, Load, Node, Person, Plan, Post, ReadPolicy, Step};
+use hb_sim::leader_follower::{Delays, Node, Plan, Post, ReadPolicy, ReadRequest, Step, User};
 use hb_sim::{Config, Micros, Parameter, choices, parameters};
 
 /// The time to apply one entry (500 entries per second).
@@ -74,24 +74,24 @@ pub(super) fn build_plan(config: &Config) -> Plan {
 
 /// Builds one scene per guarantee, in order, each on its own page.
 fn script(config: &Config, backlog: Step) -> Vec<(Micros, Step)> {
-    let [ann, ben, cleo] = ["Ann", "Ben", "Cleo"].map(|name| Person { name, device: 0 });
-    let post = |person, topic, text, second_worker| {
+    let [ann, ben, cleo] = ["Ann", "Ben", "Cleo"].map(|name| User { name, device: 0 });
+    let post = |user, topic, text, second_worker| {
         Step::Post(Post {
-            author: person,
+            author: user,
             topic,
             text,
             second_worker,
         })
     };
-    let load = |person, topic, follower: Node| {
-        Step::Load(Load {
-            who: person,
+    let load = |user, topic, follower: Node| {
+        Step::Read(ReadRequest {
+            user,
             topic,
-            offered: follower,
+            routed_to: follower,
         })
     };
     let (immediately, reload_delay) = (Micros::ZERO, config.get(DELAY));
-    let reloader = Person {
+    let reloader = User {
         device: config.get(SWITCH_DEVICE).into(),
         ..ann
     };

@@ -4,14 +4,15 @@
 
 use super::narration::{GUARANTEES, last_page};
 use super::{LAB, SessionGuarantees};
-use hb_sim::followers::Followers;
+use hb_sim::leader_follower::LeaderFollower;
 use hb_sim::{History, link};
 
 /// Checks a run against `expected`, which has an `x` for each scene that violates its own
 /// guarantee. No scene may violate another scene's guarantee.
 fn check(run: &str, expected: &str) {
-    let history =
-        History::<Followers<SessionGuarantees>>::simulate(&link::decode_strict(&LAB, run).unwrap());
+    let history = History::<LeaderFollower<SessionGuarantees>>::simulate(
+        &link::decode_strict(&LAB, run).unwrap(),
+    );
     let mut actual = String::new();
     for scene in 0..4 {
         let page = last_page(&history.last().store, scene).unwrap();

@@ -10,7 +10,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("both-promises", "F
     .solution("timeout=50ms;retries=1")
     .lesson("Two short attempts fail less often than one long one, provided their latencies are independent, the call is safe to retry, and the server is as fast as when you measured it.")
     .follow_up("bad-day")
-    .check(judge_both_invariants)];
+    .check(check_both_invariants)];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
     Prediction::new("three-times-as-slow", Metric::ExtraRequests.id())
@@ -25,7 +25,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
         .explanation("A page succeeds only if all of its calls do. That is 0.99 to the power of 100, or 37%."),
 ];
 
-fn judge_both_invariants(outcome: &Outcome<'_>) -> Result<(), String> {
+fn check_both_invariants(outcome: &Outcome<'_>) -> Result<(), String> {
     if outcome.value(params::POOL) > 100 {
         return Err("Keep the pool at 100 connections.".to_owned());
     }

@@ -94,7 +94,7 @@ impl World for Timeouts {
         &mut self.queue
     }
 
-    fn handle(&mut self, _planned: IntervalEnd, _duty: EventClass) -> Option<Event> {
+    fn handle(&mut self, _scheduled: IntervalEnd, _class: EventClass) -> Option<Event> {
         let before = self.stats();
         self.completed_intervals += 1;
         let after = self.stats();
@@ -163,10 +163,10 @@ impl World for Timeouts {
 /// The lab's invariants. With a pool of 100, no timeout value alone satisfies both.
 const INVARIANTS: &[Property<Timeouts>] = &[
     Property::new("few-needless", "False timeouts are rare")
-        .promise("Over the whole run, at most 1 in 1,000 calls (or pages, with fan-out) times out when the server would have responded.")
+        .description("Over the whole run, at most 1 in 1,000 calls (or pages, with fan-out) times out when the server would have responded.")
         .check(false_timeouts_are_rare),
     Property::new("pool-lasts", "The pool survives a hung server")
-        .promise("If the server stopped responding, the pending calls would still fit in the connection pool.")
+        .description("If the server stopped responding, the pending calls would still fit in the connection pool.")
         .check(pool_survives_hang),
 ];
 

@@ -173,7 +173,7 @@ impl World for Inquiry {
         &mut self.queue
     }
 
-    fn handle(&mut self, planned: Event, _duty: EventClass) -> Option<Event> {
+    fn handle(&mut self, planned: Event, _class: EventClass) -> Option<Event> {
         match planned {
             Event::Alarm => {}
             Event::Looked(look) => self.looks.push(look),
@@ -248,10 +248,10 @@ impl World for Inquiry {
 /// What the reader promises.
 const PROMISES: &[Property<Inquiry>] = &[
     Property::new("right", "Correct diagnosis")
-        .promise("The service and fault you submit match the root cause.")
+        .description("The service and fault you submit match the root cause.")
         .check(is_right),
     Property::new("in-time", "Diagnosis within five minutes")
-        .promise(
+        .description(
             "The investigation takes at most five minutes, so you have to skip the charts, the split, or the logs.",
         )
         .check(|world| match world.minutes() {

@@ -9,10 +9,10 @@ use hb_sim::{History, Micros, Property, Violation, violated};
 /// The lab's invariants.
 pub(super) const INVARIANTS: &[Property<Cluster<Generals>>] =
     &[Property::new("nobody-alone", "Neither general attacks alone")
-        .promise(
+        .description(
             "Once the last messenger has arrived or been captured, either both generals attack or neither does.",
         )
-        .check(nobody_alone)];
+        .check(no_solo_attack)];
 
 /// Returns the generals who attack.
 fn attackers(world: &Cluster<Generals>) -> Vec<NodeId> {
@@ -27,7 +27,7 @@ fn is_finished(world: &Cluster<Generals>) -> bool {
     world.in_flight().next().is_none() && members.all(|member| member.timers.is_empty())
 }
 
-pub(super) fn nobody_alone(world: &Cluster<Generals>) -> Result<(), Violation> {
+pub(super) fn no_solo_attack(world: &Cluster<Generals>) -> Result<(), Violation> {
     match &attackers(world)[..] {
         [attacker] if is_finished(world) => violated(format!(
             "{} attacks alone",
@@ -136,7 +136,7 @@ fn message_status(
     let past = history.entries().iter().take_while(|entry| entry.at <= at);
     let (mut lost, mut arrived) = (0, false);
     for entry in past {
-        match &entry.event.what {
+        match &entry.event.kind {
             EventKind::Received(arrival) if arrival.message == message => arrived = true,
             EventKind::Lost(arrival, _) if arrival.message == message => lost += 1,
             _ => {}
@@ -144,7 +144,7 @@ fn message_status(
     }
     let in_flight = world
         .in_flight()
-        .any(|(_, flight)| flight.message == message);
+        .any(|(_, envelope)| envelope.message == message);
     match (arrived, in_flight, lost) {
         (true, _, _) => MessageStatus::Arrived,
         (false, true, _) => MessageStatus::InFlight,
@@ -154,7 +154,7 @@ fn message_status(
 }
 
 /// Returns the probability that one general attacks alone in a chain of `length` messages, each
-/// with `copies` messengers who are captured with probability `caught`. This happens when the last
+/// with `copies` messengers who are captured with probability `loss_rate`. This happens when the last
 /// message is the first one lost.
 pub fn solo_attack_probability(loss_rate: f64, copies: u8, length: u8) -> f64 {
     let power = |base: f64, exponent: u8| (0..exponent).map(|_| base).product::<f64>();

@@ -9,29 +9,35 @@ use hb_sim::protocol::NodeId;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Note {
     /// A sent the order. The flag is `true` if A attacks unconditionally.
-    Orders(bool),
+    #[serde(rename = "Orders")]
+    OrderSent(bool),
     /// A chain message arrived. Holds its number and whether the general now attacks.
-    Learns(u8, bool),
+    #[serde(rename = "Learns")]
+    Received(u8, bool),
     /// A duplicate of this chain message arrived.
-    KnowsAlready(u8),
+    #[serde(rename = "KnowsAlready")]
+    Duplicate(u8),
     /// A round started and the general sent their level. Holds the round and the level.
-    Reports(u8, u8),
+    #[serde(rename = "Reports")]
+    LevelSent(u8, u8),
     /// A message arrived. Holds the general's new level and the threshold, if known.
-    Rises(u8, Option<u8>),
+    #[serde(rename = "Rises")]
+    LevelUpdated(u8, Option<u8>),
     /// All rounds ended. Holds the level, the threshold, and whether the general attacks.
-    Decides(u8, Option<u8>, bool),
+    #[serde(rename = "Decides")]
+    Decided(u8, Option<u8>, bool),
 }
 
 impl Generals {
     pub(super) fn describe_note(&self, note: Note) -> String {
         match note {
-            Note::Orders(true) => {
+            Note::OrderSent(true) => {
                 "sends the order and attacks at dawn without waiting for an ack".to_owned()
             }
-            Note::Orders(false) => {
+            Note::OrderSent(false) => {
                 "sends the order and will attack only if an ack arrives".to_owned()
             }
-            Note::Learns(number, attacks) => {
+            Note::Received(number, attacks) => {
                 let knowledge = describe_knowledge(receiver(number), number);
                 match (attacks, number == self.length) {
                     (true, true) => {
@@ -43,21 +49,21 @@ impl Generals {
                     (false, _) => format!("{knowledge}, and sends an ack"),
                 }
             }
-            Note::KnowsAlready(number) => format!("ignores a duplicate of message {number}"),
-            Note::Reports(round, level) => {
+            Note::Duplicate(number) => format!("ignores a duplicate of message {number}"),
+            Note::LevelSent(round, level) => {
                 format!("reports level {level} in round {round} of {}", self.length)
             }
-            Note::Rises(level, None) => {
+            Note::LevelUpdated(level, None) => {
                 format!("reaches level {level} but does not know the threshold")
             }
-            Note::Rises(level, Some(secret)) => {
+            Note::LevelUpdated(level, Some(secret)) => {
                 format!("reaches level {level}; the threshold is {secret}")
             }
-            Note::Decides(_, None, _) => "does not attack: the threshold never arrived".to_owned(),
-            Note::Decides(level, Some(secret), true) => {
+            Note::Decided(_, None, _) => "does not attack: the threshold never arrived".to_owned(),
+            Note::Decided(level, Some(secret), true) => {
                 format!("attacks: level {level} meets the threshold of {secret}")
             }
-            Note::Decides(level, Some(secret), false) => {
+            Note::Decided(level, Some(secret), false) => {
                 format!("does not attack: level {level} is below the threshold of {secret}")
             }
         }

@@ -87,7 +87,7 @@ impl Generals {
     /// This includes the sender of the final message, who has nothing left to wait for.
     fn on_chain_message(&self, general: &mut General, number: u8, ctx: &mut Context<'_, Self>) {
         if number <= general.level {
-            return ctx.note(Note::KnowsAlready(number));
+            return ctx.note(Note::Duplicate(number));
         }
         general.level = number;
         let next = number.saturating_add(1);
@@ -95,7 +95,7 @@ impl Generals {
             self.send(Message::Chain(next), ctx);
         }
         general.attacks = next >= self.length;
-        ctx.note(Note::Learns(number, general.attacks));
+        ctx.note(Note::Received(number, general.attacks));
     }
 
     /// Raises the general's level to at least one more than the peer's.
@@ -107,7 +107,7 @@ impl Generals {
     ) {
         general.level = general.level.max(level.saturating_add(1));
         general.threshold = general.threshold.or(threshold);
-        ctx.note(Note::Rises(general.level, general.threshold));
+        ctx.note(Note::LevelUpdated(general.level, general.threshold));
     }
 
     /// Starts the next round, or decides if all rounds are over.
@@ -116,7 +116,7 @@ impl Generals {
             general.attacks = general
                 .threshold
                 .is_some_and(|threshold| general.level >= threshold);
-            return ctx.note(Note::Decides(
+            return ctx.note(Note::Decided(
                 general.level,
                 general.threshold,
                 general.attacks,
@@ -126,7 +126,7 @@ impl Generals {
         let message = Message::Level(general.rounds, general.level, general.threshold);
         self.send(message, ctx);
         ctx.set_timer((), ROUND_DURATION);
-        ctx.note(Note::Reports(general.rounds, general.level));
+        ctx.note(Note::LevelSent(general.rounds, general.level));
     }
 }
 
@@ -165,7 +165,7 @@ impl Protocol for Generals {
         if ctx.me() == A && general.level == 0 {
             self.send(Message::Chain(1), ctx);
             general.attacks = self.length == 1;
-            ctx.note(Note::Orders(general.attacks));
+            ctx.note(Note::OrderSent(general.attacks));
         }
     }
 
@@ -243,7 +243,7 @@ impl Protocol for Generals {
         history: &History<Cluster<Self>>,
         at: Micros,
     ) -> &'static [&'static str] {
-        match analysis::nobody_alone(&history.world_at(at)) {
+        match analysis::no_solo_attack(&history.world_at(at)) {
             Ok(()) => &[],
             Err(_) => &["nobody-alone"],
         }

@@ -11,13 +11,13 @@ pub(super) const CHALLENGES: &[Challenge] = &[
         .start("scenario=last-messenger")
         .hint("The sender of the last message attacks whether or not it arrives.")
         .solution("scenario=last-messenger;length=4")
-        .check(judge_shift_uncertainty),
+        .check(check_shift_uncertainty),
     Challenge::new("one-in-a-thousand", "Less than one in a thousand")
         .task("The enemy captures 30% of messengers. Using at most eight in total, get the probability that one general attacks alone below 1 in 1,000. Both must attack if no messenger is captured.")
         .start("scenario=ten-messengers;messengers=2;length=4")
         .hint("Which lowers the risk: an acknowledgment or a second messenger?")
         .solution("scenario=ten-messengers;messengers=6;length=1")
-        .check(judge_one_in_a_thousand),
+        .check(check_one_in_a_thousand),
 ];
 
 /// All predictions.
@@ -43,7 +43,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
         .explanation("A general attacks if their level is at least the threshold, and both reach 4. Only a threshold of 5 would split them, and the enemy doesn’t know the threshold."),
 ];
 
-fn judge_shift_uncertainty(outcome: &Outcome<'_>) -> Result<(), String> {
+fn check_shift_uncertainty(outcome: &Outcome<'_>) -> Result<(), String> {
     if !outcome.run.actions.is_empty()
         || outcome.value(params::LOST) != 1
         || outcome.value(params::PROTOCOL) != Variant::Chain
@@ -57,7 +57,7 @@ fn judge_shift_uncertainty(outcome: &Outcome<'_>) -> Result<(), String> {
     }
 }
 
-fn judge_one_in_a_thousand(outcome: &Outcome<'_>) -> Result<(), String> {
+fn check_one_in_a_thousand(outcome: &Outcome<'_>) -> Result<(), String> {
     let (copies, length) = (
         outcome.value(params::MESSENGERS),
         outcome.value(params::LENGTH),

@@ -9,21 +9,21 @@ use hb_sim::protocol::NodeId;
 
 impl TwoPhaseCommit {
     /// Starts the commit protocol once the order's work is done.
-    pub(super) fn begin(&self, node: &mut Node, turn: Ctx<'_, '_>) -> NoteKind {
+    pub(super) fn begin(&self, node: &mut Node, ctx: Ctx<'_, '_>) -> NoteKind {
         match self.0.variant {
             Variant::PresumedCommit => {
-                self.write_record(node, TxnState::Listed, true, Reason::Told, turn)
+                self.write_record(node, TxnState::Collecting, true, Reason::Requested, ctx)
             }
-            _ => self.request_votes(turn),
+            _ => self.request_votes(ctx),
         }
     }
 
-    fn request_votes(&self, turn: Ctx<'_, '_>) -> NoteKind {
+    fn request_votes(&self, ctx: Ctx<'_, '_>) -> NoteKind {
         for database in self.0.all_databases() {
-            turn.send(database, Message::Prepare);
+            ctx.send(database, Message::Prepare);
         }
-        turn.set_timer(Timer::Patience, self.0.timeout.plus(SLACK));
-        NoteKind::AsksForVotes
+        ctx.set_timer(Timer::Timeout, self.0.timeout.plus(SLACK));
+        NoteKind::VotesRequested
     }
 
     /// Returns the participants whose last reported state is unknown or does not match the
@@ -45,33 +45,33 @@ impl TwoPhaseCommit {
         node: &mut Node,
         from: NodeId,
         vote: TxnState,
-        turn: Ctx<'_, '_>,
+        ctx: Ctx<'_, '_>,
     ) -> NoteKind {
         if let Some(outcome) = node.outcome() {
-            return NoteKind::TooLate(outcome);
+            return NoteKind::LateVote(outcome);
         }
         if node.state == TxnState::PreCommitted || node.was_down {
-            return NoteKind::KnowsThat;
+            return NoteKind::Ignored;
         }
         node.peer_states.insert(from, vote);
         if vote == TxnState::Aborted {
-            return self.decide(node, Outcome::Abort, Reason::VotedNo, turn);
+            return self.decide(node, Outcome::Abort, Reason::VotedNo, ctx);
         }
         let missing = self.participants_except(node, |_| true);
         if !missing.is_empty() {
-            return NoteKind::StillNeeds(missing);
+            return NoteKind::Awaiting(missing);
         }
         if self
             .participants_except(node, |vote| vote == TxnState::ReadOnly)
             .is_empty()
         {
-            turn.cancel_timer(Timer::Patience);
+            ctx.cancel_timer(Timer::Timeout);
             node.state = TxnState::Committed;
             return NoteKind::NothingToCommit;
         }
         match self.0.is_three_phase() {
-            true => self.broadcast_pre_commit(node, turn),
-            false => self.decide(node, Outcome::Commit, Reason::AllYes, turn),
+            true => self.broadcast_pre_commit(node, ctx),
+            false => self.decide(node, Outcome::Commit, Reason::AllYes, ctx),
         }
     }
 
@@ -80,12 +80,12 @@ impl TwoPhaseCommit {
         node: &mut Node,
         outcome: Outcome,
         reason: Reason,
-        turn: Ctx<'_, '_>,
+        ctx: Ctx<'_, '_>,
     ) -> NoteKind {
-        turn.cancel_timer(Timer::Patience);
-        turn.cancel_timer(Timer::Again);
+        ctx.cancel_timer(Timer::Timeout);
+        ctx.cancel_timer(Timer::Retry);
         let forced = self.0.variant.coordinator_forces(outcome);
-        self.write_record(node, outcome.into(), forced, reason, turn)
+        self.write_record(node, outcome.into(), forced, reason, ctx)
     }
 
     /// Continues once the log record is flushed, or immediately if it is not forced.
@@ -93,11 +93,11 @@ impl TwoPhaseCommit {
         &self,
         node: &mut Node,
         reason: Reason,
-        turn: Ctx<'_, '_>,
+        ctx: Ctx<'_, '_>,
     ) -> NoteKind {
         match node.state.outcome() {
-            Some(outcome) => self.announce(node, outcome, reason, turn),
-            None => self.request_votes(turn),
+            Some(outcome) => self.announce(node, outcome, reason, ctx),
+            None => self.request_votes(ctx),
         }
     }
 
@@ -107,17 +107,17 @@ impl TwoPhaseCommit {
         node: &Node,
         outcome: Outcome,
         reason: Reason,
-        turn: Ctx<'_, '_>,
+        ctx: Ctx<'_, '_>,
     ) -> NoteKind {
         let knows_outcome = |state| state == TxnState::ReadOnly || state == outcome.into();
         let recipients = self.participants_except(node, knows_outcome);
         for database in &recipients {
-            turn.send(*database, Message::Decide(outcome));
+            ctx.send(*database, Message::Decide(outcome));
         }
         if self.0.variant.acknowledges(outcome) && !recipients.is_empty() {
-            turn.set_timer(Timer::Again, self.retry_delay());
+            ctx.set_timer(Timer::Retry, self.retry_delay());
         }
-        NoteKind::Announces(outcome, reason, recipients)
+        NoteKind::DecisionSent(outcome, reason, recipients)
     }
 
     /// Handles a participant's acknowledgment.
@@ -126,33 +126,33 @@ impl TwoPhaseCommit {
         node: &mut Node,
         from: NodeId,
         state: TxnState,
-        turn: Ctx<'_, '_>,
+        ctx: Ctx<'_, '_>,
     ) -> NoteKind {
         node.peer_states.insert(from, state);
         if node.state == TxnState::PreCommitted && node.pending_write.is_none() {
             let missing = self.not_pre_committed(node);
             return match missing.is_empty() {
-                true => self.decide(node, Outcome::Commit, Reason::AllKnow, turn),
-                false => NoteKind::StillNeeds(missing),
+                true => self.decide(node, Outcome::Commit, Reason::AllPreCommitted, ctx),
+                false => NoteKind::Awaiting(missing),
             };
         }
         let Some(outcome) = node.outcome() else {
-            return NoteKind::KnowsThat;
+            return NoteKind::Ignored;
         };
         if state.outcome().is_some_and(|actual| actual != outcome) {
-            return NoteKind::HearsOfGuess(from);
+            return NoteKind::HeuristicReported(from);
         }
         let missing = self.awaiting_ack(node);
         if !missing.is_empty() {
-            return NoteKind::StillNeeds(missing);
+            return NoteKind::Awaiting(missing);
         }
-        turn.cancel_timer(Timer::Again);
+        ctx.cancel_timer(Timer::Retry);
         let conflicting = self.participants_except(node, |state| {
             state.outcome().is_none_or(|actual| actual == outcome)
         });
         match conflicting.is_empty() {
-            true => NoteKind::MayForget,
-            false => NoteKind::MustRemember(conflicting),
+            true => NoteKind::AllAcked,
+            false => NoteKind::HeuristicMixed(conflicting),
         }
     }
 
@@ -164,13 +164,13 @@ impl TwoPhaseCommit {
     }
 
     /// Handles an inquiry from an in-doubt participant.
-    pub(super) fn on_inquiry(&self, node: &Node, from: NodeId, turn: Ctx<'_, '_>) -> NoteKind {
+    pub(super) fn on_inquiry(&self, node: &Node, from: NodeId, ctx: Ctx<'_, '_>) -> NoteKind {
         match node.state.outcome() {
             Some(outcome) => {
-                turn.send(from, Message::Decide(outcome));
-                NoteKind::Says(outcome.into())
+                ctx.send(from, Message::Decide(outcome));
+                NoteKind::InquiryAnswered(outcome.into())
             }
-            None => NoteKind::HasNotDecided,
+            None => NoteKind::Undecided,
         }
     }
 
@@ -179,63 +179,65 @@ impl TwoPhaseCommit {
         &self,
         node: &mut Node,
         timer: Timer,
-        turn: Ctx<'_, '_>,
+        ctx: Ctx<'_, '_>,
     ) -> NoteKind {
         match (node.state.outcome(), node.was_down, timer) {
-            (Some(outcome), _, Timer::Again) => {
+            (Some(outcome), _, Timer::Retry) => {
                 let reason = match self.awaiting_ack(node).is_empty() {
-                    true => Reason::EndedOtherwise,
+                    true => Reason::MixedOutcomes,
                     false => Reason::NotAcknowledged,
                 };
-                self.announce(node, outcome, reason, turn)
+                self.announce(node, outcome, reason, ctx)
             }
-            (Some(_), _, _) => NoteKind::Forgets,
-            (None, true, _) => self.inquire(node, turn),
+            (Some(_), _, _) => NoteKind::Forgotten,
+            (None, true, _) => self.inquire(node, ctx),
             (None, false, _) if node.state == TxnState::PreCommitted => {
-                self.on_pre_commit_timeout(node, turn)
+                self.on_pre_commit_timeout(node, ctx)
             }
             (None, false, _) => {
                 let missing = self.participants_except(node, |_| true);
-                self.decide(node, Outcome::Abort, Reason::NoVote(missing), turn)
+                self.decide(node, Outcome::Abort, Reason::NoVote(missing), ctx)
             }
         }
     }
 
     /// Recovers the coordinator from its log after a restart.
-    pub(super) fn recover_coordinator(&self, node: &mut Node, turn: Ctx<'_, '_>) -> NoteKind {
+    pub(super) fn recover_coordinator(&self, node: &mut Node, ctx: Ctx<'_, '_>) -> NoteKind {
         match (node.state, self.0.variant) {
-            (TxnState::Committed, _) => self.announce(node, Outcome::Commit, Reason::Log, turn),
+            (TxnState::Committed, _) => self.announce(node, Outcome::Commit, Reason::Log, ctx),
             (TxnState::Aborted, Variant::Basic) => {
-                self.announce(node, Outcome::Abort, Reason::Log, turn)
+                self.announce(node, Outcome::Abort, Reason::Log, ctx)
             }
             // The abort record was not forced, so only the participant list is guaranteed to be
             // durable.
             (TxnState::Aborted, Variant::PresumedCommit) => {
-                self.announce(node, Outcome::Abort, Reason::OnlyListed, turn)
+                self.announce(node, Outcome::Abort, Reason::OnlyCollecting, ctx)
             }
-            (TxnState::Listed, _) => self.decide(node, Outcome::Abort, Reason::OnlyListed, turn),
+            (TxnState::Collecting, _) => {
+                self.decide(node, Outcome::Abort, Reason::OnlyCollecting, ctx)
+            }
             // The participants may have decided without the coordinator.
             (TxnState::Working | TxnState::PreCommitted, Variant::ThreePhase) => {
-                self.inquire(node, turn)
+                self.inquire(node, ctx)
             }
             _ => {
                 node.state = TxnState::Aborted;
                 // Keep the run going long enough to show the inquiries and their responses.
                 let delay = self.retry_delay().plus(self.0.round_trip);
-                turn.set_timer(Timer::Patience, delay.plus(self.0.round_trip));
-                NoteKind::FindsNothing
+                ctx.set_timer(Timer::Timeout, delay.plus(self.0.round_trip));
+                NoteKind::NoLogRecord
             }
         }
     }
 
     /// Tells every participant that all votes were yes before anyone commits (3PC).
-    fn broadcast_pre_commit(&self, node: &mut Node, turn: Ctx<'_, '_>) -> NoteKind {
+    fn broadcast_pre_commit(&self, node: &mut Node, ctx: Ctx<'_, '_>) -> NoteKind {
         node.state = TxnState::PreCommitted;
         for database in self.not_pre_committed(node) {
-            turn.send(database, Message::PreCommit);
+            ctx.send(database, Message::PreCommit);
         }
-        turn.set_timer(Timer::Patience, self.0.timeout.plus(SLACK));
-        NoteKind::TellsAllAgreed
+        ctx.set_timer(Timer::Timeout, self.0.timeout.plus(SLACK));
+        NoteKind::PreCommitSent
     }
 
     /// Returns the participants that have not acknowledged the pre-commit and are not read-only.
@@ -246,16 +248,16 @@ impl TwoPhaseCommit {
     }
 
     /// Handles a pre-commit timeout by presuming that unresponsive participants have crashed (3PC).
-    fn on_pre_commit_timeout(&self, node: &mut Node, turn: Ctx<'_, '_>) -> NoteKind {
+    fn on_pre_commit_timeout(&self, node: &mut Node, ctx: Ctx<'_, '_>) -> NoteKind {
         let unresponsive = self.not_pre_committed(node);
         let reachable = usize::from(self.0.databases) + 1 - unresponsive.len();
         if self.0.has_quorum(reachable) {
-            return self.decide(node, Outcome::Commit, Reason::Crashed(unresponsive), turn);
+            return self.decide(node, Outcome::Commit, Reason::Crashed(unresponsive), ctx);
         }
         for database in unresponsive {
-            turn.send(database, Message::PreCommit);
+            ctx.send(database, Message::PreCommit);
         }
-        turn.set_timer(Timer::Again, self.retry_delay());
-        NoteKind::TooFew(reachable)
+        ctx.set_timer(Timer::Retry, self.retry_delay());
+        NoteKind::NoMajority(reachable)
     }
 }

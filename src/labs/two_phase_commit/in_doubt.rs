@@ -9,34 +9,34 @@ use hb_sim::protocol::NodeId;
 
 impl TwoPhaseCommit {
     /// Handles a participant's timeout or retry timer.
-    pub(super) fn on_participant_timeout(&self, node: &mut Node, turn: Ctx<'_, '_>) -> NoteKind {
+    pub(super) fn on_participant_timeout(&self, node: &mut Node, ctx: Ctx<'_, '_>) -> NoteKind {
         if !node.state.is_in_doubt() || node.outcome().is_some() {
-            return NoteKind::KnowsThat;
+            return NoteKind::Ignored;
         }
         if self.0.is_three_phase() && !node.was_down {
-            return self.take_over(node, turn);
+            return self.take_over(node, ctx);
         }
         match self.0.in_doubt_policy {
             InDoubtPolicy::Heuristic(outcome) => {
-                self.learn_outcome(node, outcome, Reason::Guess, turn)
+                self.learn_outcome(node, outcome, Reason::Heuristic, ctx)
             }
-            InDoubtPolicy::AskAll | InDoubtPolicy::AskCoordinator => self.inquire(node, turn),
+            InDoubtPolicy::AskAll | InDoubtPolicy::AskCoordinator => self.inquire(node, ctx),
         }
     }
 
     /// Asks other nodes for the outcome.
-    pub(super) fn inquire(&self, node: &mut Node, turn: Ctx<'_, '_>) -> NoteKind {
+    pub(super) fn inquire(&self, node: &mut Node, ctx: Ctx<'_, '_>) -> NoteKind {
         node.peer_states.clear();
         let recipients: Vec<NodeId> = match self.0.in_doubt_policy {
             InDoubtPolicy::AskCoordinator if node.id != COORDINATOR => vec![COORDINATOR],
-            _ => turn.others().collect(),
+            _ => ctx.others().collect(),
         };
         for other in &recipients {
-            turn.send(*other, Message::Ask);
+            ctx.send(*other, Message::Inquiry);
         }
-        turn.set_timer(Timer::Answers, self.0.round_trip.plus(SLACK));
-        turn.set_timer(Timer::Again, self.retry_delay());
-        NoteKind::Asks(recipients)
+        ctx.set_timer(Timer::ResponseDeadline, self.0.round_trip.plus(SLACK));
+        ctx.set_timer(Timer::Retry, self.retry_delay());
+        NoteKind::InquirySent(recipients)
     }
 
     /// Responds to another node's inquiry about the outcome.
@@ -44,17 +44,17 @@ impl TwoPhaseCommit {
         &self,
         node: &mut Node,
         from: NodeId,
-        turn: Ctx<'_, '_>,
+        ctx: Ctx<'_, '_>,
     ) -> NoteKind {
         if node.state == TxnState::Working {
             // It hasn't voted, so no node can have committed, and it is free to abort.
-            roll_back(node, turn);
-            turn.send(from, Message::Answer(TxnState::Aborted));
-            return NoteKind::SaysNoNow;
+            roll_back(node, ctx);
+            ctx.send(from, Message::StateResponse(TxnState::Aborted));
+            return NoteKind::AbortedOnInquiry;
         }
         let state = node.outcome().map_or(node.state, TxnState::from);
-        turn.send(from, Message::Answer(state));
-        NoteKind::Says(state)
+        ctx.send(from, Message::StateResponse(state));
+        NoteKind::InquiryAnswered(state)
     }
 
     /// Handles a response to an inquiry.
@@ -63,22 +63,22 @@ impl TwoPhaseCommit {
         node: &mut Node,
         from: NodeId,
         state: TxnState,
-        turn: Ctx<'_, '_>,
+        ctx: Ctx<'_, '_>,
     ) -> NoteKind {
         if node.outcome().is_some() {
-            return NoteKind::KnowsThat;
+            return NoteKind::Ignored;
         }
         node.peer_states.insert(from, state);
         match (state.outcome(), node.id) {
-            (None, _) if state == TxnState::PreCommitted => NoteKind::HearsAllAgreed,
-            (None, _) => NoteKind::HearsNoEnd,
+            (None, _) if state == TxnState::PreCommitted => NoteKind::PeerPreCommitted,
+            (None, _) => NoteKind::PeerInDoubt,
             (Some(outcome), COORDINATOR) => {
-                turn.cancel_timer(Timer::Answers);
-                turn.cancel_timer(Timer::Again);
+                ctx.cancel_timer(Timer::ResponseDeadline);
+                ctx.cancel_timer(Timer::Retry);
                 node.state = outcome.into();
-                NoteKind::Follows(outcome)
+                NoteKind::DecisionAdopted(outcome)
             }
-            (Some(outcome), _) => self.learn_outcome(node, outcome, Reason::Told, turn),
+            (Some(outcome), _) => self.learn_outcome(node, outcome, Reason::Requested, ctx),
         }
     }
 
@@ -87,46 +87,50 @@ impl TwoPhaseCommit {
         &self,
         node: &mut Node,
         outcome: Outcome,
-        turn: Ctx<'_, '_>,
+        ctx: Ctx<'_, '_>,
     ) -> NoteKind {
         // Only an in-doubt participant can be resolved heuristically.
         if node.id == COORDINATOR || !node.state.is_in_doubt() || node.outcome().is_some() {
-            return NoteKind::CannotEnd(node.outcome().map_or(node.state, TxnState::from));
+            return NoteKind::ManualDecisionIgnored(
+                node.outcome().map_or(node.state, TxnState::from),
+            );
         }
-        self.learn_outcome(node, outcome, Reason::ByHand, turn)
+        self.learn_outcome(node, outcome, Reason::Manual, ctx)
     }
 
     /// Rolls back this participant at the user's request, which is allowed until it votes.
-    pub(super) fn vote_no(&self, node: &mut Node, turn: Ctx<'_, '_>) -> NoteKind {
+    pub(super) fn vote_no(&self, node: &mut Node, ctx: Ctx<'_, '_>) -> NoteKind {
         if node.id == COORDINATOR || node.state != TxnState::Working || node.outcome().is_some() {
-            return NoteKind::CannotEnd(node.outcome().map_or(node.state, TxnState::from));
+            return NoteKind::ManualDecisionIgnored(
+                node.outcome().map_or(node.state, TxnState::from),
+            );
         }
         let was_asked = node.locked;
-        roll_back(node, turn);
+        roll_back(node, ctx);
         if was_asked {
-            turn.send(COORDINATOR, Message::Vote(TxnState::Aborted));
+            ctx.send(COORDINATOR, Message::Vote(TxnState::Aborted));
         }
-        NoteKind::RollsBackFreely(was_asked)
+        NoteKind::RolledBackBeforeVote(was_asked)
     }
 
     /// Handles the response deadline, treating nodes that have not responded as unreachable.
-    pub(super) fn on_response_timeout(&self, node: &mut Node, turn: Ctx<'_, '_>) -> NoteKind {
+    pub(super) fn on_response_timeout(&self, node: &mut Node, ctx: Ctx<'_, '_>) -> NoteKind {
         if node.is_backup_coordinator {
-            return self.decide_as_backup(node, turn);
+            return self.decide_as_backup(node, ctx);
         }
         let also_in_doubt: Vec<NodeId> = node.peer_states.keys().copied().collect();
         match self.0.is_three_phase() {
             // A node that was down must not decide. It waits for one that stayed up.
-            true => NoteKind::HasToWait,
+            true => NoteKind::AwaitingSurvivor,
             false => NoteKind::Blocked(also_in_doubt),
         }
     }
 }
 
 /// Discards the work of a participant that has not voted.
-fn roll_back(node: &mut Node, turn: Ctx<'_, '_>) {
+fn roll_back(node: &mut Node, ctx: Ctx<'_, '_>) {
     node.pending_write = None;
     node.locked = false;
     node.state = TxnState::Aborted;
-    turn.cancel_timer(Timer::Disk);
+    ctx.cancel_timer(Timer::Disk);
 }

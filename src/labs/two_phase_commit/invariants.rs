@@ -9,10 +9,10 @@ use hb_sim::{Property, Violation, violated};
 /// All invariants.
 pub(super) const ALL: &[Property<Cluster<TwoPhaseCommit>>] = &[
     Property::new("all-or-nothing", "Atomicity")
-        .promise("No node commits the order while another aborts it.")
+        .description("No node commits the order while another aborts it.")
         .check(atomicity),
     Property::new("nobody-is-stuck", "No blocked participants")
-        .promise("A live database can always learn the outcome from other live nodes.")
+        .description("A live database can always learn the outcome from other live nodes.")
         .check(no_blocked_participants),
 ];
 
@@ -36,7 +36,7 @@ fn atomicity(world: &Cluster<TwoPhaseCommit>) -> Result<(), Violation> {
 fn no_blocked_participants(world: &Cluster<TwoPhaseCommit>) -> Result<(), Violation> {
     let note = world.last_event().and_then(|event| event.note.as_ref());
     let blocked =
-        note.filter(|note| matches!(note.told, NoteKind::Blocked(_) | NoteKind::TooFew(_)));
+        note.filter(|note| matches!(note.kind, NoteKind::Blocked(_) | NoteKind::NoMajority(_)));
     blocked.map_or(Ok(()), |note| {
         let params = world.protocol().params();
         let name = params.name(note.node);

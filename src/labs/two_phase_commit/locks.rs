@@ -87,11 +87,11 @@ fn node_timeline(history: &History<Cluster<TwoPhaseCommit>>, node: NodeId) -> Lo
         if event.node != node {
             continue;
         }
-        let state = match (&event.what, &event.note) {
+        let state = match (&event.kind, &event.note) {
             (EventKind::Crashed { .. }, _) if open.1 != LockState::Free || node == COORDINATOR => {
                 LockState::Down
             }
-            (_, Some(note)) => note.hold,
+            (_, Some(note)) => note.lock_state,
             _ => continue,
         };
         if state != open.1 {

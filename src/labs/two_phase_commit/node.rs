@@ -35,7 +35,8 @@ pub enum TxnState {
     /// No record has been written.
     Working,
     /// The coordinator has logged the participant list (presumed commit only).
-    Listed,
+    #[serde(rename = "Listed")]
+    Collecting,
     /// The participant has voted yes or is about to.
     Prepared,
     /// The node knows that every vote was yes (3PC only).
@@ -67,7 +68,7 @@ impl TxnState {
     pub const fn label(self) -> &'static str {
         match self {
             Self::Working => "nothing",
-            Self::Listed => "participants",
+            Self::Collecting => "participants",
             Self::Prepared => "prepared",
             Self::PreCommitted => "pre-committed",
             Self::Committed => "committed",
@@ -137,9 +138,9 @@ impl Node {
     pub fn lock_state(&self) -> LockState {
         match (self.locked, self.pending_write, self.state) {
             (false, _, _) => LockState::Free,
-            (true, Some(TxnState::Committed | TxnState::Aborted), _) => LockState::Ending,
+            (true, Some(TxnState::Committed | TxnState::Aborted), _) => LockState::Finishing,
             (true, _, TxnState::Prepared) => LockState::InDoubt,
-            (true, _, TxnState::PreCommitted) => LockState::AllAgreed,
+            (true, _, TxnState::PreCommitted) => LockState::PreCommitted,
             (true, _, _) => LockState::Preparing,
         }
     }
@@ -155,9 +156,11 @@ pub enum LockState {
     /// Locked, and the participant cannot decide on its own.
     InDoubt,
     /// In doubt, but the participant knows that every vote was yes.
-    AllAgreed,
+    #[serde(rename = "AllAgreed")]
+    PreCommitted,
     /// Locked until the outcome is flushed.
-    Ending,
+    #[serde(rename = "Ending")]
+    Finishing,
     /// Unavailable because the database is down.
     Down,
 }
@@ -174,13 +177,17 @@ pub enum Message {
     /// The transaction's outcome.
     Decide(Outcome),
     /// An acknowledgment carrying the sender's new state.
-    Done(TxnState),
+    #[serde(rename = "Done")]
+    Ack(TxnState),
     /// An in-doubt node's inquiry about the outcome.
-    Ask,
+    #[serde(rename = "Ask")]
+    Inquiry,
     /// A state request from a participant that is taking over as coordinator (3PC).
-    TakeOver,
+    #[serde(rename = "TakeOver")]
+    StateRequest,
     /// The response to an inquiry or a state request.
-    Answer(TxnState),
+    #[serde(rename = "Answer")]
+    StateResponse(TxnState),
 }
 
 /// A node's timer.
@@ -189,9 +196,12 @@ pub enum Timer {
     /// The pending log write has completed.
     Disk,
     /// The next protocol message did not arrive in time.
-    Patience,
+    #[serde(rename = "Patience")]
+    Timeout,
     /// The deadline for responses has passed.
-    Answers,
+    #[serde(rename = "Answers")]
+    ResponseDeadline,
     /// An inquiry or decision is due to be resent. This can repeat indefinitely.
-    Again,
+    #[serde(rename = "Again")]
+    Retry,
 }

@@ -12,106 +12,149 @@ pub struct Note {
     /// The node that acted.
     pub node: NodeId,
     /// The row's lock state afterward.
-    pub hold: LockState,
+    #[serde(rename = "hold")]
+    pub lock_state: LockState,
     /// What the node did.
-    pub told: NoteKind,
+    #[serde(rename = "told")]
+    pub kind: NoteKind,
 }
 
 /// A handler's action and the values behind it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum NoteKind {
     /// The coordinator asked every participant to vote.
-    AsksForVotes,
+    #[serde(rename = "AsksForVotes")]
+    VotesRequested,
     /// The node started a forced log write and waits for it to complete.
-    Forces(TxnState, Reason),
+    #[serde(rename = "Forces")]
+    ForcedWrite(TxnState, Reason),
     /// The coordinator is still waiting for these nodes.
-    StillNeeds(Vec<NodeId>),
+    #[serde(rename = "StillNeeds")]
+    Awaiting(Vec<NodeId>),
     /// A vote arrived after the decision.
-    TooLate(Outcome),
+    #[serde(rename = "TooLate")]
+    LateVote(Outcome),
     /// Every participant was read-only.
     NothingToCommit,
     /// The coordinator sent the outcome to these nodes.
-    Announces(Outcome, Reason, Vec<NodeId>),
+    #[serde(rename = "Announces")]
+    DecisionSent(Outcome, Reason, Vec<NodeId>),
     /// Every participant acknowledged, so the coordinator can forget the transaction.
-    MayForget,
+    #[serde(rename = "MayForget")]
+    AllAcked,
     /// Every participant finished, but these reached the opposite outcome.
-    MustRemember(Vec<NodeId>),
+    #[serde(rename = "MustRemember")]
+    HeuristicMixed(Vec<NodeId>),
     /// A participant reported a conflicting heuristic decision.
-    HearsOfGuess(NodeId),
+    #[serde(rename = "HearsOfGuess")]
+    HeuristicReported(NodeId),
     /// The node answered an inquiry with this state.
-    Says(TxnState),
+    #[serde(rename = "Says")]
+    InquiryAnswered(TxnState),
     /// The coordinator received an inquiry before deciding.
-    HasNotDecided,
+    #[serde(rename = "HasNotDecided")]
+    Undecided,
     /// The coordinator forgot a transaction that has no record in its log.
-    Forgets,
+    #[serde(rename = "Forgets")]
+    Forgotten,
     /// The recovering coordinator found no record of the transaction.
-    FindsNothing,
+    #[serde(rename = "FindsNothing")]
+    NoLogRecord,
     /// The coordinator told the participants that every vote was yes (3PC).
-    TellsAllAgreed,
+    #[serde(rename = "TellsAllAgreed")]
+    PreCommitSent,
     /// Only this many nodes are reachable, which is not a majority.
-    TooFew(usize),
+    #[serde(rename = "TooFew")]
+    NoMajority(usize),
     /// The node resumed after a crash that lost no state.
-    GoesOn,
+    #[serde(rename = "GoesOn")]
+    Resumed,
     /// The message had no effect.
-    KnowsThat,
+    #[serde(rename = "KnowsThat")]
+    Ignored,
     /// A participant was asked to prepare a transaction that it already lost or rolled back.
-    HasLostIt,
+    #[serde(rename = "HasLostIt")]
+    UnknownTransaction,
     /// The participant voted read-only.
-    OnlyReads,
+    #[serde(rename = "OnlyReads")]
+    VotedReadOnly,
     /// A read-only participant received the outcome, which does not affect it.
-    OnlyRead,
+    #[serde(rename = "OnlyRead")]
+    IgnoredAsReadOnly,
     /// The participant voted yes.
-    VotesYes,
+    #[serde(rename = "VotesYes")]
+    VotedYes,
     /// The participant cannot commit and voted no.
-    VotesNo,
+    #[serde(rename = "VotesNo")]
+    VotedNo,
     /// The participant is now pre-committed.
-    KnowsAllAgreed,
+    #[serde(rename = "KnowsAllAgreed")]
+    PreCommitted,
     /// The transaction finished on this node.
-    Ends(Outcome, Reason),
+    #[serde(rename = "Ends")]
+    Finished(Outcome, Reason),
     /// The backup coordinator finished the transaction and notified these nodes.
-    EndsForAll(Outcome, Reason, Vec<NodeId>),
+    #[serde(rename = "EndsForAll")]
+    FinishedAsBackup(Outcome, Reason, Vec<NodeId>),
     /// The node received the opposite of the outcome it already applied.
-    Contradicts(Outcome),
+    #[serde(rename = "Contradicts")]
+    ConflictingOutcome(Outcome),
     /// The recovering participant found a final state in its log.
-    FindsEnd(TxnState),
+    #[serde(rename = "FindsEnd")]
+    RecoveredOutcome(TxnState),
     /// The recovering participant's log shows only that it voted yes.
-    FindsDoubt,
+    #[serde(rename = "FindsDoubt")]
+    RecoveredInDoubt,
     /// The in-doubt node asked these nodes for the outcome.
-    Asks(Vec<NodeId>),
+    #[serde(rename = "Asks")]
+    InquirySent(Vec<NodeId>),
     /// The participant received an inquiry before voting, so it aborted.
-    SaysNoNow,
+    #[serde(rename = "SaysNoNow")]
+    AbortedOnInquiry,
     /// The user rolled back a participant that had not voted. The flag is whether it had been asked
     /// to vote.
-    RollsBackFreely(bool),
+    #[serde(rename = "RollsBackFreely")]
+    RolledBackBeforeVote(bool),
     /// A manual decision had no effect because the node is in this state.
-    CannotEnd(TxnState),
+    #[serde(rename = "CannotEnd")]
+    ManualDecisionIgnored(TxnState),
     /// The responder is also in doubt.
-    HearsNoEnd,
+    #[serde(rename = "HearsNoEnd")]
+    PeerInDoubt,
     /// The responder is pre-committed (3PC).
-    HearsAllAgreed,
+    #[serde(rename = "HearsAllAgreed")]
+    PeerPreCommitted,
     /// The coordinator adopted the decision that the participants made without it.
-    Follows(Outcome),
+    #[serde(rename = "Follows")]
+    DecisionAdopted(Outcome),
     /// No reachable node knows the outcome. These nodes responded.
     Blocked(Vec<NodeId>),
     /// The node was down and must learn the outcome from one that stayed up.
-    HasToWait,
+    #[serde(rename = "HasToWait")]
+    AwaitingSurvivor,
     /// The participant presumed the coordinator crashed and asked these nodes for their states.
-    TakesOver(Vec<NodeId>),
+    #[serde(rename = "TakesOver")]
+    BecameBackup(Vec<NodeId>),
     /// The participant was down, so it does not answer the backup coordinator.
-    DoesNotCount,
+    #[serde(rename = "DoesNotCount")]
+    Abstained,
     /// The participant is also taking over and has priority.
-    ComesFirst,
+    #[serde(rename = "ComesFirst")]
+    HasPriority,
     /// The backup coordinator sent a pre-commit to these nodes.
-    PassesOn(Vec<NodeId>),
+    #[serde(rename = "PassesOn")]
+    BackupPreCommitSent(Vec<NodeId>),
 }
 
 /// The reason for a log write or an outcome.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Reason {
     /// A message requested it.
-    Told,
+    #[serde(rename = "Told")]
+    Requested,
     /// The record was flushed.
-    OnDisk,
+    #[serde(rename = "OnDisk")]
+    Flushed,
     /// A participant voted no.
     VotedNo,
     /// Every vote was yes.
@@ -119,27 +162,34 @@ pub enum Reason {
     /// These participants did not vote in time.
     NoVote(Vec<NodeId>),
     /// Every participant is pre-committed.
-    AllKnow,
+    #[serde(rename = "AllKnow")]
+    AllPreCommitted,
     /// These nodes did not respond and are presumed crashed.
     Crashed(Vec<NodeId>),
     /// The outcome was recovered from the log.
     Log,
     /// The log holds only the participant list (presumed commit).
-    OnlyListed,
+    #[serde(rename = "OnlyListed")]
+    OnlyCollecting,
     /// Some participants have not acknowledged the outcome.
     NotAcknowledged,
     /// Every participant responded, but some reached a different outcome.
-    EndedOtherwise,
+    #[serde(rename = "EndedOtherwise")]
+    MixedOutcomes,
     /// The participant cannot commit its changes.
     CannotCommit,
     /// No responding node is pre-committed. These nodes did not respond.
-    NobodyKnew(Vec<NodeId>),
+    #[serde(rename = "NobodyKnew")]
+    NonePreCommitted(Vec<NodeId>),
     /// At least one node was pre-committed. These nodes did not respond.
-    SomebodyKnew(Vec<NodeId>),
+    #[serde(rename = "SomebodyKnew")]
+    SomePreCommitted(Vec<NodeId>),
     /// The participant timed out and decided unilaterally.
-    Guess,
+    #[serde(rename = "Guess")]
+    Heuristic,
     /// An operator decided manually.
-    ByHand,
+    #[serde(rename = "ByHand")]
+    Manual,
 }
 
 impl Note {
@@ -147,8 +197,8 @@ impl Note {
     pub fn new(node: &Node, kind: NoteKind) -> Self {
         Self {
             node: node.id,
-            hold: node.lock_state(),
-            told: kind,
+            lock_state: node.lock_state(),
+            kind,
         }
     }
 
@@ -156,125 +206,125 @@ impl Note {
     pub fn describe(&self, params: &Params) -> String {
         let names = |nodes: &[NodeId]| params.names(nodes);
         let row = params.row(self.node);
-        match &self.told {
-            NoteKind::AsksForVotes => {
+        match &self.kind {
+            NoteKind::VotesRequested => {
                 let all: Vec<NodeId> = params.all_databases().collect();
                 format!("asks {} to prepare", names(&all))
             }
-            NoteKind::Forces(record, reason) => self.describe_forced_write(*record, reason, params),
-            NoteKind::StillNeeds(peers) => format!("is still waiting for {}", names(peers)),
-            NoteKind::TooLate(outcome) => {
+            NoteKind::ForcedWrite(record, reason) => self.describe_forced_write(*record, reason, params),
+            NoteKind::Awaiting(peers) => format!("is still waiting for {}", names(peers)),
+            NoteKind::LateVote(outcome) => {
                 format!("too late; it already decided to {}", outcome.label())
             }
             NoteKind::NothingToCommit => "every participant is read-only, so there is nothing to commit".to_owned(),
-            NoteKind::Announces(outcome, reason, peers) => describe_announcement(*outcome, reason, peers, params),
-            NoteKind::MayForget => "that was the last ack, so it can forget the order".to_owned(),
-            NoteKind::MustRemember(peers) => format!(
+            NoteKind::DecisionSent(outcome, reason, peers) => describe_announcement(*outcome, reason, peers, params),
+            NoteKind::AllAcked => "that was the last ack, so it can forget the order".to_owned(),
+            NoteKind::HeuristicMixed(peers) => format!(
                 "that was the last ack, but {} decided differently: it must remember the order until an operator reconciles it",
                 names(peers)
             ),
-            NoteKind::HearsOfGuess(peers) => format!(
+            NoteKind::HeuristicReported(peers) => format!(
                 "{} reports a heuristic decision that conflicts with the outcome; the protocol can’t repair this",
                 params.name(*peers)
             ),
-            NoteKind::Says(TxnState::Prepared) => "responds “prepared”: it doesn’t know the outcome".to_owned(),
-            NoteKind::Says(TxnState::PreCommitted) => {
+            NoteKind::InquiryAnswered(TxnState::Prepared) => "responds “prepared”: it doesn’t know the outcome".to_owned(),
+            NoteKind::InquiryAnswered(TxnState::PreCommitted) => {
                 "responds “pre-committed”: it knows that every vote was yes".to_owned()
             }
-            NoteKind::Says(state) => format!("responds “{}”", state.label()),
-            NoteKind::HasNotDecided => "hasn’t decided yet, so it doesn’t respond".to_owned(),
-            NoteKind::Forgets if params.logs_participant_list() => {
+            NoteKind::InquiryAnswered(state) => format!("responds “{}”", state.label()),
+            NoteKind::Undecided => "hasn’t decided yet, so it doesn’t respond".to_owned(),
+            NoteKind::Forgotten if params.logs_participant_list() => {
                 "can forget the order: no prepare was sent, so no participant is in doubt"
                     .to_owned()
             }
-            NoteKind::Forgets => {
+            NoteKind::Forgotten => {
                 "can forget the order, even if a participant is still in doubt: with no record, any later query gets “aborted”"
                     .to_owned()
             }
-            NoteKind::FindsNothing if params.logs_participant_list() => {
+            NoteKind::NoLogRecord if params.logs_participant_list() => {
                 "its log has no record of the order, so no prepare was sent: the order is aborted"
                     .to_owned()
             }
-            NoteKind::FindsNothing => {
+            NoteKind::NoLogRecord => {
                 "its log has no record of the order, so the order is aborted; any later query gets “aborted”"
                     .to_owned()
             }
-            NoteKind::TellsAllAgreed => {
+            NoteKind::PreCommitSent => {
                 "every vote is yes: sends pre-commit before committing".to_owned()
             }
-            NoteKind::TooFew(reachable) => format!(
+            NoteKind::NoMajority(reachable) => format!(
                 "it can reach only {reachable} of {} nodes, including itself: without a majority, it must wait",
                 params.databases + 1
             ),
-            NoteKind::GoesOn => "resumes where it left off".to_owned(),
-            NoteKind::KnowsThat => "no change".to_owned(),
-            NoteKind::HasLostIt => "has already rolled back, so it votes no".to_owned(),
-            NoteKind::OnlyReads => format!("is read-only: releases {row} and leaves the protocol"),
-            NoteKind::OnlyRead => "is read-only, so the outcome doesn’t affect it".to_owned(),
-            NoteKind::VotesYes => {
+            NoteKind::Resumed => "resumes where it left off".to_owned(),
+            NoteKind::Ignored => "no change".to_owned(),
+            NoteKind::UnknownTransaction => "has already rolled back, so it votes no".to_owned(),
+            NoteKind::VotedReadOnly => format!("is read-only: releases {row} and leaves the protocol"),
+            NoteKind::IgnoredAsReadOnly => "is read-only, so the outcome doesn’t affect it".to_owned(),
+            NoteKind::VotedYes => {
                 "has flushed “prepared”, votes yes, and is now in doubt".to_owned()
             }
-            NoteKind::VotesNo => "can’t commit, so it rolls back and votes no".to_owned(),
-            NoteKind::KnowsAllAgreed => "has flushed “pre-committed” and acknowledges".to_owned(),
-            NoteKind::Ends(outcome, reason) => {
+            NoteKind::VotedNo => "can’t commit, so it rolls back and votes no".to_owned(),
+            NoteKind::PreCommitted => "has flushed “pre-committed” and acknowledges".to_owned(),
+            NoteKind::Finished(outcome, reason) => {
                 format!(
                     "{}{} and releases {row}",
                     self.reason_prefix(reason, params),
                     outcome_verb(*outcome)
                 )
             }
-            NoteKind::EndsForAll(outcome, reason, peers) => format!(
+            NoteKind::FinishedAsBackup(outcome, reason, peers) => format!(
                 "{}{}, releases {row}, and notifies {}",
                 self.reason_prefix(reason, params),
                 outcome_verb(*outcome),
                 names(peers)
             ),
-            NoteKind::Contradicts(done) => match done {
+            NoteKind::ConflictingOutcome(done) => match done {
                 Outcome::Commit => "has already committed and can’t roll back".to_owned(),
                 Outcome::Abort => "has already rolled back and can’t commit".to_owned(),
             },
-            NoteKind::FindsEnd(state) => match state.outcome() {
+            NoteKind::RecoveredOutcome(state) => match state.outcome() {
                 Some(Outcome::Abort) => {
                     "its log has no “prepared” record, so it never voted yes and has rolled back"
                         .to_owned()
                 }
                 _ => format!("its log says “{}”", state.label()),
             },
-            NoteKind::FindsDoubt => format!(
+            NoteKind::RecoveredInDoubt => format!(
                 "its log ends at “prepared”: relocks {row} before accepting requests, then asks for the outcome"
             ),
-            NoteKind::Asks(peers) => format!("asks {} for the outcome", names(peers)),
-            NoteKind::SaysNoNow => {
+            NoteKind::InquirySent(peers) => format!("asks {} for the outcome", names(peers)),
+            NoteKind::AbortedOnInquiry => {
                 "hasn’t voted yet, so it can still abort: rolls back and responds “aborted”"
                     .to_owned()
             }
-            NoteKind::RollsBackFreely(was_asked) => format!(
+            NoteKind::RolledBackBeforeVote(was_asked) => format!(
                 "hasn’t voted yet, so it can still abort: rolls back{}",
                 if *was_asked { " and notifies the coordinator" } else { "" }
             ),
-            NoteKind::CannotEnd(state) => self.describe_ignored_action(*state).to_owned(),
-            NoteKind::HearsNoEnd => "the outcome is still unknown".to_owned(),
-            NoteKind::HearsAllAgreed => "learns that every vote was yes".to_owned(),
-            NoteKind::Follows(outcome) => {
+            NoteKind::ManualDecisionIgnored(state) => self.describe_ignored_action(*state).to_owned(),
+            NoteKind::PeerInDoubt => "the outcome is still unknown".to_owned(),
+            NoteKind::PeerPreCommitted => "learns that every vote was yes".to_owned(),
+            NoteKind::DecisionAdopted(outcome) => {
                 format!("adopts the decision the others made without it: {}", outcome.label())
             }
             NoteKind::Blocked(also_in_doubt) => self.describe_blocked(also_in_doubt, params),
-            NoteKind::HasToWait => {
+            NoteKind::AwaitingSurvivor => {
                 "it may have missed messages while down, so it waits for a node that stayed up"
                     .to_owned()
             }
-            NoteKind::TakesOver(peers) if peers.is_empty() => {
+            NoteKind::BecameBackup(peers) if peers.is_empty() => {
                 "assumes the coordinator crashed; there is no other participant to ask".to_owned()
             }
-            NoteKind::TakesOver(peers) => format!(
+            NoteKind::BecameBackup(peers) => format!(
                 "assumes the coordinator crashed, takes over, and requests state from {}",
                 names(peers)
             ),
-            NoteKind::DoesNotCount => {
+            NoteKind::Abstained => {
                 "may have missed messages while down, so its state doesn’t count".to_owned()
             }
-            NoteKind::ComesFirst => "is also taking over and has priority".to_owned(),
-            NoteKind::PassesOn(peers) => {
+            NoteKind::HasPriority => "is also taking over and has priority".to_owned(),
+            NoteKind::BackupPreCommitSent(peers) => {
                 format!(
                     "at least one node is pre-committed: sends pre-commit to {}",
                     names(peers)
@@ -286,7 +336,7 @@ impl Note {
     fn describe_forced_write(&self, record: TxnState, reason: &Reason, params: &Params) -> String {
         let prefix = self.reason_prefix(reason, params);
         match record {
-            TxnState::Listed => {
+            TxnState::Collecting => {
                 "force-writes the participant list before sending prepare".to_owned()
             }
             TxnState::Prepared => {
@@ -312,7 +362,7 @@ impl Note {
                 "already knows the outcome, so it isn’t in doubt"
             }
             TxnState::ReadOnly => "is read-only, so there is nothing to resolve",
-            TxnState::Working | TxnState::Listed => {
+            TxnState::Working | TxnState::Collecting => {
                 "hasn’t voted yet, so it isn’t in doubt and can still vote no"
             }
         }
@@ -343,35 +393,35 @@ impl Note {
             peers => format!("; assumes {} crashed", params.names(peers)),
         };
         match reason {
-            Reason::Told
+            Reason::Requested
             | Reason::Log
-            | Reason::OnlyListed
+            | Reason::OnlyCollecting
             | Reason::NotAcknowledged
-            | Reason::EndedOtherwise
+            | Reason::MixedOutcomes
             | Reason::CannotCommit => String::new(),
-            Reason::OnDisk => "has flushed the outcome, so it ".to_owned(),
+            Reason::Flushed => "has flushed the outcome, so it ".to_owned(),
             Reason::VotedNo => "a single no vote aborts: ".to_owned(),
             Reason::AllYes => "every vote is yes: ".to_owned(),
             Reason::NoVote(peers) => format!("no vote from {}: ", params.names(peers)),
-            Reason::AllKnow => "every participant is pre-committed: ".to_owned(),
+            Reason::AllPreCommitted => "every participant is pre-committed: ".to_owned(),
             Reason::Crashed(peers) => format!(
                 "assumes {} crashed after getting no response: ",
                 params.names(peers)
             ),
-            Reason::NobodyKnew(peers) => {
+            Reason::NonePreCommitted(peers) => {
                 format!(
                     "no responding node is pre-committed{}: ",
                     presumed_crashed(peers)
                 )
             }
-            Reason::SomebodyKnew(peers) => {
+            Reason::SomePreCommitted(peers) => {
                 format!(
                     "every responding node is pre-committed{}: ",
                     presumed_crashed(peers)
                 )
             }
-            Reason::Guess => "decides unilaterally instead of waiting: ".to_owned(),
-            Reason::ByHand => "is resolved manually: ".to_owned(),
+            Reason::Heuristic => "decides unilaterally instead of waiting: ".to_owned(),
+            Reason::Manual => "is resolved manually: ".to_owned(),
         }
     }
 }
@@ -392,22 +442,22 @@ fn describe_announcement(
 ) -> String {
     let word = outcome.label();
     let prefix = match (reason, outcome) {
-        (Reason::OnDisk, Outcome::Commit) => {
+        (Reason::Flushed, Outcome::Commit) => {
             "has flushed “commit”, which commits the order: ".to_owned()
         }
-        (Reason::OnDisk, Outcome::Abort) => "has flushed “abort”: ".to_owned(),
+        (Reason::Flushed, Outcome::Abort) => "has flushed “abort”: ".to_owned(),
         (Reason::Log, _) => format!("its log says “{word}”: "),
-        (Reason::OnlyListed, _) => {
+        (Reason::OnlyCollecting, _) => {
             "its log has a participant list but no decision, so the order is aborted: ".to_owned()
         }
         (Reason::NotAcknowledged, _) => "got no ack: ".to_owned(),
-        (Reason::EndedOtherwise, _) => {
+        (Reason::MixedOutcomes, _) => {
             format!("{} decided differently: ", params.names(peers))
         }
         _ => Note {
             node: COORDINATOR,
-            hold: LockState::Free,
-            told: NoteKind::KnowsThat,
+            lock_state: LockState::Free,
+            kind: NoteKind::Ignored,
         }
         .reason_prefix(reason, params),
     };

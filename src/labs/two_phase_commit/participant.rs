@@ -17,25 +17,25 @@ impl TwoPhaseCommit {
     }
 
     /// Handles the coordinator's request for a vote.
-    pub(super) fn on_prepare(&self, node: &mut Node, turn: Ctx<'_, '_>) -> NoteKind {
+    pub(super) fn on_prepare(&self, node: &mut Node, ctx: Ctx<'_, '_>) -> NoteKind {
         if node.outcome() == Some(Outcome::Abort) {
-            turn.send(COORDINATOR, Message::Vote(TxnState::Aborted));
-            return NoteKind::HasLostIt;
+            ctx.send(COORDINATOR, Message::Vote(TxnState::Aborted));
+            return NoteKind::UnknownTransaction;
         }
         if node.state != TxnState::Working || node.pending_write.is_some() {
-            return NoteKind::KnowsThat;
+            return NoteKind::Ignored;
         }
         if self.0.no_voter == Some(node.id) {
             let forced = self.0.variant.participant_forces(Outcome::Abort);
-            return self.write_record(node, TxnState::Aborted, forced, Reason::CannotCommit, turn);
+            return self.write_record(node, TxnState::Aborted, forced, Reason::CannotCommit, ctx);
         }
         if node.id >= self.0.first_read_only {
             node.state = TxnState::ReadOnly;
-            turn.send(COORDINATOR, Message::Vote(TxnState::ReadOnly));
-            return NoteKind::OnlyReads;
+            ctx.send(COORDINATOR, Message::Vote(TxnState::ReadOnly));
+            return NoteKind::VotedReadOnly;
         }
         node.locked = true;
-        self.write_record(node, TxnState::Prepared, true, Reason::Told, turn)
+        self.write_record(node, TxnState::Prepared, true, Reason::Requested, ctx)
     }
 
     /// Continues once the log record is flushed, or immediately if it is not forced.
@@ -43,22 +43,22 @@ impl TwoPhaseCommit {
         &self,
         node: &mut Node,
         reason: Reason,
-        turn: Ctx<'_, '_>,
+        ctx: Ctx<'_, '_>,
     ) -> NoteKind {
         match node.state {
             TxnState::Prepared => {
-                turn.send(COORDINATOR, Message::Vote(TxnState::Prepared));
-                turn.set_timer(Timer::Patience, self.participant_timeout());
-                NoteKind::VotesYes
+                ctx.send(COORDINATOR, Message::Vote(TxnState::Prepared));
+                ctx.set_timer(Timer::Timeout, self.participant_timeout());
+                NoteKind::VotedYes
             }
             TxnState::PreCommitted => {
-                turn.send(node.coordinator, Message::Done(TxnState::PreCommitted));
-                turn.set_timer(Timer::Patience, self.participant_timeout());
-                NoteKind::KnowsAllAgreed
+                ctx.send(node.coordinator, Message::Ack(TxnState::PreCommitted));
+                ctx.set_timer(Timer::Timeout, self.participant_timeout());
+                NoteKind::PreCommitted
             }
             state => match state.outcome() {
-                Some(outcome) => self.finish(node, outcome, reason, turn),
-                None => NoteKind::KnowsThat,
+                Some(outcome) => self.finish(node, outcome, reason, ctx),
+                None => NoteKind::Ignored,
             },
         }
     }
@@ -69,24 +69,24 @@ impl TwoPhaseCommit {
         node: &mut Node,
         outcome: Outcome,
         reason: Reason,
-        turn: Ctx<'_, '_>,
+        ctx: Ctx<'_, '_>,
     ) -> NoteKind {
         let had_lock = mem::take(&mut node.locked);
         if mem::take(&mut node.is_backup_coordinator) {
             let others: Vec<NodeId> = self.other_databases(node).collect();
             for other in &others {
-                turn.send(*other, Message::Decide(outcome));
+                ctx.send(*other, Message::Decide(outcome));
             }
-            return NoteKind::EndsForAll(outcome, reason, others);
+            return NoteKind::FinishedAsBackup(outcome, reason, others);
         }
         if !had_lock {
-            turn.send(COORDINATOR, Message::Vote(TxnState::Aborted));
-            return NoteKind::VotesNo;
+            ctx.send(COORDINATOR, Message::Vote(TxnState::Aborted));
+            return NoteKind::VotedNo;
         }
         if self.0.variant.acknowledges(outcome) {
-            turn.send(COORDINATOR, Message::Done(node.state));
+            ctx.send(COORDINATOR, Message::Ack(node.state));
         }
-        NoteKind::Ends(outcome, reason)
+        NoteKind::Finished(outcome, reason)
     }
 
     /// Applies an outcome that was received from any node or decided heuristically.
@@ -95,40 +95,40 @@ impl TwoPhaseCommit {
         node: &mut Node,
         outcome: Outcome,
         reason: Reason,
-        turn: Ctx<'_, '_>,
+        ctx: Ctx<'_, '_>,
     ) -> NoteKind {
         if node.state == TxnState::ReadOnly {
-            turn.send(COORDINATOR, Message::Done(TxnState::ReadOnly));
-            return NoteKind::OnlyRead;
+            ctx.send(COORDINATOR, Message::Ack(TxnState::ReadOnly));
+            return NoteKind::IgnoredAsReadOnly;
         }
         if let Some(known) = node.outcome() {
             // The earlier acknowledgment may have been lost.
             if node.pending_write.is_none() && self.0.variant.acknowledges(outcome) {
-                turn.send(COORDINATOR, Message::Done(node.state));
+                ctx.send(COORDINATOR, Message::Ack(node.state));
             }
             return match known == outcome {
-                true => NoteKind::KnowsThat,
-                false => NoteKind::Contradicts(known),
+                true => NoteKind::Ignored,
+                false => NoteKind::ConflictingOutcome(known),
             };
         }
-        for timer in [Timer::Patience, Timer::Answers, Timer::Again] {
-            turn.cancel_timer(timer);
+        for timer in [Timer::Timeout, Timer::ResponseDeadline, Timer::Retry] {
+            ctx.cancel_timer(timer);
         }
         if node.state == TxnState::Working && !node.locked {
             // It was never asked to prepare, so there is nothing to persist.
             node.state = outcome.into();
-            return NoteKind::Ends(outcome, reason);
+            return NoteKind::Finished(outcome, reason);
         }
         let forced = self.0.variant.participant_forces(outcome);
-        self.write_record(node, outcome.into(), forced, reason, turn)
+        self.write_record(node, outcome.into(), forced, reason, ctx)
     }
 
     /// Recovers a participant from its log after a restart.
-    pub(super) fn recover_participant(&self, node: &mut Node, turn: Ctx<'_, '_>) -> NoteKind {
+    pub(super) fn recover_participant(&self, node: &mut Node, ctx: Ctx<'_, '_>) -> NoteKind {
         if !node.state.is_in_doubt() {
-            return NoteKind::FindsEnd(node.state);
+            return NoteKind::RecoveredOutcome(node.state);
         }
-        self.inquire(node, turn);
-        NoteKind::FindsDoubt
+        self.inquire(node, ctx);
+        NoteKind::RecoveredInDoubt
     }
 }

@@ -45,7 +45,7 @@ impl TwoPhaseCommit {
         if forced && self.0.flush_latency > Micros::ZERO {
             node.pending_write = Some(record);
             ctx.set_timer(Timer::Disk, self.0.flush_latency);
-            return NoteKind::Forces(record, reason);
+            return NoteKind::ForcedWrite(record, reason);
         }
         node.state = record;
         self.after_write(node, reason, ctx)
@@ -82,11 +82,11 @@ impl TwoPhaseCommit {
         if node.pending_write.is_some() {
             ctx.set_timer(Timer::Disk, self.0.flush_latency);
         } else if node.outcome().is_none() {
-            ctx.set_timer(Timer::Patience, self.0.timeout);
+            ctx.set_timer(Timer::Timeout, self.0.timeout);
         } else if node.id == COORDINATOR {
-            ctx.set_timer(Timer::Again, self.0.timeout);
+            ctx.set_timer(Timer::Retry, self.0.timeout);
         }
-        NoteKind::GoesOn
+        NoteKind::Resumed
     }
 }
 
@@ -137,16 +137,18 @@ impl Protocol for TwoPhaseCommit {
     ) {
         let kind = match (node.id, message) {
             (COORDINATOR, Message::Vote(vote)) => self.on_vote(node, from, vote, ctx),
-            (COORDINATOR, Message::Ask) => self.on_inquiry(node, from, ctx),
-            (COORDINATOR, Message::Done(state)) => self.on_ack(node, from, state, ctx),
-            (_, Message::Done(state)) => self.on_pre_commit_ack(node, from, state),
+            (COORDINATOR, Message::Inquiry) => self.on_inquiry(node, from, ctx),
+            (COORDINATOR, Message::Ack(state)) => self.on_ack(node, from, state, ctx),
+            (_, Message::Ack(state)) => self.on_pre_commit_ack(node, from, state),
             (_, Message::Prepare) => self.on_prepare(node, ctx),
             (_, Message::PreCommit) => self.on_pre_commit(node, from, ctx),
-            (_, Message::Decide(outcome)) => self.learn_outcome(node, outcome, Reason::Told, ctx),
-            (_, Message::Ask) => self.answer_inquiry(node, from, ctx),
-            (_, Message::TakeOver) => self.on_take_over(node, from, ctx),
-            (_, Message::Answer(state)) => self.on_inquiry_response(node, from, state, ctx),
-            (_, Message::Vote(_)) => NoteKind::KnowsThat,
+            (_, Message::Decide(outcome)) => {
+                self.learn_outcome(node, outcome, Reason::Requested, ctx)
+            }
+            (_, Message::Inquiry) => self.answer_inquiry(node, from, ctx),
+            (_, Message::StateRequest) => self.on_state_request(node, from, ctx),
+            (_, Message::StateResponse(state)) => self.on_inquiry_response(node, from, state, ctx),
+            (_, Message::Vote(_)) => NoteKind::Ignored,
         };
         ctx.note(Note::new(node, kind));
     }
@@ -155,9 +157,9 @@ impl Protocol for TwoPhaseCommit {
         let kind = match (node.id, timer) {
             (_, Timer::Disk) => {
                 node.state = node.pending_write.take().unwrap_or(node.state);
-                self.after_write(node, Reason::OnDisk, ctx)
+                self.after_write(node, Reason::Flushed, ctx)
             }
-            (_, Timer::Answers) => self.on_response_timeout(node, ctx),
+            (_, Timer::ResponseDeadline) => self.on_response_timeout(node, ctx),
             (COORDINATOR, _) => self.on_coordinator_timeout(node, timer, ctx),
             (_, _) => self.on_participant_timeout(node, ctx),
         };
@@ -200,9 +202,9 @@ impl Protocol for TwoPhaseCommit {
             Message::Vote(TxnState::Aborted) => Label::reply("no"),
             Message::PreCommit => Label::request("pre-commit"),
             Message::Decide(outcome) => Label::request(outcome.label()),
-            Message::Ask => Label::request("outcome?"),
-            Message::TakeOver => Label::request("state?"),
-            Message::Vote(state) | Message::Done(state) | Message::Answer(state) => {
+            Message::Inquiry => Label::request("outcome?"),
+            Message::StateRequest => Label::request("state?"),
+            Message::Vote(state) | Message::Ack(state) | Message::StateResponse(state) => {
                 Label::reply(state.label())
             }
         }
@@ -219,9 +221,9 @@ impl Protocol for TwoPhaseCommit {
     fn timer_label(&self, timer: Timer) -> String {
         match timer {
             Timer::Disk => "",
-            Timer::Patience => "its timer",
-            Timer::Answers => "its response timer",
-            Timer::Again => "its retry delay",
+            Timer::Timeout => "its timer",
+            Timer::ResponseDeadline => "its response timer",
+            Timer::Retry => "its retry delay",
         }
         .to_owned()
     }
@@ -243,7 +245,7 @@ impl Protocol for TwoPhaseCommit {
     }
 
     fn is_background_timer(&self, timer: Timer) -> bool {
-        timer == Timer::Again
+        timer == Timer::Retry
     }
 
     /// Keeps the run going after a permanent crash, to show which rows stay locked.

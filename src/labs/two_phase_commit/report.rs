@@ -40,7 +40,12 @@ pub fn in_doubt(world: &Cluster<TwoPhaseCommit>) -> impl Iterator<Item = &Node> 
     members
         .filter(|member| member.status == Status::Up)
         .map(|member| &member.state)
-        .filter(|node| matches!(node.lock_state(), LockState::InDoubt | LockState::AllAgreed))
+        .filter(|node| {
+            matches!(
+                node.lock_state(),
+                LockState::InDoubt | LockState::PreCommitted
+            )
+        })
 }
 
 /// Returns the value of the named metric at the end of the run.
@@ -83,8 +88,8 @@ pub fn status_label(variant: Variant, node: &Node, is_down: bool) -> &'static st
         (_, false, txn_state) => match (node.lock_state(), txn_state) {
             (LockState::Preparing, _) => "can still vote no",
             (LockState::InDoubt, _) => "in doubt",
-            (LockState::AllAgreed, _) => "pre-committed",
-            (LockState::Ending, _) => "knows the outcome",
+            (LockState::PreCommitted, _) => "pre-committed",
+            (LockState::Finishing, _) => "knows the outcome",
             (_, TxnState::Committed) => "committed",
             (_, TxnState::Aborted) => "rolled back",
             (_, TxnState::ReadOnly) => "read-only",

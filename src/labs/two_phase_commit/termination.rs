@@ -17,45 +17,45 @@ impl TwoPhaseCommit {
     }
 
     /// Takes over after a timeout, presuming that the current coordinator has crashed.
-    pub(super) fn take_over(&self, node: &mut Node, turn: Ctx<'_, '_>) -> NoteKind {
+    pub(super) fn take_over(&self, node: &mut Node, ctx: Ctx<'_, '_>) -> NoteKind {
         node.is_backup_coordinator = true;
         node.peer_states.clear();
         let others: Vec<NodeId> = self.other_databases(node).collect();
         for other in &others {
-            turn.send(*other, Message::TakeOver);
+            ctx.send(*other, Message::StateRequest);
         }
-        turn.set_timer(Timer::Answers, self.0.round_trip.plus(SLACK));
-        NoteKind::TakesOver(others)
+        ctx.set_timer(Timer::ResponseDeadline, self.0.round_trip.plus(SLACK));
+        NoteKind::BecameBackup(others)
     }
 
     /// Handles a state request from a participant that is taking over. If several take over at
     /// once, the lowest ID wins.
-    pub(super) fn on_take_over(
+    pub(super) fn on_state_request(
         &self,
         node: &mut Node,
         from: NodeId,
-        turn: Ctx<'_, '_>,
+        ctx: Ctx<'_, '_>,
     ) -> NoteKind {
         if !node.state.is_in_doubt() || node.outcome().is_some() {
-            return self.answer_inquiry(node, from, turn);
+            return self.answer_inquiry(node, from, ctx);
         }
         if node.was_down {
-            return NoteKind::DoesNotCount;
+            return NoteKind::Abstained;
         }
         if node.is_backup_coordinator && node.id < from {
-            return NoteKind::ComesFirst;
+            return NoteKind::HasPriority;
         }
         node.is_backup_coordinator = false;
-        turn.cancel_timer(Timer::Answers);
-        turn.cancel_timer(Timer::Patience);
+        ctx.cancel_timer(Timer::ResponseDeadline);
+        ctx.cancel_timer(Timer::Timeout);
         // If a majority is required, the new coordinator may also block, possibly forever.
         let timer = match self.0.require_majority {
-            true => Timer::Again,
-            false => Timer::Patience,
+            true => Timer::Retry,
+            false => Timer::Timeout,
         };
-        turn.set_timer(timer, self.participant_timeout());
-        turn.send(from, Message::Answer(node.state));
-        NoteKind::Says(node.state)
+        ctx.set_timer(timer, self.participant_timeout());
+        ctx.send(from, Message::StateResponse(node.state));
+        NoteKind::InquiryAnswered(node.state)
     }
 
     /// Handles a pre-commit from the coordinator or a backup coordinator.
@@ -63,13 +63,13 @@ impl TwoPhaseCommit {
         &self,
         node: &mut Node,
         from: NodeId,
-        turn: Ctx<'_, '_>,
+        ctx: Ctx<'_, '_>,
     ) -> NoteKind {
         if !node.state.is_in_doubt() || node.outcome().is_some() {
-            return self.answer_inquiry(node, from, turn);
+            return self.answer_inquiry(node, from, ctx);
         }
         node.coordinator = from;
-        self.write_record(node, TxnState::PreCommitted, true, Reason::Told, turn)
+        self.write_record(node, TxnState::PreCommitted, true, Reason::Requested, ctx)
     }
 
     /// Records that a participant has flushed its pre-commit.
@@ -82,16 +82,16 @@ impl TwoPhaseCommit {
         if node.is_backup_coordinator {
             node.peer_states.insert(from, state);
         }
-        NoteKind::KnowsThat
+        NoteKind::Ignored
     }
 
     /// Decides the outcome as backup coordinator once every live node has responded.
-    pub(super) fn decide_as_backup(&self, node: &mut Node, turn: Ctx<'_, '_>) -> NoteKind {
+    pub(super) fn decide_as_backup(&self, node: &mut Node, ctx: Ctx<'_, '_>) -> NoteKind {
         let reachable = node.peer_states.len() + 1;
         if !self.0.has_quorum(reachable) {
             node.is_backup_coordinator = false;
-            turn.set_timer(Timer::Again, self.retry_delay());
-            return NoteKind::TooFew(reachable);
+            ctx.set_timer(Timer::Retry, self.retry_delay());
+            return NoteKind::NoMajority(reachable);
         }
         let unresponsive: Vec<NodeId> = self
             .other_databases(node)
@@ -106,8 +106,8 @@ impl TwoPhaseCommit {
                 node,
                 TxnState::Aborted,
                 forced,
-                Reason::NobodyKnew(unresponsive),
-                turn,
+                Reason::NonePreCommitted(unresponsive),
+                ctx,
             );
         }
         let only_prepared: Vec<NodeId> = node
@@ -121,18 +121,18 @@ impl TwoPhaseCommit {
                 node,
                 TxnState::Committed,
                 true,
-                Reason::SomebodyKnew(unresponsive),
-                turn,
+                Reason::SomePreCommitted(unresponsive),
+                ctx,
             );
         }
         node.state = TxnState::PreCommitted;
         for other in &only_prepared {
             // A node that does not acknowledge must have crashed in the meantime.
             node.peer_states.remove(other);
-            turn.send(*other, Message::PreCommit);
+            ctx.send(*other, Message::PreCommit);
         }
         let timeout = self.0.round_trip.plus(self.0.flush_latency).plus(SLACK);
-        turn.set_timer(Timer::Answers, timeout);
-        NoteKind::PassesOn(only_prepared)
+        ctx.set_timer(Timer::ResponseDeadline, timeout);
+        NoteKind::BackupPreCommitSent(only_prepared)
     }
 }

@@ -74,7 +74,7 @@ fn rows_stay_locked_until_coordinator_restarts() {
         let expected = [
             (10, 15, LockState::Preparing),
             (15, 315, LockState::InDoubt),
-            (315, 320, LockState::Ending),
+            (315, 320, LockState::Finishing),
         ];
         assert_eq!(held, expected, "{}", history.transcript());
         assert_eq!(

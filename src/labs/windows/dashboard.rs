@@ -57,7 +57,7 @@ pub fn rows(params: &Params, scores: &[Score], panes: &[Pane]) -> Vec<Row> {
 fn batch_sums(params: &Params, scores: &[Score]) -> Vec<(Span, i64)> {
     let mut sums: Vec<(Span, i64)> = Vec::new();
     for score in scores {
-        for assigned in params.assign_windows(score.happened) {
+        for assigned in params.assign_windows(score.event_time) {
             let parts = sums.extract_if(.., |(span, _)| params.should_merge(*span, assigned));
             let merged = parts.fold((assigned, score.points), |(span, sum), (part, points)| {
                 (span.union(part), sum + points)

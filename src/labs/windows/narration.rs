@@ -12,19 +12,23 @@ pub(super) fn describe_event(params: &Params, event: &Event) -> String {
     let at = format_hms(event.at);
     let mut text = match event.cause {
         EventKind::Arrival(score) => {
-            let dispositions: Vec<String> = event.fates.iter().map(describe_disposition).collect();
-            let happened = format_hms(score.happened);
+            let dispositions: Vec<String> = event
+                .dispositions
+                .iter()
+                .map(describe_disposition)
+                .collect();
+            let event_time = format_hms(score.event_time);
             format!(
-                "At {at}, the {} from {happened} arrives: it {}.",
+                "At {at}, the {} from {event_time} arrives: it {}.",
                 score.points,
                 join_names(&dispositions)
             )
         }
-        EventKind::Guess(_) => format!("At {at}, the heuristic updates its estimate."),
-        EventKind::Minute => format!("At {at}, the one-minute early trigger fires."),
+        EventKind::HeuristicWatermark(_) => format!("At {at}, the heuristic updates its estimate."),
+        EventKind::EarlyTrigger => format!("At {at}, the one-minute early trigger fires."),
         EventKind::End => format!("At {at}, the stream ends."),
     };
-    if let Some(watermark) = event.mark.filter(|_| event.cause != EventKind::End) {
+    if let Some(watermark) = event.watermark.filter(|_| event.cause != EventKind::End) {
         text += &format!(" The watermark advances to {}.", format_hms(watermark));
     }
     for pane in &event.panes {
@@ -77,15 +81,15 @@ pub(super) fn describe_dashboard(world: &Windows) -> String {
 /// Returns the last score to arrive in an on-time pane, if a score from a later window overtook it
 /// and nothing was dropped.
 fn straggler(world: &Windows, pane: &Pane) -> Option<Score> {
-    let counted = world.scores_where(|disposition| disposition == Some(Disposition::InTime));
+    let counted = world.scores_where(|disposition| disposition == Some(Disposition::OnTime));
     let Span { from, to } = pane.span;
     let in_window = counted
         .iter()
-        .filter(|score| (from..to).contains(&score.happened) && score.arrives <= pane.at);
-    let last = in_window.max_by_key(|score| score.arrives)?;
+        .filter(|score| (from..to).contains(&score.event_time) && score.processing_time <= pane.at);
+    let last = in_window.max_by_key(|score| score.processing_time)?;
     let is_overtaken = counted
         .iter()
-        .any(|other| other.happened >= to && other.arrives < last.arrives);
+        .any(|other| other.event_time >= to && other.processing_time < last.processing_time);
     (is_overtaken && pane.timing == Timing::OnTime && world.dropped().is_empty()).then_some(*last)
 }
 
@@ -101,8 +105,8 @@ fn describe_dropped(world: &Windows) -> Option<String> {
 fn describe_disposition((span, disposition): &(Span, Disposition)) -> String {
     let name = span.name();
     match disposition {
-        Disposition::InTime => format!("counts toward {name}"),
-        Disposition::Corrects => format!("is late for {name}, which still accepts corrections"),
+        Disposition::OnTime => format!("counts toward {name}"),
+        Disposition::Late => format!("is late for {name}, which still accepts corrections"),
         Disposition::Dropped => format!("is dropped because {name} has expired"),
     }
 }

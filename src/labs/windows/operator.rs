@@ -43,9 +43,11 @@ pub struct Pane {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Disposition {
     /// Its window was still open.
-    InTime,
+    #[serde(rename = "InTime")]
+    OnTime,
     /// Its window was closed but still retained, so it caused a correction.
-    Corrects,
+    #[serde(rename = "Corrects")]
+    Late,
     /// Its window had expired.
     Dropped,
 }
@@ -99,7 +101,7 @@ impl Operator {
         score: Score,
         assigned: Span,
     ) -> (Span, Disposition) {
-        let now = score.arrives;
+        let now = score.processing_time;
         let expiry_threshold = self.watermark().saturating_sub(params.allowed_lateness);
         let should_merge = |window: &Window| {
             window.merged_at.is_none()
@@ -139,10 +141,10 @@ impl Operator {
         self.windows.retain(|window| window.span != span);
         self.windows.push(merged);
         if span.to > self.watermark() {
-            return (span, Disposition::InTime);
+            return (span, Disposition::OnTime);
         }
         self.fire(params, now, Timing::Late, |window| window.span == span);
-        (span, Disposition::Corrects)
+        (span, Disposition::Late)
     }
 
     /// Advances the watermark and closes the windows it passes. The watermark never moves backward.

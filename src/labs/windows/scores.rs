@@ -18,9 +18,11 @@ pub struct Score {
     /// The number of points.
     pub points: i64,
     /// The event time.
-    pub happened: i64,
+    #[serde(rename = "happened")]
+    pub event_time: i64,
     /// The processing time.
-    pub arrives: i64,
+    #[serde(rename = "arrives")]
+    pub processing_time: i64,
 }
 
 /// A half-open interval of event time.
@@ -72,10 +74,10 @@ pub fn all(offline: i64) -> [Score; 9] {
         (8, 446, 519),
         (1, 466, 540),
     ]
-    .map(|(points, happened, arrives)| Score {
+    .map(|(points, event_time, processing_time)| Score {
         points,
-        happened,
-        arrives,
+        event_time,
+        processing_time,
     })
 }
 

@@ -15,7 +15,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("early-and-right", 
     .solution("dashboard=adds;lateness=300s;accumulation=discarding")
     .lesson("A result can be early and eventually correct if the producer and consumer agree on what a correction means. When windows merge, the old results must also be retracted.")
     .follow_up("sessions")
-    .check(judge_early_and_correct)];
+    .check(check_early_and_correct)];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
     Prediction::new("kept-for-three-minutes", Metric::FirstWindow.id())
@@ -30,7 +30,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
         .explanation("A merged session is a new window with a different start or end. It overwrites nothing, so 5, 7, and 22 remain next to the 36 that includes them."),
 ];
 
-fn judge_early_and_correct(outcome: &Outcome<'_>) -> Result<(), String> {
+fn check_early_and_correct(outcome: &Outcome<'_>) -> Result<(), String> {
     let params = Params::from_config(&outcome.run.config);
     let is_unchanged =
         params.dashboard_adds && params.kind == WindowKind::Tumbling && params.size == 120;

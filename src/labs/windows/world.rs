@@ -29,9 +29,11 @@ pub enum EventKind {
     /// A score arrives.
     Arrival(Score),
     /// The heuristic now estimates that nothing older than this event time will arrive.
-    Guess(i64),
+    #[serde(rename = "Guess")]
+    HeuristicWatermark(i64),
     /// The early trigger fires, one minute after a score arrived.
-    Minute,
+    #[serde(rename = "Minute")]
+    EarlyTrigger,
     /// The stream ends.
     End,
 }
@@ -44,9 +46,11 @@ pub struct Event {
     /// The input that caused it.
     pub cause: EventKind,
     /// The arriving score's windows and how it was handled in each.
-    pub fates: Vec<(Span, Disposition)>,
+    #[serde(rename = "fates")]
+    pub dispositions: Vec<(Span, Disposition)>,
     /// The new watermark, if it advanced.
-    pub mark: Option<i64>,
+    #[serde(rename = "mark")]
+    pub watermark: Option<i64>,
     /// The panes emitted.
     pub panes: Vec<Pane>,
 }
@@ -119,13 +123,16 @@ impl Windows {
     /// advances it.
     fn on_arrival(&mut self, score: Score) -> Vec<(Span, Disposition)> {
         let mut dispositions = Vec::new();
-        for assigned in self.params.assign_windows(score.happened) {
+        for assigned in self.params.assign_windows(score.event_time) {
             let (span, disposition) = self.operator.process(&self.params, score, assigned);
             self.assignments.push((score, span, disposition));
             dispositions.push((span, disposition));
         }
-        if self.params.early_results && score.arrives + EARLY_TRIGGER_DELAY < END_TIME {
-            self.schedule(score.arrives + EARLY_TRIGGER_DELAY, EventKind::Minute);
+        if self.params.early_results && score.processing_time + EARLY_TRIGGER_DELAY < END_TIME {
+            self.schedule(
+                score.processing_time + EARLY_TRIGGER_DELAY,
+                EventKind::EarlyTrigger,
+            );
         }
         dispositions
     }
@@ -134,16 +141,16 @@ impl Windows {
     fn watermark_after(&self, cause: EventKind) -> Option<i64> {
         let source_time = match (cause, self.params.watermark_source) {
             (EventKind::End, _) => return Some(FINAL_WATERMARK),
-            (EventKind::Guess(time), _) => time,
-            (EventKind::Arrival(score), WatermarkSource::Latest) => score.happened,
+            (EventKind::HeuristicWatermark(time), _) => time,
+            (EventKind::Arrival(score), WatermarkSource::Latest) => score.event_time,
             (EventKind::Arrival(score), WatermarkSource::Perfect) => {
                 let in_flight = self.scores_where(|disposition| disposition.is_none());
                 in_flight
                     .iter()
-                    .map(|pending| pending.happened)
-                    .fold(score.arrives, i64::min)
+                    .map(|pending| pending.event_time)
+                    .fold(score.processing_time, i64::min)
             }
-            (EventKind::Arrival(_), WatermarkSource::Heuristic) | (EventKind::Minute, _) => {
+            (EventKind::Arrival(_), WatermarkSource::Heuristic) | (EventKind::EarlyTrigger, _) => {
                 return None;
             }
         };
@@ -168,11 +175,11 @@ impl World for Windows {
             queue: Queue::new(),
         };
         for score in scores::all(world.params.offline_delay) {
-            world.schedule(score.arrives, EventKind::Arrival(score));
+            world.schedule(score.processing_time, EventKind::Arrival(score));
         }
         if world.params.watermark_source == WatermarkSource::Heuristic {
             for (at, time) in HEURISTIC_WATERMARK {
-                world.schedule(at, EventKind::Guess(time));
+                world.schedule(at, EventKind::HeuristicWatermark(time));
             }
         }
         world.schedule(END_TIME, EventKind::End);
@@ -187,16 +194,17 @@ impl World for Windows {
         &mut self.queue
     }
 
-    fn handle(&mut self, cause: EventKind, _duty: EventClass) -> Option<Event> {
+    fn handle(&mut self, cause: EventKind, _class: EventClass) -> Option<Event> {
         let (at, pane_count) = (self.now(), self.operator.panes.len());
-        let mut fates = Vec::new();
+        let mut dispositions = Vec::new();
         match cause {
-            EventKind::Arrival(score) => fates = self.on_arrival(score),
-            EventKind::Minute => self.operator.fire_early(&self.params, at),
-            EventKind::Guess(_) | EventKind::End => {}
+            EventKind::Arrival(score) => dispositions = self.on_arrival(score),
+            EventKind::EarlyTrigger => self.operator.fire_early(&self.params, at),
+            EventKind::HeuristicWatermark(_) | EventKind::End => {}
         }
-        let mark = self.watermark_after(cause);
-        let mark = mark.filter(|mark| self.operator.advance(&self.params, at, *mark));
+        let watermark = self.watermark_after(cause);
+        let watermark =
+            watermark.filter(|watermark| self.operator.advance(&self.params, at, *watermark));
         let panes: Vec<Pane> = self
             .operator
             .panes
@@ -204,11 +212,11 @@ impl World for Windows {
             .skip(pane_count)
             .copied()
             .collect();
-        (cause != EventKind::Minute || !panes.is_empty()).then_some(Event {
+        (cause != EventKind::EarlyTrigger || !panes.is_empty()).then_some(Event {
             at,
             cause,
-            fates,
-            mark,
+            dispositions,
+            watermark,
             panes,
         })
     }
@@ -219,7 +227,7 @@ impl World for Windows {
 
     fn importance(&self, event: &Event) -> Importance {
         if event
-            .fates
+            .dispositions
             .iter()
             .any(|(_, disposition)| *disposition == Disposition::Dropped)
         {
@@ -267,10 +275,12 @@ impl World for Windows {
 /// The lab's invariants.
 const INVARIANTS: &[Property<Windows>] = &[
     Property::new("all-count", "Every score counts")
-        .promise("No score arrives after its window has expired.")
+        .description("No score arrives after its window has expired.")
         .check(no_scores_dropped),
     Property::new("ends-right", "Final results are correct")
-        .promise("When the stream ends, the dashboard matches a batch computation over all scores.")
+        .description(
+            "When the stream ends, the dashboard matches a batch computation over all scores.",
+        )
         .check(final_results_correct),
 ];
 

@@ -12,7 +12,7 @@ use hb_book::{Contents, QuestionCard};
 use hb_kit::panels::share::{CopyState, CopyStatus};
 use hb_kit::site::run_url::{extract_run, lab_id};
 use hb_kit::site::{clock, study_store};
-use hb_study::{MOST_PREPARED, Meeting, format_iso_date, is_valid_run, pluralize};
+use hb_study::{MAX_MEETING_ITEMS, Meeting, format_iso_date, is_valid_run, pluralize};
 
 /// Meetings default to a Thursday at least a few days away.
 const THURSDAY: i64 = 0;
@@ -56,14 +56,14 @@ fn next_thursday(today: i64) -> String {
 
 /// Returns whether `list` is full and doesn't already contain `name`.
 fn is_full(list: &[String], name: &str) -> bool {
-    list.len() >= MOST_PREPARED && !list.iter().any(|item| item == name)
+    list.len() >= MAX_MEETING_ITEMS && !list.iter().any(|item| item == name)
 }
 
 /// Adds `name` to `list`, or removes it if present. Nothing is added to a full list.
 fn toggle(list: &mut Vec<String>, name: &str) {
     let prev_len = list.len();
     list.retain(|item| item != name);
-    if list.len() == prev_len && prev_len < MOST_PREPARED {
+    if list.len() == prev_len && prev_len < MAX_MEETING_ITEMS {
         list.push(name.to_owned());
     }
 }
@@ -72,7 +72,7 @@ fn toggle(list: &mut Vec<String>, name: &str) {
 fn section_heading(verb: &str, count: usize, noun: &str) -> String {
     match count {
         0 => format!("{verb}: nothing yet"),
-        MOST_PREPARED => format!("{verb}: {} (maximum)", pluralize(count, noun)),
+        MAX_MEETING_ITEMS => format!("{verb}: {} (maximum)", pluralize(count, noun)),
         count => format!("{verb}: {}", pluralize(count, noun)),
     }
 }
@@ -162,7 +162,7 @@ fn question_checkbox(card: &QuestionCard, meeting: RwSignal<Meeting>) -> impl In
             />
             // Show the full prompt, since its opening alone doesn't convey the question.
             <span>
-                <HtmlBlock markup=card.ask.clone() class="group-ask" />
+                <HtmlBlock markup=card.prompt.clone() class="group-ask" />
                 <span class="muted">{level_label(card.level)}</span>
             </span>
         </label>
@@ -220,7 +220,7 @@ fn parse_runs(text: &str, contents: &Contents) -> (Vec<String>, usize) {
                     .any(|card| lab == Some(card.slug.as_str()))
         };
         match run.filter(is_known) {
-            Some(run) if runs.len() < MOST_PREPARED => runs.push(run),
+            Some(run) if runs.len() < MAX_MEETING_ITEMS => runs.push(run),
             _ => invalid += 1,
         }
     }
@@ -295,11 +295,11 @@ mod tests {
 
     #[test]
     fn full_list_rejects_new_items() {
-        let mut list: Vec<_> = (0..MOST_PREPARED).map(|i| i.to_string()).collect();
+        let mut list: Vec<_> = (0..MAX_MEETING_ITEMS).map(|i| i.to_string()).collect();
         assert!(is_full(&list, "new"));
         assert!(!is_full(&list, "3"));
         toggle(&mut list, "new");
-        assert_eq!(list.len(), MOST_PREPARED);
+        assert_eq!(list.len(), MAX_MEETING_ITEMS);
         assert_eq!(
             section_heading("Read", list.len(), "chapter"),
             "Read: 12 chapters (maximum)"

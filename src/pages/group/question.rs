@@ -47,7 +47,7 @@ pub fn GroupQuestion(card: QuestionCard) -> impl IntoView {
                 {card.title}
                 <span class="muted">{move || grade().map(|grade| format!(" {}", grade_label(grade)))}</span>
             </summary>
-            <HtmlBlock markup=card.ask class="asked" />
+            <HtmlBlock markup=card.prompt class="asked" />
             <label class="group-field">
                 <span>"A short answer to share with the group"</span>
                 <textarea rows="3" maxlength=MAX_RESPONSE_CHARS.to_string() prop:value=saved_text on:change=on_change></textarea>

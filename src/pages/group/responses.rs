@@ -86,7 +86,10 @@ fn ImportForm() -> impl IntoView {
         spawn_local(async move {
             let mut texts = Vec::new();
             for file in selected {
-                #[expect(clippy::cast_precision_loss, reason = "a round limit")]
+                #[expect(
+                    clippy::cast_precision_loss,
+                    reason = "the limit is exactly representable"
+                )]
                 let is_within_limit = file.size() <= MAX_DOCUMENT_BYTES as f64;
                 let text = if is_within_limit {
                     browser::read_file_text(&file).await

@@ -77,7 +77,7 @@ fn TimedQuestion(interview: Interview, index: usize, card: QuestionCard) -> impl
         elapsed.set_value(clock::now().saturating_sub(started_at) / 1_000);
         is_revealed.set(true);
     };
-    let (id, chapter, level, prompt) = (card.id, card.chapter, card.level, card.ask);
+    let (id, chapter, level, prompt) = (card.id, card.chapter, card.level, card.prompt);
     let question = id.clone();
     let on_grade = Callback::new(move |grade| {
         let notes = notes.get_untracked().map(|notes| notes.value());

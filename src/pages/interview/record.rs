@@ -103,7 +103,7 @@ mod tests {
             chapter: "replication".to_owned(),
             level: Level::Senior,
             concepts: vec![concept.to_owned(), "quorum".to_owned()],
-            ask: Markup::default(),
+            prompt: Markup::default(),
         };
         let term = |id: &str| (id.to_owned(), id.to_uppercase());
         QuestionBank {

@@ -117,7 +117,7 @@ mod tests {
                 Level::Staff
             },
             concepts: Vec::new(),
-            ask: Markup::default(),
+            prompt: Markup::default(),
         };
         (0..12).map(card).collect()
     }

@@ -56,8 +56,8 @@ pub fn ReviewCard(
             let front = view! { <p class="review-ask">"What does this term mean?"</p> <p class="review-term">{term}</p> };
             view! { {front} <CardBack text is_revealed on_grade /> }.into_any()
         }
-        CardFace::Question { ask, short } => {
-            let front = view! { <p class="review-ask">"Answer out loud in two or three sentences."</p> <HtmlBlock markup=ask /> };
+        CardFace::Question { prompt, short } => {
+            let front = view! { <p class="review-ask">"Answer out loud in two or three sentences."</p> <HtmlBlock markup=prompt /> };
             view! { {front} <CardBack text=short is_revealed on_grade /> }.into_any()
         }
         CardFace::Run(run) => {
@@ -261,12 +261,12 @@ mod tests {
     fn shuffle_preserves_options() {
         let option = |text: &str| QuizOption {
             text: Markup(Some(text.to_owned())),
-            right: text == "b",
-            why: Markup::default(),
+            is_correct: text == "b",
+            explanation: Markup::default(),
         };
         let quiz = Quiz {
             id: "q".into(),
-            ask: Markup::default(),
+            prompt: Markup::default(),
             options: ["a", "b", "c"].map(option).to_vec(),
         };
         let mut orders = std::collections::BTreeSet::new();

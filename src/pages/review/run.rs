@@ -34,14 +34,16 @@ pub fn RunCard(
     let body = NodeRef::<Div>::new();
     let guess = RwSignal::new(None::<i64>);
     let engine = RwSignal::new(None::<Result<MetricResult, LoadFailure>>);
-    let DrillTemplate { lab, picture, .. } = run.clone();
+    let DrillTemplate {
+        lab, visualization, ..
+    } = run.clone();
     let drill = run.instantiate(seed);
     let full_run = format!("{lab};{};at=end", drill.run);
     let (shows_prefix, initial_html) = (!drill.at.is_empty(), prompt_html(&lab, &drill));
     if shows_prefix {
         mount_lab(body, lab.clone());
     }
-    let (question, explanation) = (drill.ask.clone(), drill.why.clone());
+    let (question, explanation) = (drill.prompt.clone(), drill.explanation.clone());
     let options = options(&drill, guess, engine);
     let drill = StoredValue::new(drill);
     query_engine(body, guess, engine, drill);
@@ -71,7 +73,7 @@ pub fn RunCard(
         move || drill.with_value(|drill| explain_mistake(drill, guess.get()?, engine.get()));
     let full_figure = move || {
         let params = drill.with_value(|drill| drill.run.clone());
-        view! { <RunFigure lab=lab.clone() params picture=picture.clone() /> }
+        view! { <RunFigure lab=lab.clone() params visualization=visualization.clone() /> }
     };
     view! {
         <div class="review-run" class:review-told=shows_prefix node_ref=body inner_html=initial_html></div>
@@ -90,19 +92,16 @@ pub fn RunCard(
 /// Returns the HTML shown before answering: the start of the run, or a hidden element.
 fn prompt_html(lab: &str, drill: &DrillInstance) -> String {
     let DrillInstance {
-        run,
-        at,
-        metric: probe,
-        ..
+        run, at, metric, ..
     } = drill;
     if at.is_empty() {
-        return text::hidden_run(lab, run, probe);
+        return text::hidden_run(lab, run, metric);
     }
     let figure = Figure {
-        is_told: true,
+        events_only: true,
         ..Figure::default()
     };
-    text::run_placeholder(lab, &format!("{run};at={at}"), probe, &figure)
+    text::run_placeholder(lab, &format!("{run};at={at}"), metric, &figure)
 }
 
 /// Renders the options, highlighting the correct one once it is known.
@@ -140,10 +139,10 @@ fn explain_mistake(drill: &DrillInstance, guess: i64, engine: EngineResult) -> O
 
 /// The complete run, rendered as a lab figure.
 #[component]
-fn RunFigure(lab: String, params: String, picture: String) -> impl IntoView {
+fn RunFigure(lab: String, params: String, visualization: String) -> impl IntoView {
     let element = NodeRef::<Div>::new();
     let figure = Figure {
-        picture,
+        visualization,
         ..Figure::default()
     };
     let html = text::run_placeholder(&lab, &format!("{params};at=end"), "", &figure);
@@ -226,9 +225,9 @@ mod tests {
             run: "n=3;seed=7".to_owned(),
             at: String::new(),
             metric: "moved".to_owned(),
-            ask: "How many?".to_owned(),
+            prompt: "How many?".to_owned(),
             answers: [(200, "Too few."), (800, "Too many.")].map(answer).to_vec(),
-            why: String::new(),
+            explanation: String::new(),
         }
     }
 

@@ -109,7 +109,7 @@ fn reveal(target: &SearchTarget) -> Option<()> {
 /// A block of text and the query words it contains.
 type BlockMatch = (Element, BTreeSet<String>);
 
-/// Finds the words in the section starting at `place` if it is a heading, or else inside it.
+/// Finds the words in the section starting at `start` if it is a heading, or else inside it.
 fn find_matches(start: &Element, query_words: &[String]) -> (Array, Vec<BlockMatch>) {
     let ranges = Array::new();
     let mut blocks: Vec<BlockMatch> = Vec::new();

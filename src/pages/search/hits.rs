@@ -84,8 +84,8 @@ fn HitView(
             });
         }
     };
-    let context = (!hit.of.is_empty())
-        .then(|| view! { <span class="search-of">{highlighted(hit.of)}</span> });
+    let context = (!hit.parent.is_empty())
+        .then(|| view! { <span class="search-of">{highlighted(hit.parent)}</span> });
     view! {
         <a
             class="search-hit"
@@ -93,7 +93,7 @@ fn HitView(
             tabindex="-1"
             id=option_id(index)
             aria-selected=move || is_active().to_string()
-            href=hit.address
+            href=hit.url
             on:click=on_click
         >
             <span class="search-title">{highlighted(hit.title)}</span>

@@ -254,9 +254,9 @@ mod tests {
 
     fn sample_results(total: usize, shown: usize, is_partial: bool) -> SearchResults {
         let hit = |number: usize| Hit {
-            address: number.to_string(),
+            url: number.to_string(),
             title: Vec::new(),
-            of: Vec::new(),
+            parent: Vec::new(),
             sentence: Vec::new(),
             words: Vec::new(),
         };

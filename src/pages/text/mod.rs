@@ -118,12 +118,12 @@ fn lab_link(block: &LabBlock) -> Html {
 pub fn figure_config(figure: &LiveFigure) -> Figure {
     Figure {
         id: figure.id.clone(),
-        picture: figure.shows.clone(),
-        knobs: figure.knobs.clone(),
-        plays: figure.plays,
-        again: figure.again,
-        press: figure.press.clone(),
-        is_told: false,
+        visualization: figure.visualization.clone(),
+        controls: figure.controls.clone(),
+        has_playback: figure.has_playback,
+        can_reseed: figure.can_reseed,
+        click_action: figure.click_action.clone(),
+        events_only: false,
     }
 }
 
@@ -153,7 +153,7 @@ pub fn live_figure(figure: &LiveFigure) -> Html {
     let config = serde_json::to_string(&figure_config(figure)).unwrap_or_default();
     html! {
         div.lab-frame.live-frame id=(figure.id) {
-            (mount_point(&figure.lab, &figure.run, Some(&config), &figure.picture))
+            (mount_point(&figure.lab, &figure.run, Some(&config), &figure.html))
         }
     }
 }
@@ -198,14 +198,14 @@ mod tests {
     }
 
     fn quiz() -> Quiz {
-        let option = |text: &str, right| QuizOption {
+        let option = |text: &str, is_correct| QuizOption {
             text: markup(text),
-            right,
-            why: markup("<p>Because.</p>"),
+            is_correct,
+            explanation: markup("<p>Because.</p>"),
         };
         Quiz {
             id: "who".into(),
-            ask: markup("<p>Who?</p>"),
+            prompt: markup("<p>Who?</p>"),
             options: vec![option("<em>A</em>", false), option("B", true)],
         }
     }
@@ -218,7 +218,7 @@ mod tests {
             authors: "A & B".into(),
             title: "<script>".into(),
             year: 1978,
-            place: "C".into(),
+            venue: "C".into(),
             url: "https://a.org/?x=\"y".into(),
             read_for: "all".into(),
         };
@@ -283,12 +283,12 @@ mod tests {
             id: "q".into(),
             level: Level::Senior,
             concepts: Vec::new(),
-            ask: markup("<p>Ask</p>"),
+            prompt: markup("<p>Ask</p>"),
             short: markup("<p>Short</p>"),
             full: markup("<p>Full</p>"),
             mistakes: markup("<p>Wrong</p>"),
             follow_ups: vec![FollowUp {
-                ask: markup("More?"),
+                prompt: markup("More?"),
                 answer: markup("Less."),
             }],
             proof: None,

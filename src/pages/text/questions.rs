@@ -25,7 +25,7 @@ fn collapsed_question(question: &Question) -> Html {
         details.question id=(question.id) {
             summary {
                 span.level { (level_label(question.level)) }
-                div { (raw_html(&question.ask)) }
+                div { (raw_html(&question.prompt)) }
             }
             (full_answer(question, false))
             p {
@@ -70,7 +70,7 @@ fn follow_ups(question: &Question) -> Html {
     html! {
         @for follow_up in &question.follow_ups {
             details.next-question {
-                summary { (raw_html(&follow_up.ask)) }
+                summary { (raw_html(&follow_up.prompt)) }
                 p { (raw_html(&follow_up.answer)) }
             }
         }
@@ -92,7 +92,7 @@ fn full_answer(question: &Question, is_standalone: bool) -> Html {
             @if is_standalone {
                 (follow_ups(question))
             } @else {
-                ul { @for follow_up in &question.follow_ups { li { (raw_html(&follow_up.ask)) } } }
+                ul { @for follow_up in &question.follow_ups { li { (raw_html(&follow_up.prompt)) } } }
             }
             @if let Some(url) = &question.proof {
                 p { a.run-link href=(WatchMode::Until.append_to(url)) { "See it in the lab" } }

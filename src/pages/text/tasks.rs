@@ -16,7 +16,7 @@ pub fn quiz(quiz: &Quiz) -> Html {
         section.quiz id=(quiz.id) role="group" aria-label="Quiz" {
             p.block-title { "Check your understanding" }
             fieldset {
-                legend { (raw_html(&quiz.ask)) }
+                legend { (raw_html(&quiz.prompt)) }
                 @for option in &quiz.options { (quiz_option(option, &name)) }
             }
             p.visually-hidden role="status" {}
@@ -25,7 +25,7 @@ pub fn quiz(quiz: &Quiz) -> Html {
 }
 
 fn quiz_option(option: &QuizOption, name: &str) -> Html {
-    let (class, verdict) = if option.right {
+    let (class, verdict) = if option.is_correct {
         ("option-right", "Correct.")
     } else {
         ("option-wrong", "Not quite.")
@@ -38,7 +38,7 @@ fn quiz_option(option: &QuizOption, name: &str) -> Html {
             }
             div.why {
                 p.verdict { (verdict) }
-                (raw_html(&option.why))
+                (raw_html(&option.explanation))
             }
         }
     }
@@ -50,17 +50,17 @@ pub fn predict(predict: &Predict) -> Html {
     let name = format!("predict-{}", predict.id);
     html! {
         section.predict id=(predict.id) role="group" aria-label="Prediction"
-            data-lab=(predict.lab) data-opens=(predict.run) data-probe=(predict.probe) {
+            data-lab=(predict.lab) data-opens=(predict.run) data-probe=(predict.metric) {
             p.block-title { "Predict, then run" }
             fieldset {
-                legend { (raw_html(&predict.ask)) }
+                legend { (raw_html(&predict.prompt)) }
                 @for option in &predict.options { (predict_option(option, &name)) }
             }
             p.verdict role="status" {}
             div.explain hidden {
-                (raw_html(&predict.explain))
-                @if !predict.address.is_empty() {
-                    p { a.run-link href=(WatchMode::From.append_to(&predict.address)) { "Watch the run" } }
+                (raw_html(&predict.explanation))
+                @if !predict.url.is_empty() {
+                    p { a.run-link href=(WatchMode::From.append_to(&predict.url)) { "Watch the run" } }
                 }
             }
         }

@@ -14,7 +14,10 @@ const SAVE_FAILED: &str =
 
 /// Merges a file and returns messages describing the result.
 pub async fn import_file(file: &web_sys::File) -> Vec<String> {
-    #[expect(clippy::cast_precision_loss, reason = "a round limit")]
+    #[expect(
+        clippy::cast_precision_loss,
+        reason = "the limit is exactly representable"
+    )]
     let is_too_large = file.size() > MAX_DOCUMENT_BYTES as f64;
     if is_too_large {
         return vec![rejection_message(

@@ -142,7 +142,7 @@ fn chapter_row(card: &ChapterCard) -> impl IntoView + use<> {
     let url = chapter_url(slug);
     let (position, sections, is_read) = study_store::with_untracked(|doc| {
         (
-            doc.places.get(slug).cloned(),
+            doc.positions.get(slug).cloned(),
             doc.sections_read(slug),
             doc.is_read(slug),
         )
@@ -177,7 +177,7 @@ fn humanize(id: &str) -> String {
 
 /// Returns whether a chapter has any saved progress.
 fn has_progress(doc: &Document, chapter: &str) -> bool {
-    doc.places.get(chapter).is_some()
+    doc.positions.get(chapter).is_some()
         || doc.chapters.get(chapter).is_some()
         || doc.sections_read(chapter) > 0
 }

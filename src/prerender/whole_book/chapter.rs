@@ -105,19 +105,19 @@ impl Tasks<'_> {
 
     fn quiz(&mut self, quiz: &Quiz) -> String {
         let explanations = quiz.options.iter().zip('a'..).map(|(option, letter)| {
-            let verdict = if option.right {
+            let verdict = if option.is_correct {
                 "Correct."
             } else {
                 "Not quite."
             };
             format!(
                 "<li{}><p><strong>{letter}) {verdict}</strong></p> {}</li>",
-                if option.right {
+                if option.is_correct {
                     " class=\"is-right\""
                 } else {
                     ""
                 },
-                html_of(&option.why)
+                html_of(&option.explanation)
             )
         });
         let answer = format!("<ul>{}</ul>", explanations.collect::<String>());
@@ -128,21 +128,21 @@ impl Tasks<'_> {
             "Check your understanding",
             &quiz.id,
             &name,
-            html_of(&quiz.ask),
+            html_of(&quiz.prompt),
             texts,
             self.slug,
         )
     }
 
     fn predict(&mut self, predict: &Predict) -> String {
-        let number = Labs.metric(&predict.lab, &predict.run, &predict.probe);
+        let number = Labs.metric(&predict.lab, &predict.run, &predict.metric);
         let options = predict.options.iter().zip('a'..);
         let correct = options
             .filter(|(option, _)| number.as_ref().is_ok_and(|number| option.value == *number))
             .map(|(_, letter)| {
                 format!("<p><strong>{letter})</strong> This is what happens in the simulation.</p>")
             });
-        let run = match predict.address.as_str() {
+        let run = match predict.url.as_str() {
             "" => String::new(),
             url => format!(
                 "<p class=\"on-paper-link\">Watch the run: <a class=\"run-link\" href=\"{0}\"><span class=\"address\">{0}</span></a></p>",
@@ -152,7 +152,7 @@ impl Tasks<'_> {
         let answer = format!(
             "{}{}{run}",
             correct.collect::<String>(),
-            html_of(&predict.explain)
+            html_of(&predict.explanation)
         );
         let name = self.add_answer(&predict.id, &answer);
         let texts = predict.options.iter().map(|option| html_of(&option.text));
@@ -161,7 +161,7 @@ impl Tasks<'_> {
             "Predict, then run",
             &predict.id,
             &name,
-            html_of(&predict.ask),
+            html_of(&predict.prompt),
             texts,
             self.slug,
         )
@@ -183,7 +183,7 @@ fn task_html<'a>(
     title: &str,
     task: &str,
     name: &str,
-    ask: &str,
+    prompt: &str,
     options: impl Iterator<Item = &'a str>,
     slug: &str,
 ) -> String {
@@ -191,7 +191,7 @@ fn task_html<'a>(
     let answer = link(&id(slug, &format!("{task}-answer")));
     format!(
         "<section class=\"{class}\" id=\"{task}\" aria-label=\"{title}\"><p class=\"block-title\">{title} \
-         <a href=\"{answer}\">{name}</a></p>{ask}<ol class=\"book-options\">{options}</ol></section>"
+         <a href=\"{answer}\">{name}</a></p>{prompt}<ol class=\"book-options\">{options}</ol></section>"
     )
 }
 
@@ -205,19 +205,19 @@ fn exercise_html(exercise: &Exercise) -> String {
     )
 }
 
-fn question_html(question_html: &Question) -> String {
-    let follow_ups: String = question_html
+fn question_html(question: &Question) -> String {
+    let follow_ups: String = question
         .follow_ups
         .iter()
         .map(|follow_up| {
             format!(
                 "<li><p><em>{}</em></p><p>{}</p></li>",
-                html_of(&follow_up.ask),
+                html_of(&follow_up.prompt),
                 html_of(&follow_up.answer)
             )
         })
         .collect();
-    let proof = question_html.proof.as_ref().map(|url| {
+    let proof = question.proof.as_ref().map(|url| {
         format!(
             "<p class=\"on-paper-link\">See it in the lab: <a class=\"run-link\" href=\"{0}\"><span class=\"address\">{0}</span></a></p>",
             escape(url)
@@ -227,12 +227,12 @@ fn question_html(question_html: &Question) -> String {
         "<div class=\"question\" id=\"{}\"><div class=\"asked\"><p class=\"block-title\">{}</p>{}</div>\
          <div class=\"answer\"><h4>Short answer</h4>{}<h4>Full answer</h4>{}<h4>Common mistakes</h4>{}\
          <h4>Follow-up questions</h4><ul>{follow_ups}</ul>{}</div></div>",
-        question_html.id,
-        level_label(question_html.level),
-        html_of(&question_html.ask),
-        html_of(&question_html.short),
-        html_of(&question_html.full),
-        html_of(&question_html.mistakes),
+        question.id,
+        level_label(question.level),
+        html_of(&question.prompt),
+        html_of(&question.short),
+        html_of(&question.full),
+        html_of(&question.mistakes),
         proof.unwrap_or_default()
     )
 }

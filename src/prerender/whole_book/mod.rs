@@ -178,7 +178,7 @@ fn source_list(sources: &[Source]) -> String {
                 escape(&source.authors),
                 escape(&source.url),
                 escape(&source.title),
-                escape(&source.place),
+                escape(&source.venue),
                 source.year
             )
         })

@@ -34,7 +34,7 @@ pub struct Job {
     /// The base run, as a link that includes the lab ID.
     pub run: String,
     /// The kind of batch to run.
-    pub work: JobKind,
+    pub kind: JobKind,
 }
 
 /// The kind of batch a job runs.
@@ -49,9 +49,9 @@ pub enum JobKind {
         sweep: Option<String>,
     },
     /// Runs the lab's custom experiment. See [`crate::Lab::experiment`].
-    Study,
+    Experiment,
     /// Searches for an invariant violation, starting at the run's cursor.
-    Search {
+    ModelCheck {
         /// The ID of the invariant to check, or `None` to check all of them.
         property: Option<String>,
         /// The bounds on the search.
@@ -75,11 +75,11 @@ pub enum Report {
         total: u64,
     },
     /// The results so far.
-    Figures {
+    Results {
         /// The job ID.
         id: u64,
         /// The results.
-        figures: BatchResults,
+        results: BatchResults,
     },
     /// The job is complete and its final results have been sent.
     Finished(u64),
@@ -88,7 +88,7 @@ pub enum Report {
         /// The job ID, if the request had one.
         id: Option<u64>,
         /// One or two sentences that explain the problem and how to fix it.
-        why: String,
+        reason: String,
     },
 }
 
@@ -105,7 +105,7 @@ impl Request {
     pub fn from_json(text: &str) -> Result<Self, Report> {
         serde_json::from_str(text).map_err(|error| Report::Failed {
             id: None,
-            why: format!("Couldn’t parse the batch request ({error}); reload the page."),
+            reason: format!("Couldn’t parse the batch request ({error}); reload the page."),
         })
     }
 }
@@ -125,7 +125,7 @@ impl Report {
     pub fn job_id(&self) -> Option<u64> {
         match self {
             Self::Ready => None,
-            Self::Progress { id, .. } | Self::Figures { id, .. } | Self::Finished(id) => Some(*id),
+            Self::Progress { id, .. } | Self::Results { id, .. } | Self::Finished(id) => Some(*id),
             Self::Failed { id, .. } => *id,
         }
     }
@@ -138,8 +138,8 @@ impl Job {
     /// Returns a message that explains why the job is invalid and how to fix it.
     pub fn create_batch(&self, labs: &[&'static Lab]) -> Result<Box<dyn Batch>, String> {
         let base = parse_run(&self.run, labs)?;
-        match &self.work {
-            JobKind::Study => base
+        match &self.kind {
+            JobKind::Experiment => base
                 .lab
                 .experiment
                 .map(|experiment| experiment(&base))
@@ -149,7 +149,7 @@ impl Job {
                         base.lab.id
                     )
                 }),
-            JobKind::Search { property, limits } => {
+            JobKind::ModelCheck { property, limits } => {
                 match ModelCheckJob::new(&base, property.as_deref(), *limits) {
                     Some(job) => Ok(Box::new(job)),
                     None => Err(format!(

@@ -56,8 +56,8 @@ impl Batch for ModelCheckJob {
         let outcome = match self.checker.status() {
             CheckStatus::Searching => ModelCheckOutcome::Searching,
             CheckStatus::Holds => ModelCheckOutcome::Holds,
-            CheckStatus::Inconclusive => ModelCheckOutcome::GaveUp,
-            CheckStatus::Violated(counterexample) => ModelCheckOutcome::Broken {
+            CheckStatus::Inconclusive => ModelCheckOutcome::Inconclusive,
+            CheckStatus::Violated(counterexample) => ModelCheckOutcome::Violated {
                 property: counterexample.property.to_owned(),
                 sentence: counterexample.description.clone(),
                 steps: counterexample.steps as u64,
@@ -66,7 +66,7 @@ impl Batch for ModelCheckJob {
         };
         BatchResults {
             runs: self.states_checked,
-            hunted: Some(Box::new(ModelCheckProgress {
+            model_check: Some(Box::new(ModelCheckProgress {
                 states: self.checker.states() as u64,
                 depth: self.checker.depth() as u64,
                 covered: self.checker.covered_depth() as u64,
@@ -105,7 +105,7 @@ mod tests {
     fn result_is_independent_of_slice_size() {
         let unsliced = run_check(("wait", 1), u64::MAX);
         assert_eq!(unsliced, run_check(("wait", 1), 7));
-        let progress = unsliced.hunted.unwrap();
+        let progress = unsliced.model_check.unwrap();
         assert_eq!(
             (progress.states, progress.outcome),
             (10_209, ModelCheckOutcome::Holds)
@@ -114,8 +114,8 @@ mod tests {
 
     #[test]
     fn counterexample_includes_run_link() {
-        let ModelCheckOutcome::Broken { run, steps, .. } =
-            run_check(("wait", 0), 1).hunted.unwrap().outcome
+        let ModelCheckOutcome::Violated { run, steps, .. } =
+            run_check(("wait", 0), 1).model_check.unwrap().outcome
         else {
             panic!("nothing was found");
         };

@@ -13,7 +13,8 @@ pub struct BatchResults {
     pub tables: Vec<Table>,
     /// The model checker's progress, if the batch is a model check.
     #[serde(default)]
-    pub hunted: Option<Box<ModelCheckProgress>>,
+    #[serde(rename = "hunted")]
+    pub model_check: Option<Box<ModelCheckProgress>>,
 }
 
 /// The progress of a search for an invariant violation.
@@ -38,9 +39,9 @@ pub enum ModelCheckOutcome {
     /// Every invariant holds in every state within the limits.
     Holds,
     /// The state limit was reached without finding a violation.
-    GaveUp,
+    Inconclusive,
     /// An invariant can be violated.
-    Broken {
+    Violated {
         /// The invariant's ID.
         property: String,
         /// A description of the violation.
@@ -64,7 +65,8 @@ pub struct Plot {
     /// Whether the x-axis is logarithmic.
     pub log_x: bool,
     /// Whether x values are integers. If so, the bin from 3 to 5 contains 3 and 4.
-    pub whole: bool,
+    #[serde(rename = "whole")]
+    pub integer_x: bool,
     /// Tick labels for a categorical x-axis. For example, a sweep over wall, Lamport, and hybrid
     /// clocks has labels at 0, 1, and 2. If not empty, these replace the numeric ticks.
     pub names: Vec<(f64, String)>,

@@ -70,7 +70,7 @@ impl JobRunner {
             .create_batch(&self.labs)
             .map_err(|reason| Report::Failed {
                 id: Some(job.id),
-                why: reason,
+                reason,
             })?;
         self.sizer.reset();
         self.current = Some(ActiveJob {
@@ -127,9 +127,9 @@ impl ActiveJob {
         }
         let interval = RESULTS_INTERVAL_MS.max(self.results_cost * RESULTS_COST_FACTOR);
         if finished || now - self.last_results_at >= interval {
-            reports.push(Report::Figures {
+            reports.push(Report::Results {
                 id,
-                figures: self.batch.results(),
+                results: self.batch.results(),
             });
             self.last_results_at = clock();
             self.results_cost = self.last_results_at - now;
@@ -180,7 +180,7 @@ impl SliceSizer {
     clippy::cast_possible_truncation,
     clippy::cast_sign_loss,
     clippy::cast_precision_loss,
-    reason = "a rough number of runs; the cast back goes to the nearest end"
+    reason = "the run count is an estimate, and the cast saturates"
 )]
 fn scaled(runs: u64, factor: f64) -> u64 {
     (runs as f64 * factor) as u64
@@ -196,7 +196,10 @@ mod tests {
         for _ in 0..10 {
             // Ten million runs per second.
             let elapsed = scaled(sizer.runs(), 1.0e-4);
-            #[expect(clippy::cast_precision_loss, reason = "a few milliseconds")]
+            #[expect(
+                clippy::cast_precision_loss,
+                reason = "the duration is a few milliseconds"
+            )]
             sizer.record(elapsed as f64);
         }
         assert!((200_000..=400_000).contains(&sizer.runs()), "{sizer:?}");

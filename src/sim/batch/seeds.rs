@@ -117,21 +117,21 @@ impl SeedBatch {
                 run: self.nearest_run(0, index, quantile.value),
             }
         });
-        let whole = sample.values().iter().all(|value| value.fract() == 0.0);
+        let integer_x = sample.values().iter().all(|value| value.fract() == 0.0);
         Plot {
-            whole,
-            bins: self.bins(index, &sample, whole),
+            integer_x,
+            bins: self.bins(index, &sample, integer_x),
             marks: marks.into(),
             ..empty
         }
     }
 
-    /// Returns equal-width bins from the minimum to the maximum, omitting empty ones. If `whole` is
+    /// Returns equal-width bins from the minimum to the maximum, omitting empty ones. If `integer_x` is
     /// set, their edges are integers.
-    fn bins(&self, metric: usize, sample: &Sample, whole: bool) -> Vec<Bin> {
+    fn bins(&self, metric: usize, sample: &Sample, integer_x: bool) -> Vec<Bin> {
         let range = sample.max() - sample.min();
         // Bins exclude their upper edge, so together they must span more than the range.
-        let width = if whole || range == 0.0 {
+        let width = if integer_x || range == 0.0 {
             (range / MAX_BINS).floor() + 1.0
         } else {
             range / (MAX_BINS - 0.5)
@@ -282,7 +282,7 @@ impl Batch for SeedBatch {
             runs: self.done,
             plots,
             tables,
-            hunted: None,
+            model_check: None,
         }
     }
 }

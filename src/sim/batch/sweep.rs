@@ -105,7 +105,7 @@ fn spaced_indices(count: i64, max_values: i64) -> impl Iterator<Item = i64> {
 
 #[expect(
     clippy::cast_precision_loss,
-    reason = "a place on an axis; beyond 2^53 it need not be exact"
+    reason = "axis positions need not be exact above 2^53"
 )]
 fn to_f64(value: i64) -> f64 {
     value as f64

@@ -144,7 +144,7 @@ impl<P: Protocol> ModelChecker<P> {
         let mut sums = Vec::new();
         interner.sums(&first, &mut sums);
         let mut seen = VisitedSet::new();
-        seen.insert(canonical(&sums).plus(Fingerprint::of(&BudgetUsed::default())));
+        seen.insert(canonical(&sums).plus(Fingerprint::from_value(&BudgetUsed::default())));
         Self {
             base,
             limits,
@@ -212,7 +212,7 @@ impl<P: Protocol> ModelChecker<P> {
             let budget = if spent == info.spent {
                 info.budget
             } else {
-                Fingerprint::of(&spent)
+                Fingerprint::from_value(&spent)
             };
             scratch.candidates.push(Candidate {
                 from,
@@ -291,7 +291,7 @@ impl<P: Protocol> ModelChecker<P> {
 
     /// Expands a step into actions. With persistent messages, a delivery leaves a copy in flight.
     fn actions(&self, step: Action) -> impl Iterator<Item = Action> + use<P> {
-        let is_persistent = self.limits.kept && step.kind == faults::DELIVER.id;
+        let is_persistent = self.limits.redelivery && step.kind == faults::DELIVER.id;
         let copy = is_persistent.then_some(Action {
             at: Micros(step.at.0.saturating_sub(1)),
             kind: faults::DUPLICATE.id,

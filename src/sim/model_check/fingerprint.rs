@@ -11,7 +11,7 @@ impl Fingerprint {
         Self(h1, h2)
     }
 
-    pub(super) fn of(value: &impl Hash) -> Self {
+    pub(super) fn from_value(value: &impl Hash) -> Self {
         let mut hasher = StableHasher(0x9E37_79B9_7F4A_7C15, 0xC2B2_AE3D_27D4_EB4F);
         value.hash(&mut hasher);
         hasher.fingerprint()

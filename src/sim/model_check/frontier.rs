@@ -38,7 +38,7 @@ impl Level {
         self.infos.push(StateInfo {
             end: self.parts.len(),
             spent,
-            budget: Fingerprint::of(&spent),
+            budget: Fingerprint::from_value(&spent),
             trail_index,
         });
     }

@@ -90,7 +90,7 @@ impl<P: Protocol> StateInterner<P> {
             node_count,
             requests: request_indices::<P>(),
             limits,
-            in_order: cluster.network().is_fifo() && !limits.kept,
+            in_order: cluster.network().is_fifo() && !limits.redelivery,
         }
     }
 
@@ -114,10 +114,10 @@ impl<P: Protocol> StateInterner<P> {
         // A node's timers are distinct, so the sum of their fingerprints identifies the set.
         let timers = member.timers.iter();
         let timers = timers.fold(Fingerprint::default(), |sum, (timer, _)| {
-            sum.plus(Fingerprint::of(timer))
+            sum.plus(Fingerprint::from_value(timer))
         });
         let fingerprint_as =
-            |node, state: &P::Node| Fingerprint::of(&(node, state, member.status, timers));
+            |node, state: &P::Node| Fingerprint::from_value(&(node, state, member.status, timers));
         let fingerprint = fingerprint_as(node, &member.state);
         let next = to_id(self.nodes.len());
         let id = *self.ids.entry(fingerprint).or_insert(next);
@@ -139,7 +139,7 @@ impl<P: Protocol> StateInterner<P> {
 
     fn intern_message(&mut self, envelope: &Envelope<P>) -> u32 {
         let link = (envelope.from, envelope.to);
-        let fingerprint = Fingerprint::of(&(link, &envelope.message));
+        let fingerprint = Fingerprint::from_value(&(link, &envelope.message));
         let next = to_id(self.messages.len());
         let id = *self.ids.entry(fingerprint).or_insert(next);
         if id == next {
@@ -148,16 +148,16 @@ impl<P: Protocol> StateInterner<P> {
             self.message_fingerprints.extend(others.map(|permutation| {
                 let mut message = envelope.message.clone();
                 P::permute_message(&mut message, permutation);
-                Fingerprint::of(&(
+                Fingerprint::from_value(&(
                     (permutation.apply(link.0), permutation.apply(link.1)),
                     &message,
                 ))
             }));
             self.messages.push(Arc::new(Envelope {
                 id: next + 1,
-                copy: false,
+                is_duplicate: false,
                 lost: None,
-                waits: false,
+                is_waiting: false,
                 ..envelope.clone()
             }));
         }
@@ -266,7 +266,7 @@ impl<P: Protocol> StateInterner<P> {
         Outcome {
             node: (index, before, after),
             removed: match step {
-                Step::Deliver(part) if !self.limits.kept => Some(part),
+                Step::Deliver(part) if !self.limits.redelivery => Some(part),
                 Step::Drop(part) => Some(part),
                 _ => None,
             },
@@ -326,7 +326,7 @@ impl<P: Protocol> StateInterner<P> {
         }
         for sent in &outcome.sent {
             let mut messages = next.iter().skip(self.node_count);
-            if !(self.limits.kept && messages.any(|other| other == sent)) {
+            if !(self.limits.redelivery && messages.any(|other| other == sent)) {
                 next.push(*sent);
             }
         }
@@ -390,7 +390,7 @@ impl<P: Protocol> StateInterner<P> {
         }
         for (index, sent) in outcome.sent.iter().enumerate() {
             let (earlier, _) = outcome.sent.split_at(index);
-            if self.limits.kept && (messages.contains(sent) || earlier.contains(sent)) {
+            if self.limits.redelivery && (messages.contains(sent) || earlier.contains(sent)) {
                 continue;
             }
             let before = self.count_on_link(messages, *sent) + self.count_on_link(earlier, *sent);
@@ -437,7 +437,7 @@ impl<P: Protocol> StateInterner<P> {
 /// Returns the nodes that are interchangeable for the rest of the search.
 fn symmetric_nodes<P: Protocol>(cluster: &Cluster<P>, limits: Limits) -> Vec<NodeId> {
     let can_reduce =
-        limits.alike && limits.requests == 0 && cluster.network().blocked_links().is_empty();
+        limits.symmetry && limits.requests == 0 && cluster.network().blocked_links().is_empty();
     let symmetric = if can_reduce {
         P::symmetric_nodes(cluster)
     } else {

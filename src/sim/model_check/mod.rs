@@ -39,10 +39,10 @@ pub struct Limits {
     pub requests: u8,
     /// Whether messages are persistent: once sent, they can be delivered at any time and any number
     /// of times. This matches specifications that model messages as a grow-only set.
-    pub kept: bool,
+    pub redelivery: bool,
     /// Whether to apply symmetry reduction. It takes effect only if the protocol has [symmetric
     /// nodes](super::protocol::Protocol::symmetric_nodes) and no requests are allowed.
-    pub alike: bool,
+    pub symmetry: bool,
 }
 
 impl Limits {
@@ -54,8 +54,8 @@ impl Limits {
         duplicates: 0,
         crashes: 1,
         requests: 2,
-        kept: false,
-        alike: true,
+        redelivery: false,
+        symmetry: true,
     };
 
     /// No faults or requests, and bounded only by memory. Used for specifications.
@@ -64,7 +64,7 @@ impl Limits {
         duplicates: 0,
         crashes: 0,
         requests: 0,
-        kept: false,
+        redelivery: false,
         ..Self::MAX
     };
 
@@ -76,8 +76,8 @@ impl Limits {
         duplicates: 5,
         crashes: 5,
         requests: 5,
-        kept: true,
-        alike: true,
+        redelivery: true,
+        symmetry: true,
     };
 
     /// Clamps each limit to [`Limits::MAX`].
@@ -90,8 +90,8 @@ impl Limits {
             duplicates: self.duplicates.min(Self::MAX.duplicates),
             crashes: self.crashes.min(Self::MAX.crashes),
             requests: self.requests.min(Self::MAX.requests),
-            kept: self.kept,
-            alike: self.alike,
+            redelivery: self.redelivery,
+            symmetry: self.symmetry,
         }
     }
 }

@@ -95,7 +95,7 @@ pub fn enabled_steps<P: Protocol>(
 ) -> Vec<Step<P::Timer>> {
     let mut steps = Vec::new();
     let members = cluster.members().iter().map(|member| &**member);
-    let messages = distinct_messages(cluster, limits.kept);
+    let messages = distinct_messages(cluster, limits.redelivery);
     let messages = messages.iter().map(|envelope| (envelope.id, envelope.to));
     let requests = request_indices::<P>();
     add_steps::<P>(&mut steps, members, messages, spent, (limits, &*requests));

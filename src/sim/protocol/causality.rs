@@ -25,8 +25,8 @@ fn timestamp_events<P: Protocol>(
         let node = entry.event.node;
         if node == 0
             || matches!(
-                entry.event.what,
-                EventKind::Lost(..) | EventKind::Refused(_)
+                entry.event.kind,
+                EventKind::Lost(..) | EventKind::Rejected(_)
             )
         {
             continue;
@@ -35,7 +35,7 @@ fn timestamp_events<P: Protocol>(
         let Some(clock) = clocks.get_mut(index) else {
             continue;
         };
-        let sender_clock = match &entry.event.what {
+        let sender_clock = match &entry.event.kind {
             EventKind::Received(envelope) => send_clocks.get(&(envelope.from, envelope.sent)),
             _ => None,
         };

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use super::context::{Context, Effects};
-use super::event::{DropReason, Event, EventKind, refused};
+use super::event::{DropReason, Event, EventKind, rejected};
 use super::network::Network;
 use super::node::{Member, Status, get_member_mut};
 use super::scheduler::{HeldEvents, Scheduler};
@@ -66,13 +66,14 @@ pub struct Envelope<P: Protocol> {
     /// The time it was sent.
     pub sent: Micros,
     /// Whether this is a duplicate.
-    pub copy: bool,
+    #[serde(rename = "copy")]
+    pub is_duplicate: bool,
     /// Why the message will be lost, if it will be. Decided at send time.
     #[serde(skip)]
     pub lost: Option<DropReason>,
     /// Whether the message has reached its recipient and is waiting for it to resume.
     #[serde(skip)]
-    pub waits: bool,
+    pub is_waiting: bool,
     /// The payload.
     pub message: P::Message,
 }
@@ -85,9 +86,9 @@ impl<P: Protocol> Envelope<P> {
             from,
             to,
             sent: Micros::ZERO,
-            copy: false,
+            is_duplicate: false,
             lost: None,
-            waits: false,
+            is_waiting: false,
             message,
         }
     }
@@ -156,7 +157,7 @@ impl<P: Protocol> Cluster<P> {
     /// the queue is empty.
     pub fn step(&mut self) -> Option<Micros> {
         let (at, scheduled, class) = self.scheduler.queue.pop()?;
-        if let Some(EventKind::Received(envelope)) = self.last.take().map(|event| event.what) {
+        if let Some(EventKind::Received(envelope)) = self.last.take().map(|event| event.kind) {
             self.effects.spare.push(envelope);
         }
         self.dispatch(scheduled, class);
@@ -247,7 +248,7 @@ impl<P: Protocol> Cluster<P> {
         let (now, count) = (self.now(), self.node_count());
         let event = self.last.insert(Event {
             node,
-            what: kind,
+            kind,
             note: None,
         });
         let Some(member) = get_member_mut(&mut self.members, node) else {
@@ -316,7 +317,7 @@ impl<P: Protocol> Cluster<P> {
         if let Some(at) = delivery.duplicate_at {
             let copy = Envelope {
                 id: self.next_id(),
-                copy: true,
+                is_duplicate: true,
                 ..(*envelope).clone()
             };
             self.schedule(at, Scheduled::Message(Arc::new(copy)), class);
@@ -335,7 +336,7 @@ impl<P: Protocol> Cluster<P> {
                 let note = self.start_node(node, class);
                 self.last = note.map(|note| Event {
                     node,
-                    what: EventKind::Started,
+                    kind: EventKind::Started,
                     note: Some(note),
                 });
             }
@@ -344,7 +345,7 @@ impl<P: Protocol> Cluster<P> {
             Scheduled::Fault(fault) => {
                 let event = self.inject(&fault);
                 // The user may have injected the same fault already, making this one a no-op.
-                self.last = event.filter(|event| !matches!(event.what, EventKind::Refused(_)));
+                self.last = event.filter(|event| !matches!(event.kind, EventKind::Rejected(_)));
             }
         }
     }
@@ -358,7 +359,7 @@ impl<P: Protocol> Cluster<P> {
     fn deliver(&mut self, mut envelope: Arc<Envelope<P>>, class: EventClass) {
         self.last = None;
         let (from, to) = (envelope.from, envelope.to);
-        let reachable = envelope.waits || self.network.can_reach(from, to);
+        let reachable = envelope.is_waiting || self.network.can_reach(from, to);
         let Some(status) = self.member(to).map(|member| member.status) else {
             return;
         };
@@ -367,7 +368,7 @@ impl<P: Protocol> Cluster<P> {
             (None, false, _) => DropReason::Partition,
             (None, true, Status::Crashed) => DropReason::Down,
             (None, true, Status::Paused) => {
-                Arc::make_mut(&mut envelope).waits = true;
+                Arc::make_mut(&mut envelope).is_waiting = true;
                 let envelope = Scheduled::Message(envelope);
                 self.scheduler.waiting.push((to, envelope, class));
                 return;
@@ -387,7 +388,7 @@ impl<P: Protocol> Cluster<P> {
         };
         self.last = Some(Event {
             node: to,
-            what: EventKind::Lost(envelope, reason),
+            kind: EventKind::Lost(envelope, reason),
             note: None,
         });
     }
@@ -420,10 +421,12 @@ impl<P: Protocol> Cluster<P> {
         let node = P::route_action(self, action);
         match self.member(node)?.status {
             Status::Up => {}
-            Status::Paused => return Some(refused(node, "the node is paused, so nothing happens")),
-            Status::Crashed => return Some(refused(node, "the node is down, so nothing happens")),
+            Status::Paused => {
+                return Some(rejected(node, "the node is paused, so nothing happens"));
+            }
+            Status::Crashed => return Some(rejected(node, "the node is down, so nothing happens")),
         }
-        let (sent, kind) = (self.messages, EventKind::Asked(action.kind));
+        let (sent, kind) = (self.messages, EventKind::Action(action.kind));
         self.run_handler(
             node,
             EventClass::Foreground,
@@ -438,7 +441,7 @@ impl<P: Protocol> Cluster<P> {
         Some(if had_effect {
             event
         } else {
-            refused(node, "the action has no effect")
+            rejected(node, "the action has no effect")
         })
     }
 
@@ -556,7 +559,7 @@ impl<P: Protocol> World for Cluster<P> {
 
     fn importance(&self, event: &Event<P>) -> Importance {
         match &event.note {
-            _ if event.what.is_fault() => Importance::Fault,
+            _ if event.kind.is_fault() => Importance::Fault,
             _ if self.protocol.is_routine_event(event) => Importance::Routine,
             Some(note) if self.protocol.is_milestone(note) => Importance::Milestone,
             Some(note) if self.protocol.is_setback(note) => Importance::Setback,

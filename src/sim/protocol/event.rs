@@ -14,7 +14,8 @@ pub struct Event<P: Protocol> {
     /// The node involved, or 0 if the event doesn't belong to a single node.
     pub node: NodeId,
     /// The kind of event.
-    pub what: EventKind<P>,
+    #[serde(rename = "what")]
+    pub kind: EventKind<P>,
     /// The handler's record of what it did and why.
     pub note: Option<P::Note>,
 }
@@ -35,11 +36,13 @@ pub enum EventKind<P: Protocol> {
     /// A timer fired.
     Timer(P::Timer),
     /// The user triggered a lab-specific action on the node.
-    Asked(&'static str),
+    #[serde(rename = "Asked")]
+    Action(&'static str),
     /// The node crashed.
     Crashed {
         /// Whether its in-memory state survived.
-        kept: bool,
+        #[serde(rename = "kept")]
+        kept_memory: bool,
     },
     /// The node restarted.
     Restarted,
@@ -63,20 +66,24 @@ pub enum EventKind<P: Protocol> {
         one_way: bool,
     },
     /// The link from the first node to the second was blocked.
-    Cut(NodeId, NodeId),
+    #[serde(rename = "Cut")]
+    LinkBlocked(NodeId, NodeId),
     /// The link between two nodes was restored.
-    Mended {
+    #[serde(rename = "Mended")]
+    LinkRestored {
         /// The two nodes.
         between: (NodeId, NodeId),
         /// Whether the network is now fully connected.
-        is_whole: bool,
+        #[serde(rename = "is_whole")]
+        is_healed: bool,
     },
     /// A set of nodes was reconnected to the rest.
     Rejoined {
         /// A bitmask of the nodes, where bit 0 is n1.
         side: u64,
         /// Whether the network is now fully connected.
-        is_whole: bool,
+        #[serde(rename = "is_whole")]
+        is_healed: bool,
     },
     /// All links were restored.
     Healed,
@@ -85,7 +92,8 @@ pub enum EventKind<P: Protocol> {
     /// Events run automatically again.
     Released,
     /// The reader's action was rejected. The reason is narration, so it is not serialized.
-    Refused(#[serde(skip)] &'static str),
+    #[serde(rename = "Refused")]
+    Rejected(#[serde(skip)] &'static str),
 }
 
 impl<P: Protocol> EventKind<P> {
@@ -98,21 +106,21 @@ impl<P: Protocol> EventKind<P> {
             | Self::Resumed(_)
             | Self::Skewed(_)
             | Self::Partitioned { .. }
-            | Self::Cut(..)
-            | Self::Mended { .. }
+            | Self::LinkBlocked(..)
+            | Self::LinkRestored { .. }
             | Self::Rejoined { .. }
             | Self::Healed => true,
             Self::Started
             | Self::Received(_)
             | Self::Lost(..)
             | Self::Timer(_)
-            | Self::Asked(_)
+            | Self::Action(_)
             | Self::Delayed(..)
             | Self::Duplicated(..)
             | Self::Reordered(..)
             | Self::Held
             | Self::Released
-            | Self::Refused(_) => false,
+            | Self::Rejected(_) => false,
         }
     }
 }
@@ -128,7 +136,8 @@ pub enum DropReason {
     /// The network dropped it.
     Network,
     /// The user dropped it.
-    Dropped,
+    #[serde(rename = "Dropped")]
+    Injected,
     /// A partition blocked it.
     Partition,
     /// The recipient was down.
@@ -136,10 +145,10 @@ pub enum DropReason {
 }
 
 /// Creates an event that explains why an action had no effect.
-pub(super) fn refused<P: Protocol>(node: NodeId, reason: &'static str) -> Event<P> {
+pub(super) fn rejected<P: Protocol>(node: NodeId, reason: &'static str) -> Event<P> {
     Event {
         node,
-        what: EventKind::Refused(reason),
+        kind: EventKind::Rejected(reason),
         note: None,
     }
 }
@@ -163,12 +172,16 @@ impl<P: Protocol> Event<P> {
         let name = |node: NodeId| protocol.name(node);
         let me = name(self.node);
         let text = |envelope: &Envelope<P>| protocol.label(&envelope.message).text;
-        Some(match &self.what {
-            EventKind::Started | EventKind::Asked(_) => return None,
+        Some(match &self.kind {
+            EventKind::Started | EventKind::Action(_) => return None,
             // An unnamed timer is internal work, so the note says it all.
             EventKind::Timer(timer) if protocol.timer_label(*timer).is_empty() => return None,
             EventKind::Received(envelope) => {
-                let copy = if envelope.copy { "a duplicate of " } else { "" };
+                let copy = if envelope.is_duplicate {
+                    "a duplicate of "
+                } else {
+                    ""
+                };
                 format!(
                     "{me} receives {copy}{} from {}",
                     text(envelope),
@@ -181,16 +194,16 @@ impl<P: Protocol> Event<P> {
                 name(envelope.from),
                 match reason {
                     DropReason::Network => "the network dropped it".to_owned(),
-                    DropReason::Dropped => "you dropped it".to_owned(),
+                    DropReason::Injected => "you dropped it".to_owned(),
                     DropReason::Partition => "the partition blocked it".to_owned(),
                     DropReason::Down => format!("{me} is down"),
                 }
             ),
             EventKind::Timer(timer) => format!("{me}: {} expires", protocol.timer_label(*timer)),
-            EventKind::Crashed { kept: false } => {
+            EventKind::Crashed { kept_memory: false } => {
                 format!("{me} crashes and loses its in-memory state")
             }
-            EventKind::Crashed { kept: true } => {
+            EventKind::Crashed { kept_memory: true } => {
                 format!("{me} crashes but keeps its in-memory state")
             }
             EventKind::Restarted => format!("{me} restarts"),
@@ -220,27 +233,27 @@ impl<P: Protocol> Event<P> {
                     format!("a network partition separates {names} from the other nodes")
                 }
             }
-            EventKind::Cut(from, to) => {
+            EventKind::LinkBlocked(from, to) => {
                 format!("the link from {} to {} goes down", name(*from), name(*to))
             }
-            EventKind::Mended {
+            EventKind::LinkRestored {
                 between: (a, b),
-                is_whole,
+                is_healed,
             } => format!(
                 "the link between {} and {} is restored{}",
                 name(*a),
                 name(*b),
-                healed_suffix(*is_whole)
+                healed_suffix(*is_healed)
             ),
-            EventKind::Rejoined { side, is_whole } => format!(
+            EventKind::Rejoined { side, is_healed } => format!(
                 "the links between {} and the other nodes are restored{}",
                 format_nodes(*side, name),
-                healed_suffix(*is_whole)
+                healed_suffix(*is_healed)
             ),
             EventKind::Healed => "the network is fully healed".to_owned(),
             EventKind::Held => "events are on hold until you trigger them".to_owned(),
             EventKind::Released => "held events are released".to_owned(),
-            EventKind::Refused(reason) => (*reason).to_owned(),
+            EventKind::Rejected(reason) => (*reason).to_owned(),
         })
     }
 }
@@ -251,8 +264,8 @@ fn format_nodes(side: u64, name: impl Fn(NodeId) -> String) -> String {
     nodes.map(name).collect::<Vec<_>>().join(", ")
 }
 
-fn healed_suffix(is_whole: bool) -> &'static str {
-    if is_whole {
+fn healed_suffix(is_healed: bool) -> &'static str {
+    if is_healed {
         "; the network is fully healed"
     } else {
         ""

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::cluster::{Cluster, Envelope, Scheduled};
-use super::event::{DropReason, Event, EventKind, refused};
+use super::event::{DropReason, Event, EventKind, rejected};
 use super::node::Status;
 use super::scheduler::HeldEvents;
 use super::{NodeId, Protocol};
@@ -27,9 +27,9 @@ impl<P: Protocol> Cluster<P> {
         let Some(event) = trial.inject(action) else {
             return false;
         };
-        match event.what {
-            EventKind::Refused(_) => false,
-            EventKind::Asked(_) => {
+        match event.kind {
+            EventKind::Rejected(_) => false,
+            EventKind::Action(_) => {
                 let node = event.node;
                 let (before, after) = (self.member(node), trial.member(node));
                 trial.messages_sent() > self.messages_sent()
@@ -44,31 +44,31 @@ impl<P: Protocol> Cluster<P> {
         let status = self.member(node)?.status;
         let event_kind = match (action.kind, status) {
             ("crash", Status::Crashed) | ("crash-keep", Status::Crashed) => {
-                return Some(refused(node, "the node is already down"));
+                return Some(rejected(node, "the node is already down"));
             }
             ("crash", _) => self.crash(node, false),
             ("crash-keep", _) => self.crash(node, true),
             ("restart", Status::Crashed) => return self.restart(node),
-            ("restart", _) => return Some(refused(node, "the node is already up")),
+            ("restart", _) => return Some(rejected(node, "the node is already up")),
             ("pause", Status::Up) => {
                 self.member_mut(node)?.status = Status::Paused;
                 EventKind::Paused
             }
-            ("pause", _) => return Some(refused(node, "the node is not running")),
+            ("pause", _) => return Some(rejected(node, "the node is not running")),
             ("resume", Status::Paused) => self.resume(node)?,
-            ("resume", _) => return Some(refused(node, "the node is not paused")),
+            ("resume", _) => return Some(rejected(node, "the node is not paused")),
             ("skew", _) => {
                 let now = self.now();
                 self.member_mut(node)?.clock.jump(now, action.amount);
                 EventKind::Skewed(action.amount)
             }
             ("fire", Status::Up) => return self.force_timer(node, action.amount),
-            ("fire", _) => return Some(refused(node, "the node is not running")),
+            ("fire", _) => return Some(rejected(node, "the node is not running")),
             _ => return self.handle_lab_action(action),
         };
         Some(Event {
             node,
-            what: event_kind,
+            kind: event_kind,
             note: None,
         })
     }
@@ -94,7 +94,9 @@ impl<P: Protocol> Cluster<P> {
         if let Some(member) = self.member_mut(node) {
             member.status = Status::Crashed;
         }
-        EventKind::Crashed { kept: keep_memory }
+        EventKind::Crashed {
+            kept_memory: keep_memory,
+        }
     }
 
     fn restart(&mut self, node: NodeId) -> Option<Event<P>> {
@@ -102,7 +104,7 @@ impl<P: Protocol> Cluster<P> {
         let note = self.start_node(node, EventClass::Foreground);
         Some(Event {
             node,
-            what: EventKind::Restarted,
+            kind: EventKind::Restarted,
             note,
         })
     }
@@ -136,7 +138,7 @@ impl<P: Protocol> Cluster<P> {
         let timer =
             index.and_then(|index| self.members().get(usize::from(node) - 1)?.timers.get(index));
         let Some(timer) = timer.map(|(timer, _)| *timer) else {
-            return Some(refused(node, "the node has no such timer"));
+            return Some(rejected(node, "the node has no such timer"));
         };
         self.cancel_timer(node, timer);
         self.dispatch_now(Scheduled::Timer(node, timer))
@@ -144,14 +146,14 @@ impl<P: Protocol> Cluster<P> {
 
     fn inject_at_message(&mut self, id: u32, action: &Action) -> Event<P> {
         let Some((at, mut envelope, class)) = self.take_message(id) else {
-            return refused(0, "that message is not in flight");
+            return rejected(0, "that message is not in flight");
         };
         let now = self.now();
         let event_kind = match action.kind {
             "drop" => {
                 return Event {
                     node: envelope.to,
-                    what: EventKind::Lost(envelope, DropReason::Dropped),
+                    kind: EventKind::Lost(envelope, DropReason::Injected),
                     note: None,
                 };
             }
@@ -159,7 +161,9 @@ impl<P: Protocol> Cluster<P> {
                 Arc::make_mut(&mut envelope).lost = None;
                 return self
                     .dispatch_now(Scheduled::Message(envelope))
-                    .unwrap_or_else(|| refused(0, "the message is queued until its node resumes"));
+                    .unwrap_or_else(|| {
+                        rejected(0, "the message is queued until its node resumes")
+                    });
             }
             "delay" => {
                 let delay = Micros::from_signed(action.amount);
@@ -169,7 +173,7 @@ impl<P: Protocol> Cluster<P> {
             "duplicate" => {
                 let copy = Envelope {
                     id: self.next_id(),
-                    copy: true,
+                    is_duplicate: true,
                     lost: None,
                     ..(*envelope).clone()
                 };
@@ -182,12 +186,12 @@ impl<P: Protocol> Cluster<P> {
             "reorder" => return self.reorder(at, envelope, class),
             _ => {
                 self.schedule(at, Scheduled::Message(envelope), class);
-                return refused(0, "the action has no effect");
+                return rejected(0, "the action has no effect");
             }
         };
         Event {
             node: 0,
-            what: event_kind,
+            kind: event_kind,
             note: None,
         }
     }
@@ -203,14 +207,14 @@ impl<P: Protocol> Cluster<P> {
             .map(|(_, other)| other.id);
         let Some((later, other, other_class)) = next.and_then(|id| self.take_message(id)) else {
             self.schedule(at, Scheduled::Message(envelope), class);
-            return refused(0, "there is no later message on that link");
+            return rejected(0, "there is no later message on that link");
         };
         let ids = (envelope.id, other.id);
         self.schedule(at, Scheduled::Message(other), other_class);
         self.schedule(later, Scheduled::Message(envelope), class);
         Event {
             node: 0,
-            what: EventKind::Reordered(ids.0, ids.1),
+            kind: EventKind::Reordered(ids.0, ids.1),
             note: None,
         }
     }
@@ -262,20 +266,20 @@ impl<P: Protocol> Cluster<P> {
             }
             ("cut", ActionTarget::Link(from, to)) => {
                 self.network.cut(from, to);
-                EventKind::Cut(from, to)
+                EventKind::LinkBlocked(from, to)
             }
             ("mend", ActionTarget::Link(a, b)) => {
                 self.network.restore_link(a, b);
-                EventKind::Mended {
+                EventKind::LinkRestored {
                     between: (a, b),
-                    is_whole: self.network.blocked_links().is_empty(),
+                    is_healed: self.network.blocked_links().is_empty(),
                 }
             }
             ("rejoin", ActionTarget::Nodes(side)) => {
                 self.network.rejoin(side);
                 EventKind::Rejoined {
                     side,
-                    is_whole: self.network.blocked_links().is_empty(),
+                    is_healed: self.network.blocked_links().is_empty(),
                 }
             }
             ("heal", _) => {
@@ -288,14 +292,14 @@ impl<P: Protocol> Cluster<P> {
         };
         Some(Event {
             node: 0,
-            what: event_kind,
+            kind: event_kind,
             note: None,
         })
     }
 
     fn hold(&mut self) -> EventKind<P> {
         if self.scheduler.held.is_some() {
-            return EventKind::Refused("events are already on hold");
+            return EventKind::Rejected("events are already on hold");
         }
         let mut held = HeldEvents {
             since: self.now(),
@@ -312,7 +316,7 @@ impl<P: Protocol> Cluster<P> {
 
     fn release(&mut self) -> EventKind<P> {
         let Some(held) = self.scheduler.held.take() else {
-            return EventKind::Refused("no events are on hold");
+            return EventKind::Rejected("no events are on hold");
         };
         let shift = self.now().minus(held.since);
         for (at, scheduled, class) in held.events {

@@ -32,7 +32,7 @@ impl<P: Protocol> Cluster<P> {
     /// Returns a snapshot of the cluster's current state.
     pub fn scene(&self) -> Scene {
         let last_event = self.last_event().filter(|event| {
-            event.node > 0 && !matches!(event.what, EventKind::Lost(..) | EventKind::Refused(_))
+            event.node > 0 && !matches!(event.kind, EventKind::Lost(..) | EventKind::Rejected(_))
         });
         Scene {
             layout: self.protocol().layout(),
@@ -70,7 +70,7 @@ pub fn losses<P: Protocol>(
         .unwrap_or_default();
     let lost = past.iter().rev().take_while(|entry| entry.at > after);
     let mut losses: Vec<Loss> = lost
-        .filter_map(|entry| match &entry.event.what {
+        .filter_map(|entry| match &entry.event.kind {
             EventKind::Lost(envelope, _) => Some((entry.at, envelope.id)),
             _ => None,
         })
@@ -199,10 +199,10 @@ fn step_kind<P: Protocol>(protocol: &P, event: &Event<P>) -> StepKind {
     let info = |envelope: &Envelope<P>| MessageInfo {
         from: envelope.from,
         sent: envelope.sent,
-        is_duplicate: envelope.copy,
+        is_duplicate: envelope.is_duplicate,
         label: protocol.label(&envelope.message),
     };
-    match &event.what {
+    match &event.kind {
         EventKind::Received(envelope) => {
             let info = info(envelope);
             // For a retried request, the result is more informative than the attempt number.
@@ -217,16 +217,20 @@ fn step_kind<P: Protocol>(protocol: &P, event: &Event<P>) -> StepKind {
             StepKind::Received(MessageInfo { label, ..info })
         }
         EventKind::Lost(envelope, reason) => StepKind::Lost(info(envelope), *reason),
-        EventKind::Started | EventKind::Timer(_) | EventKind::Asked(_) => StepKind::Acted,
+        EventKind::Started | EventKind::Timer(_) | EventKind::Action(_) => StepKind::Acted,
         EventKind::Crashed { .. } => StepKind::Crashed,
         EventKind::Restarted => StepKind::Restarted,
         EventKind::Paused => StepKind::Paused,
         EventKind::Resumed(_) => StepKind::Resumed,
-        EventKind::Partitioned { .. } | EventKind::Cut(..) => StepKind::Partitioned,
+        EventKind::Partitioned { .. } | EventKind::LinkBlocked(..) => StepKind::Partitioned,
         EventKind::Healed
-        | EventKind::Mended { is_whole: true, .. }
-        | EventKind::Rejoined { is_whole: true, .. } => StepKind::Healed,
-        EventKind::Mended { .. }
+        | EventKind::LinkRestored {
+            is_healed: true, ..
+        }
+        | EventKind::Rejoined {
+            is_healed: true, ..
+        } => StepKind::Healed,
+        EventKind::LinkRestored { .. }
         | EventKind::Rejoined { .. }
         | EventKind::Skewed(_)
         | EventKind::Delayed(..)
@@ -234,6 +238,6 @@ fn step_kind<P: Protocol>(protocol: &P, event: &Event<P>) -> StepKind {
         | EventKind::Reordered(..)
         | EventKind::Held
         | EventKind::Released
-        | EventKind::Refused(_) => StepKind::Other,
+        | EventKind::Rejected(_) => StepKind::Other,
     }
 }

@@ -146,7 +146,7 @@ impl<P: Protocol> Cluster<P> {
                     short_text: self.protocol().short_label(&envelope.message),
                     ..self.protocol().label(&envelope.message)
                 },
-                is_duplicate: envelope.copy,
+                is_duplicate: envelope.is_duplicate,
                 sent: envelope.sent,
                 arrives_at,
                 lost: envelope.lost.is_some(),

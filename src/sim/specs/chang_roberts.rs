@@ -132,7 +132,7 @@ impl Protocol for ChangRoberts {
     fn properties() -> &'static [Property<Cluster<Self>>] {
         const {
             &[Property::new("correctness", "Single winner")
-                .promise("When a node wins, every other node knows it has lost.")
+                .description("When a node wins, every other node knows it has lost.")
                 .check(|world| {
                     let count = |state| world.states().filter(|node| node.state == state).count();
                     if count(State::Won) > 0 && count(State::Lost) + 1 < world.states().len() {

@@ -227,7 +227,7 @@ impl Protocol for Mutex {
     fn properties() -> &'static [Property<Cluster<Self>>] {
         const {
             &[Property::new("mutual-exclusion", "Mutual exclusion")
-                .promise("No two processes are in the critical section at the same time.")
+                .description("No two processes are in the critical section at the same time.")
                 .check(|world| {
                     if world
                         .states()

@@ -128,7 +128,7 @@ impl Protocol for TCommit {
     fn properties() -> &'static [Property<Cluster<Self>>] {
         const {
             &[Property::new("consistent", "Atomicity")
-                .promise("No resource manager commits while another aborts.")
+                .description("No resource manager commits while another aborts.")
                 .check(|world| {
                     let has = |state| world.states().any(|states| states.contains(&state));
                     if has(State::Committed) && has(State::Aborted) {

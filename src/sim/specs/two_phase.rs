@@ -4,7 +4,7 @@
 //!
 //! Each spontaneous action is a timer that can fire at any time. Messages form a set: once sent,
 //! they can be delivered at any time and any number of times (see
-//! [`Limits::kept`](crate::model_check::Limits)).
+//! [`Limits::redelivery`](crate::model_check::Limits)).
 
 use serde::Serialize;
 
@@ -25,7 +25,7 @@ parameters! {
 pub static LAB: Lab = Lab {
     parameters: PARAMETERS,
     limits: Limits {
-        kept: true,
+        redelivery: true,
         ..Limits::EXHAUSTIVE
     },
     ..Lab::for_protocol::<TwoPhase>(
@@ -211,7 +211,7 @@ impl Protocol for TwoPhase {
     fn properties() -> &'static [Property<Cluster<Self>>] {
         const {
             &[Property::new("consistent", "Atomicity")
-                .promise("No resource manager commits while another aborts.")
+                .description("No resource manager commits while another aborts.")
                 .check(|world| {
                     let any_in_state = |state| {
                         let nodes = world.states();

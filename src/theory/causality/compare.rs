@@ -38,7 +38,7 @@ pub struct Comparison {
     /// Concurrent pairs with equal timestamps.
     pub concurrent_tied: u64,
     /// Concurrent pairs with incomparable timestamps.
-    pub recognised: u64,
+    pub recognized: u64,
 }
 
 /// Returns an iterator over all unordered pairs of events. `stamps` is indexed by event; pairs with
@@ -78,7 +78,7 @@ pub fn compare<S: PartialOrd>(computation: &Computation, stamps: &[S]) -> Compar
             (false, None) => &mut counts.missed,
             (true, Some(Ordering::Equal)) => &mut counts.concurrent_tied,
             (true, Some(_)) => &mut counts.invented,
-            (true, None) => &mut counts.recognised,
+            (true, None) => &mut counts.recognized,
         };
         *count = count.saturating_add(1);
     }

@@ -281,7 +281,7 @@ impl BucketIndex {
 
 #[expect(
     clippy::cast_possible_truncation,
-    reason = "a stretch is one of at most 2^32, and fewer than fit into memory"
+    reason = "the bucket index is below 2^32"
 )]
 fn bucket(hash: u64, shift: u32) -> usize {
     (hash >> shift) as usize

@@ -187,7 +187,7 @@ fn encode_transaction(input: &[MicroOp], reads: &[Value]) -> Value {
 mod tests {
     use super::*;
     use crate::histories::parse::edn;
-    use crate::histories::{SearchLimits, Verdict, check as judge};
+    use crate::histories::{SearchLimits, Verdict, check as check_history};
 
     /// Checks a sequential history of transactions, each given as an invocation and a completion.
     fn check(initial: Option<Value>, transactions: &[(&str, &str)], expected: bool) {
@@ -198,7 +198,7 @@ mod tests {
             )
         });
         let history = edn::<Transactions>(lines.collect::<String>().as_bytes()).unwrap();
-        let result = judge(&Transactions { initial }, &history, SearchLimits::default());
+        let result = check_history(&Transactions { initial }, &history, SearchLimits::default());
         let linearizable = matches!(result.verdict, Verdict::Linearizable(_));
         assert_eq!(linearizable, expected, "{transactions:?}");
     }

@@ -33,11 +33,11 @@ pub enum DelayShape {
         /// The rate per millisecond, from 10⁻⁹ to 10⁹. The mean is 1/rate ms.
         rate: f64,
     },
-    /// A Pareto distribution, which has a power-law tail: P(X > x) = (`least`/x)^alpha for x ≥
-    /// `least`.
+    /// A Pareto distribution, which has a power-law tail: P(X > x) = (`scale`/x)^alpha for x ≥
+    /// `scale`.
     Pareto {
         /// The minimum in ms, from 10⁻⁹ to [`MAX_DELAY_MS`]. Usually written xₘ.
-        least: f64,
+        scale: f64,
         /// The tail index, from 0.1 to 1000. The mean is infinite at or below 1.
         alpha: f64,
     },
@@ -59,8 +59,8 @@ impl DelayShape {
             Self::Exponential { rate } => Self::Exponential {
                 rate: clamp_or_low(rate, 1e-9, 1e9),
             },
-            Self::Pareto { least, alpha } => Self::Pareto {
-                least: clamp_or_low(least, 1e-9, MAX_DELAY_MS),
+            Self::Pareto { scale, alpha } => Self::Pareto {
+                scale: clamp_or_low(scale, 1e-9, MAX_DELAY_MS),
                 alpha: clamp_or_low(alpha, 0.1, 1_000.0),
             },
         }
@@ -75,7 +75,7 @@ impl DelayShape {
             }
             Self::Uniform { low, .. } => f64::from(u8::from(x < low)),
             Self::Exponential { rate } if x > 0.0 => libm::exp(-rate * x),
-            Self::Pareto { least, alpha } if x > least => libm::pow(least / x, alpha),
+            Self::Pareto { scale, alpha } if x > scale => libm::pow(scale / x, alpha),
             Self::Exponential { .. } | Self::Pareto { .. } => 1.0,
         }
     }
@@ -87,7 +87,7 @@ impl DelayShape {
             Self::Uniform { low, high } => high - q * (high - low),
             // Adding zero turns the −0 of q = 1 into 0.
             Self::Exponential { rate } => 0.0 - libm::log(q) / rate,
-            Self::Pareto { least, alpha } => least * libm::pow(q, -1.0 / alpha),
+            Self::Pareto { scale, alpha } => scale * libm::pow(q, -1.0 / alpha),
         }
     }
 
@@ -99,7 +99,7 @@ impl DelayShape {
             Self::Uniform { low, high } if low < high => vec![(low, false), (high, false)],
             Self::Uniform { low, .. } => vec![(low, true)],
             Self::Exponential { .. } => vec![(0.0, false)],
-            Self::Pareto { least, .. } => vec![(least, false)],
+            Self::Pareto { scale, .. } => vec![(scale, false)],
         }
     }
 }
@@ -241,7 +241,7 @@ mod tests {
 
     const EXPONENTIAL: DelayShape = DelayShape::Exponential { rate: 0.5 };
     const PARETO: DelayShape = DelayShape::Pareto {
-        least: 2.0,
+        scale: 2.0,
         alpha: 3.0,
     };
     const UNIFORM: DelayShape = DelayShape::Uniform {
@@ -313,7 +313,7 @@ mod tests {
         let nan_rate = Delay::from_shape(DelayShape::Exponential { rate: f64::NAN });
         assert!(nan_rate.upper_quantile(0.001).is_finite());
         let out_of_range = DelayShape::Pareto {
-            least: f64::INFINITY,
+            scale: f64::INFINITY,
             alpha: -3.0,
         };
         assert!(

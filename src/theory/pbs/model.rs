@@ -18,21 +18,27 @@ pub struct Delays {
     /// R: the delay of a read request to a replica.
     pub read: Delay,
     /// S: the delay of the replica's response.
-    pub answer: Delay,
+    pub response: Delay,
     /// The extra delay of each message to or from a remote replica, in ms. If positive, each write
     /// and each read picks one replica at random to be local, and all others are remote.
-    pub away: f64,
+    pub remote_delay: f64,
 }
 
 impl Delays {
-    /// Creates a set of delays, clamping `away` to between 0 and [`MAX_DELAY_MS`].
-    pub fn new(write: Delay, acknowledge: Delay, read: Delay, answer: Delay, away: f64) -> Self {
+    /// Creates a set of delays, clamping `remote_delay` to between 0 and [`MAX_DELAY_MS`].
+    pub fn new(
+        write: Delay,
+        acknowledge: Delay,
+        read: Delay,
+        response: Delay,
+        remote_delay: f64,
+    ) -> Self {
         Self {
             write,
             acknowledge,
             read,
-            answer,
-            away: clamp_or_low(away, 0.0, MAX_DELAY_MS),
+            response,
+            remote_delay: clamp_or_low(remote_delay, 0.0, MAX_DELAY_MS),
         }
     }
 }
@@ -53,9 +59,9 @@ pub struct Model {
     /// The mixture components of R.
     pub read: &'static [(f64, DelayShape)],
     /// The mixture components of S.
-    pub answer: &'static [(f64, DelayShape)],
-    /// The extra delay to remote replicas, in ms. See [`Delays::away`].
-    pub away: f64,
+    pub response: &'static [(f64, DelayShape)],
+    /// The extra delay to remote replicas, in ms. See [`Delays::remote_delay`].
+    pub remote_delay: f64,
 }
 
 impl Model {
@@ -65,8 +71,8 @@ impl Model {
             Delay::mixture(self.write),
             Delay::mixture(self.acknowledge),
             Delay::mixture(self.read),
-            Delay::mixture(self.answer),
-            self.away,
+            Delay::mixture(self.response),
+            self.remote_delay,
         )
     }
 }
@@ -97,8 +103,8 @@ pub static MODELS: [Model; 4] = [
         write: SSD,
         acknowledge: SSD,
         read: SSD,
-        answer: SSD,
-        away: 0.0,
+        response: SSD,
+        remote_delay: 0.0,
     },
     Model {
         id: "lnkd-disk",
@@ -107,8 +113,8 @@ pub static MODELS: [Model; 4] = [
         write: DISK_WRITE,
         acknowledge: SSD,
         read: SSD,
-        answer: SSD,
-        away: 0.0,
+        response: SSD,
+        remote_delay: 0.0,
     },
     Model {
         id: "ymmr",
@@ -117,8 +123,8 @@ pub static MODELS: [Model; 4] = [
         write: YAMMER_WRITE,
         acknowledge: YAMMER,
         read: YAMMER,
-        answer: YAMMER,
-        away: 0.0,
+        response: YAMMER,
+        remote_delay: 0.0,
     },
     Model {
         id: "wan",
@@ -127,8 +133,8 @@ pub static MODELS: [Model; 4] = [
         write: DISK_WRITE,
         acknowledge: SSD,
         read: SSD,
-        answer: SSD,
-        away: 75.0,
+        response: SSD,
+        remote_delay: 75.0,
     },
 ];
 
@@ -137,8 +143,8 @@ pub fn model(id: &str) -> Option<&'static Model> {
     MODELS.iter().find(|model| model.id == id)
 }
 
-const fn pareto(least: f64, alpha: f64) -> DelayShape {
-    DelayShape::Pareto { least, alpha }
+const fn pareto(scale: f64, alpha: f64) -> DelayShape {
+    DelayShape::Pareto { scale, alpha }
 }
 
 #[cfg(test)]
@@ -147,7 +153,7 @@ mod tests {
 
     #[test]
     fn finds_model_by_id() {
-        assert_eq!(model("wan").map(|model| model.away), Some(75.0));
+        assert_eq!(model("wan").map(|model| model.remote_delay), Some(75.0));
         assert_eq!(model("none"), None);
     }
 }

@@ -152,7 +152,7 @@ impl Study {
         })
     }
 
-    /// Returns the histogram index for a quorum size, if it is measured. `own` picks that size from
+    /// Returns the histogram index for a quorum size, if it is measured. `select` picks that size from
     /// an (r, w) pair.
     fn histogram_index(
         &self,

@@ -268,7 +268,7 @@ mod tests {
     #[test]
     fn model_tables_are_within_error_bound() {
         let [ssd, disk, yammer, _] = MODELS.each_ref().map(Model::delays);
-        for delay in [ssd.write, disk.write, yammer.write, yammer.answer] {
+        for delay in [ssd.write, disk.write, yammer.write, yammer.response] {
             check(&delay, 1e-4, 1e-4);
         }
     }
@@ -281,7 +281,7 @@ mod tests {
             2e-6,
         );
         let heavy = DelayShape::Pareto {
-            least: 1.0,
+            scale: 1.0,
             alpha: 1.0,
         };
         check(&Delay::from_shape(heavy), 4e-6, 0.0);

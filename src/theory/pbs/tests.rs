@@ -166,8 +166,8 @@ fn trials() -> Vec<Trial> {
         .map(|model| <Sampler>::new(&model.delays()))
         .collect();
     let ties = [5.0, 1.0, 1.0, 1.0].map(constant);
-    let [write, acknowledge, read, answer] = ties;
-    let ties = Delays::new(write, acknowledge, read, answer, 0.0);
+    let [write, acknowledge, read, response] = ties;
+    let ties = Delays::new(write, acknowledge, read, response, 0.0);
     samplers.push(<Sampler>::new(&ties));
     let seeds = (0..300).map(|trial| trial_seed(SEED, trial));
     let trials_for_seed = |seed| {
@@ -207,7 +207,7 @@ fn staleness_is_monotonic_and_zero_with_overlap() {
 /// Returns the first `r` replicas to respond to the read. Ties go to the lower index.
 fn responders(trial: &Trial, r: usize) -> Vec<usize> {
     let mut order: Vec<usize> = (0..trial.n).collect();
-    let arrival = |replica: &usize| trial.read[*replica] + trial.answer[*replica];
+    let arrival = |replica: &usize| trial.read[*replica] + trial.response[*replica];
     order.sort_by(|a, b| arrival(a).total_cmp(&arrival(b)));
     order.truncate(r);
     order
@@ -254,7 +254,7 @@ fn read_uses_fastest_responders() {
             let responders = responders(&trial, r);
             let last = responders[r - 1];
             assert_eq!(responders.len(), r);
-            let latency = trial.read[last] + trial.answer[last];
+            let latency = trial.read[last] + trial.response[last];
             assert_eq!(trial.read_latency(r).to_bits(), latency.to_bits());
         }
     }
@@ -265,7 +265,7 @@ fn extra_replica_preserves_other_delays() {
     let sampler = <Sampler>::new(&delays("ymmr"));
     let (three, four) = (Trial::draw(&sampler, 3, 8), Trial::draw(&sampler, 4, 8));
     assert_eq!(three.write[..3], four.write[..3]);
-    assert_eq!(three.answer[..3], four.answer[..3]);
+    assert_eq!(three.response[..3], four.response[..3]);
 }
 
 #[test]
@@ -276,7 +276,7 @@ fn write_and_read_each_have_one_local_replica() {
     let mut different = 0;
     for seed in 0..1_000 {
         let trial = Trial::draw(&sampler, 3, seed);
-        let (write, read) = trial.near.unwrap();
+        let (write, read) = trial.local_replicas.unwrap();
         for replica in 0..3 {
             let expected_delay = |near| if replica == near { 1.0 } else { 76.0 };
             assert_eq!(
@@ -284,7 +284,7 @@ fn write_and_read_each_have_one_local_replica() {
                 (expected_delay(write), expected_delay(write))
             );
             assert_eq!(
-                (trial.read[replica], trial.answer[replica]),
+                (trial.read[replica], trial.response[replica]),
                 (expected_delay(read), expected_delay(read))
             );
         }

@@ -85,7 +85,7 @@ impl TrialSet {
             let trial = Trial::draw_from(&self.sampler, self.n, &mut self.random);
             self.trials.push(TrialSummary {
                 commits: trial.commit_times(),
-                visible_from: trial.responses().map(|answer| answer.visible_from),
+                visible_from: trial.responses().map(|response| response.visible_from),
             });
         }
     }

@@ -29,8 +29,8 @@ pub struct Sampler<T = QuantileTable> {
     write: Arc<T>,
     acknowledge: Arc<T>,
     read: Arc<T>,
-    answer: Arc<T>,
-    away: f64,
+    response: Arc<T>,
+    remote_delay: f64,
 }
 
 impl<T: QuantileFn> Sampler<T> {
@@ -50,8 +50,8 @@ impl<T: QuantileFn> Sampler<T> {
             write: table(&delays.write),
             acknowledge: table(&delays.acknowledge),
             read: table(&delays.read),
-            answer: table(&delays.answer),
-            away: delays.away,
+            response: table(&delays.response),
+            remote_delay: delays.remote_delay,
         }
     }
 }
@@ -69,9 +69,9 @@ pub struct Trial {
     /// R: the delay of the read request to each replica.
     pub read: [f64; MAX_REPLICAS],
     /// S: the delay of each replica's response.
-    pub answer: [f64; MAX_REPLICAS],
+    pub response: [f64; MAX_REPLICAS],
     /// The local replicas for the write and for the read, if the others are remote.
-    pub near: Option<(usize, usize)>,
+    pub local_replicas: Option<(usize, usize)>,
 }
 
 impl Trial {
@@ -94,11 +94,11 @@ impl Trial {
             write: [0.0; MAX_REPLICAS],
             acknowledge: [0.0; MAX_REPLICAS],
             read: [0.0; MAX_REPLICAS],
-            answer: [0.0; MAX_REPLICAS],
-            near: None,
+            response: [0.0; MAX_REPLICAS],
+            local_replicas: None,
         };
-        if sampler.away > 0.0 {
-            trial.near = Some((
+        if sampler.remote_delay > 0.0 {
+            trial.local_replicas = Some((
                 random_replica(trial.n, random),
                 random_replica(trial.n, random),
             ));
@@ -107,13 +107,17 @@ impl Trial {
             trial.write[replica] = sampler.write.sample(random);
             trial.acknowledge[replica] = sampler.acknowledge.sample(random);
             trial.read[replica] = sampler.read.sample(random);
-            trial.answer[replica] = sampler.answer.sample(random);
+            trial.response[replica] = sampler.response.sample(random);
         }
-        if let Some((write, read)) = trial.near {
-            add_remote_delay(&mut trial.write[..trial.n], write, sampler.away);
-            add_remote_delay(&mut trial.acknowledge[..trial.n], write, sampler.away);
-            add_remote_delay(&mut trial.read[..trial.n], read, sampler.away);
-            add_remote_delay(&mut trial.answer[..trial.n], read, sampler.away);
+        if let Some((write, read)) = trial.local_replicas {
+            add_remote_delay(&mut trial.write[..trial.n], write, sampler.remote_delay);
+            add_remote_delay(
+                &mut trial.acknowledge[..trial.n],
+                write,
+                sampler.remote_delay,
+            );
+            add_remote_delay(&mut trial.read[..trial.n], read, sampler.remote_delay);
+            add_remote_delay(&mut trial.response[..trial.n], read, sampler.remote_delay);
         }
         trial
     }
@@ -161,7 +165,7 @@ impl Trial {
         let mut sorted = [ReadResponse::NONE; MAX_REPLICAS];
         for i in 0..self.n {
             sorted[i] = ReadResponse {
-                at: self.read[i] + self.answer[i],
+                at: self.read[i] + self.response[i],
                 visible_from: self.write[i] - self.read[i],
             };
             for j in (1..=i).rev() {
@@ -190,7 +194,7 @@ impl Trial {
             } else {
                 commit
             };
-            let at = self.read[i] + self.answer[i];
+            let at = self.read[i] + self.response[i];
             if at < response.at {
                 let visible_from = self.write[i] - self.read[i];
                 response = ReadResponse { at, visible_from };

@@ -26,9 +26,9 @@ fn seeds(count: u64) -> JobKind {
 }
 
 /// Computes the results of the same batch natively.
-fn native_results(run: &Run, work: JobKind) -> BatchResults {
+fn native_results(run: &Run, kind: JobKind) -> BatchResults {
     let run = link::encode(run);
-    let mut batch = Job { id: 1, run, work }.create_batch(labs::LABS).unwrap();
+    let mut batch = Job { id: 1, run, kind }.create_batch(labs::LABS).unwrap();
     batch.advance(u64::MAX);
     batch.results()
 }

@@ -38,8 +38,8 @@ async fn figure_state(session: &Session) -> (Vec<String>, String) {
 
 /// Sets how far n2's clock is ahead, in microseconds, and waits for the readout to update.
 async fn set_clock_offset(session: &Session, offset_micros: u32) {
-    let knob = format!("{FIGURE} [data-parameter='offset']");
-    session.set(&knob, &offset_micros.to_string()).await;
+    let control = format!("{FIGURE} [data-parameter='offset']");
+    session.set(&control, &offset_micros.to_string()).await;
     let readout = format!("document.querySelector('{FIGURE} output').textContent");
     let readout_matches = format!("{readout}.includes('{} ms')", offset_micros / 1000);
     session

@@ -120,7 +120,7 @@ impl Diagram {
             .await;
     }
 
-    /// Waits until the comparison of the two selected events contains `words`.
+    /// Waits until the comparison of the two selected events contains `text`.
     async fn wait_for_comparison(&self, text: &str) {
         let condition = format!(
             "[...lab.querySelectorAll('.lab-outcome, .clock-pair')].some(e => e.textContent.includes({}))",

@@ -97,11 +97,11 @@ fn visualization_stays_visible_while_setting_parameters() {
             for parameter in parameters.filter(|parameter| lab.is_parameter_active(&initial_config, parameter)) {
                 let control = format!("#lab-{} [data-parameter='{}']", lab.id, parameter.id);
                 if lab.key_parameters.contains(&parameter.id) {
-                    let has_knob = format!(
+                    let has_control = format!(
                         "!!(document.querySelector({}) ?? document.querySelector('[data-choose][aria-pressed=false]').click())",
                         serde_json::json!(control)
                     );
-                    session.wait_until("a visualization shows the control", &has_knob).await;
+                    session.wait_until("a visualization shows the control", &has_control).await;
                 }
                 session.reveal(&control).await;
                 let both_visible = format!(
@@ -121,14 +121,14 @@ fn visualization_stays_visible_while_setting_parameters() {
 #[test]
 fn hides_controls_irrelevant_to_run() {
     browser().run_test(|session| async move {
-        let knobs = "[...document.querySelectorAll('.lab-knobs [data-parameter]')]
+        let controls = "[...document.querySelectorAll('.lab-knobs [data-parameter]')]
             .filter(knob => knob.offsetWidth).map(knob => knob.dataset.parameter).join()";
-        for (data, knob) in [("likes", "counter"), ("cart", "cart")] {
+        for (data, control) in [("likes", "counter"), ("cart", "cart")] {
             let page = format!("{}#run=crdt;data={data}", lab::page("crdt"));
             session.open(&page).await;
-            let is_only_knob = format!("{knobs} === '{knob}'");
+            let is_only_control = format!("{controls} === '{control}'");
             session
-                .wait_until("only the relevant control is shown", &is_only_knob)
+                .wait_until("only the relevant control is shown", &is_only_control)
                 .await;
         }
     });
@@ -160,17 +160,17 @@ fn primary_control_is_above_fold() {
 #[test]
 fn hides_controls_irrelevant_to_visualization() {
     browser().run_test(|session| async move {
-        let knobs = "[...document.querySelectorAll('.lab-knobs [data-parameter]')]
+        let controls = "[...document.querySelectorAll('.lab-knobs [data-parameter]')]
             .map(knob => knob.dataset.parameter).join()";
-        for (visualization, knob) in [("silence", "timeout"), ("lamps", "jitter")] {
+        for (visualization, control) in [("silence", "timeout"), ("lamps", "jitter")] {
             let page = format!(
                 "{}#run=presence;picture={visualization}",
                 lab::page("presence")
             );
             session.open(&page).await;
-            let is_only_knob = format!("{knobs} === '{knob}'");
+            let is_only_control = format!("{controls} === '{control}'");
             session
-                .wait_until("only the relevant control is shown", &is_only_knob)
+                .wait_until("only the relevant control is shown", &is_only_control)
                 .await;
         }
     });

@@ -66,7 +66,7 @@ fn chapter_html_contains_all_content() {
         }
         let questions = chapter.questions.iter().flat_map(|question| {
             [
-                &question.ask,
+                &question.prompt,
                 &question.short,
                 &question.full,
                 &question.mistakes,

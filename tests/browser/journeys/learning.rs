@@ -175,7 +175,7 @@ fn wrong_answer_shows_mistake_and_run() {
         session.click("[data-do=begin]").await;
         let question = format!(
             "document.querySelector('.review-card legend')?.textContent === {}",
-            json!(instance.ask)
+            json!(instance.prompt)
         );
         session
             .wait_until("the question appears with its values filled in", &question)

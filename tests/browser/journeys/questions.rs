@@ -78,7 +78,7 @@ fn engine_grades_every_prediction() {
             let run = link::decode(lab, &predict.run).run;
             let answer = lab
                 .engine
-                .metric(&run, &predict.probe)
+                .metric(&run, &predict.metric)
                 .expect("the metric should have a value");
             let correct = predict
                 .options

@@ -165,13 +165,13 @@ impl Lab {
     }
 
     /// Presses a key with focus on the lab's title, which doesn't handle keys itself.
-    pub async fn send_key(&self, send_key: &str) {
+    pub async fn send_key(&self, key: &str) {
         self.session
             .execute(&format!(
                 "document.querySelector('{LAB} .lab-title').focus({{ preventScroll: true }})"
             ))
             .await;
-        self.session.press(send_key).await;
+        self.session.press(key).await;
     }
 
     /// Presses a non-character key with focus on the lab's title.

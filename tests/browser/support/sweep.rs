@@ -133,8 +133,8 @@ pub const HORIZONTAL_OVERFLOW: &str = "(() => {
 /// `arguments[0]`.
 const TEXT_DIFF: &str = "(() => {
         const file = new DOMParser().parseFromString(arguments[0], 'text/html');
-        // A picture is drawn anew for the width that it turns out to have, and what is kept for
-        // reading without network only the browser knows.
+        // Skip visualizations, which re-render at their actual width, and the offline status, which
+        // only the browser knows.
         const texts = page => {
             const walk = document.createTreeWalker(page.querySelector('#app'), NodeFilter.SHOW_TEXT);
             const found = [];

@@ -257,9 +257,9 @@ fn rejects_empty_chapter() {
 
 #[test]
 fn validates_live_figure_controls() {
-    let figure = |knobs: &str| {
+    let figure = |controls: &str| {
         format!(
-            "```live pulled\nlab = \"clock-skew\"\nscenario = \"fast-clock\"\ncaption = \"Pull.\"\nknobs = [{knobs}]\n```"
+            "```live pulled\nlab = \"clock-skew\"\nscenario = \"fast-clock\"\ncaption = \"Pull.\"\nknobs = [{controls}]\n```"
         )
     };
     check_text(

@@ -100,8 +100,11 @@ fn builds_run_from_lab_block() {
 
 #[test]
 fn only_written_prerequisites_have_titles() {
-    let needs = clocks().needs;
-    let titles: Vec<Option<&str>> = needs.iter().map(|need| need.title.as_deref()).collect();
+    let prerequisites = clocks().prerequisites;
+    let titles: Vec<Option<&str>> = prerequisites
+        .iter()
+        .map(|need| need.title.as_deref())
+        .collect();
     assert_eq!(titles, [None, Some("Words")]);
 }
 
@@ -136,7 +139,7 @@ fn resolves_question_proof_url() {
     let proof = "lab/clock-skew/#run=clock-skew;scenario=fast-clock";
     assert_eq!(question.proof.as_deref(), Some(proof));
     assert_eq!(
-        question.follow_ups[0].ask.0.as_deref(),
+        question.follow_ups[0].prompt.0.as_deref(),
         Some("And with <em>three</em> machines?")
     );
 }

@@ -13,8 +13,10 @@ fn available_actions(
     let history = (run.lab.engine.history)(&run);
     let nodes = (run.lab.nodes)(&run.config);
     let can_apply = |actions: &[Action]| history.can_apply(Micros::from_millis(millis), actions);
-    let offers = context_actions(run.lab, on, nodes, can_apply).into_iter();
-    offers.map(|offer| (offer.kind.id, offer.target)).collect()
+    let actions = context_actions(run.lab, on, nodes, can_apply).into_iter();
+    actions
+        .map(|action| (action.kind.id, action.target))
+        .collect()
 }
 
 #[test]
@@ -35,12 +37,12 @@ fn offers_restart_or_crash_by_status() {
 
 #[test]
 fn unavailable_actions_stay_but_faults_are_replaced() {
-    let offer = |id| ContextAction::new(raft::LAB.action(id).unwrap(), ActionTarget::Node(4));
-    let before = ["crash", "write", "timeout"].map(offer);
+    let action = |id| ContextAction::new(raft::LAB.action(id).unwrap(), ActionTarget::Node(4));
+    let before = ["crash", "write", "timeout"].map(action);
     let row = merge_stable(
         &raft::LAB,
         &before,
-        vec![offer("restart"), offer("timeout")],
+        vec![action("restart"), action("timeout")],
     );
     let row: Vec<_> = row
         .iter()

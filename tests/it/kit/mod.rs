@@ -3,8 +3,8 @@
 mod action_text;
 mod compare;
 mod context_actions;
-mod deck;
 mod node_picker;
+mod playback;
 mod predictions;
 mod print;
 mod speed;

@@ -27,7 +27,7 @@ struct Key<N, T, M> {
 type KeyOf<P> = Key<<P as Protocol>::Node, <P as Protocol>::Timer, <P as Protocol>::Message>;
 
 impl<N: Clone, T: Copy + Ord, M: Clone + Ord> Key<N, T, M> {
-    /// Message order on a link matters only if the network preserves it. If `kept` is set, equal
+    /// Message order on a link matters only if the network preserves it. If `retain_messages` is set, equal
     /// messages are deduplicated.
     fn new<P>(cluster: &Cluster<P>, spent: BudgetUsed, retain_messages: bool) -> Self
     where
@@ -96,7 +96,7 @@ impl<P: Protocol> ClusterModel<P> {
 
     fn state(&self, cluster: Cluster<P>, spent: BudgetUsed) -> State<P> {
         State {
-            key: KeyOf::<P>::new(&cluster, spent, self.limits.kept),
+            key: KeyOf::<P>::new(&cluster, spent, self.limits.redelivery),
             cluster,
             spent,
         }
@@ -118,7 +118,7 @@ impl<P: Protocol> Model for ClusterModel<P> {
     fn next_state(&self, state: &Self::State, step: Self::Action) -> Option<Self::State> {
         let mut cluster = state.cluster.clone();
         let action = step.action(&cluster, cluster.now().plus(Micros(2)));
-        if self.limits.kept && action.kind == faults::DELIVER.id {
+        if self.limits.redelivery && action.kind == faults::DELIVER.id {
             let copy = Action {
                 at: Micros(action.at.0 - 1),
                 kind: faults::DUPLICATE.id,

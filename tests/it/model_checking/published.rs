@@ -13,7 +13,7 @@ fn spec(id: &str) -> &'static Lab {
 
 /// `TwoPhase` models the network as a set, so delivered messages stay in it.
 const RETAIN_MESSAGES: Limits = Limits {
-    kept: true,
+    redelivery: true,
     ..Limits::EXHAUSTIVE
 };
 

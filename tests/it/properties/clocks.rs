@@ -34,8 +34,8 @@ proptest! {
     fn lamport_and_hybrid_stamps_respect_causality(run in run(&LAB)) {
         let history = history(&run);
         for (cause, effect) in pairs(&history).filter(|(a, b)| a.vector.before(&b.vector)) {
-            prop_assert!(cause.stamps.lamport < effect.stamps.lamport, "{cause} and {effect}");
-            prop_assert!(cause.stamps.hybrid < effect.stamps.hybrid, "{cause} and {effect}");
+            prop_assert!(cause.timestamps.lamport < effect.timestamps.lamport, "{cause} and {effect}");
+            prop_assert!(cause.timestamps.hybrid < effect.timestamps.hybrid, "{cause} and {effect}");
         }
     }
 
@@ -59,7 +59,7 @@ proptest! {
     fn true_history_is_independent_of_ordering(run in run(&LAB)) {
         let true_history = |order| {
             let history = history(&with_values(&run, &[("order", order), ("commit-wait", "off")]));
-            history.last().log().iter().map(|entry| (entry.what, entry.begun, entry.stamps)).collect::<Vec<_>>()
+            history.last().log().iter().map(|entry| (entry.operation, entry.started_at, entry.timestamps)).collect::<Vec<_>>()
         };
         let wall = true_history("wall");
         for order in ["lamport", "hlc", "truetime"] {
@@ -98,9 +98,9 @@ proptest! {
         let history = history(&run);
         let max_skew = 2 * analysis::largest_error(&history);
         for entry in history.last().log() {
-            let ahead = entry.stamps.hybrid.l.since(entry.stamps.wall);
+            let ahead = entry.timestamps.hybrid.l.since(entry.timestamps.wall);
             prop_assert!((0..=max_skew).contains(&ahead), "{entry}: {ahead} µs, at most {max_skew} µs");
-            prop_assert!(entry.stamps.hybrid.c <= entry.id, "{entry}");
+            prop_assert!(entry.timestamps.hybrid.c <= entry.id, "{entry}");
         }
     }
 
@@ -188,7 +188,7 @@ fn action_on_missing_machine_is_logged_and_ignored() {
     let ignored = history
         .entries()
         .iter()
-        .filter(|entry| entry.event == Event::Nobody { machine: 5 })
+        .filter(|entry| entry.event == Event::UnknownMachine { machine: 5 })
         .count();
     assert_eq!(ignored, 3);
     assert_eq!(analysis::final_value(&history), Some(1));

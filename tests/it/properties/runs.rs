@@ -33,7 +33,7 @@ fn action() -> impl Strategy<Value = (Micros, Index, Index, Index)> {
         .prop_map(|(at, kind, node, amount)| (Micros(at), kind, node, amount))
 }
 
-/// Uses `drawn` to pick an action's target. Returns `None` if there are too few nodes.
+/// Uses `choice` to pick an action's target. Returns `None` if there are too few nodes.
 fn pick_target(target: TargetKind, nodes: u16, choice: Index) -> Option<ActionTarget> {
     if target == TargetKind::None {
         return Some(ActionTarget::World);

@@ -67,8 +67,8 @@ fn signed_messages() -> String {
 
 fn messages_per_round() -> String {
     let run = Run::scenario(&LAB, "seven").unwrap();
-    let council = Execution::simulate(Params::from_config(&run.config));
-    let sent = [1, 2, 3].map(|round| council.messages_in_round(round));
+    let execution = Execution::simulate(Params::from_config(&run.config));
+    let sent = [1, 2, 3].map(|round| execution.messages_in_round(round));
     assert_eq!(sent, [6, 30, 120]);
     sent.map(|count| count.to_string()).join(", ")
 }

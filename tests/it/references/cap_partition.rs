@@ -28,7 +28,7 @@ fn with_all_quorums(run: &str) -> impl Iterator<Item = Bank> {
 }
 
 fn latency(request: &ClientRequest) -> Micros {
-    request.ended.unwrap().0
+    request.response.unwrap().0
 }
 
 /// Runs the linearizability checker on the history that the clients observed.
@@ -38,15 +38,18 @@ fn is_linearizable(bank: &Bank) -> bool {
         .iter()
         .filter(|request| !request.has_reply(Reply::Error));
     let operations = answered.zip(0..).map(|(request, process)| {
-        let (input, output) = match request.pays {
-            true => (Input::Write(request.seen - PRICE), Output::Written),
-            false => (Input::Read, Output::Value(Some(request.seen))),
+        let (input, output) = match request.is_payment {
+            true => (
+                Input::Write(request.observed_balance - PRICE),
+                Output::Written,
+            ),
+            false => (Input::Read, Output::Value(Some(request.observed_balance))),
         };
-        let at = request.began.plus(latency(request));
+        let at = request.started_at.plus(latency(request));
         Operation {
             process,
             key: None,
-            call: request.began,
+            call: request.started_at,
             input,
             returned: Some(OperationResult { at, output }),
         }
@@ -99,7 +102,7 @@ fn latency_bound() -> String {
             "scenario=whole;request-interval=0ms;rtt={round_trip}ms"
         )) {
             let (payment, read) = (&bank.requests[0], &bank.requests[1]);
-            assert!(payment.has_reply(Reply::Paid) && read.has_reply(Reply::Shown));
+            assert!(payment.has_reply(Reply::Paid) && read.has_reply(Reply::Balance));
             if latency(payment).plus(latency(read)) < Micros(round_trip * 500) {
                 fast += 1;
                 fast_and_correct += usize::from(!read.is_wrong());

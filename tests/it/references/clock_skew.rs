@@ -25,13 +25,13 @@ fn hybrid_timestamps() -> String {
         (11, None),
     ];
     let mut clock = Hybrid::default();
-    let stamps: Vec<(i64, u32)> = events
+    let timestamps: Vec<(i64, u32)> = events
         .into_iter()
         .map(|(pt, message)| match message {
             None => clock.local(Reading(pt)),
             Some((l, c)) => clock.receive(Hybrid { l: Reading(l), c }, Reading(pt)),
         })
-        .map(|stamp| (stamp.l.0, stamp.c))
+        .map(|timestamp| (timestamp.l.0, timestamp.c))
         .collect();
     let expected = [
         (5, 0),
@@ -43,9 +43,12 @@ fn hybrid_timestamps() -> String {
         (11, 0),
         (11, 1),
     ];
-    assert_eq!(stamps, expected);
-    let stamps: Vec<String> = stamps.iter().map(|(l, c)| format!("({l},{c})")).collect();
-    stamps.join(" ")
+    assert_eq!(timestamps, expected);
+    let timestamps: Vec<String> = timestamps
+        .iter()
+        .map(|(l, c)| format!("({l},{c})"))
+        .collect();
+    timestamps.join(" ")
 }
 
 fn ntp_error_bound() -> String {
@@ -138,7 +141,15 @@ fn mean_commit_wait() -> String {
         .last()
         .log()
         .iter()
-        .filter(|entry| matches!(entry.what, Operation::Write { upon: None, .. }))
+        .filter(|entry| {
+            matches!(
+                entry.operation,
+                Operation::Write {
+                    overwrites: None,
+                    ..
+                }
+            )
+        })
         .map(|entry| entry.commit_wait().0)
         .collect();
     assert_eq!(waits.len(), 90);
@@ -164,7 +175,7 @@ fn every_commit_waits_for_twice_its_own_uncertainty() {
     for entry in history.last().log() {
         let (wait, twice) = (
             entry.commit_wait().signed(),
-            2 * entry.stamps.truetime.uncertainty(),
+            2 * entry.timestamps.truetime.uncertainty(),
         );
         assert!(
             (twice..=twice + twice / 1_000 + 3).contains(&wait),

@@ -55,7 +55,7 @@ fn redlock_pause() -> String {
         trace
             .entries()
             .iter()
-            .filter(|entry| matches!(entry.event.note, Some(Note::HasMajority { .. })))
+            .filter(|entry| matches!(entry.event.note, Some(Note::RedlockAcquired { .. })))
             .map(|entry| (entry.event.node, entry.at.0 / 1_000_000))
             .take(2)
             .collect()

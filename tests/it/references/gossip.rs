@@ -46,7 +46,7 @@ fn check_per_node(metric: fn(&Epidemic) -> u32, expected: [f64; 3], tolerance: f
 /// The tolerance is wide because the paper gives two digits and the smallest residue is 11 nodes.
 fn residue() -> String {
     let residues = check_per_node(
-        |spread| spread.last_round().unaware,
+        |spread| spread.last_round().susceptible,
         [0.18, 0.037, 0.011],
         0.08,
     );

@@ -69,17 +69,17 @@ mod windows;
 
 /// Asserts that `measured` differs from `expected` by at most the absolute `tolerance`.
 #[track_caller]
-fn assert_near(what: &str, measured: f64, expected: f64, tolerance: f64) {
+fn assert_near(kind: &str, measured: f64, expected: f64, tolerance: f64) {
     assert!(
         (measured - expected).abs() <= tolerance,
-        "{what}: measured {measured}, expected {expected} ± {tolerance}"
+        "{kind}: measured {measured}, expected {expected} ± {tolerance}"
     );
 }
 
 /// Asserts that `measured` differs from `expected` by at most the fraction `tolerance`.
 #[track_caller]
-fn assert_relative(what: &str, measured: f64, expected: f64, tolerance: f64) {
-    assert_near(what, measured, expected, tolerance * expected.abs());
+fn assert_relative(kind: &str, measured: f64, expected: f64, tolerance: f64) {
+    assert_near(kind, measured, expected, tolerance * expected.abs());
 }
 
 /// Divides two integers as floats. Both must fit in a `u32`, so the conversion is exact.

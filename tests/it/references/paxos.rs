@@ -45,22 +45,24 @@ fn broken_rules_choose_two_values() -> String {
 }
 
 fn new_leader_fills_gaps() -> String {
-    let (own, reported) = (Value::Of(1), Value::Of(2));
+    let (own, reported) = (Value::Proposer(1), Value::Proposer(2));
     let known = (1..=134).chain([138, 139]);
-    let known = known.map(|position| (position, Value::Of(3))).collect();
+    let known = known
+        .map(|position| (position, Value::Proposer(3)))
+        .collect();
     let vote = Proposal {
         ballot: 1,
         value: reported,
     };
     let reports = [135, 140].map(|position| Proposals::from([(position, vote)]));
-    let wants = ValueSource {
+    let source = ValueSource {
         proposer: 1,
         numbered: false,
     };
     let plan = proposer::plan(
         &known,
         &reports.each_ref(),
-        wants,
+        source,
         141,
         ValueRule::HighestBallot,
     );

@@ -13,9 +13,9 @@ fn params(run: &str) -> Params {
 }
 
 /// Asserts that a count is within an absolute tolerance, and formats it.
-fn check_count(what: &str, measured: u64, expected: u64, tolerance: u64) -> String {
+fn check_count(kind: &str, measured: u64, expected: u64, tolerance: u64) -> String {
     let float = |count| f64::from(u32::try_from(count).unwrap());
-    assert_near(what, float(measured), float(expected), float(tolerance));
+    assert_near(kind, float(measured), float(expected), float(tolerance));
     with_commas(measured)
 }
 
@@ -44,14 +44,14 @@ fn peak_reconnect_rate() -> String {
     let peaks = [(5, 5_000_u64), (50, 500), (100, 250)].map(|(window, expected)| {
         let run = format!("jitter={window}s");
         let storm = ReconnectStorm::simulate(&params(&run), 1);
-        let attempts = |second| storm.at(Micros::from_secs(second)).called;
+        let attempts = |second| storm.at(Micros::from_secs(second)).first_attempts;
         let per_second = (0..window).map(|second| attempts(second + 1) - attempts(second));
         // Four standard deviations of a Poisson count.
         let tolerance = (16 * expected).isqrt();
         check_count(&run, per_second.max().unwrap(), expected, tolerance)
     });
     let burst = ReconnectStorm::simulate(&params("jitter=0ms"), 1).at(Micros::from_millis(100));
-    let burst = check_count("no jitter", burst.called, 25_000, 0);
+    let burst = check_count("no jitter", burst.first_attempts, 25_000, 0);
     format!("{}; {burst}", peaks.join("; "))
 }
 
@@ -65,7 +65,7 @@ fn reconnects_before_timeouts() -> String {
         let reconnected = (1..=10).map(|seed| {
             ReconnectStorm::simulate(&params, seed)
                 .at(RUN_DURATION)
-                .back
+                .reconnected
         });
         check_count(&run, reconnected.sum::<u64>() / 10, expected, expected / 50)
     });

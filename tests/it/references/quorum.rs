@@ -108,22 +108,22 @@ fn check_trial(run: &Run) -> bool {
     let settings = protocol.settings();
     let (r, w) = (usize::from(settings.r), usize::from(settings.w));
     let trial = protocol.trial(WRITER, 1);
-    let what = format!("seed {}", run.seed);
+    let kind = format!("seed {}", run.seed);
     let metrics = LAB
         .engine
         .metrics(run, &["write-latency-us", "read-latency-us", "stale-reads"]);
     let [Some(write), Some(read), Some(stale)] = metrics[..] else {
-        panic!("{what}: {metrics:?}")
+        panic!("{kind}: {metrics:?}")
     };
     let millis = |micros: i64| ratio(micros, 1_000);
-    assert_near(&what, millis(write), trial.write_latency(w), RESOLUTION_MS);
-    assert_near(&what, millis(read), trial.read_latency(r), RESOLUTION_MS);
+    assert_near(&kind, millis(write), trial.write_latency(w), RESOLUTION_MS);
+    assert_near(&kind, millis(read), trial.read_latency(r), RESOLUTION_MS);
 
     let delay = millis(settings.read_delay.signed());
     let is_tie = r < trial.n && trial.read_latency(r + 1) - trial.read_latency(r) < RESOLUTION_MS;
     let is_comparable = !is_tie && (trial.visibility_delay(r, w) - delay).abs() > RESOLUTION_MS;
     if is_comparable {
-        assert_eq!(stale == 1, delay < trial.visibility_delay(r, w), "{what}");
+        assert_eq!(stale == 1, delay < trial.visibility_delay(r, w), "{kind}");
     }
     is_comparable
 }

@@ -75,7 +75,7 @@ impl Driver {
             self.step(),
             Some(Event {
                 note: Some(Note {
-                    deed: Decision::Wins(..),
+                    decision: Decision::BecameLeader(..),
                     ..
                 }),
                 ..
@@ -120,7 +120,7 @@ fn split_vote_rate() -> String {
             let mut driver = Driver::without_s1(&values, u64::from(*seed));
             driver.run_until_elected();
             let note = driver.world.last_event().unwrap().note.as_ref().unwrap();
-            !matches!(note.deed, Decision::Wins(1, ..))
+            !matches!(note.decision, Decision::BecameLeader(1, ..))
         });
         let rate = ratio(splits.count(), RUNS.try_into().unwrap());
         let standard_error = (formula * (1.0 - formula) / f64::from(RUNS)).sqrt();
@@ -153,8 +153,8 @@ fn wan_election_time() -> String {
         let mean = times.iter().sum::<f64>() / f64::from(RUNS);
         assert_relative("mean", mean, expected_mean, 0.02);
         for (percent, expected) in PERCENTILES.into_iter().zip(expected_percentiles) {
-            let what = format!("p{percent} with {up} up");
-            assert_relative(&what, percentile(&times, percent), expected, 0.04);
+            let kind = format!("p{percent} with {up} up");
+            assert_relative(&kind, percentile(&times, percent), expected, 0.04);
         }
         mean
     });
@@ -270,11 +270,11 @@ fn figure_7_log_repair() -> String {
         while driver.world.now() < Micros::from_millis(900) {
             if let Some(Event {
                 node: 9,
-                what: EventKind::Received(arrival),
+                kind: EventKind::Received(arrival),
                 ..
             }) = driver.step()
             {
-                let is_probe = matches!(&arrival.message, Message::Append { entries, .. } if entries.is_empty());
+                let is_probe = matches!(&arrival.message, Message::AppendEntries { entries, .. } if entries.is_empty());
                 probes += u32::from(is_probe);
             }
         }

@@ -108,7 +108,7 @@ impl FaultInjector {
         let is_partition = matches!(kind, "partition" | "partition-out" | "cut");
         let cut_before = is_partition.then(|| cuts(&self.driver));
         let event = self.driver.act(kind, on, amount);
-        let took_effect = match event.map(|event| event.what) {
+        let took_effect = match event.map(|event| event.kind) {
             Some(
                 EventKind::Crashed { .. }
                 | EventKind::Restarted

@@ -1,7 +1,7 @@
 //! Validates `replication-lag` against PostgreSQL's documentation and the chapter's failover example.
 
 use hb_labs::replication_lag::{LAB, ReplicationLag};
-use hb_sim::followers::{Followers, quote_writes};
+use hb_sim::leader_follower::{LeaderFollower, quote_writes};
 use hb_sim::{History, link};
 
 use super::with_commas;
@@ -57,7 +57,7 @@ fn failover_data_loss() -> String {
         |(promote, expected_position, expected_lost, expected_bytes)| {
             let run =
                 link::decode_strict(&LAB, &format!("scenario=failover;promote={promote}")).unwrap();
-            let history = History::<Followers<ReplicationLag>>::simulate(&run);
+            let history = History::<LeaderFollower<ReplicationLag>>::simulate(&run);
             let store = &history.last().store;
             let surviving = store.surviving_writes(store.new_leader().unwrap());
             let position = store.format_position(surviving.indices().last().unwrap());

@@ -76,14 +76,14 @@ fn all_outcomes(steps: usize) -> Vec<Outcomes> {
 /// The steps and compensations that took effect, in order, such as `T1 T2 C2`.
 fn executed(history: &History<Cluster<Saga>>) -> Vec<String> {
     let effect = |note: &Note| match note {
-        Note::Deals {
+        Note::Handled {
             step,
-            deed,
-            deal: RequestResult::Effect | RequestResult::EffectLate,
+            op,
+            result: RequestResult::Applied | RequestResult::AppliedSlowly,
             ..
         } => Some(format!(
             "{}{step}",
-            if *deed == Operation::Do { 'T' } else { 'C' }
+            if *op == Operation::Execute { 'T' } else { 'C' }
         )),
         _ => None,
     };

@@ -7,9 +7,9 @@ use super::with_commas;
 
 references! { LAB: tokens_provide_all_guarantees, token_wait_time }
 
-fn probe(run: &str, probe: &str) -> i64 {
+fn metric(run: &str, metric: &str) -> i64 {
     LAB.engine
-        .metric(&link::decode_strict(&LAB, run).unwrap(), probe)
+        .metric(&link::decode_strict(&LAB, run).unwrap(), metric)
         .unwrap()
 }
 
@@ -19,7 +19,7 @@ fn tokens_provide_all_guarantees() -> String {
         for after in (0..=100).step_by(2) {
             let run = format!("strategy=token;in-order=on;lag={behind};delay={after}ms");
             runs += 1;
-            violations += probe(&run, "violated");
+            violations += metric(&run, "violated");
             assert_eq!(violations, 0, "{run}");
         }
     }
@@ -28,7 +28,7 @@ fn tokens_provide_all_guarantees() -> String {
 
 fn token_wait_time() -> String {
     let waits =
-        ["scenario=token", "scenario=token;read-from=r1"].map(|run| probe(run, "read-wait"));
+        ["scenario=token", "scenario=token;read-from=r1"].map(|run| metric(run, "read-wait"));
     assert_eq!(waits, [46, 4]);
     waits.map(|wait| format!("{wait} ms")).join("; ")
 }

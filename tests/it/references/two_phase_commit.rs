@@ -88,7 +88,7 @@ impl OutcomeCounts {
         let is_stuck = world.members().iter().any(|member| {
             let is_held = matches!(
                 member.state.lock_state(),
-                LockState::InDoubt | LockState::AllAgreed
+                LockState::InDoubt | LockState::PreCommitted
             );
             member.status == Status::Up && !member.state.was_down && is_held
         });
@@ -205,7 +205,7 @@ fn check_spec<P: Protocol>(id: &str, limits: Limits, expected: (usize, usize)) -
 fn tla_state_counts() -> String {
     // `TwoPhase` models the network as a set, so delivered messages stay in it.
     let keep_messages = Limits {
-        kept: true,
+        redelivery: true,
         ..Limits::EXHAUSTIVE
     };
     let two_phase = check_spec::<TwoPhase>("two-phase", keep_messages, (288, 11));

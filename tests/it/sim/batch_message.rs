@@ -2,18 +2,18 @@ use hb_sim::batch::*;
 
 use hb_labs::LABS;
 
-fn job(run: &str, work: JobKind) -> Job {
+fn job(run: &str, kind: JobKind) -> Job {
     Job {
         id: 1,
         run: run.to_owned(),
-        work,
+        kind,
     }
 }
 
 /// Asserts that a job is rejected with the error `expected`.
-fn assert_rejected(run: &str, work: JobKind, expected: &str) {
+fn assert_rejected(run: &str, kind: JobKind, expected: &str) {
     assert_eq!(
-        job(run, work).create_batch(LABS).map(|_| ()),
+        job(run, kind).create_batch(LABS).map(|_| ()),
         Err(expected.to_owned())
     );
 }
@@ -48,7 +48,7 @@ fn rejects_invalid_jobs() {
     );
     assert_rejected(
         "clock-skew",
-        JobKind::Study,
+        JobKind::Experiment,
         "The clock-skew lab has no study; run a batch of seeds instead.",
     );
     let sweep = JobKind::Seeds {
@@ -75,7 +75,7 @@ fn request_round_trips() {
     };
     for request in [
         Request::Start(job("clock-skew;seed=1", sweep)),
-        Request::Start(job("clock-skew", JobKind::Study)),
+        Request::Start(job("clock-skew", JobKind::Experiment)),
         Request::Cancel(u64::MAX),
     ] {
         assert_eq!(Request::from_json(&request.to_json()), Ok(request));

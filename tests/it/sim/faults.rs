@@ -243,7 +243,7 @@ fn reorder_swaps_messages() {
         .entries()
         .iter()
         .filter(|entry| entry.event.node == 2)
-        .filter_map(|entry| match &entry.event.what {
+        .filter_map(|entry| match &entry.event.kind {
             EventKind::Received(arrival) => Some(arrival.id),
             _ => None,
         })
@@ -469,7 +469,7 @@ fn background_events_continue_after_last_action() {
     let run = link::decode(Greeting::lab(), "do=5ms:greet:n1;at=end").run;
     let history = History::<Cluster<Greeting>>::simulate(&run);
     let last = history.entries().last().unwrap();
-    assert_eq!(last.event.what, EventKind::Timer(()));
+    assert_eq!(last.event.kind, EventKind::Timer(()));
     assert_eq!(history.end(), Micros::from_millis(55));
 }
 
@@ -582,7 +582,7 @@ fn shiviz_export_parses() {
     let at_nodes = PingHistory::simulate(&run)
         .entries()
         .iter()
-        .filter(|entry| !matches!(entry.event.what, EventKind::Lost(..)))
+        .filter(|entry| !matches!(entry.event.kind, EventKind::Lost(..)))
         .count();
     assert_eq!(log.computation.events().len(), at_nodes);
 }

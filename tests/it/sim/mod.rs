@@ -2,10 +2,10 @@
 
 mod aliases;
 mod batch;
-mod batch_bench;
 mod batch_message;
-mod difference;
+mod divergence;
 mod faults;
+mod job_runner;
 mod link;
 mod link_file;
 mod link_note;

@@ -15,13 +15,13 @@ pub(super) fn render<'a>(
     let mut rows = String::new();
     for mut design in table.tables("design", problems) {
         let name = design.string("name", problems);
-        let needs = design.strings("needs", problems);
+        let concepts = design.strings("needs", problems);
         let because = design.string("because", problems);
         design.finish(problems);
         let (Some(name), Some(because)) = (name, because) else {
             continue;
         };
-        let links: Vec<String> = needs
+        let links: Vec<String> = concepts
             .iter()
             .filter_map(|need| concept_link(writer, book, need))
             .collect();

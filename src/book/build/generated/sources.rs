@@ -35,7 +35,7 @@ fn render_entry(source: &Source) -> String {
         escape(&source.authors),
         escape_url(&source.url),
         escape(&source.title),
-        escape(&source.place),
+        escape(&source.venue),
         source.year,
         escape(&source.read_for),
     )

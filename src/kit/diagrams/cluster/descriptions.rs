@@ -14,29 +14,25 @@ pub fn node_name(nodes: &[NodeView], node: NodeId) -> String {
 }
 
 /// Describes an in-flight message: `m7 write x = 7 from n1 to n3, arrives at 34 ms (in 4 ms)`.
-pub fn describe_message(nodes: &[NodeView], describe_message: &MessageView, now: Micros) -> String {
-    let attempt = match describe_message.label.attempt {
+pub fn describe_message(nodes: &[NodeView], message: &MessageView, now: Micros) -> String {
+    let attempt = match message.label.attempt {
         0 | 1 => String::new(),
         attempt => format!(", attempt {attempt}"),
     };
-    let copy = if describe_message.is_duplicate {
+    let copy = if message.is_duplicate {
         " (duplicate)"
     } else {
         ""
     };
-    let outcome = if describe_message.lost {
-        "is lost"
-    } else {
-        "arrives"
-    };
-    let remaining = span(describe_message.arrives_at.minus(now).signed());
+    let outcome = if message.lost { "is lost" } else { "arrives" };
+    let remaining = span(message.arrives_at.minus(now).signed());
     format!(
         "m{} {}{attempt}{copy} from {} to {}, {outcome} at {} (in {remaining})",
-        describe_message.id,
-        describe_message.label.text,
-        node_name(nodes, describe_message.from),
-        node_name(nodes, describe_message.to),
-        describe_message.arrives_at,
+        message.id,
+        message.label.text,
+        node_name(nodes, message.from),
+        node_name(nodes, message.to),
+        message.arrives_at,
     )
 }
 
@@ -112,15 +108,15 @@ pub fn isolated_nodes(count: usize, cuts: &[(NodeId, NodeId)]) -> Vec<NodeId> {
 }
 
 /// Describes the blocked links in one sentence, or returns `None` if there are none.
-pub fn describe_cuts(nodes: &[NodeView], describe_cuts: &[(NodeId, NodeId)]) -> Option<String> {
-    if describe_cuts.is_empty() {
+pub fn describe_cuts(nodes: &[NodeView], cuts: &[(NodeId, NodeId)]) -> Option<String> {
+    if cuts.is_empty() {
         return None;
     }
     let list = |side: &[NodeId]| {
         let names: Vec<String> = side.iter().map(|node| node_name(nodes, *node)).collect();
         names.join(", ")
     };
-    Some(match find_partition(nodes.len(), describe_cuts) {
+    Some(match find_partition(nodes.len(), cuts) {
         Some(Partition { from, to, one_way }) => {
             let (from, to) = (list(&from), list(&to));
             if one_way {
@@ -129,7 +125,7 @@ pub fn describe_cuts(nodes: &[NodeView], describe_cuts: &[(NodeId, NodeId)]) -> 
                 format!("Messages between {from} and {to} are blocked.")
             }
         }
-        None => describe_irregular_cuts(nodes, describe_cuts),
+        None => describe_irregular_cuts(nodes, cuts),
     })
 }
 

@@ -24,8 +24,8 @@ const CROSS: &str = "m-3 -3l6 6m-6 0l6 -6";
 /// Returns a node's indicator state.
 pub fn for_node(scene: &Scene, node: NodeId) -> NodeDecorations {
     let index = usize::from(node).checked_sub(1);
-    let dial = index.and_then(|index| scene.decorations.get(index));
-    dial.cloned().unwrap_or_default()
+    let decorations = index.and_then(|index| scene.decorations.get(index));
+    decorations.cloned().unwrap_or_default()
 }
 
 /// A node's timer and votes, drawn relative to the center of its box.

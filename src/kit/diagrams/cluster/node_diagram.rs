@@ -208,7 +208,7 @@ fn MessageMarker(
     );
     let times = |(message, _): &(MessageView, u32)| (message.sent, message.arrives_at);
     let time_range = move || current.with(|now| now.as_ref().map(times).unwrap_or_default());
-    let position = move |at| pose_at(at).map_or((0.0, 0.0), |spot| (spot.at.x, spot.at.y));
+    let position = move |at| pose_at(at).map_or((0.0, 0.0), |pose| (pose.at.x, pose.at.y));
     let class = move || {
         let kind = current.with(|current| {
             let message = current.as_ref().map_or(&message, |(message, _)| message);

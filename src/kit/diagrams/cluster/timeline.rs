@@ -151,7 +151,7 @@ fn arrow(step: &Step) -> Option<Arrow> {
             None => 1.0,
             // The message reached the crashed node.
             Some(DropReason::Down) => 0.86,
-            Some(DropReason::Network | DropReason::Dropped | DropReason::Partition) => 0.5,
+            Some(DropReason::Network | DropReason::Injected | DropReason::Partition) => 0.5,
         },
         ..Arrow::new((lane(travel.from), travel.sent), (lane(step.node), step.at))
     })

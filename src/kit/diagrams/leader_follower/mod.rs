@@ -11,7 +11,7 @@ use crate::draw::shape::svg;
 use crate::player::playback::Player;
 use crate::player::snapshot::current_snapshot;
 use hb_sim::Micros;
-use hb_sim::followers::{FollowerLab, Followers, NAMES, Page, Store};
+use hb_sim::leader_follower::{LeaderFollower, LeaderFollowerLab, NAMES, Page, Store};
 pub use write_timeline::write_timeline;
 
 /// The height of all of these drawings.
@@ -114,8 +114,8 @@ impl Drawing {
 }
 
 /// Renders the store at the cursor. `description` describes the drawing for screen readers.
-pub fn store_view<S: FollowerLab>(
-    player: Player<Followers<S>>,
+pub fn store_view<S: LeaderFollowerLab>(
+    player: Player<LeaderFollower<S>>,
     description: &'static str,
     draw: fn(&mut Drawing, &Store),
 ) -> AnyView {

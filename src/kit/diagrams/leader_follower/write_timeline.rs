@@ -11,8 +11,9 @@ use crate::draw::drawing::{circle, polyline, rectangle};
 use crate::draw::scale::{Scale, TimeScale};
 use crate::player::playback::Player;
 use crate::player::snapshot::current_snapshot;
-use hb_sim::followers::{
-    CommitLevel, Failure, FollowerLab, Followers, NAMES, Stage, Store, Write, rounded_interval,
+use hb_sim::leader_follower::{
+    CommitLevel, Failure, LeaderFollower, LeaderFollowerLab, NAMES, Stage, Store, Write,
+    rounded_interval,
 };
 use hb_sim::{Micros, Param};
 
@@ -24,8 +25,8 @@ const SERVER_Y: [f64; 3] = [84.0, 134.0, 184.0];
 ///
 /// The drag handle sets `delay`, the time from “saved” to the next event, in steps
 /// of `step` microseconds.
-pub fn write_timeline<S: FollowerLab>(
-    player: Player<Followers<S>>,
+pub fn write_timeline<S: LeaderFollowerLab>(
+    player: Player<LeaderFollower<S>>,
     index: usize,
     delay: Param<Micros>,
     step: i64,
@@ -203,13 +204,13 @@ fn draw_follow_up(drawing: &mut Drawing, store: &Store, scale: TimeScale) {
         drawing.shape("followers-fault", format!("M{x:.1} {WRITER_Y}V198{cross}"));
         let text = match outage.failure {
             Failure::Restart => "p1 restarts",
-            Failure::Death => "p1 dies",
-            Failure::Blackout => "power fails",
+            Failure::Crash => "p1 dies",
+            Failure::PowerOutage => "power fails",
         };
         (x, text, true)
     } else if let Some(page) = store.pages.first() {
-        let (x, y) = (scale.map(page.asked), SERVER_Y[page.from]);
-        let (end, is_failure) = (scale.map(page.answered), !page.missing().is_empty());
+        let (x, y) = (scale.map(page.requested_at), SERVER_Y[page.from]);
+        let (end, is_failure) = (scale.map(page.responded_at), !page.missing().is_empty());
         drawing.shape("followers-read", format!("M{x:.1} {WRITER_Y}V{y}H{end:.1}"));
         drawing.shape("followers-phone", circle((end, y), 9.0));
         let (class, symbol) = if is_failure {

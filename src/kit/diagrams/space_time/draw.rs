@@ -206,9 +206,9 @@ fn mark_title(playback: Playback, mark: &Mark) -> (String, bool) {
     let Some(index) = mark.event_index.filter(|_| mark.title.is_empty()) else {
         return (mark.title.clone(), false);
     };
-    playback.history_handle.with_untracked(|tape| {
-        let sentence = tape.describe(index).unwrap_or_default();
-        (sentence, tape.weight(index) == Importance::Setback)
+    playback.history_handle.with_untracked(|history| {
+        let sentence = history.describe(index).unwrap_or_default();
+        (sentence, history.importance(index) == Importance::Setback)
     })
 }
 

@@ -157,7 +157,7 @@ pub fn SpaceTime(
     let frame = NodeRef::<leptos::html::Div>::new();
     let width = observe_width(frame);
     let selected = RwSignal::new(None::<u64>);
-    let end = move || playback.history_handle.with(|tape| tape.end);
+    let end = move || playback.history_handle.with(|history| history.end);
     let is_crowded =
         Memo::new(move |_| diagram.with(|diagram| has_crowded_start(&diagram.marks, end())));
     let auto_zoom = Memo::new(move |_| {
@@ -237,7 +237,7 @@ fn has_crowded_start(marks: &[Mark], end: Micros) -> bool {
 
 /// Returns the visible time range: the page of the run that contains the cursor.
 fn visible_range(playback: Playback, zoom: u64) -> (Micros, Micros) {
-    let end = playback.history_handle.with(|tape| tape.end.0).max(1);
+    let end = playback.history_handle.with(|history| history.end.0).max(1);
     let length = (end / zoom).max(1);
     let at = playback.at().0.min(end - 1);
     let from = at / length * length;

@@ -135,7 +135,7 @@ mod tests {
             run: None,
         };
         let html = render(&Plot {
-            whole: true,
+            integer_x: true,
             bins: vec![bin(0.0, 10), bin(1.0, 20), bin(2.0, 5)],
             marks: vec![Marker {
                 name: "median".to_owned(),

@@ -75,7 +75,7 @@ impl PlotLayout {
 
 /// Returns the left and right edges of a bin's bar. Bars for integers are centered on their value.
 pub(super) fn bin_edges(plot: &Plot, bin: &Bin) -> (f64, f64) {
-    let shift = if plot.whole { 0.5 } else { 0.0 };
+    let shift = if plot.integer_x { 0.5 } else { 0.0 };
     (bin.from - shift, bin.to - shift)
 }
 
@@ -138,7 +138,7 @@ fn x_ticks(plot: &Plot, scale: &Scale) -> Ticks {
         let ticks = scale.ticks(44.0).into_iter();
         ticks.map(|value| (value, format_number(value))).collect()
     } else {
-        linear_ticks(scale, 60.0, plot.whole)
+        linear_ticks(scale, 60.0, plot.integer_x)
     }
 }
 
@@ -175,7 +175,7 @@ mod tests {
 
     fn histogram() -> Plot {
         Plot {
-            whole: true,
+            integer_x: true,
             bins: vec![bin(0.0, 10), bin(1.0, 30), bin(5.0, 2)],
             ..Plot::default()
         }

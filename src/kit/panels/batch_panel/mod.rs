@@ -183,7 +183,7 @@ fn BatchControls(runs: BatchState) -> impl IntoView {
     let study = lab.experiment.map(|study| {
         let title = study(&runs.playback.whole_run_untracked()).title();
         view! {
-            <button type="button" data-do="start-study" on:click=move |_| runs.start(JobKind::Study)>
+            <button type="button" data-do="start-study" on:click=move |_| runs.start(JobKind::Experiment)>
                 "Study: " {title}
             </button>
         }
@@ -261,13 +261,13 @@ fn BatchProgress(runs: BatchState) -> impl IntoView {
         JobPhase::Running => "Running…".to_owned(),
         JobPhase::Restarting => "Settings changed. Restarting the batch.".to_owned(),
         JobPhase::Finished => "All runs finished.".to_owned(),
-        JobPhase::Cancelled => {
+        JobPhase::Canceled => {
             "Canceled. The results below cover the runs completed so far.".to_owned()
         }
         JobPhase::Failed(reason) => reason,
     };
     let stale = move || {
-        (matches!(jobs.phase.get(), JobPhase::Finished | JobPhase::Cancelled) && runs.is_stale())
+        (matches!(jobs.phase.get(), JobPhase::Finished | JobPhase::Canceled) && runs.is_stale())
             .then_some("These results are from different settings. Start again to update them.")
     };
     view! {
@@ -290,7 +290,7 @@ fn phase_name(phase: &JobPhase) -> &'static str {
         JobPhase::Running => "running",
         JobPhase::Restarting => "restarting",
         JobPhase::Finished => "finished",
-        JobPhase::Cancelled => "cancelled",
+        JobPhase::Canceled => "cancelled",
         JobPhase::Failed(_) => "failed",
     }
 }

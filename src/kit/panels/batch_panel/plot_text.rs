@@ -155,8 +155,8 @@ fn format_interval((low, high): (f64, f64)) -> String {
 
 /// Formats a bin's range: `3` or `3 to 4`.
 fn bin_label(plot: &Plot, bin: &Bin) -> String {
-    let last = if plot.whole { bin.to - 1.0 } else { bin.to };
-    if plot.whole && last <= bin.from {
+    let last = if plot.integer_x { bin.to - 1.0 } else { bin.to };
+    if plot.integer_x && last <= bin.from {
         format_number(bin.from)
     } else {
         format_interval((bin.from, last))
@@ -170,9 +170,9 @@ fn x_label(plot: &Plot, x: f64) -> String {
 }
 
 /// Formats a quantile: `median 2 (95% confidence interval 2 to 3)`.
-pub(super) fn format_mark(format_mark: &Marker) -> String {
-    let value = format!("{} {}", format_mark.name, format_number(format_mark.x));
-    match format_mark.interval {
+pub(super) fn format_mark(mark: &Marker) -> String {
+    let value = format!("{} {}", mark.name, format_number(mark.x));
+    match mark.interval {
         Some((low, high)) if low >= high => value,
         None => value,
         Some(bounds) => format!(
@@ -207,7 +207,11 @@ fn bins_summary(plot: &Plot) -> Option<String> {
         .iter()
         .map(|mark| format!("; {} {}", mark.name, format_number(mark.x)))
         .collect();
-    let end = if plot.whole { last.to - 1.0 } else { last.to };
+    let end = if plot.integer_x {
+        last.to - 1.0
+    } else {
+        last.to
+    };
     let range = if end <= first.from {
         format!("all {}", format_number(end))
     } else {
@@ -344,7 +348,7 @@ mod tests {
             title: "Lost updates".to_owned(),
             x: "Lost updates".to_owned(),
             y: "runs".to_owned(),
-            whole: true,
+            integer_x: true,
             bins: vec![bin(0.0, 1.0, 750, "a"), bin(1.0, 2.0, 250, "b")],
             marks: vec![Marker {
                 name: "median".to_owned(),
@@ -381,7 +385,7 @@ mod tests {
         let mut plot = histogram();
         plot.bins[0].to = 5.0;
         assert_eq!(plot_table(&plot).rows[0].header, "0 to 4");
-        plot.whole = false;
+        plot.integer_x = false;
         assert_eq!(plot_table(&plot).rows[0].header, "0 to 5");
     }
 

@@ -89,20 +89,24 @@ fn draw_table(scene: &mut Scene, panel: RunPanel<'_>) {
             ShapeStyle::Rule,
             &format!("M{:.1} {}V{bottom}", at.0, ROWS.0),
         );
-        let Some(does) = panel
+        let Some(decision) = panel
             .world
             .loyal_decisions()
-            .find(|decision| decision.who == to)
+            .find(|decision| decision.general == to)
         else {
             let state = if params.is_loyal(to) { "loyal" } else { "you" };
             scene.add_text("byzantine-note", (at.0, at.1 + 4.5), state);
             continue;
         };
-        let action = format!("{}s", does.order.as_str());
-        scene.add_box(ShapeStyle::for_order(Some(does.order)), at, MESSAGE_SIZE);
+        let action = format!("{}s", decision.order.as_str());
+        scene.add_box(
+            ShapeStyle::for_order(Some(decision.order)),
+            at,
+            MESSAGE_SIZE,
+        );
         scene.add_text("byzantine-word", (at.0, at.1 + 4.5), &action);
         scene.label.push_str(&format!("{}: {action}. ", name(to)));
-        let tally = match (params.signed, does.attack, does.retreat) {
+        let tally = match (params.signed, decision.attack, decision.retreat) {
             (false, attack, retreat) => format!("{attack} : {retreat}"),
             (true, 0, 0) => "none".to_owned(),
             (true, 1, 1) => "both".to_owned(),

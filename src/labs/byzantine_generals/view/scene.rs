@@ -109,37 +109,38 @@ impl Scene {
         &mut self,
         style: ShapeStyle,
         (x, y): Point,
-        who: General,
+        general: General,
         state: &str,
     ) {
         self.add_box(style, (x, y), GENERAL_SIZE);
-        if who == P {
+        if general == P {
             self.add_box(style, (x, y), (GENERAL_SIZE.0 - 5.0, GENERAL_SIZE.1 - 5.0));
         }
-        self.add_text("byzantine-name", (x, y - 4.0), name(who));
+        self.add_text("byzantine-name", (x, y - 4.0), name(general));
         self.add_text("byzantine-word", (x, y + 13.0), state);
-        self.label.push_str(&format!("{}: {state}. ", name(who)));
+        self.label
+            .push_str(&format!("{}: {state}. ", name(general)));
     }
 
     /// Adds a general and their decision.
-    pub(super) fn add_general(&mut self, panel: RunPanel<'_>, who: General, at: Point) {
-        let does = panel
+    pub(super) fn add_general(&mut self, panel: RunPanel<'_>, general: General, at: Point) {
+        let decision = panel
             .world
             .loyal_decisions()
-            .find(|decision| decision.who == who);
-        let (style, state) = match does {
+            .find(|decision| decision.general == general);
+        let (style, state) = match decision {
             Some(decision) => (
                 ShapeStyle::for_order(Some(decision.order)),
                 format!("{}s", decision.order.as_str()),
             ),
-            None if panel.world.execution().params.is_loyal(who) => {
+            None if panel.world.execution().params.is_loyal(general) => {
                 (ShapeStyle::Plain, "loyal".to_owned())
             }
             None if panel.is_editable => (ShapeStyle::Traitor, "you".to_owned()),
             None => (ShapeStyle::Traitor, "traitor".to_owned()),
         };
-        self.add_named_box(style, at, who, &state);
-        if violates_invariant(panel.world, who) {
+        self.add_named_box(style, at, general, &state);
+        if violates_invariant(panel.world, general) {
             self.add_box(ShapeStyle::Violation, at, GENERAL_SIZE);
             self.add_text("byzantine-lost", (at.0 + 22.0, at.1 - 5.0), "✗");
         }
@@ -252,11 +253,11 @@ impl Scene {
 }
 
 /// Returns `true` if this lieutenant's decision violates an invariant.
-pub(super) fn violates_invariant(world: &Generals, who: General) -> bool {
+pub(super) fn violates_invariant(world: &Generals, general: General) -> bool {
     let params = &world.execution().params;
     let mut decisions = world
         .loyal_decisions()
-        .filter(|decision| decision.who == who);
+        .filter(|decision| decision.general == general);
     match params.is_loyal(P) {
         true => decisions.any(|decision| decision.order != params.order),
         false => decisions.next().is_some() && world.disagreement().is_some(),

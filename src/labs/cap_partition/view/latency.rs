@@ -43,11 +43,11 @@ fn draw(bank: &Bank, end: Micros) -> Vec<AnyView> {
     let mut y = TOP + (row_height - bar_height - 18.0) / 2.0 + 13.0;
     for (index, req) in bank.requests.iter().enumerate() {
         let response = ResponseLabel::new(bank, index, req);
-        let (to, latency) = match req.ended {
-            Some((latency, _)) => (req.began.plus(latency), format!(", {latency}")),
+        let (to, latency) = match req.response {
+            Some((latency, _)) => (req.started_at.plus(latency), format!(", {latency}")),
             None => (bank.queue().now(), String::new()),
         };
-        let left = scale.map(req.began);
+        let left = scale.map(req.started_at);
         let width = (scale.map(to) - left).max(3.0);
         let text = format!("{}{latency}: {}", request_label(req), response.one_line());
         // The label sits above its bar and extends toward whichever side has room.

@@ -37,14 +37,14 @@ struct ResponseLabel {
 impl ResponseLabel {
     /// Builds the label for the request at index `index` in the run.
     fn new(bank: &Bank, index: usize, req: &ClientRequest) -> Self {
-        let text = match req.ended {
+        let text = match req.response {
             None => "waiting…".to_owned(),
-            Some((_, Reply::Shown)) => format_dollars(req.seen),
+            Some((_, Reply::Balance)) => format_dollars(req.observed_balance),
             Some((_, Reply::Paid)) => "paid".to_owned(),
             Some((_, Reply::Declined)) => "declined".to_owned(),
             Some((_, Reply::Error)) => "error".to_owned(),
         };
-        let (verdict, class) = match req.ended {
+        let (verdict, class) = match req.response {
             None => ("", "cap-partition-open"),
             Some((_, Reply::Error)) => ("", "cap-partition-error"),
             Some(_) if !req.is_wrong() => ("✓", "cap-partition-right"),
@@ -71,14 +71,14 @@ fn request_label(req: &ClientRequest) -> String {
     format!(
         "{} {}",
         req.site.name(),
-        if req.pays { "pays" } else { "reads" }
+        if req.is_payment { "pays" } else { "reads" }
     )
 }
 
 /// Describes all requests so far for screen readers.
 fn describe(bank: &Bank) -> String {
     let requests = bank.requests.iter().enumerate().map(|(index, req)| {
-        let latency = req.ended.map(|(latency, _)| format!(" after {latency}"));
+        let latency = req.response.map(|(latency, _)| format!(" after {latency}"));
         let response = ResponseLabel::new(bank, index, req).one_line();
         format!(
             "{}: {}{}. ",

@@ -155,7 +155,7 @@ fn draw_card(
     line: Option<f64>,
 ) -> Vec<AnyView> {
     let x = x(request.site);
-    let request_text = match request.pays {
+    let request_text = match request.is_payment {
         true => format!("{}. pay ${PRICE}", index + 1),
         false => format!("{}. balance?", index + 1),
     };
@@ -175,7 +175,9 @@ fn draw_card(
     } else {
         response.verdict
     };
-    let latency = request.ended.map(|(latency, _)| format!("after {latency}"));
+    let latency = request
+        .response
+        .map(|(latency, _)| format!("after {latency}"));
     elements.extend([
         text_at("cap-partition-plain", 22.0, request_text),
         text_at("cap-partition-large", 60.0, response.text.clone()),

@@ -104,26 +104,26 @@ fn tick_label(reading: i64, step: i64) -> String {
 }
 
 fn mark(entry: &Arc<LogEntry>, lost: bool) -> Mark {
-    let is_write = entry.what.is_write();
+    let is_write = entry.operation.is_write();
     let suffix = if lost { "; this update is lost" } else { "" };
     Mark {
         lane: usize::from(entry.machine.saturating_sub(1)),
-        at: entry.begun,
-        until: entry.done,
+        at: entry.started_at,
+        until: entry.committed_at,
         label: if is_write {
-            entry.what.value().to_string()
+            entry.operation.value().to_string()
         } else {
             String::new()
         },
         note: if is_write {
-            entry.stamp.to_string()
+            entry.timestamp.to_string()
         } else {
             String::new()
         },
         lost,
         title: format!(
             "{entry}, true time {}{suffix}",
-            Reading::perfect(entry.begun)
+            Reading::perfect(entry.started_at)
         ),
         ..Mark::default()
     }
@@ -133,13 +133,13 @@ fn mark(entry: &Arc<LogEntry>, lost: bool) -> Mark {
 fn replication_arrows(log: &[Arc<LogEntry>]) -> Vec<Arrow> {
     let writes: BTreeMap<u32, &Arc<LogEntry>> = log.iter().map(|entry| (entry.id, entry)).collect();
     let arrow = |entry: &Arc<LogEntry>| {
-        let Operation::Apply { write, .. } = entry.what else {
+        let Operation::Apply { write, .. } = entry.operation else {
             return None;
         };
         let write = writes.get(&write)?;
         Some(Arrow::new(
-            (lane_index(write.machine), write.done),
-            (lane_index(entry.machine), entry.begun),
+            (lane_index(write.machine), write.committed_at),
+            (lane_index(entry.machine), entry.started_at),
         ))
     };
     log.iter().filter_map(arrow).collect()
@@ -159,13 +159,19 @@ fn add_time_server(diagram: &mut Diagram, history: &History<ClockSkew>) {
     for response in exchanges {
         let machine = lane_index(response.machine);
         diagram.arrows.extend([
-            Arrow::new((machine, response.asked), (server, response.arrived)),
-            Arrow::new((server, response.left), (machine, response.answered)),
+            Arrow::new(
+                (machine, response.sent_at),
+                (server, response.server_received_at),
+            ),
+            Arrow::new(
+                (server, response.server_replied_at),
+                (machine, response.received_at),
+            ),
         ]);
         diagram.marks.push(Mark {
             lane: machine,
-            at: response.answered,
-            until: response.answered,
+            at: response.received_at,
+            until: response.received_at,
             title: format!(
                 "n{} estimates its offset at {}",
                 response.machine,

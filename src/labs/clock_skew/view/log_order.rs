@@ -32,11 +32,11 @@ impl WritePositions {
         let mut writes: Vec<_> = log.entries.with(|entries| {
             entries
                 .iter()
-                .filter(|entry| entry.what.is_write())
+                .filter(|entry| entry.operation.is_write())
                 .cloned()
                 .collect()
         });
-        writes.sort_by_key(|entry: &Arc<LogEntry>| entry.begun);
+        writes.sort_by_key(|entry: &Arc<LogEntry>| entry.started_at);
         let writes = writes.split_off(writes.len().saturating_sub(MAX_WRITES));
         let in_log = analysis::sorted_log(&writes, order);
         let log_indices = writes
@@ -72,12 +72,12 @@ impl WritePositions {
         let mut in_log: Vec<_> = self.writes.iter().zip(&self.log_indices).collect();
         let true_order: Vec<_> = in_log
             .iter()
-            .map(|(write, _)| write.what.value().to_string())
+            .map(|(write, _)| write.operation.value().to_string())
             .collect();
         in_log.sort_by_key(|(_, index)| **index);
         let log: Vec<_> = in_log
             .iter()
-            .map(|(write, _)| write.what.value().to_string())
+            .map(|(write, _)| write.operation.value().to_string())
             .collect();
         format!(
             "True write order: {}. Log order: {}. Misordered pairs: {}.",
@@ -135,7 +135,7 @@ fn lines(positions: &WritePositions, width: f64) -> impl IntoView + use<> {
             } else {
                 "link"
             };
-            let value = write.what.value().to_string();
+            let value = write.operation.value().to_string();
             svg! {
                 <g class={format!("lane-{}", write.machine)}>
                     <line

@@ -86,7 +86,9 @@ impl Log {
                 let at = player.playback.at();
                 player.history.with(|history| {
                     let log = history.last().log().iter();
-                    log.filter(|entry| entry.done <= at).cloned().collect()
+                    log.filter(|entry| entry.committed_at <= at)
+                        .cloned()
+                        .collect()
                 })
             }),
             order: Memo::new(move |_| player.history.with(|history| history.last().order())),

@@ -33,7 +33,7 @@ const LOG_ROW_HEIGHT: f64 = 29.0;
 /// Returns a scale of microseconds that fits all writes, with a small margin before them and room
 /// after them for fast clocks. It ignores clock readings, so it stays fixed as the clocks move.
 fn time_scale(writes: &[RankedWrite]) -> Scale<i64> {
-    let start_times = || writes.iter().map(|write| write.write.begun.signed());
+    let start_times = || writes.iter().map(|write| write.write.started_at.signed());
     let first = start_times().min().unwrap_or(0);
     let last = start_times().max().unwrap_or(0);
     let span = (last - first).max(OFFSET_RANGE.1) / 20 * 21;
@@ -42,7 +42,7 @@ fn time_scale(writes: &[RankedWrite]) -> Scale<i64> {
 
 /// Returns the x coordinate of the write's wall clock reading.
 fn clock_x(write: &RankedWrite, scale: Scale<i64>) -> f64 {
-    scale.map(write.write.stamps.wall.since(Reading::START))
+    scale.map(write.write.timestamps.wall.since(Reading::START))
 }
 
 /// Returns the y coordinate of a machine's lane.
@@ -137,7 +137,7 @@ fn last_per_machine(writes: &[RankedWrite]) -> impl Iterator<Item = &RankedWrite
 /// Draws a write at its true time.
 fn mark(write: &RankedWrite, scale: Scale<i64>) -> impl IntoView + use<> {
     let (x, y) = (
-        scale.map(write.write.begun.signed()),
+        scale.map(write.write.started_at.signed()),
         lane_y(write.write.machine),
     );
     let x = format!("{x:.1}");
@@ -145,7 +145,7 @@ fn mark(write: &RankedWrite, scale: Scale<i64>) -> impl IntoView + use<> {
         <g class={format!("lane-{}", write.write.machine)}>
             <circle class="event" cx={x.clone()} cy=y r="8" />
             <text class="order-value" x=x y={y - 13.0} text-anchor="middle">
-                {format!("x = {}", write.write.what.value())}
+                {format!("x = {}", write.write.operation.value())}
             </text>
         </g>
     }
@@ -153,7 +153,10 @@ fn mark(write: &RankedWrite, scale: Scale<i64>) -> impl IntoView + use<> {
 
 /// Draws a machine's clock at the time it read when the write was made.
 fn clock_icon(write: &RankedWrite, scale: Scale<i64>, bottom: f64) -> impl IntoView + use<> {
-    let (from, x) = (scale.map(write.write.begun.signed()), clock_x(write, scale));
+    let (from, x) = (
+        scale.map(write.write.started_at.signed()),
+        clock_x(write, scale),
+    );
     let y = lane_y(write.write.machine);
     let x = format!("{x:.1}");
     svg! {
@@ -196,7 +199,7 @@ fn reading_label(write: &RankedWrite, scale: Scale<i64>) -> impl IntoView + use<
     let y = lane_y(write.write.machine) + CLOCK_OFFSET_Y + 5.0;
     svg! {
         <text class="order-reading" x={format!("{x:.1}")} y=y text-anchor=anchor>
-            {write.write.stamps.wall.to_string()}
+            {write.write.timestamps.wall.to_string()}
         </text>
     }
 }
@@ -253,9 +256,9 @@ fn log_line(writes: Memo<Vec<RankedWrite>>, slot: usize) -> impl IntoView {
                 data-fate={text_of(|write| outcome_labels(write.outcome).0.to_owned())}
             >
                 <rect x="6" y="0" width={FIGURE_WIDTH - 12.0} height={LOG_ROW_HEIGHT - 3.0} rx="6" />
-                <text class="order-stamp" x="14" y="18">{text_of(|write| write.write.stamp.to_string())}</text>
+                <text class="order-stamp" x="14" y="18">{text_of(|write| write.write.timestamp.to_string())}</text>
                 <text class="order-wrote" x="122" y="18">
-                    {text_of(|write| format!("n{} writes x = {}", write.write.machine, write.write.what.value()))}
+                    {text_of(|write| format!("n{} writes x = {}", write.write.machine, write.write.operation.value()))}
                 </text>
                 <text class="order-fate" x="346" y="18" text-anchor="end">
                     {text_of(|write| outcome_labels(write.outcome).1.to_owned())}
@@ -285,7 +288,7 @@ fn describe(writes: &[RankedWrite]) -> String {
             format!(
                 "n{} writes x = {}",
                 write.write.machine,
-                write.write.what.value()
+                write.write.operation.value()
             )
         })
         .collect();
@@ -296,8 +299,8 @@ fn describe(writes: &[RankedWrite]) -> String {
         .map(|write| {
             format!(
                 "x = {} at {}, {}",
-                write.write.what.value(),
-                write.write.stamp,
+                write.write.operation.value(),
+                write.write.timestamp,
                 outcome_labels(write.outcome).1
             )
         })
@@ -326,7 +329,7 @@ mod tests {
             let writes = writes(run);
             let scale = time_scale(&writes);
             (
-                scale.map(writes[0].write.begun.signed()),
+                scale.map(writes[0].write.started_at.signed()),
                 clock_x(&writes[0], scale),
             )
         };

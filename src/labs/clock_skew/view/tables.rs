@@ -110,7 +110,7 @@ fn pair_lines(
             let kind = if pair.causal { "causally related" } else { "not causally related" };
             Some(view! {
                 <li>
-                    {format!("{first} came {} before {second}, but the log reverses them ({kind}).", span(pair.apart.signed()))}
+                    {format!("{first} came {} before {second}, but the log reverses them ({kind}).", span(pair.gap.signed()))}
                 </li>
             })
         })
@@ -151,21 +151,21 @@ pub fn LogTable(log: Log) -> impl IntoView {
 }
 
 fn log_row(entry: &LogEntry) -> impl IntoView + use<> {
-    let verb = if entry.what.is_write() {
+    let verb = if entry.operation.is_write() {
         "writes"
     } else {
         "receives"
     };
-    let label = format!("n{} {verb} x = {}", entry.machine, entry.what.value());
-    let interval = entry.stamps.truetime;
+    let label = format!("n{} {verb} x = {}", entry.machine, entry.operation.value());
+    let interval = entry.timestamps.truetime;
     view! {
         <tr>
             <th scope="row">{label}</th>
-            <td>{Reading::perfect(entry.begun).to_string()}</td>
-            <td>{entry.stamps.wall.to_string()}</td>
-            <td>{entry.stamps.get(ClockKind::Lamport).to_string()}</td>
-            <td>{entry.stamps.hybrid.to_string()}</td>
-            <td>{format!("{} ± {}", entry.stamps.wall, span(interval.uncertainty()))}</td>
+            <td>{Reading::perfect(entry.started_at).to_string()}</td>
+            <td>{entry.timestamps.wall.to_string()}</td>
+            <td>{entry.timestamps.get(ClockKind::Lamport).to_string()}</td>
+            <td>{entry.timestamps.hybrid.to_string()}</td>
+            <td>{format!("{} ± {}", entry.timestamps.wall, span(interval.uncertainty()))}</td>
         </tr>
     }
 }
@@ -176,7 +176,7 @@ pub fn Exchanges(player: LabPlayer) -> impl IntoView {
     let responses = Memo::new(move |_| {
         let at = player.playback.at();
         let mut responses = player.history.with(|history| analysis::exchanges(history));
-        responses.retain(|response| response.answered <= at);
+        responses.retain(|response| response.received_at <= at);
         responses.split_off(responses.len().saturating_sub(MAX_ROWS))
     });
     let empty_message = move || {
@@ -245,8 +245,8 @@ fn stats_row(stats: &OrderStats, is_current: bool) -> impl IntoView + use<> {
     view! {
         <tr aria-current=is_current.then_some("true")>
             <th scope="row">{name}</th>
-            <td>{stats.wrong_pairs}</td>
-            <td>{stats.wrong_causal_pairs}</td>
+            <td>{stats.misordered_pairs}</td>
+            <td>{stats.misordered_causal_pairs}</td>
             <td>{stats.lost_updates}</td>
             <td>{span(stats.mean_wait.signed())}</td>
         </tr>

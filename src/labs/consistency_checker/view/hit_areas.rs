@@ -55,7 +55,7 @@ fn boundary(first: &Operation, second: &Operation) -> f64 {
     f64::midpoint(split_x(first), split_x(second)).min(limit)
 }
 
-/// Returns a span as a path relative to a handle at x = `grip`. It starts below the bar's label.
+/// Returns a span as a path relative to a handle at x = `handle_x`. It starts below the bar's label.
 pub fn span_path((from, to): Span, handle_x: f64) -> String {
     let top = BUTTON_HALF_HEIGHT - LABEL_OFFSET;
     rectangle((from - handle_x, top), (to - handle_x, top + TOUCH_SIZE))

@@ -178,7 +178,7 @@ fn button_view(playback: Playback, state: Signal<ButtonState>) -> AnyView {
     .into_any()
 }
 
-/// Applies `of` to the bar in `slot`, or returns the default if the slot is empty.
+/// Applies `select` to the bar in `slot`, or returns the default if the slot is empty.
 fn with_bar<T: Default>(scene: Memo<Scene>, slot: usize, select: impl Fn(&Bar) -> T) -> T {
     scene.with(|scene| scene.bar(slot).map(select).unwrap_or_default())
 }

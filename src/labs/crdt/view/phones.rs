@@ -126,16 +126,16 @@ pub fn legend() -> AnyView {
 /// Returns the legend entries specific to a data type.
 fn legend_lines(state: State) -> &'static [&'static str] {
     match state {
-        State::Counter(Counter::Growing(_)) => &[
+        State::Counter(Counter::GrowOnly(_)) => &[
             "“9 by n1, 6 by n2” shows each phone’s increments. The event log shows this as [9,6].",
         ],
-        State::Counter(Counter::UpAndDown(..)) => &[
+        State::Counter(Counter::PositiveNegative(..)) => &[
             "“9 by n1, 6 by n2” shows each phone’s count. The event log shows this as [9,6], with P for increments and N for decrements.",
         ],
-        State::Cart(Cart::Siblings(_)) => &[
+        State::Cart(Cart::MvRegister(_)) => &[
             "“Seen 2 from n1” is the version vector [2,0]: this cart includes two edits from n1 and none from n2.",
         ],
-        State::Cart(Cart::Observed(..)) => &[
+        State::Cart(Cart::OrSet(..)) => &[
             "“Tag 1 from n2” means the item came from n2’s first add. The event log shows this as (n2,1).",
             "“Seen 2 from n1, 0 from n2” is the version vector [2,0]: this phone has seen n1’s first two tags and none of n2’s.",
             "If a phone has seen a tag but no longer holds it, the tag was removed. A tag it hasn’t seen is a new add.",
@@ -301,24 +301,24 @@ fn state_panel(screen: &Screen) -> AnyView {
 /// Returns a short note on how an event affected a phone, if it did.
 fn event_note(event: &Event, index: usize) -> Option<String> {
     let merge = event.merges.iter().rfind(|merge| merge.message.to == index);
-    match (event.deed, merge) {
+    match (event.kind, merge) {
         (EventKind::Edited(origin, edit, _), _) if origin == index => {
             Some(format!("edit: {}", edit_label(edit)))
         }
-        (EventKind::Refused(origin, edit, _), _) if origin == index => {
+        (EventKind::Rejected(origin, edit, _), _) if origin == index => {
             Some(format!("rejected: {}", edit_label(edit)))
         }
-        (deed, Some(merge)) => {
+        (kind, Some(merge)) => {
             let state = merge.message.state;
             let received = increment_label(&state).unwrap_or_else(|| state.value().to_text());
-            let suffix = if deed == EventKind::Repeated {
+            let suffix = if kind == EventKind::Redelivered {
                 " again"
             } else {
                 ""
             };
             let from = merge.message.from + 1;
             Some(match merge.before {
-                State::Counter(Counter::Plain(..) | Counter::Stamped(..)) => {
+                State::Counter(Counter::Plain(..) | Counter::LwwRegister(..)) => {
                     format!(
                         "had {}, got {received}{suffix}",
                         merge.before.value().to_text()

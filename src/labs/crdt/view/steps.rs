@@ -61,17 +61,17 @@ impl Column {
     }
 
     fn event_kind(&self) -> Option<EventKind> {
-        self.event.as_ref().map(|event| event.deed)
+        self.event.as_ref().map(|event| event.kind)
     }
 
     fn heading(&self) -> String {
         let word = match self.event_kind() {
             Some(EventKind::Edited(_, edit, _)) => return edit_label(edit),
-            Some(EventKind::Refused(..)) => "rejected",
-            Some(EventKind::Cut) => "split",
-            Some(EventKind::Mended) => "heal",
+            Some(EventKind::Rejected(..)) => "rejected",
+            Some(EventKind::Partitioned) => "split",
+            Some(EventKind::Healed) => "heal",
             Some(EventKind::Sent) => "send",
-            Some(EventKind::Repeated) => "resend",
+            Some(EventKind::Redelivered) => "resend",
             None => "start",
         };
         word.to_owned()
@@ -80,7 +80,7 @@ impl Column {
     /// Returns `true` if the step affected the phone.
     fn affects(&self, index: usize) -> bool {
         self.event.as_ref().is_none_or(|event| {
-            matches!(event.deed, EventKind::Edited(origin, ..) if origin == index)
+            matches!(event.kind, EventKind::Edited(origin, ..) if origin == index)
                 || event.merges.iter().any(|merge| merge.message.to == index)
         })
     }
@@ -165,7 +165,7 @@ fn draw(snapshot: &Snapshot) -> Vec<AnyView> {
 /// Draws the messages delivered in a step, each starting from the step in which it was sent.
 fn arrows(snapshot: &Snapshot, column: &Column) -> Vec<AnyView> {
     let class = match column.event_kind() {
-        Some(EventKind::Repeated) => "crdt-message crdt-again",
+        Some(EventKind::Redelivered) => "crdt-message crdt-again",
         _ => "crdt-message",
     };
     let merges = column.event.iter().flat_map(|event| &event.merges);

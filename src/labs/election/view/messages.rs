@@ -15,8 +15,8 @@ pub fn Messages(
     /// The player for the current run.
     player: Run,
 ) -> impl IntoView {
-    let present = current_snapshot(player);
-    let until = Memo::new(move |_| present.with(|present| present.from));
+    let snapshot = current_snapshot(player);
+    let until = Memo::new(move |_| snapshot.with(|snapshot| snapshot.from));
     let rows = Memo::new(move |_| {
         let until = until.get();
         player.history.with(|history| stats::rows(history, until))

@@ -51,8 +51,8 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
 /// A table of each node's role and leader.
 #[component]
 fn RoleTable(player: Run) -> impl IntoView {
-    let present = current_snapshot(player);
-    let rows = Memo::new(move |_| present.with(|present| report::role_rows(&present.world)));
+    let snapshot = current_snapshot(player);
+    let rows = Memo::new(move |_| snapshot.with(|snapshot| report::role_rows(&snapshot.world)));
     view! {
         <DataTable label="Node roles" columns=&["Node", "Role", "Epoch", "Followers"]>
             {move || rows.with(|rows| rows.iter().map(row).collect_view())}

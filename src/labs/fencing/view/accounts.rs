@@ -82,9 +82,9 @@ fn account_card(index: u32, summary: &AccountSummary) -> impl IntoView + use<> {
 /// Returns a two-word description of a write policy.
 const fn policy_label(policy: WritePolicy) -> &'static str {
     match policy {
-        WritePolicy::Trusting => "no checks",
+        WritePolicy::Unfenced => "no checks",
         WritePolicy::Fenced => "checks tokens",
-        WritePolicy::Comparing => "checks versions",
+        WritePolicy::Versioned => "checks versions",
     }
 }
 

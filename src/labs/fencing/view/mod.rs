@@ -64,7 +64,8 @@ fn alt_text(overview: &Overview) -> String {
     });
     let writes = overview.writes.iter().map(|write| {
         let accepted = WritePolicy::ALL.into_iter().zip(write.results);
-        let accepted = accepted.filter(|(_, result)| matches!(result, Some(WriteResult::Taken(_))));
+        let accepted =
+            accepted.filter(|(_, result)| matches!(result, Some(WriteResult::Accepted(_))));
         let accepted_by: Vec<&str> = accepted.map(|(policy, _)| policy.name()).collect();
         let accepted_by = if accepted_by.is_empty() {
             "none".to_owned()

@@ -44,7 +44,7 @@ fn last_visible_round(epidemic: &Epidemic, world: &Gossip) -> Round {
         true => epidemic.last_round(),
         false => epidemic.round(world.round().number),
     };
-    match round.unaware {
+    match round.susceptible {
         0 => epidemic.round(epidemic.last_informed_round()),
         _ => round,
     }
@@ -57,7 +57,7 @@ pub(super) fn describe(epidemics: &[Epidemic; 3], world: &Gossip) -> String {
             epidemic.params.mode.name(),
             last_visible_round(epidemic, world),
         );
-        match round.unaware {
+        match round.susceptible {
             0 => format!("{name} takes {}", format_rounds(round.number)),
             uninformed => format!(
                 "{name} leaves {} uninformed",
@@ -98,9 +98,9 @@ pub(super) fn draw(epidemics: &[Epidemic; 3], world: &Gossip) -> impl IntoView +
             .rounds
             .iter()
             .take_while(|round| round.number <= last.number);
-        let curve = chart.line(rounds.map(|round| (round.number, round.unaware)));
+        let curve = chart.line(rounds.map(|round| (round.number, round.susceptible)));
         let swatch = format!("M{x} 11h26");
-        let result = match last.unaware {
+        let result = match last.susceptible {
             0 => format_rounds(last.number),
             uninformed => format!("{} left", format_thousands(uninformed.into())),
         };

@@ -88,10 +88,15 @@ impl Grid {
 /// Draws the figure as of the world's latest round.
 pub(super) fn draw(world: &Gossip) -> impl IntoView + use<> {
     let (epidemic, round) = (world.epidemic(), world.round());
-    let stopped = epidemic.params.nodes - round.unaware - round.telling;
+    let stopped = epidemic.params.nodes - round.susceptible - round.infective;
     let counts = [
-        (NodeState::Susceptible, round.unaware, "uninformed", 10.0),
-        (NodeState::Infective, round.telling, "active", 142.0),
+        (
+            NodeState::Susceptible,
+            round.susceptible,
+            "uninformed",
+            10.0,
+        ),
+        (NodeState::Infective, round.infective, "active", 142.0),
         (NodeState::Removed, stopped, "stopped", 252.0),
     ];
     let mut label = format!("Node states after round {}", round.number);
@@ -143,8 +148,9 @@ fn draw_grid(epidemic: &Epidemic, round: Round) -> Vec<AnyView> {
     };
     // With only a few hundred nodes, the rings are already large enough to see.
     let show_stragglers =
-        round.unaware <= MAX_HIGHLIGHTED.max(epidemic.params.nodes / 40) && pitch < 10.0;
-    let show_calls = round.heard <= MAX_HIGHLIGHTED && round.unaware * 2 > epidemic.params.nodes;
+        round.susceptible <= MAX_HIGHLIGHTED.max(epidemic.params.nodes / 40) && pitch < 10.0;
+    let show_calls =
+        round.newly_informed <= MAX_HIGHLIGHTED && round.susceptible * 2 > epidemic.params.nodes;
     let (mut stragglers, mut calls) = (String::new(), String::new());
     for (index, node) in epidemic.nodes.iter().enumerate() {
         if show_stragglers && node.informed_round > round.number {
@@ -180,9 +186,9 @@ fn draw_chart(epidemic: &Epidemic, now: Round) -> Vec<AnyView> {
     for round in completed.take_while(|round| round.number <= now.number) {
         let x = chart.x.map(round.number) - width / 2.0;
         let bar = |from, to| rectangle((x, chart.y.map(to)), (x + width, chart.y.map(from)));
-        let informed = nodes - round.unaware;
-        stopped += &bar(0, informed - round.telling);
-        active += &bar(informed - round.telling, informed);
+        let informed = nodes - round.susceptible;
+        stopped += &bar(0, informed - round.infective);
+        active += &bar(informed - round.infective, informed);
     }
     vec![
         chart.y_axis().tick_labels([(nodes, "100%")]).render(),

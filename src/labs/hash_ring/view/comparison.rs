@@ -14,7 +14,10 @@ use hb_theory::hashing::Scheme;
 
 /// The comparison table and its progress indicator.
 #[component]
-pub fn Comparison(snapshot: Memo<Shared<RingSnapshot>>, work: BackgroundCounter) -> impl IntoView {
+pub fn Comparison(
+    snapshot: Memo<Shared<RingSnapshot>>,
+    counter: BackgroundCounter,
+) -> impl IntoView {
     // Reuse the summary's figures for the two schemes it names, since counting keys gives slightly
     // different ones.
     let moves = Memo::new(move |_| {
@@ -34,10 +37,10 @@ pub fn Comparison(snapshot: Memo<Shared<RingSnapshot>>, work: BackgroundCounter)
     });
     let rows = move || {
         let params = snapshot.with(|snapshot| snapshot.params);
-        let times = work.times.get();
-        work.stats.with(|tally| {
+        let times = counter.times.get();
+        counter.stats.with(|stats| {
             let table_rows = schemes(params.slack).into_iter().map(|scheme| {
-                let row = tally.rows.iter().find(|row| row.scheme == scheme);
+                let row = stats.rows.iter().find(|row| row.scheme == scheme);
                 let time = times
                     .iter()
                     .find(|time| time.0 == scheme)
@@ -58,7 +61,7 @@ pub fn Comparison(snapshot: Memo<Shared<RingSnapshot>>, work: BackgroundCounter)
         })
     };
     view! {
-        <Progress snapshot work />
+        <Progress snapshot counter />
         <DataTable
             label="All schemes compared on the same keys"
             columns=&["Scheme", "Moved by last change", "Max keys", "Variation", "Expected variation", "Max requests", "Time"]
@@ -105,8 +108,8 @@ fn format_millis(time: f64) -> String {
 
 /// The counting progress. It is always rendered, to avoid layout shift.
 #[component]
-fn Progress(snapshot: Memo<Shared<RingSnapshot>>, work: BackgroundCounter) -> impl IntoView {
-    let done = move || work.progress.get() >= 1.0;
+fn Progress(snapshot: Memo<Shared<RingSnapshot>>, counter: BackgroundCounter) -> impl IntoView {
+    let done = move || counter.progress.get() >= 1.0;
     let status = move || {
         let keys = snapshot.with(|snapshot| format_thousands(u64::from(snapshot.params.keys)));
         if done() {
@@ -124,12 +127,12 @@ fn Progress(snapshot: Memo<Shared<RingSnapshot>>, work: BackgroundCounter) -> im
                 class="needs-program"
                 data-do="ring-time"
                 title="Recounts the keys and reports how long each scheme takes on this machine."
-                on:click=move |_| snapshot.with_untracked(|snapshot| work.restart(snapshot))
+                on:click=move |_| snapshot.with_untracked(|snapshot| counter.restart(snapshot))
             >
                 "Benchmark"
             </button>
             " "
-            <progress aria-label="Keys counted" max="1" value=move || format!("{:.3}", work.progress.get())></progress>
+            <progress aria-label="Keys counted" max="1" value=move || format!("{:.3}", counter.progress.get())></progress>
         </p>
     }
 }

@@ -62,7 +62,7 @@ impl Boundaries {
         Self(boundaries)
     }
 
-    /// Returns the segments, with owners given by `of`. Unowned segments are omitted, and adjacent
+    /// Returns the segments, with owners given by `owner_at`. Unowned segments are omitted, and adjacent
     /// segments with the same owner are merged.
     ///
     /// All hashes between two boundaries share an owner, so only the last one is queried.
@@ -249,7 +249,7 @@ fn split_at_top(from: f64, to: f64) -> [(i64, i64); 2] {
 
 #[expect(
     clippy::cast_possible_truncation,
-    reason = "places are within a turn or two"
+    reason = "positions are within two turns of the circle"
 )]
 fn to_steps(turns: f64) -> i64 {
     (turns * STEPS as f64).round() as i64

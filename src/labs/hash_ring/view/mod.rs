@@ -61,7 +61,7 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
             view! {
                 <section class="panel">
                     <p class="panel-title">"All schemes on the same keys"</p>
-                    <Comparison snapshot work=counter />
+                    <Comparison snapshot counter=counter />
                 </section>
             }
             .into_any()

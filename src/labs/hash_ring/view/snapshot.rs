@@ -80,9 +80,9 @@ impl RingSnapshot {
     /// Returns the changed node if it gained keys in the last event.
     pub fn gaining_node(&self) -> Option<u16> {
         let event = self.event.as_ref().filter(|event| event.changed())?;
-        let gains = match event.what {
+        let gains = match event.kind {
             EventKind::Joined { .. } | EventKind::Recovered => true,
-            EventKind::Weighed { from, to } => to > from,
+            EventKind::Reweighted { from, to } => to > from,
             _ => false,
         };
         gains.then_some(event.node)

@@ -180,25 +180,25 @@ fn request_label(attempt: &Attempt) -> String {
     }
 }
 
-fn bank_result_label(bank_result_label: BankResult) -> String {
-    match bank_result_label {
+fn bank_result_label(result: BankResult) -> String {
+    match result {
         BankResult::Pending => "…".to_owned(),
         BankResult::NotProcessed => "nothing".to_owned(),
         BankResult::Paid(amount) => format!("pays €{amount}"),
-        BankResult::Responded(Response::Done | Response::Repeated) => "finds the key".to_owned(),
-        BankResult::Responded(Response::OtherAmount) => "rejects".to_owned(),
-        BankResult::Responded(Response::TryLater) => "lookup fails".to_owned(),
+        BankResult::Responded(Response::Done | Response::Replayed) => "finds the key".to_owned(),
+        BankResult::Responded(Response::PayloadMismatch) => "rejects".to_owned(),
+        BankResult::Responded(Response::Unavailable) => "lookup fails".to_owned(),
     }
 }
 
-const fn response_label(response_label: ResponseStatus) -> &'static str {
-    match response_label {
+const fn response_label(status: ResponseStatus) -> &'static str {
+    match status {
         ResponseStatus::Pending => "…",
         ResponseStatus::NotSent => "✗ none",
         ResponseStatus::Lost => "✗ lost",
-        ResponseStatus::Received(Response::Done | Response::Repeated) => "✓ “done”",
-        ResponseStatus::Received(Response::OtherAmount) => "“key reused”",
-        ResponseStatus::Received(Response::TryLater) => "“try later”",
+        ResponseStatus::Received(Response::Done | Response::Replayed) => "✓ “done”",
+        ResponseStatus::Received(Response::PayloadMismatch) => "“key reused”",
+        ResponseStatus::Received(Response::Unavailable) => "“try later”",
     }
 }
 

@@ -116,7 +116,7 @@ pub fn AccuracyTable(
             accuracies.with(|accuracies| accuracies.first().map(|first| first.counts));
         let counts = first_counts.unwrap_or_default();
         let ordered = counts.agreeing + counts.contradicting + counts.tied + counts.missed;
-        let concurrent = counts.invented + counts.concurrent_tied + counts.recognised;
+        let concurrent = counts.invented + counts.concurrent_tied + counts.recognized;
         format!(
             "{ordered} pair{} of events {} ordered by happens-before, {concurrent} {} concurrent.",
             if ordered == 1 { "" } else { "s" },
@@ -150,7 +150,7 @@ fn row(accuracy: &ClockAccuracy, is_active: bool) -> impl IntoView + use<> {
             <th scope="row">{accuracy.name}</th>
             <td>{counts.agreeing}</td>
             <td>{counts.contradicting + counts.tied + counts.missed}</td>
-            <td>{counts.recognised}</td>
+            <td>{counts.recognized}</td>
             <td>{counts.concurrent_tied}</td>
             <td>{counts.invented}</td>
         </tr>

@@ -128,7 +128,7 @@ fn DiagramSvg(input: InputHandler, is_wide: Memo<bool>, label: Signal<String>) -
     let is_running = move || {
         playback
             .history_handle
-            .with(|tape| playback.at() < tape.end)
+            .with(|history| playback.at() < history.end)
     };
     let lanes = Memo::new(move |_| state.world.with(|world| world.names().len()));
     let messages = move || {

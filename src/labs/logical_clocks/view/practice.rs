@@ -78,7 +78,7 @@ fn AnswerTable(state: EditorState) -> impl IntoView {
     });
     let right = move || {
         let (right, all) = grades.with(|grades| {
-            let right = |graded: &&GradedAnswer| graded.judgement == Some(Grade::Correct);
+            let right = |graded: &&GradedAnswer| graded.grade == Some(Grade::Correct);
             (grades.iter().filter(right).count(), grades.len())
         });
         format!(
@@ -135,7 +135,7 @@ fn AnswerRow(
     let verdict = move || {
         grades.with(|grades| {
             grades.get(index).map(|graded| {
-                let sign = match graded.judgement {
+                let sign = match graded.grade {
                     Some(Grade::Correct) => "✓ ",
                     Some(Grade::Missing) => "",
                     _ => "✗ ",

@@ -83,7 +83,7 @@ pub fn Code(
 fn listing(params: &Params, node: NodeId) -> Vec<(Option<String>, &'static Line, bool)> {
     let lines = (1_u8..).zip(params.lines(node));
     let listed = lines.map(|(number, line)| {
-        let is_skipped = line.kind == LineKind::Look && !params.inbox;
+        let is_skipped = line.kind == LineKind::CheckInbox && !params.inbox;
         (process_heading(params, node, number), line, is_skipped)
     });
     listed.collect()

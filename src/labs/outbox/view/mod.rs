@@ -37,11 +37,11 @@ type Run = Player<Cluster<Outbox>>;
 /// Shows the producer's or the consumer's code and the status of each order.
 #[component]
 fn Stage(player: Run, node: NodeId, parameter: Param<u8>) -> impl IntoView {
-    let present = current_snapshot(player);
+    let snapshot = current_snapshot(player);
     view! {
         <figure class="panel outbox">
-            <Code player snapshot=present node parameter />
-            <Ledger snapshot=present />
+            <Code player snapshot node parameter />
+            <Ledger snapshot />
         </figure>
     }
 }

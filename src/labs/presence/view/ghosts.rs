@@ -58,7 +58,7 @@ fn alt_text(world: &Presence) -> String {
         "A user is marked offline after {} of silence. {} users who have left still show as online, and {} of {} users who briefly lost signal were marked offline.",
         world.params().offline_after(),
         format_thousands(stats.ghosts),
-        format_thousands(stats.flickers),
+        format_thousands(stats.flaps),
         format_thousands(stats.late)
     )
 }

@@ -47,12 +47,12 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
         Visualization::new("lamps", "Reconnects", move || {
             view! { <ReconnectsFigure player /> }.into_any()
         })
-        .without_knobs(&["timeout"])
+        .without_controls(&["timeout"])
         .with_legend(reconnects::legend),
         Visualization::new("silence", "Ghost users", move || {
             view! { <GhostsFigure player /> }.into_any()
         })
-        .without_knobs(&["jitter"])
+        .without_controls(&["jitter"])
         .with_legend(ghosts::legend),
     ];
     view! { <Shell playback=player.playback caption visualizations /> }.into_any()

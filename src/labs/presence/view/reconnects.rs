@@ -184,7 +184,7 @@ fn chart(world: &Presence) -> Vec<AnyView> {
         parts.push(label("presence-name", (left, TOP + 60.0), "start", text));
         return parts;
     }
-    let reconnected = series_path(world, world.now(), |stats| stats.back);
+    let reconnected = series_path(world, world.now(), |stats| stats.reconnected);
     let (drain_x, jitter_x) = (TIME.map(drain_time(params)), TIME.map(params.jitter));
     let mut region = timeout_region(params).into_iter();
     parts.extend(region.next());
@@ -197,7 +197,7 @@ fn chart(world: &Presence) -> Vec<AnyView> {
         ),
         path(
             "presence-calls",
-            series_path(world, params.jitter, |stats| stats.called) + &format!("V{TOP}"),
+            series_path(world, params.jitter, |stats| stats.first_attempts) + &format!("V{TOP}"),
         ),
     ]);
     // Draw the region's label on top of the curves.
@@ -219,7 +219,7 @@ fn chart(world: &Presence) -> Vec<AnyView> {
             "end",
             format!(
                 "{} reconnected",
-                format_thousands(world.reconnect_stats().back)
+                format_thousands(world.reconnect_stats().reconnected)
             ),
         ),
     ]);

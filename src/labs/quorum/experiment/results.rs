@@ -179,14 +179,11 @@ impl ResultsBuilder<'_> {
     fn histogram_plot(
         &self,
         title: &str,
-        histogram_plot: &Histogram,
+        histogram: &Histogram,
         distribution: &CumulativeHistogram,
     ) -> Plot {
         let (r, w) = (self.settings.r, self.settings.w);
-        let bins = histogram_plot
-            .bins(4)
-            .into_iter()
-            .filter(|bin| bin.high > 0.0);
+        let bins = histogram.bins(4).into_iter().filter(|bin| bin.high > 0.0);
         let marks = [("median", 0.5), ("p99", 0.99), ("p99.9", 0.999)];
         Plot {
             title: title.to_owned(),

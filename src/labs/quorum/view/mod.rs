@@ -44,7 +44,7 @@ type Run = Player<Cluster<Quorum>>;
 /// Returns whether the figure shows the overlap without playback controls. Such a figure jumps to
 /// the end, because a scenario may open mid-run and a larger write quorum takes longer to complete.
 fn is_static_overlap(figure: &Figure) -> bool {
-    !figure.plays && matches!(figure.picture.as_str(), "" | "overlap")
+    !figure.has_playback && matches!(figure.visualization.as_str(), "" | "overlap")
 }
 
 /// Shows one write and one read at the current playback position.

@@ -107,7 +107,7 @@ fn removed_leader_never_campaigns() {
     let text = "scenario=election;do=700ms:members:n4:1345;length=5s";
     // Confirm that the server being asked, and removed, is the leader.
     let leader = metric("scenario=election;length=500ms", Metric::Leader);
-    assert_eq!(leader, 2, "the run asks the leader");
+    assert_eq!(leader, 2, "the run sends a request to the leader");
     assert_transcript(text, &["it is no longer a member, so it steps down"]);
     let transcript = LAB.engine.transcript(&parse_run(text));
     let (_, after) = transcript.split_once("so it steps down").unwrap();

@@ -301,14 +301,14 @@ fn member(world: &Cluster<Raft>, node: NodeId) -> Option<&Member<Raft>> {
     Some(member)
 }
 
-fn state_class(server: &Server, status: Status, standing: Option<&'static str>) -> &'static str {
+fn state_class(server: &Server, status: Status, membership: Option<&'static str>) -> &'static str {
     match (status, &server.role) {
         (Status::Crashed, _) => "down",
         (Status::Paused, _) => "paused",
         (_, Role::Leader(_)) => "leader",
         (_, Role::Candidate(_)) => "candidate",
         (_, Role::PreCandidate(_)) => "pre-vote",
-        (_, Role::Follower) => standing.unwrap_or("follower"),
+        (_, Role::Follower) => membership.unwrap_or("follower"),
     }
 }
 
@@ -383,11 +383,7 @@ fn in_flight_entries(world: &Cluster<Raft>, node: NodeId, last: Index) -> BTreeM
         .in_flight()
         .filter(|(_, envelope)| envelope.to == node);
     let entries = envelopes.flat_map(|(_, envelope)| match &envelope.message {
-        Message::Append {
-            before: original,
-            entries,
-            ..
-        } => (original.index.saturating_add(1)..)
+        Message::AppendEntries { prev, entries, .. } => (prev.index.saturating_add(1)..)
             .zip(entries.iter())
             .collect(),
         _ => Vec::new(),
@@ -419,15 +415,15 @@ fn describe_duplicate(original: Option<Index>, deduplicate: bool) -> String {
 /// Abbreviates a command to fit a 34-pixel cell.
 fn abbreviate(command: &Command) -> String {
     match command {
-        Command::Empty => "–".to_owned(),
+        Command::Noop => "–".to_owned(),
         Command::Write(write) if write.value < 100 => {
             format!("{}={}", key_name(write.key), write.value)
         }
         Command::Write(write) => write.value.to_string(),
-        Command::Members(Membership { new, old }) if !old.is_empty() => {
+        Command::ConfChange(Membership { new, old }) if !old.is_empty() => {
             format!("{}+{}", server_numbers(*old), server_numbers(*new))
         }
-        Command::Members(Membership { new, .. }) => server_numbers(*new),
+        Command::ConfChange(Membership { new, .. }) => server_numbers(*new),
     }
 }
 

@@ -39,11 +39,11 @@ pub fn LogsView(
 ) -> impl IntoView {
     let frame = NodeRef::<leptos::html::Div>::new();
     let width = observe_width(frame);
-    let (playback, present) = (player.playback, distinct_snapshot(player));
+    let (playback, snapshot) = (player.playback, distinct_snapshot(player));
     let scroll = LogScroll::new();
     let logs = Memo::new(move |_| {
         let from = scroll.first_index.get();
-        Shared::new(present.with(|present| LogsLayout::new(&present.world, width.get(), from)))
+        Shared::new(snapshot.with(|snapshot| LogsLayout::new(&snapshot.world, width.get(), from)))
     });
     let height = Memo::new(move |_| logs.with(|logs| logs.height));
     let columns = Memo::new(move |_| logs.with(|logs| logs.columns));
@@ -72,7 +72,7 @@ pub fn LogsView(
                     <FullLabOnly><CommittedLegend logs /></FullLabOnly>
                     <ColumnHeaders columns />
                     <For each=move || nodes.get() key=|node| *node let:node>
-                        <ServerRow playback present logs scroll node />
+                        <ServerRow playback snapshot logs scroll node />
                     </For>
                     <ScrollButtons columns scroll />
                 </svg>
@@ -150,7 +150,7 @@ fn ColumnHeaders(columns: Memo<Columns>) -> impl IntoView {
 #[component]
 fn ServerRow(
     playback: Playback,
-    present: SnapshotMemo,
+    snapshot: SnapshotMemo,
     logs: Memo<Shared<LogsLayout>>,
     scroll: LogScroll,
     node: NodeId,
@@ -194,7 +194,7 @@ fn ServerRow(
                 <text class="raft-name" x="4" y="16">{move || text(|row| row.name.clone())}</text>
                 <text class="raft-role" x="26" y="16">{move || text(|row| row.role.clone())}</text>
                 <text class="raft-about" x="4" y="31">{move || text(|row| row.subtitle.clone())}</text>
-                <ElectionTimerBar playback present node />
+                <ElectionTimerBar playback snapshot node />
             </g>
             <RowBackground row columns />
             <EntryCells row columns />
@@ -206,8 +206,8 @@ fn ServerRow(
 
 /// A bar that shows the time left on a server's election timer.
 #[component]
-fn ElectionTimerBar(playback: Playback, present: SnapshotMemo, node: NodeId) -> impl IntoView {
-    let timer = Memo::new(move |_| present.with(|present| election_timer(&present.world, node)));
+fn ElectionTimerBar(playback: Playback, snapshot: SnapshotMemo, node: NodeId) -> impl IntoView {
+    let timer = Memo::new(move |_| snapshot.with(|snapshot| election_timer(&snapshot.world, node)));
     let bar_transform = move || {
         let (at, max_timeout) = timer.get().unwrap_or((Micros::ZERO, Micros(1)));
         let remaining = at.minus(playback.at()).signed();

@@ -103,7 +103,7 @@ impl LogScroll {
 fn whole_columns(columns: f64) -> i64 {
     #[expect(
         clippy::cast_possible_truncation,
-        reason = "a number of columns in a window, and it saturates"
+        reason = "the column count is small, and the cast saturates"
     )]
     let truncated = columns.trunc() as i64;
     truncated

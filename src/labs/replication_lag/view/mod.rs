@@ -9,7 +9,7 @@ use hb_kit::diagrams::leader_follower::{Drawing, store_view, write_timeline};
 use hb_kit::layout::shell::Shell;
 use hb_kit::player::playback::Player;
 use hb_kit::widgets::visualizations::Visualization;
-use hb_sim::followers::{Failure, Followers, NAMES, Node, Stage, Store};
+use hb_sim::leader_follower::{Failure, LeaderFollower, NAMES, Node, Stage, Store};
 use hb_sim::{MS, Micros};
 
 /// The left edge of each write's column, and the cell width.
@@ -21,7 +21,7 @@ const ROWS: [f64; 3] = [48.0, 102.0, 156.0];
 /// Renders the lab with the given run.
 #[must_use]
 pub fn view(run: &str, caption: AnyView) -> AnyView {
-    let player = Player::<Followers<ReplicationLag>>::open(run);
+    let player = Player::<LeaderFollower<ReplicationLag>>::open(run);
     let description =
         "The logs on p1, r1, and r2, showing the state of Ann’s three writes on each.";
     let visualizations = vec![
@@ -42,7 +42,7 @@ fn draw_logs(sketch: &mut Drawing, store: &Store) {
     let page = store.pages.first();
     let (time, title) = match (store.outage, page) {
         (Some(outage), _) => (outage.at, "Logs at the time of the failure"),
-        (None, Some(page)) => (page.answered, "Logs at the time of the reload"),
+        (None, Some(page)) => (page.responded_at, "Logs at the time of the reload"),
         (None, None) => (Micros::END, "Current logs"),
     };
     sketch.add_text("followers-name", (8.0, 14.0), "start", title);

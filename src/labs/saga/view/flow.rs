@@ -49,11 +49,11 @@ fn flow(flow: &SagaReport) -> impl IntoView + use<> {
 
 fn step(previous: Option<&StepReport>, cell: &StepReport, outcome: &str) -> impl IntoView + use<> {
     let arrows = previous.map(|previous| {
-        let forward_lit = cell.forward.0 != StepStatus::Pending;
-        let backward_lit = previous.backward.0 != StepStatus::Pending;
+        let forward_active = cell.forward.0 != StepStatus::Pending;
+        let backward_active = previous.backward.0 != StepStatus::Pending;
         html! {
-            <span class="saga-ahead" data-lit={forward_lit.to_string()} aria-hidden="true">"→"</span>
-            <span class="saga-back" data-lit={backward_lit.to_string()} aria-hidden="true">"←"</span>
+            <span class="saga-ahead" data-lit={forward_active.to_string()} aria-hidden="true">"→"</span>
+            <span class="saga-back" data-lit={backward_active.to_string()} aria-hidden="true">"←"</span>
         }
     });
     let undo = match cell.compensation {

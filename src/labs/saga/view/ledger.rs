@@ -157,7 +157,7 @@ mod tests {
     #[test]
     fn formats_balance_and_stock() {
         assert_eq!(balance_label(&PAYMENT), "−€80");
-        let flight = Account {
+        let in_transit = Account {
             service: "flight",
             price: 400,
             balance: 400,
@@ -165,7 +165,7 @@ mod tests {
             stock: Some(4),
             expected_balance: 400,
         };
-        assert_eq!(balance_label(&flight), "€400 · 4 left");
+        assert_eq!(balance_label(&in_transit), "€400 · 4 left");
     }
 
     #[test]

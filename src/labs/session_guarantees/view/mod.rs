@@ -10,7 +10,7 @@ use hb_kit::layout::shell::Shell;
 use hb_kit::player::playback::Player;
 use hb_kit::widgets::visualizations::Visualization;
 use hb_sim::MS;
-use hb_sim::followers::{Followers, Store};
+use hb_sim::leader_follower::{LeaderFollower, Store};
 
 const PHONE_WIDTH: f64 = 84.0;
 /// The left edge, owner, and two-line caption of each scene's phone.
@@ -24,7 +24,7 @@ const SCENES: [(f64, &str, [&str; 2]); 4] = [
 /// Renders the lab with the given run.
 #[must_use]
 pub fn view(run: &str, caption: AnyView) -> AnyView {
-    let player = Player::<Followers<SessionGuarantees>>::open(run);
+    let player = Player::<LeaderFollower<SessionGuarantees>>::open(run);
     let description = "Four phones, one per guarantee, showing which posts each page includes and which are missing.";
     let at = player.playback.at_on_event();
     let visualizations = vec![

@@ -82,7 +82,7 @@ fn curves(stats: &Stats) -> Vec<AnyView> {
 
 /// Describes the values at the two dots.
 pub fn alt_text(params: &Params, stats: &Stats) -> String {
-    let [baseline, took] = [&stats.baseline, &stats.observed]
+    let [baseline, observed] = [&stats.baseline, &stats.observed]
         .map(|histogram| format_percent(histogram.count_above(TAIL_THRESHOLD), stats.pages));
     let cost = match params.mitigation() {
         Some(_) => format!(
@@ -92,7 +92,7 @@ pub fn alt_text(params: &Params, stats: &Stats) -> String {
         None => String::new(),
     };
     format!(
-        "At {TAIL_THRESHOLD} (the dots), {took} of {} have no response, vs. a baseline of {baseline}.{cost}",
+        "At {TAIL_THRESHOLD} (the dots), {observed} of {} have no response, vs. a baseline of {baseline}.{cost}",
         params.unit_name()
     )
 }

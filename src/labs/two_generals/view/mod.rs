@@ -142,23 +142,19 @@ fn rung(step: &ChainStep, is_last: bool, messengers: i64) -> impl IntoView + use
 }
 
 /// Renders a general's level as a row of squares, with the threshold marked.
-fn level_row(level_row: &KnowledgeLevel, (rounds, threshold): (u8, u8)) -> impl IntoView + use<> {
-    let reached = level_row.level;
+fn level_row(level: &KnowledgeLevel, (rounds, threshold): (u8, u8)) -> impl IntoView + use<> {
+    let reached = level.level;
     let squares = (1..=rounds.max(reached)).map(|number| {
         let kind = if number <= reached { "asks" } else { "answers" };
         let is_threshold = (number == threshold).then_some("true");
         html! { <li class="cell" data-kind=kind data-secret=is_threshold>{number}</li> }
     });
     let squares = squares.collect_view();
-    let attacks = if level_row.attacks {
-        "attacks"
-    } else {
-        "waits"
-    };
-    let label = format!("{}: level {reached}, threshold {threshold}", level_row.name);
+    let attacks = if level.attacks { "attacks" } else { "waits" };
+    let label = format!("{}: level {reached}, threshold {threshold}", level.name);
     html! {
         <li class="cells-row">
-            <strong>{level_row.name.clone()}</strong>
+            <strong>{level.name.clone()}</strong>
             <ul class="cells" aria-label=label>{squares}</ul>
             <span></span>
             <span>{format!("level {reached}, {attacks}")}</span>

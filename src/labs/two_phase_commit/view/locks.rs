@@ -269,8 +269,8 @@ fn bar(
         (LockState::Free, _) => ("free", ""),
         (LockState::Preparing, _) => ("preparing", "locked"),
         (LockState::InDoubt, _) => ("doubt", "in doubt, blocking"),
-        (LockState::AllAgreed, _) => ("agreed", "pre-commit"),
-        (LockState::Ending, _) => ("ending", "locked"),
+        (LockState::PreCommitted, _) => ("agreed", "pre-commit"),
+        (LockState::Finishing, _) => ("ending", "locked"),
         (LockState::Down, _) => ("down", "down, blocking"),
     };
     // Leave room for the crash marker.
@@ -389,7 +389,7 @@ fn accessible_label(lanes: &[Lane]) -> String {
         let held = lane.row.intervals.iter().map(|interval| {
             let (from, to) = (round_to_millis(interval.from), round_to_millis(interval.to));
             let state = match interval.state {
-                LockState::InDoubt | LockState::AllAgreed => "in doubt",
+                LockState::InDoubt | LockState::PreCommitted => "in doubt",
                 LockState::Down => "down",
                 _ => "locked",
             };
@@ -439,10 +439,10 @@ mod tests {
 
     #[test]
     fn accessible_label_describes_bars() {
-        let interval = |from, to, hold| LockInterval {
+        let interval = |from, to, lock_state| LockInterval {
             from: Micros::from_millis(from),
             to: Micros::from_millis(to),
-            state: hold,
+            state: lock_state,
         };
         let lane = Lane {
             name: "inventory".to_owned(),

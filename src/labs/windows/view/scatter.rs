@@ -120,7 +120,7 @@ fn draw(world: &Windows) -> Vec<AnyView> {
         parts.extend(pane_label(world, pane, &mut layout));
     }
     for score in world.dropped() {
-        let (x, y) = CHART.point(score.happened, score.arrives);
+        let (x, y) = CHART.point(score.event_time, score.processing_time);
         let candidates = [
             (x, y - 18.0),
             (x, y + 18.0),
@@ -246,11 +246,11 @@ fn score_markers(world: &Windows, layout: &mut LabelLayout) -> Vec<AnyView> {
     for score in scores::all(world.params().offline_delay) {
         let (x, y) = layout.place(
             (2.0 * SCORE_RADIUS, 2.0 * SCORE_RADIUS),
-            &[CHART.point(score.happened, score.arrives)],
+            &[CHART.point(score.event_time, score.processing_time)],
         );
         let (class, text_class) = match world.disposition(score) {
             None => ("windows-coming", "windows-note"),
-            Some(Disposition::InTime | Disposition::Corrects) => ("windows-score", "windows-plain"),
+            Some(Disposition::OnTime | Disposition::Late) => ("windows-score", "windows-plain"),
             Some(Disposition::Dropped) => ("windows-dropped", "windows-number"),
         };
         parts.push(
@@ -309,9 +309,12 @@ fn alt_text(world: &Windows) -> String {
         );
     }
     for score in world.dropped() {
-        let (event_time, arrives) = (format_hms(score.happened), format_hms(score.arrives));
+        let (event_time, processing_time) = (
+            format_hms(score.event_time),
+            format_hms(score.processing_time),
+        );
         content += &format!(
-            " The {} from {event_time} arrived at {arrives} and was dropped.",
+            " The {} from {event_time} arrived at {processing_time} and was dropped.",
             score.points
         );
     }

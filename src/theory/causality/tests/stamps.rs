@@ -155,7 +155,7 @@ fn vector_stamps_match_causal_order() {
     let relay = relay();
     let expected = Comparison {
         agreeing: 13,
-        recognised: 8,
+        recognized: 8,
         ..Comparison::default()
     };
     assert_eq!(compare(&relay, &stamps(&relay, &VectorRule)), expected);

@@ -117,7 +117,7 @@ impl Protocol for Ping {
 /// The lab's invariants. The page reports when and how a run violates them.
 const INVARIANTS: &[Property<Cluster<Ping>>] =
     &[Property::new("works-once", "No work is repeated")
-        .promise("n2 executes the ping at most once.")
+        .description("n2 executes the ping at most once.")
         .check(|world| match world.states().nth(1) {
             Some(Node(times @ 2.., _)) => violated(format!("n2 executes the ping {times} times")),
             _ => Ok(()),

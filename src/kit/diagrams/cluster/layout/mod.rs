@@ -397,7 +397,7 @@ fn row_positions(rows: &[Vec<NodeId>], count: usize, width: f64, height: HeightM
     #[expect(
         clippy::cast_possible_truncation,
         clippy::cast_sign_loss,
-        reason = "a picture is at least one and at most some hundred nodes wide"
+        reason = "a row holds at most a few hundred nodes"
     )]
     let per_row = ((width / MIN_NODE_SPACING) as usize).max(1);
     let lines: Vec<&[NodeId]> = rows
@@ -443,7 +443,7 @@ fn node_box(centers: &[Point], index: usize, name: &str, width: f64) -> NodeBox 
     #[expect(
         clippy::cast_possible_truncation,
         clippy::cast_sign_loss,
-        reason = "a number of letters"
+        reason = "the character count is small"
     )]
     let max_chars = (label_width / CHAR_WIDTH).max(0.0) as usize;
     NodeBox {

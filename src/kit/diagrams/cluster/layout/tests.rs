@@ -240,7 +240,7 @@ fn message_in_tight_row_avoids_boxes() {
             (at.y - square.center.y).abs() >= square.half_height + 10.0,
             "{at:?}"
         );
-        assert!(at.y >= 10.0, "{at:?} is outside of the picture");
+        assert!(at.y >= 10.0, "{at:?} is outside the diagram");
     }
 }
 

@@ -128,7 +128,7 @@ pub fn bucket_key_positions(buckets: &[Bucket], tracked: &TrackedKeys) -> Vec<(f
 }
 
 impl Bucket {
-    /// Returns the position of the key at a zero-based index in a bucket holding `all` keys.
+    /// Returns the position of the key at a zero-based index in a bucket holding `total` keys.
     fn place(&self, place: usize, total: usize) -> (f64, f64) {
         let columns = keys_fitting(self.width).min(total);
         let column_offset = to_f64(place % columns) - to_f64(columns - 1) / 2.0;

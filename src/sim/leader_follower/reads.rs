@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::plan::{Load, Node, ReadPolicy};
+use super::plan::{Node, ReadPolicy, ReadRequest};
 use super::record::{Event, Stage, WriteSet};
 use super::store::Store;
 use crate::Micros;
@@ -25,29 +25,33 @@ pub enum Guarantee {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Page {
     /// The request.
-    pub load: Load,
+    #[serde(rename = "load")]
+    pub request: ReadRequest,
     /// The server that responded.
     pub from: Node,
     /// The time of the request.
-    pub asked: Micros,
+    #[serde(rename = "asked")]
+    pub requested_at: Micros,
     /// The time of the response.
-    pub answered: Micros,
+    #[serde(rename = "answered")]
+    pub responded_at: Micros,
     /// The writes on the page.
     pub shown: WriteSet,
     /// The writes that each guarantee requires on the page.
-    owed: [WriteSet; 4],
+    #[serde(rename = "owed")]
+    required: [WriteSet; 4],
 }
 
 impl Page {
     /// Returns the writes that `guarantee` requires but the page doesn't show.
     pub fn missing_for(&self, guarantee: Guarantee) -> WriteSet {
-        self.owed[guarantee as usize].difference(self.shown)
+        self.required[guarantee as usize].difference(self.shown)
     }
 
     /// Returns the writes that any guarantee requires but the page doesn't show.
     pub fn missing(&self) -> WriteSet {
         let required = self
-            .owed
+            .required
             .into_iter()
             .fold(WriteSet::default(), WriteSet::union);
         required.difference(self.shown)
@@ -55,7 +59,7 @@ impl Page {
 
     /// Returns how long the reader waited.
     pub fn waited(&self) -> Micros {
-        super::rounded_interval(self.asked, self.answered)
+        super::rounded_interval(self.requested_at, self.responded_at)
     }
 }
 
@@ -71,71 +75,77 @@ impl Store {
     pub(super) fn seen_by(&self, name: &str, topic: usize) -> WriteSet {
         let pages = self.pages.iter();
         let user_pages =
-            pages.filter(|page| page.load.topic == topic && page.load.who.name == name);
+            pages.filter(|page| page.request.topic == topic && page.request.user.name == name);
         user_pages.fold(WriteSet::default(), |seen, page| seen.union(page.shown))
     }
 
     /// Routes a read according to the read policy, or blocks it.
-    pub(super) fn load(&mut self, load: Load) -> Event {
+    pub(super) fn start_read(&mut self, request: ReadRequest) -> Event {
         let now = self.queue.now();
-        if let Some(write) = self.awaited_write(load) {
-            self.blocked_read = Some((load, now));
-            return Event::Waits(load, write);
+        if let Some(write) = self.awaited_write(request) {
+            self.blocked_read = Some((request, now));
+            return Event::ReadBlocked(request, write);
         }
         let preferred = match self.plan.read_policy {
             ReadPolicy::Leader(window) => {
                 let acked_at = self
-                    .last_write(load)
+                    .last_write(request)
                     .and_then(|write| self.log[write].acked_at);
                 acked_at
                     .filter(|acked_at| now.minus(*acked_at) < window)
                     .map(|_| 0)
             }
             ReadPolicy::Sticky => self
-                .session_pages(load, self.sticky_from)
+                .session_pages(request, self.sticky_from)
                 .next()
                 .map(|page| page.from),
             ReadPolicy::None | ReadPolicy::Token => None,
         };
         self.serve_read(
-            load,
-            self.new_leader().or(preferred).unwrap_or(load.offered),
+            request,
+            self.new_leader().or(preferred).unwrap_or(request.routed_to),
             now,
         )
     }
 
     /// Returns the write in the session's token if the chosen server has not yet applied everything
     /// up to it.
-    pub(super) fn awaited_write(&self, load: Load) -> Option<usize> {
+    pub(super) fn awaited_write(&self, request: ReadRequest) -> Option<usize> {
         if self.plan.read_policy != ReadPolicy::Token || self.outage.is_some() {
             return None;
         }
         let seen = self
-            .session_pages(load, 0)
+            .session_pages(request, 0)
             .flat_map(|page| page.shown.indices());
-        let token = seen.chain(self.last_write(load)).max()?;
-        let visible = self.visible(load.offered);
+        let token = seen.chain(self.last_write(request)).max()?;
+        let visible = self.visible(request.routed_to);
         (0..=token)
             .any(|write| !visible.contains(write))
             .then_some(token)
     }
 
     /// Serves a read from the server's current state.
-    pub(super) fn serve_read(&mut self, load: Load, server: Node, requested_at: Micros) -> Event {
-        let other_topics = WriteSet::matching(&self.log, &|write| write.post.topic != load.topic);
+    pub(super) fn serve_read(
+        &mut self,
+        request: ReadRequest,
+        server: Node,
+        requested_at: Micros,
+    ) -> Event {
+        let other_topics =
+            WriteSet::matching(&self.log, &|write| write.post.topic != request.topic);
         let shown = self.visible(server).difference(other_topics);
         let (mut own, mut seen) = (WriteSet::default(), WriteSet::default());
         for write in shown.indices().filter_map(|index| self.log.get(index)) {
             (own, seen) = (own.union(write.prior_writes), seen.union(write.prior_reads));
         }
-        let (name, topic) = (load.who.name, load.topic);
+        let (name, topic) = (request.user.name, request.topic);
         let page = Page {
-            load,
+            request,
             from: server,
-            asked: requested_at,
-            answered: self.queue.now(),
+            requested_at,
+            responded_at: self.queue.now(),
             shown,
-            owed: [
+            required: [
                 self.written_by(name, topic),
                 self.seen_by(name, topic),
                 own,
@@ -144,7 +154,7 @@ impl Store {
         };
         self.pages.push(page);
         self.schedule_next_step();
-        Event::Loaded(page)
+        Event::ReadServed(page)
     }
 
     /// Returns the writes visible on a server. A promoted follower applies everything it has before
@@ -159,14 +169,18 @@ impl Store {
     }
 
     /// Returns the reading session's most recent write.
-    fn last_write(&self, load: Load) -> Option<usize> {
+    fn last_write(&self, request: ReadRequest) -> Option<usize> {
         let mut log = self.log.iter();
-        log.rposition(|write| write.post.author == load.who && write.post.topic == load.topic)
+        log.rposition(|write| {
+            write.post.author == request.user && write.post.topic == request.topic
+        })
     }
 
     /// Returns the pages served to this session, ignoring the run's first `skip` pages.
-    fn session_pages(&self, load: Load, skip: usize) -> impl Iterator<Item = &Page> {
+    fn session_pages(&self, request: ReadRequest, skip: usize) -> impl Iterator<Item = &Page> {
         let pages = self.pages.iter().skip(skip);
-        pages.filter(move |page| page.load.who == load.who && page.load.topic == load.topic)
+        pages.filter(move |page| {
+            page.request.user == request.user && page.request.topic == request.topic
+        })
     }
 }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::plan::{CommitLevel, Failure, Load, Node, Plan, Post, Step};
+use super::plan::{CommitLevel, Failure, Node, Plan, Post, ReadRequest, Step};
 use super::reads::Page;
 use super::record::{Event, Outage, Stage, Write, WriteSet};
 use crate::{Micros, Queue};
@@ -27,7 +27,7 @@ pub struct Store {
     pub is_partitioned: bool,
     pub(super) queue: Queue<Scheduled>,
     /// The read that a follower is blocking, and the time it arrived.
-    pub(super) blocked_read: Option<(Load, Micros)>,
+    pub(super) blocked_read: Option<(ReadRequest, Micros)>,
     /// The number of leading pages whose server the load balancer has forgotten.
     pub(super) sticky_from: usize,
     /// The index of the next script step to schedule.
@@ -83,7 +83,7 @@ impl Store {
     /// Returns the writes a server still has after the failure, if any.
     pub fn surviving_writes(&self, node: Node) -> WriteSet {
         let min_stage = match self.outage.map(|outage| outage.failure) {
-            Some(Failure::Blackout) => Stage::Disk,
+            Some(Failure::PowerOutage) => Stage::Disk,
             Some(_) if node == 0 => Stage::Disk,
             _ => Stage::Memory,
         };
@@ -107,14 +107,14 @@ impl Store {
             Scheduled::Ack(_, 1..) if self.is_partitioned => None,
             Scheduled::Ack(write, node) => {
                 self.acknowledge(write, Some(node).filter(|node| *node > 0))?;
-                Some(Event::Saved(write, self.plan.level))
+                Some(Event::Acknowledged(write, self.plan.level))
             }
-            Scheduled::Timeout(write) => {
-                self.acknowledge(write, None).map(|()| Event::GaveUp(write))
-            }
+            Scheduled::Timeout(write) => self
+                .acknowledge(write, None)
+                .map(|()| Event::AckTimedOut(write)),
             Scheduled::ServeRead => {
-                let (load, since) = self.blocked_read.take()?;
-                Some(self.serve_read(load, load.offered, since))
+                let (request, since) = self.blocked_read.take()?;
+                Some(self.serve_read(request, request.routed_to, since))
             }
             Scheduled::Failover => self.fail_over(),
         }
@@ -142,16 +142,16 @@ impl Store {
         }
         let event = match step {
             Step::Post(post) => return Some(self.post(post)),
-            Step::Load(load) => return Some(self.load(load)),
+            Step::Read(request) => return Some(self.start_read(request)),
             Step::Fail(failure) => return Some(self.fail(failure)),
             Step::Backlog(entries) => self.add_backlog(entries),
             Step::Unpin => {
                 self.sticky_from = self.pages.len();
                 Event::Unpinned
             }
-            Step::Cut => {
+            Step::Partition => {
                 self.is_partitioned = true;
-                Event::Cut
+                Event::Partitioned
             }
         };
         self.schedule_next_step();
@@ -164,7 +164,7 @@ impl Store {
             let busy_until = &mut self.busy_until[follower][0];
             *busy_until = self.queue.now().max(*busy_until).plus(work);
         }
-        Event::Behind(entries)
+        Event::Backlog(entries)
     }
 
     fn post(&mut self, post: Post) -> Event {
@@ -232,7 +232,7 @@ impl Store {
             Stage::Applied => {
                 if self
                     .blocked_read
-                    .is_some_and(|(load, _)| self.awaited_write(load).is_none())
+                    .is_some_and(|(request, _)| self.awaited_write(request).is_none())
                 {
                     self.schedule_after(Micros::ZERO, Scheduled::ServeRead);
                 }
@@ -281,7 +281,7 @@ impl Store {
         };
         self.outage.as_mut()?.leader = Some(leader);
         self.schedule_next_step();
-        Some(Event::Leads(
+        Some(Event::Promoted(
             leader,
             self.surviving_writes(leader),
             self.lost(),

@@ -15,11 +15,11 @@ fn fake_clock(step: f64) -> impl Fn() -> f64 {
 }
 
 fn start_request(id: u64, run: &str, count: u64) -> String {
-    let work = JobKind::Seeds { count, sweep: None };
+    let kind = JobKind::Seeds { count, sweep: None };
     Request::Start(Job {
         id,
         run: run.to_owned(),
-        work,
+        kind,
     })
     .to_json()
 }
@@ -40,9 +40,7 @@ fn run_job(request: &str, slice: f64, step: f64) -> Vec<Report> {
 
 fn last_results(reports: &[Report]) -> Option<&BatchResults> {
     reports.iter().rev().find_map(|report| match report {
-        Report::Figures {
-            figures: results, ..
-        } => Some(results),
+        Report::Results { results, .. } => Some(results),
         _ => None,
     })
 }
@@ -122,7 +120,7 @@ fn invalid_requests_report_errors() {
         let [
             Report::Failed {
                 id: None,
-                why: message,
+                reason: message,
             },
         ] = reports.as_slice()
         else {

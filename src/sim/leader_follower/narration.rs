@@ -54,33 +54,33 @@ pub(super) fn describe(store: &Store, event: &Event) -> String {
                 Stage::Applied => format!("{name} applies {text}, making it visible to reads."),
             }
         }
-        Event::Saved(write, level) => describe_ack(store, write, level),
-        Event::GaveUp(write) => format!(
+        Event::Acknowledged(write, level) => describe_ack(store, write, level),
+        Event::AckTimedOut(write) => format!(
             "No follower has responded in {}. p1 times out and acknowledges {} anyway.",
             store.plan.timeout.unwrap_or_default(),
             quote_write(store, write)
         ),
-        Event::Behind([r1, r2]) => format!(
+        Event::Backlog([r1, r2]) => format!(
             "Writes from other users create a backlog of unapplied entries: {r1} on r1 and {r2} on r2."
         ),
-        Event::Waits(load, write) => format!(
+        Event::ReadBlocked(request, write) => format!(
             "{} reads from {} with a token for {}. The follower hasn’t caught up, so it blocks the read.",
-            load.who.name,
-            NAMES[load.offered],
+            request.user.name,
+            NAMES[request.routed_to],
             store.format_position(write)
         ),
-        Event::Loaded(page) => describe_read(store, &page),
+        Event::ReadServed(page) => describe_read(store, &page),
         Event::Unpinned => "The load balancer restarts and loses its sticky sessions.".to_owned(),
-        Event::Cut => "A partition separates p1 from its followers.".to_owned(),
+        Event::Partitioned => "A partition separates p1 from its followers.".to_owned(),
         Event::Failed(failure) => match failure {
             Failure::Restart => "p1 loses power. Anything that was only in memory is lost.",
-            Failure::Death => "p1 dies. Writes that haven’t reached a follower never will.",
-            Failure::Blackout => {
+            Failure::Crash => "p1 dies. Writes that haven’t reached a follower never will.",
+            Failure::PowerOutage => {
                 "All three servers lose power, along with anything that was only in memory. p1 never comes back."
             }
         }
         .to_owned(),
-        Event::Leads(node, surviving, lost) => describe_failover(store, node, surviving, lost),
+        Event::Promoted(node, surviving, lost) => describe_failover(store, node, surviving, lost),
     }
 }
 
@@ -113,7 +113,7 @@ fn describe_read(store: &Store, page: &Page) -> String {
     };
     format!(
         "{} loads the page from {}{waited}. It shows {}.{missing}",
-        page.load.who.name,
+        page.request.user.name,
         NAMES[page.from],
         quote_writes(store, page.shown)
     )

@@ -96,7 +96,7 @@ pub enum ReadPolicy {
 
 /// A user on a specific device.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub struct Person {
+pub struct User {
     /// The user's name.
     pub name: &'static str,
     /// The device. Each device has its own session.
@@ -109,13 +109,13 @@ pub enum Step {
     /// A write. Completes when the leader acknowledges it.
     Post(Post),
     /// A read. Completes when the page is returned.
-    Load(Load),
+    Read(ReadRequest),
     /// Gives the first workers of r1 and r2 a backlog of this many entries from other users.
     Backlog([u64; 2]),
     /// The load balancer loses its sticky sessions.
     Unpin,
     /// Partitions the leader from its followers.
-    Cut,
+    Partition,
     /// A failure that drops everything in flight. Completes when there is a leader again.
     Fail(Failure),
 }
@@ -124,7 +124,7 @@ pub enum Step {
 #[derive(Clone, Copy, Debug)]
 pub struct Post {
     /// The user who writes.
-    pub author: Person,
+    pub author: User,
     /// The page being written to. Sessions on different pages are independent.
     pub topic: usize,
     /// The content.
@@ -135,13 +135,15 @@ pub struct Post {
 
 /// A read request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub struct Load {
+pub struct ReadRequest {
     /// The user who reads.
-    pub who: Person,
+    #[serde(rename = "who")]
+    pub user: User,
     /// The page being read.
     pub topic: usize,
     /// The server the load balancer picks, unless the read policy overrides it.
-    pub offered: Node,
+    #[serde(rename = "offered")]
+    pub routed_to: Node,
 }
 
 /// A kind of server failure.
@@ -150,7 +152,9 @@ pub enum Failure {
     /// The leader loses its memory and resumes leading from what is on its disk.
     Restart,
     /// The leader fails permanently.
-    Death,
+    #[serde(rename = "Death")]
+    Crash,
     /// All servers lose their memory, and only the followers recover.
-    Blackout,
+    #[serde(rename = "Blackout")]
+    PowerOutage,
 }

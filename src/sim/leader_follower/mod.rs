@@ -1,7 +1,7 @@
 //! A replicated store with one leader, two followers that receive and apply its log with
 //! independent delays, and users who post and load pages.
 //!
-//! Each lab implements [`FollowerLab`] to turn its parameters into a [`Plan`] and declare its invariants.
+//! Each lab implements [`LeaderFollowerLab`] to turn its parameters into a [`Plan`] and declare its invariants.
 //! [`Store`] implements the behavior. Client-server links have no latency, so all waiting is due to
 //! the store.
 
@@ -16,7 +16,7 @@ use std::marker::PhantomData;
 
 pub use narration::{quote_writes, rounded_interval};
 pub use plan::{
-    CommitLevel, Delays, Failure, Load, NAMES, Node, Person, Plan, Post, ReadPolicy, Step,
+    CommitLevel, Delays, Failure, NAMES, Node, Plan, Post, ReadPolicy, ReadRequest, Step, User,
 };
 pub use reads::{Guarantee, Page};
 pub use record::{Event, Outage, Stage, Write, WriteSet};
@@ -26,14 +26,14 @@ use super::{Config, EventClass, History, Importance, Lab, Micros, Property, Queu
 use crate::typed::Choices;
 
 /// The lab-specific part of a leader-follower simulation.
-pub trait FollowerLab: Clone + Debug + Send + Sync + 'static {
+pub trait LeaderFollowerLab: Clone + Debug + Send + Sync + 'static {
     /// The numbers measured from a completed run, declared with [`choices!`](crate::choices).
     type Metric: Choices;
 
     /// Returns the lab's declaration.
     fn lab() -> &'static Lab;
     /// Returns the invariants to check.
-    fn invariants() -> &'static [Property<Followers<Self>>];
+    fn invariants() -> &'static [Property<LeaderFollower<Self>>];
 
     /// Builds the store's configuration and the users' script.
     fn plan(config: &Config) -> Plan;
@@ -45,15 +45,15 @@ pub trait FollowerLab: Clone + Debug + Send + Sync + 'static {
     fn metric(store: &Store, metric: Self::Metric) -> Option<f64>;
 }
 
-/// The world for a [`FollowerLab`]. The store is not generic, so all labs share one compiled copy.
+/// The world for a [`LeaderFollowerLab`]. The store is not generic, so all labs share one compiled copy.
 #[derive(Clone, Debug)]
-pub struct Followers<S> {
+pub struct LeaderFollower<S> {
     /// The servers and everything users have written and read.
     pub store: Store,
     marker: PhantomData<S>,
 }
 
-impl<S: FollowerLab> World for Followers<S> {
+impl<S: LeaderFollowerLab> World for LeaderFollower<S> {
     type Scheduled = Scheduled;
     type Event = Event;
     type Metric = S::Metric;
@@ -87,9 +87,11 @@ impl<S: FollowerLab> World for Followers<S> {
 
     fn importance(&self, event: &Event) -> Importance {
         match event {
-            Event::Cut | Event::Failed(_) | Event::Unpinned => Importance::Fault,
-            Event::Loaded(page) if !page.missing().is_empty() => Importance::Setback,
-            Event::Loaded(_) | Event::Leads(..) | Event::GaveUp(_) => Importance::Milestone,
+            Event::Partitioned | Event::Failed(_) | Event::Unpinned => Importance::Fault,
+            Event::ReadServed(page) if !page.missing().is_empty() => Importance::Setback,
+            Event::ReadServed(_) | Event::Promoted(..) | Event::AckTimedOut(_) => {
+                Importance::Milestone
+            }
             _ => Importance::Normal,
         }
     }

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::plan::{CommitLevel, Failure, Load, Node, Post};
+use super::plan::{CommitLevel, Failure, Node, Post, ReadRequest};
 use super::reads::Page;
 use crate::Micros;
 
@@ -107,21 +107,28 @@ pub enum Event {
     /// A write reached a stage on a server.
     Reached(usize, Node, Stage),
     /// The leader acknowledged a write at this commit level.
-    Saved(usize, CommitLevel),
+    #[serde(rename = "Saved")]
+    Acknowledged(usize, CommitLevel),
     /// The leader timed out and acknowledged a write that no follower had confirmed.
-    GaveUp(usize),
+    #[serde(rename = "GaveUp")]
+    AckTimedOut(usize),
     /// r1 and r2 have this many entries left to apply.
-    Behind([u64; 2]),
+    #[serde(rename = "Behind")]
+    Backlog([u64; 2]),
     /// A follower blocks a read until it has applied the write.
-    Waits(Load, usize),
+    #[serde(rename = "Waits")]
+    ReadBlocked(ReadRequest, usize),
     /// A page was served.
-    Loaded(Page),
+    #[serde(rename = "Loaded")]
+    ReadServed(Page),
     /// The load balancer lost its sticky sessions.
     Unpinned,
     /// The followers were partitioned from the leader.
-    Cut,
+    #[serde(rename = "Cut")]
+    Partitioned,
     /// A failure occurred.
     Failed(Failure),
     /// A server became leader. The sets are the writes it has and the acknowledged writes it lost.
-    Leads(Node, WriteSet, WriteSet),
+    #[serde(rename = "Leads")]
+    Promoted(Node, WriteSet, WriteSet),
 }
