@@ -31,7 +31,7 @@ pub fn notes(chapters: &[Chapter], site_url: Option<&Url>) -> Result<Vec<u8>> {
                 // Anki matches notes by GUID. Changing it would give readers duplicate cards.
                 format!("happens-before/{}", question.id),
                 format!("Happens Before::{:02} {}", card.number, card.title),
-                field(raw(&question.ask).0, site_url),
+                field(raw(&question.prompt).0, site_url),
                 field(&answer(question, site_url.is_some()), site_url),
                 tags(question),
             ])?;
@@ -48,7 +48,7 @@ fn answer(question: &Question, has_site_url: bool) -> String {
         details {
             summary { "Follow-up questions" }
             @for follow_up in &question.follow_ups {
-                p { b { (raw(&follow_up.ask)) } br; (raw(&follow_up.answer)) }
+                p { b { (raw(&follow_up.prompt)) } br; (raw(&follow_up.answer)) }
             }
         }
         @if has_site_url {
@@ -83,14 +83,14 @@ mod tests {
 
     use super::*;
 
-    fn note(ask: &str, site_url: Option<&str>) -> csv::StringRecord {
+    fn note(prompt: &str, site_url: Option<&str>) -> csv::StringRecord {
         let mut chapter = Chapter::default();
         (chapter.card.number, chapter.card.title) = (2, "Time".into());
         chapter.questions.push(Question {
             id: "lost-write".into(),
             level: Level::Senior,
             concepts: vec!["skew".into()],
-            ask: Markup(Some(ask.into())),
+            prompt: Markup(Some(ask.into())),
             short: Markup(Some("Clocks drift.".into())),
             full: Markup(None),
             mistakes: Markup(None),

@@ -51,7 +51,7 @@ async fn violations(session: &Session, context: &str, options: &str) -> Vec<Stri
         axe.run({context}, {APPLY_EXCLUSIONS}({options})).then(found => done(found.violations.map(rule =>
             `${{rule.id}}: ${{rule.help}}: ` + rule.nodes.slice(0, 6).map(node =>
                 `${{node.target}} (${{node.any.concat(node.all, node.none).map(check => check.message).join('; ').slice(0, 160)}})`
-            ).join(' | '))), why => done([`axe failed: ${{explanation}}`]));"
+            ).join(' | '))), error => done([`axe failed: ${{error}}`]));"
     );
     session.eval_strings_async(&script).await
 }
