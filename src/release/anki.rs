@@ -90,7 +90,7 @@ mod tests {
             id: "lost-write".into(),
             level: Level::Senior,
             concepts: vec!["skew".into()],
-            prompt: Markup(Some(ask.into())),
+            prompt: Markup(Some(prompt.into())),
             short: Markup(Some("Clocks drift.".into())),
             full: Markup(None),
             mistakes: Markup(None),
@@ -121,8 +121,8 @@ mod tests {
 
     #[test]
     fn links_are_absolute_or_removed() {
-        let ask = r#"<a href="lab/raft/">Raft</a> <a href="https://a.org/">paper</a>"#;
-        let links = |site_url| html::attributes(note(ask, site_url).as_slice(), "a", "href");
+        let prompt = r#"<a href="lab/raft/">Raft</a> <a href="https://a.org/">paper</a>"#;
+        let links = |site_url| html::attributes(note(prompt, site_url).as_slice(), "a", "href");
         assert_eq!(links(None), ["https://a.org/"]);
         assert_eq!(
             links(Some("https://b.org/hb/")),
