@@ -36,7 +36,7 @@ pub fn cpu_time() -> f64 {
 
 /// Returns wall-clock time, since browsers don't expose CPU time.
 #[cfg(target_arch = "wasm32")]
-pub fn cpu_millis() -> f64 {
+pub fn cpu_time() -> f64 {
     now()
 }
 
@@ -53,7 +53,7 @@ pub fn memory_used() -> f64 {
 
 /// Returns the size of the WebAssembly memory in bytes.
 #[cfg(target_arch = "wasm32")]
-pub fn memory() -> f64 {
+pub fn memory_used() -> f64 {
     use wasm_bindgen::JsCast as _;
     wasm_bindgen::memory()
         .dyn_into::<js_sys::WebAssembly::Memory>()
