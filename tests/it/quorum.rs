@@ -2,7 +2,7 @@
 
 use hb_labs::quorum::report::operations;
 use hb_labs::quorum::summary::summarize;
-use hb_labs::quorum::{LAB, Quorum, Settings, params};
+use hb_labs::quorum::{LAB, Params, Quorum, params};
 use hb_sim::protocol::Cluster;
 use hb_sim::{Action, ActionTarget, History, Micros, Run, TargetKind};
 use hb_theory::histories::{self, Register};
@@ -79,8 +79,8 @@ fn with_overlap(run: &Run) -> Run {
         .with(params::SLOPPY, false)
         .with(params::COMPARE, true)
         .with(params::R, run.config.get(params::R).max(n - w + 1));
-    let settings = Settings::from_config(&run.config);
-    assert!(settings.w + settings.r > settings.n);
+    let params = Params::from_config(&run.config);
+    assert!(params.w + params.r > params.n);
     run
 }
 

@@ -17,12 +17,12 @@ pub(super) const START: Micros = Micros::from_millis(1);
 impl Quorum {
     /// Schedules the next scripted write, which fires immediately if its start time has passed.
     pub(super) fn schedule_next_write(&self, client: &Client, ctx: &mut Context<'_, Self>) {
-        let settings = &self.settings;
-        if ctx.me() != WRITER || client.scripted_writes >= settings.writes {
+        let params = &self.params;
+        if ctx.me() != WRITER || client.scripted_writes >= params.writes {
             return;
         }
         let at = Reading::perfect(START).plus(
-            settings
+            params
                 .write_interval
                 .signed()
                 .saturating_mul(client.scripted_writes.into()),
@@ -65,11 +65,11 @@ impl Quorum {
     }
 
     fn start_timers(&self, ctx: &mut Context<'_, Self>) {
-        if self.settings.sloppy {
-            ctx.set_timer(Timer::Fallback, self.settings.fallback_timeout);
+        if self.params.sloppy {
+            ctx.set_timer(Timer::Fallback, self.params.fallback_timeout);
         }
-        if self.settings.timeout > Micros::ZERO {
-            ctx.set_timer(Timer::Timeout, self.settings.timeout);
+        if self.params.timeout > Micros::ZERO {
+            ctx.set_timer(Timer::Timeout, self.params.timeout);
         }
     }
 
@@ -127,7 +127,7 @@ impl Quorum {
                 from,
             },
         );
-        if responses.len() < usize::from(self.settings.w) {
+        if responses.len() < usize::from(self.params.w) {
             let count = u8::try_from(responses.len()).unwrap_or(u8::MAX);
             return ctx.note(Note::AckCounted(count));
         }
@@ -135,7 +135,7 @@ impl Quorum {
         if scripted {
             for reader in [READER, READER_2]
                 .into_iter()
-                .take(usize::from(self.settings.readers))
+                .take(usize::from(self.params.readers))
             {
                 ctx.send(reader, Message::WriteCompleted { version });
             }
@@ -151,7 +151,7 @@ impl Quorum {
         ctx: &mut Context<'_, Self>,
     ) {
         let current_op = client.op();
-        let settings = &self.settings;
+        let params = &self.params;
         match client.pending.as_mut().filter(|_| op == current_op) {
             Some(PendingOperation {
                 phase: Phase::Responses,
@@ -159,7 +159,7 @@ impl Quorum {
                 ..
             }) => {
                 record_response(responses, response);
-                if responses.len() < usize::from(settings.r) {
+                if responses.len() < usize::from(params.r) {
                     let count = u8::try_from(responses.len()).unwrap_or(u8::MAX);
                     return ctx.note(Note::ResponseCounted(count));
                 }
@@ -195,12 +195,12 @@ impl Quorum {
             .iter()
             .copied()
             .partition(|responses| responses.version >= newest);
-        if self.settings.write_back && newest > 0 {
+        if self.params.write_back && newest > 0 {
             let up_to_date: BTreeSet<u8> = up_to_date
                 .into_iter()
                 .map(|responses| responses.replica)
                 .collect();
-            if up_to_date.len() < usize::from(self.settings.w) {
+            if up_to_date.len() < usize::from(self.params.w) {
                 for (replica, node) in self.replicas() {
                     if !up_to_date.contains(&replica) {
                         let version = newest;
@@ -213,7 +213,7 @@ impl Quorum {
             }
         }
         let mut repaired = 0;
-        if self.settings.read_repair {
+        if self.params.read_repair {
             for responses in stale
                 .iter()
                 .filter(|responses| !self.is_spare(responses.from))
@@ -255,7 +255,7 @@ impl Quorum {
         else {
             return;
         };
-        if up_to_date.len() < usize::from(self.settings.w) {
+        if up_to_date.len() < usize::from(self.params.w) {
             let count = u8::try_from(up_to_date.len()).unwrap_or(u8::MAX);
             return ctx.note(Note::AckCounted(count));
         }
@@ -283,7 +283,7 @@ impl Quorum {
             None => Note::Late,
             Some(returned) if version > returned => Note::LateAndNewer(version),
             Some(returned) => {
-                let needs_repair = self.settings.read_repair
+                let needs_repair = self.params.read_repair
                     && version < returned
                     && self.replica_number(from).is_some();
                 if needs_repair {

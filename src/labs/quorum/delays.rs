@@ -32,8 +32,8 @@ impl Quorum {
     }
 
     fn sample_trial(&self, random: &mut Random) -> Trial {
-        let n = usize::from(self.settings.n);
-        match self.settings.model {
+        let n = usize::from(self.params.n);
+        match self.params.model {
             LatencyModel::Fitted(index) => match (SAMPLERS.get(index), MODELS.get(index)) {
                 (Some(sampler), Some(model)) => {
                     let sampler = sampler.get_or_init(|| Sampler::new(&model.delays()));
@@ -54,7 +54,7 @@ impl Quorum {
         random: &mut Random,
     ) -> Micros {
         if matches!(message, Message::WriteCompleted { .. }) {
-            return self.settings.read_delay;
+            return self.params.read_delay;
         }
         let index = [from, to]
             .into_iter()
@@ -82,9 +82,9 @@ impl Quorum {
         let is_slow = [from, to]
             .into_iter()
             .filter_map(|node| self.replica_number(node))
-            .any(|replica| replica == self.settings.slow_replica);
+            .any(|replica| replica == self.params.slow_replica);
         if is_slow {
-            delay.plus(self.settings.extra_latency)
+            delay.plus(self.params.extra_latency)
         } else {
             delay
         }

@@ -106,11 +106,11 @@ pub(super) fn stored_on_quorum(world: &Cluster<Quorum>) -> Result<(), Violation>
         .map(|write| write.version)
         .max();
     let Some(newest) = newest else { return Ok(()) };
-    let settings = world.protocol().settings();
+    let params = world.protocol().params();
     let copies = replica_versions(world)
         .filter(|version| *version >= newest)
         .count();
-    if copies >= usize::from(settings.w) {
+    if copies >= usize::from(params.w) {
         return Ok(());
     }
     let hints = world
@@ -130,8 +130,8 @@ pub(super) fn stored_on_quorum(world: &Cluster<Quorum>) -> Result<(), Violation>
         sentence: format!(
             "{} is acknowledged but stored on only {copies} of N = {} replicas{spares}; W = {}",
             format_version(newest),
-            settings.n,
-            settings.w
+            params.n,
+            params.w
         ),
         entries: vec![newest],
     })

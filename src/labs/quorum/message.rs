@@ -244,7 +244,7 @@ impl Quorum {
     }
 
     pub(super) fn describe_note(&self, note: &Note) -> String {
-        let (n, w, r) = (self.settings.n, self.settings.w, self.settings.r);
+        let (n, w, r) = (self.params.n, self.params.w, self.params.r);
         match note {
             Note::Clamped(requested, used) => format!(
                 "starts; a quorum of {requested} was requested, but there are only {n} replicas, so it uses {used}"

@@ -33,5 +33,5 @@ pub use nodes::{
     CLIENTS, Client, Node, Operation, PendingOperation, Phase, READER, READER_2, Response, SPARES,
     Spare, WRITER,
 };
-pub use params::{LatencyModel, Settings};
+pub use params::{LatencyModel, Params};
 pub use protocol::Quorum;

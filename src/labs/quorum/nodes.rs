@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Quorum;
-use super::params::Settings;
+use super::params::Params;
 use hb_sim::Micros;
 use hb_sim::protocol::{Layout, NodeId};
 use hb_theory::clocks::Reading;
@@ -130,7 +130,7 @@ impl Quorum {
     /// Returns the 1-based replica number of `node`, if it is a replica.
     pub fn replica_number(&self, node: NodeId) -> Option<u8> {
         let number = u8::try_from(node.checked_sub(CLIENTS)?).ok()?;
-        (1..=self.settings.n).contains(&number).then_some(number)
+        (1..=self.params.n).contains(&number).then_some(number)
     }
 
     /// Returns the node ID of a replica.
@@ -140,17 +140,17 @@ impl Quorum {
 
     /// Returns the number and node ID of each replica.
     pub(super) fn replicas(&self) -> impl Iterator<Item = (u8, NodeId)> + use<> {
-        (1..=self.settings.n).map(|replica| (replica, CLIENTS + NodeId::from(replica)))
+        (1..=self.params.n).map(|replica| (replica, CLIENTS + NodeId::from(replica)))
     }
 
     /// Returns the node IDs of the spares. Empty unless sloppy quorums are enabled.
     pub(super) fn spares(&self) -> impl Iterator<Item = NodeId> + use<> {
-        let first = CLIENTS + NodeId::from(self.settings.n) + 1;
-        (first..).take(usize::from(spare_count(&self.settings)))
+        let first = CLIENTS + NodeId::from(self.params.n) + 1;
+        (first..).take(usize::from(spare_count(&self.params)))
     }
 
     pub(super) fn is_spare(&self, node: NodeId) -> bool {
-        node > CLIENTS + NodeId::from(self.settings.n)
+        node > CLIENTS + NodeId::from(self.params.n)
     }
 
     pub(super) fn initial_nodes(&self) -> Vec<Node> {
@@ -167,7 +167,7 @@ impl Quorum {
             (READER_2, _) => "reader 2".to_owned(),
             (_, Some(replica)) => format!("r{replica}"),
             (node, None) => {
-                let last_replica = CLIENTS + NodeId::from(self.settings.n);
+                let last_replica = CLIENTS + NodeId::from(self.params.n);
                 format!("s{}", node.saturating_sub(last_replica))
             }
         }
@@ -176,13 +176,13 @@ impl Quorum {
     pub(super) fn row_layout(&self) -> Layout {
         let replicas = self.replicas().map(|(_, node)| node).collect();
         let mut rows = vec![vec![WRITER, READER, READER_2], replicas];
-        if self.settings.sloppy {
+        if self.params.sloppy {
             rows.push(self.spares().collect());
         }
         Layout::Rows(rows)
     }
 }
 
-fn spare_count(settings: &Settings) -> NodeId {
-    if settings.sloppy { SPARES } else { 0 }
+fn spare_count(params: &Params) -> NodeId {
+    if params.sloppy { SPARES } else { 0 }
 }

@@ -66,15 +66,15 @@ impl Overlap {
     /// Builds the rows from the complete run, regardless of the playback position.
     pub fn from_history(history: &History<Cluster<Quorum>>) -> Self {
         let focus = focus(history.last());
-        let settings = history.last().protocol().settings();
+        let params = history.last().protocol().params();
         Self {
             written_version: focus.write.map_or(0, |(_, _, write)| write.version),
             write: Row {
-                quorum: settings.w.into(),
+                quorum: params.w.into(),
                 replicas: collect_replies(history, focus.write),
             },
             read: Row {
-                quorum: settings.r.into(),
+                quorum: params.r.into(),
                 replicas: collect_replies(history, focus.read),
             },
         }

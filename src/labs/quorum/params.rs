@@ -6,7 +6,7 @@ use hb_theory::pbs::{self, Delay, DelayShape, Delays, MODELS};
 
 /// The settings for a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Settings {
+pub struct Params {
     /// The number of replicas, from 1 to 7.
     pub n: u8,
     /// The number of acks a write waits for, from 1 to N.
@@ -56,7 +56,7 @@ pub enum LatencyModel {
     Fitted(usize),
 }
 
-impl Settings {
+impl Params {
     /// Reads the settings from `config`, clamping W and R to N.
     pub fn from_config(config: &Config) -> Self {
         let n = config.get(N);

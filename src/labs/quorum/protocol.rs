@@ -2,7 +2,7 @@
 
 use super::report::{self, Freshness};
 use super::{
-    LAB, Message, Metric, Node, Note, READER, READER_2, Settings, Spare, Timer, WRITER,
+    LAB, Message, Metric, Node, Note, Params, READER, READER_2, Spare, Timer, WRITER,
     format_version, invariants, summary,
 };
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
@@ -11,15 +11,15 @@ use hb_sim::{Action, Config, Format, History, Lab, Micros, Property, Random};
 /// The quorum protocol, configured for one run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Quorum {
-    pub(super) settings: Settings,
+    pub(super) params: Params,
     /// The run's seed, which determines the delays of each operation.
     pub(super) seed: u64,
 }
 
 impl Quorum {
     /// Returns the run's settings.
-    pub fn settings(&self) -> &Settings {
-        &self.settings
+    pub fn params(&self) -> &Params {
+        &self.params
     }
 }
 
@@ -39,8 +39,8 @@ impl Protocol for Quorum {
     }
 
     fn with_seed(config: &Config, seed: u64) -> Self {
-        let settings = Settings::from_config(config);
-        Self { settings, seed }
+        let params = Params::from_config(config);
+        Self { params, seed }
     }
 
     fn nodes(&self) -> Vec<Node> {
@@ -50,8 +50,8 @@ impl Protocol for Quorum {
     fn on_start(&self, node: &mut Node, ctx: &mut Context<'_, Self>) {
         match node {
             Node::Client(client) => {
-                let n = self.settings.n;
-                let (w, r) = self.settings.requested;
+                let n = self.params.n;
+                let (w, r) = self.params.requested;
                 match ctx.me() {
                     WRITER if w > n => ctx.note(Note::Clamped(w, n)),
                     READER | READER_2 if r > n => ctx.note(Note::Clamped(r, n)),
@@ -63,7 +63,7 @@ impl Protocol for Quorum {
             Node::Spare(spare) if spare.hints.is_empty() => {}
             Node::Spare(spare) => {
                 spare.attempts = 0;
-                ctx.set_timer(Timer::Handoff, self.settings.handoff_interval);
+                ctx.set_timer(Timer::Handoff, self.params.handoff_interval);
             }
         }
     }
@@ -146,7 +146,7 @@ impl Protocol for Quorum {
 
     fn state_label(&self, node: &Node) -> String {
         match node {
-            Node::Client(client) => report::describe_client(client, &self.settings),
+            Node::Client(client) => report::describe_client(client, &self.params),
             Node::Replica(stored) => format_version(*stored),
             Node::Spare(spare) if spare.hints.is_empty() => "no hints".to_owned(),
             Node::Spare(spare) => {
@@ -184,7 +184,7 @@ impl Protocol for Quorum {
 
     /// With anti-entropy enabled, runs long enough for each replica to complete several rounds.
     fn min_duration(&self) -> Micros {
-        Micros(self.settings.anti_entropy.0.saturating_mul(4))
+        Micros(self.params.anti_entropy.0.saturating_mul(4))
     }
 
     fn outcome(cluster: &Cluster<Self>) -> Option<String> {

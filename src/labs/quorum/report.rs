@@ -3,7 +3,7 @@
 use super::invariants::{newest_acked_write, newest_read_before};
 use super::message::{Message, Note, format_version};
 use super::nodes::{Client, Node, Operation, Phase};
-use super::params::Settings;
+use super::params::Params;
 use super::{Metric, Quorum};
 use hb_sim::History;
 use hb_sim::protocol::{Cluster, EventKind, NodeId};
@@ -28,8 +28,8 @@ pub fn replica_versions(world: &Cluster<Quorum>) -> impl Iterator<Item = u32> {
 }
 
 /// Describes a client's state in one line.
-pub(super) fn describe_client(client: &Client, settings: &Settings) -> String {
-    let (w, r) = (settings.w, settings.r);
+pub(super) fn describe_client(client: &Client, params: &Params) -> String {
+    let (w, r) = (params.w, params.r);
     match (&client.pending, client.log.last()) {
         (Some(pending), _) => match &pending.phase {
             Phase::Acks(version) => {

@@ -67,7 +67,7 @@ impl Quorum {
         let previous = *stored;
         let note = match version.cmp(&previous) {
             std::cmp::Ordering::Greater => Note::Stored(version, previous),
-            std::cmp::Ordering::Less if !self.settings.compare_versions => {
+            std::cmp::Ordering::Less if !self.params.compare_versions => {
                 Note::OverwroteNewer(version, previous)
             }
             _ => return ctx.note(Note::AlreadyStored(previous)),
@@ -79,7 +79,7 @@ impl Quorum {
     /// Runs one anti-entropy round with a random peer.
     pub(super) fn run_anti_entropy(&self, stored: u32, me: u8, ctx: &mut Context<'_, Self>) {
         self.schedule_anti_entropy(ctx);
-        let peers = u64::from(self.settings.n).saturating_sub(1);
+        let peers = u64::from(self.params.n).saturating_sub(1);
         if peers == 0 {
             return;
         }
@@ -90,8 +90,8 @@ impl Quorum {
     }
 
     pub(super) fn schedule_anti_entropy(&self, ctx: &mut Context<'_, Self>) {
-        if self.settings.anti_entropy > Micros::ZERO {
-            ctx.set_timer(Timer::AntiEntropy, self.settings.anti_entropy);
+        if self.params.anti_entropy > Micros::ZERO {
+            ctx.set_timer(Timer::AntiEntropy, self.params.anti_entropy);
         }
     }
 
@@ -110,7 +110,7 @@ impl Quorum {
             } => {
                 if spare.hints.is_empty() {
                     spare.attempts = 0;
-                    ctx.set_timer(Timer::Handoff, self.settings.handoff_interval);
+                    ctx.set_timer(Timer::Handoff, self.params.handoff_interval);
                 }
                 let hinted = spare.hints.entry(replica).or_insert(version);
                 *hinted = version.max(*hinted);
@@ -158,7 +158,7 @@ impl Quorum {
             let version = *version;
             ctx.send(self.replica_node(*replica), Message::Handoff { version });
         }
-        ctx.set_timer(Timer::Handoff, self.settings.handoff_interval);
+        ctx.set_timer(Timer::Handoff, self.params.handoff_interval);
         ctx.note(Note::HandoffAttempted(
             spare.hints.keys().copied().collect(),
         ));

@@ -199,11 +199,11 @@ fn response_from(responses: &[Response], node: NodeId) -> Option<&Response> {
 }
 
 fn describe_write(world: &Cluster<Quorum>, write: Option<ClientOperation<'_>>) -> String {
-    let settings = world.protocol().settings();
+    let params = world.protocol().params();
     match write {
         None => format!(
             "No writes yet. A write goes to all N = {} replicas and waits for W = {} acks. A read queries all of them and uses the first R = {} responses.",
-            settings.n, settings.w, settings.r
+            params.n, params.w, params.r
         ),
         Some((_, _, write)) if write.returned_at.is_some() => format!(
             "{} is acknowledged but hasn’t been read yet.",
@@ -216,7 +216,7 @@ fn describe_write(world: &Cluster<Quorum>, write: Option<ClientOperation<'_>>) -
                 .pending
                 .as_ref()
                 .map_or(0, |pending| pending.responses.len()),
-            settings.w
+            params.w
         ),
     }
 }
@@ -225,7 +225,7 @@ fn describe_incomplete_read(
     world: &Cluster<Quorum>,
     (node, client, read): ClientOperation<'_>,
 ) -> String {
-    let r = world.protocol().settings().r;
+    let r = world.protocol().params().r;
     match &client.pending {
         Some(pending) if client.log.last() == Some(read) && pending.responses.len() < r.into() => {
             format!(
@@ -294,7 +294,7 @@ fn explain_freshness(
         ),
         (Freshness::Fresh, Some(_)) if intersection.is_empty() => format!(
             "Fresh {}: the quorums don’t overlap, but {read_value} reached {} in time.",
-            match world.protocol().settings().anti_entropy {
+            match world.protocol().params().anti_entropy {
                 Micros::ZERO => "by luck",
                 _ => "anyway",
             },
@@ -332,8 +332,8 @@ fn concurrent_write<'a>(world: &'a Cluster<Quorum>, read: &Operation) -> Option<
 /// Returns an inequality such as `2 + 2 > 3` if it guarantees that no read misses an acknowledged
 /// write. This requires strict quorums and that no replica has lost an acknowledged write.
 fn overlap_guarantee(world: &Cluster<Quorum>) -> Option<String> {
-    let settings = world.protocol().settings();
-    let (w, r, n) = (settings.w, settings.r, settings.n);
+    let params = world.protocol().params();
+    let (w, r, n) = (params.w, params.r, params.n);
     let has_spares = world.states().any(|node| matches!(node, Node::Spare(_)));
     let holds = w + r > n && !has_spares && stored_on_quorum(world).is_ok();
     holds.then(|| format!("{w} + {r} > {n}"))

@@ -134,7 +134,7 @@ fn clamps_and_reports_oversized_quorum() {
     let transcript = LAB.engine.transcript(&large);
     assert!(transcript.contains("writer starts; a quorum of 7 was requested"));
     assert!(transcript.contains("reader starts; a quorum of 3 was requested"));
-    assert_eq!(history(&large).last().protocol().settings().w, 2);
+    assert_eq!(history(&large).last().protocol().params().w, 2);
 }
 
 #[test]
@@ -262,7 +262,7 @@ fn summary_shows_spare_in_write_quorum() {
 fn uniform_delays_match_experiment() {
     let run = parse_run("scenario=partial;model=uniform;n=3");
     let protocol = Quorum::with_seed(&run.config, 9);
-    let sampler = <hb_theory::pbs::Sampler>::new(&protocol.settings().model.delays());
+    let sampler = <hb_theory::pbs::Sampler>::new(&protocol.params().model.delays());
     let (actual, expected) = (protocol.trial(WRITER, 1), Trial::draw(&sampler, 3, 9));
     for (actual, expected) in actual.write.iter().zip(expected.write) {
         assert!((actual - expected).abs() < 1e-6, "{actual} and {expected}");

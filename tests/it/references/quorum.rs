@@ -105,8 +105,8 @@ const RESOLUTION_MS: f64 = 0.015;
 /// was compared, which is skipped for races closer than [`RESOLUTION_MS`].
 fn check_trial(run: &Run) -> bool {
     let protocol = Quorum::with_seed(&run.config, run.seed);
-    let settings = protocol.settings();
-    let (r, w) = (usize::from(settings.r), usize::from(settings.w));
+    let params = protocol.params();
+    let (r, w) = (usize::from(params.r), usize::from(params.w));
     let trial = protocol.trial(WRITER, 1);
     let kind = format!("seed {}", run.seed);
     let metrics = LAB
@@ -119,7 +119,7 @@ fn check_trial(run: &Run) -> bool {
     assert_near(&kind, millis(write), trial.write_latency(w), RESOLUTION_MS);
     assert_near(&kind, millis(read), trial.read_latency(r), RESOLUTION_MS);
 
-    let delay = millis(settings.read_delay.signed());
+    let delay = millis(params.read_delay.signed());
     let is_tie = r < trial.n && trial.read_latency(r + 1) - trial.read_latency(r) < RESOLUTION_MS;
     let is_comparable = !is_tie && (trial.visibility_delay(r, w) - delay).abs() > RESOLUTION_MS;
     if is_comparable {

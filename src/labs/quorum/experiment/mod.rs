@@ -10,7 +10,7 @@ use hb_sim::batch::{Batch, BatchResults, SeedBatch};
 use hb_sim::{Micros, Run};
 use hb_theory::pbs::{Quorums, Study, StudyConfig};
 
-use super::params::{LatencyModel, Settings};
+use super::params::{LatencyModel, Params};
 
 /// The number of WARS trials.
 const TRIALS: u64 = 300_000;
@@ -28,49 +28,45 @@ pub fn experiment(run: &Run) -> Box<dyn Batch> {
 
 /// Returns whether the run is a single write and read that fit the WARS model.
 pub(super) fn is_wars(run: &Run) -> bool {
-    Settings::from_config(&run.config).writes == 1 && ends_with_wars_trial(run)
+    Params::from_config(&run.config).writes == 1 && ends_with_wars_trial(run)
 }
 
 /// Returns whether the run's last write and the read that follows it fit the WARS model.
 fn ends_with_wars_trial(run: &Run) -> bool {
-    let settings = Settings::from_config(&run.config);
+    let params = Params::from_config(&run.config);
     run.actions.is_empty()
-        && settings.writes > 0
-        && settings.readers == 1
-        && settings.slow_replica == 0
-        && !settings.sloppy
-        && !settings.write_back
-        && settings.anti_entropy == Micros::ZERO
-        && settings.timeout == Micros::ZERO
+        && params.writes > 0
+        && params.readers == 1
+        && params.slow_replica == 0
+        && !params.sloppy
+        && !params.write_back
+        && params.anti_entropy == Micros::ZERO
+        && params.timeout == Micros::ZERO
 }
 
 /// Returns the replica count and latency model from which to sample trials like this run, or `None`
 /// if its ending doesn't fit the WARS model. Only the last write matters: a read that misses it is
 /// stale regardless of earlier writes.
 pub fn trial_source(run: &Run) -> Option<(u8, LatencyModel)> {
-    let settings = Settings::from_config(&run.config);
-    ends_with_wars_trial(run).then_some((settings.n, settings.model))
+    let params = Params::from_config(&run.config);
+    ends_with_wars_trial(run).then_some((params.n, params.model))
 }
 
 /// A batch of WARS trials.
 #[derive(Debug)]
 struct WarsBatch {
     run: Run,
-    settings: Settings,
+    params: Params,
     study: Study,
 }
 
 impl WarsBatch {
     fn new(run: Run) -> Self {
-        let settings = Settings::from_config(&run.config);
-        let params = StudyConfig::new(
-            usize::from(settings.n),
-            Quorums::All,
-            settings.model.delays(),
-        );
+        let params = Params::from_config(&run.config);
+        let config = StudyConfig::new(usize::from(params.n), Quorums::All, params.model.delays());
         Self {
-            study: Study::new(params, run.seed),
-            settings,
+            study: Study::new(config, run.seed),
+            params,
             run,
         }
     }
@@ -92,6 +88,6 @@ impl Batch for WarsBatch {
     }
 
     fn results(&self) -> BatchResults {
-        results::build(&self.run, &self.settings, &self.study)
+        results::build(&self.run, &self.params, &self.study)
     }
 }

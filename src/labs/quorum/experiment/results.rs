@@ -1,6 +1,6 @@
 //! Plots and tables for the WARS experiment.
 
-use crate::quorum::params::{self, LatencyModel, Settings};
+use crate::quorum::params::{self, LatencyModel, Params};
 use hb_sim::batch::{BatchResults, Bin, Curve, Marker, Plot, Point, Table};
 use hb_sim::{Micros, Random, Run, link};
 use hb_theory::pbs::{CumulativeHistogram, Histogram, Outcome, Study, Sweep, Trial, k_staleness};
@@ -16,20 +16,16 @@ const SAMPLES: u32 = 20_000;
 const RESOLUTION: f64 = 0.015;
 
 /// Builds the results from the trials completed so far.
-pub(super) fn build(run: &Run, settings: &Settings, study: &Study) -> BatchResults {
-    let builder = ResultsBuilder {
-        run,
-        settings,
-        study,
-    };
-    let Some(selected) = builder.outcome(settings.r, settings.w) else {
+pub(super) fn build(run: &Run, params: &Params, study: &Study) -> BatchResults {
+    let builder = ResultsBuilder { run, params, study };
+    let Some(selected) = builder.outcome(params.r, params.w) else {
         return BatchResults::default();
     };
-    let (r, w) = (usize::from(settings.r), usize::from(settings.w));
+    let (r, w) = (usize::from(params.r), usize::from(params.w));
     let mut plots = vec![
         builder.freshness_plot(&selected),
         builder.tradeoff_plot(),
-        k_staleness_plot(settings, run.seed),
+        k_staleness_plot(params, run.seed),
     ];
     let distributions = [
         (
@@ -55,7 +51,7 @@ pub(super) fn build(run: &Run, settings: &Settings, study: &Study) -> BatchResul
 
 struct ResultsBuilder<'a> {
     run: &'a Run,
-    settings: &'a Settings,
+    params: &'a Params,
     study: &'a Study,
 }
 
@@ -84,7 +80,7 @@ impl ResultsBuilder<'_> {
         let bins = needed.bins(64);
         let stale = |bin: &&hb_theory::pbs::Bin| bin.low > t + RESOLUTION;
         let unambiguous = bins.iter().filter(stale).find(|bin| {
-            let (n, seed) = (self.settings.n.into(), self.study.trial_seed(bin.trial));
+            let (n, seed) = (self.params.n.into(), self.study.trial_seed(bin.trial));
             let trial = Trial::draw(self.study.sampler(), n, seed);
             let (r, w) = (usize::from(r), usize::from(w));
             let next_response_gap = trial.read_latency(r + 1) - trial.read_latency(r);
@@ -95,7 +91,7 @@ impl ResultsBuilder<'_> {
     }
 
     fn freshness_plot(&self, selected: &Outcome) -> Plot {
-        let (r, w) = (self.settings.r, self.settings.w);
+        let (r, w) = (self.params.r, self.params.w);
         let times = sample_times(&selected.visibility_delays);
         let needed = self.study.visibility_delays(r.into(), w.into());
         let points = times.iter().map(|t| {
@@ -109,7 +105,7 @@ impl ResultsBuilder<'_> {
                     .map(|trial| self.link(trial, *t, r, w)),
             }
         });
-        let formula = k_staleness::fresh_probability(self.settings.n.into(), r.into(), w.into(), 1);
+        let formula = k_staleness::fresh_probability(self.params.n.into(), r.into(), w.into(), 1);
         let theory = times.iter().map(|t| Point {
             x: *t,
             y: formula,
@@ -140,7 +136,7 @@ impl ResultsBuilder<'_> {
     }
 
     fn pairs(&self) -> impl Iterator<Item = (u8, u8)> + use<> {
-        let n = self.settings.n;
+        let n = self.params.n;
         (1..=n).flat_map(move |r| (1..=n).map(move |w| (r, w)))
     }
 
@@ -182,7 +178,7 @@ impl ResultsBuilder<'_> {
         histogram: &Histogram,
         distribution: &CumulativeHistogram,
     ) -> Plot {
-        let (r, w) = (self.settings.r, self.settings.w);
+        let (r, w) = (self.params.r, self.params.w);
         let bins = histogram.bins(4).into_iter().filter(|bin| bin.high > 0.0);
         let marks = [("median", 0.5), ("p99", 0.99), ("p99.9", 0.999)];
         Plot {
@@ -227,7 +223,7 @@ impl ResultsBuilder<'_> {
             let fresh = outcome.consistency_at(0.0);
             Some(vec![
                 format!("R = {r}, W = {w}"),
-                if r + w > self.settings.n { "yes" } else { "no" }.to_owned(),
+                if r + w > self.params.n { "yes" } else { "no" }.to_owned(),
                 format!(
                     "{:.2}% ({:.2} to {:.2})",
                     100.0 * fresh.value,
@@ -244,7 +240,7 @@ impl ResultsBuilder<'_> {
         Table {
             title: format!(
                 "All read and write quorums for N = {}, using the same trials",
-                self.settings.n
+                self.params.n
             ),
             columns: columns.map(str::to_owned).to_vec(),
             rows: rows.collect(),
@@ -253,7 +249,7 @@ impl ResultsBuilder<'_> {
 
     /// Compares the true 99.9% t-visibility with the value the paper's method would measure.
     fn visibility_table(&self, selected: &Outcome) -> Table {
-        let step = match self.settings.model {
+        let step = match self.params.model {
             LatencyModel::Fitted(0) => 0.01,
             LatencyModel::Fitted(2) => 1.0,
             _ => 0.1,
@@ -279,7 +275,7 @@ impl ResultsBuilder<'_> {
         Table {
             title: format!(
                 "Time until 99.9% of reads are fresh, R = {}, W = {}, with 95% confidence intervals",
-                self.settings.r, self.settings.w
+                self.params.r, self.params.w
             ),
             columns: vec!["method".to_owned(), "time".to_owned()],
             rows: vec![
@@ -311,11 +307,11 @@ fn sample_times(needed: &CumulativeHistogram) -> Vec<f64> {
 }
 
 /// Plots the predicted and measured probability that a read returns one of the last k versions.
-fn k_staleness_plot(settings: &Settings, seed: u64) -> Plot {
+fn k_staleness_plot(params: &Params, seed: u64) -> Plot {
     let (n, r, w) = (
-        u32::from(settings.n),
-        u32::from(settings.r),
-        u32::from(settings.w),
+        u32::from(params.n),
+        u32::from(params.r),
+        u32::from(params.w),
     );
     let mut random = Random::stream(seed, 2);
     let measured = (1..=MAX_K).map(|k| {

@@ -3,7 +3,7 @@
 
 use leptos::prelude::*;
 
-use crate::quorum::{LatencyModel, Settings, trial_source};
+use crate::quorum::{LatencyModel, Params, trial_source};
 use hb_kit::dom::browser;
 use hb_kit::draw::scale::ratio;
 use hb_kit::player::playback::Playback;
@@ -63,15 +63,12 @@ pub fn FreshRate(
         source
     });
     let estimate = Memo::new(move |_| {
-        let settings = Settings::from_config(&playback.spec().config);
-        let read_delay = settings.read_delay.signed();
+        let params = Params::from_config(&playback.spec().config);
+        let read_delay = params.read_delay.signed();
         pool.with(|pool| {
             let pool = pool.as_ref()?;
-            let fresh = pool.fresh_fraction(
-                settings.r.into(),
-                settings.w.into(),
-                ratio(read_delay, 1_000),
-            );
+            let fresh =
+                pool.fresh_fraction(params.r.into(), params.w.into(), ratio(read_delay, 1_000));
             Some((pool.trials(), fresh.value))
         })
     });

@@ -58,8 +58,8 @@ fn QuorumsFigure(player: Run) -> impl IntoView {
     });
     let quorums = Memo::new(move |_| {
         player.history.with(|history| {
-            let settings = history.start().protocol().settings();
-            (settings.w, settings.r, settings.n)
+            let params = history.start().protocol().params();
+            (params.w, params.r, params.n)
         })
     });
     let band_title = move |title: fn(&QuorumSummary, (u8, u8, u8)) -> String| {
