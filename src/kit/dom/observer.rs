@@ -7,7 +7,7 @@ use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
     Element, IntersectionObserver, IntersectionObserverEntry, IntersectionObserverInit,
-    ResizeObserver, ResizeObserverEntry,
+    MutationObserver, MutationObserverInit, ResizeObserver, ResizeObserverEntry,
 };
 
 /// Calls `callback` at the start and whenever any of `elements` changes size.
@@ -31,6 +31,20 @@ pub fn on_intersection(element: &Element, margin: &str, callback: impl Fn(bool) 
     );
     if let Some(observer) = observer {
         observer.observe(element);
+    }
+}
+
+/// Calls `callback` whenever the given attribute of `element` changes.
+pub fn on_attribute_change(element: &Element, attribute: &str, callback: impl Fn() + 'static) {
+    let options = MutationObserverInit::new();
+    options.set_attribute_filter(&js_sys::Array::of1(&attribute.into()));
+    let callback = move |_: JsValue| callback();
+    if let Some(observer) = scoped(
+        MutationObserver::new,
+        MutationObserver::disconnect,
+        callback,
+    ) {
+        let _ = observer.observe_with_options(element, &options);
     }
 }
 

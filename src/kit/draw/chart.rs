@@ -3,12 +3,11 @@
 use leptos::prelude::*;
 
 use super::axis::Axis;
-use super::drawing::{Point, circle, label, path, polygon, polyline, rectangle};
+use super::drawing::{Point, label, path, polygon, polyline, rectangle};
 use super::scale::{Numeric, Scale};
 use super::shape::svg;
 
 const LABEL_HEIGHT: f64 = 14.0;
-const MARKER_RADIUS: f64 = 3.5;
 
 /// A plot area.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -26,23 +25,10 @@ pub struct Series<X = f64, Y = f64> {
     pub name: String,
     /// The index of the node color to use. Zero is gray.
     pub color: u8,
-    /// How to draw the line.
-    pub style: LineStyle,
     /// The data points, from left to right.
     pub points: Vec<(X, Y)>,
     /// The band, as `(x, low, high)`.
     pub band: Vec<(X, Y, Y)>,
-}
-
-/// The appearance of a [`Series`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LineStyle {
-    /// A solid line.
-    Solid,
-    /// A dashed line.
-    Dashed,
-    /// A solid line with a dot and an error bar at each point.
-    Markers,
 }
 
 impl<X: Numeric, Y: Numeric> Chart<X, Y> {
@@ -123,24 +109,10 @@ impl<X: Numeric, Y: Numeric> Chart<X, Y> {
     }
 
     fn render_series(&self, series: &Series<X, Y>, label_at: Point) -> AnyView {
-        let markers = (series.style == LineStyle::Markers).then(|| {
-            let dot = |&(x, y): &(X, Y)| circle(self.point(x, y), MARKER_RADIUS);
-            let error_bar = |&(x, low, high): &(X, Y, Y)| self.line([(x, low), (x, high)]);
-            let dots = series.points.iter().map(dot);
-            path(
-                "curve-markers",
-                dots.chain(series.band.iter().map(error_bar)).collect(),
-            )
-        });
-        let class = match series.style {
-            LineStyle::Dashed => "curve curve-dashed",
-            LineStyle::Solid | LineStyle::Markers => "curve",
-        };
         svg! {
             <g class={format!("lane-{}", series.color)}>
                 {path("band", self.area(&series.band))}
-                {path(class, self.line(series.points.iter().copied()))}
-                {markers}
+                {path("curve", self.line(series.points.iter().copied()))}
                 {label("curve-name", label_at, "start", &series.name)}
             </g>
         }

@@ -291,7 +291,7 @@ fn parameter_change_marks_results_stale() {
 }
 
 #[test]
-fn plots_follow_viewport_and_theme() {
+fn plots_follow_pixel_ratio_viewport_and_theme() {
     browser().run_test(|session| async move {
         let lab = open_panel(session).await;
         let size = serde_json::json!({ "width": 360, "height": 740, "deviceScaleFactor": 3, "mobile": true });
@@ -303,16 +303,16 @@ fn plots_follow_viewport_and_theme() {
         lab.session.press_key(Key::Enter).await;
         wait_for_phase(&lab, "finished").await;
         lab.wait_until(
-            "the plot is drawn at the width of its frame",
-            "(svg => svg.querySelector('.plot-bars') && svg.clientWidth < 360 && Math.abs(svg.viewBox.baseVal.width - svg.clientWidth) <= 1)(lab.querySelector('.plot svg'))",
+            "the canvas matches the device pixel ratio",
+            "(canvas => canvas.clientWidth < 360 && Math.abs(canvas.width - 3 * canvas.clientWidth) <= 3)(lab.querySelector('.plot-canvas'))",
         )
         .await;
-        lab.session.execute("window.before = getComputedStyle(document.querySelector('.plot-bars')).fill").await;
+        lab.session.execute("window.before = document.querySelector('.plot-canvas').toDataURL()").await;
         lab.session.execute("document.documentElement.dataset.theme = 'dark'").await;
-        lab.wait_until("the bars change color", "getComputedStyle(lab.querySelector('.plot-bars')).fill !== before").await;
+        lab.wait_until("the plot re-renders", "lab.querySelector('.plot-canvas').toDataURL() !== before").await;
         lab.expect(
             "the plot has an accessible description",
-            "lab.querySelector('.plot svg[role=img]').ariaLabel.includes('Histogram of 100 runs')",
+            "lab.querySelector('.plot-canvas[role=img]').ariaLabel.includes('Histogram of 100 runs')",
         )
         .await;
     });

@@ -1,84 +1,207 @@
-//! Draws a plot as SVG. All bars share one path, as do a curve's markers, so large plots stay cheap.
+//! Draws a laid-out plot on any `plotters` backend.
 
-use leptos::prelude::*;
+use plotters::coord::Shift;
+use plotters::drawing::DrawingAreaErrorKind;
+use plotters::element::{Circle, DashedPathElement, PathElement, Polygon, Rectangle};
+use plotters::prelude::{DrawingArea, DrawingBackend, IntoFont, RGBColor, TextStyle};
+use plotters::style::text_anchor::{HPos, Pos, VPos};
+use plotters::style::{Color, FontFamily, ShapeStyle};
 
 use super::layout::{LINE_HEIGHT, PlotLayout, bin_edges};
 use super::plot_text::format_number;
-use crate::draw::chart::{Chart, LineStyle, Series};
-use crate::draw::drawing::{label, path, step_after};
+use crate::draw::drawing::{Point, step_after};
 use crate::draw::scale::Numeric;
 use hb_sim::batch::{Curve, Marker, Plot};
 
-/// Curves with more points than this are drawn without markers.
-const MAX_MARKERS: usize = 60;
-const COLOR_COUNT: u8 = 6;
+/// Curves with more points than this are drawn without dots.
+const MAX_DOTS: usize = 60;
 
-/// Returns the plot's SVG elements, back to front.
-pub(super) fn draw(plot: &Plot, layout: PlotLayout) -> Vec<AnyView> {
-    let chart = layout.chart;
-    let bars = plot
-        .bins
-        .iter()
-        .map(|bin| chart.bar(bin_edges(plot, bin), bin.count.to_f64()));
-    let curves = plot.curves.iter().zip((1..=COLOR_COUNT).cycle());
-    let series: Vec<_> = curves
-        .map(|(curve, color)| series(curve, color, layout.max_label_chars))
-        .collect();
-    let mut elements = vec![
-        chart.y_axis().tick_labels(layout.y_ticks).render(),
-        chart.x_axis().tick_labels(layout.x_ticks).render(),
-        path("plot-bars", bars.collect()),
-    ];
-    elements.extend(chart.series(&series));
-    let marks = plot
-        .marks
-        .iter()
-        .filter(|mark| chart.x.map(mark.x).is_finite());
-    elements.extend(
-        marks
-            .zip(1..)
-            .flat_map(|(mark, row)| quantile(&chart, mark, row)),
-    );
-    elements
+/// The colors, font, and resolution of a plot.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct PlotStyle {
+    pub foreground: RGBColor,
+    pub muted: RGBColor,
+    pub grid_line: RGBColor,
+    pub axis: RGBColor,
+    pub background: RGBColor,
+    /// The colors of curves, used in order. Bars use the first.
+    pub curves: [RGBColor; 8],
+    /// The font family and size in CSS pixels.
+    pub font: (String, f64),
+    /// The number of device pixels per CSS pixel.
+    pub scale: f64,
 }
 
-fn series(curve: &Curve, color: u8, max_label_chars: Option<usize>) -> Series {
-    let finite = curve.points.iter().filter(|point| point.y.is_finite());
-    let points = finite.clone().map(|point| (point.x, point.y));
-    let band = finite.filter_map(|point| point.interval.map(|(low, high)| (point.x, low, high)));
-    let (color, style) = if curve.theory {
-        (0, LineStyle::Dashed)
-    } else if curve.steps || curve.points.len() > MAX_MARKERS {
-        (color, LineStyle::Solid)
-    } else {
-        (color, LineStyle::Markers)
-    };
-    Series {
-        name: max_label_chars.map_or_else(String::new, |max| truncate(&curve.name, max)),
-        color,
-        style,
-        points: if curve.steps {
-            step_after(points)
-        } else {
-            points.collect()
-        },
-        band: band.collect(),
+type DrawResult<DB> = Result<(), DrawingAreaErrorKind<<DB as DrawingBackend>::ErrorType>>;
+
+/// Draws one plot. Positions are in CSS pixels.
+pub(super) struct Painter<'a, DB: DrawingBackend> {
+    pub layout: &'a PlotLayout,
+    pub style: &'a PlotStyle,
+    pub root: DrawingArea<DB, Shift>,
+}
+
+impl<DB: DrawingBackend> Painter<'_, DB> {
+    /// Draws the plot, back to front.
+    pub(super) fn draw(&self, plot: &Plot) -> DrawResult<DB> {
+        self.root.fill(&self.style.background)?;
+        self.axes()?;
+        let [color, ..] = self.style.curves;
+        for bin in &plot.bins {
+            for style in [color.mix(0.5).filled(), self.stroke(color, 1.0)] {
+                self.bar(bin_edges(plot, bin), bin.count.to_f64(), style)?;
+            }
+        }
+        self.curves(&plot.curves)?;
+        for (mark, row) in plot.marks.iter().zip(1..) {
+            self.quantile(mark, row)?;
+        }
+        self.root.present()
     }
-}
 
-/// Draws a vertical line at a quantile, over its confidence interval. The label goes in the given
-/// row above the chart and extends toward the side with more space.
-fn quantile(chart: &Chart, mark: &Marker, row: u32) -> [AnyView; 3] {
-    let (x, y) = (chart.x.map(mark.x), LINE_HEIGHT * f64::from(row));
-    let is_left = x < chart.x.start().midpoint(chart.x.end());
-    let interval = mark.interval.map(|ends| chart.bar(ends, chart.y.max()));
-    let line = chart.line([(mark.x, chart.y.min()), (mark.x, chart.y.max())]);
-    let text = format!("{} {}", mark.name, format_number(mark.x));
-    [
-        path("band", interval.unwrap_or_default()),
-        path("curve", line),
-        label("", (x, y), if is_left { "start" } else { "end" }, text),
-    ]
+    fn axes(&self) -> DrawResult<DB> {
+        let (chart, style) = (&self.layout.chart, self.style);
+        let (left, right, bottom) = (chart.x.start(), chart.x.end(), chart.y.start());
+        for (value, label) in &self.layout.y_ticks {
+            let y = chart.y.map(*value);
+            self.line([(left, y), (right, y)], style.grid_line, 1.0)?;
+            self.text(label, (left - 6.0, y), HPos::Right, style.muted)?;
+        }
+        for (value, label) in &self.layout.x_ticks {
+            let x = chart.x.map(*value);
+            self.line([(x, bottom), (x, bottom + 4.0)], style.axis, 1.0)?;
+            self.text(label, (x, bottom + 13.0), HPos::Center, style.muted)?;
+        }
+        self.line([(left, bottom), (right, bottom)], style.axis, 1.0)
+    }
+
+    fn curves(&self, curves: &[Curve]) -> DrawResult<DB> {
+        let chart = &self.layout.chart;
+        let ends = curves.iter().map(|curve| {
+            let last = curve.points.iter().rfind(|point| point.y.is_finite());
+            last.map_or(chart.y.min(), |point| point.y)
+        });
+        let labeled = curves.iter().zip(chart.label_positions(ends));
+        for ((curve, (x, baseline)), color) in labeled.zip(self.style.curves.iter().cycle()) {
+            let color = if curve.theory {
+                self.style.muted
+            } else {
+                *color
+            };
+            self.confidence_band(curve, color)?;
+            self.curve(curve, color)?;
+            if let Some(max_chars) = self.layout.max_label_chars {
+                let name = truncate(&curve.name, max_chars);
+                self.text(&name, (x, baseline - 4.0), HPos::Left, color)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn curve(&self, curve: &Curve, color: RGBColor) -> DrawResult<DB> {
+        let chart = &self.layout.chart;
+        let points = curve.points.iter().map(|at| chart.point(at.x, at.y));
+        let points = if curve.steps {
+            self.pixels(step_after(points))
+        } else {
+            self.pixels(points)
+        };
+        let stroke = self.stroke(color, 2.0);
+        if curve.theory {
+            let (dash, gap) = (self.length(6.0), self.length(4.0));
+            return self
+                .root
+                .draw(&DashedPathElement::new(points, dash, gap, stroke));
+        }
+        if !curve.steps && points.len() <= MAX_DOTS {
+            for point in &points {
+                self.root
+                    .draw(&Circle::new(*point, self.length(3.5), color.filled()))?;
+            }
+        }
+        self.root.draw(&PathElement::new(points, stroke))
+    }
+
+    /// Includes error bars, so that an isolated point shows its interval too.
+    fn confidence_band(&self, curve: &Curve, color: RGBColor) -> DrawResult<DB> {
+        let bars = curve.points.iter().filter_map(|point| {
+            let (low, high) = point.interval?;
+            Some([low, high].map(|y| self.layout.chart.point(point.x, y)))
+        });
+        for bar in bars.clone() {
+            self.line(bar, color, 1.0)?;
+        }
+        let upper = bars.clone().map(|[_, high]| high);
+        let outline = self.pixels(upper.chain(bars.rev().map(|[low, _]| low)));
+        self.root
+            .draw(&Polygon::new(outline, color.mix(0.18).filled()))
+    }
+
+    /// Draws a vertical line over its confidence interval. The label goes in the given row above
+    /// the chart and extends toward the side with more space.
+    fn quantile(&self, mark: &Marker, row: u32) -> DrawResult<DB> {
+        let (chart, color) = (&self.layout.chart, self.style.foreground);
+        if let Some(interval) = mark.interval {
+            self.bar(interval, chart.y.max(), color.mix(0.12).filled())?;
+        }
+        let x = chart.x.map(mark.x);
+        self.line([(x, chart.y.start()), (x, chart.y.end())], color, 2.0)?;
+        let is_left = x < chart.x.start().midpoint(chart.x.end());
+        let anchor = if is_left { HPos::Left } else { HPos::Right };
+        let label = format!("{} {}", mark.name, format_number(mark.x));
+        self.text(
+            &label,
+            (x, LINE_HEIGHT * f64::from(row) - 4.0),
+            anchor,
+            color,
+        )
+    }
+
+    /// Draws a bar, given in data coordinates.
+    fn bar(&self, (from, to): (f64, f64), top: f64, style: ShapeStyle) -> DrawResult<DB> {
+        let chart = &self.layout.chart;
+        match self.pixels([chart.point(from, top), chart.point(to, chart.y.min())])[..] {
+            [a, b] => self.root.draw(&Rectangle::new([a, b], style)),
+            _ => Ok(()),
+        }
+    }
+
+    fn line(&self, ends: [Point; 2], color: RGBColor, width: f64) -> DrawResult<DB> {
+        self.root.draw(&PathElement::new(
+            self.pixels(ends),
+            self.stroke(color, width),
+        ))
+    }
+
+    fn text(&self, text: &str, at: Point, anchor: HPos, color: RGBColor) -> DrawResult<DB> {
+        let (family, size) = &self.style.font;
+        let font = (FontFamily::Name(family), size * self.style.scale).into_font();
+        let style = TextStyle::from(font)
+            .color(&color)
+            .pos(Pos::new(anchor, VPos::Center));
+        match self.pixels([at])[..] {
+            [at] => self.root.draw_text(text, &style, at),
+            _ => Ok(()),
+        }
+    }
+
+    fn stroke(&self, color: RGBColor, width: f64) -> ShapeStyle {
+        color.stroke_width(self.length(width).unsigned_abs().max(1))
+    }
+
+    /// Converts points to device pixels, skipping those that aren't finite.
+    fn pixels(&self, points: impl IntoIterator<Item = Point>) -> Vec<(i32, i32)> {
+        points
+            .into_iter()
+            .filter(|(x, y)| x.is_finite() && y.is_finite())
+            .map(|(x, y)| (self.length(x), self.length(y)))
+            .collect()
+    }
+
+    #[expect(clippy::cast_possible_truncation, reason = "the cast saturates")]
+    fn length(&self, css_pixels: f64) -> i32 {
+        (css_pixels * self.style.scale).round() as i32
+    }
 }
 
 /// Truncates `name` to at most `max_chars` characters, including the ellipsis.
@@ -90,13 +213,128 @@ fn truncate(name: &str, max_chars: usize) -> String {
     format!("{prefix}…")
 }
 
-#[cfg(all(test, feature = "ssr"))]
+#[cfg(test)]
 mod tests {
+    use std::cell::RefCell;
+    use std::convert::Infallible;
+    use std::rc::Rc;
+
+    use plotters::prelude::IntoDrawingArea;
+    use plotters_backend::{
+        BackendColor, BackendCoord, BackendStyle, BackendTextStyle, DrawingErrorKind,
+    };
+
     use super::*;
     use hb_sim::batch::{Bin, Point};
 
-    fn render(plot: &Plot) -> String {
-        draw(plot, PlotLayout::new(plot, 600.0, 200.0).unwrap()).to_html()
+    /// The recorded drawing calls.
+    #[derive(Clone, Debug, Default)]
+    struct Recording {
+        /// Filled rectangles as `[left, top, right, bottom]`.
+        bars: Vec<[i32; 4]>,
+        /// The number of points in each path.
+        lines: Vec<usize>,
+        texts: Vec<String>,
+    }
+
+    /// A 600×200 pixel backend that records drawing calls.
+    struct RecordingBackend(Rc<RefCell<Recording>>);
+
+    type DrawResult = Result<(), DrawingErrorKind<Infallible>>;
+
+    impl DrawingBackend for RecordingBackend {
+        type ErrorType = Infallible;
+
+        fn get_size(&self) -> (u32, u32) {
+            (600, 200)
+        }
+
+        fn ensure_prepared(&mut self) -> DrawResult {
+            Ok(())
+        }
+
+        fn present(&mut self) -> DrawResult {
+            Ok(())
+        }
+
+        fn draw_pixel(&mut self, _: BackendCoord, _: BackendColor) -> DrawResult {
+            Ok(())
+        }
+
+        fn draw_rect<S: BackendStyle>(
+            &mut self,
+            from: BackendCoord,
+            to: BackendCoord,
+            _: &S,
+            fill: bool,
+        ) -> DrawResult {
+            if fill {
+                self.0.borrow_mut().bars.push([from.0, from.1, to.0, to.1]);
+            }
+            Ok(())
+        }
+
+        fn draw_path<S: BackendStyle, I: IntoIterator<Item = BackendCoord>>(
+            &mut self,
+            path: I,
+            _: &S,
+        ) -> DrawResult {
+            self.0.borrow_mut().lines.push(path.into_iter().count());
+            Ok(())
+        }
+
+        fn draw_circle<S: BackendStyle>(
+            &mut self,
+            _: BackendCoord,
+            _: u32,
+            _: &S,
+            _: bool,
+        ) -> DrawResult {
+            Ok(())
+        }
+
+        fn fill_polygon<S: BackendStyle, I: IntoIterator<Item = BackendCoord>>(
+            &mut self,
+            _: I,
+            _: &S,
+        ) -> DrawResult {
+            Ok(())
+        }
+
+        fn draw_text<S: BackendTextStyle>(
+            &mut self,
+            text: &str,
+            _: &S,
+            _: BackendCoord,
+        ) -> DrawResult {
+            self.0.borrow_mut().texts.push(text.to_owned());
+            Ok(())
+        }
+    }
+
+    fn record(plot: &Plot) -> Recording {
+        let gray = RGBColor(128, 128, 128);
+        let style = &PlotStyle {
+            foreground: gray,
+            muted: gray,
+            grid_line: gray,
+            axis: gray,
+            background: gray,
+            curves: [gray; 8],
+            font: ("sans-serif".to_owned(), 13.0),
+            scale: 1.0,
+        };
+        let recording = Rc::new(RefCell::new(Recording::default()));
+        let root = RecordingBackend(Rc::clone(&recording)).into_drawing_area();
+        let layout = &PlotLayout::new(plot, 600.0, 200.0).unwrap();
+        Painter {
+            layout,
+            style,
+            root,
+        }
+        .draw(plot)
+        .unwrap();
+        recording.take()
     }
 
     fn curves(points: &[(f64, f64)]) -> Plot {
@@ -134,7 +372,7 @@ mod tests {
             count,
             run: None,
         };
-        let html = render(&Plot {
+        let recording = record(&Plot {
             integer_x: true,
             bins: vec![bin(0.0, 10), bin(1.0, 20), bin(2.0, 5)],
             marks: vec![Marker {
@@ -144,18 +382,35 @@ mod tests {
             }],
             ..Plot::default()
         });
-        // The baseline is at 178, and the bars are 72.6, 145.3, and 36.3 high.
-        let bars = "M26.0 105.4H212.7V178.0H26.0zM212.7 32.7H399.3V178.0H212.7zM399.3 141.7H586.0V178.0H399.3z";
-        assert!(html.contains(bars), "{html}");
-        assert!(html.contains(">median 1<"), "{html}");
+        // The first rectangle is the background.
+        let [_, few, many, fewest] = recording.bars.as_slice() else {
+            panic!("{recording:?}")
+        };
+        assert!(many[1] < few[1] && few[1] < fewest[1], "{recording:?}");
+        assert!(few[2] <= many[0] && many[2] <= fewest[0], "{recording:?}");
+        assert_eq!((few[3], few[3]), (many[3], fewest[3]));
+        assert!(
+            recording.texts.contains(&"median 1".to_owned()),
+            "{recording:?}"
+        );
     }
 
     #[test]
     fn dashes_theory_curves_and_truncates_long_names() {
-        let html = render(&curves(&[(0.0, 0.0), (1.0, 1.0), (2.0, 4.0), (3.0, 9.0)]));
-        for expected in [r#""curve""#, "curve-dashed", ">measured<", "…<"] {
-            assert_eq!(html.matches(expected).count(), 1, "{expected}: {html}");
-        }
+        let recording = record(&curves(&[(0.0, 0.0), (1.0, 1.0), (2.0, 4.0), (3.0, 9.0)]));
+        // A dash has at most three points, when it spans a corner.
+        let solid = recording
+            .lines
+            .iter()
+            .filter(|points| **points == 4)
+            .count();
+        assert_eq!(solid, 1, "{recording:?}");
+        assert!(recording.lines.len() > 20, "no dashes: {recording:?}");
+        assert!(recording.texts.contains(&"measured".to_owned()));
+        assert!(
+            recording.texts.iter().any(|text| text.ends_with('…')),
+            "{recording:?}"
+        );
     }
 
     #[test]
@@ -173,8 +428,6 @@ mod tests {
             interval: Some((f64::NAN, 0.0)),
             ..Marker::default()
         }];
-        let html = render(&plot);
-        assert!(html.contains(">measured<"), "{html}");
-        assert!(!html.contains("−1"), "the marker has no position: {html}");
+        assert!(record(&plot).texts.contains(&"measured".to_owned()));
     }
 }

@@ -1,6 +1,7 @@
 //! The batch panel: configures, starts, monitors, and cancels many runs of a lab, shows the
 //! results, and links each result back to a run that produced it.
 
+mod canvas;
 mod draw;
 mod layout;
 mod plot_text;
@@ -299,6 +300,7 @@ fn phase_name(phase: &JobPhase) -> &'static str {
 #[component]
 fn ResultsView(runs: BatchState) -> impl IntoView {
     let results = Signal::derive(move || runs.jobs.results.get());
+    let redraw_trigger = canvas::redraw_trigger();
     let open = Callback::new(move |run: String| runs.open(&run));
     let count = Memo::new(move |_| {
         results.with(|results: &Option<Shared<BatchResults>>| {
@@ -315,7 +317,7 @@ fn ResultsView(runs: BatchState) -> impl IntoView {
     view! {
         <div class="plots">
             <For each=move || 0..count.get() key=|index| *index let:index>
-                <PlotView results=staggered(results, index + 1) index open />
+                <PlotView results=staggered(results, index + 1) index redraw_trigger open />
             </For>
         </div>
         {tables}

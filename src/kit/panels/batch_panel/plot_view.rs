@@ -1,19 +1,16 @@
 //! A plot with its text summary and data table. Every bin and point links to a run that produced
 //! it, by pointer or keyboard.
 
-use leptos::html::Div;
+use leptos::html::Canvas;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 
-use super::draw::draw;
+use super::canvas;
 use super::layout::PlotLayout;
 use super::plot_text::{self, Row, RunLink, TableData};
 use crate::dom::measure::observe_width;
 use crate::reactive::shared::Shared;
 use hb_sim::batch::{BatchResults, Marker, Plot};
-
-/// The height of a plot, in pixels.
-const HEIGHT: f64 = 208.0;
 
 /// A callback that opens a run given its link.
 pub(super) type OpenRun = Callback<String>;
@@ -25,6 +22,8 @@ pub(super) fn PlotView(
     results: Signal<Option<Shared<BatchResults>>>,
     /// The index of the plot in the results.
     index: usize,
+    /// Changes when the plot must be redrawn.
+    redraw_trigger: Signal<u32>,
     /// Opens one of the plot's runs.
     open: OpenRun,
 ) -> impl IntoView {
@@ -36,19 +35,24 @@ pub(super) fn PlotView(
             plot.map(read).unwrap_or_default()
         })
     };
-    let frame = NodeRef::<Div>::new();
-    let width = observe_width(frame);
-    let drawing = move || {
-        let results = results.get()?;
-        let plot = results.plots.get(index)?;
-        Some(draw(plot, PlotLayout::new(plot, width.get(), HEIGHT)?))
-    };
-    let on_plot_click = move |event: leptos::ev::MouseEvent| {
+    let canvas = NodeRef::<Canvas>::new();
+    let width = observe_width(canvas);
+    let layout = StoredValue::new(None::<PlotLayout>);
+    Effect::new(move |_| {
+        redraw_trigger.track();
+        let (width, results) = (width.get(), results.get());
+        let plot = results
+            .as_ref()
+            .and_then(|results| results.plots.get(index));
+        if let (Some(canvas), Some(plot)) = (canvas.get(), plot) {
+            layout.set_value(canvas::draw(&canvas, plot, width));
+        }
+    });
+    let on_canvas_click = move |event: leptos::ev::MouseEvent| {
         let (x, y) = (f64::from(event.offset_x()), f64::from(event.offset_y()));
         let run = results.with_untracked(|results| {
             let plot = results.as_ref()?.plots.get(index)?;
-            let layout = PlotLayout::new(plot, width.get_untracked(), HEIGHT)?;
-            layout.run_at(plot, x, y).map(str::to_owned)
+            layout.with_value(|layout| layout.as_ref()?.run_at(plot, x, y).map(str::to_owned))
         });
         if let Some(run) = run {
             open.run(run);
@@ -83,11 +87,13 @@ pub(super) fn PlotView(
                 <strong>{title}</strong>
                 <span class="plot-axis">{move || plot_text(|plot| plot.y.clone())}</span>
             </figcaption>
-            <div class="plot-canvas" node_ref=frame style:height=format!("{HEIGHT}px") on:click=on_plot_click>
-                <svg translate="no" role="img" aria-label=move || plot_text(plot_text::summary) viewBox=move || format!("0 0 {} {HEIGHT}", width.get())>
-                    {drawing}
-                </svg>
-            </div>
+            <canvas
+                class="plot-canvas"
+                role="img"
+                aria-label=move || plot_text(plot_text::summary)
+                node_ref=canvas
+                on:click=on_canvas_click
+            ></canvas>
             <p class="plot-axis plot-axis-x">{move || plot_text(|plot| plot.x.clone())}</p>
             <ul class="plot-marks">{marks}</ul>
             <div class="table plot-table" tabindex="0" role="region" aria-label=title>

@@ -13,7 +13,7 @@ use leptos::prelude::*;
 use crate::clock_skew::{ClockKind, ClockSkew, LogEntry, analysis};
 use hb_kit::diagrams::line_chart::LineChart;
 use hb_kit::diagrams::space_time::SpaceTime;
-use hb_kit::draw::chart::{LineStyle, Series};
+use hb_kit::draw::chart::Series;
 use hb_kit::layout::figure::FullLabOnly;
 use hb_kit::layout::shell::Shell;
 use hb_kit::player::playback::Player;
@@ -168,7 +168,6 @@ fn error_series(history: &History<ClockSkew>) -> Vec<Series<Micros, i64>> {
         .map(|curve| Series {
             name: format!("n{}", curve.machine),
             color: curve.machine,
-            style: LineStyle::Solid,
             points: curve
                 .points
                 .iter()
