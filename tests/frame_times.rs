@@ -38,7 +38,7 @@ const PLAYBACK_CASES: &[(&str, &str)] = &[
 ];
 
 /// The selector for a figure's sliders. The first match is dragged.
-const SLIDER: &str = ":not([hidden]) > [type=range]:not(.scrub)";
+const SLIDER: &str = ":not([hidden]) > [type=range]:not(.scrubber)";
 
 /// The number of slowest figures listed in the table. The JSON includes all of them.
 const SLOWEST_SHOWN: usize = 10;
@@ -191,11 +191,11 @@ async fn measure_playback(
     load_page(client, url).await?;
     let (_, fragment) = url.split_once('#').unwrap_or_default();
     let lab_selector = match fragment.starts_with("run=") {
-        true => ".lab-place[data-ready]".to_owned(),
+        true => ".lab-mount[data-ready]".to_owned(),
         false => format!("#{fragment} > [data-ready]"),
     };
     wait_for(client, &lab_selector).await?;
-    let play = format!("{lab_selector} [data-do=play]");
+    let play = format!("{lab_selector} [data-command=play]");
     if client.find_all(Locator::Css(&play)).await?.is_empty() {
         return Ok(None);
     }
@@ -204,7 +204,7 @@ async fn measure_playback(
     let start = "document.querySelector(arguments[0]).scrollIntoView({block: 'end'});
         document.querySelector(arguments[1]).click();
         document.querySelector(arguments[0]).click();";
-    let rewind = format!("{lab_selector} [data-do=start]");
+    let rewind = format!("{lab_selector} [data-command=start]");
     client
         .execute(start, vec![json!(play), json!(rewind)])
         .await?;
@@ -232,7 +232,7 @@ async fn measure_figure_drags(client: &Client, site: &str) -> Result<Vec<Value>,
     let phone = json!({ "width": 360, "height": 740, "deviceScaleFactor": 2, "mobile": true });
     devtools(client, "Emulation.setDeviceMetricsOverride", phone).await?;
     load_page(client, site).await?;
-    let figures = format!(".live-frame:has({SLIDER})");
+    let figures = format!(".inline-lab-frame:has({SLIDER})");
     let mut drags = Vec::new();
     for chapter in query_property(client, "main .contents-chapters a", "href").await? {
         load_page(client, &chapter).await?;
@@ -247,11 +247,11 @@ async fn measure_figure_drags(client: &Client, site: &str) -> Result<Vec<Value>,
 
 /// Like [`measure_figure_drags`], but for every workbench with a slider next to its visualization.
 async fn measure_workbench_drags(client: &Client, site: &str) -> Result<Vec<Value>, BoxError> {
-    let with_slider = format!(".workbench:has(.lab-knobs {SLIDER})");
+    let with_slider = format!(".workbench:has(.lab-key-controls {SLIDER})");
     let mut drags = Vec::new();
     for lab in hb_labs::LABS {
         load_page(client, &format!("{site}lab/{}/", lab.id)).await?;
-        wait_for(client, ".lab-place[data-ready]").await?;
+        wait_for(client, ".lab-mount[data-ready]").await?;
         for workbench in query_property(client, &with_slider, "id").await? {
             drags.push(measure_drag(client, &workbench).await?);
         }

@@ -1,7 +1,7 @@
 //! Endnotes for links in print. A printed link doesn't show its target, so each link gets a number
 //! and each chapter gets a list of targets.
 //!
-//! The numbers are empty elements (`<sup class="to-note" data-note="3">`) that only the print
+//! The numbers are empty elements (`<sup class="endnote-ref" data-note="3">`) that only the print
 //! stylesheet fills in, so they aren't part of the text.
 
 use std::collections::BTreeMap;
@@ -166,7 +166,7 @@ impl LinkLabels {
             let class = if url.contains("://") {
                 "address"
             } else {
-                "address of-site"
+                "address site-relative"
             };
             format!("<span class=\"{class}\">{url}</span>")
         })
@@ -197,7 +197,7 @@ impl<'a> Notes<'a> {
             if let Some(url) = link.get_attribute("href")
                 && let Some(number) = self.note_number(&url, region)
             {
-                let marker = format!("<sup class=\"to-note\" data-note=\"{number}\"></sup>");
+                let marker = format!("<sup class=\"endnote-ref\" data-note=\"{number}\"></sup>");
                 link.after(&marker, ContentType::Html);
             }
             Ok(())
@@ -282,7 +282,7 @@ mod tests {
     fn external_link_note_shows_url() {
         let (text, notes) = annotate("<a href=\"https://x.org/?a=1&amp;b\">there</a>.");
         assert!(
-            text.ends_with("</a><sup class=\"to-note\" data-note=\"1\"></sup>."),
+            text.ends_with("</a><sup class=\"endnote-ref\" data-note=\"1\"></sup>."),
             "{text}"
         );
         assert!(
@@ -304,7 +304,7 @@ mod tests {
             "<a href=\"chapter/time/#begin\">up</a> <a href=\"chapter/time/#source-x\">1</a>",
         );
         assert!(
-            !text.contains("to-note") && notes.is_empty(),
+            !text.contains("endnote-ref") && notes.is_empty(),
             "{text} {notes}"
         );
     }
@@ -313,7 +313,7 @@ mod tests {
     fn run_links_always_get_a_note() {
         let (_, notes) =
             annotate("<a href=\"chapter/time/#run=ping;seed=2\" class=\"run-link\">run</a>");
-        let run = "<span class=\"address of-site\">chapter/time/#run=ping;seed=2</span>";
+        let run = "<span class=\"address site-relative\">chapter/time/#run=ping;seed=2</span>";
         assert!(notes.contains(run), "{notes}");
     }
 

@@ -171,7 +171,7 @@ fn FilterBar(bank: Arc<QuestionBank>, filter: RwSignal<Filter>) -> impl IntoView
         move |value: String| filter.update(|filter| change(filter, value))
     };
     view! {
-        <form class="filters needs-program" on:submit=|event| event.prevent_default()>
+        <form class="filters needs-wasm" on:submit=|event| event.prevent_default()>
             <FilterSelect
                 label="Level"
                 options=Signal::derive(move || levels.to_vec())

@@ -151,7 +151,7 @@ fn Prerequisites(prerequisites: Vec<Prerequisite>) -> impl IntoView {
         .map(|(slug, title)| view! { <span><a href=chapter_url(&slug)>{title}</a></span> })
         .collect();
     (!links.is_empty()).then(|| {
-        view! { <nav class="needs" aria-label="Read first"><p>"Read first: "{links}</p></nav> }
+        view! { <nav class="prerequisites" aria-label="Read first"><p>"Read first: "{links}</p></nav> }
     })
 }
 
@@ -166,7 +166,7 @@ pub fn Outline(
 ) -> impl IntoView {
     view! {
         <nav class="outline" aria-label="On this page">
-            <button type="button" class="outline-projector needs-program" on:click=|_| projector::enter()>"Present from here"</button>
+            <button type="button" class="outline-projector needs-wasm" on:click=|_| projector::enter()>"Present from here"</button>
             <details>
                 <summary>"On this page"</summary>
                 <ol inner_html=items></ol>
@@ -197,7 +197,7 @@ fn ChapterNav(slug: String) -> impl IntoView {
         }
     };
     view! {
-        <nav class="neighbours" node_ref=nav aria-label="Previous and next chapters">
+        <nav class="chapter-nav" node_ref=nav aria-label="Previous and next chapters">
             {prev.map(|card| link(card, "before", "Previous"))}
             {next.map(|card| link(card, "after", "Next"))}
             <p class="up"><a href="./">"All chapters"</a> <BackToMeeting label="Back to the meeting" /></p>

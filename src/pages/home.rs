@@ -34,21 +34,21 @@ pub fn HomePage() -> impl IntoView {
     });
     view! {
         <div class="home">
-            <section class="cover">
+            <section class="hero">
                 <div class="cover-words">
                     <h1 tabindex="-1">{contents.title.clone()}</h1>
                     <p class="lead">{contents.subtitle.clone()}</p>
-                    <nav class="ways-in" aria-label="Get started">
+                    <nav class="home-actions" aria-label="Get started">
                         <HydrationBoundary>
                             <ContinueReading />
                             {start_link}
-                            <a class="to-review" href=review::URL>"Review"<DueCount /></a>
+                            <a class="review-link" href=review::URL>"Review"<DueCount /></a>
                             <a href="labs/">"Open a lab"</a>
                         </HydrationBoundary>
                     </nav>
                     <InterviewPlan />
                 </div>
-                <div class="cover-try">
+                <div class="hero-demo">
                     <p>
                         "Two machines write to one register. The second write should win. "
                         "Try skewing one of the clocks."

@@ -19,7 +19,7 @@ use hb_kit::site::study_store;
 use hb_study::Grade;
 
 /// Matches the lab mount points that `pages::text` renders.
-const LAB_SELECTOR: &str = ".lab-place";
+const LAB_SELECTOR: &str = ".lab-mount";
 /// The attribute set on a quiz once an option has been selected.
 const ANSWERED_ATTR: &str = "data-chosen";
 

@@ -31,7 +31,7 @@ pub fn LabPage() -> impl IntoView {
         _ => None,
     });
     move || match state.get() {
-        Some(LoadState::Ready(page)) => view! { <LabContainer page class="bench" /> }.into_any(),
+        Some(LoadState::Ready(page)) => view! { <LabContainer page class="lab-page" /> }.into_any(),
         Some(LoadState::Loading) => {
             view! { <p class="page muted" role="status">"Loading the lab…"</p> }.into_any()
         }

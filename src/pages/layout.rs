@@ -153,7 +153,7 @@ pub fn StrayRunRedirect() -> impl IntoView {
         }
     });
     view! {
-        <p class="stray-run" role="alert" hidden=move || !stray.get()>
+        <p class="run-link-notice" role="alert" hidden=move || !stray.get()>
             "This link points to a lab that isn’t in this book. "
             "The link may be truncated. The rest of the page is unaffected."
         </p>

@@ -59,7 +59,7 @@ pub fn OfflinePage() -> impl IntoView {
                 "Sizes are the space used on your device; the download is usually smaller. Saved "
                 "files update when a new version is published. Removing them doesn’t affect your progress."
             </p>
-            <div class="offline needs-program">
+            <div class="offline needs-wasm">
                 <div class="offline-controls" hidden=move || progress.get().total == 0>
                     <label>
                         <span>{summary}</span>
@@ -67,13 +67,13 @@ pub fn OfflinePage() -> impl IntoView {
                     </label>
                     <button
                         type="button"
-                        data-do="download"
+                        data-command="download"
                         aria-disabled=move || (state.get() == State::Complete).then_some("true")
                         on:click=toggle
                     >
                         {label}
                     </button>
-                    <button type="button" data-do="remove" on:click=move |_| download.run("remove", State::Idle)>
+                    <button type="button" data-command="remove" on:click=move |_| download.run("remove", State::Idle)>
                         "Remove saved files"
                     </button>
                 </div>

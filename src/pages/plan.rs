@@ -43,7 +43,7 @@ pub fn InterviewPlan() -> impl IntoView {
     let expanded = expect_context::<PlanExpanded>().0;
     let on_toggle = move |event: leptos::ev::Event| expanded.set_value(browser::is_open(&event));
     view! {
-        <details class="plan needs-program" open=expanded.get_value() on:toggle=on_toggle>
+        <details class="plan needs-wasm" open=expanded.get_value() on:toggle=on_toggle>
             <summary>{heading}</summary>
             <GoalForm />
             <p class="muted">"No date yet? Follow "<a href="paths/#interview">"the three-phase plan"</a>"."</p>

@@ -33,7 +33,7 @@ const PRINT_OPTIONS: [(&str, &str, &str); 3] = [
 ];
 
 /// Marks a `<details>` element that is open only for printing.
-const EXPANDED_ATTR: &str = "data-unfolded";
+const EXPANDED_ATTR: &str = "data-expanded";
 
 /// Exposes the site URL to the stylesheet before printing, since relative URLs are useless on
 /// paper.
@@ -79,11 +79,11 @@ pub fn PrintOptions(
         }
     });
     view! {
-        <form class="print-piece needs-program" on:submit=|event| event.prevent_default()>
+        <form class="print-options needs-wasm" on:submit=|event| event.prevent_default()>
             <fieldset>
                 <legend>"Print options"</legend>
                 {checkboxes}
-                <button type="button" data-do="print" on:click=|_| drop(window().print())>
+                <button type="button" data-command="print" on:click=|_| drop(window().print())>
                     "Print this chapter"
                 </button>
                 <p>"Labs print in their current state, with a link to the run."</p>

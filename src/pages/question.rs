@@ -84,7 +84,7 @@ fn QuestionView(data: Arc<QuestionData>) -> impl IntoView {
             <p class="muted">
                 {format!("{} · from the chapter ", level_label(card.level))} {chapter_link(&card.chapter)}
             </p>
-            <HtmlBlock markup=prompt class="lead asked" />
+            <HtmlBlock markup=prompt class="lead question-text" />
             <details class="question-answer">
                 <summary>"Answer out loud, then expand to check"</summary>
                 <h2 class="visually-hidden">"Answer"</h2>

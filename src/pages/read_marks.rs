@@ -27,8 +27,8 @@ pub fn MarkAsRead(
         });
     };
     view! {
-        <p class="chapter-mark needs-program">
-            <button type="button" data-do="mark-chapter" on:click=toggle>
+        <p class="chapter-mark needs-wasm">
+            <button type="button" data-command="mark-chapter" on:click=toggle>
                 {move || if is_read.get() { "Mark as unread" } else { "Mark as read" }}
             </button>
             <span role="status">{move || is_read.get().then_some("You’ve read this chapter.")}</span>

@@ -101,12 +101,12 @@ pub fn ResumeBanner(
             request_animation_frame(move || scroll_to_block(target.block_index));
         };
         view! {
-            <span class="return-place">"You left off at "<em>{target.title}</em></span>
-            <span class="return-age">{move || time_label(target.visited_at, target.minutes)}</span>
+            <span class="resume-section">"You left off at "<em>{target.title}</em></span>
+            <span class="resume-age">{move || time_label(target.visited_at, target.minutes)}</span>
             <a href=target.url aria-label=label on:click=on_click>"Continue"</a>
         }
     };
-    view! { <p class="return">{move || target.get().map(render)}</p> }
+    view! { <p class="resume">{move || target.get().map(render)}</p> }
 }
 
 /// The link at the top of the home page for continuing to read.
@@ -161,11 +161,11 @@ pub fn ContinueReading() -> impl IntoView {
         let block = target.block_index;
         let on_click = move |_| navigation.after_navigation(move || scroll_to_block(block));
         view! {
-            <a class="go-on" href=target.url aria-label=label on:click=on_click>{action}</a>
-            <span class="return-place"><em>{target.title}</em>" "<span class="return-age">{move || time_label(target.visited_at, target.minutes)}</span></span>
+            <a class="resume-link" href=target.url aria-label=label on:click=on_click>{action}</a>
+            <span class="resume-section"><em>{target.title}</em>" "<span class="resume-age">{move || time_label(target.visited_at, target.minutes)}</span></span>
         }
     };
-    view! { <p class="return">{move || target().map(render)}</p> }
+    view! { <p class="resume">{move || target().map(render)}</p> }
 }
 
 /// Scrolls to the block with index `block` after the heading in the URL fragment.

@@ -55,7 +55,7 @@ fn ReferenceView(page: Arc<Page>) -> impl IntoView {
     view! {
         <div class="chapter">
             {(!page.outline.is_empty()).then(|| view! { <Outline items=outline /> })}
-            <article class="chapter-text sheet">
+            <article class="chapter-text reference-page">
                 <header class="chapter-head">
                     <h1 tabindex="-1">{page.card.title.clone()}</h1>
                     <p class="lead">{page.card.description.clone()}</p>

@@ -29,7 +29,7 @@ pub fn html(lab: &Page, script: &Script) -> String {
         1,
     );
     format!(
-        "<main class=\"embed bench\">{workbench_html}\
+        "<main class=\"embed lab-page\">{workbench_html}\
          <p class=\"embed-from\">From <a target=\"_top\" href=\"{}\">{BOOK_TITLE}</a></p>\
          </main>\n<script src=\"{}\" integrity=\"{}\" defer></script>",
         lab_url(&name),

@@ -41,7 +41,7 @@ pub fn html(cards: &[LabCard]) -> String {
     by_name.sort_by_key(|lab| lab.title.to_lowercase());
     let html = html! {
         // Readers with a problem may not know the name of its solution.
-        details.shelf-index.shelf-symptoms {
+        details.lab-index-section.lab-index-symptoms {
             summary { "By symptom: stale reads, two leaders, double charges…" }
             (symptom_list(featured))
             @for part in others.chunk_by(|a, b| a.part == b.part) {
@@ -51,21 +51,21 @@ pub fn html(cards: &[LabCard]) -> String {
         }
         // Also collapsed, because on a phone the names would fill the screen and hide the
         // thumbnails.
-        details.shelf-index {
+        details.lab-index-section {
             summary { "By name: quorums, Raft, sagas…" }
-            nav.shelf-names aria-label="Labs by name" {
+            nav.lab-index-names aria-label="Labs by name" {
                 @for lab in by_name {
                     a href=(lab_url(lab.id)) { (lab.title) }
                 }
             }
         }
-        ul.shelf {
+        ul.lab-index {
             @for LabCard { lab, thumbnail, .. } in cards {
                 li {
                     // The thumbnail is inert, so its controls can't be focused.
-                    div.shelf-picture.lab inert { (PreEscaped(thumbnail)) }
+                    div.lab-index-thumbnail.lab inert { (PreEscaped(thumbnail)) }
                     h2 { a href=(lab_url(lab.id)) { (lab.title) } }
-                    p.shelf-question { @if lab.question.is_empty() { (lab.about) } @else { (lab.question) } }
+                    p.lab-index-question { @if lab.question.is_empty() { (lab.about) } @else { (lab.question) } }
                     p.shelf-met.muted data-lab=(lab.id) data-challenges=(challenge_ids(lab)) {}
                 }
             }

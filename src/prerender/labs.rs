@@ -79,7 +79,7 @@ impl RenderCache {
             let form = Some(text::figure_config(figure));
             render::to_html(&figure.lab, &figure.run, form, page, caption)
         });
-        let attribute = format!("data-picture=\"{}\"", figure.visualization);
+        let attribute = format!("data-view=\"{}\"", figure.visualization);
         if !figure.visualization.is_empty() && !html.contains(&attribute) {
             return Err(format!(
                 "{page}#{}: lab `{}` has no view `{}`",

@@ -38,11 +38,11 @@ fn without_trunk(page: &str) -> (String, Vec<String>) {
         link.set_attribute("rel", "stylesheet")?;
         Ok(link.set_attribute("href", name)?)
     });
-    let page = html::edit(&page, ".without-webassembly", |notice| {
+    let page = html::edit(&page, ".unsupported-wasm", |notice| {
         notice.set_inner_content(BUILDING_MESSAGE, ContentType::Text);
         Ok(())
     });
-    let page = page.replacen("<html ", "<html data-without=\"programs\" ", 1);
+    let page = page.replacen("<html ", "<html data-unsupported=\"programs\" ", 1);
     (page, names)
 }
 

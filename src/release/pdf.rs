@@ -86,7 +86,7 @@ fn prepare(page: &str, chapters: &[u8], assets: &Url, public_url: Option<&Url>) 
             Ok(())
         }),
         // Run URLs can be several lines long.
-        element!(".on-paper-link a", |link| {
+        element!(".print-summary-link a", |link| {
             link.set_inner_content("open in your browser", ContentType::Text);
             Ok(())
         }),

@@ -9,7 +9,7 @@ const PROCESSOR = { rate: 4 };
 /** How long the pointer hovers over a link before clicking, in milliseconds. */
 const HOVER = 200;
 /** Selects the next-chapter link on each of the three sites. */
-const NEXT = ".neighbours .after a, a.nav-chapters.next, a.mobile-nav-chapters.next, .pager-link.next";
+const NEXT = ".chapter-nav .after a, a.nav-chapters.next, a.mobile-nav-chapters.next, .pager-link.next";
 
 /** Returns the size in bytes of the document and its render-blocking resources. */
 export function untilReadable(tools, url) {
@@ -45,7 +45,7 @@ async function leap(page, url) {
   await page.goto(url, { waitUntil: "networkidle0" });
   await slowDown(page);
   return page.evaluate(() => new Promise((done) => {
-    const [place, begun] = [document.querySelector(".lab-place"), performance.now()];
+    const [place, begun] = [document.querySelector(".lab-mount"), performance.now()];
     new MutationObserver(() => done(performance.now() - begun)).observe(place, { attributeFilter: ["data-ready"] });
     place.scrollIntoView({ behavior: "instant" });
   }));

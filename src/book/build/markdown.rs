@@ -351,7 +351,7 @@ impl<'w, 'a> Renderer<'w, 'a, '_> {
             Some(punctuation) => {
                 let _ = write!(
                     self.html,
-                    "<span class=\"unbroken\">{mathml}{punctuation}</span>"
+                    "<span class=\"nowrap\">{mathml}{punctuation}</span>"
                 );
                 self.words.push(punctuation);
             }

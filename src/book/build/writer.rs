@@ -147,7 +147,7 @@ impl<'a> Writer<'a> {
         // Wide layouts show each source in the margin, at its first citation only.
         let margin_attributes = match uses {
             1 => format!(
-                " data-by=\"{number} · {}\" data-title=\"{}\"",
+                " data-author=\"{number} · {}\" data-title=\"{}\"",
                 escape(&label),
                 escape(&entry.source.title)
             ),

@@ -11,7 +11,7 @@ use crate::{Book, Chapter, GlossaryEntry, Heading, Markup, Page, Question, Segme
 const CONCEPT_MAP: &str = "class=\"concept-map\"";
 
 /// The class attribute that identifies the lab index.
-const LAB_INDEX: &str = "class=\"shelf-index\"";
+const LAB_INDEX: &str = "class=\"lab-index-section\"";
 
 /// Returns all searchable documents in the book. `lab_text` supplies the searchable text for a
 /// lab.

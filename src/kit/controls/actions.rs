@@ -26,7 +26,7 @@ pub fn Actions(
         targets.wants_messages.set(true);
     }
     (!lab_specific.is_empty()).then(|| view! {
-        <div class="lab-actions needs-program" role="group" aria-label="Actions at the current time">
+        <div class="lab-actions needs-wasm" role="group" aria-label="Actions at the current time">
             <ActionRows playback targets kinds=lab_specific name="Actions" />
         </div>
     })
@@ -41,7 +41,7 @@ pub fn UndoButton(
     view! {
         <button
             type="button"
-            data-do="take-back"
+            data-command="undo"
             disabled=move || !playback.can_undo()
             on:click=move |_| playback.undo()
         >
@@ -111,7 +111,7 @@ fn ActionButton(playback: Playback, targets: Targets, kind: &'static ActionKind)
         }
     };
     let button = view! {
-        <button type="button" data-act=kind.id title=kind.help on:click=on_click>
+        <button type="button" data-action=kind.id title=kind.help on:click=on_click>
             {kind.label}
         </button>
     };

@@ -135,11 +135,11 @@ pub fn DragHandle(
     let value_text = move || parameter.display(value());
     view! {
         <g
-            class="grip needs-program"
+            class="drag-handle needs-wasm"
             node_ref=handle
             role="slider"
             tabindex="0"
-            data-grip=parameter.id
+            data-handle=parameter.id
             aria-label=label
             aria-valuemin=move || drag_range.get().range.0.to_string()
             aria-valuemax=move || drag_range.get().range.1.to_string()
@@ -155,7 +155,7 @@ pub fn DragHandle(
             on:pointercancel=move |_| drag_start.set_value(None)
             on:keydown=on_key_down
         >
-            <rect class="grip-touch" x="-24" y="-24" width="48" height="48" rx="8" />
+            <rect class="handle-hit-area" x="-24" y="-24" width="48" height="48" rx="8" />
             {children()}
         </g>
     }

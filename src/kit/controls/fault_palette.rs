@@ -66,7 +66,7 @@ pub fn FaultPalette(
     });
     let summary = move || view! { "Faults" <span class="muted">{selection_label}</span> };
     view! {
-        <Collapsible class="lab-fold lab-palette needs-program" summary on_toggle=toggled>
+        <Collapsible class="lab-collapsible lab-palette needs-wasm" summary on_toggle=toggled>
             <FaultGroups playback targets />
         </Collapsible>
     }
@@ -155,7 +155,8 @@ mod tests {
         });
         for kind in &faults::ALL {
             assert_eq!(
-                html.matches(&format!("data-act=\"{}\"", kind.id)).count(),
+                html.matches(&format!("data-action=\"{}\"", kind.id))
+                    .count(),
                 1,
                 "{}",
                 kind.id

@@ -121,13 +121,13 @@ fn NodeCheckboxes(
     let expanded = move || {
         let label = label.clone();
         is_open.get().then(
-            || view! { <span class="lab-boxes" role="group" aria-label=label>{checkboxes}</span> },
+            || view! { <span class="lab-checkboxes" role="group" aria-label=label>{checkboxes}</span> },
         )
     };
     view! {
         <button
             type="button"
-            data-do="choose-nodes"
+            data-command="choose-nodes"
             aria-label=aria_label
             aria-expanded=move || is_open.get().to_string()
             on:click=move |_| is_open.update(|is_open| *is_open = !*is_open)
@@ -156,7 +156,7 @@ fn NodeCheckbox(
         amount.set(names.number(&updated));
     };
     view! {
-        <label class="lab-box">
+        <label class="lab-checkbox">
             <input type="checkbox" checked=untrack(is_checked) prop:checked=is_checked on:change=on_change />
             {move || playback.node_name(node)}
         </label>

@@ -42,7 +42,7 @@ pub fn MainControls(
     (!controls.is_empty()).then(|| {
         view! {
             // Not a `<form>`: a named form is an ARIA landmark, and a chapter has many of these.
-            <div class="lab-knobs needs-program" role="group" aria-label=name>
+            <div class="lab-key-controls needs-wasm" role="group" aria-label=name>
                 {controls}
             </div>
         }
@@ -62,7 +62,7 @@ pub fn Parameters(
         .map(|(name, parameters)| view! { <HydrationBoundary><Group playback name parameters /></HydrationBoundary> })
         .collect_view();
     view! {
-        <form class="lab-parameters needs-program" aria-label=format!("Settings for {}", playback.lab.title) on:submit=|event| event.prevent_default()>
+        <form class="lab-parameters needs-wasm" aria-label=format!("Settings for {}", playback.lab.title) on:submit=|event| event.prevent_default()>
             {groups}
             <Seed playback />
         </form>
@@ -298,7 +298,7 @@ fn Slider(
             );
         };
         view! {
-            <button type="button" class="nudge" data-nudge=name aria-label=format!("{label}: {name}") on:click=on_click>
+            <button type="button" class="stepper" data-nudge=name aria-label=format!("{label}: {name}") on:click=on_click>
                 {sign}
             </button>
         }
@@ -435,7 +435,7 @@ fn Seed(playback: Playback) -> impl IntoView {
                 prop:value=seed
                 on:change=on_change
             />
-            <button type="button" data-do="reseed" on:click=next_seed>"New seed"</button>
+            <button type="button" data-command="reseed" on:click=next_seed>"New seed"</button>
         </div>
     }
 }

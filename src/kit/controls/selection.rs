@@ -61,7 +61,7 @@ pub fn ActionBar(
     let can_act = !playback.lab.actions.is_empty();
     can_act.then(|| {
         view! {
-            <div class="lab-acts" class:has-picked=move || !is_empty.get()>
+            <div class="lab-action-bar" class:has-selection=move || !is_empty.get()>
                 {move || (!is_empty.get()).then(|| view! { <SelectionActions playback actions /> })}
                 <Actions playback targets />
             </div>
@@ -74,7 +74,7 @@ pub fn ActionBar(
 fn keep_focus() {
     let focused = document().active_element();
     if focused.is_none_or(|focused| focused.tag_name() == "BODY") {
-        browser::focus_selector(".lab-picked");
+        browser::focus_selector(".lab-selection");
     }
 }
 
@@ -103,7 +103,7 @@ fn SelectionActions(playback: Playback, actions: Memo<Vec<ContextAction>>) -> im
             };
             // Use `aria-disabled`, because `disabled` would drop the focus.
             view! {
-                <button type="button" data-picked=kind.id title=kind.help aria-disabled=(!is_enabled).then_some("true") on:click=on_click>
+                <button type="button" data-selection-action=kind.id title=kind.help aria-disabled=(!is_enabled).then_some("true") on:click=on_click>
                     {label}
                 </button>
             }
@@ -112,13 +112,13 @@ fn SelectionActions(playback: Playback, actions: Memo<Vec<ContextAction>>) -> im
     };
     view! {
         <div
-            class="lab-picked needs-program"
+            class="lab-selection needs-wasm"
             role="group"
             aria-label=move || format!("Actions for {}", name())
         >
             <strong>{name}</strong>
             {buttons}
-            <button type="button" data-do="let-go" aria-label=move || format!("Deselect {}", name()) on:click=move |_| playback.selection.set(ActionTarget::World)>
+            <button type="button" data-command="deselect" aria-label=move || format!("Deselect {}", name()) on:click=move |_| playback.selection.set(ActionTarget::World)>
                 "×"
             </button>
         </div>

@@ -209,7 +209,7 @@ pub fn TargetPicker(
         }
         .into_any(),
         TargetKind::Link => view! {
-            <span class="lab-ends">
+            <span class="lab-endpoints">
                 "from "
                 <NodeMenu
                     targets
@@ -274,7 +274,7 @@ fn PartitionCheckboxes(targets: Targets, label: String) -> impl IntoView {
                 let is_checked = move || targets.selection.with(|selection| selection.side & bit(node) != 0);
                 let on_change = move |_| targets.selection.update(|selection| selection.side ^= bit(node));
                 view! {
-                    <label class="lab-box">
+                    <label class="lab-checkbox">
                         <input type="checkbox" checked=untrack(is_checked) prop:checked=is_checked on:change=on_change />
                         {name}
                     </label>
@@ -282,7 +282,7 @@ fn PartitionCheckboxes(targets: Targets, label: String) -> impl IntoView {
             })
             .collect_view()
     };
-    view! { <span class="lab-boxes" role="group" aria-label=label>{boxes}</span> }
+    view! { <span class="lab-checkboxes" role="group" aria-label=label>{boxes}</span> }
 }
 
 #[component]

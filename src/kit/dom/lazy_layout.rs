@@ -88,7 +88,7 @@ fn lay_out_reached() -> bool {
         return false;
     }
     // Preserve the visible position, since not all browsers implement scroll anchoring.
-    let anchor = browser::query_all(".chapter-body > *, .neighbours")
+    let anchor = browser::query_all(".chapter-body > *, .chapter-nav")
         .into_iter()
         .find(|section| section.get_bounding_client_rect().bottom() > 0.0);
     let anchor_top = || anchor.as_ref().map_or(0.0, top_of);

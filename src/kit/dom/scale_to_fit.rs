@@ -20,7 +20,7 @@ const MIN_SCALE: f64 = 0.75;
 /// Smaller changes in scale are not worth a relayout.
 const MIN_SCALE_CHANGE: f64 = 0.02;
 /// Matches content that fits itself to its container or is scaled by CSS.
-const SELF_SCALING: &str = ".drawing, .keys, .causality, .hash-ring, .clock-editor, .stage";
+const SELF_SCALING: &str = ".drawing, .keys, .causality, .hash-ring, .clock-editor, .node-diagram";
 
 /// Returns the zoom factor for a container of the given size in pixels. `max_scale` caps it, so that
 /// content that got taller when enlarged is not enlarged again.
@@ -86,7 +86,7 @@ pub fn scale_to_fit(container: NodeRef<Div>) {
 }
 
 fn observe(container: web_sys::Element) {
-    let visualizations = browser::query_all_in(&container, ":scope > .lab-picture").into_iter();
+    let visualizations = browser::query_all_in(&container, ":scope > .lab-view").into_iter();
     let frames = visualizations
         .filter_map(|visualization| visualization.dyn_into::<web_sys::HtmlElement>().ok());
     let frames: Vec<ScaledElement> = frames
@@ -105,7 +105,7 @@ fn observe(container: web_sys::Element) {
     let parent = container.clone();
     let fit = move || {
         let height = f64::from(parent.client_height());
-        let is_presenting = browser::closest(&parent, ".on-stage").is_some();
+        let is_presenting = browser::closest(&parent, ".is-presenting").is_some();
         state.try_update_value(|(frames, last_height)| {
             for frame in frames {
                 if (height - *last_height).abs() >= 1.0 {
@@ -120,7 +120,7 @@ fn observe(container: web_sys::Element) {
     // callback.
     let was_presenting = Cell::new(false);
     observer::on_resize(&elements, move |_| {
-        let is_presenting = browser::closest(&container, ".on-stage").is_some();
+        let is_presenting = browser::closest(&container, ".is-presenting").is_some();
         // Outside presentation mode, a visualization may grow on every tick without needing a
         // refit.
         if was_presenting.replace(is_presenting) || is_presenting {

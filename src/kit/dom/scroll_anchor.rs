@@ -11,11 +11,12 @@ use web_sys::Element;
 use super::browser;
 
 /// Selects the controls that keep their position in the viewport.
-const CONTROL_SELECTOR: &str = ".parameter, .lab-player, .live-ways, .lab-stage [role='group']";
+const CONTROL_SELECTOR: &str =
+    ".parameter, .lab-player, .inline-lab-links, .lab-stage [role='group']";
 /// Selects the controls that move a visualization through many consecutive states.
-const CONTINUOUS_SELECTOR: &str = ".lab-player, .live .parameter-slider";
+const CONTINUOUS_SELECTOR: &str = ".lab-player, .inline-lab .parameter-slider";
 /// Selects text that ignores clicks.
-const TEXT_SELECTOR: &str = ".live > :is(.lab-outcome, .live-caption)";
+const TEXT_SELECTOR: &str = ".inline-lab > :is(.lab-outcome, .inline-lab-caption)";
 
 /// Keeps a lab's controls at a fixed viewport position while they are in use.
 pub fn anchor_controls<E: ElementType<Output: JsCast + Clone> + 'static>(lab: NodeRef<E>) {

@@ -48,7 +48,7 @@ pub fn animated_mark(
     let transform_at = move |at| translate(position(at), size.get());
     animate_during_playback(playback, element, time_range, transform_at);
     view! {
-        <div class="glider" node_ref=element style:transform=move || transform_at(playback.at_unless_animating())>
+        <div class="moving-layer" node_ref=element style:transform=move || transform_at(playback.at_unless_animating())>
             <svg viewBox=view_box(size)>{mark}</svg>
         </div>
     }

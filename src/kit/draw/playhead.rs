@@ -25,7 +25,7 @@ pub fn Playhead(
 ) -> impl IntoView {
     let track = CursorTrack::for_scale(playback, scale, width, 0.0);
     let (line, transform) = track.animated(|x| format!("translateX({x})"));
-    view! { <div class="now-line" node_ref=line style:transform=transform></div> }
+    view! { <div class="playhead-line" node_ref=line style:transform=transform></div> }
 }
 
 /// Shows its children only up to the cursor.
@@ -118,8 +118,8 @@ impl CursorTrack {
         let (outer, outer_transform) = self.animated(|x| format!("translateX(calc({x} - 100%))"));
         let (inner, inner_transform) = self.animated(|x| format!("translateX(calc(100% - {x}))"));
         view! {
-            <div class="past" node_ref=outer style:transform=outer_transform>
-                <div class="past-inside" node_ref=inner style:transform=inner_transform>{visualization}</div>
+            <div class="reveal-window" node_ref=outer style:transform=outer_transform>
+                <div class="reveal-content" node_ref=inner style:transform=inner_transform>{visualization}</div>
             </div>
         }
     }

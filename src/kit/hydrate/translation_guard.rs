@@ -12,7 +12,7 @@ use web_sys::{CharacterData, MutationObserver, MutationRecord, Node};
 
 /// Set on the root once the observer is installed, because the page and the labs are separate
 /// bundles.
-const INSTALLED_ATTRIBUTE: &str = "data-texts-kept";
+const INSTALLED_ATTRIBUTE: &str = "data-translation-guard";
 /// The tag that translators substitute for text nodes. The book never uses it.
 const TRANSLATION_TAG: &str = "FONT";
 

@@ -62,19 +62,19 @@ pub fn view(
     anchor_controls(element);
     sync_intrinsic_height(element);
     view! {
-        <figure class="lab live" data-lab=playback.lab.id node_ref=element>
-            <div class="lab-stage" data-picture=name>
+        <figure class="lab inline-lab" data-lab=playback.lab.id node_ref=element>
+            <div class="lab-stage" data-view=name>
                 <HydrationBoundary>{visualization.as_ref().map(Visualization::draw)}</HydrationBoundary>
             </div>
             <HydrationBoundary>{outcome}</HydrationBoundary>
             <HydrationBoundary><MainControls playback ids=controls /></HydrationBoundary>
             {figure.has_playback.then(|| view! { <HydrationBoundary><PlayerBar playback /></HydrationBoundary> })}
             <HydrationBoundary>
-                <div class="live-ways">
-                    {can_reseed.then(|| view! { <button type="button" class="needs-program" data-do="reseed" on:click=reseed>"Run again"</button> })}
+                <div class="inline-lab-links">
+                    {can_reseed.then(|| view! { <button type="button" class="needs-wasm" data-command="reseed" on:click=reseed>"Run again"</button> })}
                     <a href=full_lab_url>"Open the full lab"</a>
                 </div>
-                <figcaption class="live-caption">{caption}</figcaption>
+                <figcaption class="inline-lab-caption">{caption}</figcaption>
             </HydrationBoundary>
         </figure>
     }
@@ -107,7 +107,7 @@ fn event_list(playback: Playback) -> AnyView {
             (0..count.get()).filter_map(line).collect_view()
         })
     };
-    view! { <ol class="live-told" aria-label="Events so far">{lines}</ol> }.into_any()
+    view! { <ol class="inline-lab-summary" aria-label="Events so far">{lines}</ol> }.into_any()
 }
 
 /// Applies `action` to a node as soon as it is clicked, then resumes playback.

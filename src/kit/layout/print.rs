@@ -27,7 +27,7 @@ pub struct PrintOnly;
 
 /// Selects the visualizations that are drawn for a specific width, which differs from the paper's.
 const VISUALIZATION_SELECTOR: &str =
-    ".space-time-frame, .stage-frame, .chart-frame, .log-order-frame";
+    ".space-time-frame, .diagram-frame, .chart-frame, .log-order-frame";
 
 /// A description of the run and a link to it, shown only in print.
 #[component]
@@ -61,9 +61,9 @@ pub fn PrintFooter(
     };
     let end = move || drag.throttled(|| playback.history_handle.with(|history| history.end));
     view! {
-        <div class="on-paper" node_ref=container>
+        <div class="print-summary" node_ref=container>
             <p class="on-paper-run">{move || run.with(|run| describe_run(run, end()))}</p>
-            <p class="on-paper-link">"This run: " <a href=url>{url}</a></p>
+            <p class="print-summary-link">"This run: " <a href=url>{url}</a></p>
         </div>
     }
 }
@@ -99,11 +99,11 @@ pub fn figure(playback: Playback, caption: AnyView, visualizations: &[Visualizat
     let visualization =
         find_or_first(visualizations, &options.visualization).map(Visualization::draw);
     view! {
-        <figure class="lab live" data-lab=playback.lab.id>
+        <figure class="lab inline-lab" data-lab=playback.lab.id>
             <div class="lab-stage">{visualization}</div>
             <OutcomeLine playback />
             <PrintFooter playback />
-            <figcaption class="live-caption">{caption}</figcaption>
+            <figcaption class="inline-lab-caption">{caption}</figcaption>
         </figure>
     }
     .into_any()

@@ -119,9 +119,9 @@ fn Workbench(
     view! {
         <section
             class="lab workbench"
-            class:plays-first=lab.playback_first
-            class:lab-full=move || full_screen.is_active()
-            class:on-stage=move || full_screen.is_minimal()
+            class:playback-first=lab.playback_first
+            class:lab-fullscreen=move || full_screen.is_active()
+            class:is-presenting=move || full_screen.is_minimal()
             node_ref=full_screen.element
             id=format!("lab-{}", lab.id)
             data-lab=lab.id
@@ -163,10 +163,10 @@ fn Header(playback: Playback, full_screen: FullScreen) -> impl IntoView {
     view! {
         <header class="lab-head">
             <h1 class="lab-title" id=title_id(playback) tabindex="-1">{playback.lab.title}</h1>
-            <div class="lab-tools needs-program">
+            <div class="lab-tools needs-wasm">
                 <LastRunButton playback />
                 <UndoButton playback />
-                <button type="button" data-do="reset" on:click=move |_| playback.reset()>"Reset"</button>
+                <button type="button" data-command="reset" on:click=move |_| playback.reset()>"Reset"</button>
                 <CopyLink playback />
                 <PresentationButtons full_screen />
                 <FullScreenButton full_screen />
@@ -190,8 +190,8 @@ fn SidePanels(playback: Playback, targets: Targets) -> impl IntoView {
         }
     });
     view! {
-        <div class="lab-side" class:is-read=move || is_being_read.get() node_ref=side on:click=|event| center_clicked_tab(&event)>
-            <details class="lab-fold lab-happened" name=SIDE_PANEL_GROUP open>
+        <div class="lab-side" class:is-read-only=move || is_being_read.get() node_ref=side on:click=|event| center_clicked_tab(&event)>
+            <details class="lab-collapsible lab-events" name=SIDE_PANEL_GROUP open>
                 <summary>"Events"</summary>
                 <HydrationBoundary><EventLog playback /></HydrationBoundary>
             </details>
@@ -237,8 +237,8 @@ fn InvariantsPanel(playback: Playback) -> impl IntoView {
         count => format!(" {count} violated"),
     };
     view! {
-        <details class="lab-fold lab-promises" name=SIDE_PANEL_GROUP>
-            <summary>"Invariants" <strong class="lab-broken">{count}</strong></summary>
+        <details class="lab-collapsible lab-invariants" name=SIDE_PANEL_GROUP>
+            <summary>"Invariants" <strong class="lab-violation-badge">{count}</strong></summary>
             <InvariantList playback />
             <ValidationTable playback />
         </details>
@@ -288,14 +288,14 @@ fn ScenarioPicker(playback: Playback) -> impl IntoView {
     };
     view! {
         <div class="lab-scenario">
-            <label class="needs-program">
+            <label class="needs-wasm">
                 "Scenario "
                 <select data-set="scenario" on:change=move |event| playback.open_scenario(&event_target_value(&event))>
                     {items}
                     <option value="" disabled selected=untrack(is_custom) prop:selected=is_custom>{custom_label}</option>
                 </select>
             </label>
-            <p class="lab-try" data-when=tip_label>{tip}</p>
+            <p class="lab-prompt" data-when=tip_label>{tip}</p>
         </div>
     }
 }

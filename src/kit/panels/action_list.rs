@@ -27,7 +27,7 @@ pub fn ActionList(
     };
     view! {
         <Collapsible
-            class="lab-fold lab-done needs-program"
+            class="lab-collapsible lab-applied-actions needs-wasm"
             summary=move || title
             hidden=Signal::derive(move || count.get() == 0)
         >
@@ -45,11 +45,11 @@ fn ActionItem(playback: Playback, action: Action, description: String) -> impl I
     let name = format!("Undo: {description}");
     view! {
         <li>
-            <button type="button" class="done-time" on:click=jump>{action.at.to_string()}</button>
+            <button type="button" class="action-time" on:click=jump>{action.at.to_string()}</button>
             <span>{description}</span>
             <button
                 type="button"
-                data-do="take-back-one"
+                data-command="undo-one"
                 aria-label=name
                 on:click=move |_| playback.remove_action(&action)
             >

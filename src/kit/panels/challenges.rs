@@ -19,7 +19,7 @@ pub fn Challenges(
     let solved_count = move || state.solved.with(Vec::len);
     let summary = move || format!("Challenges {}/{}", solved_count(), all.len());
     Some(view! {
-        <Collapsible class="lab-fold lab-tasks lab-challenges needs-program" summary=move || summary>
+        <Collapsible class="lab-collapsible lab-tasks lab-challenges needs-wasm" summary=move || summary>
             <ChallengeTask state />
         </Collapsible>
     })
@@ -41,16 +41,16 @@ fn ChallengeTask(state: ChallengeState) -> impl IntoView {
         </label>
         <p class="task">{move || state.selected.get().0.task}</p>
         <div class="lab-tools">
-            <button type="button" data-do="challenge-start" on:click=move |_| state.start()>"Start challenge"</button>
+            <button type="button" data-command="challenge-start" on:click=move |_| state.start()>"Start challenge"</button>
             <button
                 type="button"
-                data-do="challenge-hint"
+                data-command="challenge-hint"
                 aria-expanded=move || state.show_hint.get().to_string()
                 on:click=move |_| state.show_hint.update(|show_hint| *show_hint = !*show_hint)
             >
                 "Hint"
             </button>
-            <button type="button" data-do="challenge-solution" on:click=move |_| state.show_solution()>"Show solution"</button>
+            <button type="button" data-command="challenge-solution" on:click=move |_| state.show_solution()>"Show solution"</button>
         </div>
         <p class="task-hint" hidden=move || !state.show_hint.get()>{move || state.selected.get().0.hint}</p>
         <p class="task-verdict" role="status" data-state=move || state.status_id()>{move || state.status_text()}</p>
@@ -78,7 +78,7 @@ fn Lesson(state: ChallengeState) -> impl IntoView {
                 state.playback.open_scenario(scenario.id);
             };
             view! {
-                <button type="button" data-do="challenge-beyond" on:click=open>{format!("Open scenario: {}", scenario.name)}</button>
+                <button type="button" data-command="challenge-beyond" on:click=open>{format!("Open scenario: {}", scenario.name)}</button>
             }
         });
         Some(view! { <p class="task-lesson">{challenge.lesson}</p> {follow_up} })

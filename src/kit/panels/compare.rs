@@ -89,7 +89,7 @@ pub fn Compare(
     });
     let auto_open = Signal::derive(move || variation.get().is_some());
     view! {
-        <Collapsible class="lab-fold lab-compare needs-program" summary=|| "Compare" auto_open>
+        <Collapsible class="lab-collapsible lab-compare needs-wasm" summary=|| "Compare" auto_open>
             <Comparison playback variation />
         </Collapsible>
     }
@@ -227,15 +227,15 @@ fn SecondRun(
         }
     });
     view! {
-        <section class="compare-picture" aria-label="Diagram of the second run">
+        <section class="compare-view" aria-label="Diagram of the second run">
             <h2 class="visually-hidden">"Second run"</h2>
             <Provider value=OutcomeOverride(Memo::new(|_| None))><OutcomeLine playback=other /></Provider>
             {second}
         </section>
-        <p class="compare-parting">
+        <p class="compare-divergence">
             <span role="status">{divergence_text}</span>
             " "
-            <button type="button" data-do="go-difference" hidden=move || difference.get().is_none() on:click=jump>"Jump there"</button>
+            <button type="button" data-command="seek-divergence" hidden=move || difference.get().is_none() on:click=jump>"Jump there"</button>
         </p>
         <div class="compare-logs">
             <LogColumn playback difference title="This run" />
@@ -300,7 +300,7 @@ fn LogColumnEntry(line: LogEntry, difference: Memo<Option<Divergence>>) -> impl 
             .is_some_and(|found| found.index == line.index)
     };
     view! {
-        <li data-parts=move || diverges_here().then_some("true")>
+        <li data-diverges=move || diverges_here().then_some("true")>
             <span class="log-time">{line.at.to_string()}</span>
             " "
             <span>

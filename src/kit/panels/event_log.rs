@@ -68,7 +68,7 @@ pub fn EventLog(
     view! {
         <p class="muted">{empty} {truncation_notice}</p>
         <Show when=move || has_routine.get()>
-            <label class="log-routine needs-program">
+            <label class="log-routine needs-wasm">
                 <input type="checkbox" prop:checked=move || show_routine.get() on:change=move |event| show_routine.set(event_target_checked(&event)) />
                 " Show heartbeats and routine events"
             </label>
@@ -78,7 +78,7 @@ pub fn EventLog(
                 <LogEntryView playback newest line />
             </For>
         </ol>
-        <button type="button" class="log-earlier needs-program" hidden=is_fully_expanded on:click=move |_| expansions.update(|expansions| *expansions += 1)>
+        <button type="button" class="log-earlier needs-wasm" hidden=is_fully_expanded on:click=move |_| expansions.update(|expansions| *expansions += 1)>
             "Show earlier events"
         </button>
         <p class="log-earlier muted" hidden=move || !is_fully_expanded()>"Rewind the run to see earlier events."</p>

@@ -39,14 +39,14 @@ pub fn ExportPanel(
         status.set(download_with_status(&name, "application/json", &text));
     };
     view! {
-        <Collapsible class="lab-fold lab-export needs-program" summary=|| "Share" on_toggle=Callback::new(move |is_open| open.set(is_open))>
+        <Collapsible class="lab-collapsible lab-export needs-wasm" summary=|| "Share" on_toggle=Callback::new(move |is_open| open.set(is_open))>
             <ShareMore playback />
             <ul class="export-formats">{formats}</ul>
             <div class="lab-tools">
-                <button type="button" data-do="save-run" on:click=save>"Save run"</button>
+                <button type="button" data-command="save-run" on:click=save>"Save run"</button>
                 <OpenFile playback status />
             </div>
-            <p class="export-told" role="status">{move || status.get()}</p>
+            <p class="export-status" role="status">{move || status.get()}</p>
         </Collapsible>
     }
 }
@@ -103,8 +103,8 @@ fn FormatItem(playback: Playback, format: Format, status: RwSignal<String>) -> i
     view! {
         <li data-format=format.id()>
             <span>{label}</span>
-            <button type="button" data-do="download" aria-label=format!("Download: {label}") on:click=download>"Download"</button>
-            <button type="button" data-do="copy-export" aria-label=format!("Copy: {label}") on:click=copy>"Copy"</button>
+            <button type="button" data-command="download" aria-label=format!("Download: {label}") on:click=download>"Download"</button>
+            <button type="button" data-command="copy-export" aria-label=format!("Copy: {label}") on:click=copy>"Copy"</button>
         </li>
     }
 }
@@ -130,7 +130,7 @@ fn OpenFile(playback: Playback, status: RwSignal<String>) -> impl IntoView {
     view! {
         <label class="file-field">
             "Open file "
-            <input type="file" data-do="open-file" accept=".json,.txt,text/plain,application/json" node_ref=field on:change=on_change />
+            <input type="file" data-command="open-file" accept=".json,.txt,text/plain,application/json" node_ref=field on:change=on_change />
         </label>
     }
 }

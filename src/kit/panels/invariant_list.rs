@@ -66,12 +66,12 @@ fn InvariantItem(playback: Playback, index: usize) -> impl IntoView {
         <li
             data-property=id
             data-broken=move || violation.get().is_some().to_string()
-            data-judged=move || unchecked_reason.get().is_none().to_string()
+            data-checked=move || unchecked_reason.get().is_none().to_string()
         >
             <p class="verdict-name" title=description>
                 {name} ": " <strong>{status}</strong>
             </p>
-            <div class="verdict-why" hidden=move || violation.get().is_none() && unchecked_reason.get().is_none()>
+            <div class="verdict-reason" hidden=move || violation.get().is_none() && unchecked_reason.get().is_none()>
                 <p>{detail}</p>
                 <button type="button" hidden=move || violation.get().is_none() on:click=go_to_violation>"Show violation"</button>
             </div>

@@ -50,9 +50,9 @@ pub fn LastRunButton(
     view! {
         <button
             type="button"
-            data-do="last-run"
+            data-command="last-run"
             class="last-run"
-            class:is-offered=move || is_offered.get()
+            class:is-available=move || is_offered.get()
             on:click=open
         >
             "Load last run"

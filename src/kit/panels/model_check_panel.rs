@@ -31,11 +31,11 @@ pub fn ModelCheckPanel(
                 "Messages can arrive in any order, timers can fire at any time, and faults occur up to "
                 "the limits below. Turn off a safeguard in the settings to see what it protects against."
             </p>
-            <p class="program-missing">"The search needs the simulator, which hasn’t loaded."</p>
+            <p class="wasm-missing">"The search needs the simulator, which hasn’t loaded."</p>
         }
         .into_any();
         view! {
-            <Collapsible class="panel panel-wide panel-fold break-it" summary=|| "Break it" before>
+            <Collapsible class="panel panel-wide panel-collapsible model-check-panel" summary=|| "Break it" before>
                 <SearchForm check />
                 <SearchStatus check />
             </Collapsible>
@@ -136,7 +136,7 @@ fn SearchForm(check: ModelCheck) -> impl IntoView {
         .map(|limit| view! { <LimitMenu check limit /> })
         .collect_view();
     view! {
-        <div class="many-runs-choices">
+        <div class="batch-options">
             <label>
                 "Invariant "
                 <select data-set="promise" on:change=move |event| check.property.set(event_target_value(&event))>
@@ -145,10 +145,10 @@ fn SearchForm(check: ModelCheck) -> impl IntoView {
                 </select>
             </label>
             {limits}
-            <button type="button" data-do="search" on:click=move |_| check.start()>"Search"</button>
+            <button type="button" data-command="search" on:click=move |_| check.start()>"Search"</button>
             <button
                 type="button"
-                data-do="cancel-search"
+                data-command="cancel-search"
                 disabled=move || !check.is_busy()
                 on:click=move |_| check.jobs.cancel()
             >
@@ -215,19 +215,19 @@ fn SearchStatus(check: ModelCheck) -> impl IntoView {
     let play_button = move || {
         counterexample.get().map(|counterexample| {
             view! {
-                <button type="button" data-do="watch" on:click=move |_| check.play(&counterexample)>
+                <button type="button" data-command="watch" on:click=move |_| check.play(&counterexample)>
                     "Play counterexample"
                 </button>
             }
         })
     };
     view! {
-        <div class="many-runs-state">
-            <span class="many-runs-count">{progress}</span>
+        <div class="batch-status">
+            <span class="batch-count">{progress}</span>
             <span role="status" data-hunt=move || status_id(check)>{status_text}</span>
             {play_button}
         </div>
-        <p class="many-runs-note" role="status">{move || check.jobs.notice.get()}</p>
+        <p class="batch-note" role="status">{move || check.jobs.notice.get()}</p>
     }
 }
 

@@ -41,7 +41,7 @@ pub fn Predictions(
     (count > 0).then(|| {
         view! {
             <Collapsible
-                class="lab-fold lab-tasks lab-predictions needs-program"
+                class="lab-collapsible lab-tasks lab-predictions needs-wasm"
                 summary=move || format!("Predict {count}")
             >
                 <QuestionPicker playback />
@@ -96,7 +96,7 @@ fn QuestionPicker(playback: Playback) -> impl IntoView {
             .update(|attempt| *attempt = Some((index, attempt.map_or(0, |(_, count)| count + 1))));
     };
     let restore_run = move |_| {
-        browser::focus_selector("[data-do=predict]");
+        browser::focus_selector("[data-command=predict]");
         attempt.set(None);
         active.0.set(None);
         if let Some(restore) = saved_run.try_update_value(Option::take).flatten() {
@@ -112,8 +112,8 @@ fn QuestionPicker(playback: Playback) -> impl IntoView {
     view! {
         <div class="lab-tools">
             <select data-set="prediction" aria-label="Question" on:change=on_change>{items}</select>
-            <button type="button" data-do="predict" on:click=ask>"Show question"</button>
-            <button type="button" data-do="own-run" hidden=move || active.question(playback).is_none() on:click=restore_run>"Back to your run"</button>
+            <button type="button" data-command="predict" on:click=ask>"Show question"</button>
+            <button type="button" data-command="own-run" hidden=move || active.question(playback).is_none() on:click=restore_run>"Back to your run"</button>
         </div>
         {question}
     }
@@ -211,14 +211,14 @@ fn Question(playback: Playback, prediction: &'static Prediction) -> impl IntoVie
                 <legend>{prediction.question}</legend>
                 {answers}
             </fieldset>
-            <button type="submit" data-do="answer" disabled=move || !is_unanswered() || guess.get().is_none()>
+            <button type="submit" data-command="answer" disabled=move || !is_unanswered() || guess.get().is_none()>
                 "Check answer"
             </button>
             <div role="status">
                 <p class="task-verdict" data-state=state>{feedback}</p>
-                <p class="task-why">{explanation}</p>
+                <p class="task-explanation">{explanation}</p>
             </div>
-            <button type="button" data-do="play-on" hidden=is_unanswered on:click=resume>"Resume"</button>
+            <button type="button" data-command="play-on" hidden=is_unanswered on:click=resume>"Resume"</button>
         </form>
     }
 }

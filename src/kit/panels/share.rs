@@ -68,7 +68,7 @@ pub fn CopyStatus(
         Some(false) => "Copy it manually:",
     };
     view! {
-        <span role="status" class:is-said=move || copied.succeeded.get() == Some(true)>{message}</span>
+        <span role="status" class:has-status=move || copied.succeeded.get() == Some(true)>{message}</span>
         <span class="lab-link" hidden=move || copied.succeeded.get() != Some(false)>
             <input
                 type="text"
@@ -107,7 +107,7 @@ pub fn CopyLink(
     let copy = move |_| copied.copy(browser::url_with_fragment(&fragment(playback)));
     view! {
         <span class="lab-share">
-            <button type="button" data-do="copy" on:click=copy>"Copy link"</button>
+            <button type="button" data-command="copy" on:click=copy>"Copy link"</button>
             <CopyStatus copied />
         </span>
     }
@@ -145,7 +145,7 @@ pub fn ShareMore(
                 "Question or note"
                 <input
                     type="text"
-                    data-do="note"
+                    data-command="note"
                     maxlength=link::MAX_NOTE_LEN.to_string()
                     placeholder="Shown to anyone who opens the link"
                     prop:value=move || playback.note.get()
@@ -153,8 +153,8 @@ pub fn ShareMore(
                 />
             </label>
             <p class="muted">"A group link shows only the question, diagram, and player, enlarged. " {pause_text}</p>
-            <button type="button" data-do="copy-together" on:click=copy_group_link>"Copy group link"</button>
-            <button type="button" data-do="copy-frame" on:click=copy>"Copy embed code"</button>
+            <button type="button" data-command="copy-group-link" on:click=copy_group_link>"Copy group link"</button>
+            <button type="button" data-command="copy-frame" on:click=copy>"Copy embed code"</button>
             <CopyStatus copied />
         </div>
     }
@@ -221,7 +221,7 @@ pub fn Note(
     let active = use_context::<ActiveQuestion>().unwrap_or_default();
     let text = Memo::new(move |_| active.note_or_question(playback));
     view! {
-        <p class="lab-note" class:is-posed=move || playback.note.with(String::is_empty) role="note" hidden=move || text.with(String::is_empty)>
+        <p class="lab-note" class:is-question=move || playback.note.with(String::is_empty) role="note" hidden=move || text.with(String::is_empty)>
             <strong>"Note: "</strong>
             <span>{text}</span>
         </p>

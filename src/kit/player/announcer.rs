@@ -66,7 +66,7 @@ pub fn Announcer(
         }
     });
     view! {
-        <p class="lab-said" class:visually-hidden=move || !is_rejection.get() class:is-refusal=move || is_rejection.get() role="status">
+        <p class="lab-announcement" class:visually-hidden=move || !is_rejection.get() class:is-rejection=move || is_rejection.get() role="status">
             {move || playback.announcement.with(|announcement| announcement.message.clone())}
         </p>
     }

@@ -25,15 +25,15 @@ pub fn PlayerBar(
     let play_label = move || if playing() { "Pause" } else { "Play" };
     let play_icon = move || if playing() { PAUSE } else { PLAY };
     view! {
-        <div class="lab-player needs-program" role="group" aria-label="Player">
+        <div class="lab-player needs-wasm" role="group" aria-label="Player">
             <div class="lab-buttons">
-                <button type="button" data-do="start" aria-label="Jump to start" on:click=move |_| playback.seek_to_start()>{icon(|| START)}</button>
-                <button type="button" data-do="back" aria-label="Step back" on:click=move |_| playback.step_back()>{icon(|| BACK)}</button>
-                <button type="button" data-do="play" title="Play or pause (Space). Press ? for all shortcuts." aria-label=play_label on:click=move |_| playback.toggle()>{icon(play_icon)}</button>
-                <button type="button" data-do="step" aria-label="Step forward" on:click=move |_| step(playback)>{icon(|| STEP)}</button>
-                <button type="button" data-do="end" aria-label="Jump to end" on:click=move |_| playback.seek_to_end()>{icon(|| END)}</button>
+                <button type="button" data-command="start" aria-label="Jump to start" on:click=move |_| playback.seek_to_start()>{icon(|| START)}</button>
+                <button type="button" data-command="back" aria-label="Step back" on:click=move |_| playback.step_back()>{icon(|| BACK)}</button>
+                <button type="button" data-command="play" title="Play or pause (Space). Press ? for all shortcuts." aria-label=play_label on:click=move |_| playback.toggle()>{icon(play_icon)}</button>
+                <button type="button" data-command="step" aria-label="Step forward" on:click=move |_| step(playback)>{icon(|| STEP)}</button>
+                <button type="button" data-command="end" aria-label="Jump to end" on:click=move |_| playback.seek_to_end()>{icon(|| END)}</button>
             </div>
-            <span class="scrub-name" aria-hidden="true">"Time"</span>
+            <span class="scrubber-label" aria-hidden="true">"Time"</span>
             <Scrubber playback />
             <TimeDisplay playback />
             <SpeedMenu playback />
@@ -74,7 +74,7 @@ fn Scrubber(playback: Playback) -> impl IntoView {
     let time_before_touch = StoredValue::new(Micros::ZERO);
     view! {
         <input
-            class="scrub"
+            class="scrubber"
             type="range"
             aria-label="Simulation time"
             min="0"
@@ -100,7 +100,7 @@ fn TimeDisplay(playback: Playback) -> impl IntoView {
         format!("event {} of {total}", playback.event_count())
     };
     view! {
-        <p class="lab-moment">
+        <p class="lab-position">
             <span class="lab-clock">{move || playback.at().rounded().to_string()}</span>
             " "
             <span class="muted">{events}</span>
@@ -133,7 +133,7 @@ fn SpeedMenu(playback: Playback) -> impl IntoView {
     };
     view! {
         <label class="lab-speed">
-            <span class="lab-speed-name">"Speed "</span>
+            <span class="lab-speed-label">"Speed "</span>
             <select data-set="speed" on:change=on_change>{items}</select>
         </label>
     }

@@ -79,7 +79,7 @@ pub fn ExportButton() -> impl IntoView {
     let status = RwSignal::new(String::new());
     let export = move |_| status.set(export(&study_store::with_untracked(Document::to_text)));
     view! {
-        <button type="button" data-do="export-progress" on:click=export>"Export progress"</button>
+        <button type="button" data-command="export-progress" on:click=export>"Export progress"</button>
         <span class="export-status" role="status">{move || status.get()}</span>
     }
 }

@@ -206,10 +206,10 @@ pub fn PresentationButtons(
     let can_exit = move || full_screen.is_presenting() && !full_screen.is_active.get();
     view! {
         <Show when=move || full_screen.is_presenting()>
-            <button type="button" data-do="all" on:click=toggle>{label}</button>
+            <button type="button" data-command="all" on:click=toggle>{label}</button>
         </Show>
         <Show when=can_exit>
-            <button type="button" data-do="leave-stage" on:click=on_exit>"Exit"</button>
+            <button type="button" data-command="exit-presentation" on:click=on_exit>"Exit"</button>
         </Show>
     }
 }
@@ -230,7 +230,7 @@ pub fn FullScreenButton(
     view! {
         <button
             type="button"
-            data-do="full-screen"
+            data-command="full-screen"
             node_ref=full_screen.button
             aria-pressed=move || full_screen.is_active().to_string()
             on:click=move |_| full_screen.toggle()

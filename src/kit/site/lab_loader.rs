@@ -32,13 +32,13 @@ pub const WASM_FETCH_PROPERTY: &str = "program";
 /// The attribute that holds the lab's ID.
 pub const LAB_ATTR: &str = "data-lab";
 /// The attribute that holds the lab's initial run.
-pub const INITIAL_RUN_ATTR: &str = "data-opens";
+pub const INITIAL_RUN_ATTR: &str = "data-initial-run";
 /// The attribute that holds a [`crate::player::figure_config::Figure`] as JSON. It is absent for a full lab.
 pub const FIGURE_ATTR: &str = "data-figure";
 /// The attribute that holds the run requested by a link, including the lab's ID.
 pub const REQUESTED_RUN_ATTR: &str = "data-asked";
 /// The attribute that names the metric a prediction is about.
-pub const METRIC_ATTR: &str = "data-probe";
+pub const METRIC_ATTR: &str = "data-metric";
 /// The attribute that holds the engine's result. It is empty if the run has no such metric, and
 /// absent if the lab failed to load.
 pub const ANSWER_ATTR: &str = "data-answer";

@@ -45,5 +45,7 @@ fn set_status(mount: &Element, text: &str) {
 /// Returns the status line, which is the mount point's next sibling (see `pages::text`).
 fn status_element(mount: &Element) -> Option<Element> {
     let next = mount.next_element_sibling()?;
-    next.class_list().contains("lab-wait").then_some(next)
+    next.class_list()
+        .contains("lab-load-status")
+        .then_some(next)
 }

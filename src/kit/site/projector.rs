@@ -12,8 +12,8 @@ use crate::dom::{browser, lazy_layout, storage};
 const STOP_SELECTOR: &str = "main :is(h1, h2, h3, figure, .lab, .callout, .define, .quiz, .predict, \
     .exercise, .worked):not(details:not([open]) *)";
 /// The links followed when stepping past the last stop or before the first.
-const NEXT_PAGE_LINK: &str = ".neighbours .after a";
-const PREVIOUS_PAGE_LINK: &str = ".neighbours .before a";
+const NEXT_PAGE_LINK: &str = ".chapter-nav .after a";
+const PREVIOUS_PAGE_LINK: &str = ".chapter-nav .before a";
 /// The root attribute that the style sheet checks, also used as the session storage key.
 const ATTRIBUTE: &str = "data-projector";
 /// The window event dispatched when projector mode is toggled.
@@ -93,7 +93,7 @@ pub fn Projector() -> impl IntoView {
     view! {
         <button
             type="button"
-            class="projector-button wide-only needs-program"
+            class="projector-button wide-only needs-wasm"
             aria-pressed=move || enabled.get().to_string()
             on:click=move |_| enabled.update(|enabled| *enabled = !*enabled)
         >
@@ -101,9 +101,9 @@ pub fn Projector() -> impl IntoView {
         </button>
         <Show when=move || enabled.get()>
             <div class="projector-bar" role="toolbar" aria-label="Projector">
-                <button type="button" data-do="stop-before" aria-label="Previous section" on:click=move |_| navigate(Direction::Back, open_at_end)>"←"</button>
-                <button type="button" data-do="stop-next" aria-label="Next section" on:click=move |_| navigate(Direction::Forward, open_at_end)>"→"</button>
-                <button type="button" data-do="leave-projector" on:click=move |_| disable(enabled)>"Exit"</button>
+                <button type="button" data-command="stop-before" aria-label="Previous section" on:click=move |_| navigate(Direction::Back, open_at_end)>"←"</button>
+                <button type="button" data-command="stop-next" aria-label="Next section" on:click=move |_| navigate(Direction::Forward, open_at_end)>"→"</button>
+                <button type="button" data-command="exit-projector" on:click=move |_| disable(enabled)>"Exit"</button>
             </div>
             <p class="visually-hidden" role="status">
                 "Projector mode. Use the arrow keys to move forward and back, F to show a lab full screen, and Escape to exit."
@@ -126,7 +126,7 @@ pub fn enter() {
 
 /// Exits projector mode from a lab that covers the exit button.
 pub fn exit() {
-    click("[data-do=leave-projector]");
+    click("[data-command=exit-projector]");
 }
 
 fn click(selector: &str) {
@@ -261,7 +261,11 @@ fn enter_full_screen() -> bool {
         .into_iter()
         .filter(|stop| stop.matches(".lab").unwrap_or(false))
         .find(is_centered);
-    let button = lab.and_then(|lab| lab.query_selector("[data-do=full-screen]").ok().flatten());
+    let button = lab.and_then(|lab| {
+        lab.query_selector("[data-command=full-screen]")
+            .ok()
+            .flatten()
+    });
     let Some(button) = button.and_then(|button| button.dyn_into::<web_sys::HtmlElement>().ok())
     else {
         return false;

@@ -39,7 +39,7 @@ pub fn StorageNotice() -> impl IntoView {
             {move || visible().map(|(text, offers_export)| view! {
                 <p>{text} " " <a href=DATA_PAGE_URL>"View your data"</a></p>
                 {offers_export.then(|| view! { <ExportButton /> })}
-                <button type="button" data-do="dismiss-storage-notice" on:click=dismiss>"Dismiss"</button>
+                <button type="button" data-command="dismiss-storage-notice" on:click=dismiss>"Dismiss"</button>
             })}
         </div>
     }

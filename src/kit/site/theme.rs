@@ -81,7 +81,7 @@ pub fn ThemeButton() -> impl IntoView {
         theme.get_untracked().apply();
     };
     view! {
-        <button type="button" class="theme-button needs-program" on:click=cycle>
+        <button type="button" class="theme-button needs-wasm" on:click=cycle>
             <span class="theme-label">"Theme: "</span>
             <span>{move || theme.get().as_str()}</span>
         </button>

@@ -19,7 +19,7 @@ pub fn Inspector() -> impl IntoView {
 
 fn fields_view(inspected: InspectorFields) -> impl IntoView {
     let title = (!inspected.title.is_empty())
-        .then(|| view! { <dt class="lab-sheet-title">{inspected.title}</dt> });
+        .then(|| view! { <dt class="lab-inspector-title">{inspected.title}</dt> });
     let fields = inspected.fields.into_iter().map(|(name, value)| {
         view! {
             <div>
@@ -30,7 +30,7 @@ fn fields_view(inspected: InspectorFields) -> impl IntoView {
         }
     });
     view! {
-        <dl class="lab-sheet needs-program" translate="no">
+        <dl class="lab-inspector needs-wasm" translate="no">
             {title}
             {fields.collect_view()}
         </dl>

@@ -67,10 +67,10 @@ pub fn OutcomeLine(
         })
     };
     view! {
-        <p class="lab-outcome" data-state=state data-past=move || is_past().to_string() class:is-whole=move || is_expanded.get() class:is-long=move || is_long.get() aria-live=aria_live on:click=move |_| is_expanded.update(|is_expanded| *is_expanded = !*is_expanded)>
+        <p class="lab-outcome" data-state=state data-past=move || is_past().to_string() class:is-expanded=move || is_expanded.get() class:is-long=move || is_long.get() aria-live=aria_live on:click=move |_| is_expanded.update(|is_expanded| *is_expanded = !*is_expanded)>
             <span>{move || with_nbsp(status())}</span>
             " "
-            <span class="lab-breach">{move || with_nbsp(violation())}</span>
+            <span class="lab-violation">{move || with_nbsp(violation())}</span>
         </p>
     }
 }

@@ -210,7 +210,7 @@ pub fn VisualizationTabs(
         selected
     });
     let tabs = (visualizations.len() > 1).then(|| {
-        view! { <div class="lab-pictures needs-program" node_ref=row role="group" aria-label="View">{tabs.collect_view()}</div> }
+        view! { <div class="lab-view-tabs needs-wasm" node_ref=row role="group" aria-label="View">{tabs.collect_view()}</div> }
     });
     let frames = visualizations.iter().cloned().map(|visualization| {
         let (id, keep_mounted) = (visualization.id, visualization.keep_mounted);
@@ -218,7 +218,7 @@ pub fn VisualizationTabs(
         // Most stay mounted once rendered, because they may hold user state.
         let is_mounted = Memo::new(move |previous| (keep_mounted && previous == Some(&true)) || is_selected.get());
         view! {
-            <div class="lab-picture" data-picture=id hidden=move || !is_selected.get()>
+            <div class="lab-view" data-view=id hidden=move || !is_selected.get()>
                 <HydrationBoundary>{move || is_mounted.get().then(|| visualization.draw())}</HydrationBoundary>
             </div>
         }
@@ -228,7 +228,7 @@ pub fn VisualizationTabs(
     view! {
         {tabs}
         // Focusable because a tall visualization scrolls inside it.
-        <div class="lab-stage" class:has-two=move || companion.get().is_some() node_ref=stage role="group" aria-label="Diagram" tabindex="0">{frames}</div>
+        <div class="lab-stage" class:is-split=move || companion.get().is_some() node_ref=stage role="group" aria-label="Diagram" tabindex="0">{frames}</div>
         {legend_row}
     }
 }
@@ -279,13 +279,13 @@ fn LegendRow(
         legend.map(|legend| legend()).collect_view()
     };
     let hint = can_select.then(|| {
-        view! { <span class="lab-hint needs-program" hidden=move || !has_nodes.get()>"Select a node to act on it"</span> }
+        view! { <span class="lab-hint needs-wasm" hidden=move || !has_nodes.get()>"Select a node to act on it"</span> }
     });
     (can_select || has_legend).then(|| {
         view! {
-            <div class="lab-below">
+            <div class="lab-help-row">
                 {hint}
-                <details class="lab-signs" hidden=move || !shows_legend.get()>
+                <details class="lab-legend" hidden=move || !shows_legend.get()>
                     <summary>"Legend"</summary>
                     <div>{legend}</div>
                 </details>

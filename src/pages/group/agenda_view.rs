@@ -34,13 +34,13 @@ pub fn AgendaView(meeting: Meeting, show_agenda: RwSignal<bool>) -> impl IntoVie
         items.collect_view()
     };
     view! {
-        <div class="group-hour">
+        <div class="group-agenda">
             <h2 tabindex="-1">{heading}</h2>
             <p class="muted">"60 minutes, starting with the questions the group found hardest."</p>
             <ol>{items}</ol>
             <p class="group-tools">
-                <button type="button" data-do="print" on:click=|_| { let _ = window().print(); }>"Print"</button>
-                <button type="button" data-do="back" on:click=move |_| show_agenda.set(false)>"Back to the list"</button>
+                <button type="button" data-command="print" on:click=|_| { let _ = window().print(); }>"Print"</button>
+                <button type="button" data-command="back" on:click=move |_| show_agenda.set(false)>"Back to the list"</button>
             </p>
         </div>
     }

@@ -30,7 +30,7 @@ pub fn BackToMeeting(
         url.set(storage::read_session(STORAGE_KEY).filter(|_| !is_on_group_page));
     });
     let is_hidden = move || url.with(Option::is_none);
-    view! { <a class="to-meeting" href=move || url.get() hidden=is_hidden>{label}</a> }
+    view! { <a class="meeting-link" href=move || url.get() hidden=is_hidden>{label}</a> }
 }
 
 /// Returns whether `path` is the study group page.

@@ -33,7 +33,7 @@ pub fn MeetingEditor() -> impl IntoView {
     });
     let set_day = move |event| meeting.update(|meeting| meeting.day = event_target_value(&event));
     view! {
-        <form class="group-making" autocomplete="off" on:submit=|event| event.prevent_default()>
+        <form class="group-editor" autocomplete="off" on:submit=|event| event.prevent_default()>
             <label class="group-field">
                 <span>"Meeting date"</span>
                 <input type="date" data-set="day" prop:value=move || meeting.with(|m| m.day.clone()) on:change=set_day />
@@ -104,7 +104,7 @@ fn ChapterPicker(meeting: RwSignal<Meeting>) -> impl IntoView {
     });
     let checkboxes = checkboxes.collect_view();
     view! {
-        <details class="group-part">
+        <details class="group-step">
             <summary>{move || section_heading("Read", meeting.with(|m| m.chapters.len()), "chapter")}</summary>
             <div class="group-choice">{checkboxes}</div>
         </details>
@@ -137,7 +137,7 @@ fn QuestionPicker(meeting: RwSignal<Meeting>) -> impl IntoView {
         Some(LoadState::Failed(error)) => view! { <p role="alert">{error}</p> }.into_any(),
     };
     view! {
-        <details class="group-part">
+        <details class="group-step">
             <summary>{move || section_heading("Answer", meeting.with(|m| m.questions.len()), "question")}</summary>
             <div class="group-choice">{checkboxes}</div>
         </details>
@@ -162,7 +162,7 @@ fn question_checkbox(card: &QuestionCard, meeting: RwSignal<Meeting>) -> impl In
             />
             // Show the full prompt, since its opening alone doesn't convey the question.
             <span>
-                <HtmlBlock markup=card.prompt.clone() class="group-ask" />
+                <HtmlBlock markup=card.prompt.clone() class="group-prompt" />
                 <span class="muted">{level_label(card.level)}</span>
             </span>
         </label>
@@ -190,7 +190,7 @@ fn RunPicker(meeting: RwSignal<Meeting>) -> impl IntoView {
         ),
     };
     view! {
-        <details class="group-part">
+        <details class="group-step">
             <summary>{move || section_heading("Try", meeting.with(|m| m.runs.len()), "run")}</summary>
             <label class="group-field">
                 <span>"Run links, one per line"</span>
@@ -248,7 +248,7 @@ fn MeetingLink(meeting: RwSignal<Meeting>) -> impl IntoView {
     let url = move || (!is_invalid()).then(|| meeting.with(super::meeting_url));
     view! {
         <p class="group-tools">
-            <button type="button" data-do="copy-meeting" disabled=is_invalid on:click=copy>"Copy link"</button>
+            <button type="button" data-command="copy-meeting" disabled=is_invalid on:click=copy>"Copy link"</button>
             <a href=url hidden=is_invalid>"Open link"</a>
             <span class="muted" hidden=move || !is_invalid()>{validation_error}</span>
             <CopyStatus copied />

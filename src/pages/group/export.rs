@@ -20,7 +20,7 @@ pub fn ExportResponses(meeting: Meeting) -> impl IntoView {
     };
     let is_name_empty = move || name.with(String::is_empty);
     view! {
-        <details class="group-part" data-part="send">
+        <details class="group-step" data-part="send">
             <summary>"Send your answers"</summary>
             <p>
                 "This includes your name, what you’ve read and tried from this list, your grades, and your written answers. "
@@ -71,8 +71,8 @@ fn ExportButtons(meeting: StoredValue<Meeting>, is_name_empty: Signal<bool>) -> 
     };
     view! {
         <p class="group-tools">
-            <button type="button" data-do="copy-answers" disabled=move || is_name_empty.get() on:click=copy>"Copy as a link"</button>
-            <button type="button" data-do="save-answers" disabled=move || is_name_empty.get() on:click=save>"Save as a file"</button>
+            <button type="button" data-command="copy-answers" disabled=move || is_name_empty.get() on:click=copy>"Copy as a link"</button>
+            <button type="button" data-command="save-answers" disabled=move || is_name_empty.get() on:click=save>"Save as a file"</button>
             <CopyStatus copied />
         </p>
         <p role="status">{move || status.get()}</p>

@@ -53,8 +53,8 @@ fn Checklist(
         .into_iter()
         .map(|warning| view! { <p>{warning}</p> });
     let items: Vec<_> = items.collect();
-    let warnings =
-        (!items.is_empty()).then(|| view! { <div class="kept-state" role="alert">{items}</div> });
+    let warnings = (!items.is_empty())
+        .then(|| view! { <div class="storage-status" role="alert">{items}</div> });
     view! {
         <h2 tabindex="-1">{format_meeting_date(&meeting.day)}</h2>
         <p class="muted">{countdown}</p>

@@ -85,11 +85,11 @@ pub fn GroupPage() -> impl IntoView {
     view! {
         <div class="page group">
             <h1 tabindex="-1">{TITLE}</h1>
-            <p class="without-program">
+            <p class="wasm-fallback">
                 "Planning a meeting or opening a meeting link requires JavaScript and WebAssembly. Without them, "
                 "agree on some chapters and pick questions from the "<a href=super::bank::URL>"question bank"</a>"."
             </p>
-            <div class="needs-program">
+            <div class="needs-wasm">
                 {move || match route.get() {
                     GroupRoute::Landing => view! { <GroupLanding /> }.into_any(),
                     GroupRoute::Meeting(meeting, warnings) => view! { <meeting_view::MeetingView meeting warnings /> }.into_any(),
@@ -123,7 +123,7 @@ fn GroupLanding() -> impl IntoView {
 #[component]
 fn InvalidLink(error: String) -> impl IntoView {
     view! {
-        <p class="kept-state" role="alert">{error}</p>
+        <p class="storage-status" role="alert">{error}</p>
         <p><a href=URL>"Plan your own meeting"</a></p>
     }
 }

@@ -47,14 +47,14 @@ pub fn GroupQuestion(card: QuestionCard) -> impl IntoView {
                 {card.title}
                 <span class="muted">{move || grade().map(|grade| format!(" {}", grade_label(grade)))}</span>
             </summary>
-            <HtmlBlock markup=card.prompt class="asked" />
+            <HtmlBlock markup=card.prompt class="question-text" />
             <label class="group-field">
                 <span>"A short answer to share with the group"</span>
                 <textarea rows="3" maxlength=MAX_RESPONSE_CHARS.to_string() prop:value=saved_text on:change=on_change></textarea>
             </label>
             {move || match is_revealed.get() {
                 false => view! {
-                    <p><button type="button" data-do="show" on:click=move |_| is_revealed.set(true)>"Show answer and grade yourself"</button></p>
+                    <p><button type="button" data-command="show" on:click=move |_| is_revealed.set(true)>"Show answer and grade yourself"</button></p>
                 }.into_any(),
                 true => view! { <ModelAnswer chapter=chapter.clone() question=question.clone() on_grade /> }.into_any(),
             }}

@@ -39,12 +39,12 @@ pub fn GroupResponses(meeting: Meeting, show_agenda: RwSignal<bool>) -> impl Int
         })
     };
     view! {
-        <details class="group-part" data-part="lead">
+        <details class="group-step" data-part="lead">
             <summary>{heading}</summary>
             <ImportForm />
             {tables}
             <p class="group-tools">
-                <button type="button" data-do="hour" on:click=move |_| show_agenda.set(true)>"Show one-hour agenda"</button>
+                <button type="button" data-command="hour" on:click=move |_| show_agenda.set(true)>"Show one-hour agenda"</button>
             </p>
         </details>
     }
@@ -113,14 +113,14 @@ fn ImportForm() -> impl IntoView {
                 ></textarea>
             </label>
             <p class="group-tools">
-                <button type="submit" data-do="take" disabled=move || pasted.with(String::is_empty)>"Import answers"</button>
+                <button type="submit" data-command="take" disabled=move || pasted.with(String::is_empty)>"Import answers"</button>
                 <label class="file-field">
                     "or open files "
-                    <input type="file" multiple data-do="take-files" accept=".json,application/json" node_ref=files on:change=on_files />
+                    <input type="file" multiple data-command="import-files" accept=".json,application/json" node_ref=files on:change=on_files />
                 </label>
             </p>
         </form>
-        <p class="group-told" role="status">{move || status.get()}</p>
+        <p class="group-status" role="status">{move || status.get()}</p>
     }
 }
 
@@ -226,7 +226,7 @@ pub fn ImportPrompt(link: String) -> impl IntoView {
             );
             view! {
                 <p class="lead">{message}</p>
-                <p class="group-tools"><button type="button" data-do="take" on:click=on_import>"Import answers"</button></p>
+                <p class="group-tools"><button type="button" data-command="take" on:click=on_import>"Import answers"</button></p>
             }
             .into_any()
         }
@@ -288,7 +288,7 @@ fn weak_questions(meeting: &Meeting, participants: &[Participant]) -> Option<Any
             let (name, text) = (participant.name.clone(), reply.text.clone());
             Some(view! {
                 <dt>{name}" "<span class="muted">{grade}</span></dt>
-                <dd class="interview-written">{text}</dd>
+                <dd class="interview-answer">{text}</dd>
             })
         });
         view! {

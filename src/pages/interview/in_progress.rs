@@ -50,7 +50,7 @@ pub fn ActiveInterview(interview: Interview) -> impl IntoView {
         <p class="interview-time">
             <span>{move || format!("Question {}", number() + 1)}</span>
             <span role="timer">{time}</span>
-            <button type="button" data-do="end" on:click=move |_| interview.stage.set(end_stage())>"End interview"</button>
+            <button type="button" data-command="end" on:click=move |_| interview.stage.set(end_stage())>"End interview"</button>
         </p>
         <For each=move || [number()] key=|number| *number children=question />
     }
@@ -92,14 +92,14 @@ fn TimedQuestion(interview: Interview, index: usize, card: QuestionCard) -> impl
     view! {
         <section class="interview-question" tabindex="-1" aria-label="Question" node_ref=section>
             <p class="muted">{level_label(level)}</p>
-            <HtmlBlock markup=prompt class="asked" />
+            <HtmlBlock markup=prompt class="question-text" />
             <label class="interview-notes">
                 <span>"Your answer (optional)"</span>
                 <textarea rows="4" node_ref=notes></textarea>
             </label>
             {move || match is_revealed.get() {
                 false => view! {
-                    <p><button type="button" data-do="show" on:click=reveal>"Show answer"</button></p>
+                    <p><button type="button" data-command="show" on:click=reveal>"Show answer"</button></p>
                 }.into_any(),
                 true => view! { <ModelAnswer chapter=chapter.clone() question=question.clone() on_grade /> }.into_any(),
             }}

@@ -64,11 +64,11 @@ pub fn InterviewPage() -> impl IntoView {
     view! {
         <div class="page interview">
             <h1 tabindex="-1">{TITLE}</h1>
-            <p class="without-program">
+            <p class="wasm-fallback">
                 "The timer and question picker require JavaScript and WebAssembly. Without them, pick any "
                 "question from the "<a href=super::bank::URL>"question bank"</a>", answer out loud, and expand it to check."
             </p>
-            <div class="needs-program">
+            <div class="needs-wasm">
                 <InterviewFlow />
             </div>
         </div>
@@ -190,13 +190,13 @@ fn SetupForm(interview: Interview) -> impl IntoView {
     });
     view! {
         <p class="lead">"One question at a time, against the clock. Answer out loud or in writing."</p>
-        <form class="interview-wish" autocomplete="off" on:submit=on_submit>
+        <form class="interview-setup" autocomplete="off" on:submit=on_submit>
             <fieldset><legend>"Time"</legend>{durations}</fieldset>
             <fieldset><legend>"Level"</legend>{levels}</fieldset>
             <fieldset><legend>"Chapters"</legend>{chapters}</fieldset>
             <fieldset><legend>"Topics"</legend>{parts}</fieldset>
             <p role="status">{validation_error}</p>
-            <button type="submit" data-do="begin" disabled=has_no_matches>"Start"</button>
+            <button type="submit" data-command="begin" disabled=has_no_matches>"Start"</button>
         </form>
     }
 }

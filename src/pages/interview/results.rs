@@ -62,8 +62,8 @@ pub fn InterviewResults(interview: Interview) -> impl IntoView {
             {reading}
             <p>{review_note}<a href=review::URL>"review"</a>"."</p>
             <div class="your-data-tools">
-                <button type="button" data-do="save" on:click=save>"Save as a file"</button>
-                <button type="button" data-do="again" on:click=move |_| interview.stage.set(Stage::Setup)>
+                <button type="button" data-command="save" on:click=save>"Save as a file"</button>
+                <button type="button" data-command="again" on:click=move |_| interview.stage.set(Stage::Setup)>
                     "Practice again"
                 </button>
             </div>
@@ -98,7 +98,7 @@ fn record_item(record: &AnswerRecord, bank: &QuestionBank) -> impl IntoView + us
     let card = bank.questions.get(record.question)?;
     let (grade, time) = (grade_label(record.grade), format_duration(record.seconds));
     let notes = (!record.notes.trim().is_empty())
-        .then(|| view! { <p class="interview-written">{record.notes.clone()}</p> });
+        .then(|| view! { <p class="interview-answer">{record.notes.clone()}</p> });
     Some(view! {
         <li>
             <a href=question_url(&card.id)>{card.title.clone()}</a>

@@ -53,11 +53,11 @@ pub fn ReviewCard(
     let body = match card.face {
         CardFace::Quiz(quiz) => view! { <QuizCard quiz auto_grade on_grade /> }.into_any(),
         CardFace::Term { term, text } => {
-            let front = view! { <p class="review-ask">"What does this term mean?"</p> <p class="review-term">{term}</p> };
+            let front = view! { <p class="review-prompt">"What does this term mean?"</p> <p class="review-term">{term}</p> };
             view! { {front} <CardBack text is_revealed on_grade /> }.into_any()
         }
         CardFace::Question { prompt, short } => {
-            let front = view! { <p class="review-ask">"Answer out loud in two or three sentences."</p> <HtmlBlock markup=prompt /> };
+            let front = view! { <p class="review-prompt">"Answer out loud in two or three sentences."</p> <HtmlBlock markup=prompt /> };
             view! { {front} <CardBack text=short is_revealed on_grade /> }.into_any()
         }
         CardFace::Run(run) => {
@@ -95,7 +95,7 @@ fn CardBack(text: Markup, is_revealed: RwSignal<bool>, on_grade: Callback<Grade>
         match is_revealed.get() {
         false => view! {
             <p class="review-next">
-                <button type="button" data-do="show" data-key="Enter" on:click=move |_| is_revealed.set(true)>
+                <button type="button" data-command="show" data-key="Enter" on:click=move |_| is_revealed.set(true)>
                     "Show answer " <kbd aria-hidden="true">"Enter"</kbd>
                 </button>
             </p>
@@ -151,7 +151,7 @@ fn NextButton(auto_grade: RwSignal<Option<Grade>>, on_grade: Callback<Grade>) ->
     };
     view! {
         <p class="review-next" hidden=move || auto_grade.get().is_none()>
-            <button type="button" data-do="next" data-key="Enter" on:click=next>
+            <button type="button" data-command="next" data-key="Enter" on:click=next>
                 "Next " <kbd aria-hidden="true">"Enter"</kbd>
             </button>
         </p>
@@ -181,7 +181,7 @@ pub fn grade_buttons(labels: [&'static str; 3], on_grade: Callback<Grade>) -> im
         .zip(labels)
         .map(|((grade, name, key), label)| {
             view! {
-                <button type="button" data-do=name data-key=key on:click=move |_| on_grade.run(grade)>
+                <button type="button" data-command=name data-key=key on:click=move |_| on_grade.run(grade)>
                     {label} <kbd aria-hidden="true">{key}</kbd>
                 </button>
             }

@@ -48,11 +48,11 @@ pub fn ReviewPage() -> impl IntoView {
         <div class="page review">
             <h1 tabindex="-1">{TITLE}</h1>
             <p class="lead">"Spaced repetition brings back what you’ve read just before you’d forget it."</p>
-            <p class="without-program">
+            <p class="wasm-fallback">
                 "Tracking your reading and scheduling reviews requires JavaScript and "
                 "WebAssembly. Without them, practice with the "<a href=super::bank::URL>"question bank"</a>"."
             </p>
-            <div class="needs-program">
+            <div class="needs-wasm">
                 {move || match state.get() {
                     None => view! { <EmptyState /> }.into_any(),
                     Some(LoadState::Ready(cards)) => view! { <Reviewer cards /> }.into_any(),
@@ -72,7 +72,7 @@ fn has_progress(doc: &Document) -> bool {
 #[component]
 fn EmptyState() -> impl IntoView {
     view! {
-        <p class="review-offer">
+        <p class="review-start">
             <span>
                 "No cards yet. Cards come from the sections you’ve read. "
                 <a href="./">"Choose a chapter"</a>
@@ -107,9 +107,9 @@ fn ActiveReview(cards: Cards, session: ReviewSession) -> impl IntoView {
         cards.with_value(|cards| cards.get(index).cloned())
     };
     view! {
-        <p class="review-left">
+        <p class="review-remaining">
             <span>{move || format!("{} to go", queue.with(Vec::len))}</span>
-            <button type="button" data-do="end" on:click=move |_| queue.set(Vec::new())>"End review"</button>
+            <button type="button" data-command="end" on:click=move |_| queue.set(Vec::new())>"End review"</button>
         </p>
         {move || next().map(|card| {
             let name = card.name.clone();
@@ -145,7 +145,7 @@ fn Overview(cards: Cards, session: ReviewSession) -> impl IntoView {
     Effect::new(move |_| {
         // The focused card was just removed.
         if answered > 0 {
-            browser::focus_selector(".review-offer");
+            browser::focus_selector(".review-start");
         }
     });
     move || {
@@ -199,9 +199,9 @@ fn ReviewPrompt(
             "Start".to_owned()
         };
         let start = move |_| session.start(batch.clone());
-        view! { <button type="button" data-do="begin" on:click=start>{label}</button> }
+        view! { <button type="button" data-command="begin" on:click=start>{label}</button> }
     });
-    view! { <p class="review-offer"><span>{message}</span> {button}</p> }
+    view! { <p class="review-start"><span>{message}</span> {button}</p> }
 }
 
 /// Formats a session length such as `14 cards, about 5 minutes`.

@@ -76,7 +76,7 @@ pub fn RunCard(
         view! { <RunFigure lab=lab.clone() params visualization=visualization.clone() /> }
     };
     view! {
-        <div class="review-run" class:review-told=shows_prefix node_ref=body inner_html=initial_html></div>
+        <div class="review-run" class:review-description=shows_prefix node_ref=body inner_html=initial_html></div>
         <section class="predict" role="group" aria-label="Prediction">
             <fieldset><legend>{question}</legend> {options}</fieldset>
             <p class="verdict" role="status">{verdict}</p>
@@ -147,7 +147,7 @@ fn RunFigure(lab: String, params: String, visualization: String) -> impl IntoVie
     };
     let html = text::run_placeholder(&lab, &format!("{params};at=end"), "", &figure);
     mount_lab(element, lab);
-    view! { <div class="lab-frame live-frame" node_ref=element inner_html=html></div> }
+    view! { <div class="lab-frame inline-lab-frame" node_ref=element inner_html=html></div> }
 }
 
 /// Has the labs bundle render the run inside `body`.
@@ -208,7 +208,7 @@ fn correct_answer(drill: &DrillInstance, outcome: MetricResult) -> MetricResult 
 
 fn find_mount_point(body: NodeRef<Div>) -> Option<Element> {
     let body = body.get_untracked()?;
-    query_all_in(&body, "[data-probe]").into_iter().next()
+    query_all_in(&body, "[data-metric]").into_iter().next()
 }
 
 #[cfg(test)]
@@ -254,7 +254,7 @@ mod tests {
         };
         let html = prompt_html("quorum", &with_prefix);
         assert!(
-            html.contains("at=9ms") && html.contains("lab-place"),
+            html.contains("at=9ms") && html.contains("lab-mount"),
             "{html}"
         );
     }

@@ -15,9 +15,9 @@ use hb_kit::dom::browser;
 use hb_kit::site::navigation::{Navigation, decode_fragment};
 
 /// The name of the highlight in the stylesheet.
-const HIGHLIGHT_NAME: &str = "sought";
+const HIGHLIGHT_NAME: &str = "search-match";
 /// The attribute set on the document root while a highlight is active.
-const HIGHLIGHT_ATTR: &str = "data-sought";
+const HIGHLIGHT_ATTR: &str = "data-has-highlights";
 /// Matches the elements that can contain a sentence.
 const BLOCK_SELECTOR: &str = "p, li, td, th, dd, dt, pre, figcaption, summary, h1, h2, h3, h4";
 const HEADING_SELECTOR: &str = "h1, h2, h3, h4";

@@ -85,7 +85,7 @@ fn HitView(
         }
     };
     let context = (!hit.parent.is_empty())
-        .then(|| view! { <span class="search-of">{highlighted(hit.parent)}</span> });
+        .then(|| view! { <span class="search-source">{highlighted(hit.parent)}</span> });
     view! {
         <a
             class="search-hit"
@@ -99,7 +99,7 @@ fn HitView(
             <span class="search-title">{highlighted(hit.title)}</span>
             " "
             {context}
-            <span class="search-sentence">{highlighted(hit.sentence)}</span>
+            <span class="search-snippet">{highlighted(hit.sentence)}</span>
         </a>
     }
 }

@@ -93,12 +93,12 @@ pub fn Search() -> impl IntoView {
     view! {
         <button
             type="button"
-            class="search-button needs-program"
+            class="search-button needs-wasm"
             aria-haspopup="dialog"
             on:click=move |_| open()
         >
             <SearchIcon />
-            <span class="search-word">"Search"</span>
+            <span class="search-label">"Search"</span>
             <kbd aria-hidden="true" hidden=move || !shortcut_enabled.get()>"/"</kbd>
         </button>
         <dialog
@@ -117,7 +117,7 @@ pub fn Search() -> impl IntoView {
 #[component]
 fn SearchIcon() -> impl IntoView {
     view! {
-        <svg class="search-sign" viewBox="0 0 16 16" aria-hidden="true">
+        <svg class="search-icon" viewBox="0 0 16 16" aria-hidden="true">
             <circle cx="6.5" cy="6.5" r="4.5" />
             <path d="M10 10l4.5 4.5" />
         </svg>
@@ -183,7 +183,7 @@ fn SearchPanel(
     });
     view! {
         <div class="search-panel">
-            <div class="search-line">
+            <div class="search-bar">
                 <input
                     type="text"
                     role="combobox"
@@ -251,7 +251,7 @@ fn SearchStatus(state: SearchState, input: NodeRef<Input>) -> impl IntoView {
         _ => None,
     };
     view! {
-        <div class="search-state">
+        <div class="search-status">
             <p aria-hidden="true">{message}</p>
             <p class="visually-hidden" role="status">{move || announcement.get()}</p>
             {retry_button}
@@ -269,7 +269,7 @@ fn KeyboardHelp(shortcut_enabled: RwSignal<bool>) -> impl IntoView {
         study_store::save_setting(KEY, (!is_on).then_some("off"));
     };
     view! {
-        <div class="search-keys">
+        <div class="search-shortcuts">
             <span>
                 <kbd>"↑"</kbd> " " <kbd>"↓"</kbd> " to select, " <kbd>"Enter"</kbd> " to open (defaults to the first result), "
                 <kbd>"Esc"</kbd> " to close"

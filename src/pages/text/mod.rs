@@ -96,7 +96,7 @@ pub fn quiz(quiz: &Quiz) -> String {
 /// (`hb_kit::dom::lazy_layout`).
 fn prose(markup: &Markup, progress: Option<String>) -> Html {
     let words = word_count(markup.0.as_deref().unwrap_or_default());
-    html! { div.prose data-so-far=[progress] style={ "--words:" (words) } { (raw_html(markup)) } }
+    html! { div.prose data-progress=[progress] style={ "--words:" (words) } { (raw_html(markup)) } }
 }
 
 /// Renders a one-line link to a lab's workbench.
@@ -106,7 +106,7 @@ fn lab_link(block: &LabBlock) -> Html {
         run => format!("{};{run}", block.lab),
     };
     html! {
-        p.lab-way id={ "lab-" (block.lab) } {
+        p.lab-page-link id={ "lab-" (block.lab) } {
             a.run-link href={ (lab_url(&block.lab)) "#" (FRAGMENT_PREFIX) (run) } { "Open the full lab" }
             " " span { (raw_html(&block.caption)) }
         }
@@ -134,8 +134,8 @@ pub fn figure_config(figure: &LiveFigure) -> Figure {
 pub fn run_placeholder(lab: &str, run: &str, metric: &str, config: &Figure) -> String {
     let config = serde_json::to_string(config).unwrap_or_default();
     let html = html! {
-        div.lab-place data-lab=(lab) data-opens=(run) data-probe=(metric) data-figure=(config) data-elements="1" {}
-        p.lab-wait role="status" {}
+        div.lab-mount data-lab=(lab) data-initial-run=(run) data-metric=(metric) data-figure=(config) data-elements="1" {}
+        p.lab-load-status role="status" {}
     };
     html.into_string()
 }
@@ -143,7 +143,7 @@ pub fn run_placeholder(lab: &str, run: &str, metric: &str, config: &Figure) -> S
 /// Like [`run_placeholder`], but hidden, for querying the simulator without showing the run.
 #[must_use]
 pub fn hidden_run(lab: &str, run: &str, metric: &str) -> String {
-    html! { div hidden data-lab=(lab) data-opens=(run) data-probe=(metric) {} }.into_string()
+    html! { div hidden data-lab=(lab) data-initial-run=(run) data-metric=(metric) {} }.into_string()
 }
 
 /// Renders an interactive figure.
@@ -152,7 +152,7 @@ pub fn live_figure(figure: &LiveFigure) -> Html {
     // Serializing strings, numbers, and booleans can't fail.
     let config = serde_json::to_string(&figure_config(figure)).unwrap_or_default();
     html! {
-        div.lab-frame.live-frame id=(figure.id) {
+        div.lab-frame.inline-lab-frame id=(figure.id) {
             (mount_point(&figure.lab, &figure.run, Some(&config), &figure.html))
         }
     }
@@ -168,11 +168,11 @@ pub fn workbench(lab: &str, prerendered: &Markup) -> String {
 /// Renders a mount point containing a prerendered lab for the labs bundle to hydrate.
 fn mount_point(lab: &str, run: &str, figure: Option<&str>, prerendered: &Markup) -> Html {
     html! {
-        div.lab-place data-lab=(lab) data-opens=(run) data-figure=[figure]
+        div.lab-mount data-lab=(lab) data-initial-run=(run) data-figure=[figure]
             data-elements=(count_elements(prerendered.0.as_deref().unwrap_or_default())) {
             (raw_html(prerendered))
         }
-        p.lab-wait role="status" {}
+        p.lab-load-status role="status" {}
     }
 }
 

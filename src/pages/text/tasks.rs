@@ -50,7 +50,7 @@ pub fn predict(predict: &Predict) -> Html {
     let name = format!("predict-{}", predict.id);
     html! {
         section.predict id=(predict.id) role="group" aria-label="Prediction"
-            data-lab=(predict.lab) data-opens=(predict.run) data-probe=(predict.metric) {
+            data-lab=(predict.lab) data-initial-run=(predict.run) data-metric=(predict.metric) {
             p.block-title { "Predict, then run" }
             fieldset {
                 legend { (raw_html(&predict.prompt)) }

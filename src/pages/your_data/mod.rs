@@ -37,7 +37,7 @@ pub fn YourDataPage() -> impl IntoView {
                 "Where you left off, what you’ve read, your last run of each lab, and your review "
                 "answers. All of it stays in this browser and is never sent anywhere."
             </p>
-            <div class="needs-program">
+            <div class="needs-wasm">
                 <transfer::ImportPrompt />
                 <StorageStatus />
                 <h2>"Your progress"</h2>
@@ -88,7 +88,7 @@ fn StorageStatus() -> impl IntoView {
             None
         }
     };
-    view! { <p class="kept-state" role="status" hidden=move || message().is_none()>{message}</p> }
+    view! { <p class="storage-status" role="status" hidden=move || message().is_none()>{message}</p> }
 }
 
 /// A one-sentence summary of what is stored.
@@ -229,13 +229,13 @@ fn FileControls() -> impl IntoView {
     };
     view! {
         <div class="your-data-tools">
-            <button type="button" data-do="export" on:click=save>"Save as a file"</button>
+            <button type="button" data-command="export" on:click=save>"Save as a file"</button>
             <label class="file-field">
                 "Merge a file "
-                <input type="file" data-do="import" accept=".json,application/json" node_ref=input_ref on:change=on_file />
+                <input type="file" data-command="import" accept=".json,application/json" node_ref=input_ref on:change=on_file />
             </label>
         </div>
-        <div class="your-data-told" role="status">
+        <div class="your-data-status" role="status">
             {move || status.get().into_iter().map(|line| view! { <p>{line}</p> }).collect_view()}
         </div>
     }
@@ -272,7 +272,7 @@ fn CorruptedData() -> impl IntoView {
                 "Something changed the data this book saved, such as another program, a full disk, or a "
                 "manual edit. The readable parts were recovered. The original is available here, exactly as it was found."
             </p>
-            <ul class="your-data-damaged">{rows}</ul>
+            <ul class="your-data-corrupt">{rows}</ul>
             <p role="status">{move || status.get()}</p>
         </section>
     }
@@ -306,7 +306,7 @@ fn CorruptedItem(found_at: Option<u64>, status: RwSignal<String>) -> impl IntoVi
             {format!("{size}, {found}. ")}
             {reason}
             " "
-            <button type="button" data-do="save-damaged" aria-label=label on:click=save>"Download"</button>
+            <button type="button" data-command="save-damaged" aria-label=label on:click=save>"Download"</button>
         </li>
     }
 }
@@ -343,17 +343,17 @@ fn DeleteControls() -> impl IntoView {
     };
     view! {
         <p hidden=move || is_confirming.get()>
-            <button type="button" data-do="delete" node_ref=delete_button on:click=confirm>"Delete everything…"</button>
+            <button type="button" data-command="delete" node_ref=delete_button on:click=confirm>"Delete everything…"</button>
         </p>
-        <div class="your-data-ask" role="group" aria-label="Delete everything?" hidden=move || !is_confirming.get()>
+        <div class="your-data-confirm" role="group" aria-label="Delete everything?" hidden=move || !is_confirming.get()>
             <p>
                 "This deletes your reading positions, read marks, runs, answers, and any corrupted data from this browser. "
                 "You can restore them only from a file you’ve saved. Your theme, search shortcut "
                 "setting, and offline copy of the book aren’t affected."
             </p>
             <div class="your-data-tools">
-                <button type="button" data-do="keep" node_ref=cancel_button on:click=move |_| finish("Nothing was deleted.")>"Cancel"</button>
-                <button type="button" data-do="delete-now" on:click=delete>"Delete everything"</button>
+                <button type="button" data-command="keep" node_ref=cancel_button on:click=move |_| finish("Nothing was deleted.")>"Cancel"</button>
+                <button type="button" data-command="delete-now" on:click=delete>"Delete everything"</button>
             </div>
         </div>
         <p role="status">{move || status.get()}</p>

@@ -39,7 +39,7 @@ pub fn ExportLink() -> impl IntoView {
     };
     view! {
         <div class="your-data-tools">
-            <button type="button" data-do="copy-data" on:click=copy>"Copy as a link"</button>
+            <button type="button" data-command="copy-data" on:click=copy>"Copy as a link"</button>
             <CopyStatus copied />
             <span role="status">{move || status.get()}</span>
         </div>
@@ -176,22 +176,22 @@ fn merge_prompt(text: Option<String>, finish: Callback<Vec<String>>) -> AnyView 
     };
     let changes = match parsed {
         Err(error) => {
-            return view! { <p class="your-data-ask" role="alert">{error}</p> }.into_any();
+            return view! { <p class="your-data-confirm" role="alert">{error}</p> }.into_any();
         }
         Ok(parsed) => untrack(|| describe_changes(&parsed.document)),
     };
     if changes.is_empty() {
         let message = "This link contains nothing new.";
-        return view! { <p class="your-data-ask">{message}</p> }.into_any();
+        return view! { <p class="your-data-confirm">{message}</p> }.into_any();
     }
     let merge = move |_| finish.run(import_text(LINK, text.as_deref().unwrap_or_default()));
     let cancel = move |_| finish.run(vec!["Nothing was merged.".to_owned()]);
     view! {
-        <div class="your-data-ask" role="group" aria-label="Merge the data from this link?">
+        <div class="your-data-confirm" role="group" aria-label="Merge the data from this link?">
             <p>{format!("This link contains: {}.", changes.join(", "))}</p>
             <div class="your-data-tools">
-                <button type="button" data-do="merge-link" on:click=merge>"Merge with my data"</button>
-                <button type="button" data-do="leave-link" on:click=cancel>"Cancel"</button>
+                <button type="button" data-command="merge-link" on:click=merge>"Merge with my data"</button>
+                <button type="button" data-command="leave-link" on:click=cancel>"Cancel"</button>
             </div>
         </div>
     }

@@ -51,7 +51,7 @@ pub fn html(page: &SinglePage, chapter: &Chapter, preamble: &str) -> String {
 fn lab_html(block: &LabBlock) -> String {
     let url = lab_url(&block.lab);
     format!(
-        "<p id=\"lab-{}\" class=\"on-paper-link\">Full lab: <a href=\"{url}\"><span class=\"address\">{url}</span></a></p>",
+        "<p id=\"lab-{}\" class=\"print-summary-link\">Full lab: <a href=\"{url}\"><span class=\"address\">{url}</span></a></p>",
         block.lab
     )
 }
@@ -145,7 +145,7 @@ impl Tasks<'_> {
         let run = match predict.url.as_str() {
             "" => String::new(),
             url => format!(
-                "<p class=\"on-paper-link\">Watch the run: <a class=\"run-link\" href=\"{0}\"><span class=\"address\">{0}</span></a></p>",
+                "<p class=\"print-summary-link\">Watch the run: <a class=\"run-link\" href=\"{0}\"><span class=\"address\">{0}</span></a></p>",
                 escape(url)
             ),
         };
@@ -219,12 +219,12 @@ fn question_html(question: &Question) -> String {
         .collect();
     let proof = question.proof.as_ref().map(|url| {
         format!(
-            "<p class=\"on-paper-link\">See it in the lab: <a class=\"run-link\" href=\"{0}\"><span class=\"address\">{0}</span></a></p>",
+            "<p class=\"print-summary-link\">See it in the lab: <a class=\"run-link\" href=\"{0}\"><span class=\"address\">{0}</span></a></p>",
             escape(url)
         )
     });
     format!(
-        "<div class=\"question\" id=\"{}\"><div class=\"asked\"><p class=\"block-title\">{}</p>{}</div>\
+        "<div class=\"question\" id=\"{}\"><div class=\"question-text\"><p class=\"block-title\">{}</p>{}</div>\
          <div class=\"answer\"><h4>Short answer</h4>{}<h4>Full answer</h4>{}<h4>Common mistakes</h4>{}\
          <h4>Follow-up questions</h4><ul>{follow_ups}</ul>{}</div></div>",
         question.id,

@@ -164,7 +164,7 @@ fn stepped_and_expanded_labs_pass_axe() {
         for lab in LABS.iter().map(|lab| lab.id) {
             session.open(&lab::page(lab)).await;
             let root = format!("#lab-{lab}");
-            let step = "document.querySelector('[data-do=step]').click();";
+            let step = "document.querySelector('[data-command=step]').click();";
             session.execute(&step.repeat(5)).await;
             session.expand_all(&root).await;
             // Use a tall viewport so that no expanded panel is clipped by its scroll container.
@@ -180,7 +180,7 @@ fn stepped_and_expanded_labs_pass_axe() {
                 .await;
             session.set_viewport(1280, 2000).await;
             session.wait_for_paint().await;
-            let selector = format!("{root} .lab-picture:not([hidden])");
+            let selector = format!("{root} .lab-view:not([hidden])");
             for visualization in lab::visualization_names(&session, lab).await.iter().skip(1) {
                 lab::select_visualization(&session, lab, visualization).await;
                 session.wait_for_paint().await;
@@ -200,7 +200,7 @@ fn fullscreen_and_violation_states_pass_axe() {
             "lab.querySelector('.lab-verdicts [data-broken=true]')",
         )
         .await;
-        lab.expand("lab-promises").await;
+        lab.expand("lab-invariants").await;
         expect_no_violations(
             &lab.session,
             "violation state",
@@ -211,7 +211,7 @@ fn fullscreen_and_violation_states_pass_axe() {
         lab.press("full-screen").await;
         lab.wait_until(
             "the lab is full screen",
-            "lab.classList.contains('lab-full')",
+            "lab.classList.contains('lab-fullscreen')",
         )
         .await;
         expect_no_violations(&lab.session, "full screen", "#lab-clock-skew", ALL_RULES).await;

@@ -6,17 +6,17 @@ use crate::support::session::{Session, browser};
 
 /// The lab, visualization, and element selector for each kind of animation.
 const ANIMATED_ELEMENTS: [(&str, &str, &str); 4] = [
-    ("quorum", "nodes", ".stage-frame .glider"),
-    ("quorum", "whole-run", ".now-line"),
-    ("quorum", "whole-run", ".space-time-frame .glider"),
-    ("retry-storm", "load", ".revealed .past"),
+    ("quorum", "nodes", ".diagram-frame .moving-layer"),
+    ("quorum", "whole-run", ".playhead-line"),
+    ("quorum", "whole-run", ".space-time-frame .moving-layer"),
+    ("retry-storm", "load", ".revealed .reveal-window"),
 ];
 
-const PLAY: &str = "document.querySelector('[data-do=play]').click();";
+const PLAY: &str = "document.querySelector('[data-command=play]').click();";
 
 async fn play(session: &Session, name: &str, visualization: &str) {
     lab::open_run(session, name, &format!("at=0ms;picture={visualization}")).await;
-    let at_start = "document.querySelector('.scrub').value === '0'";
+    let at_start = "document.querySelector('.scrubber').value === '0'";
     session
         .wait_until("the run is at its start", at_start)
         .await;
@@ -38,9 +38,9 @@ const PAUSE_AND_MEASURE: &str = "new Promise(async done => {
     const apart = (one, other) => Math.hypot(one.x - other.x, one.y - other.y);
     const at = time => { animation.currentTime = time; return place(); };
     const whole = apart(at(0), at(animation.effect.getComputedTiming().duration));
-    const clock = () => document.querySelector('.scrub').value;
+    const clock = () => document.querySelector('.scrubber').value;
     const before = clock();
-    document.querySelector('[data-do=play]').click();
+    document.querySelector('[data-command=play]').click();
     await frame();
     done({ whole, left: document.getAnimations().filter(one => !one.transitionProperty).length, clock: clock() - before });
 })";
@@ -75,14 +75,14 @@ fn animations_run_in_webkit() {
 fn playhead_animation_ends_at_stop_position() {
     browser().run_test(|session| async move {
         play(&session, "quorum", "whole-run").await;
-        let is_playing = "Number(document.querySelector('.scrub').value) > 0";
+        let is_playing = "Number(document.querySelector('.scrubber').value) > 0";
         session.wait_until("playback starts", is_playing).await;
         // Compare the end of the playhead's animation with its position after playback stops.
-        let line = "document.querySelector('.now-line')";
+        let line = "document.querySelector('.playhead-line')";
         let x = format!("Math.round({line}.getBoundingClientRect().x)");
         let finish = format!("({line}.getAnimations()[0].finish(), {x})");
         let end = session.eval(&finish).await;
-        let stopped = "document.querySelector('[data-do=play]').ariaLabel === 'Play'";
+        let stopped = "document.querySelector('[data-command=play]').ariaLabel === 'Play'";
         session.wait_until("playback stops", stopped).await;
         assert_eq!(session.eval(&x).await, end);
     });
@@ -92,17 +92,17 @@ fn playhead_animation_ends_at_stop_position() {
 fn playback_stops_on_time_despite_speed_changes() {
     browser().run_test(|session| async move {
         lab::open_run(&session, "quorum", "at=2ms").await;
-        let at_stop_time = "document.querySelector('.scrub').value === '2000'";
+        let at_stop_time = "document.querySelector('.scrubber').value === '2000'";
         session.wait_until("the run is open", at_stop_time).await;
-        let play_and_change_speed = "document.querySelector('[data-do=start]').click();
-            document.querySelector('[data-do=play]').click();
+        let play_and_change_speed = "document.querySelector('[data-command=start]').click();
+            document.querySelector('[data-command=play]').click();
             const speed = document.querySelector('[data-set=speed]');
             setInterval(() => {
                 speed.selectedIndex = 1 - Math.min(speed.selectedIndex, 1);
                 speed.dispatchEvent(new Event('change'));
             }, 20);";
         session.execute(play_and_change_speed).await;
-        let stopped = "document.querySelector('[data-do=play]').ariaLabel === 'Play'";
+        let stopped = "document.querySelector('[data-command=play]').ariaLabel === 'Play'";
         session.wait_until("playback stops", stopped).await;
         session
             .expect("playback stopped at the link's time", at_stop_time)
@@ -115,7 +115,7 @@ fn reduced_motion_disables_animations() {
     browser().run_test(|session| async move {
         session.emulate_reduced_motion().await;
         play(&session, "quorum", "whole-run").await;
-        let is_playing = "Number(document.querySelector('.scrub').value) > 0";
+        let is_playing = "Number(document.querySelector('.scrubber').value) > 0";
         session.wait_until("playback advances", is_playing).await;
         let no_animations = "document.getAnimations().length === 0";
         session.expect("nothing is animated", no_animations).await;
@@ -131,7 +131,7 @@ const OVERLAY_OFFSET: &str = "(overlay => {
     const [from, to] = [[0, 0], [width, height]].map(([x, y]) => new DOMPoint(x, y).matrixTransform(drawing.getScreenCTM()));
     const box = overlay.getBoundingClientRect();
     return Math.max(...[box.left - from.x, box.top - from.y, box.right - to.x, box.bottom - to.y].map(Math.abs));
-})(document.querySelector('.lab-picture:not([hidden]) .overlay'))";
+})(document.querySelector('.lab-view:not([hidden]) .overlay'))";
 
 /// Two viewport sizes: one that scales drawings down and one that scales them up.
 const VIEWPORTS: [(u32, u32); 2] = [(360, 740), (1_920, 1_080)];

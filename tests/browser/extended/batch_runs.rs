@@ -15,7 +15,7 @@ use hb_labs::clock_skew::params;
 /// A run whose metrics vary with the seed.
 const RUN: &str = "clock-skew;scenario=lost-update;writes=20;follow-ups=60%;seed=5;at=end";
 
-const PANEL: &str = "#lab-clock-skew .many-runs";
+const PANEL: &str = "#lab-clock-skew .batch-panel";
 
 fn base_run() -> Run {
     link::decode(labs::lab(NAME).unwrap(), RUN).run
@@ -41,7 +41,7 @@ async fn open_panel(session: Session) -> Lab {
         "lab.querySelector('[data-parameter=seed]').value === '5'",
     )
     .await;
-    lab.expand("many-runs").await;
+    lab.expand("batch-panel").await;
     lab
 }
 
@@ -63,27 +63,27 @@ async fn wait_for_phase(lab: &Lab, phase: &str) {
 
 /// Returns the run count in each row of each plot's table.
 async fn bin_counts(lab: &Lab) -> Vec<Vec<u64>> {
-    let cells = "[...document.querySelectorAll('.many-runs .plot')].map(plot =>
+    let cells = "[...document.querySelectorAll('.batch-panel .plot')].map(plot =>
         [...plot.querySelectorAll('tbody tr')].map(row => Number(row.cells[1].textContent.replace(',', ''))))";
     serde_json::from_value(lab.session.eval(cells).await).unwrap()
 }
 
 /// Returns the rows of the summary table below the plots.
 async fn summary_rows(lab: &Lab) -> Vec<Vec<String>> {
-    let cells = "[...document.querySelectorAll('.many-runs .many-runs-table tbody tr')]
+    let cells = "[...document.querySelectorAll('.batch-panel .batch-table tbody tr')]
         .map(row => [...row.cells].map(cell => cell.textContent))";
     serde_json::from_value(lab.session.eval(cells).await).unwrap()
 }
 
 async fn expect_results(lab: &Lab, expected: &BatchResults) {
-    let plots_match = "[...lab.querySelectorAll('.many-runs .plot')].every(plot =>
+    let plots_match = "[...lab.querySelectorAll('.batch-panel .plot')].every(plot =>
         [...plot.querySelectorAll('tbody tr')].reduce((sum, row) => sum + Number(row.cells[1].textContent.replace(',', '')), 0)";
     lab.wait_until(
         "every plot shows the final results",
         &format!("{plots_match} === {})", expected.runs),
     )
     .await;
-    let rows = "lab.querySelector('.many-runs-table tbody').rows[0].cells[1].textContent";
+    let rows = "lab.querySelector('.batch-table tbody').rows[0].cells[1].textContent";
     lab.wait_until(
         "the table shows the final results",
         &format!("{rows} === '{}'", expected.runs),
@@ -104,7 +104,7 @@ fn check_thousand_runs(builder: SessionBuilder) {
         wait_for_phase(&lab, "finished").await;
         lab.wait_until(
             "all runs are counted",
-            "lab.querySelector('.many-runs-count').textContent === '1,000 of 1,000 runs'",
+            "lab.querySelector('.batch-count').textContent === '1,000 of 1,000 runs'",
         )
         .await;
         // Cached because every test expects the same results and the unoptimized native build is
@@ -142,7 +142,7 @@ fn falls_back_to_main_thread_when_worker_fails() {
             lab.press("start-runs").await;
             lab.wait_until(
                 "the worker fallback notice appears",
-                "/could not load the worker/.test(lab.querySelector('.many-runs-note').textContent)",
+                "/could not load the worker/.test(lab.querySelector('.batch-note').textContent)",
             )
             .await;
             wait_for_phase(&lab, "finished").await;
@@ -157,16 +157,16 @@ fn batch_shows_progress_and_can_be_canceled() {
         select_seed_count(&lab, 10_000).await;
         select_sweep(&lab, "offset").await;
         lab.press("start-runs").await;
-        let value = "lab.querySelector('.many-runs progress').value";
+        let value = "lab.querySelector('.batch-panel progress').value";
         lab.wait_until("the progress bar advances", &format!("{value} > 0"))
             .await;
         lab.wait_until(
             "partial results appear",
-            "lab.querySelectorAll('.many-runs .plot tbody tr').length > 20",
+            "lab.querySelectorAll('.batch-panel .plot tbody tr').length > 20",
         )
         .await;
         lab.session
-            .execute("document.querySelector('.many-runs .plot tbody button').focus(); window.seen = document.querySelector('.many-runs progress').value")
+            .execute("document.querySelector('.batch-panel .plot tbody button').focus(); window.seen = document.querySelector('.batch-panel progress').value")
             .await;
         lab.wait_until("the batch makes more progress", &format!("{value} > seen + 1000")).await;
         lab.expect("focus is preserved", "document.activeElement.matches('.open-run')").await;
@@ -175,7 +175,7 @@ fn batch_shows_progress_and_can_be_canceled() {
         let progress = lab
             .session
             .eval_string(&format!(
-                "document.querySelector('{PANEL} .many-runs-count').textContent"
+                "document.querySelector('{PANEL} .batch-count').textContent"
             ))
             .await;
         assert!(
@@ -185,7 +185,7 @@ fn batch_shows_progress_and_can_be_canceled() {
         lab.session.wait_for_paint().await;
         lab.expect(
             "the cancel button is disabled",
-            "lab.querySelector('[data-do=cancel-runs]').disabled",
+            "lab.querySelector('[data-command=cancel-runs]').disabled",
         )
         .await;
     });
@@ -206,7 +206,7 @@ fn keyboard_opens_run_from_bin() {
         let expected = link::decode(base_run().lab, plot.bins[2].run.as_deref().unwrap()).run;
         lab.session
             .execute(&format!(
-                "document.querySelectorAll('.many-runs .plot')[{index}].querySelectorAll('tbody tr')[2].querySelector('button').focus()"
+                "document.querySelectorAll('.batch-panel .plot')[{index}].querySelectorAll('tbody tr')[2].querySelector('button').focus()"
             ))
             .await;
         lab.session.press_key(Key::Enter).await;
@@ -219,7 +219,7 @@ fn keyboard_opens_run_from_bin() {
         );
         lab.expect("focus is preserved", "document.activeElement.matches('.open-run')").await;
         // This run was part of the batch, so the results still match the current parameters.
-        lab.expect("no stale-results notice is shown", "lab.querySelector('.many-runs-note').textContent.trim() === ''").await;
+        lab.expect("no stale-results notice is shown", "lab.querySelector('.batch-note').textContent.trim() === ''").await;
     });
 }
 
@@ -234,7 +234,7 @@ fn clicking_bar_opens_run() {
         // The last bar ends at the right edge of the plot.
         lab.session
             .execute(
-                "const canvas = document.querySelectorAll('.many-runs .plot-canvas')[2];
+                "const canvas = document.querySelectorAll('.batch-panel .plot-canvas')[2];
                  const box = canvas.getBoundingClientRect();
                  canvas.dispatchEvent(new MouseEvent('click', { bubbles: true, clientX: box.right - 16, clientY: box.bottom - 40 }));",
             )
@@ -253,7 +253,7 @@ fn parameter_change_restarts_running_batch() {
         let text = "clock-skew;scenario=lost-update;seed=5;at=end";
         let run = link::decode(labs::lab(NAME).unwrap(), text).run;
         let lab = Lab::open_run(session, text).await;
-        lab.expand("many-runs").await;
+        lab.expand("batch-panel").await;
         select_seed_count(&lab, 10_000).await;
         lab.press("start-runs").await;
         wait_for_phase(&lab, "running").await;
@@ -279,7 +279,7 @@ fn parameter_change_marks_results_stale() {
         lab.set("offset", "-200000").await;
         lab.wait_until(
             "the stale-results notice appears",
-            "/different settings/.test(lab.querySelector('.many-runs-note').textContent)",
+            "/different settings/.test(lab.querySelector('.batch-note').textContent)",
         )
         .await;
         lab.expect(
@@ -299,7 +299,7 @@ fn plots_follow_pixel_ratio_viewport_and_theme() {
         select_seed_count(&lab, 100).await;
         // Use the keyboard, because content keeps shifting under the pointer for a while after a
         // resize.
-        lab.session.execute("document.querySelector('[data-do=start-runs]').focus()").await;
+        lab.session.execute("document.querySelector('[data-command=start-runs]').focus()").await;
         lab.session.press_key(Key::Enter).await;
         wait_for_phase(&lab, "finished").await;
         lab.wait_until(
@@ -323,7 +323,7 @@ fn panel_shows_notice_without_javascript() {
     browser().without_javascript().run_test(|session| async move {
         session.open(&lab::page(NAME)).await;
         session.click(&format!("{PANEL} summary")).await;
-        let shown = "document.querySelector('.program-missing').checkVisibility() && document.querySelector('.program-missing').textContent";
+        let shown = "document.querySelector('.wasm-missing').checkVisibility() && document.querySelector('.wasm-missing').textContent";
         session.wait_until("the simulator-required notice appears", &format!("/need the simulator/.test({shown})")).await;
     });
 }

@@ -34,7 +34,7 @@ fn due_count_updates_on_return_without_disrupting_card() {
                 .expect("the answer is still shown", "grades.checkVisibility()")
                 .await;
             session.press("3").await;
-            session.click("[data-do=end]").await;
+            session.click("[data-command=end]").await;
             session.wait_for_text(".review-counts dd", "0").await;
             return_after(&session, 30, "visibilitychange").await;
             session.wait_for_text(".review-counts dd", "1").await;
@@ -54,7 +54,7 @@ fn home_page_updates_when_restored_from_cache() {
             session.wait_for_text(".plan summary", "in 10 days").await;
             return_after(&session, 3, "pageshow").await;
             session.wait_for_text(".plan summary", "in 7 days").await;
-            session.wait_for_text(".return-age", "3 days ago").await;
+            session.wait_for_text(".resume-age", "3 days ago").await;
         });
 }
 

@@ -7,7 +7,7 @@ fn sidenotes_appear_only_on_wide_pages() {
     browser().run_test(|session| async move {
         // Check what is painted to the right of the text, level with the citation.
         let has_sidenote = "(() => {
-            const cite = document.querySelector('.chapter-body > .prose > p a[data-by]');
+            const cite = document.querySelector('.chapter-body > .prose > p a[data-author]');
             cite.scrollIntoView({ block: 'center', behavior: 'instant' });
             const [line, text] = [cite, cite.closest('p')].map(e => e.getBoundingClientRect());
             return [10, 20, 30, 40].some(down => document.elementFromPoint(text.right + 60, line.top + down) === cite);

@@ -69,7 +69,7 @@ async fn expect_search_opens(session: &Session, page: &str) {
             .await;
     }
     session
-        .execute("document.querySelector('.search-line button').click()")
+        .execute("document.querySelector('.search-bar button').click()")
         .await;
 }
 
@@ -119,7 +119,7 @@ fn mutation_during_hydration_restarts_it() {
                 let page = lab::page(lab::NAME);
                 session.goto(&session.url(&page)).await;
                 // Don't interact yet, because any input would hydrate everything at once.
-                let ready = "document.querySelector('.lab-place[data-ready]')";
+                let ready = "document.querySelector('.lab-mount[data-ready]')";
                 session.wait_until("the lab is interactive", ready).await;
                 session
                     .expect("one hydration pass restarted", "begun === 3")
@@ -172,7 +172,7 @@ fn updated_text_replaces_stale_translation() {
         .run_test(|session| async move {
             session.open(&site::chapter_path()).await;
             session.execute("touch()").await;
-            let button = "document.querySelector('[data-do=mark-chapter]').textContent";
+            let button = "document.querySelector('[data-command=mark-chapter]').textContent";
             session
                 .wait_until(
                     "the label is translated",
@@ -180,7 +180,7 @@ fn updated_text_replaces_stale_translation() {
                 )
                 .await;
             session
-                .execute("document.querySelector('[data-do=mark-chapter]').click()")
+                .execute("document.querySelector('[data-command=mark-chapter]').click()")
                 .await;
             session
                 .wait_until(

@@ -24,7 +24,7 @@ fn embed_works_without_page_bundle() {
         let lab = Lab { session };
         lab.expect_default_run().await;
         lab.press("step").await;
-        lab.wait_until("the run advances", "lab.querySelector('.scrub').value > 0").await;
+        lab.wait_until("the run advances", "lab.querySelector('.scrubber').value > 0").await;
     });
 }
 

@@ -27,7 +27,7 @@ fn pages_with_figures() -> Vec<String> {
 /// Returns the outcome of each write in the figure, and the figure's summary text.
 async fn figure_state(session: &Session) -> (Vec<String>, String) {
     let outcomes = format!(
-        "[...document.querySelectorAll('{FIGURE} .order-line')].map(line => line.dataset.fate)"
+        "[...document.querySelectorAll('{FIGURE} .order-line')].map(line => line.dataset.result)"
     );
     let summary = format!("document.querySelector('{FIGURE} .lab-outcome').textContent.trim()");
     (
@@ -91,7 +91,7 @@ fn container_tracks_height_of_contained_figure() {
     browser().run_test(|session| async move {
         session.open(&site::chapter_path()).await;
         set_clock_offset(&session, 30_000).await;
-        let container = format!("document.querySelector('{FIGURE} .lab-place')");
+        let container = format!("document.querySelector('{FIGURE} .lab-mount')");
         let fits = format!(
             "getComputedStyle({container}).contain.includes('size')
                 && Math.abs({container}.offsetHeight - {container}.firstElementChild.offsetHeight) <= 1"
@@ -108,13 +108,13 @@ fn container_tracks_height_of_contained_figure() {
 }
 
 /// An expression that lists the figures taller than the viewport.
-pub const TOO_TALL: &str = "[...document.querySelectorAll('.live')].map(figure => {
-        const places = [...figure.querySelectorAll(':scope > :is(.lab-stage, .lab-outcome, .lab-knobs)')]
+pub const TOO_TALL: &str = "[...document.querySelectorAll('.inline-lab')].map(figure => {
+        const places = [...figure.querySelectorAll(':scope > :is(.lab-stage, .lab-outcome, .lab-key-controls)')]
             .map(part => part.getBoundingClientRect());
         const top = Math.min(...places.map(place => place.top));
         return [figure, Math.round(Math.max(...places.map(place => place.bottom)) - top)];
     }).filter(([, height]) => height > innerHeight)
-        .map(([figure, height]) => `${figure.closest('.live-frame').id} is ${height} px high`)";
+        .map(([figure, height]) => `${figure.closest('.inline-lab-frame').id} is ${height} px high`)";
 
 #[test]
 fn figures_fit_mobile_viewport() {
@@ -126,12 +126,12 @@ fn figure_controls_and_drag_handles_work_by_keyboard() {
     browser().run_test(|session| async move {
         for page in pages_with_figures() {
             session.open(&page).await;
-            let frames = "[...document.querySelectorAll('.live-frame')].map(frame => frame.id)";
+            let frames = "[...document.querySelectorAll('.inline-lab-frame')].map(frame => frame.id)";
             for id in session.eval_strings(frames).await {
                 let setup = format!(
                     "const frame = document.getElementById({});
                     window.reached = new Set();
-                    window.wanted = [...frame.querySelectorAll('.lab-knobs :is(button, input, select), .grip')];
+                    window.wanted = [...frame.querySelectorAll('.lab-key-controls :is(button, input, select), .drag-handle')];
                     frame.addEventListener('focusin', event => reached.add(event.target));
                     frame.tabIndex = -1;
                     frame.focus();",
@@ -150,8 +150,8 @@ fn figure_controls_and_drag_handles_work_by_keyboard() {
             }
         }
         session.open(&site::chapter_path()).await;
-        session.reveal(&format!("{FIGURE} .grip")).await;
-        session.execute(&format!("document.querySelector('{FIGURE} .grip').focus()")).await;
+        session.reveal(&format!("{FIGURE} .drag-handle")).await;
+        session.execute(&format!("document.querySelector('{FIGURE} .drag-handle').focus()")).await;
         session.press_key(Key::Home).await;
         let is_in_sync = format!("document.querySelector('{FIGURE} [data-parameter=offset]').value === '0'");
         session.wait_until("n2's clock offset is zero", &is_in_sync).await;
@@ -163,7 +163,7 @@ fn workbench_link_opens_figure_run() {
     browser().with_base_path().run_test(|session| async move {
         session.open(&site::chapter_path()).await;
         set_clock_offset(&session, 30_000).await;
-        let link_selector = format!("{FIGURE} .live-ways a");
+        let link_selector = format!("{FIGURE} .inline-lab-links a");
         let hash = session
             .eval_string(&format!("document.querySelector('{link_selector}').hash"))
             .await;
@@ -212,7 +212,7 @@ fn workbench_fills_desktop_viewport_without_scrolling() {
             session.set_viewport(1280, 720).await;
             for visualization in lab::visualization_names(&session, lab.id).await {
                 lab::select_visualization(&session, lab.id, &visualization).await;
-                let is_unclipped = "(stage => [...stage.querySelectorAll('.lab-picture:not([hidden]) svg[role]')].slice(0, 1)
+                let is_unclipped = "(stage => [...stage.querySelectorAll('.lab-view:not([hidden]) svg[role]')].slice(0, 1)
                     .every(drawing => drawing.getBoundingClientRect().bottom <= stage.getBoundingClientRect().bottom + 1)
                 )(document.querySelector('.lab-stage'))";
                 session.wait_until(&format!("{visualization} of {} is fully visible", lab.id), is_unclipped).await;
@@ -228,7 +228,7 @@ fn lab_index_links_to_every_lab() {
         session.execute("window.sameDocument = true").await;
         for lab in LABS {
             session.click(".site-nav > a[href='labs/']").await;
-            let link = format!(".shelf a[href='{}']", &lab::page(lab.id)[1..]);
+            let link = format!(".lab-index a[href='{}']", &lab::page(lab.id)[1..]);
             session.click(&link).await;
             let title = format!(
                 "document.querySelector('main h1')?.textContent === {} && document.querySelector('#lab-{}.workbench')",
@@ -258,14 +258,14 @@ const PRESS_AND_MEASURE: &str = "new Promise(async done => {
 })";
 
 async fn expect_stable_controls(session: Session) {
-    let increment = ".lab-knobs .parameter .nudge:last-of-type";
+    let increment = ".lab-key-controls .parameter .stepper:last-of-type";
     for page in [
         "/lab/two-generals/",
         "/chapter/what-is-a-distributed-system/",
     ] {
         session.open(page).await;
-        session.reveal(".lab-place").await;
-        let is_ready = "document.querySelector('.lab-place[data-ready]')";
+        session.reveal(".lab-mount").await;
+        let is_ready = "document.querySelector('.lab-mount[data-ready]')";
         session.wait_until("the lab is interactive", is_ready).await;
         let deltas = session
             .eval_with(PRESS_AND_MEASURE, vec![increment.into()])
@@ -282,7 +282,7 @@ async fn expect_stable_controls(session: Session) {
     // There are no ballots at the start of the run.
     lab::open_run(&session, "paxos", "at=end").await;
     let deltas = session
-        .eval_with(PRESS_AND_MEASURE, vec!["[data-do=start]".into()])
+        .eval_with(PRESS_AND_MEASURE, vec!["[data-command=start]".into()])
         .await;
     assert_eq!(deltas, json!([0, 0]), "the player shifted");
 }
@@ -334,7 +334,7 @@ fn figure_keeps_height_when_summary_changes() {
             session.eval_string(&text).await,
             session.eval(&height).await,
         );
-        let slider = "#missing-comment .lab-knobs [type=range]";
+        let slider = "#missing-comment .lab-key-controls [type=range]";
         let end = session
             .eval_string(&format!("document.querySelector('{slider}').max"))
             .await;
@@ -359,9 +359,9 @@ fn pressed_control_stays_in_place_in_webkit() {
 fn lab_index_links_symptom_to_run() {
     browser().run_test(|session| async move {
         session.open("/labs/").await;
-        session.click(".shelf-symptoms summary").await;
+        session.click(".lab-index-symptoms summary").await;
         session
-            .click(".shelf-symptoms a[href$='unfinished-write']")
+            .click(".lab-index-symptoms a[href$='unfinished-write']")
             .await;
         let is_open = "document.querySelector('[data-set=scenario]')?.value === 'unfinished-write'";
         session
@@ -379,7 +379,7 @@ fn mobile_header_shows_full_title_and_labs_link() {
         let is_unclipped = "(title => title.scrollWidth <= title.clientWidth)(document.querySelector('.site-title'))";
         session.expect("the title is not clipped", is_unclipped).await;
         session.click(".site-nav > a[href='labs/']").await;
-        session.wait_until("the lab index appears", "document.querySelector('.shelf')").await;
+        session.wait_until("the lab index appears", "document.querySelector('.lab-index')").await;
     });
 }
 
@@ -396,7 +396,7 @@ fn home_slider_is_above_fold_on_mobile() {
             .await;
         session.open("/").await;
         let in_view = "(box => box.height > 0 && box.bottom <= 740)
-            (document.querySelector('.cover [type=range]').getBoundingClientRect())";
+            (document.querySelector('.hero [type=range]').getBoundingClientRect())";
         session
             .expect("the slider is above the fold", in_view)
             .await;
@@ -413,7 +413,7 @@ fn slider_updates_only_changed_attributes() {
                 .observe(document.querySelector('#way-back .saga-flow'), { subtree: true, attributes: true });";
         session.execute(record_mutations).await;
         session.set("#way-back [type=range]", "2").await;
-        session.wait_until("a step's status changes", "set.has('data-standing')").await;
+        session.wait_until("a step's status changes", "set.has('data-stage')").await;
         session.expect("no class attribute was rewritten", "!set.has('class')").await;
     });
 }

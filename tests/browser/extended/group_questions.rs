@@ -10,7 +10,7 @@ const QUESTION: &str = "Which value stays?";
 
 /// An expression for the question shown above the visualization in presentation mode, where it is
 /// larger than the summary.
-const DISPLAYED_QUESTION: &str = "(([note, said]) => note.checkVisibility() && lab.matches('.on-stage')
+const DISPLAYED_QUESTION: &str = "(([note, said]) => note.checkVisibility() && lab.matches('.is-presenting')
     && parseFloat(getComputedStyle(note).fontSize) > parseFloat(getComputedStyle(said).fontSize)
     && note.lastElementChild.textContent)(['.lab-note', '.lab-outcome'].map(part => lab.querySelector(part)))";
 
@@ -19,8 +19,8 @@ fn group_link_shows_question_and_pauses_before_answer() {
     browser().run_test(|session| async move {
         let lab = Lab::open_run(session, "clock-skew;scenario=fast-clock;at=100ms").await;
         lab.expand("lab-export").await;
-        lab.session.set("[data-do=note]", QUESTION).await;
-        lab.press("copy-together").await;
+        lab.session.set("[data-command=note]", QUESTION).await;
+        lab.press("copy-group-link").await;
         let field = "document.querySelector('.lab-export .lab-link input').value";
         lab.wait_until("the link is generated", &format!("{field}.includes('#run=')")).await;
         let link = lab.session.eval_string(field).await;
@@ -30,17 +30,17 @@ fn group_link_shows_question_and_pauses_before_answer() {
         lab.session.wait_until_ready().await;
         lab.wait_until("the question appears in large type", &format!("{DISPLAYED_QUESTION} === '{QUESTION}'")).await;
         let is_revealed = "lab.querySelector('.lab-outcome').textContent.includes('is lost')";
-        lab.expect("the answer is hidden", &format!("!{is_revealed} && !lab.querySelector('.lab-try').checkVisibility()")).await;
+        lab.expect("the answer is hidden", &format!("!{is_revealed} && !lab.querySelector('.lab-prompt').checkVisibility()")).await;
 
         lab.press("start").await;
         lab.press("play").await;
-        let is_paused = "lab.querySelector('[data-do=play]').ariaLabel === 'Play' && lab.querySelector('.scrub').value !== '0'";
+        let is_paused = "lab.querySelector('[data-command=play]').ariaLabel === 'Play' && lab.querySelector('.scrubber').value !== '0'";
         lab.wait_until("playback pauses automatically", is_paused).await;
         assert_eq!(lab.time_micros().await, 100_000);
         lab.press("play").await;
         lab.wait_until("the answer is revealed", is_revealed).await;
-        lab.press("leave-stage").await;
-        lab.wait_until("the lab exits presentation mode", "!lab.matches('.on-stage')").await;
+        lab.press("exit-presentation").await;
+        lab.wait_until("the lab exits presentation mode", "!lab.matches('.is-presenting')").await;
     });
 }
 
@@ -50,9 +50,9 @@ fn first_click_after_typing_copies_link() {
         session.set_viewport(1280, 720).await;
         let lab = Lab::open_run(session, "clock-skew;scenario=fast-clock;at=100ms").await;
         lab.expand("lab-export").await;
-        lab.session.click("[data-do=note]").await;
+        lab.session.click("[data-command=note]").await;
         lab.session.press("Why?").await;
-        lab.session.click("[data-do=copy-together]").await;
+        lab.session.click("[data-command=copy-group-link]").await;
         let field = "document.querySelector('.lab-export .lab-link input').value";
         lab.wait_until(
             "the link is generated",
@@ -69,7 +69,7 @@ fn pending_read_hides_future_responders() {
         let names = "[...document.querySelectorAll('.overlap-name')].map(name => name.textContent).join('')";
         session.wait_until("only the first responder is named", &format!("{names} === 'r1?????'")).await;
         session.expect("no overlap connector is drawn", "!document.querySelector('.overlap-tie')").await;
-        session.click("[data-do=end]").await;
+        session.click("[data-command=end]").await;
         session.wait_until("all responders are named", &format!("!{names}.includes('?')")).await;
     });
 }
@@ -105,7 +105,7 @@ fn leaving_prediction_restores_run_and_note() {
         lab.press("own-run").await;
         lab.wait_until(
             "undo is enabled",
-            "!lab.querySelector('[data-do=take-back]').disabled",
+            "!lab.querySelector('[data-command=undo]').disabled",
         )
         .await;
         lab.wait_until(

@@ -10,7 +10,7 @@ const CLICK_DURING_HYDRATION: &str = "const listen = window.addEventListener;
     let begun = 0;
     window.addEventListener = (type, listener, options) => {
         if (type === 'toggle' && options?.capture && ++begun === 2)
-            setTimeout(() => document.querySelector('[data-do=start]').click());
+            setTimeout(() => document.querySelector('[data-command=start]').click());
         listen.call(window, type, listener, options);
     };";
 
@@ -29,7 +29,7 @@ fn handles_click_during_lab_hydration() {
         .with_script(CLICK_DURING_HYDRATION)
         .run_test(|session| async move {
             session.goto(&session.url(&lab::page(NAME))).await;
-            let announcement = "document.querySelector('.lab-place[data-ready]')?.textContent";
+            let announcement = "document.querySelector('.lab-mount[data-ready]')?.textContent";
             let is_at_start = format!("{announcement}.includes('Start of the run.')");
             session
                 .wait_until("the run is at its start", &is_at_start)

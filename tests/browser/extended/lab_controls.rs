@@ -84,7 +84,7 @@ fn parameters_change_run() {
         }
         lab.expect(
             "there are five machines",
-            "lab.querySelectorAll('form:has([data-act=write]) > select option').length === 5",
+            "lab.querySelectorAll('form:has([data-action=write]) > select option').length === 5",
         )
         .await;
         lab.expect(
@@ -132,7 +132,7 @@ fn every_scenario_opens_with_its_hint() {
         for scenario in labs::lab(NAME).unwrap().scenarios.iter().rev() {
             lab.select_scenario(scenario.id).await;
             let advice = format!(
-                "lab.querySelector('.lab-try').textContent === {}",
+                "lab.querySelector('.lab-prompt').textContent === {}",
                 serde_json::json!(scenario.prompt)
             );
             lab.wait_until("the scenario's hint appears", &advice).await;
@@ -188,7 +188,7 @@ fn write_adds_event_and_can_be_undone() {
             link.contains(":write:n2"),
             "the write is not in the link: {link}"
         );
-        lab.press("take-back").await;
+        lab.press("undo").await;
         lab.wait_until(
             "the event is removed",
             &format!(
@@ -208,14 +208,14 @@ fn every_action_adds_event() {
         for kind in labs::lab(NAME).unwrap().actions {
             let before = lab
                 .session
-                .eval("Number(document.querySelector('.scrub').value)")
+                .eval("Number(document.querySelector('.scrubber').value)")
                 .await;
             lab.session
-                .click(&format!("#lab-clock-skew [data-act='{}']", kind.id))
+                .click(&format!("#lab-clock-skew [data-action='{}']", kind.id))
                 .await;
             lab.wait_until(
                 "the player seeks to the action",
-                &format!("Number(lab.querySelector('.scrub').value) > {before}"),
+                &format!("Number(lab.querySelector('.scrubber').value) > {before}"),
             )
             .await;
             let link = lab.copy_link().await;
@@ -238,19 +238,19 @@ fn violation_shows_reason_and_seeks_to_its_time() {
             .await;
         lab.expect(
             "the collapsed panel shows the violation count",
-            "lab.querySelector('.lab-broken').textContent.includes('violated')",
+            "lab.querySelector('.lab-violation-badge').textContent.includes('violated')",
         )
         .await;
-        lab.expand("lab-promises").await;
+        lab.expand("lab-invariants").await;
         lab.expect(
             "the violation has an explanation",
-            &format!("{violation}.querySelector('.verdict-why').textContent.length > 30"),
+            &format!("{violation}.querySelector('.verdict-reason').textContent.length > 30"),
         )
         .await;
         lab.session
             .execute("document.querySelector('.lab-verdicts li[data-broken=true] button').click()")
             .await;
-        let scrubber = "lab.querySelector('.scrub')";
+        let scrubber = "lab.querySelector('.scrubber')";
         lab.wait_until(
             "the player seeks to the violation",
             &format!("{scrubber}.value !== {scrubber}.max"),
@@ -272,7 +272,7 @@ fn selecting_server_shows_actions_without_layout_shift() {
             "(({ x, y, width, height }) => [x, y, width, height].map(Math.round).join(' '))
             (document.querySelector('.lab-stage').getBoundingClientRect())";
         let before = session.eval_string(bounds).await;
-        let actions = "[...document.querySelectorAll('[data-picked]')].map(e => e.dataset.picked)";
+        let actions = "[...document.querySelectorAll('[data-selection-action]')].map(e => e.dataset.selectionAction)";
         let is_offered = |id: &str| format!("({actions}).includes('{id}')");
         session.click(".raft-head[data-node='4']").await;
         session
@@ -289,7 +289,7 @@ fn selecting_server_shows_actions_without_layout_shift() {
                 &format!("!{}", is_offered("restart")),
             )
             .await;
-        session.click("[data-picked=crash]").await;
+        session.click("[data-selection-action=crash]").await;
         session
             .wait_until("the restart action is available", &is_offered("restart"))
             .await;
@@ -299,14 +299,14 @@ fn selecting_server_shows_actions_without_layout_shift() {
                 &format!("!{}", is_offered("crash")),
             )
             .await;
-        session.click("[data-picked=write]").await;
+        session.click("[data-selection-action=write]").await;
         session
             .wait_until(
                 "a client writes",
                 "document.querySelector('.lab-log .log-sentence').textContent.startsWith('client')",
             )
             .await;
-        session.click("[data-do=let-go]").await;
+        session.click("[data-command=deselect]").await;
         session
             .wait_until(
                 "the selection is cleared",
@@ -321,9 +321,11 @@ fn scenario_hint_survives_parameter_change() {
     browser().run_test(|session| async move {
         session.open("/lab/fencing/").await;
         session.wait_until_ready().await;
-        let hint = "document.querySelector('.lab-try').textContent";
+        let hint = "document.querySelector('.lab-prompt').textContent";
         let before = session.eval_string(hint).await;
-        session.click(".lab-knobs .nudge[data-nudge='less']").await;
+        session
+            .click(".lab-key-controls .stepper[data-nudge='less']")
+            .await;
         let scenario_label =
             "document.querySelector('[data-set=scenario] option:checked').textContent";
         session

@@ -27,7 +27,7 @@ async fn expect_matches_native(lab: &Lab, run: &Run, label: &str) {
     let expected = native_log(run);
     lab.wait_until(
         "the end is shown",
-        "lab.querySelector('.scrub').value === lab.querySelector('.scrub').max",
+        "lab.querySelector('.scrubber').value === lab.querySelector('.scrubber').max",
     )
     .await;
     lab.wait_until(
@@ -115,7 +115,7 @@ fn every_scenario_matches_native() {
                 let actual = session.eval_strings(&with_lab(LOG_ENTRIES)).await;
                 assert_eq!(actual, expected, "{link} of {}", lab.id);
                 let end = session
-                    .eval_string(&with_lab("lab.querySelector('.scrub').max"))
+                    .eval_string(&with_lab("lab.querySelector('.scrubber').max"))
                     .await;
                 let native_end = (lab.engine.end)(&run).0.to_string();
                 assert_eq!(end, native_end, "end time for {link} of {}", lab.id);

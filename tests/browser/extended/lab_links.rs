@@ -73,7 +73,9 @@ fn link_note_renders_as_plain_text() {
         let lab = Lab::open(session.clone()).await;
         let note = "<b>look</b>; at=n2 & 100 %";
         lab.expand("lab-export").await;
-        session.set("#lab-clock-skew [data-do=note]", note).await;
+        session
+            .set("#lab-clock-skew [data-command=note]", note)
+            .await;
         let link = lab.copy_link().await;
         assert!(link.contains(";note=%3Cb%3Elook"), "{link}");
         let (_, run) = link.split_once("#run=").unwrap();
@@ -219,7 +221,7 @@ fn legacy_chapter_link_opens_same_run() {
 #[test]
 fn unknown_lab_notice_clears_on_navigation() {
     browser().run_test(|session| async move {
-        let is_visible = "document.querySelector('.stray-run').checkVisibility()";
+        let is_visible = "document.querySelector('.run-link-notice').checkVisibility()";
         session.open("/glossary/#run=no-such-lab;seed=1").await;
         session
             .wait_until("the unknown-lab notice appears", is_visible)
@@ -241,13 +243,13 @@ fn link_for_unknown_lab_shows_notice() {
             "=",
             "%",
         ] {
-            open_and_expect_notice(".stray-run", &session, run)
+            open_and_expect_notice(".run-link-notice", &session, run)
                 .await
                 .expect_default_run()
                 .await;
         }
         Lab::open_run(session.clone(), "clock-skew;scenario=drift").await;
-        let no_notice = "!document.querySelector('.stray-run')?.checkVisibility()";
+        let no_notice = "!document.querySelector('.run-link-notice')?.checkVisibility()";
         session
             .expect("a valid link shows no notice", no_notice)
             .await;
@@ -338,11 +340,11 @@ fn every_chapter_run_link_opens_its_run() {
             // Some links autoplay from the start to their target time. Watching one of them is
             // enough.
             let is_paused =
-                format!("{section}.querySelector('[data-do=play]').ariaLabel === 'Play'");
+                format!("{section}.querySelector('[data-command=play]').ariaLabel === 'Play'");
             session.wait_until("playback stops", &is_paused).await;
             session.emulate_reduced_motion().await;
             session
-                .click(&format!("#lab-{name} [data-do='copy']"))
+                .click(&format!("#lab-{name} [data-command='copy']"))
                 .await;
             let copied_link = format!("{section}.querySelector('.lab-link input').value");
             session

@@ -13,10 +13,10 @@ const FIGURE: &str = "#two-saves";
 /// An expression for whether the labs bundle has been requested.
 const BUNDLE_REQUESTED: &str =
     "performance.getEntriesByType('resource').some(e => /labs-[0-9a-f]+\\.js/.test(e.name))";
-const READY: &str = "document.querySelector('#two-saves .lab-place')?.hasAttribute('data-ready')";
+const READY: &str = "document.querySelector('#two-saves .lab-mount')?.hasAttribute('data-ready')";
 /// Like [`READY`], for a page with only one lab.
-const SINGLE_LAB_READY: &str = "document.querySelector('.lab-place').hasAttribute('data-ready')";
-const LOAD_STATUS: &str = "document.querySelector('.lab-wait').textContent";
+const SINGLE_LAB_READY: &str = "document.querySelector('.lab-mount').hasAttribute('data-ready')";
+const LOAD_STATUS: &str = "document.querySelector('.lab-load-status').textContent";
 
 /// Opens the chapter in a viewport so short that no figure is near it.
 async fn open_with_figures_offscreen(session: &Session) {
@@ -133,7 +133,7 @@ fn run_link_loads_lab_and_opens_run() {
         session.open("/about/").await;
         let url = format!("{}#run={NAME};scenario=drift", lab::page(NAME));
         session.goto(&session.url(&url)).await;
-        let ready = "document.querySelector('.lab-place[data-ready]')";
+        let ready = "document.querySelector('.lab-mount[data-ready]')";
         session.wait_until("the lab is interactive", ready).await;
         let lab = Lab { session };
         lab.wait_until(
@@ -164,7 +164,7 @@ fn failed_bundle_load_can_be_retried() {
             session
                 .devtools("Network.setBlockedURLs", json!({ "urls": [] }))
                 .await;
-            session.click(".lab-wait button").await;
+            session.click(".lab-load-status button").await;
             session.wait_until("the lab is interactive", READY).await;
             session
                 .expect(
@@ -200,7 +200,7 @@ fn stale_release_offers_reload_and_restores_scroll() {
                 .wait_until("the new-version notice appears", &has_status)
                 .await;
             let scroll_y = session.eval("scrollY").await;
-            session.click(".lab-wait button").await;
+            session.click(".lab-load-status button").await;
             session
                 .wait_until("the page reloads and its lab is interactive", READY)
                 .await;
@@ -234,7 +234,7 @@ fn failed_wasm_load_can_be_retried() {
             session
                 .devtools("Network.setBlockedURLs", json!({ "urls": [] }))
                 .await;
-            session.click(".lab-wait button").await;
+            session.click(".lab-load-status button").await;
             session.wait_until("the lab is interactive", READY).await;
         });
 }
@@ -282,7 +282,7 @@ fn rejects_tampered_wasm() {
 fn figures_work_after_returning_to_chapter() {
     browser().run_test(|session| async move {
         session.open(&site::chapter_path()).await;
-        session.click(".neighbours .up a").await;
+        session.click(".chapter-nav .up a").await;
         session
             .wait_until("the home page appears", "document.querySelector('.home')")
             .await;
@@ -359,7 +359,7 @@ fn failed_lab_chunk_load_can_be_retried() {
                 .wait_until("the load error appears", &has_status)
                 .await;
             block(&[]).await;
-            session.click(".lab-wait button").await;
+            session.click(".lab-load-status button").await;
             session
                 .wait_until("the lab is interactive", SINGLE_LAB_READY)
                 .await;

@@ -116,7 +116,7 @@ impl Diagram {
 
     async fn press(&self, button: &str) {
         self.session
-            .click(&format!("{LAB} [data-do='{button}']"))
+            .click(&format!("{LAB} [data-command='{button}']"))
             .await;
     }
 
@@ -147,7 +147,7 @@ fn clicking_two_events_compares_them() {
                 "lab.querySelectorAll('.cone-past').length === 2",
             )
             .await;
-        diagram.press("let-go").await;
+        diagram.press("deselect").await;
         diagram.set("pick-0", "0").await;
         diagram.set("pick-1", "5").await;
         diagram
@@ -176,7 +176,7 @@ fn mouse_edits_can_be_undone() {
                 "lab.querySelectorAll('.clock-event')[3].ariaLabel.includes('n3 runs a local event')",
             )
             .await;
-        diagram.press("take-back").await;
+        diagram.press("undo").await;
         let before: Vec<&str> = before.iter().map(String::as_str).collect();
         diagram.wait_for_events(&before).await;
         diagram.scroll_to("svg.clock-diagram").await;
@@ -197,8 +197,8 @@ fn mouse_edits_can_be_undone() {
                 "lab.querySelectorAll('.clock-event')[1].ariaLabel.includes('sends m2 to n2')",
             )
             .await;
-        diagram.press("take-back").await;
-        diagram.press("take-back").await;
+        diagram.press("undo").await;
+        diagram.press("undo").await;
         diagram.wait_for_events(&before).await;
         diagram
             .wait_until(
@@ -221,7 +221,7 @@ fn rejects_message_sent_backward_in_time() {
         diagram
             .wait_until(
                 "the message is rejected",
-                "lab.querySelector('.clock-refused').textContent.includes('after it is sent')",
+                "lab.querySelector('.clock-error').textContent.includes('after it is sent')",
             )
             .await;
     });
@@ -267,7 +267,7 @@ fn diagram_is_editable_by_keyboard() {
         diagram
             .wait_for_events(&["a: n2 runs a local event at 30 ms; timestamp 1"])
             .await;
-        let at_end = "lab.querySelector('.scrub').value === lab.querySelector('.scrub').max";
+        let at_end = "lab.querySelector('.scrubber').value === lab.querySelector('.scrubber').max";
         diagram
             .wait_until("the editing keys leave the playhead unchanged", at_end)
             .await;
@@ -281,7 +281,7 @@ fn diagram_is_editable_on_mobile() {
         let diagram = Diagram::open(session).await;
         let fits = "document.documentElement.scrollWidth <= 360";
         diagram.session.expect("the page has no horizontal overflow", fits).await;
-        let small_target_count = "[...lab.querySelectorAll('.clock-finger, .clock-form :is(button, input, select), .clock-menus select')]
+        let small_target_count = "[...lab.querySelectorAll('.clock-hit-area, .clock-form :is(button, input, select), .clock-menus select')]
             .filter(e => e.checkVisibility()).map(e => e.getBoundingClientRect())
             .filter(r => r.width < 24 || r.height < 24).length";
         diagram.wait_until("all controls meet the minimum touch target size", &format!("{small_target_count} === 0")).await;
@@ -303,7 +303,7 @@ fn exercise_hides_timestamps_and_grades_answers() {
         let diagram = Diagram::open(session).await;
         diagram.select_visualization("by-hand").await;
         diagram.press("fill-in").await;
-        let hidden = "[...lab.querySelectorAll('.clock-stamp')].every(e => e.textContent === '?')
+        let hidden = "[...lab.querySelectorAll('.clock-timestamp')].every(e => e.textContent === '?')
             && !lab.querySelector('.lab-log').checkVisibility()
             && [...lab.querySelectorAll('.clock-event')].every(e => !e.ariaLabel.includes('stamp'))";
         diagram.wait_until("timestamps are hidden", hidden).await;
@@ -323,7 +323,7 @@ fn exercise_hides_timestamps_and_grades_answers() {
         diagram.wait_until("d is graded against the answer given for c", &verdict(3, "You applied the rule correctly")).await;
         diagram.press("fill-in").await;
         diagram
-            .wait_until("timestamps reappear", "lab.querySelector('.clock-stamp').textContent === '1'")
+            .wait_until("timestamps reappear", "lab.querySelector('.clock-timestamp').textContent === '1'")
             .await;
     });
 }

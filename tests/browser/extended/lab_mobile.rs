@@ -13,10 +13,10 @@ const CONTROLS: &str =
     .filter(e => e.checkVisibility({ visibilityProperty: true }))
     .map(e => [e, e.getBoundingClientRect()])";
 const CONTROL_NAME: &str =
-    "(e.dataset.do ?? e.dataset.parameter ?? e.dataset.act ?? e.outerHTML.slice(0, 80))";
+    "(e.dataset.command ?? e.dataset.parameter ?? e.dataset.action ?? e.outerHTML.slice(0, 80))";
 
 /// The selector for the visualization tabs and side panel tabs. Each set is in a scrolling row.
-const TABS: &str = ".lab-pictures, .lab-side > details > summary";
+const TABS: &str = ".lab-view-tabs, .lab-side > details > summary";
 
 #[test]
 fn tabs_fit_one_row_and_selected_tab_scrolls_into_view() {
@@ -25,7 +25,7 @@ fn tabs_fit_one_row_and_selected_tab_scrolls_into_view() {
         let lab = Lab::open(session).await;
         for (row, selector) in [
             (".lab-side", ".lab-side > details > summary"),
-            (".lab-pictures", ".lab-pictures > button"),
+            (".lab-view-tabs", ".lab-view-tabs > button"),
         ] {
             let tabs =
                 format!("[...lab.querySelectorAll('{selector}')].filter(e => e.checkVisibility())");
@@ -121,7 +121,7 @@ fn visualization_stays_visible_while_setting_parameters() {
 #[test]
 fn hides_controls_irrelevant_to_run() {
     browser().run_test(|session| async move {
-        let controls = "[...document.querySelectorAll('.lab-knobs [data-parameter]')]
+        let controls = "[...document.querySelectorAll('.lab-key-controls [data-parameter]')]
             .filter(knob => knob.offsetWidth).map(knob => knob.dataset.parameter).join()";
         for (data, control) in [("likes", "counter"), ("cart", "cart")] {
             let page = format!("{}#run=crdt;data={data}", lab::page("crdt"));
@@ -139,9 +139,9 @@ fn primary_control_is_above_fold() {
     browser().run_test(|session| async move {
         session.set_viewport(360, 740).await;
         for (name, control) in [
-            ("hot-shard", ".lab-knobs [type=range]"),
-            ("capacity", ".lab-knobs [type=range]"),
-            ("raft", "[data-do=play]"),
+            ("hot-shard", ".lab-key-controls [type=range]"),
+            ("capacity", ".lab-key-controls [type=range]"),
+            ("raft", "[data-command=play]"),
         ] {
             session.open(&lab::page(name)).await;
             let bottom =
@@ -160,7 +160,7 @@ fn primary_control_is_above_fold() {
 #[test]
 fn hides_controls_irrelevant_to_visualization() {
     browser().run_test(|session| async move {
-        let controls = "[...document.querySelectorAll('.lab-knobs [data-parameter]')]
+        let controls = "[...document.querySelectorAll('.lab-key-controls [data-parameter]')]
             .map(knob => knob.dataset.parameter).join()";
         for (visualization, control) in [("silence", "timeout"), ("lamps", "jitter")] {
             let page = format!(
@@ -185,7 +185,7 @@ fn all_nodes_are_visible() {
         let inside = "((stage, nodes) => nodes.length === 7
                 && nodes.every(node => node.top > stage.top - 1 && node.bottom < stage.bottom + 1))
             (document.querySelector('.lab-stage').getBoundingClientRect(),
-                [...document.querySelectorAll('.stage .node')].map(node => node.getBoundingClientRect()))";
+                [...document.querySelectorAll('.node-diagram .node')].map(node => node.getBoundingClientRect()))";
         session.wait_until("all nodes are inside the visualization", inside).await;
     });
 }
@@ -199,18 +199,18 @@ fn server_actions_do_not_cover_visualization_or_player() {
             - document.querySelector('.lab-stage').getBoundingClientRect().top)";
         session.click(".raft-head[data-node='4']").await;
         session
-            .wait_until("the crash action is available", "document.querySelector('[data-picked=crash]')")
+            .wait_until("the crash action is available", "document.querySelector('[data-selection-action=crash]')")
             .await;
         session
-            .execute("document.querySelector('.lab-pictures').scrollIntoView()")
+            .execute("document.querySelector('.lab-view-tabs').scrollIntoView()")
             .await;
         let with_selection = session.eval_string(&format!("String({player})")).await;
         let no_overlap = "((stage, row, player) => row.top > stage.bottom - 1 && row.bottom < player.top + 1)
-            (...['.lab-stage', '.lab-picked', '.lab-player'].map(e => document.querySelector(e).getBoundingClientRect()))";
+            (...['.lab-stage', '.lab-selection', '.lab-player'].map(e => document.querySelector(e).getBoundingClientRect()))";
         session.wait_until("the actions have their own row", no_overlap).await;
-        session.click("[data-do=let-go]").await;
+        session.click("[data-command=deselect]").await;
         session
-            .wait_until("the selection is cleared", "!document.querySelector('.lab-picked')")
+            .wait_until("the selection is cleared", "!document.querySelector('.lab-selection')")
             .await;
         let without_selection = session.eval_string(&format!("String({player})")).await;
         assert_eq!(without_selection, with_selection, "the player shifted");
@@ -223,7 +223,7 @@ fn mobile_and_desktop_show_same_run() {
         let lab = Lab::open(session.clone()).await;
         lab::select_visualization(&lab.session, lab::NAME, "truth").await;
         lab.press("end").await;
-        lab.wait_until("the end is shown", "lab.querySelector('.scrub').value === lab.querySelector('.scrub').max")
+        lab.wait_until("the end is shown", "lab.querySelector('.scrubber').value === lab.querySelector('.scrubber').max")
             .await;
         let mut wide = lab.snapshot().await;
         session.set_viewport_width(360).await;
@@ -245,7 +245,8 @@ fn scrolling_over_slider_preserves_value() {
     browser().run_test(|session| async move {
         session.set_viewport_width(360).await;
         let lab = Lab::open(session).await;
-        let slider = "document.querySelector('#lab-clock-skew .lab-knobs input[type=range]')";
+        let slider =
+            "document.querySelector('#lab-clock-skew .lab-key-controls input[type=range]')";
         let before = lab.session.eval_string(&format!("{slider}.value")).await;
         // The browser moves the slider on touch, then recognizes the gesture as a page scroll.
         let swipe = format!(

@@ -52,7 +52,7 @@ fn steps_forward_and_back_by_event() {
         lab.press("start").await;
         lab.wait_until(
             "the run is at its start",
-            "lab.querySelector('.scrub').value === '0'",
+            "lab.querySelector('.scrubber').value === '0'",
         )
         .await;
         let mut snapshots = vec![(lab.time_micros().await, lab.log().await)];
@@ -81,7 +81,7 @@ fn steps_forward_and_back_by_event() {
             lab.press("back").await;
             lab.wait_until(
                 "stepping back restores the previous time",
-                &format!("lab.querySelector('.scrub').value === '{time}'"),
+                &format!("lab.querySelector('.scrubber').value === '{time}'"),
             )
             .await;
             assert_eq!(lab.log().await, *log);
@@ -103,7 +103,7 @@ fn start_and_end_buttons_seek() {
         lab.press("end").await;
         lab.wait_until(
             "the end is shown",
-            "lab.querySelector('.scrub').value === lab.querySelector('.scrub').max",
+            "lab.querySelector('.scrubber').value === lab.querySelector('.scrubber').max",
         )
         .await;
         assert_ne!(
@@ -129,7 +129,7 @@ fn scrubbing_to_same_time_shows_same_state() {
         .await;
         let end: u64 = lab
             .session
-            .eval_string("document.querySelector('.scrub').max")
+            .eval_string("document.querySelector('.scrubber').max")
             .await
             .parse()
             .unwrap();
@@ -143,13 +143,13 @@ fn scrubbing_to_same_time_shows_same_state() {
         lab.scrub(end).await;
         lab.wait_until(
             "the run is at its end",
-            &format!("lab.querySelector('.scrub').value === '{end}'"),
+            &format!("lab.querySelector('.scrubber').value === '{end}'"),
         )
         .await;
         lab.scrub(end / 2).await;
         lab.wait_until(
             "the run is at its midpoint",
-            &format!("lab.querySelector('.scrub').value === '{}'", end / 2),
+            &format!("lab.querySelector('.scrubber').value === '{}'", end / 2),
         )
         .await;
         lab::assert_same(
@@ -168,18 +168,18 @@ fn clock_advances_until_paused() {
         lab.press("play").await;
         lab.wait_until(
             "playback starts",
-            "Number(lab.querySelector('.scrub').value) > 0",
+            "Number(lab.querySelector('.scrubber').value) > 0",
         )
         .await;
         lab.expect(
             "the button is labeled Pause",
-            "lab.querySelector('[data-do=play]').ariaLabel === 'Pause'",
+            "lab.querySelector('[data-command=play]').ariaLabel === 'Pause'",
         )
         .await;
         lab.press("play").await;
         lab.wait_until(
             "the button is labeled Play",
-            "lab.querySelector('[data-do=play]').ariaLabel === 'Play'",
+            "lab.querySelector('[data-command=play]').ariaLabel === 'Play'",
         )
         .await;
         let paused = lab.time_micros().await;
@@ -206,7 +206,7 @@ fn playback_stops_at_end() {
             .await;
         let end: u64 = lab
             .session
-            .eval_string("document.querySelector('.scrub').max")
+            .eval_string("document.querySelector('.scrubber').max")
             .await
             .parse()
             .unwrap();
@@ -214,12 +214,12 @@ fn playback_stops_at_end() {
         lab.press("play").await;
         lab.wait_until(
             "playback reaches the end",
-            &format!("lab.querySelector('.scrub').value === '{end}'"),
+            &format!("lab.querySelector('.scrubber').value === '{end}'"),
         )
         .await;
         lab.wait_until(
             "playback stops",
-            "lab.querySelector('[data-do=play]').ariaLabel === 'Play'",
+            "lab.querySelector('[data-command=play]').ariaLabel === 'Play'",
         )
         .await;
     });
@@ -259,7 +259,7 @@ fn live_region_announces_each_step() {
             let before = lab.announcement().await;
             lab.press("step").await;
             let changed = format!(
-                "lab.querySelector('.lab-said').textContent !== {}",
+                "lab.querySelector('.lab-announcement').textContent !== {}",
                 serde_json::json!(before)
             );
             lab.wait_until("the step is announced", &changed).await;
@@ -309,7 +309,7 @@ fn navigating_during_playback_cleans_up() {
             lab.press("play").await;
             lab.wait_until(
                 "playback starts",
-                "Number(lab.querySelector('.scrub').value) > 0",
+                "Number(lab.querySelector('.scrubber').value) > 0",
             )
             .await;
             session
@@ -321,13 +321,13 @@ fn navigating_during_playback_cleans_up() {
             session.set_viewport_width(700).await;
             session.wait_for_paint().await;
             session.back().await;
-            lab.wait_until("the lab reappears", "lab?.querySelector('.scrub')")
+            lab.wait_until("the lab reappears", "lab?.querySelector('.scrubber')")
                 .await;
             lab.press("end").await;
             lab.press("back").await;
             lab.wait_until(
                 "the player responds",
-                "lab.querySelector('.scrub').value !== lab.querySelector('.scrub').max",
+                "lab.querySelector('.scrubber').value !== lab.querySelector('.scrubber').max",
             )
             .await;
         }
@@ -354,7 +354,7 @@ fn parameters_can_change_during_playback() {
         lab.press("end").await;
         lab.wait_until(
             "the end is shown",
-            "lab.querySelector('.scrub').value === lab.querySelector('.scrub').max",
+            "lab.querySelector('.scrubber').value === lab.querySelector('.scrubber').max",
         )
         .await;
     });
@@ -365,10 +365,10 @@ fn visualization_and_summary_follow_playback() {
     browser().run_test(|session| async move {
         for lab in LABS.iter().map(|lab| lab.id) {
             session.open(&lab::page(lab)).await;
-            let button_selector = |button: &str| format!("#lab-{lab} [data-do={button}]");
+            let button_selector = |button: &str| format!("#lab-{lab} [data-command={button}]");
             let query = |selector: &str| format!("document.querySelector('#lab-{lab} {selector}')");
             let summary = format!("{}.textContent", query(".lab-outcome"));
-            let visualization = format!("{}.innerHTML", query(".lab-picture:not([hidden])"));
+            let visualization = format!("{}.innerHTML", query(".lab-view:not([hidden])"));
             session.click(&button_selector("start")).await;
             session.wait_for_paint().await;
             session
@@ -400,18 +400,18 @@ fn scenario_pauses_at_stop_time_then_resumes() {
         session
             .set("#lab-raft [data-set='speed']", "real time")
             .await;
-        let play = "#lab-raft [data-do='play']";
+        let play = "#lab-raft [data-command='play']";
         session.click(play).await;
         let stopped_at_target = format!(
             "{}.ariaLabel === 'Play' && {}.value === '{stop_time}'",
-            query("[data-do=play]"),
-            query(".scrub")
+            query("[data-command=play]"),
+            query(".scrubber")
         );
         session
             .wait_until("playback pauses at the stop time", &stopped_at_target)
             .await;
         session.click(play).await;
-        let resumed = format!("Number({}.value) > {stop_time}", query(".scrub"));
+        let resumed = format!("Number({}.value) > {stop_time}", query(".scrubber"));
         session.wait_until("playback resumes", &resumed).await;
     });
 }
@@ -428,10 +428,10 @@ fn log_is_truncated_while_scrubbing_and_complete_on_release() {
             )
             .await;
         let total = session.eval(entry_count).await;
-        let slider = "document.querySelector('.scrub')";
+        let slider = "document.querySelector('.scrubber')";
         let dispatch = |name| format!("{slider}.dispatchEvent(new PointerEvent('{name}'))");
         session.execute(&dispatch("pointerdown")).await;
-        session.set(".scrub", "0").await;
+        session.set(".scrubber", "0").await;
         session
             .wait_until(
                 "the log follows the scrubber",
@@ -440,7 +440,7 @@ fn log_is_truncated_while_scrubbing_and_complete_on_release() {
             .await;
         session
             .set(
-                ".scrub",
+                ".scrubber",
                 &session.eval_string(&format!("{slider}.max")).await,
             )
             .await;

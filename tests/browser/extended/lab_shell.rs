@@ -15,7 +15,7 @@ fn panels_render_on_first_expand_and_keep_state() {
     browser().run_test(|session| async move {
         let lab = Lab::open(session).await;
         let rendered_count =
-            "lab.querySelectorAll('.lab-fold.needs-program > :not(summary)').length";
+            "lab.querySelectorAll('.lab-collapsible.needs-wasm > :not(summary)').length";
         lab.expect("no panel is rendered", &format!("{rendered_count} === 0"))
             .await;
         lab.expand("lab-compare").await;
@@ -24,7 +24,7 @@ fn panels_render_on_first_expand_and_keep_state() {
         lab.session
             .set("#lab-clock-skew [data-set=compare]", "scenario:drift")
             .await;
-        let comparison = "lab.querySelector('.compare-picture svg')";
+        let comparison = "lab.querySelector('.compare-view svg')";
         lab.wait_until("the comparison run appears", comparison)
             .await;
         for open in [false, true] {
@@ -52,10 +52,10 @@ fn panels_render_on_first_expand_and_keep_state() {
 /// A script that expands a panel as soon as it exists, and records whether it shows the notice that
 /// the bundle is required.
 const EXPAND_BEFORE_HYDRATION: &str = "addEventListener('DOMContentLoaded', () => {
-        const panel = document.querySelector('#lab-clock-skew .many-runs');
+        const panel = document.querySelector('#lab-clock-skew .batch-panel');
         if (!panel) return;
         panel.open = true;
-        window.said = !panel.querySelector('select') && panel.querySelector('.program-missing').checkVisibility();
+        window.said = !panel.querySelector('select') && panel.querySelector('.wasm-missing').checkVisibility();
     });";
 
 #[test]
@@ -67,7 +67,7 @@ fn panel_expanded_before_hydration_renders() {
             lab.session
                 .expect("the simulator-required notice was shown", "window.said")
                 .await;
-            let panel = "lab.querySelector('.many-runs')";
+            let panel = "lab.querySelector('.batch-panel')";
             lab.wait_until(
                 "the panel's controls render",
                 &format!("{panel}.open && {panel}.querySelector('select')"),
@@ -89,16 +89,16 @@ fn comparison_marks_first_divergence() {
             lab.session.set(value, "10000").await;
             lab.wait_until(
                 "the first divergence is reported",
-                "lab.querySelector('.compare-parting').textContent.includes('95 ms, on event 2')",
+                "lab.querySelector('.compare-divergence').textContent.includes('95 ms, on event 2')",
             )
             .await;
-            lab.press("go-difference").await;
+            lab.press("seek-divergence").await;
             lab.wait_until("the player seeks to the divergence", "lab.querySelector('.lab-clock').textContent === '95 ms'")
                 .await;
             lab.press("end").await;
             lab.wait_until(
                 "the first difference is marked in both logs",
-                "lab.querySelectorAll('.compare-log [data-parts]').length === 2",
+                "lab.querySelectorAll('.compare-log [data-diverges]').length === 2",
             )
             .await;
             lab.expect(
@@ -142,10 +142,10 @@ fn actions_apply_to_comparison_run() {
 /// Simulates choosing a file with contents `text` in the file input.
 async fn upload_file(lab: &Lab, text: &str) {
     let script = format!(
-        "const field = document.querySelector('#lab-clock-skew [data-do=open-file]');
+        "const field = document.querySelector('#lab-clock-skew [data-command=open-file]');
         const files = new DataTransfer();
         files.items.add(new File([{}], 'run.json'));
-        document.querySelector('#lab-clock-skew .export-told').dataset.before = '';
+        document.querySelector('#lab-clock-skew .export-status').dataset.before = '';
         field.files = files.files;
         field.dispatchEvent(new Event('change', {{ bubbles: true }}));",
         json!(text)
@@ -157,7 +157,7 @@ async fn wait_for_status(lab: &Lab, message: &str) {
     lab.wait_until(
         &format!("the status shows: {message}"),
         &format!(
-            "lab.querySelector('.export-told').textContent.includes({})",
+            "lab.querySelector('.export-status').textContent.includes({})",
             json!(message)
         ),
     )
@@ -229,7 +229,7 @@ fn exports_run_in_supported_formats() {
                 .await;
             assert_eq!(formats, ["text", "json"]);
             lab.session
-                .click("#lab-clock-skew [data-format=text] [data-do=download]")
+                .click("#lab-clock-skew [data-format=text] [data-command=download]")
                 .await;
             let run = Run::scenario(labs::lab(NAME).unwrap(), "drift").unwrap();
             let transcript = json!(run.lab.engine.transcript(&run));
@@ -288,12 +288,12 @@ async fn enter_and_exit_fullscreen(session: Session, width: u32) {
     lab.send_special_key(Key::Escape).await;
     lab.wait_until(
         "the lab exits full screen",
-        "!lab.classList.contains('lab-full')",
+        "!lab.classList.contains('lab-fullscreen')",
     )
     .await;
     lab.wait_until(
         "the full-screen button has focus",
-        "document.activeElement === lab.querySelector('[data-do=full-screen]')",
+        "document.activeElement === lab.querySelector('[data-command=full-screen]')",
     )
     .await;
 }
@@ -322,14 +322,16 @@ fn any_action_can_be_removed() {
     browser().run_test(|session| async move {
         session.set_viewport_width(360).await;
         let lab = Lab::open(session).await;
-        lab.expand("lab-done").await;
+        lab.expand("lab-applied-actions").await;
         lab.scrub(160_000).await;
         lab.write_on(2).await;
-        let lines = "[...lab.querySelectorAll('.lab-done li')]";
+        let lines = "[...lab.querySelectorAll('.lab-applied-actions li')]";
         lab.wait_until("three actions are listed", &format!("{lines}.length === 3"))
             .await;
         lab.session
-            .execute("document.querySelector('.lab-done li [data-do=take-back-one]').focus()")
+            .execute(
+                "document.querySelector('.lab-applied-actions li [data-command=undo-one]').focus()",
+            )
             .await;
         lab.session.press_key(Key::Enter).await;
         lab.wait_until(
@@ -337,7 +339,7 @@ fn any_action_can_be_removed() {
             &format!("{lines}.length === 2 && {lines}[0].textContent.includes('Write: n1')"),
         )
         .await;
-        lab.press("take-back").await;
+        lab.press("undo").await;
         lab.wait_until(
             "undo removes the user's action",
             &format!("{lines}.length === 1"),
@@ -355,7 +357,7 @@ fn rejects_invalid_seed() {
         lab.set("seed", "many").await;
         lab.wait_until(
             "the validation error is visible",
-            "(said => said.textContent.includes('non-negative integer') && said.offsetWidth > 100)(lab.querySelector('.lab-said'))",
+            "(said => said.textContent.includes('non-negative integer') && said.offsetWidth > 100)(lab.querySelector('.lab-announcement'))",
         )
         .await;
         lab.wait_until(
@@ -374,13 +376,13 @@ fn comparison_uses_selected_visualization() {
     browser().run_test(|session| async move {
         crate::support::lab::open_run(&session, "raft", "scenario=crash;beside=scenario:election")
             .await;
-        let has = |selector| format!("document.querySelector('.compare-picture {selector}')");
+        let has = |selector| format!("document.querySelector('.compare-view {selector}')");
         session
             .wait_until("the comparison shows logs", &has(".raft-logs"))
             .await;
         session.click("[data-choose=nodes]").await;
         session
-            .wait_until("the comparison shows nodes", &has(".stage"))
+            .wait_until("the comparison shows nodes", &has(".node-diagram"))
             .await;
     });
 }

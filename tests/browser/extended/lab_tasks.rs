@@ -29,7 +29,7 @@ async fn expand(lab: &Lab, panel: &str) {
 async fn press(lab: &Lab, button: &str) {
     lab.session
         .execute(&format!(
-            "document.querySelector('#lab-clock-skew [data-do={button}]').focus()"
+            "document.querySelector('#lab-clock-skew [data-command={button}]').focus()"
         ))
         .await;
     lab.session.press_key(Key::Enter).await;
@@ -132,10 +132,10 @@ fn solved_challenge_links_to_its_limitation() {
         let panel = "#lab-quorum .lab-challenges";
         session.click(&format!("{panel} > summary")).await;
         session.set(&format!("{panel} [data-set=challenge]"), "two-down").await;
-        session.click(&format!("{panel} [data-do=challenge-solution]")).await;
+        session.click(&format!("{panel} [data-command=challenge-solution]")).await;
         let has_lesson = format!("document.querySelector('{panel} .task-lesson')?.textContent.includes('linearizability')");
         session.wait_until("the lesson explains what is not guaranteed", &has_lesson).await;
-        session.click(&format!("{panel} [data-do=challenge-beyond]")).await;
+        session.click(&format!("{panel} [data-command=challenge-beyond]")).await;
         let scenario = "document.querySelector('#lab-quorum [data-set=scenario]').value === 'unfinished-write'";
         session.wait_until("the follow-up scenario is open", scenario).await;
     });
@@ -164,7 +164,7 @@ fn prediction_pauses_run_and_grades_answer() {
         .await;
         lab.expect(
             "the answer button is disabled",
-            "lab.querySelector('[data-do=answer]').disabled",
+            "lab.querySelector('[data-command=answer]').disabled",
         )
         .await;
         // Arrow keys only change the selection. The button submits the answer.
@@ -192,7 +192,7 @@ fn prediction_pauses_run_and_grades_answer() {
         lab.expect(
             "the explanation is shown",
             &format!(
-                "lab.querySelector('.task-why').textContent === {}",
+                "lab.querySelector('.task-explanation').textContent === {}",
                 serde_json::json!(prediction.explanation)
             ),
         )
@@ -200,7 +200,7 @@ fn prediction_pauses_run_and_grades_answer() {
         press(&lab, "play-on").await;
         lab.wait_until(
             "playback reaches the end",
-            "lab.querySelector('.scrub').value === lab.querySelector('.scrub').max",
+            "lab.querySelector('.scrubber').value === lab.querySelector('.scrubber').max",
         )
         .await;
     });

@@ -151,7 +151,7 @@ fn prefetches_next_chapter_at_end_of_page() {
         );
         session.expect("the next chapter was not fetched yet", &format!("!({is_fetched})")).await;
         session
-            .execute("document.querySelector('.neighbours').scrollIntoView({behavior: 'instant'})")
+            .execute("document.querySelector('.chapter-nav').scrollIntoView({behavior: 'instant'})")
             .await;
         session.wait_until("the next chapter is prefetched", &is_fetched).await;
     });

@@ -8,13 +8,13 @@ use crate::support::session::{Session, browser};
 async fn open_panel(session: &Session, lab: &str, run: &str) {
     lab::open_run(session, lab, run).await;
     session
-        .click(&format!("#lab-{lab} .break-it > summary"))
+        .click(&format!("#lab-{lab} .model-check-panel > summary"))
         .await;
 }
 
 async fn start_search(session: &Session, lab: &str) {
     session
-        .click(&format!("#lab-{lab} [data-do='search']"))
+        .click(&format!("#lab-{lab} [data-command='search']"))
         .await;
 }
 
@@ -32,23 +32,23 @@ fn finds_lost_write_and_plays_counterexample() {
     browser().run_test(|session| async move {
         session.set_viewport_width(360).await;
         open_panel(&session, "quorum", "n=3;w=1;r=1").await;
-        let menu = "#lab-quorum .break-it [data-set='crashes']";
+        let menu = "#lab-quorum .model-check-panel [data-set='crashes']";
         session.set(menu, "1").await;
         start_search(&session, "quorum").await;
         wait_for_outcome(&session, "quorum", "broken").await;
         let names_invariant = "document.querySelector('#lab-quorum [data-hunt]').textContent.startsWith('“')";
         session.expect("the result names the violated invariant", names_invariant).await;
-        session.click("#lab-quorum [data-do='watch']").await;
+        session.click("#lab-quorum [data-command='watch']").await;
         let query = |selector: &str| format!("document.querySelector('#lab-quorum {selector}')");
-        let is_playing = format!("{}.ariaLabel === 'Pause'", query("[data-do=play]"));
+        let is_playing = format!("{}.ariaLabel === 'Pause'", query("[data-command=play]"));
         session.wait_until("the counterexample plays automatically", &is_playing).await;
         let in_view = format!(
             "!{}.hidden && (box => box.top >= 0 && box.bottom <= innerHeight + 1)({}.getBoundingClientRect())",
-            query("[data-picture=nodes]"),
+            query("[data-view=nodes]"),
             query(".lab-player")
         );
         session.expect("the messages and player are visible", &in_view).await;
-        let is_stopped = format!("{}.ariaLabel === 'Play'", query("[data-do=play]"));
+        let is_stopped = format!("{}.ariaLabel === 'Play'", query("[data-command=play]"));
         session.wait_until("playback stops automatically", &is_stopped).await;
         let is_violated = format!(
             "{} !== null && {}.dataset.state === 'broken'",
@@ -64,7 +64,7 @@ fn finds_no_violation_in_saga_with_idempotency_keys() {
     browser().run_test(|session| async move {
         open_panel(&session, "saga", "keys=on").await;
         for limit in ["drops", "duplicates", "crashes"] {
-            let menu = format!("#lab-saga .break-it [data-set='{limit}']");
+            let menu = format!("#lab-saga .model-check-panel [data-set='{limit}']");
             session.set(&menu, "0").await;
         }
         start_search(&session, "saga").await;
@@ -85,18 +85,18 @@ fn finds_duplicate_effect_without_idempotency_keys() {
 fn staleness_experiment_runs_and_renders_plots() {
     browser().run_test(|session| async move {
         session.open(&lab::page("quorum")).await;
-        session.click("#lab-quorum .many-runs > summary").await;
-        session.click("#lab-quorum [data-do='start-study']").await;
+        session.click("#lab-quorum .batch-panel > summary").await;
+        session.click("#lab-quorum [data-command='start-study']").await;
         session
             .wait_until(
                 "the experiment finishes",
-                "document.querySelector('#lab-quorum .many-runs [data-phase]').dataset.phase === 'finished'",
+                "document.querySelector('#lab-quorum .batch-panel [data-phase]').dataset.phase === 'finished'",
             )
             .await;
         session
             .wait_until(
                 "each plot has a data table",
-                "(plots => plots.length > 0 && plots.every(plot => plot.querySelector('table tbody tr')))([...document.querySelectorAll('#lab-quorum .many-runs .plot')])",
+                "(plots => plots.length > 0 && plots.every(plot => plot.querySelector('table tbody tr')))([...document.querySelectorAll('#lab-quorum .batch-panel .plot')])",
             )
             .await;
     });

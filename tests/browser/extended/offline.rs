@@ -214,7 +214,7 @@ fn whole_book_can_be_downloaded_updated_and_removed() {
 
         session.open("/offline/").await;
         wait_for_status(&session, "The whole book is available offline").await;
-        session.click("[data-do=remove]").await;
+        session.click("[data-command=remove]").await;
         wait_for_status(&session, "were removed").await;
         expect_unavailable(&session, "/glossary/").await;
     });

@@ -41,7 +41,7 @@ impl Session {
     }
 }
 
-const CONTROLS: &str = "main button, main input, main select, main textarea, .site-header, .site-footer, .outline, .neighbours, .skip, .lab-player, .lab-knobs, .lab-pictures, .lab-parameters, .print-piece";
+const CONTROLS: &str = "main button, main input, main select, main textarea, .site-header, .site-footer, .outline, .chapter-nav, .skip, .lab-player, .lab-key-controls, .lab-view-tabs, .lab-parameters, .print-options";
 
 #[test]
 fn hides_navigation_and_controls() {
@@ -69,7 +69,7 @@ pub async fn clipped_elements(session: &Session) -> Vec<String> {
     let clipped = session
         .eval_strings(&format!(
             "[...document.querySelectorAll('main *')]
-                .filter(e => e.checkVisibility() && !e.closest('.visually-hidden, svg, math, .now-line, .past, .overlay') && e.getBoundingClientRect().right > {PRINT_WIDTH} + 1)
+                .filter(e => e.checkVisibility() && !e.closest('.visually-hidden, svg, math, .playhead-line, .reveal-window, .overlay') && e.getBoundingClientRect().right > {PRINT_WIDTH} + 1)
                 .map(e => e.outerHTML.slice(0, 160))"
         ))
         .await;
@@ -105,12 +105,12 @@ fn links_become_endnotes() {
         session.open(&site::chapter_path()).await;
         assert!(session.visible_elements(".notes").await.is_empty(), "endnotes are visible on screen");
         session.begin_print().await;
-        session.expect("links have endnote numbers", "document.querySelector('.prose .to-note')").await;
+        session.expect("links have endnote numbers", "document.querySelector('.prose .endnote-ref')").await;
         let unmatched = session
             .eval_strings(
-                "[...document.querySelectorAll('.prose .to-note, .notes li')].filter(e => e.checkVisibility())
+                "[...document.querySelectorAll('.prose .endnote-ref, .notes li')].filter(e => e.checkVisibility())
                     .filter(e => e.matches('li')
-                        ? !document.querySelector(`.to-note[data-note='${e.value}']`)
+                        ? !document.querySelector(`.endnote-ref[data-note='${e.value}']`)
                         : !document.querySelector(`.notes li[value='${e.dataset.note}']`)?.checkVisibility()
                             || !getComputedStyle(e, '::after').content.includes(e.dataset.note))
                     .map(e => e.outerHTML)",
@@ -120,7 +120,7 @@ fn links_become_endnotes() {
         let without_notes = session
             .eval_strings(
                 "[...document.querySelectorAll('.prose a[href^=http]')].filter(e => e.checkVisibility())
-                    .filter(e => !e.nextElementSibling?.matches('.to-note')).map(e => e.outerHTML)",
+                    .filter(e => !e.nextElementSibling?.matches('.endnote-ref')).map(e => e.outerHTML)",
             )
             .await;
         assert!(without_notes.is_empty(), "links without endnotes: {without_notes:#?}");
@@ -203,13 +203,13 @@ fn points_to_answers_without_javascript() {
         }
         let visible = session.visible_elements(CONTROLS).await;
         assert!(visible.is_empty(), "controls visible in print: {visible:#?}");
-        let run = "document.querySelector('.live-ways a')";
+        let run = "document.querySelector('.inline-lab-links a')";
         let prints_url = format!("getComputedStyle({run}, '::after').content.includes('lab/')");
         session
             .expect("the figure prints its run URL", &format!("{run}.checkVisibility() && {prints_url}"))
             .await;
         session.open(&lab::page(NAME)).await;
-        let run = "document.querySelector('.lab .on-paper-link a')";
+        let run = "document.querySelector('.lab .print-summary-link a')";
         session.expect("the lab prints its run URL", &format!("{run}.checkVisibility() && {run}.textContent.startsWith('lab/')")).await;
     });
 }
@@ -220,8 +220,8 @@ fn lab_prints_state_and_link() {
         session.open(&lab::page(NAME)).await;
         let lab = "document.querySelector('.lab')";
         session.set(".lab [data-parameter='offset']", "3000").await;
-        session.click(".lab [data-do='start']").await;
-        session.click(".lab [data-do='step']").await;
+        session.click(".lab [data-command='start']").await;
+        session.click(".lab [data-command='step']").await;
         session.wait_for_paint().await;
         let time = session
             .eval_string(&format!("{lab}.querySelector('.lab-clock').textContent"))
@@ -246,12 +246,12 @@ fn lab_prints_state_and_link() {
         assert!(caption.contains("Custom run"), "{caption}");
         let link = session
             .eval_string(&format!(
-                "{lab}.querySelector('.on-paper-link a').textContent"
+                "{lab}.querySelector('.print-summary-link a').textContent"
             ))
             .await;
         assert!(link.starts_with(&session.url(&lab::page(NAME))), "{link}");
         session.end_print().await;
-        let visible = session.visible_elements(".lab .on-paper").await;
+        let visible = session.visible_elements(".lab .print-summary").await;
         assert!(
             visible.is_empty(),
             "print-only elements visible on screen: {visible:#?}"
@@ -276,7 +276,7 @@ fn prints_absolute_urls_before_lab_hydration() {
     browser().with_base_path().run_test(|session| async move {
         session.goto(&session.url(&site::chapter_path())).await;
         session.wait_for_hydration().await;
-        let figure = ".lab-place:not([data-ready]) .live-ways a";
+        let figure = ".lab-mount:not([data-ready]) .inline-lab-links a";
         session
             .expect("some figures are not hydrated yet", &format!("document.querySelector({})", json!(figure)))
             .await;
@@ -285,7 +285,7 @@ fn prints_absolute_urls_before_lab_hydration() {
         // Fire `beforeprint` twice to check that its handler is idempotent.
         session.execute("dispatchEvent(new Event('beforeprint'))").await;
         session.begin_print().await;
-        for (selector, pseudo) in [(figure, "::after"), (".notes .of-site", "::before"), (answer_link, "::after")] {
+        for (selector, pseudo) in [(figure, "::after"), (".notes .site-relative", "::before"), (answer_link, "::after")] {
             let contents = session
                 .eval_strings(&format!(
                     "[...document.querySelectorAll({})].map(e => getComputedStyle(e, '{pseudo}').content)",
@@ -305,8 +305,8 @@ fn prints_absolute_urls_before_lab_hydration() {
 fn printing_pauses_playback() {
     browser().run_test(|session| async move {
         session.open(&lab::page(NAME)).await;
-        session.click(".lab [data-do='start']").await;
-        session.click(".lab [data-do='play']").await;
+        session.click(".lab [data-command='start']").await;
+        session.click(".lab [data-command='play']").await;
         session
             .execute("dispatchEvent(new Event('beforeprint'))")
             .await;

@@ -98,7 +98,7 @@ fn arrow_keys_move_between_stops() {
 fn exiting_restores_focus() {
     browser().run_test(|session| async move {
         enable(&session).await;
-        session.click("[data-do=leave-projector]").await;
+        session.click("[data-command=exit-projector]").await;
         session
             .wait_until("projector mode is off", &format!("!({IS_ENABLED})"))
             .await;
@@ -133,7 +133,9 @@ fn advances_to_next_chapter_after_last_stop() {
         session
             .wait_until(
                 "the next chapter is shown",
-                &format!("document.querySelector('.neighbours .before a')?.href === '{start_url}'"),
+                &format!(
+                    "document.querySelector('.chapter-nav .before a')?.href === '{start_url}'"
+                ),
             )
             .await;
         session.wait_for_paint().await;
@@ -158,14 +160,14 @@ fn f_key_makes_lab_fullscreen() {
         session
             .wait_until(
                 "the lab fills the screen",
-                "document.querySelector('.lab-full')",
+                "document.querySelector('.lab-fullscreen')",
             )
             .await;
     });
 }
 
 /// An expression for the lab's visible parts, by class or name, in no particular order.
-const VISIBLE_PARTS: &str = "[...document.querySelectorAll('.workbench :is(.lab-outcome, .lab-stage, .lab-acts, .lab-knobs, .lab-player, .lab-side, .lab-parameters, .lab-scenario, .lab-caption)')]
+const VISIBLE_PARTS: &str = "[...document.querySelectorAll('.workbench :is(.lab-outcome, .lab-stage, .lab-action-bar, .lab-key-controls, .lab-player, .lab-side, .lab-parameters, .lab-scenario, .lab-caption)')]
     .filter(e => e.checkVisibility()).map(e => e.classList[0]).sort()";
 
 #[test]
@@ -176,9 +178,9 @@ fn lab_shows_only_essential_parts() {
         assert!(all.len() > 6, "{all:?}");
         session.click(".projector-button").await;
         session
-            .wait_until("the lab is in presentation mode", "document.querySelector('.on-stage')")
+            .wait_until("the lab is in presentation mode", "document.querySelector('.is-presenting')")
             .await;
-        let stage = ["lab-acts", "lab-knobs", "lab-outcome", "lab-player", "lab-stage"];
+        let stage = ["lab-action-bar", "lab-key-controls", "lab-outcome", "lab-player", "lab-stage"];
         assert_eq!(session.eval_strings(VISIBLE_PARTS).await, stage);
         session
             .wait_until(
@@ -193,13 +195,13 @@ fn lab_shows_only_essential_parts() {
                 ([...document.querySelectorAll('.raft-row')].map(e => e.getBoundingClientRect()))",
             )
             .await;
-        session.click("[data-do=all]").await;
+        session.click("[data-command=all]").await;
         session
-            .wait_until("the full workbench is shown", "!document.querySelector('.on-stage')")
+            .wait_until("the full workbench is shown", "!document.querySelector('.is-presenting')")
             .await;
         assert_eq!(session.eval_strings(VISIBLE_PARTS).await, all);
-        session.click("[data-do=all]").await;
-        session.click("[data-do=leave-stage]").await;
+        session.click("[data-command=all]").await;
+        session.click("[data-command=exit-presentation]").await;
         session.wait_until("projector mode is off", &format!("!({IS_ENABLED})")).await;
         assert_eq!(session.eval_strings(VISIBLE_PARTS).await, all);
     });
@@ -210,13 +212,13 @@ fn fullscreen_parts_do_not_overlap_on_mobile() {
     browser().run_test(|session| async move {
         session.set_viewport_width(360).await;
         session.open(&lab::page("raft")).await;
-        session.click("[data-do=full-screen]").await;
+        session.click("[data-command=full-screen]").await;
         session
-            .wait_until("the lab is in presentation mode", "document.querySelector('.on-stage')")
+            .wait_until("the lab is in presentation mode", "document.querySelector('.is-presenting')")
             .await;
         let no_overlap = "(parts => parts.every((part, at) => part.height > 20 && (at === 0 || part.top >= parts[at - 1].bottom - 1)))
-            (['.lab-outcome', '.lab-stage', '.lab-acts', '.lab-player', '.lab-tools']
-                .map(part => document.querySelector(`.on-stage ${part}`).getBoundingClientRect()))";
+            (['.lab-outcome', '.lab-stage', '.lab-action-bar', '.lab-player', '.lab-tools']
+                .map(part => document.querySelector(`.is-presenting ${part}`).getBoundingClientRect()))";
         session.wait_until("no elements overlap", no_overlap).await;
     });
 }

@@ -25,7 +25,7 @@ pub async fn start_review(session: &Session) {
     let document = Document::default().mark_chapter(chapter_slug(), true, 1);
     store_progress(session, &document.to_text()).await;
     session.open("/review/").await;
-    session.click("[data-do=begin]").await;
+    session.click("[data-command=begin]").await;
     session
         .wait_until(
             "the card has focus",
@@ -41,7 +41,7 @@ async fn export_from_notice(session: &Session) -> Document {
         .wait_for_text(NOTICE, "can’t save your progress")
         .await;
     session
-        .click(".storage-notice [data-do=export-progress]")
+        .click(".storage-notice [data-command=export-progress]")
         .await;
     session
         .wait_until("the file is downloaded", "saved.length === 1")
@@ -106,7 +106,7 @@ fn requests_persistence_and_advises_backup_until_granted() {
             session
                 .expect("a new reader isn't asked", "!window.respond")
                 .await;
-            session.click("[data-do=mark-chapter]").await;
+            session.click("[data-command=mark-chapter]").await;
             session
                 .wait_until("persistence is requested", "window.respond")
                 .await;
@@ -130,7 +130,7 @@ fn advises_backup_without_storage_api() {
         .with_script("delete Navigator.prototype.storage;")
         .run_test(|session| async move {
             start_review(&session).await;
-            session.click("[data-do=end]").await;
+            session.click("[data-command=end]").await;
             session
                 .wait_for_text(".backup-advice", "Export a backup")
                 .await;

@@ -19,11 +19,11 @@ fn client_navigation_does_not_violate_csp() {
             session
                 .wait_until(
                     "the chapter appears",
-                    "document.querySelector('.chapter .live')",
+                    "document.querySelector('.chapter .inline-lab')",
                 )
                 .await;
             let figure_styled =
-                "getComputedStyle(document.querySelector('.chapter .live')).display === 'grid'";
+                "getComputedStyle(document.querySelector('.chapter .inline-lab')).display === 'grid'";
             session
                 .wait_until("the figure styles are loaded", figure_styled)
                 .await;

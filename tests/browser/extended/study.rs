@@ -68,15 +68,15 @@ pub fn has_checkmark(link: &str) -> String {
 }
 
 pub async fn delete_all(session: &Session) {
-    session.click("[data-do=delete]").await;
-    let is_confirming = "document.activeElement?.dataset.do === 'keep'";
+    session.click("[data-command=delete]").await;
+    let is_confirming = "document.activeElement?.dataset.command === 'keep'";
     session
         .wait_until(
             "the confirmation appears with the safe option focused",
             is_confirming,
         )
         .await;
-    session.click("[data-do=delete-now]").await;
+    session.click("[data-command=delete-now]").await;
     let is_cleared = "Object.keys(localStorage).every(key => !key.startsWith('happens-before'))";
     session.wait_until("storage is cleared", is_cleared).await;
 }
@@ -90,7 +90,7 @@ fn chapter_offers_to_resume_reading() {
         let position = section_ids()[3].clone();
         session.open(&site::chapter_path()).await;
         session
-            .expect("a new reader sees no resume link", "!document.querySelector('.return').textContent")
+            .expect("a new reader sees no resume link", "!document.querySelector('.resume').textContent")
             .await;
         scroll_to(&session, &format!("[id='{position}']")).await;
         wait_until_stored(&session, &format!("\"value\":\"{position}\"")).await;
@@ -98,14 +98,14 @@ fn chapter_offers_to_resume_reading() {
             session.set_viewport_width(width).await;
             session.goto("about:blank").await;
             session.open(&site::chapter_path()).await;
-            let has_resume_link = "document.querySelector('.return').textContent.includes('You left off at')";
+            let has_resume_link = "document.querySelector('.resume').textContent.includes('You left off at')";
             session.wait_until("the resume link appears", has_resume_link).await;
             session.expect("the page did not scroll", "scrollY === 0").await;
             session.wait_for_paint().await;
             let shifts = session.eval_strings("shifts").await;
             assert!(shifts.is_empty(), "at {width} px: {shifts:#?}");
         }
-        session.click(".return a").await;
+        session.click(".resume a").await;
         let at_position = format!(
             "location.hash === '#{position}' && document.getElementById('{position}').getBoundingClientRect().top < innerHeight / 2"
         );
@@ -126,7 +126,7 @@ fn home_page_resumes_last_chapter() {
             session
                 .wait_until(
                     "the resume link appears",
-                    "document.querySelector('.return').textContent.includes('3 days ago')",
+                    "document.querySelector('.resume').textContent.includes('3 days ago')",
                 )
                 .await;
             session.wait_for_paint().await;
@@ -143,7 +143,7 @@ fn home_page_resumes_last_chapter() {
                     &has_checkmark(".menu a[href='chapter/crdts/']"),
                 )
                 .await;
-            session.click(".return a").await;
+            session.click(".resume a").await;
             let at_section = format!(
                 "location.pathname.endsWith('{}') && location.hash === '#{}'",
                 site::chapter_path(),
@@ -164,7 +164,7 @@ fn home_page_resumes_at_exact_paragraph() {
         let document = Document::default().set_position(chapter_slug(), &position, now);
         store_progress(&session, &document.to_text()).await;
         session.open("/").await;
-        session.click(".return a").await;
+        session.click(".resume a").await;
         let at_position = format!(
             "(place => place && Math.abs(place.getBoundingClientRect().top) < 30)
                 (document.getElementById('{}')?.nextElementSibling)",
@@ -255,7 +255,7 @@ fn fast_scrolling_records_no_progress() {
         session
             .expect(
                 "no resume link is shown",
-                "!document.querySelector('.return').textContent",
+                "!document.querySelector('.resume').textContent",
             )
             .await;
         session
@@ -280,7 +280,7 @@ fn run_link_preserves_reading_position() {
         scroll_to(&session, ".lab-frame").await;
         session.wait_for_paint().await;
         session.open("/").await;
-        let has_resume_link = "document.querySelector('.return a')?.getAttribute('href').startsWith('chapter/debugging/')";
+        let has_resume_link = "document.querySelector('.resume a')?.getAttribute('href').startsWith('chapter/debugging/')";
         session.wait_until("the home page links to the saved position", has_resume_link).await;
     });
 }
@@ -292,18 +292,18 @@ fn manual_read_mark_overrides_scrolling() {
         .run_test(|session| async move {
             let button = |label: &str| {
                 format!(
-                    "document.querySelector('[data-do=mark-chapter]').textContent === '{label}'"
+                    "document.querySelector('[data-command=mark-chapter]').textContent === '{label}'"
                 )
             };
             session.open(&site::chapter_path()).await;
             session
                 .expect("the chapter is unread", &button("Mark as read"))
                 .await;
-            session.click("[data-do=mark-chapter]").await;
+            session.click("[data-command=mark-chapter]").await;
             session
                 .wait_until("the chapter is marked read", &button("Mark as unread"))
                 .await;
-            session.click("[data-do=mark-chapter]").await;
+            session.click("[data-command=mark-chapter]").await;
             session
                 .wait_until("the chapter is marked unread", &button("Mark as read"))
                 .await;
@@ -320,7 +320,7 @@ fn manual_read_mark_overrides_scrolling() {
             session
                 .expect("the manual mark is preserved", &button("Mark as read"))
                 .await;
-            session.click("[data-do=mark-chapter]").await;
+            session.click("[data-command=mark-chapter]").await;
             session
                 .wait_until(
                     "the chapter is marked read again",
@@ -370,7 +370,7 @@ fn lab_opens_default_run_and_offers_last_run() {
     browser().run_test(|session| async move {
         let lab = Lab::open(session.clone()).await;
         let offered =
-            "lab.querySelector('[data-do=last-run]').checkVisibility({ visibilityProperty: true })";
+            "lab.querySelector('[data-command=last-run]').checkVisibility({ visibilityProperty: true })";
         let delay = "lab.querySelector('[data-parameter=delay]').value";
         let first = session
             .eval_string("document.querySelector('#lab-clock-skew [data-parameter=delay]').value")
@@ -409,10 +409,10 @@ fn progress_syncs_between_tabs() {
         let ready = "other.document.documentElement.hasAttribute('data-ready')";
         session.wait_until("the other tab is ready", ready).await;
         session
-            .execute("other.document.querySelector('[data-do=mark-chapter]').click()")
+            .execute("other.document.querySelector('[data-command=mark-chapter]').click()")
             .await;
         session
-            .execute("document.querySelector('[data-do=mark-chapter]').click()")
+            .execute("document.querySelector('[data-command=mark-chapter]').click()")
             .await;
         session
             .wait_until(
@@ -459,7 +459,7 @@ fn other_tab_does_not_restore_deleted_data() {
             )
             .await;
         session
-            .execute("other.document.querySelector('[data-do=mark-chapter]').click()")
+            .execute("other.document.querySelector('[data-command=mark-chapter]').click()")
             .await;
         wait_until_stored(&session, chapter_slug()).await;
         session

@@ -90,7 +90,7 @@ fn meeting_link_opens_for_another_user() {
             session
                 .click(&format!("[data-question='{}']", question_id()))
                 .await;
-            session.click("[data-do=copy-meeting]").await;
+            session.click("[data-command=copy-meeting]").await;
             let link = wait_for_copy(&session, 1).await;
             assert!(link.ends_with(&meeting().to_text()), "{link}");
             wait_until_stored(&session, "\"group\":{\"2027-01-14\"").await;
@@ -122,13 +122,13 @@ fn chapter_links_back_to_meeting() {
         session.click(".group-list a").await;
         let chapter = format!("location.pathname.endsWith('/chapter/{}/')", chapter_slug());
         session.wait_until("the chapter is shown", &chapter).await;
-        session.click(".site-nav .to-meeting").await;
+        session.click(".site-nav .meeting-link").await;
         let day = includes(".group h2", "Thursday, January 14, 2027");
         session.wait_until("the meeting page reopens", &day).await;
         session
             .wait_until(
                 "the link to the meeting is hidden",
-                "document.querySelector('.site-nav .to-meeting').hidden",
+                "document.querySelector('.site-nav .meeting-link').hidden",
             )
             .await;
     });
@@ -141,12 +141,12 @@ fn answers_link_can_be_imported_by_another_user() {
         .run_test(|session| async move {
             session.open(&meeting_url()).await;
             session.set(".group-question textarea", "A quorum.").await;
-            session.click(".group-question [data-do=show]").await;
-            session.click(".group-question [data-do=hard]").await;
+            session.click(".group-question [data-command=show]").await;
+            session.click(".group-question [data-command=hard]").await;
             let graded = includes(".group-question summary", "partly correct");
             session.wait_until("the grade appears", &graded).await;
             session.set("[data-set=name]", "Ada").await;
-            session.click("[data-do=copy-answers]").await;
+            session.click("[data-command=copy-answers]").await;
             let link = wait_for_copy(&session, 1).await;
             assert!(link.contains("/group/#with="), "{link}");
             wait_until_stored(&session, "2027-01-14/").await;
@@ -164,7 +164,7 @@ fn answers_link_can_be_imported_by_another_user() {
                     "!(localStorage.getItem('happens-before') ?? '').includes('Ada')",
                 )
                 .await;
-            session.click("[data-do=take]").await;
+            session.click("[data-command=take]").await;
             let has_summary = includes("[data-part=lead] summary", "answers from 1 person");
             session
                 .wait_until("the meeting shows the imported answers", &has_summary)
@@ -177,9 +177,9 @@ fn answers_link_can_be_imported_by_another_user() {
 fn imported_answer_files_produce_agenda() {
     browser().run_test(|session| async move {
         session.open(&meeting_url()).await;
-        session.reveal("[data-do=take-files]").await;
+        session.reveal("[data-command=import-files]").await;
         let script = format!(
-            "const field = document.querySelector('[data-do=take-files]');
+            "const field = document.querySelector('[data-command=import-files]');
             const given = new DataTransfer();
             for (const text of {}) given.items.add(new File([text], 'a.json'));
             field.files = given.files;
@@ -187,21 +187,21 @@ fn imported_answer_files_produce_agenda() {
             json!([answers_file("Ada"), answers_file("Ben"), "{\"cut".to_owned()])
         );
         session.execute(&script).await;
-        let has_import_status = includes(".group-told", "Imported: Ada, Ben. One couldn’t be read");
+        let has_import_status = includes(".group-status", "Imported: Ada, Ben. One couldn’t be read");
         session.wait_until("the import status lists the names", &has_import_status).await;
         let rows = "document.querySelectorAll('[data-part=lead] tbody tr').length === 2";
         session.wait_until("both people have a row", rows).await;
         let has_miss_count = includes("[data-part=lead] .group-question summary", "2 missed");
         session.wait_until("the question shows two misses", &has_miss_count).await;
-        let is_escaped = includes("[data-part=lead] .interview-written", "It <b>depends</b>.");
+        let is_escaped = includes("[data-part=lead] .interview-answer", "It <b>depends</b>.");
         session.expect("HTML in answers is escaped", &is_escaped).await;
-        session.click("[data-do=hour]").await;
+        session.click("[data-command=hour]").await;
         let first = format!(
-            "document.querySelector('.group-hour a')?.getAttribute('href') === 'question/{}/'",
+            "document.querySelector('.group-agenda a')?.getAttribute('href') === 'question/{}/'",
             question_id()
         );
         session.wait_until("the question is on the agenda", &first).await;
-        let end = "document.querySelector('.group-hour ol > li:last-child .group-minutes').textContent === '55–60'";
+        let end = "document.querySelector('.group-agenda ol > li:last-child .group-minutes').textContent === '55–60'";
         session.expect("the agenda lasts 60 minutes", end).await;
     });
 }

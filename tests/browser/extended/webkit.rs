@@ -97,7 +97,7 @@ fn progress_persists() {
             .await;
         session.open(&site::chapter_path()).await;
         session
-            .execute("document.querySelector('[data-do=mark-chapter]').click()")
+            .execute("document.querySelector('[data-command=mark-chapter]').click()")
             .await;
         session
             .wait_until(

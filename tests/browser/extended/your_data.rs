@@ -20,7 +20,7 @@ pub const CAPTURE_DOWNLOADS: &str = "window.saved = [];
 /// Simulates choosing a file with contents `text` in the import field.
 async fn merge_file(session: &Session, text: &str) {
     let script = format!(
-        "const field = document.querySelector('[data-do=import]');
+        "const field = document.querySelector('[data-command=import]');
         const given = new DataTransfer();
         given.items.add(new File([{}], 'a.json'));
         field.files = given.files;
@@ -32,7 +32,7 @@ async fn merge_file(session: &Session, text: &str) {
 
 async fn wait_for_status(session: &Session, message: &str) {
     let condition = format!(
-        "document.querySelector('.your-data-told').textContent.includes({})",
+        "document.querySelector('.your-data-status').textContent.includes({})",
         json!(message)
     );
     session.wait_until(message, &condition).await;
@@ -62,7 +62,7 @@ fn check_corruption(corrupt: fn(&str) -> String, is_recoverable: bool) {
             session
                 .expect("only recoverable data is used", &checkmark_matches)
                 .await;
-            session.click("[data-do=dismiss-storage-notice]").await;
+            session.click("[data-command=dismiss-storage-notice]").await;
             session
                 .wait_until("the notice is dismissed", &format!("!{notice}"))
                 .await;
@@ -76,14 +76,14 @@ fn check_corruption(corrupt: fn(&str) -> String, is_recoverable: bool) {
             session
                 .expect("the notice does not reappear", &format!("!{notice}"))
                 .await;
-            session.click("[data-do=save-damaged]").await;
+            session.click("[data-command=save-damaged]").await;
             session
                 .wait_until("the backup is downloaded", "saved.length === 1")
                 .await;
             assert_eq!(session.eval_string("saved[0]").await, text);
             // Progress is still saved afterward.
             session.open(&site::chapter_path()).await;
-            session.click("[data-do=mark-chapter]").await;
+            session.click("[data-command=mark-chapter]").await;
             wait_until_stored(&session, chapter_slug()).await;
         });
 }
@@ -146,10 +146,11 @@ fn does_not_overwrite_newer_version() {
         session
             .wait_until("the newer-version notice appears", notice)
             .await;
-        session.click("[data-do=dismiss-storage-notice]").await;
-        session.click("[data-do=mark-chapter]").await;
+        session.click("[data-command=dismiss-storage-notice]").await;
+        session.click("[data-command=mark-chapter]").await;
         session.open(DATA_PAGE).await;
-        let state = "document.querySelector('.kept-state').textContent.includes('data format 999')";
+        let state =
+            "document.querySelector('.storage-status').textContent.includes('data format 999')";
         session
             .wait_until("the data page reports the newer format", state)
             .await;
@@ -169,7 +170,7 @@ fn newer_version_exports_unchanged_and_rejects_merge() {
         session.wait_until("the stored data is described", has_description).await;
         merge_file(&session, &sample_progress(2)).await;
         wait_for_status(&session, "The file was not merged.").await;
-        session.click("[data-do=export]").await;
+        session.click("[data-command=export]").await;
         session
             .wait_until("the file is saved", "saved.length === 1")
             .await;
@@ -208,7 +209,7 @@ fn warns_of_blocked_storage_at_first_failed_save() {
         let auto_marked = "document.querySelector('.outline .read-mark:not([hidden])')";
         session.wait_until("a section is marked read", auto_marked).await;
         let button_shows = |message: &str| {
-            format!("document.querySelector('[data-do=mark-chapter]').textContent === '{message}'")
+            format!("document.querySelector('[data-command=mark-chapter]').textContent === '{message}'")
         };
         session
             .wait_until(
@@ -217,9 +218,9 @@ fn warns_of_blocked_storage_at_first_failed_save() {
             )
             .await;
         let before = session
-            .eval_string("document.querySelector('[data-do=mark-chapter]').textContent")
+            .eval_string("document.querySelector('[data-command=mark-chapter]').textContent")
             .await;
-        session.click("[data-do=dismiss-storage-notice]").await;
+        session.click("[data-command=dismiss-storage-notice]").await;
         session.wait_until("the notice is dismissed", &format!("!{notice}")).await;
         session
             .expect(
@@ -227,7 +228,7 @@ fn warns_of_blocked_storage_at_first_failed_save() {
                 "document.activeElement === document.querySelector('main h1')",
             )
             .await;
-        session.click("[data-do=mark-chapter]").await;
+        session.click("[data-command=mark-chapter]").await;
         let toggled = match before.as_str() {
             "Mark as read" => "Mark as unread",
             _ => "Mark as read",
@@ -238,7 +239,7 @@ fn warns_of_blocked_storage_at_first_failed_save() {
             .await;
         session.click(".site-footer a[href='your-data/']").await;
         let state =
-            "document.querySelector('.kept-state')?.textContent.includes('is blocking storage')";
+            "document.querySelector('.storage-status')?.textContent.includes('is blocking storage')";
         session.wait_until("the data page reports blocked storage", state).await;
         session
             .expect(
@@ -260,7 +261,7 @@ fn export_restores_deleted_data() {
             let before = sample_progress(1_795_000_000_000);
             store_progress(&session, &before).await;
             session.open(DATA_PAGE).await;
-            session.click("[data-do=export]").await;
+            session.click("[data-command=export]").await;
             session
                 .wait_until("the file is saved", "saved.length === 1")
                 .await;
@@ -357,7 +358,7 @@ fn link_imports_progress_after_confirmation() {
         let before = sample_progress(1_795_000_000_000);
         store_progress(&session, &before).await;
         session.open(DATA_PAGE).await;
-        session.click("[data-do=copy-data]").await;
+        session.click("[data-command=copy-data]").await;
         session
             .wait_until("the link is copied", "copied.length === 1")
             .await;
@@ -371,7 +372,7 @@ fn link_imports_progress_after_confirmation() {
         session
             .expect("nothing is merged automatically", &format!("{STORED_PROGRESS} === null"))
             .await;
-        session.click("[data-do=merge-link]").await;
+        session.click("[data-command=merge-link]").await;
         let is_merged = "document.querySelector('.your-data').textContent.includes('The link was merged.')";
         session.wait_until("the merge is confirmed", is_merged).await;
         assert_eq!(session.eval_string(STORED_PROGRESS).await, before);

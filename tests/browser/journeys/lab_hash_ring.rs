@@ -56,10 +56,17 @@ async fn moved_percent(session: &Session, scheme: &str) -> f64 {
 fn adding_node_moves_only_its_keys() {
     browser().run_test(|session| async move {
         open(&session, "scenario=join;do=").await;
-        session.click(&format!("{LAB} [data-do='ring-add']")).await;
-        wait_for_text(&session, ".ring-said", "n11 joins: 9.2% of the ring moves").await;
+        session
+            .click(&format!("{LAB} [data-command='ring-add']"))
+            .await;
+        wait_for_text(
+            &session,
+            ".ring-status",
+            "n11 joins: 9.2% of the ring moves",
+        )
+        .await;
         wait_for_text(&session, ".ring-share", "9.2% moved").await;
-        wait_for_text(&session, ".lab-said", "n11 joins").await;
+        wait_for_text(&session, ".lab-announcement", "n11 joins").await;
         select_visualization(&session, "schemes").await;
         wait_until_counted(&session).await;
         let (ring, modulo) = (
@@ -91,11 +98,11 @@ fn node_can_be_selected_and_failed_by_mouse() {
             .await;
         let is_highlighted = format!("document.querySelector(\"{arc}\").classList.contains('lit')");
         session.wait_until("the arc is highlighted", &is_highlighted).await;
-        session.click(&format!("{LAB} [data-do='ring-fail']")).await;
-        wait_for_text(&session, ".ring-said", "n6 fails: 29.2% of the ring moves, all from n6 to n5").await;
-        wait_for_text(&session, "[data-do='ring-fail']", "Recover").await;
-        session.click(&format!("{LAB} [data-do='ring-fail']")).await;
-        wait_for_text(&session, ".ring-said", "n6 recovers").await;
+        session.click(&format!("{LAB} [data-command='ring-fail']")).await;
+        wait_for_text(&session, ".ring-status", "n6 fails: 29.2% of the ring moves, all from n6 to n5").await;
+        wait_for_text(&session, "[data-command='ring-fail']", "Recover").await;
+        session.click(&format!("{LAB} [data-command='ring-fail']")).await;
+        wait_for_text(&session, ".ring-status", "n6 recovers").await;
     });
 }
 
@@ -105,21 +112,23 @@ fn nodes_can_be_added_failed_and_removed_by_keyboard() {
         open(&session, "scenario=join;do=").await;
         let focus =
             |selector: &str| format!("document.querySelector(\"{LAB} {selector}\").focus()");
-        session.execute(&focus("[data-do='ring-add']")).await;
+        session.execute(&focus("[data-command='ring-add']")).await;
         session.press_key(Key::Enter).await;
-        wait_for_text(&session, ".ring-said", "n11 joins").await;
+        wait_for_text(&session, ".ring-status", "n11 joins").await;
         session.execute(&focus("[data-set='ring-node']")).await;
         // Typing in a select element jumps to the option with that prefix.
         session.press("n3").await;
         let is_selected =
             format!("document.querySelector(\"{LAB} [data-set='ring-node']\").value === '3'");
         session.wait_until("n3 is selected", &is_selected).await;
-        session.execute(&focus("[data-do='ring-fail']")).await;
+        session.execute(&focus("[data-command='ring-fail']")).await;
         session.press_key(Key::Enter).await;
-        wait_for_text(&session, ".ring-said", "n3 fails").await;
-        session.execute(&focus("[data-do='ring-remove']")).await;
+        wait_for_text(&session, ".ring-status", "n3 fails").await;
+        session
+            .execute(&focus("[data-command='ring-remove']"))
+            .await;
         session.press_key(Key::Enter).await;
-        wait_for_text(&session, ".ring-said", "n3 leaves: nothing moves").await;
+        wait_for_text(&session, ".ring-status", "n3 leaves: nothing moves").await;
     });
 }
 
@@ -128,7 +137,7 @@ fn stepping_back_restores_ring() {
     browser().run_test(|session| async move {
         open(&session, "scenario=join").await;
         wait_for_text(&session, ".ring-count", "11 nodes").await;
-        session.click(&format!("{LAB} [data-do='back']")).await;
+        session.click(&format!("{LAB} [data-command='back']")).await;
         wait_for_text(&session, ".ring-count", "10 nodes").await;
         let unmoved = format!("!document.querySelector('{LAB} .ring-share')");
         session
@@ -149,7 +158,9 @@ fn stays_responsive_while_counting_million_keys() {
             let timing = format!(
                 "document.querySelector('{LAB} tr[data-scheme] td:last-child').textContent"
             );
-            session.click(&format!("{LAB} [data-do='ring-time']")).await;
+            session
+                .click(&format!("{LAB} [data-command='ring-time']"))
+                .await;
             session
                 .wait_until(
                     "the timing result appears",
@@ -168,10 +179,10 @@ fn stays_responsive_while_counting_million_keys() {
             session
                 .set(&format!("{LAB} [data-set='ring-key']"), "77")
                 .await;
-            wait_for_text(&session, ".ring-key-words", "Key 77 hashes to").await;
+            wait_for_text(&session, ".ring-key-description", "Key 77 hashes to").await;
             wait_for_text(&session, ".ring-progress", "Counted 1,000,000 keys").await;
             select_visualization(&session, "loads").await;
-            wait_for_text(&session, ".panel-words", "times the mean of 90,909").await;
+            wait_for_text(&session, ".panel-text", "times the mean of 90,909").await;
             let long_tasks = session.eval("window.longTasks").await;
             eprintln!("tasks over 50 ms while counting a million keys: {long_tasks}");
         });
@@ -182,11 +193,11 @@ fn empty_ring_reports_no_serving_nodes() {
     browser().run_test(|session| async move {
         open(&session, "scenario=join;nodes=1;do=1s:remove:n1").await;
         wait_for_text(&session, ".ring-count", "none serving").await;
-        wait_for_text(&session, ".ring-said", "no nodes are left").await;
+        wait_for_text(&session, ".ring-status", "no nodes are left").await;
         select_visualization(&session, "schemes").await;
         wait_until_counted(&session).await;
         select_visualization(&session, "loads").await;
-        wait_for_text(&session, ".panel-words", "No node is serving keys").await;
+        wait_for_text(&session, ".panel-text", "No node is serving keys").await;
     });
 }
 
@@ -198,7 +209,7 @@ fn fits_mobile_viewport() {
         // The panel and visualization tabs are in scrolling rows.
         let outside = format!(
             "[...document.querySelectorAll('{LAB} :is(button, input, select, summary, svg:not(.icon))')]
-                .filter(e => e.checkVisibility() && !e.closest('.lab-log, .lab-pictures, .lab-side > details > summary'))
+                .filter(e => e.checkVisibility() && !e.closest('.lab-log, .lab-view-tabs, .lab-side > details > summary'))
                 .map(e => [e, e.getBoundingClientRect()])
                 .filter(([e, r]) => r.left < 0 || r.right > innerWidth + 0.5 || r.height < 16)
                 .map(([e, r]) => `${{e.outerHTML.slice(0, 80)}}: ${{Math.round(r.left)}} to ${{Math.round(r.right)}}, ${{Math.round(r.height)}} high`)"

@@ -12,7 +12,7 @@ fn arrow_home_and_end_keys_seek() {
         lab.send_special_key(Key::Home).await;
         lab.wait_until(
             "Home seeks to the start",
-            "lab.querySelector('.scrub').value === '0'",
+            "lab.querySelector('.scrubber').value === '0'",
         )
         .await;
         let start = lab.clock().await;
@@ -31,19 +31,19 @@ fn arrow_home_and_end_keys_seek() {
         lab.send_special_key(Key::Right).await;
         lab.wait_until(
             "the run steps forward again",
-            &format!("Number(lab.querySelector('.scrub').value) > {first}"),
+            &format!("Number(lab.querySelector('.scrubber').value) > {first}"),
         )
         .await;
         lab.send_special_key(Key::Left).await;
         lab.wait_until(
             "the left arrow steps back",
-            &format!("lab.querySelector('.scrub').value === '{first}'"),
+            &format!("lab.querySelector('.scrubber').value === '{first}'"),
         )
         .await;
         lab.send_special_key(Key::End).await;
         lab.wait_until(
             "End seeks to the end",
-            "lab.querySelector('.scrub').value === lab.querySelector('.scrub').max",
+            "lab.querySelector('.scrubber').value === lab.querySelector('.scrubber').max",
         )
         .await;
     });
@@ -58,13 +58,13 @@ fn space_toggles_playback_without_scrolling() {
         lab.send_key(" ").await;
         lab.wait_until(
             "playback starts",
-            "lab.querySelector('[data-do=play]').ariaLabel === 'Pause'",
+            "lab.querySelector('[data-command=play]').ariaLabel === 'Pause'",
         )
         .await;
         lab.send_key(" ").await;
         lab.wait_until(
             "playback pauses",
-            "lab.querySelector('[data-do=play]').ariaLabel === 'Play'",
+            "lab.querySelector('[data-command=play]').ariaLabel === 'Play'",
         )
         .await;
         lab.session
@@ -143,19 +143,19 @@ fn shortcuts_work_without_focusing_lab() {
         lab.session.press_key(Key::Left).await;
         lab.wait_until(
             "the left arrow steps back",
-            &format!("Number(lab.querySelector('.scrub').value) < {before}"),
+            &format!("Number(lab.querySelector('.scrubber').value) < {before}"),
         )
         .await;
         lab.session.press(" ").await;
         lab.wait_until(
             "the space bar starts playback",
-            "lab.querySelector('[data-do=play]').ariaLabel === 'Pause'",
+            "lab.querySelector('[data-command=play]').ariaLabel === 'Pause'",
         )
         .await;
         lab.session.press("?").await;
         lab.wait_until(
             "the shortcut list opens",
-            "lab.querySelector('.lab-keys').open",
+            "lab.querySelector('.lab-shortcuts').open",
         )
         .await;
     });

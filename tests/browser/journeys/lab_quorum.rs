@@ -108,10 +108,10 @@ fn seven_replicas_fit_mobile_viewport() {
 fn write_action_starts_playback() {
     browser().run_test(|session| async move {
         open(&session, "scenario=majority").await;
-        session.click(&format!("{LAB} [data-do='end']")).await;
-        let time = "Number(lab.querySelector('.scrub').value)";
+        session.click(&format!("{LAB} [data-command='end']")).await;
+        let time = "Number(lab.querySelector('.scrubber').value)";
         let before = session.eval(&with_lab(time)).await.as_u64().unwrap();
-        session.click(&format!("{LAB} [data-act='write']")).await;
+        session.click(&format!("{LAB} [data-action='write']")).await;
         let advanced = format!("{time} > {before} + 100");
         session.wait_until("playback advances", &with_lab(&advanced)).await;
         let is_acknowledged =
@@ -127,8 +127,8 @@ fn autoplay_link_stops_at_target_time() {
     browser().run_test(|session| async move {
         session.set_viewport_width(360).await;
         lab::open_run(&session, "quorum", "scenario=majority;at=4ms;watch=until").await;
-        let stopped_at_target = "lab.querySelector('[data-do=play]').ariaLabel === 'Play'
-            && lab.querySelector('.scrub').value === '4000'";
+        let stopped_at_target = "lab.querySelector('[data-command=play]').ariaLabel === 'Play'
+            && lab.querySelector('.scrubber').value === '4000'";
         session
             .wait_until(
                 "playback stops at the target time",
@@ -154,17 +154,17 @@ fn quorum_change_is_shown_and_can_be_undone() {
         session.click(&format!("{LAB} [data-nudge=more]")).await;
         let w_is = |w: u8| {
             with_lab(&format!(
-                "lab.querySelector('.lab-knobs output').textContent === '{w}'"
+                "lab.querySelector('.lab-key-controls output').textContent === '{w}'"
             ))
         };
         session
             .wait_until("the readout shows the new value", &w_is(2))
             .await;
-        session.click(&format!("{LAB} [data-do=take-back]")).await;
+        session.click(&format!("{LAB} [data-command=undo]")).await;
         session
             .wait_until("the previous value is restored", &w_is(1))
             .await;
-        let undo_disabled = "lab.querySelector('[data-do=take-back]').disabled";
+        let undo_disabled = "lab.querySelector('[data-command=undo]').disabled";
         session
             .expect("undo is disabled", &with_lab(undo_disabled))
             .await;

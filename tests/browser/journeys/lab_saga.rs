@@ -25,7 +25,7 @@ async fn open(session: &Session, scenario: &str) {
 /// `C1 pending`.
 async fn step_states(session: &Session) -> Vec<String> {
     let expression = "[...lab.querySelector('.saga-flow').querySelectorAll('.saga-mark')]
-        .map(e => `${e.querySelector('strong').textContent} ${e.querySelector('.saga-word').textContent}`)";
+        .map(e => `${e.querySelector('strong').textContent} ${e.querySelector('.saga-status').textContent}`)";
     session.eval_strings(&with_lab(expression)).await
 }
 
@@ -53,17 +53,17 @@ fn failed_step_compensates_in_reverse_order() {
         session
             .wait_until(
                 "the run is at its start",
-                &with_lab("lab.querySelector('.scrub').value === '0'"),
+                &with_lab("lab.querySelector('.scrubber').value === '0'"),
             )
             .await;
         let mut completed: Vec<String> = Vec::new();
-        let at_end = with_lab("lab.querySelector('.scrub').value === lab.querySelector('.scrub').max");
+        let at_end = with_lab("lab.querySelector('.scrubber').value === lab.querySelector('.scrubber').max");
         while session.eval(&at_end).await != serde_json::json!(true) {
             let before = session
-                .eval_string(&with_lab("lab.querySelector('.scrub').value"))
+                .eval_string(&with_lab("lab.querySelector('.scrubber').value"))
                 .await;
             session.press_key(Key::Right).await;
-            let moved = format!("lab.querySelector('.scrub').value !== '{before}'");
+            let moved = format!("lab.querySelector('.scrubber').value !== '{before}'");
             session.wait_until("the run steps forward", &with_lab(&moved)).await;
             for state in step_states(&session).await {
                 if state.starts_with('C') && state.ends_with("done") && !completed.contains(&state) {
@@ -92,14 +92,14 @@ fn idempotency_keys_prevent_double_refund() {
     browser().run_test(|session| async move {
         open(&session, "double-refund").await;
         let is_unbalanced =
-            with_lab("lab.querySelector('.saga-holding.broken')?.textContent.includes('−€80')");
+            with_lab("lab.querySelector('.saga-account.broken')?.textContent.includes('−€80')");
         session
             .wait_until("the payment balance is negative", &is_unbalanced)
             .await;
         session
             .set(&format!("{LAB} [data-parameter=keys]"), "")
             .await;
-        let is_balanced = with_lab("!lab.querySelector('.saga-holding.broken')");
+        let is_balanced = with_lab("!lab.querySelector('.saga-account.broken')");
         session
             .wait_until("the ledger balances with idempotency keys on", &is_balanced)
             .await;
@@ -161,7 +161,7 @@ fn timeline_shows_failed_step_on_mobile() {
         open(&session, "not-shipped").await;
         lab::select_visualization(&session, "saga", "whole-run").await;
         let inside = "((mark, stage) => mark.top > stage.top && mark.bottom < stage.bottom)
-            (...['.event-setback', '.lab-stage'].map(e => lab.querySelector(e).getBoundingClientRect()))";
+            (...['.event-failure', '.lab-stage'].map(e => lab.querySelector(e).getBoundingClientRect()))";
         session
             .wait_until("the rejected step is visible", &with_lab(inside))
             .await;
@@ -180,7 +180,7 @@ fn tab_row_stays_compact_for_every_visualization() {
         open(&session, "no-car").await;
         for visualization in lab::visualization_names(&session, "saga").await {
             lab::select_visualization(&session, "saga", &visualization).await;
-            let is_compact = with_lab("lab.querySelector('.lab-pictures').offsetHeight < 50");
+            let is_compact = with_lab("lab.querySelector('.lab-view-tabs').offsetHeight < 50");
             session
                 .expect(
                     &format!("the tab row stays compact for {visualization}"),

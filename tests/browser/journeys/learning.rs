@@ -25,14 +25,14 @@ async fn open_with_chapter_read(session: &Session, page: &str) {
 
 /// Returns an expression for whether `count` cards remain.
 fn cards_remaining(count: usize) -> String {
-    format!("document.querySelector('.review-left span')?.textContent === '{count} to go'")
+    format!("document.querySelector('.review-remaining span')?.textContent === '{count} to go'")
 }
 
 #[test]
 fn empty_review_links_to_chapter() {
     browser().run_test(|session| async move {
         session.open(REVIEW).await;
-        let has_link = "document.querySelector('.review-offer a')?.getAttribute('href') === './'";
+        let has_link = "document.querySelector('.review-start a')?.getAttribute('href') === './'";
         session
             .wait_until("the link to the chapters appears", has_link)
             .await;
@@ -43,12 +43,12 @@ fn empty_review_links_to_chapter() {
 fn review_works_by_keyboard_and_persists() {
     browser().run_test(|session| async move {
         open_with_chapter_read(&session, REVIEW).await;
-        session.click("[data-do=begin]").await;
+        session.click("[data-command=begin]").await;
         let has_focus = format!("{CARD} !== null && document.activeElement === {CARD}");
         session
             .wait_until("the first card has focus", &has_focus)
             .await;
-        let count = "parseInt(document.querySelector('.review-left span').textContent)";
+        let count = "parseInt(document.querySelector('.review-remaining span').textContent)";
         let count = usize::try_from(session.eval(count).await.as_u64().unwrap()).unwrap();
         // A chapter's first card is a term.
         session.press_key(Key::Enter).await;
@@ -63,7 +63,7 @@ fn review_works_by_keyboard_and_persists() {
             .wait_until("the next card appears", &cards_remaining(count - 1))
             .await;
         wait_until_stored(&session, "\"cards\":{\"term/").await;
-        session.click("[data-do=end]").await;
+        session.click("[data-command=end]").await;
         let has_retained_card =
             "document.querySelectorAll('.review-counts dd')[1]?.textContent === '1'";
         session
@@ -94,7 +94,7 @@ fn card_missed_three_times_links_to_source() {
             .wait_until("the home page shows the card as due", due)
             .await;
         session.open(REVIEW).await;
-        session.click("[data-do=begin]").await;
+        session.click("[data-command=begin]").await;
         let has_link = format!(
             "document.querySelector('.review-again a')?.getAttribute('href') === {}",
             json!(format!("chapter/{}/#{}", chapter_slug(), entry.id))
@@ -118,8 +118,8 @@ fn missed_run_card_returns_with_new_run() {
         store_progress(&session, &document.to_text()).await;
         let (_, wrong) = question_with_wrong_answer(run, document.seed_for(&name));
         session.open(REVIEW).await;
-        session.click("[data-do=begin]").await;
-        let narration = "document.querySelector('.live-told')?.innerText";
+        session.click("[data-command=begin]").await;
+        let narration = "document.querySelector('.inline-lab-summary')?.innerText";
         let is_narrated = format!("({narration} ?? '').includes('writes x = 1')");
         session
             .wait_until("the run is narrated", &is_narrated)
@@ -133,7 +133,7 @@ fn missed_run_card_returns_with_new_run() {
         session
             .wait_until("the rest of the run is narrated", &continued)
             .await;
-        session.click("[data-do=next]").await;
+        session.click("[data-command=next]").await;
         let is_new_run = format!(
             "{is_narrated} && !{narration}.includes('receives') && {narration} !== {}",
             json!(before)
@@ -172,7 +172,7 @@ fn wrong_answer_shows_mistake_and_run() {
         store_progress(&session, &document.to_text()).await;
         let (instance, wrong) = question_with_wrong_answer(run, document.seed_for(&name));
         session.open(REVIEW).await;
-        session.click("[data-do=begin]").await;
+        session.click("[data-command=begin]").await;
         let question = format!(
             "document.querySelector('.review-card legend')?.textContent === {}",
             json!(instance.prompt)
@@ -206,7 +206,7 @@ fn missed_quiz_item_is_added_to_review() {
 fn interview_runs_and_ends_with_summary() {
     browser().run_test(|session| async move {
         session.open("/interview/").await;
-        session.click(".interview-wish [data-do=begin]").await;
+        session.click(".interview-setup [data-command=begin]").await;
         session
             .wait_until(
                 "the timer starts",
@@ -216,14 +216,16 @@ fn interview_runs_and_ends_with_summary() {
         session
             .set(".interview-notes textarea", "Ask another replica.")
             .await;
-        session.click(".interview-question [data-do=show]").await;
+        session
+            .click(".interview-question [data-command=show]")
+            .await;
         session
             .wait_until(
                 "the answer appears",
                 "document.querySelector('.interview-question .answer')",
             )
             .await;
-        session.click("[data-do=missed]").await;
+        session.click("[data-command=missed]").await;
         let second = "document.querySelector('.interview-time span').textContent === 'Question 2'";
         session
             .wait_until("the next question is asked", second)
@@ -231,7 +233,7 @@ fn interview_runs_and_ends_with_summary() {
         let empty = "document.querySelector('.interview-notes textarea').value === ''";
         session.expect("the answer field is cleared", empty).await;
         wait_until_stored(&session, "\"question/").await;
-        session.click("[data-do=end]").await;
+        session.click("[data-command=end]").await;
         let outcome = "document.querySelectorAll('.interview-outcome ol > li').length === 1 \
              && document.querySelector('.interview-outcome ul a[href^=\"chapter/\"]') !== null";
         session
@@ -253,14 +255,14 @@ fn interview_defaults_to_chapters_covered_by_plan() {
             Document::default().set_goal(&session.eval_string(day).await, "foundation", now);
         store_progress(&session, &document.to_text()).await;
         session.open("/interview/").await;
-        let is_selected = "document.querySelector('.interview-wish [name=chapters]').checked";
+        let is_selected = "document.querySelector('.interview-setup [name=chapters]').checked";
         session
             .wait_until("questions are limited to the plan's chapters", is_selected)
             .await;
         session
-            .click(".interview-wish [name=chapters]:not(:checked)")
+            .click(".interview-setup [name=chapters]:not(:checked)")
             .await;
-        let is_unrestricted = "!document.querySelector('.interview-wish [name=chapters]').checked";
+        let is_unrestricted = "!document.querySelector('.interview-setup [name=chapters]').checked";
         session
             .wait_until("the chapter limit is removed", is_unrestricted)
             .await;
@@ -286,7 +288,7 @@ fn plan_schedules_chapters_without_layout_shift() {
         session.reload().await;
         let has_summary = "document.querySelector('.plan > summary').textContent.startsWith('Today: ')";
         session.wait_until("the plan is restored after reload", has_summary).await;
-        let today = "document.querySelector('.return a')?.getAttribute('href')
+        let today = "document.querySelector('.resume a')?.getAttribute('href')
             === document.querySelector('.plan-week a').getAttribute('href')";
         session
             .wait_until("today's chapter is linked", today)
@@ -304,7 +306,7 @@ fn pages_show_notice_without_javascript() {
         .run_test(|session| async move {
             for page in [REVIEW, "/interview/", "/group/"] {
                 session.open(page).await;
-                let has_notice = "document.querySelector('.without-program').checkVisibility()";
+                let has_notice = "document.querySelector('.wasm-fallback').checkVisibility()";
                 session
                     .expect("the JavaScript notice is shown", has_notice)
                     .await;

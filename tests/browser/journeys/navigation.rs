@@ -265,7 +265,7 @@ fn back_between_pages_of_same_kind_restores_content() {
     browser().run_test(|session| async move {
         let has_content = "document.querySelector('main').textContent.length > 2000";
         for (page, other_link) in [
-            (site::chapter_path(), ".neighbours .after a"),
+            (site::chapter_path(), ".chapter-nav .after a"),
             ("/formulas/".to_owned(), ".site-nav a[href='reading/']"),
         ] {
             session.open(&page).await;

@@ -140,7 +140,7 @@ fn shows_notice_without_javascript() {
         for page in [site::chapter_path(), lab::page(NAME)] {
         session.open(&page).await;
         session.expect("the page mentions JavaScript", "/JavaScript/.test(document.body.innerText)").await;
-        let dead_controls = "[...document.querySelectorAll('.needs-program')].filter(e => e.checkVisibility({ visibilityProperty: true })).map(e => e.outerHTML.slice(0, 120))";
+        let dead_controls = "[...document.querySelectorAll('.needs-wasm')].filter(e => e.checkVisibility({ visibilityProperty: true })).map(e => e.outerHTML.slice(0, 120))";
         let dead_controls = session.eval_strings(dead_controls).await;
         assert!(dead_controls.is_empty(), "visible controls that require JavaScript: {dead_controls:#?}");
         }

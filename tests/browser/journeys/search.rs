@@ -9,8 +9,8 @@ use crate::support::site;
 
 const IS_OPEN: &str = "document.querySelector('dialog.search').open";
 const FIELD_HAS_FOCUS: &str =
-    "document.activeElement === document.querySelector('.search-line input')";
-const STATUS: &str = "document.querySelector('.search-state [role=status]').textContent";
+    "document.activeElement === document.querySelector('.search-bar input')";
+const STATUS: &str = "document.querySelector('.search-status [role=status]').textContent";
 
 /// A script that makes the first request for the search data fail, along with its automatic retry.
 /// Workers do their own fetching, so it starts the worker with a patched `fetch`.
@@ -59,7 +59,8 @@ async fn wait_for_status(session: &Session, prefix: &str) {
 }
 
 /// An expression for the highlighted words on the page.
-const HIGHLIGHTS: &str = "[...(CSS.highlights.get('sought') ?? [])].map(range => range.toString())";
+const HIGHLIGHTS: &str =
+    "[...(CSS.highlights.get('search-match') ?? [])].map(range => range.toString())";
 
 #[test]
 fn shortcut_opens_search_and_escape_restores_focus() {
@@ -98,7 +99,7 @@ fn button_opens_search_and_regains_focus() {
         session
             .wait_until("the field has focus", FIELD_HAS_FOCUS)
             .await;
-        session.click(".search-line button").await;
+        session.click(".search-bar button").await;
         session
             .wait_until(
                 "the button has focus",
@@ -119,7 +120,7 @@ fn shortcut_is_ignored_in_fields_and_can_be_disabled() {
             .await;
         // Use the keyboard, because the dialog grows as results arrive and a click could miss.
         session
-            .execute("document.querySelector('.search-keys input').focus()")
+            .execute("document.querySelector('.search-shortcuts input').focus()")
             .await;
         session.press(" ").await;
         session
@@ -200,9 +201,9 @@ fn keyboard_opens_result_with_highlights() {
                 "(place => document.activeElement === place && place.getBoundingClientRect().top > -innerHeight)(document.getElementById(location.hash.slice(1)))",
             )
             .await;
-        let in_view = "[...CSS.highlights.get('sought')].some(range => { const r = range.getBoundingClientRect(); return r.top >= 0 && r.bottom <= innerHeight; })";
+        let in_view = "[...CSS.highlights.get('search-match')].some(range => { const r = range.getBoundingClientRect(); return r.top >= 0 && r.bottom <= innerHeight; })";
         session.wait_until("a highlight is in view", in_view).await;
-        let decoration = "getComputedStyle(document.querySelector('main p'), '::highlight(sought)').textDecorationLine";
+        let decoration = "getComputedStyle(document.querySelector('main p'), '::highlight(search-match)').textDecorationLine";
         assert_eq!(session.eval_string(decoration).await, "underline");
         session.expect("no full page load occurred", "window.sameDocument === true").await;
         session.press_key(Key::Escape).await;
@@ -217,7 +218,7 @@ const SLOW_WORKER: &str = "
         setTimeout(() => post.apply(this, message), 300);
     };";
 
-const SELECT_ALL: &str = "document.querySelector('.search-line input').select()";
+const SELECT_ALL: &str = "document.querySelector('.search-bar input').select()";
 
 #[test]
 fn enter_opens_result_for_latest_query() {
@@ -320,7 +321,7 @@ fn query_is_treated_as_plain_text() {
         session
             .wait_until("the search completes", &format!("!{STATUS}.includes('Loading') && {STATUS} !== ''"))
             .await;
-        session.execute("const f = document.querySelector('.search-line input'); f.value = ''; f.dispatchEvent(new Event('input', { bubbles: true }))").await;
+        session.execute("const f = document.querySelector('.search-bar input'); f.value = ''; f.dispatchEvent(new Event('input', { bubbles: true }))").await;
         session.press("<b>zqzqzqzq</b>hippopotamus").await;
         session.wait_for_paint().await;
         session.press(" zqzqzqzqzq").await;
@@ -359,7 +360,7 @@ fn failed_data_load_can_be_retried() {
             session.open("/").await;
             search_for(&session, "quorum").await;
             wait_for_status(&session, "Couldn’t load search.").await;
-            session.click(".search-state button").await;
+            session.click(".search-status button").await;
             session
                 .expect("focus returns to the field", FIELD_HAS_FOCUS)
                 .await;
@@ -383,7 +384,7 @@ fn reports_load_failure() {
             session
                 .expect(
                     "a retry button is shown",
-                    "document.querySelector('.search-state button')",
+                    "document.querySelector('.search-status button')",
                 )
                 .await;
         });
@@ -414,7 +415,7 @@ fn fits_mobile_viewport() {
         session.press("quorum staleness").await;
         wait_for_results(&session).await;
         session
-            .expect("nothing is clipped", "[...document.querySelectorAll('.search-hit, .search-line *')].every(e => e.getBoundingClientRect().right <= innerWidth)")
+            .expect("nothing is clipped", "[...document.querySelectorAll('.search-hit, .search-bar *')].every(e => e.getBoundingClientRect().right <= innerWidth)")
             .await;
     });
 }

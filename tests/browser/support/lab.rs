@@ -37,7 +37,7 @@ pub async fn select_visualization(session: &Session, lab: &str, visualization: &
         .click(&format!("#lab-{lab} [data-choose='{visualization}']"))
         .await;
     let is_rendered = format!(
-        "(frame => !frame.hidden && frame.childElementCount > 0)(document.querySelector(\"#lab-{lab} [data-picture='{visualization}']\"))"
+        "(frame => !frame.hidden && frame.childElementCount > 0)(document.querySelector(\"#lab-{lab} [data-view='{visualization}']\"))"
     );
     session
         .wait_until(
@@ -63,9 +63,10 @@ pub async fn expect_labs_interactive(session: &Session, page: &str) {
     let labs = "[...document.querySelectorAll('.workbench')].map(lab => lab.id)";
     for lab in session.eval_strings(labs).await {
         let query = |selector: &str| format!("document.querySelector('#{lab} {selector}')");
-        let press = |button: &str| format!("{}.click();", query(&format!("[data-do={button}]")));
+        let press =
+            |button: &str| format!("{}.click();", query(&format!("[data-command={button}]")));
         session.execute(&press("start")).await;
-        let at_start = format!("{}.value === '0'", query(".scrub"));
+        let at_start = format!("{}.value === '0'", query(".scrubber"));
         session
             .wait_until(&format!("{lab} on {page} is at its start"), &at_start)
             .await;
@@ -77,8 +78,7 @@ pub async fn expect_labs_interactive(session: &Session, page: &str) {
             .wait_until(&format!("the clock of {lab} advances on {page}"), &changed)
             .await;
     }
-    let sliders =
-        "[...document.querySelectorAll('.live input[data-parameter][type=range]')].map(e => e.id)";
+    let sliders = "[...document.querySelectorAll('.inline-lab input[data-parameter][type=range]')].map(e => e.id)";
     for id in session.eval_strings(sliders).await {
         let readout = format!("document.querySelector(\"output[for='{id}']\").textContent");
         let before = session.eval_string(&readout).await;
@@ -144,7 +144,7 @@ impl Lab {
     /// Waits until the lab is fully hydrated and `expression` is true, with `lab` bound to its
     /// element. Before hydration finishes, only some parts may show a linked run.
     pub async fn wait_until(&self, description: &str, expression: &str) {
-        let ready = format!("lab.closest('.lab-place[data-ready]') && ({expression})");
+        let ready = format!("lab.closest('.lab-mount[data-ready]') && ({expression})");
         self.session
             .wait_until(description, &Self::with_lab(&ready))
             .await;
@@ -160,7 +160,7 @@ impl Lab {
     /// Clicks a button, such as `play`, `step`, or `reset`.
     pub async fn press(&self, button: &str) {
         self.session
-            .click(&format!("{LAB} [data-do='{button}']"))
+            .click(&format!("{LAB} [data-command='{button}']"))
             .await;
     }
 
@@ -195,18 +195,18 @@ impl Lab {
     /// Moves the scrubber to a time in microseconds.
     pub async fn scrub(&self, micros: u64) {
         self.session
-            .set(&format!("{LAB} .scrub"), &micros.to_string())
+            .set(&format!("{LAB} .scrubber"), &micros.to_string())
             .await;
     }
 
     /// Issues a write on `node` at the current time.
     pub async fn write_on(&self, node: u8) {
-        let form = format!("{LAB} form:has([data-act='write'])");
+        let form = format!("{LAB} form:has([data-action='write'])");
         self.session
             .set(&format!("{form} > select"), &node.to_string())
             .await;
         self.session
-            .click(&format!("{form} [data-act='write']"))
+            .click(&format!("{form} [data-action='write']"))
             .await;
     }
 
@@ -218,7 +218,9 @@ impl Lab {
 
     /// Returns the scrubber's position in microseconds.
     pub async fn time_micros(&self) -> u64 {
-        let text = self.eval_string("lab.querySelector('.scrub').value").await;
+        let text = self
+            .eval_string("lab.querySelector('.scrubber').value")
+            .await;
         text.parse().unwrap()
     }
 
@@ -233,7 +235,7 @@ impl Lab {
 
     /// Returns the text of the live region.
     pub async fn announcement(&self) -> String {
-        self.eval_string("lab.querySelector('.lab-said[role=status]').textContent")
+        self.eval_string("lab.querySelector('.lab-announcement[role=status]').textContent")
             .await
     }
 
@@ -269,7 +271,7 @@ impl Lab {
     pub async fn snapshot(&self) -> serde_json::Value {
         let expression = "({
             clock: lab.querySelector('.lab-clock').textContent,
-            scrub: [lab.querySelector('.scrub').value, lab.querySelector('.scrub').max],
+            scrub: [lab.querySelector('.scrubber').value, lab.querySelector('.scrubber').max],
             log: [...lab.querySelectorAll('.lab-log > li')].map(e => [e.textContent, e.getAttribute('aria-current')]),
             parameters: [...lab.querySelectorAll('[data-parameter]')]
                 .map(e => [e.dataset.parameter, e.type === 'checkbox' ? e.checked : e.value]),

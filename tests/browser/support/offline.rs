@@ -5,7 +5,7 @@ use serde_json::json;
 use crate::support::session::{Session, SessionBuilder, browser};
 
 /// The button that starts, cancels, and resumes the download.
-pub const DOWNLOAD: &str = ".offline-controls:not([hidden]) [data-do=download]";
+pub const DOWNLOAD: &str = ".offline-controls:not([hidden]) [data-command=download]";
 
 /// Configures a browser with service workers. Console messages are allowed because failed requests
 /// log errors.

@@ -247,11 +247,11 @@ impl Session {
         self.wait_for_hydration().await;
         self.execute(FORCE_LAYOUT).await;
         self.execute(
-            "document.querySelectorAll('.lab-place:not([data-ready])')
+            "document.querySelectorAll('.lab-mount:not([data-ready])')
                 .forEach(lab => lab.dispatchEvent(new Event('focusin', { bubbles: true })))",
         )
         .await;
-        let ready = "!document.querySelector('.lab-place:not([data-ready])')";
+        let ready = "!document.querySelector('.lab-mount:not([data-ready])')";
         self.wait_until("every lab is interactive", ready).await;
     }
 
@@ -525,7 +525,7 @@ impl Session {
         self.wait_until(
             "all expanded panels are rendered",
             &format!(
-                "{details}.every(fold => fold.childElementCount > 1 || !fold.closest('.lab-place[data-ready]'))"
+                "{details}.every(fold => fold.childElementCount > 1 || !fold.closest('.lab-mount[data-ready]'))"
             ),
         )
         .await;

@@ -12,7 +12,7 @@ pub async fn use_every_bundle(session: &Session) {
     let lab = Lab::open(session.clone()).await;
     expect_styled(session).await;
     lab::expect_labs_interactive(session, "the workbench").await;
-    lab.expand("many-runs").await;
+    lab.expand("batch-panel").await;
     lab.press("start-runs").await;
     lab.wait_until(
         "the batch finishes",

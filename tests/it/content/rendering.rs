@@ -166,7 +166,7 @@ fn labels_citations() {
         "Really[^lamport1978].",
         "<sup class=\"cite\"><a href=\"chapter/words/#source-lamport1978\" \
          id=\"cite-lamport1978\" aria-label=\"source 2: Leslie Lamport, 1978\" \
-         data-by=\"2 · Leslie Lamport, 1978\" data-title=\"",
+         data-author=\"2 · Leslie Lamport, 1978\" data-title=\"",
     );
     check("Again[^ntp].", "id=\"cite-ntp-2\"");
 }

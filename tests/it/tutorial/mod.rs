@@ -92,7 +92,7 @@ fn renders_without_a_browser() {
         view! { <Router>{lab()}</Router> }.to_html()
     });
     for expected in [
-        "class=\"stage\"",
+        "class=\"node-diagram\"",
         "m3 ping, attempt 2 from n1 to n2, arrives at 25 ms (in 9 ms)",
         "n2: 1 ×",
     ] {

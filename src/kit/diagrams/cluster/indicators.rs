@@ -60,7 +60,7 @@ pub fn NodeIndicators(
     let vote_marks = move || {
         view! {
             <path class="vote-yes" d=vote_path(Some(true), DOT) />
-            <path class="vote-open" d=vote_path(None, DOT) />
+            <path class="vote-pending" d=vote_path(None, DOT) />
             <path class="vote-no" d=vote_path(Some(false), CROSS) />
         }
     };

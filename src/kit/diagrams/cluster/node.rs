@@ -180,9 +180,9 @@ fn node_class(view: &NodeView, active: bool, restarted: bool, selected: bool) ->
         (view.status == Status::Paused, " is-paused"),
         (view.status == Status::Crashed, " is-down"),
         (view.role.is_some(), " is-leading"),
-        (active, " is-touched"),
+        (active, " is-active"),
         (restarted, " is-fresh"),
-        (selected, " is-picked"),
+        (selected, " is-selected"),
     ];
     for (_, name) in modifiers.iter().filter(|(applies, _)| *applies) {
         class.push_str(name);
@@ -206,7 +206,7 @@ fn box_shapes(square: NodeBox) -> impl IntoView {
     );
     let pause = format!("translate({w:.1} {:.1})", -h);
     svg! {
-        {rect(square, "node-touch", 8.0)}
+        {rect(square, "node-hit-area", 8.0)}
         {rect(square, "node-fresh", 5.0)}
         {rect(square, "node-box", 0.0)}
         {rect(square, "node-double", -4.0)}
@@ -264,7 +264,7 @@ mod tests {
         };
         assert_eq!(
             node_class(&view, true, false, false),
-            "node lane-2 is-down is-leading is-touched"
+            "node lane-2 is-down is-leading is-active"
         );
     }
 }

@@ -76,9 +76,9 @@ pub fn NodeDiagram(
     let nodes = move || (1..).take(names.with(Vec::len)).collect::<Vec<NodeId>>();
     view! {
         <figure class="panel">
-            <div class="stage-frame" node_ref=frame style:height=move || format!("{}px", size.get().1) style=("--shape", aspect_ratio(size))>
-                <svg translate="no" class="stage-ground" aria-hidden="true" viewBox=view_box(size)>
-                    <path class="way" d=move || signals.links.with(|links| layout.with(|layout| links_path(layout, links))) />
+            <div class="diagram-frame" node_ref=frame style:height=move || format!("{}px", size.get().1) style=("--shape", aspect_ratio(size))>
+                <svg translate="no" class="diagram-background" aria-hidden="true" viewBox=view_box(size)>
+                    <path class="network-link" d=move || signals.links.with(|links| layout.with(|layout| links_path(layout, links))) />
                     <g>{move || cuts.with(|cuts| cuts.iter().map(cut_view).collect_view())}</g>
                     <Losses playback signals layout />
                     <For each=nodes key=|node| *node let:node>
@@ -90,13 +90,13 @@ pub fn NodeDiagram(
                         <MessageMarker playback signals layout size message />
                     </For>
                 </Overlay>
-                <svg translate="no" class="stage" role="group" aria-label="Nodes and in-flight messages" viewBox=view_box(size)>
+                <svg translate="no" class="node-diagram" role="group" aria-label="Nodes and in-flight messages" viewBox=view_box(size)>
                     <For each=nodes key=|node| *node let:node>
                         <NodeButton playback signals layout node />
                     </For>
                 </svg>
             </div>
-            <p class="stage-parted">{move || partition_text.get()}</p>
+            <p class="partition-summary">{move || partition_text.get()}</p>
             {(!is_figure).then(|| view! { <InFlightList playback scene /> })}
         </figure>
     }
@@ -106,19 +106,19 @@ pub fn NodeDiagram(
 pub fn legend() -> AnyView {
     let mark = |class: &'static str| {
         view! {
-            <svg class="sign" viewBox="0 0 16 16" aria-hidden="true">
+            <svg class="legend-icon" viewBox="0 0 16 16" aria-hidden="true">
                 <rect class=class x="1" y="3" width="14" height="10" rx="5" />
             </svg>
         }
     };
     view! {
         <ul>
-            <li>{mark("sign-full")}" Filled: a request or one-way message."</li>
-            <li>{mark("sign-open")}" Hollow: a response."</li>
-            <li>{mark("sign-open is-dashed")}" Dashed: a duplicate."</li>
+            <li>{mark("legend-filled")}" Filled: a request or one-way message."</li>
+            <li>{mark("legend-hollow")}" Hollow: a response."</li>
+            <li>{mark("legend-hollow is-dashed")}" Dashed: a duplicate."</li>
             <li><b>"Halo"</b>" The node that handled the latest event."</li>
             <li><b>"↻2"</b>" Second attempt (a retry)."</li>
-            <li><b class="sign-lost">"✕"</b>" A lost message."</li>
+            <li><b class="legend-lost">"✕"</b>" A lost message."</li>
         </ul>
     }
     .into_any()
@@ -158,7 +158,7 @@ fn cut_view(cut: &Cut) -> impl IntoView + use<> {
     } = *cut;
     let link_line = way.map(|(from, to)| {
         let line = format!("M{:.1} {:.1}L{:.1} {:.1}", from.x, from.y, to.x, to.y);
-        svg! { <path class="cut-way" d=line /> }
+        svg! { <path class="cut-one-way" d=line /> }
     });
     let (x, y) = ((from.x + to.x) / 2.0, (from.y + to.y) / 2.0);
     let arrow = open.map(|angle| {
@@ -215,7 +215,7 @@ fn MessageMarker(
             marker_class(message)
         });
         let selected = if playback.selection.get() == on {
-            " is-picked"
+            " is-selected"
         } else {
             ""
         };
@@ -262,11 +262,11 @@ fn marker_text(message: &MessageView) -> String {
 
 fn marker_class(message: &MessageView) -> String {
     let kind = match (message.is_duplicate, message.label.reply) {
-        (true, _) => "letter-copy",
-        (false, true) => "letter-reply",
+        (true, _) => "packet-duplicate",
+        (false, true) => "packet-reply",
         (false, false) => "letter-request",
     };
-    format!("letter {kind} lane-{}", color_index(message.from))
+    format!("packet {kind} lane-{}", color_index(message.from))
 }
 
 fn translate(pose: MessagePose) -> String {
@@ -279,9 +279,9 @@ fn marker(text: &str, angle: f64, is_short: bool) -> impl IntoView + use<> {
     let count = u32::try_from(text.chars().count()).unwrap_or_default();
     // Short labels can use a larger font.
     let (class, half_char_width) = if is_short {
-        ("letter-text is-short", 3.9)
+        ("packet-text is-short", 3.9)
     } else {
-        ("letter-text", 3.3)
+        ("packet-text", 3.3)
     };
     let half = (f64::from(count) * half_char_width + 7.0).max(HALF_HEIGHT);
     let (sin, cos) = angle.to_radians().sin_cos();
@@ -292,9 +292,9 @@ fn marker(text: &str, angle: f64, is_short: bool) -> impl IntoView + use<> {
         sin * edge
     );
     svg! {
-        <rect class="letter-touch" x={format!("{:.1}", -half - 4.0)} y="-16" width={format!("{:.1}", 2.0 * half + 8.0)} height="32" />
-        <rect class="letter-mark" x={format!("{:.1}", -half)} y="-10" width={format!("{:.1}", 2.0 * half)} height="20" rx="10" />
-        <path class="letter-head" d="M0 -5L7 0L0 5Z" transform=head />
+        <rect class="packet-hit-area" x={format!("{:.1}", -half - 4.0)} y="-16" width={format!("{:.1}", 2.0 * half + 8.0)} height="32" />
+        <rect class="packet-mark" x={format!("{:.1}", -half)} y="-10" width={format!("{:.1}", 2.0 * half)} height="20" rx="10" />
+        <path class="packet-head" d="M0 -5L7 0L0 5Z" transform=head />
         <text class=class text-anchor="middle" y="4.5">{text.to_owned()}</text>
     }
 }
@@ -368,7 +368,7 @@ fn InFlightList(playback: Playback, scene: Memo<Shared<Scene>>) -> impl IntoView
         count => format!("{count} messages in flight:"),
     };
     view! {
-        <div class="on-their-way">
+        <div class="in-flight-list">
             <p>{title}</p>
             <ul>
                 <For each=listed key=message_key let:message>

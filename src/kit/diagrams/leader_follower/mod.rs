@@ -78,7 +78,7 @@ impl Drawing {
         {
             let (card, note, heading, text_class) = match page.shown.contains(index) {
                 true => (
-                    "followers-there",
+                    "followers-present",
                     "followers-note",
                     write.post.author.name,
                     "",

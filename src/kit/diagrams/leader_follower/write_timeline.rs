@@ -83,8 +83,8 @@ pub fn write_timeline<S: LeaderFollowerLab>(
             // If the write is never acknowledged, there is no next event to drag.
             <g display=move || window.get().1.is_none().then_some("none")>
                 <DragHandle playback parameter=delay label="Time after “saved”" drag_range at>
-                    <circle class="grip-mark" r="9" />
-                    <path class="grip-lines" d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
+                    <circle class="handle-mark" r="9" />
+                    <path class="handle-lines" d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
                 </DragHandle>
             </g>
         </SvgFigure>
@@ -191,9 +191,9 @@ fn draw_write(
         };
         drawing.centered_text("", (x(saved).min(296.0), 14.0), &text);
     }
-    drawing.shape("followers-way", messages);
-    drawing.shape("followers-has", received_bars);
-    drawing.shape("followers-shows", visible_bars);
+    drawing.shape("followers-path", messages);
+    drawing.shape("followers-applied", received_bars);
+    drawing.shape("followers-visible", visible_bars);
 }
 
 /// Draws the event after the write: a failure, or a reload and the server that handles it.

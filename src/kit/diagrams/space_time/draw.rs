@@ -76,7 +76,7 @@ pub fn arrows(diagram: &Diagram, grid: &Grid) -> impl IntoView + use<> {
     let lines = [
         ("message", false, false),
         ("message message-reply", true, false),
-        ("message message-copy", false, true),
+        ("message message-duplicate", false, true),
     ];
     let lines = lines
         .into_iter()
@@ -128,7 +128,7 @@ pub fn bands(diagram: &Diagram, grid: &Grid) -> impl IntoView + use<> {
         .map(|band| {
             let (x, width) = x_extent(band.from, band.to, &scale);
             svg! {
-                <rect class="parted" x={format!("{x:.1}")} y=top width={format!("{width:.1}")} height=height />
+                <rect class="partition-band" x={format!("{x:.1}")} y=top width={format!("{width:.1}")} height=height />
                 <text class="tick-label" x={format!("{:.1}", x + 4.0)} y={top - 4.0}>{band.label}</text>
             }
         })
@@ -157,7 +157,7 @@ fn span_view(span: &Span, y: f64, scale: &TimeScale) -> impl IntoView + use<> {
     let (x, width) = x_extent(span.from, span.to, scale);
     let class = match span.kind {
         SpanKind::Down => "span-down",
-        SpanKind::Paused => "span-still",
+        SpanKind::Paused => "span-paused",
     };
     let transform = format!("translate({x:.1} {:.1})", y - SPAN_HALF_HEIGHT);
     let hatching = (span.kind == SpanKind::Down).then(|| hatch(width, 2.0 * SPAN_HALF_HEIGHT));
@@ -266,7 +266,7 @@ fn mark_view(
         }
     });
     let class = match (mark.label.is_empty(), mark.lost) {
-        (true, _) if is_setback => "event event-setback",
+        (true, _) if is_setback => "event event-failure",
         (true, _) if mark.is_local => "event",
         (true, _) => "event event-apply",
         (false, false) => "event",
@@ -292,7 +292,7 @@ fn mark_view(
                 <title>{title}</title>
             </circle>
             {mark.lost.then(|| svg! { <path class="lost" d={strike_through(x, y)} /> })}
-            {is_setback.then(|| svg! { <path class="setback-cross" d={format!("M{x:.1} {y:.1}m-3 -3l6 6m0 -6l-6 6")} /> })}
+            {is_setback.then(|| svg! { <path class="failure-cross" d={format!("M{x:.1} {y:.1}m-3 -3l6 6m0 -6l-6 6")} /> })}
             <text class="event-label" x={x_attr.clone()} y={y + 4.5} text-anchor="middle">
                 {label}
             </text>

@@ -41,11 +41,11 @@ pub fn BatchPanel(
         let batch = BatchState::new(playback);
         batch.restart_on_change();
         let fallback = view! {
-            <p class="program-missing">"Batch runs need the simulator, which hasn’t loaded."</p>
+            <p class="wasm-missing">"Batch runs need the simulator, which hasn’t loaded."</p>
         }
         .into_any();
         view! {
-            <Collapsible class="panel panel-wide panel-fold many-runs" summary=|| "Batch runs" before=fallback>
+            <Collapsible class="panel panel-wide panel-collapsible batch-panel" summary=|| "Batch runs" before=fallback>
                 <BatchControls runs=batch />
                 <BatchProgress runs=batch />
                 <ResultsView runs=batch />
@@ -184,15 +184,15 @@ fn BatchControls(runs: BatchState) -> impl IntoView {
     let study = lab.experiment.map(|study| {
         let title = study(&runs.playback.whole_run_untracked()).title();
         view! {
-            <button type="button" data-do="start-study" on:click=move |_| runs.start(JobKind::Experiment)>
+            <button type="button" data-command="start-study" on:click=move |_| runs.start(JobKind::Experiment)>
                 "Study: " {title}
             </button>
         }
     });
     view! {
-        <div class="many-runs-choices">
+        <div class="batch-options">
             {seeds} {study}
-            <button type="button" data-do="cancel-runs" disabled=move || !is_busy() on:click=move |_| runs.cancel()>
+            <button type="button" data-command="cancel-runs" disabled=move || !is_busy() on:click=move |_| runs.cancel()>
                 "Cancel"
             </button>
         </div>
@@ -240,7 +240,7 @@ fn SeedControls(runs: BatchState) -> impl IntoView {
                 {parameters}
             </select>
         </label>
-        <button type="button" data-do="start-runs" on:click=move |_| runs.start_seeds()>"Start"</button>
+        <button type="button" data-command="start-runs" on:click=move |_| runs.start_seeds()>"Start"</button>
     }
 }
 
@@ -272,16 +272,16 @@ fn BatchProgress(runs: BatchState) -> impl IntoView {
             .then_some("These results are from different settings. Start again to update them.")
     };
     view! {
-        <div class="many-runs-state">
+        <div class="batch-status">
             <progress
                 aria-label="Runs completed"
                 max=move || progress().map_or(1, |(_, total)| total).to_string()
                 value=move || progress().map_or(0, |(done, _)| done).to_string()
             ></progress>
-            <span class="many-runs-count">{progress_text}</span>
+            <span class="batch-count">{progress_text}</span>
             <span role="status" data-phase=move || phase_name(&jobs.phase.get())>{state}</span>
         </div>
-        <p class="many-runs-note" role="status">{move || jobs.notice.get()} " " {stale}</p>
+        <p class="batch-note" role="status">{move || jobs.notice.get()} " " {stale}</p>
     }
 }
 
@@ -343,7 +343,7 @@ fn staggered(
 
 fn table_view(table: &Table) -> impl IntoView + use<> {
     view! {
-        <div class="table many-runs-table" tabindex="0" role="region" aria-label=table.title.clone()>
+        <div class="table batch-table" tabindex="0" role="region" aria-label=table.title.clone()>
             {plot_view::table(&plot_text::from_table(table))}
         </div>
     }

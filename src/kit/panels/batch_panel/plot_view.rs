@@ -163,7 +163,7 @@ fn open_button(link: &RunLink) -> impl IntoView + use<> {
         <button
             type="button"
             class="open-run"
-            data-do="open-run"
+            data-command="open-run"
             data-run=link.run.clone()
             aria-label=link.name.clone()
         >

@@ -136,7 +136,7 @@ pub fn Curve(
                 </text>
                 <DragHandle playback parameter=params::LOAD label="Load" drag_range=Signal::stored(rail) at=Signal::derive(place)>
                     <g class="busy-grip">
-                        <circle class="grip-mark" r="9" />
+                        <circle class="handle-mark" r="9" />
                         <path d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
                     </g>
                 </DragHandle>

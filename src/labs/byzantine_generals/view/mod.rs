@@ -100,7 +100,7 @@ fn button(playback: Playback, scene: Memo<Scene>, index: usize) -> AnyView {
     };
     view! {
         <rect
-            class="byzantine-press needs-program"
+            class="byzantine-target needs-wasm"
             x=move || format!("{:.1}", current().at.0 - MESSAGE_SIZE.0 / 2.0)
             y=move || format!("{:.1}", current().at.1 - MESSAGE_SIZE.1 / 2.0)
             width=MESSAGE_SIZE.0
@@ -108,7 +108,7 @@ fn button(playback: Playback, scene: Memo<Scene>, index: usize) -> AnyView {
             rx="4"
             role="button"
             tabindex="0"
-            data-tells=move || strategy_key(current().from, current().to).map(Param::id)
+            data-strategy=move || strategy_key(current().from, current().to).map(Param::id)
             aria-label=move || current().label
             aria-pressed=move || current().is_lie.to_string()
             on:click=move |_| toggle()

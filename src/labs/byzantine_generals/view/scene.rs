@@ -33,7 +33,7 @@ pub(super) enum ShapeStyle {
 impl ShapeStyle {
     pub(super) const fn class(self) -> &'static str {
         match self {
-            Self::Rule => "byzantine-rule",
+            Self::Rule => "byzantine-divider",
             Self::Arrow => "byzantine-arrow",
             Self::Lie => "byzantine-lie",
             Self::Arrowhead => "byzantine-head",

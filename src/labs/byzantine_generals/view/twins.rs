@@ -109,8 +109,8 @@ fn verdict(run: &Generals) -> Option<(&'static str, String)> {
         (Some(_), _) => ("byzantine-lost", "✗ a disobeys a loyal p".to_owned()),
         (_, Some(_)) => ("byzantine-lost", "✗ a and b disagree".to_owned()),
         _ if run.execution().params.is_loyal(P) => {
-            ("byzantine-held", format!("✓ a {action}s, as ordered"))
+            ("byzantine-received", format!("✓ a {action}s, as ordered"))
         }
-        _ => ("byzantine-held", format!("✓ a and b {action}")),
+        _ => ("byzantine-received", format!("✓ a and b {action}")),
     })
 }

@@ -140,7 +140,7 @@ fn Shelves(player: Player<Cache>) -> impl IntoView {
 fn signs() -> AnyView {
     view! {
         <ul>
-            <li><b class="sign-lost">"▼"</b>" The next key to be evicted."</li>
+            <li><b class="legend-lost">"▼"</b>" The next key to be evicted."</li>
             <li><b>"5"</b>" LFU’s request count for the key above it."</li>
             <li><b>"✓"</b>" The visited mark that SIEVE and CLOCK set on a hit."</li>
         </ul>

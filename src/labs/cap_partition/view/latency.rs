@@ -89,7 +89,7 @@ fn propagation_band(bank: &Bank, scale: &TimeScale) -> [AnyView; 2] {
     [
         path("cap-partition-band", area),
         label(
-            "cap-partition-news",
+            "cap-partition-status",
             (left.min(RIGHT - MAX_LABEL_WIDTH), TOP - 9.0),
             "start",
             text,

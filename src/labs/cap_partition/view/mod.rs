@@ -45,9 +45,9 @@ impl ResponseLabel {
             Some((_, Reply::Error)) => "error".to_owned(),
         };
         let (verdict, class) = match req.response {
-            None => ("", "cap-partition-open"),
+            None => ("", "cap-partition-pending"),
             Some((_, Reply::Error)) => ("", "cap-partition-error"),
-            Some(_) if !req.is_wrong() => ("✓", "cap-partition-right"),
+            Some(_) if !req.is_wrong() => ("✓", "cap-partition-correct"),
             Some(_) if index < bank.params.requests_before_heal() => {
                 ("✗ stale", "cap-partition-wrong")
             }

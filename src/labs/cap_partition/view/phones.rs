@@ -215,7 +215,7 @@ fn link_toggle(
     let (x, y) = link_center(west, east);
     view! {
         <g
-            class="cap-partition-scissors needs-program"
+            class="cap-partition-toggle needs-wasm"
             role="button"
             tabindex="0"
             data-link=parameter.id
@@ -225,7 +225,7 @@ fn link_toggle(
             on:click=move |_| press()
             on:keydown=on_keydown
         >
-            <rect class="grip-touch" x="-24" y="-24" width="48" height="48" rx="8" />
+            <rect class="handle-hit-area" x="-24" y="-24" width="48" height="48" rx="8" />
             <circle r="14" />
             <path d=SCISSORS />
         </g>

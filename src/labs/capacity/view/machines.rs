@@ -130,7 +130,7 @@ pub fn draw(world: &Capacity, computed: usize) -> Vec<AnyView> {
         let class = match estimate.machines() {
             _ if estimate.is_rejected => "capacity-declined",
             Some(1) => "capacity-fits",
-            _ if is_bottleneck => "capacity-most",
+            _ if is_bottleneck => "capacity-bottleneck",
             _ => "capacity-several",
         };
         let outline = is_computed.then(|| polygon(bar(machines, y)));

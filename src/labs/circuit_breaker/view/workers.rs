@@ -54,8 +54,8 @@ pub(super) fn view(playback: Playback, now: Now) -> AnyView {
                 {ground()}
                 {drawn}
                 <DragHandle playback parameter=params::BULKHEAD label="Bulkhead: maximum concurrent calls" drag_range=Signal::stored(rail) at=Signal::derive(place)>
-                    <circle class="grip-mark" r="9" />
-                    <path class="grip-lines" d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
+                    <circle class="handle-mark" r="9" />
+                    <path class="handle-lines" d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
                 </DragHandle>
             </svg>
         </figure>

@@ -107,7 +107,7 @@ pub fn LogOrder(log: Log) -> impl IntoView {
                 <text class="tick-label" x="4" y=HEIGHT - 6.0>{order}</text>
             </svg>
         </div>
-        <p class="panel-words">{move || summary(&WritePositions::from_log(log))}</p>
+        <p class="panel-text">{move || summary(&WritePositions::from_log(log))}</p>
     }
 }
 

@@ -161,8 +161,8 @@ fn clock_icon(write: &RankedWrite, scale: Scale<i64>, bottom: f64) -> impl IntoV
     let x = format!("{x:.1}");
     svg! {
         <g class={format!("lane-{}", write.write.machine)}>
-            <line class="order-falls" x1={x.clone()} x2={x.clone()} y1={y + CLOCK_OFFSET_Y} y2=bottom />
-            <line class="order-hangs" x1={format!("{from:.1}")} x2={x.clone()} y1=y y2={y + CLOCK_OFFSET_Y} />
+            <line class="order-drop-line" x1={x.clone()} x2={x.clone()} y1={y + CLOCK_OFFSET_Y} y2=bottom />
+            <line class="order-connector" x1={format!("{from:.1}")} x2={x.clone()} y1=y y2={y + CLOCK_OFFSET_Y} />
             <circle class="order-clock" cx={x.clone()} cy={y + CLOCK_OFFSET_Y} r="10" />
             <path class="order-hands" d={format!("M{x} {}v-6M{x} {}h4", y + CLOCK_OFFSET_Y, y + CLOCK_OFFSET_Y)} />
         </g>
@@ -230,9 +230,9 @@ fn ClockHandle(playback: Playback, writes: Memo<Vec<RankedWrite>>) -> impl IntoV
             view! {
                 <DragHandle playback parameter=params::OFFSET label="n2’s clock offset" drag_range at>
                     <g class="lane-2">
-                        <circle class="grip-mark" r="12" />
+                        <circle class="handle-mark" r="12" />
                         <path class="order-hands" d="M0 0v-7M0 0h5" />
-                        <path class="order-ways" d="M-15 -4l-4 4l4 4M15 -4l4 4l-4 4" />
+                        <path class="order-arrows" d="M-15 -4l-4 4l4 4M15 -4l4 4l-4 4" />
                     </g>
                 </DragHandle>
             }
@@ -253,14 +253,14 @@ fn log_line(writes: Memo<Vec<RankedWrite>>, slot: usize) -> impl IntoView {
             <g
                 class={text_of(|write| format!("order-line lane-{}", write.write.machine))}
                 data-place={text_of(|write| write.log_index.to_string())}
-                data-fate={text_of(|write| outcome_labels(write.outcome).0.to_owned())}
+                data-result={text_of(|write| outcome_labels(write.outcome).0.to_owned())}
             >
                 <rect x="6" y="0" width={FIGURE_WIDTH - 12.0} height={LOG_ROW_HEIGHT - 3.0} rx="6" />
-                <text class="order-stamp" x="14" y="18">{text_of(|write| write.write.timestamp.to_string())}</text>
-                <text class="order-wrote" x="122" y="18">
+                <text class="order-timestamp" x="14" y="18">{text_of(|write| write.write.timestamp.to_string())}</text>
+                <text class="order-write" x="122" y="18">
                     {text_of(|write| format!("n{} writes x = {}", write.write.machine, write.write.operation.value()))}
                 </text>
-                <text class="order-fate" x="346" y="18" text-anchor="end">
+                <text class="order-result" x="346" y="18" text-anchor="end">
                     {text_of(|write| outcome_labels(write.outcome).1.to_owned())}
                 </text>
             </g>

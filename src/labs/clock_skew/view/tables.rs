@@ -41,7 +41,7 @@ pub fn Register(player: LabPlayer, log: Log) -> impl IntoView {
     view! {
         <ul class="register">{move || values.with(|values| chips(values))}</ul>
         <ul class="lost-updates">{move || lost.with(|lost| lost_lines(lost))}</ul>
-        <p class="panel-words">{move || pairs.with(|pairs| pairs_summary(pairs))}</p>
+        <p class="panel-text">{move || pairs.with(|pairs| pairs_summary(pairs))}</p>
         <ul class="wrong-pairs">{pair_items}</ul>
     }
 }

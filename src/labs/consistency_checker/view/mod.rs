@@ -102,11 +102,11 @@ fn HistoryFigure(player: Player<Checker>) -> impl IntoView {
                 viewBox=move || format!("0 0 {FIGURE_WIDTH} {}", scene.with(Scene::legend_y) + 6.0)
             >
                 {layer("consistency-checker-lines", Scene::timelines)}
-                {layer("consistency-checker-aside", |scene| scene.other_bars.clone())}
+                {layer("consistency-checker-unordered", |scene| scene.other_bars.clone())}
                 {layer("consistency-checker-ordered", |scene| scene.ordered_bars.clone())}
-                {layer("consistency-checker-blamed", |scene| scene.conflicting_bars.clone())}
-                {layer("consistency-checker-thread", |scene| scene.order_line.clone())}
-                {layer("consistency-checker-ties", |scene| scene.connectors.clone())}
+                {layer("consistency-checker-conflict", |scene| scene.conflicting_bars.clone())}
+                {layer("consistency-checker-order", |scene| scene.order_line.clone())}
+                {layer("consistency-checker-connectors", |scene| scene.connectors.clone())}
                 {layer("consistency-checker-given", |scene| scene.direct_arrows.clone())}
                 {layer("consistency-checker-forced", |scene| scene.inferred_arrows.clone())}
                 {layer("consistency-checker-heads", |scene| scene.arrowheads.clone())}
@@ -161,7 +161,7 @@ fn button_view(playback: Playback, state: Signal<ButtonState>) -> AnyView {
     let button_attr = move |value: &'static str| state.get().on_press.map(|_| value);
     view! {
         <g
-            class="consistency-checker-face"
+            class="consistency-checker-label"
             role=move || button_attr("button")
             tabindex=move || button_attr("0")
             aria-label=move || state.with(|state| state.on_press.map(|_| state.aria_label.clone()))
@@ -214,10 +214,10 @@ fn operation_controls(playback: Playback, scene: Memo<Scene>, slot: usize) -> An
     view! {
         {button(playback, scene, move |scene| scene.bar(slot).map(|bar| &bar.button))}
         <DragHandle playback parameter=slot_params.start label=slot_params.start.label drag_range=start_range at=center>
-            <path class="consistency-checker-hold" d=move || hit_areas::span_path(layout().hit_areas.move_span, center.get().0) />
+            <path class="consistency-checker-hit-area" d=move || hit_areas::span_path(layout().hit_areas.move_span, center.get().0) />
         </DragHandle>
         <DragHandle playback parameter=slot_params.duration label=slot_params.duration.label drag_range=duration_range at=end>
-            <path class="consistency-checker-hold" d=move || hit_areas::span_path(layout().hit_areas.resize_span, end.get().0) />
+            <path class="consistency-checker-hit-area" d=move || hit_areas::span_path(layout().hit_areas.resize_span, end.get().0) />
             <path class="consistency-checker-handle" d=handle />
         </DragHandle>
     }

@@ -85,8 +85,8 @@ pub fn view(player: Player<Crdt>) -> AnyView {
                 data-cut=move || is_partitioned().to_string()
             >
                 <div class="crdt-row">{phones}</div>
-                <div class="crdt-line">
-                    <button type="button" class="needs-program" data-press="line" on:click=move |_| dispatch(playback, "line", ActionTarget::World, 0)>
+                <div class="crdt-link">
+                    <button type="button" class="needs-wasm" data-press="line" on:click=move |_| dispatch(playback, "line", ActionTarget::World, 0)>
                         {move || if is_partitioned() { "Heal partition" } else { "Partition network" }}
                     </button>
                 </div>
@@ -220,7 +220,7 @@ fn button(
         untrack(|| playback.describe_target(on))
     );
     view! {
-        <button type="button" class="needs-program" data-press=kind aria-label=name title=help on:click=move |_| dispatch(playback, kind, on, amount)>
+        <button type="button" class="needs-wasm" data-press=kind aria-label=name title=help on:click=move |_| dispatch(playback, kind, on, amount)>
             {text}
         </button>
     }
@@ -290,7 +290,7 @@ fn item_label(screen: &Screen, item: usize) -> AnyView {
 
 fn state_panel(screen: &Screen) -> AnyView {
     view! {
-        <div class="crdt-kept">
+        <div class="crdt-metadata">
             <div class="crdt-last">{screen.last_event.clone()}</div>
             <div class="crdt-state">{screen.state_lines.join("\n")}</div>
         </div>

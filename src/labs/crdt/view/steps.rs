@@ -165,7 +165,7 @@ fn draw(snapshot: &Snapshot) -> Vec<AnyView> {
 /// Draws the messages delivered in a step, each starting from the step in which it was sent.
 fn arrows(snapshot: &Snapshot, column: &Column) -> Vec<AnyView> {
     let class = match column.event_kind() {
-        Some(EventKind::Redelivered) => "crdt-message crdt-again",
+        Some(EventKind::Redelivered) => "crdt-message crdt-duplicate",
         _ => "crdt-message",
     };
     let merges = column.event.iter().flat_map(|event| &event.merges);

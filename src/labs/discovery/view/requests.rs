@@ -87,7 +87,7 @@ pub fn Requests(
         view! {
             <DragHandle playback parameter=params::WAIT label="Shutdown delay of s3" drag_range=rail at>
                 <g class="discovery-grip">
-                    <circle class="grip-mark" r="10" />
+                    <circle class="handle-mark" r="10" />
                     <path d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
                 </g>
             </DragHandle>

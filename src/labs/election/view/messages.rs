@@ -33,7 +33,7 @@ pub fn Messages(
         <figure class="panel">
             <ol class="cells-rows" aria-label="Election messages">{row_views}</ol>
             <FullLabOnly>
-                <p class="panel-words">{move || summary.get()}</p>
+                <p class="panel-text">{move || summary.get()}</p>
             </FullLabOnly>
             <figcaption>
                 "Each square is a message, labeled with its recipient. Filled squares are election requests, "

@@ -154,8 +154,8 @@ fn timeline_marks(timeline: &LeaderTimeline, scale: &TimeScale) -> impl IntoView
 fn cluster_band(interval: &Interval, lanes: Lanes, scale: &TimeScale) -> impl IntoView + use<> {
     let (x, width) = x_and_width(interval, scale);
     let (class, y) = match interval.kind {
-        IntervalKind::SplitBrain => ("reign-double", 32.0),
-        _ => ("reign-cut", 14.0),
+        IntervalKind::SplitBrain => ("leadership-overlap", 32.0),
+        _ => ("leadership-partition", 14.0),
     };
     let shade = (interval.kind == IntervalKind::SplitBrain).then(|| {
         let height = lanes.bottom() - MARGIN_TOP + 4.0;
@@ -186,7 +186,7 @@ fn bar(interval: &Interval, lanes: Lanes, scale: &TimeScale) -> impl IntoView + 
         .into_iter()
         .find(|label| text_width(label) < width);
     svg! {
-        <g class={format!("reign {}", color_class(interval.node))} data-kind=kind>
+        <g class={format!("leadership {}", color_class(interval.node))} data-kind=kind>
             <rect x={format_coord(x)} y={format_coord(y - BAR_HALF_HEIGHT)} width={format_coord(width)} height={2.0 * BAR_HALF_HEIGHT} rx="3" />
             {label.map(|label| svg! { <text x={format_coord(x + 6.0)} y={format_coord(y + 4.0)}>{label}</text> })}
         </g>
@@ -197,8 +197,8 @@ fn bar(interval: &Interval, lanes: Lanes, scale: &TimeScale) -> impl IntoView + 
 fn write_marker(write: &AcceptedWrite, lanes: Lanes, scale: &TimeScale) -> impl IntoView + use<> {
     let (x, y) = (scale.map(write.at), lanes.y(write.node));
     let (label, class) = match write.is_acked {
-        true => ("✓ acked", "reign-write"),
-        false => ("✗ not acked", "reign-write reign-undone"),
+        true => ("✓ acked", "leadership-write"),
+        false => ("✗ not acked", "leadership-write leadership-rolled-back"),
     };
     let text = format!("x = {} {label}", write.value);
     // Put the label before the marker, since everything after the cursor is masked.

@@ -185,10 +185,10 @@ pub fn GapChart(
             {move || Axis::bottom(&scale.get(), AXIS_Y).ticks(TICK_SPACING, format_time).title("each bar: the gap after a heartbeat").render()}
             {path("failure-detector-bars", |chart| &chart.heartbeats)}
             {path("failure-detector-bars", |chart| &chart.bars)}
-            {path("failure-detector-beyond", |chart| &chart.overruns)}
+            {path("failure-detector-over-threshold", |chart| &chart.overruns)}
             {path("failure-detector-crosses", |chart| &chart.crosses)}
-            {path("failure-detector-unnoticed", |chart| &chart.undetected)}
-            {path("failure-detector-noticed", |chart| &chart.detected)}
+            {path("failure-detector-undetected", |chart| &chart.undetected)}
+            {path("failure-detector-detected", |chart| &chart.detected)}
             {path("failure-detector-line", |chart| &chart.deadline_line)}
             {text("failure-detector-wait", (LEFT, TOP - 11.0), |chart| format!("n1 waits {}", format_seconds(chart.wait)))}
             {text("failure-detector-alarms", (RIGHT, TOP - 11.0), |chart| match chart.false_alarms {

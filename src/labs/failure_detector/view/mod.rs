@@ -73,8 +73,8 @@ fn timeout_handle(playback: Playback, at: Signal<(f64, f64)>) -> impl IntoView {
         };
         view! {
             <DragHandle playback parameter label="How long n1 waits" drag_range=Signal::stored(drag_range) at>
-                <circle class="grip-mark" r="9" />
-                <path class="grip-lines" d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
+                <circle class="handle-mark" r="9" />
+                <path class="handle-lines" d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
             </DragHandle>
         }
     }

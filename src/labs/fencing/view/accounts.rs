@@ -56,7 +56,7 @@ fn account_card(index: u32, summary: &AccountSummary) -> impl IntoView + use<> {
     let lines = (0_u32..).zip(earlier.into_iter().chain(recent));
     let lines = lines.map(|(row, (is_rejected, text))| {
         let y = TOP + 76.0 + 17.0 * f64::from(row);
-        let class = is_rejected.then_some("fencing-refused");
+        let class = is_rejected.then_some("fencing-rejected");
         svg! { <text class=class x="8" y=y>{text}</text> }
     });
     let has_lost = summary.lost != 0;
@@ -71,7 +71,7 @@ fn account_card(index: u32, summary: &AccountSummary) -> impl IntoView + use<> {
         <g transform={format!("translate({x:.1} 0)")} data-account={summary.policy.name()} data-lost={has_lost.to_string()}>
             <rect class="fencing-account" y=TOP width=WIDTH height={BOTTOM - TOP - 2.0} rx="4" />
             <text class="fencing-name" x="8" y={TOP + 17.0}>{summary.policy.name()}</text>
-            <text class="fencing-asks" x="8" y={TOP + 33.0}>{policy_label(summary.policy)}</text>
+            <text class="fencing-policy" x="8" y={TOP + 33.0}>{policy_label(summary.policy)}</text>
             <text class="fencing-balance" x="8" y={TOP + 55.0}>{format!("€{}", summary.balance)}</text>
             {lost}
             {lines.collect_view()}

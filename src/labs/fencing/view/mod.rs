@@ -33,7 +33,7 @@ fn LateWriteFigure(player: Player<Cluster<Fencing>>) -> impl IntoView {
     let overview = Memo::new(move |_| player.history.with(|history| summarize(history, at())));
     view! {
         <SvgFigure
-            class="fencing-picture"
+            class="fencing-diagram"
             height={accounts::BOTTOM}
             interactive=true
             label=move || overview.with(alt_text)

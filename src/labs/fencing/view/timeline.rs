@@ -78,7 +78,7 @@ pub fn draw(overview: &Overview) -> AnyView {
         .iter()
         .map(|write| write_arrow(write, &scale));
     let continuation = overview.is_truncated.then(|| {
-        svg! { <text class="fencing-asks" x=RIGHT y={accounts::BUS_Y - 5.0} text-anchor="end">"continues"</text> }
+        svg! { <text class="fencing-policy" x=RIGHT y={accounts::BUS_Y - 5.0} text-anchor="end">"continues"</text> }
     });
     view! {
         {tick_labels(&scale)}
@@ -168,7 +168,7 @@ fn pause_bar(
     let y = lane_y(client);
     let name = (width >= TWO_LABEL_WIDTH).then_some("paused");
     svg! {
-        <rect class="fencing-still" x={format!("{x:.1}")} y={y - BAR_HALF_HEIGHT} width={format!("{width:.1}")} height={2.0 * BAR_HALF_HEIGHT} rx="3" />
+        <rect class="fencing-expired" x={format!("{x:.1}")} y={y - BAR_HALF_HEIGHT} width={format!("{width:.1}")} height={2.0 * BAR_HALF_HEIGHT} rx="3" />
         <text class="fencing-paused" x={format!("{:.1}", x + width - 12.0)} y={y + 4.5} text-anchor="end">{name}</text>
     }
 }
@@ -228,8 +228,8 @@ pub fn PauseHandle(
             view! {
                 <DragHandle playback parameter=params::PAUSE label="c1 pause duration" drag_range at>
                     <g class="lane-1">
-                        <rect class="grip-mark" x="-5" y="-16" width="10" height="32" rx="5" />
-                        <path class="grip-lines" d="M-1.5 -6v12M1.5 -6v12" />
+                        <rect class="handle-mark" x="-5" y="-16" width="10" height="32" rx="5" />
+                        <path class="handle-lines" d="M-1.5 -6v12M1.5 -6v12" />
                     </g>
                 </DragHandle>
             }

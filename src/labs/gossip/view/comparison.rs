@@ -90,9 +90,9 @@ pub(super) fn draw(epidemics: &[Epidemic; 3], world: &Gossip) -> impl IntoView +
     for epidemic in epidemics {
         let (mode, last) = (epidemic.params.mode, last_visible_round(epidemic, world));
         let (class, x) = match mode {
-            GossipMode::Push => ("gossip-way gossip-push", 6.0),
-            GossipMode::Pull => ("gossip-way gossip-pull", 122.0),
-            GossipMode::PushPull => ("gossip-way gossip-both", 238.0),
+            GossipMode::Push => ("gossip-curve gossip-push", 6.0),
+            GossipMode::Pull => ("gossip-curve gossip-pull", 122.0),
+            GossipMode::PushPull => ("gossip-curve gossip-both", 238.0),
         };
         let rounds = epidemic
             .rounds

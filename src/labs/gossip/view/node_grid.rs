@@ -119,8 +119,10 @@ pub(super) fn draw(world: &Gossip) -> impl IntoView + use<> {
 /// Draws the nodes of a path with the marker for `state`: a ring, dot, or square.
 fn state_markers(state: NodeState, d: String) -> Vec<AnyView> {
     match state {
-        NodeState::Susceptible => vec![path("gossip-unaware", d.clone()), path("gossip-hole", d)],
-        NodeState::Infective => vec![path("gossip-telling", d)],
+        NodeState::Susceptible => {
+            vec![path("gossip-uninformed", d.clone()), path("gossip-hole", d)]
+        }
+        NodeState::Infective => vec![path("gossip-spreading", d)],
         NodeState::Removed => vec![path("gossip-stopped", d)],
     }
 }
@@ -193,7 +195,7 @@ fn draw_chart(epidemic: &Epidemic, now: Round) -> Vec<AnyView> {
     vec![
         chart.y_axis().tick_labels([(nodes, "100%")]).render(),
         path("gossip-bar-stopped", stopped),
-        path("gossip-bar-telling", active),
+        path("gossip-bar-spreading", active),
         round_axis(&chart),
     ]
 }

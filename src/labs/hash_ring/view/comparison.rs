@@ -124,8 +124,8 @@ fn Progress(snapshot: Memo<Shared<RingSnapshot>>, counter: BackgroundCounter) ->
             " "
             <button
                 type="button"
-                class="needs-program"
-                data-do="ring-time"
+                class="needs-wasm"
+                data-command="ring-time"
                 title="Recounts the keys and reports how long each scheme takes on this machine."
                 on:click=move |_| snapshot.with_untracked(|snapshot| counter.restart(snapshot))
             >

@@ -48,13 +48,13 @@ pub fn Controls(playback: Playback, snapshot: Memo<Shared<RingSnapshot>>) -> imp
         }
     };
     view! {
-        <div class="ring-controls needs-program" role="group" aria-label="Ring controls">
-            <button type="button" data-do="ring-add" on:click=add>"Add a node"</button>
+        <div class="ring-controls needs-wasm" role="group" aria-label="Ring controls">
+            <button type="button" data-command="ring-add" on:click=add>"Add a node"</button>
             <NodeMenu playback snapshot />
-            <button type="button" data-do="ring-remove" disabled=nothing_selected on:click=move |_| act("remove", 0)>"Remove"</button>
-            <button type="button" data-do="ring-fail" disabled=nothing_selected on:click=toggle_failure>{toggle_label}</button>
-            <button type="button" data-do="ring-heavier" disabled=nothing_selected on:click=move |_| resize(true)>"Weight × 2"</button>
-            <button type="button" data-do="ring-lighter" disabled=nothing_selected on:click=move |_| resize(false)>"Weight ÷ 2"</button>
+            <button type="button" data-command="ring-remove" disabled=nothing_selected on:click=move |_| act("remove", 0)>"Remove"</button>
+            <button type="button" data-command="ring-fail" disabled=nothing_selected on:click=toggle_failure>{toggle_label}</button>
+            <button type="button" data-command="ring-heavier" disabled=nothing_selected on:click=move |_| resize(true)>"Weight × 2"</button>
+            <button type="button" data-command="ring-lighter" disabled=nothing_selected on:click=move |_| resize(false)>"Weight ÷ 2"</button>
         </div>
     }
 }
@@ -91,7 +91,7 @@ fn NodeMenu(playback: Playback, snapshot: Memo<Shared<RingSnapshot>>) -> impl In
         });
     };
     view! {
-        <label class="ring-picked">
+        <label class="ring-selection">
             "Node "
             <select data-set="ring-node" on:change=on_change>
                 <option value="0" selected=untrack(nothing_selected) prop:selected=nothing_selected>"none selected"</option>
@@ -150,7 +150,7 @@ pub fn KeyField(snapshot: Memo<Shared<RingSnapshot>>, key: RwSignal<u32>) -> imp
     };
     let description = move || snapshot.with(|snapshot| describe_key(snapshot, clamped_key.get()));
     view! {
-        <p class="ring-key-field needs-program">
+        <p class="ring-key-field needs-wasm">
             <label>
                 "Look up key "
                 <input
@@ -164,7 +164,7 @@ pub fn KeyField(snapshot: Memo<Shared<RingSnapshot>>, key: RwSignal<u32>) -> imp
                 />
             </label>
         </p>
-        <p class="ring-key-words">{description}</p>
+        <p class="ring-key-description">{description}</p>
     }
 }
 

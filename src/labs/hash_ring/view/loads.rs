@@ -53,7 +53,7 @@ pub fn LoadChart(
                 {bars}
             </svg>
         </div>
-        <FullLabOnly><p class="panel-words">{label}</p></FullLabOnly>
+        <FullLabOnly><p class="panel-text">{label}</p></FullLabOnly>
     }
 }
 
@@ -153,7 +153,7 @@ impl LoadBars {
         svg! {
             <g class={format!("ring-bar ring-{}{highlight_class}", color_index(id))} data-node=id>
                 <title>{title}</title>
-                <rect class="ring-bar-place" x={format_coord(x)} width={format_coord(slot)} y=TOP height={BOTTOM - TOP} />
+                <rect class="ring-bar-hit-area" x={format_coord(x)} width={format_coord(slot)} y=TOP height={BOTTOM - TOP} />
                 <rect class="ring-bar-keys" x={format_coord(x)} width={format_coord(width)} y={format_coord(top)} height={format_coord(BOTTOM - top)} />
                 {requests}
                 {name}

@@ -132,7 +132,7 @@ fn RingPanel(playback: Playback, snapshot: Memo<Shared<RingSnapshot>>) -> impl I
             <RingDiagram playback snapshot key />
             <FullLabOnly>
                 <div class="ring-side">
-                    <p class="ring-said"><strong>{narration}</strong></p>
+                    <p class="ring-status"><strong>{narration}</strong></p>
                     <Controls playback snapshot />
                     <KeyField snapshot key />
                     <figcaption>{hint}</figcaption>

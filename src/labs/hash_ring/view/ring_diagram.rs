@@ -51,7 +51,7 @@ pub fn RingDiagram(
     view! {
         <svg translate="no"
             class="hash-ring"
-            class:has-lit=has_highlight
+            class:has-highlight=has_highlight
             role="img"
             aria-label=label
             viewBox="0 0 360 360"
@@ -106,7 +106,7 @@ fn key_ticks(snapshot: &RingSnapshot, highlighted: u16) -> impl IntoView + use<>
         TICK_RADII_WITHOUT_BAND
     };
     let unmoved_class = match markers.iter().any(|marker| marker.moved) {
-        true => "ring-keys ring-keys-stayed",
+        true => "ring-keys ring-keys-unmoved",
         false => "ring-keys",
     };
     let paths = snapshot.ring.nodes().iter().map(|node| {
@@ -266,7 +266,7 @@ fn lookup_path(snapshot: &RingSnapshot, key: u32) -> Option<impl IntoView + use<
         let (x, y) = geometry::polar_to_xy(last, LOOKUP_RADIUS);
         let (x, y) = (format_coord(x), format_coord(y));
         svg! {
-            <g class={format!("ring-copy ring-{}", color_index(*id))}>
+            <g class={format!("ring-replica ring-{}", color_index(*id))}>
                 <circle cx={x.clone()} cy={y.clone()} r="8" />
                 <text x=x y=y dy="4" text-anchor="middle">{number}</text>
             </g>
@@ -274,7 +274,7 @@ fn lookup_path(snapshot: &RingSnapshot, key: u32) -> Option<impl IntoView + use<
     });
     let badges = badges.collect_view();
     Some(svg! {
-        <path class="ring-way" d={geometry::arc_path(&segment, LOOKUP_RADIUS)} />
+        <path class="ring-lookup" d={geometry::arc_path(&segment, LOOKUP_RADIUS)} />
         <line class="ring-key" x1={x.clone()} y1={y.clone()} x2={format_coord(to_x)} y2={format_coord(to_y)} />
         <circle class="ring-key-mark" cx=x cy=y r="4" />
         {badges}

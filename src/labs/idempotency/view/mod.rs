@@ -116,11 +116,11 @@ fn bar(snapshot: &AccountSnapshot) -> AnyView {
         let label = format!("{prefix} €{}", payment.amount);
         let hatching = is_duplicate.then(|| svg! { <path class="account-hatch" d={hatch(width, height)} /> });
         svg! {
-            <g transform={format!("translate({end:.1} {top})")} data-again={is_duplicate.to_string()}>
+            <g transform={format!("translate({end:.1} {top})")} data-duplicate={is_duplicate.to_string()}>
                 <rect class="account-paid" width=width height=height />
                 {hatching}
                 {(width >= MIN_LABEL_WIDTH).then(|| svg! {
-                    <text class="account-words" x={width / 2.0} y="22" text-anchor="middle">{label}</text>
+                    <text class="account-label" x={width / 2.0} y="22" text-anchor="middle">{label}</text>
                 })}
             </g>
         }
@@ -133,13 +133,13 @@ fn bar(snapshot: &AccountSnapshot) -> AnyView {
         <text class="account-balance" y="20" data-wrong={is_wrong.to_string()}>
             {format!("Ada has {}", report::euros(snapshot.balance()))}
         </text>
-        <text class="account-asked" x=FIGURE_WIDTH y="20" text-anchor="end">
+        <text class="account-requested" x=FIGURE_WIDTH y="20" text-anchor="end">
             {format!("wants to pay Ben €{}", snapshot.intended)}
         </text>
-        <rect class="account-left" y=top width=remaining_width height=height />
+        <rect class="account-remaining" y=top width=remaining_width height=height />
         {segments}
         <path class="account-due" d={format!("M{at:.1} {}V{}", top - 4.0, top + height + 6.0)} />
-        <text class="account-asked" x=at y={top + height + 19.0} text-anchor="middle">
+        <text class="account-requested" x=at y={top + height + 19.0} text-anchor="middle">
             {format!("should be €{expected}")}
         </text>
     }
@@ -156,7 +156,7 @@ fn table(snapshot: &AccountSnapshot) -> AnyView {
         let is_duplicate = matches!(attempt.bank_result, BankResult::Paid(_)) && first != Some(attempt.request.attempt);
         let is_lost = matches!(attempt.response, ResponseStatus::Lost | ResponseStatus::NotSent);
         svg! {
-            <text class="account-asked" x=time_x y=y>{attempt.at.rounded().to_string()}</text>
+            <text class="account-requested" x=time_x y=y>{attempt.at.rounded().to_string()}</text>
             <text x=request_x y=y>{request_label(attempt)}</text>
             <text class="account-deed" x=bank_x y=y data-wrong={is_duplicate.to_string()}>{bank_result_label(attempt.bank_result)}</text>
             <text x=response_x y=y data-wrong={is_lost.to_string()}>{response_label(attempt.response)}</text>

@@ -203,7 +203,7 @@ pub fn Curve(
                 {marks}
                 <DragHandle playback parameter=params::REPORTS label="Load report interval" drag_range=Signal::stored(rail) at=Signal::derive(place)>
                     <g class="load-balancer-grip">
-                        <circle class="grip-mark" r="9" />
+                        <circle class="handle-mark" r="9" />
                         <path d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
                     </g>
                 </DragHandle>

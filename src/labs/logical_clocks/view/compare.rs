@@ -46,7 +46,7 @@ pub fn PairComparison(
     view! {
         <div class="clock-pair">
             <p class="muted">{stamps}</p>
-            <p class="needs-program clock-menus">
+            <p class="needs-wasm clock-menus">
                 <EventMenu state which=0 label="Compare" />
                 <EventMenu state which=1 label="with" />
             </p>
@@ -133,7 +133,7 @@ pub fn AccuracyTable(
         })
     };
     view! {
-        <p class="panel-words">{summary}</p>
+        <p class="panel-text">{summary}</p>
         <DataTable
             label="Event pairs by kind of timestamp"
             columns=&["Timestamp", "Ordered: correct", "… tied or reversed", "Concurrent: detected", "… tied", "… falsely ordered"]

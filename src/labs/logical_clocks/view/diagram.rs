@@ -354,10 +354,10 @@ fn mark(
             aria-label=label
         >
             <title>{label}</title>
-            <circle class="clock-finger" r=TOUCH_RADIUS cx=cx.clone() cy=cy.clone() />
+            <circle class="clock-hit-area" r=TOUCH_RADIUS cx=cx.clone() cy=cy.clone() />
             <circle class="clock-mark" r=RADIUS cx=cx.clone() cy=cy.clone() />
             <text class="event-label" x=cx y=y + 4.5 text-anchor="middle">{event_name(index)}</text>
-            <text class="clock-stamp" x=format!("{stamp_x:.1}") y=format!("{stamp_y:.1}") text-anchor="middle">
+            <text class="clock-timestamp" x=format!("{stamp_x:.1}") y=format!("{stamp_y:.1}") text-anchor="middle">
                 {stamp}
             </text>
         </g>

@@ -38,7 +38,7 @@ pub fn AddForm(
     let on_kind_change =
         move |event: leptos::ev::Event| is_message.set(event_target_value(&event) == "message");
     view! {
-        <form class="clock-form needs-program" aria-label="Add to the diagram" on:submit=submit>
+        <form class="clock-form needs-wasm" aria-label="Add to the diagram" on:submit=submit>
             <label>
                 "Add "
                 <select data-set="add-kind" on:change=on_kind_change>
@@ -68,9 +68,9 @@ pub fn AddForm(
                 <MillisInput value=latency name="add-takes" />
                 " ms"
             </label>
-            <button type="submit" data-do="add">"Add"</button>
-            <button type="button" data-do="clear" on:click=move |_| state.clear()>"Clear diagram"</button>
-            <p class="clock-refused" role="alert">{move || state.edit_error.get()}</p>
+            <button type="submit" data-command="add">"Add"</button>
+            <button type="button" data-command="clear" on:click=move |_| state.clear()>"Clear diagram"</button>
+            <p class="clock-error" role="alert">{move || state.edit_error.get()}</p>
         </form>
     }
 }
@@ -155,12 +155,12 @@ pub fn SelectionControls(
         }
     };
     view! {
-        <div class="clock-picked needs-program" role="group" aria-label="Last selected event" hidden=move || description().is_none()>
+        <div class="clock-selection needs-wasm" role="group" aria-label="Last selected event" hidden=move || description().is_none()>
             <p>{description}</p>
-            <button type="button" data-do="earlier" on:click=move |_| step(false)>"5 ms earlier"</button>
-            <button type="button" data-do="later" on:click=move |_| step(true)>"5 ms later"</button>
-            <button type="button" data-do="remove" on:click=remove>"Remove"</button>
-            <button type="button" data-do="let-go" on:click=move |_| state.selected.set([None, None])>"Deselect"</button>
+            <button type="button" data-command="earlier" on:click=move |_| step(false)>"5 ms earlier"</button>
+            <button type="button" data-command="later" on:click=move |_| step(true)>"5 ms later"</button>
+            <button type="button" data-command="remove" on:click=remove>"Remove"</button>
+            <button type="button" data-command="deselect" on:click=move |_| state.selected.set([None, None])>"Deselect"</button>
         </div>
     }
 }

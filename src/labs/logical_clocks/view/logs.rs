@@ -72,7 +72,7 @@ pub fn Logs(
         )
     };
     view! {
-        <div class="clock-logs needs-program">
+        <div class="clock-logs needs-wasm">
             <p>
                 "Import a log in GoVector or ShiViz format: one event per line, with its host and vector clock. The log can start with a ShiViz parser regex. "
                 "These logs have no physical times, so events are placed 10 ms apart in causal order. "
@@ -90,9 +90,9 @@ pub fn Logs(
                 ></textarea>
             </label>
             <p class="clock-buttons">
-                <button type="button" data-do="load-log" on:click=move |_| open(pasted.get_untracked().as_bytes())>"Load pasted log"</button>
-                <button type="button" data-do="save-log" on:click=download>"Save run as log"</button>
-                <button type="button" data-do="copy-log" on:click=copy>"Copy log"</button>
+                <button type="button" data-command="load-log" on:click=move |_| open(pasted.get_untracked().as_bytes())>"Load pasted log"</button>
+                <button type="button" data-command="save-log" on:click=download>"Save run as log"</button>
+                <button type="button" data-command="copy-log" on:click=copy>"Copy log"</button>
             </p>
             <p class="clock-told" role="status">{move || status.get()}</p>
             <p class="muted">{labels_note}</p>

@@ -75,7 +75,7 @@ fn DiagramPanel(state: EditorState) -> impl IntoView {
     view! {
         <figure class="panel" data-filling=move || state.practice_mode.get().to_string()>
             <Editor state />
-            <figcaption class="needs-program">
+            <figcaption class="needs-wasm">
                 "Select a spot on a line to add an event. Drag from one line to another to "
                 "send a message. Drag an event along its line to move it. Select two events to compare them."
             </figcaption>

@@ -37,8 +37,8 @@ pub fn Practice(
         <p class="clock-fill">
             <button
                 type="button"
-                class="needs-program"
-                data-do="fill-in"
+                class="needs-wasm"
+                data-command="fill-in"
                 aria-expanded=move || is_practicing().to_string()
                 on:click=toggle
             >
@@ -87,7 +87,7 @@ fn AnswerTable(state: EditorState) -> impl IntoView {
         )
     };
     view! {
-        <p class="panel-words" role="status">{right}</p>
+        <p class="panel-text" role="status">{right}</p>
         <DataTable label="Your timestamps" columns=&["Event", "Your timestamp", "Result"]>
             <For each=move || rows.get() key=|key| *key let:row>
                 <AnswerRow state row grades />

@@ -47,7 +47,7 @@ fn axes() -> Vec<AnyView> {
         [0, KEYS, 2 * KEYS].map(|hashes| (f64::from(hashes), format_thousands(hashes.into())));
     vec![
         path(
-            "merkle-sync-dearer",
+            "merkle-sync-costlier",
             rectangle((LEFT, TOP), (RIGHT, flat_list_y)),
         ),
         CHART

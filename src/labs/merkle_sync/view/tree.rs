@@ -58,8 +58,8 @@ pub(super) fn view(player: Player<MerkleSync>) -> AnyView {
         >
             {move || snapshot.with(|snapshot| draw(&snapshot.world))}
             <DragHandle playback parameter=params::KEY label="Selected differing key" drag_range=Signal::stored(drag_range) at=Signal::derive(handle_position)>
-                <circle class="grip-mark" r="9" />
-                <path class="grip-lines" d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
+                <circle class="handle-mark" r="9" />
+                <path class="handle-lines" d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
             </DragHandle>
         </SvgFigure>
     }
@@ -107,19 +107,19 @@ fn tree(world: &MerkleSync) -> Vec<AnyView> {
     let (first_fine_node, end) = (2 << MAX_DETAILED_LEVEL, 2 * KEYS);
     let skeleton = (2..2 << levels.min(MAX_DETAILED_LEVEL)).map(branch);
     vec![
-        path("merkle-sync-spared", path_for(false, 1..end, triangle)),
+        path("merkle-sync-skipped", path_for(false, 1..end, triangle)),
         path("merkle-sync-whole", skeleton.collect()),
         path(
             "merkle-sync-whole-leaf",
             path_for(true, 1 << levels..end, triangle),
         ),
-        path("merkle-sync-asked", path_for(false, 1..end, branch)),
+        path("merkle-sync-compared", path_for(false, 1..end, branch)),
         path(
-            "merkle-sync-way",
+            "merkle-sync-path",
             path_for(true, 1..first_fine_node, branch),
         ),
         path(
-            "merkle-sync-way merkle-sync-fine",
+            "merkle-sync-path merkle-sync-fine",
             path_for(true, first_fine_node..end, branch),
         ),
         path(

@@ -56,9 +56,9 @@ pub fn Code(
                         {heading.map(|heading| view! { <li class="code-head">{heading}</li> })}
                         <li
                             class="code-line"
-                            class:code-left-out=is_skipped
+                            class:code-omitted=is_skipped
                             data-mark=move || css_name(status())
-                            data-deadly=move || is_crash_line().then_some("true")
+                            data-crash=move || is_crash_line().then_some("true")
                         >
                             <button
                                 type="button"

@@ -39,7 +39,7 @@ pub fn ManualDelivery(
                     </button>
                 }
             });
-            view! { <div class="paxos-letters">{buttons.collect_view()}</div> }
+            view! { <div class="paxos-messages">{buttons.collect_view()}</div> }
         });
         columns.collect_view()
     };
@@ -59,20 +59,20 @@ pub fn ManualDelivery(
     };
     let start_button = move || {
         (can_switch_scenario && is_idle.get()).then(|| {
-            view! { <button type="button" data-do="be-the-network" on:click=start_manual_run>"Start a manual run"</button> }
+            view! { <button type="button" data-command="manual-delivery" on:click=start_manual_run>"Start a manual run"</button> }
         })
     };
     view! {
         <figure class="panel">
             <BallotTable player />
-            <div class="paxos-network needs-program" role="group" aria-label="Select a message to deliver it">
+            <div class="paxos-network needs-wasm" role="group" aria-label="Select a message to deliver it">
                 {columns}
                 {start_button}
             </div>
             <button
                 type="button"
-                class="needs-program"
-                data-do="take-back"
+                class="needs-wasm"
+                data-command="undo"
                 disabled=move || !playback.can_undo()
                 on:click=move |_| playback.undo()
             >

@@ -87,10 +87,10 @@ fn draw(world: &Presence) -> Vec<AnyView> {
             region(left, offline_x, DEPARTED_TOP) + &region(offline_x, TIME.end(), DELAYED_TOP),
         ),
         path("presence-green", ghosts + &still_online),
-        path("presence-dark", marked_offline + &falsely_offline),
-        path("presence-calls", line),
+        path("presence-offline", marked_offline + &falsely_offline),
+        path("presence-attempts", line),
         label(
-            "presence-called",
+            "presence-attempts-label",
             ((timeout - 40.0).min(170.0), 12.0),
             "start",
             timeout_label,

@@ -75,9 +75,9 @@ fn drag_handle(
     let at = Signal::derive(move || (scale.map(playback.value(parameter)), y));
     view! {
         <DragHandle playback parameter label=parameter.label drag_range=Signal::stored(drag_range) at>
-            <g class="presence-grip">
-                <circle class="grip-mark" r="9" />
-                <path class="grip-lines" d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
+            <g class="presence-handle">
+                <circle class="handle-mark" r="9" />
+                <path class="handle-lines" d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
             </g>
         </DragHandle>
     }

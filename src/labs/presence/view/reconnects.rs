@@ -111,10 +111,10 @@ fn gateway_grids(world: &Presence) -> Vec<AnyView> {
         _ => format!("{} dropped, shown online", format_thousands(disconnected)),
     };
     parts.extend([
-        path("presence-lit", connected_dots),
+        path("presence-online", connected_dots),
         path(
             if shown_offline {
-                "presence-dark"
+                "presence-offline"
             } else {
                 "presence-kept"
             },
@@ -190,13 +190,13 @@ fn chart(world: &Presence) -> Vec<AnyView> {
     parts.extend(region.next());
     parts.extend([
         path("presence-area", format!("{reconnected}V{BOTTOM}z")),
-        path("presence-back", reconnected),
+        path("presence-reconnected", reconnected),
         path(
             "presence-capacity",
             polyline([(left, BOTTOM), (drain_x, TOP)]),
         ),
         path(
-            "presence-calls",
+            "presence-attempts",
             series_path(world, params.jitter, |stats| stats.first_attempts) + &format!("V{TOP}"),
         ),
     ]);
@@ -208,7 +208,7 @@ fn chart(world: &Presence) -> Vec<AnyView> {
     };
     parts.extend([
         label(
-            "presence-called",
+            "presence-attempts-label",
             ((jitter_x - 60.0).clamp(left - 9.0, 220.0), TOP - 14.0),
             "start",
             jitter_label,

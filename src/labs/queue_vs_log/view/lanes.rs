@@ -176,8 +176,8 @@ pub fn Lanes(
         view! {
             <DragHandle playback parameter=params::CRASH label="Crash time" drag_range=Signal::stored(rail) at>
                 <g class="queue-vs-log-grip">
-                    <circle class="grip-mark" r="9" />
-                    <path class="grip-lines" d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
+                    <circle class="handle-mark" r="9" />
+                    <path class="handle-lines" d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
                 </g>
             </DragHandle>
         }

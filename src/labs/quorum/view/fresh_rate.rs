@@ -90,10 +90,10 @@ pub fn FreshRate(
         };
         let percent = move || estimate.get().map(|(_, fresh)| format_percent(fresh));
         view! {
-            <g class="fresh-share">
+            <g class="fresh-rate">
                 <text x="12" y=y>{trials_label}</text>
-                <rect class="fresh-all" x=x y={y - 9.0} width=length height="8" rx="4" />
-                <rect class="fresh-some" x=x y={y - 9.0} width=width height="8" rx="4" />
+                <rect class="fresh-track" x=x y={y - 9.0} width=length height="8" rx="4" />
+                <rect class="fresh-bar" x=x y={y - 9.0} width=width height="8" rx="4" />
                 <text class="fresh-percent" x="348" y=y text-anchor="end">{percent}</text>
             </g>
         }

@@ -139,11 +139,11 @@ fn node_item(summary: &NodeSummary, write: Segment, read: Segment) -> impl IntoV
             <span class="quorum-node">
                 <strong>{summary.name.clone()}</strong>
                 <span class=chip_class>{short_value(summary.version)}</span>
-                {hint_label.map(|text| html! { <span class="quorum-word">{text}</span> })}
-                {arrived_after_read.then(|| html! { <span class="quorum-word">"arrived after the read"</span> })}
-                {(summary.is_stale).then(|| html! { <span class="quorum-word">"stale"</span> })}
-                {unreachable_label(summary).map(|text| html! { <span class="quorum-word quorum-cut">{text}</span> })}
-                {status.map(|status| html! { <span class="quorum-word">{status}</span> })}
+                {hint_label.map(|text| html! { <span class="quorum-status">{text}</span> })}
+                {arrived_after_read.then(|| html! { <span class="quorum-status">"arrived after the read"</span> })}
+                {(summary.is_stale).then(|| html! { <span class="quorum-status">"stale"</span> })}
+                {unreachable_label(summary).map(|text| html! { <span class="quorum-status quorum-cut">{text}</span> })}
+                {status.map(|status| html! { <span class="quorum-status">{status}</span> })}
             </span>
             <span class={format!("quorum-tie quorum-read tie-{}", read.class())}>{response_label}</span>
         </li>

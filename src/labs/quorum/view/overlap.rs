@@ -125,8 +125,8 @@ fn QuorumHandle(
     view! {
         <DragHandle playback parameter label drag_range at>
             <g class=class>
-                <rect class="grip-mark" x="-5" y="-17" width="10" height="34" rx="5" />
-                <path class="grip-lines" d="M-1.5 -6v12M1.5 -6v12" />
+                <rect class="handle-mark" x="-5" y="-17" width="10" height="34" rx="5" />
+                <path class="handle-lines" d="M-1.5 -6v12M1.5 -6v12" />
             </g>
         </DragHandle>
     }
@@ -240,11 +240,11 @@ fn replica(
     let middle = format!("{x:.1}");
     let name_y = if value.is_empty() { y + 5.0 } else { y - 2.0 };
     svg! {
-        <g class="overlap-replica" data-standing=state>
+        <g class="overlap-replica" data-stage=state>
             <rect x={format!("{:.1}", x - half_width)} y={y - BOX_HALF_HEIGHT} width={format!("{:.1}", 2.0 * half_width)} height={2.0 * BOX_HALF_HEIGHT} rx="8" />
             <text class="overlap-name" x={middle.clone()} y=name_y text-anchor="middle">{name}</text>
             {(!value.is_empty()).then(|| svg! {
-                <text class="overlap-said" x=middle y={y + 13.0} text-anchor="middle">{value}</text>
+                <text class="overlap-response" x=middle y={y + 13.0} text-anchor="middle">{value}</text>
             })}
         </g>
     }

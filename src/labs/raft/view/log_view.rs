@@ -58,7 +58,7 @@ pub fn LogsView(
     });
     view! {
         <figure class="panel">
-            <div class="stage-frame" node_ref=frame style:height=move || format!("{}px", height.get())>
+            <div class="diagram-frame" node_ref=frame style:height=move || format!("{}px", height.get())>
                 <svg
                     translate="no"
                     class="raft-logs"
@@ -86,11 +86,11 @@ pub fn LogsView(
 fn compact_legend() -> impl IntoView {
     view! {
         <ul class="raft-legend" aria-label="Legend">
-            <li><svg class="sign" viewBox="0 0 16 16" aria-hidden="true"><rect class="sign-open" x="1" y="1" width="14" height="14" rx="3" /></svg>" entry and its term"</li>
-            <li><svg class="sign" viewBox="0 0 16 16" aria-hidden="true"><rect class="sign-open is-dashed" x="1" y="1" width="14" height="14" rx="3" /></svg>" in flight"</li>
-            <li><svg class="sign" viewBox="0 0 16 16" aria-hidden="true"><rect class="raft-common" x="1" y="1" width="14" height="14" rx="3" /></svg>" on a majority"</li>
-            <li><svg class="sign" viewBox="0 0 16 16" aria-hidden="true"><rect class="sign-full" x="1" y="1" width="14" height="14" rx="3" /></svg>" committed"</li>
-            <li><svg class="sign" viewBox="0 0 16 16" aria-hidden="true"><rect class="raft-timer" y="6" width="16" height="4" /></svg>" election timer"</li>
+            <li><svg class="legend-icon" viewBox="0 0 16 16" aria-hidden="true"><rect class="legend-hollow" x="1" y="1" width="14" height="14" rx="3" /></svg>" entry and its term"</li>
+            <li><svg class="legend-icon" viewBox="0 0 16 16" aria-hidden="true"><rect class="legend-hollow is-dashed" x="1" y="1" width="14" height="14" rx="3" /></svg>" in flight"</li>
+            <li><svg class="legend-icon" viewBox="0 0 16 16" aria-hidden="true"><rect class="raft-common" x="1" y="1" width="14" height="14" rx="3" /></svg>" on a majority"</li>
+            <li><svg class="legend-icon" viewBox="0 0 16 16" aria-hidden="true"><rect class="legend-filled" x="1" y="1" width="14" height="14" rx="3" /></svg>" committed"</li>
+            <li><svg class="legend-icon" viewBox="0 0 16 16" aria-hidden="true"><rect class="raft-timer" y="6" width="16" height="4" /></svg>" election timer"</li>
         </ul>
     }
 }
@@ -121,13 +121,13 @@ fn CommittedLegend(logs: Memo<Shared<LogsLayout>>) -> impl IntoView {
 pub fn full_legend() -> AnyView {
     view! {
         <ul>
-            <li><svg class="sign lane-2" viewBox="0 0 16 16" aria-hidden="true"><rect class="sign-full" x="1" y="1" width="14" height="14" rx="3" /></svg>" Filled: the server knows the entry is committed. Each term has its own color; t2 means term 2."</li>
-            <li><svg class="sign lane-2" viewBox="0 0 16 16" aria-hidden="true"><rect class="sign-open" x="1" y="1" width="14" height="14" rx="3" /></svg>" Outlined: the server has the entry but doesn’t know whether it is committed."</li>
-            <li><svg class="sign lane-2" viewBox="0 0 16 16" aria-hidden="true"><rect class="sign-open is-dashed" x="1" y="1" width="14" height="14" rx="3" /></svg>" Dashed: the entry is in flight to the server."</li>
-            <li><svg class="sign" viewBox="0 0 16 16" aria-hidden="true"><rect class="raft-common" width="16" height="16" rx="3" /></svg>" Shaded: the entry is stored on a majority."</li>
+            <li><svg class="legend-icon lane-2" viewBox="0 0 16 16" aria-hidden="true"><rect class="legend-filled" x="1" y="1" width="14" height="14" rx="3" /></svg>" Filled: the server knows the entry is committed. Each term has its own color; t2 means term 2."</li>
+            <li><svg class="legend-icon lane-2" viewBox="0 0 16 16" aria-hidden="true"><rect class="legend-hollow" x="1" y="1" width="14" height="14" rx="3" /></svg>" Outlined: the server has the entry but doesn’t know whether it is committed."</li>
+            <li><svg class="legend-icon lane-2" viewBox="0 0 16 16" aria-hidden="true"><rect class="legend-hollow is-dashed" x="1" y="1" width="14" height="14" rx="3" /></svg>" Dashed: the entry is in flight to the server."</li>
+            <li><svg class="legend-icon" viewBox="0 0 16 16" aria-hidden="true"><rect class="raft-common" width="16" height="16" rx="3" /></svg>" Shaded: the entry is stored on a majority."</li>
             <li><b>"↻"</b>" A duplicate command, retried because the client got no response. It is applied only once."</li>
             <li><b>"▲"</b>" matchIndex: the last entry the leader knows is replicated on this server. "<b>"△"</b>" nextIndex: the next entry the leader will send."</li>
-            <li><svg class="sign" viewBox="0 0 16 16" aria-hidden="true"><rect class="raft-timer" y="6" width="16" height="4" /></svg>" Bar under a server’s name: time left before it starts an election."</li>
+            <li><svg class="legend-icon" viewBox="0 0 16 16" aria-hidden="true"><rect class="raft-timer" y="6" width="16" height="4" /></svg>" Bar under a server’s name: time left before it starts an election."</li>
         </ul>
     }
     .into_any()
@@ -173,7 +173,7 @@ fn ServerRow(
     let class = move || {
         let state = text(|row| row.state.replace(' ', "-"));
         let selected_class = if playback.selection.get() == on {
-            " is-picked"
+            " is-selected"
         } else {
             ""
         };
@@ -190,10 +190,10 @@ fn ServerRow(
                 aria-pressed=move || (playback.selection.get() == on).to_string()
                 on:keydown=move |event| playback.select_on_key(on, &event)
             >
-                <rect class="raft-touch" x="1" y="0" width="91" height="44" rx="6" />
+                <rect class="raft-hit-area" x="1" y="0" width="91" height="44" rx="6" />
                 <text class="raft-name" x="4" y="16">{move || text(|row| row.name.clone())}</text>
                 <text class="raft-role" x="26" y="16">{move || text(|row| row.role.clone())}</text>
-                <text class="raft-about" x="4" y="31">{move || text(|row| row.subtitle.clone())}</text>
+                <text class="raft-details" x="4" y="31">{move || text(|row| row.subtitle.clone())}</text>
                 <ElectionTimerBar playback snapshot node />
             </g>
             <RowBackground row columns />
@@ -252,7 +252,7 @@ fn RowBackground(row: Memo<Option<Row>>, columns: Memo<Columns>) -> impl IntoVie
                 <g class="raft-snapshot">
                     <rect x={format_coord(left)} y={format_coord(CELL_OFFSET)} width={format_coord((right - left - 3.0).max(0.0))} height={format_coord(CELL_HEIGHT)} rx="4" />
                     <text text-anchor="end" x={format_coord(right - 8.0)} y={format_coord(CELL_OFFSET + 13.0)}>"snapshot"</text>
-                    <text class="raft-holds" text-anchor="end" x={format_coord(right - 8.0)} y={format_coord(CELL_OFFSET + 26.0)}>{snapshot_text.get()}</text>
+                    <text class="raft-contents" text-anchor="end" x={format_coord(right - 8.0)} y={format_coord(CELL_OFFSET + 26.0)}>{snapshot_text.get()}</text>
                 </g>
             }
         })
@@ -306,7 +306,7 @@ fn EntryCell(row: Memo<Option<Row>>, size: Memo<(f64, bool)>, index: Index) -> i
 fn cell_class(cell: &Cell) -> String {
     let state = match (cell.is_committed, cell.is_in_flight) {
         (true, _) => "raft-entry is-committed",
-        (_, true) => "raft-entry is-coming",
+        (_, true) => "raft-entry is-incoming",
         _ => "raft-entry",
     };
     format!("{state} {}", term_class(cell.content.term))

@@ -156,7 +156,7 @@ fn EllipsisButton(
             on:keydown=move |event| if is_activation_key(&event) { press() }
         >
             <title>{label}</title>
-            <rect class="raft-touch" x="-10" y="-4" width="30" height="26" rx="6" />
+            <rect class="raft-hit-area" x="-10" y="-4" width="30" height="26" rx="6" />
             <text class="raft-index" text-anchor="middle" x="5" y="14">"…"</text>
         </g>
     }
@@ -193,7 +193,7 @@ pub fn LogEndLink(
             on:click=click
             on:keydown=move |event| if is_activation_key(&event) { reveal() }
         >
-            <rect class="raft-touch" x="-4" y="2" width="146" height="36" rx="6" />
+            <rect class="raft-hit-area" x="-4" y="2" width="146" height="36" rx="6" />
             <text x="2" y="24">{format!("◂ log ends at {index}: {}", end.text)}</text>
         </g>
     }

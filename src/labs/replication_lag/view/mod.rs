@@ -135,9 +135,9 @@ fn cell_style(
     let is_gone = is_dead || !store.surviving_writes(node).contains(index);
     Some((
         if is_gone {
-            "replication-lag-gone"
+            "replication-lag-lost"
         } else {
-            "followers-there"
+            "followers-present"
         },
         "followers-note",
         status,

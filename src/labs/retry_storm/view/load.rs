@@ -267,7 +267,7 @@ fn Trouble(playback: Playback, chart: Memo<Shared<Chart>>) -> impl IntoView {
         </text>
         <DragHandle playback parameter=params::FAULT_DURATION label="Fault duration" drag_range=rail at>
             <g class="load-grip">
-                <circle class="grip-mark" r="9" />
+                <circle class="handle-mark" r="9" />
                 <path d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
             </g>
         </DragHandle>

@@ -52,26 +52,26 @@ fn step(previous: Option<&StepReport>, cell: &StepReport, outcome: &str) -> impl
         let forward_active = cell.forward.0 != StepStatus::Pending;
         let backward_active = previous.backward.0 != StepStatus::Pending;
         html! {
-            <span class="saga-ahead" data-lit={forward_active.to_string()} aria-hidden="true">"→"</span>
-            <span class="saga-back" data-lit={backward_active.to_string()} aria-hidden="true">"←"</span>
+            <span class="saga-forward" data-highlighted={forward_active.to_string()} aria-hidden="true">"→"</span>
+            <span class="saga-back" data-highlighted={backward_active.to_string()} aria-hidden="true">"←"</span>
         }
     });
     let undo = match cell.compensation {
         Some(compensation) => operation_view(
-            "saga-mark saga-undoes",
+            "saga-mark saga-compensation",
             &format!("C{}", cell.step),
             compensation,
             cell.backward,
             pending_compensation_label(cell.forward.0, outcome),
         )
         .into_any(),
-        None => html! { <p class="saga-undoes saga-none">"no compensation"</p> }.into_any(),
+        None => html! { <p class="saga-compensation saga-none">"no compensation"</p> }.into_any(),
     };
     html! {
         <li class="saga-step">
             <p class="saga-service">{cell.service}</p>
             {arrows}
-            {operation_view("saga-mark saga-does", &format!("T{}", cell.step), cell.action, cell.forward, NOT_STARTED)}
+            {operation_view("saga-mark saga-transaction", &format!("T{}", cell.step), cell.action, cell.forward, NOT_STARTED)}
             {undo}
         </li>
     }
@@ -86,13 +86,13 @@ fn operation_view(
     pending: &str,
 ) -> impl IntoView + use<> {
     html! {
-        <p class=class data-standing={status.label()}>
-            <span class="saga-sign" aria-hidden="true">{icon(status)}</span>
+        <p class=class data-stage={status.label()}>
+            <span class="saga-icon" aria-hidden="true">{icon(status)}</span>
             <strong>{name.to_owned()}</strong>
             " "
             {label}
             " "
-            <span class="saga-word">{status_text(status, times, pending)}</span>
+            <span class="saga-status">{status_text(status, times, pending)}</span>
         </p>
     }
 }

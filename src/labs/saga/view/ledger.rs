@@ -37,17 +37,17 @@ fn has_money_or_stock(account: &Account) -> bool {
 
 fn row(account: &Account, detailed: bool) -> impl IntoView + use<> {
     let class = match account.balance == account.expected_balance {
-        true => "saga-holding",
-        false => "saga-holding broken",
+        true => "saga-account",
+        false => "saga-account broken",
     };
     view! {
         <li class=class>
-            <span class="saga-holder">{account.service}</span>
+            <span class="saga-owner">{account.service}</span>
             " "
             <span class="chip">{balance_label(account)}</span>
             {(account.balance != account.expected_balance)
                 .then(|| format!(" but should be {}", euros(account.expected_balance)))}
-            {detailed.then(|| view! { <span class="saga-sums">{transfers(account).into_iter().map(transfer_view).collect_view()}</span> })}
+            {detailed.then(|| view! { <span class="saga-transfers">{transfers(account).into_iter().map(transfer_view).collect_view()}</span> })}
         </li>
     }
 }
@@ -89,7 +89,7 @@ fn transfers(account: &Account) -> Vec<(&'static str, String)> {
 }
 
 fn transfer_view((label, amount): (&'static str, String)) -> impl IntoView {
-    view! { " " <span class="saga-sum" data-way=label>{label} " " <strong>{amount}</strong></span> }
+    view! { " " <span class="saga-transfer" data-direction=label>{label} " " <strong>{amount}</strong></span> }
 }
 
 /// Shows the orchestrator's log at the cursor.

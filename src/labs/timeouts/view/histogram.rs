@@ -80,7 +80,7 @@ fn bars(timeout: Micros, histogram: &Histogram) -> Vec<AnyView> {
     late.push((MAX_LATENCY, 0));
     let mut elements = vec![
         path("timeouts-late", CHART.line(step_after(late))),
-        path("timeouts-kept", on_time),
+        path("timeouts-on-time", on_time),
     ];
     for (class, x, count, name) in [
         ("timeouts-late", OVERFLOW_X, histogram.overflow, "later"),

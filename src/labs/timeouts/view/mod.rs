@@ -80,8 +80,8 @@ fn figure(playback: Playback, state: ViewState, spec: ChartSpec) -> AnyView {
         >
             {move || state.with(|(params, stats)| (spec.draw)(params, stats))}
             <DragHandle playback parameter label drag_range=Signal::stored(drag_range) at=Signal::derive(position)>
-                <g class="timeouts-grip">
-                    <circle class="grip-mark" r="10" />
+                <g class="timeouts-handle">
+                    <circle class="handle-mark" r="10" />
                     <path d="M-2 -4L-6 0L-2 4M2 -4L6 0L2 4" />
                 </g>
             </DragHandle>

@@ -53,7 +53,7 @@ fn curves(stats: &Stats) -> Vec<AnyView> {
     let curves = [
         (
             &stats.observed,
-            "timeouts-took",
+            "timeouts-latency",
             "timeouts-run",
             "this client",
         ),

@@ -154,7 +154,7 @@ fn picture(player: Player<Inquiry>, has_looks: bool) -> AnyView {
         view! {
             <DragHandle playback parameter=params::PERCENTILE label="Latency percentile of the checkout shown" drag_range=Signal::stored(rail) at>
                 <g class="trace-detective-grip">
-                    <circle class="grip-mark" r="9" />
+                    <circle class="handle-mark" r="9" />
                     <path d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
                 </g>
             </DragHandle>
@@ -225,9 +225,9 @@ fn buttons(
         next_case(playback);
     };
     view! {
-        <div class="trace-detective-looks needs-program" role="group" aria-label="Evidence">
+        <div class="trace-detective-looks needs-wasm" role="group" aria-label="Evidence">
             {looks.map(button).collect_view()}
-            <button type="button" data-do="next-case" on:click=next>"Next incident\u{a0}›"</button>
+            <button type="button" data-command="next-case" on:click=next>"Next incident\u{a0}›"</button>
         </div>
     }
     .into_any()

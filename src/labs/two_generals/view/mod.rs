@@ -92,8 +92,8 @@ fn ladder(steps: &[ChainStep], messengers: i64, max_rungs: usize) -> impl IntoVi
 fn collapsed_rungs(first: &ChainStep, last: &ChainStep) -> impl IntoView + use<> {
     let (status, status_text) = status_labels(first.status);
     html! {
-        <li class="rung" data-fate=status>
-            <span class="rung-way">
+        <li class="rung" data-result=status>
+            <span class="rung-arrow">
                 <strong>{format!("{}–{}", first.number, last.number)}</strong>
                 " "
                 {status_text}
@@ -129,9 +129,9 @@ fn rung(step: &ChainStep, is_last: bool, messengers: i64) -> impl IntoView + use
     };
     let sender_text = is_last.then(|| format!("{} can’t tell if it arrived", step.sender));
     html! {
-        <li class="rung" data-way=direction data-fate=status>
+        <li class="rung" data-direction=direction data-result=status>
             <span class="rung-sender">{sender_text}</span>
-            <span class="rung-way">
+            <span class="rung-arrow">
                 <strong>{format!("{} {arrows}", step.number)}</strong>
                 " "
                 {status_text}

@@ -104,7 +104,7 @@ pub fn Locks(
             <RevealedDrawing playback size x=move |at| reveal_edge(scale.get().map(at)) background=background.into_any() past=past.into_any()>
                 <svg translate="no" role="group" aria-label=move || lanes.with(|lanes| accessible_label(lanes)) viewBox=view_box(size)>
                     <g class="locks" on:click=on_click>
-                        <rect class="locks-ground" width=FIGURE_WIDTH height=move || bottom.get() />
+                        <rect class="locks-background" width=FIGURE_WIDTH height=move || bottom.get() />
                         {move || lanes.with(|lanes| lane_headers(lanes))}
                     </g>
                     {use_context::<Figure>().is_none().then(|| view! { <NodeButtons playback /> })}
@@ -122,7 +122,7 @@ fn NodeButtons(playback: Playback) -> impl IntoView {
         let on = ActionTarget::Node(node);
         view! {
             <rect
-                class="lock-pick"
+                class="lock-select"
                 x=LEFT - 4.0
                 y=lane_top(node) - 5.0
                 width=SELECT_BUTTON_WIDTH
@@ -223,7 +223,7 @@ fn lane_headers(lanes: &[Lane]) -> impl IntoView + use<> {
         svg! {
             <g class={format!("lane-{}", lane.row.node)}>
                 <text class="lane-name" x=LEFT y={top + LABEL_Y}>{lane.name.clone()}</text>
-                <text class="lock-standing" x=RIGHT y={top + LABEL_Y} text-anchor="end">{lane.status.clone()}</text>
+                <text class="lock-status" x=RIGHT y={top + LABEL_Y} text-anchor="end">{lane.status.clone()}</text>
                 <line class="lane" x1=LEFT x2=RIGHT y1={top + LINE_Y + BAR_HALF_HEIGHT} y2={top + LINE_Y + BAR_HALF_HEIGHT} />
             </g>
         }
@@ -304,7 +304,7 @@ fn bar(
     svg! {
         <g class={format!("lock lock-{class}")} transform=transform>
             {parts.collect_view()}
-            {held_at_end.then(|| svg! { <path class="lock-goes-on" d=arrowhead /> })}
+            {held_at_end.then(|| svg! { <path class="lock-continues" d=arrowhead /> })}
             {text}
         </g>
     }
@@ -372,11 +372,11 @@ fn CrashMarker(
             text-anchor=move || if is_right() { "end" } else { "start" }
         >
             {text}
-            <tspan class="lock-advice">{hint}</tspan>
+            <tspan class="lock-hint">{hint}</tspan>
         </text>
         <DragHandle playback parameter=params::CRASH_AT label="Crash time" drag_range at>
-            <g class="lock-grip">
-                <circle class="grip-mark" r="11" />
+            <g class="lock-handle">
+                <circle class="handle-mark" r="11" />
                 <path d="M-4 -4L4 4M4 -4L-4 4" />
             </g>
         </DragHandle>

@@ -54,7 +54,7 @@ fn draw(world: &Windows) -> Vec<AnyView> {
         let is_wrong = world.has_ended() && row.shown != row.expected;
         if is_wrong {
             parts.push(path(
-                "windows-gone",
+                "windows-expired",
                 rectangle((0.0, top), (FIGURE_WIDTH, top + height)),
             ));
             parts.push(path(

@@ -61,8 +61,8 @@ pub fn ScatterFigure(
             {axes()}
             {move || snapshot.with(|snapshot| draw(&snapshot.world))}
             <DragHandle playback parameter=params::WATERMARK_DELAY label="Watermark delay" drag_range=Signal::stored(drag_range()) at=position>
-                <g class="windows-grip">
-                    <circle class="grip-mark" r="10" />
+                <g class="windows-handle">
+                    <circle class="handle-mark" r="10" />
                     <path d="M-2 -4L-6 0L-2 4M2 -4L6 0L2 4" />
                 </g>
             </DragHandle>
@@ -197,8 +197,8 @@ fn window_areas(world: &Windows) -> Vec<AnyView> {
         };
         let phases = [
             ("windows-open", opened, closed),
-            ("windows-kept", retained, expired),
-            ("windows-gone", expired, until),
+            ("windows-retained", retained, expired),
+            ("windows-expired", expired, until),
         ];
         for (class, from, to) in phases.into_iter().filter(|(_, from, to)| from < to) {
             parts.push(path(
@@ -249,7 +249,7 @@ fn score_markers(world: &Windows, layout: &mut LabelLayout) -> Vec<AnyView> {
             &[CHART.point(score.event_time, score.processing_time)],
         );
         let (class, text_class) = match world.disposition(score) {
-            None => ("windows-coming", "windows-note"),
+            None => ("windows-pending", "windows-note"),
             Some(Disposition::OnTime | Disposition::Late) => ("windows-score", "windows-plain"),
             Some(Disposition::Dropped) => ("windows-dropped", "windows-number"),
         };

@@ -75,8 +75,8 @@ pub fn KeysFigure(playback: Playback, snapshot: Memo<Shared<RingSnapshot>>) -> i
     view! {
         <figure class="panel">
             <svg translate="no" class="keys" role="group" aria-label=label viewBox="0 0 360 226">
-                <text class="keys-way" x="88" y="16" text-anchor="middle">"hash ring"</text>
-                <text class="keys-way" x="271" y="16" text-anchor="middle">{modulo}</text>
+                <text class="keys-scheme" x="88" y="16" text-anchor="middle">"hash ring"</text>
+                <text class="keys-scheme" x="271" y="16" text-anchor="middle">{modulo}</text>
                 <g aria-hidden="true" transform=RING_TRANSFORM on:click=on_arc_click>
                     {move || snapshot.with(|snapshot| band(snapshot))}
                     {move || tracked.with(ring_keys)}
@@ -86,7 +86,7 @@ pub fn KeysFigure(playback: Playback, snapshot: Memo<Shared<RingSnapshot>>) -> i
                 <For each=ids key=|id| *id let:id>
                     <NodeBucket playback tracked buckets id />
                 </For>
-                <g aria-hidden="true" class:keys-glide=move || same_run.get().1>{bucket_keys(tracked, buckets)}</g>
+                <g aria-hidden="true" class:keys-animated=move || same_run.get().1>{bucket_keys(tracked, buckets)}</g>
                 <text class="keys-moved" x="88" y="219" text-anchor="middle">
                     <tspan class="keys-count">{moved(|moved| moved.0)}</tspan>
                     " of 12 keys moved"
@@ -326,7 +326,7 @@ fn bucket_shape(bucket: &Bucket) -> AnyView {
         <rect class="keys-head" x=x y=y width=width height=HEADER_HEIGHT rx="5" />
         <text class="keys-name" x={center_x.clone()} y=label_y text-anchor="middle">{format!("n{}", node.id)}</text>
         {cross}
-        <text class="keys-sign" x=center_x y=action_y text-anchor="middle">{action_label}</text>
+        <text class="keys-action" x=center_x y=action_y text-anchor="middle">{action_label}</text>
     }
     .into_any()
 }
@@ -376,7 +376,7 @@ fn color_classes(node: u16) -> String {
     let repeat_class = if color_index(node) == node {
         ""
     } else {
-        " is-again"
+        " is-repeated"
     };
     format!("ring-{}{repeat_class}", color_index(node))
 }

@@ -82,7 +82,7 @@ fn messages(layout: &Layout) -> impl IntoView + use<> {
     let messages = layout.edges.iter().filter(|edge| edge.is_message);
     messages
         .filter_map(|edge| layout.arrow(edge, layout.radius + 1.0))
-        .map(|path_data| svg! { <path class="causality-way" d=path_data /> })
+        .map(|path_data| svg! { <path class="causality-message" d=path_data /> })
         .collect_view()
 }
 
@@ -92,7 +92,7 @@ fn paths(layout: &Layout, cones: &Cones) -> AnyView {
         let relation = cones.on_path(edge.from, edge.to)?;
         let ring = if edge.to == cones.event { RING_GAP } else { 0.0 };
         let path_data = layout.arrow(edge, layout.radius + 3.0 + ring)?;
-        Some(svg! { <path class="causality-way causality-path" data-light={relation_attr(Some(relation))} d=path_data /> })
+        Some(svg! { <path class="causality-message causality-path" data-relation={relation_attr(Some(relation))} d=path_data /> })
     });
     paths.collect_view().into_any()
 }
@@ -105,7 +105,7 @@ fn legend(layout: &Layout, cones: &Cones) -> AnyView {
         let is_present = cones.relations.contains(&relation);
         is_present.then(|| {
             svg! {
-                <text class="causality-word" data-light={relation_attr(Some(relation))} x=x y=y text-anchor=anchor>{text}</text>
+                <text class="causality-label" data-relation={relation_attr(Some(relation))} x=x y=y text-anchor=anchor>{text}</text>
             }
         })
     };
@@ -118,7 +118,7 @@ fn legend(layout: &Layout, cones: &Cones) -> AnyView {
     .into_any()
 }
 
-/// Returns the `data-light` value that styles an event or path with this relation to the selected
+/// Returns the `data-relation` value that styles an event or path with this relation to the selected
 /// event.
 const fn relation_attr(relation: Option<Relation>) -> &'static str {
     match relation {
@@ -169,7 +169,7 @@ fn EventMark(
         <g
             class="causality-event"
             id=dot_id(state, index)
-            data-light=move || relation_attr(relation())
+            data-relation=move || relation_attr(relation())
             role=is_selectable.then_some("radio")
             tabindex=tab_index
             aria-checked=move || is_selectable.then(|| is_selected().to_string())
@@ -177,7 +177,7 @@ fn EventMark(
             on:click=move |_| select_event(state, index, dot.at)
             on:keydown=move |event| on_key_down(state, layout, index, &event)
         >
-            <circle class="causality-reach" cx=x.clone() cy=y.clone() r=format!("{:.1}", dot.hit_radius) />
+            <circle class="causality-hit-area" cx=x.clone() cy=y.clone() r=format!("{:.1}", dot.hit_radius) />
             <circle class="causality-ring" cx=x.clone() cy=y.clone() r=radius + RING_GAP />
             <circle class="causality-mark" cx=x.clone() cy=y r=radius />
             <text x=x y=dot.y + 5.0 text-anchor="middle">{name}</text>
