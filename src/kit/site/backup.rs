@@ -80,7 +80,7 @@ pub fn ExportButton() -> impl IntoView {
     let export = move |_| status.set(export(&study_store::with_untracked(Document::to_text)));
     view! {
         <button type="button" data-command="export-progress" on:click=export>"Export progress"</button>
-        <span class="export-status" role="status">{move || status.get()}</span>
+        <span class="backup-status" role="status">{move || status.get()}</span>
     }
 }
 
