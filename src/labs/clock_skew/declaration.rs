@@ -54,7 +54,7 @@ choices! {
         MisorderedPairs = ("misordered-pairs", "Misordered pairs"),
         /// Misordered pairs in which the first entry caused the second.
         MisorderedCausalPairs = ("misordered-causal-pairs", "Misordered causal pairs"),
-        /// The largest difference between any clock and true time, rounded to the millisecond.
+        /// The largest difference between any clock and true time.
         LargestErrorMs = ("largest-error-ms", "Max clock error (ms)"),
     }
 }

@@ -71,7 +71,7 @@ choices! {
         UpperMean = ("upper-mean", "Top pool mean latency (ms)"),
         /// Time from arrival to a successful response in the bottom pool.
         LowerMean = ("lower-mean", "Bottom pool mean latency (ms)"),
-        /// The top pool’s mean latency divided by the bottom pool’s, rounded.
+        /// The top pool’s mean latency divided by the bottom pool’s.
         Times = ("times", "Latency ratio (top / bottom)"),
         /// The slowest successful response in the top pool.
         UpperWorst = ("upper-worst", "Top pool max latency (ms)"),

@@ -54,8 +54,8 @@ fn worse_than_blind(run: &Outcome<'_>) -> Result<(), String> {
         return Err("The load report interval is longer than 500 ms.".to_owned());
     }
     match (
-        run.metric(Metric::LowerMean)?,
-        run.metric(Metric::UpperMean)?,
+        run.exact_metric(Metric::LowerMean)?.floor(),
+        run.exact_metric(Metric::UpperMean)?.floor(),
     ) {
         (fewest, random) if fewest > random => Ok(()),
         (fewest, random) => Err(format!(
