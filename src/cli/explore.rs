@@ -101,10 +101,10 @@ struct LimitOverrides {
     #[arg(long, value_name = "N")]
     requests: Option<u8>,
     /// Allow a message to be delivered at any later time, any number of times.
-    #[arg(long = "kept", value_parser = one_of([("on", true), ("off", false)]))]
+    #[arg(long, alias = "kept", value_parser = one_of([("on", true), ("off", false)]))]
     redelivery: Option<bool>,
     /// Merge states that differ only in node names.
-    #[arg(long = "alike", value_parser = one_of([("on", true), ("off", false)]))]
+    #[arg(long, alias = "alike", value_parser = one_of([("on", true), ("off", false)]))]
     symmetry: Option<bool>,
 }
 

@@ -1,4 +1,4 @@
-//! `lab analyse-log`: counts the ordered and concurrent event pairs in a ShiViz log.
+//! `lab analyze-log`: counts the ordered and concurrent event pairs in a ShiViz log.
 
 use std::fmt::Write as _;
 

@@ -45,7 +45,8 @@ enum Command {
     Link(link::Args),
     Explore(explore::Args),
     CheckHistory(history::Args),
-    AnalyseLog(log::Args),
+    #[command(alias = "analyse-log")]
+    AnalyzeLog(log::Args),
     Model(model::Args),
 }
 
@@ -58,7 +59,7 @@ fn main() -> ExitCode {
         Some(Command::Link(args)) => link::command(args),
         Some(Command::Explore(args)) => explore::command(args),
         Some(Command::CheckHistory(args)) => history::command(args),
-        Some(Command::AnalyseLog(args)) => log::command(args),
+        Some(Command::AnalyzeLog(args)) => log::command(args),
         Some(Command::Model(args)) => model::command(args),
         None => Ok(CommandOutput::text(
             Cli::command().render_help().to_string(),

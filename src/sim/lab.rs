@@ -202,6 +202,10 @@ impl Outcome<'_> {
 
     /// Returns whether the run includes an action of this kind.
     pub fn has_action(&self, action: &str) -> bool {
+        debug_assert!(
+            self.run.lab.actions.iter().any(|kind| kind.id == action),
+            "unknown action {action}"
+        );
         self.run
             .actions
             .iter()
@@ -233,9 +237,9 @@ impl Outcome<'_> {
 
     /// Returns whether the run violated the given invariant.
     pub fn violated(&self, property: &str) -> bool {
-        self.verdicts
-            .iter()
-            .any(|verdict| verdict.id == property && verdict.violation.is_some())
+        let verdict = self.verdicts.iter().find(|verdict| verdict.id == property);
+        debug_assert!(verdict.is_some(), "unknown invariant {property}");
+        verdict.is_some_and(|verdict| verdict.violation.is_some())
     }
 }
 

@@ -1,7 +1,8 @@
 //! Typed keys for parameters and metrics, and the macros that declare them.
 //!
-//! Links and controls treat every value as an `i64`. Labs use a [`Param<T>`] instead, so a wrong
-//! key, type, or option is a compile error.
+//! Links and controls treat every value as an `i64`. Labs use a [`Param<T>`] instead, so a
+//! misspelled key, type, or option is a compile error. Keys aren't tied to their lab: reading one
+//! that the lab doesn't declare only fails a debug assertion.
 
 use std::marker::PhantomData;
 use std::ops::Deref;

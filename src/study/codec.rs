@@ -158,15 +158,15 @@ fn build_document(
         map.remove(name);
     }
     let unbounded = Document {
-        positions: take_map(&mut map, "places", ValueKind::Texts, &mut warnings),
-        sections: take_map(&mut map, "sections", ValueKind::Flags, &mut warnings),
-        chapters: take_map(&mut map, "chapters", ValueKind::Flags, &mut warnings),
-        runs: take_map(&mut map, "runs", ValueKind::Texts, &mut warnings),
-        challenges: take_map(&mut map, "met", ValueKind::Flags, &mut warnings),
-        answers: take_map(&mut map, "answers", ValueKind::Numbers, &mut warnings),
+        positions: take_map(&mut map, "places", ValueKind::Text, &mut warnings),
+        sections: take_map(&mut map, "sections", ValueKind::Flag, &mut warnings),
+        chapters: take_map(&mut map, "chapters", ValueKind::Flag, &mut warnings),
+        runs: take_map(&mut map, "runs", ValueKind::Text, &mut warnings),
+        challenges: take_map(&mut map, "met", ValueKind::Flag, &mut warnings),
+        answers: take_map(&mut map, "answers", ValueKind::Number, &mut warnings),
         cards: take_map(&mut map, "cards", ValueKind::Answers, &mut warnings),
-        plan: take_map(&mut map, "plan", ValueKind::Texts, &mut warnings),
-        group: take_map(&mut map, "group", ValueKind::Texts, &mut warnings),
+        plan: take_map(&mut map, "plan", ValueKind::Text, &mut warnings),
+        group: take_map(&mut map, "group", ValueKind::Text, &mut warnings),
         extra: map,
     };
     // Merging with an empty document enforces the size limit on each map.

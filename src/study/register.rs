@@ -57,11 +57,11 @@ pub enum RegisterValue {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ValueKind {
     /// [`RegisterValue::Flag`].
-    Flags,
+    Flag,
     /// [`RegisterValue::Number`].
-    Numbers,
+    Number,
     /// [`RegisterValue::Text`].
-    Texts,
+    Text,
     /// [`RegisterValue::Answers`].
     Answers,
 }
@@ -97,9 +97,9 @@ impl RegisterValue {
     /// Parses a value. Returns `None` if it isn't of the given kind or is out of bounds.
     fn from_json(value: &Value, kind: ValueKind) -> Option<Self> {
         match kind {
-            ValueKind::Flags => value.as_bool().map(Self::Flag),
-            ValueKind::Numbers => value.as_i64().map(Self::Number),
-            ValueKind::Texts => {
+            ValueKind::Flag => value.as_bool().map(Self::Flag),
+            ValueKind::Number => value.as_i64().map(Self::Number),
+            ValueKind::Text => {
                 let text = value.as_str().filter(|text| is_valid_text(text))?;
                 Some(Self::Text(text.to_owned()))
             }

@@ -70,9 +70,9 @@ fn answers() -> impl Strategy<Value = Answers> {
 
 fn lww_map(kind: ValueKind) -> impl Strategy<Value = LwwMap> {
     let value = match kind {
-        ValueKind::Flags => any::<bool>().prop_map(RegisterValue::Flag).boxed(),
-        ValueKind::Numbers => (-2..2_i64).prop_map(RegisterValue::Number).boxed(),
-        ValueKind::Texts => "[a-c]".prop_map(RegisterValue::Text).boxed(),
+        ValueKind::Flag => any::<bool>().prop_map(RegisterValue::Flag).boxed(),
+        ValueKind::Number => (-2..2_i64).prop_map(RegisterValue::Number).boxed(),
+        ValueKind::Text => "[a-c]".prop_map(RegisterValue::Text).boxed(),
         ValueKind::Answers => answers().prop_map(RegisterValue::Answers).boxed(),
     };
     let entry = (key(), 0..4_u64, value, extra());
@@ -101,10 +101,10 @@ fn lww_map(kind: ValueKind) -> impl Strategy<Value = LwwMap> {
 
 prop_compose! {
     fn document()(
-        positions in lww_map(ValueKind::Texts),
-        sections in lww_map(ValueKind::Flags),
-        chapters in lww_map(ValueKind::Flags),
-        answers in lww_map(ValueKind::Numbers),
+        positions in lww_map(ValueKind::Text),
+        sections in lww_map(ValueKind::Flag),
+        chapters in lww_map(ValueKind::Flag),
+        answers in lww_map(ValueKind::Number),
         cards in lww_map(ValueKind::Answers),
         extra in extra(),
     ) -> Document {
@@ -136,7 +136,7 @@ proptest! {
 
     #[test]
     fn merge_laws_hold_with_eviction(
-        a in lww_map(ValueKind::Flags), b in lww_map(ValueKind::Flags), c in lww_map(ValueKind::Flags),
+        a in lww_map(ValueKind::Flag), b in lww_map(ValueKind::Flag), c in lww_map(ValueKind::Flag),
     ) {
         let capacity = 2;
         let [a, b, c] = [a, b, c].map(|map| map.merged(&LwwMap::default(), capacity));
@@ -371,23 +371,23 @@ fn largest_document_round_trips() {
     let document = Document {
         positions: full(
             MAX_CHAPTERS,
-            ValueKind::Texts,
+            ValueKind::Text,
             json!("a".repeat(MAX_KEY_LEN)),
         ),
-        sections: full(MAX_SECTIONS, ValueKind::Flags, json!(false)),
-        chapters: full(MAX_CHAPTERS, ValueKind::Flags, json!(false)),
-        runs: full(MAX_RUNS, ValueKind::Texts, json!("a".repeat(MAX_TEXT_LEN))),
-        challenges: full(MAX_CHALLENGES, ValueKind::Flags, json!(false)),
-        answers: full(MAX_PREDICTIONS, ValueKind::Numbers, json!(i64::MIN)),
+        sections: full(MAX_SECTIONS, ValueKind::Flag, json!(false)),
+        chapters: full(MAX_CHAPTERS, ValueKind::Flag, json!(false)),
+        runs: full(MAX_RUNS, ValueKind::Text, json!("a".repeat(MAX_TEXT_LEN))),
+        challenges: full(MAX_CHALLENGES, ValueKind::Flag, json!(false)),
+        answers: full(MAX_PREDICTIONS, ValueKind::Number, json!(i64::MIN)),
         cards: full(MAX_CARDS, ValueKind::Answers, json!(longest_answers())),
         plan: full(
             MAX_PLAN_ENTRIES,
-            ValueKind::Texts,
+            ValueKind::Text,
             json!("a".repeat(MAX_TEXT_LEN)),
         ),
         group: full(
             MAX_GROUP_ENTRIES,
-            ValueKind::Texts,
+            ValueKind::Text,
             json!("a".repeat(MAX_KEY_LEN)),
         ),
         extra: Map::new(),

@@ -62,10 +62,12 @@ impl Sample {
         self.sorted[self.sorted.len() - 1]
     }
 
-    /// Estimates the mean. The interval uses the normal approximation.
+    /// Estimates the mean. The interval uses Student's t-distribution.
     pub fn mean(&self) -> Estimate {
         let value = self.average(|value| value);
-        let margin = Z * self.standard_error().unwrap_or(f64::INFINITY);
+        let margin = self.standard_error().map_or(f64::INFINITY, |error| {
+            student_t(self.sorted.len() - 1) * error
+        });
         Estimate {
             value,
             low: value - margin,
@@ -140,6 +142,20 @@ pub fn proportion(hits: f64, trials: f64) -> Estimate {
     }
 }
 
+/// Returns the 97.5% quantile of Student's t-distribution to within 0.1%, using the series in
+/// Abramowitz and Stegun, 26.7.5.
+fn student_t(degrees_of_freedom: usize) -> f64 {
+    match degrees_of_freedom {
+        1 => 12.706,
+        2 => 4.303,
+        3 => 3.182,
+        n => {
+            let x = 1.0 / n as f64;
+            Z + x * (2.3723 + x * (2.8225 + x * (2.5558 + x * 1.5895)))
+        }
+    }
+}
+
 fn nearest_rank(count: usize, p: f64) -> usize {
     // Discard rounding error: 100 × 0.07 is slightly more than 7.
     ceil(count as f64 * p * (1.0 - 1e-14)).min(count).max(1)
@@ -171,6 +187,7 @@ fn ceil(value: f64) -> usize {
 pub fn percent(part: u64, whole: u64) -> Option<f64> {
     (whole > 0).then(|| 100.0 * part as f64 / whole as f64)
 }
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -189,7 +206,8 @@ mod tests {
         );
         // The sum of squares is 32, so the standard error is √(32 / 7 / 8).
         assert!((sample.standard_error().unwrap() - 0.755_929).abs() < 1e-6);
-        assert!((sample.mean().high - 6.481_594).abs() < 1e-6);
+        // The tabulated t-value for 7 degrees of freedom is 2.365.
+        assert!((sample.mean().high - (5.0 + 2.365 * 0.755_929)).abs() < 1e-3);
     }
 
     #[test]

@@ -104,7 +104,7 @@ fn hold_min_height(lab: &Element, is_continuous: bool) {
             false => 0.0,
         };
         let style = stage.unchecked_into::<web_sys::HtmlElement>().style();
-        let _ = style.set_property("--kept", &format!("{height}px"));
+        let _ = style.set_property("--reserved-height", &format!("{height}px"));
     }
 }
 

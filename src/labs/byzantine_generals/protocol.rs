@@ -83,11 +83,11 @@ impl Execution {
 
     /// Returns the message that `to` received along `chain`.
     pub fn message(&self, chain: &[General], to: General) -> Option<Message> {
-        let speech = self
+        let broadcast = self
             .broadcasts
             .iter()
             .find(|broadcast| broadcast.chain == chain)?;
-        speech
+        broadcast
             .messages
             .iter()
             .find(|message| message.to == to)

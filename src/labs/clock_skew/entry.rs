@@ -5,7 +5,7 @@ use std::fmt;
 use serde::Serialize;
 
 use hb_sim::{Micros, choices};
-use hb_theory::clocks::{Hybrid, Interval, Lamport, Reading, Vector};
+use hb_theory::clocks::{Hybrid, Interval, Lamport, Reading, VectorClock};
 
 choices! {
     /// The kind of timestamp that orders the log and the register.
@@ -157,7 +157,7 @@ pub struct LogEntry {
     #[serde(rename = "stamps")]
     pub timestamps: Timestamps,
     /// The entry's causal history. This is ground truth, tracked outside the simulated machines.
-    pub vector: Vector,
+    pub vector: VectorClock,
     /// The timestamp used for ordering in this run.
     #[serde(rename = "stamp")]
     pub timestamp: Timestamp,

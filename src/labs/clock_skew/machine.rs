@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::entry::{ClockKind, LogEntry, Timestamps};
 use super::params;
 use hb_sim::{Config, Micros, Random};
-use hb_theory::clocks::{Clock, ErrorBound, Exchange, Hybrid, Lamport, Reading, Vector};
+use hb_theory::clocks::{Clock, ErrorBound, Exchange, Hybrid, Lamport, Reading, VectorClock};
 
 /// A machine holding one replica of register x.
 #[derive(Clone, Debug)]
@@ -26,7 +26,7 @@ pub struct Machine {
     pub jump_since_sync: i64,
     lamport: Lamport,
     hybrid: Hybrid,
-    vector: Vector,
+    vector: VectorClock,
     /// RNG for the latency of messages sent by this machine.
     pub(super) network_rng: Random,
     /// RNG for the latency of NTP requests and responses.
@@ -70,7 +70,7 @@ impl Machine {
             jump_since_sync: 0,
             lamport: Lamport::default(),
             hybrid: Hybrid::default(),
-            vector: Vector::default(),
+            vector: VectorClock::default(),
             network_rng: stream(1),
             ntp_rng: stream(2),
         }
@@ -88,7 +88,7 @@ impl Machine {
         &mut self,
         now: Micros,
         message: Option<&LogEntry>,
-    ) -> (Timestamps, Vector) {
+    ) -> (Timestamps, VectorClock) {
         let (wall, process) = (
             self.clock.reading(now),
             usize::from(self.number.saturating_sub(1)),

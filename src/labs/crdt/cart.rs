@@ -8,7 +8,7 @@ use std::cmp::Ordering;
 use serde::Serialize;
 
 use super::params::CartKind;
-use super::state::{MAX_PHONES, Value, Vector, format_vector};
+use super::state::{MAX_PHONES, Value, VectorClock, format_vector};
 use hb_theory::clocks::vector;
 
 /// The items that a cart can hold.
@@ -18,7 +18,7 @@ pub const ITEMS: [&str; 3] = ["milk", "eggs", "bread"];
 pub type Items = [bool; 3];
 
 /// Each phone's last write, unless another write supersedes it.
-type Siblings = [Option<(Items, Vector)>; MAX_PHONES];
+type Siblings = [Option<(Items, VectorClock)>; MAX_PHONES];
 
 /// One replica's cart state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -38,7 +38,7 @@ pub enum Cart {
     /// An OR-set: a tag counter per item and phone (0 for no tag), and a version vector of observed
     /// tags.
     #[serde(rename = "Observed")]
-    OrSet([Vector; 3], Vector),
+    OrSet([VectorClock; 3], VectorClock),
 }
 
 impl Cart {
@@ -158,7 +158,7 @@ impl Cart {
                 ]
             }
             Self::MvRegister(siblings) => {
-                let line = |(items, seen): &(Items, Vector)| {
+                let line = |(items, seen): &(Items, VectorClock)| {
                     format!("{} {}", set(items), format_vector(seen, phones))
                 };
                 siblings.iter().flatten().map(line).collect()
@@ -192,7 +192,10 @@ fn surviving_tag(tag: u32, other_tag: u32, other_seen: u32) -> u32 {
 }
 
 /// Returns `write` unless one of `others` supersedes it.
-fn unless_superseded(write: Option<(Items, Vector)>, others: &Siblings) -> Option<(Items, Vector)> {
+fn unless_superseded(
+    write: Option<(Items, VectorClock)>,
+    others: &Siblings,
+) -> Option<(Items, VectorClock)> {
     write.filter(|(_, ours)| {
         let mut others = others.iter().flatten();
         others.all(|(_, other)| vector::compare(ours, other) != Some(Ordering::Less))
@@ -200,7 +203,7 @@ fn unless_superseded(write: Option<(Items, Vector)>, others: &Siblings) -> Optio
 }
 
 /// Formats an item's tags, such as `milk (n1,1)`. Returns `None` if it has no tags.
-fn format_tags(name: &str, tags: &Vector) -> Option<String> {
+fn format_tags(name: &str, tags: &VectorClock) -> Option<String> {
     let tags = (1..).zip(tags).filter(|(_, tag)| **tag > 0);
     let tags: Vec<String> = tags
         .map(|(origin, tag)| format!("(n{origin},{tag})"))

@@ -4,7 +4,7 @@
 use super::cart::item_names;
 use super::counter::SCALE;
 use super::narration::{describe_value, disagreement_summary};
-use super::state::{DataKind, Edit, Value, Vector};
+use super::state::{DataKind, Edit, Value, VectorClock};
 use super::world::Crdt;
 use hb_sim::{Property, join_names, violated};
 
@@ -30,7 +30,7 @@ pub struct EditRecord {
     /// The edit itself.
     pub edit: Edit,
     /// The phone's version vector, including this edit.
-    pub version: Vector,
+    pub version: VectorClock,
 }
 
 impl EditRecord {
@@ -42,13 +42,13 @@ impl EditRecord {
         }
     }
 
-    fn is_included_in(&self, version: Vector) -> bool {
+    fn is_included_in(&self, version: VectorClock) -> bool {
         self.version[self.origin] <= version[self.origin]
     }
 }
 
 /// Returns the result of applying the edits included in `version` to the initial value.
-pub fn expected_value(initial: Value, edits: &[EditRecord], version: Vector) -> Value {
+pub fn expected_value(initial: Value, edits: &[EditRecord], version: VectorClock) -> Value {
     let known = || {
         edits
             .iter()

@@ -4,7 +4,7 @@ use std::fmt::Display;
 
 use super::cart::{Cart, ITEMS, Items};
 use super::counter::{Counter, MergeRule};
-use super::state::{Edit, State, Value, Vector};
+use super::state::{Edit, State, Value, VectorClock};
 use super::world::{Crdt, Event, EventKind, Merge, Phone};
 use hb_sim::join_names;
 
@@ -140,7 +140,7 @@ pub fn labeled_state_lines(state: &State, phones: usize) -> Vec<String> {
 }
 
 /// Formats one sibling of an MV register with its version vector.
-fn format_sibling((items, seen): &(Items, Vector)) -> String {
+fn format_sibling((items, seen): &(Items, VectorClock)) -> String {
     let cart = Value::Items(*items).to_text();
     match format_nonzero_entries(seen) {
         Some(seen) => format!("{cart}, seen {seen}"),
@@ -149,7 +149,7 @@ fn format_sibling((items, seen): &(Items, Vector)) -> String {
 }
 
 /// Formats `[0,1]` as `1 from n2`. Returns `None` if all entries are 0.
-fn format_nonzero_entries(vector: &Vector) -> Option<String> {
+fn format_nonzero_entries(vector: &VectorClock) -> Option<String> {
     let entries = (1..).zip(vector).filter(|(_, entry)| **entry > 0);
     Some(label_entries(entries, "from")).filter(|text| !text.is_empty())
 }

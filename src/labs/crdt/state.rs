@@ -12,7 +12,7 @@ use hb_sim::{Config, choices};
 pub const MAX_PHONES: usize = 3;
 
 /// One counter per phone, starting with n1.
-pub type Vector = [u32; MAX_PHONES];
+pub type VectorClock = [u32; MAX_PHONES];
 
 choices! {
     /// The data that the phones replicate.

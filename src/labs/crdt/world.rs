@@ -5,7 +5,7 @@ use serde::Serialize;
 use super::counter::{Counter, MergeRule, SCALE};
 use super::declaration::{ADD_ITEM_IDS, LAB, REMOVE_ITEM_IDS};
 use super::invariants::{self, EditRecord};
-use super::state::{DataKind, Edit, MAX_PHONES, State, Value, Vector};
+use super::state::{DataKind, Edit, MAX_PHONES, State, Value, VectorClock};
 use super::{Metric, narration, params};
 use hb_sim::{
     Action, ActionTarget, Config, EventClass, History, Importance, Lab, Micros, Property, Queue,
@@ -34,7 +34,7 @@ pub struct Phone {
     pub state: State,
     /// The number of edits received from each phone. Used only to check invariants, never by a
     /// merge.
-    pub version: Vector,
+    pub version: VectorClock,
 }
 
 /// A message between phones.
@@ -50,7 +50,7 @@ pub struct Message {
     pub step: u32,
     /// The edits included in the message, as a version vector.
     #[serde(rename = "heard")]
-    version: Vector,
+    version: VectorClock,
 }
 
 /// The result of delivering a message.

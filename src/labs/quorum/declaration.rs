@@ -29,7 +29,9 @@ pub static LAB: Lab = Lab {
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
     // The last metric only grades a drill, so it isn't listed.
-    metrics: Metric::OPTIONS.split_at(Metric::Works as usize).0,
+    metrics: Metric::OPTIONS
+        .split_at(Metric::AvailableOperations as usize)
+        .0,
     references: REFERENCES,
     experiment: Some(super::experiment),
     ..Lab::for_protocol::<Quorum>(
@@ -66,7 +68,7 @@ choices! {
         /// Replicas missing the latest acknowledged version at the end of the run.
         StaleReplicas = ("stale-replicas", "Stale replicas"),
         /// 1 if only writes complete, 2 if only reads do, 3 if both do, and 0 if neither does.
-        Works = ("works", "Available operations"),
+        AvailableOperations = ("works", "Available operations"),
     }
 }
 

@@ -35,7 +35,7 @@ pub(super) const ALL: &[Drill] = &[
             ("1", "Yes", "W + R = {w+r} is greater than N = {n}, so at least one of the R responses includes the write."),
         ])
         .explanation("This run is the worst case: the write is on the W replicas at one end, and the read reaches the R replicas at the other."),
-    Drill::new("what-still-works", Metric::Works.id())
+    Drill::new("what-still-works", Metric::AvailableOperations.id())
         .question("N = {n}, W = {w}, R = {r}, and {down} down. What still works?")
         .run("n={n};w={w};r={r};model=uniform;jitter=0%;reads=0;do={crash},60ms:read:n2;picture=quorums")
         .draws(&[

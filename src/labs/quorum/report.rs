@@ -141,7 +141,7 @@ pub(super) fn metric(history: &History<Cluster<Quorum>>, metric: Metric) -> Opti
         }
         Metric::AcknowledgedWrites => completed(true).count() as f64,
         // Drills need a single number: 0 = neither, 1 = only writes, 2 = only reads, 3 = both.
-        Metric::Works => {
+        Metric::AvailableOperations => {
             let succeeded = |is_write| i64::from(completed(is_write).next().is_some());
             (succeeded(true) + 2 * succeeded(false)) as f64
         }

@@ -107,18 +107,14 @@ pub const ALL: [ActionKind; 20] = [
 ///
 /// `N` is the combined length: `faults::with::<22>(&[READ, WRITE])`.
 pub const fn with<const N: usize>(lab_actions: &[ActionKind]) -> [ActionKind; N] {
+    assert!(
+        N == lab_actions.len() + ALL.len(),
+        "N must be the combined length"
+    );
     let mut all = [HEAL; N];
-    let mut index = 0;
-    while index < N {
-        all[index] = if index < lab_actions.len() {
-            lab_actions[index]
-        } else if index - lab_actions.len() < ALL.len() {
-            ALL[index - lab_actions.len()]
-        } else {
-            HEAL
-        };
-        index += 1;
-    }
+    let (custom, standard) = all.split_at_mut(lab_actions.len());
+    custom.copy_from_slice(lab_actions);
+    standard.copy_from_slice(&ALL);
     all
 }
 

@@ -12,4 +12,4 @@ pub use lamport::Lamport;
 pub use ntp::{Exchange, marzullo};
 pub use physical::{Clock, Reading};
 pub use truetime::{ErrorBound, Interval};
-pub use vector::Vector;
+pub use vector::VectorClock;

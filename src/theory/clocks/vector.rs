@@ -6,9 +6,9 @@ use serde::Serialize;
 
 /// A vector clock: the number of known events of each process, including the owner's latest event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Vector([u32; Self::MAX_PROCESSES]);
+pub struct VectorClock([u32; Self::MAX_PROCESSES]);
 
-impl Vector {
+impl VectorClock {
     /// The maximum number of processes.
     pub const MAX_PROCESSES: usize = 8;
 
@@ -33,7 +33,7 @@ impl Vector {
     }
 }
 
-impl PartialOrd for Vector {
+impl PartialOrd for VectorClock {
     /// `Less` means happened before, `Greater` means happened after, and `None` means concurrent.
     fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
         compare(&self.0, &other.0)
@@ -77,7 +77,7 @@ mod tests {
 
     #[test]
     fn only_messages_order_events_across_processes() {
-        let (mut a, mut b) = (Vector::default(), Vector::default());
+        let (mut a, mut b) = (VectorClock::default(), VectorClock::default());
         let sent = a.local(0);
         let concurrent = b.local(1);
         assert!(!sent.before(&concurrent) && !concurrent.before(&sent));

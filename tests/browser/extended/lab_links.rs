@@ -128,7 +128,7 @@ fn malicious_link_opens_default_run_with_notice() {
             "clock-skew;<script>window.hacked=1</script>=1",
             "clock-skew;%3Cimg%20src=x%20onerror=window.hacked=1%3E",
             "clock-skew;\"><img src=x onerror=window.hacked=1>",
-            "clock-skew;colour=red",
+            "clock-skew;color=red",
             "clock-skew;%zz%%%3",
             "clock-skew;%ff%fe=%c0",
             "clock-skew;v=1;seed=NaN;drift=NaN",

@@ -34,9 +34,9 @@ fn rejects_invalid_jobs() {
         ),
     );
     assert_rejected(
-        "clock-skew;colour=red",
+        "clock-skew;color=red",
         TEN_SEEDS,
-        "Unknown parameter “colour” was ignored. Reopen the run and try again.",
+        "Unknown parameter “color” was ignored. Reopen the run and try again.",
     );
     assert_rejected(
         "clock-skew",
@@ -53,7 +53,7 @@ fn rejects_invalid_jobs() {
     );
     let sweep = JobKind::Seeds {
         count: 1,
-        sweep: Some("colour".to_owned()),
+        sweep: Some("color".to_owned()),
     };
     let error = job("clock-skew", sweep)
         .create_batch(LABS)
@@ -61,7 +61,7 @@ fn rejects_invalid_jobs() {
         .unwrap_err();
     assert!(
         error.starts_with(
-            "The clock-skew lab has no parameter “colour” to vary. Available parameters: machines, "
+            "The clock-skew lab has no parameter “color” to vary. Available parameters: machines, "
         ),
         "{error}"
     );

@@ -53,7 +53,7 @@ fn clamps_out_of_range_values_with_notice() {
 
 #[test]
 fn ignores_unknown_fields_with_notice() {
-    check("colour=red", "Unknown parameter “colour” was ignored.");
+    check("color=red", "Unknown parameter “color” was ignored.");
     check(
         "<script>alert(1)</script>=1",
         "Unknown parameter “<script>alert(1)</script>” was ignored.",

@@ -24,8 +24,8 @@ fn rejects_invalid_arguments_with_hints() {
             "unknown scenario “none”; choose from: fast-clock, two-writes, lost-update, drift, asymmetric-route, step-back, hybrid, truetime",
         ),
         (
-            &["run", "clock-skew", "--colour", "red"],
-            "unexpected argument '--colour' found",
+            &["run", "clock-skew", "--color", "red"],
+            "unexpected argument '--color' found",
         ),
         (
             &["run", "clock-skew", "--set", "offset"],
@@ -91,7 +91,7 @@ fn rejects_invalid_arguments_with_hints() {
     }
     for arguments in [
         &["show", "none"][..],
-        &["link", "clock-skew", "--set", "colour=red"],
+        &["link", "clock-skew", "--set", "color=red"],
         &["link", "clock-skew", "--at", "soon"],
         &["check-history", "/nowhere/at/all", "--model", "kv"],
         &["model", "none"],

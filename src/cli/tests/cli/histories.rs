@@ -211,7 +211,7 @@ fn checks_keys_independently() {
 
 #[test]
 fn accepts_any_scalar_initial_value() {
-    let path = temp_file("colours.txt", "1 :invoke :read nil\n1 :ok :read \"red\"\n");
+    let path = temp_file("colors.txt", "1 :invoke :read nil\n1 :ok :read \"red\"\n");
     let exit_code = |value: &str| {
         let path = path.to_str().unwrap();
         let arguments = [

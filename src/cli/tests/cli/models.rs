@@ -1,4 +1,4 @@
-//! Tests for `lab model` and `lab analyse-log`.
+//! Tests for `lab model` and `lab analyze-log`.
 
 use crate::helpers::{run_json, run_lab, run_stdout, stderr_text, temp_file};
 
@@ -6,7 +6,7 @@ use crate::helpers::{run_json, run_lab, run_stdout, stderr_text, temp_file};
 fn analyzes_small_log() {
     let log = "send\na {\"a\":1}\nalone\nb {\"b\":1}\nreceive\nb {\"b\":2, \"a\":1}\n";
     let path = temp_file("small.log", log);
-    let value = run_json(&["analyse-log", path.to_str().unwrap(), "--json"]);
+    let value = run_json(&["analyze-log", path.to_str().unwrap(), "--json"]);
     let expected = serde_json::json!({
         "events": 3, "processes": ["a", "b"], "messages": 1, "ordered_pairs": 2,
         "concurrent_pairs": 1, "layout": "description-first", "skipped_lines": [], "notes": [],
@@ -17,7 +17,7 @@ fn analyzes_small_log() {
     });
     assert_eq!(value, expected);
     let invalid = temp_file("broken.log", "nothing\n");
-    let output = run_lab(&["analyse-log", invalid.to_str().unwrap()]);
+    let output = run_lab(&["analyze-log", invalid.to_str().unwrap()]);
     assert_eq!(output.status.code(), Some(2));
     assert!(stderr_text(&output).contains("the log has no events"));
 }
@@ -116,7 +116,7 @@ fn published_logs_have_expected_pair_counts() {
         ("simple-reliable-broadcast.log", 39, 546, 195),
     ] {
         let log = dir.join(name);
-        let value = run_json(&["analyse-log", log.to_str().unwrap(), "--json"]);
+        let value = run_json(&["analyze-log", log.to_str().unwrap(), "--json"]);
         let actual = ["events", "ordered_pairs", "concurrent_pairs"].map(|key| value[key].as_u64());
         assert_eq!(actual, [events, ordered, concurrent].map(Some), "{name}");
     }

@@ -56,7 +56,7 @@ fn batch_is_deterministic_and_matches_single_runs() {
 fn statistics_match_the_page() {
     let run = Run::scenario(lab("clock-skew").unwrap(), "lost-update").unwrap();
     // 72 runs are the fewest that bound the 95th percentile.
-    for runs in [6, 72] {
+    for (runs, student_t) in [(6, 2.5706), (72, 1.9939)] {
         let report = run_json(&[
             "run",
             "--link",
@@ -74,7 +74,7 @@ fn statistics_match_the_page() {
                 ["mean", "standard_error"].map(|key| summary[key].as_f64().unwrap());
             assert_eq!(
                 page.tables[0].rows[index][2],
-                format!("{mean:.2} ± {:.2}", 1.959_963_985 * error)
+                format!("{mean:.2} ± {:.2}", student_t * error)
             );
             for quantile in 0..2 {
                 let mark = &page.plots[index].marks[quantile];

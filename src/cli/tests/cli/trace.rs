@@ -35,7 +35,7 @@ fn shiviz_trace_can_be_analyzed() {
         let run = Run::new(lab);
         if let Some(log) = (lab.engine.export)(&run, Format::Shiviz) {
             let log = temp_file(&format!("{}.log", lab.id), &log);
-            let report = run_json(&["analyse-log", log.to_str().unwrap(), "--json"]);
+            let report = run_json(&["analyze-log", log.to_str().unwrap(), "--json"]);
             assert!(report["events"].as_u64().unwrap() > 0, "{}", lab.id);
         }
     }

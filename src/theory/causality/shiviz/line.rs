@@ -41,8 +41,10 @@ pub(super) fn find_clock(line: &str) -> Option<ClockMatch<'_>> {
 /// Returns the clock key that `before` ends with, ignoring trailing brackets and punctuation.
 /// Punctuation that is part of the key is kept, so `<n:1>` before `{"<n:1>":1}` matches as is.
 pub(super) fn host_at_end(before: &str, clock: &Clock) -> Option<String> {
+    // Every step compares all keys, so a long run of punctuation would take quadratic time.
+    const MAX_PUNCTUATION: usize = 16;
     let mut prefix = before.trim_end();
-    loop {
+    for _ in 0..=MAX_PUNCTUATION {
         let candidates = clock.keys().filter(|name| {
             prefix
                 .strip_suffix(name.as_str())
@@ -51,9 +53,11 @@ pub(super) fn host_at_end(before: &str, clock: &Clock) -> Option<String> {
         if let Some(name) = candidates.max_by_key(|name| name.len()) {
             return Some(name.clone());
         }
-        prefix =
-            prefix.strip_suffix(|c: char| c.is_whitespace() || "[](){}<>:;,|=\"'".contains(c))?;
+        prefix = prefix
+            .strip_suffix(|c| "[](){}<>:;,|=\"'".contains(c))?
+            .trim_end();
     }
+    None
 }
 
 /// Returns the clock key that appears first in the line, and the text between it and the clock.
