@@ -205,10 +205,16 @@ fn render_schedule(plan: &Plan<'_>) -> AnyView {
     let later = unread.last().filter(|_| later > 0).map(|last| {
         let chapters = if later == 1 { "chapter" } else { "chapters" };
         let until = plan.day_label(last.day);
+        let rest = unread.iter().skip(MAX_LISTED);
+        let rest = rest
+            .filter_map(|planned| chapter_item(plan, planned))
+            .collect_view();
         view! {
-            <li>
-                <span class="plan-when">"later"</span>
-                <span class="muted">{format!("{later} more {chapters}, through {until}")}</span>
+            <li class="plan-later">
+                <details>
+                    <summary>{format!("{later} more {chapters}, through {until}")}</summary>
+                    <ol class="plan-week">{rest}</ol>
+                </details>
             </li>
         }
     });

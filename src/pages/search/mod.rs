@@ -282,7 +282,7 @@ fn KeyboardHelp(shortcut_enabled: RwSignal<bool>) -> impl IntoView {
     }
 }
 
-/// Adds window listeners for `/`, for history navigation, and for Escape, which clears the
+/// Adds window listeners for `/`, for history navigation, and for Escape and taps, which clear the
 /// highlight.
 fn add_window_listeners(
     dialog: NodeRef<Dialog>,
@@ -305,6 +305,8 @@ fn add_window_listeners(
             _ => {}
         }
     });
+    // Scrolling by touch ends in `pointercancel`, so it keeps the highlight.
+    browser::on_window(ev::pointerup, |_| clear());
     browser::on_window(ev::popstate, move |_| close());
 }
 

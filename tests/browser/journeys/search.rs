@@ -285,6 +285,13 @@ fn same_page_result_scrolls_into_view() {
                 &format!("{heading}.top >= 0 && {heading}.bottom < innerHeight"),
             )
             .await;
+        session.click("#lamport").await;
+        session
+            .wait_until(
+                "a click clears the highlights",
+                &format!("{HIGHLIGHTS}.length === 0"),
+            )
+            .await;
     });
 }
 
