@@ -21,22 +21,11 @@ fn run_to_completion(mut batch: SeedBatch, slice_size: u64) -> BatchResults {
     batch.results()
 }
 
-/// Returns the label and value of each metric for the run that a link encodes.
-fn metric_values(text: &str) -> Vec<(&'static str, Option<i64>)> {
-    let decoded = link::decode(&LAB, text);
-    assert_eq!(decoded.notices, [], "{text}");
-    LAB.metrics
-        .iter()
-        .map(|metric| (metric.label, LAB.engine.metric(&decoded.run, metric.id)))
-        .collect()
-}
-
+/// Returns the value of the metric with this label, for the run that a link encodes.
 fn metric_value(text: &str, label: &str) -> f64 {
-    let found = metric_values(text)
-        .into_iter()
-        .find(|(name, _)| *name == label);
-    let value = found.and_then(|(_, value)| value).unwrap();
-    f64::from(i32::try_from(value).unwrap())
+    let run = link::decode_strict(&LAB, text).unwrap();
+    let metric = LAB.metrics.iter().find(|metric| metric.label == label);
+    (LAB.engine.exact_metrics)(&run, &[metric.unwrap().id])[0].unwrap()
 }
 
 #[test]
