@@ -159,7 +159,9 @@ fn bin_label(plot: &Plot, bin: &Bin) -> String {
     if plot.integer_x && last <= bin.from {
         format_number(bin.from)
     } else {
-        format_interval((bin.from, last))
+        let [from, to] =
+            [bin.from, last].map(|edge| format_with_step(edge, (bin.to - bin.from) / 10.0));
+        format!("{from} to {to}")
     }
 }
 
@@ -387,6 +389,8 @@ mod tests {
         assert_eq!(plot_table(&plot).rows[0].header, "0 to 4");
         plot.integer_x = false;
         assert_eq!(plot_table(&plot).rows[0].header, "0 to 5");
+        (plot.bins[0].from, plot.bins[0].to) = (50.013, 50.015);
+        assert_eq!(plot_table(&plot).rows[0].header, "50.013 to 50.015");
     }
 
     #[test]
