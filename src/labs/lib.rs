@@ -11,7 +11,6 @@
 #[macro_use]
 mod testing;
 
-mod aliases;
 pub mod backpressure;
 pub mod byzantine_generals;
 pub mod cache;

@@ -7,7 +7,8 @@ use super::lab::Outcome;
 use super::typed::{Param, ParamValue};
 use hb_theory::time::Micros;
 
-/// Former IDs that links and the CLI still accept, as (old, current) pairs.
+/// Former IDs that links and the CLI still accept, as (old, current) pairs. Never remove or reuse
+/// one.
 #[derive(Clone, Copy, Debug)]
 pub struct Aliases {
     /// Renamed parameters.

@@ -3,13 +3,13 @@
 use super::bank::Bank;
 use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
-use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
+use hb_sim::{Aliases, Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The `cap-partition` lab.
 pub static LAB: Lab = Lab {
     question: "A site is partitioned, and a customer there checks their balance. Do you respond or return an error?",
     parameters: params::PARAMETERS,
-    aliases: crate::aliases::CAP_PARTITION,
+    aliases: ALIASES,
     slowdown: 60,
     key_parameters: &[params::WRITE_QUORUM.id(), params::READ_QUORUM.id()],
     scenarios: SCENARIOS,
@@ -95,3 +95,22 @@ const REFERENCES: &[Reference] = &[
         .expected("122 ms; 62 ms")
         .measured("122 ms; 62 ms"),
 ];
+
+/// Former IDs that old links use.
+const ALIASES: Aliases = Aliases {
+    parameters: &[
+        ("writes", "write-quorum"),
+        ("reads", "read-quorum"),
+        ("trip", "rtt"),
+        ("pause", "request-interval"),
+        ("second", "east-pays"),
+    ],
+    options: &[
+        ("here", "local"),
+        ("try", "best-effort"),
+        ("whole", "up"),
+        ("cut", "down"),
+        ("newest", "lww"),
+        ("payments", "union"),
+    ],
+};

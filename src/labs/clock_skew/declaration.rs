@@ -2,15 +2,15 @@
 
 use super::{ClockSkew, params};
 use hb_sim::{
-    ActionKind, Basis, Config, Lab, Parameter, ParameterOverride, Reference, Scenario, Symptom,
-    TargetKind, choices,
+    ActionKind, Aliases, Basis, Config, Lab, Parameter, ParameterOverride, Reference, Scenario,
+    Symptom, TargetKind, choices,
 };
 
 /// The lab declaration.
 pub static LAB: Lab = Lab {
     question: "Can a later write lose just because another machine’s clock is fast?",
     parameters: params::PARAMETERS,
-    aliases: crate::aliases::CLOCK_SKEW,
+    aliases: ALIASES,
     slowdown: 30,
     key_parameters: &[params::OFFSET.id()],
     inline_overrides: &[
@@ -141,3 +141,13 @@ const ACTIONS: &[ActionKind] = &[
     ActionKind::new("sync", "Sync", TargetKind::Node)
         .help("Polls the time server from this machine now."),
 ];
+
+/// Former IDs that old links use.
+const ALIASES: Aliases = Aliases {
+    parameters: &[
+        ("gap", "write-interval"),
+        ("react", "follow-ups"),
+        ("wait", "commit-wait"),
+    ],
+    options: &[],
+};

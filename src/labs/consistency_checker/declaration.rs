@@ -3,13 +3,13 @@
 use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Checker;
-use hb_sim::{Basis, Lab, MS, ParameterOverride, Reference, Scenario, Symptom, choices};
+use hb_sim::{Aliases, Basis, Lab, MS, ParameterOverride, Reference, Scenario, Symptom, choices};
 
 /// The `consistency-checker` lab.
 pub static LAB: Lab = Lab {
     question: "Three clients got these results. Could a single copy of the data have produced them?",
     parameters: params::PARAMETERS,
-    aliases: crate::aliases::CONSISTENCY_CHECKER,
+    aliases: ALIASES,
     key_parameters: &[params::MODEL.id()],
     inline_overrides: &[ParameterOverride::new(
         params::SLOTS[4].start,
@@ -82,3 +82,19 @@ const REFERENCES: &[Reference] = &[
         .expected("the same four verdicts for every history")
         .measured("5,002 of 5,002 histories match"),
 ];
+
+/// Former IDs that old links use.
+const ALIASES: Aliases = Aliases {
+    parameters: &[
+        ("whose", "client"),
+        ("ann1-takes", "ann1-duration"),
+        ("ann2-takes", "ann2-duration"),
+        ("ben1-takes", "ben1-duration"),
+        ("ben2-takes", "ben2-duration"),
+        ("cleo1-takes", "cleo1-duration"),
+        ("cleo2-takes", "cleo2-duration"),
+        ("dora1-takes", "dora1-duration"),
+        ("dora2-takes", "dora2-duration"),
+    ],
+    options: &[],
+};

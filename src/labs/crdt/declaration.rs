@@ -4,14 +4,14 @@ use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Crdt;
 use hb_sim::{
-    ActionKind, Basis, Lab, Parameter, Reference, Scenario, Symptom, TargetKind, choices,
+    ActionKind, Aliases, Basis, Lab, Parameter, Reference, Scenario, Symptom, TargetKind, choices,
 };
 
 /// The CRDT lab.
 pub static LAB: Lab = Lab {
     question: "Two phones are edited during a partition. Which merge loses nothing, even if it runs twice?",
     parameters: params::PARAMETERS,
-    aliases: crate::aliases::CRDT,
+    aliases: ALIASES,
     key_parameters: &[params::COUNTER.id(), params::CART.id()],
     actions: ACTIONS,
     scenarios: SCENARIOS,
@@ -133,3 +133,14 @@ const fn remove_item_action(item: usize, label: &'static str) -> ActionKind {
     ActionKind::new(REMOVE_ITEM_IDS[item], label, TargetKind::Node)
         .help("Removes the item if it’s in this phone’s cart.")
 }
+
+/// Former IDs that old links use.
+const ALIASES: Aliases = Aliases {
+    parameters: &[],
+    options: &[
+        ("later", "lww"),
+        ("larger", "max"),
+        ("add", "sum"),
+        ("incoming", "overwrite"),
+    ],
+};

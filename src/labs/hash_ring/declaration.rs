@@ -5,15 +5,15 @@ use super::params::{self, max_node_id};
 use super::tasks;
 use super::world::HashRing;
 use hb_sim::{
-    ActionKind, Basis, Lab, Parameter, ParameterOverride, Reference, Scenario, Symptom, TargetKind,
-    Unit, choices,
+    ActionKind, Aliases, Basis, Lab, Parameter, ParameterOverride, Reference, Scenario, Symptom,
+    TargetKind, Unit, choices,
 };
 
 /// The consistent hashing lab.
 pub static LAB: Lab = Lab {
     question: "One of five nodes fails. How many keys have to move?",
     parameters: params::PARAMETERS,
-    aliases: crate::aliases::HASH_RING,
+    aliases: ALIASES,
     slowdown: 3,
     key_parameters: &[params::NODES.id(), params::VNODES.id()],
     // Twelve keys are too few to illustrate larger rings.
@@ -156,3 +156,9 @@ const ACTIONS: &[ActionKind] = &[
             "its new capacity as a percentage of a standard node",
         )),
 ];
+
+/// Former IDs that old links use.
+const ALIASES: Aliases = Aliases {
+    parameters: &[("copies", "replicas")],
+    options: &[],
+};

@@ -5,8 +5,8 @@ use super::{Raft, params, tasks};
 use hb_sim::model_check::Limits;
 use hb_sim::protocol::faults;
 use hb_sim::{
-    ActionKind, Basis, Lab, LinkMigration, NodeDigits, Parameter, Reference, Scenario, Symptom,
-    TargetKind, choices,
+    ActionKind, Aliases, Basis, Lab, LinkMigration, NodeDigits, Parameter, Reference, Scenario,
+    Symptom, TargetKind, choices,
 };
 
 /// The Raft lab.
@@ -15,7 +15,7 @@ pub static LAB: Lab = Lab {
     version: 2,
     migrations: LINK_MIGRATIONS,
     parameters: params::PARAMETERS,
-    aliases: crate::aliases::RAFT,
+    aliases: ALIASES,
     key_parameters: &[params::SERVERS.id(), params::TIMEOUT_JITTER.id()],
     actions: ACTIONS,
     scenarios: SCENARIOS,
@@ -263,3 +263,21 @@ const TRANSFER: ActionKind = ActionKind::new("transfer", "Transfer leadership", 
 
 /// All user actions: the lab's own plus every fault.
 const ACTIONS: &[ActionKind] = &faults::with::<25>(&[WRITE, READ, TIMEOUT, MEMBERS, TRANSFER]);
+
+/// Former IDs that old links use.
+const ALIASES: Aliases = Aliases {
+    parameters: &[
+        ("change", "conf-change"),
+        ("spread", "timeout-jitter"),
+        ("check", "check-quorum"),
+        ("skip", "fast-backtrack"),
+        ("patience", "client-timeout"),
+        ("keep-vote", "durable-votes"),
+        ("settle", "commit-before-reconfig"),
+    ],
+    options: &[
+        ("one", "single"),
+        ("memory", "local"),
+        ("beats", "heartbeat-lease"),
+    ],
+};

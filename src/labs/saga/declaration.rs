@@ -4,15 +4,15 @@ use super::protocol::Saga;
 use super::{params, tasks};
 use hb_sim::protocol::faults;
 use hb_sim::{
-    ActionKind, Basis, Choices, Lab, ParameterOverride, Reference, Scenario, Symptom, TargetKind,
-    choices,
+    ActionKind, Aliases, Basis, Choices, Lab, ParameterOverride, Reference, Scenario, Symptom,
+    TargetKind, choices,
 };
 
 /// The saga lab.
 pub static LAB: Lab = Lab {
     question: "The flight and hotel are booked, but no car is available. What gets undone?",
     parameters: params::PARAMETERS,
-    aliases: crate::aliases::SAGA,
+    aliases: ALIASES,
     key_parameters: &[params::T2.id(), params::T3.id()],
     inline_overrides: &[
         // The booking and checkout sagas both have three steps.
@@ -134,3 +134,13 @@ const REDRIVE: ActionKind = ActionKind::new("redrive", "Retry manually", TargetK
 
 /// The lab's own actions, plus all standard faults.
 const ACTIONS: &[ActionKind] = &faults::with::<23>(&[ORDER, REPAIR, REDRIVE]);
+
+/// Former IDs that old links use.
+const ALIASES: Aliases = Aliases {
+    parameters: &[("second", "second-order"), ("refuses", "rejected-step")],
+    options: &[
+        ("works", "succeeds"),
+        ("refuses", "rejects"),
+        ("refuses-first", "rejects-first"),
+    ],
+};
