@@ -199,7 +199,7 @@ fn intended_anchor(fragment: &str) -> Option<String> {
         url_codec::FRAGMENT_PREFIX,
     ];
     let is_data = prefixes.iter().any(|prefix| fragment.starts_with(prefix));
-    let id = fragment.split(';').next()?;
+    let id = fragment.split([';', '…']).next()?;
     // Browsers handle `#top`, and some sites append markers such as `#_=_`.
     (!is_data && id != "top" && id.starts_with(char::is_alphanumeric)).then(|| id.to_owned())
 }

@@ -126,13 +126,34 @@ fn every_truncation_of_a_run_link_is_reported() {
 }
 
 #[test]
-fn unrecognized_additions_are_reported() {
+fn additions_and_omissions_are_reported() {
     for text in [
         "raft;seed=7?campaign=x",
         "raft;seed=7…",
+        "raft;seed=12...",
+        "raft...",
+        "raft;v=1;seed=7;at=end",
+        "raft;seed=7 2",
         "raft;seed=7 and more",
     ] {
         let decoded = link::decode(&hb_labs::raft::LAB, &link::normalize(text));
         assert_ne!(decoded.notices, [], "{text}");
+    }
+}
+
+#[test]
+fn complete_link_survives_spaces_and_ellipsis() {
+    assert_eq!(
+        link::normalize("raft;seed=7 2;at=end..."),
+        "raft;seed=72;at=end"
+    );
+}
+
+#[test]
+fn note_that_looks_escaped_survives() {
+    let lab = &hb_labs::raft::LAB;
+    let link = link::encode_with_note(&Run::new(lab), "a%20b");
+    for text in [link.replace('%', "%25"), escape(&link), link] {
+        assert_eq!(link::decode(lab, &link::normalize(&text)).note, "a%20b");
     }
 }

@@ -108,17 +108,34 @@ fn strip_tracking(mut text: &str) -> String {
 fn normalize_fields(text: &str) -> String {
     // `> ` starts a quoted line in an email.
     let mut text = strip_markup(&unescape_all(text)).replace("> ", "");
-    text.retain(|c| !c.is_whitespace() && !matches!(c, '\u{200c}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}'));
+    text.retain(|c| !matches!(c, '\u{200c}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}'));
+    let text = rejoin(&text).replace("...", "…");
     let text = text.trim_start_matches('#');
     // Base64 is case-sensitive and can end in punctuation.
     if text.starts_with("with=") {
         return text.to_owned();
     }
-    // An ellipsis stays, because it means that the value before it was cut off.
-    text.trim_end_matches(|c: char| !c.is_alphanumeric() && !"=%…".contains(c))
+    // An ellipsis stays, because it means that the value before it was cut off, unless the link is
+    // visibly complete.
+    text.replace("at=end…", "at=end")
+        .replace("/end…", "/end")
+        .trim_end_matches(|c: char| !c.is_alphanumeric() && !"=%…".contains(c))
         .replace(['?', '&', '#'], ";")
         .replace(['\u{2010}', '\u{2011}', '–'], "-")
         .to_ascii_lowercase()
+}
+
+/// Removes the whitespace left by line wrapping. A number after the last value may not belong to the
+/// link, so `seed=7 2` is left for the parser to report.
+fn rejoin(text: &str) -> String {
+    let join = |text: &str| text.replace(char::is_whitespace, "");
+    let (fields, last) = text.split_at(text.rfind(['=', '/']).unwrap_or(text.len()));
+    let is_number = |word: &str| word.starts_with(|c: char| c.is_ascii_digit());
+    if fields.contains([';', '&']) && last.split_whitespace().skip(1).any(is_number) {
+        join(fields) + last
+    } else {
+        join(text)
+    }
 }
 
 /// Removes the layers added by apps that escape `%` but not the separators.

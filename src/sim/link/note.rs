@@ -31,7 +31,10 @@ pub(super) fn escape(note: &str) -> String {
         .remove(b'.')
         .remove(b'_')
         .remove(b'~');
-    utf8_percent_encode(note, RESERVED).collect()
+    // Once escaped, `a%20b` looks like `a b` escaped twice. A trailing space, which decoding trims,
+    // shows how many layers there are.
+    let marker = if note.contains('%') { "%20" } else { "" };
+    format!("{}{marker}", utf8_percent_encode(note, RESERVED))
 }
 
 /// Splits a link into its unescaped remainder and its note.
