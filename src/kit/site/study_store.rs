@@ -7,7 +7,7 @@
 use std::cell::{Cell, RefCell};
 use std::time::Duration;
 
-use gloo_events::EventListener;
+use gloo_events::{EventListener, EventListenerOptions};
 use leptos::prelude::*;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CustomEvent, StorageEvent};
@@ -43,8 +43,15 @@ pub fn open() {
     clock::on_resume(refresh);
     set_interval(retry, RETRY_INTERVAL);
     let listen = |event: &'static str, handler: fn(&web_sys::Event)| {
-        EventListener::new(&window(), event, handler).forget();
+        let options = EventListenerOptions::enable_prevent_default();
+        EventListener::new_with_options(&window(), event, options, handler).forget();
     };
+    listen("beforeunload", |event| {
+        retry();
+        if health_untracked().has_unsaved_changes {
+            event.prevent_default();
+        }
+    });
     listen("pagehide", |_| retry());
     listen("storage", |event| {
         // Ignore removals: a deletion's tombstone arrives next, and syncing now would undo it.

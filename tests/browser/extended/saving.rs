@@ -59,11 +59,19 @@ fn review_answer_survives_full_storage() {
             session.press("3").await;
             let exported = export_from_notice(&session).await;
             assert_eq!((exported.cards.len(), exported.chapters.len()), (1, 1));
+            let can_leave = "dispatchEvent(new Event('beforeunload', { cancelable: true }))";
+            session
+                .expect("leaving needs confirmation", &format!("!{can_leave}"))
+                .await;
+            // WebDriver accepts the prompt.
             session.reload().await;
             assert_eq!(export_from_notice(&session).await, exported);
             session.execute("localStorage.removeItem('filler')").await;
             wait_until_stored(&session, &exported.to_text()).await;
             session.find(".storage-notice:empty").await;
+            session
+                .expect("leaving needs no confirmation", can_leave)
+                .await;
         });
 }
 
