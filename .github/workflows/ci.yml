@@ -25,7 +25,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: ./.github/actions/setup
       # The runner image already has Chrome and ChromeDriver.
-      - run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb xauth
+      - run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb xauth fonts-dejavu-extra
       - run: make ci
 
   macos:

@@ -24,6 +24,7 @@ jobs:
         env:
           # Optional; see docs/deploy.md.
           SITE_ADDRESS: ${{ vars.SITE_ADDRESS }}
+      - run: make test-hosts ZIP=target/release-files/happens-before-site.zip
       - uses: actions/upload-artifact@v4
         with:
           name: release-files

@@ -1,9 +1,10 @@
 //! Tests on third-party web servers with their default settings. Run them with `make test-hosts`.
 
-use std::net::{TcpListener, TcpStream};
+use std::net::TcpStream;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
-use std::time::Duration;
+use std::sync::atomic::{AtomicU16, Ordering};
+use std::time::{Duration, Instant};
 use std::{env, fs, thread};
 
 use crate::support::offline::{self, offline_browser};
@@ -71,24 +72,33 @@ fn serve(root: &Path, port: u16) -> Command {
     command
 }
 
+/// Returns a free port below the ephemeral range, so that the OS can't assign it to another socket
+/// before the server binds it.
+fn unused_port() -> u16 {
+    static NEXT: AtomicU16 = AtomicU16::new(20_000);
+    (0..1000)
+        .map(|_| NEXT.fetch_add(1, Ordering::Relaxed))
+        .find(|&port| TcpStream::connect(("127.0.0.1", port)).is_err())
+        .expect("a port should be free")
+}
+
 /// A server process that is killed when dropped.
 struct Server(Child);
 
 impl Server {
     /// Returns the server and its port once it accepts connections.
     fn start(host: Host, root: &Path) -> (Self, u16) {
-        let address = TcpListener::bind("127.0.0.1:0")
-            .unwrap()
-            .local_addr()
-            .unwrap();
-        let mut command = host(root, address.port());
+        let port = unused_port();
+        let mut command = host(root, port);
         let child = command.stdout(Stdio::null()).spawn();
         let mut server = Self(child.unwrap_or_else(|error| panic!("{command:?}: {error}")));
-        while TcpStream::connect(address).is_err() {
+        let deadline = Instant::now() + Duration::from_secs(60);
+        while TcpStream::connect(("127.0.0.1", port)).is_err() {
+            assert!(Instant::now() < deadline, "{command:?} is not listening");
             assert_eq!(server.0.try_wait().unwrap(), None, "{command:?} exited");
             thread::sleep(Duration::from_millis(20));
         }
-        (server, address.port())
+        (server, port)
     }
 }
 
@@ -118,6 +128,10 @@ fn check(host: Host, root: &Path) {
         offline::wait_until_saved(&session).await;
 
         drop(server);
+        assert!(
+            TcpStream::connect(("127.0.0.1", port)).is_err(),
+            "another process is serving port {port}"
+        );
         offline::clear_http_cache(&session).await;
         smoke::use_every_bundle(&session).await;
         session.open("/index.html").await;
