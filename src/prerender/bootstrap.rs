@@ -67,6 +67,7 @@ pub fn extract(shell: &mut String, dir: &Path) -> Result<String, String> {
 /// is linked late because browsers fetch it and its icons as soon as they see the link.
 fn bootstrap_script(glue: &str, glue_hash: &str, wasm: &str, wasm_hash: &str) -> String {
     let fetch_wasm = strip_comments(FETCH_WASM);
+    let on_startup_error = strip_comments(include_str!("js/startup_error.js"));
     format!(
         "<script type=\"importmap\">{{\"integrity\":{{\"{glue}\":\"{glue_hash}\",\"{glue}?retry\":\"{glue_hash}\"}}}}</script>
     <script type=\"module\">
@@ -77,7 +78,8 @@ fn bootstrap_script(glue: &str, glue_hash: &str, wasm: &str, wasm_hash: &str) ->
         const glue = new URL(\"{glue}\", document.baseURI).href;
         const {{ default: start }} = await import(glue).catch(async () => import(await refetch(glue)));
         await start({{ module_or_path: wasm }});
-      }});
+      }}).catch(error => onStartupError(error, \"{wasm}\"));
+      {on_startup_error}
     </script>"
     )
 }

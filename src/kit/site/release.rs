@@ -29,7 +29,7 @@ impl LoadFailure {
                 "The site is unreachable, and this part of the book isn’t saved for offline reading. Check your network connection."
             }
             Self::NewRelease => {
-                "A new version of the book was published after you opened this page. Reload to get it. You won’t lose your place or your progress."
+                "A new version of the book was published after you opened this page. Reload to get it. Your saved progress isn’t affected."
             }
             Self::FileUnavailable => {
                 "The site is reachable, but this file didn’t download completely."
@@ -56,7 +56,14 @@ pub async fn diagnose_failure() -> LoadFailure {
         None => (fetch_page().await, LoadFailure::Network),
     };
     match page {
-        Some(page) if !is_current_release(&page) => LoadFailure::NewRelease,
+        Some(page) if !is_current_release(&page) => {
+            // After a rollback, a server that compares dates answers a reload with 304. Replace the
+            // cached copies before asking the reader to reload.
+            let url = window().location().href().unwrap_or_default();
+            browser::fetch_text(&url, RequestCache::Reload).await;
+            browser::fetch_text("sw.js", RequestCache::Reload).await;
+            LoadFailure::NewRelease
+        }
         _ => failure,
     }
 }

@@ -79,6 +79,9 @@ async function readLegacy(path) {
   return saved && normalize(path, saved.body, saved);
 }
 
+// The legacy copy comes first because it has all of its labs, and a page saved since then may not.
+const readPage = async path => await readLegacy(path) ?? read(path).catch(ignore);
+
 // Saves the files that aren't saved yet. One failure doesn't stop the others.
 async function save(paths, signal) {
   const cache = await caches.open(CACHE);
@@ -89,6 +92,11 @@ async function save(paths, signal) {
   if (failure) throw failure.reason;
 }
 
+async function deleteKeys(keys) {
+  const cache = await caches.open(CACHE);
+  await Promise.all(keys.map(key => cache.delete(key)));
+}
+
 async function savedKeys() {
   const requests = await caches.open(CACHE).then(cache => cache.keys()).catch(() => []);
   return new Set(requests.map(request => request.url));
@@ -96,24 +104,36 @@ async function savedKeys() {
 
 // ---- Releases
 
+// Commands go to the active worker, which uses this channel to stop one that is installing.
+const cancellations = new BroadcastChannel(CACHE);
+
 addEventListener("install", event => event.waitUntil(install()));
 addEventListener("activate", event => event.waitUntil(activate()));
 
 // Updates everything that is saved. If that fails, the previous worker and its files stay in use, and
 // the browser tries again on the next visit.
 async function install() {
+  const update = new AbortController();
+  cancellations.onmessage = () => update.abort();
+  // A legacy worker that never activated left an incomplete copy.
+  if (!registration.active) await caches.delete(LEGACY_CACHE).catch(ignore);
   const keys = await savedKeys();
   const paths = [...currentPaths([...keys]), ...keys.has(WHOLE_BOOK) ? BOOK : []];
-  while (paths.length > 0) await save(paths.splice(0, BATCH_SIZE));
+  const added = paths.map(cacheKey).filter(key => !keys.has(key));
+  try {
+    while (paths.length > 0) await save(paths.splice(0, BATCH_SIZE), update.signal);
+  } catch (error) {
+    // After any other failure, the next attempt resumes from these files.
+    if (update.signal.aborted || error.name === "QuotaExceededError") await deleteKeys(added);
+    throw error;
+  }
   skipWaiting();
 }
 
 async function activate() {
   await clients.claim();
-  const cache = await caches.open(CACHE);
   const current = new Set([...FILES.keys()].map(cacheKey)).add(WHOLE_BOOK);
-  const stale = [...await savedKeys()].filter(key => !current.has(key));
-  await Promise.all(stale.map(key => cache.delete(key)));
+  await deleteKeys([...await savedKeys()].filter(key => !current.has(key)));
 }
 
 // ---- Requests
@@ -134,16 +154,18 @@ addEventListener("fetch", event => {
 
 async function respondWithPage(request, path) {
   if (!FILES.has(path)) return fetch(request);
-  const saved = await read(path).catch(ignore) ?? await readLegacy(path);
+  const saved = await readPage(path);
   if (!saved) return fetch(request, { cache: "reload" });
   const timeout = new Promise(resolve => setTimeout(resolve, PAGE_TIMEOUT_MS));
-  return await Promise.race([latestPage(path).catch(ignore), timeout]) ?? saved;
+  return await Promise.race([latestPage(request, path).catch(ignore), timeout]) ?? saved;
 }
 
 // The page may be from a newer release, so its hash is unknown. Its markup is enough to rule out
 // error pages, captive portals, and truncation.
-async function latestPage(path) {
-  const response = await fetch(ROOT + path, { cache: "no-cache" });
+async function latestPage(request, path) {
+  const response = await fetch(request, { cache: request.cache === "reload" ? "reload" : "no-cache" });
+  // The browser follows a navigation's redirect, which may lead to a login page or the site's new home.
+  if (response.type === "opaqueredirect") return response;
   const html = await response.text();
   const isValid = html.includes(`<meta name="page" content="/${path}"`) && html.includes("</html>");
   return isValid ? normalize(path, html, response) : undefined;
@@ -163,7 +185,7 @@ async function respondWithFile(event, path) {
 async function offlinePage() {
   const pages = BOOK.filter(path => isPage(path) && !/^(embed|question)\//.test(path));
   const links = await Promise.all(pages.map(async path => {
-    const html = await (await read(path).catch(ignore))?.text();
+    const html = await (await readPage(path))?.text();
     return html ? `<li><a href="${ROOT}${path}">${html.match(/<title>([^<·]*)/)[1].trim()}</a></li>` : "";
   }));
   const html = `<!DOCTYPE html><html lang="en"><title>Offline · Happens Before</title>
@@ -197,6 +219,7 @@ const COMMANDS = {
     await (await caches.open(CACHE)).put(WHOLE_BOOK, new Response());
   },
   async cancel() {
+    cancellations.postMessage("cancel");
     downloads.abort();
     downloads = new AbortController();
   },

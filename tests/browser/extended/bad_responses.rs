@@ -1,7 +1,7 @@
 //! Tests that the site tolerates misconfigured hosts, and that no cache keeps a bad response.
 
 use axum::body::Bytes;
-use axum::http::header::{CONTENT_TYPE, LOCATION};
+use axum::http::header::{CACHE_CONTROL, CONTENT_TYPE, LOCATION};
 use axum::http::{HeaderValue, Response, StatusCode};
 use serde_json::json;
 
@@ -155,7 +155,7 @@ fn saved_page_replaces_bad_or_stalled_response() {
     offline_browser(server.url).run_test(|session| async move {
         session.open("/").await;
         offline::wait_until_saved(&session).await;
-        for fault in [wrong_type, truncated, captive_portal, not_found, redirect] {
+        for fault in [wrong_type, truncated, captive_portal, not_found] {
             offline::clear_http_cache(&session).await;
             server.set_fault(move |_, response| fault(response));
             session.open("/").await;
@@ -163,6 +163,55 @@ fn saved_page_replaces_bad_or_stalled_response() {
         }
         server.stall("/");
         session.open("/").await;
+    });
+}
+
+#[test]
+fn saved_page_follows_redirect_to_another_origin() {
+    let server = TestServer::new("/");
+    offline_browser(server.url).run_test(|session| async move {
+        session.open("/").await;
+        offline::wait_until_saved(&session).await;
+        offline::clear_http_cache(&session).await;
+        let new_home = site::fresh_origin("/");
+        server.set_fault(move |_, response| {
+            redirect(response);
+            response
+                .headers_mut()
+                .insert(LOCATION, HeaderValue::from_static(new_home));
+        });
+        session.reload().await;
+        assert_eq!(session.current_url().await, new_home);
+
+        server.repair();
+        session.open("/").await;
+        assert_eq!(session.current_url().await, server.url);
+    });
+}
+
+#[test]
+fn cached_page_with_deleted_bundle_recovers() {
+    let server = TestServer::new("/");
+    let builder = browser().with_base_url(server.url).allow_console_messages();
+    builder.run_test(|session| async move {
+        server.set_fault(|path, response| {
+            if path == "/about/" {
+                // The edit would invalidate the policy's script hash.
+                let page = String::from_utf8_lossy(response.body())
+                    .replace("Content-Security-Policy", "")
+                    .replace("_bg.wasm", "_deleted.wasm");
+                *response.body_mut() = page.into();
+                let fresh = HeaderValue::from_static("max-age=3600");
+                response.headers_mut().insert(CACHE_CONTROL, fresh);
+            }
+        });
+        session.goto(&session.url("/about/")).await;
+        session.find(".unsupported[role=alert]").await;
+
+        server.repair();
+        session.goto(&session.url("/robots.txt")).await;
+        session.goto(&session.url("/about/")).await;
+        session.find("html[data-ready]").await;
     });
 }
 
@@ -212,11 +261,17 @@ fn replaces_legacy_worker_and_keeps_its_pages_readable() {
             .await;
 
         server.repair();
+        server.replace_in_file("glossary/index.html", "</head>", "<meta name=revised></head>");
         server.publish();
         assert!(offline::update_worker(&session).await);
         session.reload().await;
         lab::expect_labs_interactive(&session, "/lab/raft/").await;
-        server.stop();
         session.open("/glossary/").await;
+        let is_saved = "caches.match(location.href, { cacheName: `happens-before v2 ${document.baseURI}`, ignoreSearch: true }).then(Boolean)";
+        session.wait_until_async("the new page is saved", is_saved).await;
+        server.stop();
+        session.reload().await;
+        let is_legacy = "!document.querySelector('meta[name=revised]')";
+        session.expect("the page matches the legacy labs", is_legacy).await;
     });
 }

@@ -186,6 +186,33 @@ fn incomplete_release_keeps_saved_copy() {
 }
 
 #[test]
+fn removing_saved_files_stops_update() {
+    let server = TestServer::new("/");
+    offline_browser(server.url).run_test(|session| async move {
+        for page in ["/about/", "/offline/"] {
+            session.open(page).await;
+            wait_until_saved(&session).await;
+            revise(&server, page);
+        }
+        server.stall("/about/");
+        server.publish();
+        let is_updating = "navigator.serviceWorker.ready.then(async registration => {
+            window.update = registration.installing;
+            if (!update) registration.update();
+            const cache = await caches.open((await caches.keys())[0]);
+            return !!update && (await cache.keys('offline/', { ignoreSearch: true })).length === 2;
+        })";
+        session
+            .wait_until_async("the update starts", is_updating)
+            .await;
+        session.click("[data-command=remove]").await;
+        session
+            .wait_until("the update stops", "update.state === 'redundant'")
+            .await;
+    });
+}
+
+#[test]
 fn whole_book_can_be_downloaded_updated_and_removed() {
     let mut server = TestServer::new("/a/b");
     offline_browser(server.url).run_test(|session| async move {
