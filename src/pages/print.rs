@@ -57,7 +57,7 @@ pub fn PrintOptions(
     Effect::new(move |_| {
         let running_head = format!("\"{}\"", title.replace(['"', '\\'], ""));
         browser::on_window(leptos::ev::beforeprint, move |_| {
-            expand_for_print(&running_head)
+            expand_for_print(&running_head);
         });
         browser::on_window(leptos::ev::afterprint, |_| collapse_after_print());
         on_cleanup(move || {

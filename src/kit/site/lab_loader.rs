@@ -117,7 +117,7 @@ impl LabsBundle {
         }
         self.0.set(BundleState::Loading);
         EventListener::once(&document(), STARTED_EVENT, move |_| {
-            self.0.set(BundleState::Ready)
+            self.0.set(BundleState::Ready);
         })
         .forget();
         EventListener::once(&document(), FAILED_EVENT, move |_| self.fail()).forget();

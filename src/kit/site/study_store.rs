@@ -65,7 +65,7 @@ pub fn open() {
         }
     });
     listen(DELETE_EVENT, |_| {
-        modify(|store| store.delete_all(clock::now()))
+        modify(|store| store.delete_all(clock::now()));
     });
 }
 

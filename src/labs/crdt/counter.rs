@@ -81,7 +81,7 @@ impl Counter {
         match self {
             Self::Plain(number, _) => *number += delta * SCALE,
             Self::LwwRegister(number, last) => {
-                (*number, *last) = (*number + delta * SCALE, timestamp)
+                (*number, *last) = (*number + delta * SCALE, timestamp);
             }
             Self::PositiveNegative(_, down) if delta < 0 => down[replica] -= delta,
             Self::GrowOnly(up) | Self::PositiveNegative(up, _) => up[replica] += delta,

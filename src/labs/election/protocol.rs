@@ -263,7 +263,7 @@ impl Protocol for Election {
                 ctx.note(VoteNote::AwaitingLeader.into());
             }
             Role::Candidate | Role::Waiting => {
-                self.start_election(node, ElectionReason::NoLeader, ctx)
+                self.start_election(node, ElectionReason::NoLeader, ctx);
             }
         }
     }

@@ -96,7 +96,7 @@ impl Quorum {
                 self.on_read_response(client, op, response, ctx);
             }
             Message::WriteBackAck { op, replica } => {
-                self.on_write_back_ack(client, op, replica, ctx)
+                self.on_write_back_ack(client, op, replica, ctx);
             }
             _ => ctx.note(Note::Late),
         }

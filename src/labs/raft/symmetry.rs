@@ -67,7 +67,7 @@ pub(super) fn permute_message(message: &mut Message, permutation: &Permutation) 
             *entries = permuted.collect::<Entries>();
         }
         Message::InstallSnapshot { snapshot: sent, .. } => {
-            *sent = permute_snapshot(*sent, permutation)
+            *sent = permute_snapshot(*sent, permutation);
         }
         Message::Reply {
             response: ClientResponse::NotLeader(Some(leader)),

@@ -66,7 +66,7 @@ pub fn YourDataPage() -> impl IntoView {
 fn StorageStatus() -> impl IntoView {
     let is_blocked = RwSignal::new(false);
     Effect::new(move |_| {
-        is_blocked.set(study_store::health().has_unsaved_changes || !storage::is_available())
+        is_blocked.set(study_store::health().has_unsaved_changes || !storage::is_available());
     });
     let message = move || {
         let health = study_store::health();
