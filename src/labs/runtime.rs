@@ -144,9 +144,13 @@ impl Runtime {
         let Some(mount) = standalone.and_then(|mount| mount.dyn_into::<HtmlElement>().ok()) else {
             return;
         };
-        storage_notice::mount();
         request_run_from_url(&mount);
-        self.open(mount.clone(), browser::mark_ready);
+        self.open(mount.clone(), || {
+            // Mounting any earlier would install Leptos's executor instead of the one that
+            // hydration needs.
+            storage_notice::mount();
+            browser::mark_ready();
+        });
         // The listener lives as long as the page.
         let _ = window_event_listener(leptos::ev::hashchange, move |_| {
             request_run_from_url(&mount);

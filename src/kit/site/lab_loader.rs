@@ -36,14 +36,14 @@ pub const INITIAL_RUN_ATTR: &str = "data-initial-run";
 /// The attribute that holds a [`crate::player::figure_config::Figure`] as JSON. It is absent for a full lab.
 pub const FIGURE_ATTR: &str = "data-figure";
 /// The attribute that holds the run requested by a link, including the lab's ID.
-pub const REQUESTED_RUN_ATTR: &str = "data-asked";
+pub const REQUESTED_RUN_ATTR: &str = "data-requested-run";
 /// The attribute that names the metric a prediction is about.
 pub const METRIC_ATTR: &str = "data-metric";
 /// The attribute that holds the engine's result. It is empty if the run has no such metric, and
 /// absent if the lab failed to load.
 pub const ANSWER_ATTR: &str = "data-answer";
 /// The attribute that marks a standalone lab, on a page without the page bundle.
-pub const STANDALONE_ATTR: &str = "data-alone";
+pub const STANDALONE_ATTR: &str = "data-standalone";
 /// The attribute that marks a lab as near the viewport. If it is set when the labs script runs, the
 /// lab's chunk is fetched in parallel with the bundle.
 pub const WANTED_ATTR: &str = "data-wanted";
@@ -56,7 +56,7 @@ pub mod events {
     pub const OPEN: &str = "lab-open";
     /// Signals that the mount point is being removed.
     pub const CLOSE: &str = "lab-close";
-    /// Shows the run in the mount point's `data-asked` attribute.
+    /// Shows the run in the mount point's `data-requested-run` attribute.
     pub const SHOW: &str = "lab-show";
     /// Simulates the run named by the element's attributes and records the metric.
     pub const MEASURE: &str = "lab-probe";

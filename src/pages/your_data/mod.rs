@@ -35,7 +35,8 @@ pub fn YourDataPage() -> impl IntoView {
             <h1 tabindex="-1">{TITLE}</h1>
             <p class="lead">
                 "Where you left off, what you’ve read, your last run of each lab, and your review "
-                "answers. All of it stays in this browser and is never sent anywhere."
+                "answers. A chapter’s quiz is saved only if you miss it, so that it comes up for review. "
+                "All of it stays in this browser and is never sent anywhere."
             </p>
             <div class="needs-wasm">
                 <transfer::ImportPrompt />

@@ -181,7 +181,7 @@ fn parse(lab: &'static Lab, text: &str, notices: &mut Notices) -> (Run, String) 
     let has_parameters = pairs.iter().any(|(key, _)| !RESERVED_KEYS.contains(key));
     let lost_middle = has("seed") && !has_parameters && !has("do");
     if lab_id(&text).and(version).is_some() && !has("scenario") && (lost_middle || !has("at")) {
-        notices.push(TRUNCATED.to_owned());
+        notices.push_first(TRUNCATED.to_owned());
     }
     check_version(lab, version, notices);
     migrate_values(lab, version, &mut pairs);

@@ -31,6 +31,15 @@ impl Notices {
         }
     }
 
+    /// Adds a notice that explains the others.
+    pub(super) fn push_first(&mut self, message: String) {
+        self.notices.insert(0, Notice(message));
+        if self.notices.len() > MAX_NOTICES {
+            self.notices.pop();
+            self.omitted += 1;
+        }
+    }
+
     pub(super) fn finish(mut self) -> Vec<Notice> {
         if self.omitted > 0 {
             self.notices.push(Notice(format!(
