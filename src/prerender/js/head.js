@@ -42,7 +42,9 @@ if (location.protocol === "file:") {
   document.addEventListener("load", event => event.target.rel === "stylesheet" && !hasRules(event.target) && onError(event), true);
 
   // Text falls back to a system font until the next page load.
-  document.fonts.addEventListener("loadingerror", () => {
+  document.fonts.addEventListener("loadingerror", ({ fontfaces }) => {
+    // Fallback fonts also report an error when they aren't installed.
+    if (fontfaces.every(face => face.family.includes("fallback"))) return;
     const fonts = performance.getEntriesByType("resource").filter(({ name }) => name.endsWith(".woff2"));
     new Set(fonts.map(font => font.name)).forEach(url => reloadFile(url).catch(() => {}));
   });
