@@ -176,11 +176,12 @@ fn parse(lab: &'static Lab, text: &str, notices: &mut Notices) -> (Run, String) 
     }
     let mut pairs = parse_pairs(lab, &text, notices);
     let version = find(&pairs, "v");
-    // Encoded links have a version and no scenario. Handwritten ones may omit anything.
+    // Encoded links start with the version and seed. Handwritten ones may omit anything.
+    let is_encoded = matches!(pairs[..], [("v", _)] | [("v", _), ("seed", _), ..]);
     let has = |key: &str| find(&pairs, key).is_some();
     let has_parameters = pairs.iter().any(|(key, _)| !RESERVED_KEYS.contains(key));
     let lost_middle = has("seed") && !has_parameters && !has("do");
-    if lab_id(&text).and(version).is_some() && !has("scenario") && (lost_middle || !has("at")) {
+    if is_encoded && lab_id(&text).is_some() && !has("scenario") && (lost_middle || !has("at")) {
         notices.push_first(TRUNCATED.to_owned());
     }
     check_version(lab, version, notices);
