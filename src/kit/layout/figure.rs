@@ -15,7 +15,7 @@ use crate::player::player_bar::PlayerBar;
 use crate::site::run_url::workbench_url;
 use crate::widgets::outcome::{OutcomeLine, is_long, with_nbsp};
 use crate::widgets::visualizations::{Visualization, find_or_first};
-use hb_sim::{ActionTarget, Run};
+use hb_sim::{ActionTarget, Run, link};
 
 /// Renders the figure.
 #[must_use]
@@ -54,7 +54,7 @@ pub fn view(
     let run = Memo::new(move |_| playback.whole_run());
     let full_lab_url = move || {
         let url = run.with(workbench_url);
-        name.map_or(url.clone(), |name| format!("{url};picture={name}"))
+        link::with_field(&url, "picture", name.unwrap_or_default())
     };
     let can_reseed = figure.can_reseed;
     let reseed = move |_| playback.reseed(untrack(|| playback.seed()).wrapping_add(1));
