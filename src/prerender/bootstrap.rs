@@ -19,10 +19,11 @@ const PLACEHOLDER: &str = "<!-- start -->";
 
 /// A JavaScript promise that resolves after first paint. Some browsers don't report paints, and
 /// none do for a page opened in the background, so it falls back to a delay after an animation
-/// frame.
-pub const AFTER_FIRST_PAINT: &str = "new Promise(go => {
-        new PerformanceObserver(go).observe({ type: \"paint\", buffered: true });
-        requestAnimationFrame(() => setTimeout(go, 300));
+/// frame. The delay is longer when a report is expected, so that a slow paint still comes first.
+pub const AFTER_FIRST_PAINT: &str = "new Promise(resolve => {
+        const expectsPaint = !document.hidden && PerformanceObserver.supportedEntryTypes.includes(\"paint\");
+        new PerformanceObserver(resolve).observe({ type: \"paint\", buffered: true });
+        requestAnimationFrame(() => setTimeout(resolve, expectsPaint ? 3000 : 300));
       })";
 
 /// Inserts the bootstrap script into a page. Pass `None` for pages that don't run the app.
