@@ -4,7 +4,7 @@
 //!
 //! On a first visit, fonts load after first paint so that they don't compete with the text on slow
 //! connections. Until then, a system font with matching metrics is used. The metrics match only on
-//! average, and one rewrapped line moves everything below it, so `faces.js` takes the viewport into
+//! average, and one rewrapped line moves everything below it, so `font_loader.js` takes the viewport into
 //! account when swapping fonts.
 
 use std::fmt::Write as _;
@@ -21,7 +21,7 @@ const RULE_PREFIX: &str = "@font-face{";
 
 /// Identifies a fallback rule, which uses a system font instead of a file.
 const LOCAL_SOURCE: &str = "local(";
-const SCRIPT: &str = include_str!("faces.js");
+const SCRIPT: &str = include_str!("../js/font_loader.js");
 
 /// The site's `@font-face` rules.
 #[derive(Debug, Default)]

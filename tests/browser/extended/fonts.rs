@@ -9,9 +9,9 @@ use crate::support::sweep::RECORD_LAYOUT_SHIFTS;
 
 const FONTS_LOADED: &str = "localStorage.getItem('faces')";
 
-/// A script that delays font loading until `letFacesCome` is called.
+/// A script that delays font loading until `releaseFonts` is called.
 const DELAY_FONTS: &str =
-    "const free = new Promise(go => window.letFacesCome = go), { load } = FontFace.prototype;
+    "const free = new Promise(go => window.releaseFonts = go), { load } = FontFace.prototype;
     FontFace.prototype.load = function () { return free.then(() => load.call(this)); };";
 
 /// An expression for the position of each heading and paragraph in the viewport.
@@ -81,7 +81,7 @@ fn font_swap_causes_no_layout_shift() {
             session.wait_for_hydration().await;
             session.wait_for_paint().await;
             assert!(!heading_font(&session).await.contains("Literata"), "{page}");
-            let release_fonts = format!("window.before = {TEXT_POSITIONS}; letFacesCome()");
+            let release_fonts = format!("window.before = {TEXT_POSITIONS}; releaseFonts()");
             session.execute(&release_fonts).await;
             session.wait_until("the fonts are loaded", FONTS_LOADED).await;
             session.wait_for_paint().await;
