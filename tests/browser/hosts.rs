@@ -4,8 +4,10 @@ use std::net::TcpStream;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicU16, Ordering};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use std::{env, fs, thread};
+
+use tokio::time::Instant;
 
 use crate::support::offline::{self, offline_browser};
 use crate::support::{lab, site, smoke};
