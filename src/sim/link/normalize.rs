@@ -119,7 +119,7 @@ fn normalize_fields(text: &str) -> String {
     // visibly complete.
     text.replace("at=end…", "at=end")
         .replace("/end…", "/end")
-        .trim_end_matches(|c: char| !c.is_alphanumeric() && !"=%…".contains(c))
+        .trim_end_matches(|c: char| !c.is_alphanumeric() && !c.is_control() && !"=%…".contains(c))
         .replace(['?', '&', '#'], ";")
         .replace(['\u{2010}', '\u{2011}', '–'], "-")
         .to_ascii_lowercase()
@@ -148,4 +148,18 @@ fn normalize_note(note: &str) -> String {
         }
     }
     note
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::link::decode;
+    use crate::protocol::sample::LAB;
+
+    #[test]
+    fn keeps_control_characters_for_the_parser_to_report() {
+        let link = from_url("#run=%00").unwrap();
+        let notices = decode(&LAB, &link).notices;
+        assert!(notices[0].0.starts_with("The link is for"), "{notices:?}");
+    }
 }
