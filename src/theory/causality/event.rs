@@ -41,7 +41,7 @@ pub enum Kind {
 
 /// An event on one process.
 ///
-/// Most events are created with [`Event::local`], [`Event::send`], or [`Event::receive`]. Real logs
+/// Most events are local, a single send, or a single receive. Real logs
 /// also contain events that receive several messages, or that receive and send in one step. A
 /// message may be received by any number of processes, including none.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
