@@ -194,6 +194,8 @@ fn removing_saved_files_stops_update() {
             wait_until_saved(&session).await;
             revise(&server, page);
         }
+        // The controls stay hidden until the worker reports its status.
+        session.find(DOWNLOAD).await;
         server.stall("/about/");
         server.publish();
         let is_updating = "navigator.serviceWorker.ready.then(async registration => {
