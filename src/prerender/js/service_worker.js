@@ -104,7 +104,8 @@ async function savedKeys() {
 
 // ---- Releases
 
-// Commands go to the active worker, which uses this channel to stop one that is installing.
+// Stops a worker that is installing. A command may reach that worker or the active one, and a channel
+// doesn't receive its own messages, so the sender opens another.
 const cancellations = new BroadcastChannel(CACHE);
 
 addEventListener("install", event => event.waitUntil(install()));
@@ -219,7 +220,7 @@ const COMMANDS = {
     await (await caches.open(CACHE)).put(WHOLE_BOOK, new Response());
   },
   async cancel() {
-    cancellations.postMessage("cancel");
+    new BroadcastChannel(CACHE).postMessage("cancel");
     downloads.abort();
     downloads = new AbortController();
   },
