@@ -141,8 +141,14 @@ impl BookDownload {
 async fn post_to_worker(command: &str) -> Option<()> {
     // Dev builds don't have this tag.
     browser::meta("offline")?;
-    let registration = JsFuture::from(browser::service_workers()?.register("sw.js")).await;
-    let registration: ServiceWorkerRegistration = registration.ok()?.dyn_into().ok()?;
+    let workers = browser::service_workers()?;
+    // `register` waits for any update in progress, so it can't deliver the command that stops one.
+    // `status` comes first and always registers, in case only a parent path has a worker.
+    let mut registration = JsFuture::from(workers.get_registration()).await.ok()?;
+    if registration.is_undefined() || command == "status" {
+        registration = JsFuture::from(workers.register("sw.js")).await.ok()?;
+    }
+    let registration: ServiceWorkerRegistration = registration.dyn_into().ok()?;
     let worker = registration
         .installing()
         .or(registration.waiting())
