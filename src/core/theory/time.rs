@@ -66,6 +66,15 @@ impl Micros {
         Self(self.0.saturating_add(step / 2) / step * step)
     }
 
+    /// Returns how far this time is from `start` to `end`, from 0 to 1. An empty interval counts as
+    /// finished from its start.
+    pub fn progress(self, start: Self, end: Self) -> f64 {
+        if self >= end {
+            return 1.0;
+        }
+        self.minus(start).0 as f64 / end.minus(start).0.max(1) as f64
+    }
+
     /// Returns the next microsecond.
     #[must_use]
     pub const fn next(self) -> Self {

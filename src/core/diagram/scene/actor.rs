@@ -16,6 +16,8 @@ pub enum Icon {
     Person,
     /// Two rack units.
     Server,
+    /// A phone, whose bounds should be about twice as tall as they are wide.
+    Phone,
     /// A rounded box around a line drawing, for a service that is known by what it does. The
     /// drawing is path data from -1 to 1, with only `M`, `L`, `C`, and `Z` commands, and a space
     /// between all its commands and numbers.
@@ -65,6 +67,13 @@ impl Actor {
         let (outline, detail) = match self.icon {
             Icon::Person => glyph::person(size),
             Icon::Server => glyph::server(size),
+            Icon::Phone => {
+                let outline = glyph::rounded((0.0, 0.0), size, size.0 / 6.0);
+                (outline, glyph::stretch("M -.25 -.86 L .25 -.86 M -.3 .87 L .3 .87", size))
+            }
+            Icon::Component(Kind::Cache) if self.value.is_empty() => {
+                (glyph::outline(Kind::Cache, size).0, glyph::bolt(size))
+            }
             Icon::Pictogram(drawing) => {
                 let side = size.0.min(size.1);
                 let drawing_size = PICTOGRAM_SHARE * side;
@@ -83,7 +92,8 @@ impl Actor {
         let preferred_size = (0.32 * width).max(FONT_SIZE + 1.0);
         let fitting_size = FONT_SIZE * 0.82 * width / text::width(&self.value).max(1.0);
 
-        let anchor = Point::new(0.0, 0.12 * self.bounds.height());
+        let has_lid = matches!(self.icon, Icon::Component(Kind::Database | Kind::ObjectStorage));
+        let anchor = Point::new(0.0, if has_lid { 0.12 * self.bounds.height() } else { 0.0 });
         text_line(self.value.clone(), anchor).at("font-size", preferred_size.min(fitting_size))
     }
 
@@ -111,6 +121,56 @@ impl From<Actor> for Part {
     }
 }
 
+/// What a [`Symbol`] looks like.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Sign {
+    /// A crown, for a leader.
+    Crown,
+    /// A padlock, for a lock or a lease.
+    Lock,
+    /// A check mark, for success.
+    Check,
+    /// A cross, for failure.
+    Cross,
+}
+
+impl Sign {
+    /// Returns the path data of its filled part and of its lines, from -1 to 1.
+    const fn drawing(self) -> [&'static str; 2] {
+        match self {
+            Self::Crown => ["M -.85 .65 L -1 -.5 L -.45 0 L 0 -.8 L .45 0 L 1 -.5 L .85 .65 Z", ""],
+            Self::Lock => [
+                "M -.7 -.1 L .7 -.1 L .7 .9 L -.7 .9 Z",
+                "M -.42 -.1 L -.42 -.45 C -.42 -1.05 .42 -1.05 .42 -.45 L .42 -.1",
+            ],
+            Self::Check => ["", "M -.75 .05 L -.25 .6 L .75 -.6"],
+            Self::Cross => ["", "M -.6 -.6 L .6 .6 M .6 -.6 L -.6 .6"],
+        }
+    }
+}
+
+/// A small sign on or beside an actor. It may overlap other parts.
+#[derive(Clone, Copy, Debug)]
+pub struct Symbol {
+    /// What it looks like.
+    pub sign: Sign,
+    /// Its position.
+    pub center: Point,
+    /// Its width and height. Beside text, 14 is about right.
+    pub size: f64,
+    /// Its color.
+    pub tone: Tone,
+}
+
+impl From<Symbol> for Part {
+    fn from(Symbol { sign, center, size, tone }: Symbol) -> Self {
+        let [solid, lines] = sign.drawing().map(|data| glyph::stretch(data, (size, size)));
+        let element = placed("scene-sign", tone, center)
+            .containing([path("scene-mark", solid), path("scene-line", lines)]);
+        Self { layer: Layer::Labels, element, footprint: None }
+    }
+}
+
 /// A transparent button over something that the reader can select.
 #[derive(Clone, Debug)]
 pub struct Target {
@@ -122,6 +182,11 @@ pub struct Target {
     pub bounds: Rect,
 }
 
+impl Target {
+    /// The attribute of its element that holds its node.
+    pub const NODE_ATTRIBUTE: &str = "data-target";
+}
+
 impl From<Target> for Part {
     fn from(target: Target) -> Self {
         let tooltip = Element { text: Some(target.action.clone()), ..Element::new("title") };
@@ -130,7 +195,7 @@ impl From<Target> for Part {
             .with("role", "button")
             .with("tabindex", 0)
             .with("aria-label", target.action)
-            .with("data-target", target.node)
+            .with(Target::NODE_ATTRIBUTE, target.node)
             .containing([tooltip]);
         Self { layer: Layer::Targets, element, footprint: None }
     }

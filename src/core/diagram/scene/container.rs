@@ -1,13 +1,13 @@
-//! Parts that hold other things: groups of actors, logs, and queues.
+//! Parts that hold other things: groups of actors, logs, queues, cells, and tables.
 
 use super::label::LINE_HEIGHT;
-use super::{Label, Layer, Part, Point, Rect, Tone, colored, placed, rectangle, text_line};
+use super::{Layer, Part, Point, Rect, Tone, colored, path, placed, rectangle, text_line};
 use crate::{Element, glyph, text};
 
 const CORNER_RADIUS: f64 = 9.0;
 const PADDING: f64 = 7.0;
 
-/// The side of a group that its title is on.
+/// The side of a group that its title goes on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Edge {
     /// Above its members.
@@ -21,20 +21,8 @@ pub enum Edge {
 pub struct Group {
     /// The box, including room for a title.
     pub bounds: Rect,
-    /// The color of the box and its title.
+    /// The color of the box.
     pub tone: Tone,
-}
-
-impl Group {
-    /// Returns a title just inside one edge.
-    pub fn title(&self, text: impl Into<String>, edge: Edge) -> Label {
-        const INSET: f64 = 10.5;
-        let y = match edge {
-            Edge::Top => self.bounds.top + INSET,
-            Edge::Bottom => self.bounds.bottom - INSET,
-        };
-        Label::new(text, Point::new(self.bounds.center().x, y), self.tone)
-    }
 }
 
 impl From<Group> for Part {
@@ -75,29 +63,152 @@ impl From<Log> for Part {
     }
 }
 
-/// A row of waiting items, with its head on the right. Items that don't fit are left out.
-#[derive(Clone, Debug)]
+/// A tube that items wait in. Its head is on the right, or at the bottom if it's upright.
+///
+/// Add the items as [`Dot`](super::Dot)s at its [slots](Self::slot), so that each one moves forward
+/// under its own key.
+#[derive(Clone, Copy, Debug)]
 pub struct Queue {
-    /// The outline. Each item takes a square as tall as this.
+    /// The outline. Each slot is a square as large as its shorter side.
     pub bounds: Rect,
-    /// The color of each item, head first.
-    pub items: Vec<Tone>,
+    /// The color of the outline.
+    pub tone: Tone,
+}
+
+impl Queue {
+    /// Returns how many items it has room to show.
+    pub fn capacity(self) -> usize {
+        let length = self.bounds.width().max(self.bounds.height());
+        // Rounding must not cost a tube of exactly four slots its fourth.
+        glyph::fit(length + 0.01, self.slot_size())
+    }
+
+    /// Returns the center of a slot. The head is position 0.
+    pub fn slot(self, position: usize) -> Point {
+        let distance = (position as f64 + 0.5) * self.slot_size();
+        if self.bounds.width() >= self.bounds.height() {
+            self.bounds.right_center().offset(-distance, 0.0)
+        } else {
+            self.bounds.bottom_center().offset(0.0, -distance)
+        }
+    }
+
+    /// Returns the radius of an item.
+    pub fn item_radius(self) -> f64 {
+        0.36 * self.slot_size()
+    }
+
+    fn slot_size(self) -> f64 {
+        self.bounds.width().min(self.bounds.height())
+    }
 }
 
 impl From<Queue> for Part {
-    fn from(Queue { bounds, items }: Queue) -> Self {
-        let slot_size = bounds.height();
-        let capacity = glyph::fit(bounds.width(), slot_size);
-        let dots = items.into_iter().take(capacity).enumerate().map(|(position, tone)| {
-            Element::new("circle")
-                .at("cx", bounds.width() / 2.0 - (position as f64 + 0.5) * slot_size)
-                .at("r", slot_size / 3.0)
-                .with("data-color", tone.id())
-        });
+    fn from(queue: Queue) -> Self {
+        let outline = rectangle(queue.bounds.at_origin(), queue.slot_size() / 2.0);
+        let element =
+            placed("scene-queue", queue.tone, queue.bounds.center()).containing([outline]);
+        Self { layer: Layer::Marks, element, footprint: Some(queue.bounds) }
+    }
+}
 
-        let element = placed("scene-queue", Tone::Gray, bounds.center())
-            .containing([rectangle(bounds.at_origin(), slot_size / 2.0)])
-            .containing(dots);
+/// A box around a short value, such as a log entry, a key, or a file.
+#[derive(Clone, Debug)]
+#[must_use]
+pub struct Cell {
+    text: String,
+    bounds: Rect,
+    tone: Tone,
+    modifier: &'static str,
+}
+
+impl Cell {
+    /// Creates a tinted cell.
+    pub fn new(text: impl Into<String>, bounds: Rect, tone: Tone) -> Self {
+        Self { text: text.into(), bounds, tone, modifier: "" }
+    }
+
+    /// Fills it with its color, for something that is final or must stand out.
+    pub fn filled(self) -> Self {
+        Self { modifier: " is-filled", ..self }
+    }
+
+    /// Leaves only a dashed outline, for something that is tentative or missing.
+    pub fn dashed(self) -> Self {
+        Self { modifier: " is-dashed", ..self }
+    }
+
+    /// Fades it and strikes out its text, for something that has been discarded.
+    pub fn struck(self) -> Self {
+        Self { modifier: " is-struck", ..self }
+    }
+}
+
+impl From<Cell> for Part {
+    fn from(Cell { text, bounds, tone, modifier }: Cell) -> Self {
+        // Text that doesn't fit counts as part of the cell, so that it shows up as an overlap.
+        let width = bounds.width().max(text::width(&text));
+        let footprint = Rect::around(bounds.center(), width, bounds.height());
+
+        let element = placed(&format!("scene-cell{modifier}"), tone, bounds.center())
+            .containing([rectangle(bounds.at_origin(), 4.0), text_line(text, Point::ORIGIN)]);
+        Self { layer: Layer::Actors, element, footprint: Some(footprint) }
+    }
+}
+
+/// Rows under column headings, such as a database table. If they don't all fit, it shows the newest.
+#[derive(Clone, Debug)]
+pub struct Table {
+    /// The panel. The headings and each row take [`Table::ROW_HEIGHT`].
+    pub bounds: Rect,
+    /// Each column's heading, and its share of the width. The shares add up to 1.
+    pub columns: Vec<(String, f64)>,
+    /// The text in each column and the color of each row, oldest first.
+    pub rows: Vec<(Vec<String>, Tone)>,
+}
+
+impl Table {
+    /// The height of the headings, and of each row.
+    pub const ROW_HEIGHT: f64 = 21.0;
+
+    /// Returns the area of a row, counting from 0 at the first one shown.
+    pub fn row_bounds(&self, index: usize) -> Rect {
+        let top = self.bounds.top + (index + 1) as f64 * Self::ROW_HEIGHT;
+        Rect::new(self.bounds.left, top, self.bounds.width(), Self::ROW_HEIGHT)
+    }
+
+    /// Draws one line of text for each column, centered vertically on `y`.
+    fn texts(&self, texts: &[String], y: f64, tone: Tone) -> Vec<Element> {
+        let mut left = self.bounds.left + PADDING;
+        let mut elements = Vec::new();
+        for (text, (_, share)) in texts.iter().zip(&self.columns) {
+            let element = text_line(text.clone(), Point::new(left, y));
+            elements.push(element.with("data-color", tone.id()));
+            left += share * (self.bounds.width() - 2.0 * PADDING);
+        }
+        elements
+    }
+}
+
+impl From<Table> for Part {
+    fn from(table: Table) -> Self {
+        let bounds = table.bounds;
+        let rule_y = bounds.top + Table::ROW_HEIGHT;
+        let rule =
+            path("scene-rule", format!("M{:.1} {rule_y:.1}H{:.1}", bounds.left, bounds.right));
+        let mut children = vec![rectangle(bounds, 6.0), rule];
+
+        let headings: Vec<String> = table.columns.iter().map(|(text, _)| text.clone()).collect();
+        let headings = table.texts(&headings, rule_y - Table::ROW_HEIGHT / 2.0, Tone::Gray);
+        children.extend(headings.into_iter().map(|heading| heading.with("class", "scene-note")));
+
+        let capacity = glyph::fit(bounds.bottom - rule_y + 0.01, Table::ROW_HEIGHT);
+        let hidden = table.rows.len().saturating_sub(capacity);
+        for (index, (texts, tone)) in table.rows.iter().skip(hidden).enumerate() {
+            children.extend(table.texts(texts, table.row_bounds(index).center().y, *tone));
+        }
+
+        let element = colored("scene-table", Tone::Gray).containing(children);
         Self { layer: Layer::Actors, element, footprint: Some(bounds) }
     }
 }

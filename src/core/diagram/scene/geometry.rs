@@ -90,6 +90,11 @@ pub struct Rect {
 }
 
 impl Rect {
+    /// Creates a rectangle from its top left corner and its size.
+    pub const fn new(left: f64, top: f64, width: f64, height: f64) -> Self {
+        Self { left, top, right: left + width, bottom: top + height }
+    }
+
     /// Creates a rectangle from its center and its size.
     pub const fn around(center: Point, width: f64, height: f64) -> Self {
         Self {
@@ -135,6 +140,44 @@ impl Rect {
         Point::new(self.right, self.center().y)
     }
 
+    /// Returns the point that is `distance` under the middle of its bottom edge.
+    pub const fn below(self, distance: f64) -> Point {
+        self.bottom_center().offset(0.0, distance)
+    }
+
+    /// Returns the point that is `distance` over the middle of its top edge.
+    pub const fn above(self, distance: f64) -> Point {
+        self.top_center().offset(0.0, -distance)
+    }
+
+    /// Moves each edge outward by `margin`, or inward if that is negative.
+    #[must_use]
+    pub const fn expanded(self, margin: f64) -> Self {
+        Self::around(self.center(), self.width() + 2.0 * margin, self.height() + 2.0 * margin)
+    }
+
+    /// Returns one of `count` equal columns, counting from 0 on the left.
+    #[must_use]
+    pub fn column(self, index: usize, count: usize) -> Self {
+        let width = self.width() / count.max(1) as f64;
+        Self::new(self.left + index as f64 * width, self.top, width, self.height())
+    }
+
+    /// Returns one of `count` equal rows, counting from 0 at the top.
+    #[must_use]
+    pub fn row(self, index: usize, count: usize) -> Self {
+        let height = self.height() / count.max(1) as f64;
+        Self::new(self.left, self.top + index as f64 * height, self.width(), height)
+    }
+
+    /// Returns where the line from its center toward `target` crosses its edge.
+    pub fn edge_toward(self, target: Point) -> Point {
+        let center = self.center();
+        let across = (target.x - center.x).abs() / (self.width() / 2.0);
+        let down = (target.y - center.y).abs() / (self.height() / 2.0);
+        center.toward(target, 1.0 / across.max(down).max(f64::EPSILON))
+    }
+
     pub(super) const fn at_origin(self) -> Self {
         Self::around(Point::ORIGIN, self.width(), self.height())
     }
@@ -166,6 +209,14 @@ impl Route {
         Self([from, from.toward(to, 1.0 / 3.0), from.toward(to, 2.0 / 3.0), to])
     }
 
+    /// Creates a straight line from the edge of one actor to the edge of another.
+    pub fn between(from: Rect, to: Rect) -> Self {
+        const GAP: f64 = 3.0;
+        let start = from.expanded(GAP).edge_toward(to.center());
+        let end = to.expanded(GAP).edge_toward(from.center());
+        Self::straight(start, end)
+    }
+
     /// Creates a curve that leaves and arrives vertically.
     pub const fn vertical(from: Point, to: Point) -> Self {
         let bend = 0.65 * (to.y - from.y);
@@ -190,6 +241,32 @@ impl Route {
     pub const fn reversed(mut self) -> Self {
         self.0.reverse();
         self
+    }
+
+    /// Moves it to the left of its direction of travel, so that a request and its reply each have
+    /// a lane.
+    #[must_use]
+    pub fn in_lane(self, distance: f64) -> Self {
+        let [start, .., end] = self.0;
+        let scale = distance / start.distance_to(end).max(f64::EPSILON);
+        let right = (end.y - start.y) * scale;
+        let down = (start.x - end.x) * scale;
+        Self(self.0.map(|point| point.offset(right, down)))
+    }
+
+    /// Returns the part from its start to `progress`, by De Casteljau's algorithm.
+    #[must_use]
+    pub const fn until(self, progress: f64) -> Self {
+        let [start, first, second, _] = self.0;
+        let new_first = start.toward(first, progress);
+        let new_second = new_first.toward(first.toward(second, progress), progress);
+        Self([start, new_first, new_second, self.point_at(progress)])
+    }
+
+    /// Formats it as SVG path data.
+    pub fn path_data(self) -> String {
+        let [start, first, second, end] = self.0.map(coordinates);
+        format!("M{start}C{first} {second} {end}")
     }
 
     /// Returns the point at `progress`, from 0 at the start to 1 at the end, by De Casteljau's

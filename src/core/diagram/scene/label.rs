@@ -64,6 +64,11 @@ impl Label {
         }
     }
 
+    /// Creates the name of the actor that fills `actor`, just under it.
+    pub fn name(text: impl Into<String>, actor: Rect) -> Self {
+        Self::new(text, actor.below(11.0), Tone::Ink)
+    }
+
     /// Creates secondary text, centered on `anchor`.
     pub fn note(text: impl Into<String>, anchor: Point) -> Self {
         Self { is_bold: false, ..Self::new(text, anchor, Tone::Gray) }
@@ -118,6 +123,11 @@ impl Pill {
     /// Creates an outlined pill, centered on `anchor`.
     pub fn new(text: impl Into<String>, anchor: Point, tone: Tone) -> Self {
         Self { text: text.into(), anchor, align: Align::Middle, tone, is_filled: false }
+    }
+
+    /// Creates the state of the actor that fills `actor`, just under its [name](Label::name).
+    pub fn status(text: impl Into<String>, actor: Rect, tone: Tone) -> Self {
+        Self::new(text, actor.below(32.0), tone)
     }
 
     /// Fills it with its color, for a result that must stand out.

@@ -3,6 +3,7 @@
 use super::geometry::coordinates;
 use super::label::capsule;
 use super::{Layer, Part, Pill, Point, Rect, Route, Tone, colored, path};
+use crate::glyph;
 
 const ARROW_LENGTH: f64 = 8.0;
 const ARROW_HALF_WIDTH: f64 = 4.5;
@@ -14,8 +15,11 @@ const END_MARGIN: f64 = 0.22;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Style {
     Idle,
+    Wire,
     Arrow,
+    DashedArrow,
     Cut,
+    Lost,
 }
 
 /// A line between two actors.
@@ -33,30 +37,79 @@ impl Link {
         Self { route, style: Style::Idle, tone: Tone::Gray }
     }
 
+    /// Creates a pale solid line: a connection that traffic moves along.
+    pub const fn wire(route: Route) -> Self {
+        Self { route, style: Style::Wire, tone: Tone::Gray }
+    }
+
     /// Creates a solid line with an arrowhead at its end.
     pub const fn arrow(route: Route, tone: Tone) -> Self {
         Self { route, style: Style::Arrow, tone }
     }
 
-    /// Creates a line with a cross on it, for a partition or a lost message.
+    /// Creates a dashed line with an arrowhead, for a reply or for something asynchronous.
+    pub const fn dashed_arrow(route: Route, tone: Tone) -> Self {
+        Self { route, style: Style::DashedArrow, tone }
+    }
+
+    /// Creates a line with a cross on it, for a connection that is down.
     pub const fn cut(route: Route) -> Self {
         Self { route, style: Style::Cut, tone: Tone::Red }
+    }
+
+    /// Creates a line that ends in a cross, for a message that got only that far. See
+    /// [`Route::until`].
+    pub const fn lost(route: Route) -> Self {
+        Self { route, style: Style::Lost, tone: Tone::Red }
     }
 }
 
 impl From<Link> for Part {
     fn from(Link { route, style, tone }: Link) -> Self {
+        let head = || arrowhead(route.point_at(0.93), route.point_at(1.0));
         let (class, mark) = match style {
             Style::Idle => ("scene-link is-idle", String::new()),
-            Style::Arrow => ("scene-link", arrowhead(route.point_at(0.93), route.point_at(1.0))),
+            Style::Wire => ("scene-link is-wire", String::new()),
+            Style::Arrow => ("scene-link", head()),
+            Style::DashedArrow => ("scene-link is-dashed", head()),
             Style::Cut => ("scene-link is-cut", cross(route.point_at(0.65))),
+            Style::Lost => ("scene-link is-lost", cross(route.point_at(1.0))),
         };
-        let [start, first, second, end] = route.0.map(coordinates);
-        let line = path("scene-line", format!("M{start}C{first} {second} {end}"));
+        let line = path("scene-line", route.path_data());
 
         let element = colored(class, tone).containing([line, path("scene-mark", mark)]);
-        let layer = if style == Style::Idle { Layer::IdleLinks } else { Layer::Links };
+        let layer = match style {
+            Style::Idle | Style::Wire => Layer::IdleLinks,
+            _ => Layer::Links,
+        };
         Self { layer, element, footprint: None }
+    }
+}
+
+/// A jagged line where the network is split. Label it, and keep links from crossing it.
+#[derive(Clone, Copy, Debug)]
+pub struct Partition {
+    /// One end.
+    pub from: Point,
+    /// The other end.
+    pub to: Point,
+}
+
+impl From<Partition> for Part {
+    fn from(Partition { from, to }: Partition) -> Self {
+        const TOOTH_LENGTH: f64 = 9.0;
+        const TOOTH_DEPTH: f64 = 3.5;
+        let teeth = glyph::fit(from.distance_to(to), TOOTH_LENGTH);
+        let corner = |index: usize| {
+            let side = if index.is_multiple_of(2) { TOOTH_DEPTH } else { -TOOTH_DEPTH };
+            let edge = Route::straight(from, to).in_lane(side);
+            coordinates(edge.point_at(index as f64 / teeth as f64))
+        };
+        let corners: Vec<String> = (0..=teeth).map(corner).collect();
+
+        let line = path("scene-line", format!("M{}", corners.join("L")));
+        let element = colored("scene-partition", Tone::Red).containing([line]);
+        Self { layer: Layer::Marks, element, footprint: None }
     }
 }
 

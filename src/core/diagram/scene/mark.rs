@@ -117,17 +117,23 @@ pub struct Dot {
     radius: f64,
     tone: Tone,
     is_hollow: bool,
+    is_moving: bool,
 }
 
 impl Dot {
     /// Creates a filled dot.
     pub const fn new(center: Point, radius: f64, tone: Tone) -> Self {
-        Self { center, radius, tone, is_hollow: false }
+        Self { center, radius, tone, is_hollow: false, is_moving: false }
     }
 
     /// Leaves only its outline, for something that is gone or hasn't happened yet.
     pub const fn hollow(self) -> Self {
         Self { is_hollow: true, ..self }
+    }
+
+    /// Makes it glide at a steady speed between frames, for a request on its way.
+    pub const fn moving(self) -> Self {
+        Self { is_moving: true, ..self }
     }
 }
 
@@ -135,7 +141,10 @@ impl From<Dot> for Part {
     fn from(dot: Dot) -> Self {
         let class = if dot.is_hollow { "scene-dot is-hollow" } else { "scene-dot" };
         let circle = Element::new("circle").at("r", dot.radius);
-        let element = placed(class, dot.tone, dot.center).containing([circle]);
+        let mut element = placed(class, dot.tone, dot.center).containing([circle]);
+        if dot.is_moving {
+            element = element.with("data-moving", "");
+        }
         Self { layer: Layer::Dots, element, footprint: None }
     }
 }

@@ -6,6 +6,7 @@
 
 mod actor;
 mod container;
+mod gauge;
 mod geometry;
 mod label;
 mod link;
@@ -17,11 +18,12 @@ use std::fmt::Display;
 
 use serde::{Deserialize, Serialize};
 
-pub use self::actor::{Actor, Fault, Icon, Target};
-pub use self::container::{Edge, Group, Log, Queue};
+pub use self::actor::{Actor, Fault, Icon, Sign, Symbol, Target};
+pub use self::container::{Cell, Edge, Group, Log, Queue, Table};
+pub use self::gauge::{Meter, Timer, Trend};
 pub use self::geometry::{Canvas, Point, Rect, Route};
 pub use self::label::{Align, Callout, Label, Pill};
-pub use self::link::{Link, Message};
+pub use self::link::{Link, Message, Partition};
 pub use self::mark::{Dot, Mark};
 use crate::Element;
 
@@ -63,6 +65,24 @@ impl Tone {
             Self::Olive => "olive",
             Self::Red => "red",
         }
+    }
+}
+
+/// A measurement under a scene.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Stat {
+    /// What is measured. A phone has room for about 50 characters across all the labels.
+    pub label: String,
+    /// The value, with its unit.
+    pub value: String,
+    /// The color of the value.
+    pub tone: Tone,
+}
+
+impl Stat {
+    /// Creates a measurement from its fields.
+    pub fn new(label: impl Into<String>, value: impl Into<String>, tone: Tone) -> Self {
+        Self { label: label.into(), value: value.into(), tone }
     }
 }
 
@@ -108,6 +128,21 @@ impl Scene {
     /// Adds a part. `key` must be unique, and name the same thing in every frame.
     pub fn add(&mut self, key: impl Display, part: impl Into<Part>) {
         self.insert(key.to_string(), part.into());
+    }
+
+    /// Adds the first of several wordings or positions that has room, and returns whether any did.
+    pub fn add_first_that_fits<P: Into<Part>>(
+        &mut self,
+        key: impl Display,
+        candidates: impl IntoIterator<Item = P>,
+    ) -> bool {
+        let mut parts = candidates.into_iter().map(P::into);
+        let fitting = parts.find(|part| part.footprint.is_none_or(|area| self.has_room_for(area)));
+        let has_room = fitting.is_some();
+        if let Some(part) = fitting {
+            self.insert(key.to_string(), part);
+        }
+        has_room
     }
 
     fn insert(&mut self, key: String, part: Part) {

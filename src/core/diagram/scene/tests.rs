@@ -54,7 +54,47 @@ fn a_full_log_keeps_its_newest_records() {
 }
 
 #[test]
-fn a_full_queue_stays_inside_its_outline() {
-    let queue = Queue { bounds: Rect::around(CENTER, 60.0, 20.0), items: vec![Tone::Blue; 9] };
-    assert_eq!(Part::from(queue).element.to_string().matches("<circle").count(), 3);
+fn a_queue_fills_from_its_head() {
+    let lying = Queue { bounds: Rect::around(CENTER, 60.0, 20.0), tone: Tone::Gray };
+    assert_eq!(lying.capacity(), 3);
+    assert_eq!(lying.slot(0), CENTER.offset(20.0, 0.0));
+
+    let upright = Queue { bounds: Rect::around(CENTER, 20.0, 60.0), tone: Tone::Gray };
+    assert_eq!(upright.slot(2), CENTER.offset(0.0, -20.0));
+}
+
+#[test]
+fn a_full_table_keeps_its_headings_and_its_newest_rows() {
+    let table = Table {
+        bounds: Rect::around(CENTER, 100.0, 3.0 * Table::ROW_HEIGHT),
+        columns: vec![("Order".to_owned(), 1.0)],
+        rows: (1..=5).map(|number| (vec![number.to_string()], Tone::Ink)).collect(),
+    };
+
+    let mut scene = Scene::new(Canvas::Narrow, "A table.");
+    scene.add("table", table);
+    assert_eq!(scene.text_of("table").unwrap(), "Order 4 5");
+}
+
+#[test]
+fn the_first_label_with_room_is_the_one_added() {
+    let mut scene = scene_with_server();
+    let covered = Label::note("covered", CENTER);
+    let clear = Label::note("clear", CENTER.offset(0.0, 40.0));
+
+    assert!(!scene.add_first_that_fits("name", [covered.clone()]));
+    assert!(scene.add_first_that_fits("name", [covered, clear]));
+    assert_eq!(scene.text_of("name").unwrap(), "clear");
+}
+
+#[test]
+fn a_request_and_its_reply_take_opposite_lanes() {
+    assert_eq!(THROUGH_CENTER.in_lane(5.0).0[0], Point::new(0.0, 95.0));
+    assert_eq!(THROUGH_CENTER.reversed().in_lane(5.0).0[0], Point::new(200.0, 105.0));
+}
+
+#[test]
+fn a_shortened_route_follows_the_original() {
+    let route = Route::vertical(Point::ORIGIN, CENTER);
+    assert!(route.until(0.5).point_at(0.5).distance_to(route.point_at(0.25)) < 1e-9);
 }

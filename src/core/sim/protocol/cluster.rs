@@ -110,6 +110,12 @@ impl<P: Protocol> Cluster<P> {
         self.members.iter().map(|member| &member.state)
     }
 
+    /// Returns whether a node is running. A node that doesn't exist counts as crashed.
+    pub fn status(&self, node: NodeId) -> Status {
+        let member = usize::from(node).checked_sub(1).and_then(|index| self.members.get(index));
+        member.map_or(Status::Crashed, |member| member.status)
+    }
+
     /// Returns the network.
     pub fn network(&self) -> &Network {
         &self.network

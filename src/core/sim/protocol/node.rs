@@ -5,6 +5,7 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use super::{NodeId, Protocol};
+use hb_diagram::scene::Fault;
 use hb_theory::clocks::Clock;
 use hb_theory::time::Micros;
 
@@ -36,6 +37,17 @@ pub enum Status {
     Paused,
     /// Down. Incoming messages are lost and timers are canceled.
     Crashed,
+}
+
+impl Status {
+    /// Returns how a scene marks a node with this status.
+    pub const fn fault(self) -> Option<Fault> {
+        match self {
+            Self::Up => None,
+            Self::Paused => Some(Fault::Paused),
+            Self::Crashed => Some(Fault::Crashed),
+        }
+    }
 }
 
 /// Returns a mutable reference to a node, cloning it first if it is shared.
