@@ -6,7 +6,8 @@
 use std::collections::BTreeMap;
 
 use hb_diagram::Element;
-use hb_diagram::scene::{Canvas, Scene, Tone};
+use hb_diagram::scene::{Canvas, Scene, Stat, Target};
+use hb_sim::{ActionTarget, History, Micros, World};
 use leptos::ev;
 use leptos::html::Div;
 use leptos::prelude::*;
@@ -14,26 +15,51 @@ use leptos::prelude::*;
 use crate::dom::browser;
 use crate::dom::measure::on_resize;
 use crate::draw::shape::{Shape, html};
+use crate::player::figure_config::Figure;
+use crate::player::playback::{Playback, Player};
 use crate::reactive::shared::Shared;
+use crate::widgets::visualizations::Visualization;
 
-/// The attribute that holds the node of a target.
-const TARGET_ATTR: &str = "data-target";
+/// Draws a run at one time.
+pub type DrawFn<W> = fn(&History<W>, Micros, Canvas) -> Scene;
+/// Returns up to four measurements of a run at one time.
+pub type StatsFn<W> = fn(&History<W>, Micros) -> Vec<Stat>;
 
-/// A measurement under a scene.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Stat {
-    /// What is measured. A phone has room for about 50 characters across all the labels.
-    pub label: String,
-    /// The value, with its unit.
-    pub value: String,
-    /// The color of the value.
-    pub tone: Tone,
+/// Creates a lab's first visualization, with the ID `scene`, from two pure functions.
+///
+/// A [`Target`] selects its node. The workbench then offers that node's actions, and a figure or a
+/// lesson takes the action that it names. If it names none, the scene has no targets.
+pub fn visualization<W: World>(
+    player: Player<W>,
+    name: &'static str,
+    draw: DrawFn<W>,
+    stats: StatsFn<W>,
+) -> Visualization {
+    let Player { playback, history } = player;
+    let render = move || {
+        let draw = Callback::new(move |canvas| draw(&history.get(), playback.at(), canvas));
+        let stats = Memo::new(move |_| stats(&history.get(), playback.at()));
+        selectable_scene(playback, draw, stats)
+    };
+    Visualization::new("scene", name, render).with_nodes().unmount_when_hidden()
 }
 
-impl Stat {
-    /// Creates a measurement from its fields.
-    pub fn new(label: impl Into<String>, value: impl Into<String>, tone: Tone) -> Self {
-        Self { label: label.into(), value: value.into(), tone }
+/// The part of [`visualization`] that doesn't depend on the world, so that it compiles once.
+fn selectable_scene(
+    playback: Playback,
+    draw: Callback<Canvas, Scene>,
+    stats: Memo<Vec<Stat>>,
+) -> AnyView {
+    let on_select = Callback::new(move |node| playback.toggle_selection(ActionTarget::Node(node)));
+    match use_context::<Figure>() {
+        None => {
+            let selection = playback.selection;
+            view! { <SceneView draw stats on_select selection /> }.into_any()
+        }
+        Some(figure) if figure.click_action.is_empty() => {
+            view! { <SceneView draw stats /> }.into_any()
+        }
+        Some(_) => view! { <SceneView draw stats on_select /> }.into_any(),
     }
 }
 
@@ -45,9 +71,12 @@ pub fn SceneView(
     /// Up to four measurements.
     #[prop(into)]
     stats: Signal<Vec<Stat>>,
-    /// Receives the node of the [`Target`](hb_diagram::scene::Target) that the reader selects.
+    /// Receives the node of the [`Target`] that the reader selects. Without it, there are no targets.
     #[prop(optional)]
     on_select: Option<Callback<u16>>,
+    /// What is selected, if a target stays selected.
+    #[prop(optional)]
+    selection: Option<RwSignal<ActionTarget>>,
     /// Renders drag handles on top of the scene, in its coordinates.
     #[prop(optional)]
     handles: Option<Callback<Canvas, AnyView>>,
@@ -66,10 +95,21 @@ pub fn SceneView(
         }
     };
 
+    let index = Callback::new(move |canvas| {
+        let mut scene = IndexedScene::from(draw.run(canvas));
+        if on_select.is_none() {
+            scene.target_keys.clear();
+        }
+        if let Some(selection) = selection {
+            scene.press(selection.get());
+        }
+        scene
+    });
+
     view! {
         <div class="scene">
             <div class="scene-area" on:click=move |event| select(&event) on:keydown=on_key_down>
-                {Canvas::ALL.map(|canvas| canvas_view(canvas, draw, handles))}
+                {Canvas::ALL.map(|canvas| canvas_view(canvas, index, handles))}
             </div>
             <dl class="scene-stats">
                 {move || stats.get().into_iter().map(stat_view).collect_view()}
@@ -79,7 +119,7 @@ pub fn SceneView(
 }
 
 fn selected_node(event: &web_sys::Event) -> Option<u16> {
-    browser::target(event)?.get_attribute(TARGET_ATTR)?.parse().ok()
+    browser::target(event)?.get_attribute(Target::NODE_ATTRIBUTE)?.parse().ok()
 }
 
 fn stat_view(Stat { label, value, tone }: Stat) -> Shape {
@@ -104,7 +144,8 @@ impl From<Scene> for IndexedScene {
         let mut target_keys = Vec::new();
         let mut elements = BTreeMap::new();
         for (key, element) in scene.into_elements() {
-            let is_target = element.attributes.iter().any(|(name, _)| *name == TARGET_ATTR);
+            let is_target =
+                element.attributes.iter().any(|(name, _)| *name == Target::NODE_ATTRIBUTE);
             let list = if is_target { &mut target_keys } else { &mut keys };
             list.push(key.clone());
             elements.insert(key, element);
@@ -113,9 +154,24 @@ impl From<Scene> for IndexedScene {
     }
 }
 
+impl IndexedScene {
+    /// Marks the target of the selected node as pressed, and the others as not pressed.
+    fn press(&mut self, selection: ActionTarget) {
+        let selected = match selection {
+            ActionTarget::Node(node) => Some((Target::NODE_ATTRIBUTE, node.to_string())),
+            _ => None,
+        };
+        for key in &self.target_keys {
+            let Some(target) = self.elements.get_mut(key) else { continue };
+            let is_pressed = selected.as_ref().is_some_and(|node| target.attributes.contains(node));
+            target.attributes.push(("aria-pressed", is_pressed.to_string()));
+        }
+    }
+}
+
 fn canvas_view(
     canvas: Canvas,
-    draw: Callback<Canvas, Scene>,
+    draw: Callback<Canvas, IndexedScene>,
     handles: Option<Callback<Canvas, AnyView>>,
 ) -> AnyView {
     let container = NodeRef::<Div>::new();
@@ -123,7 +179,7 @@ fn canvas_view(
     let scene = Memo::new(move |previous: Option<&Shared<IndexedScene>>| {
         match (is_displayed.get(), previous) {
             (false, Some(previous)) => previous.clone(),
-            _ => Shared::new(draw.run(canvas).into()),
+            _ => Shared::new(draw.run(canvas)),
         }
     });
 

@@ -111,7 +111,7 @@ fn event_list(playback: Playback) -> AnyView {
 }
 
 /// Applies `action` to a node as soon as it is clicked, then resumes playback.
-fn act_on_click(playback: Playback, action: &str) {
+pub(super) fn act_on_click(playback: Playback, action: &str) {
     let Some(kind) = playback.lab.action(action) else {
         return;
     };

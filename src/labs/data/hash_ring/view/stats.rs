@@ -1,6 +1,6 @@
 //! The numbers under the scene, which are about all the keys and not only the drawn ones.
 
-use hb_components::diagrams::scene::Stat;
+use hb_diagram::scene::Stat;
 use hb_diagram::scene::Tone;
 use hb_theory::hashing::Scheme;
 

@@ -1,9 +1,9 @@
 //! The numbers under the scene: what N, W, and R cost and guarantee over many runs.
 
-use hb_components::diagrams::scene::Stat;
 use hb_components::player::playback::Player;
 use hb_components::player::snapshot::current_snapshot;
 use hb_components::reactive::shared::Shared;
+use hb_diagram::scene::Stat;
 use hb_diagram::scene::Tone;
 use hb_sim::prose::format_thousands;
 use hb_sim::protocol::{Cluster, Status};

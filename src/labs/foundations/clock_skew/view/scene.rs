@@ -1,9 +1,10 @@
 //! Shows the scene, with its numbers and the handles that drag the clocks.
 
 use hb_components::controls::drag_handle::{DragRange, DragSlider};
-use hb_components::diagrams::scene::{SceneView, Stat};
+use hb_components::diagrams::scene::SceneView;
 use hb_components::player::figure_config::Figure;
 use hb_components::reactive::shared::Shared;
+use hb_diagram::scene::Stat;
 use hb_diagram::scene::{Canvas, Tone};
 use hb_sim::{Micros, cast};
 use leptos::prelude::*;

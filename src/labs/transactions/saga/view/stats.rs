@@ -1,8 +1,8 @@
 //! The numbers under the scene: how the order stands, and where the money went.
 
-use hb_components::diagrams::scene::Stat;
 use hb_components::player::playback::Player;
 use hb_components::player::snapshot::current_snapshot;
+use hb_diagram::scene::Stat;
 use hb_diagram::scene::Tone;
 use hb_sim::capitalize;
 use hb_sim::protocol::Cluster;

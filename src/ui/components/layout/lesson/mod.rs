@@ -125,6 +125,7 @@ fn step_view(place: Place, index: usize, LabRenderer(render): LabRenderer) -> Op
         id: "lesson".to_owned(),
         visualization: step.view.clone(),
         controls: step.controls.clone(),
+        click_action: step.on_select.clone().unwrap_or_default(),
         // Some labs skip to the end of a figure that can't be played.
         has_playback: step.controls.is_empty() || !step.buttons.is_empty(),
         ..Figure::default()

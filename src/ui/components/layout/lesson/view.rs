@@ -29,6 +29,7 @@ pub(super) fn step(
     visualizations: &[Visualization],
 ) -> AnyView {
     playback_driver::drive(playback);
+    figure::act_on_click(playback, step.on_select.as_deref().unwrap_or_default());
     menus::auto_dismiss();
     let progress = Progress::new(playback, step, place.answers[index]);
     // A reader who comes back doesn't have to watch it again.
