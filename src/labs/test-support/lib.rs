@@ -11,9 +11,32 @@ pub fn assert_scene_fits<W: World>(run: &Run, draw: impl Fn(&History<W>, Micros,
     let history = History::<W>::simulate(run);
     let event_times = history.entries().iter().map(|entry| entry.at);
 
-    for at in [Micros::ZERO].into_iter().chain(event_times).chain([history.end()]) {
+    let mut times: Vec<Micros> =
+        [Micros::ZERO].into_iter().chain(event_times).chain([history.end()]).collect();
+    times.dedup();
+    assert_fits_at(run, &times, &|at, canvas| draw(&history, at, canvas));
+}
+
+/// Like [`assert_scene_fits`], but at 25 evenly spaced times, for a run with too many events to draw.
+///
+/// # Panics
+/// Panics if an actor or a label overlaps another or is cut off.
+pub fn assert_scene_fits_at_samples<W: World>(
+    run: &Run,
+    draw: impl Fn(&History<W>, Micros, Canvas) -> Scene,
+) {
+    const INTERVALS: u64 = 24;
+    let history = History::<W>::simulate(run);
+
+    let times: Vec<Micros> =
+        (0..=INTERVALS).map(|index| Micros(history.end().0 * index / INTERVALS)).collect();
+    assert_fits_at(run, &times, &|at, canvas| draw(&history, at, canvas));
+}
+
+fn assert_fits_at(run: &Run, times: &[Micros], draw: &dyn Fn(Micros, Canvas) -> Scene) {
+    for &at in times {
         for canvas in Canvas::ALL {
-            let problems = draw(&history, at, canvas).layout_problems();
+            let problems = draw(at, canvas).layout_problems();
             assert!(
                 problems.is_empty(),
                 "{problems:?} on {canvas:?} at {at}: {}",
