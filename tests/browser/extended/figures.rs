@@ -30,7 +30,7 @@ fn pages_with_figures() -> Vec<String> {
 async fn figure_state(session: &Session) -> (Vec<String>, String) {
     let outcomes = format!(
         "[...{}.querySelectorAll('text')].map(text => text.textContent)
-            .filter(text => /^[$]\\d+ (kept|replaced|discarded)$/.test(text)).sort()",
+            .filter(text => /[$]\\d+ (kept|replaced|discarded)$/.test(text)).sort()",
         scene::CANVAS
     );
     let summary = format!("document.querySelector('{FIGURE} .lab-outcome').textContent.trim()");
@@ -51,10 +51,10 @@ fn figure_and_summary_follow_slider() {
     browser().run_test(|session| async move {
         session.open(&site::chapter_path()).await;
         let (outcomes, lost_summary) = figure_state(&session).await;
-        assert_eq!(outcomes, ["$20 kept", "$25 discarded"]);
+        assert_eq!(outcomes, ["$20 kept", "✗ $25 discarded"]);
         set_clock_offset(&session, 30).await;
         let (outcomes, preserved_summary) = figure_state(&session).await;
-        assert_eq!(outcomes, ["$20 replaced", "$25 kept"]);
+        assert_eq!(outcomes, ["$20 replaced", "✓ $25 kept"]);
         assert_ne!(preserved_summary, lost_summary, "the summary did not change");
         set_clock_offset(&session, 50).await;
         assert_eq!(figure_state(&session).await.1, lost_summary);

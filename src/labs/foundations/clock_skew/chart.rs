@@ -66,7 +66,8 @@ pub fn skew_summary(curves: &[ErrorCurve]) -> SkewSummary {
     }
 }
 
-fn spread(errors: impl Iterator<Item = i64> + Clone) -> i64 {
+/// Returns the difference between the highest and the lowest error.
+pub(super) fn spread(errors: impl Iterator<Item = i64> + Clone) -> i64 {
     let (min, max) = (errors.clone().min(), errors.max());
     max.unwrap_or_default() - min.unwrap_or_default()
 }

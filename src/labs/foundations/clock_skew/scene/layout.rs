@@ -1,9 +1,9 @@
-//! Where things go: two timelines on top, and the database below them.
+//! Where things go: a row for each server's clock, and the database below them.
 //!
 //! True time runs left to right. Each write has a fixed column, and its timestamp goes straight
 //! down that column to be compared with the other.
 
-use hb_diagram::scene::{Align, Callout, Canvas, Point, Rect, Route};
+use hb_diagram::scene::{Canvas, Point, Rect};
 use hb_sim::Micros;
 
 /// One of the two writes. The earlier one has the top timeline and the left column.
@@ -27,18 +27,9 @@ impl Side {
     pub fn key(self, part: &str) -> String {
         format!("{}/{part}", self.pick("earlier", "later"))
     }
-
-    /// Returns the direction away from the database: −1 for left, and 1 for right.
-    pub fn outward(self) -> f64 {
-        self.pick(-1.0, 1.0)
-    }
-
-    /// Returns the alignment of text that extends away from the database.
-    pub fn align_outward(self) -> Align {
-        self.pick(Align::End, Align::Start)
-    }
 }
 
+/// The positions on one canvas, at the scale of one pair of writes.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Layout {
     pub canvas: Canvas,
@@ -49,14 +40,14 @@ pub(super) struct Layout {
 }
 
 impl Layout {
-    /// Returns the x coordinate of a write.
-    pub fn column(self, side: Side) -> f64 {
-        side.pick(self.canvas.pick(124.0, 250.0), self.canvas.pick(226.0, 460.0))
+    /// Returns the font size of the labels that tell the story.
+    pub fn text_size(self) -> f64 {
+        self.canvas.pick(13.0, 15.0)
     }
 
-    /// Returns the x coordinate that is halfway between the writes.
-    pub fn middle(self) -> f64 {
-        self.column(Side::Earlier).midpoint(self.column(Side::Later))
+    /// Returns the x coordinate of a write.
+    pub fn column(self, side: Side) -> f64 {
+        side.pick(self.canvas.pick(122.0, 236.0), self.canvas.pick(224.0, 456.0))
     }
 
     pub fn units_per_micro(self) -> f64 {
@@ -67,6 +58,12 @@ impl Layout {
     pub fn x(self, time: Micros) -> f64 {
         let elapsed = time.signed() - self.start.signed();
         self.column(Side::Earlier) + elapsed as f64 * self.units_per_micro()
+    }
+
+    /// Returns the x coordinate that is `shift` microseconds after a time, or the rulers' nearest end.
+    pub fn x_on_ruler(self, time: Micros, shift: i64) -> f64 {
+        let ruler = self.ruler(Side::Earlier);
+        (self.x(time) + shift as f64 * self.units_per_micro()).clamp(ruler.left, ruler.right)
     }
 
     /// Returns the first and last true times on the timelines.
@@ -85,99 +82,49 @@ impl Layout {
     /// Returns the band that shows a clock's readings.
     pub fn ruler(self, side: Side) -> Rect {
         let canvas = self.canvas;
-        let top = side.pick(canvas.pick(34.0, 48.0), canvas.pick(108.0, 156.0));
-        Rect {
-            left: canvas.pick(86.0, 140.0),
-            top,
-            right: canvas.pick(328.0, 646.0),
-            bottom: top + canvas.pick(28.0, 38.0),
-        }
+        let top = side.pick(canvas.pick(30.0, 50.0), canvas.pick(104.0, 156.0));
+        canvas.pick(Rect::new(84.0, top, 248.0, 24.0), Rect::new(146.0, top, 504.0, 36.0))
     }
 
-    /// Returns the y coordinate of the numbers on a ruler, below its ticks.
-    pub fn reading_y(self, side: Side) -> f64 {
-        self.ruler(side).bottom - self.canvas.pick(14.0, 16.0)
+    /// Returns the place of a number on a ruler, below its ticks.
+    pub fn reading(self, side: Side, x: f64) -> Point {
+        Point::new(x, self.ruler(side).bottom - self.canvas.pick(11.0, 15.0))
     }
 
-    /// Returns the part of a ruler between two true times.
-    pub fn span(self, side: Side, times: [Micros; 2]) -> Rect {
-        let ruler = self.ruler(side);
-        let [left, right] = times.map(|time| self.x(time).clamp(ruler.left, ruler.right));
-        Rect { left, right, ..ruler }
-    }
-
-    /// Returns the y coordinate that is halfway between the two rulers.
-    pub fn between_rulers(self) -> f64 {
-        self.ruler(Side::Earlier).bottom.midpoint(self.ruler(Side::Later).top)
+    /// Returns the point between the rulers where the mechanism leaves the earlier write's line.
+    pub fn branch(self) -> Point {
+        let y = self.ruler(Side::Later).top - self.canvas.pick(20.0, 28.0);
+        Point::new(self.column(Side::Earlier), y)
     }
 
     /// Places the writers outside the rulers, which leaves the space between them for one idea.
     pub fn person(self, side: Side) -> Rect {
-        let diameter = self.canvas.pick(22.0, 36.0);
         let ruler = self.ruler(side);
-        let reach = diameter / 2.0 + side.pick(5.0, 12.0);
-        let y = side.pick(ruler.top - reach, ruler.bottom + reach);
-        Rect::around(Point::new(self.column(side), y), diameter, diameter)
+        let above = ruler.top - self.canvas.pick(18.0, 29.0);
+        let below = ruler.bottom + self.canvas.pick(18.0, 34.0);
+        let diameter = self.canvas.pick(22.0, 40.0);
+        Rect::around(Point::new(self.column(side), side.pick(above, below)), diameter, diameter)
     }
 
-    /// Returns the top center of the area left of a ruler, which is for its server.
-    fn server_area(self, side: Side) -> Point {
-        let ruler = self.ruler(side);
-        Point::new(ruler.left / 2.0 - 1.0, ruler.top - self.canvas.pick(20.0, 26.0))
+    /// Returns the area left of a ruler, for a server and its clock.
+    pub fn machine(self, side: Side) -> Rect {
+        let top = self.ruler(side).top - self.canvas.pick(20.0, 30.0);
+        self.canvas.pick(Rect::new(8.0, top, 62.0, 28.0), Rect::new(16.0, top, 112.0, 50.0))
     }
 
-    pub fn server(self, side: Side) -> Rect {
-        let size = self.canvas.pick(25.0, 42.0);
-        Rect::around(self.server_area(side).offset(-0.62 * size, size / 2.0), size, size)
+    /// Returns the box in which the database compares the timestamps.
+    pub fn panel(self) -> Rect {
+        self.canvas.pick(Rect::new(4.0, 172.0, 328.0, 80.0), Rect::new(10.0, 266.0, 640.0, 110.0))
     }
 
-    pub fn clock_face(self, side: Side) -> Rect {
-        let size = self.canvas.pick(26.0, 44.0);
-        let center = self.server(side).center().offset(1.2 * size, 0.0);
-        Rect::around(center, size, size)
-    }
-
-    /// Returns the center of a line of text under a server.
-    pub fn server_text(self, side: Side, line: f64) -> Point {
-        let first = self.server(side).bottom + self.canvas.pick(11.0, 14.0);
-        Point::new(self.server_area(side).x, first + line * self.canvas.pick(14.0, 17.0))
-    }
-
-    /// Returns the place of the sign between the two timestamps.
-    pub fn comparison(self) -> Point {
-        Point::new(self.middle(), self.canvas.pick(174.0, 272.0))
-    }
-
-    /// Returns the inner end of a timestamp that is on its way to the database, on a phone.
-    pub fn narrow_stamp(self, side: Side) -> Point {
-        Point::new(self.column(side) - side.outward() * 14.0, 188.0)
+    /// Returns the center of the panel's rule, timestamps, or outcomes, counting from 0.
+    pub fn panel_row(self, index: usize) -> Point {
+        let middle = self.column(Side::Earlier).midpoint(self.column(Side::Later));
+        Point::new(middle, self.panel().expanded(-4.0).row(index, 3).center().y)
     }
 
     pub fn database(self) -> Rect {
-        let center = Point::new(self.middle(), self.canvas.pick(216.0, 354.0));
-        Rect::around(center, self.canvas.pick(50.0, 92.0), self.canvas.pick(50.0, 100.0))
-    }
-
-    /// Returns the path from a timestamp to the database.
-    pub fn delivery(self, side: Side) -> Route {
-        let database = self.database();
-        let from = Point::new(self.column(side), self.comparison().y);
-        let wall = side.pick(database.left_center(), database.right_center());
-        let to = wall.offset(side.outward() * 3.0, -4.0);
-        let corner = Point::new(from.x, to.y);
-        Route([from, from.toward(corner, 0.8), to.toward(corner, 0.8), to])
-    }
-
-    /// Returns the place of the cross that stops a write. Its outcome is written beside that.
-    pub fn stop(self, side: Side) -> Rect {
-        let center = Point::new(self.column(side), self.canvas.pick(210.0, 320.0));
-        let diameter = self.canvas.pick(20.0, 28.0);
-        Rect::around(center, diameter, diameter)
-    }
-
-    /// Places the callout beside the database if there is room, or else under it.
-    pub fn callout(self, text: &str) -> Callout {
-        let center = self.canvas.pick(Point::new(168.0, 268.0), Point::new(540.0, 384.0));
-        Callout::new(text, center, self.canvas.pick(320.0, 216.0))
+        let center = Point::new(self.canvas.pick(39.0, 72.0), self.panel().center().y);
+        Rect::around(center, self.canvas.pick(50.0, 80.0), self.canvas.pick(56.0, 86.0))
     }
 }

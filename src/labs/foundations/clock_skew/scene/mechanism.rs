@@ -1,18 +1,15 @@
 //! The space between the rulers, which shows the one thing that decides the order of the writes.
 
-use hb_diagram::scene::{Align, Label, Link, Mark, Point, Rect, Route, Tone};
-use hb_sim::Micros;
+use hb_diagram::scene::{Align, Canvas, Dot, Label, Link, Mark, Pill, Point, Rect, Route, Tone};
+use hb_sim::{MS, Micros};
 use hb_theory::clocks::Reading;
 
 use super::contest::NEGLIGIBLE_ERROR;
 use super::layout::Side;
-use super::wording::duration;
+use super::wording::{self, duration};
 use super::{Painter, tone_of};
 use crate::clock_skew::LogEntry;
-use crate::clock_skew::names::{letter, milliseconds, person};
-
-/// The width that the label of a commit wait needs, in multiples of its font size.
-const WAIT_LABEL_EMS: f64 = 8.0;
+use crate::clock_skew::names::{letter, milliseconds, person, price};
 
 impl Painter<'_> {
     /// Draws a message, a commit wait, a clock's adjustment, or else the skew.
@@ -25,110 +22,137 @@ impl Painter<'_> {
             self.commit_wait(&earlier);
         } else if let Some(change) = contest.adjustment(&contest.earlier) {
             self.adjustment(change);
-        } else if contest.earlier.machine != contest.later.machine {
-            self.skew();
+        } else if contest.skew().abs() >= NEGLIGIBLE_ERROR {
+            self.skew(&earlier);
         }
     }
 
-    /// Marks the skew, beside the earlier write's line.
-    fn skew(&mut self) {
-        let skew = self.contest.skew().abs();
-        let x = self.layout.column(Side::Earlier) + self.layout.canvas.pick(18.0, 24.0);
-        let middle = Point::new(x, self.layout.between_rulers());
-        let texts = [format!("{} skew", duration(skew))];
-        if skew >= NEGLIGIBLE_ERROR && self.add_note("skew", texts, middle, Tone::Red) {
-            let top = Point::new(x, self.layout.ruler(Side::Earlier).bottom);
-            let bottom = Point::new(x, self.layout.ruler(Side::Later).top);
-            for (key, end) in [("skew/up", top), ("skew/down", bottom)] {
-                self.scene.add(key, Link::arrow(Route::straight(middle, end), Tone::Red));
-            }
-        }
+    /// Draws the skew as the distance to where the other clock has the same reading.
+    fn skew(&mut self, write: &LogEntry) {
+        let skew = self.contest.skew();
+        let start = self.layout.branch();
+        let end = Point::new(self.layout.x_on_ruler(write.started_at, skew), start.y);
+        self.scene.add("skew/arrow", Link::arrow(Route::straight(start, end), Tone::Red));
+        self.caption(&format!("{} of clock skew", duration(skew.abs())), Tone::Red);
+        self.landing(end, write.timestamps.wall, tone_of(write.machine));
     }
 
     /// Draws the message that carries the earlier write's timestamp to the other server.
     fn message(&mut self, sent: &LogEntry, receipt: &LogEntry) {
-        let layout = self.layout;
-        let flight = layout.span(Side::Later, [sent.started_at, receipt.started_at]);
-        let from = Point::new(flight.left, layout.between_rulers());
-        let route = Route::straight(from, Point::new(flight.right, flight.top));
-        if receipt.started_at > self.contest.now {
-            self.scene.add("message/path", Link::idle(route));
-            return;
+        let contest = self.contest;
+        let start = self.layout.branch();
+        let corner = Point::new(self.layout.x_on_ruler(receipt.started_at, 0), start.y);
+        let end = Point::new(corner.x, self.layout.ruler(Side::Later).top);
+        let progress = contest.now.progress(sent.started_at, receipt.started_at);
+        let route = Route([start, corner, corner, end]).until(progress);
+        if progress > 0.0 {
+            self.scene.add("message", Link::arrow(route, tone_of(sent.machine)));
         }
-        let tone = tone_of(sent.machine);
-        self.scene.add("message/arrow", Link::arrow(route, tone));
 
-        let is_late = receipt.started_at > self.contest.later.time;
-        let order = if is_late { "too late" } else { "first" };
-        let arrival = format!("reaches {} {order}", letter(receipt.machine));
-        let texts = [format!("{}’s write {arrival}", person(sent.machine)), arrival];
-        self.add_note("message", texts, from.offset(-3.0, layout.canvas.pick(-10.0, -15.0)), tone);
+        let price = price(sent.operation.value());
+        let arrival = format!("{price} reaches {}", letter(receipt.machine));
+        let writer = person(receipt.machine);
+        if receipt.started_at > contest.now {
+            self.caption(&format!("{price} is on its way"), tone_of(sent.machine));
+        } else if contest.later.write.is_none() {
+            self.caption(&arrival, tone_of(sent.machine));
+        } else if receipt.started_at > contest.later.time {
+            self.caption(&format!("{arrival} after {writer} writes"), Tone::Red);
+        } else {
+            self.caption(&format!("{arrival} before {writer} writes"), Tone::Green);
+        }
     }
 
-    /// Shades the time for which the earlier write is held back, across both rulers.
+    /// Draws the margin that TrueTime adds, and a bar that grows until the timestamp has passed.
     fn commit_wait(&mut self, write: &LogEntry) {
         let layout = self.layout;
-        let whole = layout.span(Side::Earlier, [write.started_at, write.committed_at]);
-        let right = layout.x(self.contest.now).min(whole.right);
-        let window = Rect { right, bottom: layout.ruler(Side::Later).bottom, ..whole };
-        self.scene.add("wait/window", Mark::area(window, 0.0, Tone::Green));
+        let start = layout.branch();
+        let margin = write.timestamps.truetime.latest.since(write.timestamps.wall);
+        let anchor = layout.reading(Side::Earlier, start.x + layout.canvas.pick(26.0, 30.0));
+        let sum = format!("+ {} margin = {}", duration(margin), write.timestamp);
+        let label = Label::new(sum, anchor, tone_of(write.machine)).size(layout.text_size());
+        self.scene.add_first_that_fits("margin", [label.align(Align::Start)]);
 
-        // The label is inside the window if it fits, and otherwise beside it.
-        let size = layout.canvas.pick(12.0, 15.0);
-        let is_inside = whole.width() > WAIT_LABEL_EMS * size;
-        let x = if is_inside { whole.center().x } else { whole.right + 6.0 };
-        let align = if is_inside { Align::Middle } else { Align::Start };
-        let lines = [
-            ("wait/who", format!("{} waits out", person(write.machine)), -0.62),
-            ("wait/why", "the clock error".to_owned(), 0.62),
-        ];
-        for (key, text, line) in lines {
-            let anchor = Point::new(x, layout.between_rulers() + line * size);
-            self.scene.add(key, Label::new(text, anchor, Tone::Green).align(align).size(size));
+        let until = self.contest.now.min(write.committed_at);
+        let waited = until.minus(write.started_at).signed();
+        if waited == 0 {
+            return;
+        }
+        let end = Point::new(layout.x_on_ruler(until, 0), start.y);
+        self.scene.add("wait", Mark::lines([[start, end]], Tone::Green).width(9.0));
+
+        if until < write.committed_at {
+            self.caption(&format!("has waited {}", duration(waited)), Tone::Green);
+        } else {
+            self.caption(&wording::finished_wait(waited, margin), Tone::Green);
+            self.landing(end, self.contest.later.reading(until), Tone::Green);
         }
     }
 
-    /// Marks where the top clock was last set between the writes, and how its reading jumped.
+    /// Draws the top clock's last adjustment between the writes, as a hop along its ruler.
     fn adjustment(&mut self, change: i64) {
-        let contest = self.contest;
-        let segments = &contest.earlier.segments;
-        let Some(last) = segments.iter().rfind(|segment| segment.at <= contest.later.time) else {
-            return;
-        };
         let layout = self.layout;
-        let x = layout.x(last.at);
-        let y = layout.between_rulers();
-        let seam = [layout.ruler(Side::Earlier).top, y - 10.0].map(|y| Point::new(x, y));
-        self.scene.add("adjustment/line", Mark::lines([seam], Tone::Green).width(2.4));
+        let lane = &self.contest.earlier;
+        let last = lane.segments.iter().rfind(|segment| segment.at <= self.contest.later.time);
+        let Some(last) = last else { return };
+        let before = lane.clock(last.at.minus(Micros(1))).reading(last.at);
+        let after = last.clock.reading(last.at);
+        let jump = after.since(before);
 
-        let old_clock = contest.earlier.clock(last.at.minus(Micros(1)));
-        let [before, after] =
-            [old_clock, last.clock].map(|clock| clock.reading(last.at).since(Reading::START));
-        let text = if (after - before).abs() >= NEGLIGIBLE_ERROR {
-            format!("clock corrected: {} → {}", milliseconds(before), milliseconds(after))
-        } else {
-            // A slewed clock changes its speed instead of jumping.
-            format!("clock corrected by {}", duration(change.abs()))
-        };
+        // A slewed clock changes its speed instead of jumping.
+        if jump.abs() < NEGLIGIBLE_ERROR {
+            self.caption(&format!("clock corrected by {}", duration(change.abs())), Tone::Green);
+            return;
+        }
 
-        // The label is under the line, but clear of the earlier write's line.
-        let left = (x - layout.canvas.pick(80.0, 100.0)).max(layout.column(Side::Earlier));
-        let texts = [text, "clock corrected".to_owned()];
-        self.add_note("adjustment", texts, Point::new(left, y), Tone::Green);
+        let ruler = layout.ruler(Side::Earlier);
+        let from = Point::new(layout.x_on_ruler(last.at, -jump), ruler.bottom);
+        let to = Point::new(layout.x_on_ruler(last.at, 0), ruler.bottom);
+        let hop = Route::arch(from, to, layout.canvas.pick(-19.0, -30.0));
+        self.scene.add("jump", Link::arrow(hop, Tone::Green));
+        self.mark_reading(Side::Earlier, "jump/to", to.x, after, Tone::Green);
+        self.mark_reading(Side::Earlier, "jump/from", from.x, before, Tone::Green);
+
+        let direction = if jump < 0 { "back" } else { "ahead" };
+        let text = format!("clock jumps {direction} {}", duration(jump.abs()));
+        let y = hop.point_at(0.5).y + 13.0;
+        let label = |x| Label::new(&text, Point::new(x, y), Tone::Green).size(layout.text_size());
+
+        // The label is under the hop, but clear of the earlier write's line and of the edge.
+        let reach = label(0.0).bounds().width() / 2.0;
+        let x = from.x.midpoint(to.x).max(layout.branch().x + 8.0 + reach).min(ruler.right - reach);
+        self.scene.add("mechanism", label(x));
     }
 
-    /// Writes the first of `texts` that fits to the right of `subject`, and returns whether any did.
-    fn add_note(
-        &mut self,
-        key: &str,
-        texts: impl IntoIterator<Item = String>,
-        subject: Point,
-        tone: Tone,
-    ) -> bool {
-        let size = self.layout.canvas.pick(12.0, 15.0);
-        let labels = texts.into_iter().map(|text| {
-            Label::new(text, subject.offset(11.0, 0.0), tone).align(Align::Start).size(size)
-        });
-        self.add_first(key, labels, Label::bounds)
+    /// Drops a guide from the end of a distance to the lower ruler, unless that is beyond it.
+    fn landing(&mut self, end: Point, reading: Reading, tone: Tone) {
+        let ruler = self.layout.ruler(Side::Later);
+        if ruler.left < end.x && end.x < ruler.right {
+            let foot = Point::new(end.x, ruler.top);
+            self.scene.add("landing/line", Mark::lines([[end.offset(0.0, -4.5), foot]], tone));
+            self.scene.add("landing/dot", Dot::new(foot, 4.0, tone));
+            if self.layout.canvas == Canvas::Wide {
+                self.mark_reading(Side::Later, "landing", end.x, reading, tone);
+            }
+        }
+    }
+
+    /// Highlights a reading if it's on the ruler and has room.
+    fn mark_reading(&mut self, side: Side, key: &str, x: f64, reading: Reading, tone: Tone) {
+        // A fraction of a millisecond is too small to see on most rulers.
+        let unit = if self.layout.gap >= Micros::from_millis(10) { MS } else { 1 };
+        let text = milliseconds((reading.since(Reading::START) + unit / 2).div_euclid(unit) * unit);
+        let center = self.layout.reading(side, x);
+        if self.layout.ruler(side).contains(Rect::around(center, 1.0, 1.0)) {
+            self.scene.add_first_that_fits(key, [Pill::new(text, center, tone)]);
+        }
+    }
+
+    /// Names the mechanism, just above it. The longest names and prices need smaller text.
+    fn caption(&mut self, text: &str, tone: Tone) {
+        let size = self.layout.text_size();
+        let label = Label::new(text, self.layout.branch().offset(9.0, -1.1 * size), tone);
+        let labels = [size, 12.0].map(|size| label.clone().align(Align::Start).size(size));
+        self.scene.add_first_that_fits("mechanism", labels);
     }
 }

@@ -71,17 +71,17 @@ fn the_database_shows_what_the_servers_keep() {
         let is_lost = metric(&link, Metric::LostUpdates) == 1;
         assert_eq!(is_lost, offset >= 40_000, "{link}");
         assert_eq!(final_text(&link, "database"), if is_lost { "$20" } else { "$25" });
-        assert_eq!(final_text(&link, "later/outcome") == "$25 discarded", is_lost);
+        assert_eq!(final_text(&link, "later/outcome") == "✗ $25 discarded", is_lost);
         assert_scene_fits(&parse_run(&link), draw);
     }
 }
 
 #[test]
 fn a_lost_write_is_shown_with_the_comparison_that_lost_it() {
-    let parts = ["earlier/timestamp", "sign", "later/timestamp", "skew", "gap"];
+    let parts = ["earlier/timestamp", "sign", "later/timestamp", "mechanism", "gap"];
     assert_eq!(
         parts.map(|key| final_text("scenario=fast-clock", key)),
-        ["stamped 140 ms", ">", "stamped 130 ms", "50 ms skew", "40 ms later"]
+        ["140 ms", ">", "130 ms", "50 ms of clock skew", "40 ms later in real time"]
     );
 }
 
@@ -95,22 +95,37 @@ fn nothing_is_revealed_before_it_happens() {
 #[test]
 fn a_lucky_win_is_not_shown_as_a_guarantee() {
     assert!(final_text("scenario=fast-clock;offset=30ms", "callout").contains("more skew"));
-    assert!(final_text("scenario=fast-clock;order=hlc", "callout").starts_with("Rule:"));
+    assert!(final_text("scenario=fast-clock;order=hlc", "callout").starts_with("B saw"));
 }
 
 #[test]
 fn each_fix_is_drawn() {
     let sync = "scenario=fast-clock;do=90ms:write:n2,100ms:sync:n2,130ms:write:n1";
-    assert_eq!(final_text(sync, "adjustment"), "clock corrected: 160 → 110");
+    assert_eq!(
+        ["jump/from", "jump/to", "mechanism"].map(|key| final_text(sync, key)),
+        ["160", "110", "clock jumps back 50 ms"]
+    );
 
     let hybrid = "scenario=fast-clock;order=hlc";
-    assert_eq!(final_text(hybrid, "message"), "Ana’s write reaches B first");
+    assert_eq!(final_text(hybrid, "mechanism"), "$20 reaches B before Ben writes");
     let slow = format!("{hybrid};delay=50ms");
-    assert_eq!(final_text(&slow, "message"), "Ana’s write reaches B too late");
+    assert_eq!(final_text(&slow, "mechanism"), "$20 reaches B after Ben writes");
+}
 
-    let truetime = "scenario=fast-clock;order=truetime;do=90ms:write:n2,230ms:write:n1";
-    assert_eq!(final_text(truetime, "wait/who"), "Ana waits out");
-    assert_eq!(final_text(truetime, "earlier/timestamp"), "stamped 190 ms");
+#[test]
+fn a_commit_wait_is_measured_as_it_happens() {
+    let link = "scenario=fast-clock;order=truetime;do=90ms:write:n2,230ms:write:n1";
+    assert_eq!(final_text(link, "margin"), "+ 50 ms margin = 190 ms");
+    assert_eq!(text(&format!("{link};at=90ms"), "mechanism"), None);
+    assert_eq!(text(&format!("{link};at=120ms"), "mechanism").unwrap(), "has waited 30 ms");
+    assert_eq!(final_text(link, "mechanism"), "waits 2 × 50 ms = 100 ms");
+}
+
+#[test]
+fn the_skew_follows_a_correction() {
+    let history = simulate("scenario=fast-clock;do=90ms:write:n2,100ms:sync:n2,130ms:write:n1");
+    assert_eq!(skew(&history, Micros::from_millis(99)), "50 ms");
+    assert_eq!(skew(&history, history.end()), wording::duration(0));
 }
 
 #[test]
@@ -119,7 +134,7 @@ fn a_raised_timestamp_stays_off_the_ruler() {
     for canvas in [Canvas::Narrow, Canvas::Wide] {
         let scene = draw(&history, history.end(), canvas);
         assert_eq!(scene.text_of("later/reading").unwrap(), "130 ms");
-        assert!(scene.text_of("later/timestamp").unwrap().contains("above 2,090 ms"));
+        assert_eq!(scene.text_of("later/timestamp").unwrap(), "2,090 ms + 2");
     }
 }
 
@@ -129,7 +144,7 @@ fn the_picture_and_its_description_agree_after_a_sync() {
     let scene = draw(&history, history.end(), Canvas::Narrow);
     assert_eq!(scene.text_of("earlier/accuracy").unwrap(), "was 50 ms fast");
     assert!(scene.description().starts_with("Server A’s clock was 50 ms fast."));
-    assert!(scene.description().ends_with("140 ms still beats 130 ms."));
+    assert!(scene.description().ends_with("old stamp stays high."));
 
     let hands = |scene: Scene| scene.into_elements().find(|(key, _)| key == "earlier/hands");
     let accurate = simulate("scenario=fast-clock;offset=0ms");
@@ -140,9 +155,11 @@ fn the_picture_and_its_description_agree_after_a_sync() {
 fn a_phone_shows_the_rule_and_both_timestamps() {
     let history = simulate("scenario=fast-clock");
     let scene = draw(&history, history.end(), Canvas::Narrow);
-    assert_eq!(scene.text_of("database/rule").unwrap(), "highest timestamp wins");
-    assert_eq!(scene.text_of("later/tick/0/100000").unwrap(), "100");
-    assert!(scene.text_of("callout").unwrap().contains("130 ms is less than 140 ms"));
+    let parts = ["database/rule", "earlier/timestamp", "sign", "later/timestamp"];
+    assert_eq!(
+        parts.map(|key| scene.text_of(key).unwrap()),
+        ["Database keeps the highest timestamp", "140 ms", ">", "130 ms"]
+    );
 }
 
 #[test]

@@ -35,14 +35,22 @@ pub(super) fn clock_status(contest: &Contest, lane: &Lane) -> String {
     if contest.adjustment(lane).is_some() { format!("was {status}") } else { status }
 }
 
+/// Gives the length of a commit wait, which is twice the margin unless the clock was adjusted.
+pub(super) fn finished_wait(waited: i64, margin: i64) -> String {
+    if rounded(waited) == rounded(2 * margin) {
+        format!("waits 2 × {} = {}", duration(margin), duration(waited))
+    } else {
+        format!("waits {}", duration(waited))
+    }
+}
+
 /// Gives the cause of the verdict.
 pub(super) fn callout(contest: &Contest) -> Option<String> {
     let earlier = contest.earlier.write?;
     let later = contest.later.write?;
     let name = person(later.machine);
+    let rival = person(earlier.machine);
     let receiver = letter(later.machine);
-    let old_stamp = timestamp(earlier.timestamp);
-    let new_stamp = timestamp(later.timestamp);
     let new_price = price(later.operation.value());
     let is_logical = matches!(contest.order, ClockKind::Lamport | ClockKind::Hybrid);
     let is_set_back = contest.adjustment(&contest.earlier).is_some_and(|change| change < 0);
@@ -53,17 +61,17 @@ pub(super) fn callout(contest: &Contest) -> Option<String> {
             format!("{name} wrote later, but loses the tie.")
         }
         Verdict::Lost if is_logical => {
-            format!("{receiver} can only stamp above writes that it has seen.")
+            format!("{receiver} hadn’t seen {rival}’s stamp, so {name}’s is too low.")
         }
         Verdict::Lost if is_set_back => {
-            format!("After the reset, the old {old_stamp} still beats {new_stamp}.")
+            "The clock went back, but the old stamp stays high.".to_owned()
         }
-        Verdict::Lost => format!("{name} wrote later, but {new_stamp} is less than {old_stamp}."),
+        Verdict::Lost => format!("{name} wrote later, but got the lower timestamp."),
         Verdict::Wins if is_logical && earlier.causes(&later) => {
-            "Rule: stamp above every write you’ve seen.".to_owned()
+            format!("{receiver} saw {rival}’s stamp, so it puts {name}’s above it.")
         }
         Verdict::Wins if earlier.commit_wait() > Micros::ZERO && earlier.precedes(&later) => {
-            format!("After the wait, every new stamp beats {}’s.", person(earlier.machine))
+            format!("{rival} waits out the clock error, so {name} can’t lose.")
         }
         Verdict::Wins
             if contest.order != ClockKind::Lamport && contest.skew() >= NEGLIGIBLE_ERROR =>

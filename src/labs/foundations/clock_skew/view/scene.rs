@@ -4,19 +4,20 @@ use hb_components::controls::drag_handle::{DragRange, DragSlider};
 use hb_components::diagrams::scene::SceneView;
 use hb_components::player::figure_config::Figure;
 use hb_components::reactive::shared::Shared;
-use hb_diagram::scene::Stat;
-use hb_diagram::scene::{Canvas, Tone};
+use hb_diagram::scene::{Canvas, Stat, Tone};
 use hb_sim::{Micros, cast};
 use leptos::prelude::*;
 
 use super::{LabPlayer, Log};
 use crate::clock_skew::names::{SERVER_A, SERVER_B, server};
 use crate::clock_skew::params::{FINE_OFFSET_STEP, OFFSET, OFFSET_STOPS};
-use crate::clock_skew::scene::Contest;
+use crate::clock_skew::scene::{self, Contest};
 use crate::clock_skew::{OFFSET_RANGE, analysis};
 
 /// The least distance per step of a drag, for a ruler that spans seconds.
 const MIN_STRIDE: f64 = 4.0;
+/// The height of the tab that shows that a ruler can be dragged.
+const TAB_HEIGHT: f64 = 20.0;
 
 /// Renders the scene at the cursor.
 pub(super) fn view(player: LabPlayer, log: Log) -> AnyView {
@@ -33,7 +34,8 @@ pub(super) fn view(player: LabPlayer, log: Log) -> AnyView {
     let lost =
         Memo::new(move |_| analysis::lost_updates(&log.entries.read(), log.order.get()).len());
     let stats = Memo::new(move |_| {
-        let (gap, skew) = contest.get().gap_and_skew();
+        let gap = contest.get().time_between_writes();
+        let skew = scene::skew(&player.history.get(), playback.at());
         let lost = lost.get();
         vec![
             Stat::new("Time between writes", gap.unwrap_or_else(|| "–".to_owned()), Tone::Ink),
@@ -95,18 +97,24 @@ fn clock_handle(
         let (width, height) = size.get()?;
         let left = -width / 2.0;
         let top = -height / 2.0;
-        let is_server_a = machine == SERVER_A;
-        let label = if is_server_a {
+        let label = if machine == SERVER_A {
             format!("{}’s clock", server(machine))
         } else {
             format!("Skew from {}’s clock", server(machine))
         };
-        let hint =
-            is_server_a.then_some(canvas.pick("‹ drag ahead", "‹ drag left to set it ahead"));
+
+        // Only the upper ruler has room for a tab.
+        let (tab_text, tab_width) = canvas.pick(("‹ drag ›", 64.0), ("‹ drag this clock ›", 116.0));
+        let tab_left = -left - tab_width - 6.0;
+        let tab_top = top - TAB_HEIGHT;
+        let has_tab = move || clock.get().is_some_and(|clock| clock.is_on_top);
         Some(view! {
             <DragSlider id=OFFSET.id() label value value_text on_change drag_range at>
                 <rect class="clock-grip" x=left y=top width=width height=height rx="6" />
-                <text class="clock-grip-hint" x={-left} y={top - 10.0}>{hint}</text>
+                <g class="clock-tab" class:is-shown=has_tab>
+                    <rect x=tab_left y=tab_top width=tab_width height=TAB_HEIGHT rx="6" />
+                    <text x={tab_left + tab_width / 2.0} y={top - 6.0}>{tab_text}</text>
+                </g>
             </DragSlider>
         })
     };

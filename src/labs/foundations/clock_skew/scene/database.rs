@@ -1,0 +1,96 @@
+//! The bottom of the scene: the database compares the two timestamps, and keeps one price.
+
+use std::cmp::Ordering;
+
+use hb_diagram::Kind;
+use hb_diagram::scene::{Actor, Callout, Canvas, Icon, Label, Mark, Pill, Point, Tone};
+
+use super::contest::Verdict;
+use super::layout::Side;
+use super::{Painter, tone_of, wording};
+use crate::clock_skew::names::price;
+
+impl Painter<'_> {
+    /// Draws the database with its price and its rule.
+    pub(super) fn database(&mut self) {
+        let layout = self.layout;
+        self.scene.add("database/panel", Mark::area(layout.panel(), 10.0, Tone::Gray));
+
+        let stored = self.contest.stored;
+        let tone = stored.map_or(Tone::Gray, |write| tone_of(write.machine));
+        let value = stored.map_or_else(String::new, |write| price(write.operation.value()));
+        let actor = Actor::new(Icon::Component(Kind::Database), layout.database(), tone);
+        self.scene.add("database", actor.value(value));
+
+        // On a phone, the rule moves right to clear the database.
+        let anchor = layout.panel_row(0).offset(layout.canvas.pick(20.0, 0.0), 0.0);
+        let rule = Label::note("Database keeps the highest timestamp", anchor);
+        self.scene.add("database/rule", rule.size(layout.text_size()));
+    }
+
+    /// Draws a write's timestamp beside the sign. A long one moves outward, and then shrinks.
+    pub(super) fn timestamp(&mut self, side: Side) {
+        let layout = self.layout;
+        let Some(write) = self.contest.lane(side).write else { return };
+        let text = wording::timestamp(write.timestamp);
+        let sign = layout.panel_row(1);
+        let label_at = |x| Label::new(&text, Point::new(x, sign.y), tone_of(write.machine));
+
+        let full_size = layout.canvas.pick(18.0, 26.0);
+        let full_width = label_at(0.0).size(full_size).bounds().width();
+        let width = full_width.min(layout.canvas.pick(side.pick(88.0, 130.0), 190.0));
+        let distance = (width / 2.0 + full_size).max(layout.column(Side::Later) - sign.x);
+        let label = label_at(sign.x + side.pick(-distance, distance));
+        self.scene.add(side.key("timestamp"), label.size(full_size * width / full_width));
+    }
+
+    /// Says what the database did with a write.
+    pub(super) fn outcome(&mut self, side: Side) {
+        let lane = self.contest.lane(side);
+        let Some(write) = lane.write else { return };
+        let price = price(write.operation.value());
+        let key = side.key("outcome");
+        let anchor = Point::new(self.layout.column(side), self.layout.panel_row(2).y);
+        let result = |text, tone| Pill::new(text, anchor, tone).filled();
+        let note = |verb| Label::note(format!("{price} {verb}"), anchor);
+
+        match (side, self.contest.verdict()) {
+            (Side::Later, Some(Verdict::Wins)) => {
+                self.scene.add(key, result(format!("✓ {price} kept"), Tone::Green));
+            }
+            (Side::Later, Some(Verdict::Lost)) => {
+                self.scene.add(key, result(format!("✗ {price} discarded"), Tone::Red));
+            }
+            (Side::Later, Some(Verdict::Overlapped)) => self.scene.add(key, note("discarded")),
+            // The database already shows what became of the earlier write.
+            (Side::Earlier, Some(_)) if self.layout.canvas == Canvas::Narrow => {}
+            (Side::Earlier, Some(Verdict::Wins)) => self.scene.add(key, note("replaced")),
+            (Side::Earlier, Some(_)) => self.scene.add(key, note("kept")),
+            (_, None) if self.contest.committed(lane).is_none() => {
+                self.scene.add(key, note("pending"));
+            }
+            (_, None) => self.scene.add(key, note("saved")),
+        }
+    }
+
+    /// Draws the sign between the timestamps, and the callout that explains it.
+    pub(super) fn verdict(&mut self) {
+        let contest = self.contest;
+        let layout = self.layout;
+        let Some((earlier, later)) = contest.earlier.write.zip(contest.later.write) else { return };
+        let Some(text) = wording::callout(contest) else { return };
+        let tone = if contest.verdict() == Some(Verdict::Lost) { Tone::Red } else { Tone::Ink };
+
+        let sign = match earlier.timestamp.cmp(&later.timestamp) {
+            Ordering::Less => "<",
+            Ordering::Equal => "=",
+            Ordering::Greater => ">",
+        };
+        let sign = Label::new(sign, layout.panel_row(1), tone);
+        self.scene.add("sign", sign.size(layout.canvas.pick(24.0, 36.0)));
+
+        let panel = layout.panel();
+        let center = Point::new(layout.canvas.pick(168.0, 346.0), panel.bottom + 23.0);
+        self.scene.add("callout", Callout::new(&text, center, panel.width()).tone(tone));
+    }
+}
