@@ -8,6 +8,9 @@ use crate::quorum::nodes::{CLIENTS, READER, WRITER};
 /// The distance between two links where they leave the writer.
 const LINK_SPACING: f64 = 5.0;
 
+/// The length of the straight arrow in which a curve ends, so that its head is upright.
+const ARROW_LENGTH: f64 = 9.0;
+
 /// How far a box extends past a replica that another box also holds, so their borders stay apart.
 pub(super) const BOX_OUTSET: f64 = 5.0;
 
@@ -38,7 +41,7 @@ impl Layout {
             READER => canvas.pick(48.0, 190.0),
             _ => canvas.pick(218.0, 450.0),
         };
-        let y = if node == WRITER { canvas.pick(15.0, 25.0) } else { canvas.pick(231.0, 354.0) };
+        let y = if node == WRITER { canvas.pick(15.0, 25.0) } else { canvas.pick(235.0, 354.0) };
 
         let diameter = canvas.pick(28.0, 44.0);
         Rect::around(Point::new(x, y), diameter, diameter)
@@ -50,7 +53,7 @@ impl Layout {
         let from_middle = index - (self.columns - 1) as f64 / 2.0;
         let x = self.canvas.bounds().center().x + from_middle * self.pitch();
 
-        let center = Point::new(x, self.canvas.pick(112.0, 188.0));
+        let center = Point::new(x, self.canvas.pick(116.0, 188.0));
         Rect::around(center, 0.9 * self.pitch(), self.canvas.pick(62.0, 100.0))
     }
 
@@ -78,6 +81,15 @@ impl Layout {
         }
     }
 
+    /// Returns the room in the row of titles from a replica's link to the next one, or to the edge.
+    pub fn beside_link(self, replica: NodeId) -> Rect {
+        let row = self.quorum(replica, replica, Edge::Top);
+        let left = row.center().x;
+        let is_last = usize::from(replica - CLIENTS) == self.columns;
+        let width = if is_last { self.canvas.bounds().right - left } else { self.pitch() };
+        Rect::new(left, row.top, width, self.title_height())
+    }
+
     /// Returns the place for a replica's answer, between the read quorum and the arrow to the reader.
     pub fn answer(self, node: NodeId) -> Rect {
         let gap = self.canvas.pick(4.0, 7.0);
@@ -102,59 +114,69 @@ impl Layout {
         }
     }
 
-    /// Returns the path from a client to a replica, which stops short of the row of titles.
+    /// Returns the curve from a client to a replica's column, which stays out of the row of titles.
     pub fn link(self, client: NodeId, replica: NodeId) -> Route {
         if client != WRITER {
             let end = self.quorum(replica, replica, Edge::Bottom).bottom_center();
             return Route::vertical(self.reader_arrow(client).point_at(0.0), end);
         }
 
-        let end = self.quorum(replica, replica, Edge::Top).top_center();
+        let end = self.writer_arrow(replica).point_at(0.0);
         let spread = LINK_SPACING * (end.x - self.canvas.bounds().center().x) / self.pitch();
         let start = self.client(client).bottom_center().offset(spread, self.canvas.pick(2.0, 3.0));
         Route::vertical(start, end)
     }
 
-    /// Returns the one short arrow in which all the lines to a reader end.
-    pub fn reader_arrow(self, reader: NodeId) -> Route {
-        const LENGTH: f64 = 9.0;
-        let tip = self.client(reader).top_center().offset(0.0, -3.0);
-        Route::straight(tip.offset(0.0, -LENGTH), tip)
+    /// Returns the straight line that continues a [link](Self::link) to the replica itself.
+    pub fn stem(self, client: NodeId, replica: NodeId) -> Route {
+        let end = if client == WRITER {
+            self.cylinder(replica).top_center()
+        } else {
+            self.column(replica).bottom_center()
+        };
+        Route::straight(end, self.link(client, replica).point_at(1.0))
     }
 
-    /// Returns path data for the line from a replica's answer to the reader's arrow.
-    pub fn answer_line(self, replica: NodeId, reader: NodeId) -> String {
+    /// Returns the short arrow that continues the writer's link to the box around `replica`.
+    pub fn writer_arrow(self, replica: NodeId) -> Route {
+        let tip = self.quorum(replica, replica, Edge::Top).above(1.0);
+        Route::straight(tip.offset(0.0, -ARROW_LENGTH), tip)
+    }
+
+    /// Returns the one short arrow in which all the lines to a reader end.
+    pub fn reader_arrow(self, reader: NodeId) -> Route {
+        let tip = self.client(reader).top_center().offset(0.0, -3.0);
+        Route::straight(tip.offset(0.0, -ARROW_LENGTH), tip)
+    }
+
+    /// Returns the line from a replica's answer to the reader's arrow.
+    pub fn answer_line(self, replica: NodeId, reader: NodeId) -> Route {
         let junction = self.reader_arrow(reader).point_at(0.0);
         let answer = self.answer(replica).bottom_center();
         // It drops steeply at first, to pass under the neighboring answers.
         let bend = junction.y - answer.y;
-        let route =
-            Route([answer, answer.offset(0.0, bend), junction.offset(0.0, -bend / 2.0), junction]);
-        let [start, first, second, end] =
-            route.0.map(|point| format!("{:.1} {:.1}", point.x, point.y));
-        format!("M{start}C{first} {second} {end}")
+        Route([answer, answer.offset(0.0, bend), junction.offset(0.0, -bend / 2.0), junction])
     }
 
-    /// Places a callout that points up at `subject`. It goes beside the reader if there is room,
-    /// and otherwise at the bottom without a pointer.
-    pub fn read_callout(self, text: &str, subject: NodeId) -> Callout {
+    /// Places a callout about a read. It goes beside the reader if it can point up at `subject`
+    /// from there, and otherwise at the bottom without a pointer.
+    pub fn read_callout(self, text: &str, subject: Option<NodeId>) -> Callout {
         const CORNER: Point = Point::new(562.0, 358.0);
         const CORNER_WIDTH: f64 = 184.0;
         /// The pointer ends near the box's corner, clear of its title and the answer under it.
         const POINTER_INSET: f64 = 9.0;
 
-        let subject = self.quorum(subject, subject, Edge::Bottom);
+        let subject = subject.map(|replica| self.quorum(replica, replica, Edge::Bottom));
         let has_corner = self.canvas == Canvas::Wide && !self.has_second_reader;
-        if has_corner && subject.right > CORNER.x - CORNER_WIDTH / 2.0 {
+        if let Some(subject) = subject
+            && has_corner
+            && subject.right > CORNER.x - CORNER_WIDTH / 2.0
+        {
             let tip = Point::new(subject.right - POINTER_INSET, subject.bottom);
             return Callout::new(text, CORNER, CORNER_WIDTH).pointing_at(tip);
         }
         let bounds = self.canvas.bounds();
-        Callout::new(
-            text,
-            bounds.bottom_center().offset(0.0, -self.canvas.pick(19.0, 15.0)),
-            bounds.width(),
-        )
+        Callout::new(text, bounds.bottom_center().offset(0.0, -15.0), bounds.width())
     }
 
     /// Places a callout right under the replicas, where there is room until a read starts.

@@ -1,23 +1,24 @@
 //! The lab's scene: Ana writes a price to the replicas, and Ben reads it back.
 
 mod layout;
+mod messages;
 #[cfg(test)]
 mod tests;
 mod wording;
 
 use hb_diagram::Kind;
 use hb_diagram::scene::{
-    self, Actor, Align, Canvas, Edge, Fault, Group, Icon, Label, Link, Mark, Part, Pill, Rect,
-    Scene, Target, Tone,
+    Actor, Align, Canvas, Edge, Group, Icon, Label, Link, Mark, Pill, Rect, Route, Scene, Target,
+    Tone,
 };
 use hb_sim::protocol::{Cluster, NodeId, Status, faults};
 use hb_sim::{Action, ActionTarget, History, Micros, Run};
 
 use self::layout::{BOX_OUTSET, Layout};
-use super::nodes::{CLIENTS, Client};
+use super::nodes::Client;
 use super::report::clients;
 use super::summary::{NodeSummary, QuorumSummary, focus, summarize};
-use super::{Message, Quorum, READER_2, WRITER, price};
+use super::{Quorum, READER_2, WRITER, price};
 
 /// The color of the writer, her quorum, and the value that she writes.
 const WRITE: Tone = Tone::Blue;
@@ -30,8 +31,9 @@ const SHARED: Tone = Tone::Gold;
 pub fn draw(history: &History<Cluster<Quorum>>, at: Micros, canvas: Canvas) -> Scene {
     let world = history.world_at(at);
     let summary = summarize(&world);
-    let has_reader = clients(history.last())
-        .any(|(_, client)| client.log.iter().any(|operation| !operation.is_write));
+    let has_reader = world.protocol().params().readers > 0
+        || clients(history.last())
+            .any(|(_, client)| client.log.iter().any(|operation| !operation.is_write));
     let has_second_reader =
         clients(history.last()).any(|(node, client)| node == READER_2 && !client.log.is_empty());
 
@@ -67,7 +69,7 @@ pub fn toggle_crash(run: &mut Run, world: &Cluster<Quorum>, node: NodeId) {
         action.on != ActionTarget::Node(node) || !crash_kinds.contains(&action.kind)
     });
 
-    if status_of(world, node) != Status::Crashed {
+    if world.status(node) != Status::Crashed {
         run.add_action(Action::on_node(0, faults::CRASH_KEEP.id, node));
     }
 }
@@ -87,11 +89,11 @@ impl Painter<'_> {
         let bounds = self.layout.client(node);
         let name = self.world.protocol().node_name(node);
         let tone = if node == WRITER { WRITE } else { READ };
-        let status = status_of(self.world, node);
-        self.scene.add(&name, Actor::new(Icon::Person, bounds, tone).fault(fault(status)));
+        let status = self.world.status(node);
+        self.scene.add(&name, Actor::new(Icon::Person, bounds, tone).fault(status.fault()));
 
         let reach = bounds.width() / 2.0 + canvas.pick(5.0, 10.0);
-        let activity = wording::activity(self.layout, node, &name, client);
+        let activity = wording::activity(self.layout, self.summary, node, &name, client);
         let label = Label::new(activity, bounds.center().offset(-reach, 0.0), Tone::Ink);
         self.scene.add(format!("{name}/activity"), label.align(Align::End));
 
@@ -109,7 +111,7 @@ impl Painter<'_> {
         let value = replica.value().unwrap_or_default();
         let tone = self.tone_of(replica.version);
         let actor = Actor::new(Icon::Component(Kind::Database), bounds, tone);
-        self.scene.add(name, actor.value(value).fault(fault(replica.status)));
+        self.scene.add(name, actor.value(value).fault(replica.status.fault()));
 
         let anchor = bounds.bottom_center().offset(0.0, self.layout.canvas.pick(11.0, 13.0));
         let column = self.layout.column(replica.id);
@@ -130,31 +132,49 @@ impl Painter<'_> {
 
     /// Connects a replica to the writer and to any reader.
     fn links(&mut self, replica: &NodeSummary) {
-        let write = Link::arrow(self.layout.link(WRITER, replica.id), WRITE);
-        self.link(WRITER, replica, replica.in_write_quorum.then(|| write.into()));
+        let write = self.layout.link(WRITER, replica.id);
+        self.link(WRITER, replica, replica.in_write_quorum.then_some(write));
 
         if let Some(reader) = self.reader().filter(|reader| *reader != WRITER) {
-            let line = Mark::path(self.layout.answer_line(replica.id, reader), READ);
-            self.link(reader, replica, replica.read_version.map(|_| line.into()));
+            let answer = if self.shows_answers() {
+                self.layout.answer_line(replica.id, reader)
+            } else {
+                self.layout.link(reader, replica.id)
+            };
+            self.link(reader, replica, replica.read_version.map(|_| answer));
         }
     }
 
     /// Draws `solid` if the replica is in the client's quorum, and otherwise a faint line.
-    fn link(&mut self, client: NodeId, replica: &NodeSummary, solid: Option<Part>) {
+    fn link(&mut self, client: NodeId, replica: &NodeSummary, solid: Option<Route>) {
+        const SOLID_WIDTH: f64 = 1.8;
+
         let network = self.world.network();
         let is_connected =
             network.can_reach(client, replica.id) && network.can_reach(replica.id, client);
         let route = self.layout.link(client, replica.id);
         let has_finished_read = client != WRITER && self.summary.freshness.is_some();
+        let tone = if client == WRITER { WRITE } else { READ };
+        let key = |kind| format!("{}/{client}/{kind}", replica.name);
 
-        // With one key, a line would turn over as it became an arrow in the other direction.
-        let (kind, link) = match solid {
-            _ if !is_connected => ("cut", Link::cut(route).into()),
-            Some(solid) => ("solid", solid),
-            None if has_finished_read && self.layout.canvas == Canvas::Narrow => return,
-            None => ("idle", Link::idle(route).into()),
-        };
-        self.scene.add(format!("{}/{client}/{kind}", replica.name), link);
+        match solid {
+            _ if !is_connected => self.scene.add(key("cut"), Link::cut(route)),
+            Some(solid) => {
+                self.scene
+                    .add(key("solid"), Mark::path(solid.path_data(), tone).width(SOLID_WIDTH));
+            }
+            None if has_finished_read => return,
+            None => self.scene.add(key("idle"), Link::idle(route)),
+        }
+
+        // A quorum's members share a box, where their lines end to stay clear of its title.
+        if solid.is_none() {
+            self.scene.add(key("stem"), Link::idle(self.layout.stem(client, replica.id)));
+        } else if client == WRITER {
+            let end = self.layout.writer_arrow(replica.id);
+            let link = if is_connected { Link::arrow(end, tone) } else { Link::idle(end) };
+            self.scene.add(key("arrow"), link);
+        }
     }
 
     /// Draws both quorums and their overlap. Returns the write quorum's boxes.
@@ -173,12 +193,15 @@ impl Painter<'_> {
         let canvas = self.layout.canvas;
         let name = |node| self.world.protocol().node_name(node);
         let titles = wording::titles(canvas, &name(WRITER), 'W', acked.len(), params.w);
-        self.title(&write_boxes, Edge::Top, WRITE, titles);
+        self.title(&write_boxes, Edge::Top, WRITE, &titles);
         if let Some(reader) = self.reader() {
             let titles = wording::titles(canvas, &name(reader), 'R', answered.len(), params.r);
-            self.title(&read_boxes, Edge::Bottom, READ, titles);
-            if reader != WRITER && !answered.is_empty() {
-                self.scene.add("answers", Link::arrow(self.layout.reader_arrow(reader), READ));
+            self.title(&read_boxes, Edge::Bottom, READ, &titles);
+            if reader != WRITER {
+                let end = self.layout.reader_arrow(reader);
+                let link =
+                    if answered.is_empty() { Link::idle(end) } else { Link::arrow(end, READ) };
+                self.scene.add("answers", link);
             }
         }
         write_boxes
@@ -227,27 +250,15 @@ impl Painter<'_> {
         }
     }
 
-    /// Titles a quorum once: inside a box if it fits, and otherwise beside the boxes.
-    fn title(&mut self, boxes: &[Rect], edge: Edge, tone: Tone, [full, short]: [String; 2]) {
-        const GAP: f64 = 8.0;
-        let Some((first, last)) = boxes.first().zip(boxes.last()) else { return };
-        let label = |text: &str, bounds: &Rect, shift| {
-            Label::new(text, self.layout.title(*bounds, edge).offset(shift, 0.0), tone)
-        };
-        let inside = |text| {
-            boxes.iter().find_map(|bounds| fitting(bounds.width(), [label(text, bounds, 0.0)]))
-        };
-        let beside = [
-            label(&full, first, -first.width() / 2.0 - GAP).align(Align::End),
-            label(&full, last, last.width() / 2.0 + GAP).align(Align::Start),
-        ];
-
-        let title = inside(&full)
-            .or_else(|| beside.into_iter().find(|title| self.scene.has_room_for(title.bounds())))
-            .or_else(|| inside(&short));
-        if let Some(title) = title {
-            self.scene.add(format!("quorum/{}/title", tone.id()), title);
-        }
+    /// Titles a quorum once, with the longest of `texts` that fits in one of its boxes.
+    fn title(&mut self, boxes: &[Rect], edge: Edge, tone: Tone, texts: &[String]) {
+        let layout = self.layout;
+        let titles = texts.iter().flat_map(|text| {
+            boxes.iter().filter_map(move |bounds| {
+                fitting(bounds.width(), [Label::new(text, layout.title(*bounds, edge), tone)])
+            })
+        });
+        self.scene.add_first_that_fits(format!("quorum/{}/title", tone.id()), titles);
     }
 
     /// Adds the callout. Before a read, it points at the whole box that its replica is in, if any.
@@ -257,13 +268,26 @@ impl Painter<'_> {
         let area = write_boxes.iter().find(|bounds| bounds.contains(self.layout.cylinder(subject)));
         let callout = match self.reader() {
             None => self.layout.write_callout(&text, *area.unwrap_or(&column)),
-            Some(_) => self.layout.read_callout(&text, subject),
+            Some(_) => self.layout.read_callout(&text, self.summary.freshness.map(|_| subject)),
         };
         self.scene.add("callout", callout);
     }
 
+    /// Returns whether to show the answers. A phone leaves them out if they all say the same as the
+    /// replicas that gave them.
+    fn shows_answers(&self) -> bool {
+        let mut answered =
+            self.summary.nodes.iter().filter(|replica| replica.read_version.is_some());
+        let newest = answered.clone().map(|replica| replica.version).max();
+        self.layout.canvas == Canvas::Wide || answered.any(|replica| replica.read_version != newest)
+    }
+
     /// Shows what the reader chose from, with version numbers if the answers disagree.
     fn answers(&mut self) {
+        if !self.shows_answers() {
+            return;
+        }
+
         let replicas = &self.summary.nodes;
         for replica in replicas {
             let Some(version) = replica.read_version else { continue };
@@ -275,73 +299,7 @@ impl Painter<'_> {
             let numbered = pill(format!("{} v{version}", price(version)));
             let shows_version = is_disputed && numbered.bounds().width() < self.layout.pitch();
             let answer = if shows_version { numbered } else { pill(price(version)) };
-            if self.scene.has_room_for(answer.bounds()) {
-                self.scene.add(format!("{}/answer", replica.name), answer);
-            }
-        }
-    }
-
-    /// Says once that a saved write hasn't reached some replicas. Returns those under the label.
-    fn label_late_writes(&mut self) -> Vec<NodeId> {
-        let Some((saved, true)) = self.summary.write else { return Vec::new() };
-        let mut waiting: Vec<NodeId> = (self.world.in_flight())
-            .filter(|(_, envelope)| {
-                matches!(envelope.message, Message::Write { version, .. } if version == saved)
-            })
-            .map(|(_, envelope)| envelope.to)
-            .collect();
-        waiting.sort_unstable();
-        waiting.retain(|node| {
-            self.summary.nodes.iter().any(|replica| replica.id == *node && !replica.in_write_quorum)
-        });
-        let Some(longest) = runs(&waiting).max_by_key(|run| run.len()) else { return Vec::new() };
-
-        let bounds = self.layout.quorum(longest[0], longest[longest.len() - 1], Edge::Top);
-        let value = price(saved);
-        let texts = [
-            format!("{value} still on its way"),
-            format!("{value} on its way"),
-            format!("{value} delayed"),
-            "Delayed".to_owned(),
-        ];
-        let anchor = self.layout.title(bounds, Edge::Top);
-        let labels = texts.map(|text| Label::note(text, anchor));
-        let labels = labels.into_iter().filter(|label| self.scene.has_room_for(label.bounds()));
-        let Some(label) = fitting(bounds.width(), labels) else { return Vec::new() };
-        self.scene.add("late-writes", label);
-        longest.to_vec()
-    }
-
-    /// Draws the messages in flight. On a phone, a label stands for the writes to `labeled`.
-    fn messages(&mut self, at: Micros, labeled: &[NodeId]) {
-        let is_narrow = self.layout.canvas == Canvas::Narrow;
-        let mut in_flight: Vec<_> = self.world.in_flight().collect();
-        in_flight.sort_by_key(|(_, envelope)| envelope.id);
-        for (arrives_at, envelope) in in_flight {
-            let Some(route) = self.layout.route(envelope.from, envelope.to) else { continue };
-            let duration = arrives_at.minus(envelope.sent).0.max(1);
-            let remaining = arrives_at.minus(at).0 as f64 / duration as f64;
-            // The links meet at a client, so its messages leave quickly for where they have room.
-            let progress =
-                1.0 - if envelope.from <= CLIENTS { remaining.powi(4) } else { remaining };
-            let carrying = |text: &str, tone| scene::Message::new(text, route, progress, tone);
-
-            let message = match envelope.message {
-                // The read has returned, and ignores the remaining responses.
-                Message::ReadResponse { .. } if self.summary.freshness.is_some() => continue,
-                Message::ReadResponse { version, .. } => {
-                    carrying(&price(version), self.tone_of(version)).reply()
-                }
-                Message::Write { .. } if is_narrow && labeled.contains(&envelope.to) => continue,
-                Message::Write { version, .. } => carrying(&price(version), self.tone_of(version)),
-                Message::Read { .. } | Message::FallbackRead { .. } => carrying("read", READ),
-                other => {
-                    let label = self.world.protocol().message_label(&other);
-                    let message = carrying(&label.text, WRITE);
-                    if label.reply { message.reply() } else { message }
-                }
-            };
-            self.scene.add_message(format!("message/{}", envelope.id), message);
+            self.scene.add_first_that_fits(format!("{}/answer", replica.name), [answer]);
         }
     }
 
@@ -366,16 +324,4 @@ fn fitting(width: f64, labels: impl IntoIterator<Item = Label>) -> Option<Label>
 /// Splits sorted replicas into runs of neighbors.
 fn runs(replicas: &[NodeId]) -> impl Iterator<Item = &[NodeId]> {
     replicas.chunk_by(|left, right| left + 1 == *right)
-}
-
-fn status_of(world: &Cluster<Quorum>, node: NodeId) -> Status {
-    world.members()[usize::from(node - 1)].status
-}
-
-const fn fault(status: Status) -> Option<Fault> {
-    match status {
-        Status::Up => None,
-        Status::Paused => Some(Fault::Paused),
-        Status::Crashed => Some(Fault::Crashed),
-    }
 }

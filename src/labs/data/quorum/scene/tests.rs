@@ -4,6 +4,7 @@ use hb_test_support::assert_scene_fits;
 
 use super::*;
 use crate::quorum::LAB;
+use crate::quorum::nodes::CLIENTS;
 
 hb_test_support::lab_helpers!(Cluster<Quorum>);
 
@@ -35,10 +36,10 @@ fn phone_scene(link: &str) -> Scene {
 }
 
 #[test]
-fn a_quorum_of_one_keeps_its_whole_title() {
+fn a_quorum_of_one_has_a_title_that_fits_its_box() {
     let scene = phone_scene("scenario=unlucky;w=1;r=1");
-    assert_eq!(scene.text_of("quorum/blue/title").unwrap(), "Ana waits for 1");
-    assert_eq!(scene.text_of("quorum/purple/title").unwrap(), "Ben waits for 1");
+    assert_eq!(scene.text_of("quorum/blue/title").unwrap(), "W = 1");
+    assert_eq!(scene.text_of("quorum/purple/title").unwrap(), "R = 1");
 }
 
 #[test]
@@ -53,15 +54,15 @@ fn only_a_shared_replica_is_highlighted() {
 }
 
 #[test]
-fn a_failed_write_is_about_its_quorum_and_has_no_reader() {
+fn a_failed_write_is_about_its_quorum_and_leaves_the_reader_waiting() {
     let crashes = "0ms:crash-keep:n6,0ms:crash-keep:n7,0ms:crash-keep:n8";
     let link = format!("scenario=unlucky;w=3;r=3;timeout=200ms;do={crashes}");
-    assert_eq!(phone_scene(&link).text_of("Ben"), None);
+    assert_eq!(phone_scene(&link).text_of("Ben/activity").unwrap(), "Ben is waiting for Ana");
 
     let history = simulate(&link);
     let world = history.last();
     let (_, subject) = wording::callout(world, &summarize(world)).unwrap();
-    assert_eq!(status_of(world, subject), Status::Up);
+    assert_eq!(world.status(subject), Status::Up);
 }
 
 #[test]
@@ -81,6 +82,13 @@ fn answers_have_version_numbers_only_if_they_disagree() {
     assert_eq!(final_text("scenario=unlucky;w=3;r=3", "C/answer"), "$25 v1");
     assert_eq!(final_text("scenario=unlucky;w=3;r=3", "D/answer"), "$20 v0");
     assert_eq!(final_text("scenario=unlucky", "D/answer"), "$20");
+}
+
+#[test]
+fn a_phone_shows_answers_only_if_they_add_something() {
+    assert!(phone_scene("scenario=unlucky").text_of("D/answer").is_none());
+    assert!(phone_scene("scenario=unlucky;w=3;r=3").text_of("D/answer").is_some());
+    assert!(phone_scene("scenario=partial").text_of("A/answer").is_some());
 }
 
 #[test]
@@ -124,6 +132,10 @@ fn selecting_a_replica_reverses_its_status_at_the_cursor() {
         let at = Micros::from_millis(millis);
         let mut run = original.clone();
         toggle_crash(&mut run, &history.world_at(at), A);
-        assert_eq!(status_of(&History::simulate(&run).world_at(at), A), expected, "at {at}");
+        assert_eq!(
+            History::<Cluster<Quorum>>::simulate(&run).world_at(at).status(A),
+            expected,
+            "at {at}"
+        );
     }
 }

@@ -38,11 +38,18 @@ pub(super) fn long_name(replica: &NodeSummary) -> String {
 }
 
 /// Says what a client is doing, or last did.
-pub(super) fn activity(layout: Layout, node: NodeId, name: &str, client: &Client) -> String {
+pub(super) fn activity(
+    layout: Layout,
+    summary: &QuorumSummary,
+    node: NodeId,
+    name: &str,
+    client: &Client,
+) -> String {
     let is_wide = layout.canvas == Canvas::Wide;
     match client.log.last() {
-        None if node != WRITER && !layout.has_second_reader => format!("{name} hasn’t read yet"),
-        None => name.to_owned(),
+        None if node == WRITER || layout.has_second_reader => name.to_owned(),
+        None if matches!(summary.write, Some((_, false))) => format!("{name} is waiting for Ana"),
+        None => format!("{name} hasn’t read yet"),
         Some(write) if write.is_write => {
             let verb = if is_wide { "raises the price to" } else { "writes" };
             format!("{name} {verb} {}", price(write.version))
@@ -91,14 +98,14 @@ pub(super) fn titles(
     symbol: char,
     count: usize,
     needed: u8,
-) -> [String; 2] {
+) -> [String; 3] {
     let size = format!("{symbol} = {needed}");
     let (plain, shortest) = if count < needed.into() {
         (format!("{name} has {count} of {needed}"), format!("{count} of {needed}"))
     } else {
         (format!("{name} waits for {needed}"), size.clone())
     };
-    [canvas.pick(plain.clone(), format!("{plain} ({size})")), shortest]
+    [canvas.pick(plain.clone(), format!("{plain} ({size})")), plain, shortest]
 }
 
 /// Explains the latest result, in a sentence that fits one line on a phone. Also returns the
