@@ -64,7 +64,7 @@ fn ring_is_compared_with_modulo_two_clicks_from_lab_index() {
         task.click("main a[href='lab/hash-ring/']:not(details a)").await;
         let is_ready = format!("document.querySelector('.lab-mount[data-ready] {LAB}')");
         session.wait_until("the lab is interactive", &is_ready).await;
-        scene::wait_for_text(&session, "keys go from B to D").await;
+        scene::wait_for_text(&session, "keys move to D").await;
         task.click("[data-action=add]").await;
         wait_for_servers(&session, 5).await;
         wait_for_text(&session, ".lab-outcome", "with hash mod 5").await;

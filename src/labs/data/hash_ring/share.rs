@@ -75,7 +75,7 @@ impl fmt::Display for Fraction {
 pub use hb_sim::prose::format_thousands;
 
 /// Returns the greatest common divisor, using Euclid's algorithm.
-fn gcd(a: u64, b: u64) -> u64 {
+pub(super) fn gcd(a: u64, b: u64) -> u64 {
     if b == 0 { a } else { gcd(b, a % b) }
 }
 

@@ -1,9 +1,11 @@
 //! Draws the list of servers, each with its keys or its share of the load.
 
-use hb_diagram::scene::{Align, Canvas, Dot, Label, Link, Mark, Point, Rect, Route, Scene, Tone};
+use hb_diagram::scene::{
+    Align, Canvas, Dot, Label, Link, Mark, Meter, Point, Rect, Route, Scene, Tone,
+};
 use hb_theory::hashing::Node;
 
-use super::moment::Moment;
+use super::moment::{Change, Moment};
 use super::{KEY_RADIUS_PER_PITCH, add_target, server_bounds, server_icon, server_tone, wording};
 use crate::hash_ring::names::server_name;
 
@@ -13,95 +15,89 @@ const AXIS_MULTIPLE: f64 = 1.8;
 const KEY_PITCH: f64 = 18.0;
 /// More keys than this continue on a second line.
 const KEYS_PER_LINE: usize = 6;
-/// The space between two columns of bars.
-const COLUMN_GAP: f64 = 6.0;
 /// The height of a line of titles above the list.
 const TITLE_HEIGHT: f64 = 18.0;
-/// A smaller change in a server's share isn't drawn.
-const MIN_VISIBLE_SHARE: f64 = 0.001;
+/// The space after a bar for its percentage.
+const PERCENT_WIDTH: f64 = 36.0;
+/// The width of a server's icon, unless the rows are crowded.
+const ICON_WIDTH: f64 = 28.0;
 
-/// The list's place. The last three fields are the x coordinates of its columns.
+/// The list's place.
 struct Layout {
-    middle: f64,
-    height: f64,
+    /// The most that the rows may cover.
+    area: Rect,
     max_pitch: f64,
     max_rows: usize,
-    /// The space after a bar for its percentage.
-    percent_width: f64,
-    icon: f64,
-    name: f64,
-    bar: [f64; 2],
+    /// The x coordinate where the bars or the keys start.
+    load_x: f64,
 }
 
 const NARROW: Layout = Layout {
-    middle: 188.0,
-    height: 164.0,
-    max_pitch: 41.0,
-    max_rows: 7,
-    percent_width: 31.0,
-    icon: 172.0,
-    name: 196.0,
-    bar: [207.0, 330.0],
+    area: Rect::new(240.0, 76.0, 92.0, 200.0),
+    max_pitch: 50.0,
+    max_rows: 6,
+    load_x: 273.0,
 };
 
 const WIDE: Layout = Layout {
-    middle: 274.0,
-    height: 242.0,
+    area: Rect::new(447.0, 153.0, 209.0, 242.0),
     max_pitch: 50.0,
     max_rows: 11,
-    percent_width: 31.0,
-    icon: 461.0,
-    name: 488.0,
-    bar: [502.0, 656.0],
+    load_x: 502.0,
 };
 
 /// One server in the list.
 struct Row {
     server: Node,
-    y: f64,
+    /// The area for its bars or its keys.
+    bounds: Rect,
     share: f64,
     baseline: f64,
 }
 
+/// Adds the list to the right of the ring.
 pub(super) fn draw(scene: &mut Scene, moment: &Moment<'_>, canvas: Canvas) {
     let layout = canvas.pick(&NARROW, &WIDE);
-    let count = moment.servers.len().min(layout.max_rows);
-    let pitch = (layout.height / count.max(1) as f64).min(layout.max_pitch);
     let baseline = moment.baseline_shares();
-    let rows = rows(moment, baseline.as_deref(), layout, pitch);
-    let Some(top) = rows.first().map(|row| row.y - pitch / 2.0) else { return };
+    let rows = rows(moment, baseline.as_deref(), layout);
+    let Some(top) = rows.first().map(|row| row.bounds.top) else { return };
 
     let even_share = 1.0 / moment.world.serving().max(1) as f64;
     let shares = rows.iter().flat_map(|row| [row.share, row.baseline]);
     let axis = shares.fold((AXIS_MULTIPLE * even_share).min(1.0), f64::max);
-    let mut list = List { scene, moment, layout, pitch, axis };
+    let mut list = List { scene, moment, layout, axis };
     for row in &rows {
-        list.server(row);
+        list.server(row, canvas);
     }
 
     let mut title_y = top - TITLE_HEIGHT / 2.0;
     if moment.shows_individual_keys {
-        let ends: Vec<Point> = rows.iter().map(|row| list.keys(row)).collect();
-        list.transfers(&rows, &ends);
+        let ends: Vec<(u16, Point)> =
+            rows.iter().map(|row| (row.server.id, list.keys(row))).collect();
+        list.handover(&ends);
+    } else if canvas == Canvas::Narrow {
+        for row in &rows {
+            list.compact_bar(row);
+        }
     } else if baseline.is_some() {
         list.comparison(&rows, title_y);
         title_y -= TITLE_HEIGHT;
     } else {
         for row in &rows {
-            list.bar("bar", row, row.share, layout.bar);
+            list.labeled_bar("bar", row, row.share, row.bounds);
         }
     }
 
-    let title_x = layout.icon.midpoint(layout.bar[1]);
-    let title = wording::list_title(moment, rows.len());
-    scene.add("list", Label::new(title, Point::new(title_x, title_y), Tone::Gray));
+    let anchor = Point::new(layout.area.center().x, title_y);
+    let titles = wording::list_titles(moment, rows.len());
+    scene.add_first_that_fits("list", titles.map(|title| Label::new(title, anchor, Tone::Gray)));
 }
 
 /// Lays out the servers in order. If they don't all fit, it keeps the changed one and the busiest.
-fn rows(moment: &Moment<'_>, baseline: Option<&[f64]>, layout: &Layout, pitch: f64) -> Vec<Row> {
+fn rows(moment: &Moment<'_>, baseline: Option<&[f64]>, layout: &Layout) -> Vec<Row> {
     let shares = moment.shares();
     let mut rows: Vec<Row> = (moment.servers.iter().zip(&shares).zip(baseline.unwrap_or(&shares)))
-        .map(|((&server, &share), &baseline)| Row { server, y: 0.0, share, baseline })
+        .map(|((&server, &share), &baseline)| Row { server, bounds: layout.area, share, baseline })
         .collect();
 
     let priority = |row: &Row| if moment.is_changed(row.server.id) { f64::MAX } else { row.share };
@@ -109,9 +105,11 @@ fn rows(moment: &Moment<'_>, baseline: Option<&[f64]>, layout: &Layout, pitch: f
     rows.truncate(layout.max_rows);
     rows.sort_by_key(|row| row.server.id);
 
-    let first_y = layout.middle - (rows.len() as f64 - 1.0) * pitch / 2.0;
+    let count = rows.len();
+    let height = layout.area.height().min(count as f64 * layout.max_pitch);
+    let area = Rect::around(layout.area.center(), layout.area.width(), height);
     for (index, row) in rows.iter_mut().enumerate() {
-        row.y = first_y + index as f64 * pitch;
+        row.bounds = Rect { left: layout.load_x, ..area.row(index, count) };
     }
     rows
 }
@@ -121,26 +119,25 @@ struct List<'a> {
     scene: &'a mut Scene,
     moment: &'a Moment<'a>,
     layout: &'a Layout,
-    pitch: f64,
-    /// The share at the end of the longest possible bar.
+    /// The share that fills a bar.
     axis: f64,
 }
 
 impl List<'_> {
-    fn server(&mut self, row: &Row) {
+    fn server(&mut self, row: &Row, canvas: Canvas) {
         let id = row.server.id;
         let key = format!("row/{id}");
-        let width = (0.85 * self.pitch).min(28.0);
-        let icon = server_bounds(Point::new(self.layout.icon, row.y), width);
+        let whole_row = Rect { left: self.layout.area.left, ..row.bounds };
+        let center = whole_row.left_center().offset(ICON_WIDTH / 2.0, 0.0);
+        let icon = server_bounds(center, ICON_WIDTH.min(0.85 * whole_row.height()));
         self.scene.add(&key, server_icon(row.server, icon));
+        add_target(self.scene, self.moment, &key, id, whole_row);
 
-        let name =
-            Label::new(server_name(id), Point::new(self.layout.name, row.y), server_tone(id));
-        self.scene.add(format!("{key}/name"), name);
-
-        let target = Rect::around(icon.center(), 0.0, self.pitch);
-        let target = Rect { left: icon.left - 4.0, right: self.layout.bar[1], ..target };
-        add_target(self.scene, self.moment, &key, id, target);
+        // On a phone, the name is part of the bar's label.
+        if canvas == Canvas::Wide {
+            let name = Label::new(server_name(id), center.offset(27.0, 0.0), server_tone(id));
+            self.scene.add(format!("{key}/name"), name);
+        }
     }
 
     /// Draws the keys that a server owns, and an outline of each that it has just lost. Returns
@@ -151,11 +148,11 @@ impl List<'_> {
         keys.retain(|key| key.owner == id || key.moved_from() == Some(id));
         keys.sort_by_key(|key| key.has_moved());
 
-        let [left, _] = self.layout.bar;
+        let Point { x: left, y: middle } = row.bounds.left_center();
         let radius = KEY_RADIUS_PER_PITCH * KEY_PITCH;
         let lines = keys.len().div_ceil(KEYS_PER_LINE).max(1);
         let columns = keys.len().div_ceil(lines);
-        let top = row.y - lines as f64 * KEY_PITCH / 2.0;
+        let top = middle - lines as f64 * KEY_PITCH / 2.0;
         for (index, key) in keys.iter().enumerate() {
             let x = left + ((index % columns) as f64 + 0.5) * KEY_PITCH;
             let y = top + ((index / columns) as f64 + 0.5) * KEY_PITCH;
@@ -167,80 +164,82 @@ impl List<'_> {
                 self.scene.add(format!("gone/{}", key.index), outline);
             }
         }
-        Point::new(left + columns as f64 * KEY_PITCH, row.y)
+        Point::new(left + columns as f64 * KEY_PITCH, middle)
+    }
+
+    /// Draws an arrow from the keys that one server gave up to those that another took.
+    fn handover(&mut self, ends: &[(u16, Point)]) {
+        let Some([giver, taker]) = self.moment.change.and_then(Change::handover) else { return };
+        let end_of = |id| ends.iter().find(|(server, _)| *server == id).map(|(_, end)| *end);
+        let Some((start, end)) = end_of(giver).zip(end_of(taker)) else { return };
+
+        let bend = self.layout.area.right;
+        let route = Route([
+            start.offset(4.0, 0.0),
+            Point::new(bend, start.y),
+            Point::new(bend, end.y),
+            end.offset(5.0, 0.0),
+        ]);
+        self.scene.add("handover", Link::arrow(route, server_tone(taker)));
     }
 
     /// Draws the baseline's shares beside the current ones.
     fn comparison(&mut self, rows: &[Row], title_y: f64) {
-        let [left, right] = self.layout.bar;
-        let middle = left.midpoint(right);
-        let baseline_column = [left, middle - COLUMN_GAP / 2.0];
-        let current_column = [middle + COLUMN_GAP / 2.0, right];
-
-        let [baseline, current] = wording::column_titles(self.moment);
-        let baseline = Label::note(baseline, Point::new(left, title_y));
-        let current = |x| {
-            Label::new(&current, Point::new(x, title_y), Tone::Ink).size(12.0).align(Align::Start)
-        };
-        self.scene.add("list/baseline", baseline.size(12.0).align(Align::Start));
-
-        // A long title, such as "1,000 points", moves left to stay on the canvas.
-        let overhang = (current(current_column[0]).bounds().right - right).max(0.0);
-        self.scene.add("list/current", current(current_column[0] - overhang));
-
         for row in rows {
-            self.bar("baseline", row, row.baseline, baseline_column);
-            self.bar("bar", row, row.share, current_column);
+            self.labeled_bar("baseline", row, row.baseline, row.bounds.column(0, 2));
+            self.labeled_bar("bar", row, row.share, row.bounds.column(1, 2));
         }
+
+        let titles =
+            Rect { left: self.layout.load_x, top: title_y, bottom: title_y, ..self.layout.area };
+        let [baseline, current] = wording::column_titles(self.moment);
+        let baseline = Label::note(baseline, titles.left_center());
+        let current = Label::new(current, titles.center(), Tone::Ink);
+        self.scene.add("list/baseline", baseline.align(Align::Start));
+        self.scene.add("list/current", current.align(Align::Start));
     }
 
-    /// Draws a share between two x coordinates, with a hot key's part in red.
-    fn bar(&mut self, column: &str, row: &Row, share: f64, [left, right]: [f64; 2]) {
+    /// Draws a thin bar under the server's name and share.
+    fn compact_bar(&mut self, row: &Row) {
+        let id = row.server.id;
+        let start = row.bounds.left_center();
+        let bounds = Rect::new(start.x, start.y + 3.0, row.bounds.width(), 8.0);
+        self.bar(&format!("row/{id}/bar"), row, row.share, bounds);
+
+        let text = format!("{}: {}", server_name(id), wording::percent(row.share));
+        let label = Label::new(text, start.offset(0.0, -7.0), server_tone(id));
+        self.scene.add(format!("row/{id}/name"), label.align(Align::Start));
+    }
+
+    /// Fills `area` with a bar and its percentage.
+    fn labeled_bar(&mut self, column: &str, row: &Row, share: f64, area: Rect) {
         let key = format!("row/{}/{column}", row.server.id);
-        let scale = (right - self.layout.percent_width - left) / self.axis;
-        let end_of = |share: f64| Point::new(left + scale * share, row.y);
-        let thickness = (0.55 * self.pitch).min(16.0);
-        let segment =
-            |start, tone| Mark::lines([[end_of(start), end_of(share)]], tone).width(thickness);
+        let thickness = (0.55 * area.height()).min(16.0);
+        let line = Rect::around(area.center(), area.width(), thickness);
+        let bounds = Rect { right: area.right - PERCENT_WIDTH, ..line };
+        self.bar(&key, row, share, bounds);
 
-        self.scene.add(&key, segment(0.0, server_tone(row.server.id)));
-        if self.moment.hot_key_owner() == Some(row.server.id) {
-            let others = (share - self.moment.hot_key_share()).max(0.0);
-            self.scene.add(format!("{key}/hot"), segment(others, Tone::Red));
-
-            let anchor = end_of(others.midpoint(share)).offset(0.0, thickness + 2.0);
-            let label = Label::new("hot key", anchor, Tone::Red).size(12.0);
-            if self.pitch > 2.5 * thickness && self.scene.has_room_for(label.bounds()) {
-                self.scene.add(format!("{key}/hot/name"), label);
-            }
-        }
-
-        let percent = Label::note(wording::percent(share), end_of(share).offset(3.0, 0.0));
+        let percent = Label::note(wording::percent(share), bounds.right_center().offset(3.0, 0.0));
         self.scene.add(format!("{key}/share"), percent.size(12.0).align(Align::Start));
     }
 
-    /// Draws an arrow from each server that lost keys to each that gained them.
-    fn transfers(&mut self, rows: &[Row], ends: &[Point]) {
-        // With moves between other servers, the net changes don't say who gave keys to whom.
-        if self.moment.change.is_none_or(|change| change.effect.has_collateral()) {
+    /// Draws a share, with a hot key's part in red.
+    fn bar(&mut self, key: &str, row: &Row, share: f64, bounds: Rect) {
+        let tone = server_tone(row.server.id);
+        self.scene.add(key, Meter { bounds, fraction: share / self.axis, tone });
+        if self.moment.hot_key_owner() != Some(row.server.id) {
             return;
         }
 
-        let gain = |row: &Row| row.share - row.baseline;
-        let givers = rows.iter().zip(ends).filter(|(row, _)| gain(row) < -MIN_VISIBLE_SHARE);
-        let takers = rows.iter().zip(ends).filter(|(row, _)| gain(row) > MIN_VISIBLE_SHARE);
-        let bend = self.layout.bar[1];
-        for (giver, start) in givers {
-            for (taker, end) in takers.clone() {
-                let route = Route([
-                    start.offset(4.0, 0.0),
-                    Point::new(bend, start.y),
-                    Point::new(bend, end.y),
-                    end.offset(5.0, 0.0),
-                ]);
-                let key = format!("transfer/{}/{}", giver.server.id, taker.server.id);
-                self.scene.add(key, Link::arrow(route, server_tone(taker.server.id)));
-            }
+        let end_of = |share| bounds.left_center().toward(bounds.right_center(), share / self.axis);
+        let others = (share - self.moment.hot_key_share()).max(0.0);
+        let hot_part = Mark::lines([[end_of(others), end_of(share)]], Tone::Red);
+        self.scene.add(format!("{key}/hot"), hot_part.width(bounds.height()));
+
+        let anchor = end_of(share).offset(0.0, bounds.height() / 2.0 + 8.0);
+        let label = Label::new("hot key", anchor, Tone::Red).size(12.0).align(Align::End);
+        if row.bounds.expanded(1.0).contains(label.bounds()) {
+            self.scene.add(format!("{key}/hot/name"), label);
         }
     }
 }

@@ -1,10 +1,10 @@
 //! The lab's scene: which server owns each key, and which keys the last change moved.
 //!
-//! `ring` draws the schemes that have a ring, with the list of servers in `loads`. `flows` draws the
-//! others.
+//! `ring` draws the schemes that have a ring, with the list of servers in `loads`. `columns` draws
+//! the others.
 
 mod arcs;
-mod flows;
+mod columns;
 mod loads;
 mod moment;
 mod ring;
@@ -28,6 +28,9 @@ const SERVER_ASPECT: f64 = 0.88;
 
 /// A key's radius, relative to the distance between keys in a row.
 const KEY_RADIUS_PER_PITCH: f64 = 0.42;
+
+/// The size of the area that selects a server.
+const TARGET_SIZE: f64 = 44.0;
 
 /// What the scene is about, besides the last change.
 #[derive(Clone, Debug, PartialEq)]
@@ -57,7 +60,7 @@ pub fn draw_focused(world: &HashRing, focus: &Focus, canvas: Canvas) -> Scene {
     if moment.has_ring() {
         ring::draw(&mut scene, &moment, canvas);
     } else {
-        flows::draw(&mut scene, &moment, canvas);
+        columns::draw(&mut scene, &moment, canvas);
     }
     scene
 }

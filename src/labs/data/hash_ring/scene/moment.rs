@@ -8,6 +8,7 @@ use hb_theory::hashing::{
 use super::{EXAMPLE_KEY, Focus};
 use crate::hash_ring::movement::{Effect, serving};
 use crate::hash_ring::names::{key_index, key_name};
+use crate::hash_ring::share::gcd;
 use crate::hash_ring::{EventKind, HashRing};
 
 /// The number of keys that are drawn.
@@ -20,6 +21,15 @@ const HOT_KEY: u64 = 0;
 const MAX_SERVERS_FOR_KEYS: usize = 6;
 /// The number of characters of a typed key that fit beside the ring.
 const MAX_NAME_LENGTH: usize = 10;
+/// Every number of servers up to six divides this, so a short hash holds still as those change.
+const SHORT_HASH_RANGE: u64 = 60;
+
+/// One side of the last change.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Side {
+    Before,
+    Now,
+}
 
 /// A key and its owners.
 #[derive(Clone, Copy, Debug)]
@@ -41,6 +51,13 @@ impl Key {
             None => Some(owner),
         };
         Some(Self { index, hash: world.ring().hash(index), owner, previous_owner })
+    }
+
+    pub fn owner_on(self, side: Side) -> Option<u16> {
+        match side {
+            Side::Before => self.previous_owner,
+            Side::Now => Some(self.owner),
+        }
     }
 
     pub fn has_moved(self) -> bool {
@@ -183,6 +200,30 @@ impl<'a> Moment<'a> {
         self.keys.iter().filter(|key| key.has_moved()).count()
     }
 
+    /// Returns the N of hash mod N, or `None` if the scheme is another or no server is up.
+    pub fn divisor(&self, side: Side) -> Option<u64> {
+        let ring = match side {
+            Side::Before => self.change?.before,
+            Side::Now => self.world.ring(),
+        };
+        let count = serving(ring).len() as u64;
+        (self.world.params().scheme == Scheme::Modulo && count > 0).then_some(count)
+    }
+
+    /// Returns the remainder that picks a server under hash mod N.
+    pub fn remainder_of(&self, server: u16) -> Option<usize> {
+        self.divisor(Side::Now)?;
+        serving(self.world.ring()).binary_search(&server).ok()
+    }
+
+    /// Shortens a key's 20-digit hash to a number that a reader can divide. It's reduced by a
+    /// multiple of both divisors, so its remainders are those of the whole hash.
+    pub fn short_hash(&self, key: Key) -> u64 {
+        let divisors = [Side::Before, Side::Now].into_iter().filter_map(|side| self.divisor(side));
+        let range = divisors.fold(SHORT_HASH_RANGE, |range, n| range * n / gcd(range, n));
+        key.hash % range
+    }
+
     /// Returns each server's share of the load, in the order of `servers`. The load is requests if
     /// popularity is skewed, and otherwise keys.
     pub fn shares(&self) -> Vec<f64> {
@@ -194,8 +235,25 @@ impl<'a> Moment<'a> {
 
     /// Returns the server with the largest share, and that share.
     pub fn busiest(&self) -> Option<(u16, f64)> {
+        self.largest_of(self.shares())
+    }
+
+    /// Returns one server's share of the load.
+    pub fn share_of(&self, id: u16) -> f64 {
+        let mut shares = self.servers.iter().zip(self.shares());
+        shares.find(|(server, _)| server.id == id).map_or(0.0, |(_, share)| share)
+    }
+
+    /// Returns the server that is busiest in the baseline and its share there, if every server now
+    /// has less than that.
+    pub fn relieved_server(&self) -> Option<(u16, f64)> {
+        let (_, largest) = self.busiest()?;
+        self.largest_of(self.baseline_shares()?).filter(|(_, share)| *share > largest)
+    }
+
+    fn largest_of(&self, shares: Vec<f64>) -> Option<(u16, f64)> {
         let ids = self.servers.iter().map(|server| server.id);
-        ids.zip(self.shares()).max_by(|a, b| a.1.total_cmp(&b.1))
+        ids.zip(shares).max_by(|a, b| a.1.total_cmp(&b.1))
     }
 
     /// Returns the shares to compare [`Self::shares`] with: those before the last change, or else

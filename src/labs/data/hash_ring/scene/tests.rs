@@ -90,10 +90,10 @@ fn the_ring_and_modulo_are_compared_on_the_same_keys() {
     assert_eq!(drawn_keys("scenario=one-point"), drawn_keys("scenario=one-point;scheme=modulo"));
 
     assert_eq!(final_text("scenario=one-point", "headline"), "3 of 12");
-    assert_eq!(final_text("scenario=one-point", "below"), "keys go from B to D");
+    assert_eq!(final_text("scenario=one-point", "below"), "keys move to D");
     assert_eq!(
         final_text("scenario=one-point;scheme=modulo", "headline"),
-        "Server D joins: 9 of 12 keys move"
+        "✗ 9 of 12 keys change servers"
     );
 }
 
@@ -112,7 +112,21 @@ fn each_servers_arcs_add_up_to_its_share() {
 
 #[test]
 fn a_key_that_stays_by_luck_is_not_the_example() {
-    assert!(final_text("scenario=modulo", "callout").contains("moves"));
+    let history = simulate("scenario=modulo");
+    assert!(Moment::new(history.last(), &Focus::Example).lookup.unwrap().key.has_moved());
+}
+
+#[test]
+fn a_short_hash_has_the_remainders_of_the_whole_hash() {
+    for nodes in [1, 3, 7, 10, 140] {
+        let history = simulate(&format!("scheme=modulo;nodes={nodes};keys=100;do=1s:add:100%"));
+        let moment = Moment::new(history.last(), &Focus::Example);
+        for key in &moment.keys {
+            for divisor in [nodes, nodes + 1] {
+                assert_eq!(moment.short_hash(*key) % divisor, key.hash % divisor);
+            }
+        }
+    }
 }
 
 #[test]
@@ -171,7 +185,8 @@ fn a_phone_lists_the_servers_beside_virtual_nodes() {
     for vnodes in [5, 1_000] {
         let history = simulate(&format!("seed=95825846;nodes=4;vnodes={vnodes};do="));
         let scene = draw(&history, history.end(), Canvas::Narrow);
-        assert_eq!(scene.text_of("row/1/baseline/share").unwrap(), "47%");
+        assert!(scene.text_of("row/1/name").unwrap().starts_with("A: "));
+        assert!(scene.text_of("callout").unwrap().contains("A had 47%"));
         assert!(scene.into_elements().any(|(key, _)| key.starts_with("row/1/target")));
     }
 }

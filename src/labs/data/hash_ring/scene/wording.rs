@@ -4,10 +4,8 @@ use hb_sim::prose::{format_thousands, join_names};
 use hb_theory::hashing::{Node, NodeFilter, Ring, Scheme};
 
 use super::arcs;
-use super::moment::{Change, Lookup, Moment};
-use crate::hash_ring::movement::serving;
+use super::moment::{Change, Key, Lookup, Moment, Side};
 use crate::hash_ring::names::server_name;
-use crate::hash_ring::params::scheme_name;
 use crate::hash_ring::{EventKind, Share};
 
 const NO_SERVERS: &str = "No server is left to own the keys.";
@@ -91,7 +89,7 @@ fn movement(change: Change<'_>) -> String {
     } else if change.kind.gains_keys() {
         format!("{name} takes keys from {others}. The rest stay.")
     } else {
-        format!("Only {name}’s keys move, and they go to {others}.")
+        format!("Only {name}’s keys move, clockwise to {others}.")
     }
 }
 
@@ -100,24 +98,25 @@ fn balance(moment: &Moment<'_>) -> String {
         return NO_SERVERS.to_owned();
     };
 
+    if let Some((id, before)) = moment.relieved_server() {
+        let [before, now] = [before, moment.share_of(id)].map(percent);
+        return format!(
+            "More points even out the load: {} had {before}, now {now}.",
+            server_name(id)
+        );
+    }
+
     let name = server_name(busiest);
     let share = percent(share);
-    match moment.world.params().virtual_nodes {
-        1 if moment.world.params().scheme == Scheme::Ring => {
-            format!("{name} has the longest arc, with {share} of the keys.")
-        }
-        _ if is_evened_out(moment) => "More points per server even out the load.".to_owned(),
-        _ => format!("{name} has the most keys: {share}."),
+    if moment.has_one_point_each() && moment.world.params().scheme == Scheme::Ring {
+        format!("{name} has the longest arc, with {share} of the keys.")
+    } else {
+        format!("{name} has the most keys: {share}.")
     }
 }
 
-/// Returns whether the busiest server has less than it would with one point per server.
-fn is_evened_out(moment: &Moment<'_>) -> bool {
-    let Some((_, largest)) = moment.busiest() else { return false };
-    moment.baseline_shares().is_some_and(|shares| shares.iter().any(|share| *share > largest))
-}
-
-pub(super) fn flow_callout(moment: &Moment<'_>) -> String {
+/// Explains a scheme that has no ring.
+pub(super) fn columns_callout(moment: &Moment<'_>) -> String {
     let Some(lookup) = &moment.lookup else {
         return NO_SERVERS.to_owned();
     };
@@ -125,101 +124,74 @@ pub(super) fn flow_callout(moment: &Moment<'_>) -> String {
         return hot_key(lookup);
     }
 
-    let Lookup { key, name, .. } = lookup;
-    let owner = server_name(key.owner);
-    let scheme = moment.world.params().scheme;
-    match (key.moved_from().map(server_name), moment.change) {
-        (Some(old), _) if scheme == Scheme::Modulo => {
-            format!("A new remainder moves {name} from {old} to {owner}.")
+    match (moment.world.params().scheme, moment.change) {
+        (Scheme::Modulo, Some(change)) if change.effect.has_collateral() => {
+            format!("{}, so most keys get a new remainder.", cause(change))
         }
-        (Some(old), _) => format!("{name} moves from {old} to {owner}."),
-        (None, Some(_)) if key.has_moved() => format!("{name} goes to {owner}."),
-        (None, Some(_)) => format!("{name} stays on {owner}."),
-        (None, None) if scheme == Scheme::Modulo => {
-            format!("The remainder of its hash sends {name} to {owner}.")
+        (_, Some(change)) if change.effect.has_collateral() => {
+            format!("{}, and other servers’ keys move too.", cause(change))
         }
-        (None, None) if scheme == Scheme::Rendezvous => {
-            format!("{owner} has the highest score for {name}.")
-        }
-        (None, None) => format!("The hash of {name} picks {owner}."),
+        (_, Some(change)) => format!("{}. Only its keys move.", cause(change)),
+        (Scheme::Modulo, None) => "The remainder of a key’s hash picks its server.".to_owned(),
+        (Scheme::Rendezvous, None) => "The server with the highest score gets the key.".to_owned(),
+        (_, None) => "Jump hash computes a server from a key’s hash.".to_owned(),
     }
 }
 
-/// Returns the titles of the top and bottom rows.
-pub(super) fn flow_titles(moment: &Moment<'_>) -> [String; 2] {
-    let rule = |ring: &Ring| {
-        let count = serving(ring).len();
-        match moment.world.params().scheme {
-            Scheme::Modulo if count > 0 => format!("hash mod {count}"),
-            Scheme::Jump => "jump hash".to_owned(),
-            scheme => scheme_name(scheme).to_owned(),
-        }
-    };
-
-    let now = rule(moment.world.ring());
-    let total = moment.keys.len();
-    let Some(change) = moment.change else {
-        return [format!("{total} keys"), format!("Each key’s server is picked by {now}")];
-    };
-
-    [format!("Before: {}", rule(change.before)), format!("After: {now}")]
+/// Introduces the key that is worked out.
+pub(super) fn example_title(moment: &Moment<'_>, lookup: &Lookup) -> String {
+    let article = if lookup.is_hot { "The" } else { "Key" };
+    let subject = format!("{article} {}", lookup.name);
+    match moment.divisor(Side::Now) {
+        Some(_) => format!("{subject} hashes to {}", moment.short_hash(lookup.key)),
+        None => subject,
+    }
 }
 
-/// Returns the scene's main result, between the lines above and below it.
+/// Returns a long and a short way to say how a key's server is chosen.
+pub(super) fn choice(moment: &Moment<'_>, key: Key, side: Side) -> Option<[String; 2]> {
+    let hash = moment.short_hash(key);
+    let result = match moment.divisor(side) {
+        Some(divisor) => format!("{hash} mod {divisor} = {}", hash % divisor),
+        None => format!("Server {}", server_name(key.owner_on(side)?)),
+    };
+    let prefix = match side {
+        Side::Before => "Before: ",
+        Side::Now if moment.change.is_some() => "Now: ",
+        Side::Now => "",
+    };
+    Some([format!("{prefix}{result}"), result])
+}
+
+/// Returns the ring's main result, between the lines above and below it.
 pub(super) fn headline(moment: &Moment<'_>) -> [String; 3] {
-    if let Topic::Lookup(lookup) = topic(moment)
-        && lookup.is_hot
-    {
-        return hot_server(moment, lookup.key.owner);
+    if moment.world.serving() == 0 {
+        return ["The keys are on", "0 servers", ""].map(str::to_owned);
     }
 
-    let shows_keys = moment.shows_individual_keys || !moment.has_ring();
-    let Some(change) = moment.change.filter(|_| moment.world.serving() > 0) else {
-        return steady_headline(moment);
-    };
-
-    let cause = format!("Server {} {}", server_name(change.server), verb(change.kind));
-    let amount = if shows_keys {
-        format!("{} of {}", moment.moved_keys(), moment.keys.len())
-    } else {
-        change.effect.moved.to_string()
-    };
-    let effect = match change.handover().map(|servers| servers.map(server_name)) {
-        Some([from, to]) if shows_keys => format!("keys go from {from} to {to}"),
-        _ if shows_keys => "keys move".to_owned(),
-        _ => "of the keys move".to_owned(),
-    };
-    [cause, amount, effect]
-}
-
-fn hot_server(moment: &Moment<'_>, id: u16) -> [String; 3] {
-    let mut shares = moment.servers.iter().zip(moment.shares());
-    let share = shares.find(|(server, _)| server.id == id).map_or(0.0, |(_, share)| share);
-    [format!("Server {} gets", server_name(id)), percent(share), "of all requests".to_owned()]
-}
-
-fn steady_headline(moment: &Moment<'_>) -> [String; 3] {
-    let servers = counted(moment.world.serving() as u64, "server");
-    if !moment.has_ring() || moment.keys.is_empty() {
-        return ["The keys are on".to_owned(), servers, String::new()];
+    match moment.change {
+        Some(change) if moment.shows_individual_keys => {
+            let amount = format!("{} of {}", moment.moved_keys(), moment.keys.len());
+            let effect = match change.handover() {
+                Some([_, taker]) => format!("keys move to {}", server_name(taker)),
+                None => "keys move".to_owned(),
+            };
+            [format!("Server {}", cause(change)), amount, effect]
+        }
+        Some(change) => [
+            format!("Server {}", cause(change)),
+            change.effect.moved.to_string(),
+            "of the keys move".to_owned(),
+        ],
+        None if moment.shows_individual_keys => {
+            ["Each key goes", "clockwise", "to the next server"].map(str::to_owned)
+        }
+        None => ["Each server sits at".to_owned(), points_each(moment), "on the ring".to_owned()],
     }
-    if moment.shows_individual_keys {
-        return ["Each key goes", "clockwise", "to the next server"].map(str::to_owned);
-    }
-
-    ["Each server sits at".to_owned(), points_each(moment), "on the ring".to_owned()]
 }
 
-fn points_each(moment: &Moment<'_>) -> String {
+pub(super) fn points_each(moment: &Moment<'_>) -> String {
     counted(moment.world.params().virtual_nodes.into(), "point")
-}
-
-/// Like [`headline`], but with only a short line below the result.
-pub(super) fn short_headline(moment: &Moment<'_>) -> [String; 2] {
-    match moment.change.filter(|_| moment.world.serving() > 0) {
-        Some(change) => [change.effect.moved.to_string(), "of the keys move".to_owned()],
-        None => [points_each(moment), "per server".to_owned()],
-    }
 }
 
 /// Returns the busiest server's load, rounded like the bars.
@@ -247,15 +219,16 @@ fn counted(count: u64, noun: &str) -> String {
     format!("{} {noun}{ending}", format_thousands(count))
 }
 
-fn verb(kind: EventKind) -> &'static str {
-    match kind {
+fn cause(change: Change<'_>) -> String {
+    let verb = match change.kind {
         EventKind::Joined { .. } => "joins",
         EventKind::Left => "leaves",
         EventKind::Failed => "fails",
         EventKind::Recovered => "recovers",
         EventKind::Reweighted { .. } => "is resized",
         EventKind::Started { .. } | EventKind::Rejected(_) => "is unchanged",
-    }
+    };
+    format!("{} {verb}", server_name(change.server))
 }
 
 /// Returns a word for a server that is down or has just changed.
@@ -269,12 +242,16 @@ pub(super) fn status(moment: &Moment<'_>, server: Node) -> Option<&'static str> 
     }
 }
 
-pub(super) fn list_title(moment: &Moment<'_>, rows: usize) -> String {
-    let load = if moment.is_skewed() { "requests" } else { "keys" };
+/// Returns a long and a short title for a list of this many servers.
+pub(super) fn list_titles(moment: &Moment<'_>, rows: usize) -> [String; 2] {
+    let load = if moment.is_skewed() { "Requests" } else { "Keys" };
+    let share = format!("Share of {}", load.to_lowercase());
     match moment.servers.len() {
-        _ if moment.shows_individual_keys => "Keys on each server".to_owned(),
-        count if count > rows => format!("Share of {load} ({rows} of {count})"),
-        _ => format!("Share of {load}"),
+        _ if moment.shows_individual_keys => ["Keys on each server", load].map(str::to_owned),
+        count if count > rows => {
+            [format!("{share} ({rows} of {count})"), format!("{rows} of {count} servers")]
+        }
+        _ => [share, load.to_owned()],
     }
 }
 
@@ -314,7 +291,7 @@ pub(super) fn description(moment: &Moment<'_>) -> String {
     let world = moment.world;
     let count = format!("Servers: {}.", world.ring().nodes().len());
     let event = world.last().map(|event| event.describe(world.params()));
-    let callout = if moment.has_ring() { ring_callout(moment) } else { flow_callout(moment) };
+    let callout = if moment.has_ring() { ring_callout(moment) } else { columns_callout(moment) };
 
     let sentences: Vec<String> =
         [Some(count), event, Some(callout)].into_iter().flatten().collect();
