@@ -19,11 +19,12 @@ async fn open(session: &Session, scenario: &str) {
     session.wait_until("the run is open", &with_lab(&is_open)).await;
 }
 
-/// Returns the scene's numbered results in order, such as `1. Reserved`.
+/// Returns the result under each service on a phone, such as `Reserved`.
 async fn results(session: &Session) -> Vec<String> {
-    let parts = format!("[...{}.querySelectorAll('.scene-pill, .scene-label')]", scene::CANVAS);
-    let numbered = "map(part => part.textContent).filter(text => /^\\d\\./.test(text)).sort()";
-    session.eval_strings(&format!("{parts}.{numbered}")).await
+    let pills = format!("[...{}.querySelectorAll('.scene-pill')]", scene::CANVAS);
+    // The other pills are the customer's total, and messages, which start in lowercase.
+    let results = "map(pill => pill.textContent).filter(text => /^(?!Customer)[A-Z$✗]/.test(text))";
+    session.eval_strings(&format!("{pills}.{results}")).await
 }
 
 /// Waits until the first number under the scene, the order's status, is `status`.
@@ -73,10 +74,7 @@ fn failed_step_compensates_in_reverse_order() {
                 }
             }
         }
-        assert_eq!(
-            completed,
-            ["1. Reserved", "2. Charged", "3. ✗ Rejected", "4. Refunded", "5. Released"]
-        );
+        assert_eq!(completed, ["Reserved", "Charged $80", "✗ Rejected", "$80 back", "Released"]);
         wait_for_status(&session, "Compensated").await;
     });
 }

@@ -87,7 +87,7 @@ const SCENARIOS: &[Scenario] = &[
         .prompt("The card is charged, but shipping rejects the order. Watch what happens to the money."),
     Scenario::new("crash", "Crash after the charge")
         .run("saga=checkout;jitter=0%;do=45ms:crash:n2,305ms:restart:n2")
-        .prompt("The card is charged, but the orchestrator crashes before the response arrives and restarts 260 ms later. Check its log, and see how payment handles the retry."),
+        .prompt("The card is charged, but the orchestrator crashes before the response arrives and restarts 260 ms later. See how it resumes from its log, and how payment handles the retry."),
     // Message 10 is the reply to the first refund.
     Scenario::new("double-refund", "Double refund")
         .run("saga=checkout;jitter=0%;t3=rejects;keys=off;do=85ms:drop:m10")

@@ -216,6 +216,13 @@ pub struct Bill {
     pub is_correct: bool,
 }
 
+impl Bill {
+    /// Returns whether the customer was charged, and has got all of it back.
+    pub const fn is_refunded(self) -> bool {
+        self.is_correct && self.paid == 0 && self.refunded > 0
+    }
+}
+
 /// Adds up the services' accounts.
 pub fn bill(world: &Cluster<Saga>) -> Bill {
     let accounts = ledger(world);

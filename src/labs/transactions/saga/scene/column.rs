@@ -1,11 +1,11 @@
 //! What the scene says under each service: the results of its step and of its compensation.
 
-use hb_diagram::scene::{Canvas, Tone};
+use hb_diagram::scene::Tone;
 use hb_sim::capitalize;
 use hb_sim::protocol::Cluster;
 
 use super::story::{Exchange, FIRST_ORDER, Story};
-use super::{DONE, FAILED, TROUBLE, UNDONE};
+use super::{DONE, FAILED, TROUBLE, UNDONE, wording};
 use crate::saga::Saga;
 use crate::saga::invariants::services;
 use crate::saga::message::{Operation, SagaId};
@@ -81,6 +81,22 @@ impl Effect {
         }
     }
 
+    /// Returns the ways to write it as a service's only result, best first.
+    pub fn summaries(self, step: &Step) -> Vec<String> {
+        let price = dollars(step.price);
+        let summary = match self {
+            Self::NothingToUndo => Some("Never ran".to_owned()),
+            _ if step.price == 0 => None,
+            Self::Done => Some(format!("{} {price}", capitalize(step.done))),
+            Self::DoneRepeatedly(count) => Some(format!("✗ {price} {}", wording::times(count))),
+            Self::Ignored => Some(format!("✓ {price} once")),
+            Self::Undone => self.payment(step),
+            Self::UndoFailed => Some(format!("✗ {price} stuck")),
+            _ => None,
+        };
+        summary.into_iter().chain(self.descriptions(step)).collect()
+    }
+
     /// Describes the money that it moved, if any.
     fn payment(self, step: &Step) -> Option<String> {
         let price = (step.price > 0).then(|| dollars(step.price))?;
@@ -104,9 +120,9 @@ pub(super) struct Row {
 
 impl Row {
     /// Returns the ways to write it, longest first.
-    pub fn texts(&self, step: &Step, canvas: Canvas) -> Vec<String> {
+    pub fn texts(&self, step: &Step) -> Vec<String> {
         let [full, short] = self.effect.descriptions(step);
-        let payment = self.effect.payment(step).filter(|_| canvas == Canvas::Wide);
+        let payment = self.effect.payment(step);
         let with_payment = payment.map(|payment| format!("{full}, {payment}"));
 
         let descriptions = with_payment.into_iter().chain([full, short]);
@@ -133,6 +149,19 @@ impl Column<'_> {
 
     pub fn effect(&self, row: usize) -> Option<Effect> {
         self.rows[row].as_ref().map(|row| row.effect)
+    }
+
+    /// Returns the latest result of the first order, with a repeat folded into its step.
+    pub fn latest_effect(&self) -> Option<Effect> {
+        match self.effect(1) {
+            None => self.effect(0),
+            Some(Effect::NothingToUndo) => self.effect(0).or(Some(Effect::NothingToUndo)),
+            Some(Effect::DoneAgain) => {
+                let record = self.service.records.get(&FIRST_ORDER)?;
+                Some(Effect::DoneRepeatedly(record.done))
+            }
+            effect => effect,
+        }
     }
 
     pub fn has(&self, effect: Effect) -> bool {

@@ -1,97 +1,128 @@
 //! The orchestrator's link to each service: its latest command, or how a command went wrong.
 
-use hb_diagram::scene::{Align, Canvas, Label, Link, Mark, Pill, Point, Tone};
+use hb_diagram::scene::{Align, Canvas, Label, Link, Pill, Tone};
 
 use super::column::{Column, Effect};
 use super::links::request_tone;
 use super::story::{FIRST_ORDER, Failure, TimeoutCause};
-use super::{FAILED, Painter, REQUEST, TROUBLE, UNDONE, wording};
+use super::{FAILED, OPERATOR, Painter, REQUEST, TROUBLE, UNDONE, wording};
 use crate::saga::message::Operation;
 use crate::saga::protocol::{COORDINATOR, service_node};
 
 /// The distance between two lines of text beside a link.
-const LINE_HEIGHT: f64 = 14.0;
+const LINE_HEIGHT: f64 = 15.0;
+/// The side of an unanswered request.
 const LEFT: f64 = -1.0;
-const RIGHT: f64 = 1.0;
+/// The side of what was sent after it.
+pub(super) const RIGHT: f64 = 1.0;
 
 impl Painter<'_> {
     pub(super) fn command_link(&mut self, column: &Column<'_>) {
         let node = service_node(column.number());
-        let network = self.world.network();
-        let is_connected =
-            network.can_reach(COORDINATOR, node) && network.can_reach(node, COORDINATOR);
-        // A phone colors only the link in trouble, if there is one.
-        let is_muted = self.layout.canvas == Canvas::Narrow
-            && !has_trouble(column)
-            && self.columns.iter().any(has_trouble);
-
-        if self.has_several_orders {
-            let is_used = !column.service.records.is_empty();
-            self.link(COORDINATOR, node, is_used.then_some(REQUEST));
-        } else if !is_connected {
-            self.link(COORDINATOR, node, None);
-        } else if is_muted && column.exchange.last_request.is_some() {
-            self.quiet_link(column);
-        } else if column.exchange.is_unanswered()
-            && !column.has(Effect::UndoFailed)
-            && self.layout.has_room_around(column.number())
-        {
+        if self.is_spread_out(column) {
             self.unanswered_request(column);
+        } else if column.service.records.is_empty() || !self.is_connected(COORDINATOR, node) {
+            self.link(COORDINATOR, node, Link::idle);
+        } else if self.is_replying(column) || self.is_muted(column) {
+            self.link(COORDINATOR, node, Link::wire);
+        } else if self.has_several_orders {
+            self.link(COORDINATOR, node, |route| Link::arrow(route, REQUEST));
         } else {
             self.latest_command(column);
         }
     }
 
-    /// Draws a thin line. It's solid, because a dashed link means that the step never ran.
-    fn quiet_link(&mut self, column: &Column<'_>) {
-        let route = self.layout.route(COORDINATOR, service_node(column.number()));
-        let [start, first, second, end] =
-            route.0.map(|point| format!("{:.1} {:.1}", point.x, point.y));
-        let line = Mark::path(format!("M{start}C{first} {second} {end}"), Tone::Gray);
-        self.scene.add(format!("{}/quiet", column.step.service), line.width(0.7));
+    /// Returns whether a service's link is drawn as a request, a missing reply, and what came next.
+    pub(super) fn is_spread_out(&self, column: &Column<'_>) -> bool {
+        !self.has_several_orders
+            && !self.layout.is_choreography
+            && self.layout.has_room_around(column.number())
+            && self.is_connected(COORDINATOR, service_node(column.number()))
+            && column.exchange.is_unanswered()
+            && !column.has(Effect::UndoFailed)
+    }
+
+    fn is_replying(&self, column: &Column<'_>) -> bool {
+        let node = service_node(column.number());
+        self.world.in_flight().any(|(_, envelope)| envelope.from == node)
+    }
+
+    /// Returns whether a phone plays down a finished step, because another one is in trouble.
+    fn is_muted(&self, column: &Column<'_>) -> bool {
+        self.layout.canvas == Canvas::Narrow
+            && matches!(column.latest_effect(), Some(Effect::Done | Effect::Rejected))
+            && !has_trouble(column)
+            && self.columns.iter().any(has_trouble)
     }
 
     /// Draws a service's latest command or its rejection, with a label once the link is quiet.
     fn latest_command(&mut self, column: &Column<'_>) {
-        let step = column.number();
-        let node = service_node(step);
-        let exchange = column.exchange;
-        if column.has(Effect::Rejected) {
-            self.link(node, COORDINATOR, Some(FAILED));
-        } else {
-            self.link(COORDINATOR, node, exchange.last_request.map(request_tone));
-        }
+        let node = service_node(column.number());
+        let Some(op) = column.exchange.last_request else {
+            return self.link(COORDINATOR, node, Link::idle);
+        };
 
-        let Some(op) = exchange.last_request else { return };
-        if self.world.in_flight().any(|(_, sent)| sent.from == node || sent.to == node) {
+        // A rejection that has arrived replaces its request, and has the link to itself.
+        if column.has(Effect::Rejected) {
+            self.link(COORDINATOR, node, |route| Link::dashed_arrow(route.reversed(), FAILED));
+        } else {
+            self.link(COORDINATOR, node, |route| Link::arrow(route, request_tone(op)));
+        }
+        if self.world.in_flight().any(|(_, envelope)| envelope.to == node) {
             return;
         }
 
+        // On a phone, it moves up to leave room for the labels of an unanswered request.
+        let is_crowded = self.columns.iter().any(|other| self.is_spread_out(other));
+        let rise = self.layout.canvas.pick(if is_crowded { 62.0 } else { 40.0 }, 44.0);
+
+        let route = self.layout.route(COORDINATOR, node);
+        let (text, tone) = self.command_label(column, op);
+        let pill = Pill::new(text, self.layout.point_above_services(route, rise), tone);
+        self.scene.add_first_that_fits(format!("{}/command", column.step.service), [pill]);
+    }
+
+    fn command_label(&self, column: &Column<'_>, op: Operation) -> (String, Tone) {
         let protocol = self.world.protocol();
         let canvas = self.layout.canvas;
-        let anchor = self.layout.route(COORDINATOR, node).point_at(canvas.pick(0.68, 0.72));
-        let pill = if column.has(Effect::Rejected) {
-            let cause = protocol.rejection_label(step);
-            Pill::new(canvas.pick(column.step.rejected, &cause), anchor, FAILED)
+        let exchange = column.exchange;
+
+        if column.has(Effect::Rejected) {
+            let cause = protocol.rejection_label(column.number());
+            (canvas.pick(column.step.rejected, &cause).to_owned(), FAILED)
         } else if column.has(Effect::UndoFailed) {
             let failed = format!("{} failed", wording::verb(column.step.compensation));
-            let text = match column.service.records.get(&FIRST_ORDER) {
+            match column.service.records.get(&FIRST_ORDER) {
                 Some(record) if record.undo_attempts > 1 && canvas == Canvas::Wide => {
-                    format!("{failed} {} times", record.undo_attempts)
+                    (format!("{failed} {}", wording::times(record.undo_attempts)), FAILED)
                 }
-                _ => failed,
-            };
-            Pill::new(text, anchor, FAILED)
+                _ => (failed, FAILED),
+            }
+        } else if exchange.was_retried_by_hand {
+            ("manual retry".to_owned(), OPERATOR)
         } else if exchange.retries > 0 {
-            Pill::new(wording::retries(exchange.retries), anchor, TROUBLE)
+            (wording::retries(exchange.retries), TROUBLE)
         } else if exchange.failure == Some(Failure::Timeout) {
-            Pill::new("timeout", anchor, TROUBLE)
+            ("timeout".to_owned(), TROUBLE)
+        } else if canvas == Canvas::Narrow {
+            (self.short_command(column, op), request_tone(op))
         } else {
-            let request = protocol.op_label(step, op);
-            Pill::new(canvas.pick(wording::verb(request), request), anchor, request_tone(op))
-        };
-        if self.scene.has_room_for(pill.bounds()) {
-            self.scene.add(format!("{}/command", column.step.service), pill);
+            (protocol.op_label(column.number(), op).to_owned(), request_tone(op))
+        }
+    }
+
+    /// Returns a command's verb. A phone has no track, so this also puts compensations in order.
+    fn short_command(&self, column: &Column<'_>, op: Operation) -> String {
+        let verb = wording::verb(self.world.protocol().op_label(column.number(), op));
+        let compensated: Vec<&Column<'_>> = (self.columns.iter().rev())
+            .filter(|other| other.exchange.last_request == Some(Operation::Compensate))
+            .collect();
+
+        // A place would be confusing beside a link that is labeled with its trouble instead.
+        let is_ordered = compensated.len() > 1 && !self.columns.iter().any(has_trouble);
+        match compensated.iter().position(|other| other.number() == column.number()) {
+            Some(index) if is_ordered => format!("{verb} {}", wording::ordinal(index + 1)),
+            _ => verb.to_owned(),
         }
     }
 
@@ -101,7 +132,11 @@ impl Painter<'_> {
         let Some(op) = exchange.request else { return };
         let request = self.world.protocol().op_label(column.number(), op);
         self.bowed_arrow(column, LEFT, wording::verb(request), request_tone(op));
-        self.timer(column);
+
+        // A reply in flight has an arrow of its own.
+        if !self.is_replying(column) {
+            self.missing_reply(column);
+        }
 
         if op == Operation::Execute && exchange.last_request == Some(Operation::Compensate) {
             self.bowed_arrow(column, RIGHT, wording::verb(column.step.compensation), UNDONE);
@@ -112,64 +147,52 @@ impl Painter<'_> {
 
     /// Draws a labeled request, with its ID if the service has recognized that.
     fn bowed_arrow(&mut self, column: &Column<'_>, side: f64, text: &str, tone: Tone) {
-        let (position, align) =
-            if side < 0.0 { ("first", Align::End) } else { ("next", Align::Start) };
-        let key = format!("{}/{position}", column.step.service);
+        let is_first = side < 0.0;
+        let key = format!("{}/{}", column.step.service, if is_first { "first" } else { "next" });
         let route = self.layout.bowed_route(column.number(), side);
-        self.scene.add(&key, Link::arrow(route, tone));
+        let is_lost = is_first && column.exchange.timeout_cause == Some(TimeoutCause::LostRequest);
+        let link = if is_lost { Link::lost(route.until(0.8)) } else { Link::arrow(route, tone) };
+        self.scene.add(&key, link);
 
         let id = wording::request_id(column.number());
         let has_id = column.exchange.recognized_key && !column.has(Effect::Undone);
         let lines: &[&str] = if has_id { &[text, &id] } else { &[text] };
-        let anchor = route.point_at(0.58).offset(side * 7.0, 0.0);
-        self.caption(&format!("{key}/label"), lines, anchor, align, tone);
-    }
 
-    /// Writes lines of text, centered vertically on `anchor`.
-    fn caption(&mut self, key: &str, lines: &[&str], anchor: Point, align: Align, tone: Tone) {
-        let middle = (lines.len() as f64 - 1.0) / 2.0;
-        for (row, text) in lines.iter().enumerate() {
-            let anchor = anchor.offset(0.0, (row as f64 - middle) * LINE_HEIGHT);
-            let label = Label::new(*text, anchor, tone).align(align);
-            self.add_first_fitting(format!("{key}/{row}"), [label]);
+        let rise = (lines.len() - 1) as f64 * LINE_HEIGHT / 2.0;
+        let anchor = route.point_at(0.58).offset(side * 7.0, -rise);
+        let align = if is_first { Align::End } else { Align::Start };
+        for (row, line) in lines.iter().enumerate() {
+            let label = Label::new(*line, anchor.offset(0.0, row as f64 * LINE_HEIGHT), tone);
+            self.scene.add_first_that_fits(format!("{key}/label/{row}"), [label.align(align)]);
         }
     }
 
-    /// Draws a clock and why the wait goes on. A late reply gets only as far as the clock.
-    fn timer(&mut self, column: &Column<'_>) {
+    /// Draws how far a reply got, and says why the orchestrator didn't have it in time.
+    fn missing_reply(&mut self, column: &Column<'_>) {
+        /// How far a reply that hasn't arrived is drawn, as a share of its route.
+        const PARTWAY: f64 = 0.27;
+
         let name = column.step.service;
-        let canvas = self.layout.canvas;
-        let service = self.layout.service(column.number()).top_center();
-        let is_late = column.exchange.timeout_cause == Some(TimeoutCause::LateReply);
-
-        let radius = canvas.pick(7.5, 12.0);
-        let center = service.offset(0.0, canvas.pick(-49.0, -69.0));
-        let hands = [0.0, 0.33].map(|turns| [center, center.on_circle(0.65 * radius, turns)]);
-        self.scene.add(format!("{name}/clock"), Mark::arcs(center, radius, [[0.0, 1.0]], TROUBLE));
-        self.scene.add(format!("{name}/clock/hands"), Mark::lines(hands, TROUBLE));
-
-        let key = format!("{name}/silence");
-        let lines = wording::silence(column.exchange);
-        let anchor = service.offset(0.0, canvas.pick(-19.0, -26.0));
-        if !is_late {
-            self.caption(&key, lines, anchor, Align::Middle, TROUBLE);
+        let route = self.layout.route(COORDINATOR, service_node(column.number())).reversed();
+        let anchor = route.point_at(PARTWAY).offset(0.0, -Pill::HEIGHT / 2.0 - 1.0);
+        let pill = Pill::new(wording::silence(column.exchange), anchor, TROUBLE);
+        if !self.scene.add_first_that_fits(format!("{name}/silence"), [pill]) {
             return;
         }
 
-        // The reply curves around the left of its label.
-        let start = service.offset(canvas.pick(-16.0, -22.0), -2.0);
-        let bend = Point::new(center.x - canvas.pick(36.0, 48.0), anchor.y - LINE_HEIGHT / 2.0);
-        let tip = center.on_circle(radius + 2.0, 0.64);
-        let curve = format!(
-            "M{:.1} {:.1}Q{:.1} {:.1} {:.1} {:.1}",
-            start.x, start.y, bend.x, bend.y, tip.x, tip.y
-        );
-        let reply = Mark::path(curve, TROUBLE).width(2.0).dashed().with_arrowhead(bend, tip);
-        self.scene.add(format!("{name}/late-reply"), reply);
-        self.caption(&key, lines, Point::new(start.x + 2.0, anchor.y), Align::Start, TROUBLE);
+        let reply = match column.exchange.timeout_cause {
+            Some(TimeoutCause::LateReply) if column.exchange.owes_reply => {
+                Link::dashed_arrow(route.until(PARTWAY), TROUBLE)
+            }
+            Some(TimeoutCause::LateReply) => Link::dashed_arrow(route, TROUBLE),
+            Some(TimeoutCause::LostReply) => Link::lost(route.until(0.7 * PARTWAY)),
+            Some(TimeoutCause::LostRequest) | None => return,
+        };
+        self.scene.add(format!("{name}/reply"), reply);
     }
 }
 
 fn has_trouble(column: &Column<'_>) -> bool {
-    column.exchange.is_unanswered() || column.has(Effect::UndoFailed)
+    let exchange = column.exchange;
+    exchange.is_unanswered() || exchange.was_retried_by_hand || column.has(Effect::UndoFailed)
 }

@@ -1,13 +1,14 @@
-//! Where things go: the customer, the coordinator, and the log on top, the services in a row, and
-//! two rows of results under them.
+//! Where things go: the coordinator on top, the services in a row, and their results under them.
 
-use hb_diagram::scene::{Callout, Canvas, Point, Rect, Route};
+use hb_diagram::scene::{Align, Callout, Canvas, Label, Point, Rect, Route, Tone};
 use hb_sim::protocol::NodeId;
 
 use crate::saga::protocol::{CLIENT, COORDINATOR, step_of};
 
 /// The space between an actor and the end of a link.
 const GAP: f64 = 3.0;
+/// The saga log's panel on the wide canvas, which has room for five records.
+pub(super) const LOG: Rect = Rect { left: 484.0, top: 6.0, right: 640.0, bottom: 123.0 };
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Layout {
@@ -23,40 +24,61 @@ impl Layout {
         (available / f64::from(self.services)).min(self.canvas.pick(140.0, 240.0))
     }
 
+    /// Returns the customer, who is beside the bill on a phone.
     pub fn customer(self) -> Rect {
-        let center = Point::new(self.canvas.pick(52.0, 118.0), self.coordinator().center().y);
-        let diameter = self.canvas.pick(32.0, 46.0);
+        let center = self.canvas.pick(Point::new(84.0, 238.0), Point::new(118.0, 56.0));
+        let diameter = self.canvas.pick(26.0, 46.0);
         Rect::around(center, diameter, diameter)
     }
 
     pub fn coordinator(self) -> Rect {
-        let center = Point::new(self.canvas.bounds().center().x, self.canvas.pick(39.0, 56.0));
-        Rect::around(center, self.canvas.pick(38.0, 56.0), self.canvas.pick(34.0, 50.0))
+        let center = Point::new(self.canvas.bounds().center().x, self.canvas.pick(23.0, 56.0));
+        Rect::around(center, self.canvas.pick(42.0, 56.0), self.canvas.pick(36.0, 50.0))
     }
 
-    /// Returns the log's panel, which has room for two records on a phone and five otherwise.
-    pub fn log(self) -> Rect {
-        self.canvas.pick(
-            Rect { left: 213.0, top: 2.0, right: 335.0, bottom: 67.0 },
-            Rect { left: 464.0, top: 6.0, right: 620.0, bottom: 123.0 },
-        )
+    /// Returns the name of an actor in the top row. A phone has no room above it.
+    pub fn heading(self, name: &str, actor: Rect) -> Label {
+        match self.canvas {
+            Canvas::Narrow => {
+                let anchor = actor.right_center().offset(8.0, -11.0);
+                Label::new(name, anchor, Tone::Ink).align(Align::Start)
+            }
+            Canvas::Wide => {
+                let anchor = Point::new(actor.center().x, self.coordinator().top - 13.0);
+                Label::new(name, anchor, Tone::Ink)
+            }
+        }
+    }
+
+    /// Returns the operator who repairs a service, between that service and its neighbor.
+    pub fn operator(self, step: u8) -> Rect {
+        let side = if step == self.services { -1.0 } else { 1.0 };
+        // In choreography, events pass between the services.
+        let rise = if self.is_choreography { self.canvas.pick(52.0, 72.0) } else { 0.0 };
+        let center = self
+            .service(step)
+            .center()
+            .offset(side * self.canvas.pick(0.52, 0.55) * self.pitch(), -rise);
+        let diameter = self.canvas.pick(24.0, 40.0);
+        Rect::around(center, diameter, diameter)
     }
 
     pub fn service(self, step: u8) -> Rect {
         let from_middle = f64::from(step) - f64::from(self.services + 1) / 2.0;
         let x = self.canvas.bounds().center().x + from_middle * self.pitch();
-        let side = self.canvas.pick(38.0, 62.0);
-        Rect::around(Point::new(x, self.canvas.pick(148.0, 222.0)), side, side)
+        // On a phone, events need more room between the services.
+        let side = self.canvas.pick(if self.is_choreography { 36.0 } else { 42.0 }, 62.0);
+        Rect::around(Point::new(x, self.canvas.pick(139.0, 222.0)), side, side)
     }
 
     /// Returns the center of a service's name.
     pub fn name(self, step: u8) -> Point {
-        self.service(step).bottom_center().offset(0.0, self.canvas.pick(12.0, 17.0))
+        self.service(step).below(self.canvas.pick(13.0, 17.0))
     }
 
     /// Returns the center of row 0 or 1 under a service.
     pub fn row(self, step: u8, row: usize) -> Point {
-        let rows = self.canvas.pick([206.0, 236.0], [305.0, 346.0]);
+        let rows = self.canvas.pick([195.0, 224.0], [305.0, 346.0]);
         Point::new(self.service(step).center().x, rows[row])
     }
 
@@ -67,41 +89,62 @@ impl Layout {
         Rect { top: service.top - 6.0, bottom: self.row(step, 1).y + 14.0, ..sides }
     }
 
-    /// Returns the path of a message.
+    /// Returns the path of a message. Each direction has a lane of its own.
     pub fn route(self, from: NodeId, to: NodeId) -> Route {
-        // In choreography, events go both ways, so each direction has a lane.
-        let offset = if self.is_choreography { self.canvas.pick(5.0, 9.0) } else { 0.0 };
-        let lane = if from < to { -offset } else { offset };
+        let spacing = self.canvas.pick(12.0, 18.0);
         let first = from.min(to);
-        let second = step_of(from.max(to));
+        let step = step_of(from.max(to));
+        let is_outward = from < to;
+
+        // Events share their link evenly. A request takes the middle, because its reply is brief.
+        let carries_events = self.is_choreography && first != CLIENT;
+        let outward_lane = if carries_events { spacing / 2.0 } else { 0.0 };
+        let lane = if is_outward { outward_lane } else { outward_lane - spacing };
+
         let route = match first {
-            CLIENT => Route::straight(
-                self.customer().right_center().offset(GAP, 0.0),
-                self.coordinator().left_center().offset(-GAP, 0.0),
-            ),
-            COORDINATOR => self.route_down(second, lane),
-            _ => Route::straight(
-                self.service(step_of(first)).right_center().offset(GAP, lane),
-                self.service(second).left_center().offset(-GAP, lane),
-            ),
+            CLIENT => Route::between(self.customer(), self.coordinator()).in_lane(lane),
+            // Replies stay on the inside, clear of the coordinator's name and its log.
+            COORDINATOR if 2 * step > self.services + 1 => self.route_down(step, lane),
+            COORDINATOR => self.route_down(step, -lane),
+            _ => Route::between(self.service(step_of(first)), self.service(step)).in_lane(lane),
         };
-        if from < to { route } else { route.reversed() }
+        if is_outward { route } else { route.reversed() }
     }
 
     /// Returns the path from the coordinator to a service, moved `shift` to the right.
     fn route_down(self, step: u8, shift: f64) -> Route {
+        let coordinator = self.coordinator();
         let top = self.service(step).top_center();
-        let bottom = self.coordinator().bottom_center();
-        // From -1 for the first service to 1 for the last.
-        let slant = (top.x - bottom.x) / self.service_reach();
-        let start = bottom.offset(self.canvas.pick(19.0, 28.0) * slant + shift, GAP);
         let end = top.offset(shift, -GAP);
+        // From -1 for the first service to 1 for the last.
+        let slant = (top.x - coordinator.center().x) / self.service_reach();
 
-        // A slanted link heads sideways early, which leaves room for the middle one's labels. Its
-        // bend also moves up or down with `shift`, to stay parallel to its neighbor.
-        let bend = start.y + self.canvas.pick(23.0, 42.0) - shift * slant;
+        // On a phone, the outer links go around, which leaves the middle one room for its labels.
+        if self.canvas == Canvas::Narrow && (step == 1 || step == self.services) {
+            let reach = coordinator.width() / 2.0 + GAP;
+            let start = coordinator.center().offset(slant * reach, 5.0 - slant * shift * 0.8);
+            let corner = Point::new(end.x, start.y);
+            return Route([start, start.toward(corner, 0.75), end.toward(corner, 0.75), end]);
+        }
+
+        // A slanted link heads sideways early, for the same reason. Its bend also moves up or down
+        // with `shift`, to stay parallel to its neighbor.
+        let start =
+            coordinator.below(GAP).offset(self.canvas.pick(19.0, 28.0) * slant + shift, 0.0);
+        let bend = start.y + self.canvas.pick(32.0, 42.0) - shift * slant;
         let first = Point::new(start.toward(end, 0.25).x, bend);
         Route([start, first, Point::new(end.x, bend), end])
+    }
+
+    /// Returns the point on a downward path that is `rise` above the services.
+    pub fn point_above_services(self, route: Route, rise: f64) -> Point {
+        const SAMPLES: u8 = 24;
+
+        let y = self.service(1).top - rise;
+        let mut points =
+            (0..SAMPLES).map(|index| route.point_at(f64::from(index) / f64::from(SAMPLES)));
+        let crossing = points.find(|point| point.y >= y).unwrap_or(route.point_at(1.0));
+        Point::new(crossing.x, y)
     }
 
     /// Returns whether a service is right under the coordinator, with room around its link.
@@ -112,12 +155,11 @@ impl Layout {
     /// Returns a path to the middle service that bows left if `side` is -1, or right if it's 1.
     pub fn bowed_route(self, step: u8, side: f64) -> Route {
         let service = self.service(step);
-        let start =
-            self.coordinator().bottom_center().offset(side * self.canvas.pick(7.0, 11.0), GAP);
-        let end = service.center().offset(side * (service.width() / 2.0 + GAP), -6.0);
-        let first = start.offset(side * self.canvas.pick(38.0, 46.0), self.canvas.pick(32.0, 56.0));
+        let start = self.coordinator().below(GAP).offset(side * 14.0, 0.0);
+        let end = service.center().offset(side * (service.width() / 2.0 + GAP), -10.0);
+        let first = start.offset(side * self.canvas.pick(48.0, 54.0), self.canvas.pick(16.0, 50.0));
         let second =
-            end.offset(side * self.canvas.pick(42.0, 48.0), self.canvas.pick(-12.0, -24.0));
+            end.offset(side * self.canvas.pick(40.0, 46.0), self.canvas.pick(-26.0, -34.0));
         Route([start, first, second, end])
     }
 

@@ -1,9 +1,10 @@
 //! Who talks to whom: the links, the events that services send each other, and messages in flight.
 
-use hb_diagram::scene::{self, Align, Canvas, Label, Link, Point, Tone};
+use hb_diagram::scene::{self, Align, Canvas, Label, Link, Point, Route, Tone};
 use hb_sim::Micros;
 use hb_sim::protocol::{NodeId, Protocol};
 
+use super::commands::RIGHT;
 use super::story::TimeoutCause;
 use super::{DONE, FAILED, Painter, REQUEST, TROUBLE, UNDONE};
 use crate::saga::message::{Message, Operation, Response, SagaEvent};
@@ -12,7 +13,9 @@ use crate::saga::protocol::{CLIENT, COORDINATOR, service_node, step_of};
 impl Painter<'_> {
     /// Draws the links and the messages on them. Their labels take whatever room is left.
     pub(super) fn links(&mut self, at: Micros) {
-        self.link(CLIENT, COORDINATOR, Some(Tone::Gray));
+        if self.layout.canvas == Canvas::Wide {
+            self.link(CLIENT, COORDINATOR, |route| Link::arrow(route, Tone::Gray));
+        }
         self.messages(at);
         if self.layout.is_choreography {
             self.event_links();
@@ -23,30 +26,16 @@ impl Painter<'_> {
         }
     }
 
-    /// Draws an arrow if there is a `tone`, and otherwise the dashed line of an unused link.
-    pub(super) fn link(&mut self, from: NodeId, to: NodeId, tone: Option<Tone>) {
-        let network = self.world.network();
-        let is_connected = network.can_reach(from, to) && network.can_reach(to, from);
+    /// Draws a link in the given style, unless the network has cut it.
+    pub(super) fn link(&mut self, from: NodeId, to: NodeId, style: impl Fn(Route) -> Link) {
         let route = self.layout.route(from, to);
-
-        let (kind, link) = match tone {
-            _ if !is_connected => ("cut", Link::cut(route)),
-            Some(tone) => ("arrow", Link::arrow(route, tone)),
-            None => ("idle", Link::idle(route)),
-        };
-        self.scene.add(format!("link/{from}/{to}/{kind}"), link);
+        let link = if self.is_connected(from, to) { style(route) } else { Link::cut(route) };
+        self.scene.add(format!("link/{from}/{to}"), link);
     }
 
-    pub(super) fn add_first_fitting(
-        &mut self,
-        key: String,
-        labels: impl IntoIterator<Item = Label>,
-    ) {
-        if let Some(label) =
-            labels.into_iter().find(|label| self.scene.has_room_for(label.bounds()))
-        {
-            self.scene.add(key, label);
-        }
+    pub(super) fn is_connected(&self, node: NodeId, other: NodeId) -> bool {
+        let network = self.world.network();
+        network.can_reach(node, other) && network.can_reach(other, node)
     }
 
     /// Draws the chain of services, and an arrow for each event that has been delivered.
@@ -54,12 +43,22 @@ impl Painter<'_> {
         let events = &self.story.events;
         let last = service_node(self.layout.services);
         let chain = (COORDINATOR..last).map(|node| (node, node + 1));
-        for (from, to) in chain.filter(|ends| !events.contains_key(ends)) {
-            self.link(from, to, None);
+
+        // A phone leaves out the way forward once the saga has come back along it.
+        let is_phone = self.layout.canvas == Canvas::Narrow;
+        let is_hidden = |from, to| is_phone && from < to && events.contains_key(&(to, from));
+
+        for (from, to) in chain {
+            if !events.contains_key(&(from, to)) && !is_hidden(from, to) {
+                self.link(from, to, Link::idle);
+            }
         }
 
         for (&(from, to), &event) in events {
-            self.link(from, to, Some(event_tone(event)));
+            if is_hidden(from, to) {
+                continue;
+            }
+            self.link(from, to, |route| Link::arrow(route, event_tone(event)));
             if from != COORDINATOR && to != COORDINATOR {
                 self.event_label(from, to, event);
             } else {
@@ -70,7 +69,9 @@ impl Painter<'_> {
 
     /// Labels an arrow between two services, on the side that faces away from the other lane.
     fn event_label(&mut self, from: NodeId, to: NodeId, event: SagaEvent) {
-        let clearance = if from < to { -12.0 } else { 12.0 };
+        // A phone shows one lane at a time, so its labels can stay clear of the services' names.
+        let is_above = from < to || self.layout.canvas == Canvas::Narrow;
+        let clearance = if is_above { -13.0 } else { 13.0 };
         let anchor = self.layout.route(from, to).point_at(0.5).offset(0.0, clearance);
 
         self.add_event_label(from, to, event, anchor, Align::Middle);
@@ -80,12 +81,16 @@ impl Painter<'_> {
     fn order_event_label(&mut self, from: NodeId, to: NodeId, event: SagaEvent) {
         let route = self.layout.route(from, to);
         if from < to {
-            // Near the arrowhead, it stays clear of the customer's money.
-            let anchor = route.point_at(0.88).offset(self.layout.canvas.pick(-8.0, -14.0), 0.0);
+            // It goes near the arrowhead, unless that is too close to the edge of a phone.
+            let anchor = if self.layout.canvas == Canvas::Narrow && step_of(to) == 1 {
+                route.point_at(0.25).offset(-16.0, -8.0)
+            } else {
+                route.point_at(0.85).offset(-16.0, 0.0)
+            };
             self.add_event_label(from, to, event, anchor, Align::End);
         } else {
             let drop = if step_of(from) == 1 { 12.0 } else { -16.0 };
-            let anchor = route.point_at(0.5).offset(6.0, drop);
+            let anchor = route.point_at(self.layout.canvas.pick(0.3, 0.5)).offset(9.0, drop);
             self.add_event_label(from, to, event, anchor, Align::Start);
         }
     }
@@ -104,17 +109,22 @@ impl Painter<'_> {
         let is_cramped = self.layout.canvas == Canvas::Narrow && align == Align::Middle;
         let texts = [full.as_str(), short].into_iter().skip(usize::from(is_cramped));
         let labels = texts.map(|text| Label::new(text, anchor, event_tone(event)).align(align));
-        self.add_first_fitting(format!("event/{from}/{to}"), labels);
+        self.scene.add_first_that_fits(format!("event/{from}/{to}"), labels);
     }
 
     fn messages(&mut self, at: Micros) {
         let mut in_flight: Vec<_> = self.world.in_flight().collect();
         in_flight.sort_by_key(|(_, envelope)| envelope.id);
         for (arrives_at, envelope) in in_flight {
+            // On a phone, the customer has no link.
+            if self.layout.canvas == Canvas::Narrow && envelope.from.min(envelope.to) == CLIENT {
+                continue;
+            }
+
             let label = self.world.protocol().label(&envelope.message);
             let (text, tone) = match envelope.message {
                 Message::EventAck(..) => continue,
-                Message::Command(_, _, _, 2..) => (format!("retry: {}", label.text), TROUBLE),
+                Message::Command(_, _, _, 2..) => ("retry".to_owned(), TROUBLE),
                 Message::Command(_, _, op, _) => (label.text, request_tone(op)),
                 Message::Reply(_, step, Operation::Execute, _) if self.is_replying_late(step) => {
                     ("late reply".to_owned(), TROUBLE)
@@ -128,12 +138,28 @@ impl Painter<'_> {
                 }
             };
 
-            let duration = arrives_at.minus(envelope.sent).0.max(1);
-            let progress = at.minus(envelope.sent).0 as f64 / duration as f64;
-            let route = self.layout.route(envelope.from, envelope.to);
+            let route = self.message_route(envelope.from, envelope.to, label.reply);
+            if label.reply {
+                self.scene.add(format!("reply/{}", envelope.id), Link::dashed_arrow(route, tone));
+            }
+
+            let progress = at.progress(envelope.sent, arrives_at);
             let message = scene::Message::new(text, route, progress, tone);
             let message = if label.reply { message.reply() } else { message };
             self.scene.add_message(format!("message/{}", envelope.id), message);
+        }
+    }
+
+    /// Returns the path of a message. After an unanswered request, it follows that link's arrows.
+    fn message_route(&self, from: NodeId, to: NodeId, is_reply: bool) -> Route {
+        let step = step_of(from.max(to));
+        let column = self.columns.iter().find(|column| column.number() == step);
+        if !column.is_some_and(|column| self.is_spread_out(column)) {
+            self.layout.route(from, to)
+        } else if is_reply {
+            self.layout.route(to, from).reversed()
+        } else {
+            self.layout.bowed_route(step, RIGHT)
         }
     }
 

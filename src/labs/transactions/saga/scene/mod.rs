@@ -1,23 +1,28 @@
 //! The lab's scene: a customer's order goes forward through the services, and back if one fails.
+//!
+//! The wide canvas has the saga log and every result in order. A phone has only each service's
+//! latest result, and the bill that they add up to.
 
+mod bill;
 mod column;
 mod commands;
 mod icons;
 mod layout;
 mod links;
+mod results;
 mod story;
 #[cfg(test)]
 mod tests;
 mod wording;
 
 use hb_diagram::scene::{
-    Actor, Align, Canvas, Fault, Icon, Label, Link, Log, Mark, Pill, Point, Rect, Route, Scene,
-    Target, Tone,
+    Actor, Align, Canvas, Icon, Label, Link, Log, Mark, Pill, Point, Rect, Route, Scene, Target,
+    Tone,
 };
-use hb_sim::protocol::{Cluster, NodeId, Status};
+use hb_sim::protocol::{Cluster, NodeId};
 use hb_sim::{History, Micros, capitalize};
 
-use self::column::{Column, Effect};
+use self::column::Column;
 use self::layout::Layout;
 pub(super) use self::story::FIRST_ORDER;
 use self::story::Story;
@@ -37,6 +42,8 @@ pub(super) const UNDONE: Tone = Tone::Purple;
 pub(super) const FAILED: Tone = Tone::Red;
 /// The color of timeouts, late replies, and retries.
 const TROUBLE: Tone = Tone::Gold;
+/// The color of the person who repairs a service.
+const OPERATOR: Tone = Tone::Navy;
 
 /// Draws the saga as of `at`.
 pub fn draw(history: &History<Cluster<Saga>>, at: Micros, canvas: Canvas) -> Scene {
@@ -59,16 +66,20 @@ pub fn draw(history: &History<Cluster<Saga>>, at: Micros, canvas: Canvas) -> Sce
         columns: &columns,
         has_several_orders: other_order.is_some(),
     };
-    painter.customer();
     painter.coordinator();
-    painter.log();
     for column in &columns {
         painter.service(column);
-        painter.rows(column);
+        painter.results(column);
     }
-    if other_order.is_none() {
-        painter.sequence();
+    match canvas {
+        Canvas::Narrow => painter.bill(),
+        Canvas::Wide => {
+            painter.customer();
+            painter.log();
+            painter.sequence();
+        }
     }
+    painter.operator();
     painter.callout();
     painter.links(at);
     painter.scene
@@ -86,32 +97,17 @@ struct Painter<'a> {
 
 impl Painter<'_> {
     fn actor(&self, node: NodeId, icon: Icon, bounds: Rect, tone: Tone) -> Actor {
-        Actor::new(icon, bounds, tone).fault(match status(self.world, node) {
-            Status::Up => None,
-            Status::Paused => Some(Fault::Paused),
-            Status::Crashed => Some(Fault::Crashed),
-        })
-    }
-
-    /// Returns the name of an actor in the top row.
-    fn heading(&self, name: &str, actor: Rect) -> Label {
-        let y = self.layout.coordinator().top - self.layout.canvas.pick(11.0, 13.0);
-        Label::new(capitalize(name), Point::new(actor.center().x, y), Tone::Ink)
+        Actor::new(icon, bounds, tone).fault(self.world.status(node).fault())
     }
 
     fn customer(&mut self) {
         let bounds = self.layout.customer();
         self.scene.add("customer", self.actor(CLIENT, Icon::Person, bounds, Tone::Gray));
-        self.scene.add("customer/name", self.heading("customer", bounds));
+        self.scene.add("customer/name", self.layout.heading("Customer", bounds));
 
-        let (text, tone) = wording::money(report::bill(self.world));
-        let anchor = bounds.bottom_center().offset(0.0, self.layout.canvas.pick(11.0, 18.0));
-        if self.layout.canvas == Canvas::Narrow {
-            self.scene.add("customer/money", Label::new(text, anchor, tone));
-        } else {
-            let pill = Pill::new(text, anchor, tone);
-            self.scene.add("customer/money", if tone == FAILED { pill.filled() } else { pill });
-        }
+        let (text, tone) = wording::money(self.world, Canvas::Wide);
+        let pill = Pill::new(text, bounds.below(18.0), tone);
+        self.scene.add("customer/money", if tone == FAILED { pill.filled() } else { pill });
     }
 
     fn coordinator(&mut self) {
@@ -123,12 +119,12 @@ impl Painter<'_> {
         };
         self.scene.add("coordinator", actor);
 
-        let name = self.world.protocol().params().coordinator_name();
-        self.scene.add("coordinator/name", self.heading(name, bounds));
+        let name = capitalize(self.world.protocol().params().coordinator_name());
+        self.scene.add("coordinator/name", self.layout.heading(&name, bounds));
     }
 
     fn log(&mut self) {
-        let bounds = self.layout.log();
+        let bounds = layout::LOG;
         let owner = self.layout.coordinator().right_center();
         let Some(log) = report::log(self.world) else {
             for (rise, text) in [(-8.0, "Not an orchestrator,"), (8.0, "and has no saga log")] {
@@ -140,7 +136,7 @@ impl Painter<'_> {
 
         let record = |entry: &Entry| {
             let mut line = self.world.protocol().entry_label(*entry);
-            if self.has_several_orders && self.layout.canvas == Canvas::Wide {
+            if self.has_several_orders {
                 line = format!("#{} {line}", entry.saga());
             }
             (line, entry_tone(*entry))
@@ -164,10 +160,8 @@ impl Painter<'_> {
         self.scene.add(key, self.actor(node, icon, bounds, column.tone()));
         self.scene.add(format!("{key}/name"), self.service_name(column));
 
-        if column.has_failed() {
-            let spread = self.layout.canvas.pick(8.0, 14.0);
-            let halo =
-                Rect::around(bounds.center(), bounds.width() + spread, bounds.height() + spread);
+        if column.has_failed() && self.layout.canvas == Canvas::Wide {
+            let halo = bounds.expanded(7.0);
             self.scene.add(format!("{key}/halo"), Mark::area(halo, halo.width() / 4.0, FAILED));
         }
 
@@ -191,146 +185,41 @@ impl Painter<'_> {
         Label::new(text, anchor, Tone::Ink)
     }
 
-    /// Returns the longest text of a row that fits, and the pill for it.
-    fn pill(&self, column: &Column<'_>, index: usize) -> Option<(String, Pill)> {
-        let row = column.rows[index].as_ref()?;
-        let anchor = self.layout.row(column.number(), index);
-        let tone = row.effect.tone();
-
-        let texts = row.texts(column.step, self.layout.canvas);
-        let mut pills = texts.into_iter().map(|text| (text.clone(), Pill::new(text, anchor, tone)));
-        let (text, pill) = pills.find(|(_, pill)| pill.bounds().width() < self.layout.pitch())?;
-        Some((text, if tone == FAILED { pill.filled() } else { pill }))
-    }
-
-    /// Returns whether a row is written right on its track, which leaves pills for the exceptions.
-    fn is_plain(&self, column: &Column<'_>, index: usize) -> bool {
-        !self.has_several_orders
-            && matches!(column.effect(index), Some(Effect::Done | Effect::Undone))
-    }
-
-    /// Returns a row's area. Plain rows have one width, so that the ends of the tracks line up.
-    fn row_bounds(&self, column: &Column<'_>, index: usize) -> Option<Rect> {
-        let bounds = self.pill(column, index)?.1.bounds();
-        let plain = Rect::around(bounds.center(), 0.78 * self.layout.pitch(), bounds.height());
-        Some(if self.is_plain(column, index) && plain.width() > bounds.width() {
-            plain
-        } else {
-            bounds
-        })
-    }
-
-    fn rows(&mut self, column: &Column<'_>) {
-        let key = column.step.service;
-        for (index, row) in column.rows.iter().enumerate() {
-            let Some((row, (text, pill))) = row.as_ref().zip(self.pill(column, index)) else {
-                continue;
-            };
-            if self.is_plain(column, index) {
-                let label = Label::new(text, pill.bounds().center(), row.effect.tone());
-                self.scene.add(format!("{key}/row/{index}"), label);
-            } else {
-                self.scene.add(format!("{key}/row/{index}"), pill);
-            }
-        }
-
-        if matches!(column.effect(1), Some(Effect::DoneAgain | Effect::Ignored)) {
-            // A repeat hangs from its step, outside the sequence.
-            let [step, repeat] = [0, 1].map(|row| self.layout.row(column.number(), row));
-            let tie = [step.offset(0.0, Pill::HEIGHT / 2.0), repeat];
-            self.scene.add(format!("{key}/tie"), Mark::lines([tie], column.tone()));
-        }
-
-        if column.rows[0].is_none() && !self.has_several_orders {
-            // This confirms the reader's selection before the order gets this far.
-            let behavior = self.world.protocol().params().step_behavior(column.number());
-            let will_fail = behavior.is_fatal() && !column.service.repaired;
-            let text = if will_fail { "will fail" } else { "not run" };
-            self.scene.add(
-                format!("{key}/pending"),
-                Label::note(text, self.layout.row(column.number(), 0)),
-            );
-        }
-    }
-
-    /// Joins the results into a track that runs right through the steps, and then turns back
-    /// through the compensations.
-    fn sequence(&mut self) {
-        let rows_in = |row: usize, belongs: fn(Effect) -> bool| -> Vec<Rect> {
-            let columns = self.columns.iter();
-            let members = columns.filter(|column| column.effect(row).is_some_and(belongs));
-            members.filter_map(|column| self.row_bounds(column, row)).collect()
+    /// Draws the operator beside the first service that has been repaired, if there is room.
+    fn operator(&mut self) {
+        let Some(column) = self.columns.iter().find(|column| column.service.repaired) else {
+            return;
         };
-        let steps = rows_in(0, |_| true);
-        let compensations = rows_in(1, Effect::is_compensation);
-
-        self.track("steps", &steps, DONE, 1.0);
-        self.track("compensations", &compensations, UNDONE, -1.0);
-
-        if let Some((furthest, first_undone)) = steps.last().zip(compensations.last()) {
-            self.turn(*furthest, *first_undone);
+        let bounds = self.layout.operator(column.number());
+        let actor = Actor::new(Icon::Person, bounds, OPERATOR);
+        if !self.scene.add_first_that_fits("operator", [actor]) {
+            return;
         }
-    }
 
-    /// Draws an arrow from the step where the saga stopped to the first compensation.
-    fn turn(&mut self, furthest: Rect, first_undone: Rect) {
-        const BULGE: f64 = 20.0;
+        let route = Route::between(bounds, self.layout.service(column.number()));
+        self.scene.add("operator/repair", Link::arrow(route, OPERATOR));
 
-        let gap = self.layout.canvas.pick(7.0, 11.0);
-        let end = first_undone.right_center().offset(gap, 0.0);
-        if first_undone.right < furthest.left {
-            let start = furthest.bottom_center().offset(-furthest.width() / 6.0, 0.0);
-            let corner = Point::new(start.x, end.y);
-            self.scene.add("turn", Link::arrow(Route([start, corner, corner, end]), FAILED));
-        } else if first_undone.left < furthest.right {
-            // The saga gave up on a step that didn't fail, so it compensates that step too.
-            let start = furthest.right_center().offset(gap, 0.0);
-            let [upper, lower] = [start, end].map(|point| Point::new(end.x + BULGE, point.y));
-            if upper.x < self.layout.canvas.bounds().right {
-                self.scene.add("turn", Link::arrow(Route([start, upper, lower, end]), FAILED));
-            }
+        let name = Label::new("Operator", bounds.above(10.0), OPERATOR);
+        self.scene.add_first_that_fits("operator/name", [name]);
+        if self.layout.canvas == Canvas::Wide {
+            let action = Label::new("repairs", bounds.below(10.0), OPERATOR);
+            self.scene.add_first_that_fits("operator/action", [action]);
         }
-    }
-
-    /// Draws a band behind a row, with chevrons that point right if `direction` is 1, or left if
-    /// it's -1. Arrows would look like messages between the services.
-    fn track(&mut self, key: &str, rows: &[Rect], tone: Tone, direction: f64) {
-        const CHEVRON_SIZE: f64 = 4.5;
-        let Some((first, last)) = rows.first().zip(rows.last()) else { return };
-
-        let padding = self.layout.canvas.pick(2.0, 5.0);
-        let band = Rect {
-            left: first.left - padding,
-            top: first.top - padding,
-            right: last.right + padding,
-            bottom: last.bottom + padding,
-        };
-        self.scene.add(key, Mark::area(band, band.height() / 2.0, tone));
-
-        let gaps = rows.windows(2).filter(|pair| pair[1].left - pair[0].right > 2.0 * CHEVRON_SIZE);
-        let strokes = gaps.flat_map(|pair| {
-            let middle = pair[0].right_center().toward(pair[1].left_center(), 0.5);
-            let tip = middle.offset(direction * CHEVRON_SIZE / 2.0, 0.0);
-            [-CHEVRON_SIZE, CHEVRON_SIZE]
-                .map(|rise| [tip.offset(-direction * CHEVRON_SIZE, rise), tip])
-        });
-        self.scene.add(format!("{key}/chevrons"), Mark::lines(strokes, tone).width(2.0));
     }
 
     fn callout(&mut self) {
         let Some(remark) = wording::remark(self.world, self.columns) else { return };
 
-        // Pointing at a column's lowest row, right of center, keeps the pointer clear of the rest.
+        // On a phone, a pointer would have to cross the bill.
         let column = self.columns.iter().find(|column| Some(column.number()) == remark.step);
+        let column = column.filter(|_| self.layout.canvas == Canvas::Wide);
+
+        // Pointing at a column's lowest row, right of center, keeps the pointer clear of the rest.
         let row = column
             .and_then(|column| self.row_bounds(column, 1).or_else(|| self.row_bounds(column, 0)));
-        let subject = row.map(|bounds| bounds.bottom_center().offset(bounds.width() / 5.0, 2.5));
+        let subject = row.map(|bounds| bounds.below(2.5).offset(bounds.width() / 5.0, 0.0));
         self.scene.add("callout", self.layout.callout(&remark.text, subject));
     }
-}
-
-fn status(world: &Cluster<Saga>, node: NodeId) -> Status {
-    world.members()[usize::from(node - 1)].status
 }
 
 const fn entry_tone(entry: Entry) -> Tone {

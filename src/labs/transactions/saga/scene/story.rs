@@ -43,6 +43,9 @@ pub(super) struct Exchange {
     pub owes_reply: bool,
     /// Whether an idempotency key kept a request from taking effect again.
     pub recognized_key: bool,
+    /// Whether it ran out of retries, and an operator sent it again.
+    pub was_retried_by_hand: bool,
+    is_out_of_retries: bool,
     has_taken_effect: bool,
 }
 
@@ -130,9 +133,17 @@ impl Story {
                 exchange.retries += 1;
                 exchange.failure = Some(if got_error { Failure::Error } else { Failure::Timeout });
             }
-            // A service that has no retries gives up in the same event as its first attempt.
-            Note::DeadLettered(FIRST_ORDER, step, Operation::Compensate) => {
-                self.begin(step, Operation::Compensate);
+            Note::DeadLettered(FIRST_ORDER, step, op) => {
+                self.exchange_mut(step).is_out_of_retries = true;
+                // A service that has no retries gives up in the same event as its first attempt.
+                if op == Operation::Compensate {
+                    self.begin(step, op);
+                }
+            }
+            Note::Redriven(_) => {
+                for exchange in self.exchanges.values_mut() {
+                    exchange.was_retried_by_hand |= exchange.is_out_of_retries;
+                }
             }
             Note::LateResponseSent(FIRST_ORDER, step, _) => {
                 self.exchange_mut(step).owes_reply = false;

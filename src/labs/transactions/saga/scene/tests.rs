@@ -2,18 +2,24 @@
 
 use hb_test_support::assert_scene_fits;
 
+use super::column::Effect;
 use super::*;
 use crate::saga::LAB;
 
 hb_test_support::lab_helpers!(Cluster<Saga>);
 
 const LATE_HOTEL: &str = "scenario=rejected-step;rejected-step=0;t2=late";
+const REPAIRED_HOTEL: &str = "scenario=rejected-step;c2=fails;do=600ms:repair:n4,610ms:redrive:n2";
 
 /// Returns the text of each part at the link's cursor, or an empty string if it isn't drawn.
-fn texts<const N: usize>(link: &str, keys: [&str; N]) -> [String; N] {
+fn texts_on<const N: usize>(canvas: Canvas, link: &str, keys: [&str; N]) -> [String; N] {
     let history = simulate(link);
-    let scene = draw(&history, parse_run(link).cursor.min(history.end()), Canvas::Wide);
+    let scene = draw(&history, parse_run(link).cursor.min(history.end()), canvas);
     keys.map(|key| scene.text_of(key).unwrap_or_default())
+}
+
+fn texts<const N: usize>(link: &str, keys: [&str; N]) -> [String; N] {
+    texts_on(Canvas::Wide, link, keys)
 }
 
 #[test]
@@ -30,8 +36,7 @@ fn lesson_runs_fit() {
     for settings in ["retries=0", "retries=1;keys=off", "retries=6;keys=off", "retries=1"] {
         assert_scene_fits(&parse_run(&format!("{LATE_HOTEL};{settings}")), draw);
     }
-    let repaired = "scenario=rejected-step;c2=fails;do=600ms:repair:n4,610ms:redrive:n2";
-    assert_scene_fits(&parse_run(repaired), draw);
+    assert_scene_fits(&parse_run(REPAIRED_HOTEL), draw);
 }
 
 #[test]
@@ -46,6 +51,7 @@ fn extreme_settings_fit() {
                 "keys=off;timeout=5ms;retries=6",
                 "second-order=5ms;stock=1;lock=on;loss=30%",
                 "do=35ms:crash:n2",
+                "rejected-step=2;c1=fails;do=600ms:repair:n3",
             ] {
                 let link = format!("scenario=checkout;saga={saga};style={style};{others}");
                 assert_scene_fits(&parse_run(&link), draw);
@@ -74,11 +80,11 @@ fn a_retry_charges_twice_only_without_keys() {
     let keys = ["hotel/next/label/0", "hotel/row/1", "car/row/0", "customer/money"];
     assert_eq!(
         texts(&format!("{LATE_HOTEL};keys=off;at=end"), keys),
-        ["retry", "Booked again, $300 more", "3. Rented, $100", "Paid $1,100"]
+        ["retry", "Booked again, $300 more", "3. Rented, $100", "✗ Paid $1,100"]
     );
     assert_eq!(
         texts(&format!("{LATE_HOTEL};at=end"), keys),
-        ["retry", "Repeat ignored", "3. Rented, $100", "Paid $800"]
+        ["retry", "Repeat ignored", "3. Rented, $100", "✓ Paid $800"]
     );
     assert_eq!(Effect::DoneAgain.tone(), FAILED);
 }
@@ -86,16 +92,16 @@ fn a_retry_charges_twice_only_without_keys() {
 #[test]
 fn a_retry_has_the_id_of_its_original() {
     let keys = ["hotel/first/label/1", "hotel/next/label/1"];
-    assert_eq!(texts(&format!("{LATE_HOTEL};at=end"), keys), ["#102", "#102"]);
+    assert_eq!(texts(&format!("{LATE_HOTEL};at=end"), keys), ["ID 102", "ID 102"]);
     assert_eq!(texts(&format!("{LATE_HOTEL};keys=off;at=end"), keys), ["", ""]);
 }
 
 #[test]
 fn a_timeout_is_drawn_once_it_has_happened() {
-    let keys = ["hotel/first/label/0", "hotel/silence/1", "hotel/next/label/0"];
+    let keys = ["hotel/first/label/0", "hotel/silence", "hotel/next/label/0"];
     let link = format!("{LATE_HOTEL};retries=0");
-    assert_eq!(texts(&format!("{link};at=125ms"), keys), ["book", "delayed", ""]);
-    assert_eq!(texts(&format!("{link};at=end"), keys), ["book", "too late", "cancel"]);
+    assert_eq!(texts(&format!("{link};at=125ms"), keys), ["book", "slow reply", ""]);
+    assert_eq!(texts(&format!("{link};at=end"), keys), ["book", "late reply", "cancel"]);
 }
 
 #[test]
@@ -105,15 +111,56 @@ fn a_failed_compensation_is_labeled() {
 }
 
 #[test]
-fn a_phone_keeps_what_tells_the_story() {
-    let history = simulate(&format!("{LATE_HOTEL};retries=0"));
-    let scene = draw(&history, history.end(), Canvas::Narrow);
-    assert_eq!(scene.text_of("log").unwrap(), "Saga log hotel canceled flight canceled");
-    assert_eq!(scene.text_of("customer/money").unwrap(), "$700 back");
+fn a_phone_adds_the_prices_up() {
+    let keys = ["flight/result", "hotel/result", "car/result", "customer/money"];
+    assert_eq!(
+        texts_on(Canvas::Narrow, &format!("{LATE_HOTEL};keys=off;at=end"), keys),
+        ["Booked $400", "✗ $300 twice", "Rented $100", "✗ Customer paid $1,100"]
+    );
+    assert_eq!(
+        texts_on(Canvas::Narrow, "scenario=no-car;at=end", keys),
+        ["$400 back", "$300 back", "✗ Sold out", "Customer got $700 back"]
+    );
+}
 
-    // Only the car's link is dashed, because only its step never ran.
-    for key in ["hotel/late-reply", "flight/quiet", "link/2/5/idle"] {
-        assert!(scene.text_of(key).is_some(), "{key}");
+#[test]
+fn a_phone_puts_the_compensations_in_order() {
+    let keys = ["hotel/command", "flight/command"];
+    let labels = texts_on(Canvas::Narrow, "scenario=no-car;at=end", keys);
+    assert_eq!(labels, ["cancel 1st", "cancel 2nd"]);
+}
+
+#[test]
+fn a_phone_shows_each_result_as_it_happens() {
+    let keys = ["inventory/result", "payment/result", "shipping/result"];
+    let at = |time| {
+        texts_on(Canvas::Narrow, &format!("scenario=checkout;rejected-step=3;at={time}"), keys)
+    };
+    assert_eq!(at("65ms"), ["Reserved", "Charged $80", "✗ Rejected"]);
+    assert_eq!(at("end"), ["Released", "$80 back", "✗ Rejected"]);
+}
+
+#[test]
+fn the_operator_appears_with_the_repair() {
+    let keys = ["operator/name", "hotel/command"];
+    for canvas in Canvas::ALL {
+        let [operator, _] = texts_on(canvas, &format!("{REPAIRED_HOTEL};at=480ms"), keys);
+        assert_eq!(operator, "");
+
+        let at_end = texts_on(canvas, &format!("{REPAIRED_HOTEL};at=end"), keys);
+        assert_eq!(at_end, ["Operator", "manual retry"]);
+    }
+}
+
+#[test]
+fn a_reply_has_its_own_lane() {
+    for canvas in Canvas::ALL {
+        let layout = Layout { canvas, services: 3, is_choreography: false };
+        for node in (1..=3).map(service_node) {
+            let request = layout.route(COORDINATOR, node).point_at(0.5);
+            let reply = layout.route(node, COORDINATOR).point_at(0.5);
+            assert!(request.distance_to(reply) > 10.0, "node {node} on {canvas:?}");
+        }
     }
 }
 

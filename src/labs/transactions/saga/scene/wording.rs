@@ -1,17 +1,17 @@
 //! The scene's phrases and sentences. A callout has to fit on one line of a phone.
 
-use hb_diagram::scene::Tone;
+use hb_diagram::scene::{Canvas, Tone};
 use hb_sim::protocol::{Cluster, Status};
 use hb_sim::{World, capitalize};
 
 use super::column::{Column, Effect};
 use super::story::{Exchange, FIRST_ORDER, Failure, TimeoutCause};
-use super::{FAILED, UNDONE, status};
+use super::{DONE, FAILED, UNDONE};
 use crate::saga::Saga;
 use crate::saga::invariants::dirty_reads;
 use crate::saga::message::Operation;
 use crate::saga::protocol::COORDINATOR;
-use crate::saga::report::{self, Bill, SagaStatus, dollars};
+use crate::saga::report::{self, SagaStatus, dollars};
 use crate::saga::saga_log::{Entry, Position};
 
 /// A sentence about the moment that matters.
@@ -32,26 +32,30 @@ impl Remark {
     }
 }
 
-/// Returns the state of the customer's money, and its color.
-pub(super) fn money(bill: Bill) -> (String, Tone) {
-    if !bill.is_correct {
-        (format!("Paid {}", dollars(bill.paid)), FAILED)
-    } else if bill.paid == 0 && bill.refunded > 0 {
-        (format!("{} back", dollars(bill.refunded)), UNDONE)
-    } else {
-        (format!("Paid {}", dollars(bill.paid)), Tone::Ink)
+/// Returns the state of the customer's money, and its color. On a phone, it names the customer too.
+pub(super) fn money(world: &Cluster<Saga>, canvas: Canvas) -> (String, Tone) {
+    let bill = report::bill(world);
+    if bill.is_refunded() {
+        let subject = canvas.pick("Customer got ", "");
+        return (format!("{subject}{} back", dollars(bill.refunded)), UNDONE);
+    }
+
+    let paid = format!("{} {}", canvas.pick("Customer paid", "Paid"), dollars(bill.paid));
+    match report::outcome(world, FIRST_ORDER) {
+        _ if !bill.is_correct => (format!("✗ {paid}"), FAILED),
+        SagaStatus::Committed => (format!("✓ {paid}"), DONE),
+        _ => (paid, Tone::Ink),
     }
 }
 
-/// Says in one or two short lines why a request is unanswered.
-pub(super) fn silence(exchange: Exchange) -> &'static [&'static str] {
+/// Says why a request is unanswered.
+pub(super) fn silence(exchange: Exchange) -> &'static str {
     let has_timed_out = exchange.failure == Some(Failure::Timeout);
     match exchange.timeout_cause {
-        Some(TimeoutCause::LateReply) if has_timed_out => &["reply", "too late"],
-        Some(TimeoutCause::LateReply) => &["reply", "delayed"],
-        Some(TimeoutCause::LostReply) => &["reply", "lost"],
-        Some(TimeoutCause::LostRequest) => &["request", "lost"],
-        None => &["timeout"],
+        Some(TimeoutCause::LateReply) if has_timed_out => "late reply",
+        Some(TimeoutCause::LateReply) => "slow reply",
+        Some(TimeoutCause::LostReply) => "reply lost",
+        Some(TimeoutCause::LostRequest) | None => "timeout",
     }
 }
 
@@ -62,11 +66,26 @@ pub(super) fn verb(request: &str) -> &str {
 
 /// Writes the idempotency key of a step, which is made of its order's number and its own.
 pub(super) fn request_id(step: u8) -> String {
-    format!("#{FIRST_ORDER}{step:02}")
+    format!("ID {FIRST_ORDER}{step:02}")
 }
 
 pub(super) fn retries(count: u32) -> String {
     if count == 1 { "retry".to_owned() } else { format!("{count} retries") }
+}
+
+pub(super) fn times(count: u32) -> String {
+    if count == 2 { "twice".to_owned() } else { format!("{count} times") }
+}
+
+/// Writes the place of one of a saga's few steps, counting from 1.
+pub(super) fn ordinal(place: usize) -> String {
+    let suffix = match place {
+        1 => "st",
+        2 => "nd",
+        3 => "rd",
+        _ => "th",
+    };
+    format!("{place}{suffix}")
 }
 
 /// Returns the most important thing to say. It never tells what will happen next, because a reader
@@ -74,6 +93,7 @@ pub(super) fn retries(count: u32) -> String {
 pub(super) fn remark(world: &Cluster<Saga>, columns: &[Column<'_>]) -> Option<Remark> {
     duplicate(columns)
         .or_else(|| dirty_read(world, columns))
+        .or_else(|| repair(world, columns))
         .or_else(|| standstill(world, columns))
         .or_else(|| recognized_retry(columns))
         .or_else(|| rejection(world, columns))
@@ -87,16 +107,19 @@ fn duplicate(columns: &[Column<'_>]) -> Option<Remark> {
         let mut records = column.service.records.values();
         let record = records.find(|record| record.done > 1 || record.undone > 1)?;
         if column.step.price > 0 && record.done > 1 {
+            if column.exchange.retries > 0 {
+                return Some(Remark::about(
+                    column,
+                    "Double charge: the retry ran as a new request.",
+                ));
+            }
             let extra = dollars(column.step.price * i64::from(record.done - 1));
             let text = format!("Double charge: the customer paid {extra} extra.");
             return Some(Remark::about(column, text));
         }
 
         let harm = if column.step.price > 0 { "Double refund" } else { "Duplicate" };
-        let times = match record.done.max(record.undone) {
-            2 => "twice".to_owned(),
-            count => format!("{count} times"),
-        };
+        let times = times(record.done.max(record.undone));
         Some(Remark::about(column, format!("{harm}: one request ran {times}.")))
     })
 }
@@ -105,6 +128,20 @@ fn dirty_read(world: &Cluster<Saga>, columns: &[Column<'_>]) -> Option<Remark> {
     let (rejected, holder) = *dirty_reads(world).first()?;
     let text = format!("Order {rejected} missed the item that order {holder} gave back.");
     Some(Remark::about(columns.first()?, text))
+}
+
+/// Says what an operator has done about a compensation that failed.
+fn repair(world: &Cluster<Saga>, columns: &[Column<'_>]) -> Option<Remark> {
+    let column = columns.iter().find(|column| column.service.repaired)?;
+    let is_stuck = report::outcome(world, FIRST_ORDER) == SagaStatus::Stuck;
+    let state = if is_stuck {
+        "is repaired, but needs a manual retry"
+    } else if column.exchange.was_retried_by_hand {
+        "was repaired, then retried by hand"
+    } else {
+        return None;
+    };
+    Some(Remark::about(column, format!("{} {state}.", capitalize(column.step.service))))
 }
 
 /// Explains why an unfinished saga isn't moving.
@@ -118,7 +155,7 @@ fn standstill(world: &Cluster<Saga>, columns: &[Column<'_>]) -> Option<Remark> {
             text: "Out of retries, so an operator has to step in.".to_owned(),
             step: column_with(Effect::UndoFailed).map(Column::number),
         }),
-        SagaStatus::Running if is_orchestrated && status(world, COORDINATOR) == Status::Crashed => {
+        SagaStatus::Running if is_orchestrated && world.status(COORDINATOR) == Status::Crashed => {
             Some(Remark::general("The orchestrator is down, and the order waits."))
         }
         SagaStatus::Running => {
@@ -161,8 +198,7 @@ fn abandonment(world: &Cluster<Saga>, columns: &[Column<'_>]) -> Option<Remark> 
             && column.effect(1).is_some_and(Effect::is_compensation)
     })?;
     let text = if column.has(Effect::Done) {
-        let done = capitalize(column.step.done);
-        format!("{done}, but no reply in time, so it’s {}.", column.step.undone)
+        format!("No reply in time, so the {} is {}.", column.step.subject, column.step.undone)
     } else {
         "The outcome is unknown, so undo it to be safe.".to_owned()
     };
@@ -178,8 +214,8 @@ fn progress(world: &Cluster<Saga>, columns: &[Column<'_>]) -> Option<Remark> {
         }));
     }
     let column = columns.iter().find(|column| column.exchange.owes_reply)?;
-    let state = capitalize(column.step.done);
-    Some(Remark::about(column, format!("{state}, but no one else knows it yet.")))
+    let state = format!("{} {}", capitalize(column.step.subject), column.step.done);
+    Some(Remark::about(column, format!("{state}, but no one else knows yet.")))
 }
 
 fn wait(world: &Cluster<Saga>) -> Option<Remark> {

@@ -1,0 +1,48 @@
+//! On a phone, the customer's total, joined to the results that add up to it.
+
+use hb_diagram::scene::{Align, Canvas, Icon, Mark, Pill, Point, Route, Tone};
+
+use super::column::{Column, Effect};
+use super::{Painter, wording};
+use crate::saga::protocol::CLIENT;
+use crate::saga::report;
+
+/// The space between the customer and the total.
+const GAP: f64 = 5.0;
+
+impl Painter<'_> {
+    pub(super) fn bill(&mut self) {
+        // The second order's results take its place.
+        if self.has_several_orders {
+            return;
+        }
+
+        let customer = self.layout.customer();
+        self.scene.add("customer", self.actor(CLIENT, Icon::Person, customer, Tone::Gray));
+
+        let (text, tone) = wording::money(self.world, Canvas::Narrow);
+        let total =
+            Pill::new(text, customer.right_center().offset(GAP, 0.0), tone).align(Align::Start);
+        let tip = Point::new(self.layout.canvas.bounds().center().x, total.bounds().top);
+        self.scene.add("customer/money", total);
+
+        let is_refunded = report::bill(self.world).is_refunded();
+        for column in self.columns {
+            let counts = if is_refunded {
+                column.step.price > 0 && column.has(Effect::Undone)
+            } else {
+                column.service.balance != 0
+            };
+            if counts {
+                self.join_to_total(column, tip, tone);
+            }
+        }
+    }
+
+    /// Draws one branch of a brace, from a service's result to the middle of the total.
+    fn join_to_total(&mut self, column: &Column<'_>, tip: Point, tone: Tone) {
+        let start = self.layout.row(column.number(), 0).offset(0.0, Pill::HEIGHT / 2.0);
+        let branch = Mark::path(Route::vertical(start, tip).path_data(), tone).width(1.2);
+        self.scene.add(format!("{}/amount", column.step.service), branch);
+    }
+}

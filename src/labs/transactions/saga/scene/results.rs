@@ -1,0 +1,170 @@
+//! The results under the services, and the track that puts them in order on the wide canvas.
+
+use hb_diagram::scene::{Canvas, Label, Link, Mark, Pill, Point, Rect, Route, Tone};
+
+use super::column::{Column, Effect};
+use super::{DONE, FAILED, Painter, UNDONE};
+
+/// The least space between the results of two services.
+const MIN_GAP: f64 = 4.0;
+
+impl Painter<'_> {
+    /// Draws what a service has done so far.
+    pub(super) fn results(&mut self, column: &Column<'_>) {
+        if self.has_several_orders {
+            self.rows(column);
+        } else if column.latest_effect().is_none() {
+            self.pending(column);
+        } else if self.layout.canvas == Canvas::Narrow {
+            self.latest_result(column);
+        } else {
+            self.rows(column);
+        }
+    }
+
+    /// Confirms the reader's selection before the order gets this far.
+    fn pending(&mut self, column: &Column<'_>) {
+        let behavior = self.world.protocol().params().step_behavior(column.number());
+        let will_fail = behavior.is_fatal() && !column.service.repaired;
+        let text = if will_fail { "will fail" } else { "not run" };
+
+        let note = Label::note(text, self.layout.row(column.number(), 0));
+        self.scene.add(format!("{}/pending", column.step.service), note);
+    }
+
+    fn latest_result(&mut self, column: &Column<'_>) {
+        let Some(effect) = column.latest_effect() else { return };
+
+        // On its own, an ignored repeat says that the step took effect once.
+        let tone = if effect == Effect::Ignored { DONE } else { effect.tone() };
+        let anchor = self.layout.row(column.number(), 0);
+        if let Some((_, pill)) = self.fitting_pill(effect.summaries(column.step), anchor, tone) {
+            self.scene.add(format!("{}/result", column.step.service), pill);
+        }
+    }
+
+    fn rows(&mut self, column: &Column<'_>) {
+        let key = column.step.service;
+        for index in 0..column.rows.len() {
+            let Some((effect, (text, pill))) =
+                column.effect(index).zip(self.row_pill(column, index))
+            else {
+                continue;
+            };
+            if self.is_plain(column, index) {
+                let label = Label::new(text, pill.bounds().center(), effect.tone());
+                self.scene.add(format!("{key}/row/{index}"), label);
+            } else {
+                self.scene.add(format!("{key}/row/{index}"), pill);
+            }
+        }
+
+        if matches!(column.effect(1), Some(Effect::DoneAgain | Effect::Ignored)) {
+            // A repeat hangs from its step, outside the sequence.
+            let [step, repeat] = [0, 1].map(|row| self.layout.row(column.number(), row));
+            let tie = [step.offset(0.0, Pill::HEIGHT / 2.0), repeat];
+            self.scene.add(format!("{key}/tie"), Mark::lines([tie], column.tone()));
+        }
+    }
+
+    fn row_pill(&self, column: &Column<'_>, index: usize) -> Option<(String, Pill)> {
+        let row = column.rows[index].as_ref()?;
+        let anchor = self.layout.row(column.number(), index);
+        self.fitting_pill(row.texts(column.step), anchor, row.effect.tone())
+    }
+
+    /// Returns the first text that stays within its column, and the pill for it.
+    fn fitting_pill(
+        &self,
+        texts: Vec<String>,
+        anchor: Point,
+        tone: Tone,
+    ) -> Option<(String, Pill)> {
+        let max_width = self.layout.pitch() - MIN_GAP;
+        let mut pills = texts.into_iter().map(|text| (text.clone(), Pill::new(text, anchor, tone)));
+        let (text, pill) = pills.find(|(_, pill)| pill.bounds().width() <= max_width)?;
+        Some((text, if tone == FAILED { pill.filled() } else { pill }))
+    }
+
+    /// Returns whether a row is written right on its track, which leaves pills for the exceptions.
+    fn is_plain(&self, column: &Column<'_>, index: usize) -> bool {
+        self.layout.canvas == Canvas::Wide
+            && !self.has_several_orders
+            && matches!(column.effect(index), Some(Effect::Done | Effect::Undone))
+    }
+
+    /// Returns a row's area. Plain rows have one width, so that the ends of the tracks line up.
+    pub(super) fn row_bounds(&self, column: &Column<'_>, index: usize) -> Option<Rect> {
+        let bounds = self.row_pill(column, index)?.1.bounds();
+        let plain = Rect::around(bounds.center(), 0.78 * self.layout.pitch(), bounds.height());
+        Some(if self.is_plain(column, index) && plain.width() > bounds.width() {
+            plain
+        } else {
+            bounds
+        })
+    }
+
+    /// Joins the results into a track that runs right through the steps, and then turns back
+    /// through the compensations.
+    pub(super) fn sequence(&mut self) {
+        if self.has_several_orders {
+            return;
+        }
+
+        let rows_in = |row: usize, belongs: fn(Effect) -> bool| -> Vec<Rect> {
+            let columns = self.columns.iter();
+            let members = columns.filter(|column| column.effect(row).is_some_and(belongs));
+            members.filter_map(|column| self.row_bounds(column, row)).collect()
+        };
+        let steps = rows_in(0, |_| true);
+        let compensations = rows_in(1, Effect::is_compensation);
+
+        self.track("steps", &steps, DONE, 1.0);
+        self.track("compensations", &compensations, UNDONE, -1.0);
+
+        if let Some((furthest, first_undone)) = steps.last().zip(compensations.last()) {
+            self.turn(*furthest, *first_undone);
+        }
+    }
+
+    /// Draws an arrow from the step where the saga stopped to the first compensation.
+    fn turn(&mut self, furthest: Rect, first_undone: Rect) {
+        const BULGE: f64 = 20.0;
+        const GAP: f64 = 11.0;
+
+        let end = first_undone.right_center().offset(GAP, 0.0);
+        if first_undone.right < furthest.left {
+            let start = furthest.bottom_center().offset(-furthest.width() / 6.0, 0.0);
+            let corner = Point::new(start.x, end.y);
+            self.scene.add("turn", Link::arrow(Route([start, corner, corner, end]), FAILED));
+        } else if first_undone.left < furthest.right {
+            // The saga gave up on a step that didn't fail, so it compensates that step too.
+            let start = furthest.right_center().offset(GAP, 0.0);
+            let [upper, lower] = [start, end].map(|point| Point::new(end.x + BULGE, point.y));
+            if upper.x < self.layout.canvas.bounds().right {
+                self.scene.add("turn", Link::arrow(Route([start, upper, lower, end]), FAILED));
+            }
+        }
+    }
+
+    /// Draws a band behind a row, with chevrons that point right if `direction` is 1, or left if
+    /// it's -1. Arrows would look like messages between the services.
+    fn track(&mut self, key: &str, rows: &[Rect], tone: Tone, direction: f64) {
+        const CHEVRON_SIZE: f64 = 4.5;
+        const PADDING: f64 = 5.0;
+
+        let Some((first, last)) = rows.first().zip(rows.last()) else { return };
+
+        let band = Rect { right: last.right, ..*first }.expanded(PADDING);
+        self.scene.add(key, Mark::area(band, band.height() / 2.0, tone));
+
+        let gaps = rows.windows(2).filter(|pair| pair[1].left - pair[0].right > 2.0 * CHEVRON_SIZE);
+        let strokes = gaps.flat_map(|pair| {
+            let middle = pair[0].right_center().toward(pair[1].left_center(), 0.5);
+            let tip = middle.offset(direction * CHEVRON_SIZE / 2.0, 0.0);
+            [-CHEVRON_SIZE, CHEVRON_SIZE]
+                .map(|rise| [tip.offset(-direction * CHEVRON_SIZE, rise), tip])
+        });
+        self.scene.add(format!("{key}/chevrons"), Mark::lines(strokes, tone).width(2.0));
+    }
+}
