@@ -143,7 +143,12 @@ impl Message {
     /// Creates a request. `progress` is 0 when it's sent and 1 when it arrives.
     pub fn new(text: impl Into<String>, route: Route, progress: f64, tone: Tone) -> Self {
         let position = END_MARGIN + progress.clamp(0.0, 1.0) * (1.0 - 2.0 * END_MARGIN);
-        Self { text: text.into(), center: route.point_at(position), tone, is_reply: false }
+        Self::at(text, route.point_at(position), tone)
+    }
+
+    /// Creates a request at a position that the lab has worked out.
+    pub fn at(text: impl Into<String>, center: Point, tone: Tone) -> Self {
+        Self { text: text.into(), center, tone, is_reply: false }
     }
 
     /// Makes it a reply, which is outlined instead of filled.

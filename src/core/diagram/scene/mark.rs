@@ -82,6 +82,12 @@ impl Mark {
         Self { is_faint: true, ..self }
     }
 
+    /// Fills the shape that the line encloses, instead of drawing the line. With [`Self::faint`],
+    /// the fill is a tint.
+    pub fn filled(self) -> Self {
+        Self { is_area: true, ..self }
+    }
+
     /// Adds an arrowhead at `tip` that points away from `behind`.
     pub fn with_arrowhead(self, behind: Point, tip: Point) -> Self {
         Self { head: arrowhead(behind, tip), ..self }
