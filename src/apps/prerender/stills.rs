@@ -75,7 +75,9 @@ fn moments(step: &Step) -> Vec<Moment> {
     }
     if let Some(goal) = &step.goal {
         let solved = Step { run: step.link_with(&goal.solution), ..Step::default() };
-        moments.push(Moment { name: "solved".to_owned(), run: solved.link_with("at=end") });
+        // A button plays the run to its end, but a control leaves the cursor where it is.
+        let run = if step.buttons.is_empty() { solved.run } else { solved.link_with("at=end") };
+        moments.push(Moment { name: "solved".to_owned(), run });
     }
     moments
 }
