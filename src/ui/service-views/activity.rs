@@ -275,7 +275,8 @@ fn condition(instances: &[InstanceState]) -> Option<Note> {
     }))
 }
 
-const fn impairment(fault: FaultKind) -> Option<&'static str> {
+/// Returns a word for a fault that leaves an instance running badly.
+pub(crate) const fn impairment(fault: FaultKind) -> Option<&'static str> {
     Some(match fault {
         FaultKind::Pause => "paused",
         FaultKind::Stall => "stalled",

@@ -9,6 +9,7 @@ pub mod activity;
 mod event;
 pub mod format;
 mod recording;
+pub mod scene;
 #[cfg(feature = "views")]
 pub mod view;
 mod world;
