@@ -63,6 +63,8 @@ choices! {
         Snapshots = ("snapshots", "Snapshots sent"),
         /// How many messages were sent.
         Messages = ("messages", "Messages"),
+        /// How many of the safety rules are turned off.
+        RulesOff = ("rules-off", "Rules turned off"),
     }
 }
 
@@ -147,20 +149,24 @@ const SCENARIOS: &[Scenario] = &[
         .run("timeout-jitter=5ms;delay=500us;vote-fsync=19ms;at=200ms")
         .prompt("The timers still expire within 5 ms and a vote still takes 20 ms, but now 19 ms of that is the voter’s fsync. Why doesn’t the vote split?"),
     Scenario::new("longest", "Longest log loses")
+        .visualization("logs")
         .pause_at(81)
         .run("scenario=writes;logs=longest;do=1ms:crash:n3,10ms:timeout:n5,60ms:timeout:n4;at=25ms")
         .prompt("S1 has crashed, and S3, which has the longest log, requests votes. Watch which servers deny their votes and why."),
     Scenario::new("figure-7", "Figure 7: divergent logs")
+        .visualization("logs")
         .pause_at(201)
         .run("scenario=writes;servers=7;logs=figure-7;fast-backtrack=off;do=10ms:timeout:n3;at=45ms")
         .prompt("S1 just won term 8, and all six followers’ logs differ from its own. Watch it find the last matching entry in each."),
     // (c): S1 returns in term 4 and replicates its term 2 entry to S3, but its new entry reaches no
     // one. (d): S1 crashes, and S5 wins term 5.
     Scenario::new("figure-8", "Figure 8: replicated but not safe")
+        .visualization("logs")
         .pause_at(261)
         .run("scenario=writes;logs=figure-8;batch=1;read=local;do=1ms:crash:n7,10ms:timeout:n3,25ms:cut:n3-n6,55ms:cut:n3-n4,92ms:read:n2,95ms:cut:n3-n5,120ms:crash:n3,121ms:heal,122ms:restart:n7,130ms:timeout:n7,160ms:timeout:n7,230ms:restart:n3,300ms:read:n2;at=91ms")
         .prompt("x = 2 is on three of five servers (S1, S2, and S3), but S1 won’t commit it. Keep playing to see why."),
     Scenario::new("figure-8-unsafe", "Figure 8: unsafe commit")
+        .visualization("logs")
         .pause_at(241)
         .run("scenario=figure-8;own-term=off")
         .prompt("The same run with “Current-term commits” off. Client 2 is about to read x = 2. Watch what happens to that entry when S5 becomes leader."),

@@ -25,7 +25,7 @@ pub(super) const ALL: &[Drill] = &[
         .explanation("Voters compare last terms first, then log lengths. A candidate needs three of five votes, and a crashed server can’t vote."),
     Drill::new("behind-a-cut", Metric::Writes.id())
         .question("In a cluster of {n} servers, a partition leaves the leader with {others}. A client on the leader’s side sends a write. Is it acknowledged before the partition heals?")
-        .run("scenario=writes;servers={n};do=10ms:timeout:n3,100ms:partition:{side},150ms:write:n1;view=logs")
+        .run("scenario=writes;servers={n};do=10ms:timeout:n3,100ms:partition:{side},150ms:write:n1")
         .draws(&[Draw::new(
             &["n", "k", "others", "side"],
             &[

@@ -38,6 +38,7 @@ pub mod report;
 mod requests;
 mod roster;
 mod routine;
+mod scene;
 mod server;
 mod state_machine;
 mod status;

@@ -44,26 +44,30 @@ fn removed_by(
         .collect()
 }
 
-/// Describes a client's write that was overwritten since the last fault, election, or request.
-/// `world` is the state at time `at`.
-pub(super) fn describe_recent(
-    history: &History<Cluster<Raft>>,
-    world: &Cluster<Raft>,
-    at: Micros,
-) -> Option<String> {
+/// Returns the clients' writes that were overwritten since the last fault, election, or request
+/// before `at`, newest first.
+pub(super) fn recent(history: &History<Cluster<Raft>>, at: Micros) -> Vec<Overwrite> {
     let supersedes = |event: &Event<Raft>| {
         let decision = event.note.map(|note| note.decision);
         event.kind.is_fault()
             || matches!(decision, Some(Decision::BecameCandidate(..) | Decision::RequestSent(..)))
     };
     let past = history.entries().iter().take(history.count_until(at));
-    let recent: Vec<Overwrite> = past
-        .rev()
+    past.rev()
         .take_while(|entry| !supersedes(&entry.event))
         .filter_map(|entry| removed_by(history, entry.at, &entry.event))
         .flatten()
         .filter(|overwrite| matches!(overwrite.entry.command, Command::Write(_)))
-        .collect();
+        .collect()
+}
+
+/// Describes the newest of the [`recent`] overwrites. `world` is the state at time `at`.
+pub(super) fn describe_recent(
+    history: &History<Cluster<Raft>>,
+    world: &Cluster<Raft>,
+    at: Micros,
+) -> Option<String> {
+    let recent = recent(history, at);
     let Overwrite { index, entry, .. } = *recent.first()?;
     let replicas = recent.iter().filter(|other| other.entry == entry);
     let log = &leader(world)?.1.log;

@@ -69,6 +69,21 @@ pub struct SafetyRules {
     pub deduplicate: bool,
 }
 
+impl SafetyRules {
+    /// Returns how many of the rules are turned off.
+    pub fn disabled_count(self) -> usize {
+        let rules = [
+            self.one_vote_per_term,
+            self.election_restriction,
+            self.commit_current_term_only,
+            self.durable_vote,
+            self.commit_before_reconfig,
+            self.deduplicate,
+        ];
+        rules.into_iter().filter(|is_on| !is_on).count()
+    }
+}
+
 impl Params {
     /// Reads the parameters from a configuration.
     pub fn from_config(config: &Config) -> Self {

@@ -3,7 +3,7 @@
 use super::client::{Client, Operation};
 use super::downtime::Downtime;
 use super::invariants::{client_clocks_in_sync, missed_operation};
-use super::log::{Command, EntryId, Index};
+use super::log::{Command, EntryId, Index, Term};
 use super::message::{ClientOp, Message};
 use super::note::Decision;
 use super::roster::{S1, format_key_value, key_name, node_name};
@@ -107,13 +107,21 @@ pub(super) fn outcome(history: &History<Cluster<Raft>>, at: Micros) -> Option<St
         .or_else(|| (!servers(world).any(has_duplicates)).then(status))
 }
 
-/// Describes a committed entry that a later leader is missing.
-fn describe_lost_entry(world: &Cluster<Raft>) -> Option<String> {
-    let (node, leader) = leader(world)?;
+/// Returns a committed entry that the current leader is missing, by name, and the term in which it
+/// was committed.
+pub(super) fn lost_entry(world: &Cluster<Raft>) -> Option<(String, Term)> {
+    let (_, leader) = leader(world)?;
     let mut committed = servers(world).filter_map(|(_, server)| server.ghost.last_committed);
     let (id, term) =
         committed.find(|(id, term)| *term < leader.current_term && !leader.log.contains(*id))?;
-    let subject = describe_write(world, id).unwrap_or_else(|| format!("Entry {}", id.index));
+    let name = describe_write(world, id).unwrap_or_else(|| format!("Entry {}", id.index));
+    Some((name, term))
+}
+
+/// Describes a committed entry that a later leader is missing.
+fn describe_lost_entry(world: &Cluster<Raft>) -> Option<String> {
+    let (node, leader) = leader(world)?;
+    let (subject, term) = lost_entry(world)?;
     Some(format!(
         "{subject} was committed in term {term} but is lost: {} won term {} without it.",
         node_name(node),
@@ -252,6 +260,7 @@ pub(super) fn metric(history: &History<Cluster<Raft>>, metric: Metric) -> Option
                 as f64
         }
         Metric::Messages => world.messages_sent().into(),
+        Metric::RulesOff => world.protocol().params().rules.disabled_count() as f64,
     })
 }
 

@@ -1,5 +1,5 @@
-//! Visualizations for the Raft lab: the servers' logs side by side, plus those shared by all
-//! protocols.
+//! Visualizations for the Raft lab: its scene, the servers' whole logs with each entry's index and
+//! term, and those shared by all protocols.
 
 mod layout;
 mod log_view;
@@ -7,9 +7,9 @@ mod scroll;
 
 use leptos::prelude::*;
 
-use crate::raft::{Raft, experiment, params};
+use crate::raft::{Raft, experiment, params, scene};
 use hb_components::controls::quick_actions::QuickActions;
-use hb_components::diagrams::cluster;
+use hb_components::diagrams::{self, cluster};
 use hb_components::player::playback::{Playback, Player};
 use hb_components::player::snapshot::current_snapshot;
 use hb_components::widgets::visualizations::Visualization;
@@ -23,6 +23,8 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
     let player = Player::<Cluster<Raft>>::open(run);
     provide_context(quick_actions(player));
     keep_running(player.playback);
+
+    let scene = diagrams::scene::visualization(player, "Cluster", scene::draw, scene::stats);
     let logs = Visualization::new("logs", "Logs", move || view! { <LogsView player /> }.into_any())
         .with_nodes()
         .with_legend(full_legend)
@@ -30,7 +32,7 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
         .with_companion("nodes");
     let [nodes, timeline] = cluster::default_visualizations(player);
     let nodes = nodes.with_legend(node_legend);
-    cluster::view_custom(player, caption, vec![logs, nodes, timeline])
+    cluster::view_custom(player, caption, vec![scene, logs, nodes, timeline])
 }
 
 fn quick_actions(player: Player<Cluster<Raft>>) -> QuickActions {

@@ -1,0 +1,263 @@
+//! The network between the servers: partitions, arches, and the messages on them.
+
+use std::cmp::Reverse;
+
+use hb_diagram::scene::{
+    self, Canvas, Dot, Label, Link, Partition, Pill, Point, Route, Scene, Tone,
+};
+use hb_sim::protocol::Envelope;
+
+use super::layout::Layout;
+use super::moment::{Moment, Replica};
+use super::{CANDIDATE, FOLLOWER, LEADER, wording};
+use crate::raft::log::{Command, Entry};
+use crate::raft::roster::describe_command;
+use crate::raft::server::Votes;
+use crate::raft::{Message, Raft, message};
+
+/// The most messages to draw at once.
+const MAX_MESSAGES: usize = 30;
+/// The radius of a message that has no label.
+const DOT_RADIUS: f64 = 4.5;
+
+/// Adds the network to the scene.
+pub fn draw(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) {
+    for pair in moment.replicas.windows(2) {
+        if let [left, right] = pair
+            && left.side != right.side
+        {
+            partition(scene, layout, right.column);
+        }
+    }
+
+    let candidates = moment.candidates();
+    let contenders = moment.leaders().chain(candidates.iter().map(|(candidate, _)| *candidate));
+    for contender in contenders {
+        // On a phone, the partition's label needs this place.
+        if layout.canvas == Canvas::Wide {
+            dead_end(scene, layout, moment, contender);
+        }
+        for peer in peers(moment, contender) {
+            arch(scene, layout, moment, contender, peer);
+        }
+    }
+
+    // While only heartbeats are moving, labels that hold still say what the arrows were for.
+    let has_news = messages(scene, layout, moment);
+    for (candidate, votes) in candidates {
+        label_votes(scene, layout, moment, candidate, votes);
+    }
+    if let Some(leader) = moment.leader().filter(|_| !has_news) {
+        label_arrows(scene, layout, moment, leader);
+    }
+    if let Some(leader) = moment.missing_leader() {
+        silence(scene, layout, moment, leader);
+    }
+}
+
+/// Returns a key that stays with a message for its whole flight.
+pub fn message_key(envelope: &Envelope<Raft>) -> String {
+    format!("message/{}", envelope.id)
+}
+
+/// Returns the other members on a server's side of any partition.
+fn peers<'a>(
+    moment: &'a Moment<'a>,
+    replica: &'a Replica<'a>,
+) -> impl Iterator<Item = &'a Replica<'a>> {
+    let nodes = replica.side.intersection(replica.server.members.all());
+    moment
+        .replicas
+        .iter()
+        .filter(move |peer| nodes.contains(peer.node) && peer.node != replica.node)
+}
+
+fn partition(scene: &mut Scene, layout: &Layout, column: usize) {
+    const GAP: f64 = 4.0;
+
+    let [top, bottom] = layout.partition(column);
+    let under_clients = Point::new(top.x, layout.under_clients());
+    let places = [("network partition", top), ("partition", top), ("partition", under_clients)];
+    let label = (places.into_iter())
+        .map(|(text, anchor)| Pill::new(text, anchor, Tone::Red))
+        .find(|label| scene.has_room_for(label.bounds().expanded(GAP)));
+
+    let from = label.as_ref().map_or(top, |label| label.bounds().center());
+    scene.add(format!("partition/{column}"), Partition { from, to: bottom });
+    scene.add_first_that_fits(format!("partition/{column}/label"), label);
+}
+
+/// Shows a server's messages ending at the nearest partition, if there is one.
+fn dead_end(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>, replica: &Replica<'_>) {
+    let beyond = moment.replicas.iter().filter(|other| other.side != replica.side);
+    let is_adjacent = |other: &&Replica<'_>| other.column.abs_diff(replica.column) == 1;
+    for other in beyond.filter(is_adjacent) {
+        let route = layout.arch(replica.column, other.column).until(0.42);
+        scene.add(format!("{}/dead-end/{}", replica.name(), other.name()), Link::lost(route));
+    }
+}
+
+/// Connects a leader or a candidate to another server.
+fn arch(
+    scene: &mut Scene,
+    layout: &Layout,
+    moment: &Moment<'_>,
+    contender: &Replica<'_>,
+    peer: &Replica<'_>,
+) {
+    let route = layout.arch(contender.column, peer.column);
+    let link = match contender.votes() {
+        _ if !peer.is_up() => return,
+        _ if !moment.can_reach(contender.node, peer.node) => Link::cut(route),
+        Some(votes) if votes.yes.contains(peer.node) => Link::arrow(route.reversed(), Tone::Green),
+        Some(votes) if votes.no.contains(peer.node) => Link::arrow(route.reversed(), Tone::Red),
+        None if moment.is_in_step(peer, contender) => Link::arrow(route, LEADER),
+        _ => Link::wire(route),
+    };
+    scene.add(format!("{}/arch/{}", contender.name(), peer.name()), link);
+}
+
+/// Leaves each response that a candidate has received on its arrow.
+fn label_votes(
+    scene: &mut Scene,
+    layout: &Layout,
+    moment: &Moment<'_>,
+    candidate: &Replica<'_>,
+    votes: Votes,
+) {
+    let responded = votes.yes.union(votes.no);
+    for voter in peers(moment, candidate) {
+        if voter.is_up() && responded.contains(voter.node) {
+            let (text, tone) = vote(votes.yes.contains(voter.node));
+            let anchor = layout.arch(voter.column, candidate.column).point_at(0.5);
+            let key = format!("{}/vote/{}", candidate.name(), voter.name());
+            scene.add_first_that_fits(key, [Pill::new(text, anchor, tone)]);
+        }
+    }
+}
+
+const fn vote(is_granted: bool) -> (&'static str, Tone) {
+    if is_granted { ("yes", Tone::Green) } else { ("no", Tone::Red) }
+}
+
+/// Says what a leader last sent, over its highest arrow.
+fn label_arrows(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>, leader: &Replica<'_>) {
+    let farthest = peers(moment, leader)
+        .filter(|peer| peer.is_up())
+        .max_by_key(|peer| peer.column.abs_diff(leader.column));
+    let has_arrow = |peer: &&Replica<'_>| {
+        moment.can_reach(leader.node, peer.node) && moment.is_in_step(peer, leader)
+    };
+    let Some(peer) = farthest.filter(has_arrow) else { return };
+
+    let text = match moment.newest_command(leader).map(|spread| spread.entry) {
+        Some(Entry { term, command: write @ Command::Write(_) })
+            if term == leader.server.current_term =>
+        {
+            format!("copied {}", describe_command(&write))
+        }
+        Some(_) => "copied its log".to_owned(),
+        None => "heartbeats".to_owned(),
+    };
+    let label = Label::new(text, layout.above_arch(leader.column, peer.column), LEADER);
+
+    // A label that is wider than its arch would run into a client's arrow.
+    let span = peer.column.abs_diff(leader.column) as f64 * layout.pitch();
+    if label.bounds().width() < span {
+        scene.add_first_that_fits("arrows", [label]);
+    }
+}
+
+/// Shows the links that a crashed leader's heartbeats used to follow.
+fn silence(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>, leader: &Replica<'_>) {
+    for peer in peers(moment, leader) {
+        let route = layout.arch(leader.column, peer.column);
+        scene.add(format!("{}/arch/{}", leader.name(), peer.name()), Link::idle(route));
+    }
+
+    let farthest = peers(moment, leader).max_by_key(|peer| peer.column.abs_diff(leader.column));
+    let anchor = farthest.map(|peer| layout.above_arch(leader.column, peer.column));
+    scene.add_first_that_fits("arrows", anchor.map(|anchor| Label::note("no heartbeats", anchor)));
+}
+
+/// Draws the messages between servers. Returns whether any is more than a heartbeat.
+fn messages(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) -> bool {
+    let mut flights: Vec<Flight> = (moment.world.in_flight())
+        .filter_map(|(arrival, envelope)| {
+            Flight::new(layout, moment, envelope, moment.at.progress(envelope.sent, arrival))
+        })
+        .take(MAX_MESSAGES)
+        .collect();
+    // The longest arches are the farthest from everything else, so they get the labels.
+    flights.sort_by_key(|flight| Reverse(flight.span));
+
+    let has_news = flights.iter().any(|flight| flight.text.is_some());
+    for Flight { key, route, progress, text, tone, is_reply, .. } in flights {
+        if let Some(text) = text {
+            let message = scene::Message::new(text, route, progress, tone);
+            scene.add_message(key, if is_reply { message.reply() } else { message });
+        } else {
+            let dot = Dot::new(route.point_at(progress), DOT_RADIUS, tone).moving();
+            scene.add(key, if is_reply { dot.hollow() } else { dot });
+        }
+    }
+    has_news
+}
+
+/// A message between two servers.
+struct Flight {
+    key: String,
+    route: Route,
+    /// How many columns it crosses.
+    span: usize,
+    progress: f64,
+    /// What it says. A heartbeat and its response are only dots.
+    text: Option<String>,
+    tone: Tone,
+    is_reply: bool,
+}
+
+impl Flight {
+    /// Returns `None` for a client's message, or one that has no way to its recipient.
+    fn new(
+        layout: &Layout,
+        moment: &Moment<'_>,
+        envelope: &Envelope<Raft>,
+        progress: f64,
+    ) -> Option<Self> {
+        let from = moment.replica(envelope.from)?;
+        let to = moment.replica(envelope.to)?;
+        if !to.is_up() || !moment.can_reach(from.node, to.node) {
+            return None;
+        }
+
+        let (text, tone) = match &envelope.message {
+            Message::RequestVote { is_pre_vote: true, .. } => (Some("pre-vote?".into()), CANDIDATE),
+            Message::RequestVote { .. } => (Some("vote?".into()), CANDIDATE),
+            Message::VoteResponse { granted, .. } => {
+                let (text, tone) = vote(*granted);
+                (Some(text.into()), tone)
+            }
+            Message::AppendEntries { prev, entries, .. } => {
+                (wording::entries(moment, prev.index, entries), LEADER)
+            }
+            Message::AppendAccepted { match_index, .. } => {
+                let is_awaited = moment.contents.has_logs && *match_index > to.server.commit_index;
+                (is_awaited.then(|| "stored".into()), FOLLOWER)
+            }
+            Message::AppendRejected { .. } => (Some("rejected".into()), Tone::Red),
+            Message::InstallSnapshot { .. } => (Some("snapshot".into()), LEADER),
+            Message::TimeoutNow { .. } => (Some("take over".into()), LEADER),
+            Message::Request { .. } | Message::Reply { .. } => return None,
+        };
+        Some(Self {
+            key: message_key(envelope),
+            route: layout.arch(from.column, to.column),
+            span: from.column.abs_diff(to.column),
+            progress,
+            text,
+            tone,
+            is_reply: message::label(&envelope.message).reply,
+        })
+    }
+}

@@ -1,0 +1,91 @@
+//! The lab's scene: the servers in a row, with their logs below them, and their messages and
+//! clients above.
+
+mod clients;
+mod layout;
+mod links;
+mod logs;
+mod moment;
+mod servers;
+#[cfg(test)]
+mod tests;
+mod wording;
+
+use hb_diagram::scene::{Canvas, Scene, Stat, Tone};
+use hb_sim::protocol::Cluster;
+use hb_sim::{History, Micros, join_names};
+
+use self::layout::Layout;
+use self::moment::{Contents, Moment};
+use super::downtime::{Downtime, format_rounded};
+use super::message::ClientOp;
+use super::roster::node_name;
+use super::{Raft, overwrite, report};
+
+/// The color of a leader, of what it sends, and of the entries that it hasn't committed.
+const LEADER: Tone = Tone::Gold;
+/// The color of a follower and its responses.
+const FOLLOWER: Tone = Tone::Blue;
+/// The color of a candidate and its requests.
+const CANDIDATE: Tone = Tone::Purple;
+
+/// Draws the cluster as of `at`.
+pub fn draw(history: &History<Cluster<Raft>>, at: Micros, canvas: Canvas) -> Scene {
+    let at = at.min(history.end());
+    let world = history.world_at(at);
+    let contents = Contents::of(history.last());
+    let moment = Moment::new(&world, at, contents, overwrite::recent(history, at));
+    let layout = Layout::new(canvas, contents, moment.replicas.len());
+
+    let (headline, tone) = wording::headline(&moment);
+    let mut scene = Scene::new(canvas, wording::description(&moment, &headline));
+    scene.add("callout", layout.callout(&headline).tone(tone));
+
+    // Parts that come later give way to the earlier ones.
+    servers::draw(&mut scene, &layout, &moment);
+    clients::draw(&mut scene, &layout, &moment);
+    if contents.has_logs {
+        logs::draw(&mut scene, &layout, &moment);
+    }
+    links::draw(&mut scene, &layout, &moment);
+    scene
+}
+
+/// Returns who leads, the highest term, and the saved writes or, without clients, the last outage.
+pub fn stats(history: &History<Cluster<Raft>>, at: Micros) -> Vec<Stat> {
+    let at = at.min(history.end());
+    let world = history.world_at(at);
+
+    let names: Vec<String> = report::leaders(&world).map(|(node, _)| node_name(node)).collect();
+    let leader = if names.is_empty() {
+        Stat::new("Leader", "none", Tone::Red)
+    } else {
+        Stat::new("Leader", join_names(&names), LEADER)
+    };
+
+    let terms = report::servers(&world).map(|(_, server)| server.current_term);
+    let term = Stat::new("Latest term", terms.max().unwrap_or(0).to_string(), Tone::Ink);
+
+    let last = if Contents::of(history.last()).has_clients {
+        saved_writes(&world)
+    } else {
+        outage(history, at)
+    };
+    vec![leader, term, last]
+}
+
+fn saved_writes(world: &Cluster<Raft>) -> Stat {
+    let saved = report::clients(world)
+        .flat_map(|(_, client)| client.operations.iter())
+        .filter(|operation| matches!(operation.op, ClientOp::Write(..)))
+        .filter(|write| write.outcome.is_some());
+    Stat::new("Writes saved", saved.count().to_string(), Tone::Ink)
+}
+
+/// Measures the latest time without a leader, apart from the wait for the first one.
+fn outage(history: &History<Cluster<Raft>>, at: Micros) -> Stat {
+    let downtime = Downtime::latest(history, at);
+    let value =
+        if downtime.had_leader { format_rounded(downtime.duration) } else { "–".to_owned() };
+    Stat::new("Last outage", value, Tone::Ink)
+}

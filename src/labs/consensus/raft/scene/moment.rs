@@ -1,0 +1,280 @@
+//! What is true of the cluster at one moment, apart from how it's drawn.
+
+use hb_sim::Micros;
+use hb_sim::protocol::{Cluster, NodeId, Status};
+
+use crate::raft::client::Operation;
+use crate::raft::invariants::{client_clocks_in_sync, missed_operation};
+use crate::raft::log::{Command, Entry, EntryId, Index};
+use crate::raft::message::ClientOp;
+use crate::raft::overwrite::Overwrite;
+use crate::raft::quorum::Voters;
+use crate::raft::report::{clients, servers};
+use crate::raft::roster::node_name;
+use crate::raft::server::Votes;
+use crate::raft::{Raft, Role, Server};
+
+/// What a whole run needs room for, so that nothing moves while it plays.
+#[derive(Clone, Copy, Debug)]
+pub struct Contents {
+    /// Whether a client ever sends a request.
+    pub has_clients: bool,
+    /// Whether the logs matter. They don't in a run that is only about elections.
+    pub has_logs: bool,
+    /// The first entry worth showing. If the logs start empty, entry 1 is always a no-op.
+    pub first_index: Index,
+    /// The end of the longest log.
+    pub last_index: Index,
+}
+
+impl Contents {
+    /// Reads the last state of a run.
+    pub fn of(last: &Cluster<Raft>) -> Self {
+        let has_clients = clients(last).any(|(_, client)| client.operations.last().is_some());
+        let starts_empty = last.protocol().params().initial_logs.term == 0;
+        let changes_members = servers(last).any(|(_, server)| server.members_index > 0);
+        let ends = servers(last).map(|(_, server)| server.log.last().index);
+        Self {
+            has_clients,
+            has_logs: has_clients || changes_members || !starts_empty,
+            first_index: if starts_empty { 2 } else { 1 },
+            last_index: ends.max().unwrap_or(0),
+        }
+    }
+}
+
+/// A server, and its place in the network.
+#[derive(Clone, Copy, Debug)]
+pub struct Replica<'a> {
+    /// Its ID.
+    pub node: NodeId,
+    /// Its state.
+    pub server: &'a Server,
+    /// Whether it's running.
+    pub status: Status,
+    /// The servers on its side of any partition, including itself.
+    pub side: Voters,
+    /// Its position from the left.
+    pub column: usize,
+}
+
+impl Replica<'_> {
+    /// Returns its name, such as `S1`.
+    pub fn name(&self) -> String {
+        node_name(self.node)
+    }
+
+    /// Returns whether it hasn't crashed.
+    pub fn is_up(&self) -> bool {
+        self.status != Status::Crashed
+    }
+
+    /// Returns whether it's up and believes that it leads.
+    pub fn is_leader(&self) -> bool {
+        self.is_up() && self.server.is_leader()
+    }
+
+    /// Returns the responses that it has received, if it's running for election.
+    pub fn votes(&self) -> Option<Votes> {
+        match self.server.role {
+            Role::Candidate(votes) | Role::PreCandidate(votes) if self.is_up() => Some(votes),
+            _ => None,
+        }
+    }
+
+    /// Returns the last index that it has ever known to be committed, and still holds.
+    fn committed_through(&self) -> Index {
+        // A crash resets the commit index, but what was committed stays committed.
+        let ghost = self.server.ghost;
+        if ghost.overwritten.is_some() { self.server.commit_index } else { ghost.max_applied }
+    }
+}
+
+/// A client's latest operation.
+#[derive(Clone, Copy, Debug)]
+pub struct Request<'a> {
+    /// The client.
+    pub client: NodeId,
+    /// The server that it last tried.
+    pub server: NodeId,
+    /// What it asked for, and any result.
+    pub operation: &'a Operation,
+    /// If it's a stale read, the earlier operation whose value it missed.
+    pub missed: Option<&'a Operation>,
+}
+
+/// How far one entry has spread.
+#[derive(Clone, Copy, Debug)]
+pub struct Spread {
+    /// The entry.
+    pub entry: Entry,
+    /// The members that have it.
+    pub holders: Voters,
+    /// Whether any server has committed it.
+    pub is_committed: bool,
+}
+
+/// The cluster at one time.
+#[derive(Debug)]
+pub struct Moment<'a> {
+    /// The simulator's state.
+    pub world: &'a Cluster<Raft>,
+    /// The time.
+    pub at: Micros,
+    /// What the run contains.
+    pub contents: Contents,
+    /// The servers from left to right, with each side of a partition together.
+    pub replicas: Vec<Replica<'a>>,
+    /// The writes that were just overwritten.
+    pub overwrites: Vec<Overwrite>,
+}
+
+impl<'a> Moment<'a> {
+    /// Reads `world`, which is the state at time `at`.
+    pub fn new(
+        world: &'a Cluster<Raft>,
+        at: Micros,
+        contents: Contents,
+        overwrites: Vec<Overwrite>,
+    ) -> Self {
+        let mut replicas: Vec<Replica<'a>> = Vec::new();
+        for side in sides(world) {
+            for (node, server) in servers(world).filter(|(node, _)| side.contains(*node)) {
+                let column = replicas.len();
+                replicas.push(Replica { node, server, status: world.status(node), side, column });
+            }
+        }
+        Self { world, at, contents, replicas, overwrites }
+    }
+
+    /// Returns the server with this ID.
+    pub fn replica(&self, node: NodeId) -> Option<&Replica<'a>> {
+        self.replicas.iter().find(|replica| replica.node == node)
+    }
+
+    /// Returns the first and the last column on a server's side of any partition.
+    pub fn side_columns(&self, replica: &Replica<'_>) -> [usize; 2] {
+        let is_on_side = |other: &Replica<'_>| other.side == replica.side;
+        let first = self.replicas.iter().position(is_on_side);
+        let last = self.replicas.iter().rposition(is_on_side);
+        [first, last].map(|column| column.unwrap_or(replica.column))
+    }
+
+    /// Returns the servers that believe that they lead.
+    pub fn leaders(&self) -> impl Iterator<Item = &Replica<'a>> {
+        self.replicas.iter().filter(|replica| replica.is_leader())
+    }
+
+    /// Returns the leader with the highest term.
+    pub fn leader(&self) -> Option<&Replica<'a>> {
+        self.leaders().max_by_key(|leader| leader.server.current_term)
+    }
+
+    /// Returns the candidates in the latest term that has any, with their votes.
+    pub fn candidates(&self) -> Vec<(&Replica<'a>, Votes)> {
+        let all = self.replicas.iter().filter_map(|replica| Some((replica, replica.votes()?)));
+        let latest = all.clone().map(|(replica, _)| replica.server.current_term).max();
+        all.filter(|(replica, _)| Some(replica.server.current_term) == latest).collect()
+    }
+
+    /// Returns the crashed server that followers still take for their leader, if nobody has tried
+    /// to replace it yet.
+    pub fn missing_leader(&self) -> Option<&Replica<'a>> {
+        if self.leader().is_some() || !self.candidates().is_empty() {
+            return None;
+        }
+        let mut followed = self.replicas.iter().filter_map(|replica| replica.server.leader);
+        followed.find_map(|node| self.replica(node).filter(|leader| !leader.is_up()))
+    }
+
+    /// Returns whether several candidates have each been refused too often to win.
+    pub fn is_split_vote(&self) -> bool {
+        let running = self.replicas.iter().filter(|replica| replica.is_up());
+        let running: Voters = running.map(|replica| replica.node).collect();
+        let has_lost = |(candidate, votes): &(&Replica<'_>, Votes)| {
+            let possible = running.difference(votes.no).union(votes.yes);
+            !votes.no.is_empty() && !candidate.server.members.is_quorum(possible)
+        };
+
+        let candidates = self.candidates();
+        candidates.len() > 1 && candidates.iter().all(has_lost)
+    }
+
+    /// Returns whether messages from one node get to another.
+    pub fn can_reach(&self, from: NodeId, to: NodeId) -> bool {
+        self.world.network().can_reach(from, to)
+    }
+
+    /// Returns whether a leader's heartbeats get to a server.
+    pub fn hears_leader(&self, replica: &Replica<'_>) -> bool {
+        self.leaders().any(|leader| self.can_reach(leader.node, replica.node))
+    }
+
+    /// Returns whether a follower has all of a leader's log that is in the picture.
+    pub fn is_in_step(&self, follower: &Replica<'_>, leader: &Replica<'_>) -> bool {
+        !self.contents.has_logs || follower.server.log.contains(leader.server.log.last())
+    }
+
+    /// Returns whether any server has committed an entry, whether or not the others know yet.
+    pub fn is_committed(&self, id: EntryId) -> bool {
+        self.replicas.iter().any(|replica| {
+            id.index <= replica.committed_through() && replica.server.log.contains(id)
+        })
+    }
+
+    /// Follows the newest entry on a server that isn't a no-op, if there is one.
+    pub fn newest_command(&self, replica: &Replica<'_>) -> Option<Spread> {
+        let log = &replica.server.log;
+        let (index, &entry) = (1..=log.last().index)
+            .rev()
+            .map_while(|index| Some((index, log.get(index)?)))
+            .find(|(_, entry)| entry.command != Command::Noop)?;
+        let id = EntryId { term: entry.term, index };
+
+        let holders: Voters = (self.replicas.iter())
+            .filter(|other| other.server.log.contains(id))
+            .map(|holder| holder.node)
+            .collect();
+        let holders = holders.intersection(replica.server.members.all());
+        Some(Spread { entry, holders, is_committed: self.is_committed(id) })
+    }
+
+    /// Returns the latest operation of each client that has started one.
+    pub fn requests(&self) -> impl Iterator<Item = Request<'a>> {
+        let world = self.world;
+        clients(world).filter_map(move |(node, client)| {
+            let operation = client.operations.last()?;
+            let can_be_stale =
+                matches!(operation.op, ClientOp::Read(_)) && client_clocks_in_sync(world);
+            let missed = can_be_stale.then(|| missed_operation(world, operation)).flatten();
+            Some(Request {
+                client: node,
+                server: client.leader_hint,
+                operation,
+                missed: missed.map(|(_, missed)| missed),
+            })
+        })
+    }
+}
+
+/// Splits the servers into groups with no working link between them.
+fn sides(world: &Cluster<Raft>) -> Vec<Voters> {
+    let network = world.network();
+    let are_linked = |one, other| network.can_reach(one, other) || network.can_reach(other, one);
+
+    let mut sides: Vec<Voters> = Vec::new();
+    for (node, _) in servers(world) {
+        // A server joins together all the groups that it has a link to.
+        let mut joined = Voters::default().with(node);
+        sides.retain(|side| {
+            let is_linked = side.iter().any(|other| are_linked(node, other));
+            if is_linked {
+                joined = joined.union(*side);
+            }
+            !is_linked
+        });
+        sides.push(joined);
+    }
+    sides.sort_by_key(|side| side.iter().next());
+    sides
+}

@@ -1,0 +1,85 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::assert_scene_fits_at_samples;
+
+use super::*;
+use crate::raft::LAB;
+
+hb_test_support::lab_helpers!(Cluster<Raft>);
+
+/// Returns the text of a part at the link's cursor.
+fn text(link: &str, key: &str) -> Option<String> {
+    let run = parse_run(link);
+    draw(&History::simulate(&run), run.cursor, Canvas::Wide).text_of(key)
+}
+
+#[test]
+fn every_scenario_fits() {
+    for scenario in LAB.scenarios {
+        assert_scene_fits_at_samples(&parse_run(&format!("scenario={}", scenario.id)), draw);
+    }
+}
+
+#[test]
+fn extreme_settings_fit() {
+    for link in [
+        "scenario=election;servers=1;writes=20ms;reads=20ms",
+        "scenario=election;servers=7;spares=2;timeout=12ms;length=500ms",
+        "scenario=crash;servers=7;spares=2;writes=20ms;reads=20ms;keys=3;do=10ms:timeout:n3",
+        "scenario=stale-leader;servers=2;writes=20ms;reads=20ms;snapshot=1",
+    ] {
+        assert_scene_fits_at_samples(&parse_run(link), draw);
+    }
+}
+
+#[test]
+fn an_entry_counts_its_copies_until_it_commits() {
+    assert_eq!(text("scenario=writes;at=115ms", "uncommitted").unwrap(), "uncommitted: 1 of 5");
+    assert_eq!(text("scenario=writes;at=115ms", "S1/log/2").unwrap(), "x = 1");
+    assert_eq!(text("scenario=writes;at=141ms", "S1/log/2").unwrap(), "✓ x = 1");
+    assert_eq!(text("scenario=writes;at=141ms", "client 1/result").unwrap(), "✓ x = 1 saved");
+}
+
+#[test]
+fn a_crash_does_not_uncommit_an_entry() {
+    assert_eq!(text("scenario=after-commit", "S1/log/2").unwrap(), "✓ x = 1");
+}
+
+#[test]
+fn an_old_entry_on_a_majority_is_not_committed() {
+    assert_eq!(text("scenario=figure-8", "uncommitted").unwrap(), "uncommitted: 3 of 5");
+}
+
+#[test]
+fn an_overwritten_entry_is_flagged() {
+    let link = "scenario=partition;at=821ms";
+    assert_eq!(text(link, "S1/log/flag").unwrap(), "✗ overwritten");
+    assert_eq!(text(link, "callout").unwrap(), "x = 101 wasn’t committed, so S3 overwrote it.");
+}
+
+#[test]
+fn a_stale_read_is_flagged() {
+    let result = |link| text(link, "client 2/result").unwrap();
+    assert_eq!(result("scenario=stale-leader;at=400ms"), "✗ x = 1, stale");
+    assert_eq!(result("scenario=read-index;at=end"), "✓ read x = 2");
+}
+
+#[test]
+fn a_vote_is_split_only_once_nobody_can_win() {
+    let callout = |at| text(&format!("timeout-jitter=0ms;scenario=split;at={at}"), "callout");
+    assert!(callout("155ms").unwrap().contains("5 servers timed out"));
+    assert!(callout("190ms").unwrap().contains("Split vote"));
+}
+
+#[test]
+fn idle_clients_are_left_out() {
+    assert_eq!(text("scenario=writes;at=end", "client 2/name"), None);
+    assert_eq!(text("scenario=election;at=end", "client 1/name"), None);
+}
+
+#[test]
+fn one_broken_link_is_not_a_partition() {
+    let label = |link| text(link, "partition/2/label");
+    assert!(label("scenario=partition").is_some());
+    assert!(label("scenario=forgotten-vote").is_none());
+}

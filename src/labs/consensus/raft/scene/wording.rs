@@ -1,0 +1,295 @@
+//! The scene's text. A headline must fit on one line of a phone, which is about 50 characters.
+
+use hb_diagram::scene::Tone;
+use hb_sim::capitalize;
+
+use super::moment::{Moment, Replica, Request};
+use crate::raft::Role;
+use crate::raft::inspector::{effective_members, membership_label};
+use crate::raft::log::{Command, Entry, Index};
+use crate::raft::message::ClientOp;
+use crate::raft::params::ReadMode;
+use crate::raft::quorum::Voters;
+use crate::raft::reachability::is_isolated;
+use crate::raft::report::lost_entry;
+use crate::raft::roster::{
+    describe_command, format_key_value, key_name, node_name, server_names, server_numbers,
+};
+use crate::raft::server::Votes;
+
+/// Explains the most important thing that is happening. A failure is red.
+pub fn headline(moment: &Moment<'_>) -> (String, Tone) {
+    if let Some(text) = violation(moment) {
+        return (text, Tone::Red);
+    }
+
+    if moment.leader().is_none() && moment.is_split_vote() {
+        return ("✗ Split vote: each voted for itself, so nobody wins.".to_owned(), Tone::Red);
+    }
+
+    let text = overwrite(moment)
+        .or_else(|| isolation(moment))
+        .or_else(|| confirmed_read(moment))
+        .or_else(|| moment.leader().map(|leader| replication(moment, leader)))
+        .unwrap_or_else(|| election(moment));
+    (text, Tone::Ink)
+}
+
+fn violation(moment: &Moment<'_>) -> Option<String> {
+    let stale_read = moment.requests().find_map(|request| Some((request.server, request.missed?)));
+    let leader = moment.leader();
+
+    if let Some(((entry, _), leader)) = lost_entry(moment.world).zip(leader) {
+        return Some(format!("{entry} was committed, but {} won without it.", leader.name()));
+    }
+    if let Some((server, missed)) = stale_read {
+        let value = match missed.op {
+            ClientOp::Write(key, value) => format_key_value(key, value),
+            ClientOp::Read(_) => "a write".to_owned(),
+        };
+        return Some(format!(
+            "{} answered from its own log, and missed {value}.",
+            node_name(server)
+        ));
+    }
+
+    let term = leader?.server.current_term;
+    let winners = moment.leaders().filter(|other| other.server.current_term == term).count();
+    (winners > 1).then(|| format!("✗ {winners} servers won the same election, in term {term}."))
+}
+
+fn overwrite(moment: &Moment<'_>) -> Option<String> {
+    let old = moment.overwrites.first()?;
+    let write = describe_command(&old.entry.command);
+    let leader = moment.leader()?.name();
+
+    let ghost = moment.replica(old.node)?.server.ghost;
+    let was_committed = ghost.overwritten.is_some_and(|applied| applied.index == old.index);
+    let state = if was_committed { "was committed, but" } else { "wasn’t committed, so" };
+    Some(format!("{write} {state} {leader} overwrote it."))
+}
+
+/// Explains what a leader can't do while it's cut off from the majority.
+fn isolation(moment: &Moment<'_>) -> Option<String> {
+    let isolated =
+        moment.leaders().find(|leader| is_isolated(moment.world, (leader.node, leader.server)))?;
+    let name = isolated.name();
+
+    let has_reads =
+        matches!(&isolated.server.role, Role::Leader(state) if !state.pending_reads.is_empty());
+    let stuck = moment.newest_command(isolated).filter(|spread| !spread.is_committed);
+    let successor = moment.leader().filter(|leader| leader.node != isolated.node);
+
+    Some(if has_reads {
+        format!("{name} can’t confirm that it leads, so it won’t answer.")
+    } else if let Some(spread) = stuck {
+        format!("Without a majority, {name} can’t commit {}.", subject(spread.entry.command))
+    } else if let Some(successor) = successor {
+        format!("{name} is cut off, and doesn’t know that {} leads.", successor.name())
+    } else {
+        format!("{name} still leads, but it can’t reach a majority.")
+    })
+}
+
+/// Explains why the latest operation can be trusted, if it's a read that used ReadIndex.
+fn confirmed_read(moment: &Moment<'_>) -> Option<String> {
+    let params = moment.world.protocol().params();
+    let latest = moment.requests().max_by_key(|request| request.operation.invoked_at)?;
+    let has_value = latest.operation.outcome?.value.is_some();
+
+    (has_value && params.read_mode == ReadMode::ReadIndex && moment.leader()?.node == latest.server)
+        .then(|| {
+            format!("{} checked with a majority before it answered.", node_name(latest.server))
+        })
+}
+
+/// Explains how far the leader's newest command has come.
+fn replication(moment: &Moment<'_>, leader: &Replica<'_>) -> String {
+    let name = leader.name();
+    let Some(spread) = moment.newest_command(leader) else {
+        return if moment.contents.has_logs {
+            format!("{name} was elected, so the others copy its log.")
+        } else {
+            format!("{name} won a majority. Its heartbeats reset the timers.")
+        };
+    };
+
+    let subject = subject(spread.entry.command);
+    let members = leader.server.members;
+    if spread.is_committed {
+        format!("A majority stored {subject}, so it’s committed.")
+    } else if !members.is_quorum(spread.holders) && members.is_joint() {
+        "Both the old and the new majority must agree.".to_owned()
+    } else if !members.is_quorum(spread.holders) {
+        let needed = members.new.majority();
+        format!("{name} needs {subject} on {needed} servers to commit it.")
+    } else if spread.entry.term < leader.server.current_term {
+        format!("{name} can’t commit {subject} yet: its term is old.")
+    } else {
+        format!("A majority has {subject}. {name} doesn’t know yet.")
+    }
+}
+
+/// Explains why there is no leader.
+fn election(moment: &Moment<'_>) -> String {
+    let needed = votes(effective_members(moment.world).new.majority());
+    match moment.candidates().as_slice() {
+        [] => match moment.missing_leader() {
+            Some(leader) => format!("{} crashed, so the election timers run down.", leader.name()),
+            None => "With no leader, the election timers run down.".to_owned(),
+        },
+        [(candidate, responses)] if is_refused_for_log(moment, candidate, *responses) => {
+            format!("{}’s log is behind, so it’s denied votes.", candidate.name())
+        }
+        [(candidate, _)] => match deposed_by(moment, candidate) {
+            Some(old) => format!("{old} saw {}’s higher term, and stepped down.", candidate.name()),
+            None => format!("{} timed out, and needs {needed} to lead.", candidate.name()),
+        },
+        rivals => format!("{} servers timed out, and each needs {needed}.", rivals.len()),
+    }
+}
+
+/// Names a leader that has moved to a candidate's term before its followers have.
+fn deposed_by(moment: &Moment<'_>, candidate: &Replica<'_>) -> Option<String> {
+    let followed = moment.replicas.iter().filter_map(|replica| replica.server.leader);
+    followed
+        .filter_map(|node| moment.replica(node))
+        .filter(|old| old.is_up() && old.node != candidate.node)
+        .find(|old| old.server.current_term == candidate.server.current_term)
+        .map(Replica::name)
+}
+
+fn is_refused_for_log(moment: &Moment<'_>, candidate: &Replica<'_>, responses: Votes) -> bool {
+    let mut refusers = responses.no.iter().filter_map(|node| moment.replica(node));
+    moment.world.protocol().params().rules.election_restriction
+        && refusers.any(|voter| voter.server.log.last() > candidate.server.log.last())
+}
+
+/// Names a command in a sentence.
+fn subject(command: Command) -> String {
+    match command {
+        Command::ConfChange(_) => "the change".to_owned(),
+        _ => describe_command(&command),
+    }
+}
+
+/// Formats a number of votes.
+pub fn votes(count: u32) -> String {
+    if count == 1 { "1 vote".to_owned() } else { format!("{count} votes") }
+}
+
+/// Returns ways to say what a server is doing, longest first.
+pub fn roles(moment: &Moment<'_>, replica: &Replica<'_>) -> Vec<String> {
+    let server = replica.server;
+    if !replica.is_up() {
+        return vec!["crashed".to_owned(), "down".to_owned()];
+    }
+    if replica.is_leader() {
+        return vec!["leader".to_owned()];
+    }
+    if let Some(responses) = replica.votes() {
+        let count = votes(responses.yes.count());
+        let is_pre_vote = matches!(server.role, Role::PreCandidate(_));
+        let role = if is_pre_vote { "pre-vote" } else { "candidate" }.to_owned();
+        // Without a log, the count has a place of its own.
+        let has_logs = moment.contents.has_logs;
+        return if has_logs { vec![format!("{role}, {count}"), count] } else { vec![role] };
+    }
+    if let Some(label) = membership_label(effective_members(moment.world), replica.node) {
+        return vec![label.to_owned()];
+    }
+
+    let is_vote_news = server.leader.is_none() || !moment.contents.has_logs;
+    let choice = server.voted_for.filter(|_| is_vote_news).and_then(|node| moment.replica(node));
+    match choice.filter(|choice| choice.is_leader() || choice.votes().is_some()) {
+        Some(choice) => {
+            ["voted for", "voted"].map(|verb| format!("{verb} {}", choice.name())).into()
+        }
+        None => vec!["follower".to_owned()],
+    }
+}
+
+/// Returns ways to label a log entry, longest first.
+pub fn commands(command: Command) -> Vec<String> {
+    match command {
+        Command::Noop => vec![describe_command(&command)],
+        Command::Write(write) => vec![
+            describe_command(&command),
+            format!("{}={}", key_name(write.key), write.value),
+            write.value.to_string(),
+        ],
+        Command::ConfChange(members) => {
+            let numbers = server_numbers(members.all());
+            vec![format!("members {numbers}"), "members".to_owned(), numbers]
+        }
+    }
+}
+
+/// Labels the entries that follow index `previous` in a message, unless the logs show none of them.
+pub fn entries(moment: &Moment<'_>, previous: Index, entries: &[Entry]) -> Option<String> {
+    let hidden = moment.contents.first_index.saturating_sub(previous + 1);
+    match entries.get(hidden as usize..).filter(|_| moment.contents.has_logs)? {
+        [] => None,
+        [entry] => commands(entry.command).into_iter().next(),
+        batch => Some(format!("{} entries", batch.len())),
+    }
+}
+
+/// Says what a client is waiting for, or what it got.
+pub fn result(moment: &Moment<'_>, request: Request<'_>) -> (String, Tone) {
+    let operation = request.operation;
+    let Some(outcome) = operation.outcome else {
+        let is_sending = (moment.world.in_flight())
+            .any(|(_, envelope)| envelope.from == request.client && envelope.lost.is_none());
+        let text = match operation.op {
+            _ if is_sending => operation.op.describe(),
+            ClientOp::Write(key, value) => format!("{}: waiting", format_key_value(key, value)),
+            ClientOp::Read(_) => "read: waiting".to_owned(),
+        };
+        return (text, Tone::Ink);
+    };
+
+    let value = match operation.op {
+        ClientOp::Write(key, value) => format_key_value(key, value),
+        ClientOp::Read(key) => format_key_value(key, outcome.value.unwrap_or(0)),
+    };
+    match operation.op {
+        ClientOp::Write(..) => (format!("✓ {value} saved"), Tone::Green),
+        ClientOp::Read(_) if request.missed.is_some() => (format!("✗ {value}, stale"), Tone::Red),
+        ClientOp::Read(_) => (format!("✓ read {value}"), Tone::Green),
+    }
+}
+
+/// Describes the whole picture, ending with its headline.
+pub fn description(moment: &Moment<'_>, headline: &str) -> String {
+    let mut sentences: Vec<String> =
+        moment.replicas.iter().map(|replica| describe_server(moment, replica)).collect();
+
+    let all: Voters = moment.replicas.iter().map(|replica| replica.node).collect();
+    if let Some(first) = moment.replicas.first().filter(|first| first.side != all) {
+        let names = server_names(first.side);
+        sentences.push(format!("A partition separates {names} from the other servers."));
+    }
+    for request in moment.requests() {
+        let (result, _) = result(moment, request);
+        sentences.push(format!("{} shows “{result}.”", capitalize(&node_name(request.client))));
+    }
+
+    sentences.push(headline.to_owned());
+    sentences.join(" ")
+}
+
+fn describe_server(moment: &Moment<'_>, replica: &Replica<'_>) -> String {
+    let term = replica.server.current_term;
+    let role = match replica.votes() {
+        _ if !replica.is_up() => "has crashed".to_owned(),
+        _ if replica.is_leader() => format!("leads term {term}"),
+        Some(responses) => format!("is a candidate with {}", votes(responses.yes.count())),
+        None => format!("is a follower in term {term}"),
+    };
+    let log = moment.newest_command(replica).map(|spread| {
+        let state = if spread.is_committed { "committed" } else { "uncommitted" };
+        format!(", and has {}, which is {state}", describe_command(&spread.entry.command))
+    });
+    format!("{} {role}{}.", replica.name(), log.unwrap_or_default())
+}
