@@ -28,7 +28,7 @@ pub static LAB: Lab = Lab {
 choices! {
     /// The numbers measured from a completed run.
     pub enum Metric {
-        /// 0: none; 1: red; 2: blue; 3: green; 4: two values. For a log, this refers to the first
+        /// 0: none; 1: gold; 2: blue; 3: purple; 4: two values. For a log, this refers to the first
         /// slot.
         Chosen = ("chosen", "Chosen value"),
         /// How long it took to choose a value, in milliseconds.
@@ -68,7 +68,7 @@ const SCENARIOS: &[Scenario] = &[
     // finishes.
     Scenario::new("competing-values", "Competing values")
         .run("jitter=0%;do=0ms:cut:n1-n5,0ms:cut:n2-n3,25ms:drop:m7,25ms:crash:n1,110ms:restart:n1")
-        .prompt("p1 wants red, but it learns about blue and proposes that instead. Set “Value to propose” to “always its own value” and see what is chosen."),
+        .prompt("p1 wants gold, but it learns about blue and proposes that instead. Set “Value to propose” to “always its own value” and see what is chosen."),
     Scenario::new("forgotten-promise", "Acceptor loses its state")
         .run("scenario=competing-values;durable=off;do=0ms:cut:n1-n5,0ms:cut:n2-n3,25ms:drop:m7,25ms:crash:n1,95ms:crash:n4,100ms:restart:n4,110ms:restart:n1")
         .prompt("The same run, but a2 crashes at 95 ms with nothing on disk. p1 follows the protocol. Watch which value it proposes."),
@@ -91,7 +91,7 @@ const SCENARIOS: &[Scenario] = &[
         .prompt("p1 proposed slots 1 to 4 concurrently and crashed. All of its messages for slot 3 were lost. Watch how p2 handles each slot."),
     Scenario::new("moved-command", "Command changes slots")
         .run("scenario=new-leader;numbered=on;slots=8;do=25ms:drop:m13,25ms:drop:m14,25ms:drop:m15,25ms:crash:n1,75ms:restart:n1")
-        .prompt("The same message loss, but commands are numbered and p1 restarts at 75 ms. Watch which slot red-3 ends up in and what happens to p2’s commands."),
+        .prompt("The same message loss, but commands are numbered and p1 restarts at 75 ms. Watch which slot gold-3 ends up in and what happens to p2’s commands."),
 ];
 
 /// The symptoms that the scenarios demonstrate, indexed for site search.

@@ -4,10 +4,10 @@ use super::Metric;
 use hb_sim::{Draw, Drill};
 
 pub(super) const ALL: &[Drill] = &[
-    // Messages 7 to 9 are the accept requests for red to a1, a2, and a3.
+    // Messages 7 to 9 are the accept requests for gold to a1, a2, and a3.
     Drill::new("red-or-blue", Metric::Chosen.id())
-        .question("There are three acceptors, and p1 has crashed. {accepted} accepted its value, red. Now p2, which wants blue, starts a higher ballot and reaches {reached}. Which value is chosen?")
-        .run("scenario=competing-values;do=0ms:cut:n2-{cut},{lost},26ms:crash:n1;view=ballots")
+        .question("There are three acceptors, and p1 has crashed. {accepted} accepted its value, gold. Now p2, which wants blue, starts a higher ballot and reaches {reached}. Which value is chosen?")
+        .run("scenario=competing-values;do=0ms:cut:n2-{cut},{lost},26ms:crash:n1")
         .draws(&[
             Draw::new(
                 &["accepted", "lost"],
@@ -24,9 +24,9 @@ pub(super) const ALL: &[Drill] = &[
             ),
         ])
         .answers(&[
-            ("1", "Red", "Neither acceptor that p2 reaches has accepted anything, so p2 is free to propose blue."),
-            ("2", "Blue", "An acceptor reports red, so p2 must propose red instead of its own value."),
+            ("1", "Gold", "Neither acceptor that p2 reaches has accepted anything, so p2 is free to propose blue."),
+            ("2", "Blue", "An acceptor reports gold, so p2 must propose gold instead of its own value."),
             ("0", "Neither", "Two of three acceptors is a majority, and both respond."),
         ])
-        .explanation("p2 can’t tell whether red was chosen, so it adopts red if any acceptor in its majority reports it. If none does, red can’t have been chosen."),
+        .explanation("p2 can’t tell whether gold was chosen, so it adopts gold if any acceptor in its majority reports it. If none does, gold can’t have been chosen."),
 ];

@@ -17,6 +17,7 @@ mod params;
 pub mod proposer;
 mod protocol;
 mod report;
+mod scene;
 mod tasks;
 #[cfg(test)]
 mod tests;

@@ -7,9 +7,12 @@ use hb_sim::{Config, Micros, Parameter, Random, choices, parameters};
 
 /// The names of each proposer's numbered commands, one per log slot.
 const COMMAND_NAMES: [[&str; 8]; 3] = [
-    ["red-1", "red-2", "red-3", "red-4", "red-5", "red-6", "red-7", "red-8"],
+    ["gold-1", "gold-2", "gold-3", "gold-4", "gold-5", "gold-6", "gold-7", "gold-8"],
     ["blue-1", "blue-2", "blue-3", "blue-4", "blue-5", "blue-6", "blue-7", "blue-8"],
-    ["green-1", "green-2", "green-3", "green-4", "green-5", "green-6", "green-7", "green-8"],
+    [
+        "purple-1", "purple-2", "purple-3", "purple-4", "purple-5", "purple-6", "purple-7",
+        "purple-8",
+    ],
 ];
 
 /// The parameters of a run.
@@ -105,9 +108,9 @@ impl Params {
     pub fn value_name(&self, value: Value) -> &'static str {
         match value {
             Value::Noop => "no-op",
-            Value::Proposer(1) => "red",
+            Value::Proposer(1) => "gold",
             Value::Proposer(2) => "blue",
-            Value::Proposer(_) => "green",
+            Value::Proposer(_) => "purple",
             Value::Command(proposer, number) => {
                 let to_index = |number: usize| number.checked_sub(1);
                 let names = to_index(proposer.into()).and_then(|row| COMMAND_NAMES.get(row));
@@ -144,7 +147,7 @@ parameters! {
     MAX_BALLOTS: u32 = Parameter::count("max-ballots", "Max ballots", (1, 50), 12)
         .help("How many ballots each proposer tries before it gives up.");
     PROPOSERS: NodeId = Parameter::count("proposers", "Proposers", (1, 3), 2)
-        .help("Each proposer wants its own value: red, blue, or green.")
+        .help("Each proposer wants its own value: gold, blue, or purple.")
         .group("Nodes");
     ACCEPTORS: NodeId = Parameter::count("acceptors", "Acceptors", (1, 7), 3)
         .help("A quorum is a majority of the acceptors.");
@@ -156,7 +159,7 @@ parameters! {
     WINDOW: usize = Parameter::count("window", "Pipeline depth", (1, 8), 1)
         .help("How many log slots a leader works on concurrently.");
     NUMBERED: bool = Parameter::switch("numbered", "Numbered commands", false)
-        .help("Applies to logs only. On: a proposer has distinct commands (red-1, red-2, and so on) and proposes any that are missing from the log. Off: its commands are identical.");
+        .help("Applies to logs only. On: a proposer has distinct commands (gold-1, gold-2, and so on) and proposes any that are missing from the log. Off: its commands are identical.");
     DISK_LATENCY: Micros = Parameter::time("disk-latency", "Disk write latency", (0, 100), 0, 1)
         .zero_label("instant")
         .help("How long an acceptor takes to persist its state before it promises or accepts. Rejections need no disk write.")

@@ -300,7 +300,7 @@ fn highest_proposals(reports: &[&Proposals]) -> Proposals {
 mod tests {
     use super::*;
 
-    const RED: ValueSource = ValueSource { proposer: 1, numbered: false };
+    const GOLD: ValueSource = ValueSource { proposer: 1, numbered: false };
 
     fn proposals(proposals: &[(Slot, Ballot, NodeId)]) -> Proposals {
         let proposal = |(slot, ballot, proposer): &(Slot, Ballot, NodeId)| {
@@ -314,7 +314,7 @@ mod tests {
     fn check(reports: &[&[(Slot, Ballot, NodeId)]], rule: ValueRule, expected: NodeId) {
         let reports: Vec<Proposals> = reports.iter().map(|report| proposals(report)).collect();
         let reports: Vec<&Proposals> = reports.iter().collect();
-        let plan = plan(&BTreeMap::new(), &reports, RED, 1, rule);
+        let plan = plan(&BTreeMap::new(), &reports, GOLD, 1, rule);
         assert_eq!(plan, BTreeMap::from([(1, Value::Proposer(expected))]));
     }
 
@@ -324,7 +324,7 @@ mod tests {
         check(&[&[(1, 2, 2)], &[]], ValueRule::HighestBallot, 2);
     }
 
-    /// The example from chapter 10, where 1 red and 2 blue are reported.
+    /// The example from chapter 10, where 1 gold and 2 blue are reported.
     #[test]
     fn only_correct_rule_adopts_highest_ballot() {
         let reports: [&[(Slot, Ballot, NodeId)]; 2] = [&[(1, 1, 1)], &[(1, 2, 2)]];
@@ -341,7 +341,7 @@ mod tests {
         let proposal = |number| Proposal { ballot: 1, value: Value::Command(1, number) };
         let known = BTreeMap::from([(1, Value::Command(1, 1))]);
         let report = Proposals::from([(2, proposal(3))]);
-        let source = ValueSource { numbered: true, ..RED };
+        let source = ValueSource { numbered: true, ..GOLD };
         let plan = plan(&known, &[&report, &Proposals::new()], source, 4, ValueRule::HighestBallot);
         let expected = [(2, 3), (3, 2), (4, 4)];
         let expected = expected.map(|(slot, number)| (slot, Value::Command(1, number)));

@@ -127,11 +127,11 @@ choices! {
         /// No proposer's value.
         Nothing = ("nothing", "nothing"),
         /// p1's value.
-        Red = ("red", "red"),
+        Gold = ("gold", "gold"),
         /// p2's value.
         Blue = ("blue", "blue"),
         /// p3's value.
-        Green = ("green", "green"),
+        Purple = ("purple", "purple"),
         /// More than one value, which violates agreement.
         Several = ("several", "several values"),
     }
@@ -142,9 +142,9 @@ fn chosen(world: &Cluster<Paxos>) -> Chosen {
     match values.first().and_then(|value| value.proposer()) {
         _ if values.len() > 1 => Chosen::Several,
         None => Chosen::Nothing,
-        Some(1) => Chosen::Red,
+        Some(1) => Chosen::Gold,
         Some(2) => Chosen::Blue,
-        Some(_) => Chosen::Green,
+        Some(_) => Chosen::Purple,
     }
 }
 
@@ -249,7 +249,7 @@ pub(super) fn slot_suffix(params: &Params, slot: Slot) -> String {
     }
 }
 
-/// Formats a proposal as `1 red`, or as `#3: 1 red` if there are multiple slots.
+/// Formats a proposal as `1 gold`, or as `#3: 1 gold` if there are multiple slots.
 pub(super) fn format_proposal(params: &Params, slot: Slot, proposal: Proposal) -> String {
     let value_name = params.value_name(proposal.value);
     match params.slots {

@@ -8,7 +8,7 @@ use hb_sim::{Challenge, Micros, Outcome, Prediction};
 /// All challenges.
 pub(super) const CHALLENGES: &[Challenge] = &[
     Challenge::new("two-values", "Choose two values")
-        .task("One rule is broken: a proposer with a majority of promises always proposes its own value. Deliver messages so that both red and blue are chosen.")
+        .task("One rule is broken: a proposer with a majority of promises always proposes its own value. Deliver messages so that both gold and blue are chosen.")
         .start("scenario=manual-delivery;value-rule=own")
         .hint("Let p1 finish first. Then deliver p2’s messages to two acceptors.")
         .solution("scenario=manual-delivery;value-rule=own;do=1ms:hold,2ms:deliver:m1,3ms:deliver:m2,4ms:deliver:m7,5ms:deliver:m8,6ms:deliver:m9,7ms:deliver:m10,8ms:deliver:m5,9ms:deliver:m6,10ms:deliver:m14,11ms:deliver:m15,12ms:deliver:m17,13ms:deliver:m18")
@@ -76,12 +76,12 @@ fn check_end_duel(outcome: &Outcome<'_>) -> Result<(), String> {
 /// All predictions.
 pub(super) const PREDICTIONS: &[Prediction] = &[
     Prediction::new("what-does-p1-propose", Metric::Chosen.id())
-        .question("p1 has restarted and wants red. a1 reports red from ballot 1, and a2 reports blue from ballot 2. Which value ends up chosen?")
+        .question("p1 has restarted and wants gold. a1 reports gold from ballot 1, and a2 reports blue from ballot 2. Which value ends up chosen?")
         .run("scenario=competing-values;at=125ms")
         .answers(&[
-            (Chosen::Red as i64, "Red: p1 wants red and has promises from a majority"),
-            (Chosen::Blue as i64, "Blue: p1 proposes blue even though it wants red"),
-            (Chosen::Several as i64, "Both: blue in ballot 2 and red in ballot 3"),
+            (Chosen::Gold as i64, "Gold: p1 wants gold and has promises from a majority"),
+            (Chosen::Blue as i64, "Blue: p1 proposes blue even though it wants gold"),
+            (Chosen::Several as i64, "Both: blue in ballot 2 and gold in ballot 3"),
             (Chosen::Nothing as i64, "Neither: two different values were reported"),
         ])
         .explanation("p1 can’t tell whether blue was chosen in ballot 2 (it was), so it must propose the reported value with the highest ballot."),
@@ -90,8 +90,8 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
         .run("scenario=forgotten-promise;at=111ms")
         .answers(&[
             (Chosen::Blue as i64, "Blue: a chosen value stays chosen"),
-            (Chosen::Several as i64, "Red and blue"),
-            (Chosen::Red as i64, "Red: the acceptor forgot blue"),
+            (Chosen::Several as i64, "Gold and blue"),
+            (Chosen::Gold as i64, "Gold: the acceptor forgot blue"),
         ])
-        .explanation("The majority that chose blue overlaps p1’s majority only at a2, and a2 has lost its state. Red is the only value reported, so the protocol requires p1 to propose it."),
+        .explanation("The majority that chose blue overlaps p1’s majority only at a2, and a2 has lost its state. Gold is the only value reported, so the protocol requires p1 to propose it."),
 ];

@@ -64,7 +64,7 @@ fn rejected_ballot_can_still_be_chosen() {
     let transcript = history.transcript();
     assert!(transcript.contains("its own may be preempted"), "{transcript}");
     let votes = transcript.lines().filter(|line| {
-        line.contains("p1 receives accepted 1 red") && line.contains("ignores its votes")
+        line.contains("p1 receives accepted 1 gold") && line.contains("ignores its votes")
     });
     assert_eq!(votes.count(), 2, "{transcript}");
     let rejection = transcript.lines().position(|line| line.contains("preempted"));
@@ -86,5 +86,10 @@ fn displaced_command_moves_to_free_slot() {
     let params = world.protocol().params();
     let names = (1..=5).flat_map(|slot| chosen_values(world, slot));
     let names: Vec<&str> = names.map(|value| params.value_name(value)).collect();
-    assert_eq!(names, ["red-1", "red-2", "no-op", "red-4", "red-3"], "{}", history.transcript());
+    assert_eq!(
+        names,
+        ["gold-1", "gold-2", "no-op", "gold-4", "gold-3"],
+        "{}",
+        history.transcript()
+    );
 }

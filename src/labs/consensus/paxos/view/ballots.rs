@@ -86,7 +86,7 @@ fn title(params: &Params, summary: &BallotSummary) -> String {
 }
 
 /// Returns the CSS class for the color of the proposer that originated the value.
-pub(super) fn color_class(value: Option<Value>) -> String {
+fn color_class(value: Option<Value>) -> String {
     let proposer = value.and_then(Value::proposer).unwrap_or_default();
     format!("paxos-value-{proposer}")
 }
@@ -148,7 +148,7 @@ mod tests {
         assert_eq!(
             titles,
             [
-                "Ballot 1: p1 proposes red",
+                "Ballot 1: p1 proposes gold",
                 "Ballot 2: p2 proposes blue, chosen",
                 "Ballot 3: p1 proposes blue, chosen",
             ]
@@ -156,6 +156,6 @@ mod tests {
         let cells = summaries[2].responses.iter();
         let cells: Vec<String> =
             cells.map(|responses| prepare_cell(&params, responses, None).text).collect();
-        assert_eq!(cells, ["had 1 red", "had 2 blue", ""]);
+        assert_eq!(cells, ["had 1 gold", "had 2 blue", ""]);
     }
 }

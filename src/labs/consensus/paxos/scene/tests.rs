@@ -1,0 +1,62 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::{assert_scene_fits, assert_scene_fits_at_samples};
+
+use super::*;
+use crate::paxos::LAB;
+
+hb_test_support::lab_helpers!(Cluster<Paxos>);
+
+fn text(link: &str, key: &str) -> Option<String> {
+    draw(&simulate(link), parse_run(link).cursor, Canvas::Wide).text_of(key)
+}
+
+#[test]
+fn every_scenario_fits() {
+    assert_scene_fits(&parse_run("scenario=competing-values;value-rule=own"), draw);
+    for scenario in LAB.scenarios {
+        assert_scene_fits_at_samples(&parse_run(&format!("scenario={}", scenario.id)), draw);
+    }
+}
+
+#[test]
+fn extreme_settings_fit() {
+    for nodes in ["proposers=1;acceptors=1;learners=0", "proposers=3;acceptors=7;learners=2"] {
+        for others in ["slots=1;value-rule=own;loss=20%", "slots=8;window=8;numbered=on"] {
+            let link = format!("scenario=stable-leader;{nodes};{others}");
+            assert_scene_fits_at_samples(&parse_run(&link), draw);
+        }
+    }
+}
+
+#[test]
+fn one_vote_chooses_nothing() {
+    let link = "scenario=competing-values;at=45ms";
+    assert_eq!(text(link, "a1").unwrap(), "gold");
+    assert_eq!(text(link, "choice/0"), None);
+}
+
+#[test]
+fn a_proposer_adopts_the_chosen_value() {
+    let link = "scenario=competing-values;at=end";
+    assert_eq!(text(link, "choice/0").unwrap(), "✓ blue chosen in ballot 2");
+    assert_eq!(text(link, "choice/1"), None);
+    assert_eq!(text(link, "p1/state").unwrap(), "learned blue");
+}
+
+#[test]
+fn two_chosen_values_are_blamed_on_the_broken_rule() {
+    let ignored = "scenario=competing-values;value-rule=own;at=end";
+    assert_eq!(text(ignored, "choice/1").unwrap(), "✗ gold chosen in ballot 3");
+    assert!(text(ignored, "callout").unwrap().contains("p1 ignored the vote for blue"));
+
+    let forgotten = "scenario=forgotten-promise;at=end";
+    assert!(text(forgotten, "callout").unwrap().contains("a2 crashed and forgot"));
+}
+
+#[test]
+fn a_new_leader_fills_a_gap_with_a_no_op() {
+    let link = "scenario=new-leader;at=end";
+    assert_eq!(text(link, "a2/slot/3").unwrap(), "no-op");
+    assert_eq!(text(link, "slot/3").unwrap(), "✓ slot 3");
+}

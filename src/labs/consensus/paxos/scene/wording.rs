@@ -1,0 +1,215 @@
+//! The scene's text: states, message labels, the callout, and the description.
+
+use std::collections::BTreeMap;
+
+use hb_diagram::scene::Tone;
+use hb_sim::protocol::{Cluster, NodeId, Status};
+
+use super::story::{Attempt, Breach, Duel, Story, voters};
+use super::{proposer_tone, value_tone};
+use crate::paxos::acceptor::Acceptor;
+use crate::paxos::proposer::{Phase, Proposer};
+use crate::paxos::protocol::{Message, Node};
+use crate::paxos::report::node_name;
+use crate::paxos::{Params, Paxos, Proposal, Slot, Value};
+
+/// Returns what a proposer is doing, and the color to say it in.
+pub(super) fn proposer_state(
+    params: &Params,
+    node: NodeId,
+    proposer: &Proposer,
+    status: Status,
+) -> (String, Tone) {
+    match (status, &proposer.phase) {
+        (Status::Crashed, _) => ("crashed".to_owned(), Tone::Red),
+        (Status::Paused, _) => ("paused".to_owned(), Tone::Gray),
+        (_, Phase::Waiting) if proposer.attempts == 0 => ("not started".to_owned(), Tone::Gray),
+        (_, Phase::Waiting) => ("backing off".to_owned(), Tone::Gray),
+        (_, Phase::GaveUp) => ("gave up".to_owned(), Tone::Gray),
+        (_, Phase::Done) => knowledge(params, &proposer.chosen),
+        (_, Phase::Preparing(_) | Phase::Proposing { .. }) => {
+            (format!("ballot {}", proposer.ballot), proposer_tone(node))
+        }
+    }
+}
+
+/// Returns what a proposer or a learner knows to be chosen, and the color to say it in.
+pub(super) fn knowledge(params: &Params, known: &BTreeMap<Slot, Value>) -> (String, Tone) {
+    match known.values().next() {
+        None => ("waiting".to_owned(), Tone::Gray),
+        Some(_) if params.slots > 1 => {
+            (format!("knows {} of {}", known.len(), params.slots), Tone::Gray)
+        }
+        Some(value) => (format!("learned {}", params.value_name(*value)), value_tone(*value)),
+    }
+}
+
+/// Returns an acceptor's promise and its vote, each in a long and a short form, newest first.
+pub(super) fn acceptor_state(acceptor: &Acceptor) -> Vec<[String; 2]> {
+    let promised = acceptor.promised;
+    let promise = [format!("promised ballot {promised}"), format!("promised {promised}")];
+
+    let Some(&Proposal { ballot, .. }) = acceptor.accepted.get(&1) else {
+        return vec![if promised > 0 {
+            promise
+        } else {
+            ["no vote yet", "no vote"].map(String::from)
+        }];
+    };
+    let vote = [format!("voted in ballot {ballot}"), format!("ballot {ballot}")];
+    if promised > ballot { vec![promise, vote] } else { vec![vote] }
+}
+
+/// Returns a message's label in a long and a short form, and its color.
+pub(super) fn message(params: &Params, message: &Message) -> ([String; 2], Tone) {
+    let ballot_tone = |ballot| proposer_tone(params.owner(ballot));
+    match message {
+        Message::Prepare(ballot) => {
+            ([format!("prepare ballot {ballot}"), "prepare".to_owned()], ballot_tone(*ballot))
+        }
+        Message::Promise(ballot, reported) => {
+            match reported.get(&1).filter(|_| params.slots == 1) {
+                Some(vote) => {
+                    let report = format!("had {}", params.value_name(vote.value));
+                    (
+                        [format!("{report} in ballot {}", vote.ballot), report],
+                        value_tone(vote.value),
+                    )
+                }
+                None => (["promise"; 2].map(String::from), ballot_tone(*ballot)),
+            }
+        }
+        Message::Accept(_, Proposal { value, .. }) => {
+            let name = params.value_name(*value);
+            ([format!("accept {name}"), name.to_owned()], value_tone(*value))
+        }
+        Message::Accepted(_, proposal) => {
+            (["accepted"; 2].map(String::from), value_tone(proposal.value))
+        }
+        Message::Nack(ballot, _) => {
+            ([format!("✗ ballot {ballot} rejected"), "✗ rejected".to_owned()], Tone::Red)
+        }
+    }
+}
+
+/// Explains the state of a single decision, in one line on a phone.
+pub(super) fn callout(world: &Cluster<Paxos>, story: &Story) -> Option<String> {
+    let params = world.protocol().params();
+    if story.choices.len() > 1 {
+        return story.breach.map(|breach| explain_breach(params, story.choices.len(), breach));
+    }
+    if let Some(text) = story.duel.and_then(|duel| explain_duel(params, story, duel)) {
+        return Some(text);
+    }
+    story.attempt.map(|attempt| explain_attempt(world, attempt))
+}
+
+fn explain_breach(params: &Params, value_count: usize, breach: Breach) -> String {
+    let name = |node| node_name(params, node);
+    let cause = match breach {
+        Breach::IgnoredReport(proposer, value) => {
+            format!("{} ignored the vote for {}", name(proposer), params.value_name(value))
+        }
+        Breach::BrokenPromise(acceptor) => format!("{} broke its promise", name(acceptor)),
+        Breach::LostState(acceptor) => format!("{} crashed and forgot its state", name(acceptor)),
+    };
+    format!("{value_count} values are chosen: {cause}.")
+}
+
+/// Says why a duel goes on or how it ended, unless it ended by luck.
+fn explain_duel(params: &Params, story: &Story, duel: Duel) -> Option<String> {
+    let Duel { rejected, promised, quitter } = duel;
+    let loser = node_name(params, params.owner(rejected));
+    let rival = node_name(params, params.owner(promised));
+
+    let has_rival_won = story.choices.iter().any(|choice| choice.proposal.ballot == promised);
+
+    match quitter {
+        _ if story.choices.is_empty() => {
+            Some(format!("{rival} outbid {loser} with ballot {promised}. Nothing is chosen."))
+        }
+        Some(quitter) => Some(format!(
+            "The duel took {} ballots, until {} gave up.",
+            story.ballot_count,
+            node_name(params, quitter)
+        )),
+        None if params.max_backoff.0 > 0 && has_rival_won => {
+            Some(format!("{loser} backed off, so {rival} had time to finish."))
+        }
+        None => None,
+    }
+}
+
+fn explain_attempt(world: &Cluster<Paxos>, attempt: Attempt) -> String {
+    let params = world.protocol().params();
+    let owner = params.owner(attempt.ballot);
+    let proposer = node_name(params, owner);
+    let majority = params.majority();
+    let total = params.acceptors;
+
+    let Some(value) = attempt.value else {
+        return match attempt.report {
+            Some(_) => "Each promise reports the acceptor’s last vote.".to_owned(),
+            None => format!("{proposer} needs promises from {majority} of {total} acceptors."),
+        };
+    };
+
+    let name = params.value_name(value);
+    let proposal = Proposal { ballot: attempt.ballot, value };
+    let votes = voters(world).get(&proposal).map_or(0, Vec::len);
+    match attempt.report {
+        Some(report) if report.value != value => {
+            format!("{proposer} ignores the reported vote for {}.", params.value_name(report.value))
+        }
+        Some(_) if value != Value::Proposer(owner) => {
+            format!("The newest vote reported is {name}, so {proposer} adopts it.")
+        }
+        _ if votes >= majority => format!("A majority accepted {name}, so it’s chosen."),
+        _ => format!("To be chosen, {name} needs {majority} votes. It has {votes}."),
+    }
+}
+
+/// Describes every node, and then the callout.
+pub(super) fn description(world: &Cluster<Paxos>, callout: Option<&str>) -> String {
+    let params = world.protocol().params();
+    let describe = |(node, state): (NodeId, &Node)| {
+        let name = node_name(params, node);
+        match state {
+            _ if world.status(node) == Status::Crashed => format!("{name} is down."),
+            Node::Acceptor(acceptor) => {
+                format!("Acceptor {name} {}.", describe_acceptor(params, acceptor))
+            }
+            Node::Proposer(proposer) if proposer.phase == Phase::GaveUp => {
+                format!("Proposer {name} gave up.")
+            }
+            Node::Proposer(proposer) if proposer.attempts == 0 => {
+                format!("Proposer {name} hasn’t started.")
+            }
+            Node::Proposer(proposer) if proposer.phase != Phase::Done => {
+                format!("Proposer {name} has reached ballot {}.", proposer.ballot)
+            }
+            Node::Proposer(proposer) => {
+                format!("Proposer {name} has learned {}.", list(params, proposer.chosen.values()))
+            }
+            Node::Learner(learner) => {
+                format!("Learner {name} has learned {}.", list(params, learner.learned.values()))
+            }
+        }
+    };
+
+    let sentences = (1..).zip(world.states()).map(describe).chain(callout.map(String::from));
+    sentences.collect::<Vec<_>>().join(" ")
+}
+
+fn describe_acceptor(params: &Params, acceptor: &Acceptor) -> String {
+    let values = list(params, acceptor.accepted.values().map(|proposal| &proposal.value));
+    match acceptor.promised {
+        0 => "has promised nothing".to_owned(),
+        ballot => format!("has promised ballot {ballot} and accepted {values}"),
+    }
+}
+
+fn list<'a>(params: &Params, values: impl Iterator<Item = &'a Value>) -> String {
+    let names: Vec<&str> = values.map(|value| params.value_name(*value)).collect();
+    if names.is_empty() { "nothing".to_owned() } else { names.join(", ") }
+}
