@@ -6,7 +6,7 @@ use hb_sim::{Draw, Drill};
 pub(super) const ALL: &[Drill] = &[
     Drill::new("who-leads", Metric::Leader.id())
         .question("Nodes p1 to p{n} ({n} in all) use the bully algorithm. {dead} down, and p{notices} detects that there is no leader. {later} Which node ends up as leader?")
-        .run("scenario=bully;nodes={n};first-detector={notices};do={crash}{restart};view=leader-timeline")
+        .run("scenario=bully;nodes={n};first-detector={notices};do={crash}{restart}")
         .draws(&[
             Draw::new(
                 &["n", "dead", "crash", "top"],
@@ -34,7 +34,7 @@ pub(super) const ALL: &[Drill] = &[
         .explanation("With the bully algorithm, the live node with the highest ID becomes leader, even if it just restarted."),
     Drill::new("after-a-cut", Metric::ActiveLeaders.id())
         .question("A cluster of {n} nodes has a leader and uses {way}. A partition leaves {here} on one side and {there} on the other. How many active leaders are there once things settle?")
-        .run("scenario=two-leaders;algorithm={set};nodes={n};leader-timeout=3s;do=0ms:partition:{side},20s:write:n1:10;view=leader-timeline")
+        .run("scenario=two-leaders;algorithm={set};nodes={n};leader-timeout=3s;do=0ms:partition:{side},20s:write:n1:10")
         .draws(&[
             Draw::new(
                 &["n", "here", "there", "side"],

@@ -125,7 +125,7 @@ fn single_self_declared_leader(world: &Cluster<Election>) -> Result<(), Violatio
     }
 }
 
-fn leader_eventually_elected(world: &Cluster<Election>) -> Result<(), Violation> {
+pub(super) fn leader_eventually_elected(world: &Cluster<Election>) -> Result<(), Violation> {
     let is_waiting = |role| matches!(role, Role::Candidate | Role::Waiting);
     let mut up = (1..).zip(world.members()).filter(|(_, member)| member.status == Status::Up);
     let Some((node, _)) = up.find(|(_, member)| is_waiting(member.state.role)) else {

@@ -17,6 +17,7 @@ pub mod params;
 mod protocol;
 pub mod report;
 mod ring;
+mod scene;
 mod stats;
 mod tasks;
 #[cfg(test)]

@@ -1,16 +1,14 @@
 //! Election results as metrics and text: who follows whom, and how the message count compares with
 //! theory.
 
-use std::sync::Arc;
-
 use super::Metric;
-use super::invariants::{active_leaders, follower_count, missing_write, self_declared_leaders};
+use super::invariants::{active_leaders, missing_write, self_declared_leaders};
 use super::narration::{Note, pluralize};
 use super::params::{Algorithm, Election};
 use super::protocol::{Node, Role};
 use super::stats::{self, MessageKind};
 use super::writes::WriteNote;
-use hb_sim::protocol::{Cluster, Event, Member, NodeId, Protocol as _, Status};
+use hb_sim::protocol::{Cluster, Event, NodeId, Protocol as _, Status};
 use hb_sim::{Entry, History, Micros};
 
 /// Counts of election messages at send time, including those sent to crashed nodes. Excludes
@@ -118,42 +116,6 @@ pub(super) fn state(protocol: &Election, node: &Node) -> String {
     let parts = [epoch, role, value].into_iter();
     let parts: Vec<String> = parts.filter(|part| !part.is_empty()).collect();
     parts.join(", ")
-}
-
-/// A row in the table of node roles.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct RoleRow {
-    /// The node's name.
-    pub name: String,
-    /// The node's role or status, such as `leader`, `follows p5`, or `down`.
-    pub role: String,
-    /// The node's epoch, with majority voting.
-    pub epoch: Option<u32>,
-    /// For a leader, how many nodes accept it, such as `3 of 5`.
-    pub followers: Option<String>,
-}
-
-/// Returns one table row per node.
-pub fn role_rows(world: &Cluster<Election>) -> Vec<RoleRow> {
-    let protocol = world.protocol();
-    let leaders: Vec<NodeId> = self_declared_leaders(world).map(|(node, _)| node).collect();
-    let to_row = |(node, member): (NodeId, &Arc<Member<Election>>)| RoleRow {
-        name: protocol.name(node),
-        role: match (member.status, member.state.role) {
-            (Status::Crashed, _) => "down".to_owned(),
-            (Status::Paused, _) => "paused".to_owned(),
-            (_, Role::Leader) => "leader".to_owned(),
-            (_, Role::Follower(leader)) => format!("follows {}", protocol.name(leader)),
-            (_, Role::Candidate) => "candidate".to_owned(),
-            (_, Role::Waiting) => "waiting for a leader".to_owned(),
-        },
-        epoch: (protocol.algorithm == Algorithm::Majority).then_some(member.state.epoch),
-        followers: leaders.contains(&node).then(|| {
-            let followers = follower_count(world, (node, &member.state));
-            format!("{followers} of {}", protocol.node_count())
-        }),
-    };
-    (1..).zip(world.members()).map(to_row).collect()
 }
 
 /// Summarizes the outcome in one or two sentences.

@@ -5,8 +5,8 @@ use super::invariants::{active_leaders, self_declared_leaders};
 use super::narration::{Note, format_duration};
 use super::params::Election;
 use super::writes::WriteNote;
-use hb_sim::protocol::{Cluster, NodeId, Protocol as _, Status};
-use hb_sim::{History, Micros};
+use hb_sim::protocol::{Cluster, Event, NodeId, Protocol as _, Status};
+use hb_sim::{Entry, History, Micros};
 
 /// Shorter intervals are dropped, such as that of a leader that crashes at the very start of a run.
 const MIN_DURATION: Micros = Micros(100);
@@ -63,7 +63,7 @@ pub struct AcceptedWrite {
     pub at: Micros,
     /// The new value of `x`.
     pub value: i64,
-    /// Whether it was ever acknowledged to the client.
+    /// Whether it has been acknowledged to the client.
     pub is_acked: bool,
 }
 
@@ -106,7 +106,7 @@ impl LeaderTimeline {
         Self {
             names: (1..=protocol.node_count()).map(|node| protocol.name(node)).collect(),
             intervals,
-            writes: accepted_writes(history),
+            writes: accepted_writes(history.entries()),
         }
     }
 
@@ -154,9 +154,10 @@ fn current_states(world: &Cluster<Election>) -> Vec<(NodeId, IntervalKind)> {
     unavailable.chain(leaders).chain(partition).chain(split_brain).collect()
 }
 
-fn accepted_writes(history: &History<Cluster<Election>>) -> Vec<AcceptedWrite> {
+/// Returns the writes that leaders accepted in `entries`, oldest first.
+pub(super) fn accepted_writes(entries: &[Entry<Event<Election>>]) -> Vec<AcceptedWrite> {
     let mut writes: Vec<AcceptedWrite> = Vec::new();
-    for entry in history.entries() {
+    for entry in entries {
         let node = entry.event.node;
         let (value, is_acked) = match entry.event.note {
             Some(Note::Write(WriteNote::AckedLocally(value))) => (value, true),

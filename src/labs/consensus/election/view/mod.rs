@@ -1,18 +1,13 @@
-//! Visualizations for the `election` lab: the leader timeline, message counts, the cluster diagram,
-//! and node roles.
+//! Visualizations for the `election` lab: its scene, the leader timeline, and message counts.
 
 mod messages;
 mod timeline;
 
 use leptos::prelude::*;
 
-use crate::election::Election;
-use crate::election::report::{self, RoleRow};
-use hb_components::diagrams::cluster;
-use hb_components::layout::shell::Shell;
+use crate::election::{Election, scene};
+use hb_components::diagrams::{self, cluster};
 use hb_components::player::playback::Player;
-use hb_components::player::snapshot::current_snapshot;
-use hb_components::widgets::data_table::DataTable;
 use hb_components::widgets::visualizations::Visualization;
 use hb_sim::protocol::Cluster;
 use messages::Messages;
@@ -25,6 +20,7 @@ type Run = Player<Cluster<Election>>;
 #[must_use]
 pub fn view(run: &str, caption: AnyView) -> AnyView {
     let player = Run::open(run);
+    let scene = diagrams::scene::visualization(player, "Leaders", scene::draw, scene::stats);
     let timeline = Visualization::new("leader-timeline", "Leader timeline", move || {
         view! { <TimelineFigure player /> }.into_any()
     })
@@ -33,40 +29,5 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
         view! { <Messages player /> }.into_any()
     })
     .with_companion("nodes");
-    let leaders = Visualization::new("roles", "Node roles", move || {
-        view! {
-            <section class="panel">
-                <RoleTable player />
-            </section>
-        }
-        .into_any()
-    })
-    .with_companion("nodes");
-    let shared = cluster::default_visualizations(player);
-    let visualizations = [timeline, messages].into_iter().chain(shared).chain([leaders]).collect();
-    view! { <Shell playback=player.playback caption visualizations /> }.into_any()
-}
-
-/// A table of each node's role and leader.
-#[component]
-fn RoleTable(player: Run) -> impl IntoView {
-    let snapshot = current_snapshot(player);
-    let rows = Memo::new(move |_| snapshot.with(|snapshot| report::role_rows(&snapshot.world)));
-    view! {
-        <DataTable label="Node roles" columns=&["Node", "Role", "Epoch", "Followers"]>
-            {move || rows.with(|rows| rows.iter().map(row).collect_view())}
-        </DataTable>
-    }
-}
-
-fn row(node: &RoleRow) -> impl IntoView + use<> {
-    let epoch = node.epoch.map(|epoch| epoch.to_string());
-    view! {
-        <tr>
-            <th scope="row">{node.name.clone()}</th>
-            <td>{node.role.clone()}</td>
-            <td>{epoch.unwrap_or_else(|| "–".to_owned())}</td>
-            <td>{node.followers.clone().unwrap_or_default()}</td>
-        </tr>
-    }
+    cluster::view_with(player, caption, [scene, timeline, messages])
 }

@@ -1,0 +1,251 @@
+//! The lab's scene: each leader over its followers, with any partition between them.
+
+mod layout;
+mod links;
+mod moment;
+#[cfg(test)]
+mod tests;
+mod wording;
+
+use hb_diagram::scene::{
+    self, Actor, Align, Callout, Canvas, Icon, Label, Link, Pill, Point, Route, Scene, Sign, Stat,
+    Symbol, Target, Tone,
+};
+use hb_sim::protocol::{Cluster, Member, NodeId, Protocol as _, Status};
+use hb_sim::{History, Micros};
+
+use self::layout::{Layout, Place, Tier};
+use self::moment::Moment;
+use super::Election;
+use super::protocol::{Role, Timer};
+use super::timeline::AcceptedWrite;
+
+/// Draws the nodes, their leaders, and the clients' latest writes as of `at`.
+pub fn draw(history: &History<Cluster<Election>>, at: Micros, canvas: Canvas) -> Scene {
+    let moment = Moment::read(history, at);
+    let has_clients = history.last().states().any(|node| node.value != 0);
+    let layout = Layout::new(canvas, &moment, has_clients);
+    let callout = wording::callout(&moment);
+
+    let mut scene = Scene::new(canvas, wording::description(&moment, &callout));
+    scene.add("callout", Callout::new(&callout, layout.callout(), canvas.bounds().width()));
+    let mut painter = Painter { scene, layout: &layout, moment: &moment };
+
+    // Text is added after all the icons, because a large cluster has room for only some of it.
+    let placed = |(node, member)| Some((node, member, layout.place(node)?));
+    let nodes: Vec<_> = moment.members().filter_map(placed).collect();
+    for &(node, member, place) in &nodes {
+        painter.node(node, member, place);
+    }
+    painter.clients();
+    for &(node, member, place) in &nodes {
+        painter.name(node, member, place);
+    }
+    for &(node, member, place) in &nodes {
+        painter.state(node, member, place);
+    }
+
+    painter.partition();
+    painter.links();
+    painter.flights();
+    painter.scene
+}
+
+/// Returns how many nodes lead as of `at`, and how many writes they have acknowledged.
+pub fn stats(history: &History<Cluster<Election>>, at: Micros) -> Vec<Stat> {
+    let moment = Moment::read(history, at);
+    let saved = moment.writes.iter().filter(|write| write.is_acked).count();
+    let tone = if moment.active.len() == 1 { Tone::Ink } else { Tone::Red };
+
+    vec![
+        Stat::new("Think they lead", moment.leaders.len().to_string(), Tone::Ink),
+        Stat::new("Can save writes", moment.active.len().to_string(), tone),
+        Stat::new("Writes saved", saved.to_string(), Tone::Ink),
+    ]
+}
+
+/// Adds the parts of one moment to a scene.
+struct Painter<'a> {
+    scene: Scene,
+    layout: &'a Layout,
+    moment: &'a Moment,
+}
+
+impl Painter<'_> {
+    /// Returns the color of a leader and its followers: blue for the first, and purple after that.
+    fn leader_tone(&self, leader: NodeId) -> Tone {
+        if self.moment.protocol().initial_leader == Some(leader) {
+            Tone::Blue
+        } else {
+            Tone::Purple
+        }
+    }
+
+    fn tone(&self, node: NodeId, member: &Member<Election>) -> Tone {
+        match member.state.role {
+            _ if self.moment.holds_office(node, member) => self.leader_tone(node),
+            Role::Follower(leader) => self.leader_tone(leader),
+            _ => Tone::Gray,
+        }
+    }
+
+    fn node(&mut self, node: NodeId, member: &Member<Election>, place: Place) {
+        const TARGET_MARGIN: f64 = 5.0;
+
+        let name = self.moment.protocol().name(node);
+        let actor = Actor::new(Icon::Server, place.icon, self.tone(node, member));
+        self.scene.add(&name, actor.fault(member.status.fault()));
+
+        if member.state.role == Role::Leader {
+            let size = 0.5 * place.icon.width();
+            // The top of the ring has its text above it.
+            let has_text_above = place.line(1).y < place.icon.top;
+            let center = if has_text_above {
+                place.icon.below(0.6 * size)
+            } else {
+                place.icon.above(0.5 * size)
+            };
+            let crown = Symbol { sign: Sign::Crown, center, size, tone: Tone::Gold };
+            self.scene.add(format!("{name}/crown"), crown);
+        }
+
+        let action = format!("Select {name}");
+        let target = Target { node, action, bounds: place.icon.expanded(TARGET_MARGIN) };
+        self.scene.add(format!("{name}/target"), target);
+    }
+
+    /// Adds the first of `labels` that fits under a node, or beside it on the ring.
+    fn label(&mut self, key: String, place: Place, labels: impl IntoIterator<Item = Label>) {
+        let aligned = labels.into_iter().map(|label| label.align(place.align));
+        let fitting = aligned.filter(|label| label.bounds().width() <= place.text_width);
+        self.scene.add_first_that_fits(key, fitting);
+    }
+
+    fn name(&mut self, node: NodeId, member: &Member<Election>, place: Place) {
+        let names = wording::names(self.moment, node, member);
+        let labels = names.into_iter().map(|text| Label::new(text, place.line(0), Tone::Ink));
+        self.label(format!("{}/name", self.moment.protocol().name(node)), place, labels);
+    }
+
+    /// Shows a node's copy of x and its state. Only a leader has room for both.
+    fn state(&mut self, node: NodeId, member: &Member<Election>, place: Place) {
+        let name = self.moment.protocol().name(node);
+        if self.timer(&name, node, member, place) {
+            return;
+        }
+
+        let has_value = member.state.value != 0 && member.status == Status::Up;
+        let shows_value = has_value && self.value(&name, member.state.value, place);
+        if shows_value && place.tier != Tier::Top {
+            return;
+        }
+
+        let (text, tone) = wording::state(self.moment, node, member);
+        let label = match tone {
+            Tone::Gray => Label::note(text, place.line(1)),
+            _ => Label::new(text, place.line(1), tone),
+        };
+        self.label(format!("{name}/state"), place, [label]);
+    }
+
+    /// Shows a copy of x in the color of the leader that wrote it. Returns whether it had room.
+    fn value(&mut self, name: &str, value: i64, place: Place) -> bool {
+        const GAP: f64 = 5.0;
+
+        let write = self.moment.writes.iter().rfind(|write| write.value == value);
+        let tone = write.map_or(Tone::Gray, |write| self.leader_tone(write.node));
+        let pill = |anchor, align| Pill::new(format!("x = {value}"), anchor, tone).align(align);
+
+        // A leader's client comes from the outside, so its value goes on the inside. On a phone,
+        // a partition takes that space.
+        let is_cramped = self.layout.canvas == Canvas::Narrow && self.layout.divide.is_some();
+        let pill = match place.tier {
+            Tier::Top if is_cramped => return false,
+            Tier::Top if self.is_on_left(place) => {
+                pill(place.icon.right_center().offset(GAP, 0.0), Align::Start)
+            }
+            Tier::Top => pill(place.icon.left_center().offset(-GAP, 0.0), Align::End),
+            Tier::Bottom | Tier::Ring => pill(place.line(1), place.align),
+        };
+        self.scene.add_first_that_fits(format!("{name}/value"), [pill])
+    }
+
+    /// Shows how much longer a follower will wait for a silent leader. Returns whether it does.
+    fn timer(&mut self, name: &str, node: NodeId, member: &Member<Election>, place: Place) -> bool {
+        const RADIUS: f64 = 6.5;
+
+        let Role::Follower(leader) = member.state.role else { return false };
+        let left = self.moment.time_left(member, |timer| timer == Timer::LeaderTimeout);
+        let Some((left, timeout)) = left.zip(self.moment.protocol().leader_timeout) else {
+            return false;
+        };
+        if self.moment.hears(node, leader) || place.tier == Tier::Ring {
+            return false;
+        }
+
+        let center = place.line(1).offset(-17.0, 1.0);
+        let remaining = left.progress(Micros::ZERO, timeout);
+        let timer = scene::Timer { center, radius: RADIUS, remaining, tone: Tone::Ink };
+        let label = Label::note(wording::countdown(left), center.offset(RADIUS + 4.0, 0.0));
+        self.scene.add_first_that_fits(format!("{name}/timer"), [timer])
+            && self
+                .scene
+                .add_first_that_fits(format!("{name}/countdown"), [label.align(Align::Start)])
+    }
+
+    fn is_on_left(&self, place: Place) -> bool {
+        // A node in the very middle counts as being on the right, whatever the rounding.
+        let middle = self.layout.canvas.bounds().center().x - 1.0;
+        place.icon.center().x < self.layout.divide.unwrap_or(middle)
+    }
+
+    /// Draws a client for the latest write, and one for the latest write to any other node.
+    fn clients(&mut self) {
+        let writes = &self.moment.writes;
+        let Some(latest) = writes.last() else { return };
+        let earlier = writes.iter().rfind(|write| write.node != latest.node);
+
+        let placed = |write: &AcceptedWrite| Some((*write, self.layout.place(write.node)?));
+        let mut clients: Vec<_> = [latest].into_iter().chain(earlier).filter_map(placed).collect();
+        clients.sort_by(|(_, one), (_, other)| one.icon.left.total_cmp(&other.icon.left));
+
+        let is_alone = clients.len() == 1;
+        for (index, (write, place)) in clients.into_iter().enumerate() {
+            let is_left = if is_alone { self.is_on_left(place) } else { index == 0 };
+            self.client(write, place, is_left);
+        }
+    }
+
+    fn client(&mut self, write: AcceptedWrite, target: Place, is_left: bool) {
+        const GAP: f64 = 4.0;
+
+        let key = format!("client/{}", write.node);
+        let bounds = self.layout.client(is_left);
+        let tone = self.leader_tone(write.node);
+        self.scene.add(&key, Actor::new(Icon::Person, bounds, tone));
+
+        let (text, result_tone) = wording::write_result(self.moment, write);
+        let (anchor, align) = if is_left {
+            (bounds.right_center().offset(GAP, 0.0), Align::Start)
+        } else {
+            (bounds.left_center().offset(-GAP, 0.0), Align::End)
+        };
+        let pill = Pill::new(text, anchor, result_tone).align(align);
+        let pill = if result_tone == Tone::Red { pill.filled() } else { pill };
+        self.scene.add_first_that_fits(format!("{key}/result"), [pill]);
+
+        let start = bounds.below(GAP);
+        let reach = target.icon.expanded(GAP);
+        let route = match target.tier {
+            Tier::Top => {
+                let end = if is_left { reach.left_center() } else { reach.right_center() };
+                let corner = Point::new(start.x, end.y);
+                Route([start, start.toward(corner, 0.8), end.toward(corner, 0.8), end])
+            }
+            Tier::Bottom => Route::vertical(start, reach.top_center().offset(-10.0, 0.0)),
+            // A line would cross the ring. The client has the color of its leader instead.
+            Tier::Ring => return,
+        };
+        self.scene.add(format!("{key}/link"), Link::arrow(route, tone));
+    }
+}

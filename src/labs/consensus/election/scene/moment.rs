@@ -1,0 +1,109 @@
+//! What is true at one moment of a run: who leads, who can hear whom, and what became of the writes.
+
+use hb_sim::protocol::{Cluster, Member, NodeId, Status};
+use hb_sim::{History, Micros};
+
+use crate::election::Election;
+use crate::election::invariants::{active_leaders, missing_write, self_declared_leaders};
+use crate::election::lease::LeaseNote;
+use crate::election::narration::Note;
+use crate::election::protocol::{Role, Timer};
+use crate::election::timeline::{AcceptedWrite, accepted_writes};
+
+/// The state of a run at one time.
+#[derive(Debug)]
+pub(super) struct Moment {
+    pub at: Micros,
+    pub world: Cluster<Election>,
+    /// The running nodes that think they lead.
+    pub leaders: Vec<NodeId>,
+    /// The leaders that can complete writes.
+    pub active: Vec<NodeId>,
+    /// The writes that leaders have accepted, oldest first.
+    pub writes: Vec<AcceptedWrite>,
+    /// Whether any node has become leader or stepped down.
+    pub has_changed_leader: bool,
+    /// The last leader that stepped down because its lease expired.
+    pub expired_leader: Option<NodeId>,
+}
+
+impl Moment {
+    pub fn read(history: &History<Cluster<Election>>, at: Micros) -> Self {
+        let at = at.min(history.end());
+        let world = history.world_at(at);
+        let past = history.entries().get(..history.count_until(at)).unwrap_or_default();
+        let last_change = |is_wanted: fn(Note) -> bool| {
+            past.iter().rfind(|entry| entry.event.note.is_some_and(is_wanted))
+        };
+
+        Self {
+            at,
+            leaders: self_declared_leaders(&world).map(|(node, _)| node).collect(),
+            active: active_leaders(&world),
+            writes: accepted_writes(past),
+            has_changed_leader: last_change(|note| note.is_leadership_change()).is_some(),
+            expired_leader: last_change(|note| note == Note::Lease(LeaseNote::Expired))
+                .map(|entry| entry.event.node),
+            world,
+        }
+    }
+
+    pub fn protocol(&self) -> &Election {
+        self.world.protocol()
+    }
+
+    pub fn members(&self) -> impl Iterator<Item = (NodeId, &Member<Election>)> {
+        (1..).zip(self.world.members().iter().map(AsRef::as_ref))
+    }
+
+    /// Iterates over the running followers, each with its leader.
+    pub fn followers(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
+        self.members().filter_map(|(node, member)| match (member.status, member.state.role) {
+            (Status::Up, Role::Follower(leader)) => Some((node, leader)),
+            _ => None,
+        })
+    }
+
+    /// Returns whether a node leads, or has crashed without its followers noticing.
+    pub fn holds_office(&self, node: NodeId, member: &Member<Election>) -> bool {
+        match member.status {
+            Status::Crashed => self.followers().any(|(_, leader)| leader == node),
+            Status::Up | Status::Paused => member.state.role == Role::Leader,
+        }
+    }
+
+    /// Returns whether `leader` is running, still leads, and can reach `follower`.
+    pub fn hears(&self, follower: NodeId, leader: NodeId) -> bool {
+        self.leaders.contains(&leader) && self.world.network().can_reach(leader, follower)
+    }
+
+    /// Returns the nodes on each side of a partition, or all nodes as one side. The first side has
+    /// node 1 and its neighbors.
+    pub fn sides(&self) -> Vec<Vec<NodeId>> {
+        let network = self.world.network();
+        let are_linked =
+            |one, other| network.can_reach(one, other) || network.can_reach(other, one);
+        let nodes = 1..=self.protocol().node_count();
+        let (near, far): (Vec<NodeId>, Vec<NodeId>) =
+            nodes.clone().partition(|node| *node == 1 || are_linked(1, *node));
+
+        let is_bridged = near.iter().any(|one| far.iter().any(|other| are_linked(*one, *other)));
+        if far.is_empty() || is_bridged { vec![nodes.collect()] } else { vec![near, far] }
+    }
+
+    /// Returns the writer and the value of an acknowledged write that the only active leader lacks.
+    pub fn lost_write(&self) -> Option<(NodeId, i64)> {
+        let [leader] = self.active[..] else { return None };
+        missing_write(&self.world, leader)
+    }
+
+    /// Returns how long it is until the first of a node's wanted timers expires.
+    pub fn time_left(
+        &self,
+        member: &Member<Election>,
+        is_wanted: fn(Timer) -> bool,
+    ) -> Option<Micros> {
+        let timers = member.timers.iter().filter(|(timer, _)| is_wanted(*timer));
+        timers.map(|(_, deadline)| deadline.minus(self.at)).min()
+    }
+}

@@ -1,0 +1,63 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::assert_scene_fits_at_samples;
+
+use super::*;
+use crate::election::LAB;
+
+hb_test_support::lab_helpers!(Cluster<Election>);
+
+fn text(link: &str, key: &str) -> Option<String> {
+    draw(&simulate(link), parse_run(link).cursor, Canvas::Narrow).text_of(key)
+}
+
+#[test]
+fn every_scenario_fits() {
+    for scenario in LAB.scenarios {
+        assert_scene_fits_at_samples(&parse_run(&format!("scenario={}", scenario.id)), draw);
+    }
+}
+
+#[test]
+fn extreme_settings_fit() {
+    for algorithm in ["bully", "ring", "majority;quorum=own"] {
+        for cluster in [
+            "nodes=1;do=1s:write:n1:99",
+            "nodes=16;do=0ms:partition:n16,4s:write:n16:99,5s:write:n15:98",
+        ] {
+            assert_scene_fits_at_samples(
+                &parse_run(&format!("algorithm={algorithm};{cluster}")),
+                draw,
+            );
+        }
+    }
+}
+
+#[test]
+fn two_active_leaders_are_both_marked() {
+    let link = "scenario=partition";
+    assert_eq!(text(link, "p3/state").unwrap(), "✗ one of 2 leaders");
+    assert_eq!(text(link, "p5/state").unwrap(), "✗ one of 2 leaders");
+}
+
+#[test]
+fn a_leader_in_the_minority_saves_nothing() {
+    let link = "scenario=split-brain;at=8s";
+    assert_eq!(text(link, "n1/state").unwrap(), "only 2 of 5 nodes");
+    assert_eq!(text(link, "client/1/result").unwrap(), "x = 10 not saved");
+    assert_eq!(text(link, "client/3/result").unwrap(), "✓ x = 20 saved");
+}
+
+#[test]
+fn a_write_is_lost_only_once_its_leader_steps_down() {
+    let result = |at| text(&format!("scenario=split-brain;quorum=own;at={at}"), "client/1/result");
+    assert_eq!(result("8s").unwrap(), "✓ x = 10 saved");
+    assert_eq!(result("end").unwrap(), "✗ x = 10 lost");
+}
+
+#[test]
+fn only_followers_that_miss_heartbeats_count_down() {
+    let link = "scenario=split-brain;at=2s";
+    assert_eq!(text(link, "n2/countdown"), None);
+    assert!(text(link, "n3/countdown").is_some());
+}
