@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use hb_sim::choices;
 use serde::Serialize;
 
 use super::params::Params;
@@ -16,28 +17,16 @@ const INITIAL_VERSION: u32 = 7;
 /// One value per account, in the order of [`WritePolicy::ALL`].
 pub type PerAccount<T> = [T; 3];
 
-/// How an account validates writes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-pub enum WritePolicy {
-    /// Accepts every write.
-    Unfenced,
-    /// Rejects a token older than the newest one seen.
-    Fenced,
-    /// Rejects a write if the version has changed since the writer's read.
-    Versioned,
-}
-
-impl WritePolicy {
-    /// All policies.
-    pub const ALL: PerAccount<Self> = [Self::Unfenced, Self::Fenced, Self::Versioned];
-
-    /// Returns the account's display name, such as `unfenced`.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Unfenced => "unfenced",
-            Self::Fenced => "fenced",
-            Self::Versioned => "versioned",
-        }
+choices! {
+    /// How an account validates writes.
+    #[derive(PartialOrd, Ord, Hash, Serialize)]
+    pub enum WritePolicy {
+        /// Accepts every write.
+        Unfenced = ("unfenced", "unfenced"),
+        /// Rejects a token older than the newest one seen.
+        Fenced = ("fenced", "fenced"),
+        /// Rejects a write if the version has changed since the writer’s read.
+        Versioned = ("versioned", "versioned"),
     }
 }
 

@@ -11,9 +11,9 @@ pub static LAB: Lab = Lab {
     parameters: params::PARAMETERS,
     forced_value: params::forced_value,
     slowdown: 1,
-    key_parameters: &[params::PAUSE.id(), params::TTL.id()],
+    key_parameters: &[params::PAUSE.id(), params::TTL.id(), params::ACCOUNT.id()],
     inline_overrides: &[
-        // Matches the extent of the timeline in the default run.
+        // A longer pause changes nothing with the default TTL.
         ParameterOverride::new(params::PAUSE, "c1 pause", (0, 18_000_000)),
     ],
     scenarios: SCENARIOS,
@@ -89,16 +89,16 @@ const REFERENCES: &[Reference] = &[
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("paused-holder", "Paused lock holder")
         .run("delay=1ms;jitter=0%")
-        .prompt("The lock’s TTL is 10 s, and c1 pauses for 14 s. Two accounts reject its late write, so it retries. Try a shorter pause, then a longer one."),
+        .prompt("The lock’s TTL is 10 s, and c1 pauses for 14 s. Its late write erases c2’s deposit. Try a shorter pause, then show the fenced account."),
     // In an undisturbed run, c1's write is the fifth message.
     Scenario::new("delayed-write", "Delayed write")
         .run("delay=1ms;jitter=0%;pause=0ms;check-expiry=on;do=204500us:delay:m5:14s")
-        .prompt("c1 checks its clock, sees 9.8 s left, and writes, but the network delays the write by 14 s. See which accounts catch it when it arrives."),
+        .prompt("c1 checks its clock, sees 9.8 s left, and writes, but the network delays the write by 14 s. Show each account to see which ones catch it."),
     Scenario::new("write-only-fencing", "Fencing only on writes")
-        .run("delay=1ms;jitter=0%;pause=0ms;c2-step=300ms;fence-on-read=off;do=204500us:delay:m5:10800ms")
+        .run("delay=1ms;jitter=0%;pause=0ms;c2-step=300ms;fence-on-read=off;account=fenced;do=204500us:delay:m5:10800ms")
         .prompt("The fenced account checks the token on every write but still loses c1’s €20. Turn on “Raise fence on read” to fix it."),
     Scenario::new("unordered-tokens", "Unordered tokens")
-        .run("delay=1ms;jitter=0%;pause=11900ms;pause-point=read;c2-step=800ms;tokens=unique")
+        .run("delay=1ms;jitter=0%;pause=11900ms;pause-point=read;c2-step=800ms;tokens=unique;account=fenced")
         .prompt("Tokens are unique but unordered. The fenced account loses no money, but compare whose write it rejects with whose lock expired. Then switch to increasing numbers."),
     // Redis instances A to E are n4 to n8.
     Scenario::new("redlock-clock", "Redlock with a clock jump")

@@ -5,7 +5,7 @@ use hb_sim::{Draw, Drill};
 
 pub(super) const ALL: &[Drill] = &[Drill::new("what-is-left", "{account}")
     .question("An account holds €100 and {rule}. c1 acquires a lock with a TTL of {ttl} s, reads the balance, pauses for {pause} s, and writes it back plus €20. c2 adds €30 as soon as it can get the lock. A rejected client starts over. What is the final balance?")
-    .run("scenario=paused-holder;ttl={ttl}s;pause={pause}s;view=late-write")
+    .run("scenario=paused-holder;ttl={ttl}s;pause={pause}s;account={account}")
     .draws(&[
         Draw::new(
             &["ttl", "pause", "lock"],

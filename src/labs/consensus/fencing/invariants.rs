@@ -68,7 +68,7 @@ fn no_late_writes(world: &Cluster<Fencing>, policy: WritePolicy) -> Result<(), V
         None => Ok(()),
         Some((token, newest)) => violated(format!(
             "the {} account accepted a write with token {token} after the holder of token {newest} had accessed it",
-            policy.name()
+            policy.label()
         )),
     }
 }
@@ -80,7 +80,7 @@ fn no_lost_money(world: &Cluster<Fencing>, policy: WritePolicy) -> Result<(), Vi
         None => Ok(()),
         Some(account) => violated(format!(
             "the {} account holds €{}, but with every accepted deposit it should hold €{}",
-            policy.name(),
+            policy.label(),
             account.balance,
             account.expected_balance()
         )),

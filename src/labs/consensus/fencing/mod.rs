@@ -16,6 +16,7 @@ mod narration;
 mod params;
 mod protocol;
 mod report;
+mod scene;
 mod summary;
 mod tasks;
 #[cfg(test)]
@@ -23,7 +24,6 @@ mod tests;
 #[cfg(feature = "views")]
 pub mod view;
 
-use account::{WritePolicy, WriteResult};
 use client::Client;
 pub use declaration::LAB;
 use declaration::Metric;

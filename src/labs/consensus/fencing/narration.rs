@@ -265,7 +265,7 @@ impl Fencing {
         }
         let clauses = WritePolicy::ALL.into_iter().zip(results).filter_map(|(policy, result)| {
             let result = (*result)?;
-            Some(format!("the {} account {}", policy.name(), self.describe_result(token, result)))
+            Some(format!("the {} account {}", policy.label(), self.describe_result(token, result)))
         });
         clauses.collect::<Vec<_>>().join("; ")
     }
@@ -329,7 +329,7 @@ fn describe_pending(pending: &PerAccount<bool>) -> String {
         .into_iter()
         .zip(pending)
         .filter(|(_, pending)| **pending)
-        .map(|(policy, _)| policy.name())
+        .map(|(policy, _)| policy.label())
         .collect();
     match rejected[..] {
         [] => "reports success to its user".to_owned(),

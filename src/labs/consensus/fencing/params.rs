@@ -1,5 +1,6 @@
 //! The lab's typed parameters.
 
+use super::account::WritePolicy;
 use hb_sim::protocol::network;
 use hb_sim::{Config, ForcedValue, Micros, ParamValue, Parameter, choices, parameters};
 
@@ -26,6 +27,8 @@ pub struct Params {
     pub unordered_tokens: bool,
     /// Whether the fenced account records a token on reads.
     pub(super) raise_on_read: bool,
+    /// The account that the scene shows. It doesn't affect the run.
+    pub(super) shown_account: WritePolicy,
 }
 
 impl Params {
@@ -44,6 +47,7 @@ impl Params {
             // Redlock has only unordered tokens.
             unordered_tokens: redlock || config.get(TOKENS) == TokenKind::Unique,
             raise_on_read: config.get(FENCE_ON_READ),
+            shown_account: config.get(ACCOUNT),
         }
     }
 
@@ -96,6 +100,8 @@ parameters! {
         .group("Accounts");
     FENCE_ON_READ: bool = Parameter::switch("fence-on-read", "Raise fence on read", true)
         .help("When on, the fenced account records a token on reads as well as writes.");
+    ACCOUNT: WritePolicy = Parameter::choice("account", "Account to show", WritePolicy::Unfenced.as_default())
+        .help("All three accounts receive the same writes. The picture follows this one.");
     DELAY: Micros = network::DELAY;
     JITTER: i64 = network::JITTER;
     LOSS: i64 = network::LOSS;

@@ -130,7 +130,7 @@ pub(super) fn outcome(world: &Cluster<Fencing>) -> Option<String> {
         .filter(|account| account.expected_balance() != account.balance)
         .map(|account| {
             let lost = account.expected_balance().saturating_sub(account.balance);
-            format!("€{lost} from the {} account", account.policy.name())
+            format!("€{lost} from the {} account", account.policy.label())
         })
         .collect();
     let in_flight_write = world.in_flight().find_map(|(_, envelope)| match envelope.message {

@@ -1,8 +1,9 @@
 //! Tests the outcomes of the lab's scenarios.
 
+use super::account::WriteResult;
 use super::params::TokenKind;
-use super::summary::{lock_intervals, summarize, write_records};
-use super::{C1, C2, Fencing, LAB, WriteResult};
+use super::summary::{lock_intervals, write_records};
+use super::{C1, C2, Fencing, LAB};
 use super::{params, report};
 use hb_sim::protocol::Cluster;
 use hb_sim::{History, Micros};
@@ -57,9 +58,6 @@ fn late_duplicate_harms_only_unfenced_account() {
     let run = "scenario=paused-holder;pause=0ms;do=204500us:duplicate:m5,204600us:delay:m6:2s";
     assert_eq!(balances(run), [120, 150, 150]);
     assert_eq!(violations(run), ["trusting-late", "trusting-lost"]);
-    let overview = summarize(&simulate(run), Micros::END);
-    let lines = overview.accounts.iter().map(|account| account.write_log.len());
-    assert_eq!(lines.collect::<Vec<_>>(), [3, 2, 2]);
 }
 
 #[test]

@@ -1,0 +1,79 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::{assert_scene_fits, assert_scene_fits_at_samples};
+
+use super::*;
+use crate::fencing::LAB;
+
+hb_test_support::lab_helpers!(Cluster<Fencing>);
+
+/// Returns the text of a part at the link's cursor, on a phone.
+fn text(link: &str, key: &str) -> Option<String> {
+    draw(&simulate(link), parse_run(link).cursor, Canvas::Narrow).text_of(key)
+}
+
+#[test]
+fn every_scenario_fits() {
+    for scenario in LAB.scenarios {
+        assert_scene_fits(&parse_run(&format!("scenario={}", scenario.id)), draw);
+    }
+}
+
+#[test]
+fn every_account_fits() {
+    for scenario in ["paused-holder", "redlock-clock"] {
+        for account in [WritePolicy::Fenced, WritePolicy::Versioned] {
+            let link = format!("scenario={scenario};account={}", account.id());
+            assert_scene_fits(&parse_run(&link), draw);
+        }
+    }
+}
+
+#[test]
+fn extreme_settings_fit() {
+    for settings in [
+        "ttl=100ms;pause=30s;c2-start=0ms;c2-step=10ms",
+        "ttl=30s;pause=0ms;c2-start=20s;c2-step=5s",
+        "lock=redlock;ttl=100ms;c2-step=5s",
+        "loss=30pct;duplicates=30pct;pause-point=read",
+    ] {
+        assert_scene_fits_at_samples(&parse_run(&format!("{settings};account=fenced")), draw);
+    }
+}
+
+#[test]
+fn a_late_write_erases_a_deposit_in_the_unfenced_account() {
+    let text = |key| text("scenario=paused-holder;at=end", key);
+    assert_eq!(text("c1/lock").unwrap(), "lock expired");
+    assert_eq!(text("c2/first/verdict").unwrap(), "overwritten");
+    assert_eq!(text("account/result").unwrap(), "✗ €30 lost");
+    assert_eq!(text("c1/retry/label"), None, "the retry is for the other accounts");
+}
+
+#[test]
+fn the_fenced_account_shows_the_rejected_write_and_its_retry() {
+    let text = |key| text("scenario=paused-holder;account=fenced;at=end", key).unwrap();
+    assert_eq!(text("c1/first/label"), "token 33");
+    assert_eq!(text("c1/first/verdict"), "rejected");
+    assert_eq!(text("c1/retry/label"), "token 35");
+    assert_eq!(text("account/result"), "✓ correct");
+}
+
+#[test]
+fn a_pause_is_measured_only_up_to_the_cursor() {
+    assert_eq!(text("scenario=paused-holder;at=5204ms", "c1/status").unwrap(), "paused for 5 s");
+}
+
+#[test]
+fn both_clients_hold_the_redlock_after_a_clock_jump() {
+    for padlock in ["c1/padlock", "c2/padlock"] {
+        assert!(text("scenario=redlock-clock;at=3s", padlock).is_some());
+    }
+    assert!(text("scenario=redlock-clock;at=3s", "callout").unwrap().starts_with("C granted"));
+}
+
+#[test]
+fn the_shown_account_does_not_change_the_run() {
+    let transcript = |link| simulate(link).transcript();
+    assert_eq!(transcript("account=fenced"), transcript("account=unfenced"));
+}
