@@ -45,6 +45,8 @@ choices! {
         MaxLockTime = ("max-lock-time", "Longest lock (ms)"),
         /// Databases that are up but can’t commit or roll back.
         InDoubt = ("in-doubt", "In doubt at the end"),
+        /// Databases that were in doubt when the coordinator first crashed, or 0 if it never did.
+        InDoubtAtCrash = ("in-doubt-at-crash", "In doubt at the crash"),
         /// Number of messages sent.
         Messages = ("messages", "Messages"),
         /// Number of times a node waited for a log write to reach disk.
@@ -79,7 +81,7 @@ const REFERENCES: &[Reference] = &[
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("in-doubt", "Coordinator crash")
         .run("crash-at=30ms;restart-at=never")
-        .prompt("Every database votes yes. Checkout, the coordinator, logs “commit” and crashes before sending it. Drag the crash and watch when the locks are released."),
+        .prompt("Every database votes yes. Checkout, the coordinator, logs “commit” and crashes before sending it. Change the crash time and watch when the locks are released."),
     Scenario::new("recovery", "Coordinator recovery")
         .run("crash-at=30ms")
         .prompt("The same crash, but the coordinator restarts at 305 ms. See what it finds in its log and how long the rows stay locked."),

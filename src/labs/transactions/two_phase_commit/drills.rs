@@ -7,7 +7,7 @@ pub(super) const ALL: &[Drill] = &[
     // Messages 7 and 8 are the commit messages to inventory and payment.
     Drill::new("who-is-in-doubt", Metric::InDoubt.id())
         .question("Two-phase commit runs across three databases. {when} the coordinator crashes permanently. {ask} How many databases stay in doubt?")
-        .run("scenario=commit;in-doubt-policy={doubt};no-voter={no};crash-at={moment};restart-at=never;do={lost};view=locks")
+        .run("scenario=commit;in-doubt-policy={doubt};no-voter={no};crash-at={moment};restart-at=never;do={lost}")
         .draws(&[
             Draw::new(
                 &["when", "no", "moment", "lost", "so"],

@@ -1,4 +1,4 @@
-//! Per-database lock timelines, drawn as bars in the lab's visualization.
+//! When each database's row was locked, and for how long.
 
 use super::node::{COORDINATOR, LockState};
 use super::protocol::TwoPhaseCommit;
@@ -42,17 +42,6 @@ impl LockTimeline {
         }
         longest
     }
-
-    /// Returns the row's lock state at time `at`.
-    pub fn state_at(&self, at: Micros) -> LockState {
-        let mut intervals = self.intervals.iter();
-        let current = intervals.find(|interval| interval.from <= at && at < interval.to);
-        match (current, self.intervals.last()) {
-            (Some(interval), _) => interval.state,
-            (None, Some(last)) if self.held_at_end && last.to <= at => last.state,
-            _ => LockState::Free,
-        }
-    }
 }
 
 /// Returns the intervals in which the coordinator was down. It has no row, but locked rows may be
@@ -65,14 +54,6 @@ pub fn coordinator_timeline(history: &History<Cluster<TwoPhaseCommit>>) -> LockT
 pub fn timelines(history: &History<Cluster<TwoPhaseCommit>>) -> Vec<LockTimeline> {
     let databases = history.start().protocol().params().all_databases();
     databases.map(|database| node_timeline(history, database)).collect()
-}
-
-/// Returns the time by which every row was released and the coordinator was up, or the end of the
-/// run if that never happens.
-pub fn last_release(history: &History<Cluster<TwoPhaseCommit>>) -> Micros {
-    let all = timelines(history).into_iter().chain([coordinator_timeline(history)]);
-    let ends = all.filter_map(|timeline| timeline.intervals.last().map(|interval| interval.to));
-    ends.max().unwrap_or_default()
 }
 
 fn node_timeline(history: &History<Cluster<TwoPhaseCommit>>, node: NodeId) -> LockTimeline {

@@ -18,6 +18,7 @@ mod params;
 mod participant;
 mod protocol;
 pub mod report;
+mod scene;
 mod tasks;
 mod termination;
 #[cfg(test)]
@@ -28,5 +29,5 @@ pub mod view;
 pub use declaration::LAB;
 use declaration::Metric;
 pub use node::{COORDINATOR, LockState, Message, Outcome};
-use params::{Params, Variant};
+use params::Params;
 pub use protocol::TwoPhaseCommit;

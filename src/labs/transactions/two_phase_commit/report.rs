@@ -3,9 +3,8 @@
 use super::Metric;
 use super::locks::{LockTimeline, coordinator_timeline, timelines};
 use super::node::{COORDINATOR, LockState, Node, Outcome, TxnState};
-use super::params::Variant;
 use super::protocol::TwoPhaseCommit;
-use hb_sim::protocol::{Cluster, NodeId, Status};
+use hb_sim::protocol::{Cluster, EventKind, NodeId, Status};
 use hb_sim::{History, capitalize, choices};
 use hb_theory::time::Micros;
 
@@ -57,6 +56,14 @@ pub fn in_doubt(world: &Cluster<TwoPhaseCommit>) -> impl Iterator<Item = &Node> 
         .filter(|node| matches!(node.lock_state(), LockState::InDoubt | LockState::PreCommitted))
 }
 
+/// Returns how many databases were in doubt when the coordinator first crashed.
+fn in_doubt_at_crash(history: &History<Cluster<TwoPhaseCommit>>) -> usize {
+    let crash = history.entries().iter().find(|entry| {
+        entry.event.node == COORDINATOR && matches!(entry.event.kind, EventKind::Crashed { .. })
+    });
+    crash.map_or(0, |crash| in_doubt(&history.world_at(crash.at)).count())
+}
+
 /// Returns the value of the named metric at the end of the run.
 pub(super) fn metric(history: &History<Cluster<TwoPhaseCommit>>, metric: Metric) -> Option<f64> {
     let world = history.last();
@@ -64,6 +71,7 @@ pub(super) fn metric(history: &History<Cluster<TwoPhaseCommit>>, metric: Metric)
         Metric::Outcome => f64::from(outcome(world) as u8),
         Metric::MaxLockTime => longest_lock_ms(&timelines(history), history.end()) as f64,
         Metric::InDoubt => in_doubt(world).count() as f64,
+        Metric::InDoubtAtCrash => in_doubt_at_crash(history) as f64,
         Metric::Messages => f64::from(world.messages_sent()),
         Metric::ForcedWrites => {
             world.states().map(|node| i64::from(node.forced_writes)).sum::<i64>() as f64
@@ -80,30 +88,6 @@ pub fn longest_lock_ms(timelines: &[LockTimeline], at: Micros) -> i64 {
 /// Rounds a duration to the nearest millisecond.
 pub fn round_to_millis(duration: Micros) -> i64 {
     duration.plus(Micros(500)).signed() / 1_000
-}
-
-/// Returns the short status shown next to a node's timeline.
-pub fn status_label(variant: Variant, node: &Node, is_down: bool) -> &'static str {
-    let forces_abort = variant.coordinator_forces(Outcome::Abort);
-    match (node.id, is_down, node.state) {
-        (COORDINATOR, true, TxnState::Committed) => "down, “commit” on disk",
-        (COORDINATOR, true, TxnState::Aborted) if forces_abort => "down, “abort” on disk",
-        (COORDINATOR, true, _) => "down, no decision on disk",
-        (COORDINATOR, false, TxnState::Committed) => "decided to commit",
-        (COORDINATOR, false, TxnState::Aborted) => "decided to abort",
-        (COORDINATOR, false, _) => "undecided",
-        (_, true, _) => "down",
-        (_, false, txn_state) => match (node.lock_state(), txn_state) {
-            (LockState::Preparing, _) => "can still vote no",
-            (LockState::InDoubt, _) => "in doubt",
-            (LockState::PreCommitted, _) => "pre-committed",
-            (LockState::Finishing, _) => "knows the outcome",
-            (_, TxnState::Committed) => "committed",
-            (_, TxnState::Aborted) => "rolled back",
-            (_, TxnState::ReadOnly) => "read-only",
-            _ => "working",
-        },
-    }
 }
 
 /// Summarizes the transaction's outcome so far.

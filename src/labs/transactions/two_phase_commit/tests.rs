@@ -66,8 +66,7 @@ fn rows_stay_locked_until_coordinator_restarts() {
         ];
         assert_eq!(held, expected, "{}", history.transcript());
         assert_eq!(round_to_millis(row.longest_lock_until(Micros::from_millis(300))), 290);
-        assert_eq!(row.state_at(Micros::from_millis(300)), LockState::InDoubt);
-        assert_eq!(row.state_at(history.end()), LockState::Free);
+        assert!(!row.held_at_end);
     }
 }
 
@@ -285,18 +284,4 @@ fn explains_ignored_manual_decision() {
         ],
         &["the action has no effect"],
     );
-}
-
-#[test]
-fn unforced_record_is_not_reported_as_durable() {
-    let status = |run: &str| {
-        let history = simulate(run);
-        let world = history.world_at(Micros::from_millis(100));
-        let coordinator = world.states().next().unwrap().clone();
-        report::status_label(world.protocol().params().variant, &coordinator, true)
-    };
-    let run = "scenario=commit;no-voter=payment;crash-at=40ms";
-    assert_eq!(status(run), "down, no decision on disk");
-    let basic = format!("{run};protocol=basic");
-    assert_eq!(status(&basic), "down, “abort” on disk");
 }

@@ -1,0 +1,75 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::{assert_scene_fits, assert_scene_fits_at_samples};
+
+use super::*;
+use crate::two_phase_commit::LAB;
+
+hb_test_support::lab_helpers!(Cluster<TwoPhaseCommit>);
+
+/// Returns the text of a part at the link's cursor.
+fn text(link: &str, key: &str) -> String {
+    draw(&simulate(link), parse_run(link).cursor, Canvas::Wide).text_of(key).unwrap()
+}
+
+#[test]
+fn every_scenario_fits() {
+    for scenario in LAB.scenarios {
+        assert_scene_fits(&parse_run(&format!("scenario={}", scenario.id)), draw);
+    }
+}
+
+#[test]
+fn extreme_settings_fit() {
+    for databases in [1, 4, 5] {
+        for others in [
+            "scenario=in-doubt",
+            "scenario=commit;read-only=5",
+            "scenario=commit;no-voter=inventory;protocol=presumed-commit;disk-latency=50ms",
+            "scenario=commit;crash-node=inventory;crash-at=20ms;timeout=10ms",
+            "scenario=recovery;in-doubt-policy=abort",
+            "scenario=three-phase;loss=30pct",
+        ] {
+            assert_scene_fits_at_samples(
+                &parse_run(&format!("{others};databases={databases}")),
+                draw,
+            );
+        }
+    }
+}
+
+#[test]
+fn blocked_databases_cannot_see_the_logged_commit() {
+    let link = "scenario=in-doubt;at=end";
+    assert_eq!(text(link, "log"), "Decision log commit, not sent");
+    assert_eq!(text(link, "payment/status"), "✗ blocked");
+    assert_eq!(text(link, "payment/effect"), "row locked");
+}
+
+#[test]
+fn a_crash_loses_an_abort_that_was_not_forced() {
+    let link = "scenario=commit;no-voter=payment;crash-at=40ms;at=100ms";
+    assert_eq!(text(link, "log"), "Decision log empty");
+    assert_eq!(text(&format!("{link};protocol=basic"), "log"), "Decision log abort");
+}
+
+#[test]
+fn only_the_database_that_guessed_is_wrong() {
+    let link = "scenario=manual-rollback;at=end";
+    assert_eq!(text(link, "inventory/status"), "✓ committed");
+    assert_eq!(text(link, "payment/status"), "✗ rolled back");
+    assert!(text(link, "callout").starts_with("Payment stopped waiting"));
+}
+
+#[test]
+fn the_callout_names_the_database_that_knew() {
+    assert!(text("scenario=one-knows;at=end", "callout").starts_with("Shipping knew"));
+}
+
+#[test]
+fn the_longest_lock_grows_with_the_cursor() {
+    let history = simulate("scenario=recovery");
+    let longest = |at| stats(&history, at).pop().unwrap().value;
+    assert_eq!(longest(Micros::from_millis(300)), "290 ms");
+    assert_eq!(longest(Micros::END), "310 ms");
+}
