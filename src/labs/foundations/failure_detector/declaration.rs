@@ -16,6 +16,7 @@ pub static LAB: Lab = Lab {
         ParameterOverride::new(params::MARGIN, "Margin", (0, 5_000 * MS)),
     ],
     scenarios: SCENARIOS,
+    initial_scenario: Some("one-loss"),
     symptoms: SYMPTOMS,
     challenges: CHALLENGES,
     predictions: PREDICTIONS,
@@ -32,7 +33,7 @@ pub static LAB: Lab = Lab {
 /// The scenarios. The first is the default.
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("lossy", "10% heartbeat loss")
-        .prompt("Each bar that crosses the line triggers a suspicion, but only the last is a real crash. Drag the line until no other bar crosses it."),
+        .prompt("n1 suspects n2 whenever the silence reaches the timeout, but only the last time is a real crash. Raise the timeout until there are no false alarms."),
     Scenario::new("compare", "All detectors, same heartbeats")
         .run("loss=5%;delay=200ms")
         .visualization("compare")
@@ -52,6 +53,9 @@ const SCENARIOS: &[Scenario] = &[
     Scenario::new("cassandra", "Cassandra’s 18-second wait")
         .run("detector=cassandra;margin=0ms;loss=0%;pause=5s")
         .prompt("With the same threshold of 8 but a different model of the gaps, the detector tolerates the pause. See what that does to detection time."),
+    Scenario::new("one-loss", "One lost heartbeat")
+        .run("uptime=14s;seed=11")
+        .prompt("One heartbeat is lost, and later n2 crashes. Find a timeout that tells them apart. What does it do to detection time?"),
 ];
 
 /// The symptoms these scenarios demonstrate, for site search.

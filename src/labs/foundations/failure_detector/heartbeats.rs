@@ -1,7 +1,7 @@
 //! Simulates the delivery of heartbeats. Delivery doesn't depend on the detector, so all detectors
 //! see the same sequence.
 
-use super::params::{PAUSE_START, Params, send_time};
+use super::params::{Params, send_time};
 use hb_sim::{Micros, Random};
 
 /// A heartbeat's arrival at n1.
@@ -27,7 +27,7 @@ impl Heartbeats {
     /// heard from.
     pub fn simulate(params: &Params, seed: u64) -> Self {
         let (mut losses, mut delays) = (Random::stream(seed, 1), Random::stream(seed, 2));
-        let pause = PAUSE_START..PAUSE_START.plus(params.pause);
+        let pause = params.pause_span();
         let mut heartbeats = Self::default();
         for seq in 0..=params.last_seq {
             // Always draw both values, so that changing the pause or loss rate doesn't affect other

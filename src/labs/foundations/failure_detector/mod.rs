@@ -10,6 +10,7 @@ pub mod detector;
 mod drills;
 pub mod heartbeats;
 mod params;
+mod scene;
 mod tasks;
 #[cfg(test)]
 mod tests;
@@ -23,5 +24,4 @@ use declaration::Metric;
 use params::DetectorKind;
 pub use params::Params;
 pub use trace::DetectorTrace;
-use trace::Gap;
 use world::FailureDetector;

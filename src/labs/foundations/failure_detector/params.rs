@@ -1,16 +1,18 @@
 //! The lab's parameter declarations and their typed form.
 
+use std::ops::Range;
+
 use hb_sim::{Config, Micros, Param, Parameter, Unit, choices, millis, parameters};
 
 /// The time between heartbeats, as in Akka and Cassandra.
 pub const HEARTBEAT_INTERVAL: Micros = Micros::from_secs(1);
-/// The sequence number of a run's last heartbeat. Numbering starts at 0, and heartbeat n is sent at
-/// second n.
+/// The sequence number of the last heartbeat in a one-minute run. Numbering starts at 0, and
+/// heartbeat n is sent at second n.
 pub const LAST_SEQ: u64 = 60;
 /// The time from n2's last heartbeat to its crash.
 const CRASH_DELAY: Micros = Micros::from_millis(400);
-/// The time at which n2's pause starts, if it has one.
-pub const PAUSE_START: Micros = Micros::from_millis(30_500);
+/// The time from the last heartbeat before n2's pause to the pause.
+const PAUSE_DELAY: Micros = Micros::from_millis(500);
 
 choices! {
     /// The algorithm that n1 uses to decide how long to wait.
@@ -73,8 +75,14 @@ impl Params {
             loss: config.get(LOSS),
             delay: config.get(DELAY),
             pause: config.get(PAUSE),
-            last_seq: LAST_SEQ,
+            last_seq: config.get(UPTIME).0 / HEARTBEAT_INTERVAL.0,
         }
+    }
+
+    /// Returns the time during which n2 is paused, which is empty if it has no pause.
+    pub fn pause_span(&self) -> Range<Micros> {
+        let start = send_time(self.last_seq / 2).plus(PAUSE_DELAY);
+        start..start.plus(self.pause)
     }
 
     /// Returns the time at which n2 crashes.
@@ -110,4 +118,6 @@ parameters! {
     PAUSE: Micros = Parameter::time("pause", "n2 pause", (0, 6_000), 0, 1_000)
         .zero_label("none")
         .help("Halfway through the run, n2 pauses for this long and skips any heartbeats that were due.");
+    UPTIME: Micros = Parameter::time("uptime", "n2 uptime", (14_000, 60_000), 60_000, 2_000)
+        .help("n2 sends heartbeats for this long, and then crashes.");
 }

@@ -7,7 +7,7 @@ use hb_sim::{Challenge, Micros, Outcome, Prediction};
 pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("calm-phi", "Stop φ’s false alarms")
     .task("One heartbeat in ten is lost, and Akka’s φ detector mistakes that for a crash. Without changing the detector or the network, eliminate false alarms and detect the crash within 4 s.")
     .start("scenario=phi-loss")
-    .hint("How far does the line move when you raise the threshold from 8 to 16? How far does it need to move?")
+    .hint("How much does the timeout grow when you raise the threshold from 8 to 16? How much does it need to grow?")
     .solution("scenario=phi-loss;margin=1s")
     .lesson("When delays are steady, the threshold barely changes the timeout. The margin is what tolerates loss, and a margin is just another fixed timeout.")
     .follow_up("pause")

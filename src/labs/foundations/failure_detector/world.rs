@@ -1,4 +1,4 @@
-//! The lab's world: a minute of heartbeats and a crash, computed up front and replayed event by
+//! The lab's world: heartbeats and a crash, computed up front and replayed event by
 //! event.
 
 use std::sync::Arc;
@@ -8,7 +8,7 @@ use serde::Serialize;
 use super::Metric;
 use super::declaration::LAB;
 use super::heartbeats::Heartbeats;
-use super::params::{PAUSE_START, Params, send_time};
+use super::params::{LAST_SEQ, Params, send_time};
 use super::trace::{DetectorTrace, format_alarms, format_seconds};
 use hb_sim::{
     Config, EventClass, History, Importance, Lab, Micros, Property, Queue, Violation, World,
@@ -168,20 +168,25 @@ impl World for FailureDetector {
 
     fn outcome(&self) -> Option<String> {
         let alarms = capitalize(&format_alarms(self.false_alarms));
+        let uptime = match self.params.last_seq {
+            LAST_SEQ => "a minute".to_owned(),
+            last_seq => format_seconds(send_time(last_seq)),
+        };
+
         Some(match self.detection_time {
             None if self.has_crashed => {
                 format!("{alarms}. n2 has crashed, but n1 can’t tell yet.")
             }
             None => format!("{alarms} so far, and n2 is alive."),
             Some(Micros::ZERO) => {
-                format!("{alarms} in a minute. n2 was already suspected when it crashed.")
+                format!("{alarms} in {uptime}. n2 was already suspected when it crashed.")
             }
             Some(elapsed) if elapsed > MAX_DETECTION_TIME => format!(
-                "{alarms} in a minute, but detecting the crash takes {}, over the {MAX_DETECTION_TIME} limit.",
+                "{alarms} in {uptime}, but detecting the crash takes {}, over the {MAX_DETECTION_TIME} limit.",
                 format_seconds(elapsed)
             ),
             Some(elapsed) => format!(
-                "{alarms} in a minute, and the crash is detected after {}.",
+                "{alarms} in {uptime}, and the crash is detected after {}.",
                 format_seconds(elapsed)
             ),
         })
@@ -258,7 +263,7 @@ fn schedule_heartbeats(
         queue.schedule(send_time(*number), Event::Lost(*number));
     }
     if params.pause > Micros::ZERO {
-        queue.schedule(PAUSE_START, Event::Paused(params.pause));
+        queue.schedule(params.pause_span().start, Event::Paused(params.pause));
     }
     queue.schedule(trace.crash_time, Event::Crashed);
 }

@@ -47,7 +47,7 @@ impl Comparison {
 
     fn draw(&self, bounds: Bounds) -> AnyView {
         let deadlines = self.traces.iter().map(|(_, trace)| trace.final_gap().deadline);
-        let end = deadlines.fold(Micros::from_secs(90), Ord::max);
+        let end = deadlines.fold(Micros(self.crash_time.0 * 3 / 2), Ord::max);
         let time = Scale::linear((Micros::ZERO, end), (MARGIN, bounds.width - MARGIN));
         let bottom = bounds.height - AXIS_HEIGHT;
         let row_height = (bottom - TOP) / self.traces.len() as f64;

@@ -1,16 +1,15 @@
-//! Visualizations for the `failure-detector` lab: heartbeat gaps, the trade-off between accuracy
+//! Visualizations for the `failure-detector` lab: the scene, the trade-off between accuracy
 //! and detection time, and all detectors side by side.
 
 mod comparison;
-mod gaps;
 mod tradeoff;
 
 use leptos::prelude::*;
 
-use super::{DetectorKind, FailureDetector, Params, params};
+use super::{DetectorKind, FailureDetector, Params, params, scene};
 use comparison::ComparisonChart;
-use gaps::GapChart;
 use hb_components::controls::drag_handle::{DragHandle, DragRange};
+use hb_components::diagrams::scene::visualization;
 use hb_components::draw::frame::{Bounds, Frame};
 use hb_components::draw::scale::{Scale, TimeScale};
 use hb_components::layout::shell::Shell;
@@ -20,12 +19,9 @@ use hb_components::widgets::visualizations::{Visualization, is_shown};
 use hb_sim::{MS, Micros};
 use tradeoff::TradeoffChart;
 
-/// The player for this lab.
-type DetectorPlayer = Player<FailureDetector>;
-
 /// The ID of the visualization that shows all detectors.
 const COMPARISON: &str = "compare";
-/// The left end of the axis in both figures.
+/// The left end of the trade-off chart's axis.
 const LEFT: f64 = 48.0;
 /// The space below the axis, for its labels and title.
 const AXIS_HEIGHT: f64 = 38.0;
@@ -36,7 +32,7 @@ const DRAG_STEP: i64 = 100 * MS;
 /// Renders the lab, opened with `run`.
 #[must_use]
 pub fn view(run: &str, caption: AnyView) -> AnyView {
-    let player = DetectorPlayer::open(run);
+    let player = Player::<FailureDetector>::open(run);
     let playback = player.playback;
     // The run's own outcome describes only the selected detector.
     let shows_comparison = is_shown(playback, COMPARISON);
@@ -44,10 +40,7 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
         shows_comparison.get().then(|| comparison::summary(&playback.spec()))
     })));
     let visualizations = vec![
-        Visualization::new("heartbeat-gaps", "Heartbeat gaps", move || {
-            view! { <GapChart player /> }.into_any()
-        })
-        .with_companion("accuracy"),
+        visualization(player, "Heartbeats", scene::draw, scene::stats),
         Visualization::new("accuracy", "Accuracy vs. speed", move || {
             view! { <TradeoffChart playback /> }.into_any()
         })

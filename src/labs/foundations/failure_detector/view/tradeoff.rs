@@ -5,6 +5,7 @@ use leptos::prelude::*;
 
 use super::{AXIS_HEIGHT, DRAG_STEP, TICK_SPACING, timeout_handle, wait_scale};
 use crate::failure_detector::heartbeats::Heartbeats;
+use crate::failure_detector::params::LAST_SEQ;
 use crate::failure_detector::trace::{format_alarms, format_seconds};
 use crate::failure_detector::{DetectorKind, DetectorTrace, Params};
 use hb_components::diagrams::svg_figure::SvgFigure;
@@ -40,7 +41,7 @@ impl HourStats {
     }
 
     fn for_run(run: &Run) -> Self {
-        let params = Params::from_config(&run.config);
+        let params = one_minute_params(run);
         Self::measure(&params, &simulate_runs(&params, run.seed))
     }
 
@@ -56,6 +57,11 @@ impl HourStats {
 /// Describes the run's point on the chart in a sentence.
 pub fn summary(run: &Run) -> String {
     HourStats::for_run(run).describe()
+}
+
+/// Returns the parameters of `run`, but for a full minute, so that the runs add up to an hour.
+fn one_minute_params(run: &Run) -> Params {
+    Params { last_seq: LAST_SEQ, ..Params::from_config(&run.config) }
 }
 
 /// Simulates the heartbeats for consecutive seeds, starting at `seed`.
@@ -120,7 +126,7 @@ pub fn TradeoffChart(
     // curves.
     let curve_inputs = Memo::new(move |_| {
         let plan = playback.spec();
-        let params = Params { timeout: Micros::ZERO, ..Params::from_config(&plan.config) };
+        let params = Params { timeout: Micros::ZERO, ..one_minute_params(&plan) };
         (params, plan.seed)
     });
     let stats = Memo::new(move |_| HourStats::for_run(&playback.spec()));

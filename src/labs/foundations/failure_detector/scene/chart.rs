@@ -1,0 +1,207 @@
+//! The run so far: n1's silence grows until a heartbeat resets it or it reaches the timeout.
+
+use std::ops::Range;
+
+use hb_diagram::scene::{Align, Canvas, Dot, Label, Mark, Point, Rect, Scene, Tone, Trend};
+use hb_sim::Micros;
+
+use super::moment::Moment;
+use super::{MONITOR, SERVER, hearts};
+use crate::failure_detector::DetectorKind;
+use crate::failure_detector::params::HEARTBEAT_INTERVAL;
+use crate::failure_detector::trace::{Gap, format_seconds};
+
+/// The least silence on the vertical scale, and the least time after the crash on the horizontal
+/// one. It keeps both still while the timeout is short.
+const MIN_SILENCE: Micros = Micros::from_secs(3);
+/// The distance from the baseline to the heartbeats under it.
+const HEARTBEAT_DROP: f64 = 14.0;
+/// The distance from the baseline to the labels under the heartbeats.
+const CAUSE_DROP: f64 = 33.0;
+
+/// The chart and its scales.
+pub(super) struct Chart<'a> {
+    moment: &'a Moment<'a>,
+    plot: Rect,
+    /// The time at the right edge.
+    end: Micros,
+    /// The silence at the top edge.
+    longest: Micros,
+}
+
+impl<'a> Chart<'a> {
+    /// Fits the scales to a whole run, which lasts until `end`.
+    pub fn new(moment: &'a Moment<'a>, end: Micros, canvas: Canvas) -> Self {
+        let heights = moment.trace.gaps.iter().map(|gap| {
+            let silence = gap.until.min(end).minus(gap.from);
+            silence.max(gap.timeout())
+        });
+        Self {
+            moment,
+            plot: canvas
+                .pick(Rect::new(84.0, 162.0, 236.0, 86.0), Rect::new(100.0, 218.0, 530.0, 154.0)),
+            end: end.max(moment.trace.crash_time.plus(MIN_SILENCE)),
+            longest: heights.fold(MIN_SILENCE, Ord::max),
+        }
+    }
+
+    pub fn add_to(&self, scene: &mut Scene) {
+        self.add_silence(scene);
+        self.add_timeout(scene);
+        self.add_heartbeats(scene);
+        self.add_verdicts(scene);
+        self.add_causes(scene);
+    }
+
+    /// Returns the point just over the label of what n1 concluded from `gap`.
+    pub fn verdict_top(&self, gap: &Gap) -> Point {
+        self.verdict_anchor(gap).offset(0.0, -11.0)
+    }
+
+    /// Draws the silence as a sawtooth, with one tooth for each gap.
+    fn add_silence(&self, scene: &mut Scene) {
+        let teeth = self.moment.gaps.iter().flat_map(|gap| {
+            let end = gap.until.min(self.moment.now);
+            [self.shares(gap.from, Micros::ZERO), self.shares(end, end.minus(gap.from))]
+        });
+        scene.add("silence", Trend { bounds: self.plot, points: teeth.collect(), tone: MONITOR });
+    }
+
+    /// Draws the timeout, which moves after each heartbeat if the detector is adaptive.
+    fn add_timeout(&self, scene: &mut Scene) {
+        let Some(first) = self.moment.trace.gaps.first() else { return };
+        let start = self.point(Micros::ZERO, first.timeout());
+        let mut line = format!("M{:.1} {:.1}", start.x, start.y);
+        for gap in self.moment.gaps {
+            let corner = self.point(gap.from, gap.timeout());
+            line += &format!("H{:.1}V{:.1}", corner.x, corner.y);
+        }
+        line += &format!("H{:.1}", self.plot.right);
+        scene.add("timeout", Mark::path(line, Tone::Ink).dashed());
+
+        let value = match self.moment.params.kind {
+            DetectorKind::Fixed => format_seconds(first.timeout()),
+            _ => "adaptive".to_owned(),
+        };
+        scene.add("timeout/name", self.row_name("Timeout", start.y - 15.0, Tone::Ink));
+        scene.add("timeout/value", self.row_name(&value, start.y, Tone::Ink));
+        let silence = self.row_name("Silence", self.plot.bottom - 8.0, MONITOR);
+        scene.add_first_that_fits("silence/name", [silence]);
+    }
+
+    /// Draws each heartbeat that arrived, and a cross for each one that was lost.
+    fn add_heartbeats(&self, scene: &mut Scene) {
+        const MIN_HEART_RADIUS: f64 = 4.0;
+        const MAX_HEART_RADIUS: f64 = 8.0;
+
+        let position = |at| self.point(at, Micros::ZERO).offset(0.0, HEARTBEAT_DROP);
+        let pitch = position(HEARTBEAT_INTERVAL).x - self.plot.left;
+        let radius = (0.4 * pitch).min(MAX_HEART_RADIUS);
+        let arrivals = self.moment.gaps.iter().map(|gap| position(gap.from));
+        let mark = if radius >= MIN_HEART_RADIUS {
+            hearts(arrivals, radius, SERVER)
+        } else {
+            let tick = |center: Point| [center.offset(0.0, -4.0), center.offset(0.0, 4.0)];
+            Mark::lines(arrivals.map(tick), SERVER)
+        };
+        scene.add("heartbeats", mark);
+
+        let arm = (0.7 * radius).max(2.5);
+        let crosses = self.moment.losses.iter().flat_map(|sent| {
+            let center = position(*sent);
+            [arm, -arm].map(|rise| [center.offset(-arm, rise), center.offset(arm, -rise)])
+        });
+        scene.add("losses", Mark::lines(crosses, Tone::Red).width(2.0));
+
+        let name = self.row_name("Heartbeats", self.plot.bottom + HEARTBEAT_DROP, SERVER);
+        scene.add("heartbeats/name", name);
+    }
+
+    /// Marks each time that the silence reached the timeout, and labels the latest of each kind.
+    fn add_verdicts(&self, scene: &mut Scene) {
+        const DOT_RADIUS: f64 = 4.5;
+        let crossing = |gap: &Gap| self.point(gap.deadline, gap.timeout());
+
+        let overruns = self.moment.false_alarms().map(|gap| [crossing(gap), self.peak(gap)]);
+        scene.add("overruns", Mark::lines(overruns, Tone::Red).width(3.0));
+        for gap in self.moment.false_alarms() {
+            scene.add(format!("alarm/{}", gap.seq), Dot::new(crossing(gap), DOT_RADIUS, Tone::Red));
+        }
+        if let Some(gap) = self.moment.false_alarms().last() {
+            let label = self.inside("✗ False alarm", self.verdict_anchor(gap), Tone::Red);
+            scene.add("alarm/label", label);
+        }
+
+        if let Some(gap) = self.moment.detection_time().and(self.moment.gaps.last()) {
+            scene.add("detection", Dot::new(crossing(gap), DOT_RADIUS, Tone::Green));
+            let label = self.inside("✓ Detected", self.verdict_anchor(gap), Tone::Green);
+            if scene.has_room_for(label.bounds().expanded(1.5)) {
+                scene.add("detection/label", label);
+            }
+        }
+    }
+
+    /// Says why heartbeats are missing, which n1 doesn't know.
+    fn add_causes(&self, scene: &mut Scene) {
+        let crash = self.moment.trace.crash_time..self.end;
+        self.add_outage(scene, "n2 crashed", crash, Tone::Gray);
+        self.add_outage(scene, "n2 paused", self.moment.params.pause_span(), Tone::Gold);
+
+        for (index, sent) in self.moment.losses.iter().enumerate() {
+            let anchor = self.point(*sent, Micros::ZERO).offset(0.0, CAUSE_DROP);
+            let label = Label::new("lost", anchor, Tone::Red);
+            if scene.has_room_for(label.bounds().expanded(2.0)) {
+                scene.add(format!("loss/{index}"), label);
+            }
+        }
+    }
+
+    /// Shades the time, so far, during which n2 sent nothing.
+    fn add_outage(&self, scene: &mut Scene, name: &str, span: Range<Micros>, tone: Tone) {
+        if span.is_empty() || self.moment.now < span.start {
+            return;
+        }
+        let start = self.point(span.start, Micros::ZERO);
+        let end = self.point(span.end.min(self.moment.now), Micros::ZERO);
+        let band = Rect::new(start.x, start.y + HEARTBEAT_DROP - 8.0, end.x - start.x, 16.0);
+        scene.add(name, Mark::area(band, 0.0, tone));
+
+        let label = self.inside(name, start.toward(end, 0.5).offset(0.0, CAUSE_DROP), tone);
+        scene.add_first_that_fits(format!("{name}/label"), [label]);
+    }
+
+    /// Creates a label to the left of the plot.
+    fn row_name(&self, text: &str, y: f64, tone: Tone) -> Label {
+        Label::new(text, Point::new(self.plot.left - 14.0, y), tone).align(Align::End)
+    }
+
+    /// Creates a label that is as close to centered on `anchor` as the plot's sides allow.
+    fn inside(&self, text: &str, anchor: Point, tone: Tone) -> Label {
+        let reach = Label::new(text, anchor, tone).bounds().width() / 2.0;
+        let x = anchor.x.min(self.plot.right + 14.0 - reach).max(self.plot.left + reach);
+        Label::new(text, Point::new(x, anchor.y), tone)
+    }
+
+    fn verdict_anchor(&self, gap: &Gap) -> Point {
+        self.peak(gap).offset(0.0, -14.0)
+    }
+
+    /// Returns the top of a gap's tooth, so far.
+    fn peak(&self, gap: &Gap) -> Point {
+        let end = gap.until.min(self.moment.now);
+        self.point(end, end.minus(gap.from))
+    }
+
+    fn point(&self, at: Micros, silence: Micros) -> Point {
+        let (across, up) = self.shares(at, silence);
+        Point::new(
+            self.plot.left + across * self.plot.width(),
+            self.plot.bottom - up * self.plot.height(),
+        )
+    }
+
+    /// Returns a time's share of the plot's width, and a silence's share of its height.
+    fn shares(&self, at: Micros, silence: Micros) -> (f64, f64) {
+        (at.progress(Micros::ZERO, self.end), silence.progress(Micros::ZERO, self.longest))
+    }
+}

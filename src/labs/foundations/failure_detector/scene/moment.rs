@@ -1,0 +1,124 @@
+//! What is true at one moment of a run, and what the scene says about it.
+
+use hb_sim::{History, Micros};
+
+use crate::failure_detector::trace::{Gap, format_seconds};
+use crate::failure_detector::world::Event;
+use crate::failure_detector::{DetectorTrace, FailureDetector, Params};
+
+/// What n2 is really doing, which n1 can't see.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Truth {
+    Running,
+    Paused,
+    Crashed,
+}
+
+/// A run, as of one time.
+pub(super) struct Moment<'a> {
+    pub now: Micros,
+    pub params: &'a Params,
+    /// The whole run, including its future.
+    pub trace: &'a DetectorTrace,
+    /// The gaps that have started. The last one is still open.
+    pub gaps: &'a [Gap],
+    /// When each heartbeat that has been lost so far was sent.
+    pub losses: Vec<Micros>,
+}
+
+impl<'a> Moment<'a> {
+    pub fn new(history: &'a History<FailureDetector>, at: Micros) -> Self {
+        let now = at.min(history.end());
+        let world = history.last();
+        let trace = world.trace();
+        let started = trace.gaps.partition_point(|gap| gap.from <= now);
+
+        let past = history.entries().iter().take_while(|entry| entry.at <= now);
+        let losses = past.filter(|entry| matches!(entry.event, Event::Lost(_)));
+        Self {
+            now,
+            params: world.params(),
+            trace,
+            gaps: &trace.gaps[..started],
+            losses: losses.map(|entry| entry.at).collect(),
+        }
+    }
+
+    pub fn truth(&self) -> Truth {
+        if self.now >= self.trace.crash_time {
+            Truth::Crashed
+        } else if self.params.pause_span().contains(&self.now) {
+            Truth::Paused
+        } else {
+            Truth::Running
+        }
+    }
+
+    /// Returns whether n1's timer has run out.
+    pub fn is_suspected(&self) -> bool {
+        self.gaps.last().is_some_and(|gap| gap.deadline <= self.now)
+    }
+
+    /// Returns how many heartbeats have been lost during `gap`, so far.
+    pub fn losses_in(&self, gap: &Gap) -> usize {
+        self.losses.iter().filter(|sent| (gap.from..gap.until).contains(sent)).count()
+    }
+
+    /// Iterates over the gaps that have raised a false alarm so far.
+    pub fn false_alarms(&self) -> impl Iterator<Item = &Gap> {
+        self.gaps.iter().filter(|gap| gap.deadline <= self.now && self.trace.is_false_alarm(gap))
+    }
+
+    /// Returns how long it took to detect the crash, once it has been detected.
+    pub fn detection_time(&self) -> Option<Micros> {
+        let elapsed = self.trace.detection_time();
+        (self.now >= self.trace.crash_time.plus(elapsed)).then_some(elapsed)
+    }
+
+    /// Returns the callout, and the gap that it's about.
+    pub fn callout(&self) -> Option<(String, &Gap)> {
+        if let Some(gap) = self.false_alarms().last() {
+            let pause = self.params.pause_span();
+            let cause = if gap.from < pause.end && pause.start < gap.deadline && !pause.is_empty() {
+                "a pause"
+            } else {
+                match self.losses_in(gap) {
+                    0 => "a slow heartbeat",
+                    1 => "a lost heartbeat",
+                    _ => "a run of losses",
+                }
+            };
+            return Some((format!("To n1, {cause} looks just like a crash."), gap));
+        }
+
+        let elapsed = format_seconds(self.detection_time()?);
+        let text = if self.losses.is_empty() && self.params.pause == Micros::ZERO {
+            format!("n1 notices the crash {elapsed} after it happens.")
+        } else {
+            format!("No false alarm, but detection takes {elapsed}.")
+        };
+        Some((text, self.gaps.last()?))
+    }
+
+    pub fn description(&self) -> String {
+        let truth = match self.truth() {
+            Truth::Running => "is running",
+            Truth::Paused => "is paused",
+            Truth::Crashed => "has crashed",
+        };
+        let mut text = format!("Server n2 sends monitor n1 a heartbeat every second. n2 {truth}.");
+
+        if let Some(gap) = self.gaps.last() {
+            let belief = if self.is_suspected() { "suspects" } else { "doesn’t suspect" };
+            let silence = format_seconds(self.now.minus(gap.from));
+            let timeout = format_seconds(gap.timeout());
+            text += &format!(
+                " n1 has heard nothing for {silence}, and its timeout is {timeout}, so it {belief} n2."
+            );
+        }
+        if let Some((callout, _)) = self.callout() {
+            text += &format!(" {callout}");
+        }
+        text
+    }
+}

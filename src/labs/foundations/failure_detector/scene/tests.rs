@@ -1,0 +1,61 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::{assert_scene_fits, assert_scene_fits_at_samples};
+
+use super::*;
+use crate::failure_detector::LAB;
+
+hb_test_support::lab_helpers!(FailureDetector);
+
+fn text(link: &str, key: &str) -> Option<String> {
+    draw(&simulate(link), parse_run(link).cursor, Canvas::Narrow).text_of(key)
+}
+
+#[test]
+fn every_scenario_fits() {
+    for scenario in LAB.scenarios {
+        assert_scene_fits(&parse_run(&format!("scenario={}", scenario.id)), draw);
+    }
+}
+
+#[test]
+fn extreme_settings_fit() {
+    for detector in [
+        "timeout=500ms",
+        "timeout=8s",
+        "detector=chen;margin=0ms",
+        "detector=akka;threshold=1;margin=0ms;window=5",
+        "detector=cassandra;threshold=16;margin=5s",
+    ] {
+        for network in ["loss=0%;delay=0ms", "loss=30%;delay=500ms", "pause=6s;uptime=14s"] {
+            assert_scene_fits_at_samples(&parse_run(&format!("{detector};{network}")), draw);
+        }
+    }
+}
+
+#[test]
+fn a_suspicion_is_wrong_until_the_crash() {
+    assert_eq!(text("scenario=one-loss;at=6900ms", "n2/status").unwrap(), "Running");
+    assert_eq!(text("scenario=one-loss;at=6900ms", "n1/belief").unwrap(), "✗ “n2 is dead”");
+    assert_eq!(text("scenario=one-loss;at=7500ms", "n1/belief").unwrap(), "“n2 is alive”");
+    assert_eq!(text("scenario=one-loss", "n1/belief").unwrap(), "✓ “n2 is dead”");
+}
+
+#[test]
+fn the_callout_names_the_cause_of_a_false_alarm() {
+    for (link, cause) in [
+        ("scenario=one-loss", "a lost heartbeat"),
+        ("scenario=pause", "a pause"),
+        ("loss=0%;delay=500ms", "a slow heartbeat"),
+    ] {
+        assert!(text(link, "callout").unwrap().contains(cause), "{link}");
+    }
+}
+
+#[test]
+fn nothing_is_drawn_before_it_happens() {
+    for key in ["loss/0", "alarm/label", "n2 crashed", "detection", "callout"] {
+        assert!(text("scenario=one-loss", key).is_some(), "{key}");
+        assert_eq!(text("scenario=one-loss;at=5400ms", key), None, "{key}");
+    }
+}
