@@ -36,11 +36,9 @@ const SCENARIOS: &[Scenario] = &[
         .prompt("Messages from n1 to n4 are lost, and both safeguards are off. Each one’s probe of the other failed, so both were evicted. How many indirect probes does it take to prevent that?"),
     Scenario::new("pause", "Suspicion and refutation")
         .run("do=1s:pause:n4,4s:resume:n4;at=3900ms")
-        .visualization("lists")
         .prompt("n4 is in a 3 s GC pause, so indirect probes can’t help. Play the run and watch it refute the suspicion with incarnation 1. Then shorten the suspicion timeout."),
     Scenario::new("lossy", "Lossy network")
         .run("indirect-probes=0;suspicion=1s;loss=10%;do=1s:crash:n4")
-        .visualization("lists")
         .prompt("Only n4 crashed, but one message in ten is lost. Try each safeguard on its own. Which one delays n4’s removal?"),
 ];
 

@@ -17,6 +17,7 @@ mod narration;
 mod observer;
 mod params;
 pub mod protocol;
+mod scene;
 mod tasks;
 #[cfg(test)]
 mod tests;

@@ -139,6 +139,11 @@ pub enum Step {
 }
 
 impl Swim {
+    /// Returns how long a suspect has to refute a suspicion.
+    pub const fn suspicion_timeout(&self) -> Micros {
+        self.suspicion_timeout
+    }
+
     /// Applies and starts spreading an update, unless it's stale.
     fn apply(&self, node: &mut Node, update: Entry, ctx: &mut Context<'_, Self>) -> Option<Step> {
         let current = node.list.get(update.member);

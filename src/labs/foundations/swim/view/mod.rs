@@ -1,11 +1,12 @@
-//! Visualizations for the `swim` lab: the probes in flight, and every member's list.
+//! Visualizations for the `swim` lab: the scene, all the messages in flight, and every member's list.
 
 mod lists;
 
 use leptos::prelude::*;
 
-use super::Swim;
+use super::{Swim, scene};
 use hb_components::diagrams::cluster;
+use hb_components::diagrams::scene::visualization;
 use hb_components::layout::shell::GuideFooter;
 use hb_components::player::playback::Player;
 use hb_components::widgets::visualizations::Visualization;
@@ -25,6 +26,7 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
     })));
     let [nodes, timeline] = cluster::default_visualizations(player);
     let visualizations = vec![
+        visualization(player, "Probes", scene::draw, scene::stats),
         nodes.with_legend(legend).with_companion("lists"),
         Visualization::new("lists", "Member lists", move || lists::view(player))
             .with_nodes()

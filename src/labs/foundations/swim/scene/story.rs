@@ -1,0 +1,214 @@
+//! Picks what the scene follows out of a run's many probes: one member, the probe that raised a
+//! doubt about it, and the gossip that came next.
+
+use std::collections::BTreeMap;
+
+use hb_sim::protocol::{Cluster, Event, EventKind, NodeId};
+use hb_sim::{History, Micros};
+
+use crate::swim::Swim;
+use crate::swim::membership::{Entry, Health};
+use crate::swim::protocol::{MessageKind, Probe, Step, Timer};
+
+/// The member whose probes the scene follows while nothing is wrong.
+const DEFAULT_PROBER: NodeId = 1;
+
+/// One message of a probe.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Hop {
+    pub from: NodeId,
+    pub to: NodeId,
+    pub kind: MessageKind,
+    pub is_lost: bool,
+}
+
+/// How a member last changed its mind about another, between alive and not.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Change {
+    pub at: Micros,
+    pub entry: Entry,
+    /// The member that told it, unless its own probe did.
+    pub source: Option<NodeId>,
+}
+
+/// What has happened so far, as far as the scene is concerned.
+#[derive(Default)]
+pub(super) struct Story {
+    /// The member that the latest fault hit, or else the latest one whose probe went wrong.
+    pub subject: Option<NodeId>,
+    /// The time of the fault that chose the subject. Only another fault can then replace it.
+    fault_time: Option<Micros>,
+    /// When each member first declared the subject dead, since that fault.
+    verdicts: BTreeMap<NodeId, Micros>,
+    /// The probe of the subject that got no direct ack.
+    doubt: Option<Probe>,
+    /// The probes that have failed on every path.
+    failed: Vec<Probe>,
+    /// Each member's period number.
+    periods: BTreeMap<NodeId, u32>,
+    /// Each member's latest probe.
+    latest: BTreeMap<NodeId, Probe>,
+    hops: BTreeMap<Probe, Vec<Hop>>,
+    /// The changes, by who made them and whom they are about.
+    changes: BTreeMap<(NodeId, NodeId), Change>,
+}
+
+impl Story {
+    /// Reads the events up to `at`.
+    pub fn read(history: &History<Cluster<Swim>>, at: Micros) -> Self {
+        let mut story = Self::default();
+        for entry in history.entries().iter().take_while(|entry| entry.at <= at) {
+            story.read_event(entry.at, &entry.event);
+            for step in entry.event.note.iter().flatten() {
+                story.read_step(entry.at, &entry.event, step);
+            }
+        }
+        story
+    }
+
+    /// Returns the probe to draw.
+    pub fn probe(&self) -> Option<Probe> {
+        self.doubt.or(self.latest.get(&DEFAULT_PROBER).copied())
+    }
+
+    /// Returns whether the probe to draw got no direct ack in time.
+    pub const fn has_doubt(&self) -> bool {
+        self.doubt.is_some()
+    }
+
+    /// Returns whether the probe to draw has failed on every path.
+    pub fn has_failed(&self) -> bool {
+        self.doubt.is_some_and(|probe| self.failed.contains(&probe))
+    }
+
+    /// Returns the messages that have been sent for the probe to draw.
+    pub fn hops(&self) -> &[Hop] {
+        self.probe().and_then(|probe| self.hops.get(&probe)).map_or(&[], Vec::as_slice)
+    }
+
+    /// Returns the time from the fault to the latest verdict that the subject is dead.
+    pub fn settled_after(&self) -> Micros {
+        let latest = self.verdicts.values().max().copied().unwrap_or_default();
+        latest.minus(self.fault_time.unwrap_or_default())
+    }
+
+    /// Returns how `member` last changed its mind about the subject.
+    pub fn change(&self, member: NodeId) -> Option<Change> {
+        self.changes.get(&(member, self.subject?)).copied()
+    }
+
+    fn read_event(&mut self, at: Micros, event: &Event<Swim>) {
+        let node = event.node;
+        match &event.kind {
+            EventKind::Crashed { .. } | EventKind::Paused => {
+                self.changes.retain(|(member, about), _| *member != node && *about != node);
+                self.follow_fault(at, node);
+            }
+            EventKind::LinkBlocked(_, to) => self.follow_fault(at, *to),
+            EventKind::Timer(Timer::Period) => *self.periods.entry(node).or_default() += 1,
+            EventKind::Received(envelope) if envelope.message.kind == MessageKind::Ping => {
+                self.send(envelope.message.probe, node, envelope.from, MessageKind::Ack);
+            }
+            EventKind::Lost(envelope, _) => {
+                let hops = self.hops.get_mut(&envelope.message.probe).into_iter().flatten();
+                for hop in hops.filter(|hop| hop.from == envelope.from && hop.to == node) {
+                    hop.is_lost = true;
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn read_step(&mut self, at: Micros, event: &Event<Swim>, step: &Step) {
+        let node = event.node;
+        let own_probe = self.latest.get(&node).copied();
+        match (step, own_probe) {
+            (Step::Pinged(target), _) => {
+                let period = self.periods.get(&node).copied().unwrap_or_default();
+                let probe = Probe { origin: node, period, target: *target };
+                self.latest.insert(node, probe);
+                self.send(probe, node, *target, MessageKind::Ping);
+            }
+            (Step::AskedForHelp(target, helpers), Some(probe)) => {
+                for helper in helpers {
+                    self.send(probe, node, *helper, MessageKind::PingReq);
+                }
+                if *self.subject.get_or_insert(*target) == *target {
+                    self.doubt.get_or_insert(probe);
+                }
+            }
+            (Step::Relayed(kind, probe), _) => {
+                let to = if *kind == MessageKind::Ack { probe.origin } else { probe.target };
+                self.send(*probe, node, to, *kind);
+            }
+            (Step::ProbeFailed(entry), Some(probe)) => {
+                let is_first_failure = self.subject == Some(probe.target) && !self.has_failed();
+                let is_new_subject =
+                    self.subject != Some(probe.target) && self.fault_time.is_none();
+                if is_first_failure || is_new_subject {
+                    self.subject = Some(probe.target);
+                    self.doubt = Some(probe);
+                }
+                self.failed.push(probe);
+                self.note_change(node, Change { at, entry: *entry, source: None });
+            }
+            (Step::SuspicionExpired(member), _) => self.note_verdict(at, node, *member),
+            (Step::Learned(entry), _) => {
+                self.note_change(node, Change { at, entry: *entry, source: sender(event) });
+            }
+            _ => {}
+        }
+    }
+
+    fn follow_fault(&mut self, at: Micros, member: NodeId) {
+        self.subject = Some(member);
+        self.fault_time = Some(at);
+        self.doubt = None;
+        self.verdicts.clear();
+    }
+
+    /// Records a message, unless it comes too late to matter to its probe.
+    fn send(&mut self, probe: Probe, from: NodeId, to: NodeId, kind: MessageKind) {
+        if self.latest.get(&probe.origin) != Some(&probe) {
+            return;
+        }
+
+        // A duplicated message is answered twice.
+        let hops = self.hops.entry(probe).or_default();
+        if !hops.iter().any(|hop| hop.from == from && hop.to == to) {
+            hops.push(Hop { from, to, kind, is_lost: false });
+        }
+    }
+
+    /// Records that `member` has declared `about` dead.
+    fn note_verdict(&mut self, at: Micros, member: NodeId, about: NodeId) {
+        if self.subject == Some(about) {
+            self.verdicts.entry(member).or_insert(at);
+        }
+    }
+
+    /// Records a change, unless it only confirms a suspicion that the member already had.
+    fn note_change(&mut self, member: NodeId, change: Change) {
+        if change.entry.health == Health::Dead {
+            self.note_verdict(change.at, member, change.entry.member);
+        }
+
+        let key = (member, change.entry.member);
+        let is_confirmation = self.changes.get(&key).is_some_and(|earlier| {
+            earlier.entry.health != Health::Alive
+                && earlier.entry.generation == change.entry.generation
+                && earlier.entry.incarnation == change.entry.incarnation
+        });
+        if !is_confirmation {
+            self.changes.insert(key, change);
+        }
+    }
+}
+
+/// Returns who sent the message that caused an event.
+fn sender(event: &Event<Swim>) -> Option<NodeId> {
+    match &event.kind {
+        EventKind::Received(envelope) => Some(envelope.from),
+        _ => None,
+    }
+}

@@ -1,0 +1,65 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::assert_scene_fits_at_samples;
+
+use super::*;
+use crate::swim::LAB;
+
+hb_test_support::lab_helpers!(Cluster<Swim>);
+
+fn text(link: &str, key: &str) -> Option<String> {
+    draw(&simulate(link), parse_run(link).cursor, Canvas::Wide).text_of(key)
+}
+
+#[test]
+fn every_scenario_fits() {
+    for scenario in LAB.scenarios {
+        assert_scene_fits_at_samples(&parse_run(&format!("scenario={}", scenario.id)), draw);
+    }
+}
+
+#[test]
+fn extreme_settings_fit() {
+    for link in [
+        "members=3;do=1s:crash:n1",
+        "members=4;suspicion=0s;retransmits=0",
+        "members=5;delay=200ms;suspicion=12s",
+        "members=7;do=1s:crash:n2,9s:restart:n2",
+        "members=16;indirect-probes=4;loss=30%",
+        "do=1s:partition:n1.n2.n3",
+    ] {
+        assert_scene_fits_at_samples(&parse_run(link), draw);
+    }
+}
+
+#[test]
+fn a_bad_link_evicts_a_live_member_unless_a_helper_reaches_it() {
+    let alone = "scenario=bad-link";
+    assert_eq!(text(alone, "hop/1/4/label").unwrap(), "ping lost");
+    assert_eq!(text(alone, "n4/status").unwrap(), "✗ Evicted");
+
+    let helped = "scenario=bad-link;indirect-probes=1";
+    assert_eq!(text(helped, "n4/status").unwrap(), "Running");
+    assert_eq!(text(helped, "callout").unwrap(), "✓ n3 can still reach n4, so n4 stays.");
+}
+
+#[test]
+fn a_refutation_ends_the_suspicion() {
+    assert_eq!(text("scenario=pause", "n1/status").unwrap(), "suspects n4");
+    assert!(text("scenario=pause", "n1/timer").is_some());
+
+    assert_eq!(text("scenario=pause;at=end", "n1/status").unwrap(), "thinks n4 is alive");
+    assert_eq!(text("scenario=pause;at=end", "n1/timer"), None);
+}
+
+#[test]
+fn the_time_to_remove_a_member_agrees_with_the_metric() {
+    for link in
+        ["scenario=crash;at=end", "scenario=pause;do=1s:pause:n4,4s:resume:n4,6s:crash:n2;at=end"]
+    {
+        let history = simulate(link);
+        let removal = observer::Detection::at(&history, history.end()).unwrap().removed_after;
+        let expected = format!("After {:.1} s", observer::seconds(removal.unwrap()));
+        assert!(text(link, "callout").unwrap().starts_with(&expected), "{link}");
+    }
+}
