@@ -12,6 +12,7 @@ pub static LAB: Lab = Lab {
     slowdown: 1,
     key_parameters: &[params::REDUNDANT_LIMIT.id(), params::MODE.id()],
     scenarios: SCENARIOS,
+    initial_scenario: Some("small"),
     symptoms: SYMPTOMS,
     challenges: CHALLENGES,
     predictions: PREDICTIONS,
@@ -21,7 +22,7 @@ pub static LAB: Lab = Lab {
     ..Lab::new::<Gossip>(
         "gossip",
         "Gossip protocols",
-        "One node in 1,000 has an update. Each round, every node that has it calls a random peer. See how quickly most nodes get it, how long the last few take, and how many are missed when nodes stop gossiping.",
+        "One node has an update. Each round, every node that has it calls a random peer. See how quickly most nodes get it, how long the last few take, and how many are missed when nodes stop gossiping.",
     )
 };
 
@@ -30,7 +31,7 @@ pub static LAB: Lab = Lab {
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("rumor", "Rumor dies out")
         .run("seed=88")
-        .prompt("A node stops after two redundant calls in a row, so the hollow nodes never get the update. Play the run, then raise the redundant call limit."),
+        .prompt("A node stops after two redundant calls in a row, so a few nodes never get the update. Play the run, then raise the redundant call limit."),
     Scenario::new("push", "Push without stopping")
         .run("scenario=rumor;redundant-limit=0")
         .prompt("Ten doublings would cover 1,000 nodes. Play the run and see where the extra rounds go."),
@@ -47,6 +48,9 @@ const SCENARIOS: &[Scenario] = &[
     Scenario::new("anti-entropy", "Anti-entropy repair")
         .run("scenario=rumor;redundant-limit=1;anti-entropy=30")
         .prompt("The rumor dies early, but every 30 rounds each node syncs with a peer. See how many nodes are still missed after one pass."),
+    Scenario::new("small", "Ten nodes")
+        .run("seed=277;nodes=10")
+        .prompt("Play the run and follow the calls. Each node stops after two redundant calls in a row, and one node is never told. What would reach it?"),
 ];
 
 /// The symptoms these scenarios demonstrate, for site search.

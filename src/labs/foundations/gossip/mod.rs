@@ -9,6 +9,7 @@ mod declaration;
 mod drills;
 mod params;
 mod protocol;
+mod scene;
 mod tasks;
 #[cfg(test)]
 mod tests;

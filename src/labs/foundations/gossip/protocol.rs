@@ -10,6 +10,8 @@ use hb_sim::Random;
 
 /// The round number of something that never happens.
 const NEVER: u32 = u32::MAX;
+/// The largest cluster whose transfers are recorded one by one.
+pub const MAX_RECORDED_NODES: u32 = 12;
 
 /// A node's state with respect to the update, in the paper's terminology.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -73,6 +75,30 @@ pub struct Round {
     pub susceptible: u32,
 }
 
+/// How a call carried the update.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TransferKind {
+    /// As a rumor, whether pushed or pulled.
+    Rumor,
+    /// By anti-entropy.
+    Sync,
+    /// It didn't, because the call was lost.
+    Lost,
+}
+
+/// One delivery of the update, or one lost call.
+#[derive(Clone, Copy, Debug)]
+pub struct Transfer {
+    pub round: u32,
+    /// The index of the sender.
+    pub from: usize,
+    /// The index of the recipient.
+    pub to: usize,
+    pub kind: TransferKind,
+    /// Whether it was the first to bring the recipient the update.
+    pub is_news: bool,
+}
+
 /// A complete simulated run.
 #[derive(Clone, Debug)]
 pub struct Epidemic {
@@ -82,6 +108,8 @@ pub struct Epidemic {
     pub nodes: Vec<Node>,
     /// The initial state, followed by every round.
     pub rounds: Vec<Round>,
+    /// Every transfer in order, if the cluster is small enough to draw them.
+    pub(super) transfers: Vec<Transfer>,
 }
 
 impl Epidemic {
@@ -93,7 +121,7 @@ impl Epidemic {
             simulator.run_round();
             rounds.push(simulator.round);
         }
-        Self { params, nodes: simulator.nodes, rounds }
+        Self { params, nodes: simulator.nodes, rounds, transfers: simulator.transfers }
     }
 
     /// Returns round `number`, or the last round if the run is shorter.
@@ -127,6 +155,7 @@ struct Simulator {
     params: Params,
     nodes: Vec<Node>,
     round: Round,
+    transfers: Vec<Transfer>,
     peer_rng: Random,
     loss_rng: Random,
 }
@@ -144,6 +173,7 @@ impl Simulator {
             params,
             nodes: (0..params.nodes).map(node).collect(),
             round: Round { infective: 1, susceptible: params.nodes - 1, ..Round::default() },
+            transfers: Vec::new(),
             peer_rng: Random::stream(seed, 1),
             loss_rng: Random::stream(seed, 2),
         }
@@ -197,12 +227,15 @@ impl Simulator {
     fn call(&mut self, caller: usize) -> Option<usize> {
         let peer = self.peer_rng.below(u64::from(self.params.nodes - 1));
         let peer = usize::try_from(peer).ok()?;
+        let peer = peer + usize::from(peer >= caller);
+
         self.round.calls += 1;
         if self.params.loss > 0 && self.loss_rng.chance(self.params.loss) {
             self.round.lost += 1;
+            self.record(caller, peer, TransferKind::Lost, false);
             return None;
         }
-        Some(peer + usize::from(peer >= caller))
+        Some(peer)
     }
 
     fn gossip(&mut self, caller: usize) {
@@ -221,7 +254,7 @@ impl Simulator {
         if self.is_infective(from) {
             let is_new = !self.was_informed(to);
             *self.nodes[from].was_useful.get_or_insert(false) |= is_new;
-            self.deliver(from, to);
+            self.deliver(from, to, TransferKind::Rumor);
         }
     }
 
@@ -232,18 +265,26 @@ impl Simulator {
             return;
         };
         match (self.was_informed(caller), self.was_informed(peer)) {
-            (true, false) => self.deliver(caller, peer),
-            (false, true) => self.deliver(peer, caller),
+            (true, false) => self.deliver(caller, peer, TransferKind::Sync),
+            (false, true) => self.deliver(peer, caller, TransferKind::Sync),
             _ => {}
         }
     }
 
-    fn deliver(&mut self, from: usize, to: usize) {
+    fn deliver(&mut self, from: usize, to: usize, kind: TransferKind) {
         self.round.deliveries += 1;
         let node = &mut self.nodes[to];
-        if node.informed_round == NEVER {
+        let is_news = node.informed_round == NEVER;
+        if is_news {
             (node.informed_round, node.informed_by) = (self.round.number, from);
             self.round.newly_informed += 1;
+        }
+        self.record(from, to, kind, is_news);
+    }
+
+    fn record(&mut self, from: usize, to: usize, kind: TransferKind, is_news: bool) {
+        if self.params.nodes <= MAX_RECORDED_NODES {
+            self.transfers.push(Transfer { round: self.round.number, from, to, kind, is_news });
         }
     }
 

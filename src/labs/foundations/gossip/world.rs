@@ -14,7 +14,7 @@ use hb_sim::{
 use hb_theory::stats::percent;
 
 /// The length of a round. At one second, the clock shows the round number.
-const ROUND_DURATION: Micros = Micros::from_secs(1);
+pub(super) const ROUND_DURATION: Micros = Micros::from_secs(1);
 
 /// The lab's world.
 #[derive(Clone, Debug)]

@@ -1,24 +1,23 @@
-//! Visualizations for the `gossip` lab: a grid of all nodes, and a comparison of push, pull, and
+//! Visualizations for the `gossip` lab: the scene, and a comparison of push, pull, and
 //! push-pull.
 
 mod comparison;
-mod node_grid;
 
 use leptos::prelude::*;
 
-use super::Gossip;
+use super::{Gossip, scene};
+use hb_components::diagrams::scene::visualization;
 use hb_components::diagrams::svg_figure::SvgFigure;
 use hb_components::draw::chart::Chart;
 use hb_components::draw::drawing::{label, path};
 use hb_components::draw::frame::{Bounds, Frame};
 use hb_components::draw::scale::Scale;
-use hb_components::draw::shape::svg;
 use hb_components::layout::shell::{GuideFooter, Shell};
 use hb_components::player::playback::Player;
 use hb_components::player::snapshot::current_snapshot;
 use hb_components::widgets::visualizations::Visualization;
 
-/// The left end of the round axis in both figures.
+/// The left end of the round axis.
 const LEFT: f64 = 48.0;
 const AXIS_HEIGHT: f64 = 22.0;
 /// The minimum number of rounds on the axis, which keeps the scale stable across most parameter
@@ -46,13 +45,7 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
         })
     };
     let visualizations = vec![
-        Visualization::new("nodes", "Nodes", move || {
-            figure(
-                move || node_grid::describe(&snapshot.get().world),
-                move |bounds| node_grid::draw(bounds, &snapshot.get().world),
-            )
-        })
-        .with_companion("push-vs-pull"),
+        visualization(player, "Nodes", scene::draw, scene::stats),
         Visualization::new("push-vs-pull", "Push vs. pull", move || {
             figure(summary, move |bounds| {
                 comparison::draw(bounds, &epidemics.get(), &snapshot.get().world)
@@ -88,8 +81,4 @@ fn round_axis(chart: &Chart<u32, u32>) -> AnyView {
 
 fn text(class: &'static str, at: (f64, f64), content: &str) -> AnyView {
     label(class, at, "start", content)
-}
-
-fn group(class: &'static str, transform: String, parts: Vec<AnyView>) -> AnyView {
-    svg! { <g class=class transform=transform>{parts}</g> }.into_any()
 }

@@ -1,0 +1,57 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::{assert_scene_fits, assert_scene_fits_at_samples};
+
+use super::*;
+use crate::gossip::LAB;
+
+hb_test_support::lab_helpers!(Gossip);
+
+fn text(link: &str, key: &str) -> Option<String> {
+    draw(&simulate(link), parse_run(link).cursor, Canvas::Wide).text_of(key)
+}
+
+#[test]
+fn every_scenario_fits() {
+    for scenario in LAB.scenarios {
+        assert_scene_fits(&parse_run(&format!("scenario={}", scenario.id)), draw);
+    }
+}
+
+#[test]
+fn extreme_settings_fit() {
+    for nodes in [10, 12, 13, 300] {
+        for others in [
+            "redundant-limit=1;anti-entropy=30;loss=60%",
+            "redundant-limit=8;mode=push-pull;fanout=5;anti-entropy=5",
+            "redundant-limit=1;mode=pull",
+        ] {
+            assert_scene_fits_at_samples(&parse_run(&format!("nodes={nodes};{others}")), draw);
+        }
+    }
+    assert_scene_fits(&parse_run("nodes=10000;redundant-limit=1;anti-entropy=20"), draw);
+}
+
+#[test]
+fn a_node_is_missed_only_once_gossip_is_over() {
+    assert_eq!(text("scenario=small;at=5s", "node/1").unwrap(), "v1");
+    assert_eq!(text("scenario=small;at=5s", "node/1/missed"), None);
+    assert_eq!(text("scenario=small", "node/1/missed").unwrap(), "✗ never told");
+}
+
+#[test]
+fn a_sync_repairs_the_missed_node() {
+    assert_eq!(text("scenario=small;anti-entropy=10", "node/1").unwrap(), "v2");
+    assert_eq!(text("scenario=small;anti-entropy=10", "node/1/synced").unwrap(), "✓ synced");
+}
+
+#[test]
+fn a_lucky_rumor_is_not_shown_as_a_guarantee() {
+    let callout = text("scenario=small;redundant-limit=8", "callout").unwrap();
+    assert!(callout.contains("isn’t guaranteed"), "{callout}");
+}
+
+#[test]
+fn a_large_cluster_is_counted() {
+    assert_eq!(text("scenario=rumor", "count/2").unwrap(), "36 missed");
+}
