@@ -1,10 +1,9 @@
-//! Analysis of a run: who attacks, what each general knows, and the probability of failure.
+//! Analysis of a run: who attacks, and the probability of failure.
 
 use super::Metric;
-use super::narration::{describe_knowledge, receiver};
-use super::protocol::{A, B, General, Generals, Message};
-use hb_sim::protocol::{Cluster, EventKind, NodeId, Protocol as _};
-use hb_sim::{History, Micros, Property, Violation, choices, violated};
+use super::protocol::{A, Generals};
+use hb_sim::protocol::{Cluster, NodeId, Protocol as _};
+use hb_sim::{Property, Violation, choices, violated};
 
 pub(super) const INVARIANTS: &[Property<Cluster<Generals>>] =
     &[Property::new("nobody-alone", "Neither general attacks alone")
@@ -28,14 +27,14 @@ choices! {
 }
 
 /// Returns the generals who attack.
-fn attackers(world: &Cluster<Generals>) -> Vec<NodeId> {
+pub(super) fn attackers(world: &Cluster<Generals>) -> Vec<NodeId> {
     let generals = (1..).zip(world.states());
     let attackers = generals.filter(|(_, general)| general.attacks);
     attackers.map(|(node, _)| node).collect()
 }
 
 /// Returns `true` if no messages or timers are pending.
-fn is_finished(world: &Cluster<Generals>) -> bool {
+pub(super) fn is_finished(world: &Cluster<Generals>) -> bool {
     let mut members = world.members().iter();
     world.in_flight().next().is_none() && members.all(|member| member.timers.is_empty())
 }
@@ -72,97 +71,6 @@ pub fn outcome(world: &Cluster<Generals>) -> String {
     }
 }
 
-/// A chain message and its effect on the generals' knowledge.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ChainStep {
-    /// The message number.
-    pub number: u8,
-    /// The delivery status.
-    pub status: MessageStatus,
-    /// What the recipient knows once the message arrives.
-    pub knowledge: String,
-    /// The sender, who can't tell whether the message arrived.
-    pub sender: NodeId,
-}
-
-/// A message's delivery status at a given time.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MessageStatus {
-    /// Not sent so far.
-    Unsent,
-    /// In flight.
-    InFlight,
-    /// At least one copy arrived.
-    Arrived,
-    /// Every copy was lost.
-    Lost,
-}
-
-/// A general's knowledge level and decision in the threshold protocol.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct KnowledgeLevel {
-    /// The general's name.
-    pub name: String,
-    /// The level, which is at most the number of rounds plus one.
-    pub level: u8,
-    /// Whether the general attacks.
-    pub attacks: bool,
-}
-
-/// Returns both generals' levels, or an empty list for the acknowledgment protocol.
-pub fn levels(world: &Cluster<Generals>) -> Vec<KnowledgeLevel> {
-    let protocol = world.protocol();
-    let generals = (1..).zip(world.states());
-    let generals = generals.filter(|_| protocol.threshold.is_some());
-    let level = |(node, general): (NodeId, &General)| KnowledgeLevel {
-        name: protocol.name(node),
-        level: general.level,
-        attacks: general.attacks,
-    };
-    generals.map(level).collect()
-}
-
-/// Returns the state of each chain message at time `at`, or an empty list for the threshold
-/// protocol.
-pub fn chain_steps(history: &History<Cluster<Generals>>, at: Micros) -> Vec<ChainStep> {
-    let protocol = history.start().protocol();
-    let chain = match protocol.threshold {
-        None => 1..=protocol.length,
-        Some(_) => return Vec::new(),
-    };
-    let world = history.world_at(at);
-    let step = |number| ChainStep {
-        number,
-        status: message_status(history, &world, (Message::Chain(number), at)),
-        knowledge: describe_knowledge(receiver(number), number),
-        sender: if receiver(number) == B { A } else { B },
-    };
-    chain.map(step).collect()
-}
-
-fn message_status(
-    history: &History<Cluster<Generals>>,
-    world: &Cluster<Generals>,
-    (message, at): (Message, Micros),
-) -> MessageStatus {
-    let past = history.entries().iter().take_while(|entry| entry.at <= at);
-    let (mut lost, mut arrived) = (0, false);
-    for entry in past {
-        match &entry.event.kind {
-            EventKind::Received(arrival) if arrival.message == message => arrived = true,
-            EventKind::Lost(arrival, _) if arrival.message == message => lost += 1,
-            _ => {}
-        }
-    }
-    let in_flight = world.in_flight().any(|(_, envelope)| envelope.message == message);
-    match (arrived, in_flight, lost) {
-        (true, _, _) => MessageStatus::Arrived,
-        (false, true, _) => MessageStatus::InFlight,
-        (false, false, 0) => MessageStatus::Unsent,
-        (false, false, _) => MessageStatus::Lost,
-    }
-}
-
 /// Returns the probability that one general attacks alone in a chain of `length` messages, each
 /// with `copies` messengers who are captured with probability `loss_rate`. This happens when the last
 /// message is the first one lost.
@@ -175,6 +83,8 @@ pub fn solo_attack_probability(loss_rate: f64, copies: u8, length: u8) -> f64 {
 /// Returns the named metric for a finished run.
 pub(super) fn metric(world: &Cluster<Generals>, metric: Metric) -> Option<f64> {
     let attackers = attackers(world);
+    let Generals { threshold, length, copies, delivery_limit, loss } = *world.protocol();
+
     Some(match metric {
         Metric::Alone => f64::from(attackers.len() == 1),
         Metric::Both => f64::from(attackers.len() == 2),
@@ -187,5 +97,9 @@ pub(super) fn metric(world: &Cluster<Generals>, metric: Metric) -> Option<f64> {
             };
             f64::from(who as u8)
         }
+        Metric::TotalMessengers | Metric::Risk if threshold.is_some() => return None,
+        Metric::TotalMessengers => f64::from(copies) * f64::from(length),
+        Metric::Risk if delivery_limit.is_some() => return None,
+        Metric::Risk => 1_000.0 * solo_attack_probability(loss as f64 / 100.0, copies, length),
     })
 }

@@ -56,6 +56,11 @@ choices! {
         Both = ("both", "Both attack"),
         /// 0: neither; 1: A alone; 2: B alone; 3: both.
         Attackers = ("attackers", "Who attacks"),
+        /// Messengers that the acknowledgment protocol sends if every message gets through.
+        TotalMessengers = ("total-messengers", "Total messengers"),
+        /// Of 1,000 runs of the acknowledgment protocol, how many are expected to end with one
+        /// general attacking alone. Defined only when all losses are random.
+        Risk = ("risk", "Expected solo attacks (per 1,000 runs)"),
     }
 }
 

@@ -12,6 +12,7 @@ mod drills;
 mod narration;
 mod params;
 mod protocol;
+mod scene;
 mod tasks;
 #[cfg(test)]
 mod tests;

@@ -65,7 +65,7 @@ impl Generals {
 }
 
 /// Returns the recipient of chain message `number`.
-pub(super) fn receiver(number: u8) -> NodeId {
+fn receiver(number: u8) -> NodeId {
     if number.is_multiple_of(2) { A } else { B }
 }
 

@@ -33,6 +33,8 @@ pub struct Generals {
     /// The number of alternating messages that the adversary lets through, dropping all others.
     /// `None` if no messages are dropped deliberately.
     pub delivery_limit: Option<u8>,
+    /// The percentage of messengers that the network loses at random.
+    pub loss: i64,
 }
 
 /// A general's state.
@@ -71,6 +73,7 @@ impl Generals {
             length,
             copies: config.get(params::MESSENGERS),
             delivery_limit: (lost > 0).then(|| length.saturating_sub(lost)),
+            loss: config.get(params::LOSS),
         }
     }
 

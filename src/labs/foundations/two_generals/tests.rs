@@ -1,9 +1,6 @@
 //! Unit tests for the chapter's scenarios.
 
-use super::analysis::{self, MessageStatus};
-use super::protocol::{A, B};
 use super::{Generals, Metric};
-use hb_sim::Micros;
 use hb_sim::protocol::Cluster;
 
 hb_test_support::lab_helpers!(Cluster<Generals>);
@@ -37,18 +34,4 @@ fn sender_cannot_detect_loss() {
     let (lost, arrived) = ("scenario=last-messenger", "scenario=all-arrive");
     assert_eq!(final_state(lost, 0), final_state(arrived, 0));
     assert_ne!(final_state(lost, 1), final_state(arrived, 1));
-}
-
-#[test]
-fn each_delivery_adds_knowledge_level() {
-    let history = simulate("scenario=last-messenger");
-    let steps = analysis::chain_steps(&history, Micros::END);
-    let actual: Vec<_> =
-        steps.iter().map(|step| (step.status, step.knowledge.as_str(), step.sender)).collect();
-    let expected = [
-        (MessageStatus::Arrived, "B knows the plan", A),
-        (MessageStatus::Arrived, "A knows that B knows the plan", B),
-        (MessageStatus::Lost, "B knows that A knows that B knows the plan", A),
-    ];
-    assert_eq!(actual, expected);
 }

@@ -1,0 +1,131 @@
+//! What is true at one moment of a run: the fate of each messenger, and what each general does.
+
+use std::collections::BTreeMap;
+
+use hb_sim::protocol::{Cluster, Envelope, EventKind, NodeId};
+use hb_sim::{History, Micros};
+
+use crate::two_generals::analysis;
+use crate::two_generals::protocol::{A, B, General, Generals, Message};
+
+/// How far across the valley a messenger gets before being captured.
+pub(super) const CAPTURE_POINT: f64 = 0.5;
+
+/// What has become of one messenger.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Fate {
+    /// Still on the way, and this share of the way across.
+    Crossing(f64),
+    Arrived,
+    Captured,
+}
+
+/// A message, and the messengers who carry its copies.
+#[derive(Clone, Debug)]
+pub(super) struct Dispatch {
+    pub from: NodeId,
+    pub message: Message,
+    /// The messengers in the order that they left. It's empty until the message is sent.
+    pub messengers: Vec<Fate>,
+}
+
+impl Dispatch {
+    /// Creates a message of the chain that hasn't been sent.
+    pub fn planned(number: u8) -> Self {
+        let from = if number.is_multiple_of(2) { B } else { A };
+        Self { from, message: Message::Chain(number), messengers: Vec::new() }
+    }
+
+    /// Returns its position in the chain, or its round.
+    pub const fn number(&self) -> u8 {
+        let (Message::Chain(number) | Message::Level(number, ..)) = self.message;
+        number
+    }
+
+    /// Returns the fate of the messenger who has done best, or `None` if none has left.
+    pub fn fate(&self) -> Option<Fate> {
+        self.messengers.iter().copied().min_by_key(|fate| match fate {
+            Fate::Arrived => 0,
+            Fate::Crossing(_) => 1,
+            Fate::Captured => 2,
+        })
+    }
+}
+
+/// What a general does at dawn, as far as is known.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Stance {
+    Waiting,
+    /// Committed to the attack, while the run goes on.
+    WillAttack,
+    AttacksTogether,
+    AttacksAlone,
+    StaysInCamp,
+}
+
+/// A run as of one time.
+pub(super) struct Moment {
+    pub world: Cluster<Generals>,
+    /// The messages sent so far, in order.
+    pub dispatches: Vec<Dispatch>,
+}
+
+impl Moment {
+    /// Reads the run as of `at`.
+    pub fn at(history: &History<Cluster<Generals>>, at: Micros) -> Self {
+        let at = at.min(history.end());
+        let world = history.world_at(at);
+
+        // Envelopes are numbered in the order that they were sent.
+        let mut messengers: BTreeMap<u32, (&Envelope<Generals>, Fate)> = BTreeMap::new();
+        for entry in history.entries().iter().take(history.count_until(at)) {
+            let (envelope, fate) = match &entry.event.kind {
+                EventKind::Received(envelope) => (envelope, Fate::Arrived),
+                EventKind::Lost(envelope, _) => (envelope, Fate::Captured),
+                _ => continue,
+            };
+            messengers.insert(envelope.id, (envelope, fate));
+        }
+        for (due, envelope) in world.in_flight() {
+            let reach = if envelope.lost.is_some() { CAPTURE_POINT } else { 1.0 };
+            let fate = Fate::Crossing(reach * at.progress(envelope.sent, due));
+            messengers.insert(envelope.id, (envelope, fate));
+        }
+
+        let mut dispatches: Vec<Dispatch> = Vec::new();
+        for (&Envelope { from, message, .. }, fate) in messengers.into_values() {
+            match dispatches.iter_mut().find(|sent| sent.from == from && sent.message == message) {
+                Some(dispatch) => dispatch.messengers.push(fate),
+                None => dispatches.push(Dispatch { from, message, messengers: vec![fate] }),
+            }
+        }
+        Self { world, dispatches }
+    }
+
+    /// Iterates over both generals.
+    pub fn generals(&self) -> impl Iterator<Item = (NodeId, &General)> {
+        [A, B].into_iter().zip(self.world.states())
+    }
+
+    /// Returns what a general does.
+    pub fn stance(&self, node: NodeId) -> Stance {
+        let attackers = analysis::attackers(&self.world);
+        match (attackers.contains(&node), analysis::is_finished(&self.world)) {
+            (false, false) => Stance::Waiting,
+            (true, false) => Stance::WillAttack,
+            (false, true) => Stance::StaysInCamp,
+            (true, true) if attackers.len() == 1 => Stance::AttacksAlone,
+            (true, true) => Stance::AttacksTogether,
+        }
+    }
+
+    /// Iterates over every messenger sent so far.
+    pub fn messengers(&self) -> impl Iterator<Item = Fate> {
+        self.dispatches.iter().flat_map(|dispatch| dispatch.messengers.iter().copied())
+    }
+
+    /// Returns how many messengers have been captured.
+    pub fn captured(&self) -> usize {
+        self.messengers().filter(|fate| *fate == Fate::Captured).count()
+    }
+}

@@ -1,0 +1,83 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::{assert_scene_fits, assert_scene_fits_at_samples};
+
+use super::*;
+use crate::two_generals::LAB;
+
+hb_test_support::lab_helpers!(Cluster<Generals>);
+
+fn final_scene(link: &str) -> Scene {
+    draw(&simulate(link), Micros::END, Canvas::Wide)
+}
+
+#[test]
+fn every_scenario_fits() {
+    for scenario in LAB.scenarios {
+        assert_scene_fits(&parse_run(&format!("scenario={}", scenario.id)), draw);
+    }
+}
+
+#[test]
+fn extreme_settings_fit() {
+    for protocol in ["protocol=chain", "protocol=secret"] {
+        for size in ["length=1;messengers=10", "length=2;messengers=3", "length=10;messengers=10"] {
+            for loss in ["lost=0", "lost=1;loss=50%", "lost=10"] {
+                assert_scene_fits_at_samples(
+                    &parse_run(&format!("{protocol};{size};{loss}")),
+                    draw,
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn faults_fit() {
+    for fault in
+        ["5ms:crash:n2", "12ms:crash:n1,30ms:restart:n1", "5ms:pause:n2", "2ms:duplicate:m1"]
+    {
+        assert_scene_fits(&parse_run(&format!("length=5;do={fault}")), draw);
+    }
+}
+
+#[test]
+fn sender_of_the_lost_message_attacks_alone() {
+    let scene = final_scene("scenario=last-messenger");
+    assert_eq!(scene.text_of("A/stance").unwrap(), "✗ Attacks alone");
+    assert_eq!(scene.text_of("B/stance").unwrap(), "Stays in camp");
+    assert_eq!(scene.text_of("callout").unwrap(), "A can’t tell that message 3 was lost.");
+}
+
+#[test]
+fn a_capture_is_not_shown_before_it_happens() {
+    let history = simulate("scenario=last-messenger");
+    let scene = draw(&history, Micros::from_millis(22), Canvas::Wide);
+    assert_eq!(scene.text_of("A/stance").unwrap(), "Will attack");
+    assert_eq!(scene.text_of("message/3/1/captured"), None);
+    assert_eq!(scene.text_of("callout"), None);
+}
+
+#[test]
+fn each_delivery_adds_a_level_of_knowledge() {
+    let scene = final_scene("scenario=last-messenger");
+    let knowledge = |name: &str| {
+        let lines = (0..).map_while(|line| scene.text_of(&format!("{name}/knowledge/{line}")));
+        lines.collect::<Vec<_>>().join(" ")
+    };
+    assert_eq!(knowledge("B"), "B knows the plan");
+    assert_eq!(knowledge("A"), "A knows that B knows the plan");
+}
+
+#[test]
+fn a_long_chain_shows_its_end() {
+    let scene = final_scene("length=10;lost=1");
+    assert_eq!(scene.text_of("earlier").unwrap(), "Messages 1 to 7 arrived");
+    assert!(scene.text_of("message/10/2/captured").is_some());
+}
+
+#[test]
+fn success_is_not_presented_as_a_guarantee() {
+    let callout = final_scene("scenario=all-arrive").text_of("callout").unwrap();
+    assert_eq!(callout, "Nobody was captured, this time.");
+}
