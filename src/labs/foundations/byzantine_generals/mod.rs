@@ -10,6 +10,7 @@ mod drills;
 mod narration;
 pub mod params;
 mod protocol;
+mod scene;
 mod tasks;
 mod tests;
 #[cfg(feature = "views")]
@@ -18,7 +19,6 @@ mod world;
 
 pub use declaration::LAB;
 use declaration::Metric;
-use params::{General, Order};
 pub use params::{Params, Strategy};
 pub use protocol::Execution;
 use world::Generals;

@@ -13,7 +13,7 @@ use hb_sim::{
 };
 
 /// The simulated time between steps.
-const STEP_INTERVAL: Micros = Micros::from_millis(10);
+pub(super) const STEP_INTERVAL: Micros = Micros::from_millis(10);
 
 /// An execution and the progress of its replay.
 #[derive(Clone, Debug)]

@@ -1,0 +1,111 @@
+//! Where everything goes: the commander on top, and a column for each lieutenant.
+
+use hb_diagram::scene::{Canvas, Pill, Point, Rect, Route};
+
+use crate::byzantine_generals::params::{A, General, P};
+
+/// The most generals for which every message and report is drawn. Larger armies get totals.
+const MAX_DETAILED: General = 4;
+
+/// The positions for one army on one canvas.
+#[derive(Clone, Copy)]
+pub(super) struct Layout {
+    pub canvas: Canvas,
+    pub generals: General,
+}
+
+impl Layout {
+    /// Returns whether there is room for every message and report.
+    pub const fn is_detailed(self) -> bool {
+        self.generals <= MAX_DETAILED
+    }
+
+    /// Returns whether there is room for the arrows of the loyal lieutenants' relays.
+    pub fn shows_loyal_relays(self) -> bool {
+        self.generals <= self.canvas.pick(MAX_DETAILED - 1, MAX_DETAILED)
+    }
+
+    /// Returns the strip of the canvas that belongs to a lieutenant.
+    pub fn column(self, lieutenant: General) -> Rect {
+        let bounds = self.canvas.bounds();
+        let index = usize::from(lieutenant.saturating_sub(1));
+        match self.generals {
+            // Two lieutenants leave the middle third to their relays.
+            3 => bounds.column(2 * index, 3),
+            generals => bounds.column(index, usize::from(generals.saturating_sub(1))),
+        }
+    }
+
+    /// Returns the bounds of a general.
+    pub fn general(self, general: General) -> Rect {
+        // Three generals need one less row of reports, which leaves room for larger figures.
+        let (size, lieutenants_y) = match self.generals {
+            3 => self.canvas.pick((44.0, 128.0), (68.0, 204.0)),
+            _ => self.canvas.pick((38.0, 116.0), (58.0, 186.0)),
+        };
+        let center = if general == P {
+            self.canvas.bounds().above(-size / 2.0 - self.canvas.pick(2.0, 10.0))
+        } else {
+            Point::new(self.column(general).center().x, lieutenants_y)
+        };
+        Rect::around(center, size, size)
+    }
+
+    /// Returns the way of a message.
+    pub fn route(self, from: General, to: General) -> Route {
+        let sender = self.general(from);
+        let recipient = self.general(to);
+        if from == P {
+            // An order turns downward above its label, so that the labels line up.
+            let start = sender.below(2.0);
+            let end = recipient.above(2.0);
+            let bend = Point::new(end.x, start.y + 4.0);
+            return Route([start, bend, bend, end]);
+        }
+
+        let lane = self.canvas.pick(4.5, 7.0);
+        if from.abs_diff(to) == 1 {
+            return Route::between(sender, recipient).in_lane(lane);
+        }
+
+        // The outer lieutenants talk over the head of the one between them.
+        let direction = if from < to { 1.0 } else { -1.0 };
+        let reach = sender.width() / 2.0 + 3.0;
+        let turns = direction * if from < to { 0.11 } else { 0.16 };
+        let start = sender.center().on_circle(reach, turns);
+        let end = recipient.center().on_circle(reach, -turns);
+        let lift = self.canvas.pick(25.0, 40.0);
+        let control = |share| start.toward(end, share).offset(0.0, -lift);
+        Route([start, control(0.25), control(0.75), end])
+    }
+
+    /// Returns the center of the label on the commander's order to a lieutenant.
+    pub fn order_label(self, to: General) -> Point {
+        let route = self.route(P, to);
+        let y = self.general(P).bottom + self.canvas.pick(26.0, 38.0);
+        Point::new(route.point_at(0.72).x, y)
+    }
+
+    /// Returns one row of the reports under a lieutenant.
+    pub fn report(self, lieutenant: General, row: usize) -> Rect {
+        let height = self.canvas.pick(19.0, 25.0);
+        let pitch = height + 3.0;
+        let width = (self.column(lieutenant).width() - 6.0).min(self.canvas.pick(100.0, 140.0));
+        let center =
+            self.general(lieutenant).below(self.canvas.pick(33.0, 40.0) + row as f64 * pitch);
+        Rect::around(center, width, height)
+    }
+
+    /// Returns the center of a lieutenant's decision, under its reports.
+    pub fn decision(self, lieutenant: General) -> Point {
+        let last_row = if self.generals == MAX_DETAILED { 2 } else { 1 };
+        self.report(lieutenant, last_row).below(self.canvas.pick(17.0, 20.0))
+    }
+
+    /// Returns the center of the callout.
+    pub fn callout(self) -> Point {
+        let bounds = self.canvas.bounds();
+        let decisions = self.decision(A).y + Pill::HEIGHT / 2.0;
+        Point::new(bounds.center().x, decisions.midpoint(bounds.bottom))
+    }
+}

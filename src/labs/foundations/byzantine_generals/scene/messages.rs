@@ -1,0 +1,119 @@
+//! The arrows between the generals, and the targets that flip a traitor's messages.
+
+use hb_diagram::scene::{Dot, Label, Link, Pill, Point, Rect, Route, Scene, Target, Tone};
+use hb_sim::Micros;
+
+use super::layout::Layout;
+use super::moment::{self, Report};
+use super::{TRAITOR, order_tone, wording};
+use crate::byzantine_generals::Generals;
+use crate::byzantine_generals::params::{General, P, name};
+use crate::byzantine_generals::world::STEP_INTERVAL;
+
+/// Returns the sender and the recipient of the message that a target stands for.
+pub const fn link_of_target(node: u16) -> [General; 2] {
+    node.to_be_bytes()
+}
+
+/// Draws the commander's orders and, if there is room, the lieutenants' relays.
+pub(super) fn draw(scene: &mut Scene, layout: Layout, world: &Generals, at: Micros) {
+    let execution = world.execution();
+    let params = &execution.params;
+    let is_shown = |from: &General| {
+        let has_room =
+            layout.shows_loyal_relays() || (layout.is_detailed() && !params.is_loyal(*from));
+        *from == P || (has_room && params.rounds > 1)
+    };
+
+    // A broadcast is recorded when it arrives, so the next one is on its way.
+    let next = execution.broadcasts.get(world.broadcasts_sent());
+    let next_sender = next.filter(|next| next.chain.len() <= 2).and_then(|next| next.chain.last());
+    let progress = Micros(at.0 % STEP_INTERVAL.0).progress(Micros::ZERO, STEP_INTERVAL);
+
+    for from in (P..params.generals).filter(is_shown) {
+        for to in params.lieutenants().filter(|to| *to != from) {
+            let key = format!("{}-{}", name(from), name(to));
+            let route = layout.route(from, to);
+            let Some(report) = Report::sent(world, from, to) else {
+                scene.add(format!("{key}/idle"), Link::idle(route));
+                if next_sender == Some(&from) && progress > 0.0 {
+                    let messenger = Dot::new(route.point_at(progress), 5.0, Tone::Gray);
+                    scene.add(format!("{key}/messenger"), messenger.moving());
+                }
+                continue;
+            };
+
+            let is_lie = moment::is_lie(world, from, to);
+            let center = if from == P {
+                order(scene, &key, route, layout.order_label(to), report)
+            } else {
+                relay(scene, &key, layout, [from, to], report, is_lie)
+            };
+
+            if !params.is_loyal(from) {
+                let action = format!("Flip what {} tells {}", name(from), name(to));
+                let node = u16::from_be_bytes([from, to]);
+                let bounds = Rect::around(center, 54.0, 30.0);
+                scene.add(format!("{key}/target"), Target { node, action, bounds });
+            }
+        }
+    }
+}
+
+/// Returns the line of a message, which stays faint if the sender was silent.
+pub(super) const fn arrow(route: Route, report: Report, tone: Tone) -> Link {
+    match report {
+        Report::Nothing => Link::idle(route),
+        _ => Link::arrow(route, tone),
+    }
+}
+
+/// Draws an order from the commander. Returns the middle of its label.
+fn order(scene: &mut Scene, key: &str, route: Route, center: Point, report: Report) -> Point {
+    let tone = order_tone(report.order());
+    scene.add(format!("{key}/arrow"), arrow(route, report, tone));
+
+    let word = wording::word(report);
+    if !scene.add_first_that_fits(key, [Pill::new(word, center, tone)]) {
+        scene.add_first_that_fits(key, [Pill::new(word, center.offset(0.0, 22.0), tone)]);
+    }
+    center
+}
+
+/// Draws a relay between lieutenants. Returns the middle of its label, even if it has none.
+fn relay(
+    scene: &mut Scene,
+    key: &str,
+    layout: Layout,
+    [from, to]: [General; 2],
+    report: Report,
+    is_lie: bool,
+) -> Point {
+    let route = layout.route(from, to);
+    let tone = if is_lie { TRAITOR } else { order_tone(report.order()) };
+    scene.add(format!("{key}/arrow"), arrow(route, report, tone));
+
+    if from.abs_diff(to) > 1 {
+        return route.point_at(0.3);
+    }
+
+    let anchor = if layout.shows_loyal_relays() {
+        route.in_lane(12.0).point_at(0.5)
+    } else {
+        // A phone has no room for it among the names below.
+        let middle = layout.general(from).center().toward(layout.general(to).center(), 0.5);
+        middle.offset(0.0, -16.0)
+    };
+
+    // With more than two lieutenants, only the lies need labels.
+    if is_lie || layout.generals == 3 {
+        let length = route.point_at(0.0).distance_to(route.point_at(1.0));
+        // A long label would run into the arrows between the outer lieutenants.
+        let has_arches = layout.shows_loyal_relays() && layout.generals > 3;
+        let room = if has_arches { 0.7 * length } else { length + 4.0 };
+        let labels =
+            wording::relay(report, is_lie).into_iter().map(|text| Label::new(text, anchor, tone));
+        scene.add_first_that_fits(key, labels.filter(|label| label.bounds().width() <= room));
+    }
+    anchor
+}

@@ -1,0 +1,85 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::{assert_scene_fits, assert_scene_fits_at_samples};
+
+use super::*;
+use crate::byzantine_generals::LAB;
+
+hb_test_support::lab_helpers!(Generals);
+
+fn final_text(link: &str, key: &str) -> String {
+    draw(&simulate(link), Micros::END, Canvas::Wide).text_of(key).unwrap()
+}
+
+#[test]
+fn every_scenario_fits() {
+    for scenario in LAB.scenarios {
+        let run = parse_run(&format!("scenario={}", scenario.id));
+        assert_scene_fits(&run, draw);
+        assert_scene_fits(&run, twins::draw);
+    }
+}
+
+#[test]
+fn every_army_fits() {
+    let plots = [
+        "order=retreat;rounds=1",
+        "traitors=p-and-b;p-a=nothing;p-b=nothing;p-c=nothing;b-a=nothing",
+        "traitors=b-and-c;signed=on;b-a=opposite;b-c=opposite;c-a=opposite;c-b=opposite",
+        "traitors=p;order=retreat;p-b=opposite;tiebreaker=trust-commander",
+    ];
+    for generals in 3..=7 {
+        for plot in plots {
+            assert_scene_fits(&parse_run(&format!("generals={generals};{plot}")), draw);
+        }
+    }
+    assert_scene_fits_at_samples(&parse_run("generals=4;rounds=3;b-c=opposite"), draw);
+}
+
+#[test]
+fn twins_fit_with_either_order() {
+    for plot in ["order=attack", "order=retreat", "p-b=nothing", "p-a=opposite;tiebreaker=retreat"]
+    {
+        assert_scene_fits(&parse_run(&format!("scenario=trust-commander;{plot}")), twins::draw);
+    }
+}
+
+#[test]
+fn one_lie_ties_three_generals_but_not_four() {
+    assert_eq!(final_text("scenario=three", "b-a"), "lie: “p said retreat”");
+    assert_eq!(final_text("scenario=three", "a/decision"), "✗ Retreats");
+    assert_eq!(final_text("scenario=three;generals=4", "a/decision"), "✓ Attacks");
+}
+
+#[test]
+fn a_holds_the_same_reports_whoever_lies() {
+    for key in ["a/report/p", "a/report/b"] {
+        assert_eq!(final_text("scenario=three", key), final_text("scenario=trust-commander", key));
+    }
+}
+
+#[test]
+fn reports_are_not_shown_before_they_arrive() {
+    let scene = draw(&simulate("scenario=three"), Micros::from_millis(25), Canvas::Wide);
+    assert_eq!(scene.text_of("a/report/b").unwrap(), "from b");
+    assert_eq!(scene.text_of("a/decision"), None);
+}
+
+#[test]
+fn a_third_round_relays_the_late_signed_order() {
+    assert_eq!(final_text("scenario=accomplice", "c/report/a"), "a signed attack");
+    assert_eq!(final_text("scenario=accomplice;rounds=3", "c/report/a"), "a signed both");
+}
+
+#[test]
+fn tallies_match_the_decisions() {
+    for link in ["scenario=seven", "scenario=seven;generals=6", "generals=5;b-a=nothing"] {
+        let history = simulate(link);
+        let world = history.last();
+        for decision in world.loyal_decisions() {
+            let support = |order| moment::support(world, decision.general, order);
+            assert_eq!(support(Order::Attack), decision.attack, "{link}");
+            assert_eq!(support(Order::Retreat), decision.retreat, "{link}");
+        }
+    }
+}
