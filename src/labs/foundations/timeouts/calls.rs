@@ -2,6 +2,7 @@
 
 use super::latency::{self, NEVER};
 use super::params::{CALL_INTERVAL, Params};
+use super::slow_call::{SLOW_LATENCIES, SlowCall};
 use super::stats::Stats;
 use hb_sim::{Micros, Random};
 
@@ -74,13 +75,22 @@ fn simulate_page(
     let (mut baseline, mut latency, mut server_responded) = (0, 0, true);
     for _ in 0..params.fan_out {
         let first = latency::sample(first_latencies, params.slowdown);
+        let is_followed = stats.slow_call.is_none() && SLOW_LATENCIES.contains(&first);
         let mut is_correlated = None;
+        let mut further_latencies = Vec::new();
         let call = Call::simulate(params, first, || {
-            match *is_correlated.get_or_insert_with(|| random.chance(params.correlation)) {
-                true => first,
-                false => latency::sample(random, params.slowdown),
+            let repeats = *is_correlated.get_or_insert_with(|| random.chance(params.correlation));
+            let next = if repeats { first } else { latency::sample(random, params.slowdown) };
+            if is_followed {
+                further_latencies.push(next);
             }
+            next
         });
+
+        if is_followed {
+            let latencies = [first].into_iter().chain(further_latencies);
+            stats.slow_call = Some(SlowCall::new(params, latencies, call.latency));
+        }
         stats.record_call(first, params.timeout, call.requests);
         baseline = first.0.max(baseline);
         latency = call.latency.0.max(latency);

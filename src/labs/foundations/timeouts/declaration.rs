@@ -80,6 +80,8 @@ choices! {
         Waiting = ("waiting", "No response by 100 ms (per 10,000)"),
         /// By Little’s law, calls per second × the total time one call’s requests spend waiting.
         HeldConnections = ("held-connections", "Connections held by a hung server"),
+        /// 1 if the slow call in the picture gets a response in time.
+        SlowCallSucceeds = ("slow-call-succeeds", "The pictured call succeeds"),
     }
 }
 

@@ -10,6 +10,8 @@ mod declaration;
 mod drills;
 mod latency;
 mod params;
+mod scene;
+mod slow_call;
 mod stats;
 mod tasks;
 #[cfg(test)]

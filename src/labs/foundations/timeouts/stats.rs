@@ -1,6 +1,7 @@
 //! Statistics for the calls in a run.
 
 use super::latency::NEVER;
+use super::slow_call::SlowCall;
 use hb_sim::Micros;
 
 /// The width of a histogram bucket.
@@ -64,12 +65,19 @@ pub struct Stats {
     pub observed: Histogram,
     /// The number of pages that failed even though the server responded to every call.
     pub false_timeouts: u64,
+    /// The call that the scene follows, once there has been one.
+    pub(super) slow_call: Option<SlowCall>,
 }
 
 impl Stats {
     /// Returns the mean latency of the first requests that got a response.
     pub fn mean(&self) -> Micros {
         Micros(self.total_latency / (self.calls - self.first_latencies.unanswered).max(1))
+    }
+
+    /// Returns whether at most 1 page in 1,000 has failed with a false timeout.
+    pub const fn false_timeouts_are_rare(&self) -> bool {
+        self.false_timeouts * 1_000 <= self.pages
     }
 
     pub(super) fn record_call(&mut self, first: Micros, timeout: Micros, requests: u64) {

@@ -146,6 +146,7 @@ impl World for Timeouts {
                 100.0 * percent(stats.observed.count_above(TAIL_THRESHOLD), stats.pages)?
             }
             Metric::HeldConnections => params.connections_held() as f64,
+            Metric::SlowCallSucceeds => f64::from(stats.slow_call?.succeeds()),
         })
     }
 }
@@ -163,9 +164,7 @@ const INVARIANTS: &[Property<Timeouts>] = &[
 fn false_timeouts_are_rare(world: &Timeouts) -> Result<(), Violation> {
     let stats = world.stats();
     // Only check at the end, since a few consecutive slow calls could skew the rate earlier.
-    if world.completed_intervals < world.snapshots.len()
-        || stats.false_timeouts * 1_000 <= stats.pages
-    {
+    if world.completed_intervals < world.snapshots.len() || stats.false_timeouts_are_rare() {
         return Ok(());
     }
     violated(describe_false_timeouts(&world.params, &stats))

@@ -1,5 +1,5 @@
-//! Visualizations for the `timeouts` lab: the latency histogram with its timeout, and the tail
-//! latency curve.
+//! Visualizations for the `timeouts` lab: its scene, and two charts whose log scales show the rarest
+//! calls.
 
 mod histogram;
 mod tail_latency;
@@ -7,8 +7,9 @@ mod tail_latency;
 use leptos::prelude::*;
 
 use super::stats::{BUCKET_COUNT, BUCKET_WIDTH};
-use super::{Params, Stats, Timeouts};
+use super::{Params, Stats, Timeouts, scene};
 use hb_components::controls::drag_handle::{DragHandle, DragRange};
+use hb_components::diagrams;
 use hb_components::diagrams::svg_figure::SvgFigure;
 use hb_components::draw::drawing::{label, path, polyline};
 use hb_components::draw::frame::{Bounds, Frame};
@@ -48,6 +49,7 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
         (*world.params(), world.stats())
     });
     let visualizations = vec![
+        diagrams::scene::visualization(player, "Calls", scene::draw, scene::stats),
         Visualization::new("histogram", "Latency histogram", move || {
             figure(playback, state, histogram::SPEC)
         })

@@ -1,0 +1,68 @@
+//! The lab's scene: a client waits for one slow call, above a chart of how long all its calls take.
+
+mod call;
+mod chart;
+#[cfg(test)]
+mod tests;
+mod wording;
+
+use hb_diagram::scene::{Callout, Canvas, Scene, Stat, Tone};
+use hb_sim::prose::format_thousands;
+use hb_sim::{History, Micros};
+
+use super::Timeouts;
+use super::slow_call::SlowCall;
+use super::stats::format_percent;
+
+/// The slow call is over in a fraction of a second, so it's replayed during this share of the run.
+const REPLAY_PERCENT: u64 = 30;
+
+/// Draws the slow call in slow motion, and the latencies of all calls as of `at`.
+pub fn draw(history: &History<Timeouts>, at: Micros, canvas: Canvas) -> Scene {
+    let at = at.min(history.end());
+    let world = history.world_at(at);
+    let params = world.params();
+    let stats = world.stats();
+
+    let slow_call = history.last().stats().slow_call;
+    let replay_end = Micros((history.end().0 * REPLAY_PERCENT / 100).max(1));
+    let call_duration = slow_call.as_ref().map_or(Micros::ZERO, SlowCall::duration);
+    let call_time = Micros(call_duration.0 * at.min(replay_end).0 / replay_end.0);
+    let finished_call = slow_call.as_ref().filter(|_| at >= replay_end);
+
+    let mut scene = Scene::new(canvas, wording::description(&world, finished_call));
+    call::draw(&mut scene, canvas, params, slow_call.as_ref(), call_time);
+    if let Some(call) = finished_call {
+        let bounds = canvas.bounds();
+        let center = bounds.above(-canvas.pick(147.0, 216.0));
+        let text = wording::callout(params, &stats, call);
+        scene.add("callout", Callout::new(&text, center, bounds.width()));
+    }
+    chart::draw(&mut scene, canvas, params, &stats, finished_call);
+    scene
+}
+
+/// Returns what the client's settings have cost as of `at`.
+pub fn stats(history: &History<Timeouts>, at: Micros) -> Vec<Stat> {
+    let world = history.world_at(at.min(history.end()));
+    let params = world.params();
+    let stats = world.stats();
+    let share =
+        |part, whole| if whole == 0 { "–".to_owned() } else { format_percent(part, whole) };
+    let tone = |is_acceptable| if is_acceptable { Tone::Ink } else { Tone::Red };
+
+    let held = params.connections_held();
+    vec![
+        Stat::new(
+            "False timeouts",
+            share(stats.false_timeouts, stats.pages),
+            tone(stats.false_timeouts_are_rare()),
+        ),
+        Stat::new("Extra requests", share(stats.extra_requests, stats.calls), Tone::Ink),
+        Stat::new(
+            "Connections in a hang",
+            format!("{} of {}", format_thousands(held), params.pool_size),
+            tone(held <= params.pool_size),
+        ),
+    ]
+}

@@ -1,0 +1,72 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::assert_scene_fits;
+
+use super::*;
+use crate::timeouts::LAB;
+
+hb_test_support::lab_helpers!(Timeouts);
+
+/// Draws the end of a short run.
+fn final_scene(link: &str) -> Scene {
+    draw(&simulate(&format!("{link};length=10s")), Micros::END, Canvas::Wide)
+}
+
+#[test]
+fn every_scenario_fits() {
+    for scenario in LAB.scenarios {
+        assert_scene_fits(&parse_run(&format!("scenario={}", scenario.id)), draw);
+    }
+}
+
+#[test]
+fn extreme_settings_fit() {
+    for timeout in ["timeout=5ms", "timeout=70ms", "timeout=300ms"] {
+        for others in
+            ["calls=100", "retries=3;hedge=1ms;pool=50", "retries=3;slowdown=5;correlation=100%"]
+        {
+            assert_scene_fits(&parse_run(&format!("{timeout};{others};length=10s")), draw);
+        }
+    }
+}
+
+#[test]
+fn the_same_call_fails_or_succeeds_with_the_timeout() {
+    let short = final_scene("timeout=26ms");
+    assert_eq!(short.text_of("client/state").unwrap(), "✗ Gave up");
+
+    let long = final_scene("timeout=100ms");
+    assert_eq!(long.text_of("client/state").unwrap(), "✓ Success");
+
+    let in_time = long.text_of("reply/0").unwrap();
+    assert_eq!(short.text_of("reply/0").unwrap(), in_time.replace('✓', "✗") + ", too late");
+}
+
+#[test]
+fn a_retry_follows_the_timeout() {
+    let scene = final_scene("timeout=50ms;retries=1");
+    assert_eq!(scene.text_of("request/1").unwrap(), "Retry after 50 ms");
+    assert_eq!(scene.text_of("client/state").unwrap(), "✓ Success");
+}
+
+#[test]
+fn the_start_of_a_run_shows_no_results() {
+    let scene = draw(&simulate("length=10s"), Micros::ZERO, Canvas::Wide);
+    assert_eq!(scene.text_of("client/state").unwrap(), "Waiting");
+    assert_eq!(scene.text_of("late/share").unwrap(), "too late");
+    for key in ["reply/0", "marker", "callout"] {
+        assert_eq!(scene.text_of(key), None, "{key}");
+    }
+}
+
+#[test]
+fn the_requests_account_for_how_the_call_ended() {
+    for link in
+        ["timeout=5ms;retries=3", "timeout=12ms;retries=3;hedge=4ms", "scenario=slow-everywhere"]
+    {
+        let call = simulate(&format!("{link};length=10s")).last().stats().slow_call.unwrap();
+        let in_time = call.requests.iter().filter(|request| request.is_in_time());
+        let first_reply = in_time.map(|request| request.answered()).min();
+        assert_eq!(first_reply, call.succeeds().then_some(call.latency), "{link}");
+    }
+}
