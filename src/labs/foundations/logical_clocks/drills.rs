@@ -6,7 +6,7 @@ use hb_sim::{Draw, Drill};
 pub(super) const ALL: &[Drill] = &[
     Drill::new("stamp-of-a-receipt", Metric::LongestPath.id())
         .question("All Lamport clocks start at 0. Local events take n1’s clock to {a}, and then n1 sends a message to n2. When it arrives, n2’s clock is at {b}. What is the timestamp of the receive event?")
-        .run("processes=2;clock=lamport;skew=0ms;event=last;random=0;do={n1},{n2},50ms:message:n1-n2:20ms;view=events")
+        .run("processes=2;clock=lamport;skew=0ms;event=last;random=0;do={n1},{n2},50ms:message:n1-n2:20ms")
         .draws(&[
             Draw::new(
                 &["a", "n1"],
@@ -34,7 +34,7 @@ pub(super) const ALL: &[Drill] = &[
         .explanation("The receiver takes the max of its own counter and the message’s, then adds one for the receive event."),
     Drill::new("vector-of-a-receipt", Metric::Vector.id())
         .question("Three processes use vector clocks. Their local event counts so far are {a} on n1, {b} on n2, and {c} on n3. Now n1 sends a message to n2. After receiving it, n2 sends one to n3. What is the timestamp of n3’s receive event?")
-        .run("processes=3;clock=vector;skew=0ms;event=last;random=0;do={n1},{n2},{n3},40ms:message:n1-n2:20ms,80ms:message:n2-n3:20ms;view=events")
+        .run("processes=3;clock=vector;skew=0ms;event=last;random=0;do={n1},{n2},{n3},40ms:message:n1-n2:20ms,80ms:message:n2-n3:20ms")
         .draws(&[
             Draw::new(
                 &["a", "n1"],

@@ -16,6 +16,7 @@ mod event;
 mod generator;
 mod invariants;
 pub mod params;
+mod scene;
 mod tasks;
 #[cfg(test)]
 mod tests;

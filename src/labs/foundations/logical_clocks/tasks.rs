@@ -7,7 +7,7 @@ use hb_sim::{Challenge, Outcome, Prediction};
 pub(super) const CHALLENGES: &[Challenge] = &[
     Challenge::new("against-time", "Invert true time")
         .task("Draw two concurrent events where the later one in true time has the lower Lamport timestamp. Use at most four events in total.")
-        .start("processes=2;clock=lamport;random=0;do=")
+        .start("processes=2;clock=lamport;random=0;do=;view=events")
         .hint("A mostly idle process has a low counter, no matter how much time has passed.")
         .solution("processes=2;clock=lamport;random=0;do=10ms:event:n1,30ms:event:n1,50ms:event:n2")
         .check(|outcome| {
@@ -22,7 +22,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
         }),
     Challenge::new("seven-concurrent", "Exactly seven")
         .task("Using three processes, at most six events, and at least one message, create exactly seven concurrent pairs.")
-        .start("processes=3;clock=vector;random=0;do=")
+        .start("processes=3;clock=vector;random=0;do=;view=events")
         .hint("Six events form 15 pairs, so eight must be ordered. Events on the same process are always ordered. A message orders everything up to the send before everything from the receive on.")
         .solution("processes=3;clock=vector;random=0;do=10ms:event:n1,20ms:message:n1-n2:30ms,30ms:event:n1,60ms:event:n2,70ms:event:n3")
         .check(|outcome| {

@@ -271,8 +271,12 @@ fn rejects_edit_when_run_is_full() {
 
 #[test]
 fn challenge_rejects_random_events() {
+    let text = include_str!("../../../../content/tasks/logical-clocks.toml");
+    let tasks = hb_test_support::parse_tasks(text);
     let random = parse_run("random=10;processes=2;do=");
-    assert!((LAB.engine.check_challenge)(&random, &LAB.challenges[0]).is_err());
+
+    let verdict = tasks.challenges[0].judge(&random).unwrap_err();
+    assert!(verdict.contains("Random events"), "{verdict}");
 }
 
 fn grade_answers(scenario: &str, answers: &[&str]) -> Vec<(Option<Grade>, String)> {

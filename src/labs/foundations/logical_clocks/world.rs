@@ -131,12 +131,15 @@ impl LogicalClocks {
         self.senders.get(index).copied()
     }
 
+    /// Returns the index of the event that the reader chose by name, once it has happened.
+    pub fn chosen_event(&self) -> Option<usize> {
+        self.selected.filter(|selected| *selected < self.events.len())
+    }
+
     /// Returns the index of the selected event, falling back to the latest event until it has
     /// happened. Returns `None` if there are no events.
     pub fn selected_event(&self) -> Option<usize> {
-        let count = self.events.len();
-        let selected = self.selected.filter(|selected| *selected < count);
-        selected.or(count.checked_sub(1))
+        self.chosen_event().or(self.events.len().checked_sub(1))
     }
 
     /// Returns the most recently changed event and its index.

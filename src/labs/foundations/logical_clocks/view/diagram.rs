@@ -351,14 +351,10 @@ fn mark(
 }
 
 /// Returns the diagram's accessible description.
-pub fn describe(world: &LogicalClocks, is_editable: bool) -> String {
-    let keys = match is_editable {
-        true => "Enter selects it, arrow keys move it, and Delete removes it",
-        false => "Enter shows its causal past and future",
-    };
+pub fn describe(world: &LogicalClocks) -> String {
     let count = world.events().len();
     format!(
-        "Space-time diagram of {} processes with {count} event{} and {} messages, showing {} timestamps. Each event is a button: {keys}.",
+        "Space-time diagram of {} processes with {count} event{} and {} messages, showing {} timestamps. Each event is a button: Enter selects it, arrow keys move it, and Delete removes it.",
         world.names().len(),
         if count == 1 { "" } else { "s" },
         arrows(world).len(),
@@ -415,7 +411,7 @@ mod tests {
     fn empty_diagram_has_no_highlight() {
         let empty = world("do=");
         assert_eq!(Highlight::for_selection(&empty, [Some(0), None]), Highlight::default());
-        assert!(describe(&empty, true).contains("0 events"));
+        assert!(describe(&empty).contains("0 events"));
         assert_eq!(final_world(&Run::new(&LAB)).names().len(), 3);
     }
 }

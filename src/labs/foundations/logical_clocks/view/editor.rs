@@ -17,10 +17,6 @@ use hb_sim::{Micros, Run};
 /// The distance an arrow key moves an event while Shift is held.
 const FINE_STEP: Micros = Micros::from_millis(1);
 
-/// The width that a phone leaves next to the process names. A read-only diagram is prerendered at
-/// this width, so that it is legible on any screen before it can be measured.
-const NARROW_WIDTH: f64 = 290.0;
-
 /// A drag in progress.
 #[derive(Clone, Debug)]
 struct Drag {
@@ -62,8 +58,7 @@ pub fn Editor(
     state: EditorState,
 ) -> impl IntoView {
     let frame = NodeRef::<leptos::html::Div>::new();
-    let initial_width = if state.is_editable { DEFAULT_WIDTH } else { NARROW_WIDTH };
-    let width = observe_drawing_width(frame, initial_width);
+    let width = observe_drawing_width(frame, DEFAULT_WIDTH);
     let frozen_plot = RwSignal::new(None::<Plot>);
     let plot = Memo::new(move |_| {
         let fitted = state.world.with(|world| {
@@ -97,12 +92,11 @@ pub fn Editor(
             })
             .collect_view()
     };
-    let label = move || state.world.with(|world| describe(world, state.is_editable));
-    let title = if state.is_editable { "Diagram" } else { "Causal past and future" };
+    let label = move || state.world.with(|world| describe(world));
     view! {
-        <div class="clock-editor" class:is-editable=state.is_editable>
+        <div class="clock-editor">
             <ul class="clock-names" aria-label="Processes">{names}</ul>
-            <div class="clock-scroll" node_ref=frame tabindex="0" role="region" aria-label=title>
+            <div class="clock-scroll" node_ref=frame tabindex="0" role="region" aria-label="Diagram">
                 <DiagramSvg input is_wide label=Signal::derive(label) />
             </div>
         </div>
@@ -155,7 +149,6 @@ fn DiagramSvg(input: InputHandler, is_wide: Memo<bool>, label: Signal<String>) -
             style:width=move || css_length(plot.get().width())
             style:height=move || css_length(plot.get().height())
             viewBox=move || format!("0 0 {} {}", plot.get().width(), plot.get().height())
-            on:click=move |event| input.on_click(&event)
             on:pointerdown=move |event| input.on_pointer_down(&event)
             on:pointermove=move |event| input.on_pointer_move(&event)
             on:pointerup=move |event| input.on_pointer_up(&event)
@@ -200,17 +193,8 @@ impl InputHandler {
         ))
     }
 
-    /// Handles a click in a read-only diagram. In an editable one, a click is a drag that didn't move.
-    fn on_click(&self, event: &ev::MouseEvent) {
-        if !self.state.is_editable
-            && let Some(position) = target_position(event)
-        {
-            self.state.set_subject(position);
-        }
-    }
-
     fn on_pointer_down(&self, event: &ev::PointerEvent) {
-        if !self.state.is_editable || event.button() != 0 || !event.is_primary() {
+        if event.button() != 0 || !event.is_primary() {
             return;
         }
         let plot = self.plot.get_untracked();
@@ -348,8 +332,6 @@ impl InputHandler {
         };
         let step = if event.shift_key() { FINE_STEP } else { SNAP };
         match event.key().as_str() {
-            "Enter" | " " if !self.state.is_editable => self.state.set_subject(position),
-            _ if !self.state.is_editable => return,
             "ArrowRight" => self.state.move_to(position, position.at.plus(step)),
             "ArrowLeft" => self.state.move_to(position, position.at.minus(step)),
             "Delete" | "Backspace" => self.state.remove(position),

@@ -1,5 +1,5 @@
-//! UI for the `logical-clocks` lab: the diagram editor, pair comparison, timestamp accuracy, and
-//! practice mode.
+//! UI for the `logical-clocks` lab: its scene, the diagram editor, pair comparison, timestamp
+//! accuracy, and practice mode.
 
 mod compare;
 mod diagram;
@@ -11,31 +11,37 @@ mod state;
 
 use leptos::prelude::*;
 
-use crate::logical_clocks::LogicalClocks;
+use crate::logical_clocks::{LogicalClocks, params, scene};
 use compare::{AccuracyTable, PairComparison, describe_selection};
 use editor::Editor;
 use form::{AddForm, SelectionControls};
+use hb_components::diagrams::scene::SceneView;
 use hb_components::layout::figure::FullLabOnly;
 use hb_components::layout::shell::Shell;
+use hb_components::player::figure_config::Figure;
 use hb_components::player::playback::Player;
 use hb_components::widgets::outcome::OutcomeOverride;
-use hb_components::widgets::visualizations::Visualization;
+use hb_components::widgets::visualizations::{Visualization, is_shown};
 use practice::Practice;
 use state::EditorState;
+
+/// The ID of the editor's visualization.
+const EDITOR: &str = "events";
 
 /// Renders the lab, starting with `run`.
 #[must_use]
 pub fn view(run: &str, caption: AnyView) -> AnyView {
     let state = EditorState::new(Player::<LogicalClocks>::open(run));
+    let shows_editor = is_shown(state.playback(), EDITOR);
     provide_context(OutcomeOverride(Memo::new(move |_| {
-        let is_shown = !matches!(&*state.playback().visualization.get(), "timestamps" | "practice");
-        let (sentence, _) = describe_selection(state).filter(|_| is_shown)?;
+        let (sentence, _) = describe_selection(state).filter(|_| shows_editor.get())?;
         Some(sentence)
     })));
     let visualizations = vec![
-        Visualization::new("events", "Diagram", move || {
-            view! { <DiagramPanel state /> }.into_any()
-        }),
+        Visualization::new("scene", "Timelines", move || scene_view(state.player))
+            .with_hint("Select an event to see its paths. To draw your own, open the Editor view.")
+            .unmount_when_hidden(),
+        Visualization::new(EDITOR, "Editor", move || view! { <DiagramPanel state /> }.into_any()),
         Visualization::new("timestamps", "Timestamps", move || {
             view! {
                 <section class="panel">
@@ -48,9 +54,26 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
         Visualization::new("practice", "Practice", move || {
             view! { <section class="panel"><Practice state /></section> }.into_any()
         })
-        .with_companion("events"),
+        .with_companion(EDITOR),
     ];
     view! { <Shell playback=state.playback() caption visualizations /> }.into_any()
+}
+
+/// Renders the scene, whose targets are events instead of nodes.
+fn scene_view(player: Player<LogicalClocks>) -> AnyView {
+    let Player { playback, history } = player;
+    let draw = Callback::new(move |canvas| scene::draw(&history.get(), playback.at(), canvas));
+    let stats = Memo::new(move |_| scene::stats(&history.get(), playback.at()));
+
+    // A figure or a lesson's step is about one event, unless it has the control that changes it.
+    let can_select = use_context::<Figure>()
+        .is_none_or(|figure| figure.controls.iter().any(|control| control == params::EVENT.id));
+    if !can_select {
+        return view! { <SceneView draw stats /> }.into_any();
+    }
+
+    let on_select = Callback::new(move |event: u16| playback.set(params::EVENT, event.into()));
+    view! { <SceneView draw stats on_select /> }.into_any()
 }
 
 /// The diagram editor and details of the selected events.
@@ -63,7 +86,7 @@ fn DiagramPanel(state: EditorState) -> impl IntoView {
                 "Select a spot on a line to add an event. Drag from one line to another to "
                 "send a message. Drag an event along its line to move it."
             </figcaption>
-            {state.is_editable.then(|| view! { <PairComparison state /> })}
+            <PairComparison state />
             <FullLabOnly>
                 <div>
                     <SelectionControls state />

@@ -9,11 +9,9 @@ use crate::logical_clocks::event::event_name;
 use crate::logical_clocks::{
     ClockKind, EditResult, LogicalClocks, Position, analysis, edit, params,
 };
-use hb_components::player::figure_config::Figure;
 use hb_components::player::playback::{Playback, Player};
 use hb_components::player::snapshot::current_snapshot;
 use hb_components::reactive::shared::Shared;
-use hb_components::widgets::visualizations::VisualizationOnly;
 use hb_sim::{Micros, Run};
 
 /// The shared editor state.
@@ -23,9 +21,6 @@ pub struct EditorState {
     pub player: Player<LogicalClocks>,
     /// The final state of the run, which contains everything in the diagram.
     pub world: Memo<Shared<LogicalClocks>>,
-    /// Whether events can be edited and compared. In a thumbnail or a figure without controls, the
-    /// reader can only choose [`Self::subject`].
-    pub is_editable: bool,
     /// The index of the event whose causal past and future the run's outcome describes.
     pub subject: Memo<Option<usize>>,
     /// The two events selected for comparison.
@@ -44,8 +39,6 @@ impl EditorState {
         let snapshot = current_snapshot(player);
         Self {
             player,
-            is_editable: use_context::<VisualizationOnly>().is_none()
-                && use_context::<Figure>().is_none_or(|figure| !figure.controls.is_empty()),
             subject: Memo::new(move |_| snapshot.with(|snapshot| snapshot.world.selected_event())),
             world: Memo::new(move |_| Shared::new(player.history.get().last().clone())),
             selected: RwSignal::new([None, None]),
@@ -87,14 +80,6 @@ impl EditorState {
         })
     }
 
-    /// Shows the causal past and future of an event.
-    pub fn set_subject(&self, position: Position) {
-        if let Some(index) = untrack(|| self.index_of(position)) {
-            // The parameter's first option is "last".
-            self.playback().set(params::EVENT, index + 1);
-        }
-    }
-
     /// Selects or deselects an event. If two are already selected, it replaces the second.
     pub fn toggle_selection(&self, position: Position) {
         // Drop stale selections from a previously opened run.
@@ -117,11 +102,7 @@ impl EditorState {
 
     /// Returns `true` if the event is selected.
     pub fn is_selected(&self, position: Position) -> bool {
-        if self.is_editable {
-            self.selected.with(|selected| selected.contains(&Some(position)))
-        } else {
-            self.subject.get().is_some_and(|subject| self.index_of(position) == Some(subject))
-        }
+        self.selected.with(|selected| selected.contains(&Some(position)))
     }
 
     /// Replaces the run with an edited one and returns `true` if it changed. `from` is the event's

@@ -1,0 +1,177 @@
+//! Where the processes, events, and messages go.
+//!
+//! Events are in time order, but spaced for their timestamps instead of to scale.
+
+use std::ops::Range;
+
+use hb_diagram::scene::{Canvas, Label, Point, Rect, Route};
+
+use super::focus::Hop;
+use crate::logical_clocks::{ClockKind, LogicalClocks, ProcessEvent};
+
+/// The most events shown at once.
+const MAX_EVENTS: usize = 20;
+/// A shorter run leaves room on the right, so that a new event barely moves the others.
+const MIN_COLUMNS: usize = 5;
+/// The least distance between consecutive events, and the least gap between two on one line.
+const MIN_STEP: f64 = 16.0;
+const MIN_GAP: f64 = 8.0;
+/// The room that a process's name needs under its icon.
+const NAME_HEIGHT: f64 = 26.0;
+const MIN_ICON_SIZE: f64 = 16.0;
+/// How far to pull a line sideways to get around an event, in event widths and in order of preference.
+const BENDS: [f64; 8] = [-0.6, 0.6, -1.2, 1.2, -2.0, 2.0, -2.8, 2.8];
+
+/// The positions of a run's events on one canvas.
+pub(super) struct Layout<'a> {
+    pub canvas: Canvas,
+    /// The events that there is room for.
+    pub shown: Range<usize>,
+    /// All of the run's events, so that they don't move as more of them happen.
+    events: &'a [ProcessEvent],
+    process_count: usize,
+    event_width: f64,
+    /// The x coordinate of each event that is shown.
+    centers: Vec<f64>,
+}
+
+impl<'a> Layout<'a> {
+    /// Lays out a finished run. If it's too long, shows `anchor` and the events that lead up to it.
+    pub(super) fn new(canvas: Canvas, run: &'a LogicalClocks, anchor: usize) -> Self {
+        let events = run.events();
+        let mut layout = Self {
+            canvas,
+            shown: 0..0,
+            events,
+            process_count: run.names().len(),
+            event_width: event_width(canvas, run),
+            centers: Vec::new(),
+        };
+
+        let mut shown = anchor..events.len().min(anchor + 1);
+        while shown.start > 0 && layout.has_room_for(shown.start - 1..shown.end) {
+            shown.start -= 1;
+        }
+        while shown.end < events.len() && layout.has_room_for(shown.start..shown.end + 1) {
+            shown.end += 1;
+        }
+
+        let packed = layout.pack(shown.clone());
+        let slack = layout.span() - packed.last().unwrap_or(&0.0);
+        let share = slack / (packed.len().max(MIN_COLUMNS) - 1) as f64;
+        let left = layout.plot().left + layout.event_width / 2.0;
+        let spread = |(column, offset): (usize, &f64)| left + offset + share * column as f64;
+        layout.centers = packed.iter().enumerate().map(spread).collect();
+        layout.shown = shown;
+        layout
+    }
+
+    fn has_room_for(&self, events: Range<usize>) -> bool {
+        events.len() <= MAX_EVENTS && self.pack(events).iter().all(|offset| *offset <= self.span())
+    }
+
+    /// Returns each event's least distance from the first.
+    fn pack(&self, events: Range<usize>) -> Vec<f64> {
+        let mut next_on_line = vec![0.0; self.process_count];
+        let mut next: f64 = 0.0;
+        let mut offsets = Vec::new();
+        for event in &self.events[events] {
+            let offset = next.max(next_on_line[event.process]);
+            next = offset + MIN_STEP;
+            next_on_line[event.process] = offset + self.event_width + MIN_GAP;
+            offsets.push(offset);
+        }
+        offsets
+    }
+
+    /// Returns the greatest distance between the centers of two events.
+    fn span(&self) -> f64 {
+        self.plot().width() - self.event_width
+    }
+
+    /// Returns the area of the events, between the heading and the callout.
+    fn plot(&self) -> Rect {
+        self.canvas.pick(Rect::new(56.0, 28.0, 266.0, 206.0), Rect::new(124.0, 40.0, 500.0, 324.0))
+    }
+
+    /// Returns the area of a process's icon.
+    pub(super) fn process(&self, process: usize) -> Rect {
+        let row = self.plot().row(process, self.process_count);
+        let size = (row.height() - NAME_HEIGHT).clamp(MIN_ICON_SIZE, self.canvas.pick(36.0, 56.0));
+        Rect::around(Point::new(self.canvas.pick(24.0, 50.0), row.center().y), size, size)
+    }
+
+    /// Returns a process's timeline, from its icon to the right edge.
+    pub(super) fn timeline(&self, process: usize) -> Route {
+        let start = self.process(process).right_center().offset(3.0, 0.0);
+        Route::straight(start, Point::new(self.right(), start.y))
+    }
+
+    /// Returns the x coordinate where the timelines end.
+    pub(super) fn right(&self) -> f64 {
+        self.canvas.bounds().right - self.canvas.pick(6.0, 16.0)
+    }
+
+    /// Returns the area of an event's timestamp. An event that isn't shown is at an end of its line.
+    pub(super) fn event(&self, index: usize) -> Rect {
+        let timeline = self.timeline(self.events[index].process);
+        let Some(column) = index.checked_sub(self.shown.start) else {
+            return Rect::around(timeline.point_at(0.0), 1.0, 1.0);
+        };
+        let end = timeline.point_at(1.0);
+        match self.centers.get(column) {
+            Some(&x) => {
+                Rect::around(Point::new(x, end.y), self.event_width, self.canvas.pick(24.0, 32.0))
+            }
+            None => Rect::around(end, 1.0, 1.0),
+        }
+    }
+
+    /// Returns a line between two events, which bends around the others if it can.
+    pub(super) fn route(&self, hop: Hop) -> Route {
+        let from = self.event(hop.from);
+        let to = self.event(hop.to);
+        let straight = Route::between(from, to);
+
+        // A curve uses the sides that face each other, to stay clear of the events' neighbors.
+        let Route([start, first, second, end]) = if from.top < to.top {
+            Route::straight(from.below(3.0), to.above(3.0))
+        } else {
+            Route::straight(from.above(3.0), to.below(3.0))
+        };
+        let curves = BENDS.map(|bend| {
+            let shift = bend * self.event_width;
+            Route([start, first.offset(shift, 0.0), second.offset(shift, 0.0), end])
+        });
+
+        let others = self.shown.clone().filter(|index| ![hop.from, hop.to].contains(index));
+        let obstacles: Vec<Rect> = others.map(|index| self.event(index).expanded(1.0)).collect();
+        let is_clear =
+            |route: &Route| route.point_at(0.5).x < self.right() && !crosses(*route, &obstacles);
+        [straight].into_iter().chain(curves).find(is_clear).unwrap_or(straight)
+    }
+}
+
+/// Returns whether a line passes through any of `areas`.
+pub(super) fn crosses(route: Route, areas: &[Rect]) -> bool {
+    const SAMPLES: u32 = 24;
+    (0..=SAMPLES).any(|sample| {
+        let point = route.point_at(f64::from(sample) / f64::from(SAMPLES));
+        let spot = Rect::around(point, 4.0, 4.0);
+        areas.iter().any(|area| area.overlaps(spot))
+    })
+}
+
+/// Returns the width that the run's longest timestamp needs.
+fn event_width(canvas: Canvas, run: &LogicalClocks) -> f64 {
+    let text_width = |text: String| Label::note(text, Point::new(0.0, 0.0)).bounds().width();
+    let stamps = run.events().iter().map(|event| &event.stamps);
+    if run.clock_kind() == ClockKind::Vector {
+        let highest = stamps.flat_map(|stamps| &stamps.vector.0).max().unwrap_or(&0);
+        let counter_width = text_width(highest.to_string()) + canvas.pick(10.0, 17.0);
+        return counter_width * run.names().len() as f64;
+    }
+
+    let widths = stamps.map(|stamps| text_width(stamps.display(run.clock_kind(), run.names())));
+    widths.fold(0.0, f64::max) + canvas.pick(18.0, 26.0)
+}

@@ -1,0 +1,74 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::{assert_scene_fits, assert_scene_fits_at_samples};
+
+use super::*;
+use crate::logical_clocks::LAB;
+
+hb_test_support::lab_helpers!(LogicalClocks);
+
+fn scene(link: &str, canvas: Canvas) -> Scene {
+    draw(&simulate(link), parse_run(link).cursor, canvas)
+}
+
+fn text(link: &str, key: &str) -> Option<String> {
+    scene(link, Canvas::Wide).text_of(key)
+}
+
+#[test]
+fn every_scenario_fits() {
+    for scenario in LAB.scenarios {
+        assert_scene_fits(&parse_run(&format!("scenario={}", scenario.id)), draw);
+    }
+}
+
+#[test]
+fn extreme_settings_fit() {
+    for settings in [
+        "processes=2;random=0;do=",
+        "processes=2;random=40;messages=0%;clock=lamport-process",
+        "processes=6;random=40;messages=100%;clock=vector;event=z",
+        "processes=6;random=40;skew=-100ms;clock=hlc;event=a",
+    ] {
+        assert_scene_fits_at_samples(&parse_run(&format!("scenario=random;{settings}")), draw);
+    }
+}
+
+#[test]
+fn a_receive_shows_its_message_and_its_rule() {
+    let link = "scenario=three-processes;at=36ms";
+    assert_eq!(text(link, "message/a/c/label").unwrap(), "carries 1");
+    assert_eq!(
+        text(link, "callout").unwrap(),
+        "n1 had 0 and received 1. The larger, plus 1, is 2."
+    );
+    assert_eq!(text(link, "event/d"), None);
+}
+
+#[test]
+fn only_vectors_show_that_d_and_e_are_concurrent() {
+    let lamport = "scenario=three-processes;at=end";
+    assert_eq!(text(lamport, "verdict").unwrap(), "✗ Looks ordered");
+    assert_eq!(
+        text(lamport, "callout").unwrap(),
+        "Timestamps put e before d, but neither knew of the other."
+    );
+
+    let vector = "scenario=three-processes;clock=vector;at=end";
+    assert_eq!(text(vector, "verdict").unwrap(), "✓ Concurrent");
+}
+
+#[test]
+fn events_are_named_by_their_relation_to_the_selected_one() {
+    let name = |event| text("scenario=three-processes;at=end", &format!("event/{event}/name"));
+    assert_eq!(name("a").unwrap(), "a: before d");
+    assert_eq!(name("b").unwrap(), "b: concurrent");
+    assert_eq!(name("f").unwrap(), "f: after d");
+}
+
+#[test]
+fn a_long_run_keeps_the_selected_event_in_view() {
+    let scene = scene("scenario=random;random=40;event=z;at=end", Canvas::Narrow);
+    assert!(scene.text_of("event/z").is_some());
+    assert_eq!(scene.text_of("event/a"), None);
+}
