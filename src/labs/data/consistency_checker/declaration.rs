@@ -11,6 +11,7 @@ pub static LAB: Lab = Lab {
     parameters: params::PARAMETERS,
     validate_input: Some(|input| operation::parse(input).map(drop)),
     scenarios: SCENARIOS,
+    initial_scenario: Some("two-reads"),
     symptoms: SYMPTOMS,
     challenges: CHALLENGES,
     predictions: PREDICTIONS,
@@ -25,19 +26,16 @@ pub static LAB: Lab = Lab {
     )
 };
 
-/// All scenarios. The lab opens with the first.
+/// All scenarios. The first is the default for links.
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("stale-read", "Missed write")
         .run("input=a:wx1:0-20,a:ry0:60-90,b:rx1:30-40,b:wy1:50-70,c:ry0:80-90,c:rx1:100-110")
-        .visualization("bars")
-        .prompt("Ben’s write has completed, but Cleo still reads y = 0: drag her bar left until it touches his, or select her read to change its result."),
+        .prompt("Ben’s write has completed, but Cleo still reads y = 0. Select her read to change its result, or drag it left in the “Editor” view."),
     Scenario::new("linearizable", "Linearizable history")
         .run("input=a:wx1:0-20,a:ry1:60-90,b:rx1:30-40,b:wy1:50-70,c:ry1:80-90,c:rx1:100-110")
-        .visualization("bars")
         .prompt("Every operation has a linearization point: select the reads to find the only one that could also return 0."),
     Scenario::new("sequential", "Sequential only")
         .run("input=a:wx1:0-20,a:ry0:60-90,b:rx1:30-40,b:wy1:50-70,c:ry0:80-90,c:rx0:100-110;model=sequential")
-        .visualization("bars")
         .prompt("Cleo misses two completed writes, and sequential consistency allows it: see where her operations fall in the order."),
     Scenario::new("two-orders", "Clients disagree on order")
         .run("input=a:wx1:0-20,a:ry0:60-90,b:rx0:30-40,b:wy1:50-70,c:ry1:80-90,c:rx0:100-110;model=causal")
@@ -45,7 +43,6 @@ const SCENARIOS: &[Scenario] = &[
         .prompt("Cleo sees y written first, and Ann sees x written first: select their names, then select “sequential” to require a single order."),
     Scenario::new("reply-first", "Reply before question")
         .run("input=a:wx1:0-20,a:ry1:60-90,b:rx1:30-40,b:wy1:50-70,c:ry1:80-90,c:rx0:100-110;model=causal")
-        .visualization("bars")
         .prompt("A causal chain leads from Ann’s write to the read that misses it: break the chain by changing what Ben read."),
     Scenario::new("quorum", "Quorum overlap isn’t enough")
         .run("input=a:wx1:20-78,b:rx1:30-40,c:rx0:56-66,c:rx1:100-110")
@@ -63,6 +60,9 @@ const SCENARIOS: &[Scenario] = &[
         .run("input=a:wx3:0-16,a:wx4:32-112,b:rx4:48-64,c:rx3:80-96")
         .visualization("file")
         .prompt("A write timed out, but a client read it, so the old value must not come back. Open your own history file, or select Share and then “Check consistency” in the quorum or Raft lab."),
+    Scenario::new("two-reads", "One write, two reads")
+        .run("input=a:wx1:0-64,b:rx0:10-30,c:rx0:80-110")
+        .prompt("Ben and Cleo both read 0, but only one of those reads is stale. Select each to change its result."),
 ];
 
 /// The symptoms these scenarios demonstrate, indexed for search.
@@ -83,6 +83,11 @@ choices! {
         /// Size of a minimal set of operations that violates the selected model, counting each
         /// read with its write; 0 if the model holds.
         ConflictingOperations = ("conflicting-operations", "Conflicting operations"),
+        /// How many of the four session guarantees the history violates.
+        ViolatedGuarantees = ("violated-guarantees", "Session guarantees violated"),
+        /// Operations that were added, removed, or changed, compared with the “Linearizable
+        /// history” scenario. Timing doesn’t count.
+        ChangedOperations = ("changed-operations", "Changes from “Linearizable history”"),
     }
 }
 

@@ -15,6 +15,7 @@ mod narration;
 pub mod operation;
 mod order;
 mod params;
+mod scene;
 mod session;
 mod tasks;
 #[cfg(test)]

@@ -142,6 +142,37 @@ pub fn parse(input: &str) -> Result<Vec<Operation>, String> {
     Ok(ops)
 }
 
+/// Delays the response of each read of a write that is still in progress by `delay` milliseconds,
+/// or until just before its client's next operation.
+pub fn delay_reads(ops: &[Operation], delay: i64) -> Vec<Operation> {
+    let delayed = |read: &Operation| {
+        if !ops.iter().any(|write| write.is_read_by(read) && read.end < write.end) {
+            return *read;
+        }
+        let later = ops.iter().filter(|next| read.precedes_in_program_order(next));
+        let limit = later.map(|next| next.start - 1).min().unwrap_or(MAX_NUMBER);
+        Operation { end: (read.end + delay).min(limit), ..*read }
+    };
+    ops.iter().map(delayed).collect()
+}
+
+/// Returns how many operations must be added, removed, or replaced to turn `original` into `edited`,
+/// ignoring their times.
+pub fn count_changes(original: &[Operation], edited: &[Operation]) -> usize {
+    let untimed = |op: &Operation| Operation { start: 0, end: 0, ..*op };
+
+    let mut added: Vec<Operation> = edited.iter().map(untimed).collect();
+    let mut removed = 0;
+    for op in original.iter().map(untimed) {
+        if let Some(index) = added.iter().position(|other| *other == op) {
+            added.swap_remove(index);
+        } else {
+            removed += 1;
+        }
+    }
+    added.len().max(removed)
+}
+
 /// Formats operations for [`parse`].
 pub fn encode(ops: &[Operation]) -> String {
     ops.iter().map(Operation::to_string).collect::<Vec<_>>().join(",")

@@ -7,7 +7,7 @@ use hb_sim::{Challenge, Outcome, Prediction, Run};
 pub(super) const CHALLENGES: &[Challenge] = &[
     Challenge::new("only-the-clock", "Sequential, not linearizable")
         .task("This history is linearizable. Move the bars so that it’s only sequentially consistent, without changing any operation or result.")
-        .start("scenario=linearizable")
+        .start("scenario=linearizable;view=bars")
         .hint("Can a read return a value before the write of that value starts?")
         .solution("input=a:wx1:0-20,a:ry1:60-90,b:rx1:30-40,b:wy1:50-70,c:ry1:30-40,c:rx1:100-110")
         .lesson("Moving bars never affects sequential consistency. It ignores real time, so it even allows a read from the future.")

@@ -7,9 +7,27 @@ use proptest::prelude::*;
 use super::conflict::Conflict;
 use super::edit::Edit;
 use super::import::{self, Report, Request, Verdict};
-use super::operation::{encode, parse};
+use super::operation::{count_changes, delay_reads, encode, parse};
 use super::{LAB, Model, OpSet};
 use hb_sim::Run;
+
+#[test]
+fn a_delay_applies_only_to_reads_of_a_write_in_progress() {
+    let ops = parse("a:wx1:20-78,b:rx1:30-40,b:rx1:90-100,c:rx0:56-66").unwrap();
+    let ends: Vec<i64> = delay_reads(&ops, 60).iter().map(|op| op.end).collect();
+    assert_eq!(ends, [78, 89, 100, 66]);
+}
+
+#[test]
+fn every_edit_but_a_move_counts_as_a_change() {
+    let original = parse("a:wx1:0-20,b:rx1:30-40").unwrap();
+    let changes = |input| count_changes(&original, &parse(input).unwrap());
+
+    assert_eq!(changes("a:wx1:50-60,b:rx1:0-10"), 0);
+    assert_eq!(changes("a:wx1:0-20,b:rx0:30-40"), 1);
+    assert_eq!(changes("a:wx1:0-20,b:rx1:30-40,b:rx1:50-60"), 1);
+    assert_eq!(changes("b:rx1:30-40"), 1);
+}
 
 #[test]
 fn each_anomaly_violates_its_session_guarantee() {

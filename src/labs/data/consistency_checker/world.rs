@@ -12,8 +12,8 @@ use super::operation::{self, OpSet, Operation};
 use super::order::Model;
 use super::{Metric, params};
 use hb_sim::{
-    Config, EventClass, History, Importance, Lab, MS, Micros, Property, Queue, Violation, World,
-    join_names, violated,
+    Config, EventClass, History, Importance, Lab, MS, Micros, Property, Queue, Run, Violation,
+    World, join_names, violated,
 };
 
 /// A history and how much of it has completed.
@@ -91,7 +91,8 @@ impl World for Checker {
     }
 
     fn start(config: &Config, _seed: u64) -> Self {
-        let operations = operation::parse(config.input()).unwrap_or_default();
+        let input = operation::parse(config.input()).unwrap_or_default();
+        let operations = operation::delay_reads(&input, config.get(params::READ_WAIT) / MS);
         let mut queue = Queue::new();
         for (index, op) in operations.iter().enumerate() {
             queue.schedule(Micros::from_signed(op.end * MS), index);
@@ -182,6 +183,15 @@ impl World for Checker {
             }
             Metric::ConflictingOperations => {
                 world.conflict().map_or(0.0, |conflict| conflict.operations.0.count_ones().into())
+            }
+            Metric::ViolatedGuarantees => {
+                let violated = Model::ALL.into_iter().filter(|model| !world.satisfies(*model));
+                violated.filter(|model| model.is_session_guarantee()).count() as f64
+            }
+            Metric::ChangedOperations => {
+                let example = Run::scenario(&LAB, "linearizable")?;
+                let original = operation::parse(example.config.input()).ok()?;
+                operation::count_changes(&original, &world.operations) as f64
             }
         })
     }

@@ -8,7 +8,6 @@ use crate::consistency_checker::edit::Edit;
 use crate::consistency_checker::operation::{CLIENTS, OBJECTS, encode, values};
 use crate::consistency_checker::{Checker, Model, Operation, params};
 use hb_components::hydrate::control_group::ControlGroup;
-use hb_components::layout::shell::is_in_lesson;
 use hb_components::player::figure_config::Figure;
 use hb_components::player::playback::Player;
 use hb_components::player::snapshot::current_snapshot;
@@ -50,6 +49,10 @@ impl Editor {
         };
         if !playback.edit_input(&encode(&after), coalesce) {
             return false;
+        }
+        // The new input already includes any delay, which must not apply twice.
+        if untrack(|| playback.value(params::READ_WAIT)) != 0 {
+            playback.set_without_undo(params::READ_WAIT, 0);
         }
         if after.len() != before.len() {
             self.selection.set(None);
@@ -95,7 +98,7 @@ pub fn Verdicts(editor: Editor) -> impl IntoView {
             editor.show_result();
         };
         view! {
-            <button type="button" data-model=model.name() data-state=choose("held", "violated") aria-pressed=move || (playback.value(params::MODEL) == model).to_string() disabled=is_in_lesson() on:click=select>
+            <button type="button" data-model=model.name() data-state=choose("held", "violated") aria-pressed=move || (playback.value(params::MODEL) == model).to_string() on:click=select>
                 <span aria-hidden="true">{choose("✓", "✗")}</span>
                 {model.name()}
                 <span class="visually-hidden">{choose(": yes", ": no")}</span>

@@ -1,23 +1,28 @@
-//! Visualizations for the `consistency-checker` lab: an editable timeline, and the report on a
-//! recorded history.
+//! Visualizations for the `consistency-checker` lab: its scene, an editable timeline, and the
+//! report on a recorded history.
 
 mod controls;
+mod drawing;
 mod hit_areas;
 mod points;
 mod recorded;
-mod scene;
 mod shapes;
 mod timeline;
 
 use leptos::prelude::*;
 
-use super::Checker;
+use super::edit::Edit;
+use super::operation::CLIENTS;
+use super::{Checker, scene};
 use controls::{Editor, Toolbar, Verdicts};
-use hb_components::layout::shell::Shell;
+use hb_components::diagrams::scene::SceneView;
+use hb_components::hydrate::control_group::ControlGroup;
+use hb_components::layout::shell::{LessonControls, Shell, is_in_lesson};
 use hb_components::player::figure_config::Figure;
 use hb_components::player::playback::{ComparisonRun, Player};
 use hb_components::widgets::outcome::OutcomeOverride;
 use hb_components::widgets::visualizations::{Visualization, VisualizationOnly, is_shown};
+use hb_sim::Micros;
 use recorded::{Importer, OpenHistory, RecordedHistory};
 use timeline::Timeline;
 
@@ -42,9 +47,15 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
     provide_context(OutcomeOverride(Memo::new(move |_| {
         shows_report.get().then(|| importer.summary())
     })));
+
+    let can_edit = can_change_results(player);
+    if can_edit && is_in_lesson() {
+        provide_context(LessonControls(Callback::new(move |()| result_buttons(editor))));
+    }
+
     let timeline = move || {
         view! {
-            {(!is_thumbnail).then(|| view! { <Verdicts editor /> })}
+            <Verdicts editor />
             <Timeline editor can_remove=is_workbench />
             {is_workbench.then(|| view! { <div class="consistency-checker-toolbar"><Toolbar editor /><OpenHistory importer /></div> })}
         }
@@ -52,10 +63,52 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
     };
     let recorded = move || view! { <RecordedHistory importer editor /> }.into_any();
     let visualizations = vec![
-        Visualization::new(TIMELINE, "Timeline", timeline).with_legend(timeline_legend),
+        Visualization::new("scene", "One copy", move || scene_view(editor, can_edit))
+            .with_hint(
+                "Select a read to change its result. To move or add bars, open the Editor view.",
+            )
+            .unmount_when_hidden(),
+        Visualization::new(TIMELINE, "Editor", timeline).with_legend(timeline_legend),
         Visualization::new(RECORDED, "Recorded history", recorded).with_legend(recorded_legend),
     ];
     view! { <Shell playback caption visualizations /> }.into_any()
+}
+
+/// Returns whether the reader can change what reads return. A lesson's step is about fixed results
+/// if it stops partway through the history, or has controls of its own.
+fn can_change_results(player: Player<Checker>) -> bool {
+    let opens_at_end = untrack(|| player.playback.initial_run()).cursor == Micros::END;
+    let has_controls = use_context::<Figure>().is_some_and(|figure| !figure.controls.is_empty());
+    !is_in_lesson() || (opens_at_end && !has_controls)
+}
+
+/// Renders the scene, whose targets are reads instead of nodes.
+fn scene_view(editor: Editor, can_edit: bool) -> AnyView {
+    let Player { playback, history } = editor.player;
+    let draw = Callback::new(move |canvas| scene::draw(&history.get(), playback.at(), canvas));
+    let stats = Memo::new(move |_| scene::stats(&history.get(), playback.at()));
+    if !can_edit {
+        return view! { <SceneView draw stats /> }.into_any();
+    }
+
+    let on_select = Callback::new(move |read: u16| change_result(editor, read.into()));
+    view! { <SceneView draw stats on_select /> }.into_any()
+}
+
+/// Renders a button for each read, which does the same as selecting it in the scene.
+fn result_buttons(editor: Editor) -> AnyView {
+    let operations = untrack(|| editor.operations()).into_iter().enumerate();
+    let buttons = operations.filter(|(_, operation)| !operation.is_write).map(|(index, read)| {
+        let label = format!("Change {}’s result", CLIENTS[read.client]);
+        view! { <button type="button" on:click=move |_| change_result(editor, index)>{label}</button> }
+    });
+    let buttons = buttons.collect_view();
+    view! { <ControlGroup class="lesson-actions" label="Actions">{buttons}</ControlGroup> }
+        .into_any()
+}
+
+fn change_result(editor: Editor, read: usize) {
+    editor.apply(Edit::CycleResult(read), false);
 }
 
 fn timeline_legend() -> AnyView {

@@ -4,8 +4,8 @@
 use leptos::prelude::*;
 
 use super::controls::Editor;
+use super::drawing::{Bar, ButtonState, Drawing, Press};
 use super::hit_areas;
-use super::scene::{Bar, ButtonState, Press, Scene};
 use super::shapes::{BUTTON_HALF_HEIGHT, client_count, min_height, min_width, time_scale};
 use crate::consistency_checker::edit::{Edit, STEP};
 use crate::consistency_checker::{Operation, params};
@@ -21,13 +21,14 @@ pub fn Timeline(editor: Editor, can_remove: bool) -> impl IntoView {
     let player = editor.player;
     let at = player.playback.at_on_event();
     let frame = Frame::new(Memo::new(move |_| min_height(client_count(&editor.operations()))));
-    let scene = Memo::new(move |_| {
+    let drawing = Memo::new(move |_| {
         let selected = editor.selected().filter(|_| can_remove);
-        player.history.with(|history| Scene::new(frame.get(), &history.world_at(at()), selected))
+        player.history.with(|history| Drawing::new(frame.get(), &history.world_at(at()), selected))
     });
     // Re-create the elements only when an operation is added or removed, so a drag isn't
     // interrupted.
-    let counts = Memo::new(move |_| scene.with(|scene| (scene.bars.len(), scene.clients.len())));
+    let counts =
+        Memo::new(move |_| drawing.with(|drawing| (drawing.bars.len(), drawing.clients.len())));
     let scroller = NodeRef::<leptos::html::Figure>::new();
     Effect::watch(
         move || counts.get().0,
@@ -41,16 +42,16 @@ pub fn Timeline(editor: Editor, can_remove: bool) -> impl IntoView {
         },
         false,
     );
-    let layer = move |class: &'static str, select: fn(&Scene) -> String| {
-        view! { <path class=class d=move || scene.with(select) /> }
+    let layer = move |class: &'static str, select: fn(&Drawing) -> String| {
+        view! { <path class=class d=move || drawing.with(select) /> }
     };
     let axis = move || {
-        let end = scene.read().axis_end;
+        let end = drawing.read().axis_end;
         let time = time_scale(frame.get(), end);
         let format_tick = move |millis: i64| {
             if millis == end { "ms".to_owned() } else { millis.to_string() }
         };
-        Axis::bottom(&time, scene.read().axis_y)
+        Axis::bottom(&time, drawing.read().axis_y)
             .tick_values(time.ticks_every(20), format_tick)
             .render()
     };
@@ -60,37 +61,37 @@ pub fn Timeline(editor: Editor, can_remove: bool) -> impl IntoView {
             button(
                 editor,
                 Signal::derive(move || {
-                    scene.read().clients.get(index).cloned().unwrap_or_default()
+                    drawing.read().clients.get(index).cloned().unwrap_or_default()
                 }),
             )
         };
-        let operation = |index| operation_controls(frame, editor, scene, index);
+        let operation = |index| operation_controls(frame, editor, drawing, index);
         (0..clients).map(client).chain((0..bars).map(operation)).collect_view()
     };
     let legend_entry = move |index: usize| {
         view! {
-            <text class="consistency-checker-note" x=move || scene.with(|scene| scene.legend[index].0) y=move || scene.with(Scene::legend_y)>
-                {move || scene.with(|scene| scene.legend[index].1.clone())}
+            <text class="consistency-checker-note" x=move || drawing.with(|drawing| drawing.legend[index].0) y=move || drawing.with(Drawing::legend_y)>
+                {move || drawing.with(|drawing| drawing.legend[index].1.clone())}
             </text>
         }
     };
     view! {
-        <figure class="panel consistency-checker-timeline" node_ref=scroller style=move || format!("--min-width:{:.0}", min_width(scene.read().axis_end))>
+        <figure class="panel consistency-checker-timeline" node_ref=scroller style=move || format!("--min-width:{:.0}", min_width(drawing.read().axis_end))>
             <Framed frame>
-                <svg translate="no" class="consistency-checker" role="group" aria-label=move || scene.read().aria_label.clone() viewBox=view_box(frame.size())>
-                    {layer("consistency-checker-lines", |scene| scene.timelines.clone())}
-                    {layer("consistency-checker-unordered", |scene| scene.other_bars.clone())}
-                    {layer("consistency-checker-ordered", |scene| scene.ordered_bars.clone())}
-                    {layer("consistency-checker-conflict", |scene| scene.conflicting_bars.clone())}
-                    {layer("consistency-checker-order", |scene| scene.order_line.clone())}
-                    {layer("consistency-checker-connectors", |scene| scene.connectors.clone())}
-                    {layer("consistency-checker-given", |scene| scene.direct_arrows.clone())}
-                    {layer("consistency-checker-forced", |scene| scene.inferred_arrows.clone())}
-                    {layer("consistency-checker-heads", |scene| scene.arrowheads.clone())}
+                <svg translate="no" class="consistency-checker" role="group" aria-label=move || drawing.read().aria_label.clone() viewBox=view_box(frame.size())>
+                    {layer("consistency-checker-lines", |drawing| drawing.timelines.clone())}
+                    {layer("consistency-checker-unordered", |drawing| drawing.other_bars.clone())}
+                    {layer("consistency-checker-ordered", |drawing| drawing.ordered_bars.clone())}
+                    {layer("consistency-checker-conflict", |drawing| drawing.conflicting_bars.clone())}
+                    {layer("consistency-checker-order", |drawing| drawing.order_line.clone())}
+                    {layer("consistency-checker-connectors", |drawing| drawing.connectors.clone())}
+                    {layer("consistency-checker-given", |drawing| drawing.direct_arrows.clone())}
+                    {layer("consistency-checker-forced", |drawing| drawing.inferred_arrows.clone())}
+                    {layer("consistency-checker-heads", |drawing| drawing.arrowheads.clone())}
                     {axis}
                     {elements}
-                    {layer("consistency-checker-points", |scene| scene.points.clone())}
-                    {move || (0..counts.get().0).map(|index| point_number(scene, index)).collect_view()}
+                    {layer("consistency-checker-points", |drawing| drawing.points.clone())}
+                    {move || (0..counts.get().0).map(|index| point_number(drawing, index)).collect_view()}
                     {legend_entry(0)}
                     {legend_entry(1)}
                 </svg>
@@ -140,16 +141,21 @@ fn button(editor: Editor, state: Signal<ButtonState>) -> AnyView {
 }
 
 /// Applies `select` to the bar at `index`, or returns the default if it was removed.
-fn with_bar<T: Default>(scene: Memo<Scene>, index: usize, select: impl Fn(&Bar) -> T) -> T {
-    scene.with(|scene| scene.bars.get(index).map(select).unwrap_or_default())
+fn with_bar<T: Default>(drawing: Memo<Drawing>, index: usize, select: impl Fn(&Bar) -> T) -> T {
+    drawing.with(|drawing| drawing.bars.get(index).map(select).unwrap_or_default())
 }
 
 /// Renders an operation's label and the handles that move and resize its bar.
-fn operation_controls(frame: Frame, editor: Editor, scene: Memo<Scene>, index: usize) -> AnyView {
-    let op = move || with_bar(scene, index, |bar| bar.operation);
-    let layout = move || with_bar(scene, index, |bar| bar.layout);
+fn operation_controls(
+    frame: Frame,
+    editor: Editor,
+    drawing: Memo<Drawing>,
+    index: usize,
+) -> AnyView {
+    let op = move || with_bar(drawing, index, |bar| bar.operation);
+    let layout = move || with_bar(drawing, index, |bar| bar.layout);
     let drag_range = Signal::derive(move || {
-        let end = scene.read().axis_end;
+        let end = drawing.read().axis_end;
         DragRange {
             range: (0, end),
             step: STEP,
@@ -162,7 +168,7 @@ fn operation_controls(frame: Frame, editor: Editor, scene: Memo<Scene>, index: u
                        at: Signal<Point>,
                        shapes: AnyView| {
         let label = Signal::derive(move || {
-            format!("{}: {id}", with_bar(scene, index, |bar| bar.button.aria_label.clone()))
+            format!("{}: {id}", with_bar(drawing, index, |bar| bar.button.aria_label.clone()))
         });
         let value = Signal::derive(move || time(op()));
         let value_text = Signal::derive(move || format!("{} ms", value.get()));
@@ -173,8 +179,9 @@ fn operation_controls(frame: Frame, editor: Editor, scene: Memo<Scene>, index: u
     };
     let center = Signal::derive(move || layout().center);
     let end = Signal::derive(move || layout().handle_position());
-    let grip =
-        move || format!("M{:.1} -10v22m3 -22v22", with_bar(scene, index, Bar::handle_offset) - 5.0);
+    let grip = move || {
+        format!("M{:.1} -10v22m3 -22v22", with_bar(drawing, index, Bar::handle_offset) - 5.0)
+    };
     let bar = view! { <path class="consistency-checker-hit-area" d=move || hit_areas::span_path(layout().hit_areas.move_span, center.get().0) /> };
     let handle = view! {
         <path class="consistency-checker-hit-area" d=move || hit_areas::span_path(layout().hit_areas.resize_span, end.get().0) />
@@ -182,7 +189,7 @@ fn operation_controls(frame: Frame, editor: Editor, scene: Memo<Scene>, index: u
     };
     view! {
         <g data-operation=index.to_string() on:pointerdown=move |_| editor.select(index)>
-            {button(editor, Signal::derive(move || with_bar(scene, index, |bar| bar.button.clone())))}
+            {button(editor, Signal::derive(move || with_bar(drawing, index, |bar| bar.button.clone())))}
             {slider("start", |op| op.start, Edit::Move, center, bar.into_any())}
             {slider("end", |op| op.end, Edit::Resize, end, handle.into_any())}
         </g>
@@ -191,13 +198,13 @@ fn operation_controls(frame: Frame, editor: Editor, scene: Memo<Scene>, index: u
 }
 
 /// Renders the sequence number inside an operation's point.
-fn point_number(scene: Memo<Scene>, index: usize) -> impl IntoView {
-    let point = move || with_bar(scene, index, |bar| bar.point);
+fn point_number(drawing: Memo<Drawing>, index: usize) -> impl IntoView {
+    let point = move || with_bar(drawing, index, |bar| bar.point);
     view! {
         <text
             class="consistency-checker-number"
             x=move || format!("{:.1}", point().unwrap_or_default().0)
-            y=move || with_bar(scene, index, |bar| bar.layout.center.1 + 4.7)
+            y=move || with_bar(drawing, index, |bar| bar.layout.center.1 + 4.7)
             text-anchor="middle"
         >
             {move || point().map(|(_, point_number)| point_number.to_string()).unwrap_or_default()}

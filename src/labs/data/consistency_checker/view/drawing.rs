@@ -58,7 +58,7 @@ impl Bar {
 
 /// The complete drawing. All marks of one kind share a single path.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Scene {
+pub struct Drawing {
     pub clients: Vec<ButtonState>,
     pub bars: Vec<Bar>,
     /// The y coordinate of the time axis.
@@ -86,7 +86,7 @@ pub struct Scene {
     pub aria_label: String,
 }
 
-impl Scene {
+impl Drawing {
     /// Lays out `world`. `selected` is `None` where operations can't be selected.
     pub fn new(bounds: Bounds, world: &Checker, selected: Option<usize>) -> Self {
         let ops = world.operations();
@@ -95,7 +95,7 @@ impl Scene {
             .iter()
             .enumerate()
             .map(|(index, layout)| build_bar(world, index, *layout, selected));
-        let mut scene = Self {
+        let mut drawing = Self {
             axis_end: axis_end(ops),
             clients: client_buttons(bounds, world),
             bars: bars.collect(),
@@ -103,10 +103,10 @@ impl Scene {
             ..Self::default()
         };
         let timeline = |name: &ButtonState| {
-            polyline([LEFT, time_scale(bounds, scene.axis_end).end()].map(|x| (x, name.center.1)))
+            polyline([LEFT, time_scale(bounds, drawing.axis_end).end()].map(|x| (x, name.center.1)))
         };
-        scene.timelines = scene.clients.iter().map(timeline).collect();
-        let labels: Vec<_> = scene
+        drawing.timelines = drawing.clients.iter().map(timeline).collect();
+        let labels: Vec<_> = drawing
             .bars
             .iter()
             .map(|bar| {
@@ -116,21 +116,21 @@ impl Scene {
                 )
             })
             .collect();
-        scene.aria_label = format!("Timeline with one bar per operation: {}.", labels.join("; "));
+        drawing.aria_label = format!("Timeline with one bar per operation: {}.", labels.join("; "));
         let shown = match world.conflict() {
-            Some(conflict) => scene.draw_conflict(&conflict),
+            Some(conflict) => drawing.draw_conflict(&conflict),
             None if world.model.is_session_guarantee() => world.checked_operations(),
-            None => scene.draw_order(bounds, world),
+            None => drawing.draw_order(bounds, world),
         };
         for (index, layout) in layouts.iter().enumerate() {
             let path = match (shown.contains(index), world.satisfies(world.model)) {
-                (false, _) => &mut scene.other_bars,
-                (true, true) => &mut scene.ordered_bars,
-                (true, false) => &mut scene.conflicting_bars,
+                (false, _) => &mut drawing.other_bars,
+                (true, true) => &mut drawing.ordered_bars,
+                (true, false) => &mut drawing.conflicting_bars,
             };
             path.push_str(&layout.bar_path());
         }
-        scene
+        drawing
     }
 
     pub fn legend_y(&self) -> f64 {

@@ -1,0 +1,85 @@
+//! Places the instants at which operations take effect, and the lines from them to the single copy.
+
+use hb_diagram::scene::{Point, Rect};
+
+/// The distance that a point keeps from the previous one and from the ends of its bar, given room.
+const SPACING: f64 = 10.0;
+/// How many positions to try for each point.
+const CANDIDATES: u32 = 16;
+/// The gap between a line and a box that it passes.
+const CLEARANCE: f64 = 3.0;
+
+/// Returns a rising x coordinate in `plot` for each bar of `order`. Each is inside its bar, unless
+/// the order rules that out, and keeps its line off the `bars` below it if it can.
+pub(super) fn place(order: &[Rect], bars: &[Rect], plot: Rect) -> Vec<f64> {
+    let spacing = spacing(order, plot);
+
+    // Each point must leave room for the ones after it.
+    let mut limits = Vec::new();
+    let mut limit = plot.right;
+    for bar in order.iter().rev() {
+        limit = limit.min(bar.right) - spacing;
+        limits.push(limit);
+    }
+
+    let mut points = Vec::new();
+    let mut floor = plot.left + spacing;
+    for (bar, limit) in order.iter().zip(limits.into_iter().rev()) {
+        let latest = limit.max(floor);
+        let earliest = if latest >= bar.left { floor.max(bar.left + spacing) } else { floor };
+        let width = (latest - earliest).max(0.0);
+        let candidate = |step: u32| latest - width * f64::from(step) / f64::from(CANDIDATES);
+
+        // A line along the edge of a bar looks worse than one behind it, so it counts twice.
+        let crossings = |x: f64| -> usize {
+            let below = bars.iter().filter(|other| other.top > bar.bottom);
+            let touched = below.filter(|other| spans(other.expanded(CLEARANCE), x));
+            touched
+                .map(|other| if spans(other.expanded(-2.0 * CLEARANCE), x) { 1 } else { 2 })
+                .sum()
+        };
+        // Leaning left leaves more room for the points that follow.
+        let cost = |step: &u32| (crossings(candidate(*step)), step.abs_diff(CANDIDATES * 5 / 8));
+
+        let point = (0..=CANDIDATES).min_by_key(cost).map_or(latest, candidate);
+        points.push(point);
+        floor = point + spacing;
+    }
+    points
+}
+
+/// Returns the distance between points, which shrinks where several must share a short overlap.
+fn spacing(order: &[Rect], plot: Rect) -> f64 {
+    let mut spacing = SPACING.min(plot.width() / (2 * order.len() + 1) as f64);
+    for (position, earlier) in order.iter().enumerate() {
+        for (between, later) in order.iter().skip(position + 1).enumerate() {
+            let overlap = later.right - earlier.left;
+            if overlap >= 0.0 {
+                spacing = spacing.min(overlap / (between + 3) as f64);
+            }
+        }
+    }
+    spacing
+}
+
+/// Returns the pieces of a line straight down from `start` to `bottom`, which passes behind
+/// `boxes`. They must be sorted from top to bottom.
+pub(super) fn line_down(start: Point, bottom: f64, boxes: &[Rect]) -> Vec<[Point; 2]> {
+    let at = |y| Point::new(start.x, y);
+    let is_in_the_way =
+        |area: &&Rect| spans(**area, start.x) && start.y < area.top && area.bottom < bottom;
+
+    let mut pieces = Vec::new();
+    let mut top = start.y;
+    for area in boxes.iter().filter(is_in_the_way) {
+        pieces.push([at(top), at(top.max(area.top - CLEARANCE))]);
+        top = area.bottom + CLEARANCE;
+    }
+    pieces.push([at(top), at(bottom)]);
+    pieces
+}
+
+/// Returns whether `x` is between the sides of `area`, allowing for rounding.
+pub(super) fn spans(area: Rect, x: f64) -> bool {
+    (area.left - 0.5..=area.right + 0.5).contains(&x)
+}
