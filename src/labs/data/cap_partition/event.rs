@@ -84,6 +84,13 @@ pub struct Envelope {
     pub message: Message,
 }
 
+impl Envelope {
+    /// Returns whether it travels between the two sites, in either direction.
+    pub fn is_between(self, one: Site, other: Site) -> bool {
+        [self.from, self.to] == [one, other] || [self.from, self.to] == [other, one]
+    }
+}
+
 /// A scheduled event.
 #[derive(Clone, Copy, Debug)]
 pub enum Scheduled {

@@ -14,6 +14,7 @@ mod drills;
 mod event;
 mod narration;
 mod params;
+mod scene;
 mod tasks;
 #[cfg(test)]
 mod tests;

@@ -131,6 +131,18 @@ pub(super) fn reported_invariants(bank: &Bank) -> &'static [&'static str] {
     if is_reported { &["one-copy", "answers", "nothing-forgotten"] } else { &[] }
 }
 
+/// Describes the network, the requests, and the replicas, as a view's text equivalent.
+pub(super) fn describe_state(bank: &Bank) -> String {
+    let isolated = Site::ALL.into_iter().filter(|site| bank.is_isolated(*site));
+    let mut sentences: Vec<String> =
+        isolated.map(|site| format!("{} is isolated.", site.name())).collect();
+    sentences.extend(bank.requests.iter().map(describe_result));
+
+    let balances = bank.replicas.map(|replica| format_dollars(replica.balance()));
+    sentences.push(format!("The West, North, and East replicas show {}.", join_names(&balances)));
+    sentences.join(" ")
+}
+
 /// Returns the value of the named metric.
 pub(super) fn metric(bank: &Bank, metric: Metric) -> Option<f64> {
     let count = |predicate: fn(&ClientRequest) -> bool| {
@@ -199,17 +211,18 @@ fn describe_sites(
     (!names.is_empty()).then(|| format!("{} {verb}", join_names(&names)))
 }
 
-fn max_latency(bank: &Bank) -> Option<Micros> {
+/// Returns the longest time that a client has waited for a response or an error.
+pub(super) fn max_latency(bank: &Bank) -> Option<Micros> {
     bank.requests.iter().filter_map(|request| Some(request.response?.0)).max()
 }
 
 /// Returns the dollars in acknowledged payments.
-fn total_paid(bank: &Bank) -> i64 {
+pub(super) fn total_paid(bank: &Bank) -> i64 {
     bank.requests.iter().filter(|request| request.has_reply(Reply::Paid)).map(|_| PRICE).sum()
 }
 
 /// Returns the balance if all replicas are identical.
-fn converged_balance(bank: &Bank) -> Option<i64> {
+pub(super) fn converged_balance(bank: &Bank) -> Option<i64> {
     let [west, north, east] = bank.replicas;
     (west == north && north == east).then(|| west.balance())
 }

@@ -4,8 +4,9 @@
 
 use leptos::prelude::*;
 
-use super::{ResponseLabel, describe, request_label};
-use crate::cap_partition::Bank;
+use crate::cap_partition::account::format_dollars;
+use crate::cap_partition::narration::describe_state;
+use crate::cap_partition::{Bank, ClientRequest, Reply};
 use hb_components::diagrams::svg_figure::SvgFigure;
 use hb_components::draw::axis::time_axis;
 use hb_components::draw::drawing::{label, path, rectangle};
@@ -30,7 +31,7 @@ pub(super) fn view(player: Player<Bank>) -> AnyView {
     let snapshot = current_snapshot(player);
     let end = move || player.history.with(|history| history.end());
     view! {
-        <SvgFigure class="cap-partition" frame label=move || snapshot.with(|snapshot| describe(&snapshot.world))>
+        <SvgFigure class="cap-partition" frame label=move || snapshot.with(|snapshot| describe_state(&snapshot.world))>
             {move || snapshot.with(|snapshot| draw(frame.get(), &snapshot.world, end()))}
         </SvgFigure>
     }
@@ -94,4 +95,48 @@ fn propagation_band(bank: &Bank, scale: &TimeScale, bottom: f64) -> [AnyView; 2]
             text,
         ),
     ]
+}
+
+/// A response, as its bar shows it.
+struct ResponseLabel {
+    /// The response in one word.
+    text: String,
+    /// The verdict on the response, with its symbol.
+    verdict: &'static str,
+    /// The CSS class of its bar.
+    class: &'static str,
+}
+
+impl ResponseLabel {
+    /// Builds the label for the request at index `index` in the run.
+    fn new(bank: &Bank, index: usize, req: &ClientRequest) -> Self {
+        let text = match req.response {
+            None => "waiting…".to_owned(),
+            Some((_, Reply::Balance)) => format_dollars(req.observed_balance),
+            Some((_, Reply::Paid)) => "paid".to_owned(),
+            Some((_, Reply::Declined)) => "declined".to_owned(),
+            Some(_) if req.is_in_doubt() => "in doubt".to_owned(),
+            Some((_, Reply::Error)) => "error".to_owned(),
+        };
+        let (verdict, class) = match req.response {
+            None => ("", "cap-partition-pending"),
+            Some((_, Reply::Error)) => ("", "cap-partition-error"),
+            Some(_) if !req.is_wrong() => ("✓", "cap-partition-correct"),
+            Some(_) if bank.first_after_heal.is_none_or(|first| index < first) => {
+                ("✗ stale", "cap-partition-wrong")
+            }
+            // The merge may have lost a payment permanently.
+            Some(_) => ("✗ wrong", "cap-partition-wrong"),
+        };
+        Self { text, verdict, class }
+    }
+
+    fn one_line(&self) -> String {
+        format!("{} {}", self.text, self.verdict)
+    }
+}
+
+/// Returns a short label for a request, such as `West pays`.
+fn request_label(req: &ClientRequest) -> String {
+    format!("{} {}", req.site.name(), if req.is_payment { "pays" } else { "reads" })
 }

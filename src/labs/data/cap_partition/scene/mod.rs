@@ -1,0 +1,277 @@
+//! The lab's scene: three sites with a copy of the balance, their clients, and the links between them.
+
+pub mod layout;
+#[cfg(test)]
+mod tests;
+mod wording;
+
+use hb_diagram::Kind;
+use hb_diagram::scene::{
+    Actor, Callout, Canvas, Icon, Label, Link, Message, Partition, Pill, Route, Scene, Sign, Stat,
+    Symbol, Target, Tone,
+};
+use hb_sim::{History, Micros, World};
+
+use self::layout::Layout;
+use super::account::format_dollars;
+use super::event::{Envelope, Event, Message as Payload, Scheduled};
+use super::narration::{describe_state, max_latency};
+use super::params::{LINKS, LinkState};
+use super::{Bank, Reply, Site};
+
+/// The color of the true balance, and of the messages between sites.
+const CURRENT: Tone = Tone::Blue;
+/// The color of the clients.
+const CLIENT: Tone = Tone::Purple;
+/// The most messages in flight that are drawn.
+const MAX_MESSAGES: usize = 12;
+
+/// Draws the sites as of `at`, with each client's latest request.
+pub fn draw(history: &History<Bank>, at: Micros, canvas: Canvas) -> Scene {
+    let at = at.min(history.end());
+    let bank = history.world_at(at);
+    let mut painter = Painter {
+        scene: Scene::new(canvas, describe_state(&bank)),
+        layout: Layout { canvas },
+        bank: &bank,
+    };
+
+    for (node, site) in (1..).zip(Site::ALL) {
+        painter.replica(node, site);
+        painter.client(site);
+    }
+    painter.partition();
+    if let Some(text) = wording::callout(&bank) {
+        let callout = Callout::new(&text, painter.layout.callout(), canvas.bounds().width());
+        painter.scene.add("callout", callout);
+    }
+
+    let links = LINKS.into_iter().zip(bank.links).zip(last_messages(history, at));
+    for (((_, west, east), state), last_message) in links {
+        painter.link(west, east, state, last_message);
+    }
+    painter.messages(at);
+    painter.scene
+}
+
+/// Returns the true balance, and how the clients have fared so far.
+pub fn stats(history: &History<Bank>, at: Micros) -> Vec<Stat> {
+    let bank = history.world_at(at);
+    let wrong = bank.requests.iter().filter(|request| request.is_wrong()).count();
+    let errors = bank.requests.iter().filter(|request| request.has_reply(Reply::Error)).count();
+    let tone = if wrong + errors > 0 { Tone::Red } else { Tone::Ink };
+    let slowest = max_latency(&bank).map_or("–".to_owned(), |latency| latency.to_string());
+
+    vec![
+        Stat::new("True balance", format_dollars(bank.true_balance), CURRENT),
+        Stat::new("Wrong or failed", (wrong + errors).to_string(), tone),
+        Stat::new("Slowest response", slowest, Tone::Ink),
+    ]
+}
+
+/// A message whose trip is over.
+#[derive(Clone, Copy, Debug)]
+struct Trip {
+    envelope: Envelope,
+    is_lost: bool,
+}
+
+/// Finds the last message on each link that carried a balance or was lost, since the last heal.
+fn last_messages(history: &History<Bank>, at: Micros) -> [Option<Trip>; 3] {
+    let mut trips = [None; 3];
+    for entry in history.entries().iter().take(history.count_until(at)) {
+        let trip = match entry.event {
+            Event::Lost(envelope) => Trip { envelope, is_lost: true },
+            Event::Arrived(envelope, _) if balance_in(envelope.message).is_some() => {
+                Trip { envelope, is_lost: false }
+            }
+            Event::Healed => {
+                trips = [None; 3];
+                continue;
+            }
+            _ => continue,
+        };
+
+        for ((_, west, east), last) in LINKS.into_iter().zip(&mut trips) {
+            if trip.envelope.is_between(west, east) {
+                *last = Some(trip);
+            }
+        }
+    }
+    trips
+}
+
+fn balance_in(payload: Payload) -> Option<i64> {
+    match payload {
+        Payload::ReadResponse(account) | Payload::Write(account) | Payload::Replicate(account) => {
+            Some(account.balance())
+        }
+        Payload::Read | Payload::WriteAck => None,
+    }
+}
+
+/// Adds the parts of one moment to a scene.
+struct Painter<'a> {
+    scene: Scene,
+    layout: Layout,
+    bank: &'a Bank,
+}
+
+impl Painter<'_> {
+    fn replica(&mut self, node: u16, site: Site) {
+        let name = site.name();
+        let bounds = self.layout.replica(site);
+        let balance = self.bank.replicas[site.index()].balance();
+        let tone = if balance == self.bank.true_balance { CURRENT } else { Tone::Gray };
+        let actor = Actor::new(Icon::Component(Kind::Database), bounds, tone);
+        self.scene.add(name, actor.value(format_dollars(balance)));
+        self.scene.add(format!("{name}/name"), Label::name(name, bounds));
+
+        let target =
+            Target { node, action: format!("Select {name}"), bounds: bounds.expanded(4.0) };
+        self.scene.add(format!("{name}/target"), target);
+    }
+
+    /// Draws a client, with its latest request and the response.
+    fn client(&mut self, site: Site) {
+        let key = |part| format!("{}/{part}", site.name());
+        self.scene.add(key("client"), Actor::new(Icon::Person, self.layout.client(site), CLIENT));
+
+        let request = wording::latest_request(self.bank, site);
+        let [(mut activity_at, activity_align), (result_at, result_align)] =
+            self.layout.captions(site);
+        if request.is_none() {
+            activity_at.y = self.layout.client(site).center().y;
+        }
+        let activity = Label::new(wording::activity(request), activity_at, Tone::Ink);
+        self.scene.add(key("activity"), activity.align(activity_align));
+
+        let route = self.layout.response(site);
+        let Some(request) = request else { return self.scene.add(key("line"), Link::wire(route)) };
+        let (text, tone) = wording::result(self.bank, request);
+        let pill = Pill::new(text, result_at, tone).align(result_align);
+        self.scene.add(key("result"), if tone == Tone::Red { pill.filled() } else { pill });
+
+        let link = match request.response {
+            None => Link::arrow(route.reversed(), CLIENT),
+            Some(_) => Link::arrow(route, tone),
+        };
+        self.scene.add(key("line"), link);
+    }
+
+    /// Returns the site that one upright line can separate from the rest, if it's isolated.
+    fn cut_off(&self) -> Option<Site> {
+        [Site::East, Site::West].into_iter().find(|site| self.bank.is_isolated(*site))
+    }
+
+    fn partition(&mut self) {
+        let Some(site) = self.cut_off() else { return };
+        let [from, to] = self.layout.partition(site);
+        self.scene.add("partition", Partition { from, to });
+        self.scene
+            .add("partition/name", Label::new("Partition", from.offset(0.0, -12.0), Tone::Red));
+    }
+
+    /// Returns the part of the way from one site to another that a dropped message travels.
+    fn until_break(&self, from: Site, to: Site) -> Route {
+        /// How far before the break a message stops, so that its cross stands clear.
+        const CLEARANCE: f64 = 13.0;
+
+        let route = self.layout.link(from, to);
+        let start = route.point_at(0.0);
+        let end = route.point_at(1.0);
+        let Some(site) = self.cut_off().filter(|site| [from, to].contains(site)) else {
+            return route.until(0.5);
+        };
+        let [top, _] = self.layout.partition(site);
+        route.until((top.x - start.x) / (end.x - start.x) - CLEARANCE / start.distance_to(end))
+    }
+
+    /// Draws a link, and the last message on it.
+    fn link(&mut self, west: Site, east: Site, state: LinkState, last_message: Option<Trip>) {
+        let key = format!("{}-{}", west.name(), east.name());
+        let route = self.layout.link(west, east);
+        let line = if state == LinkState::Up { Link::wire(route) } else { Link::idle(route) };
+        self.scene.add(&key, line);
+
+        let is_across_partition = self.cut_off().is_some_and(|site| site == west || site == east);
+        if state != LinkState::Up && !is_across_partition {
+            let center = route.point_at(0.5);
+            let cross = Symbol { sign: Sign::Cross, center, size: 14.0, tone: Tone::Red };
+            self.scene.add(format!("{key}/cross"), cross);
+        }
+
+        let mut label = match state {
+            LinkState::Up => None,
+            LinkState::Down if is_across_partition => None,
+            LinkState::Down => Some(("down".to_owned(), Tone::Red)),
+            LinkState::EastwardOnly => Some((format!("only to {}", east.name()), Tone::Red)),
+            LinkState::WestwardOnly => Some((format!("only to {}", west.name()), Tone::Red)),
+        };
+        if let Some(trip) = last_message.filter(|trip| self.is_current(*trip)) {
+            let trip_label = self.trip(&key, trip);
+            label = label.or(trip_label);
+        }
+
+        let Some((text, tone)) = label else { return };
+        let (anchor, align) = self.layout.beside_link(west, east);
+        let label = Label::new(text, anchor, tone).align(align);
+        self.scene.add_first_that_fits(format!("{key}/label"), [label]);
+    }
+
+    /// Returns whether a message still describes its link: the link hasn't changed, and no newer
+    /// message is on it.
+    fn is_current(&self, trip: Trip) -> bool {
+        let Envelope { from, to, .. } = trip.envelope;
+        let is_busy = self.bank.queue().iter().any(|(_, scheduled)| match scheduled {
+            Scheduled::Arrival(newer) | Scheduled::Loss(newer) => newer.is_between(from, to),
+            _ => false,
+        });
+        !is_busy && trip.is_lost != self.bank.can_deliver(from, to)
+    }
+
+    /// Leaves a message on screen as an arrow, and returns its label.
+    fn trip(&mut self, link_key: &str, trip: Trip) -> Option<(String, Tone)> {
+        let Envelope { from, to, message, .. } = trip.envelope;
+        let key = format!("{link_key}/trip");
+        let is_update = matches!(message, Payload::Write(_) | Payload::Replicate(_));
+
+        if trip.is_lost {
+            self.scene.add(key, Link::lost(self.until_break(from, to)));
+            let text = if is_update { "update lost" } else { "no reply" };
+            // The long link's label would be on the far side of the partition from this arrow.
+            let has_room = self.cut_off() != Some(from) || to == Site::North;
+            return has_room.then(|| (text.to_owned(), Tone::Red));
+        }
+
+        self.scene.add(key, Link::arrow(self.layout.link(from, to), CURRENT));
+        let kind = if is_update { "update" } else { "reply" };
+        Some((format!("{kind}: {}", format_dollars(balance_in(message)?)), CURRENT))
+    }
+
+    fn messages(&mut self, at: Micros) {
+        let rtt = self.bank.params.rtt.0;
+        for (due, scheduled) in self.bank.queue().iter().take(MAX_MESSAGES) {
+            let (envelope, route, duration) = match *scheduled {
+                Scheduled::Arrival(envelope) => {
+                    (envelope, self.layout.link(envelope.from, envelope.to), rtt / 2)
+                }
+                Scheduled::Loss(envelope) => {
+                    (envelope, self.until_break(envelope.from, envelope.to), rtt / 4)
+                }
+                _ => continue,
+            };
+
+            let text = match balance_in(envelope.message) {
+                Some(balance) => format_dollars(balance),
+                None if envelope.message == Payload::Read => "Balance?".to_owned(),
+                None => "OK".to_owned(),
+            };
+            let progress = at.progress(due.minus(Micros(duration)), due);
+            let message = Message::new(text, route, progress, CURRENT);
+            let is_reply = matches!(envelope.message, Payload::ReadResponse(_) | Payload::WriteAck);
+            let key = format!("message/{}", due.0);
+            self.scene.add_message(key, if is_reply { message.reply() } else { message });
+        }
+    }
+}

@@ -1,0 +1,55 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::assert_scene_fits;
+
+use super::*;
+use crate::cap_partition::LAB;
+
+hb_test_support::lab_helpers!(Bank);
+
+fn final_text(link: &str, key: &str) -> String {
+    draw(&simulate(link), Micros::END, Canvas::Narrow).text_of(key).unwrap()
+}
+
+#[test]
+fn every_scenario_fits() {
+    for scenario in LAB.scenarios {
+        assert_scene_fits(&parse_run(&format!("scenario={}", scenario.id)), draw);
+    }
+}
+
+#[test]
+fn extreme_settings_fit() {
+    for link in [
+        "west-north=down;write-quorum=all;read-quorum=best-effort",
+        "west-north=down;north-east=up;write-quorum=majority;east-pays=on",
+        "west-north=down;west-east=up;heals=on",
+        "west-north=eastward;north-east=westward;west-east=eastward;read-quorum=all",
+        "scenario=double-spend;merge=union;rtt=200ms;request-interval=0ms",
+        "scenario=double-spend;balance=900;rtt=2ms;request-interval=100ms",
+        "scenario=no-partition;rtt=200ms;timeout=10ms",
+        "scripted=off",
+    ] {
+        assert_scene_fits(&parse_run(link), draw);
+    }
+}
+
+#[test]
+fn a_stale_read_shows_the_update_that_was_lost() {
+    assert_eq!(final_text("scenario=stale-read", "East/result"), "✗ $300, stale");
+    assert_eq!(final_text("scenario=stale-read", "West-East/label"), "update lost");
+    assert_eq!(final_text("scenario=stale-read", "West-North/label"), "update: $100");
+}
+
+#[test]
+fn the_callout_explains_each_kind_of_failure() {
+    for (link, expected) in [
+        ("scenario=consistent", "East couldn’t reach a majority, so it refused."),
+        ("write-quorum=all", "West couldn’t reach all three sites, so it refused."),
+        ("scenario=double-spend", "Two sites paid, and the merge lost $200."),
+        ("scenario=double-spend;merge=union", "The bank paid $400 from a $300 balance."),
+        ("scenario=in-doubt", "East’s payment timed out, but wasn’t undone."),
+    ] {
+        assert_eq!(final_text(link, "callout"), expected);
+    }
+}
