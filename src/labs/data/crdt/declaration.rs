@@ -5,7 +5,8 @@ use super::world::Crdt;
 use super::{params, protocol, typing};
 use hb_sim::model_check::Limits;
 use hb_sim::{
-    ActionKind, Basis, Lab, Parameter, Reference, Run, Scenario, Symptom, TargetKind, choices,
+    ActionKind, Basis, Choices, Lab, Parameter, Reference, Run, Scenario, Symptom, TargetKind,
+    choices,
 };
 
 /// The CRDT lab.
@@ -23,6 +24,8 @@ pub static LAB: Lab = Lab {
     predictions: PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
+    // The last metric only grades a challenge, so it isn't listed.
+    metrics: Metric::OPTIONS.split_at(Metric::MilkRemovedLast as usize).0,
     references: REFERENCES,
     nodes: |config| config.get(params::PHONES),
     uses_seed: false,
@@ -84,7 +87,6 @@ const SCENARIOS: &[Scenario] = &[
         .prompt("A post has 10 likes. During a partition, n1 gets 3 more and n2 gets 2. Find a merge that gives 15, even if you resend the last message."),
     Scenario::new("duplicate-message", "Duplicate message")
         .run("counter=increments;do=10ms:line,20ms:add:n1:3,30ms:add:n2:2,40ms:line,50ms:repeat:n1-n2")
-        .visualization("steps")
         .prompt("Both phones showed 15 until n1’s +3 was delivered again. Try the same messages with a G-counter."),
     Scenario::new("relay", "Three-phone relay")
         .run("counter=average;phones=3;do=10ms:line,20ms:add:n1:2,30ms:add:n3:8,40ms:send:n1-n2,50ms:send:n2-n3,60ms:send:n3-n1")
@@ -95,18 +97,23 @@ const SCENARIOS: &[Scenario] = &[
         .prompt("n1 removed the eggs while n2 added bread. Find a cart type that keeps the eggs out, then try adding them back."),
     Scenario::new("add-and-remove", "Concurrent add and remove")
         .run("data=empty;cart=or-set;do=10ms:put-milk:n1,20ms:line,30ms:take-milk:n1,40ms:put-milk:n2")
+        .visualization("replicas")
         .prompt("n1 removed the milk while n2 added it again. Compare n2’s tag with what n1 has seen, then heal the partition."),
     Scenario::new("text", "Offline text editing")
         .run("data=note;input=4:4:tea,8:0:_20and_20jam;do=10ms:line,20ms:type:n1:1,30ms:type:n2:2")
+        .visualization("replicas")
         .prompt("While offline, n1 replaced “milk” and n2 typed after it. Type anything on both phones, then heal the partition. What goes wrong without tombstones?"),
     Scenario::new("interleaving", "Interleaved words")
         .run("data=parentheses;text=fractional;input=1:0:red,1:0:tin;do=10ms:line,20ms:type:n1:1,30ms:type:n2:2,40ms:line")
+        .visualization("replicas")
         .prompt("n1 typed “red” while n2 typed “tin.” The phones converged, but on nonsense. Find a text type that keeps each word together."),
     Scenario::new("backward", "Words typed backward")
         .run("data=parentheses;input=1:0:d,1:0:e,1:0:r,1:0:n,1:0:i,1:0:t;do=10ms:line,20ms:type:n1:1,30ms:type:n1:2,40ms:type:n1:3,50ms:type:n2:4,60ms:type:n2:5,70ms:type:n2:6,80ms:line")
+        .visualization("replicas")
         .prompt("Each word was typed last letter first, the way you’d add items to the top of a list. Now RGA interleaves them too. Try Fugue."),
     Scenario::new("broken-merge", "Find the merge bug")
         .run("data=note;text=no-tiebreaker;input=4:0:oat_20,9:0:_20_54hanks;do=10ms:line,20ms:type:n1:1,30ms:type:n2:2,40ms:line")
+        .visualization("replicas")
         .prompt("This merge has a bug, but these edits don’t trigger it. Under Analyze, open “Break it” to search for the shortest run that diverges. Then search again with RGA."),
     Scenario::new("account", "Overdrawn account")
         .run("data=account;counter=pn-counter;do=10ms:line,20ms:subtract:n1:80,30ms:subtract:n2:80,40ms:line")
@@ -138,6 +145,8 @@ choices! {
         N2Value = ("n2-value", "Value on n2"),
         /// Number of phones whose cart contains milk.
         CartsWithMilk = ("carts-with-milk", "Carts with milk"),
+        /// 1 if the last edit to the milk was a remove. Rejected edits don’t count.
+        MilkRemovedLast = ("milk-removed-last", "Milk removed last"),
     }
 }
 

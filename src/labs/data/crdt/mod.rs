@@ -14,6 +14,7 @@ mod narration;
 pub mod params;
 mod protocol;
 mod replicas;
+mod scene;
 mod state;
 mod tasks;
 mod tests;

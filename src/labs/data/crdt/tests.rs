@@ -6,8 +6,7 @@ mod model_check;
 mod text;
 
 use super::narration::labeled_state_lines;
-use super::tasks::last_milk_edit_is_remove;
-use super::{Crdt, LAB, params};
+use super::{Crdt, LAB, Metric, params};
 use hb_sim::{Action, ActionTarget, History, Micros, Random, Run, TargetKind, World, link};
 
 /// Asserts on the phones' states at the end of a run.
@@ -72,9 +71,8 @@ fn or_set_removes_only_observed_tags() {
 fn rejected_remove_is_not_an_edit() {
     let is_remove = |phone: &str| {
         let steps = format!("1ms:line,2ms:put-milk:n1,3ms:take-milk:{phone},4ms:line");
-        last_milk_edit_is_remove(
-            &link::decode_strict(&LAB, &format!("scenario=add-and-remove;do={steps}")).unwrap(),
-        )
+        let run = link::decode_strict(&LAB, &format!("scenario=add-and-remove;do={steps}"));
+        LAB.engine.metric(&run.unwrap(), Metric::MilkRemovedLast.id()) == Some(1)
     };
     assert!(is_remove("n1"));
     assert!(!is_remove("n2"));

@@ -3,11 +3,15 @@
 use std::sync::Arc;
 
 use super::replicas::{Event, EventKind, Replicas};
+use super::state::Edit;
 use super::text::Splice;
 use super::{LAB, Metric, invariants, narration, typing};
 use hb_sim::{
     Action, Config, EventClass, History, Importance, Lab, Micros, Property, Queue, World,
 };
+
+/// The index of milk among a cart's items.
+const MILK: usize = 0;
 
 /// The replicas, driven by a run's actions.
 #[derive(Clone, Debug)]
@@ -97,8 +101,20 @@ impl World for Crdt {
             Metric::N1Value => values.next()?.size() as f64,
             Metric::N2Value => values.nth(1)?.size() as f64,
             Metric::CartsWithMilk => {
-                values.map(|value| i64::from(value.contains(0))).sum::<i64>() as f64
+                values.map(|value| i64::from(value.contains(MILK))).sum::<i64>() as f64
             }
+            Metric::MilkRemovedLast => is_milk_removed_last(history).into(),
         })
     }
+}
+
+/// Returns whether the last accepted edit to the milk was a remove.
+fn is_milk_removed_last(history: &History<Crdt>) -> bool {
+    let mut latest_first = history.entries().iter().rev();
+    let is_remove = latest_first.find_map(|entry| match entry.event.kind {
+        EventKind::Edited(_, Edit::Remove(MILK), _) => Some(true),
+        EventKind::Edited(_, Edit::Add(MILK), _) => Some(false),
+        _ => None,
+    });
+    is_remove == Some(true)
 }

@@ -1,4 +1,4 @@
-//! Visualizations for the `crdt` lab: the editable phones and a step-by-step history.
+//! Visualizations for the `crdt` lab: the scene, the editable phones, and a step-by-step history.
 
 mod editor;
 mod phones;
@@ -6,7 +6,8 @@ mod steps;
 
 use leptos::prelude::*;
 
-use super::Crdt;
+use super::{Crdt, scene};
+use hb_components::diagrams;
 use hb_components::layout::shell::Shell;
 use hb_components::player::playback::Player;
 use hb_components::widgets::visualizations::Visualization;
@@ -18,7 +19,8 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
     // The legend takes no arguments, so it reads the player from context.
     provide_context(player);
     let visualizations = vec![
-        Visualization::new("replicas", "Replicas", move || phones::view(player))
+        diagrams::scene::visualization(player, "Phones", scene::draw, scene::stats),
+        Visualization::new("replicas", "Editor", move || phones::view(player))
             .with_legend(phones::legend)
             .with_companion("steps"),
         Visualization::new("steps", "Step by step", move || steps::view(player)),

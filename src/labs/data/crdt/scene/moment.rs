@@ -1,0 +1,139 @@
+//! What is true at one time: the phones' values, their latest edits, and the latest messages.
+
+use hb_sim::{History, Micros};
+use hb_theory::clocks::vector;
+
+use crate::crdt::replicas::{Merge, Phone};
+use crate::crdt::state::{Edit, MAX_PHONES};
+use crate::crdt::{Crdt, DataKind, Event, EventKind, Replicas, Value};
+
+/// The run at one time.
+pub struct Moment {
+    pub replicas: Replicas,
+    /// Each phone's latest edit.
+    pub attempts: [Option<Attempt>; MAX_PHONES],
+    /// Since the latest edit or partition: the last message on each link, and the last duplicate.
+    pub deliveries: Vec<Delivery>,
+}
+
+/// An edit that the user asked for.
+pub struct Attempt {
+    /// Consecutive increments are added up, and so are consecutive decrements.
+    pub edit: Edit,
+    pub is_accepted: bool,
+}
+
+/// A message that has been merged.
+pub struct Delivery {
+    pub merge: Merge,
+    pub is_duplicate: bool,
+}
+
+/// How a phone's value compares with the edits.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Verdict {
+    /// It doesn't match the edits that the phone has received.
+    Wrong,
+    /// It matches them, but it's a negative balance.
+    Overdrawn,
+    /// It matches them, but the phone hasn't received them all.
+    Behind,
+    /// It matches every edit.
+    Correct,
+}
+
+impl Moment {
+    /// Reads the run as of `at`.
+    pub fn at(history: &History<Crdt>, at: Micros) -> Self {
+        let mut moment = Self {
+            replicas: history.world_at(at).replicas,
+            attempts: Default::default(),
+            deliveries: Vec::new(),
+        };
+        for entry in history.entries().iter().take(history.count_until(at)) {
+            moment.record(&entry.event);
+        }
+        moment
+    }
+
+    fn record(&mut self, event: &Event) {
+        match &event.kind {
+            EventKind::Edited(origin, edit, _) => self.record_attempt(*origin, edit, true),
+            EventKind::Rejected(origin, edit, _) => self.record_attempt(*origin, edit, false),
+            EventKind::Partitioned | EventKind::Healed => self.deliveries.clear(),
+            EventKind::Sent | EventKind::Redelivered => {}
+        }
+
+        let is_duplicate = event.kind == EventKind::Redelivered;
+        let link = |merge: &Merge| (merge.message.from, merge.message.to);
+        for merge in &event.merges {
+            self.deliveries.retain(|earlier| {
+                !earlier.is_duplicate && (is_duplicate || link(&earlier.merge) != link(merge))
+            });
+            self.deliveries.push(Delivery { merge: merge.clone(), is_duplicate });
+        }
+    }
+
+    fn record_attempt(&mut self, origin: usize, edit: &Edit, is_accepted: bool) {
+        self.deliveries.clear();
+        let Some(latest) = self.attempts.get_mut(origin) else { return };
+
+        let edit = match (&latest, edit) {
+            (
+                Some(Attempt { edit: Edit::Increment(sum), is_accepted: true }),
+                Edit::Increment(delta),
+            ) if is_accepted && sum.signum() == delta.signum() => Edit::Increment(sum + delta),
+            _ => edit.clone(),
+        };
+        *latest = Some(Attempt { edit, is_accepted });
+    }
+
+    /// Checks a phone's value against the edits.
+    pub fn verdict(&self, phone: &Phone) -> Verdict {
+        let value = phone.state.value();
+        if value != self.replicas.expected_value(phone) {
+            Verdict::Wrong
+        } else if self.replicas.data() == DataKind::Account && value.size() < 0 {
+            Verdict::Overdrawn
+        } else if phone.version.iter().sum::<u32>() < self.replicas.edit_count() {
+            Verdict::Behind
+        } else {
+            Verdict::Correct
+        }
+    }
+
+    /// Returns whether any phone has this verdict.
+    pub fn has_verdict(&self, verdict: Verdict) -> bool {
+        self.replicas.phones().iter().any(|phone| self.verdict(phone) == verdict)
+    }
+
+    /// Returns whether all phones show the same value.
+    pub fn phones_agree(&self) -> bool {
+        let phones = self.replicas.phones();
+        phones
+            .iter()
+            .zip(phones.iter().skip(1))
+            .all(|(left, right)| left.state.value() == right.state.value())
+    }
+
+    /// Returns what a phone with every edit should show. Text has no single right value.
+    pub fn value_of_all_edits(&self) -> Option<Value> {
+        let mut informed = self.replicas.phones().first()?.clone();
+        for phone in self.replicas.phones() {
+            vector::merge(&mut informed.version, &phone.version);
+        }
+        (!self.replicas.data().is_text()).then(|| self.replicas.expected_value(&informed))
+    }
+}
+
+impl Delivery {
+    /// Returns whether it went between the outer two of three phones.
+    pub fn skips_a_phone(&self) -> bool {
+        self.merge.message.from.abs_diff(self.merge.message.to) > 1
+    }
+
+    /// Returns whether it went between phone `left` and the next one, in either direction.
+    pub fn is_in_gap(&self, left: usize) -> bool {
+        !self.skips_a_phone() && self.merge.message.from.min(self.merge.message.to) == left
+    }
+}

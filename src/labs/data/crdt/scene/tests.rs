@@ -1,0 +1,61 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::assert_scene_fits;
+
+use super::*;
+use crate::crdt::LAB;
+
+hb_test_support::lab_helpers!(Crdt);
+
+fn final_scene(link: &str) -> Scene {
+    draw(&simulate(link), Micros::END, Canvas::Narrow)
+}
+
+#[test]
+fn every_scenario_fits_with_two_or_three_phones() {
+    for scenario in LAB.scenarios {
+        assert_scene_fits(&parse_run(&format!("scenario={}", scenario.id)), draw);
+        assert_scene_fits(&parse_run(&format!("scenario={};phones=3", scenario.id)), draw);
+    }
+}
+
+#[test]
+fn large_counts_fit() {
+    let edits = "1ms:add:n1:100,2ms:add:n2:100,3ms:add:n3:100,4ms:line,5ms:subtract:n1:100,\
+                 6ms:subtract:n2:100,7ms:subtract:n3:99,8ms:line,9ms:repeat:n3-n1";
+    for counter in ["lww", "sum", "increments", "g-counter", "pn-counter", "average", "bounded"] {
+        let link = format!("data=account;phones=3;counter={counter};do={edits}");
+        assert_scene_fits(&parse_run(&link), draw);
+    }
+}
+
+#[test]
+fn max_loses_likes_that_a_g_counter_keeps() {
+    let max = final_scene("scenario=likes");
+    assert_eq!(max.text_of("n2-n1").unwrap(), "I have 12");
+    assert_eq!(max.text_of("n1/verdict").unwrap(), "✗ Should be 15");
+
+    let g_counter = final_scene("scenario=likes;counter=g-counter");
+    assert_eq!(g_counter.text_of("n1/entry/1").unwrap(), "6 on n2");
+    assert_eq!(g_counter.text_of("n1/verdict").unwrap(), "✓ Correct");
+}
+
+#[test]
+fn a_duplicate_is_drawn_beside_the_original() {
+    let scene = final_scene("scenario=duplicate-message");
+    assert_eq!(scene.text_of("n1-n2").unwrap(), "+3");
+    assert_eq!(scene.text_of("duplicate").unwrap(), "+3 again");
+    assert_eq!(scene.text_of("n2/value").unwrap(), "18");
+}
+
+#[test]
+fn a_partitioned_phone_is_behind_but_not_wrong() {
+    let scene = draw(&simulate("scenario=likes"), Micros::from_millis(35), Canvas::Narrow);
+    assert_eq!(scene.text_of("n1/verdict").unwrap(), "Not synced");
+    assert!(scene.text_of("n1-n2").is_none());
+}
+
+#[test]
+fn an_item_that_reappears_is_marked() {
+    assert_eq!(final_scene("scenario=cart").text_of("n1/eggs").unwrap(), "✗ eggs");
+}
