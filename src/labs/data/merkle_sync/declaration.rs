@@ -28,10 +28,10 @@ pub static LAB: Lab = Lab {
 /// All scenarios. The lab opens with the first.
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("ten", "Ten differing keys")
-        .prompt("Ten keys differ, and the comparison follows only the branches that contain them: add more differences and watch the top bar."),
+        .prompt("Ten keys differ, and the comparison follows only the branches that contain them: add more differences and watch the number of hashes compared."),
     Scenario::new("one", "One differing key")
         .run("differences=1")
-        .prompt("Each matching hash rules out half of the remaining keys: drag the key along the row and count the hashes."),
+        .prompt("Each matching hash rules out half of the remaining keys: change the selected key in the settings, and count the hashes."),
     Scenario::new("scattered", "300 scattered keys")
         .run("differences=300")
         .prompt("Almost every branch contains a difference, so a flat list of hashes would be cheaper: find the break-even point."),

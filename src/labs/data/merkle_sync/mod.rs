@@ -10,6 +10,7 @@ mod drills;
 mod invariants;
 mod params;
 mod replicas;
+mod scene;
 mod tasks;
 #[cfg(test)]
 mod tests;

@@ -11,7 +11,7 @@ parameters! {
         .help("Levels below the root. At 10, each key has its own leaf. Each level you remove doubles the keys per leaf.");
     DISTRIBUTION: Distribution = Parameter::choice("distribution", "Distribution", Distribution::Scattered.as_default()).help("How the differing keys are spread across the key space.");
     KEY: u32 = Parameter::count("key", "Selected key", (0, 1_023), 700)
-        .help("The differing key that you can drag in the diagram. A contiguous range starts here if it fits.");
+        .help("One of the differing keys. A contiguous range starts here if it fits.");
     SIZE: u32 = Parameter::stops("size", "Entry size (bytes)", Unit::Count, 100)
         .with_stops(&[20, 50, 100, 200, 500])
         .help("Bytes needed to send one key and its value. A hash is 32 bytes.");

@@ -12,6 +12,17 @@ use hb_theory::hashing::splitmix;
 pub const KEYS: u32 = 1_024;
 /// The wire size of a hash in bytes, as for SHA-256. The hashes actually computed here are shorter.
 pub const HASH_BYTES: u32 = 32;
+/// The number of the root node.
+pub const ROOT: u32 = 1;
+
+/// One of the two replicas.
+#[derive(Clone, Copy, Debug)]
+pub enum Side {
+    /// The first, which has every write.
+    Fresh,
+    /// The second, which may have missed some.
+    Stale,
+}
 
 /// The two replicas.
 #[derive(Clone, Debug)]
@@ -34,10 +45,14 @@ impl Replicas {
         Self { stale_keys, trees }
     }
 
+    /// Returns one replica's hash at `node`, if the tree is that deep.
+    pub fn hash(&self, side: Side, node: u32) -> Option<u64> {
+        self.trees[side as usize].get(node as usize).copied()
+    }
+
     /// Returns whether the replicas' hashes differ at `node`.
     pub fn differ_at(&self, node: u32) -> bool {
-        let [first, second] = &self.trees;
-        first.get(node as usize) != second.get(node as usize)
+        self.hash(Side::Fresh, node) != self.hash(Side::Stale, node)
     }
 }
 

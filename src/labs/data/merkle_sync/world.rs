@@ -9,7 +9,7 @@ use super::Metric;
 use super::declaration::LAB;
 use super::invariants::{self, beats_flat_list, no_overstreaming};
 use super::params::Params;
-use super::replicas::{HASH_BYTES, KEYS, Replicas};
+use super::replicas::{HASH_BYTES, KEYS, ROOT, Replicas};
 use hb_sim::prose::format_thousands;
 use hb_sim::{Config, EventClass, History, Importance, Lab, Micros, Property, Queue, World, cast};
 
@@ -66,7 +66,7 @@ impl MerkleSync {
         &self.replicas
     }
 
-    /// Returns the nodes compared so far.
+    /// Returns the nodes compared so far, in ascending order.
     pub fn compared(&self) -> &[u32] {
         &self.compared
     }
@@ -74,6 +74,17 @@ impl MerkleSync {
     /// Returns the number of hashes compared so far.
     pub fn hashes_compared(&self) -> u32 {
         count(&self.compared)
+    }
+
+    /// Returns the number of levels compared so far, each of which took a round trip.
+    pub fn rounds(&self) -> u32 {
+        self.rounds
+    }
+
+    /// Returns the number of keys that are known to match.
+    pub fn keys_ruled_out(&self) -> u32 {
+        let level = self.rounds.checked_sub(1);
+        level.map_or(0, |level| KEYS - count(&self.differing) * (KEYS >> level))
     }
 
     /// Returns whether there is nothing left to compare or send.
@@ -99,7 +110,7 @@ impl MerkleSync {
     fn compare_level(&mut self) -> Event {
         let level = self.rounds;
         let children = self.differing.iter().flat_map(|node| [2 * node, 2 * node + 1]);
-        let mut nodes = if level == 0 { vec![1] } else { children.collect() };
+        let mut nodes = if level == 0 { vec![ROOT] } else { children.collect() };
         let hashes = count(&nodes);
         self.compared.extend(&nodes);
         nodes.retain(|node| self.replicas.differ_at(*node));

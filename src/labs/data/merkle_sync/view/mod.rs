@@ -1,12 +1,11 @@
-//! Visualizations for the `merkle-sync` lab: the tree traversal, and its cost by number of
-//! differences.
+//! Visualizations for the `merkle-sync` lab: the scene, and the cost by number of differences.
 
 mod curve;
-mod tree;
 
 use leptos::prelude::*;
 
-use super::MerkleSync;
+use super::{MerkleSync, scene};
+use hb_components::diagrams;
 use hb_components::layout::shell::Shell;
 use hb_components::player::playback::Player;
 use hb_components::widgets::visualizations::Visualization;
@@ -16,7 +15,7 @@ use hb_components::widgets::visualizations::Visualization;
 pub fn view(run: &str, caption: AnyView) -> AnyView {
     let player = Player::<MerkleSync>::open(run);
     let visualizations = vec![
-        Visualization::new("tree", "Tree", move || tree::view(player)).with_companion("curve"),
+        diagrams::scene::visualization(player, "Trees", scene::draw, scene::stats),
         Visualization::new("curve", "Cost curve", move || curve::view(player)),
     ];
     view! { <Shell playback=player.playback caption visualizations /> }.into_any()

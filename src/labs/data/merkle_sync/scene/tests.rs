@@ -1,0 +1,49 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::assert_scene_fits;
+
+use super::*;
+use crate::merkle_sync::LAB;
+
+hb_test_support::lab_helpers!(MerkleSync);
+
+fn final_scene(link: &str) -> Scene {
+    draw(&simulate(link), Micros::END, Canvas::Wide)
+}
+
+#[test]
+fn every_scenario_fits() {
+    for scenario in LAB.scenarios {
+        assert_scene_fits(&parse_run(&format!("scenario={}", scenario.id)), draw);
+    }
+}
+
+#[test]
+fn extreme_settings_fit() {
+    for depth in ["levels=1;key=0", "levels=3", "levels=10;key=1023"] {
+        for differences in [0, 1, 1_024] {
+            assert_scene_fits(&parse_run(&format!("{depth};differences={differences}")), draw);
+        }
+    }
+}
+
+#[test]
+fn only_hashes_above_the_stale_key_differ() {
+    let scene = final_scene("scenario=one");
+    assert_eq!(scene.text_of("A/2"), scene.text_of("B/2"));
+    assert_ne!(scene.text_of("A/3"), scene.text_of("B/3"));
+    assert_eq!(scene.text_of("B/2/label").unwrap(), "✓ Skip 512 keys");
+    assert_eq!(scene.text_of("sent").unwrap(), "Send key 700");
+}
+
+#[test]
+fn nothing_is_skipped_before_it_is_compared() {
+    let scene = draw(&simulate("scenario=one"), Micros::from_millis(10), Canvas::Wide);
+    assert_eq!(scene.text_of("roots").unwrap(), "Hashes differ");
+    assert!(scene.text_of("A/2/skipped").is_none());
+}
+
+#[test]
+fn overstreaming_is_marked() {
+    assert_eq!(final_scene("differences=1;levels=5").text_of("sent").unwrap(), "✗ Send 32 keys");
+}
