@@ -26,13 +26,18 @@ const LEVEL_ENTRIES: [usize; LEVELS - 2] = [20, 60];
 #[derive(Debug)]
 pub struct File {
     /// The number of files written before this one.
-    id: u32,
+    pub id: u32,
     /// The keys and their values, sorted by key.
     pub entries: Vec<(u32, u32)>,
     filter: BloomFilter,
 }
 
 impl File {
+    /// Iterates over the keys, in order.
+    pub fn keys(&self) -> impl Iterator<Item = u32> {
+        self.entries.iter().map(|(key, _)| *key)
+    }
+
     /// Returns the lowest and highest keys.
     pub fn key_range(&self) -> (u32, u32) {
         let key = |entry: Option<&(u32, u32)>| entry.map_or(0, |(key, _)| *key);
@@ -106,6 +111,8 @@ pub struct Tree {
     pub memtable: BTreeMap<u32, u32>,
     /// The files of each level: in key order if they can't overlap, and otherwise newest first.
     pub levels: [Vec<Arc<File>>; LEVELS],
+    /// The files that the latest merge read and deleted. Only the scene uses them.
+    pub merged_files: Vec<Arc<File>>,
     puts: usize,
     /// The number of entries written by flushes and merges.
     entries_written: usize,
@@ -122,6 +129,7 @@ impl Tree {
             bits_per_key,
             memtable: BTreeMap::new(),
             levels: Default::default(),
+            merged_files: Vec::new(),
             puts: 0,
             entries_written: 0,
             next_id: 0,
@@ -137,6 +145,11 @@ impl Tree {
     /// Returns whether the latest flush or merge wrote `file`.
     pub fn is_new(&self, file: &File) -> bool {
         file.id >= self.first_new_id
+    }
+
+    /// Returns the ID that the next file will get.
+    pub fn next_file_id(&self) -> u32 {
+        self.next_id
     }
 
     /// Writes an entry to the memtable.
@@ -201,7 +214,8 @@ impl Tree {
         if is_leveled {
             self.levels[level].sort_by_key(|file| file.key_range());
         }
-        Some(Merge { inputs: inputs.len(), outputs, level })
+        self.merged_files = inputs;
+        Some(Merge { inputs: self.merged_files.len(), outputs, level })
     }
 
     /// Returns the entries written to disk per entry put, counting one in the write-ahead log.
@@ -243,7 +257,7 @@ impl Tree {
 }
 
 /// Returns the total number of entries in `files`.
-pub fn entry_count(files: &[Arc<File>]) -> usize {
+fn entry_count(files: &[Arc<File>]) -> usize {
     files.iter().map(|file| file.entries.len()).sum()
 }
 

@@ -25,20 +25,30 @@ pub struct LsmTree {
     /// The storage engine.
     pub tree: Tree,
     /// The number of flushes in the whole run.
-    pub total_flushes: u32,
-    /// The latest event.
-    pub latest: Option<Event>,
+    total_flushes: u32,
+    /// What the engine did last.
+    pub last_step: Option<Step>,
     /// What the latest lookup did with each file. Empty once the files have changed.
     pub checks: Vec<Check>,
+    /// The number of writes so far.
+    pub writes_done: u32,
     lookups: Lookups,
     /// The newest value of every key written, which the engine can't see.
     expected: BTreeMap<u32, u32>,
-    writes_done: u32,
     flushes_done: u32,
     lookups_done: u32,
     write_random: Random,
     lookup_random: Random,
     queue: Queue<()>,
+}
+
+/// One thing that the engine does.
+#[derive(Clone, Copy, Debug)]
+pub enum Step {
+    /// It wrote this key to the memtable.
+    Wrote(u32),
+    /// It did something that the event log records.
+    Recorded(Event),
 }
 
 /// A recorded event. Writes are too numerous to record.
@@ -67,6 +77,11 @@ impl LsmTree {
         ratio(keys.iter().map(|key| self.tree.get(*key).files_read()).sum(), keys.len())
     }
 
+    /// Returns whether the last step was a lookup.
+    pub fn is_looking_up(&self) -> bool {
+        matches!(self.last_step, Some(Step::Recorded(Event::LookedUp { .. })))
+    }
+
     fn lookup_keys(&self) -> Vec<u32> {
         match self.lookups {
             Lookups::Present => self.expected.keys().copied().collect(),
@@ -92,6 +107,7 @@ impl LsmTree {
         self.writes_done += 1;
         self.tree.put(key, self.writes_done);
         self.expected.insert(key, self.writes_done);
+        self.last_step = Some(Step::Wrote(key));
         None
     }
 
@@ -121,7 +137,7 @@ impl World for LsmTree {
         Self {
             tree: Tree::new(config.get(params::COMPACTION), config.get(params::BITS)),
             total_flushes: config.get(params::FLUSHES),
-            latest: None,
+            last_step: None,
             checks: Vec::new(),
             lookups: config.get(params::LOOKUPS),
             expected: BTreeMap::new(),
@@ -144,7 +160,7 @@ impl World for LsmTree {
 
     fn handle(&mut self, (): (), _class: EventClass) -> Option<Event> {
         let event = self.step();
-        self.latest = event.or(self.latest);
+        self.last_step = event.map(Step::Recorded).or(self.last_step);
         if self.lookups_done < self.total_flushes {
             let pause = if event.is_some() { EVENT_PAUSE } else { WRITE_PAUSE };
             self.queue.schedule(self.queue.now().plus(pause), ());
@@ -200,8 +216,10 @@ impl World for LsmTree {
 
 const INVARIANTS: &[Property<LsmTree>] = &[Property::new("newest-wins", "The newest entry wins")
     .description("A lookup returns the last value written to its key, or nothing if there is none.")
-    .check(|world| match world.latest {
-        Some(Event::LookedUp { key, value, .. }) if value != world.expected.get(&key).copied() => {
+    .check(|world| match world.last_step {
+        Some(Step::Recorded(Event::LookedUp { key, value, .. }))
+            if value != world.expected.get(&key).copied() =>
+        {
             violated(format!("a lookup of key {key} didn’t return the last value written"))
         }
         _ => Ok(()),
