@@ -212,7 +212,7 @@ impl Payments {
     }
 
     /// Returns a key's record, or `None` if it is missing or expired.
-    fn find_key(&self, bank: &Bank, key: Key, now: Reading) -> Option<KeyRecord> {
+    pub(super) fn find_key(&self, bank: &Bank, key: Key, now: Reading) -> Option<KeyRecord> {
         let retention = self.params.key_retention.signed();
         let record = bank.keys.get(&key).copied()?;
         (retention == 0 || now.since(record.stored_at) < retention).then_some(record)

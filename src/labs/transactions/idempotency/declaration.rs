@@ -76,6 +76,8 @@ choices! {
         DuplicatePayment = ("duplicate-payment", "Duplicate payment"),
         /// 1 if the phone confirms a payment that wasn’t made.
         FalseConfirmation = ("false-confirmation", "False confirmation"),
+        /// How many requests the phone sent, including retries.
+        Attempts = ("attempts-made", "Attempts made"),
     }
 }
 

@@ -2,7 +2,7 @@
 //! and without an idempotency key.
 //!
 //! `protocol` defines the phone and the messages, `bank` processes payments and stores keys, and
-//! `report` derives the data for the visualization.
+//! `report` derives the invariants and metrics. `scene` draws a run.
 
 mod bank;
 mod declaration;
@@ -12,14 +12,13 @@ mod note;
 mod params;
 mod protocol;
 mod report;
+mod scene;
 mod tasks;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]
 pub mod view;
 
-use bank::Payment;
 pub use declaration::LAB;
 use declaration::Metric;
-use params::{OPENING_BALANCE, key_label};
-use protocol::{Payments, Response};
+use protocol::Payments;

@@ -1,11 +1,11 @@
-//! Derived views of a run: Ada's account, the result of each attempt, invariants, and metrics.
+//! Derived views of a run: Ada's account, invariants, and metrics.
 
 use super::Metric;
 use super::bank::{Bank, Payment};
 use super::params::OPENING_BALANCE;
-use super::protocol::{BANK, Message, Node, Payments, Phone, Request, Response};
-use hb_sim::protocol::{Cluster, EventKind};
-use hb_sim::{History, Micros, Property, violated};
+use super::protocol::{BANK, Message, Node, Payments, Phone, Response};
+use hb_sim::protocol::Cluster;
+use hb_sim::{Property, violated};
 
 pub(super) const INVARIANTS: &[Property<Cluster<Payments>>] = &[
     Property::new("paid-once", "Ada pays once")
@@ -30,14 +30,16 @@ pub(super) const INVARIANTS: &[Property<Cluster<Payments>>] = &[
         }),
 ];
 
-fn phone(world: &Cluster<Payments>) -> Option<&Phone> {
+/// Returns the phone's state.
+pub fn phone(world: &Cluster<Payments>) -> Option<&Phone> {
     world.states().find_map(|node| match node {
         Node::Phone(phone) => Some(phone),
         Node::Bank(_) => None,
     })
 }
 
-fn bank(world: &Cluster<Payments>) -> Option<&Bank> {
+/// Returns the bank's state.
+pub fn bank(world: &Cluster<Payments>) -> Option<&Bank> {
     world.states().find_map(|node| match node {
         Node::Bank(bank) => Some(bank),
         Node::Phone(_) => None,
@@ -73,7 +75,7 @@ pub(super) fn euros(amount: i64) -> String {
 }
 
 /// Returns the amount in euros that the phone confirmed, if it has not been paid and never will be.
-fn false_confirmation(world: &Cluster<Payments>) -> Option<i64> {
+pub fn false_confirmation(world: &Cluster<Payments>) -> Option<i64> {
     let (Response::Done | Response::Replayed, amount) = phone(world)?.displayed? else {
         return None;
     };
@@ -140,117 +142,6 @@ pub fn outcome(world: &Cluster<Payments>) -> String {
     }
 }
 
-/// One of the phone's attempts and its result.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Attempt {
-    /// When the request was sent.
-    pub at: Micros,
-    /// The request that was sent.
-    pub request: Request,
-    /// What the bank did with the request.
-    pub bank_result: BankResult,
-    /// The response, from the phone's point of view.
-    pub response: ResponseStatus,
-}
-
-/// What the bank did with an attempt.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BankResult {
-    /// The request is in flight or being processed.
-    Pending,
-    /// The request never arrived.
-    NotProcessed,
-    /// The bank crashed while processing the request, without paying.
-    Crashed,
-    /// The bank transferred this many euros.
-    Paid(i64),
-    /// The bank responded without transferring money.
-    Responded(Response),
-}
-
-/// The status of the response to an attempt.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ResponseStatus {
-    /// No response has arrived yet.
-    Pending,
-    /// No response was sent, and none will be.
-    NotSent,
-    Lost,
-    /// The response arrived.
-    Received(Response),
-}
-
-/// A message's delivery status.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Transit {
-    Lost,
-    InFlight,
-    Arrived,
-}
-
-/// Returns all attempts made by time `at`, in order.
-pub fn attempts(history: &History<Cluster<Payments>>, at: Micros) -> Vec<Attempt> {
-    let world = history.world_at(at);
-    let past = history.entries().iter().take_while(|entry| entry.at <= at);
-    let finished = past.filter_map(|entry| match &entry.event.kind {
-        EventKind::Received(envelope) => Some((envelope.sent, envelope.message, Transit::Arrived)),
-        EventKind::Lost(envelope, _) => Some((envelope.sent, envelope.message, Transit::Lost)),
-        _ => None,
-    });
-    let in_flight = world.in_flight();
-    let in_flight =
-        in_flight.map(|(_, envelope)| (envelope.sent, envelope.message, Transit::InFlight));
-    let messages: Vec<(Micros, Message, Transit)> = finished.chain(in_flight).collect();
-    let count = phone(&world).map_or(0, |phone| phone.attempts);
-    (1..=count).filter_map(|attempt| attempt_status(&world, attempt, &messages)).collect()
-}
-
-fn attempt_status(
-    world: &Cluster<Payments>,
-    attempt: u8,
-    messages: &[(Micros, Message, Transit)],
-) -> Option<Attempt> {
-    let mut requests = messages.iter().filter_map(|(at, message, transit)| match message {
-        Message::Pay(request) if request.attempt == attempt => Some((*at, *request, *transit)),
-        _ => None,
-    });
-    let (at, request, transit) = requests.next()?;
-    let is_in_flight = transit == Transit::InFlight
-        || requests.any(|(_, _, transit)| transit == Transit::InFlight);
-    let is_processing = bank(world).is_some_and(|bank| {
-        let mut jobs = bank.jobs.values();
-        jobs.any(|job| job.request.attempt == attempt)
-    });
-    let is_pending = is_in_flight || is_processing;
-    let responses = || {
-        messages.iter().filter_map(|(_, message, transit)| match message {
-            Message::Response(number, answer) if *number == attempt => Some((*answer, *transit)),
-            _ => None,
-        })
-    };
-    let received = responses().find(|(_, transit)| *transit == Transit::Arrived);
-    let paid: i64 = payments(world)
-        .iter()
-        .filter(|payment| payment.attempt == attempt)
-        .map(|payment| payment.amount)
-        .sum();
-    let bank_result = match responses().next() {
-        _ if paid > 0 => BankResult::Paid(paid),
-        Some((answer, _)) => BankResult::Responded(answer),
-        None if is_pending => BankResult::Pending,
-        None if transit == Transit::Arrived => BankResult::Crashed,
-        None => BankResult::NotProcessed,
-    };
-    let is_expected = is_pending || responses().any(|(_, transit)| transit == Transit::InFlight);
-    let response = match (received, responses().next()) {
-        (Some((answer, _)), _) => ResponseStatus::Received(answer),
-        (None, _) if is_expected => ResponseStatus::Pending,
-        (None, Some(_)) => ResponseStatus::Lost,
-        (None, None) => ResponseStatus::NotSent,
-    };
-    Some(Attempt { at, request, bank_result, response })
-}
-
 /// Returns a one-line summary of a node's state.
 pub(super) fn state(node: &Node) -> String {
     match node {
@@ -272,5 +163,6 @@ pub(super) fn metric(world: &Cluster<Payments>, metric: Metric) -> Option<f64> {
         Metric::Balance => OPENING_BALANCE.saturating_sub(sum(paid)) as f64,
         Metric::DuplicatePayment => f64::from(paid.len() > 1),
         Metric::FalseConfirmation => f64::from(false_confirmation(world).is_some()),
+        Metric::Attempts => f64::from(phone(world)?.attempts),
     })
 }

@@ -1,7 +1,7 @@
 //! Simulation tests that use the runs and timings from chapter 14.
 
-use super::report::{self, BankResult, ResponseStatus};
-use super::{LAB, Metric, Payments, Response};
+use super::report;
+use super::{LAB, Metric, Payments};
 use hb_sim::model_check::{CheckStatus, DynModelChecker as _, ModelChecker};
 use hb_sim::protocol::Cluster;
 use hb_sim::{History, Micros};
@@ -22,24 +22,6 @@ fn retry_pays_again_only_without_key() {
         let balances = [39_900, 40_100, 239_900, 240_100].map(at);
         assert_eq!(balances, [100, 70, 70, end].map(f64::from), "{}", history.transcript());
     }
-}
-
-#[test]
-fn reports_result_of_each_attempt() {
-    let results_at = |text: &str, millis| {
-        let attempts = report::attempts(&simulate(text), Micros::from_millis(millis));
-        let results = attempts.iter().map(|attempt| (attempt.bank_result, attempt.response));
-        results.collect::<Vec<_>>()
-    };
-    let with_key = "scenario=lost-response;key=payment";
-    assert_eq!(results_at(with_key, 5), [(BankResult::Pending, ResponseStatus::Pending)]);
-    assert_eq!(results_at(with_key, 42), [(BankResult::Paid(30), ResponseStatus::Pending)]);
-    assert_eq!(results_at(with_key, 100), [(BankResult::Paid(30), ResponseStatus::Lost)]);
-    let replayed =
-        (BankResult::Responded(Response::Replayed), ResponseStatus::Received(Response::Replayed));
-    assert_eq!(results_at(with_key, 300), [(BankResult::Paid(30), ResponseStatus::Lost), replayed]);
-    let crashed = results_at("scenario=crash-before-key;store=atomic", 100);
-    assert_eq!(crashed, [(BankResult::Crashed, ResponseStatus::NotSent)]);
 }
 
 #[test]

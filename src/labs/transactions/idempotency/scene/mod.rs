@@ -1,0 +1,199 @@
+//! The lab's scene: Ada's phone, her bank, the messages between them, and what the bank stores.
+
+mod layout;
+mod records;
+mod story;
+#[cfg(test)]
+mod tests;
+mod wording;
+
+use hb_diagram::scene::{
+    Actor, Align, Canvas, Group, Icon, Label, Link, Pill, Point, Route, Scene, Stat, Target, Timer,
+    Tone,
+};
+use hb_sim::protocol::Cluster;
+use hb_sim::{History, Micros};
+
+use self::layout::{Column, Layout};
+use self::story::{Attempt, LOST_AT, Story, Transit};
+use super::params::{KeyPolicy, OPENING_BALANCE, key_label};
+use super::protocol::{BANK, PHONE, Payments};
+use super::report;
+
+/// The color of the phone and its requests.
+const PHONE_TONE: Tone = Tone::Blue;
+/// The color of the bank and its responses.
+const BANK_TONE: Tone = Tone::Purple;
+/// The color of idempotency keys.
+const KEY_TONE: Tone = Tone::Gold;
+
+/// The distance from a message's line to the middle of its label.
+const LABEL_RISE: f64 = 13.0;
+
+/// Draws the payment as of `at`.
+pub fn draw(history: &History<Cluster<Payments>>, at: Micros, canvas: Canvas) -> Scene {
+    let story = Story::at(history, at);
+    let final_attempts = report::phone(history.last()).map_or(0, |phone| phone.attempts);
+    let has_keys = story.params().key_policy != KeyPolicy::None;
+
+    let mut painter = Painter {
+        scene: Scene::new(canvas, wording::description(&story)),
+        layout: Layout::new(canvas, final_attempts, has_keys),
+        story: &story,
+        table_ends: Vec::new(),
+    };
+    painter.actors();
+    painter.attempts();
+    painter.storage();
+    painter.callout();
+    painter.scene
+}
+
+/// Returns the number of requests and payments, and Ada's balance, as of `at`.
+pub fn stats(history: &History<Cluster<Payments>>, at: Micros) -> Vec<Stat> {
+    let story = Story::at(history, at);
+    let payments = report::payments(&story.world).len();
+    let (balance, tone) = balance(&story);
+    let tone = if tone == BANK_TONE { Tone::Ink } else { tone };
+
+    vec![
+        Stat::new("Requests sent", story.attempts.len().to_string(), Tone::Ink),
+        Stat::new("Payments made", payments.to_string(), tone),
+        Stat::new("Ada’s balance", balance, tone),
+    ]
+}
+
+/// Returns Ada's balance, and a color that says whether it's right.
+fn balance(story: &Story) -> (String, Tone) {
+    let amount = report::bank(&story.world).map_or(OPENING_BALANCE, report::balance);
+    let tone = match report::payments(&story.world) {
+        [] => BANK_TONE,
+        [_] => Tone::Green,
+        _ => Tone::Red,
+    };
+    (report::euros(amount), tone)
+}
+
+/// Adds the parts of one moment to a scene.
+struct Painter<'a> {
+    scene: Scene,
+    layout: Layout,
+    story: &'a Story,
+    /// The bottom of each record drawn so far, for the callout to point at.
+    table_ends: Vec<(Column, Point)>,
+}
+
+impl Painter<'_> {
+    fn actors(&mut self) {
+        let world = &self.story.world;
+
+        let phone = self.layout.phone();
+        let actor = Actor::new(Icon::Phone, phone, PHONE_TONE).value(wording::screen(self.story));
+        self.scene.add("phone", actor.fault(world.status(PHONE).fault()));
+        self.scene.add("phone/name", Label::name("Ada’s phone", phone));
+        let action = "Select the phone".to_owned();
+        self.scene.add("phone/target", Target { node: PHONE, action, bounds: phone });
+
+        let bounds = self.layout.bank();
+        let server = self.layout.server();
+        let actor = Actor::new(Icon::Server, server, BANK_TONE);
+        self.scene.add("bank/box", Group { bounds, tone: BANK_TONE });
+        self.scene.add("bank", actor.fault(world.status(BANK).fault()));
+        self.scene.add("bank/name", Label::name("Bank", server));
+        let action = "Select the bank".to_owned();
+        self.scene.add("bank/target", Target { node: BANK, action, bounds });
+    }
+
+    /// Draws the first attempt, and as many of the latest retries as fit.
+    fn attempts(&mut self) {
+        let attempts = &self.story.attempts;
+        let hidden = attempts.len().saturating_sub(self.layout.slots);
+        let shown = attempts.iter().take(1).chain(attempts.iter().skip(1 + hidden));
+        for (slot, attempt) in shown.enumerate() {
+            self.request(slot, attempt);
+            self.response(slot, attempt);
+        }
+
+        if attempts.len() < self.layout.slots {
+            self.countdown(attempts.len());
+        }
+    }
+
+    fn request(&mut self, slot: usize, attempt: &Attempt) {
+        const GAP: f64 = 5.0;
+        let name = format!("request/{}", attempt.number);
+        let route = self.layout.request(slot);
+        self.arrow(&name, route, attempt.request, PHONE_TONE);
+
+        let (text, tone) = wording::request(self.story, attempt, self.layout.canvas);
+        let mut anchor = label_anchor(route);
+        if let Some(key) = self.story.params().key(attempt.number) {
+            // The label and the key are centered as a pair.
+            let pill = |anchor| Pill::new(format!("key {}", key_label(key)), anchor, KEY_TONE);
+            let label_width = Label::new(&text, anchor, tone).bounds().width();
+            anchor.x -= (pill(anchor).bounds().width() + GAP) / 2.0;
+
+            let start = anchor.offset(label_width / 2.0 + GAP, 0.0);
+            self.scene.add(format!("{name}/key"), pill(start).align(Align::Start));
+        }
+        self.scene.add(name, Label::new(text, anchor, tone));
+    }
+
+    fn response(&mut self, slot: usize, attempt: &Attempt) {
+        let name = format!("response/{}", attempt.number);
+        let route = self.layout.response(slot);
+        let anchor = label_anchor(route).offset(0.0, 3.0);
+
+        if let Some((response, transit)) = attempt.response {
+            let (text, tone) = wording::response(response, transit, attempt.has_timed_out);
+            self.arrow(&name, route, transit, BANK_TONE);
+            self.scene.add(name, Label::new(text, anchor, tone));
+        } else if attempt.saw_crash {
+            let stub = route.in_lane(-6.0).until(0.15);
+            let label =
+                Label::new("Bank crashed", stub.point_at(1.0).offset(-10.0, 0.0), Tone::Red);
+            self.scene.add(format!("{name}/line"), Link::lost(stub));
+            self.scene.add(name, label.align(Align::End));
+        }
+    }
+
+    /// Draws how far a message has come.
+    fn arrow(&mut self, name: &str, route: Route, transit: Transit, tone: Tone) {
+        // An arrow with no length has no direction.
+        const HEAD_START: f64 = 0.05;
+
+        let link = match transit {
+            Transit::Arrived => Link::arrow(route, tone),
+            Transit::Lost => Link::lost(route.until(LOST_AT)),
+            Transit::InFlight(progress) => {
+                self.scene.add(format!("{name}/path"), Link::idle(route));
+                Link::arrow(route.until(progress.max(HEAD_START)), tone)
+            }
+        };
+        self.scene.add(format!("{name}/line"), link);
+    }
+
+    /// Shows the phone's timeout in the slot that its next attempt will take.
+    fn countdown(&mut self, slot: usize) {
+        let Some(left) = self.story.time_to_retry() else { return };
+        let remaining = left.progress(Micros::ZERO, self.story.params().timeout);
+        let center = self.layout.request(slot).point_at(0.0).offset(18.0, 6.0);
+        self.scene.add("timer", Timer { center, radius: 10.0, remaining, tone: PHONE_TONE });
+
+        let text = format!("Timeout in {} ms", left.0.div_ceil(1_000));
+        let label = Label::note(text, center.offset(17.0, 0.0));
+        self.scene.add("timer/label", label.align(Align::Start));
+    }
+
+    fn callout(&mut self) {
+        let Some((text, about)) = wording::callout(self.story) else { return };
+        let last_record = self.table_ends.iter().rfind(|(column, _)| Some(*column) == about);
+        let subject = last_record.map(|(_, point)| *point);
+        self.scene.add("callout", self.layout.callout(text, subject));
+    }
+}
+
+/// Returns the middle of the label above a line.
+fn label_anchor(route: Route) -> Point {
+    route.point_at(0.5).offset(0.0, -LABEL_RISE)
+}

@@ -1,0 +1,148 @@
+//! Draws what the bank stores: Ada's balance, her payments, and their keys.
+
+use hb_diagram::Kind;
+use hb_diagram::scene::{
+    Actor, Align, Canvas, Cell, Group, Icon, Label, Link, Point, Rect, Route, Tone,
+};
+
+use super::layout::{Column, Layout};
+use super::story::Miss;
+use super::{BANK_TONE, KEY_TONE, Painter, balance};
+use crate::idempotency::bank::Step;
+use crate::idempotency::params::{KeyPolicy, KeyStorage, key_label};
+use crate::idempotency::report;
+
+/// A line in one of the bank's tables.
+struct Record {
+    text: String,
+    tone: Tone,
+    style: fn(Cell) -> Cell,
+}
+
+impl Record {
+    fn new(text: impl Into<String>, tone: Tone, style: fn(Cell) -> Cell) -> Self {
+        Self { text: text.into(), tone, style }
+    }
+
+    fn expired(key: &str) -> Self {
+        Self::new(format!("{key} expired"), Tone::Gray, Cell::dashed)
+    }
+}
+
+impl Painter<'_> {
+    /// Draws the bank's database, and its key store if that is separate.
+    pub(super) fn storage(&mut self) {
+        let params = self.story.params();
+        let has_keys = params.key_policy != KeyPolicy::None;
+        let has_key_store = has_keys && params.key_storage != KeyStorage::SameTransaction;
+
+        let mut database = self.layout.storage();
+        if has_key_store {
+            database.right = self.layout.column(Column::Payments).right;
+            self.store("key-store", self.layout.column(Column::Keys), KEY_TONE);
+        }
+        self.store("database", database, BANK_TONE);
+        if self.layout.canvas == Canvas::Wide {
+            let name =
+                Label::new("Bank’s database", database.left_center().offset(-10.0, 0.0), BANK_TONE);
+            self.scene.add("database/name", name.align(Align::End));
+        }
+
+        let (balance, tone) = balance(self.story);
+        let cylinder = Actor::new(Icon::Component(Kind::Database), self.layout.cylinder(), tone);
+        self.scene.add("balance", cylinder.value(balance));
+        self.table("balance", Column::Balance, "Ada’s balance", Vec::new());
+        self.table("payments", Column::Payments, "Payments", self.payments());
+
+        if has_keys {
+            let is_down = has_key_store && self.story.at < params.outage;
+            let heading = if has_key_store { "Key store" } else { "Keys" };
+            let outage = || vec![Record::new("✗ down", Tone::Red, Cell::dashed)];
+            self.table("keys", Column::Keys, heading, if is_down { outage() } else { self.keys() });
+        }
+    }
+
+    /// Draws a box, and connects it to the bank.
+    fn store(&mut self, key: &str, bounds: Rect, tone: Tone) {
+        const INSET: f64 = 24.0;
+        let start = self.layout.bank().bottom_center();
+        let end = Point::new(start.x.min(bounds.right - INSET), bounds.top);
+
+        self.scene.add(key, Group { bounds, tone });
+        self.scene.add(format!("{key}/link"), Link::wire(Route::vertical(start, end)));
+    }
+
+    /// Draws a heading and the newest records.
+    fn table(&mut self, key: &str, column: Column, heading: &str, records: Vec<Record>) {
+        let heading = Label::new(heading, self.layout.heading(column), Tone::Ink);
+        self.scene.add(format!("{key}/heading"), heading);
+        if records.is_empty() && column != Column::Balance {
+            let center = self.layout.record(column, 0).center();
+            self.scene.add(format!("{key}/empty"), Label::note("none", center));
+        }
+
+        let hidden = records.len().saturating_sub(Layout::RECORDS);
+        for (index, record) in records.into_iter().skip(hidden).enumerate() {
+            let bounds = self.layout.record(column, index);
+            let cell = (record.style)(Cell::new(record.text, bounds, record.tone));
+            self.scene.add(format!("{key}/{index}"), cell);
+            self.table_ends.push((column, bounds.bottom_center()));
+        }
+    }
+
+    fn payments(&self) -> Vec<Record> {
+        let world = &self.story.world;
+        let undone = |amount| Record::new(format!("€{amount} to Ben"), Tone::Gray, Cell::struck);
+        let mut records: Vec<Record> = self.story.rolled_back.map(undone).into_iter().collect();
+
+        let payments = report::payments(world);
+        if let Some((first, repeats)) = payments.split_first() {
+            records.push(Record::new(
+                format!("✓ €{} to Ben", first.amount),
+                Tone::Green,
+                |cell| cell,
+            ));
+            let text = match repeats {
+                [] => None,
+                [second] => Some(format!("✗ €{} again", second.amount)),
+                _ => Some(format!("✗ {} more times", repeats.len())),
+            };
+            records.extend(text.map(|text| Record::new(text, Tone::Red, Cell::filled)));
+        }
+
+        if let Some(amount) = report::false_confirmation(world) {
+            records.push(Record::new(format!("✗ €{amount} unpaid"), Tone::Red, Cell::dashed));
+        }
+
+        let mut jobs = report::bank(world).into_iter().flat_map(|bank| bank.jobs.values());
+        if let Some(job) = jobs.find(|job| job.step == Step::Pay)
+            && records.len() < Layout::RECORDS
+        {
+            let text = format!("paying €{}", job.request.amount);
+            records.push(Record::new(text, BANK_TONE, Cell::dashed));
+        }
+        records
+    }
+
+    /// Returns what became of the first attempt's key, if the table itself no longer shows that.
+    fn former_key(&self) -> Option<Record> {
+        let key = key_label(self.story.params().key(1)?);
+        let has_expired_key = self.story.keys().iter().any(|(_, is_expired)| *is_expired);
+        match self.story.repeat {
+            Some(Miss::Expired) if !has_expired_key => Some(Record::expired(&key)),
+            Some(Miss::Crash) => Some(Record::new("not stored", Tone::Red, Cell::dashed)),
+            _ => self.story.rolled_back.map(|_| Record::new(key, Tone::Gray, Cell::struck)),
+        }
+    }
+
+    fn keys(&self) -> Vec<Record> {
+        let stored = self.story.keys().into_iter().map(|(key, is_expired)| {
+            if is_expired {
+                Record::expired(&key_label(key))
+            } else {
+                Record::new(format!("{}: Done", key_label(key)), KEY_TONE, |cell| cell)
+            }
+        });
+        self.former_key().into_iter().chain(stored).collect()
+    }
+}

@@ -1,0 +1,80 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::assert_scene_fits;
+
+use super::*;
+use crate::idempotency::LAB;
+
+hb_test_support::lab_helpers!(Cluster<Payments>);
+
+/// Returns the text of a part at the link's cursor.
+fn text(link: &str, key: &str) -> Option<String> {
+    draw(&simulate(link), parse_run(link).cursor, Canvas::Wide).text_of(key)
+}
+
+#[test]
+fn every_scenario_fits() {
+    for scenario in LAB.scenarios {
+        assert_scene_fits(&parse_run(&format!("scenario={}", scenario.id)), draw);
+    }
+}
+
+#[test]
+fn extreme_settings_fit() {
+    let settings = [
+        "attempts=5;lost-responses=5;timeout=5ms;change-amount=on",
+        "attempts=1;crash=on",
+        "attempts=5;loss=100%;timeout=1000ms",
+        "store=before;outage=1000ms;retention=10ms",
+        "change-amount=on;check-payload=off",
+        "do=5ms:duplicate:m1,20ms:pause:n2,300ms:resume:n2",
+    ];
+    for key in ["none", "payment", "attempt"] {
+        for setting in settings {
+            assert_scene_fits(&parse_run(&format!("key={key};{setting}")), draw);
+        }
+    }
+}
+
+#[test]
+fn a_response_is_not_marked_as_lost_until_it_is() {
+    assert_eq!(text("at=42ms", "response/1").unwrap(), "Done");
+    assert_eq!(text("at=45ms", "response/1").unwrap(), "Response lost");
+}
+
+#[test]
+fn a_response_that_the_retry_overtook_says_so() {
+    let link = "scenario=concurrent-retry;at=end";
+    assert_eq!(text(link, "response/1").unwrap(), "Done (after the timeout)");
+    assert_eq!(text(link, "response/2").unwrap(), "Done");
+}
+
+#[test]
+fn a_key_turns_the_second_payment_into_a_replay() {
+    assert_eq!(text("at=end", "payments/1").unwrap(), "✗ €30 again");
+    assert_eq!(text("key=payment;at=end", "payments/1"), None);
+    assert_eq!(text("key=payment;at=end", "response/2").unwrap(), "Done (stored response)");
+}
+
+#[test]
+fn a_crash_rolls_back_the_payment_with_its_key() {
+    let link = "scenario=crash-before-key;store=atomic;at=end";
+    assert_eq!(text(link, "response/1").unwrap(), "Bank crashed");
+    assert!(text(link, "callout").unwrap().contains("undid both writes"));
+}
+
+#[test]
+fn the_callout_names_the_cause_of_each_failure() {
+    for (scenario, cause) in [
+        ("lost-response", "looks new"),
+        ("new-key", "has a new key"),
+        ("crash-before-key", "crash lost the key"),
+        ("crash-before-payment", "a key with no payment"),
+        ("concurrent-retry", "before the key was stored"),
+        ("key-store-outage", "key store was down"),
+        ("expired-key", "expired"),
+    ] {
+        let callout = text(&format!("scenario={scenario};at=end"), "callout").unwrap();
+        assert!(callout.contains(cause), "{scenario}: {callout}");
+    }
+}
