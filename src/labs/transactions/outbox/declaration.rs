@@ -46,8 +46,7 @@ const SCENARIOS: &[Scenario] = &[
         .prompt("The service writes only the order. See what turns it into a message, and what is repeated after a crash."),
     Scenario::new("consumer", "Consumer crash before ack")
         .run("strategy=outbox;consumer-crash-line=5")
-        .visualization("consumer")
-        .prompt("Each message is published once, but one order ships twice. Check the consumer’s last two lines."),
+        .prompt("Each message is published once, but one order ships twice. See when shipping crashes, then turn on the inbox."),
 ];
 
 /// Searchable symptoms that the scenarios demonstrate.

@@ -5,7 +5,7 @@ use hb_sim::{Draw, Drill};
 
 pub(super) const ALL: &[Drill] = &[Drill::new("how-many-parcels", Metric::Shipments.id())
     .question("{way} It crashes right after {line}, then restarts. Shipping {inbox}. How many shipments go out for this order?")
-    .run("strategy={set};crash-line={number};inbox={on};orders=1;view=producer")
+    .run("strategy={set};crash-line={number};inbox={on};orders=1")
     .draws(&[
         Draw::new(
             &["way", "set", "number", "line", "so"],

@@ -3,7 +3,7 @@
 //!
 //! `program` holds the code shown on the page, which the protocol runs line by line and can crash
 //! after any line. `process` implements the order service, the relay, and the consumer, and
-//! `services` implements the database and the broker.
+//! `services` implements the database and the broker. `scene` draws a run.
 
 mod declaration;
 #[cfg(not(target_arch = "wasm32"))]
@@ -15,6 +15,7 @@ mod process;
 mod program;
 mod protocol;
 pub mod report;
+mod scene;
 mod services;
 mod state;
 mod tasks;

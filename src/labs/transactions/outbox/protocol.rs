@@ -220,12 +220,11 @@ impl Protocol for Outbox {
         history: &History<Cluster<Self>>,
         at: Micros,
     ) -> &'static [&'static str] {
-        let mut statuses = report::order_statuses(&history.world_at(at)).into_iter();
-        match statuses
-            .any(|status| status.is_lost() || status.is_phantom() || status.is_duplicated())
-        {
-            true => &["order-has-message", "message-has-order", "effect-once"],
-            false => &[],
+        let statuses = report::order_statuses(&history.world_at(at));
+        if statuses.iter().any(report::OrderStatus::is_wrong) {
+            &["order-has-message", "message-has-order", "effect-once"]
+        } else {
+            &[]
         }
     }
 

@@ -37,13 +37,18 @@ impl OrderStatus {
         self.shipments > 1
     }
 
+    /// Returns whether the order is lost, a phantom, or duplicated.
+    pub fn is_wrong(&self) -> bool {
+        self.is_lost() || self.is_phantom() || self.is_duplicated()
+    }
+
     /// Returns whether the order was committed, published, and shipped exactly once.
     fn is_done(&self) -> bool {
         self.is_committed && self.messages > 0 && self.shipments == 1
     }
 
     /// Returns whether the order left no trace and never will.
-    fn is_absent(&self) -> bool {
+    pub fn is_absent(&self) -> bool {
         !self.is_committed && self.messages == 0 && !self.is_pending
     }
 

@@ -13,7 +13,7 @@ pub(super) const CHALLENGES: &[Challenge] = &[
         .check(lose_message_manually),
     Challenge::new("twice-without-a-death", "A duplicate without a crash")
         .task("There is an outbox but no inbox, and nothing crashes. Get an order shipped twice by dropping a single message.")
-        .start("scenario=outbox;crash-line=none;at=0ms")
+        .start("scenario=outbox;crash-line=none;at=0ms;view=nodes")
         .hint("Which response does the relay wait for before it marks the row as sent?")
         .solution("scenario=outbox;crash-line=none;do=17ms:drop:m9;at=end")
         .check(duplicate_without_crash),

@@ -1,15 +1,15 @@
-//! Visualizations for the `outbox` lab: the code with its crash line, each order's status, and the
-//! standard cluster views.
+//! Visualizations for the `outbox` lab: its scene, the code with its crash line, and the standard
+//! cluster views.
 
 mod code;
 mod ledger;
 
 use leptos::prelude::*;
 
-use super::params;
+use super::{params, scene};
 use crate::outbox::{ORDERS, Outbox, SHIPPING};
 use code::Code;
-use hb_components::diagrams::cluster;
+use hb_components::diagrams::{self, cluster};
 use hb_components::player::playback::Player;
 use hb_components::player::snapshot::current_snapshot;
 use hb_components::widgets::visualizations::Visualization;
@@ -21,17 +21,15 @@ use ledger::Ledger;
 #[must_use]
 pub fn view(run: &str, caption: AnyView) -> AnyView {
     let player = Player::<Cluster<Outbox>>::open(run);
-    let code = |node, parameter| move || view! { <Stage player node parameter /> }.into_any();
-    let producer = Visualization::new("producer", "Producer", code(ORDERS, params::CRASH_LINE));
-    let consumer =
-        Visualization::new("consumer", "Consumer", code(SHIPPING, params::CONSUMER_CRASH_LINE));
-    cluster::view_with(
-        player,
-        caption,
-        [producer, consumer].map(|code| {
-            code.with_companion("nodes").with_hint("Select a line to crash the process after it.")
-        }),
-    )
+    let scene = diagrams::scene::visualization(player, "Orders", scene::draw, scene::stats);
+    let code = |id, name, node, parameter| {
+        Visualization::new(id, name, move || view! { <Stage player node parameter /> }.into_any())
+            .with_companion("nodes")
+            .with_hint("Select a line to crash the process after it.")
+    };
+    let producer = code("producer", "Producer", ORDERS, params::CRASH_LINE);
+    let consumer = code("consumer", "Consumer", SHIPPING, params::CONSUMER_CRASH_LINE);
+    cluster::view_with(player, caption, [scene, producer, consumer])
 }
 
 /// The player for this lab's runs.

@@ -1,0 +1,61 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::{assert_scene_fits, assert_scene_fits_at_samples};
+
+use super::*;
+use crate::outbox::LAB;
+
+hb_test_support::lab_helpers!(Cluster<Outbox>);
+
+fn final_text(link: &str, key: &str) -> Option<String> {
+    draw(&simulate(link), Micros::END, Canvas::Wide).text_of(key)
+}
+
+#[test]
+fn every_scenario_fits() {
+    for scenario in LAB.scenarios {
+        assert_scene_fits(&parse_run(&format!("scenario={}", scenario.id)), draw);
+    }
+}
+
+#[test]
+fn extreme_settings_fit() {
+    let settings = [
+        "orders=1;crash-line=1;consumer-crash-line=1;restart-delay=10ms",
+        "orders=4;crash-line=8;consumer-crash-line=6;inbox=on;restart-delay=1000ms",
+        "orders=4;crash-line=7;reject-first=on;loss=20%",
+        "loss=100%;do=1ms:crash:n1,1ms:crash:n2,1ms:crash:n3,1ms:crash:n4",
+    ];
+    for strategy in ["database-first", "broker-first", "outbox", "cdc"] {
+        for setting in settings {
+            let run = parse_run(&format!("strategy={strategy};{setting}"));
+            assert_scene_fits_at_samples(&run, draw);
+        }
+    }
+}
+
+#[test]
+fn a_lost_order_stays_on_screen_after_later_ones() {
+    let link = "scenario=database-first;orders=4";
+    assert_eq!(final_text(link, "order/4711").unwrap(), "Order 4711");
+    assert_eq!(final_text(link, "node/1/crash").unwrap(), "✗ crashed after saving");
+    assert!(final_text(link, "callout").unwrap().contains("never published"));
+}
+
+#[test]
+fn a_phantom_order_is_missing_from_the_database() {
+    assert_eq!(final_text("scenario=broker-first", "order/4711").unwrap(), "✗ 4711 not saved");
+    assert_eq!(final_text("scenario=rejected-commit", "order/4711").unwrap(), "✗ 4711 rejected");
+}
+
+#[test]
+fn an_inbox_removes_the_second_package_but_not_the_second_message() {
+    assert_eq!(final_text("scenario=outbox;orders=1", "package/1/name").unwrap(), "✗ again");
+    assert_eq!(final_text("scenario=inbox;orders=1", "package/1/name"), None);
+    assert_eq!(final_text("scenario=inbox;orders=1", "broker/1").unwrap(), "Order 4711");
+}
+
+#[test]
+fn a_redelivery_is_not_blamed_on_the_relay() {
+    assert!(final_text("scenario=consumer", "callout").unwrap().contains("no ack"));
+}
