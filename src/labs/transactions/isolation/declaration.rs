@@ -44,13 +44,13 @@ const SCENARIOS: &[Scenario] = &[
         .prompt("The withdrawals update different rows, so snapshot isolation lets both commit. In the “Dependencies” view, see why each would have to come before the other."),
     Scenario::new("interleave", "Overdraw the accounts")
         .run("written-order=off;do=1s:run:n1")
-        .prompt("T1 has read both balances. Run T2’s SELECT, and then the remaining statements, to cause write skew. Then find an isolation level that prevents it."),
+        .prompt("T1 has read both balances. Run T2, and then the remaining statements, to cause write skew. Then find an isolation level that prevents it. “Show SQL” has the statements and an editor."),
     Scenario::new("dirty-read", "Dirty read")
         .run("example=dirty-read;level=read-uncommitted")
         .prompt("T2 reads a balance that never commits. Switch to read committed, which is what PostgreSQL runs even if you ask for read uncommitted."),
     Scenario::new("read-skew", "Read skew")
         .run("example=read-skew;level=read-committed")
-        .prompt("T1 counts €240, but the total is always €200. Switch to repeatable read, and step back to see which versions T1 sees."),
+        .prompt("T1 counts €240, but the total is always €200. Switch to repeatable read, and step back in the “Row versions” view to see which versions T1 sees."),
     Scenario::new("lost-update", "Lost update")
         .run("example=lost-update;level=read-committed")
         .prompt("T2 waits for T1’s lock and still overwrites its deposit. Compare two fixes: repeatable read and SELECT FOR UPDATE. Which one needs a retry?"),
@@ -62,7 +62,7 @@ const SCENARIOS: &[Scenario] = &[
         .prompt("FOR UPDATE finds no rows to lock, so room 7 is booked twice. Which levels prevent that?"),
     Scenario::new("deadlock", "Deadlock")
         .run("example=deadlock;level=read-committed")
-        .prompt("Each transfer holds the lock that the other needs. Select “Edit SQL” and make both update row 1 first."),
+        .prompt("Each transfer holds the lock that the other needs. Select “Show SQL,” then “Edit SQL,” and make both update row 1 first."),
     Scenario::new("two-phase-locking", "Two-phase locking")
         .run("level=two-phase-locking")
         .prompt("Both withdrawals hold shared locks, so neither can write, and one is aborted. Step back to see the locks, and then turn on SELECT FOR UPDATE."),

@@ -9,6 +9,7 @@ mod declaration;
 mod drills;
 mod narration;
 pub mod params;
+mod scene;
 pub mod sql;
 mod tasks;
 #[cfg(test)]

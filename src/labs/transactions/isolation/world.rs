@@ -10,7 +10,7 @@ use serde::Serialize;
 use super::database::{Database, Response};
 use super::declaration::{LAB, Metric, RUN};
 use super::narration;
-use super::params::{self, FOR_UPDATE, LEVEL, WRITTEN_ORDER};
+use super::params::{self, EXAMPLE, Example, FOR_UPDATE, LEVEL, WRITTEN_ORDER};
 use super::sql::{Context, Row, Schedule, Session, TxnId, Variables};
 use hb_sim::{
     Action, Config, EventClass, History, Importance, Lab, Micros, Property, Queue, Run, World,
@@ -24,6 +24,7 @@ pub(super) const SERIALIZABLE: &str = "serializable";
 #[derive(Clone, Debug)]
 pub struct Isolation {
     schedule: Arc<Schedule>,
+    example: Option<Example>,
     database: Database,
     variables: [Variables; 3],
     /// Every turn so far.
@@ -74,6 +75,11 @@ impl Isolation {
     /// Returns the run's schedule.
     pub fn schedule(&self) -> &Schedule {
         &self.schedule
+    }
+
+    /// Returns the example that the schedule comes from, or `None` for the reader's own SQL.
+    pub fn example(&self) -> Option<Example> {
+        self.example
     }
 
     /// Returns the database.
@@ -168,6 +174,7 @@ impl World for Isolation {
         Self {
             database: Database::new(config.get(LEVEL), &schedule).unwrap_or_default(),
             schedule: Arc::new(schedule),
+            example: config.input().is_empty().then(|| config.get(EXAMPLE)),
             variables: Default::default(),
             turns: Vec::new(),
             deferred: Vec::new(),

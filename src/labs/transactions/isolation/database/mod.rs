@@ -282,7 +282,8 @@ impl Database {
         self.transactions.entry(txn).or_default()
     }
 
-    fn level(&self, txn: TxnId) -> Level {
+    /// Returns the isolation level that a transaction runs at.
+    pub fn level(&self, txn: TxnId) -> Level {
         self.transaction(txn).options.level.unwrap_or(Level::ReadCommitted)
     }
 

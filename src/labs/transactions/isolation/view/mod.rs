@@ -1,8 +1,9 @@
-//! Visualizations for the `isolation` lab: the statements, the row versions, and the dependency
-//! graph.
+//! Visualizations for the `isolation` lab: its scene, the statements, the row versions, and the
+//! dependency graph.
 
 mod editor;
 mod graph;
+mod sessions;
 mod statements;
 mod versions;
 
@@ -10,13 +11,15 @@ use leptos::prelude::*;
 
 use super::Isolation;
 use super::database::{Database, Status};
-use super::sql::TxnId;
+use super::sql::{Session, TxnId};
+use super::world::with_turns;
 use graph::Graph;
 use hb_components::layout::shell::Shell;
-use hb_components::player::playback::Player;
+use hb_components::player::playback::{Playback, Player};
 use hb_components::player::snapshot::{WorldSnapshot, current_snapshot};
 use hb_components::reactive::shared::Shared;
 use hb_components::widgets::visualizations::Visualization;
+use hb_sim::Micros;
 use statements::Statements;
 use versions::Versions;
 
@@ -29,6 +32,8 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
     let player = Player::<Isolation>::open(run);
     let (playback, current) = (player.playback, current_snapshot(player));
     let visualizations = vec![
+        Visualization::new("scene", "Transactions", move || sessions::view(player, current))
+            .unmount_when_hidden(),
         Visualization::new("statements", "Statements", move || {
             view! { <Statements playback current /> }.into_any()
         })
@@ -44,6 +49,21 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
         .with_summary(move || versions::summary(current.get().world.database())),
     ];
     view! { <Shell playback caption visualizations /> }.into_any()
+}
+
+/// Replaces the run's interleaving and shows the result.
+fn interleave(playback: Playback, turns: &[Session]) {
+    playback.playing.set(false);
+    playback.edit(with_turns(&playback.whole_run_untracked(), turns), false);
+    playback.seek(Micros::END);
+}
+
+/// Runs a session's next statement at the cursor, if it has one, and discards any later turns.
+fn run_next(playback: Playback, current: Current, session: Session) {
+    let world = &current.get_untracked().world;
+    if world.next_statement(session).is_some() {
+        interleave(playback, &[world.turns(), &[session]].concat());
+    }
 }
 
 fn statements_legend() -> AnyView {

@@ -4,19 +4,18 @@ use leptos::prelude::*;
 
 use super::editor::Editor;
 use super::versions::Versions;
-use super::{Current, status_label};
+use super::{Current, interleave, run_next, status_label};
 use crate::isolation::Isolation;
 use crate::isolation::database::{Failure, Response};
 use crate::isolation::narration::{format_rows, join};
 use crate::isolation::sql::Session;
-use crate::isolation::world::{Step, with_turns};
+use crate::isolation::world::Step;
 use hb_components::dom::storage;
 use hb_components::draw::shape::html;
 use hb_components::hydrate::control_group::ControlGroup;
 use hb_components::layout::figure::FullLabOnly;
 use hb_components::player::figure_config::Figure;
 use hb_components::player::playback::Playback;
-use hb_sim::Micros;
 
 #[component]
 pub(super) fn Statements(playback: Playback, current: Current) -> impl IntoView {
@@ -62,13 +61,6 @@ pub(super) fn Statements(playback: Playback, current: Current) -> impl IntoView 
     }
 }
 
-/// Replaces the run's interleaving and shows the result.
-fn interleave(playback: Playback, turns: &[Session]) {
-    playback.playing.set(false);
-    playback.edit(with_turns(&playback.whole_run_untracked(), turns), false);
-    playback.seek(Micros::END);
-}
-
 /// One session. Its only button moves to cover the next statement, so it keeps the focus.
 #[component]
 fn Column(playback: Playback, current: Current, session: Session) -> impl IntoView {
@@ -90,11 +82,6 @@ fn Column(playback: Playback, current: Current, session: Session) -> impl IntoVi
         Some((_, sql)) => format!("Run {session}: {sql}"),
         None => format!("Run {session}: unavailable, {}", status()),
     };
-    let run = move |_| {
-        if next.get_untracked().is_some() {
-            interleave(playback, &[current.get_untracked().world.turns(), &[session]].concat());
-        }
-    };
     view! {
         <div class="isolation-column" role="group" aria-label=session.to_string() data-txn=session.to_string()>
             <p class="isolation-name" data-status=status><strong>{session.to_string()}</strong>" "{status}</p>
@@ -105,7 +92,7 @@ fn Column(playback: Playback, current: Current, session: Session) -> impl IntoVi
                 style=move || format!("grid-row:{}", next.get().map_or(1, |(row, _)| row))
                 aria-label=label
                 aria-disabled=move || next.get().is_none().then_some("true")
-                on:click=run
+                on:click=move |_| run_next(playback, current, session)
             >
                 <span>"Run"</span>
             </button>
