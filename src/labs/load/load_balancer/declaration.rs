@@ -10,10 +10,10 @@ use hb_sim::{Basis, Lab, ParameterOverride, Reference, Scenario, Symptom, choice
 pub static LAB: Lab = Lab {
     question: "Requests are spread evenly. Why do some take 15 times as long?",
     parameters: params::PARAMETERS,
-    slowdown: 2,
+    slowdown: 10,
     key_parameters: &[
-        params::TOP.id(),
-        params::BOTTOM.id(),
+        params::LEFT.id(),
+        params::RIGHT.id(),
         params::SLOW.id(),
         params::REPORTS.id(),
     ],
@@ -36,7 +36,7 @@ pub static LAB: Lab = Lab {
 
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("slow-disk", "Slow server")
-        .prompt("Server 4 is five times slower, but round robin still sends it every fourth request. Change the top pool’s policy and compare the p99."),
+        .prompt("Server 4 is five times slower, but round robin still sends it every fourth request. Change the left pool’s policy and compare the p99."),
     // With this seed, one minute comes close to the means of much longer runs.
     Scenario::new("two-choices", "Power of two choices")
         .run("top=random;bottom=power-of-choices;servers=10;work=100ms;slow=1;rate=90;traffic=random;length=60s;seed=2")
@@ -53,6 +53,9 @@ const SCENARIOS: &[Scenario] = &[
     Scenario::new("shared-queue", "Shared queue")
         .run("scenario=two-choices;top=least-connections;bottom=shared-queue")
         .prompt("Even with fresh load data, a request can get stuck behind a slow one. See what you gain by assigning requests only when a server is idle."),
+    Scenario::new("three-servers", "Three servers")
+        .run("servers=3;work=150ms;rate=12;length=2s")
+        .prompt("Server 3 is five times slower than the others. Follow one request through each pool, then select a server to crash it or slow it down."),
 ];
 
 const SYMPTOMS: &[Symptom] = &[
@@ -70,23 +73,23 @@ const SYMPTOMS: &[Symptom] = &[
 choices! {
     /// The numbers measured from a completed run.
     pub enum Metric {
-        /// The 99th percentile over all successful requests in the top pool.
-        TopP99 = ("top-p99", "Top pool p99 latency (ms)"),
-        /// The 99th percentile over all successful requests in the bottom pool.
-        BottomP99 = ("bottom-p99", "Bottom pool p99 latency (ms)"),
-        /// Time from arrival to a successful response in the top pool.
-        TopMean = ("top-mean", "Top pool mean latency (ms)"),
-        /// Time from arrival to a successful response in the bottom pool.
-        BottomMean = ("bottom-mean", "Bottom pool mean latency (ms)"),
-        /// The top pool’s mean latency divided by the bottom pool’s.
-        MeanRatio = ("mean-ratio", "Latency ratio (top / bottom)"),
-        /// The slowest successful response in the top pool.
-        TopMax = ("top-max", "Top pool max latency (ms)"),
-        /// Requests that failed in the top pool.
-        TopErrors = ("top-errors", "Top pool errors"),
-        /// Requests that failed in the bottom pool.
-        BottomErrors = ("bottom-errors", "Bottom pool errors"),
-        /// Requests sent to the last server in the bottom pool.
+        /// The 99th percentile over all successful requests in the left pool.
+        LeftP99 = ("top-p99", "Left pool p99 latency (ms)"),
+        /// The 99th percentile over all successful requests in the right pool.
+        RightP99 = ("bottom-p99", "Right pool p99 latency (ms)"),
+        /// Time from arrival to a successful response in the left pool.
+        LeftMean = ("top-mean", "Left pool mean latency (ms)"),
+        /// Time from arrival to a successful response in the right pool.
+        RightMean = ("bottom-mean", "Right pool mean latency (ms)"),
+        /// The left pool’s mean latency divided by the right pool’s.
+        MeanRatio = ("mean-ratio", "Latency ratio (left / right)"),
+        /// The slowest successful response in the left pool.
+        LeftMax = ("top-max", "Left pool max latency (ms)"),
+        /// Requests that failed in the left pool.
+        LeftErrors = ("top-errors", "Left pool errors"),
+        /// Requests that failed in the right pool.
+        RightErrors = ("bottom-errors", "Right pool errors"),
+        /// Requests sent to the last server in the right pool.
         LastServerRequests = ("last-server-requests", "Requests to the last server"),
     }
 }

@@ -3,7 +3,7 @@
 use super::Metric;
 use hb_sim::{Draw, Drill};
 
-pub(super) const ALL: &[Drill] = &[Drill::new("the-slowest-of-sixteen", Metric::TopMax.id())
+pub(super) const ALL: &[Drill] = &[Drill::new("the-slowest-of-sixteen", Metric::LeftMax.id())
     .question("Sixteen requests arrive, one every 25 ms, and are routed by {policy}. Each of four servers handles one request at a time: three take 60 ms per request, and the fourth takes {own} ms. What is the latency of the slowest request?")
     .run("top={top};slow={slow}")
     .draws(&[

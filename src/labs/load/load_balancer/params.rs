@@ -43,12 +43,13 @@ choices! {
     }
 }
 
+// The pools’ IDs are “top” and “bottom,” which published links depend on.
 parameters! {
-    TOP: Policy = Parameter::choice("top", "Top pool policy", Policy::RoundRobin.as_default())
+    LEFT: Policy = Parameter::choice("top", "Left pool policy", Policy::RoundRobin.as_default())
         .group("Load balancers")
-        .help("How the top pool picks a server for each request.");
-    BOTTOM: Policy = Parameter::choice("bottom", "Bottom pool policy", Policy::LeastConnections.as_default())
-        .help("How the bottom pool picks a server for the same request.");
+        .help("How the left pool picks a server for each request.");
+    RIGHT: Policy = Parameter::choice("bottom", "Right pool policy", Policy::LeastConnections.as_default())
+        .help("How the right pool picks a server for the same request.");
     CHOICES: u32 = Parameter::count("choices", "Choices (d)", (2, 10), 2)
         .help("How many servers the power of d choices policy compares.");
     REPORTS: Micros = Parameter::time("reports", "Load report interval", (0, 1_000), 0, 50)
@@ -80,6 +81,6 @@ parameters! {
     TRAFFIC: Pattern = Parameter::choice("traffic", "Arrival pattern", Pattern::Constant.as_default())
         .help("Whether arrival times and service times are fixed or random.");
     LENGTH: Micros = Parameter::stops("length", "Traffic duration", Unit::Time, 400 * MS)
-        .with_stops(&millis([400, 1_000, 20_000, 60_000, 300_000]))
+        .with_stops(&millis([400, 1_000, 2_000, 20_000, 60_000, 300_000]))
         .help("How long requests keep arriving. The final results include every request, however late it finishes.");
 }

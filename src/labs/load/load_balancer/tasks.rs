@@ -15,14 +15,14 @@ pub(super) const CHALLENGES: &[Challenge] = &[
         .follow_up("stale-load")
         .check(worse_than_random),
     Challenge::new("stop-the-errors", "Stop the errors")
-        .task("Server 10 keeps failing. Change only the load balancer so that at most 20 requests fail in the bottom pool.")
+        .task("Server 10 keeps failing. Change only the load balancer so that at most 20 requests fail in the right pool.")
         .start("scenario=fast-errors")
         .hint("None of the policies checks whether a response is an error.")
         .solution("scenario=fast-errors;eject=on")
         .lesson("Connection counts can’t distinguish a fast server from a failing one. Ejection also needs spare capacity: nine servers now do the work of ten.")
         .check(stop_the_errors),
     Challenge::new("warm-up", "Warm up a new server")
-        .task("Server 10 joins cold. Keep round robin, and change only the load balancer so that the top pool’s p99 latency is under 300 ms.")
+        .task("Server 10 joins cold. Keep round robin, and change only the load balancer so that the left pool’s p99 latency is under 300 ms.")
         .start("scenario=cold-server")
         .hint("The new server can handle two requests per second at first. How many does it get?")
         .solution("scenario=cold-server;slow-start=30s")
@@ -48,7 +48,7 @@ fn worse_than_random(outcome: &Outcome<'_>) -> Result<(), String> {
     if outcome.value(params::REPORTS) > Micros::from_millis(500) {
         return Err("The load report interval is longer than 500 ms.".to_owned());
     }
-    match (outcome.metric(Metric::BottomMean)?, outcome.metric(Metric::TopMean)?) {
+    match (outcome.metric(Metric::RightMean)?, outcome.metric(Metric::LeftMean)?) {
         (least, random) if least > random => Ok(()),
         (least, random) => Err(format!(
             "Mean latency is {least} ms with least connections and {random} ms with random."
@@ -61,15 +61,15 @@ fn stop_the_errors(outcome: &Outcome<'_>) -> Result<(), String> {
         outcome,
         "scenario=fast-errors",
         &[
-            params::TOP.id,
-            params::BOTTOM.id,
+            params::LEFT.id,
+            params::RIGHT.id,
             params::CHOICES.id,
             params::REPORTS.id,
             params::EJECT.id,
             params::SLOW_START.id,
         ],
     )?;
-    match outcome.metric(Metric::BottomErrors)? {
+    match outcome.metric(Metric::RightErrors)? {
         failed if failed > MAX_ERRORS.into() => Err(format!("{failed} requests failed.")),
         _ => Ok(()),
     }
@@ -79,10 +79,10 @@ fn warm_up(outcome: &Outcome<'_>) -> Result<(), String> {
     changes_only(
         outcome,
         "scenario=cold-server",
-        &[params::BOTTOM.id, params::REPORTS.id, params::EJECT.id, params::SLOW_START.id],
+        &[params::RIGHT.id, params::REPORTS.id, params::EJECT.id, params::SLOW_START.id],
     )?;
-    match outcome.metric(Metric::TopP99)? {
+    match outcome.metric(Metric::LeftP99)? {
         ..300 => Ok(()),
-        p99 => Err(format!("The top pool’s p99 latency is {p99} ms.")),
+        p99 => Err(format!("The left pool’s p99 latency is {p99} ms.")),
     }
 }

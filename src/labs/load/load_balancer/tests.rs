@@ -26,7 +26,7 @@ fn latency_includes_the_backlog_at_the_end_of_the_run() {
         // The slow server gets a request every 100 ms, and falls further behind with each one.
         let work = 60 * factor;
         let slow_mean = work + (work - 100) * (10 * seconds - 1) / 2;
-        let mean = metric(&format!("length={seconds}s;slow={factor}"), Metric::TopMean);
+        let mean = metric(&format!("length={seconds}s;slow={factor}"), Metric::LeftMean);
         assert_eq!(mean, (3 * 60 + slow_mean + 2) / 4);
     }
 }
@@ -36,7 +36,7 @@ fn least_connections_beats_two_choices_only_with_fresh_counts() {
     for (reports, wins) in [("0ms", true), ("200ms", false), ("1s", false)] {
         let run = format!("scenario=stale-load;reports={reports}");
         assert_eq!(
-            metric(&run, Metric::TopP99) < metric(&run, Metric::BottomP99),
+            metric(&run, Metric::LeftP99) < metric(&run, Metric::RightP99),
             wins,
             "{reports}"
         );
@@ -49,7 +49,7 @@ fn more_choices_help_only_with_fresh_counts() {
         let [two, five] = [2, 5].map(|d| {
             metric(
                 &format!("scenario=two-choices;reports={reports};choices={d}"),
-                Metric::BottomMean,
+                Metric::RightMean,
             )
         });
         assert_eq!(five < two, helps, "{reports}");
@@ -59,17 +59,17 @@ fn more_choices_help_only_with_fresh_counts() {
 #[test]
 fn separate_balancers_see_less_of_the_load() {
     let [one, fifty] = [1, 50]
-        .map(|count| metric(&format!("scenario=shared-queue;balancers={count}"), Metric::TopMean));
+        .map(|count| metric(&format!("scenario=shared-queue;balancers={count}"), Metric::LeftMean));
     assert!(fifty > 2 * one, "{one} ms vs. {fifty} ms");
 }
 
 #[test]
 fn failing_server_attracts_requests_until_it_is_ejected() {
     let run = "scenario=fast-errors";
-    assert!(metric(run, Metric::BottomErrors) > 2 * metric(run, Metric::TopErrors));
+    assert!(metric(run, Metric::RightErrors) > 2 * metric(run, Metric::LeftErrors));
     assert_eq!(violations(run), ["few-errors"]);
     // Five errors at the start, and five after 30 s.
-    assert_eq!(metric("scenario=fast-errors;eject=on", Metric::TopErrors), 10);
+    assert_eq!(metric("scenario=fast-errors;eject=on", Metric::LeftErrors), 10);
 }
 
 #[test]

@@ -2,21 +2,22 @@
 
 use hb_service_sim::{
     Arrivals, BalancerConfig, BalancerPolicy, Call, Client, Design, Distribution, Fault, FaultKind,
-    OutlierEjection, Sampling, Scope, Service, Stats, Step, Traffic, Warmup, Workload,
+    OutlierEjection, Scope, Service, Stats, Step, Traffic, Warmup, Workload,
 };
 use hb_sim::prose::{capitalize, format_thousands};
 use hb_sim::{Choices, Config, Lab, Micros, Property, cast, violated};
 
 use super::params::{self, Condition, Pattern, Policy};
 use super::{LAB, Metric};
-use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, format};
+use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, format, scene};
 
 const CLIENTS: &str = "clients";
-const QUEUE: &str = "load balancer";
+pub(super) const QUEUE: &str = "load balancer";
 pub(super) const SERVER: &str = "server";
-/// Traffic up to this long is traced request by request, and the run lasts this much longer.
+/// With traffic up to this long, the run lasts this much longer, so that the queues drain.
 const SHORT: Micros = Micros::from_secs(1);
-const WARMUP: Micros = Micros::from_secs(20);
+/// How long a cold server takes to reach full speed.
+pub(super) const WARMUP: Micros = Micros::from_secs(20);
 /// The most failed requests that count as contained.
 pub(super) const MAX_ERRORS: u32 = 20;
 
@@ -26,7 +27,7 @@ pub struct LoadBalancer(pub(super) Config);
 
 impl LoadBalancer {
     pub(super) fn policies(&self) -> [Policy; 2] {
-        [params::TOP, params::BOTTOM].map(|key| self.0.get(key))
+        [params::LEFT, params::RIGHT].map(|key| self.0.get(key))
     }
 
     /// Returns one pool under `policy`.
@@ -43,11 +44,7 @@ impl LoadBalancer {
             sessions: Some(10_000),
             ..Traffic::new(CLIENTS, arrivals)
         };
-        let (duration, sampling) = if length <= SHORT {
-            (length.plus(SHORT), Sampling::OneIn(1))
-        } else {
-            (length, Sampling::Off)
-        };
+        let duration = if length <= SHORT { length.plus(SHORT) } else { length };
         let label = match (policy, self.0.get(params::CHOICES)) {
             (Policy::PowerOfChoices, 2) => "Two choices".to_owned(),
             (Policy::PowerOfChoices, choices) => format!("{choices} choices"),
@@ -58,7 +55,7 @@ impl LoadBalancer {
             design: self.design(policy, work),
             workload: Workload::new(duration, vec![traffic]),
             faults: self.faults(),
-            sampling,
+            sampling: scene::sampling(rate, length),
             drain: true,
             ..Setup::default()
         }
@@ -109,13 +106,18 @@ impl LoadBalancer {
             (Condition::Slow, factor) => vec![fault(FaultKind::Slow(factor.into()))],
             (Condition::Failing, _) => vec![fault(FaultKind::ErrorRate(1.0))],
             (Condition::Cold, _) => {
-                let joins = Micros(self.0.get(params::LENGTH).0 / 6);
+                let joins = self.cold_start();
                 [FaultKind::Drain, FaultKind::Crash].map(|kind| fault(kind).lasting(joins)).into()
             }
         }
     }
 
-    fn last_server(&self) -> usize {
+    /// Returns when a cold server joins the pool.
+    pub(super) fn cold_start(&self) -> Micros {
+        Micros(self.0.get(params::LENGTH).0 / 6)
+    }
+
+    pub(super) fn last_server(&self) -> usize {
         self.0.get(params::SERVERS) - 1
     }
 }
@@ -167,21 +169,21 @@ impl ServiceLab for LoadBalancer {
 
     fn outcome(world: &ServiceWorld<Self>) -> String {
         let pools = [0, 1].map(|index| &world.recordings()[index]);
-        let [top, bottom] = pools.map(|pool| pool.setup.label.to_lowercase());
+        let [left, right] = pools.map(|pool| pool.setup.label.to_lowercase());
         let stats = pools.map(|pool| results(pool, world.now()));
         let stats = stats.each_ref();
         if stats.iter().any(|stats| stats.failed() > 0) {
             let [a, b] = stats.map(|stats| format::percent(stats.error_rate().unwrap_or_default()));
-            return format!("{a} of requests fail with {top}, and {b} with {bottom}.");
+            return format!("{a} of requests fail with {left}, and {b} with {right}.");
         }
         let [Some(a), Some(b)] =
             stats.map(|stats| stats.latency.quantile(0.99).map(format::duration))
         else {
             return format!(
-                "Both pools get the same traffic: one uses {top}, and the other {bottom}."
+                "Both pools get the same traffic: one uses {left}, and the other {right}."
             );
         };
-        let comparison = format!("p99 latency is {a} with {top} and {b} with {bottom}");
+        let comparison = format!("p99 latency is {a} with {left} and {b} with {right}");
         match stats.map(|stats| stats.in_flight.last) {
             [0, 0] => format!("The {comparison}."),
             [a, b] => format!(
@@ -193,17 +195,17 @@ impl ServiceLab for LoadBalancer {
     }
 
     fn metric(world: &ServiceWorld<Self>, metric: Metric) -> Option<f64> {
-        let [top, bottom] = [0, 1].map(|index| results(&world.recordings()[index], Micros::END));
+        let [left, right] = [0, 1].map(|index| results(&world.recordings()[index], Micros::END));
         let millis = |time: Option<Micros>| Some(time?.0 as f64 / 1e3);
         match metric {
-            Metric::TopP99 => millis(top.latency.quantile(0.99)),
-            Metric::BottomP99 => millis(bottom.latency.quantile(0.99)),
-            Metric::TopMean => millis(top.latency.mean()),
-            Metric::BottomMean => millis(bottom.latency.mean()),
-            Metric::MeanRatio => Some(millis(top.latency.mean())? / millis(bottom.latency.mean())?),
-            Metric::TopMax => millis(top.latency.max()),
-            Metric::TopErrors => Some(top.failed() as f64),
-            Metric::BottomErrors => Some(bottom.failed() as f64),
+            Metric::LeftP99 => millis(left.latency.quantile(0.99)),
+            Metric::RightP99 => millis(right.latency.quantile(0.99)),
+            Metric::LeftMean => millis(left.latency.mean()),
+            Metric::RightMean => millis(right.latency.mean()),
+            Metric::MeanRatio => Some(millis(left.latency.mean())? / millis(right.latency.mean())?),
+            Metric::LeftMax => millis(left.latency.max()),
+            Metric::LeftErrors => Some(left.failed() as f64),
+            Metric::RightErrors => Some(right.failed() as f64),
             Metric::LastServerRequests => {
                 let report = &world.recordings()[1].report;
                 let server =

@@ -1,14 +1,14 @@
 //! The `load-balancer` lab's views.
 
-mod pools;
 mod staleness;
 
+use hb_components::diagrams;
 use hb_components::layout::shell::Shell;
 use hb_components::player::playback::Player;
 use hb_components::widgets::visualizations::Visualization;
 use leptos::prelude::*;
 
-use super::LoadBalancer;
+use super::{LoadBalancer, scene};
 use hb_service_views::ServiceWorld;
 use hb_service_views::view::{ServiceViews, chart};
 
@@ -18,7 +18,7 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
     let player = Player::<ServiceWorld<LoadBalancer>>::open(run);
     let (playback, views) = (player.playback, ServiceViews::new(player));
     let visualizations = vec![
-        Visualization::new("pools", "Server pools", move || pools::view(player)),
+        diagrams::scene::visualization(player, "Server pools", scene::draw, scene::stats),
         views.system(&[chart::LATENCY, chart::QUEUE, chart::ERRORS]),
         Visualization::new("staleness", "Stale load reports", move || staleness::view(playback))
             .unmount_when_hidden(),

@@ -1,0 +1,62 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::assert_scene_fits_at_samples;
+
+use super::*;
+use crate::load_balancer::LAB;
+
+hb_test_support::lab_helpers!(ServiceWorld<LoadBalancer>);
+
+fn scene_of(link: &str) -> Scene {
+    draw(&simulate(link), parse_run(link).cursor, Canvas::Wide)
+}
+
+#[test]
+fn every_scenario_fits() {
+    for scenario in LAB.scenarios {
+        assert_scene_fits_at_samples(&parse_run(&format!("scenario={}", scenario.id)), draw);
+    }
+}
+
+#[test]
+fn extreme_settings_fit() {
+    for link in [
+        "servers=2;rate=100;work=1s;slow=10;length=20s;bottom=shared-queue",
+        "servers=5;rate=100;work=1s;length=2s;reports=1s;do=0ms:crash:n1,0ms:slow:n4",
+        "servers=6;last-server=failing;eject=on;bottom=power-of-choices;choices=10",
+        "servers=100;rate=10;work=10ms;last-server=cold;bottom=round-robin",
+    ] {
+        assert_scene_fits_at_samples(&parse_run(link), draw);
+    }
+}
+
+#[test]
+fn only_round_robin_queues_at_the_slow_server() {
+    let scene = scene_of("scenario=three-servers");
+    assert_eq!(scene.text_of("left/queue").unwrap(), "5 waiting");
+    assert_eq!(scene.text_of("left/server/2/received").unwrap(), "got 8");
+    assert_eq!(scene.text_of("right/server/2/received").unwrap(), "got 3");
+    assert!(scene.text_of("left/result").unwrap().starts_with('✗'));
+    assert!(scene.text_of("right/result").unwrap().starts_with('✓'));
+}
+
+#[test]
+fn identical_pools_are_drawn_once() {
+    let scene = scene_of("bottom=round-robin");
+    assert_eq!(scene.text_of("left/title").unwrap(), "Round robin");
+    assert_eq!(scene.text_of("right/title"), None);
+}
+
+#[test]
+fn a_herd_is_blamed_on_the_old_report() {
+    let scene = scene_of("scenario=stale-load;bottom=random;length=2s;at=1500ms");
+    assert_eq!(scene.text_of("left/balancer/1").unwrap(), "0.5 s old");
+    assert!(scene.text_of("callout").unwrap().contains("old report"));
+}
+
+#[test]
+fn a_failing_server_is_labeled_until_it_is_ejected() {
+    let name = |link| scene_of(link).text_of("right/server/9/name").unwrap();
+    assert_eq!(name("scenario=fast-errors;length=2s"), "Server 10: failing");
+    assert_eq!(name("scenario=fast-errors;length=2s;eject=on"), "Server 10: ejected");
+}
