@@ -7,10 +7,11 @@ use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The lab.
 pub static LAB: Lab = Lab {
-    question: "The worker has spare capacity. Why is latency five times the service time?",
+    question: "The server reports no errors. Why is every response too late?",
     parameters: params::PARAMETERS,
     key_parameters: &[params::LOAD.id(), params::LIMIT.id(), params::CREDITS.id()],
     scenarios: SCENARIOS,
+    initial_scenario: Some("small-overload"),
     symptoms: SYMPTOMS,
     challenges: CHALLENGES,
     predictions: PREDICTIONS,
@@ -20,7 +21,7 @@ pub static LAB: Lab = Lab {
     ..service::declare::<Params>(
         "backpressure",
         "Backpressure",
-        "A worker takes 10 ms per request and has capacity to spare. Raise the load and watch latency climb. Then bound the queue, slow the producer, or choose which requests to shed.",
+        "Requests wait in a queue for a worker. Raise the load and watch latency climb. Then bound the queue, slow the producer, or choose which requests to shed.",
     )
 };
 
@@ -54,6 +55,10 @@ const SCENARIOS: &[Scenario] = &[
     Scenario::new("burst", "Burst of 500 requests")
         .run("burst=500;length=60s")
         .prompt("Five seconds of work arrives at once: see how long the queue takes to drain, then lower the load."),
+    // With this seed, the ten seconds have close to the expected 70 requests.
+    Scenario::new("small-overload", "Overload, request by request")
+        .run("capacity=5;load=140%;work=constant;length=10s;seed=9")
+        .prompt("The server receives 7 requests per second and can handle 5: follow one through the queue, then add a queue limit or credits."),
 ];
 
 const SYMPTOMS: &[Symptom] = &[

@@ -8,8 +8,10 @@ pub const LOAD_RANGE: (i64, i64) = (5, 200);
 /// The settings of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Params {
-    /// Requests per second. Capacity is 100, so this is also a percentage.
+    /// The arrival rate, as a percentage of the capacity.
     pub load: u32,
+    /// The requests per second that the server can handle.
+    pub capacity: u32,
     /// The percentage of the load that has high priority.
     pub critical: u32,
     /// The number of extra requests that arrive simultaneously.
@@ -31,14 +33,19 @@ pub struct Params {
 impl Params {
     /// Returns the mean service time. It grows with the workers, so that capacity is constant.
     pub fn mean_service_time(&self) -> Micros {
-        Micros::from_millis(10 * u64::from(self.workers))
+        Micros(1_000_000 * u64::from(self.workers) / u64::from(self.capacity.max(1)))
+    }
+
+    /// Returns the requests per second that make up `percent` of the load.
+    pub fn rate(&self, percent: u32) -> f64 {
+        f64::from(self.load * self.capacity * percent) / 10_000.0
     }
 }
 
 parameters! {
     LOAD: u32 = Parameter::number("load", "Load", Unit::Percent, LOAD_RANGE, 80, 1)
         .group("Producer")
-        .help("The arrival rate as a percentage of capacity, which is 100 requests per second.");
+        .help("The arrival rate as a percentage of the server’s capacity.");
     CREDITS: u32 = Parameter::stops("credits", "Credits", Unit::Count, 0)
         .with_stops(&[0, 1, 2, 3, 5, 10, 20, 50, 100])
         .zero_label("unlimited")
@@ -53,7 +60,7 @@ parameters! {
         .with_stops(&[10_000_000, 60_000_000, 300_000_000, 600_000_000])
         .help("The longer the run, the closer its mean gets to the formula.");
     LIMIT: u32 = Parameter::stops("limit", "Queue limit", Unit::Count, 0)
-        .with_stops(&[0, 5, 10, 20, 50, 100, 200, 500])
+        .with_stops(&[0, 1, 2, 3, 4, 5, 10, 20, 50, 100, 200, 500])
         .zero_label("no limit")
         .group("Server")
         .help("When the queue is full, a request is rejected.");
@@ -64,6 +71,9 @@ parameters! {
     WORKERS: u32 = Parameter::stops("workers", "Workers", Unit::Count, 1)
         .with_stops(&[1, 2, 5, 10])
         .help("Workers share one queue. Total capacity stays the same: with ten workers, each is ten times slower.");
+    CAPACITY: u32 = Parameter::stops("capacity", "Capacity", Unit::Count, 100)
+        .with_stops(&[5, 10, 20, 50, 100])
+        .help("How many requests per second the server can handle.");
 }
 
 choices! {

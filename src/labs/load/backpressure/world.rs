@@ -9,18 +9,18 @@ use hb_sim::{Config, Lab, Micros, Property, Violation, violated};
 
 use super::params::{self, QueueOrder, ServiceTime};
 use super::{LAB, Metric, Params};
-use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, format};
+use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, format, scene};
 
 /// The lab's world.
 pub type Backpressure = ServiceWorld<Params>;
 
 const PRODUCER: &str = "producer";
-const SERVER: &str = "server";
+pub(super) const SERVER: &str = "server";
 /// The high-priority source.
-const CRITICAL: Scope = Scope::Traffic(1);
+pub(super) const CRITICAL: Scope = Scope::Traffic(1);
 /// A slower response doesn't count as served in time.
-const LATENCY_TARGET: Micros = Micros::from_secs(1);
-/// Ten seconds of work.
+pub(super) const LATENCY_TARGET: Micros = Micros::from_secs(1);
+/// Ten seconds of work, at the default capacity.
 const MAX_QUEUE: u64 = 1_000;
 
 impl Params {
@@ -29,9 +29,7 @@ impl Params {
     }
 
     fn traffic(&self) -> Vec<Traffic> {
-        let share = |percent| {
-            Traffic::new(PRODUCER, Arrivals::Poisson(f64::from(self.load * percent) / 100.0))
-        };
+        let share = |percent| Traffic::new(PRODUCER, Arrivals::Poisson(self.rate(percent)));
         let mut traffic = vec![
             Traffic { credits: self.credits, ..share(100 - self.critical) },
             Traffic { priority: 1, ..share(self.critical) },
@@ -69,10 +67,14 @@ impl Params {
 impl ServiceLab for Params {
     type Metric = Metric;
 
-    const INVARIANTS: &'static [Property<Backpressure>] =
-        &[Property::new("keeps-up", "The workers keep up")
-            .description("The queue never exceeds 1,000 requests, or ten seconds of work.")
-            .check(keeps_up)];
+    const INVARIANTS: &'static [Property<Backpressure>] = &[Property::new(
+        "keeps-up",
+        "The workers keep up",
+    )
+    .description(
+        "The queue never exceeds 1,000 requests, which is ten seconds of work at 100 per second.",
+    )
+    .check(keeps_up)];
     const EXPLAINED: &'static [&'static str] = &["keeps-up"];
 
     fn lab() -> &'static Lab {
@@ -82,6 +84,7 @@ impl ServiceLab for Params {
     fn new(config: &Config, _seed: u64) -> Self {
         Self {
             load: config.get(params::LOAD),
+            capacity: config.get(params::CAPACITY),
             critical: config.get(params::CRITICAL),
             burst: config.get(params::BURST),
             credits: Some(config.get(params::CREDITS)).filter(|&credits| credits > 0),
@@ -104,6 +107,7 @@ impl ServiceLab for Params {
                 interval: Some(Micros(self.length.0 / 40)),
                 ..Workload::new(self.length, self.traffic())
             },
+            sampling: scene::sampling(self.rate(100), self.length),
             captions: Vec::from_iter(
                 self.credits.map(|credits| (PRODUCER, format!("credits: {credits}"))),
             ),
@@ -135,7 +139,7 @@ impl ServiceLab for Params {
         let share = |count| format::percent(count as f64 / stats.started as f64);
         let in_time = share(served_in_time(&stats));
         let critical = until_now(CRITICAL);
-        let result = if stats.queued.last > 100 {
+        let result = if stats.queued.last > world.params.capacity.into() {
             format!(
                 "{in_time} of requests are served within 1 s, and {} are still queued.",
                 format_thousands(stats.queued.last)

@@ -16,8 +16,14 @@ use hb_service_views::format;
 
 /// Higher loads, in percent, are drawn at the right edge.
 const MAX_LOAD: f64 = 125.0;
-/// Higher latencies, in milliseconds, are drawn at the top.
+/// Higher latencies are drawn at the top. Like the ticks, it's in [`time_unit`]s.
 const MAX_LATENCY: f64 = 250.0;
+
+/// Returns the microseconds in a unit of the latency axis: 1 ms at the default capacity, and more
+/// for a slower server, so that the curve keeps its shape.
+fn time_unit(params: &Params) -> f64 {
+    1e5 / f64::from(params.capacity)
+}
 
 fn scales(bounds: Bounds) -> (Scale, Scale) {
     (
@@ -37,7 +43,8 @@ pub(super) fn curve(player: Player<Backpressure>) -> AnyView {
     });
     let at = Signal::derive(move || {
         let (x, y) = scales(frame.get());
-        (x.map(settings.get().load.into()), y.map(mean.get().unwrap_or_default().0 as f64 / 1e3))
+        let latency = mean.get().unwrap_or_default().0 as f64 / time_unit(&settings.get());
+        (x.map(settings.get().load.into()), y.map(latency))
     });
     let drag_range = Signal::derive(move || DragRange {
         range: params::LOAD_RANGE,
@@ -77,16 +84,17 @@ pub(super) fn curve(player: Player<Backpressure>) -> AnyView {
 
 fn background(params: &Params, bounds: Bounds) -> Vec<AnyView> {
     let (x, y) = scales(bounds);
+    let unit = time_unit(params);
     let formula = (0..200).map(|step| f64::from(step) / 2.0).map_while(|load| {
-        let millis = theory::mean_latency(params, load / 100.0)? / 1e3;
-        (millis <= MAX_LATENCY).then(|| (x.map(load), y.map(millis)))
+        let latency = theory::mean_latency(params, load / 100.0)? / unit;
+        (latency <= MAX_LATENCY).then(|| (x.map(load), y.map(latency)))
     });
     let capacity = x.map(100.0);
     vec![
         path("backpressure-overload", rectangle((capacity, y.end()), (x.end(), y.start()))),
         label("tick-label", (capacity.midpoint(x.end()), y.start() - 8.0), "middle", "overload"),
         Axis::grid(&y, (x.start(), x.end()))
-            .tick_values([50.0, 100.0, 150.0, 200.0], |millis| format!("{millis} ms"))
+            .tick_values([50.0, 100.0, 150.0, 200.0], |tick| format!("{:.0} ms", tick * unit / 1e3))
             .render(),
         Axis::bottom(&x, y.start())
             .tick_values([0.0, 20.0, 40.0, 60.0, 80.0, 100.0], |load| format!("{load}%"))

@@ -1,0 +1,99 @@
+//! What is true of the producer, the queue, and the server at one time.
+
+use hb_service_sim::{FaultKind, Node, Scope, Stats};
+use hb_service_views::scene::{Instance, Snapshot};
+use hb_sim::{Micros, cast};
+
+use crate::backpressure::world::SERVER;
+use crate::backpressure::{Backpressure, Params};
+
+/// A request takes this share of the run to cross a wire, so that the eye can follow it.
+const TRIPS_PER_RUN: u64 = 16;
+/// How many of the latest reporting intervals count as recent. A run has 40.
+const RECENT_INTERVALS: usize = 8;
+
+/// The system at one time.
+pub(super) struct State<'a> {
+    pub params: &'a Params,
+    pub snapshot: Snapshot<'a>,
+    pub server: Instance,
+    /// Everything that the producer has seen so far.
+    pub totals: Stats,
+    /// The mean latency of the latest responses.
+    pub latency: Option<Micros>,
+    /// Whether any request has been rejected lately.
+    pub is_rejecting: bool,
+    /// Whether the producer has run out of credits lately.
+    pub is_held_back: bool,
+}
+
+impl<'a> State<'a> {
+    /// Reads the run at `at`. Returns `None` if it couldn't be simulated.
+    pub fn read(world: &'a Backpressure, at: Micros) -> Option<Self> {
+        let params = &world.params;
+        let recording = world.recording();
+        let snapshot = Snapshot::new(recording, at, Micros(params.length.0 / TRIPS_PER_RUN));
+        let component = recording.report.topology.component(SERVER)?;
+
+        let past = recording.report.series(Scope::Overall).take(recording.completed(at));
+        let mut recent =
+            past.clone().skip(recording.completed(at).saturating_sub(RECENT_INTERVALS));
+        let is_held_back = params.credits.is_some_and(|credits| {
+            recent.clone().any(|stats| stats.in_flight.peak >= credits.into())
+        });
+
+        Some(Self {
+            params,
+            server: snapshot.instance(Node { component, instance: 0 }),
+            snapshot,
+            totals: recording.until(Scope::Overall, at),
+            latency: past.filter_map(|stats| stats.latency.mean()).last(),
+            is_rejecting: recent.any(|stats| stats.failed() > 0),
+            is_held_back,
+        })
+    }
+
+    /// Returns the requests per second that the producer has sent lately.
+    pub fn sending_rate(&self) -> f64 {
+        let Snapshot { recording, at, .. } = self.snapshot;
+        recording.recent(Scope::Overall, at, Micros(self.params.length.0 / 5)).offered()
+    }
+
+    /// Returns the requests per second that the server can handle right now.
+    pub fn service_rate(&self) -> f64 {
+        let slowdown = self.server.faults.iter().find_map(|fault| match fault {
+            FaultKind::Slow(factor) => Some(*factor),
+            _ => None,
+        });
+        let capacity = f64::from(self.params.capacity) / slowdown.unwrap_or(1.0);
+        if self.server.fault().is_some() { 0.0 } else { capacity }
+    }
+
+    /// Returns whether the queue holds more than a second of work.
+    pub fn is_backed_up(&self) -> bool {
+        self.server.queued as f64 > self.service_rate()
+    }
+
+    /// Returns whether the queue is at its limit.
+    pub fn is_full(&self) -> bool {
+        self.params.limit.is_some_and(|limit| self.server.queued >= cast(limit))
+    }
+
+    /// Returns how many more requests the producer may send, if it uses credits.
+    pub fn credits_left(&self) -> Option<usize> {
+        let credits: usize = cast(self.params.credits?);
+        Some(credits.saturating_sub(self.server.queued + self.server.busy))
+    }
+
+    /// Returns the queue's length at the end of each interval of the whole run.
+    pub fn queue_lengths(&self) -> impl Iterator<Item = (Micros, u64)> {
+        let report = &self.snapshot.recording.report;
+        let intervals = report.intervals.iter().zip(report.series(Scope::Overall));
+        intervals.map(|(interval, stats)| (interval.end, stats.queued.last))
+    }
+
+    /// Returns the longest that the queue gets in the whole run, for fixing scales.
+    pub fn longest_queue(&self) -> u64 {
+        self.queue_lengths().map(|(_, length)| length).max().unwrap_or(0)
+    }
+}

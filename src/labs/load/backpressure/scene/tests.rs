@@ -1,0 +1,56 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::assert_scene_fits_at_samples;
+
+use super::*;
+use crate::backpressure::LAB;
+
+hb_test_support::lab_helpers!(Backpressure);
+
+/// Draws the end of the small scenario, with these changes.
+fn small_scene(changes: &str) -> Scene {
+    draw(&simulate(&format!("scenario=small-overload;{changes}")), Micros::END, Canvas::Wide)
+}
+
+#[test]
+fn every_scenario_fits() {
+    for scenario in LAB.scenarios {
+        assert_scene_fits_at_samples(&parse_run(&format!("scenario={}", scenario.id)), draw);
+    }
+}
+
+#[test]
+fn extreme_settings_fit() {
+    for changes in [
+        "load=5%;capacity=5;limit=1;credits=100",
+        "load=200%;limit=1;credits=100;burst=1000;workers=10",
+        "load=200%;limit=500;credits=1;burst=1000;order=lifo",
+        "load=200%;capacity=5;limit=10;credits=20;do=2s:slow:n1,6s:crash:n1",
+    ] {
+        assert_scene_fits_at_samples(&parse_run(&format!("length=10s;{changes}")), draw);
+    }
+}
+
+#[test]
+fn an_unbounded_queue_overflows_and_makes_responses_late() {
+    let scene = small_scene("limit=0");
+    assert_eq!(scene.text_of("chart/length").unwrap(), "20 waiting");
+    assert_eq!(scene.text_of("server/overflow").unwrap(), "+11");
+    assert!(scene.text_of("latency").unwrap().ends_with("too late"));
+}
+
+#[test]
+fn a_limit_trades_lateness_for_rejections() {
+    let scene = small_scene("limit=3");
+    assert_eq!(scene.text_of("queue/name").unwrap(), "Queue: full");
+    assert_eq!(scene.text_of("rejected").unwrap(), "✗ 18 rejected");
+    assert!(scene.text_of("latency").unwrap().starts_with('✓'));
+}
+
+#[test]
+fn credits_hold_the_producer_to_the_servers_pace() {
+    let scene = small_scene("limit=3;credits=3;load=200%");
+    assert_eq!(scene.text_of("producer/rate").unwrap(), "wants 10/s");
+    assert_eq!(scene.text_of("sending-rate").unwrap(), "sends 5/s");
+    assert_eq!(scene.text_of("rejected"), None);
+}
