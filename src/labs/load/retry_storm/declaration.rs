@@ -32,7 +32,7 @@ pub static LAB: Lab = Lab {
 
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("storm", "One-second stall")
-        .prompt("Users send 700 requests per second, and their retries overwhelm the service. Which of the four controls below the charts gets it to recover?"),
+        .prompt("Users send 700 requests per second, and their retries overwhelm the service. Which of the four main controls gets it to recover?"),
     Scenario::new("backoff", "Exponential backoff")
         .run("backoff=1s")
         .prompt("Clients back off for 1 s, then 2 s, but still make three attempts: watch when the load peaks."),

@@ -9,9 +9,9 @@ use hb_sim::{Config, Micros};
 use super::params::{self, FailureMode};
 use hb_service_views::{Setup, format};
 
-const CLIENTS: &str = "clients";
+pub const CLIENTS: &str = "clients";
 /// The optional layers between the clients and the inventory service.
-const PROXIES: [&str; 2] = ["gateway", "orders"];
+pub const PROXIES: [&str; 2] = ["gateway", "orders"];
 pub const INVENTORY: &str = "inventory";
 const DATABASE: &str = "database";
 pub const INSTANCES: u32 = 2;

@@ -14,12 +14,13 @@ const GRACE_PERIOD: Micros = Micros::from_secs(3);
 
 /// The lab's settings.
 #[derive(Clone, Debug)]
-pub struct RetryStorm(Config);
+pub struct RetryStorm(pub(super) Config);
 
-type World = ServiceWorld<RetryStorm>;
+pub(super) type World = ServiceWorld<RetryStorm>;
 
 impl RetryStorm {
-    fn fault_end(&self) -> Micros {
+    /// Returns when the scheduled fault ends.
+    pub(super) fn fault_end(&self) -> Micros {
         FAULT_START.plus(self.0.get(params::FAULT_DURATION))
     }
 }

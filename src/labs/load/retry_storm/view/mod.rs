@@ -1,14 +1,12 @@
-//! The `retry-storm` lab's views: the shared service views, and retry amplification by layer.
+//! The `retry-storm` lab's views: its scene, and the shared service views.
 
-mod layers;
-
+use hb_components::diagrams;
 use hb_components::layout::shell::Shell;
 use hb_components::player::playback::Player;
-use hb_components::widgets::visualizations::Visualization;
 use leptos::prelude::*;
 
-use super::RetryStorm;
 use super::world::backend;
+use super::{RetryStorm, scene};
 use hb_service_views::ServiceWorld;
 use hb_service_views::view::{ChartSpec, Series, ServiceViews, Tone, Unit, chart};
 
@@ -22,13 +20,13 @@ const LOAD: ChartSpec =
 #[must_use]
 pub fn view(run: &str, caption: AnyView) -> AnyView {
     let player = Player::<ServiceWorld<RetryStorm>>::open(run);
-    let (playback, views) = (player.playback, ServiceViews::new(player));
+    let playback = player.playback;
+    let views = ServiceViews::new(player);
     let visualizations = vec![
+        diagrams::scene::visualization(player, "Retries", scene::draw, scene::stats),
         views.system(&[LOAD, chart::LATENCY, chart::QUEUE]),
         views.charts("load", "Load", &[LOAD]),
         views.trace(),
-        Visualization::new("layers", "Retry amplification", move || layers::diagram(playback))
-            .with_summary(move || layers::summary(playback)),
     ];
     view! { <Shell playback caption visualizations /> }.into_any()
 }

@@ -1,0 +1,61 @@
+//! The picture of optimistic locking: many clients, and the one row that they all update.
+
+use hb_diagram::Kind;
+use hb_diagram::scene::{Actor, Icon, Label, Link, Point, Rect, Route, Scene, Tone};
+use hb_service_views::format;
+use hb_sim::cast;
+
+use super::layout::Layout;
+use super::state::State;
+use super::{RETRY, service};
+use crate::retry_storm::params;
+
+/// Adds the clients, the service that they call, and the row.
+pub(super) fn draw(scene: &mut Scene, state: &State<'_>, layout: &Layout) {
+    let canvas = layout.canvas;
+    let y = layout.clients.center().y - 10.0;
+    let side = canvas.pick(100.0, 170.0);
+    let clients = Rect::around(Point::new(canvas.pick(54.0, 120.0), y), side, side);
+    crowd(scene, state, clients);
+
+    let center = Point::new(canvas.pick(226.0, 410.0), y);
+    let servers = Rect::around(center, layout.service.width(), layout.service.height());
+    service(scene, state, &Layout { service: servers, ..*layout });
+
+    let size = layout.clients.width();
+    let row = Rect::around(Point::new(canvas.pick(304.0, 594.0), y), size, 1.1 * size);
+    let version = format!("v{}", state.requests.succeeded);
+    scene.add("row", Actor::new(Icon::Component(Kind::Database), row, Tone::Blue).value(version));
+    scene.add("row/name", Label::name("One row", row));
+    scene.add("row/link", Link::arrow(Route::between(servers, row), Tone::Blue));
+
+    let attempts = Route::between(clients, servers).in_lane(9.0);
+    let text = format!("{} attempts", format::number(state.calls.started as f64));
+    scene.add("attempts", Link::arrow(attempts, RETRY));
+    scene.add("attempts/count", Label::new(text, attempts.point_at(0.5).offset(0.0, -14.0), RETRY));
+
+    if state.errors() > 0 {
+        let conflicts = Route::between(servers, clients).in_lane(9.0);
+        let text = format!("{} conflicts", format::number(state.errors() as f64));
+        let anchor = conflicts.point_at(0.5).offset(0.0, 14.0);
+        scene.add("conflicts", Link::dashed_arrow(conflicts, Tone::Red));
+        scene.add("conflicts/count", Label::new(text, anchor, Tone::Red));
+    }
+}
+
+/// Adds a person for each client, who turns green when the update commits.
+fn crowd(scene: &mut Scene, state: &State<'_>, area: Rect) {
+    let count: usize = cast(state.config.get(params::WRITERS));
+    let committed: usize = cast(state.requests.succeeded);
+    let columns = (count - 1).isqrt() + 1;
+    let pitch = area.width() / columns as f64;
+    let grid = Rect::around(area.center(), area.width(), pitch * count.div_ceil(columns) as f64);
+
+    for index in 0..count {
+        let cell = grid.row(index / columns, count.div_ceil(columns));
+        let bounds = cell.column(index % columns, columns).expanded(-0.08 * pitch);
+        let tone = if index < committed { Tone::Green } else { RETRY };
+        scene.add(format!("client/{index}"), Actor::new(Icon::Person, bounds, tone));
+    }
+    scene.add("clients/name", Label::name(format!("{committed} of {count} done"), grid));
+}

@@ -1,0 +1,121 @@
+//! What is true of the clients and the service at one time.
+
+use hb_service_sim::{Counter, Failure, Node, Scope, Stats};
+use hb_service_views::scene::{Instance, Snapshot};
+use hb_sim::{Config, Micros, cast};
+
+use crate::retry_storm::params::{self, Mode};
+use crate::retry_storm::setup::{CLIENTS, FAULT_START, INSTANCES, INVENTORY, PROXIES};
+use crate::retry_storm::world::World;
+
+/// The period that rates are measured over.
+const WINDOW: Micros = Micros::from_millis(500);
+
+/// The system at one time. Its statistics are recent, or cover the run so far if it's a burst.
+pub(super) struct State<'a> {
+    pub config: &'a Config,
+    pub snapshot: Snapshot<'a>,
+    /// Whether all the clients start together, so that totals say more than rates.
+    pub is_burst: bool,
+    /// The clients' requests, each counted once however often it's retried.
+    pub requests: Stats,
+    /// The layers between the clients and the service, with the attempts that each one receives.
+    pub proxies: Vec<(&'static str, Stats)>,
+    /// The attempts on the service, as their caller sees them.
+    pub calls: Stats,
+    /// The same attempts, as the service sees them.
+    pub service: Stats,
+    pub service_scope: Scope,
+    pub instances: Vec<Instance>,
+    /// The period of the scheduled fault that has passed, if any has.
+    pub fault: Option<[Micros; 2]>,
+}
+
+impl<'a> State<'a> {
+    /// Reads the run at `at`. Returns `None` if it couldn't be simulated.
+    pub fn read(world: &'a World, at: Micros) -> Option<Self> {
+        let config = &world.params.0;
+        let recording = world.recording();
+        let snapshot = Snapshot::new(recording, at, Micros::ZERO);
+        let component = recording.report.topology.component(INVENTORY)?;
+
+        let is_contention = config.get(params::MODE) == Mode::Contention;
+        let is_burst = is_contention || config.get(params::RATE) == 0;
+        let measure = |scope| recording.recent(scope, at, if is_burst { at } else { WINDOW });
+
+        let proxy = |name| Some((name, measure(recording.component(name)?)));
+        let proxies: Vec<_> = PROXIES.into_iter().filter_map(proxy).collect();
+        let caller = proxies.last().map_or(CLIENTS, |(name, _)| name);
+
+        let instance = |instance| snapshot.instance(Node { component, instance });
+        let fault = [FAULT_START, world.params.fault_end().min(at)];
+        Some(Self {
+            config,
+            is_burst,
+            requests: measure(Scope::Overall),
+            calls: measure(recording.edge(caller, INVENTORY)?),
+            proxies,
+            service: measure(Scope::Component(component)),
+            service_scope: Scope::Component(component),
+            instances: (0..cast(INSTANCES)).map(instance).collect(),
+            fault: (!is_contention && fault[0] < fault[1]).then_some(fault),
+            snapshot,
+        })
+    }
+
+    /// Returns whether the clients compete for one row, instead of overloading the service.
+    pub fn is_contention(&self) -> bool {
+        self.config.get(params::MODE) == Mode::Contention
+    }
+
+    /// Returns the requests per second that the service can handle.
+    pub fn capacity(&self) -> f64 {
+        self.config.get(params::CAPACITY).into()
+    }
+
+    pub fn is_overloaded(&self) -> bool {
+        self.service.offered() > self.capacity()
+    }
+
+    /// Returns whether no instance is running.
+    pub fn is_stopped(&self) -> bool {
+        self.instances.iter().all(|instance| instance.fault().is_some())
+    }
+
+    /// Returns whether most of the service's work is for clients that have timed out.
+    pub fn is_behind(&self) -> bool {
+        self.late() > self.calls.succeeded
+    }
+
+    pub fn retries(&self) -> u64 {
+        self.calls.count(Counter::Retries)
+    }
+
+    /// Counts the responses that came after their client had timed out.
+    pub fn late(&self) -> u64 {
+        self.service.count(Counter::Wasted)
+    }
+
+    /// Counts the attempts that failed other than by timing out.
+    pub fn errors(&self) -> u64 {
+        self.calls.failed() - self.calls.failed_with(Failure::Timeout)
+    }
+
+    /// Returns whether most of the errors are deliberate, to reduce the load.
+    pub fn is_shedding(&self) -> bool {
+        let reasons = [Failure::QueueFull, Failure::Shed, Failure::Throttled];
+        let shed: u64 = reasons.map(|reason| self.calls.failed_with(reason)).iter().sum();
+        2 * shed > self.errors()
+    }
+
+    /// Returns the number of attempts in both instances' queues.
+    pub fn queued(&self) -> u64 {
+        self.service.queued.last
+    }
+
+    /// Counts the queued attempts that no client is waiting for. It leaves out at most one for each
+    /// worker.
+    pub fn abandoned(&self) -> u64 {
+        self.queued().saturating_sub(self.calls.in_flight.last)
+    }
+}

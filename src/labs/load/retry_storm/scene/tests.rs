@@ -1,0 +1,55 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::assert_scene_fits_at_samples;
+
+use super::*;
+use crate::retry_storm::LAB;
+
+hb_test_support::lab_helpers!(World);
+
+fn last_scene(link: &str) -> Scene {
+    draw(&simulate(link), Micros::END, Canvas::Wide)
+}
+
+#[test]
+fn every_scenario_fits() {
+    for scenario in LAB.scenarios {
+        let link = format!("scenario={};length=5s", scenario.id);
+        assert_scene_fits_at_samples(&parse_run(&link), draw);
+    }
+}
+
+#[test]
+fn extreme_settings_fit() {
+    for link in [
+        "rate=2000;capacity=50;attempts=5;timeout=100ms;error-rate=50%;discipline=lifo",
+        "rate=0;burst=5000;capacity=2000;queue-limit=50;backoff=10s;timeout=5s",
+        "rate=50;layers=3;attempts=5;error-rate=100%;do=2s:crash:n1",
+        "mode=contention;writers=100",
+        "mode=contention;writers=2",
+    ] {
+        assert_scene_fits_at_samples(&parse_run(&format!("length=5s;{link}")), draw);
+    }
+}
+
+#[test]
+fn retries_keep_every_response_late_after_the_stall() {
+    let scene = last_scene("scenario=storm;length=5s");
+    assert_eq!(scene.text_of("retries/rate").unwrap(), "1,400 retries/s");
+    assert!(scene.text_of("responses/bad").unwrap().ends_with("too late"));
+    assert_eq!(scene.text_of("responses/good"), None);
+}
+
+#[test]
+fn a_budget_lets_the_queue_drain() {
+    let scene = last_scene("scenario=budget;length=7s");
+    assert_eq!(scene.text_of("responses/good").unwrap(), "✓ 700 served/s");
+    assert_eq!(scene.text_of("queue/timed-out"), None);
+}
+
+#[test]
+fn each_layer_multiplies_the_attempts() {
+    let scene = last_scene("rate=0;layers=3;error-rate=100%;fault-duration=0ms");
+    let multiple = |layer| scene.text_of(&format!("{layer}/multiple")).unwrap();
+    assert_eq!(["gateway", "orders", "inventory"].map(multiple), ["3×", "9×", "27×"]);
+}
