@@ -34,7 +34,7 @@ pub static LAB: Lab = Lab {
 
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("hangs", "Hung dependency")
-        .prompt("Only delivery is broken, yet all three services have stalled: drag the bulkhead (the handle on product’s pool) to the left."),
+        .prompt("Only delivery is broken, yet all three services have stalled: lower the bulkhead to limit how many of product’s workers can block."),
     Scenario::new("timeout", "2 s timeout")
         .run("timeout=2s")
         .prompt("Every call now ends, but the queue still grows: find the longest timeout that keeps the store up."),
@@ -43,18 +43,15 @@ const SCENARIOS: &[Scenario] = &[
         .prompt("At most 20 workers block while the rest serve pages: see how many pages still hit the timeout, then turn on the circuit breaker."),
     Scenario::new("breaker", "Breaker opens and closes")
         .run("scenario=bulkhead;breaker=on;outage=8s")
-        .visualization("timeline")
         .prompt("Delivery hangs for 8 s: see how many workers block while the breaker is open, and when delivery dates return."),
     Scenario::new("breaker-alone", "Breaker without a timeout")
         .run("breaker=on")
-        .visualization("timeline")
         .prompt("The store stalls but the breaker stays closed, because a call that never ends never fails: add a timeout."),
     Scenario::new("wrong-call", "Protecting the wrong call")
         .run("timeout=200ms;breaker=on;timeout-on=product;breaker-on=product;fallback=off")
         .prompt("The timeout and breaker keep web’s workers free, but product is still stuck, so every page fails: change their placement in Settings."),
     Scenario::new("low-volume", "Too few calls to open")
         .run("scenario=bulkhead;breaker=on;window-type=time;minimum=100")
-        .visualization("timeline")
         .prompt("Every call fails, but at ten per second, a 5 s window never collects the minimum of 100: lower the minimum, or use a count-based window."),
     Scenario::new("defaults", "Resilience4j defaults")
         .run("timeout=1s;bulkhead=25;breaker=on;window=100;minimum=100;open-for=60s;trials=10;outage=4s;length=70s")
@@ -98,6 +95,8 @@ choices! {
         Needless = ("needless", "Needless rejections"),
         /// Includes reopening after failed trial calls.
         Opened = ("opened", "Times the breaker opened"),
+        /// Pages that used the fallback because the call to delivery failed.
+        NoDate = ("no-date", "Pages without a date"),
     }
 }
 

@@ -3,7 +3,7 @@
 use hb_service_sim::policy::breaker::Window;
 use hb_service_sim::{
     Arrivals, BreakerConfig, BreakerState, Call, Change, Client, Counter, Design, Distribution,
-    Failure, Fault, FaultKind, Keys, Scope, Service, Stats, Step, Traffic, Workload,
+    Failure, Fault, FaultKind, Keys, Node, Scope, Service, Stats, Step, Traffic, Workload,
 };
 use hb_sim::prose::{capitalize, format_thousands};
 use hb_sim::{Config, Lab, Micros, Param, Property, violated};
@@ -111,9 +111,34 @@ impl CircuitBreaker {
     }
 
     /// Returns when the scheduled fault ends, if that's during the run.
-    fn recovery(&self) -> Option<Micros> {
+    pub(super) fn recovery(&self) -> Option<Micros> {
         Some(FAULT_AT.plus(self.fault().duration?)).filter(|&at| at < self.0.get(params::LENGTH))
     }
+}
+
+/// Returns the worst thing that is wrong with a tier at `at`.
+pub(super) fn failure_mode(recording: &Recording, tier: Tier, at: Micros) -> Option<FailureMode> {
+    let component = recording.report.topology.component(tier.name)?;
+    match recording.active_faults(Node { component, instance: 0 }, at) {
+        faults if faults.contains(&FaultKind::Crash) => Some(FailureMode::Down),
+        faults if faults.contains(&FaultKind::Pause) => Some(FailureMode::Hung),
+        _ if tier == DELIVERY && failure_mode(recording, DATABASE, at).is_some() => {
+            Some(FailureMode::Hung)
+        }
+        faults => faults.first().map(|_| FailureMode::Slow),
+    }
+}
+
+/// Returns the state at `at` of the breaker on the call that `caller` makes.
+pub(super) fn breaker_state(recording: &Recording, caller: Tier, at: Micros) -> BreakerState {
+    let call = caller.outgoing(recording);
+    let latest = recording.report.events.iter().rev().find_map(|event| match event.change {
+        Change::Breaker(edge, state) if event.at <= at && call == Some(Scope::Edge(edge)) => {
+            Some(state)
+        }
+        _ => None,
+    });
+    latest.unwrap_or_default()
 }
 
 /// Reads a value from the latest reporting interval, or returns 0 before the first.
@@ -128,7 +153,8 @@ pub(super) fn blocked(store: &Store, tier: Tier) -> u64 {
     latest(store, tier.outgoing(store.recording()), |stats| stats.in_flight.last)
 }
 
-fn queued(store: &Store) -> u64 {
+/// Returns how many pages are waiting for a worker in web or product.
+pub(super) fn queued(store: &Store) -> u64 {
     [WEB, PRODUCT]
         .iter()
         .map(|tier| {
@@ -151,11 +177,13 @@ fn failures(store: &Store, start: Micros, reasons: &[Failure]) -> u64 {
     if store.params.0.get(params::FALLBACK) { outer + inner } else { outer }
 }
 
-fn timeouts(store: &Store) -> u64 {
+/// Counts the calls that have timed out.
+pub(super) fn timeouts(store: &Store) -> u64 {
     failures(store, Micros::ZERO, &[Failure::Timeout])
 }
 
-fn needless_rejections(store: &Store) -> u64 {
+/// Counts the calls that were rejected after delivery had recovered.
+pub(super) fn needless_rejections(store: &Store) -> u64 {
     let reasons = [Failure::BreakerOpen, Failure::BulkheadFull];
     store.params.recovery().map_or(0, |start| failures(store, start, &reasons))
 }
@@ -282,6 +310,7 @@ impl ServiceLab for CircuitBreaker {
         let count = match metric {
             Metric::Pages => report.total(Scope::Overall).succeeded,
             Metric::Errors => report.total(Scope::Overall).failed(),
+            Metric::NoDate => report.total(Scope::Overall).count(Counter::Degraded),
             Metric::Blocked => blocked(store, PRODUCT),
             Metric::Queued => queued(store),
             Metric::TimedOut => timeouts(store),

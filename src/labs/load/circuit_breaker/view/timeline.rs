@@ -12,9 +12,10 @@ use hb_service_sim::{BreakerState, Counter, Scope, Stats};
 use hb_sim::Micros;
 use leptos::prelude::*;
 
-use super::{breaker_state, failure_mode};
 use crate::circuit_breaker::CircuitBreaker;
-use crate::circuit_breaker::world::{DELIVERY, PAGES_PER_SECOND, PRODUCT, Store, WEB};
+use crate::circuit_breaker::world::{
+    DELIVERY, PAGES_PER_SECOND, PRODUCT, Store, WEB, breaker_state, failure_mode,
+};
 use hb_service_views::view::lanes::{bars, legend};
 use hb_service_views::{ServiceLab, format};
 

@@ -1,0 +1,99 @@
+//! The call from one service to the next, on which a circuit breaker is a switch.
+
+use hb_diagram::scene::{Dot, Label, Link, Mark, Pill, Point, Rect, Route, Scene, Tone};
+use hb_service_sim::{BreakerState, Failure};
+use hb_service_views::scene::Stream;
+use hb_sim::capitalize;
+
+use super::layout::Layout;
+use super::state::{Service, State};
+use super::{PROTECTION, wording};
+use crate::circuit_breaker::world::PAGES_PER_SECOND;
+
+/// Adds the call that `caller` makes, with its protections named above it.
+pub(super) fn draw(
+    scene: &mut Scene,
+    state: &State<'_>,
+    layout: &Layout,
+    caller: &Service,
+    [from, to]: [Rect; 2],
+) {
+    let key = format!("{}/call", caller.tier.name);
+    let route = Route::between(from, to);
+    let middle = route.point_at(0.5);
+    let mut anchor = Point::new(middle.x, from.top - layout.canvas.pick(18.0, 20.0));
+
+    if let Some(breaker) = caller.breaker {
+        switch(scene, &key, route, breaker);
+
+        let names = [format!("Breaker {}", breaker.name()), capitalize(breaker.name())];
+        let pills = names.map(|name| Pill::new(name, anchor, tone(breaker)).filled());
+        scene.add_first_that_fits(format!("{key}/breaker"), pills);
+        anchor = anchor.offset(0.0, -21.0);
+    } else {
+        scene.add(&key, Link::arrow(route, Tone::Blue));
+        if let Some(one_in) = caller.call.as_ref().and_then(|call| call.one_in) {
+            let text = format!("1 {}in {one_in}", layout.canvas.pick("", "page "));
+            scene.add(format!("{key}/share"), Label::note(text, middle.offset(0.0, -15.0)));
+        }
+    }
+    if let Some(limits) = caller.call.as_ref().and_then(wording::limits) {
+        scene.add_first_that_fits(format!("{key}/limits"), [Label::note(limits, anchor)]);
+    }
+
+    // Rejected calls never leave the caller.
+    let rejections = [Failure::BreakerOpen, Failure::BulkheadFull];
+    let rejected: u64 = rejections.map(|reason| caller.attempts.failed_with(reason)).iter().sum();
+    if caller.breaker != Some(BreakerState::Open) {
+        let rate = caller.attempts.rate(caller.attempts.started.saturating_sub(rejected));
+        traffic(scene, state, layout, &key, route, rate);
+    }
+}
+
+/// Adds dots along a call in proportion to its `rate`.
+pub(super) fn traffic(
+    scene: &mut Scene,
+    state: &State<'_>,
+    layout: &Layout,
+    key: &str,
+    route: Route,
+    rate: f64,
+) {
+    // The square root keeps a dot on delivery's call, which has only a fifth of the traffic.
+    let density = 0.34 * (rate / PAGES_PER_SECOND).min(1.0).sqrt();
+    let route = Route::straight(route.point_at(0.08), route.point_at(0.85));
+    let stream = Stream { route, density, radius: layout.dot_radius(), tone: Tone::Blue };
+    stream.draw(scene, key, &state.snapshot);
+}
+
+/// Adds a wire with a switch in the middle, whose lever lifts as the breaker opens.
+fn switch(scene: &mut Scene, key: &str, route: Route, breaker: BreakerState) {
+    let hinge = route.point_at(0.25);
+    let contact = route.point_at(0.68);
+    let length = hinge.distance_to(contact);
+
+    // Turns are clockwise from the top, so a quarter turn lies flat.
+    let turns = match breaker {
+        BreakerState::Closed => 0.25,
+        BreakerState::HalfOpen => 0.21,
+        BreakerState::Open => 0.16,
+    };
+    let lever = [hinge, hinge.on_circle(length, turns)];
+    scene.add(format!("{key}/lever"), Mark::lines([lever], tone(breaker)).width(4.0));
+    for (name, center) in [("hinge", hinge), ("contact", contact)] {
+        let terminal = Dot::new(center, 2.5 + 0.05 * length, tone(breaker));
+        scene.add(format!("{key}/{name}"), terminal.hollow());
+    }
+
+    let onward = Route::straight(contact, route.point_at(1.0));
+    let is_open = breaker == BreakerState::Open;
+    scene.add(format!("{key}/lead"), Mark::lines([[route.point_at(0.0), hinge]], Tone::Blue));
+    scene.add(key, if is_open { Link::idle(onward) } else { Link::arrow(onward, Tone::Blue) });
+}
+
+const fn tone(breaker: BreakerState) -> Tone {
+    match breaker {
+        BreakerState::Closed => Tone::Navy,
+        BreakerState::Open | BreakerState::HalfOpen => PROTECTION,
+    }
+}

@@ -1,0 +1,156 @@
+//! What is true of the store's services and pages at one time.
+
+use hb_service_sim::{BreakerState, Call, Change, Counter, Scope, Stats};
+use hb_service_views::Recording;
+use hb_service_views::scene::Snapshot;
+use hb_sim::Micros;
+
+use crate::circuit_breaker::params::FailureMode;
+use crate::circuit_breaker::world::{
+    self, DELIVERY, PRODUCT, Store, TIERS, Tier, breaker_state, failure_mode,
+};
+
+/// Combines the statistics of the last few reporting intervals, whose length depends on the run's.
+fn recent(recording: &Recording, scope: Scope, at: Micros) -> Stats {
+    const INTERVALS: u64 = 3;
+    let interval = recording.report.intervals.first().map_or(0, |interval| interval.end.0);
+    recording.recent(scope, at, Micros(INTERVALS * interval))
+}
+
+/// One service and its workers.
+pub(super) struct Service {
+    pub tier: Tier,
+    pub failure: Option<FailureMode>,
+    /// How many of its workers have a request.
+    pub busy: u64,
+    /// How many of those are waiting for something that is broken or has run out of workers.
+    pub stuck: u64,
+    /// Its call to the next service, with that call's protections.
+    pub call: Option<Call>,
+    /// The recent attempts at that call.
+    pub attempts: Stats,
+    /// The state of that call's circuit breaker, if it has one.
+    pub breaker: Option<BreakerState>,
+}
+
+impl Service {
+    fn read(store: &Store, tier: Tier, at: Micros) -> Self {
+        let recording = store.recording();
+        let call = store.params.call(tier);
+        let has_breaker = call.as_ref().is_some_and(|call| call.breaker.is_some());
+        let attempts = tier.outgoing(recording).map(|scope| recent(recording, scope, at));
+
+        // Healthy calls block a worker too, but only briefly.
+        let is_callee_in_trouble = if tier == world::WEB {
+            let queued = |stats: &Stats| stats.queued.last;
+            world::latest(store, recording.component(PRODUCT.name), queued) > 0
+        } else {
+            failure_mode(recording, DELIVERY, at).is_some()
+        };
+        Self {
+            tier,
+            failure: failure_mode(recording, tier, at),
+            busy: world::latest(store, recording.component(tier.name), |stats| stats.busy.last),
+            stuck: if is_callee_in_trouble { world::blocked(store, tier) } else { 0 },
+            call,
+            attempts: attempts.unwrap_or_default(),
+            breaker: has_breaker.then(|| breaker_state(recording, tier, at)),
+        }
+    }
+
+    /// Returns whether stuck workers have left it with no free ones.
+    pub fn is_exhausted(&self) -> bool {
+        self.stuck > 0 && self.busy >= u64::from(self.tier.workers)
+    }
+}
+
+/// What customers get.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Pages {
+    /// No page has had time to load.
+    Pending,
+    Complete,
+    /// They load, but those that should have a delivery date don't.
+    NoDate,
+    /// Those that need a delivery date don't load, but the others do.
+    DateHangs,
+    /// They load after waiting for a worker.
+    Slow,
+    /// Some or all of them are errors.
+    Failing,
+    /// None of them load.
+    Stalled,
+}
+
+/// The store at one time.
+pub(super) struct State<'a> {
+    pub snapshot: Snapshot<'a>,
+    /// Web, product, and delivery.
+    pub services: [Service; 3],
+    /// The recent requests for pages.
+    pub requests: Stats,
+    /// The pages that are waiting for a worker.
+    pub queued: u64,
+    /// When delivery recovered from the scheduled fault, if it has.
+    pub recovery: Option<Micros>,
+}
+
+impl<'a> State<'a> {
+    /// Reads `store`, which must be the world at `at`.
+    pub fn read(store: &'a Store, at: Micros) -> Self {
+        let recording = store.recording();
+        Self {
+            snapshot: Snapshot::new(recording, at, Micros::ZERO),
+            services: TIERS.map(|tier| Service::read(store, tier, at)),
+            requests: recent(recording, Scope::Overall, at),
+            queued: world::queued(store),
+            recovery: store.params.recovery().filter(|&recovery| recovery <= at),
+        }
+    }
+
+    pub fn pages(&self) -> Pages {
+        let [_, product, _] = &self.services;
+        let has_hung_calls = product.stuck > 0 && product.attempts.succeeded == 0;
+        if self.requests.failed() > 0 {
+            Pages::Failing
+        } else if self.queued > 0 {
+            if self.requests.succeeded == 0 { Pages::Stalled } else { Pages::Slow }
+        } else if self.requests.count(Counter::Degraded) > 0 {
+            Pages::NoDate
+        } else if has_hung_calls {
+            Pages::DateHangs
+        } else if self.requests.succeeded > 0 {
+            Pages::Complete
+        } else {
+            Pages::Pending
+        }
+    }
+
+    /// Returns the end of each interval so far, with how many of product's workers were blocked.
+    pub fn blocked_history(&self) -> Vec<(Micros, u64)> {
+        let Snapshot { recording, at, .. } = self.snapshot;
+        let Some(call) = PRODUCT.outgoing(recording) else { return Vec::new() };
+        let intervals = recording.report.intervals.iter().zip(recording.report.series(call));
+        let past = intervals.take(recording.completed(at));
+        past.map(|(interval, stats)| (interval.end, stats.in_flight.last)).collect()
+    }
+
+    /// Returns the start and end of each period so far in which `caller`'s breaker was open.
+    pub fn open_periods(&self, caller: Tier) -> Vec<[Micros; 2]> {
+        let Snapshot { recording, at, .. } = self.snapshot;
+        let call = caller.outgoing(recording);
+
+        let mut periods = Vec::new();
+        let mut opened = None;
+        for event in recording.report.events.iter().take_while(|event| event.at <= at) {
+            if let Change::Breaker(edge, state) = event.change
+                && call == Some(Scope::Edge(edge))
+            {
+                periods.extend(opened.map(|start| [start, event.at]));
+                opened = (state == BreakerState::Open).then_some(event.at);
+            }
+        }
+        periods.extend(opened.map(|start| [start, at]));
+        periods
+    }
+}

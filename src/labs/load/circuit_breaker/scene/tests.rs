@@ -1,0 +1,48 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::assert_scene_fits_at_samples;
+
+use super::*;
+use crate::circuit_breaker::LAB;
+
+hb_test_support::lab_helpers!(Store);
+
+/// Draws the end of a short run.
+fn last_scene(link: &str) -> Scene {
+    draw(&simulate(&format!("{link};length=3s")), Micros::END, Canvas::Wide)
+}
+
+#[test]
+fn every_scenario_fits() {
+    for scenario in LAB.scenarios {
+        let link = format!("scenario={};length=6s", scenario.id);
+        assert_scene_fits_at_samples(&parse_run(&link), draw);
+    }
+}
+
+#[test]
+fn extreme_settings_fit() {
+    for link in [
+        "timeout=100ms;bulkhead=99;breaker=on;open-for=500ms;outage=1s",
+        "timeout=5s;bulkhead=1;breaker=on;fault=slow;slow=2s;do=2s:slow:n2,2500ms:crash:n1",
+    ] {
+        let everywhere = "timeout-on=both;bulkhead-on=both;breaker-on=both;length=3s";
+        assert_scene_fits_at_samples(&parse_run(&format!("{everywhere};{link}")), draw);
+    }
+}
+
+#[test]
+fn a_breaker_without_a_timeout_stays_closed_while_the_store_stalls() {
+    let scene = last_scene("breaker=on");
+    assert_eq!(scene.text_of("product/call/breaker").unwrap(), "Breaker closed");
+    assert_eq!(scene.text_of("product/workers/caption/0").unwrap(), "Workers: all blocked");
+    assert_eq!(scene.text_of("page").unwrap(), "✗ No page loads");
+}
+
+#[test]
+fn an_open_breaker_gives_up_the_date_to_save_the_page() {
+    let scene = last_scene("breaker=on;timeout=500ms");
+    assert_eq!(scene.text_of("product/call/breaker").unwrap(), "Breaker open");
+    assert_eq!(scene.text_of("page").unwrap(), "✓ Page loads");
+    assert_eq!(scene.text_of("page/date").unwrap(), "No delivery date");
+}
