@@ -5,6 +5,7 @@ mod declaration;
 mod drills;
 mod loads;
 mod params;
+mod scene;
 mod setup;
 mod tasks;
 #[cfg(test)]

@@ -18,7 +18,7 @@ use super::params::{Pattern, Strategy};
 use hb_service_views::Setup;
 
 const USERS: &str = "users";
-const CACHE: &str = "cache";
+pub(super) const CACHE: &str = "cache";
 pub(super) const SHARD: &str = "shard";
 
 const DURATION: Micros = Micros::from_millis(500);

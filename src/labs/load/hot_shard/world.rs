@@ -34,6 +34,11 @@ impl HotShard {
         }
     }
 
+    /// Returns whether one key is much more popular than the rest.
+    pub(super) fn has_hot_key(&self) -> bool {
+        self.hot_percent > 0 || self.pattern == Pattern::Zipf
+    }
+
     /// Returns how many shards can hold the newest keys, before any are split or moved.
     pub(super) fn scanned(&self, strategy: Strategy) -> usize {
         match (strategy, self.pattern) {

@@ -1,0 +1,76 @@
+//! The picture of several strategies: for each one, the users above a line of all the shards.
+
+use hb_diagram::scene::{Actor, Align, Canvas, Icon, Label, Mark, Pill, Rect, Route, Scene, Tone};
+
+use super::state::State;
+use super::{OTHER, database, target, wording};
+
+/// Adds each strategy in a band of its own.
+pub(super) fn draw(scene: &mut Scene, states: &[State<'_>], canvas: Canvas) {
+    let area = canvas.bounds().expanded(-canvas.pick(2.0, 8.0));
+    for (index, state) in states.iter().enumerate() {
+        let band = area.row(index, states.len());
+        let size = canvas.pick(26.0, 38.0);
+        let users = Rect::around(band.top_center().offset(0.0, size / 2.0 + 2.0), size, size);
+        let top = users.bottom + canvas.pick(20.0, 30.0);
+        let line = Rect::new(band.left, top, band.width(), canvas.pick(24.0, 36.0));
+
+        heading(scene, state, users);
+        shards(scene, state, users, line);
+        scan(scene, state, line);
+    }
+}
+
+/// Adds the users, between the strategy's name and its result.
+fn heading(scene: &mut Scene, state: &State<'_>, users: Rect) {
+    let key = state.strategy.id();
+    let name = Label::new(format!("By {key}"), users.left_center().offset(-10.0, 0.0), Tone::Ink);
+    scene.add(format!("{key}/users"), Actor::new(Icon::Person, users, OTHER));
+    scene.add(format!("{key}/name"), name.size(15.0).align(Align::End));
+
+    let Some(shard) = state.busiest() else { return };
+    let (mark, tone) =
+        if shard.is_overloaded() { ('✗', Tone::Red) } else { ('✓', Tone::Green) };
+    let text = format!("{mark} Busiest at {}", wording::percent(shard.load));
+    let pill = Pill::new(text, users.right_center().offset(8.0, -3.0), tone);
+    scene.add(format!("{key}/result"), pill.filled().align(Align::Start));
+}
+
+/// Adds the shards, and a wire to each one that gets requests, which is thick if it gets too many.
+fn shards(scene: &mut Scene, state: &State<'_>, users: Rect, line: Rect) {
+    let key = state.strategy.id();
+    let mut light_wires = String::new();
+    for (index, shard) in state.shards.iter().enumerate() {
+        let slot = line.column(index, state.shards.len());
+        let bounds =
+            Rect::around(slot.center(), (0.8 * slot.width()).min(slot.height()), slot.height());
+        scene.add(format!("{key}/{index}"), database(shard, bounds));
+
+        // An action applies under every strategy, so one set of targets is enough.
+        if state.params.strategies().first() == Some(&state.strategy) {
+            scene.add(format!("{key}/{index}/target"), target(shard, slot));
+        }
+
+        let wire = Route::vertical(users.bottom_center(), bounds.top_center()).path_data();
+        if shard.is_overloaded() {
+            let width = 1.5 * shard.load.min(3.0);
+            scene.add(format!("{key}/{index}/wire"), Mark::path(wire, Tone::Red).width(width));
+        } else if shard.load > 0.0 {
+            light_wires += &wire;
+        }
+    }
+    scene.add(format!("{key}/wires"), Mark::path(light_wires, OTHER).width(0.9));
+}
+
+/// Says how many shards can hold the newest keys, which is known only until keys move.
+fn scan(scene: &mut Scene, state: &State<'_>, line: Rect) {
+    if state.is_resharded {
+        return;
+    }
+    let text = match state.params.scanned(state.strategy) {
+        1 => "A scan reads 1 shard".to_owned(),
+        count => format!("A scan reads {count} shards"),
+    };
+    let label = Label::note(text, line.below(10.0));
+    scene.add(format!("{}/scan", state.strategy.id()), label);
+}

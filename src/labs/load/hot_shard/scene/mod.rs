@@ -1,0 +1,91 @@
+//! The lab's scene: users' requests spread over the shards of a database, evenly or not.
+
+mod comparison;
+mod rows;
+mod state;
+#[cfg(test)]
+mod tests;
+mod wording;
+
+use hb_diagram::Kind;
+use hb_diagram::scene::{Actor, Canvas, Icon, Rect, Scene, Stat, Target, Tone};
+use hb_service_views::{ServiceWorld, format};
+use hb_sim::{History, Micros, cast};
+
+use self::state::{Shard, State};
+use super::HotShard;
+
+/// The color of the hottest key's requests.
+const HOT: Tone = Tone::Purple;
+/// The color of all other requests, and of a shard that keeps up.
+const OTHER: Tone = Tone::Blue;
+
+/// Draws the load on the shards at `at`.
+pub fn draw(history: &History<ServiceWorld<HotShard>>, at: Micros, canvas: Canvas) -> Scene {
+    let states: Vec<State<'_>> = states(history, at).collect();
+    let sentences: Vec<String> = states.iter().map(wording::description).collect();
+    let mut scene = Scene::new(canvas, sentences.join(" "));
+
+    match &states[..] {
+        [state] => rows::draw(&mut scene, state, canvas),
+        states => comparison::draw(&mut scene, states, canvas),
+    }
+    scene
+}
+
+/// Returns the highest and the mean load and the share of requests that fail, or in a comparison,
+/// that share under each strategy.
+pub fn stats(history: &History<ServiceWorld<HotShard>>, at: Micros) -> Vec<Stat> {
+    let states: Vec<State<'_>> = states(history, at).collect();
+    let [state] = &states[..] else {
+        let failures =
+            |state: &State<'_>| failures(format!("Failing by {}", state.strategy.id()), state);
+        return states.iter().map(failures).collect();
+    };
+
+    let busiest = state.busiest();
+    let tone = if busiest.is_some_and(Shard::is_overloaded) { Tone::Red } else { Tone::Ink };
+    let load = |load: Option<f64>| load.map_or("–".to_owned(), wording::percent);
+    vec![
+        Stat::new("Busiest shard", load(busiest.map(|shard| shard.load)), tone),
+        Stat::new("Mean load", load(busiest.and(Some(state.mean))), Tone::Ink),
+        failures("Requests failing".to_owned(), state),
+    ]
+}
+
+fn failures(label: String, state: &State<'_>) -> Stat {
+    let share = state.requests.error_rate().map_or("–".to_owned(), format::percent);
+    Stat::new(label, share, if state.requests.failed() > 0 { Tone::Red } else { Tone::Ink })
+}
+
+/// Reads the run at `at` under each of its strategies.
+fn states(
+    history: &History<ServiceWorld<HotShard>>,
+    at: Micros,
+) -> impl Iterator<Item = State<'_>> {
+    let world = history.last();
+    let at = at.min(history.end());
+    let runs = world.params.strategies().into_iter().zip(world.recordings().iter());
+    runs.map(move |(strategy, recording)| State::read(&world.params, strategy, recording, at))
+}
+
+/// Returns a shard's color: gray while it's idle, and red while it's in trouble.
+fn shard_tone(shard: &Shard) -> Tone {
+    if shard.is_overloaded() || shard.instance.condition().is_some() {
+        Tone::Red
+    } else if shard.load > 0.0 {
+        OTHER
+    } else {
+        Tone::Gray
+    }
+}
+
+fn database(shard: &Shard, bounds: Rect) -> Actor {
+    let icon = Icon::Component(Kind::Database);
+    Actor::new(icon, bounds, shard_tone(shard)).fault(shard.instance.fault())
+}
+
+fn target(shard: &Shard, bounds: Rect) -> Target {
+    let action = format!("Select Shard {}", shard.number());
+    Target { node: cast(shard.number()), action, bounds }
+}

@@ -1,0 +1,238 @@
+//! The picture of one strategy: users on the left, and a row for each shard with a bar of its load.
+
+use hb_diagram::Kind;
+use hb_diagram::scene::{
+    Actor, Align, Callout, Canvas, Cell, Icon, Label, Link, Mark, Point, Rect, Route, Scene, Tone,
+};
+use hb_service_views::format;
+use hb_service_views::scene::Stream;
+
+use super::state::{Shard, State, busiest};
+use super::{HOT, OTHER, database, shard_tone, target, wording};
+
+/// A bar ends at this multiple of the capacity, however high the load is.
+const MAX_LOAD: f64 = 1.5;
+
+/// Adds the users, the cache if there is one, and the shards.
+pub(super) fn draw(scene: &mut Scene, state: &State<'_>, canvas: Canvas) {
+    let [shown, rest] = state.partition(canvas.pick(5, 6));
+    let layout = Layout::new(canvas, shown.len() + usize::from(!rest.is_empty()));
+    let mut painter = Painter { scene, state, layout };
+
+    painter.users();
+    painter.cache();
+    painter.capacity();
+    for (row, shard) in shown.iter().enumerate() {
+        painter.shard(row, shard);
+    }
+    painter.rest(shown.len(), &rest);
+
+    if let Some(text) = wording::explanation(state) {
+        let center = Point::new(canvas.bounds().center().x, canvas.pick(272.0, 396.0));
+        painter.scene.add("callout", Callout::new(text, center, canvas.bounds().width()));
+    }
+}
+
+/// The places of the parts.
+struct Layout {
+    canvas: Canvas,
+    users: Rect,
+    /// The area of the rows, from the start of their bars to the capacity.
+    bars: Rect,
+    rows: usize,
+}
+
+impl Layout {
+    fn new(canvas: Canvas, rows: usize) -> Self {
+        let bars =
+            canvas.pick(Rect::new(176.0, 26.0, 100.0, 224.0), Rect::new(340.0, 36.0, 200.0, 330.0));
+        let size = canvas.pick(42.0, 68.0);
+        let center = Point::new(canvas.pick(50.0, 84.0), bars.center().y);
+        Self { canvas, users: Rect::around(center, size, size), bars, rows }
+    }
+
+    fn icon(&self, row: usize) -> Rect {
+        let size = self.canvas.pick(31.0, 42.0);
+        let center = self.bars.row(row, self.rows).left_center().offset(-0.8 * size, 0.0);
+        Rect::around(center, size, 1.08 * size)
+    }
+
+    /// Returns the part of a row's bar between two loads.
+    fn bar(&self, row: usize, from: f64, to: f64) -> Rect {
+        let x = |load: f64| self.bars.left + self.bars.width() * load.min(MAX_LOAD);
+        let bottom = self.icon(row).bottom;
+        Rect { left: x(from), top: bottom - self.canvas.pick(17.0, 24.0), right: x(to), bottom }
+    }
+
+    /// Returns where the wires part, which is far enough out to clear the users' labels.
+    fn fork(&self) -> Point {
+        self.users.right_center().offset(22.0, 0.0)
+    }
+
+    fn stem(&self) -> Route {
+        Route::straight(self.users.right_center(), self.fork())
+    }
+
+    fn wire(&self, row: usize) -> Route {
+        Route::horizontal(self.fork(), self.icon(row).left_center())
+    }
+}
+
+/// Adds the parts of one moment to a scene.
+struct Painter<'a> {
+    scene: &'a mut Scene,
+    state: &'a State<'a>,
+    layout: Layout,
+}
+
+impl Painter<'_> {
+    fn users(&mut self) {
+        let params = self.state.params;
+        let bounds = self.layout.users;
+        self.scene.add("users", Actor::new(Icon::Person, bounds, OTHER));
+        self.scene.add("users/name", Label::name("Users", bounds));
+        self.scene.add("users/rate", Label::note(wording::traffic(params), bounds.below(27.0)));
+        self.scene.add("users/wire", Link::wire(self.layout.stem()));
+
+        if params.hot_percent > 0 {
+            let text = format!("{}% to one key", params.hot_percent);
+            self.scene.add("users/hot", Label::new(text, bounds.below(43.0), HOT));
+        }
+    }
+
+    /// Adds the cache above the users, with the reads that it answers.
+    fn cache(&mut self) {
+        let Self { scene, state, layout } = self;
+        if state.params.cached == 0 {
+            return;
+        }
+        let size = layout.canvas.pick(36.0, 54.0);
+        let bounds = Rect::around(layout.users.above(layout.canvas.pick(58.0, 88.0)), size, size);
+        let route = Route::between(layout.users, bounds);
+        let is_used = state.cached_rate > 0.0;
+
+        let tone = if is_used { Tone::Green } else { Tone::Gray };
+        scene.add("cache", Actor::new(Icon::Component(Kind::Cache), bounds, tone));
+        scene.add("cache/name", Label::new("Cache", bounds.above(28.0), Tone::Ink));
+        let text = format!("{} reads/s", format::number(state.cached_rate));
+        scene.add("cache/rate", Label::new(text, bounds.above(12.0), tone));
+
+        scene.add("cache/wire", if is_used { Link::arrow(route, HOT) } else { Link::idle(route) });
+        let density = 0.3 * (state.cached_rate / f64::from(state.params.capacity)).min(1.0);
+        let radius = layout.canvas.pick(4.0, 6.0);
+        let stream = Stream { route: route.until(0.8), density, radius, tone: HOT };
+        stream.draw(scene, "cache/reads", &state.snapshot);
+    }
+
+    /// Adds the line that a bar crosses when its shard is overloaded.
+    fn capacity(&mut self) {
+        let Rect { right, top, bottom, .. } = self.layout.bars;
+        let ends = [Point::new(right, top), Point::new(right, bottom)];
+        let text = format!("capacity: {}/s", format::number(self.state.params.capacity.into()));
+        self.scene.add("capacity", Mark::lines([ends], Tone::Ink).dashed());
+        self.scene.add("capacity/name", Label::note(text, ends[0].offset(0.0, -11.0)));
+    }
+
+    fn shard(&mut self, row: usize, shard: &Shard) {
+        let key = format!("shard/{}", shard.number());
+        let bounds = self.layout.icon(row);
+        self.scene.add(&key, database(shard, bounds));
+        self.scene.add(format!("{key}/target"), target(shard, bounds.expanded(4.0)));
+
+        let name = match shard.instance.condition() {
+            Some(condition) => format!("{}: {condition}", shard.number()),
+            None => format!("Shard {}", shard.number()),
+        };
+        self.load(&key, row, shard, name, false);
+    }
+
+    /// Adds one row for all the shards that don't have their own, with the busiest one's load.
+    fn rest(&mut self, row: usize, shards: &[&Shard]) {
+        let Some(shard) = busiest(shards.iter().copied()) else { return };
+
+        // Smaller cylinders side by side stand for any number of them.
+        let area = self.layout.icon(row).expanded(1.0);
+        for index in 0..4 {
+            let bounds = area.row(index / 2, 2).column(index % 2, 2).expanded(-1.0);
+            let icon = Actor::new(Icon::Component(Kind::Database), bounds, shard_tone(shard));
+            self.scene.add(format!("rest/{index}"), icon);
+        }
+        self.load("rest", row, shard, format!("{} more shards", shards.len()), true);
+    }
+
+    /// Adds a row's name, its requests, and its bar. A group shows its busiest `shard`.
+    fn load(&mut self, key: &str, row: usize, shard: &Shard, name: String, is_group: bool) {
+        let track = self.layout.bar(row, 0.0, 1.0);
+        let heading = Point::new(track.left, track.top - 9.0);
+        let name = Label::new(name, heading, Tone::Ink).align(Align::Start);
+        self.scene.add(format!("{key}/name"), name);
+        self.scene.add(format!("{key}/track"), Mark::area(track, 4.0, Tone::Gray));
+
+        self.requests(key, row, shard);
+        if self.state.requests.started == 0 {
+            return;
+        }
+        self.bar(key, row, shard);
+
+        let percent = wording::percent(shard.load);
+        let is_all_well = !self.state.shards.iter().any(Shard::is_overloaded);
+        let anchor = track.right_center().offset(6.0, 0.0);
+        let label = if shard.is_overloaded() {
+            let mark = if is_group { "≤" } else { "✗" };
+            Label::new(format!("{mark} {percent}"), Point::new(anchor.x, heading.y), Tone::Red)
+        } else if is_group {
+            Label::note(format!("≤ {percent}"), anchor)
+        } else if is_all_well && shard.instance.condition().is_none() {
+            Label::new(format!("✓ {percent}"), anchor, Tone::Green)
+        } else {
+            Label::note(percent, anchor)
+        };
+
+        // A load of four digits leaves no room for its mark.
+        let bare =
+            Label::new(wording::percent(shard.load), Point::new(anchor.x, heading.y), Tone::Red);
+        let labels = [label, bare].map(|label| label.align(Align::Start));
+        self.scene.add_first_that_fits(format!("{key}/load"), labels);
+    }
+
+    /// Adds a row's wire, which gets wider and busier with its load.
+    fn requests(&mut self, key: &str, row: usize, shard: &Shard) {
+        let Self { scene, state, layout } = self;
+        let route = layout.wire(row);
+        let tone = if shard.hot_load > shard.load / 4.0 { HOT } else { OTHER };
+        let load = shard.load.min(MAX_LOAD);
+
+        let path = layout.stem().path_data() + &route.path_data();
+        let band = Mark::path(path, tone).width(layout.canvas.pick(8.0, 16.0) * load);
+        scene.add(format!("{key}/wire"), Link::wire(route));
+        scene.add(format!("{key}/band"), band.faint());
+
+        // The dots skip the fork, where they would pile up, and a light load still gets one.
+        let route = route.reversed().until(0.7).reversed();
+        let density = 0.5 * load.sqrt();
+        let stream = Stream { route, density, radius: layout.canvas.pick(3.5, 5.5), tone };
+        stream.draw(scene, &format!("{key}/requests"), &state.snapshot);
+    }
+
+    /// Adds a row's bar: the hottest key's load, the other keys' load, and the excess.
+    fn bar(&mut self, key: &str, row: usize, shard: &Shard) {
+        let hot = shard.hot_load.min(1.0);
+        let served = if shard.is_overloaded() { 1.0 } else { shard.load };
+        let hot_name = if self.state.params.salt > 1 { "subkey" } else { "hot key" };
+
+        for (part, name, [from, to], tone) in [
+            ("hot", hot_name, [0.0, hot], HOT),
+            ("other", self.layout.canvas.pick("", "many keys"), [hot, served], OTHER),
+            ("excess", "throttled", [served, shard.load], Tone::Red),
+        ] {
+            let bounds = self.layout.bar(row, from, to);
+            if bounds.width() < 1.0 {
+                continue;
+            }
+            let has_room =
+                Label::new(name, bounds.center(), tone).bounds().width() + 2.0 <= bounds.width();
+            let cell = Cell::new(if has_room { name } else { "" }, bounds.expanded(-0.4), tone);
+            self.scene.add(format!("{key}/{part}"), cell.filled());
+        }
+    }
+}

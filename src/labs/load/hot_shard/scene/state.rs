@@ -1,0 +1,106 @@
+//! What is true of the shards at one time.
+
+use hb_service_sim::{Node, Scope, Stats};
+use hb_service_views::Recording;
+use hb_service_views::scene::{Instance, Snapshot};
+use hb_sim::Micros;
+
+use crate::hot_shard::params::Strategy;
+use crate::hot_shard::setup::{CACHE, SHARD};
+use crate::hot_shard::{HotShard, Loads};
+
+/// One shard. Its loads are shares of its capacity.
+pub(super) struct Shard {
+    pub instance: Instance,
+    pub load: f64,
+    /// The part of its load that is for the hottest key.
+    pub hot_load: f64,
+}
+
+impl Shard {
+    /// Returns its number, counting from 1.
+    pub fn number(&self) -> usize {
+        self.instance.node.instance + 1
+    }
+
+    /// Returns whether its load is over 100% once rounded, as it's shown.
+    pub fn is_overloaded(&self) -> bool {
+        self.load >= 1.005
+    }
+}
+
+/// The database under one sharding strategy. Everything is measured since keys last moved.
+pub(super) struct State<'a> {
+    pub params: &'a HotShard,
+    pub strategy: Strategy,
+    pub snapshot: Snapshot<'a>,
+    pub shards: Vec<Shard>,
+    /// The mean load of a shard.
+    pub mean: f64,
+    /// The users' requests.
+    pub requests: Stats,
+    /// The reads per second that the cache answers.
+    pub cached_rate: f64,
+    /// Whether a shard has been split or moved.
+    pub is_resharded: bool,
+}
+
+impl<'a> State<'a> {
+    pub fn read(
+        params: &'a HotShard,
+        strategy: Strategy,
+        recording: &'a Recording,
+        at: Micros,
+    ) -> Self {
+        let snapshot = Snapshot::new(recording, at, Micros::ZERO);
+        let loads = Loads::new(recording, at);
+        let capacity = f64::from(params.capacity);
+        let measure = |scope| recording.report.summary(scope, loads.window.clone());
+
+        let component = recording.report.topology.component(SHARD);
+        let shards = loads.shards.iter().enumerate().filter_map(|(instance, load)| {
+            Some(Shard {
+                instance: snapshot.instance(Node { component: component?, instance }),
+                load: load.total / capacity,
+                hot_load: load.hot / capacity,
+            })
+        });
+        Self {
+            params,
+            strategy,
+            shards: shards.collect(),
+            mean: loads.mean() / capacity,
+            requests: measure(Scope::Overall),
+            cached_rate: recording.component(CACHE).map_or(0.0, |cache| measure(cache).offered()),
+            is_resharded: loads.window.start > Micros::ZERO,
+            snapshot,
+        }
+    }
+
+    /// Returns the busiest shard, once any has had a request.
+    pub fn busiest(&self) -> Option<&Shard> {
+        busiest(&self.shards).filter(|shard| shard.load > 0.0)
+    }
+
+    /// Splits the shards into those to draw in at most `rows`, and those that share the last row.
+    pub fn partition(&self, rows: usize) -> [Vec<&Shard>; 2] {
+        let mut shown: Vec<&Shard> = self.shards.iter().collect();
+        if shown.len() <= rows {
+            return [shown, Vec::new()];
+        }
+
+        // Ranking by the exact load would reshuffle the rows whenever the loads are about even.
+        let is_hot = |shard: &Shard| shard.load > 0.5_f64.max(1.5 * self.mean);
+        shown.sort_by_key(|shard| {
+            (!shard.is_overloaded(), shard.instance.faults.is_empty(), !is_hot(shard))
+        });
+        let rest = shown.split_off(rows.saturating_sub(1));
+        shown.sort_by_key(|shard| shard.number());
+        [shown, rest]
+    }
+}
+
+/// Returns the first of the shards with the highest load.
+pub(super) fn busiest<'a>(shards: impl IntoIterator<Item = &'a Shard>) -> Option<&'a Shard> {
+    shards.into_iter().reduce(|best, shard| if shard.load > best.load { shard } else { best })
+}

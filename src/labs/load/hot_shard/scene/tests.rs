@@ -1,0 +1,64 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::assert_scene_fits_at_samples;
+
+use super::*;
+use crate::hot_shard::LAB;
+
+hb_test_support::lab_helpers!(ServiceWorld<HotShard>);
+
+fn last_scene(link: &str) -> Scene {
+    draw(&simulate(link), Micros::END, Canvas::Wide)
+}
+
+#[test]
+fn every_scenario_fits() {
+    for scenario in LAB.scenarios {
+        assert_scene_fits_at_samples(&parse_run(&format!("scenario={}", scenario.id)), draw);
+    }
+}
+
+#[test]
+fn extreme_settings_fit() {
+    for link in [
+        "shards=2;hot=100%;rate=20000;capacity=1000;writes=50%;cache=100",
+        "shards=40;rate=1000;salt=20;do=100ms:crash:n40,100ms:slow:n2",
+        "shards=20;rate=1000;strategy=all",
+        "shards=2;rate=3000;capacity=1000;strategy=all;do=200ms:split:n1",
+    ] {
+        assert_scene_fits_at_samples(&parse_run(link), draw);
+    }
+}
+
+#[test]
+fn the_hot_key_overloads_one_shard_until_it_is_cached() {
+    let scene = last_scene("scenario=viral");
+    assert_eq!(scene.text_of("shard/1/hot").unwrap(), "hot key");
+    assert_eq!(scene.text_of("shard/1/load").unwrap(), "✗ 134%");
+    assert_eq!(scene.text_of("rest/name").unwrap(), "15 more shards");
+
+    let scene = last_scene("scenario=viral;cache=1");
+    assert_eq!(scene.text_of("shard/1/hot"), None);
+    assert_eq!(scene.text_of("cache/rate").unwrap(), "3,600 reads/s");
+}
+
+#[test]
+fn an_overloaded_shard_gets_its_own_row() {
+    let scene = last_scene("scenario=timestamps;strategy=range");
+    assert_eq!(scene.text_of("shard/10/load").unwrap(), "✗ 400%");
+}
+
+#[test]
+fn hashing_sequential_keys_evens_the_load_and_widens_scans() {
+    let scene = last_scene("scenario=timestamps");
+    assert_eq!(scene.text_of("range/result").unwrap(), "✗ Busiest at 400%");
+    assert!(scene.text_of("hash/result").unwrap().starts_with('✓'));
+    assert_eq!(scene.text_of("hash/scan").unwrap(), "A scan reads 10 shards");
+}
+
+#[test]
+fn splitting_a_hot_range_brings_every_shard_within_capacity() {
+    let callout = |link| last_scene(link).text_of("callout").unwrap();
+    assert!(callout("scenario=tenant").ends_with("overload one shard."));
+    assert_eq!(callout("scenario=tenant;do=250ms:split:n1"), "Every shard is within its capacity.");
+}
