@@ -8,17 +8,18 @@ use hb_service_views as service;
 
 /// The lab.
 pub static LAB: Lab = Lab {
-    question: "The limit is 20 requests per second. How did 40 get through?",
+    question: "The limit is 5 requests per second. How did 10 get through?",
     parameters: params::PARAMETERS,
     slowdown: 2,
     key_parameters: &[
+        params::ALGORITHM.id(),
         params::START.id(),
         params::BUCKET.id(),
-        params::GATEWAYS.id(),
         params::COUNTING.id(),
     ],
     actions: &[],
     scenarios: SCENARIOS,
+    initial_scenario: Some("small-burst"),
     symptoms: SYMPTOMS,
     challenges: CHALLENGES,
     predictions: PREDICTIONS,
@@ -35,19 +36,22 @@ pub static LAB: Lab = Lab {
 
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("boundary", "Burst at a window boundary")
-        .prompt("The fixed window resets in the middle of a burst and allows all 40 requests. Move the traffic start and see which algorithms depend on timing."),
+        .prompt("The fixed window resets in the middle of a burst and allows all 40 requests. Move the traffic start, then see whether the other algorithms depend on timing."),
     Scenario::new("sustained", "Sustained overload")
-        .run("traffic=steady;rate=60;start=0ms")
-        .prompt("The client sends three times its limit. Compare the shapes: which algorithms pass on a new burst every second?"),
+        .run("algorithm=token-bucket;traffic=steady;rate=60;start=0ms")
+        .prompt("The client sends three times its limit. Try each algorithm: which ones pass on a new burst every second?"),
     Scenario::new("under-limit", "Random traffic under the limit")
-        .run("traffic=random;rate=16;start=0ms;bucket=1;seed=3")
+        .run("algorithm=token-bucket;traffic=random;rate=16;start=0ms;bucket=1;seed=3")
         .prompt("The client averages less than its limit, but a bucket of 1 rejects requests that arrive close together. Grow the bucket until the rejections stop."),
     Scenario::new("gateways", "Four gateways")
-        .run("traffic=steady;start=0ms;gateways=4")
+        .run("algorithm=sliding-log;traffic=steady;start=0ms;gateways=4")
         .prompt("Each gateway allows the full limit, so the client gets it four times over. Change the counters to bring it back to 20."),
     Scenario::new("split-limit", "Split limit, one connection")
-        .run("traffic=steady;rate=20;start=0ms;gateways=4;counters=split;sticky=on")
-        .prompt("The client stays within its limit, but all its requests reach one gateway, which allows only a quarter. See what adding a gateway does."),
+        .run("algorithm=sliding-log;traffic=steady;rate=20;start=0ms;gateways=4;counters=split;sticky=on")
+        .prompt("The client stays within its limit, but all its requests reach one gateway, which allows only a quarter. Add a gateway in the settings, and see what that does."),
+    Scenario::new("small-burst", "Ten requests, one by one")
+        .run("limit=5;bucket=5;rate=24;at=1200ms")
+        .prompt("The limit is 5 per second, and the client sends 10 requests. Follow them through each algorithm."),
 ];
 
 const SYMPTOMS: &[Symptom] = &[
@@ -81,6 +85,10 @@ choices! {
         TokenBucketAllowed = ("token-bucket-allowed", "Requests allowed by the token bucket"),
         /// The longest that a request waited in the leaky bucket.
         LeakyBucketDelay = ("leaky-bucket-delay", "Leaky bucket max delay (ms)"),
+        /// The most requests that the selected algorithm let through in any one second.
+        Peak = ("peak", "Selected algorithm’s peak"),
+        /// The total over the whole run.
+        Rejected = ("rejected", "Requests rejected by the selected algorithm"),
     }
 }
 

@@ -1,6 +1,35 @@
 //! The lab's parameters.
 
+use hb_service_sim::LimiterAlgorithm;
 use hb_sim::{Micros, Parameter, Unit, choices, parameters};
+
+choices! {
+    /// How a limiter counts requests.
+    pub enum Algorithm {
+        /// One count, which resets at every whole second.
+        FixedWindow = ("fixed-window", "Fixed window"),
+        /// The time of each request that was allowed in the last second.
+        SlidingLog = ("sliding-log", "Sliding log"),
+        /// This window’s count, plus part of the previous window’s.
+        SlidingCounter = ("sliding-counter", "Sliding counter"),
+        /// Each request spends a token, and tokens refill at a steady rate.
+        TokenBucket = ("token-bucket", "Token bucket"),
+        /// Requests wait in a queue, and leave it at a steady rate.
+        LeakyBucket = ("leaky-bucket", "Leaky bucket"),
+    }
+}
+
+impl From<Algorithm> for LimiterAlgorithm {
+    fn from(algorithm: Algorithm) -> Self {
+        match algorithm {
+            Algorithm::FixedWindow => Self::FixedWindow,
+            Algorithm::SlidingLog => Self::SlidingLog,
+            Algorithm::SlidingCounter => Self::SlidingCounter,
+            Algorithm::TokenBucket => Self::TokenBucket,
+            Algorithm::LeakyBucket => Self::LeakyBucket,
+        }
+    }
+}
 
 choices! {
     /// When the client sends its requests.
@@ -27,8 +56,10 @@ choices! {
 }
 
 parameters! {
-    LIMIT: u32 = Parameter::number("limit", "Limit per second", Unit::Count, (10, 50), 20, 5)
+    ALGORITHM: Algorithm = Parameter::choice("algorithm", "Algorithm", Algorithm::FixedWindow.as_default())
         .group("Rate limit")
+        .help("The algorithm to look inside. The “All algorithms” view compares all five.");
+    LIMIT: u32 = Parameter::number("limit", "Limit per second", Unit::Count, (5, 50), 20, 5)
         .help("The requests allowed per one-second window, and the rate at which the buckets refill or drain.");
     BUCKET: u32 = Parameter::count("bucket", "Bucket size", (1, 50), 20)
         .capped_by(LIMIT)

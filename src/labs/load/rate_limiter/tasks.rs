@@ -37,7 +37,7 @@ pub(super) const PREDICTIONS: &[Prediction] = &[
 ];
 
 fn size_the_bucket(outcome: &Outcome<'_>) -> Result<(), String> {
-    changes_only(outcome, "scenario=sustained", &[params::BUCKET.id])?;
+    changes_only(outcome, "scenario=sustained", &[params::BUCKET.id, params::ALGORITHM.id])?;
     match outcome.metric(Metric::TokenBucketPeak)? {
         peak @ 26.. => Err(format!("The token bucket lets {peak} requests through in one second.")),
         _ if outcome.value(params::BUCKET) < 5 => {
@@ -48,7 +48,7 @@ fn size_the_bucket(outcome: &Outcome<'_>) -> Result<(), String> {
 }
 
 fn one_limit(outcome: &Outcome<'_>) -> Result<(), String> {
-    changes_only(outcome, "scenario=split-limit", &[params::COUNTING.id])?;
+    changes_only(outcome, "scenario=split-limit", &[params::COUNTING.id, params::ALGORITHM.id])?;
     let greedy = outcome.run.with_effective(&params::STICKY, 0).with_effective(&params::RATE, 100);
     let peak = Metric::SlidingLogPeak;
     match (outcome.metric(peak)?, greedy.lab.engine.metric(&greedy, peak.id())) {

@@ -53,7 +53,13 @@ fn shared_counters_behave_like_one_gateway() {
 
 #[test]
 fn full_local_limits_do_not_solve_the_gateway_challenge() {
-    let run = parse_run("scenario=split-limit;counters=local");
-    let result = (run.lab.engine.check_challenge)(&run, &run.lab.challenges[1]);
-    assert!(result.unwrap_err().contains("80 requests"));
+    let tasks =
+        hb_test_support::parse_tasks(include_str!("../../../../content/tasks/rate-limiter.toml"));
+    let challenge = tasks.challenges.iter().find(|challenge| challenge.id == "one-limit").unwrap();
+    let verdict = challenge.judge(&parse_run("scenario=split-limit;counters=local"));
+
+    // The verdict quotes a run that the challenge doesn't simulate.
+    let greedy = "scenario=split-limit;counters=local;sticky=off;rate=100";
+    let peak = metric(greedy, Metric::SlidingLogPeak);
+    assert!(verdict.unwrap_err().contains(&format!("gets {peak} requests")));
 }

@@ -2,11 +2,11 @@
 
 use hb_service_sim::{
     Arrivals, BalancerConfig, BalancerPolicy, Call, Client, Design, Keys, LimitScope,
-    LimiterAlgorithm, LimiterConfig, Sampling, Scope, Service, Step, Traffic, Workload,
+    LimiterConfig, Sampling, Scope, Service, Step, Traffic, Workload,
 };
 use hb_sim::{Config, Lab, Micros, Property, violated};
 
-use super::params::{self, Counting, Pattern};
+use super::params::{self, Algorithm, Counting, Pattern};
 use super::{LAB, Metric};
 use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup};
 
@@ -14,17 +14,9 @@ const CLIENT: &str = "client";
 const GATEWAY: &str = "gateway";
 pub(super) const WINDOW: Micros = Micros::from_secs(1);
 
-const ALGORITHMS: [(LimiterAlgorithm, &str); 5] = [
-    (LimiterAlgorithm::FixedWindow, "Fixed window"),
-    (LimiterAlgorithm::SlidingLog, "Sliding log"),
-    (LimiterAlgorithm::SlidingCounter, "Sliding counter"),
-    (LimiterAlgorithm::TokenBucket, "Token bucket"),
-    (LimiterAlgorithm::LeakyBucket, "Leaky bucket"),
-];
-
 /// The lab's settings.
 #[derive(Clone, Debug)]
-pub struct RateLimiter(Config);
+pub struct RateLimiter(pub(super) Config);
 
 impl RateLimiter {
     /// Returns the intended limit, in requests per second.
@@ -32,7 +24,7 @@ impl RateLimiter {
         self.0.get(params::LIMIT) as usize
     }
 
-    fn gateway(&self, algorithm: LimiterAlgorithm) -> Service {
+    fn gateway(&self, algorithm: Algorithm) -> Service {
         let (gateways, limit) = (self.0.get(params::GATEWAYS), self.0.get(params::LIMIT));
         let (rate_limit_scope, shares) = match self.0.get(params::COUNTING) {
             Counting::Local => (LimitScope::Instance, 1),
@@ -48,7 +40,7 @@ impl RateLimiter {
         Service {
             balancer: BalancerConfig { policy, ..BalancerConfig::default() },
             rate_limit: Some(LimiterConfig {
-                algorithm,
+                algorithm: algorithm.into(),
                 limit: limit / shares,
                 window: WINDOW,
                 burst: Some(burst),
@@ -102,8 +94,14 @@ impl Peak {
     }
 }
 
+/// Returns the recording of the algorithm that the reader has selected.
+pub(super) fn selected(world: &ServiceWorld<RateLimiter>) -> &Recording {
+    let algorithm = world.params.0.get(params::ALGORITHM);
+    world.recordings().get(algorithm as usize).unwrap_or(world.recording())
+}
+
 /// Returns each algorithm's peak and name, from the highest peak to the lowest.
-fn ranking(world: &ServiceWorld<RateLimiter>) -> [(usize, String); ALGORITHMS.len()] {
+fn ranking(world: &ServiceWorld<RateLimiter>) -> [(usize, String); Algorithm::ALL.len()] {
     let mut peaks = std::array::from_fn(|index| {
         let recording = &world.recordings()[index];
         (Peak::of(recording, world.now()).requests, recording.setup.label.to_lowercase())
@@ -134,8 +132,8 @@ impl ServiceLab for RateLimiter {
     }
 
     fn setups(&self) -> Vec<Setup> {
-        let setup = |(algorithm, label): (_, &str)| Setup {
-            label: label.to_owned(),
+        let setup = |algorithm: Algorithm| Setup {
+            label: algorithm.label().to_owned(),
             design: Design {
                 clients: vec![Client::new(CLIENT, vec![Step::Call(Call::to(GATEWAY))])],
                 services: vec![self.gateway(algorithm)],
@@ -145,7 +143,7 @@ impl ServiceLab for RateLimiter {
             sampling: Sampling::OneIn(1),
             ..Setup::default()
         };
-        ALGORITHMS.map(setup).into()
+        Algorithm::ALL.map(setup).into()
     }
 
     fn targets(&self) -> Vec<(&'static str, usize)> {
@@ -180,7 +178,15 @@ impl ServiceLab for RateLimiter {
         } else {
             "and no algorithm has exceeded it".to_owned()
         };
-        format!("The limit is {limit} per second, {result}.")
+        let comparison = format!("The limit is {limit} per second, {result}.");
+
+        // The comparison is about the worst case, which may not be the algorithm on screen.
+        let recording = selected(world);
+        let peak = Peak::of(recording, world.now()).requests;
+        if peak == highest {
+            return comparison;
+        }
+        format!("{comparison} The {} peaks at {peak}.", recording.setup.label.to_lowercase())
     }
 
     fn metric(world: &ServiceWorld<Self>, metric: Metric) -> Option<f64> {
@@ -197,6 +203,8 @@ impl ServiceLab for RateLimiter {
             Metric::LeakyBucketPeak => peak(leaky),
             Metric::TokenBucketAllowed => total(token).succeeded as f64,
             Metric::LeakyBucketDelay => total(leaky).latency.max()?.0 as f64 / 1e3,
+            Metric::Peak => peak(selected(world)),
+            Metric::Rejected => total(selected(world)).failed() as f64,
         })
     }
 }

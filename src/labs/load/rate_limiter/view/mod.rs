@@ -1,6 +1,7 @@
-//! The `rate-limiter` lab's view: a lane per algorithm, with allowed requests above its baseline
-//! and rejected ones below.
+//! The `rate-limiter` lab's views: its scene, and a chart with a lane per algorithm, which has allowed
+//! requests above its baseline and rejected ones below.
 
+use hb_components::diagrams;
 use hb_components::diagrams::svg_figure::SvgFigure;
 use hb_components::draw::axis::{Axis, format_time};
 use hb_components::draw::chart::Chart;
@@ -15,8 +16,8 @@ use hb_service_sim::Scope;
 use hb_sim::Micros;
 use leptos::prelude::*;
 
-use super::RateLimiter;
 use super::world::{Peak, WINDOW};
+use super::{RateLimiter, scene};
 use hb_service_views::view::lanes::{bars, legend};
 use hb_service_views::view::offer_sandbox;
 use hb_service_views::{Recording, ServiceWorld};
@@ -28,8 +29,11 @@ type World = ServiceWorld<RateLimiter>;
 pub fn view(run: &str, caption: AnyView) -> AnyView {
     let player = Player::<World>::open(run);
     offer_sandbox(player);
-    let visualizations =
-        vec![Visualization::new("algorithms", "Algorithms", move || algorithms(player))];
+    let visualizations = vec![
+        diagrams::scene::visualization(player, "Limiter", scene::draw, scene::stats),
+        Visualization::new("algorithms", "All algorithms", move || algorithms(player))
+            .unmount_when_hidden(),
+    ];
     view! { <Shell playback=player.playback caption visualizations /> }.into_any()
 }
 

@@ -1,0 +1,178 @@
+//! What is true of the selected algorithm's limiters and requests at one time.
+
+use hb_service_sim::LimiterConfig;
+use hb_service_sim::policy::limiter::Limiter;
+use hb_service_views::scene::Snapshot;
+use hb_service_views::{Recording, ServiceWorld};
+use hb_sim::{Micros, cast};
+
+use crate::rate_limiter::RateLimiter;
+use crate::rate_limiter::params::{self, Algorithm, Counting};
+use crate::rate_limiter::world::{Peak, WINDOW, selected};
+
+/// How long a request takes to cross a wire, so that the eye can follow it.
+pub(super) const TRIP: Micros = Micros::from_millis(200);
+
+/// A request that has reached a gateway.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Request {
+    pub gateway: usize,
+    pub arrived: Micros,
+    /// When it's passed on or rejected. Only a leaky bucket makes that later than its arrival.
+    pub left: Micros,
+    pub is_allowed: bool,
+}
+
+/// One count that limits the client.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Allowance {
+    /// The most requests that it can allow at once.
+    pub size: usize,
+    /// How many it would allow right now.
+    pub left: usize,
+    /// When it allowed each request so far.
+    pub allowed_at: Vec<Micros>,
+}
+
+impl Allowance {
+    /// Replays a limiter's requests, and then probes it, which works for every algorithm.
+    fn replay(config: LimiterConfig, arrivals: impl Iterator<Item = Micros>, at: Micros) -> Self {
+        let mut limiter = Limiter::new(config);
+        let allowed_at = arrivals.filter(|&time| limiter.admit(time).is_some()).collect();
+
+        let probe = |mut limiter: Limiter| std::iter::from_fn(|| limiter.admit(at)).count();
+        Self { size: probe(Limiter::new(config)), left: probe(limiter), allowed_at }
+    }
+
+    pub fn used(&self) -> usize {
+        self.size.saturating_sub(self.left)
+    }
+
+    /// Returns the times of the requests that a sliding log still counts.
+    pub fn latest(&self) -> &[Micros] {
+        let expired = self.allowed_at.len().saturating_sub(self.used());
+        self.allowed_at.get(expired..).unwrap_or_default()
+    }
+
+    /// Returns how much of a sliding counter's count is its estimate for the previous window.
+    pub fn carried_over(&self, at: Micros) -> usize {
+        let current = self.allowed_at.iter().filter(|&&time| time >= window_start(at));
+        self.used().saturating_sub(current.count())
+    }
+}
+
+/// How the busiest second compares with the limit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Verdict {
+    WithinLimit,
+    /// Above it, as a token bucket intends, because its limit is an average.
+    Burst,
+    OverLimit,
+}
+
+/// The system at one time.
+pub(super) struct State<'a> {
+    pub snapshot: Snapshot<'a>,
+    pub algorithm: Algorithm,
+    pub counting: Counting,
+    pub is_sticky: bool,
+    /// The client's requests per second.
+    pub rate: u32,
+    /// The intended limit, in requests per second.
+    pub limit: usize,
+    /// The requests per second that each allowance grants.
+    pub share: usize,
+    /// The requests that have arrived, oldest first.
+    pub requests: Vec<Request>,
+    /// What each gateway consults. With a shared count, they are all the same.
+    pub allowances: Vec<Allowance>,
+    pub peak: Peak,
+}
+
+impl<'a> State<'a> {
+    /// Reads the run at `at`.
+    pub fn read(world: &'a ServiceWorld<RateLimiter>, at: Micros) -> Self {
+        let config = &world.params.0;
+        let recording = selected(world);
+        let gateway = recording.setup.design.services.first();
+        let limiter = gateway.and_then(|gateway| gateway.rate_limit).unwrap_or_default();
+        let counting = config.get(params::COUNTING);
+
+        let requests: Vec<Request> =
+            requests(recording).take_while(|request| request.arrived <= at).collect();
+        let allowance = |gateway| {
+            let is_counted =
+                |request: &&Request| counting == Counting::Shared || request.gateway == gateway;
+            let arrivals = requests.iter().filter(is_counted).map(|request| request.arrived);
+            Allowance::replay(limiter, arrivals, at)
+        };
+
+        Self {
+            snapshot: Snapshot::new(recording, at, TRIP),
+            algorithm: config.get(params::ALGORITHM),
+            counting,
+            is_sticky: config.get(params::STICKY),
+            rate: config.get(params::RATE),
+            limit: world.params.limit(),
+            share: cast(limiter.limit),
+            allowances: (0..config.get(params::GATEWAYS).into()).map(allowance).collect(),
+            requests,
+            peak: Peak::of(recording, at.next()),
+        }
+    }
+
+    pub fn has_one_gateway(&self) -> bool {
+        self.allowances.len() == 1
+    }
+
+    /// Returns when each request that has got through did so.
+    pub fn departures(&self) -> impl Iterator<Item = Micros> {
+        let allowed = self.requests.iter().filter(|request| request.is_allowed);
+        allowed.map(|request| request.left).filter(|&time| time <= self.snapshot.at)
+    }
+
+    pub fn rejected(&self) -> usize {
+        self.requests.iter().filter(|request| !request.is_allowed).count()
+    }
+
+    /// Returns how many requests are waiting in leaky buckets.
+    pub fn waiting(&self) -> usize {
+        self.requests.iter().filter(|request| request.left > self.snapshot.at).count()
+    }
+
+    /// Returns when the requests of the busiest second so far got through.
+    pub fn peak_departures(&self) -> impl Iterator<Item = Micros> {
+        let second = self.peak.start..self.peak.start.plus(WINDOW);
+        self.departures().filter(move |time| second.contains(time))
+    }
+
+    pub fn verdict(&self) -> Verdict {
+        let multiplies_limit =
+            !self.has_one_gateway() && self.counting == Counting::Local && !self.is_sticky;
+        if self.peak.requests <= self.limit {
+            Verdict::WithinLimit
+        } else if self.algorithm == Algorithm::TokenBucket && !multiplies_limit {
+            Verdict::Burst
+        } else {
+            Verdict::OverLimit
+        }
+    }
+}
+
+/// Returns the start of the fixed window that contains `time`.
+pub(super) fn window_start(time: Micros) -> Micros {
+    Micros(time.0 - time.0 % WINDOW.0)
+}
+
+/// Returns all the requests of a run, oldest first.
+pub(super) fn requests(recording: &Recording) -> impl Iterator<Item = Request> {
+    recording.traces.iter().filter_map(|trace| {
+        let call = trace.spans.get(1)?;
+        Some(Request {
+            gateway: call.node?.instance,
+            arrived: call.arrived?,
+            left: call.end?,
+            is_allowed: call.failure.is_none(),
+        })
+    })
+}

@@ -1,0 +1,68 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::assert_scene_fits_at_samples;
+
+use super::*;
+use crate::rate_limiter::LAB;
+
+hb_test_support::lab_helpers!(ServiceWorld<RateLimiter>);
+
+/// Draws the small scenario with these changes, just after its last request.
+fn after_burst(changes: &str) -> Scene {
+    let history = simulate(&format!("scenario=small-burst;{changes}"));
+    draw(&history, Micros::from_millis(1_180), Canvas::Wide)
+}
+
+#[test]
+fn every_scenario_fits() {
+    for scenario in LAB.scenarios {
+        assert_scene_fits_at_samples(&parse_run(&format!("scenario={}", scenario.id)), draw);
+    }
+}
+
+#[test]
+fn every_algorithm_fits_at_extreme_settings() {
+    for algorithm in Algorithm::ALL {
+        for changes in [
+            "limit=50;bucket=50;rate=200;start=1s",
+            "limit=5;bucket=1;rate=10;start=0ms",
+            "limit=10;rate=200;gateways=5",
+            "limit=50;bucket=50;rate=200;gateways=2;counters=shared",
+        ] {
+            let link = format!("algorithm={};{changes}", algorithm.id());
+            assert_scene_fits_at_samples(&parse_run(&link), draw);
+        }
+    }
+}
+
+#[test]
+fn a_fixed_window_allows_twice_the_limit_around_a_reset() {
+    let scene = after_burst("algorithm=fixed-window");
+    assert_eq!(scene.text_of("timeline/peak").unwrap(), "✗ 10 allowed in 0.4 s");
+    assert_eq!(scene.text_of("callout").unwrap(), "The count reset at 1 s, so 5 more got through.");
+}
+
+#[test]
+fn each_algorithm_shows_its_own_state() {
+    for (algorithm, count, detail) in [
+        ("sliding-log", "5 of 5 used", "frees one in 0.7 s"),
+        ("sliding-counter", "5 of 5 used", "4 carried over"),
+        ("token-bucket", "0 of 5 tokens", "refills 5/s"),
+        ("leaky-bucket", "4 waiting", "releases 5/s"),
+    ] {
+        let scene = after_burst(&format!("algorithm={algorithm}"));
+        assert_eq!(scene.text_of("limiter/count").unwrap(), count);
+        assert_eq!(scene.text_of("limiter/detail").unwrap(), detail);
+    }
+}
+
+#[test]
+fn gateways_count_separately_unless_they_share_a_store() {
+    let local = after_burst("algorithm=sliding-log;gateways=2");
+    assert_eq!(local.text_of("gateway/1/count").unwrap(), "5 of 5 used");
+    assert_eq!(local.text_of("rejected"), None);
+
+    let shared = after_burst("algorithm=sliding-log;gateways=2;counters=shared");
+    assert_eq!(shared.text_of("store/count").unwrap(), "Shared: 5 of 5 used");
+    assert_eq!(shared.text_of("rejected").unwrap(), "5 rejected");
+}
