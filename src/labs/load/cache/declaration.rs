@@ -18,6 +18,7 @@ pub static LAB: Lab = Lab {
     ],
     actions: &[FLUSH, actions::CRASH, actions::RESTART, actions::SLOW, actions::RESTORE],
     scenarios: SCENARIOS,
+    initial_scenario: Some("small-stampede"),
     symptoms: SYMPTOMS,
     challenges: CHALLENGES,
     predictions: PREDICTIONS,
@@ -70,6 +71,9 @@ const SCENARIOS: &[Scenario] = &[
         .run("pattern=zipf;rate=300;ttl=0;query-time=10ms")
         .visualization("policies")
         .prompt("Eight policies replay the same 100,000 requests. Change the cache size, or open a trace file from your own system."),
+    Scenario::new("small-stampede", "Stampede, query by query")
+        .run("rate=10;ttl=5s;connections=5;length=12s;at=6900ms")
+        .prompt("The entry expired at 5 s, and each of the 10 reads per second has sent its own 2 s query. Choose a stampede protection."),
 ];
 
 const SYMPTOMS: &[Symptom] = &[

@@ -4,6 +4,7 @@ mod declaration;
 #[cfg(not(target_arch = "wasm32"))]
 mod drills;
 mod params;
+mod scene;
 mod sequence;
 mod setup;
 mod tasks;

@@ -16,6 +16,9 @@ parameters! {
         .help("Requests are evenly spaced, and time out after 3 s.");
     WRITES: u32 = Parameter::number("writes", "Writes", Unit::Percent, (0, 50), 0, 5)
         .help("Share of requests that update their key. A write takes the database 10 ms.");
+    LENGTH: Micros = Parameter::stops("length", "Run length", Unit::Time, 80_000_000)
+        .with_stops(&millis([12_000, 80_000]))
+        .help("A short run is easier to follow, but needs a short TTL for anything to expire.");
     SKEW: u32 = Parameter::number("skew", "Popularity skew", Unit::Percent, (0, 150), 100, 10)
         .only_with(PATTERN, &["zipf"])
         .help("The Zipf exponent, where 100% is 1. At 0%, all keys are equally popular.");
@@ -40,7 +43,7 @@ parameters! {
         .only_with(PATTERN, SEQUENCES)
         .help("How many keys each cache holds.");
     BASELINE: Baseline = Parameter::choice("baseline", "Baseline policy", Baseline::Lfu.as_default())
-        .help("The policy of the cache on the right, which replays the same requests.");
+        .help("The policy of the second cache, which replays the same requests.");
     QUERY_TIME: Micros = Parameter::stops("query-time", "Query time", Unit::Time, 2_000_000)
         .with_stops(&millis([10, 50, 100, 200, 500, 1_000, 2_000]))
         .group("Database")

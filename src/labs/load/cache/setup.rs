@@ -14,7 +14,7 @@ const USERS: &str = "users";
 pub(super) const CACHE: &str = "cache";
 pub(super) const DATABASE: &str = "database";
 
-/// Eighty seconds of traffic to a warm cache.
+/// Steady traffic to a warm cache.
 pub(super) fn continuous(config: &Config) -> Setup {
     let (keys, capacity) = match config.get(params::PATTERN) {
         Pattern::Zipf => (
@@ -51,7 +51,7 @@ pub(super) fn continuous(config: &Config) -> Setup {
             databases: vec![database],
             ..Design::default()
         },
-        workload: Workload::new(Micros::from_secs(80), vec![traffic]),
+        workload: Workload::new(config.get(params::LENGTH), vec![traffic]),
         ..Setup::default()
     }
 }

@@ -9,13 +9,15 @@ use super::sequence::{self, Replay, sent_at};
 use super::{params, setup};
 use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, format};
 
-pub(super) const CACHE: Scope = Scope::Component(ComponentId(1));
-pub(super) const DATABASE: Scope = Scope::Component(ComponentId(2));
+pub(super) const CACHE_ID: ComponentId = ComponentId(1);
+pub(super) const DATABASE_ID: ComponentId = ComponentId(2);
+pub(super) const CACHE: Scope = Scope::Component(CACHE_ID);
+pub(super) const DATABASE: Scope = Scope::Component(DATABASE_ID);
 
 /// The lab's settings.
 #[derive(Clone, Debug)]
 pub struct Caching {
-    config: Config,
+    pub(super) config: Config,
     /// The requests, if the access pattern is a short sequence.
     pub sequence: Option<Vec<u64>>,
 }
@@ -47,7 +49,7 @@ impl Caching {
 }
 
 /// Returns the number of reads that waited for the database.
-fn waited(cache: &Stats) -> u64 {
+pub(super) fn waited(cache: &Stats) -> u64 {
     cache.count(Counter::Misses) + cache.count(Counter::EarlyRefreshes)
 }
 
@@ -86,7 +88,7 @@ fn miss_cause(world: &ServiceWorld<Caching>, cache: &Stats) -> Option<String> {
     }
 }
 
-fn count(number: u64, singular: &str, plural: &str) -> String {
+pub(super) fn count(number: u64, singular: &str, plural: &str) -> String {
     format!("{} {}", format_thousands(number), if number == 1 { singular } else { plural })
 }
 

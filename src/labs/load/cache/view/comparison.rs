@@ -15,7 +15,6 @@ use hb_sim::prose::format_thousands;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
-use super::slots::bar;
 use crate::cache::params::{Baseline, Policy};
 
 const MAX_FILE_MB: f64 = 32.0;
@@ -190,6 +189,11 @@ fn row(policy: Baseline, result: Option<&(u64, f64)>) -> AnyView {
         None => ("–".to_owned(), "–".to_owned(), 0.0),
     };
     view! { <tr data-policy=policy.id()><th scope="row">{policy.label()}</th><td>{bar(ratio)}</td><td>{percent}</td><td>{misses}</td></tr> }.into_any()
+}
+
+/// Draws a hit ratio from 0 to 1.
+fn bar(ratio: f64) -> AnyView {
+    view! { <div class="cache-bar" style=format!("--ratio:{ratio:.3}")></div> }.into_any()
 }
 
 async fn read(file: &web_sys::File) -> Result<Arc<str>, String> {

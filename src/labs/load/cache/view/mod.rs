@@ -1,17 +1,17 @@
-//! The `cache` lab's views: the shared service views, cache slots, and a policy comparison.
+//! The `cache` lab's views: its scene, the shared service views, and a policy comparison.
 
 mod comparison;
-mod slots;
 
+use hb_components::diagrams;
 use hb_components::layout::shell::Shell;
 use hb_components::player::playback::Player;
 use hb_components::widgets::visualizations::Visualization;
 use leptos::prelude::*;
 
 use super::world::{CACHE, DATABASE, hit_ratio};
-use super::{Caching, LAB};
+use super::{Caching, LAB, scene};
 use hb_service_views::ServiceWorld;
-use hb_service_views::view::{ChartSpec, Series, ServiceViews, Tone, Unit, architecture, chart};
+use hb_service_views::view::{ChartSpec, Series, ServiceViews, Tone, Unit, chart};
 
 const QUERIES: ChartSpec = ChartSpec::new(
     "Database load",
@@ -44,17 +44,11 @@ const CHARTS: &[ChartSpec] = &[QUERIES, REQUESTS, chart::LATENCY];
 pub fn view(run: &str, caption: AnyView) -> AnyView {
     let player = Player::<ServiceWorld<Caching>>::open(run);
     let (playback, views) = (player.playback, ServiceViews::new(player));
-    let is_sequence = Memo::new(move |_| player.history.get().last().params.sequence.is_some());
-    let overview = move || {
-        if is_sequence.get() { slots::diagram(player) } else { views.system(CHARTS).draw() }
-    };
     let comparison = comparison::Comparison::new();
     let visualizations = vec![
-        Visualization::new("system", "System", move || overview.into_any())
-            .with_nodes()
-            .with_hint("Flush at any point in the run.")
-            .with_legend(|| vec![architecture::legend(), slots::legend()].into_any())
-            .unmount_when_hidden(),
+        diagrams::scene::visualization(player, "Cache", scene::draw, scene::stats)
+            .with_hint("Flush at any point in the run."),
+        views.system(CHARTS),
         views.charts("load", "Database load", CHARTS),
         views.trace(),
         Visualization::new("policies", "Policy comparison", move || comparison.view())

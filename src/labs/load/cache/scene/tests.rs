@@ -1,0 +1,64 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::assert_scene_fits_at_samples;
+
+use super::*;
+use crate::cache::LAB;
+use crate::cache::params;
+
+hb_test_support::lab_helpers!(ServiceWorld<Caching>);
+
+/// Draws the small stampede with these changes, just before the first query returns.
+fn during_query(changes: &str) -> Scene {
+    let history = simulate(&format!("scenario=small-stampede;{changes}"));
+    draw(&history, Micros::from_millis(6_900), Canvas::Wide)
+}
+
+#[test]
+fn every_scenario_fits() {
+    for scenario in LAB.scenarios {
+        // Eighty seconds of heavy traffic are slow to simulate.
+        let run = parse_run(&format!("scenario={}", scenario.id));
+        let is_heavy = run.config.get(params::RATE) > 100;
+        let run = if is_heavy { run.with_effective(&params::RATE, 20) } else { run };
+        assert_scene_fits_at_samples(&run, draw);
+    }
+}
+
+#[test]
+fn extreme_settings_fit() {
+    for link in [
+        "length=12s;rate=300;pattern=zipf;skew=0%;capacity=10000;connections=200;do=1s:flush",
+        "length=12s;rate=300;ttl=1s;protection=coalescing;do=6s:crash:n2,9s:crash:n1",
+        "pattern=store;slots=20;policy=tiny-lfu",
+        "pattern=skewed;slots=20;policy=sieve",
+        "pattern=shift;slots=1",
+    ] {
+        assert_scene_fits_at_samples(&parse_run(link), draw);
+    }
+}
+
+#[test]
+fn every_miss_sends_its_own_query() {
+    let scene = during_query("protection=none");
+    assert_eq!(scene.text_of("entry/age").unwrap(), "✗ Expired");
+    assert_eq!(scene.text_of("connections").unwrap(), "5 of 5 busy");
+    assert_eq!(scene.text_of("database/queued").unwrap(), "14 queued");
+}
+
+#[test]
+fn coalescing_spares_the_database_and_a_stale_copy_spares_the_users_too() {
+    for (protection, waits) in [("coalescing", "19 waiting"), ("revalidate", "✓ No waiting")] {
+        let scene = during_query(&format!("protection={protection}"));
+        assert_eq!(scene.text_of("queries/count").unwrap(), "1 query sent");
+        assert_eq!(scene.text_of("waits").unwrap(), waits);
+    }
+}
+
+#[test]
+fn a_sequence_shows_each_caches_hits_and_victim() {
+    let scene = draw(&simulate("scenario=shop"), Micros::END, Canvas::Narrow);
+    assert_eq!(scene.text_of("cache/0/hits").unwrap(), "10 of 19 hit");
+    assert_eq!(scene.text_of("cache/0/victim").unwrap(), "Next to evict: desk");
+    assert_eq!(scene.text_of("cache/1/hits").unwrap(), "8 of 19 hit");
+}

@@ -1,0 +1,129 @@
+//! What is true of the users, the cache, and the database, as of the latest reporting interval.
+
+use hb_service_sim::{AnomalyKind, Counter, Node, Scope, Stats};
+use hb_service_views::ServiceWorld;
+use hb_service_views::scene::{Instance, Snapshot};
+use hb_sim::{Config, Micros};
+
+use crate::cache::Caching;
+use crate::cache::params::{self, Pattern, Protection};
+use crate::cache::world::{self, hit_ratio};
+
+/// What most reads find in the cache.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Contents {
+    /// The one hot entry, with the time until it expires, if that is known.
+    Fresh(Option<Micros>),
+    /// The hot entry is past its TTL, but is served during a refresh.
+    Stale,
+    Expired,
+    /// The hot entry was deleted or flushed, or the cache is down.
+    Empty,
+    /// Many entries, which this share of the reads hit.
+    Many(f64),
+}
+
+/// The system at one time.
+pub(super) struct State<'a> {
+    pub config: &'a Config,
+    pub snapshot: Snapshot<'a>,
+    pub contents: Contents,
+    pub cache: Instance,
+    pub database: Instance,
+    /// The requests that have no response yet.
+    pub waiting: u64,
+    /// Everything that the users have seen so far.
+    pub user_totals: Stats,
+    /// Everything that the cache has counted so far.
+    pub cache_totals: Stats,
+    /// The queries sent so far.
+    pub queries: u64,
+}
+
+impl<'a> State<'a> {
+    /// Reads the run at `at`.
+    pub fn read(world: &'a ServiceWorld<Caching>, at: Micros) -> Self {
+        let config = &world.params.config;
+        let recording = world.recording();
+        let snapshot = Snapshot::new(recording, at, Micros::ZERO);
+        let instance = |component| snapshot.instance(Node { component, instance: 0 });
+        let cache = instance(world::CACHE_ID);
+        let database = instance(world::DATABASE_ID);
+
+        Self {
+            config,
+            contents: if cache.fault().is_some() {
+                Contents::Empty
+            } else {
+                contents(config, &snapshot)
+            },
+            cache,
+            database,
+            waiting: snapshot.latest(Scope::Overall).map_or(0, |stats| stats.in_flight.last),
+            user_totals: recording.until(Scope::Overall, at),
+            cache_totals: recording.until(world::CACHE, at),
+            queries: recording.until(world::DATABASE, at).started,
+            snapshot,
+        }
+    }
+
+    pub fn protection(&self) -> Protection {
+        self.config.get(params::PROTECTION)
+    }
+
+    pub fn has_one_key(&self) -> bool {
+        self.config.get(params::PATTERN) == Pattern::HotKey
+    }
+
+    pub fn connections(&self) -> u64 {
+        self.config.get(params::CONNECTIONS).into()
+    }
+
+    /// Returns whether an anomaly of this kind has happened yet.
+    pub fn has_seen(&self, kind: AnomalyKind) -> bool {
+        let mut examples = self.snapshot.recording.report.anomalies.examples(kind);
+        examples.any(|anomaly| anomaly.at <= self.snapshot.at)
+    }
+
+    /// Returns the most queries running or queued in each interval of the whole run.
+    pub fn database_load(&self) -> impl Iterator<Item = (Micros, u64)> {
+        let report = &self.snapshot.recording.report;
+        let intervals = report.intervals.iter().zip(report.series(world::DATABASE));
+        intervals.map(|(interval, stats)| (interval.end, stats.in_flight.peak))
+    }
+}
+
+fn contents(config: &Config, snapshot: &Snapshot<'_>) -> Contents {
+    if config.get(params::PATTERN) != Pattern::HotKey {
+        // One short interval has too few reads for a steady ratio.
+        let recent = snapshot.recording.recent(world::CACHE, snapshot.at, Micros::from_secs(1));
+        return Contents::Many(hit_ratio(&recent).unwrap_or(1.0));
+    }
+
+    let count = |counter| snapshot.latest(world::CACHE).map_or(0, |stats| stats.count(counter));
+    let hits = count(Counter::Hits);
+    if count(Counter::ExpiredMisses) > hits {
+        Contents::Expired
+    } else if count(Counter::Misses) > hits {
+        Contents::Empty
+    } else if 2 * count(Counter::ExpiredHits) > hits {
+        Contents::Stale
+    } else {
+        Contents::Fresh(time_to_live(config, snapshot))
+    }
+}
+
+/// Returns how long the hot entry has left, unless it has no TTL, or jitter or writes obscure it.
+fn time_to_live(config: &Config, snapshot: &Snapshot<'_>) -> Option<Micros> {
+    let ttl = config.get(params::TTL);
+    let is_known = ttl > Micros::ZERO
+        && config.get(params::WRITES) == 0
+        && config.get(params::PROTECTION) != Protection::Jitter;
+
+    // Every query that returns stores its result, which starts the TTL again.
+    let Snapshot { recording, at, .. } = *snapshot;
+    let intervals = recording.report.intervals.iter().zip(recording.report.series(world::DATABASE));
+    let fills = intervals.take(recording.completed(at)).filter(|(_, stats)| stats.succeeded > 0);
+    let filled_at = fills.last().map_or(Micros::ZERO, |(interval, _)| interval.start);
+    is_known.then(|| filled_at.plus(ttl).minus(at))
+}
