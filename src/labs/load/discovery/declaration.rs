@@ -30,13 +30,13 @@ pub static LAB: Lab = Lab {
 
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("no-drain", "Shutdown without draining")
-        .prompt("Each cross is a request lost because s3 has stopped. Drag its stop time to the right until no crosses are left."),
+        .prompt("s3 has stopped, but clients keep calling it until they refresh their lists. Raise the shutdown delay until no requests are lost."),
     Scenario::new("drained", "Graceful shutdown")
         .run("delay=11s")
         .prompt("s3 keeps serving until every client has refreshed its list, so no requests are lost. Find the shortest shutdown delay that works."),
     Scenario::new("late-deregistration", "Late deregistration")
         .run("delay=11s;mode=last")
-        .prompt("The shutdown delay is the same, but s3 deregisters after it. Drag the stop time and watch what moves with it."),
+        .prompt("The shutdown delay is the same, but s3 deregisters after it. Change the delay, and see whether it saves any requests."),
     Scenario::new("deploy", "Rolling deploy")
         .run("replace=10")
         .prompt("All ten instances are replaced in turn, and each causes a spike in “Errors over time.” Add a shutdown delay until the spikes are gone."),
@@ -72,6 +72,8 @@ choices! {
         Aborted = ("aborted", "Aborted requests"),
         /// Time from the start of the shutdown until the registry removes s3.
         Detection = ("detection", "Time to deregister (ms)"),
+        /// How often the clients, taken together, refresh their lists.
+        Lookups = ("lookups", "Registry lookups per second"),
     }
 }
 

@@ -5,6 +5,7 @@ mod declaration;
 #[cfg(not(target_arch = "wasm32"))]
 mod drills;
 mod params;
+mod scene;
 mod tasks;
 #[cfg(test)]
 mod tests;

@@ -15,13 +15,13 @@ use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup};
 pub type Discovery = ServiceWorld<Params>;
 
 const SHOP: &str = "shop";
-const STOCK: &str = "stock";
+pub(super) const STOCK: &str = "stock";
 /// The only call in the design.
-const ATTEMPTS: Scope = Scope::Edge(EdgeId(0));
+pub(super) const ATTEMPTS: Scope = Scope::Edge(EdgeId(0));
 pub(super) const CLIENTS: usize = 50;
 /// Requests per second, from all clients together.
 const RATE: u32 = 500;
-const TIMEOUT: Micros = Micros::from_secs(2);
+pub(super) const TIMEOUT: Micros = Micros::from_secs(2);
 /// The index of the first instance to go down.
 pub(super) const S3: usize = 2;
 /// When its shutdown begins. No request takes longer than this, so the load is steady by then.
@@ -42,6 +42,11 @@ impl Params {
     /// Returns how long it takes until an instance has stopped and no client lists it.
     pub(super) fn shutdown_time(&self) -> Micros {
         self.delay.max(self.detection.plus(self.refresh))
+    }
+
+    /// Returns how many lists the registry sends out per second.
+    pub(super) fn lookup_rate(&self) -> f64 {
+        CLIENTS as f64 * 1e6 / self.refresh.0 as f64
     }
 
     /// A deploy needs one spare address. Each replacement then takes over the address that the
@@ -224,6 +229,7 @@ impl ServiceLab for Params {
     fn metric(world: &Discovery, metric: Metric) -> Option<f64> {
         let attempts = world.recording().report.total(ATTEMPTS);
         Some(match metric {
+            Metric::Lookups => return Some(world.params.lookup_rate()),
             Metric::Lost => lost(world),
             Metric::Failed => attempts.failed(),
             Metric::Refused => attempts.failed_with(Failure::Unavailable),

@@ -2,12 +2,13 @@
 
 mod requests;
 
+use hb_components::diagrams;
 use hb_components::layout::shell::Shell;
 use hb_components::player::playback::Player;
 use hb_components::widgets::visualizations::Visualization;
 use leptos::prelude::*;
 
-use super::Discovery;
+use super::{Discovery, scene};
 use hb_service_views::view::{ChartSpec, ServiceViews, Unit, chart};
 
 const LOST: ChartSpec = ChartSpec::new("Lost requests", Unit::Rate, &[chart::FAILED]);
@@ -19,6 +20,7 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
     let playback = player.playback;
     let views = ServiceViews::new(player);
     let visualizations = vec![
+        diagrams::scene::visualization(player, "Clients", scene::draw, scene::stats),
         Visualization::new("requests", "Requests to s3", move || requests::requests(player)),
         views.system(&[LOST]),
         views.charts("errors", "Errors over time", &[LOST]),

@@ -1,0 +1,181 @@
+//! What is true of the registry, the clients, and the instance that is leaving, at one time.
+//!
+//! Every shutdown of a rolling deploy repeats the first, which is the only one that is traced. So
+//! the clients are read from the same moment of the first shutdown, and the totals from the run.
+
+use hb_diagram::scene::Fault;
+use hb_service_sim::{FaultKind, Node, Scope, Span};
+use hb_service_views::Recording;
+use hb_sim::{Micros, cast};
+
+use crate::discovery::params::{Mode, Retries};
+use crate::discovery::world::{ATTEMPTS, CLIENTS, S3, START, STOCK, TIMEOUT};
+use crate::discovery::{Discovery, Params};
+
+/// The number of instances in the picture. The last is the one that leaves.
+pub(super) const SHOWN: usize = 3;
+pub(super) const LEAVING: usize = SHOWN - 1;
+
+/// One client, and when it stops calling the leaving instance.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Client {
+    pub index: usize,
+    /// Its first refresh after the registry has removed the instance.
+    pub drops_at: Micros,
+    /// When it ejects the instance, if it does.
+    pub ejects_at: Option<Micros>,
+}
+
+impl Client {
+    pub fn stops_calling_at(self) -> Micros {
+        self.ejects_at.map_or(self.drops_at, |time| time.min(self.drops_at))
+    }
+}
+
+/// The system at one time.
+pub(super) struct State<'a> {
+    pub params: &'a Params,
+    recording: &'a Recording,
+    /// The time in the run.
+    at: Micros,
+    /// The same moment of the first shutdown.
+    pub now: Micros,
+    /// The indexes of the instances in the picture.
+    pub instances: [usize; SHOWN],
+    /// All the clients, in the order in which they drop the leaving instance.
+    pub clients: Vec<Client>,
+    /// The requests that have failed for good.
+    pub lost: u64,
+    /// The attempts that failed and were retried.
+    pub retried: u64,
+}
+
+impl<'a> State<'a> {
+    /// Reads the run at `at`.
+    pub fn read(world: &'a Discovery, at: Micros) -> Self {
+        let params = &world.params;
+        let recording = world.recording();
+
+        let length = params.shutdown_time().0.max(1);
+        let last_step: u64 = cast(params.replaced.saturating_sub(1));
+        let step = (at.minus(START).0 / length).min(last_step);
+        let instance = |offset| (S3 + cast::<usize>(step) + offset) % params.instances.max(1);
+        // In a deploy, the instances before the leaving one are still coming back.
+        let others = if params.replaced > 1 { [instance(1), instance(2)] } else { [0, 1] };
+
+        let failures = |scope| {
+            let past = recording.report.series(scope).take(recording.completed(at));
+            past.map(|stats| stats.failed()).sum::<u64>()
+        };
+        let lost = failures(Scope::Overall);
+        Self {
+            params,
+            recording,
+            at,
+            now: at.minus(Micros(step * length)),
+            instances: [others[0], others[1], instance(0)],
+            clients: clients(params, recording),
+            lost,
+            retried: failures(ATTEMPTS).saturating_sub(lost),
+        }
+    }
+
+    pub fn is_registered(&self) -> bool {
+        self.now < self.params.deregistered_at()
+    }
+
+    /// Returns why the leaving instance isn't serving, if it isn't.
+    pub fn fault(&self) -> Option<Fault> {
+        let fault = if self.params.mode == Mode::Hung { Fault::Paused } else { Fault::Crashed };
+        (self.now >= self.params.stopped_at()).then_some(fault)
+    }
+
+    /// Returns whether the reader has slowed an instance down.
+    pub fn is_slow(&self, instance: usize) -> bool {
+        let component = self.recording.report.topology.component(STOCK);
+        let faults = component
+            .map(|component| self.recording.active_faults(Node { component, instance }, self.at));
+        faults.into_iter().flatten().any(|fault| matches!(fault, FaultKind::Slow(_)))
+    }
+
+    /// Returns how many clients call the leaving instance at `time`.
+    pub fn callers_at(&self, time: Micros) -> usize {
+        self.clients.iter().filter(|client| time < client.stops_calling_at()).count()
+    }
+
+    /// Returns whether a request to the instance, once it's down, is retried elsewhere.
+    pub fn retries_new_requests(&self) -> bool {
+        match self.params.retries {
+            Retries::None => false,
+            Retries::Refused => self.params.mode != Mode::Hung,
+            Retries::All => true,
+        }
+    }
+
+    /// Returns how long it is until a client's next refresh.
+    pub fn until_refresh(&self, client: Client) -> Micros {
+        next_refresh(self.params, client.index, self.now).minus(self.now)
+    }
+
+    /// Returns the calls that start within `lead` from now.
+    pub fn upcoming(&self, lead: Micros) -> impl Iterator<Item = Call> {
+        calls(self.recording, self.now, self.now.plus(lead))
+    }
+}
+
+/// The first attempt of a request.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Call {
+    pub request: u64,
+    pub client: usize,
+    pub instance: usize,
+    pub span: Span,
+}
+
+/// Returns the traced calls that start from `start` until `end`.
+fn calls(recording: &Recording, start: Micros, end: Micros) -> impl Iterator<Item = Call> {
+    let traces = &recording.traces;
+    let earlier =
+        traces.partition_point(|trace| trace.spans.first().is_some_and(|root| root.start < start));
+    let calls = traces.iter().skip(earlier).filter_map(|trace| {
+        let [root, span, ..] = trace.spans.as_slice() else { return None };
+        Some(Call {
+            request: trace.id.0,
+            client: root.node?.instance,
+            instance: span.node?.instance,
+            span: *span,
+        })
+    });
+    calls.take_while(move |call| call.span.start < end)
+}
+
+/// Returns a client's first refresh after `time`. The simulator staggers them evenly.
+fn next_refresh(params: &Params, client: usize, time: Micros) -> Micros {
+    let period = params.refresh.0.max(1);
+    let first = period * (2 * client as u64 + 1) / (2 * CLIENTS as u64);
+    Micros(first + period * time.next().0.saturating_sub(first).div_ceil(period))
+}
+
+fn clients(params: &Params, recording: &Recording) -> Vec<Client> {
+    let client = |index| Client {
+        index,
+        drops_at: next_refresh(params, index, params.deregistered_at()),
+        ejects_at: None,
+    };
+    let mut clients: Vec<Client> = (0..CLIENTS).map(client).collect();
+
+    if params.eject {
+        // Calls in flight at the stop fail too, and every client calls again within a few timeouts.
+        let start = params.stopped_at().minus(TIMEOUT);
+        let end = params.stopped_at().plus(Micros(4 * TIMEOUT.0));
+        let failed = calls(recording, start, end)
+            .filter(|call| call.instance == S3 && call.span.failure.is_some());
+        for call in failed {
+            if let Some(client) = clients.get_mut(call.client) {
+                client.ejects_at = client.ejects_at.into_iter().chain(call.span.end).min();
+            }
+        }
+    }
+    clients.sort_by_key(|client| client.drops_at);
+    clients
+}

@@ -1,0 +1,63 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::assert_scene_fits_at_samples;
+
+use super::*;
+use crate::discovery::LAB;
+use crate::discovery::world::S3;
+
+hb_test_support::lab_helpers!(Discovery);
+
+fn scene_at(link: &str, seconds: u64) -> Scene {
+    draw(&simulate(link), Micros::from_secs(seconds), Canvas::Wide)
+}
+
+#[test]
+fn every_scenario_fits() {
+    for scenario in LAB.scenarios {
+        // Short intervals keep the runs quick to simulate.
+        let link = format!("scenario={};refresh=1s;lease=3s;check=1s", scenario.id);
+        assert_scene_fits_at_samples(&parse_run(&link), draw);
+    }
+}
+
+#[test]
+fn extreme_settings_fit() {
+    for link in [
+        "refresh=15s;instances=20;retries=all;work=1s;do=1s:slow:n1",
+        "refresh=1s;instances=5;replace=10;eject=on;timing=random;delay=200ms",
+    ] {
+        assert_scene_fits_at_samples(&parse_run(link), draw);
+    }
+}
+
+#[test]
+fn stale_lists_lose_requests_unless_the_instance_drains() {
+    let stopped = scene_at("refresh=2s", 2);
+    assert_eq!(
+        stopped.text_of("callout").unwrap(),
+        "25 of 50 clients still have s3 on their lists."
+    );
+    assert!(stopped.text_of("result").unwrap().starts_with('✗'));
+
+    let draining = scene_at("refresh=2s;delay=3s", 2);
+    assert_eq!(draining.text_of("instance/2/name").unwrap(), "s3 draining");
+    assert_eq!(draining.text_of("result").unwrap(), "✓ No requests lost");
+}
+
+#[test]
+fn a_client_calls_s3_until_the_scene_says_that_it_stops() {
+    for link in ["refresh=3s", "refresh=3s;eject=on"] {
+        let history = simulate(link);
+        let state = State::read(history.last(), Micros::ZERO);
+        let calls: Vec<_> =
+            state.upcoming(history.end()).filter(|call| call.instance == S3).collect();
+
+        for client in &state.clients {
+            let last = calls.iter().rfind(|call| call.client == client.index).unwrap().span.start;
+            let stop = client.stops_calling_at();
+            // Each client calls s3 once per second.
+            assert!(last <= stop && stop <= last.plus(Micros::from_secs(1)), "{link}: {client:?}");
+        }
+    }
+}
