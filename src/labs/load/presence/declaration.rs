@@ -28,21 +28,18 @@ pub static LAB: Lab = Lab {
 /// The lab's scenarios. The first is the default.
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("reconnect-storm", "Reconnect storm")
-        .visualization("reconnects")
-        .prompt("25,000 clients try to reconnect at the same time, and after 10 seconds no more logins succeed. Drag the handle to the right until every client reconnects."),
+        .prompt("25,000 clients try to reconnect at the same time, and after 10 seconds no more logins succeed. Raise the jitter until every client reconnects."),
     Scenario::new("jitter", "Five seconds of jitter")
-        .visualization("reconnects")
         .run("jitter=5s")
         .prompt("The WebSocket spec suggests a random delay of up to 5 s. See how many more clients get through, then turn on “Session resumption” under “Reconnects.”"),
     Scenario::new("update-storm", "A million presence updates")
-        .visualization("reconnects")
         .run("jitter=50s")
         .prompt("Every client reconnects, but 20 contacts see each user go offline and come back. Under “Presence,” set the grace period to 60 s."),
     // This seed ends the run with close to the expected number of ghosts.
     Scenario::new("ghosts", "Ghost users")
         .run("crash=off;seed=3")
         .visualization("ghost-users")
-        .prompt("Nothing crashes, but about 600 users who have left still show as online. Drag the timeout to the left and watch the trade-off."),
+        .prompt("Nothing crashes, but about 600 users who have left still show as online. Shorten the timeout and watch the trade-off."),
     Scenario::new("flapping", "Flapping status")
         .run("scenario=ghosts;timeout=35s")
         .visualization("ghost-users")

@@ -11,6 +11,7 @@ mod heartbeats;
 mod narration;
 pub mod params;
 mod reconnect;
+mod scene;
 mod tasks;
 #[cfg(test)]
 mod tests;

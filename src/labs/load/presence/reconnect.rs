@@ -59,6 +59,12 @@ impl ReconnectStorm {
         stats.copied().unwrap_or_default()
     }
 
+    /// Returns the longest that the login queue has been by time `at`.
+    pub fn peak_queue(&self, at: Micros) -> u64 {
+        let past = self.snapshots.iter().take(ticks(at).saturating_add(1));
+        past.map(ReconnectStats::queued).max().unwrap_or(0)
+    }
+
     /// Returns the first time at which the counts satisfy `predicate`.
     pub fn first_time_when(&self, predicate: fn(&ReconnectStats) -> bool) -> Option<Micros> {
         let mut snapshots = (0..).zip(&self.snapshots);

@@ -104,7 +104,12 @@ impl Presence {
     /// Returns how many users were marked offline because of the crash, including those who are
     /// back online.
     pub fn marked_offline(&self) -> u64 {
-        if !self.params.crashes || self.now() < self.params.grace_period {
+        self.marked_offline_by(self.now())
+    }
+
+    /// Like [`Self::marked_offline`], at any time in the run.
+    pub fn marked_offline_by(&self, at: Micros) -> u64 {
+        if !self.params.crashes || at < self.params.grace_period {
             return 0;
         }
         CLIENTS_PER_GATEWAY - self.storm.at(self.params.grace_period).reconnected
@@ -113,8 +118,14 @@ impl Presence {
     /// Returns how many presence updates the crash caused, for users going offline and coming back
     /// online.
     pub fn presence_updates(&self) -> u64 {
-        let marked_offline = self.marked_offline();
-        CONTACTS_PER_USER * (marked_offline + marked_offline.saturating_sub(self.disconnected()))
+        self.presence_updates_by(self.now())
+    }
+
+    /// Like [`Self::presence_updates`], at any time in the run.
+    pub fn presence_updates_by(&self, at: Micros) -> u64 {
+        let marked_offline = self.marked_offline_by(at);
+        let disconnected = CLIENTS_PER_GATEWAY - self.storm.at(at).reconnected;
+        CONTACTS_PER_USER * (marked_offline + marked_offline.saturating_sub(disconnected))
     }
 
     fn report_interval(&self) -> Event {

@@ -1,0 +1,229 @@
+//! Draws two users who go silent, on a timeline that starts at their last heartbeats. Ben has left
+//! and Cem is in a tunnel, but the gateway has one timeout for both.
+
+use hb_diagram::scene::{
+    Actor, Align, Callout, Canvas, Cell, Dot, Icon, Label, Mark, Point, Rect, Scene, Stat, Tone,
+};
+use hb_sim::prose::format_thousands;
+use hb_sim::{History, Micros};
+
+use super::{CLIENT, GATEWAY, seconds};
+use crate::presence::heartbeats::PresenceStats;
+use crate::presence::params::RUN_DURATION;
+use crate::presence::{Params, Presence, narration};
+
+/// The lengths that the timeline can have, so that it holds still while a timeout changes a little.
+const SHORT_SPANS: [Micros; 2] = [Micros::from_secs(90), Micros::from_secs(150)];
+const LONGEST_SPAN: Micros = Micros::from_secs(290);
+/// How much of the timeline must follow the gateway's deadline.
+const TAIL: Micros = Micros::from_secs(15);
+/// The distance from a status bar to the middle of the text above or below it.
+const TEXT_OFFSET: f64 = 14.0;
+
+/// Draws both users. The run up to `at` decides how long Cem's tunnel is.
+pub fn draw(history: &History<Presence>, at: Micros, canvas: Canvas) -> Scene {
+    let silence = Silence::new(history.last(), at);
+    let timeline = Timeline::new(canvas, silence.params.offline_after());
+    let description = format!(
+        "A gateway marks a user offline after {} of silence. {} {}",
+        silence.params.offline_after(),
+        silence.reason(),
+        narration::ghost_outcome(silence.totals)
+    );
+
+    let mut scene = Scene::new(canvas, description);
+    draw_gateway(&mut scene, timeline, &silence.params);
+    draw_departure(&mut scene, timeline, &silence);
+    draw_signal_loss(&mut scene, timeline, &silence);
+
+    let center = canvas.bounds().below(canvas.pick(-15.0, -22.0));
+    scene.add("reason", Callout::new(silence.reason(), center, canvas.bounds().width()));
+    scene
+}
+
+/// Returns how often each kind of user has the wrong status.
+pub fn stats(history: &History<Presence>, at: Micros) -> Vec<Stat> {
+    let totals = history.last().gaps().stats_at(at.min(RUN_DURATION));
+    let flaps =
+        if totals.late > 0 { format!("{}%", totals.flap_percent()) } else { "–".to_owned() };
+    vec![
+        Stat::new("Ghosts like Ben", format_thousands(totals.ghosts), Tone::Ink),
+        Stat::new("In a tunnel, shown offline", flaps, Tone::Ink),
+    ]
+}
+
+/// What the timeout does to two typical users, and to everyone.
+struct Silence {
+    params: Params,
+    totals: PresenceStats,
+    /// The time from Ben's last heartbeat until she leaves, which is the mean.
+    departure: Micros,
+    /// The time between Cem's heartbeats, which is the upper quartile of the late ones so far.
+    gap: Micros,
+}
+
+impl Silence {
+    fn new(world: &Presence, at: Micros) -> Self {
+        let params = *world.params();
+        let at = at.min(RUN_DURATION);
+        let mut gaps: Vec<Micros> = world.gaps().late_gaps(at).collect();
+        gaps.sort_unstable();
+
+        Self {
+            params,
+            totals: world.gaps().stats_at(at),
+            departure: Micros(params.heartbeat_interval.0 / 2),
+            gap: gaps.get(gaps.len() * 3 / 4).copied().unwrap_or(params.heartbeat_interval),
+        }
+    }
+
+    fn flaps(&self) -> bool {
+        self.gap > self.params.offline_after()
+    }
+
+    fn reason(&self) -> &'static str {
+        if self.flaps() {
+            "The gateway gives up on Cem too soon."
+        } else {
+            "Waiting for Cem keeps Ben online too."
+        }
+    }
+}
+
+/// The places of the two rows, and their time scale.
+#[derive(Clone, Copy)]
+struct Timeline {
+    canvas: Canvas,
+    span: Micros,
+    offline_after: Micros,
+}
+
+impl Timeline {
+    fn new(canvas: Canvas, offline_after: Micros) -> Self {
+        let mut spans = SHORT_SPANS.into_iter();
+        let span = spans.find(|&span| offline_after.plus(TAIL) <= span).unwrap_or(LONGEST_SPAN);
+        Self { canvas, span, offline_after }
+    }
+
+    /// Returns the whole bar that shows a user's status. Ben's is row 0.
+    fn bar(self, row: u8) -> Rect {
+        let row = f64::from(row);
+        self.canvas.pick(
+            Rect::new(52.0, 86.0 + 92.0 * row, 278.0, 26.0),
+            Rect::new(104.0, 130.0 + 134.0 * row, 530.0, 42.0),
+        )
+    }
+
+    fn x(self, time: Micros) -> f64 {
+        let bar = self.bar(0);
+        bar.left + bar.width() * time.progress(Micros::ZERO, self.span)
+    }
+
+    /// Returns the place of a heartbeat, under a bar.
+    fn heartbeat(self, row: u8, time: Micros) -> Point {
+        Point::new(self.x(time), self.bar(row).bottom + TEXT_OFFSET)
+    }
+
+    /// Returns the part of a bar between two times.
+    fn segment(self, row: u8, from: Micros, to: Micros) -> Rect {
+        const GAP: f64 = 1.0;
+        let left = self.x(from) + GAP;
+        Rect { left, right: self.x(to).max(left), ..self.bar(row) }
+    }
+}
+
+/// Draws the gateway above the moment at which it gives up on a silent user.
+fn draw_gateway(scene: &mut Scene, timeline: Timeline, params: &Params) {
+    let canvas = timeline.canvas;
+    let size = canvas.pick(34.0, 56.0);
+    let x = timeline.x(timeline.offline_after);
+    let bounds = Rect::around(Point::new(x, canvas.pick(24.0, 46.0)), size, size);
+    scene.add("gateway", Actor::new(Icon::Server, bounds, GATEWAY));
+
+    let (anchor, align) = if x > canvas.bounds().center().x {
+        (bounds.left_center().offset(-8.0, 0.0), Align::End)
+    } else {
+        (bounds.right_center().offset(8.0, 0.0), Align::Start)
+    };
+    let wait = match params.grace_period {
+        Micros::ZERO => format!("{} of silence", params.heartbeat_timeout),
+        grace => format!("{} + {grace} of grace", params.heartbeat_timeout),
+    };
+    let name = Label::new("Gateway waits for", anchor.offset(0.0, -8.0), GATEWAY);
+    scene.add("gateway/name", name.align(align));
+    scene.add("gateway/wait", Label::new(wait, anchor.offset(0.0, 8.0), GATEWAY).align(align));
+
+    let ends = [bounds.below(2.0), Point::new(x, timeline.bar(1).bottom + 4.0)];
+    scene.add("gateway/deadline", Mark::lines([ends], GATEWAY).dashed());
+}
+
+fn draw_departure(scene: &mut Scene, timeline: Timeline, silence: &Silence) {
+    let Timeline { offline_after, span, .. } = timeline;
+    let departure = silence.departure;
+    draw_user(scene, timeline, 0, "Ben", "Leaves silently");
+
+    let segment = |from, to| timeline.segment(0, from, to);
+    scene.add("Ben/present", status(&["Online"], segment(Micros::ZERO, departure), Tone::Green));
+    scene.add("Ben/offline", status(&["Offline"], segment(offline_after, span), Tone::Gray));
+
+    let duration = seconds(offline_after.minus(departure));
+    let long = format!("✗ A ghost: shown online for {duration}");
+    let short = format!("✗ Online {duration} more");
+    let ghost =
+        status(&[&long, &short, "✗ Online", "✗"], segment(departure, offline_after), Tone::Red);
+    scene.add("Ben/ghost", ghost.filled());
+
+    let anchor = timeline.heartbeat(0, Micros::ZERO).offset(9.0, 0.0);
+    scene.add("Ben/last/name", Label::new("Last heartbeat", anchor, CLIENT).align(Align::Start));
+}
+
+fn draw_signal_loss(scene: &mut Scene, timeline: Timeline, silence: &Silence) {
+    let Timeline { offline_after, span, .. } = timeline;
+    let gap = silence.gap;
+    draw_user(scene, timeline, 1, "Cem", "In a tunnel");
+
+    let segment = |from, to| timeline.segment(1, from, to);
+    if silence.flaps() {
+        scene.add(
+            "Cem/online",
+            status(&["Online"], segment(Micros::ZERO, offline_after), Tone::Green),
+        );
+        let flap = status(&["✗ Offline", "Offline", "✗"], segment(offline_after, gap), Tone::Red);
+        scene.add("Cem/flap", flap.filled());
+        scene.add("Cem/back", status(&["Online again"], segment(gap, span), Tone::Green));
+    } else {
+        scene.add(
+            "Cem/online",
+            status(&["✓ Stays online"], segment(Micros::ZERO, span), Tone::Green),
+        );
+    }
+
+    let heartbeat = timeline.heartbeat(1, gap);
+    scene.add("Cem/heartbeat", Dot::new(heartbeat, 5.0, CLIENT));
+    let text = format!("Heartbeat at {}", seconds(gap));
+    let labels = [(9.0, Align::Start), (-9.0, Align::End)]
+        .map(|(shift, align)| Label::new(&text, heartbeat.offset(shift, 0.0), CLIENT).align(align));
+    scene.add_first_that_fits("Cem/heartbeat/name", labels);
+}
+
+/// Draws a user's phone, and what happens to it after its last heartbeat.
+fn draw_user(scene: &mut Scene, timeline: Timeline, row: u8, name: &str, story: &str) {
+    let bar = timeline.bar(row);
+    let height = timeline.canvas.pick(40.0, 66.0);
+    let phone =
+        Rect::around(Point::new(bar.left / 2.0 - 2.0, bar.center().y - 6.0), 0.56 * height, height);
+    scene.add(name, Actor::new(Icon::Phone, phone, CLIENT));
+    scene.add(format!("{name}/name"), Label::name(name, phone));
+
+    let start = Point::new(bar.left, bar.top - TEXT_OFFSET);
+    scene.add(format!("{name}/story"), Label::new(story, start, Tone::Ink).align(Align::Start));
+
+    scene.add(format!("{name}/last"), Dot::new(timeline.heartbeat(row, Micros::ZERO), 5.0, CLIENT));
+}
+
+/// Creates part of a status bar, with the first of `wordings` that fits in it.
+fn status(wordings: &[&str], bounds: Rect, tone: Tone) -> Cell {
+    let fits =
+        |text: &&str| Label::note(*text, bounds.center()).bounds().width() + 2.0 <= bounds.width();
+    Cell::new(wordings.iter().copied().find(fits).unwrap_or_default(), bounds, tone)
+}

@@ -1,0 +1,54 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::assert_scene_fits_at_samples;
+
+use super::*;
+use crate::presence::LAB;
+
+hb_test_support::lab_helpers!(Presence);
+
+fn final_scene(link: &str) -> Scene {
+    draw(&simulate(link), Micros::END, Canvas::Wide)
+}
+
+#[test]
+fn every_scenario_fits() {
+    for scenario in LAB.scenarios {
+        assert_scene_fits_at_samples(&parse_run(&format!("scenario={}", scenario.id)), draw);
+    }
+}
+
+#[test]
+fn extreme_settings_fit() {
+    for link in [
+        "login-timeout=2s;logins=250;grace=60s",
+        "login-timeout=0ms;logins=250;jitter=100s;grace=5s",
+        "logins=2500;resume=on;grace=60s",
+        "crash=off;heartbeat=5s;timeout=35s",
+        "crash=off;timeout=195s;grace=60s",
+        "crash=off;timeout=35s;grace=15s",
+    ] {
+        assert_scene_fits_at_samples(&parse_run(link), draw);
+    }
+}
+
+#[test]
+fn abandoned_logins_keep_clients_out() {
+    let scene = final_scene("scenario=reconnect-storm");
+    assert_eq!(scene.text_of("crowd/title").unwrap(), "✗ 20,000 clients can’t get in");
+    assert_eq!(scene.text_of("queue/waiting").unwrap(), "20,000 waiting");
+    assert_eq!(scene.text_of("queue/abandoned").unwrap(), "165,000 abandoned");
+}
+
+#[test]
+fn a_grace_period_hides_the_crash_from_contacts() {
+    let updates = |link| final_scene(link).text_of("contacts/updates").unwrap();
+    assert_eq!(updates("jitter=45s;grace=10s"), "800,040 updates");
+    assert_eq!(updates("jitter=50s;grace=60s"), "✓ no updates");
+}
+
+#[test]
+fn a_short_timeout_marks_a_user_in_a_tunnel_offline() {
+    assert_eq!(final_scene("scenario=ghosts").text_of("Cem/flap"), None);
+    assert_eq!(final_scene("scenario=flapping").text_of("Cem/flap").unwrap(), "✗ Offline");
+}
