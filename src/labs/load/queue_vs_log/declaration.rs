@@ -12,6 +12,7 @@ pub static LAB: Lab = Lab {
     uses_seed: false,
     key_parameters: &[params::CRASH.id(), params::WORKERS.id()],
     scenarios: SCENARIOS,
+    initial_scenario: Some("side-by-side"),
     symptoms: SYMPTOMS,
     challenges: CHALLENGES,
     predictions: PREDICTIONS,
@@ -27,7 +28,7 @@ pub static LAB: Lab = Lab {
 
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("crash", "Worker crash")
-        .prompt("The queue processes m3 out of order, the log delays it, and the topic loses it: drag the crash, then add a worker."),
+        .prompt("The queue processes m3 out of order, the log delays it, and the topic loses it: change the crash time, then add a worker."),
     Scenario::new("slow", "Visibility timeout too short")
         .run("models=queue;messages=1;workers=3;work=40s;crash=0")
         .prompt("No worker crashes, yet one message is processed repeatedly: raise the visibility timeout."),
@@ -52,6 +53,9 @@ const SCENARIOS: &[Scenario] = &[
     Scenario::new("sticky", "Sticky rebalance")
         .run("models=log;messages=24;orders=8;workers=3;work=6s;topics=4;assignor=sticky;who=ben;crash=30s;session=10s")
         .prompt("Open “Partition assignment.” After Ben crashes, only his partitions move: compare the other assignors."),
+    Scenario::new("side-by-side", "Queue and log, after a crash")
+        .run("models=both;at=26s")
+        .prompt("Ana crashed while processing m1, so the queue has run m3 first and the log has stalled: play on to see which finishes sooner."),
 ];
 
 const SYMPTOMS: &[Symptom] = &[
@@ -79,6 +83,8 @@ choices! {
         Duplicates = ("duplicates", "Duplicates"),
         /// Deliveries that failed or were missed, and won’t be repeated.
         Lost = ("lost", "Lost deliveries"),
+        /// Messages processed at least once, in the first of the systems being compared.
+        Processed = ("processed", "Messages processed"),
     }
 }
 

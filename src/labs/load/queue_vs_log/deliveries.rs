@@ -110,6 +110,11 @@ impl Progress {
         self.processed_at.iter().try_fold(Micros::ZERO, |latest, &at| Some(latest.max(at?)))
     }
 
+    /// Counts the messages that have been processed at least once.
+    pub fn processed(&self) -> usize {
+        self.processed_at.iter().flatten().count()
+    }
+
     /// Counts the times that a message was processed again.
     pub fn duplicates(&self) -> usize {
         self.deliveries.iter().filter(|delivery| delivery.status == Status::Duplicate).count()
@@ -126,7 +131,7 @@ impl Progress {
     }
 
     /// Lists what went wrong, in a few words each.
-    pub(super) fn problems(&self) -> Vec<String> {
+    fn problems(&self) -> Vec<String> {
         let duplicates = self.duplicates() as u64;
         let counts = [
             (self.lost, "lost"),
@@ -141,8 +146,9 @@ impl Progress {
     }
 
     /// Says how far processing has come.
-    pub(super) fn status(&self) -> String {
-        let (done, total) = (self.processed_at.iter().flatten().count(), self.processed_at.len());
+    fn status(&self) -> String {
+        let done = self.processed();
+        let total = self.processed_at.len();
         match self.finished_at() {
             Some(at) => format!("done at {at}"),
             None if self.is_final => format!("{} of {total} not done", total - done),
@@ -152,7 +158,7 @@ impl Progress {
 
     pub(super) fn summary(&self) -> String {
         match self.problems().join(", ").as_str() {
-            "" if self.processed_at.iter().flatten().count() > 1 => {
+            "" if self.processed() > 1 => {
                 format!("{}, in order", self.status())
             }
             "" => self.status(),

@@ -7,6 +7,7 @@ pub mod deliveries;
 mod drills;
 mod invariants;
 mod params;
+mod scene;
 mod tasks;
 #[cfg(test)]
 mod tests;

@@ -16,6 +16,7 @@ pub type QueueVsLog = ServiceWorld<Params>;
 const PRODUCER: &str = "producer";
 const BROKER: &str = "broker";
 const WORKER: &str = "worker";
+pub(super) const WORKER_ID: ComponentId = ComponentId(1);
 pub(super) const BROKER_ID: ComponentId = ComponentId(2);
 pub(super) const DURATION: Micros = Micros::from_secs(120);
 
@@ -171,6 +172,7 @@ impl ServiceLab for Params {
             Metric::FirstDone => all.next()?.processed_at[0].map(seconds),
             Metric::Duplicates => Some(all.map(|progress| progress.duplicates() as f64).sum()),
             Metric::Lost => Some(all.map(|progress| progress.lost as f64).sum()),
+            Metric::Processed => Some(all.next()?.processed() as f64),
         }
     }
 }

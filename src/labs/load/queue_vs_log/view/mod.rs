@@ -1,8 +1,8 @@
 //! The lab's visualizations.
 
 mod partitions;
-mod timeline;
 
+use hb_components::diagrams::scene::visualization;
 use hb_components::draw::frame::Bounds;
 use hb_components::draw::scale::{Scale, TimeScale};
 use hb_components::layout::shell::Shell;
@@ -11,8 +11,8 @@ use hb_components::widgets::visualizations::Visualization;
 use hb_sim::Micros;
 use leptos::prelude::*;
 
-use super::QueueVsLog;
 use super::world::DURATION;
+use super::{QueueVsLog, scene};
 use hb_service_views::view::{ServiceViews, chart, panel};
 
 const AXIS_HEIGHT: f64 = 24.0;
@@ -23,9 +23,9 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
     let player = Player::<QueueVsLog>::open(run);
     let playback = player.playback;
     let views = ServiceViews::new(player);
-    // The diagrams are redrawn once per simulated second.
+    // The partitions are redrawn once per simulated second.
     let now = Memo::new(move |_| Micros::from_secs(playback.at().min(DURATION).0 / 1_000_000));
-    // The timeline already shows every delivery, so the chart doesn't link to traces.
+    // The scene already shows every delivery, so the chart doesn't link to traces.
     let backlog = move || {
         panel(vec![
             views.design_picker(),
@@ -34,8 +34,7 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
         ])
     };
     let visualizations = vec![
-        Visualization::new("workers", "Worker timeline", move || timeline::timeline(player, now))
-            .with_legend(timeline::legend),
+        visualization(player, "Messages", scene::draw, scene::stats),
         Visualization::new("partitions", "Partition assignment", move || {
             partitions::partitions(player, now)
         }),
@@ -48,7 +47,7 @@ fn time_scale(bounds: Bounds) -> TimeScale {
     Scale::linear((Micros::ZERO, DURATION), (36.0, bounds.width - 18.0)).clamped()
 }
 
-/// Returns the class that colors the box of an order or a worker.
+/// Returns the class that colors a worker's boxes.
 fn color(index: usize) -> &'static str {
     const CLASSES: [&str; 4] = [
         "queue-vs-log-box",
