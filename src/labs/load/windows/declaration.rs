@@ -24,14 +24,14 @@ pub static LAB: Lab = Lab {
     ..Lab::new::<Windows>(
         "windows",
         "Stream windowing",
-        "Nine scores arrive out of order, and a dashboard needs the sum for each two-minute window. A watermark estimates when a window is complete. Drag it to trade off early results, correct results, and corrections.",
+        "Nine scores arrive out of order, and a dashboard needs the sum for each two-minute window. A watermark estimates when a window is complete. Delay it to trade off early results, correct results, and corrections.",
     )
 };
 
 /// The lab's scenarios. The first is the default.
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("late", "Late event")
-        .prompt("The 9 arrives after its window has closed: drag the watermark left until the 9 counts, and see how that delays the other sums."),
+        .prompt("The 9 arrives after its window has closed: raise the watermark delay until the 9 counts, and see how that delays the other sums."),
     Scenario::new("long-watermark", "Long watermark delay")
         .run("watermark-delay=280s")
         .prompt("A 280 s watermark delay captures all nine scores: see when the sums are emitted."),
@@ -40,17 +40,16 @@ const SCENARIOS: &[Scenario] = &[
         .prompt("With the same watermark delay, the phone stays offline 37 s longer: the sums are just as slow, and the first one is still wrong."),
     Scenario::new("fast-event", "One fast event")
         .run("input=10:6:320:325")
+        .visualization("times")
         .prompt("A new 6 arrives almost instantly and pushes the watermark past two windows. Drag it up until only the 9 is dropped, and then add scores of your own."),
     Scenario::new("corrected", "Emit early, correct later")
         .run("lateness=300s")
         .prompt("Closed windows keep their state, so the 9 corrects the 5 to 14: find the smallest allowed lateness that works."),
     Scenario::new("double-count", "Double-counted correction")
         .run("lateness=300s;dashboard=adds")
-        .visualization("dashboard")
         .prompt("Nothing is dropped, but the dashboard shows 19 instead of 14: under “Corrections,” change the accumulation mode."),
     Scenario::new("sessions", "Late event merges two sessions")
         .run("kind=session;size=60s;lateness=300s")
-        .visualization("dashboard")
         .prompt("The dashboard overwrites, but still shows sessions that no longer exist: under “Corrections,” switch to retracting mode."),
 ];
 
@@ -65,7 +64,7 @@ const SYMPTOMS: &[Symptom] = &[
         .run("scenario=long-watermark")
         .observation("A watermark delay sized for the slowest event holds up every window."),
     Symptom::new("Totals are too high after allowing late events")
-        .run("scenario=double-count;view=dashboard")
+        .run("scenario=double-count")
         .observation(
             "A window re-emits its full sum, and the consumer adds it to the previous result.",
         ),

@@ -11,6 +11,7 @@ mod drills;
 mod narration;
 mod operator;
 mod params;
+mod scene;
 mod scores;
 mod tasks;
 #[cfg(test)]

@@ -1,15 +1,14 @@
-//! Visualizations for the `windows` lab: scores by event time and processing time, and the
-//! dashboard that consumes the results.
+//! Visualizations for the `windows` lab: its scene, and an editable chart of the scores by event
+//! time and processing time.
 
-mod dashboard;
 mod handles;
 mod labels;
 mod scatter;
 
 use leptos::prelude::*;
 
-use super::{Pane, Timing, Windows};
-use dashboard::DashboardFigure;
+use super::{Pane, Timing, Windows, scene};
+use hb_components::diagrams::scene::visualization;
 use hb_components::draw::drawing::{label, path, rectangle};
 use hb_components::layout::shell::Shell;
 use hb_components::player::playback::Player;
@@ -24,41 +23,31 @@ const CHIP_HEIGHT: f64 = 17.0;
 #[must_use]
 pub fn view(run: &str, caption: AnyView) -> AnyView {
     let player = Player::<Windows>::open(run);
-    let (playback, snapshot) = (player.playback, current_snapshot(player));
+    let playback = player.playback;
+    let snapshot = current_snapshot(player);
     let visualizations = vec![
+        visualization(player, "Windows", scene::draw, scene::stats)
+            .with_hint("To add or move scores, choose the “Event vs. arrival time” view."),
         Visualization::new("times", "Event vs. arrival time", move || {
             view! { <ScatterFigure playback snapshot /> }.into_any()
         })
         .with_hint("Drag a score, or focus it and use the arrow keys.")
         .with_legend(scatter_legend)
-        .with_companion("dashboard"),
-        Visualization::new("dashboard", "Dashboard", move || {
-            view! { <DashboardFigure snapshot /> }.into_any()
-        })
-        .with_legend(dashboard_legend),
+        .with_companion("scene"),
     ];
     view! { <Shell playback caption visualizations /> }.into_any()
 }
 
 fn scatter_legend() -> AnyView {
-    list(&[
-        "Each circle is a score. The farther it is above the diagonal, the longer it was delayed.",
-        "The stepped line is the watermark. A window closes when the watermark passes its end.",
-        "A bar with a number is a result emitted by a window. Dashed bars are early results.",
-        "Tinted: closed, but retained for corrections. Hatched: expired, so late scores are dropped.",
-    ])
-}
-
-fn dashboard_legend() -> AnyView {
-    list(&[
-        "A filled number was emitted when the window closed, or as a correction.",
-        "A dashed number is an early result. A crossed-out number was retracted.",
-    ])
-}
-
-fn list(lines: &'static [&'static str]) -> AnyView {
-    view! { <ul>{lines.iter().map(|line| view! { <li>{*line}</li> }).collect_view()}</ul> }
-        .into_any()
+    view! {
+        <ul>
+            <li>"Each circle is a score. The farther it is above the diagonal, the longer it was delayed."</li>
+            <li>"The stepped line is the watermark. A window closes when the watermark passes its end."</li>
+            <li>"A bar with a number is a result emitted by a window. Dashed bars are early results."</li>
+            <li>"Tinted: closed, but retained for corrections. Hatched: expired, so late scores are dropped."</li>
+        </ul>
+    }
+    .into_any()
 }
 
 /// Renders text vertically centered on `y`.

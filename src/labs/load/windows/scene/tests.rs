@@ -1,0 +1,84 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::{assert_scene_fits, assert_scene_fits_at_samples};
+
+use super::*;
+use crate::windows::LAB;
+
+hb_test_support::lab_helpers!(Windows);
+
+fn text(link: &str, key: &str) -> Option<String> {
+    draw(&simulate(link), parse_run(link).cursor, Canvas::Wide).text_of(key)
+}
+
+#[test]
+fn every_scenario_fits() {
+    for scenario in LAB.scenarios {
+        assert_scene_fits(&parse_run(&format!("scenario={}", scenario.id)), draw);
+    }
+    assert_scene_fits_at_samples(&parse_run("scenario=late"), draw);
+}
+
+#[test]
+fn extreme_settings_fit() {
+    for kind in ["tumbling", "sliding", "session"] {
+        for others in [
+            "size=60s;watermark-delay=0s;arrival-delay=480s",
+            "size=60s;lateness=480s;early=on;accumulation=retracting;watermark=heuristic",
+            "size=180s;watermark=perfect;arrival-delay=220s",
+            "size=240s;watermark-delay=300s;early=on;dashboard=adds",
+        ] {
+            assert_scene_fits(&parse_run(&format!("kind={kind};{others}")), draw);
+        }
+    }
+}
+
+#[test]
+fn the_most_scores_fit() {
+    let added = "10:9:530:540,11:9:0:280,12:9:0:560,13:9:1:561,14:9:2:562,15:9:529:569";
+    for kind in ["tumbling", "sliding", "session"] {
+        assert_scene_fits(
+            &parse_run(&format!("kind={kind};size=60s;early=on;input={added}")),
+            draw,
+        );
+    }
+}
+
+#[test]
+fn a_sum_is_wrong_only_once_the_late_score_has_arrived() {
+    assert_eq!(text("at=200s", "score/6/phone").unwrap(), "+9");
+    assert_eq!(text("at=200s", "value/0").unwrap(), "Sum 5");
+    assert_eq!(text("at=230s", "value/0").unwrap(), "✗ Sum 5");
+    assert_eq!(text("at=230s", "value/0/note").unwrap(), "Should be 14");
+}
+
+#[test]
+fn a_score_appears_only_after_its_event_time() {
+    assert_eq!(text("at=0s", "score/8/phone"), None);
+    assert!(text("at=200s", "score/8/phone").is_some());
+}
+
+#[test]
+fn a_window_is_kept_for_the_allowed_lateness() {
+    assert_eq!(text("scenario=corrected;at=230s", "window/0/phase").unwrap(), "Closed, but kept");
+    assert_eq!(text("scenario=corrected;at=250s", "window/0/phase").unwrap(), "Closed window");
+}
+
+#[test]
+fn corrections_follow_the_accumulation_mode() {
+    for (mode, results, value) in [
+        ("accumulating", "5, then 14", "✗ Sum 19"),
+        ("discarding", "+5, then +9", "✓ Sum 14"),
+        ("retracting", "5, −5, 14", "✓ Sum 14"),
+    ] {
+        let link = format!("scenario=double-count;accumulation={mode}");
+        assert_eq!(text(&link, "results/0/values").unwrap(), results);
+        assert_eq!(text(&link, "value/0").unwrap(), value);
+    }
+}
+
+#[test]
+fn a_merged_session_is_outdated_unless_it_is_retracted() {
+    assert_eq!(text("scenario=sessions", "value/0/note").unwrap(), "Outdated");
+    assert_eq!(text("scenario=sessions;accumulation=retracting", "value/0").unwrap(), "Sum 5");
+}
