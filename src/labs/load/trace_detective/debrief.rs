@@ -123,7 +123,7 @@ pub fn evidence(incident: Incident, telemetry: &Telemetry<'_>) -> String {
             "The work itself took {work}, but only {slow} of calls are slow, and the heatmap shows them on every instance."
         ),
         Cause::Crash => format!(
-            "In the alert’s trace, instance {} refused the call after {latency}, without doing any work.",
+            "In the alert’s trace, the call was refused after {latency}, without any work. It went to instance {}.",
             instance + 1
         ),
         Cause::Retries => format!(

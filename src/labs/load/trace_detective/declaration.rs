@@ -4,7 +4,7 @@ use super::params;
 use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Investigation;
 use hb_service_views as service;
-use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
+use hb_sim::{Basis, Choices, Lab, Reference, Scenario, Symptom, choices};
 
 /// The lab.
 pub static LAB: Lab = Lab {
@@ -19,6 +19,8 @@ pub static LAB: Lab = Lab {
     predictions: PREDICTIONS,
     #[cfg(not(target_arch = "wasm32"))]
     drills: super::drills::ALL,
+    // The last metric only grades challenges, so it isn't listed.
+    metrics: Metric::OPTIONS.split_at(Metric::Seed as usize).0,
     references: REFERENCES,
     headline_invariants: Some(&["correct"]),
     ..service::declare::<Investigation>(
@@ -31,19 +33,23 @@ pub static LAB: Lab = Lab {
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("gap", "Gap in the trace")
         .run("seed=53")
+        .visualization("investigation")
         .prompt("A slow call to a fast service points to a queue, a pause, or the network. Select Metrics, Heatmap, or Logs to find out which."),
     Scenario::new("long-bar", "Long span")
         .run("seed=83")
+        .visualization("investigation")
         .prompt("This time, the service’s own span is long. Work out what the slow calls have in common."),
     Scenario::new("many-bars", "Multiple spans")
         .run("seed=36")
+        .visualization("investigation")
         .prompt("No single call is slow, but the checkout is. See whether you can diagnose it from the alert’s trace alone."),
     Scenario::new("no-gap", "Spans include queueing")
         .run("seed=92;spans=arrival")
+        .visualization("investigation")
         .prompt("This tracing library starts a span when the call arrives, so queueing leaves no gap. Find out whether the long span is real work."),
     Scenario::new("pager", "The 14:03 incident")
         .run("incident=chapter;seed=432;percentile=88")
-        .prompt("This is the incident from the chapter. Check Metrics, Heatmap, and Logs, and see which would have misled you."),
+        .prompt("This is the incident from the chapter. Turn on Heatmap and then Metrics, and see which would have misled you. Then split the hot key."),
 ];
 
 const SYMPTOMS: &[Symptom] = &[
@@ -72,6 +78,10 @@ choices! {
         Minutes = ("minutes", "Investigation time (min)"),
         /// 1 if you identified both the service and the fault on the first try.
         Solved = ("solved", "Solved"),
+        /// How long the customer waited in the selected trace.
+        Latency = ("latency", "Checkout latency (ms)"),
+        /// Identifies a random incident without giving away its cause.
+        Seed = ("seed", "Seed"),
     }
 }
 

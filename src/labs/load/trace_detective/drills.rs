@@ -5,7 +5,7 @@ use hb_sim::{Draw, Drill};
 
 pub(super) const ALL: &[Drill] = &[Drill::new("what-the-span-shows", Metric::StockSpan.id())
     .question("A call to the stock service waits in a queue for about 470 ms, then takes 20 ms to process. The tracing library starts a service’s span {when}. How long is the stock span?")
-    .run("incident=chapter;percentile=95;spans={spans};view=waterfall")
+    .run("incident=chapter;percentile=95;spans={spans};view=scene")
     .draws(&[Draw::new(
         &["spans", "when"],
         &[&["work", "when a worker picks up the call"], &["arrival", "when the call arrives"]],

@@ -9,6 +9,7 @@ mod declaration;
 mod drills;
 pub mod incident;
 pub mod params;
+mod scene;
 mod tasks;
 pub mod telemetry;
 #[cfg(test)]

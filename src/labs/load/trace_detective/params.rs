@@ -28,6 +28,10 @@ parameters! {
         .help("Which incident to investigate.");
     SPAN_START: SpanStart = Parameter::choice("spans", "Span start", SpanStart::Work.as_default())
         .help("When the tracing library starts a service’s span.");
+    SPLIT: bool = Parameter::switch("split", "Split the hot key", false)
+        .group("Fix")
+        .only_with(INCIDENT, &[IncidentSource::Chapter.id()])
+        .help("Divides the popular item’s stock among all eight instances, so that any of them can take its calls.");
 }
 
 choices! {

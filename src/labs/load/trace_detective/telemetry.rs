@@ -58,7 +58,8 @@ fn between(start: Option<Micros>, end: Option<Micros>) -> Micros {
     start.zip(end).map_or(Micros::ZERO, |(start, end)| end.minus(start))
 }
 
-fn latency(span: &Span) -> Micros {
+/// Returns how long the caller waited.
+pub(super) fn latency(span: &Span) -> Micros {
     between(Some(span.start), span.end)
 }
 

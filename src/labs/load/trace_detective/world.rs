@@ -1,9 +1,10 @@
 //! Grades the reader's diagnosis.
 
+use hb_service_sim::BalancerPolicy;
 use hb_sim::{Choices, Config, Lab, Property, violated};
 
 use super::params::{self, Cause, Evidence, IncidentSource, Suspect};
-use super::telemetry::SLOW_CHECKOUT;
+use super::telemetry::{SLOW_CHECKOUT, latency};
 use super::{Incident, LAB, Metric, Telemetry};
 use hb_service_views::format::percent;
 use hb_service_views::{ServiceLab, ServiceWorld, Setup};
@@ -13,11 +14,22 @@ use hb_service_views::{ServiceLab, ServiceWorld, Setup};
 pub struct Investigation {
     pub(super) incident: Incident,
     pub(super) config: Config,
+    seed: u64,
 }
 
 pub(super) type World = ServiceWorld<Investigation>;
 
 impl Investigation {
+    /// Returns whether this is the chapter's incident, whose cause is no secret.
+    pub(super) fn is_from_chapter(&self) -> bool {
+        self.config.get(params::INCIDENT) == IncidentSource::Chapter
+    }
+
+    /// Returns whether the reader has applied the fix for the chapter's incident.
+    pub(super) fn is_fixed(&self) -> bool {
+        self.is_from_chapter() && self.config.get(params::SPLIT)
+    }
+
     /// Returns the time spent on evidence.
     pub(super) fn minutes(&self) -> u32 {
         let opened = Evidence::ALL.into_iter().filter(|evidence| self.config.get(evidence.key()));
@@ -80,11 +92,18 @@ impl ServiceLab for Investigation {
             IncidentSource::Random => Incident::random(seed),
             IncidentSource::Chapter => Incident::CHAPTER,
         };
-        Self { incident, config: config.clone() }
+        Self { incident, config: config.clone(), seed }
     }
 
     fn setups(&self) -> Vec<Setup> {
-        vec![self.incident.setup()]
+        let mut setup = self.incident.setup();
+        if self.is_fixed() {
+            // The traffic is the same, but a key no longer decides which instance gets a call.
+            for service in &mut setup.design.services {
+                service.balancer.policy = BalancerPolicy::Random;
+            }
+        }
+        vec![setup]
     }
 
     fn targets(&self) -> Vec<(&'static str, usize)> {
@@ -120,6 +139,11 @@ impl ServiceLab for Investigation {
                 let trace = telemetry.checkout(config.get(params::PERCENTILE))?;
                 telemetry.calls(trace, Suspect::Stock).first()?.span.0 as f64 / 1e3
             }
+            Metric::Latency => {
+                let trace = telemetry.checkout(config.get(params::PERCENTILE))?;
+                latency(trace.spans.first()?).0 as f64 / 1e3
+            }
+            Metric::Seed => world.params.seed as f64,
             Metric::Minutes => world.params.minutes().into(),
             Metric::Solved => {
                 (world.params.verdict() == Some(true) && !config.get(params::REVEALED)).into()

@@ -1,7 +1,8 @@
-//! The `trace-detective` lab's views: the investigation, and a single trace.
+//! The `trace-detective` lab's views: a single trace, and the investigation.
 
 mod panels;
 
+use hb_components::diagrams;
 use hb_components::hydrate::control_group::ControlGroup;
 use hb_components::layout::shell::Shell;
 use hb_components::player::playback::{ComparisonRun, Playback, Player};
@@ -10,6 +11,7 @@ use hb_sim::Run;
 use leptos::prelude::*;
 
 use super::params::{self, Evidence};
+use super::scene;
 use super::world::World;
 use hb_service_views::view::{offer_sandbox, panel};
 
@@ -31,22 +33,19 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
             }
         });
     }
-    let trace = move || panels::evidence(history.get().last(), Evidence::Traces);
     let visualizations = vec![
+        diagrams::scene::visualization(player, "Single trace", scene::draw, scene::stats)
+            .with_summary(move || panels::slowest_call(history.get().last())),
         Visualization::new("investigation", "Investigation", move || {
             investigation(player, verdict)
         })
         .with_legend(legend),
-        Visualization::new("waterfall", "Single trace", move || {
-            panel(vec![view! { <div class="evidence">{trace}</div> }.into_any()])
-        })
-        .with_summary(move || panels::slowest_call(history.get().last())),
     ];
     view! { <Shell playback caption visualizations /> }.into_any()
 }
 
 fn legend() -> AnyView {
-    let text = "A pale bar is a call as the caller measured it, and the solid bar inside it is the service’s span. A gap between the two is time in a queue, a pause, or the network. Each kind of evidence costs minutes the first time you open it.";
+    let text = "A blue bar is a service’s span, which is pale while the service waits for its own calls. A dashed gap is time in a queue, a pause, or the network. Each kind of evidence costs minutes the first time you open it.";
     view! { <p>{text}</p> }.into_any()
 }
 
@@ -69,10 +68,8 @@ fn reset_when_incident_changes(playback: Playback) {
     });
 }
 
-fn investigation(
-    Player { playback, history }: Player<World>,
-    verdict: Memo<Option<bool>>,
-) -> AnyView {
+fn investigation(player: Player<World>, verdict: Memo<Option<bool>>) -> AnyView {
+    let Player { playback, history } = player;
     // `None` is the alert or, after a diagnosis, the debrief.
     let selected = RwSignal::new(None::<Evidence>);
     let is_over = move || verdict.get().is_some();
@@ -110,9 +107,9 @@ fn investigation(
         }
     };
     let content = move || match shown.get() {
-        Some(evidence) => panels::evidence(history.get().last(), evidence),
+        Some(evidence) => panels::evidence(player, evidence),
         None if is_over() => panels::debrief(history.get().last()),
-        None => panels::alert(history.get().last()),
+        None => panels::alert(player),
     };
     let footer = move || match shown.get() {
         Some(Evidence::Traces | Evidence::Logs) => Some(percentile_slider(playback)),

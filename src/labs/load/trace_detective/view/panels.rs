@@ -1,6 +1,8 @@
 //! The alert, each kind of evidence, and the debrief.
 
+use hb_components::diagrams::scene::SceneView;
 use hb_components::draw::shape::{Shape, html};
+use hb_components::player::playback::Player;
 use hb_service_sim::Trace;
 use hb_sim::capitalize;
 use leptos::prelude::*;
@@ -9,24 +11,28 @@ use crate::trace_detective::incident::{INSTANCES, NEW_VERSION, ZONES};
 use crate::trace_detective::params::{Evidence, PERCENTILE, Suspect};
 use crate::trace_detective::telemetry::{Dashboard, SLOW_CALL};
 use crate::trace_detective::world::{World, telemetry};
-use crate::trace_detective::{Telemetry, debrief};
+use crate::trace_detective::{Telemetry, debrief, scene};
 use hb_service_views::format::{self, duration, number, percent};
-use hb_service_views::view::waterfall::waterfall;
 
-pub fn alert(world: &World) -> AnyView {
-    let telemetry = telemetry(world);
-    trace(&telemetry, telemetry.exemplar())
+/// Draws the trace that is attached to the alert.
+pub fn alert(player: Player<World>) -> AnyView {
+    trace(player, |world| telemetry(world).exemplar())
 }
 
-pub fn evidence(world: &World, evidence: Evidence) -> AnyView {
-    let telemetry = telemetry(world);
-    let checkout = telemetry.checkout(world.params.config.get(PERCENTILE));
-    match evidence {
-        Evidence::Traces => trace(&telemetry, checkout),
-        Evidence::Metrics => metrics(&telemetry),
-        Evidence::Heatmap => heatmap(&telemetry),
-        Evidence::Logs => checkout.map(|checkout| logs(&telemetry, checkout)).into_any(),
-    }
+pub fn evidence(player: Player<World>, evidence: Evidence) -> AnyView {
+    let table: fn(&World) -> AnyView = match evidence {
+        Evidence::Traces => return trace(player, selected_checkout),
+        Evidence::Metrics => |world| metrics(&telemetry(world)),
+        Evidence::Heatmap => |world| heatmap(&telemetry(world)),
+        Evidence::Logs => |world| {
+            selected_checkout(world).map(|checkout| logs(&telemetry(world), checkout)).into_any()
+        },
+    };
+    table(player.history.get().last())
+}
+
+fn selected_checkout(world: &World) -> Option<&Trace> {
+    telemetry(world).checkout(world.params.config.get(PERCENTILE))
 }
 
 /// Compares the two measurements of the selected checkout's slowest call.
@@ -48,9 +54,14 @@ pub fn slowest_call(world: &World) -> String {
 pub fn debrief(world: &World) -> AnyView {
     let (investigation, cause) = (&world.params, world.params.incident.cause);
     let route = cause.confirmed_by().map_or("alert’s trace", |evidence| evidence.key().id());
+    let evidence = if investigation.is_fixed() {
+        "Splitting the hot key has removed the symptoms.".to_owned()
+    } else {
+        debrief::evidence(investigation.incident, &telemetry(world))
+    };
     let entries = [
         ("Cause", format!("{}.", capitalize(&investigation.root_cause()))),
-        ("Evidence", debrief::evidence(investigation.incident, &telemetry(world))),
+        ("Evidence", evidence),
         ("Fix", cause.fix().to_owned()),
         (
             "Time",
@@ -65,8 +76,13 @@ pub fn debrief(world: &World) -> AnyView {
     html! { <dl class="debrief">{entries.collect_view()}</dl> }.into_any()
 }
 
-fn trace(telemetry: &Telemetry<'_>, trace: Option<&Trace>) -> AnyView {
-    trace.map(|trace| waterfall(&telemetry.as_reported(trace), telemetry.recording)).into_any()
+fn trace(player: Player<World>, select: fn(&World) -> Option<&Trace>) -> AnyView {
+    let draw = Callback::new(move |canvas| {
+        let history = player.history.get();
+        scene::draw_trace(history.last(), select(history.last()), canvas)
+    });
+    let stats = Signal::stored(Vec::new());
+    view! { <SceneView draw stats /> }.into_any()
 }
 
 fn table(

@@ -1,0 +1,90 @@
+//! The lab's scene: one checkout's path through the services, with each one's time beside it.
+//!
+//! Only the chapter's incident is explained. In any other, the reader is asked for the diagnosis,
+//! so the scene treats every service alike.
+
+mod close_up;
+mod icons;
+mod state;
+#[cfg(test)]
+mod tests;
+mod waterfall;
+mod wording;
+
+use hb_diagram::scene::{Callout, Canvas, Point, Scene, Stat, Tone};
+use hb_service_sim::Trace;
+use hb_service_views::format::{duration, percent};
+use hb_sim::{History, Micros};
+
+use self::close_up::CloseUp;
+use self::state::Checkout;
+use self::waterfall::Waterfall;
+use super::params::PERCENTILE;
+use super::telemetry::latency;
+use super::world::{World, telemetry};
+
+/// Draws the checkout at the selected percentile. In the chapter's incident, opening the heatmap
+/// or the metrics adds Stock's instances, whose measurements arrive when the run ends.
+pub fn draw(history: &History<World>, at: Micros, canvas: Canvas) -> Scene {
+    let world = history.last();
+    let telemetry = telemetry(world);
+    let trace = telemetry.checkout(world.params.config.get(PERCENTILE));
+    let Some(close_up) = CloseUp::read(&world.params, &telemetry, at >= history.end()) else {
+        return draw_trace(world, trace, canvas);
+    };
+    let Some(mut checkout) = trace.and_then(|trace| Checkout::read(world, trace)) else {
+        return Scene::new(canvas, wording::NO_TRACE);
+    };
+    checkout.rows.retain(|row| CloseUp::PATH.contains(&row.service));
+
+    let description = format!("{} {}", wording::description(&checkout), close_up.description());
+    let mut scene = Scene::new(canvas, description);
+    let waterfall = Waterfall { canvas, checkout: &checkout };
+    waterfall.draw(&mut scene);
+    close_up.draw(&mut scene, canvas, waterfall.icon(CloseUp::SERVICE));
+    if let Some(text) = close_up.explanation() {
+        scene.add("callout", callout(text, canvas));
+    }
+    scene
+}
+
+/// Returns the selected checkout's latency, and how many of the others went wrong.
+pub fn stats(history: &History<World>, _at: Micros) -> Vec<Stat> {
+    let world = history.last();
+    let telemetry = telemetry(world);
+    let trace = telemetry.checkout(world.params.config.get(PERCENTILE));
+    let root = trace.and_then(|trace| trace.spans.first());
+
+    let selected = root.map_or_else(|| "–".to_owned(), |root| duration(latency(root)));
+    let share = |label, share: f64| {
+        Stat::new(label, percent(share), if share > 0.0 { Tone::Red } else { Tone::Green })
+    };
+    vec![
+        Stat::new("This checkout", selected, Tone::Ink),
+        share("Slow checkouts", telemetry.slow_share()),
+        share("Failed checkouts", telemetry.failed_share()),
+    ]
+}
+
+/// Draws any one checkout, such as the one that is attached to the alert.
+pub(super) fn draw_trace(world: &World, trace: Option<&Trace>, canvas: Canvas) -> Scene {
+    let Some(checkout) = trace.and_then(|trace| Checkout::read(world, trace)) else {
+        return Scene::new(canvas, wording::NO_TRACE);
+    };
+    let mut scene = Scene::new(canvas, wording::description(&checkout));
+    let waterfall = Waterfall { canvas, checkout: &checkout };
+    waterfall.draw(&mut scene);
+
+    let mut callout = callout(&wording::explanation(&checkout), canvas);
+    if let Some(subject) = waterfall.delay() {
+        callout = callout.pointing_at(subject);
+    }
+    scene.add("callout", callout);
+    scene
+}
+
+fn callout(text: &str, canvas: Canvas) -> Callout {
+    let bounds = canvas.bounds();
+    let center = Point::new(bounds.center().x, bounds.bottom - 15.0);
+    Callout::new(text, center, bounds.width() - 2.0)
+}
