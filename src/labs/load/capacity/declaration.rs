@@ -46,8 +46,7 @@ const SCENARIOS: &[Scenario] = &[
         .prompt("After video, the least important data needs the most machines. Try saving playback progress less often."),
     Scenario::new("zone", "Zone outage")
         .run("servers-per-zone=2")
-        .visualization("calculations")
-        .prompt("Redirects need five servers, and six are provisioned, two per zone. Check the last two rows."),
+        .prompt("Redirects need five servers, and six are provisioned, two per zone. Add servers until two zones can handle the peak."),
 ];
 
 /// Symptoms that the scenarios demonstrate, indexed for search.
@@ -66,9 +65,9 @@ choices! {
         /// Machines needed for the largest estimate, at 100% utilization.
         MaxMachines = ("max-machines", "Max machines"),
         /// For the URL shortener, this is redirects.
-        FirstBarMachines = ("first-bar-machines", "Machines for first bar"),
+        FirstLoadMachines = ("first-bar-machines", "Machines for first load"),
         /// For the URL shortener, this is new links.
-        SecondBarMachines = ("second-bar-machines", "Machines for second bar"),
+        SecondLoadMachines = ("second-bar-machines", "Machines for second load"),
         /// Relative to provisioned capacity, or 0 if no servers are provisioned.
         FailoverLoad = ("failover-load", "Load, one zone down (%)"),
     }

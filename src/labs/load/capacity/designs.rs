@@ -1,8 +1,10 @@
 //! Estimates for the five designs in chapter 24. Each design has at most four that size machines,
 //! and a provisioned fleet serves the first of those.
 
+use std::fmt;
+
 use super::estimate::QuantityUnit::{Bitrate, Bytes, Dollars, Fraction, Plain, PricePerByte};
-use super::estimate::{Estimate, Quantity, QuantityUnit};
+use super::estimate::{Estimate, Quantity, QuantityUnit, format_number};
 use super::params;
 use super::params::Design;
 use hb_sim::{Config, Param};
@@ -64,6 +66,35 @@ impl Assumptions<'_> {
     }
 }
 
+/// The measure of a design's users that its estimates start from.
+#[derive(Clone, Copy, Debug)]
+pub struct Audience {
+    /// How many there are.
+    pub count: f64,
+    /// What is counted, such as `phones`.
+    pub unit: &'static str,
+}
+
+impl Audience {
+    /// Reads it from a run's assumptions.
+    pub fn new(config: &Config) -> Self {
+        let (key, scale, unit) = match config.get(params::DESIGN) {
+            Design::Shortener => (params::CLICKS, MILLION, "clicks per day"),
+            Design::Instagram => (params::DAILY_USERS, MILLION, "daily users"),
+            Design::Whatsapp => (params::PHONES, MILLION, "phones"),
+            Design::Uber => (params::DRIVERS, 1_000.0, "drivers"),
+            Design::Netflix => (params::HOURS, BILLION, "hours watched"),
+        };
+        Self { count: Assumptions(config).scaled_by_users(key, scale, "").0, unit }
+    }
+}
+
+impl fmt::Display for Audience {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} {}", format_number(self.count), self.unit)
+    }
+}
+
 /// Returns a run's estimates in the order they are computed.
 pub fn estimates(config: &Config) -> Vec<Estimate> {
     let assumptions = Assumptions(config);
@@ -74,8 +105,7 @@ pub fn estimates(config: &Config) -> Vec<Estimate> {
         Design::Netflix => netflix(&assumptions),
         Design::Shortener => shortener(&assumptions),
     };
-    let first =
-        rows.iter().find(|estimate| estimate.per_machine.is_some() && !estimate.is_rejected);
+    let first = rows.iter().find(|estimate| estimate.is_sizing());
     if let Some((load, per_machine)) = first
         .and_then(|estimate| Some((estimate.result, estimate.per_machine?)))
         .filter(|_| config.get(params::SERVERS_PER_ZONE) > 0)

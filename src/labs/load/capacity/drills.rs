@@ -3,7 +3,7 @@
 use super::Metric;
 use hb_sim::{Draw, Drill};
 
-pub(super) const ALL: &[Drill] = &[Drill::new("from-a-day-to-servers", Metric::FirstBarMachines.id())
+pub(super) const ALL: &[Drill] = &[Drill::new("from-a-day-to-servers", Metric::FirstLoadMachines.id())
     .question("A service gets {said} requests per day, and peak traffic is five times the average. One server handles 5,000 per second. About how many servers does the peak need?")
     .run("clicks={clicks}")
     .draws(&[Draw::new(

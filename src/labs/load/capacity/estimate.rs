@@ -90,6 +90,11 @@ impl Estimate {
         Self { per_machine: Some(per_machine), ..self.with_unit(per_machine.1) }
     }
 
+    /// Returns whether it sizes machines that the design uses.
+    pub const fn is_sizing(&self) -> bool {
+        self.per_machine.is_some() && !self.is_rejected
+    }
+
     /// Returns the number of machines needed at full utilization, which may be less than 1.
     pub fn fractional_machines(&self) -> Option<f64> {
         self.per_machine.map(|per_machine| self.result.0 / per_machine.0)

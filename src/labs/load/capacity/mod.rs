@@ -10,6 +10,7 @@ mod designs;
 mod drills;
 mod estimate;
 mod params;
+mod scene;
 mod tasks;
 #[cfg(test)]
 mod tests;

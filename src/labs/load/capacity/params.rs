@@ -16,7 +16,7 @@ parameters! {
     SERVERS_PER_ZONE: u32 = Parameter::stops("servers-per-zone", "Servers per zone", Unit::Count, 0)
         .with_stops(&[0, 1, 2, 3, 4, 5, 6, 8, 10, 20, 50, 100, 200, 300, 500, 1_000])
         .zero_label("none yet")
-        .help("Servers provisioned in each of three zones. They handle the load in the first bar.");
+        .help("Servers provisioned in each of three zones. They handle the design’s first load, such as redirects.");
     REQUESTS: u32 = Parameter::stops("requests", "Requests per second", Unit::Count, 5_000)
         .with_stops(&[500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000])
         .group("Per machine")

@@ -13,12 +13,12 @@ pub(super) const CHALLENGES: &[Challenge] = &[Challenge::new("half-with-a-zone-l
     .check(check_zone_headroom)];
 
 pub(super) const PREDICTIONS: &[Prediction] = &[
-    Prediction::new("a-hundred-million-links", Metric::SecondBarMachines.id())
+    Prediction::new("a-hundred-million-links", Metric::SecondLoadMachines.id())
         .question("A URL shortener gets 100 million new links per day, and peak traffic is five times the average. A database server handles 5,000 writes per second. How many servers do the writes need?")
         .run("links=100;at=0")
         .answers(&[(2, "2"), (16, "16"), (64, "64")])
         .explanation("A day is nearly 100,000 seconds. 100 million per day is 1,157 per second, or 5,787 at peak."),
-    Prediction::new("the-smallest-call", Metric::SecondBarMachines.id())
+    Prediction::new("the-smallest-call", Metric::SecondLoadMachines.id())
         .question("21.7 million video players save their progress every 30 s. A database server handles 5,000 writes per second. How many servers does this tiny call need?")
         .run("scenario=netflix;at=0")
         .answers(&[(2, "2"), (15, "15"), (145, "145")])

@@ -19,7 +19,7 @@ fn formats_quantities_in_suitable_units() {
 }
 
 #[test]
-fn extreme_assumptions_give_finite_results_and_at_most_four_bars() {
+fn extreme_assumptions_give_finite_results_and_at_most_four_loads() {
     let mut random = Random::from_seed(1);
     for _ in 0..500 {
         let mut run = Run::new(&LAB);

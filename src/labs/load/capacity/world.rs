@@ -4,8 +4,9 @@ use std::sync::Arc;
 
 use super::Metric;
 use super::declaration::LAB;
-use super::designs::{self, ALL_ZONES, ZONE_DOWN};
+use super::designs::{self, ALL_ZONES, Audience, ZONE_DOWN};
 use super::estimate::{Estimate, Quantity, format_number};
+use super::params;
 use hb_sim::{
     Config, EventClass, History, Lab, Micros, Property, Queue, Violation, World, join_names,
     violated,
@@ -16,6 +17,8 @@ use hb_sim::{
 pub struct Capacity {
     estimates: Arc<[Estimate]>,
     queue: Queue<usize>,
+    audience: Audience,
+    servers_per_zone: u32,
 }
 
 impl Capacity {
@@ -31,16 +34,38 @@ impl Capacity {
 
     /// Returns the estimate that needs the most machines.
     pub fn bottleneck(&self) -> Option<&Estimate> {
-        self.sizing_estimates().reduce(|max, estimate| {
-            if estimate.fractional_machines() > max.fractional_machines() { estimate } else { max }
-        })
+        largest(&self.estimates)
     }
 
     /// Returns the estimates that size machines, excluding rejected alternatives.
-    fn sizing_estimates(&self) -> impl Iterator<Item = &Estimate> {
-        self.estimates
-            .iter()
-            .filter(|estimate| estimate.per_machine.is_some() && !estimate.is_rejected)
+    pub(super) fn sizing_estimates(&self) -> impl Iterator<Item = &Estimate> {
+        self.estimates.iter().filter(|estimate| estimate.is_sizing())
+    }
+
+    /// Returns the estimates that are revealed so far.
+    pub(super) fn computed(&self) -> &[Estimate] {
+        let count = self.estimates.len().saturating_sub(self.queue.count());
+        &self.estimates[..count]
+    }
+
+    /// Returns the result of the named estimate, once it's revealed.
+    pub(super) fn computed_result(&self, name: &str) -> Option<Quantity> {
+        let estimate = self.computed().iter().find(|estimate| estimate.name == name)?;
+        Some(estimate.result)
+    }
+
+    /// Returns whether every load's machines are revealed.
+    pub(super) fn is_sized(&self) -> bool {
+        let mut pending = self.estimates.iter().skip(self.computed().len());
+        pending.all(|estimate| estimate.per_machine.is_none())
+    }
+
+    pub(super) const fn audience(&self) -> Audience {
+        self.audience
+    }
+
+    pub(super) const fn servers_per_zone(&self) -> u32 {
+        self.servers_per_zone
     }
 
     fn is_finished(&self) -> bool {
@@ -88,6 +113,13 @@ impl Capacity {
     }
 }
 
+/// Returns the one of `estimates` that needs the most machines.
+pub(super) fn largest(estimates: &[Estimate]) -> Option<&Estimate> {
+    estimates.iter().filter(|estimate| estimate.is_sizing()).reduce(|max, estimate| {
+        if estimate.fractional_machines() > max.fractional_machines() { estimate } else { max }
+    })
+}
+
 /// Formats an estimate as a sentence.
 pub fn describe_estimate(estimate: &Estimate) -> String {
     let machines = estimate.per_machine.zip(estimate.format_machines());
@@ -116,7 +148,12 @@ impl World for Capacity {
         for (second, index) in (1..).zip(0..estimates.len()) {
             queue.schedule(Micros::from_secs(second), index);
         }
-        Self { estimates: estimates.into(), queue }
+        Self {
+            estimates: estimates.into(),
+            queue,
+            audience: Audience::new(config),
+            servers_per_zone: config.get(params::SERVERS_PER_ZONE),
+        }
     }
 
     fn queue(&self) -> &Queue<usize> {
@@ -161,8 +198,8 @@ impl World for Capacity {
         let world = history.last();
         Some(match metric {
             Metric::MaxMachines => world.bottleneck()?.machines()? as f64,
-            Metric::FirstBarMachines => world.sizing_estimates().next()?.machines()? as f64,
-            Metric::SecondBarMachines => world.sizing_estimates().nth(1)?.machines()? as f64,
+            Metric::FirstLoadMachines => world.sizing_estimates().next()?.machines()? as f64,
+            Metric::SecondLoadMachines => world.sizing_estimates().nth(1)?.machines()? as f64,
             Metric::FailoverLoad => world.result(ZONE_DOWN).map_or(0.0, |load| load.0 * 100.0),
         })
     }

@@ -1,20 +1,20 @@
 //! Visualizations for the `capacity` lab: the machines needed for each estimate, and a worksheet of
 //! all calculations.
 
-mod machines;
 mod worksheet;
 
 use leptos::prelude::*;
 
-use super::Capacity;
 use super::world::describe_estimate;
+use super::{Capacity, scene};
+use hb_components::diagrams;
 use hb_components::diagrams::svg_figure::SvgFigure;
-use hb_components::draw::frame::{Bounds, Frame};
+use hb_components::draw::frame::Frame;
 use hb_components::layout::shell::Shell;
 use hb_components::player::playback::Player;
 use hb_components::widgets::visualizations::Visualization;
 
-/// The height of both visualizations.
+/// The height of the worksheet.
 const HEIGHT: f64 = 256.0;
 
 /// Renders the lab with the given run.
@@ -23,17 +23,15 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
     let player = Player::<Capacity>::open(run);
     let playback = player.playback;
     let visualizations = vec![
-        Visualization::new("machines", "Machines", move || figure(player, machines::draw))
-            .with_legend(machines::legend)
-            .with_companion("calculations"),
-        Visualization::new("calculations", "Calculations", move || figure(player, worksheet::draw))
+        diagrams::scene::visualization(player, "Machines", scene::draw, scene::stats),
+        Visualization::new("calculations", "Calculations", move || calculations(player))
             .with_legend(worksheet::legend),
     ];
     view! { <Shell playback caption visualizations /> }.into_any()
 }
 
-/// Renders a figure in which each event so far has computed one estimate.
-fn figure(player: Player<Capacity>, draw: fn(Bounds, &Capacity, usize) -> Vec<AnyView>) -> AnyView {
+/// Renders the worksheet, in which each event so far has computed one estimate.
+fn calculations(player: Player<Capacity>) -> AnyView {
     let frame = Frame::new(HEIGHT);
     let computed = Memo::new(move |_| player.playback.event_count());
     let alt_text = move || {
@@ -50,7 +48,7 @@ fn figure(player: Player<Capacity>, draw: fn(Bounds, &Capacity, usize) -> Vec<An
     };
     view! {
         <SvgFigure class="capacity" frame label=alt_text>
-            {move || player.history.with(|history| draw(frame.get(), history.last(), computed.get()))}
+            {move || player.history.with(|history| worksheet::draw(frame.get(), history.last(), computed.get()))}
         </SvgFigure>
     }
     .into_any()

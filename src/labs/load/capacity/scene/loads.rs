@@ -1,0 +1,251 @@
+//! The users, with an arrow to each kind of load and the machines that it needs.
+
+use hb_diagram::scene::{
+    Align, Canvas, Cell, Group, Label, Link, Mark, Meter, Point, Rect, Route, Scene, Tone,
+};
+use hb_sim::prose::format_thousands;
+
+use super::rack::Rack;
+use super::{callout, crowd};
+use crate::capacity::Capacity;
+use crate::capacity::estimate::{Estimate, format_number};
+use crate::capacity::world::largest;
+
+/// The color of the load that needs the most machines.
+pub(super) const BOTTLENECK: Tone = Tone::Gold;
+/// The most loads that a design has.
+const MAX_LOADS: usize = 4;
+/// How many machines fill a box at their largest size.
+const MIN_PLACES: u64 = 12;
+
+pub(super) fn draw(scene: &mut Scene, canvas: Canvas, world: &Capacity) {
+    users(scene, canvas, world);
+
+    let loads = || world.estimates().iter().filter(|estimate| estimate.per_machine.is_some());
+    let most = loads().filter_map(Estimate::machines).max().unwrap_or(1);
+    let column =
+        canvas.pick(Rect::new(30.0, 33.0, 305.0, 228.0), Rect::new(186.0, 0.0, 472.0, 388.0));
+    let largest = largest(world.computed());
+    let bottleneck = largest.filter(|load| world.is_sized() && load.machines() > Some(1));
+
+    for (index, estimate) in loads().enumerate() {
+        let is_computed = world.computed().contains(estimate);
+        let tone = match estimate.machines() {
+            _ if !is_computed || estimate.is_rejected => Tone::Gray,
+            _ if bottleneck == Some(estimate) => BOTTLENECK,
+            Some(1) => Tone::Green,
+            _ => Tone::Blue,
+        };
+        let place = column.row(index, loads().count());
+        let height = column.height() / MAX_LOADS as f64 - canvas.pick(5.0, 10.0);
+        let bounds = Rect::around(place.center(), place.width(), height);
+        let pool = Pool { key: format!("load/{index}"), canvas, estimate, bounds, tone };
+
+        pool.frame(scene);
+        if is_computed {
+            pool.machines(scene, most);
+        } else {
+            pool.question(scene);
+        }
+    }
+
+    if let Some(load) = largest {
+        callout(scene, canvas, &explanations(load, world.is_sized()));
+    }
+}
+
+fn users(scene: &mut Scene, canvas: Canvas, world: &Capacity) {
+    let bounds = users_bounds(canvas);
+    let audience = world.audience();
+    crowd(scene, bounds, 3, canvas.pick(1, 3));
+
+    if canvas == Canvas::Narrow {
+        let label =
+            Label::new(audience.to_string(), bounds.right_center().offset(6.0, 0.0), Tone::Purple);
+        return scene.add("audience", label.align(Align::Start));
+    }
+    let count = Label::new(format_number(audience.count), bounds.below(15.0), Tone::Purple);
+    scene.add("audience", count.size(17.0));
+    scene.add("audience/unit", Label::new(audience.unit, bounds.below(34.0), Tone::Purple));
+}
+
+fn users_bounds(canvas: Canvas) -> Rect {
+    canvas.pick(Rect::new(0.0, 1.0, 84.0, 28.0), Rect::new(2.0, 138.0, 112.0, 112.0))
+}
+
+/// Returns what the callout can say about the largest load so far, longest first.
+fn explanations(load: &Estimate, is_sized: bool) -> Vec<String> {
+    let Some((per_machine, needed)) = load.per_machine.zip(load.format_machines()) else {
+        return Vec::new();
+    };
+    let result = load.result;
+
+    if !is_sized {
+        vec![
+            format!("One machine handles {per_machine}, so {result} takes {needed}."),
+            format!("One machine handles {per_machine}."),
+        ]
+    } else if load.machines() == Some(1) {
+        vec!["Every load fits on one machine.".to_owned()]
+    } else {
+        let name = load.name;
+        vec![
+            format!("The bottleneck is “{name}”: {result}, at {per_machine} per machine."),
+            format!("The bottleneck: {result}, at {per_machine} per machine."),
+            format!("The bottleneck is “{name}.”"),
+        ]
+    }
+}
+
+/// The box for one load.
+struct Pool<'a> {
+    key: String,
+    canvas: Canvas,
+    estimate: &'a Estimate,
+    bounds: Rect,
+    tone: Tone,
+}
+
+impl Pool<'_> {
+    /// Returns the line of text at the top.
+    fn heading(&self) -> Rect {
+        let padding = self.canvas.pick(7.0, 12.0);
+        let Rect { left, top, .. } = self.bounds;
+        Rect::new(
+            left + padding,
+            top + 2.0,
+            self.bounds.width() - 2.0 * padding,
+            self.canvas.pick(19.0, 28.0),
+        )
+    }
+
+    /// Returns the room for machines.
+    fn floor(&self) -> Rect {
+        let heading = self.heading();
+        let bottom = self.bounds.bottom - self.canvas.pick(3.0, 6.0);
+        Rect { top: heading.bottom, bottom, ..heading }
+    }
+
+    /// Adds the box, and the traffic that reaches it.
+    fn frame(&self, scene: &mut Scene) {
+        scene.add(&self.key, Mark::area(self.bounds, 9.0, self.tone));
+        if self.tone == BOTTLENECK {
+            scene.add(
+                format!("{}/outline", self.key),
+                Group { bounds: self.bounds, tone: self.tone },
+            );
+        }
+
+        let key = format!("{}/traffic", self.key);
+        let users = users_bounds(self.canvas);
+        let end = self.bounds.left_center().offset(-2.0, 0.0);
+        if self.canvas == Canvas::Wide {
+            let route = Route::horizontal(users.right_center().offset(2.0, 0.0), end);
+            let link = if self.estimate.is_rejected {
+                Link::idle(route)
+            } else {
+                Link::arrow(route, Tone::Purple)
+            };
+            return scene.add(key, link);
+        }
+
+        let start = users.column(0, 3).below(1.0);
+        let corner = Point::new(start.x, end.y);
+        let path =
+            format!("M{:.1} {:.1}V{:.1}q0 6 6 6H{:.1}", start.x, start.y, end.y - 6.0, end.x - 2.0);
+        let line = Mark::path(path, Tone::Purple);
+        scene.add(
+            key,
+            if self.estimate.is_rejected {
+                line.dashed()
+            } else {
+                line.with_arrowhead(corner, end)
+            },
+        );
+    }
+
+    /// Adds the load's name, followed by `detail` if there is room.
+    fn title(&self, scene: &mut Scene, detail: &str) {
+        let name = self.estimate.name;
+        let tone = if self.estimate.is_rejected { Tone::Gray } else { Tone::Ink };
+        let label = |text| Label::new(text, self.heading().left_center(), tone).align(Align::Start);
+        let wordings = [format!("{name}: {detail}"), name.to_owned()];
+        scene.add_first_that_fits(format!("{}/title", self.key), wordings.map(label));
+    }
+
+    /// Adds the first of `wordings` that fits on the floor, starting at `left`.
+    fn note(&self, scene: &mut Scene, left: f64, wordings: impl IntoIterator<Item = String>) {
+        let floor = self.floor();
+        let anchor = Point::new(left + 8.0, floor.center().y);
+        let mut notes =
+            wordings.into_iter().map(|text| Label::note(text, anchor).align(Align::Start));
+        if let Some(note) = notes.find(|note| floor.contains(note.bounds())) {
+            scene.add(format!("{}/note", self.key), note);
+        }
+    }
+
+    /// Adds what the reader needs to work out a load that isn't computed yet.
+    fn question(&self, scene: &mut Scene) {
+        let floor = self.floor();
+        let size = self.canvas.pick(22.0, 36.0);
+        let unknown = Rect::around(floor.left_center().offset(size / 2.0, 0.0), size, size);
+        scene.add(format!("{}/unknown", self.key), Cell::new("?", unknown, Tone::Gray).dashed());
+
+        self.title(scene, &self.estimate.formula);
+        self.note(
+            scene,
+            unknown.right,
+            self.estimate.per_machine.map(|one| format!("{one} per machine")),
+        );
+    }
+
+    /// Adds the machines, on a grid that has room for `most`.
+    fn machines(&self, scene: &mut Scene, most: u64) {
+        let Self { key, canvas, estimate, tone, .. } = self;
+        let Some((count, needed)) = estimate.machines().zip(estimate.format_machines()) else {
+            return;
+        };
+
+        let floor = self.floor();
+        // A lone machine stays large beside its meter, even if other loads need thousands.
+        let places = if count == 1 { MIN_PLACES } else { most.max(MIN_PLACES) };
+        let rack = Rack::fitting(places, floor);
+        rack.draw(scene, &format!("{key}/machine"), floor.left_center(), count, *tone);
+
+        let needed = if count == 1 { "1 machine".to_owned() } else { needed };
+        let label = Label::new(needed, self.heading().right_center(), *tone);
+        scene.add(format!("{key}/count"), label.size(canvas.pick(13.0, 16.0)).align(Align::End));
+        if estimate.is_rejected {
+            return self.title(scene, "not used");
+        }
+        self.title(scene, &estimate.result.to_string());
+
+        let right = floor.left + rack.width(count);
+        if count == 1 {
+            self.utilization(scene, right);
+        } else if rack.scale > 1 {
+            self.note(scene, right, [format!("up to {} per block", format_thousands(rack.scale))]);
+        } else if *canvas == Canvas::Wide {
+            self.note(scene, right, estimate.per_machine.map(|one| format!("{one} each")));
+        }
+    }
+
+    /// Adds how much of its one machine the load uses, starting at `left`.
+    fn utilization(&self, scene: &mut Scene, left: f64) {
+        let fraction = self.estimate.fractional_machines().unwrap_or_default();
+        let bounds = Rect::new(
+            left + 8.0,
+            self.floor().center().y - 5.0,
+            self.canvas.pick(70.0, 110.0),
+            10.0,
+        );
+        scene.add(format!("{}/meter", self.key), Meter { bounds, fraction, tone: self.tone });
+
+        let share = if fraction < 0.01 {
+            "under 1%".to_owned()
+        } else {
+            format!("{:.0}%", 100.0 * fraction)
+        };
+        self.note(scene, bounds.right, [format!("{share} used")]);
+    }
+}

@@ -1,0 +1,56 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::assert_scene_fits;
+
+use super::*;
+use crate::capacity::LAB;
+
+hb_test_support::lab_helpers!(Capacity);
+
+fn scene_at(link: &str, at: Micros) -> Scene {
+    draw(&simulate(link), at, Canvas::Wide)
+}
+
+fn servers_drawn(scene: &Scene, key: &str) -> usize {
+    (0..).take_while(|index| scene.text_of(&format!("{key}/{index}")).is_some()).count()
+}
+
+#[test]
+fn every_scenario_fits_at_the_extremes() {
+    for scenario in LAB.scenarios {
+        for changes in [
+            "",
+            ";users=1%;peak=1;servers-per-zone=1",
+            ";users=10000%;peak=20;requests=500;operations=10;bandwidth=1;servers-per-zone=1",
+            ";users=10000%;peak=20;memory=16;connections=10000;servers-per-zone=1000",
+        ] {
+            assert_scene_fits(&parse_run(&format!("scenario={}{changes}", scenario.id)), draw);
+        }
+    }
+}
+
+#[test]
+fn every_machine_is_drawn() {
+    let scene = scene_at("scenario=shortener", Micros::END);
+    let counts = [0, 1, 2, 3].map(|load| servers_drawn(&scene, &format!("load/{load}/machine")));
+    assert_eq!(counts, [5, 1, 12, 1]);
+    assert_eq!(scene.text_of("load/1/note").unwrap(), "8% used");
+    assert!(scene.text_of("callout").unwrap().starts_with("The bottleneck is “Storage”"));
+}
+
+#[test]
+fn a_load_is_a_question_until_it_is_computed() {
+    let scene = scene_at("scenario=shortener", Micros::from_secs(2));
+    assert_eq!(scene.text_of("load/2/title").unwrap(), "Storage: 40 billion links × 500 bytes");
+    assert_eq!(servers_drawn(&scene, "load/2/machine"), 0);
+}
+
+#[test]
+fn a_zone_outage_overloads_the_other_two() {
+    let before = scene_at("scenario=zone", Micros::from_secs(6));
+    assert_eq!(before.text_of("Zone C/status").unwrap(), "✓ 69% busy");
+
+    let after = scene_at("scenario=zone", Micros::END);
+    assert_eq!(after.text_of("Zone A/status").unwrap(), "✗ 104% busy");
+    assert_eq!(after.text_of("Zone C/status").unwrap(), "✗ Down");
+}
