@@ -10,6 +10,7 @@
 pub mod cap_partition;
 pub mod consistency_checker;
 pub mod crdt;
+mod follower_scene;
 pub mod hash_ring;
 pub mod lsm_tree;
 pub mod merkle_sync;

@@ -30,17 +30,15 @@ pub static LAB: Lab = Lab {
 /// All scenarios. The lab opens with the first.
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("reload", "Missing comment")
-        .prompt("Ann’s last comment was saved, but it’s missing when she reloads: drag the reload to the right until it appears."),
+        .prompt("Ann’s last comment was saved, but it’s missing when she reloads: increase the time after “saved” until it appears."),
     Scenario::new("synchronous", "Synchronous but stale")
         .run("level=on;delay=50ms")
         .prompt("The leader waited for r1 to flush the comment to disk, but r1 still doesn’t show it: find the commit level that fixes this."),
     Scenario::new("failover", "Leader failover")
         .run("next-event=crash;delay=50ms")
-        .visualization("logs")
         .prompt("Order 103 was acknowledged, but only p1 had it: raise the commit level until the order survives."),
     Scenario::new("wrong-follower", "Wrong follower promoted")
         .run("scenario=failover;level=on;promote=r2")
-        .visualization("logs")
         .prompt("Every commit waited for a follower, but an order is still lost: check which follower has it."),
     Scenario::new("fallback", "Semi-sync timeout")
         .run("scenario=failover;level=on;partition=on;fallback=on")
@@ -68,6 +66,10 @@ choices! {
         LostBytes = ("lost-bytes", "Log bytes lost"),
         /// Time until the last write is acknowledged.
         CommitLatency = ("commit-latency", "Commit latency (ms)"),
+        /// How many followers have applied the last write when Ann’s page loads.
+        FollowersCaughtUp = ("followers-caught-up", "Followers caught up at the reload"),
+        /// Writes for which Ann never sees “saved.”
+        Unacknowledged = ("unacknowledged", "Writes never acknowledged"),
     }
 }
 

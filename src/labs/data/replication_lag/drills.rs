@@ -5,7 +5,7 @@ use hb_sim::{Draw, Drill};
 
 pub(super) const ALL: &[Drill] = &[Drill::new("what-a-failover-loses", Metric::Lost.id())
     .question("A leader acknowledges three orders 300 ms apart, each as soon as it’s on local disk. An order then takes {ship} ms to reach the follower. The leader dies {after} ms after the last acknowledgment, and the follower is promoted. How many orders are lost?")
-    .run("next-event=crash;promote=r2;r1-delay=50ms;r2-extra-delay={ship-50}ms;delay={after}ms;view=logs")
+    .run("next-event=crash;promote=r2;r1-delay=50ms;r2-extra-delay={ship-50}ms;delay={after}ms")
     .draws(&[
         Draw::new(&["ship"], &[&["100"], &["200"], &["400"], &["500"]]),
         Draw::new(&["after"], &[&["20"], &["50"], &["250"]]),

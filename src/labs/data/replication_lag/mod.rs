@@ -9,6 +9,7 @@ mod declaration;
 mod drills;
 mod narration;
 mod params;
+mod scene;
 mod tasks;
 #[cfg(test)]
 mod tests;

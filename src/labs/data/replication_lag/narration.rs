@@ -3,6 +3,7 @@
 use super::Metric;
 use super::declaration::LAB;
 use super::params::{self, LAST_WRITE, WRITE_BYTES};
+use crate::follower_scene::followers_with;
 use hb_sim::leader_follower::{
     LeaderFollower, LeaderFollowerLab, NAMES, Node, Page, Plan, Stage, Store, Write, WriteSet,
     quote_writes, rounded_interval,
@@ -65,6 +66,10 @@ impl LeaderFollowerLab for ReplicationLag {
             Metric::LostBytes => (count(store.lost()) * WRITE_BYTES) as f64,
             Metric::CommitLatency => {
                 (rounded_interval(last.sent_at, last.acked_at?).0 / 1_000) as f64
+            }
+            Metric::FollowersCaughtUp => followers_with(last, store.pages.first()?) as f64,
+            Metric::Unacknowledged => {
+                store.log.iter().filter(|write| write.acked_at.is_none()).count() as f64
             }
         })
     }

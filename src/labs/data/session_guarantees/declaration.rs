@@ -30,20 +30,19 @@ pub static LAB: Lab = Lab {
 /// All scenarios. The lab opens with the first.
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("four-anomalies", "Four anomalies")
-        .prompt("Each page violates a different guarantee: try the three read strategies and see which pages each one fixes."),
+        .prompt("Each page violates a different guarantee: try the three read strategies and see which anomalies remain."),
     Scenario::new("token", "Session token")
         .run("strategy=token;in-order=on")
-        .visualization("reload")
         .prompt("Ann’s read blocks until r2 has applied her write: increase r2’s lag and watch her read latency."),
     Scenario::new("other-device", "Token on another device")
         .run("scenario=token;switch-device=on")
         .prompt("Tokens are enabled, but Ann’s comment is still missing: the token is on the device she posted from."),
     Scenario::new("short-window", "Lag exceeds leader window")
         .run("strategy=leader;in-order=on;lag=40;delay=60ms")
-        .visualization("reload")
-        .prompt("Ann reads from the leader for 50 ms after her write, but r2 needs 80 ms to catch up: drag the reload in both directions."),
+        .prompt("Ann reads from the leader for 50 ms after her write, but r2 needs 80 ms to catch up: find the reload delays at which her comment is missing."),
     Scenario::new("unpinned", "Sticky session lost")
         .run("strategy=sticky;in-order=on;unpin=on")
+        .visualization("guarantees")
         .prompt("The load balancer loses Cleo’s sticky session, and her page goes back in time: give her a token instead."),
 ];
 
@@ -69,6 +68,8 @@ choices! {
         Violated = ("violated", "Guarantees violated"),
         /// How long Ann’s reload blocks in the first example.
         ReadWait = ("read-wait", "Ann’s read wait (ms)"),
+        /// How many followers have applied the first post when the first page loads.
+        FollowersCaughtUp = ("followers-caught-up", "Followers caught up at the first read"),
     }
 }
 

@@ -1,7 +1,7 @@
 //! The four session guarantees (chapter 5): four pages that each miss a write, and the mitigations
 //! that fix them.
 //!
-//! A run plays one short scene per guarantee. [`leader_follower`](hb_sim::leader_follower) implements the
+//! A run plays one short example per guarantee. [`leader_follower`](hb_sim::leader_follower) implements the
 //! replication model, and `narration` checks the pages.
 
 mod declaration;
@@ -9,6 +9,7 @@ mod declaration;
 mod drills;
 mod narration;
 mod params;
+mod scene;
 mod tasks;
 #[cfg(test)]
 mod tests;

@@ -2,13 +2,13 @@
 
 use super::declaration::LAB;
 use super::{Metric, params};
+use crate::follower_scene::followers_with;
 use hb_sim::leader_follower::{
-    Guarantee, LeaderFollower, LeaderFollowerLab, NAMES, Page, Plan, ReadPolicy, Store,
-    quote_writes,
+    Guarantee, LeaderFollower, LeaderFollowerLab, Page, Plan, Store, quote_writes,
 };
 use hb_sim::{Config, Lab, Micros, Property, Violation, join_names, violated};
 
-/// The guarantees and their names, in scene order.
+/// The guarantees and their names, in example order.
 pub const GUARANTEES: [(Guarantee, &str); 4] = [
     (Guarantee::ReadYourWrites, "read your writes"),
     (Guarantee::MonotonicReads, "monotonic reads"),
@@ -37,16 +37,16 @@ impl LeaderFollowerLab for SessionGuarantees {
 
     fn outcome(store: &Store) -> String {
         let names = violated_names(store);
-        match (names.len(), last_page(store, 3)) {
-            (0, None) => "No anomalies so far.".to_owned(),
-            (0, Some(_)) => match longest_wait(store) {
+        let has_all_pages =
+            (0..GUARANTEES.len()).all(|example| last_page(store, example).is_some());
+        match names.len() {
+            0 if !has_all_pages => "No anomalies so far.".to_owned(),
+            0 => match longest_wait(store) {
                 Micros::ZERO => "All four hold in this run, and no read blocks.".to_owned(),
                 wait => format!("All four hold, but reads block for up to {wait}."),
             },
-            (4, _) => {
-                "Each of the four pages is missing a write and violates a different guarantee."
-                    .to_owned()
-            }
+            4 => "Each of the four pages is missing a write and violates a different guarantee."
+                .to_owned(),
             _ if store.pages.first().is_some_and(misses_write_from_other_device) => {
                 format!(
                     "Violated: {}. Ann’s other device is a new session, so no guarantee applies.",
@@ -70,41 +70,18 @@ impl LeaderFollowerLab for SessionGuarantees {
         Some(match metric {
             Metric::Violated => violated_names(store).len() as f64,
             Metric::ReadWait => (store.pages.first()?.waited().0 / 1_000) as f64,
+            Metric::FollowersCaughtUp => {
+                followers_with(store.log.first()?, store.pages.first()?) as f64
+            }
         })
     }
 }
 
-/// Returns the final page of a scene, once it has been served.
-pub fn last_page(store: &Store, scene: usize) -> Option<&Page> {
-    let mut pages = store.pages.iter().filter(|page| page.request.topic == scene);
-    // The second and fourth scenes include an earlier read, by Cleo and Ben respectively.
-    pages.nth(scene % 2)
-}
-
-/// Describes the outcome of the first scene.
-pub fn describe_reload(store: &Store) -> String {
-    let Some(page) = store.pages.first() else {
-        return "Ann’s page hasn’t loaded yet.".to_owned();
-    };
-    let (name, entry) = (NAMES[page.from], store.format_position(0));
-    if !page.missing().is_empty() {
-        let reason = match store.plan.read_policy {
-            ReadPolicy::Token | ReadPolicy::Leader(_) if page.request.user.device > 0 => {
-                "Her other device has no record of the write. "
-            }
-            ReadPolicy::Leader(_) => "Her leader window has expired. ",
-            _ => "",
-        };
-        return format!(
-            "{reason}Ann’s comment is missing: {name} responds before applying {entry}."
-        );
-    }
-    match page.waited() {
-        Micros::ZERO => format!("{name} has {entry} and shows Ann’s comment immediately."),
-        wait => format!(
-            "Ann’s token requires {entry}. {name} blocks her read for {wait}, then shows the comment."
-        ),
-    }
+/// Returns the final page of an example, once it has been served.
+pub fn last_page(store: &Store, example: usize) -> Option<&Page> {
+    let mut pages = store.pages.iter().filter(|page| page.request.topic == example);
+    // The second and fourth examples include an earlier read, by Cleo and Ben respectively.
+    pages.nth(example % 2)
 }
 
 type SessionProperty = Property<LeaderFollower<SessionGuarantees>>;
@@ -138,7 +115,8 @@ fn first_violation(store: &Store, guarantee: Guarantee) -> Option<&Page> {
     store.pages.iter().find(|page| !page.missing_for(guarantee).is_empty())
 }
 
-fn violated_names(store: &Store) -> Vec<&'static str> {
+/// Returns the names of the guarantees that any page has violated.
+pub fn violated_names(store: &Store) -> Vec<&'static str> {
     let guarantees = GUARANTEES.into_iter();
     guarantees
         .filter_map(|(guarantee, name)| first_violation(store, guarantee).map(|_| name))

@@ -1,17 +1,17 @@
-//! The lab's parameters and the four scenes built from them.
+//! The lab's parameters and the four examples built from them.
 
 use hb_sim::leader_follower::{Delays, Node, Plan, Post, ReadPolicy, ReadRequest, Step, User};
 use hb_sim::{Config, Micros, Parameter, choices, parameters};
 
 /// The time to apply one entry (500 entries per second).
-const APPLY_TIME: Micros = Micros::from_millis(2);
+pub(super) const APPLY_TIME: Micros = Micros::from_millis(2);
 /// The lag of r1 in entries, including the new one.
 const R1_LAG: u64 = 2;
 /// The log position of Ann's first write, matching the chapter.
 const FIRST_ENTRY: u64 = 120;
-/// The time between scenes, long enough for r2 to catch up.
-const SCENE_GAP: Micros = Micros::from_millis(120);
-/// The time between steps in a scene, long enough for r1 to catch up.
+/// The time between examples, long enough for r2 to catch up.
+const EXAMPLE_GAP: Micros = Micros::from_millis(120);
+/// The time between steps in an example, long enough for r1 to catch up.
 const STEP_GAP: Micros = Micros::from_millis(5);
 
 parameters! {
@@ -26,6 +26,7 @@ parameters! {
     READ_FROM: Follower = Parameter::choice("read-from", "Ann’s reload goes to", Follower::R2.as_default()).help("The follower that the load balancer picks in the first example. The other examples end on r2.");
     SWITCH_DEVICE: bool = Parameter::switch("switch-device", "Ann switches devices", false).help("She reloads in a new session that has no record of her write.");
     UNPIN: bool = Parameter::switch("unpin", "Drop sticky sessions", false).help("The load balancer loses its session affinity between Cleo’s two reads.");
+    EXAMPLE: Example = Parameter::choice("example", "Example", Example::All.as_default()).help("Plays one example for each guarantee in turn, or only one of them.");
 }
 
 choices! {
@@ -49,6 +50,20 @@ choices! {
         /// The follower with more lag.
         R2 = ("r2", "r2"),
     }
+
+    /// The options for “Example”.
+    pub enum Example {
+        /// The four examples, one after another.
+        All = ("all", "all four"),
+        /// Ann posts and reloads.
+        ReadYourWrites = ("read-your-writes", "read your writes"),
+        /// Cleo reads Ben’s post and reloads.
+        MonotonicReads = ("monotonic-reads", "monotonic reads"),
+        /// Ann posts twice, and Cleo reads.
+        MonotonicWrites = ("monotonic-writes", "monotonic writes"),
+        /// Ben replies to Ann, and Cleo reads.
+        WritesFollowReads = ("writes-follow-reads", "writes follow reads"),
+    }
 }
 
 /// Builds the plan for a run.
@@ -69,7 +84,7 @@ pub(super) fn build_plan(config: &Config) -> Plan {
     }
 }
 
-/// Builds one scene per guarantee, in order, each on its own page.
+/// Builds one example per guarantee, in order, each on its own page.
 fn script(config: &Config, backlog: Step) -> Vec<(Micros, Step)> {
     let [ann, ben, cleo] = ["Ann", "Ben", "Cleo"].map(|name| User { name, device: 0 });
     let post = |user, topic, text, second_worker| {
@@ -79,28 +94,45 @@ fn script(config: &Config, backlog: Step) -> Vec<(Micros, Step)> {
         |user, topic, follower: Node| Step::Read(ReadRequest { user, topic, routed_to: follower });
     let (immediately, reload_delay) = (Micros::ZERO, config.get(DELAY));
     let reloader = User { device: config.get(SWITCH_DEVICE).into(), ..ann };
-    let mut script = vec![
-        (STEP_GAP, backlog),
+
+    let read_your_writes = vec![
         (immediately, post(ann, 0, "Hello!", false)),
         (reload_delay, load(reloader, 0, 1 + config.get(READ_FROM) as Node)),
-        (SCENE_GAP, backlog),
-        (immediately, post(ben, 1, "We won!", false)),
-        (STEP_GAP, load(cleo, 1, 1)),
     ];
+
+    let mut monotonic_reads =
+        vec![(immediately, post(ben, 1, "We won!", false)), (STEP_GAP, load(cleo, 1, 1))];
     if config.get(UNPIN) {
-        script.push((immediately, Step::Unpin));
+        monotonic_reads.push((immediately, Step::Unpin));
     }
-    script.extend([
-        (reload_delay, load(cleo, 1, 2)),
-        (SCENE_GAP, backlog),
+    monotonic_reads.push((reload_delay, load(cleo, 1, 2)));
+
+    let monotonic_writes = vec![
         (immediately, post(ann, 2, "I quit!", false)),
         (STEP_GAP, post(ann, 2, "Kidding!", true)),
         (STEP_GAP.plus(reload_delay), load(cleo, 2, 2)),
-        (SCENE_GAP, backlog),
+    ];
+    let writes_follow_reads = vec![
         (immediately, post(ann, 3, "Lunch?", false)),
         (STEP_GAP, load(ben, 3, 1)),
         (immediately, post(ben, 3, "Yes, at 1!", true)),
         (STEP_GAP.plus(reload_delay), load(cleo, 3, 2)),
-    ]);
+    ];
+
+    let examples = match config.get(EXAMPLE) {
+        Example::All => {
+            vec![read_your_writes, monotonic_reads, monotonic_writes, writes_follow_reads]
+        }
+        Example::ReadYourWrites => vec![read_your_writes],
+        Example::MonotonicReads => vec![monotonic_reads],
+        Example::MonotonicWrites => vec![monotonic_writes],
+        Example::WritesFollowReads => vec![writes_follow_reads],
+    };
+    let mut script = Vec::new();
+    for steps in examples {
+        let gap = if script.is_empty() { STEP_GAP } else { EXAMPLE_GAP };
+        script.push((gap, backlog));
+        script.extend(steps);
+    }
     script
 }

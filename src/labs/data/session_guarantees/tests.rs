@@ -7,18 +7,18 @@ use super::{LAB, SessionGuarantees};
 use hb_sim::leader_follower::LeaderFollower;
 use hb_sim::{History, link};
 
-/// Checks a run against `expected`, which has an `x` for each scene that violates its own
-/// guarantee. No scene may violate another scene's guarantee.
+/// Checks a run against `expected`, which has an `x` for each example that violates its own
+/// guarantee. No example may violate another example's guarantee.
 fn check(run: &str, expected: &str) {
     let history = History::<LeaderFollower<SessionGuarantees>>::simulate(
         &link::decode_strict(&LAB, run).unwrap(),
     );
     let mut actual = String::new();
-    for scene in 0..4 {
-        let page = last_page(&history.last().store, scene).unwrap();
+    for example in 0..4 {
+        let page = last_page(&history.last().store, example).unwrap();
         for (index, (guarantee, name)) in GUARANTEES.into_iter().enumerate() {
             let holds = page.missing_for(guarantee).is_empty();
-            assert!(holds || index == scene, "{run}: scene {scene} breaks {name}");
+            assert!(holds || index == example, "{run}: example {example} breaks {name}");
         }
         actual.push(if page.missing().is_empty() { '.' } else { 'x' });
     }
@@ -51,4 +51,16 @@ fn comment_is_missing_when_lag_outlasts_window() {
     check("scenario=short-window;delay=48ms", ".x..");
     check("scenario=short-window;delay=50ms", "xx..");
     check("scenario=short-window;delay=80ms", "....");
+}
+
+#[test]
+fn an_example_can_run_alone() {
+    for example in
+        ["read-your-writes", "monotonic-reads", "monotonic-writes", "writes-follow-reads"]
+    {
+        let run = link::decode_strict(&LAB, &format!("example={example}")).unwrap();
+        let transcript = LAB.engine.transcript(&run);
+        assert_eq!(LAB.engine.metric(&run, "violated"), Some(1), "{transcript}");
+        assert!(transcript.contains(&format!("violated ({example})")), "{transcript}");
+    }
 }

@@ -1,7 +1,6 @@
 //! Complete diagrams that several labs share.
 
 pub mod cluster;
-pub mod leader_follower;
 pub mod line_chart;
 pub mod scene;
 pub mod space_time;

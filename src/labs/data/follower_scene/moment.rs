@@ -1,0 +1,130 @@
+//! What is true of one page's posts and readers at one time.
+
+use hb_sim::leader_follower::{
+    Failure, LeaderFollower, LeaderFollowerLab, Node, Page, ReadRequest, Scheduled, Stage, Step,
+    Store, User, Write,
+};
+use hb_sim::{History, Micros, World};
+
+/// The server that leads until a failure.
+pub const FIRST_LEADER: Node = 0;
+/// The servers that copy its log.
+pub const FOLLOWERS: [Node; 2] = [1, 2];
+
+/// The store at one time, as it concerns one topic.
+#[derive(Debug)]
+pub struct Moment {
+    pub store: Store,
+    pub at: Micros,
+    pub topic: usize,
+    /// The events that are on their way, and when each is due.
+    pub pending: Vec<(Micros, Scheduled)>,
+    /// The read that a follower is holding.
+    pub blocked_read: Option<ReadRequest>,
+}
+
+/// What a server has of a write.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Holding {
+    /// Reads at this server show it.
+    Visible,
+    /// It has arrived, but reads don't show it yet.
+    NotApplied,
+    /// It hasn't arrived.
+    NotReceived,
+    /// It was only in memory when the server lost power.
+    Erased,
+    /// It was acknowledged, and this server became the leader without it.
+    Lost,
+}
+
+impl Moment {
+    /// Reads the run at `at`.
+    pub fn new<S: LeaderFollowerLab>(
+        history: &History<LeaderFollower<S>>,
+        at: Micros,
+        topic: usize,
+    ) -> Self {
+        let world = history.world_at(at);
+        let pending = world.queue().iter().map(|(due, event)| (due, *event)).collect();
+
+        let mut pages = history.last().store.pages.iter();
+        let blocked = pages.find(|page| (page.requested_at..page.responded_at).contains(&at));
+        let blocked_read = blocked.map(|page| page.request);
+        Self { store: world.store, at, topic, pending, blocked_read }
+    }
+
+    /// Iterates over the topic's writes and their log indices, oldest first.
+    pub fn writes(&self) -> impl Iterator<Item = (usize, &Write)> {
+        self.store.log.iter().enumerate().filter(|(_, write)| write.post.topic == self.topic)
+    }
+
+    /// Returns the topic's newest write.
+    pub fn last_write(&self) -> Option<&Write> {
+        self.writes().last().map(|(_, write)| write)
+    }
+
+    /// Iterates over the topic's pages, oldest first.
+    pub fn pages(&self) -> impl Iterator<Item = &Page> {
+        self.store.pages.iter().filter(|page| page.request.topic == self.topic)
+    }
+
+    /// Returns who wrote last, or else who is about to.
+    pub fn author(&self) -> Option<User> {
+        let next_author = || self.store.plan.post(0).map(|(post, _)| post.author);
+        self.last_write().map(|write| write.post.author).or_else(next_author)
+    }
+
+    /// Returns who is reading or read last, or else who is about to.
+    pub fn reader(&self) -> Option<User> {
+        let planned = self.store.plan.script.iter().find_map(|(_, step)| match step {
+            Step::Read(request) if request.topic == self.topic => Some(*request),
+            _ => None,
+        });
+        let latest = self.pages().last().map(|page| page.request);
+        self.blocked_read.or(latest).or(planned).map(|request| request.user)
+    }
+
+    /// Returns the page on the reader's screen, which is blank while a read is blocked.
+    pub fn page(&self) -> Option<&Page> {
+        self.pages().last().filter(|_| self.blocked_read.is_none())
+    }
+
+    /// Returns the page that the reader loaded before the current read.
+    pub fn earlier_page(&self) -> Option<&Page> {
+        let mut own = self.pages().filter(|page| Some(page.request.user) == self.reader());
+        own.next().filter(|first| Some(*first) != self.page())
+    }
+
+    /// Returns whether a server has failed and not come back.
+    pub fn is_down(&self, node: Node) -> bool {
+        self.store.outage.is_some_and(|outage| match outage.leader {
+            Some(leader) => node == FIRST_LEADER && node != leader,
+            None => node == FIRST_LEADER || outage.failure == Failure::PowerOutage,
+        })
+    }
+
+    /// Returns what `node` has of the write at `index` in the log.
+    pub fn holding(&self, node: Node, index: usize) -> Holding {
+        let stage = self.store.log.get(index).and_then(|write| write.stage(node, self.at));
+        let is_new_leader = self.store.new_leader() == Some(node);
+        let has_survived =
+            self.store.outage.is_none() || self.store.surviving_writes(node).contains(index);
+
+        match stage {
+            _ if is_new_leader && self.store.lost().contains(index) => Holding::Lost,
+            None => Holding::NotReceived,
+            Some(_) if !has_survived => Holding::Erased,
+            Some(Stage::Applied) => Holding::Visible,
+            // After a failure, a follower applies everything that it has before it serves a read.
+            Some(_) if node == FIRST_LEADER || self.store.outage.is_some() => Holding::Visible,
+            Some(_) => Holding::NotApplied,
+        }
+    }
+}
+
+/// Counts the followers that had applied `write` when `page` was served.
+pub fn followers_with(write: &Write, page: &Page) -> usize {
+    let has_applied = |node: &Node| write.stage(*node, page.responded_at) == Some(Stage::Applied);
+    FOLLOWERS.into_iter().filter(has_applied).count()
+}

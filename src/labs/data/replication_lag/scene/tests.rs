@@ -1,0 +1,59 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::assert_scene_fits;
+
+use super::*;
+use crate::replication_lag::LAB;
+
+hb_test_support::lab_helpers!(LeaderFollower<ReplicationLag>);
+
+fn final_text(link: &str, key: &str) -> String {
+    draw(&simulate(link), Micros::END, Canvas::Narrow).text_of(key).unwrap()
+}
+
+#[test]
+fn every_scenario_fits() {
+    for scenario in LAB.scenarios {
+        assert_scene_fits(&parse_run(&format!("scenario={}", scenario.id)), draw);
+    }
+}
+
+#[test]
+fn extreme_settings_fit() {
+    for link in [
+        "delay=0ms;level=off;r1-delay=300ms;r2-extra-delay=500ms;flush=100ms;apply=500ms",
+        "delay=800ms;r1-delay=1ms;r2-extra-delay=0ms;flush=1ms;apply=10ms",
+        "level=remote-apply;read-from=r2",
+        "level=remote-apply;partition=on",
+        "partition=on;read-from=p1",
+        "next-event=restart;level=off;delay=0ms",
+        "next-event=crash;level=on",
+        "next-event=crash;promote=r2;delay=0ms;r1-delay=300ms;r2-extra-delay=500ms",
+        "next-event=power-outage;level=remote-write;r1-delay=1ms;flush=100ms;delay=0ms",
+    ] {
+        assert_scene_fits(&parse_run(link), draw);
+    }
+}
+
+#[test]
+fn a_finished_run_shows_the_followers_as_they_were_at_the_reload() {
+    assert_eq!(final_text("delay=50ms", "r1/post/2"), "not received");
+    assert_eq!(final_text("delay=340ms", "r1/post/2"), "not applied");
+    assert_eq!(final_text("delay=340ms", "phone/post/2"), "✗ missing");
+    assert_eq!(final_text("delay=350ms", "phone/post/2"), "See you!");
+}
+
+#[test]
+fn a_promoted_follower_shows_what_it_received_and_what_is_lost() {
+    assert_eq!(final_text("scenario=failover", "r1/role"), "New leader");
+    assert_eq!(final_text("scenario=failover", "r1/post/2"), "✗ lost");
+    assert_eq!(final_text("scenario=failover;level=on", "r1/post/2"), "Order 103");
+}
+
+#[test]
+fn lag_appears_once_the_write_is_applied() {
+    let history = simulate("scenario=reload");
+    let values = |at| stats(&history, at).into_iter().map(|stat| stat.value).collect::<Vec<_>>();
+    assert_eq!(values(Micros::from_millis(1_000)), ["10 ms", "–", "–"]);
+    assert_eq!(values(Micros::END), ["10 ms", "350 ms", "650 ms"]);
+}

@@ -1,0 +1,68 @@
+//! The last page of every example, side by side, to compare which guarantees a fix restores.
+
+use hb_diagram::scene::{Canvas, Label, Point, Rect, Scene, Tone};
+use hb_sim::leader_follower::{LeaderFollower, LeaderFollowerLab, quote_writes};
+use hb_sim::prose::capitalize;
+use hb_sim::{History, Micros};
+
+use crate::follower_scene::add_phone;
+use crate::session_guarantees::SessionGuarantees;
+use crate::session_guarantees::narration::{GUARANTEES, last_page};
+
+/// What happens in each example, in two lines.
+const STORIES: [[&str; 2]; 4] = [
+    ["Ann posts", "and reloads"],
+    ["Cleo reads", "and reloads"],
+    ["Ann posts", "twice"],
+    ["Ben replies", "to Ann"],
+];
+const LINE_HEIGHT: f64 = 17.0;
+
+/// Draws one phone for each guarantee, as of `at`.
+pub fn draw(
+    history: &History<LeaderFollower<SessionGuarantees>>,
+    at: Micros,
+    canvas: Canvas,
+) -> Scene {
+    let store = history.world_at(at).store;
+    let outcome = SessionGuarantees::outcome(&store);
+    let mut scene = Scene::new(canvas, format!("There is one page for each guarantee. {outcome}"));
+
+    for (example, ((guarantee, name), story)) in GUARANTEES.into_iter().zip(STORIES).enumerate() {
+        let column = canvas.bounds().column(example, GUARANTEES.len());
+        let center = column.center().offset(0.0, -15.0);
+        let phone = Rect::around(center, canvas.pick(76.0, 120.0), canvas.pick(140.0, 220.0));
+        let page = last_page(&store, example);
+        add_phone(&mut scene, &format!("{example}/phone"), phone, &store, page);
+
+        let line = |top: Point, row: usize| top.offset(0.0, row as f64 * LINE_HEIGHT);
+        for (row, text) in story.into_iter().enumerate() {
+            let label = Label::note(text, line(phone.above(32.0), row));
+            scene.add(format!("{example}/story/{row}"), label);
+        }
+
+        let name = capitalize(name);
+        let (start, last_word) = name.rsplit_once(' ').unwrap_or((&name, ""));
+        for (row, text) in [start, last_word].into_iter().enumerate() {
+            let label = Label::new(text, line(phone.below(15.0), row), Tone::Ink);
+            scene.add(format!("{example}/name/{row}"), label);
+        }
+
+        let Some(page) = page else { continue };
+        if !page.missing().is_empty() {
+            let missing = quote_writes(&store, page.missing());
+            for (row, text) in [missing.as_str(), "is missing"].into_iter().enumerate() {
+                let label = Label::new(text, line(phone.below(-44.0), row), Tone::Red);
+                scene.add(format!("{example}/missing/{row}"), label);
+            }
+        }
+
+        let verdict = if page.missing_for(guarantee).is_empty() {
+            Label::new("✓ Holds", phone.below(58.0), Tone::Green)
+        } else {
+            Label::new("✗ Violated", phone.below(58.0), Tone::Red)
+        };
+        scene.add(format!("{example}/verdict"), verdict);
+    }
+    scene
+}

@@ -1,0 +1,61 @@
+//! Tests of the scene's layout and of what it claims.
+
+use hb_test_support::assert_scene_fits;
+
+use super::*;
+use crate::session_guarantees::LAB;
+
+hb_test_support::lab_helpers!(LeaderFollower<SessionGuarantees>);
+
+fn text(link: &str, key: &str) -> String {
+    let at = parse_run(link).cursor;
+    draw(&simulate(link), at, Canvas::Narrow).text_of(key).unwrap()
+}
+
+#[test]
+fn every_scenario_fits() {
+    for scenario in LAB.scenarios {
+        let run = parse_run(&format!("scenario={}", scenario.id));
+        assert_scene_fits(&run, draw);
+        assert_scene_fits(&run, overview::draw);
+    }
+}
+
+#[test]
+fn extreme_settings_fit() {
+    for strategy in ["leader", "sticky", "token"] {
+        for others in ["lag=50;in-order=on", "lag=2;read-from=r1", "delay=100ms;switch-device=on"] {
+            assert_scene_fits(&parse_run(&format!("strategy={strategy};{others}")), draw);
+        }
+    }
+}
+
+#[test]
+fn positions_match_the_chapters_example() {
+    let link = "scenario=token;at=5100us";
+    assert_eq!(text(link, "p1/note"), "at entry 120");
+    assert_eq!(text(link, "r1/note"), "at entry 118");
+    assert_eq!(text(link, "r2/note"), "at entry 97");
+    assert_eq!(text(link, "callout"), "r2 holds the read until it has entry 120.");
+}
+
+#[test]
+fn a_token_stays_on_the_device_that_posted() {
+    assert_eq!(text("scenario=token", "token"), "Token: 120");
+    assert_eq!(text("scenario=other-device", "token"), "No token");
+}
+
+#[test]
+fn a_finished_run_shows_its_first_anomaly() {
+    assert_eq!(text("strategy=none", "verdict"), "✗ Read your writes");
+    assert_eq!(text("strategy=leader", "verdict"), "✗ Monotonic reads");
+    assert_eq!(text("strategy=token", "verdict"), "✗ Monotonic writes");
+    assert_eq!(text("scenario=token", "verdict"), "✓ Read your writes");
+}
+
+#[test]
+fn the_overview_judges_each_page() {
+    let scene = overview::draw(&simulate("strategy=sticky"), Micros::END, Canvas::Wide);
+    let verdicts = [0, 1, 2, 3].map(|page| scene.text_of(&format!("{page}/verdict")).unwrap());
+    assert_eq!(verdicts, ["✗ Violated", "✓ Holds", "✗ Violated", "✗ Violated"]);
+}
