@@ -26,7 +26,7 @@ const PLAYBACK_CASES: &[(&str, &str)] = &[
     ("hash-ring", "lab/hash-ring/#run=hash-ring"),
     ("saga", "lab/saga/#run=saga"),
     ("a figure of logs", "chapter/consensus/#three-of-five"),
-    ("a figure of nodes", "chapter/leader-election/#crash-the-winner"),
+    ("a figure of an election", "chapter/leader-election/#crash-the-winner"),
 ];
 
 /// The selector for a figure's sliders. The first match is dragged.

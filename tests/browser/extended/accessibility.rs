@@ -215,6 +215,8 @@ fn open_menus_pass_axe() {
         let mut styles = CheckedStyles::default();
         session.set_viewport_width(360).await;
         session.open(&lab::page("raft")).await;
+        // The scene has no legend.
+        lab::select_visualization(&session, "raft", "logs").await;
         for menu in [".lab-export", ".lab-player > .lab-menu", ".lab-legend"] {
             session.click(&format!("{menu} > summary")).await;
             session.find(&format!("{menu}[open] > div > *")).await;

@@ -5,11 +5,10 @@ use crate::support::lab;
 use crate::support::session::{Session, browser};
 
 /// The lab, visualization, and element selector for each kind of animation.
-const ANIMATED_ELEMENTS: [(&str, &str, &str); 4] = [
+const ANIMATED_ELEMENTS: [(&str, &str, &str); 3] = [
     ("quorum", "nodes", ".diagram-frame .moving-layer"),
     ("quorum", "timeline", ".playhead-line"),
     ("quorum", "timeline", ".space-time-frame .moving-layer"),
-    ("two-phase-commit", "locks", ".revealed .reveal-window"),
 ];
 
 const PLAY: &str = "document.querySelector('[data-command=play]').click();";

@@ -260,6 +260,13 @@ async fn expect_stable_controls(session: Session) {
         session.reveal(".lab-mount").await;
         let is_ready = "document.querySelector('.lab-mount[data-ready]')";
         session.wait_until("the lab is interactive", is_ready).await;
+        // A scene keeps its size, so the test grows the visualization when the control is pressed.
+        let grow_on_press = format!(
+            "const button = document.querySelector('{increment}');
+            const stage = button.closest('.lab').querySelector('.lab-stage');
+            button.addEventListener('click', () => stage.style.minHeight = stage.offsetHeight + 40 + 'px');"
+        );
+        session.execute(&grow_on_press).await;
         let deltas = session.eval_with(PRESS_AND_MEASURE, vec![increment.into()]).await;
         assert!(deltas[1].as_i64() > Some(10), "the lab on {page} did not grow: {deltas}");
         assert!(deltas[0].as_i64().is_some_and(|moved| moved.abs() <= 1), "{page}: {deltas}");

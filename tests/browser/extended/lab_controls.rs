@@ -252,7 +252,7 @@ fn selecting_server_shows_actions_without_layout_shift() {
         let before = session.eval_string(bounds).await;
         let actions = "[...document.querySelectorAll('[data-selection-action]')].map(e => e.dataset.selectionAction)";
         let is_offered = |id: &str| format!("({actions}).includes('{id}')");
-        session.click(".raft-head[data-node='4']").await;
+        crate::support::scene::select(&session, "Select S2").await;
         session
             .wait_until("the crash action is available", &is_offered("crash"))
             .await;

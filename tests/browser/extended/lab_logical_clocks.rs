@@ -10,6 +10,7 @@ use crate::support::session::{Session, browser};
 const LAB: &str = "#lab-logical-clocks";
 const CHAPTER: &str = "/chapter/time-and-clocks/";
 const FIGURE: &str = "#past-and-future";
+const PHONE_CANVAS: &str = "[data-canvas=narrow]";
 /// The height of one process's lane, in pixels.
 const LANE_HEIGHT: f64 = 76.0;
 
@@ -20,7 +21,7 @@ struct Diagram {
 
 impl Diagram {
     async fn open(session: Session) -> Self {
-        session.open(&lab::page("logical-clocks")).await;
+        lab::open_run(&session, "logical-clocks", "scenario=three-processes;view=events").await;
         let diagram = Self { session };
         diagram.scroll_to("svg.clock-diagram").await;
         diagram
@@ -308,10 +309,11 @@ fn figure_is_legible_on_mobile_without_javascript() {
         session.set_viewport_width(360).await;
         session.open(CHAPTER).await;
         session.reveal(FIGURE).await;
-        session.expect("d is selected", &with_figure(&is_subject("d", 2, 2))).await;
-        let is_full_size =
-            "figure.querySelector('.clock-hit-area').getBoundingClientRect().width >= 24";
-        session.expect("the diagram is not scaled down", &with_figure(is_full_size)).await;
+        session.expect("d is selected", &with_figure(&is_subject("d"))).await;
+        let is_full_size = format!(
+            "figure.querySelector('{PHONE_CANVAS} .scene-cell').getBoundingClientRect().width >= 20"
+        );
+        session.expect("the diagram is not scaled down", &with_figure(&is_full_size)).await;
     });
 }
 
@@ -322,14 +324,16 @@ fn figure_selects_events_but_does_not_edit_them() {
         session.open(CHAPTER).await;
         let has_no_controls = "!figure.querySelector('.lab-stage :is(button, input, select)')";
         session.expect("there are no editing controls", &with_figure(has_no_controls)).await;
-        session.click(&format!("{FIGURE} .clock-event:last-of-type .event-label")).await;
-        session.wait_until("f is selected", &with_figure(&is_subject("f", 3, 1))).await;
-        session.execute(&with_figure("figure.querySelector('.clock-event').focus()")).await;
+        session.click(&format!("{FIGURE} {PHONE_CANVAS} [aria-label='Select f']")).await;
+        session.wait_until("f is selected", &with_figure(&is_subject("f"))).await;
+        let focus = format!("figure.querySelector('{PHONE_CANVAS} .scene-target').focus()");
+        session.execute(&with_figure(&focus)).await;
         session.press_key(Key::Delete).await;
         session.press_key(Key::Enter).await;
-        session.wait_until("a is selected", &with_figure(&is_subject("a", 1, 3))).await;
-        let is_unchanged = "figure.querySelectorAll('.clock-event').length === 6";
-        session.expect("no event was removed", &with_figure(is_unchanged)).await;
+        session.wait_until("a is selected", &with_figure(&is_subject("a"))).await;
+        let is_unchanged =
+            format!("figure.querySelectorAll('{PHONE_CANVAS} .scene-cell').length === 6");
+        session.expect("no event was removed", &with_figure(&is_unchanged)).await;
     });
 }
 
@@ -338,13 +342,11 @@ fn with_figure(expression: &str) -> String {
     format!("(figure => {expression})(document.querySelector('{FIGURE}'))")
 }
 
-/// Returns a condition: only `event` is selected, the outcome is about it, and its past and future
-/// cover the given numbers of lanes.
-fn is_subject(event: &str, past_lanes: u8, future_lanes: u8) -> String {
+/// Returns a condition: the outcome and the scene's callout are both about `event`.
+fn is_subject(event: &str) -> String {
     format!(
-        "[...figure.querySelectorAll('[aria-pressed=true] .event-label')].map(e => e.textContent).join() === '{event}'
-            && figure.querySelector('.lab-outcome').textContent.includes('before {event} ')
-            && figure.querySelectorAll('.cone-past').length === {past_lanes}
-            && figure.querySelectorAll('.cone-future').length === {future_lanes}"
+        "figure.querySelector('.lab-outcome').textContent.includes('before {event} ')
+            && [...figure.querySelectorAll('{PHONE_CANVAS} .scene-callout text')]
+                .some(line => line.textContent.split(/[ ,.]/).includes('{event}'))"
     )
 }

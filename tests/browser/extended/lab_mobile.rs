@@ -128,7 +128,7 @@ fn hides_controls_irrelevant_to_visualization() {
     browser().run_test(|session| async move {
         let controls = "[...document.querySelectorAll('.lab-key-controls [data-parameter]')]
             .map(control => control.dataset.parameter).join()";
-        for (visualization, control) in [("ghost-users", "timeout"), ("reconnects", "jitter")] {
+        for (visualization, control) in [("ghost-users", "timeout"), ("scene", "jitter")] {
             let page = format!("{}#run=presence;view={visualization}", lab::page("presence"));
             session.open(&page).await;
             let is_only_control = format!("{controls} === '{control}'");
@@ -158,7 +158,7 @@ fn server_actions_do_not_cover_visualization_or_player() {
         session.open(&lab::page("raft")).await;
         let player = "Math.round(document.querySelector('.lab-player').getBoundingClientRect().top
             - document.querySelector('.lab-stage').getBoundingClientRect().top)";
-        session.click(".raft-head[data-node='4']").await;
+        crate::support::scene::select(&session, "Select S2").await;
         session
             .wait_until("the crash action is available", "document.querySelector('[data-selection-action=crash]')")
             .await;

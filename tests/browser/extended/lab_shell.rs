@@ -348,7 +348,7 @@ fn comparison_uses_selected_visualization() {
         crate::support::lab::open_run(&session, "raft", "scenario=crash;beside=scenario:election")
             .await;
         let has = |selector| format!("document.querySelector('.compare-view {selector}')");
-        session.wait_until("the comparison shows logs", &has(".raft-logs")).await;
+        session.wait_until("the comparison shows the scene", &has(".scene")).await;
         crate::support::lab::select_visualization(&session, "raft", "nodes").await;
         session.wait_until("the comparison shows nodes", &has(".node-diagram")).await;
     });

@@ -29,7 +29,7 @@ fn lab_shows_only_essential_parts() {
             .wait_until(
                 "all servers are visible and enlarged",
                 "(servers => servers.length === 5 && servers.every(r => r.bottom < innerHeight && r.height > 60))
-                ([...document.querySelectorAll('.raft-row')].map(e => e.getBoundingClientRect()))",
+                ([...document.querySelectorAll('[data-canvas=wide] [aria-label^=\"Select S\"]')].map(e => e.getBoundingClientRect()))",
             )
             .await;
         session.click("[data-command=all]").await;

@@ -84,9 +84,11 @@ fn find_in_page_can_reach_every_closed_answer() {
 fn unfinished_sql_survives_a_reload() {
     browser().run_test(|session| async move {
         session.open(&lab::page("isolation")).await;
+        session.click("[data-command=show-sql]").await;
         session.click("[data-command=edit-sql]").await;
         session.set(".isolation-editor textarea", "T1: SELECT half").await;
         session.reload().await;
+        lab::select_visualization(&session, "isolation", "statements").await;
         let is_restored =
             "document.querySelector('.isolation-editor textarea')?.value === 'T1: SELECT half'";
         session.wait_until("the draft is restored", is_restored).await;

@@ -1,7 +1,7 @@
 //! Tests for the `cache` lab: stampedes, cache slots, and trace files.
 
-use crate::support::lab;
 use crate::support::session::{Session, browser};
+use crate::support::{lab, scene};
 
 const OUTCOME: &str = "#lab-cache .lab-outcome";
 const STATUS: &str = ".cache-comparison [role=status]";
@@ -28,9 +28,8 @@ fn causes_and_fixes_a_stampede_on_a_phone() {
         session.wait_for_text(OUTCOME, "gets 1 query").await;
 
         session.set("[data-set=scenario]", "shop").await;
-        let is_described = "document.querySelector('.cache-pair [role=img]')?.ariaLabel
-            === 'LRU: 10 of 19 requests hit; cached keys: desk, sled, skates; next eviction: desk.'";
-        session.wait_until("a short sequence shows its slots", is_described).await;
+        scene::wait_for_text(&session, "desk sled skates").await;
+        scene::wait_for_text(&session, "Next to evict: desk 10 of 19 hit").await;
     });
 }
 

@@ -107,7 +107,7 @@ fn isolated_site_is_stale_until_the_partition_heals() {
         session.click(read_at_east).await;
         session.wait_for_text(OUTCOME, "East returns $700; the true balance was $500").await;
         session.click("[data-quick-action=heal]").await;
-        session.find(".cap-partition-phones[aria-label$='$500, $500, and $500.']").await;
+        session.find(".scene-canvas > svg[aria-label$='$500, $500, and $500.']").await;
         session.click(read_at_east).await;
         session.wait_for_text(OUTCOME, "East returns $500.").await;
     });

@@ -33,7 +33,7 @@ async fn wait_for_fields(session: &Session, expected: [&str; 2]) {
 #[test]
 fn typed_text_merges_and_survives_undo_and_links() {
     browser().run_test(|session| async move {
-        lab::open_run(&session, "crdt", "data=parentheses;do=1ms:line").await;
+        lab::open_run(&session, "crdt", "data=parentheses;do=1ms:line;view=replicas").await;
         wait_for_fields(&session, ["()", "()"]).await;
         place_caret(&session, 0, 0).await;
         session.press("Hi, ").await;

@@ -10,7 +10,7 @@ fn headline_names_the_best_detector_only_in_the_comparison() {
         lab::select_visualization(&session, "failure-detector", "compare").await;
         session.wait_for_text(".lab-outcome", "Cassandra").await;
         session.find("[data-view=compare] svg[aria-label*=Chen][aria-label*=Akka]").await;
-        lab::select_visualization(&session, "failure-detector", "heartbeat-gaps").await;
+        lab::select_visualization(&session, "failure-detector", "scene").await;
         session.wait_for_text(".lab-outcome", "in a minute").await;
     });
 }

@@ -2,14 +2,15 @@
 
 use fantoccini::key::Key;
 
-use crate::support::lab;
 use crate::support::session::browser;
+use crate::support::{lab, scene};
 
 #[test]
 fn write_skew_is_caused_and_prevented_on_a_phone() {
     browser().run_test(|session| async move {
         session.set_viewport_width(360).await;
         session.open(&lab::page("isolation")).await;
+        session.click("[data-command=show-sql]").await;
         for txn in ["T2", "T1", "T1", "T2"] {
             session.click(&format!("[data-txn={txn}] .isolation-run")).await;
         }
@@ -23,9 +24,20 @@ fn write_skew_is_caused_and_prevented_on_a_phone() {
 }
 
 #[test]
+fn selecting_a_session_in_the_scene_runs_its_next_statement() {
+    browser().run_test(|session| async move {
+        session.open(&lab::page("isolation")).await;
+        for txn in ["T2", "T1", "T2", "T1", "T2"] {
+            scene::select(&session, &format!("Run {txn}’s next statement")).await;
+        }
+        scene::wait_for_text(&session, "Write skew").await;
+    });
+}
+
+#[test]
 fn only_a_valid_schedule_replaces_the_run() {
     browser().run_test(|session| async move {
-        lab::open_run(&session, "isolation", "scenario=lost-update").await;
+        lab::open_run(&session, "isolation", "scenario=lost-update;view=statements").await;
         session.click("[data-command=edit-sql]").await;
         let submit = async |end: &str| {
             let sql = format!(

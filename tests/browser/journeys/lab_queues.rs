@@ -2,8 +2,8 @@
 
 use fantoccini::key::Key;
 
-use crate::support::lab;
 use crate::support::session::{Session, browser};
+use crate::support::{lab, scene};
 
 /// Moves the drag handle in a diagram one step to the right.
 async fn nudge(session: &Session, diagram: &str) {
@@ -26,7 +26,7 @@ fn credits_hold_throughput_as_load_rises() {
 #[test]
 fn a_longer_shutdown_delay_removes_the_last_losses() {
     browser().run_test(|session| async move {
-        lab::open_run(&session, "discovery", "refresh=1s;delay=1s;at=end").await;
+        lab::open_run(&session, "discovery", "refresh=1s;delay=1s;at=end;view=requests").await;
         let crosses = "document.querySelector('g.discovery .discovery-lost').getAttribute('d')";
         session.wait_until("losses are drawn", &format!("!!{crosses}")).await;
         nudge(&session, ".discovery").await;
@@ -38,9 +38,11 @@ fn a_longer_shutdown_delay_removes_the_last_losses() {
 #[test]
 fn moving_the_crash_moves_the_rebalance() {
     browser().run_test(|session| async move {
-        lab::open_run(&session, "queue-vs-log", "crash=5s;at=end").await;
-        session.wait_for_text("svg.queue-vs-log", "rebalance at 48 s").await;
-        nudge(&session, ".queue-vs-log").await;
+        lab::open_run(&session, "queue-vs-log", "models=log;crash=5s;at=end").await;
+        scene::wait_for_text(&session, "Ben took over at 48 s").await;
+        let slider = "document.querySelector('.lab-key-controls [data-parameter=crash]')";
+        session.execute(&format!("{slider}.focus()")).await;
+        session.press_key(Key::Right).await;
         lab::select_visualization(&session, "queue-vs-log", "partitions").await;
         let moved = "document.querySelector('[data-view=partitions] svg')?.ariaLabel.includes('Ben from 51 s')";
         session.wait_until("Ben takes over later", moved).await;

@@ -1,8 +1,8 @@
 //! Tests for Raft's partition experiment.
 
-use crate::support::lab;
 use crate::support::session::browser;
 use crate::support::task::Task;
+use crate::support::{lab, scene};
 
 #[test]
 fn isolated_leader_loses_a_write_in_10_actions() {
@@ -18,9 +18,12 @@ fn isolated_leader_loses_a_write_in_10_actions() {
         for step in ["partition", "write", "heal"] {
             task.click(&format!(".lab-primary[data-quick-action={step}]")).await;
         }
+        scene::wait_for_text(&session, "✗ overwritten").await;
+        session.wait_for_text("#lab-raft", "overwrote x\u{a0}=\u{a0}101 on S1").await;
+
+        lab::select_visualization(&session, "raft", "logs").await;
         session.wait_for_text(".raft-overwritten", "x=101").await;
         session.wait_for_text(":nth-child(3 of .raft-entry)", "no-op").await;
-        session.wait_for_text("#lab-raft", "overwrote x\u{a0}=\u{a0}101 on S1").await;
 
         session.set_viewport(1440, 800).await;
         let shows_both = "['.raft-logs', '.node-diagram'].every(view => document.querySelector(view)?.checkVisibility())";
@@ -34,12 +37,12 @@ fn run_continues_until_a_slow_election_after_isolating_the_selected_leader() {
         // The election timeout is 2 s, and the run would end 1 s after the last action.
         lab::open_run(&session, "raft", "scenario=writes;at=end").await;
         session.set("[data-set=speed]", "real time").await;
-        session.click(".raft-head[data-node='3']").await;
+        scene::select(&session, "Select S1").await;
         session.click("[data-selection-action=partition]").await;
         session.wait_for_text("#lab-raft", "S1 still thinks it leads").await;
         session.click("[data-selection-action=write]").await;
-        session.wait_for_text(".raft-row", "x=101").await;
+        scene::wait_for_text(&session, "S1 can’t commit x = 101").await;
         session.click("[data-selection-action=rejoin]").await;
-        session.wait_for_text(".raft-overwritten", "x=101").await;
+        scene::wait_for_text(&session, "✗ overwritten").await;
     });
 }

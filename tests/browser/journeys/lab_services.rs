@@ -9,7 +9,7 @@ use crate::support::session::browser;
 fn retry_budget_ends_the_storm_and_an_instance_can_be_crashed() {
     browser().run_test(|session| async move {
         session.set_viewport_width(360).await;
-        lab::open_run(&session, "retry-storm", "scenario=backoff").await;
+        lab::open_run(&session, "retry-storm", "scenario=backoff;view=system").await;
         session.wait_for_text("#lab-retry-storm", "Still down").await;
         session.set("[data-parameter=budget]", "10").await;
         session.wait_for_text("#lab-retry-storm", "Recovered after").await;
@@ -50,7 +50,7 @@ fn a_drag_keeps_the_last_result_until_the_next_is_ready() {
 #[test]
 fn keyboard_picks_a_request_from_a_chart() {
     browser().run_test(|session| async move {
-        lab::open_run(&session, "retry-storm", "scenario=storm;at=3s").await;
+        lab::open_run(&session, "retry-storm", "scenario=storm;at=3s;view=system").await;
         session.wait_for_text("[data-command=trace]", "at 3 s").await;
         session.execute("document.querySelector('.metric-plot').focus()").await;
         session.press_key(Key::Right).await;
@@ -74,7 +74,7 @@ fn diagnosis_ends_in_a_debrief() {
         lab::open_run(
             &session,
             "trace-detective",
-            "scenario=pager;service=stock;fault=hot-key;metrics=on",
+            "scenario=pager;service=stock;fault=hot-key;metrics=on;view=investigation",
         )
         .await;
         session.wait_for_text("#lab-trace-detective", "time: 1 min").await;

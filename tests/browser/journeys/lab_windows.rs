@@ -9,7 +9,7 @@ use crate::support::session::browser;
 #[test]
 fn scores_are_added_and_moved_by_keyboard_and_touch() {
     browser().run_test(|session| async move {
-        session.open(&lab::page("windows")).await;
+        lab::open_run(&session, "windows", "scenario=late;view=times").await;
         session.click(".windows-add").await;
         session.wait_for_text(".lab-outcome", "The 9 and the 2 arrived too late").await;
 

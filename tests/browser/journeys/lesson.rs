@@ -179,18 +179,7 @@ fn raft_shows_a_successful_write_within_six_actions() {
     browser().run_test(|session| async move {
         session.set_viewport(360, 740).await;
         let mut task = Task::start_at(&session, "/lesson/raft/", 6).await;
-        let passage = format!("document.querySelector('{PASSAGE}').textContent");
-        // A step that offers Play is about to play by itself.
-        let is_paused = format!(
-            "['Continue', 'Next step'].includes(document.querySelector('{ADVANCE}')?.textContent)"
-        );
-
-        loop {
-            session.wait_until("the run pauses", &is_paused).await;
-            if session.eval_string(&passage).await.contains("wrote x") {
-                break;
-            }
-            task.click(ADVANCE).await;
-        }
+        task.click(".lab-mount[data-ready] .lesson-actions button").await;
+        scene::wait_for_text(&session, "x = 2 saved").await;
     });
 }

@@ -191,7 +191,7 @@ fn tla_state_counts() -> String {
     format!("{two_phase}; {commit}")
 }
 
-/// Checks the lock durations that the lab draws.
+/// Checks the lock durations that the lab reports.
 #[test]
 fn rows_are_locked_from_prepare_until_the_outcome_is_durable() {
     let history = CommitHistory::simulate(&parse_run("scenario=commit"));
