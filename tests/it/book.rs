@@ -3,7 +3,7 @@
 use std::sync::LazyLock;
 
 use hb_book::{self as book, Book, Chapter, Files, Level, Priority, Segment};
-use hb_labs::catalog::{Labs, drill_cards};
+use hb_labs::catalog::Labs;
 use hb_pages::head::all_pages;
 
 /// Returns a copy of the real book. Building it takes seconds, so the tests share one build.
@@ -144,7 +144,7 @@ fn exported_progress_still_loads() {
     let design = progress.designs.text("ticket-sale").unwrap();
     hb_design::link::decode(design, Some(&challenge)).unwrap();
 
-    let cards = book::cards(&book(), &drill_cards());
+    let cards = book::cards(&book());
     let reviewed = cards.iter().filter(|card| progress.review_history(&card.name).is_some());
     assert_eq!(reviewed.count(), 6);
 }
@@ -159,8 +159,8 @@ fn html(segment: &Segment) -> Option<&str> {
 #[test]
 fn review_cards_are_complete_and_link_to_sections() {
     let book = book();
-    let runs = drill_cards();
-    let mut cards = book::cards(&book, &runs);
+    let runs = &book.drills;
+    let mut cards = book::cards(&book);
     let names: std::collections::BTreeSet<_> = cards.iter().map(|card| &card.name).collect();
     assert_eq!(names.len(), cards.len(), "duplicate card names");
     // `plan.rs` checks those of the worked designs.

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use hb_book::{Answer, Catalog as _, DrillInstance, DrillTemplate};
-use hb_labs::catalog::{Labs, drill_cards};
+use hb_labs::catalog::Labs;
 use hb_study::SEED_COUNT;
 
 /// The largest fraction of seeds for which one answer or position may be correct. Otherwise readers
@@ -51,7 +51,7 @@ static CASES: LazyLock<Vec<Vec<Case>>> = LazyLock::new(|| {
         seeds.map(|seed| Case::simulate(run, seed, &mut cache)).collect()
     };
     // The other tests wait for this, so their cores would be idle.
-    let drills = drill_cards();
+    let drills = crate::book::book().drills;
     std::thread::scope(|scope| {
         let threads = Vec::from_iter(drills.iter().map(|run| scope.spawn(move || cases(run))));
         threads.into_iter().map(|thread| thread.join().unwrap()).collect()

@@ -34,20 +34,6 @@ fn declarations_have_no_empty_fields() {
                 &[reference.source, reference.expected, reference.measured],
             );
         }
-        for challenge in lab.challenges {
-            assert_non_empty(
-                lab,
-                challenge.id,
-                &[challenge.name, challenge.task, challenge.start, challenge.solution],
-            );
-        }
-        for prediction in lab.predictions {
-            assert_non_empty(
-                lab,
-                prediction.id,
-                &[prediction.question, prediction.run, prediction.explanation],
-            );
-        }
         for property in (lab.engine.properties)() {
             assert_non_empty(lab, property.id, &[property.name, property.description]);
         }
@@ -91,20 +77,11 @@ fn links_default_to_scenario_visualization() {
 }
 
 #[test]
-fn symptoms_and_challenges_reference_valid_runs() {
+fn symptoms_reference_valid_runs() {
     for lab in LABS {
         for symptom in lab.symptoms {
             let run = link::decode_strict(lab, symptom.run);
             assert!(run.is_ok(), "{} of {}: {run:?}", symptom.name, lab.id);
-        }
-        for challenge in lab.challenges {
-            let beyond = challenge.follow_up;
-            assert!(
-                beyond.is_empty() || lab.scenario(beyond).is_some(),
-                "{} of {}: unknown scenario {beyond}",
-                challenge.id,
-                lab.id
-            );
         }
     }
 }

@@ -90,8 +90,9 @@ fn outcomes_match_verdicts_in_scenarios() {
 #[test]
 fn outcomes_match_verdicts_in_task_runs() {
     for lab in LABS {
-        let solutions = lab.challenges.iter().map(|challenge| (challenge.id, challenge.solution));
-        let predictions = lab.predictions.iter().map(|prediction| (prediction.id, prediction.run));
+        let tasks = hb_tests::tasks(lab.id);
+        let solutions = tasks.challenges.iter().map(|task| (&task.id, &task.goal.solution));
+        let predictions = tasks.predictions.iter().map(|task| (&task.id, &task.run));
         for (name, run) in solutions.chain(predictions) {
             check(lab, &link::decode_strict(lab, run).unwrap(), name);
         }

@@ -1,87 +1,89 @@
-//! Checks that every challenge and prediction is solvable and doesn't start out solved.
+//! Checks that every lab has tasks, and that the build's checker catches a wrong one.
 
-use std::collections::BTreeSet;
+use hb_labs::{LABS, quorum};
+use hb_sim::link;
+use hb_test_support::parse_tasks;
 
-use hb_labs::LABS;
-use hb_sim::{Challenge, Lab, Micros, Prediction, Run, link};
+const TASKS: &str = r#"
+[[challenges]]
+id = "overlap"
+title = "Overlap"
+text = "Make the read fresh, without crashes."
+run = "scenario=unlucky"
+hint = "Raise W and R."
+follow_up = "majority"
+may_change = ["w", "r"]
 
-fn challenges() -> impl Iterator<Item = (&'static Lab, &'static Challenge)> {
-    LABS.iter().flat_map(|lab| lab.challenges.iter().map(move |task| (*lab, task)))
-}
+[challenges.goal]
+when = [
+  { test = "actions crash,crash-keep = 0", otherwise = "Undo the crash." },
+  { test = "setting w < 5 or setting r < 5", otherwise = "That’s more than it takes." },
+  { test = "fresh-reads > stale-reads", otherwise = "Stale reads: {stale-reads}." },
+]
+solution = "scenario=unlucky;w=3;r=3"
+say = "The quorums overlap."
 
-fn predictions() -> impl Iterator<Item = (&'static Lab, &'static Prediction)> {
-    LABS.iter().flat_map(|lab| lab.predictions.iter().map(move |task| (*lab, task)))
-}
+[[predictions]]
+id = "stale"
+run = "scenario=unlucky;at=0ms"
 
-/// Parses a task's run, panicking unless it is valid as written.
-fn run(lab: &'static Lab, id: &str, text: &str) -> Run {
-    assert_eq!(link::lab_id(text), None, "{id}: a task's run must not name a lab");
-    link::decode_strict(lab, text).unwrap()
-}
-
-fn assert_sentence(id: &str, text: &str) {
-    assert!(text.ends_with(['.', '?', '!']), "{id}: expected a complete sentence: {text}");
-}
-
-#[test]
-fn challenges_start_unsolved_with_explanation() {
-    for (lab, task) in challenges() {
-        let from = run(lab, task.id, task.start);
-        let result = (lab.engine.check_challenge)(&from, task);
-        assert_sentence(task.id, &result.unwrap_err());
-    }
-}
-
-#[test]
-fn solutions_solve_their_challenges() {
-    for (lab, task) in challenges() {
-        let solution = run(lab, task.id, task.solution);
-        assert_eq!((lab.engine.check_challenge)(&solution, task), Ok(()), "{}", task.id);
-    }
-}
+[predictions.predict]
+ask = "Is the read stale?"
+options = [
+  { text = "Yes", right_if = "violates", why = "The quorums don’t overlap." },
+  { text = "No", why = "Nothing guarantees that." },
+]
+"#;
 
 #[test]
-fn predictions_include_the_correct_answer() {
-    for (lab, task) in predictions() {
-        let prediction_run = run(lab, task.id, task.run);
-        let answer = lab.engine.metric(&prediction_run, task.metric).unwrap();
-        assert!(
-            task.answers.iter().any(|(number, _)| *number == answer),
-            "{}: no option matches the result, {answer}",
-            task.id
-        );
-        let distinct: BTreeSet<i64> = task.answers.iter().map(|(number, _)| *number).collect();
-        assert!(
-            distinct.len() == task.answers.len() && distinct.len() > 1,
-            "{}: expected at least two answers, all distinct",
-            task.id
-        );
-    }
-}
-
-#[test]
-fn predictions_open_before_run_ends() {
-    for (lab, task) in predictions() {
-        let prediction_run = run(lab, task.id, task.run);
-        let end = (lab.engine.end)(&prediction_run);
-        // A run with no events can't reveal the answer.
-        assert!(prediction_run.cursor < end || end == Micros::ZERO, "{}", task.id);
-    }
-}
-
-#[test]
-fn tasks_have_unique_ids_and_full_sentences() {
+fn every_lab_has_a_challenge_and_a_prediction() {
     for lab in LABS {
-        let mut ids = BTreeSet::new();
-        for task in lab.challenges {
-            assert!(ids.insert(task.id), "duplicate task ID: {}", task.id);
-            assert_sentence(task.id, task.task);
-            assert_sentence(task.id, task.hint);
-        }
-        for task in lab.predictions {
-            assert!(ids.insert(task.id), "duplicate task ID: {}", task.id);
-            assert_sentence(task.id, task.question);
-            assert_sentence(task.id, task.explanation);
-        }
+        let tasks = hb_tests::tasks(lab.id);
+        assert!(!tasks.challenges.is_empty() && !tasks.predictions.is_empty(), "{}", lab.id);
+    }
+}
+
+#[test]
+fn a_challenge_names_the_first_thing_that_is_missing() {
+    let challenge = &parse_tasks(TASKS).challenges[0];
+    for (changes, expected) in [
+        ("w=2", Err("Stale reads: 1.")),
+        ("n=3", Err("Set “N: replicas” back to 5.")),
+        ("w=3;r=3;do=0ms:crash-keep:n8", Err("Undo the crash.")),
+        ("w=5;r=5", Err("That’s more than it takes.")),
+        ("w=5;r=1;seed=9", Ok(())),
+    ] {
+        let run = link::decode_strict(&quorum::LAB, &format!("scenario=unlucky;{changes}"));
+        assert_eq!(challenge.judge(&run.unwrap()), expected.map_err(str::to_owned), "{changes}");
+    }
+}
+
+#[test]
+fn checker_catches_planted_mistakes() {
+    assert_eq!(parse_tasks(TASKS).check(&quorum::LAB), [""; 0]);
+    for (right, wrong, expected) in [
+        ("unlucky\"\nhint", "unlucky;w=4\"\nhint", "met before the reader does anything"),
+        ("w=3;r=3", "w=3", "with the solution, `fresh-reads > stale-reads` doesn't hold"),
+        ("w=3;r=3", "n=3", "with the solution, Set"),
+        ("w=3;r=3", "q=3", "is invalid"),
+        ("crash-keep =", "crash-kept =", "no such value as `crash-kept`"),
+        ("or setting r", "or setting q", "no such value as `q`"),
+        ("> stale-reads", "> stale-reeds", "no such value as `stale-reeds`"),
+        ("fresh-reads > stale-reads", "shows Fresh", "can't use `varies` or `shows`"),
+        ("{stale-reads}", "{stale-reeds}", "`{stale-reeds}` isn't a metric"),
+        ("\"Undo the crash.\"", "\"\"", "needs an `otherwise`"),
+        ("[\"w\", \"r\"]", "[\"w\", \"r\", \"q\"]", "`q` isn't a parameter"),
+        ("\"majority\"", "\"minority\"", "`minority` isn't a scenario"),
+        ("id = \"stale\"", "id = \"overlap\"", "is used twice"),
+        ("at=0ms", "at=end", "before the run ends"),
+        ("\"violates\"", "\"keeps\"", "`keeps` doesn't hold"),
+        ("\"violates\"", "\"keeps nothing\"", "no such value as `nothing`"),
+        ("\"No\",", "\"No\", right_if = \"violates\",", "exactly one answer"),
+        ("guarantees that.", "guarantees that", "isn't a complete sentence"),
+    ] {
+        assert!(TASKS.contains(right), "the tasks no longer have `{right}`");
+
+        let found = parse_tasks(&TASKS.replacen(right, wrong, 1)).check(&quorum::LAB);
+        assert!(found.iter().any(|problem| problem.contains(expected)), "{wrong}: {found:?}");
     }
 }

@@ -64,13 +64,12 @@ fn every_file_has_a_module_comment() {
 fn every_lab_has_the_standard_layout() {
     for lab in LABS {
         let dir = lab_dir(lab);
-        for file in ["declaration.rs", "params.rs", "tasks.rs", "tests.rs", "view/mod.rs"] {
+        for file in ["declaration.rs", "params.rs", "scene/mod.rs", "tests.rs", "view/mod.rs"] {
             assert!(dir.join(file).exists(), "{} has no {file}; see docs/adding-a-lab.md", lab.id);
         }
         for (path, text) in sources(&dir) {
             for (code, file) in [
                 ("Scenario::new(", "declaration.rs"),
-                ("Challenge::new(", "tasks.rs"),
                 ("impl World for", "world.rs"),
                 ("impl ServiceLab for", "world.rs"),
                 ("impl Protocol for", "protocol.rs"),
@@ -88,12 +87,15 @@ fn every_lab_has_the_standard_layout() {
 #[test]
 fn no_lab_imports_another() {
     for lab in LABS {
-        let module = lab.id.replace('-', "_");
+        let others = LABS.iter().filter(|other| other.id != lab.id);
+        let imports: Vec<String> =
+            others.map(|other| format!("crate::{}", other.id.replace('-', "_"))).collect();
+
         for (path, text) in sources(&lab_dir(lab)) {
-            for import in text.split("crate::").skip(1) {
+            for import in &imports {
                 assert!(
-                    import.starts_with(&module),
-                    "{} imports from outside its lab; move shared code to hb-sim, hb-components, or hb-service-views",
+                    !text.contains(import),
+                    "{} imports another lab; move shared code to its own module, or to a lower layer",
                     path.display()
                 );
             }

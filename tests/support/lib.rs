@@ -17,3 +17,12 @@ pub fn sandbox_flag() -> Option<&'static str> {
     let id = Command::new("id").arg("-u").output().ok()?;
     (id.stdout.trim_ascii() == b"0").then_some("--no-sandbox")
 }
+
+/// Reads a lab's challenges and predictions.
+///
+/// # Panics
+/// Panics if its file is invalid.
+pub fn tasks(lab: &str) -> hb_sim::lesson::Tasks {
+    let path = repo_root().join(format!("content/tasks/{lab}.toml"));
+    hb_test_support::parse_tasks(&std::fs::read_to_string(path).unwrap_or_default())
+}

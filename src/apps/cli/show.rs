@@ -56,16 +56,6 @@ fn format_text(lab: &'static Lab) -> String {
         let description = format!("{}: {}", scenario.name, scenario.prompt);
         out.item(scenario.id, &[&description, &differences(lab, scenario)]);
     }
-    out.section("Challenges");
-    for challenge in lab.challenges {
-        let description = format!("{}: {}", challenge.name, challenge.task);
-        out.item(challenge.id, &[&description, &format!("starts from {}", challenge.start)]);
-    }
-    out.section("Predictions");
-    for prediction in lab.predictions {
-        let details = format!("run {}, metric {}", prediction.run, prediction.metric);
-        out.item(prediction.id, &[prediction.question, &details]);
-    }
     out.section("Metrics");
     for metric in lab.metrics {
         out.item(metric.id, &[&format!("{}: {}", metric.label, metric.help)]);
@@ -201,18 +191,6 @@ fn lab_json(lab: &'static Lab) -> Value {
             "amount": action.amount.as_ref().map(parameter_json),
         })
     });
-    let challenges = lab.challenges.iter().map(|challenge| {
-        json!({
-            "id": challenge.id, "name": challenge.name, "task": challenge.task,
-            "from": challenge.start, "hint": challenge.hint, "solution": challenge.solution,
-        })
-    });
-    let predictions = lab.predictions.iter().map(|prediction| {
-        json!({
-            "id": prediction.id, "question": prediction.question, "run": prediction.run,
-            "answers": prediction.answers, "metric": prediction.metric, "explanation": prediction.explanation,
-        })
-    });
     let metrics = lab
         .metrics
         .iter()
@@ -238,8 +216,6 @@ fn lab_json(lab: &'static Lab) -> Value {
         "parameters": lab.parameters.iter().map(parameter_json).collect::<Vec<_>>(),
         "actions": actions.collect::<Vec<_>>(),
         "scenarios": lab.scenarios.iter().map(|scenario| scenario_json(lab, scenario)).collect::<Vec<_>>(),
-        "challenges": challenges.collect::<Vec<_>>(),
-        "predictions": predictions.collect::<Vec<_>>(),
         "metrics": metrics.collect::<Vec<_>>(),
         "references": references.collect::<Vec<_>>(),
         "reference_counts": { "matched": counts.matched(), "calibrated": counts.calibrated, "missed": counts.missed },

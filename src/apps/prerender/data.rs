@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use hb_book::search::{self, Document, Kind};
-use hb_book::{Book, Card, GlossaryEntry, Markup, Page, PageCard, cards};
+use hb_book::{Book, GlossaryEntry, Markup, Page, PageCard, cards};
 use hb_labs::catalog;
 use hb_pages::head::{BOOK_TITLE, PageMeta, all_pages};
 use hb_pages::library::{PageContent, PageData};
@@ -30,7 +30,7 @@ pub fn write_data(book: &Book, dir: &Path) -> Result<(), String> {
     write_atomic(dir, &book.contents.questions, json(&book.bank)?)?;
     write_atomic(dir, &book.contents.answers, json(&all_answers(&book.chapters))?)?;
     write_atomic(dir, &book.contents.search, json(&search_documents(book))?)?;
-    write_atomic(dir, &book.contents.cards, json(&review_cards(book))?)?;
+    write_atomic(dir, &book.contents.cards, json(&cards(book))?)?;
     write_atomic(dir, "data/contents.json", json(&book.contents)?)
 }
 
@@ -81,18 +81,22 @@ pub fn assign_file_names(book: &mut Book, mode: BuildMode) -> Result<(), String>
     book.contents.questions = file_name("questions", &|| json(&book.bank))?;
     book.contents.answers = file_name("answers", &|| json(&all_answers(&book.chapters)))?;
     book.contents.search = file_name("search", &|| json(&search_documents(book)))?;
-    book.contents.cards = file_name("cards", &|| json(&review_cards(book)))?;
+    book.contents.cards = file_name("cards", &|| json(&cards(book)))?;
     Ok(())
-}
-
-/// Returns all the review cards.
-fn review_cards(book: &Book) -> Vec<Card> {
-    cards(book, &catalog::drill_cards())
 }
 
 /// Returns the searchable documents: the book's content, plus the app's own pages.
 fn search_documents(book: &Book) -> Vec<Document> {
-    let mut documents = search::collect(book, &catalog::search_entry);
+    let tasks = crate::tasks::parse(book).unwrap_or_default();
+    let lab_text = |lab: &str| {
+        let mut entry = catalog::search_entry(lab)?;
+        for challenge in tasks.get(lab).into_iter().flat_map(|tasks| &tasks.challenges) {
+            entry.text.extend(["\n", &challenge.title]);
+        }
+        Some(entry)
+    };
+
+    let mut documents = search::collect(book, &lab_text);
     let pages = all_pages(&book.contents, &[], &[]);
     let app_pages = pages.iter().filter(|head| {
         let slug = head.path.trim_matches('/');

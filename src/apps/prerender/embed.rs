@@ -54,7 +54,7 @@ mod tests {
                 title: "Quorums".into(),
                 ..PageCard::default()
             },
-            text: Markup(Some(text::workbench("quorum", &markup))),
+            text: Markup(Some(text::workbench("quorum", "{}", &markup))),
             ..Page::default()
         };
         let script = Script {

@@ -3,7 +3,8 @@
 use hb_components::site::run_url::{FRAGMENT_PREFIX, lab_url, lesson_url};
 use hb_components::widgets::outcome::with_nbsp;
 use hb_pages::text;
-use hb_sim::{Lab, lesson::Script};
+use hb_sim::Lab;
+use hb_sim::lesson::{Challenge, Script};
 use maud::{Markup, PreEscaped, html};
 
 /// The page's URL slug.
@@ -26,6 +27,8 @@ pub struct LabCard<'a> {
     pub thumbnail: String,
     /// The title of the part of the book that covers the lab.
     pub part: String,
+    /// Its workbench's challenges.
+    pub challenges: &'a [Challenge],
     /// Its lessons, in order.
     pub lessons: Vec<&'a Script>,
 }
@@ -85,8 +88,8 @@ fn symptom_list<'a>(cards: impl Iterator<Item = &'a LabCard<'a>>) -> Markup {
     }
 }
 
-fn challenge_ids(lab: &Lab) -> String {
-    let ids: Vec<&str> = lab.challenges.iter().map(|challenge| challenge.id).collect();
+fn challenge_ids(challenges: &[Challenge]) -> String {
+    let ids: Vec<&str> = challenges.iter().map(|challenge| challenge.id.as_str()).collect();
     ids.join(" ")
 }
 
@@ -95,7 +98,7 @@ fn title_link(lab: &Lab) -> Markup {
     html! { a href=(lesson_url(lab.id)) { (lab.title) } }
 }
 
-fn card(LabCard { lab, thumbnail, lessons, .. }: &LabCard<'_>) -> Markup {
+fn card(LabCard { lab, thumbnail, challenges, lessons, .. }: &LabCard<'_>) -> Markup {
     html! {
         li id={ "card-" (lab.id) } {
             div.lab-index-thumbnail.lab inert { (PreEscaped(thumbnail)) }
@@ -110,7 +113,7 @@ fn card(LabCard { lab, thumbnail, lessons, .. }: &LabCard<'_>) -> Markup {
                 }
                 a href=(lab_url(lab.id)) { "Explore" }
             }
-            p.shelf-met.muted data-lab=(lab.id) data-challenges=(challenge_ids(lab)) {}
+            p.shelf-met.muted data-lab=(lab.id) data-challenges=(challenge_ids(challenges)) {}
         }
     }
 }

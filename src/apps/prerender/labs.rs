@@ -9,11 +9,12 @@ use hb_components::site::run_url::lab_url;
 use hb_labs::{LABS, render};
 use hb_pages::layout::chapter_url;
 use hb_pages::text;
-use hb_sim::{Lab, lesson::Script};
+use hb_sim::Lab;
+use hb_sim::lesson::{Script, Tasks};
 
 use crate::document::escape;
 use crate::parallel::par_try_for_each;
-use crate::{lab_index, lessons, walkthroughs};
+use crate::{lab_index, lessons, tasks, walkthroughs};
 
 /// Returns the home page figure: two skewed clocks and a lost write.
 fn opening_figure() -> LiveFigure {
@@ -40,7 +41,7 @@ impl RenderCache {
     ///
     /// # Errors
     /// Returns an error if a figure requests a visualization that its lab doesn't have, or a
-    /// run contradicts its lesson or walkthrough.
+    /// run contradicts its lesson, task, or walkthrough.
     pub fn render_labs(&self, book: &mut Book) -> Result<(), String> {
         self.render_walkthroughs(book)?;
         let mut opening = opening_figure();
@@ -55,8 +56,8 @@ impl RenderCache {
         let figures = figures.chain([(&mut opening, String::new())]);
         par_try_for_each(figures, |(figure, page)| self.render_figure(figure, &page))?;
         book.home = page("home", "", "", text::live_figure(&opening).into_string());
-        let workbenches = LABS.iter().map(|lab| self.workbench_page(lab, &book.chapters));
-        book.labs = workbenches.collect();
+        let tasks = tasks::parse(book).unwrap_or_default();
+        self.render_workbenches(book, &tasks)?;
         let scripts = lessons::parse(book).unwrap_or_default();
         self.render_lessons(book, &scripts)?;
         crate::curriculum::add(book, &scripts);
@@ -66,6 +67,7 @@ impl RenderCache {
                 .get_or_render(lab.id.to_owned(), || Ok(render::thumbnail(lab.id)))
                 .unwrap_or_default(),
             part: part_title(lab.id, book),
+            challenges: tasks.get(lab.id).map_or(&[], |tasks| &tasks.challenges),
             lessons: scripts.iter().filter(|script| script.lesson.lab == lab.id).collect(),
         });
         let index = lab_index::html(&cards.collect::<Vec<_>>());
@@ -118,8 +120,8 @@ impl RenderCache {
     fn render_figure(&self, figure: &mut LiveFigure, page: &str) -> Result<(), String> {
         let caption = figure.caption.0.as_deref().unwrap_or_default();
         let html = self.get_or_render(format!("{page} {figure:?}"), || {
-            let form = Some(text::figure_config(figure));
-            Ok(render::to_html(&figure.lab, &figure.run, form, page, caption))
+            let config = text::figure_config(figure);
+            Ok(render::figure_html(&figure.lab, &figure.run, config, page, caption))
         })?;
         let attribute = format!("data-view=\"{}\"", figure.visualization);
         if !figure.visualization.is_empty() && !html.contains(&attribute) {
@@ -132,14 +134,29 @@ impl RenderCache {
         Ok(())
     }
 
-    /// Returns a lab's workbench page.
-    fn workbench_page(&self, lab: &'static Lab, chapters: &[Chapter]) -> Page {
-        let (url, caption) = (lab_url(lab.id), caption(lab, chapters));
-        let html = self.get_or_render(format!("{url} {caption}"), || {
-            Ok(render::to_html(lab.id, "", None, &url, &caption))
-        });
-        let html = text::workbench(lab.id, &Markup(html.ok()));
-        page(lab.id, lab.title, lab.about, html)
+    /// Checks each lab's tasks, and renders its workbench's page.
+    fn render_workbenches(
+        &self,
+        book: &mut Book,
+        all_tasks: &BTreeMap<String, Tasks>,
+    ) -> Result<(), String> {
+        let no_tasks = Tasks::default();
+        book.labs = vec![Page::default(); LABS.len()];
+
+        par_try_for_each(book.labs.iter_mut().zip(LABS), |(workbench, &lab)| {
+            let tasks = all_tasks.get(lab.id).unwrap_or(&no_tasks);
+            let json = crate::data::json(tasks)?;
+            let url = lab_url(lab.id);
+            let caption = caption(lab, &book.chapters);
+
+            let html = self.get_or_render(format!("{url} {caption} {json}"), || {
+                tasks::check(lab, tasks)?;
+                Ok(render::workbench_html(lab.id, &json, &url, &caption))
+            })?;
+            let html = text::workbench(lab.id, &json, &Markup(Some(html)));
+            *workbench = page(lab.id, lab.title, lab.about, html);
+            Ok(())
+        })
     }
 
     fn get_or_render(

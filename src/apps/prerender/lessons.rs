@@ -28,13 +28,7 @@ pub fn parse(book: &Book) -> Result<Vec<Script>, Vec<Problem>> {
                 let chapter_url = chapter.map(|chapter| chapter_url(&chapter.slug));
                 scripts.push(Script { slug: slug.clone(), lesson, next: None, chapter_url });
             }
-            Err(mut error) => problems.push(Problem {
-                file: path(slug),
-                line: error.line.take().unwrap_or(1),
-                column: 1,
-                message: error.to_string(),
-                help: "docs/lessons.md describes the format".to_owned(),
-            }),
+            Err(error) => problems.push(problem(path(slug), error)),
         }
     }
     scripts
@@ -44,6 +38,17 @@ pub fn parse(book: &Book) -> Result<Vec<Script>, Vec<Problem>> {
             Some((scripts[index].slug.clone(), scripts[index].lesson.title.clone()));
     }
     if problems.is_empty() { Ok(scripts) } else { Err(problems) }
+}
+
+/// Describes an error in a lesson's file, or in a file of tasks.
+pub(crate) fn problem(file: String, mut error: Error) -> Problem {
+    Problem {
+        file,
+        line: error.line.take().unwrap_or(1),
+        column: 1,
+        message: error.to_string(),
+        help: "docs/lessons.md describes the format".to_owned(),
+    }
 }
 
 fn validate(slug: &str, lesson: &Lesson, book: &Book) -> Result<(), Error> {

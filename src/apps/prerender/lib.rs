@@ -32,6 +32,7 @@ mod site_url;
 mod stills;
 mod stopwatch;
 mod style;
+pub mod tasks;
 mod text_only;
 mod walkthroughs;
 mod web_manifest;
@@ -96,6 +97,7 @@ pub fn build(files: &Files) -> Result<Book, String> {
     let (challenges, challenge_problems) = challenges::parse(files);
     problems.extend(challenge_problems);
     problems.extend(lessons::parse(&book).err().into_iter().flatten());
+    problems.extend(tasks::parse(&book).err().into_iter().flatten());
     problems.extend(book.walkthroughs.iter().filter_map(|it| walkthroughs::validate(it).err()));
     if problems.is_empty() {
         challenges::add_pages(&mut book, &challenges, files)?;

@@ -5,29 +5,36 @@ use serde::{Deserialize, Serialize};
 /// A question about a lab run that varies with the seed, so the answer can't be memorized.
 ///
 /// All fields are plain text. Braces hold placeholders: a variable like `{n}` or a sum like
-/// `{n-w+1}`.
+/// `{n-w+1}`. This is also the format of `content/drills/`, whose keys match a lesson's.
 #[derive(Serialize, Deserialize, Clone, Debug, Default, PartialEq, Eq)]
+#[serde(deny_unknown_fields)]
 pub struct DrillTemplate {
     /// The drill's ID within its lab.
     pub id: String,
-    /// The lab's name.
+    /// The lab's name, which the build takes from the file's.
+    #[serde(default)]
     pub lab: String,
     /// The parameters in run link format, without the lab name, seed, or time.
     pub run: String,
     /// The time up to which the run is narrated before the question, in run link format. Empty
     /// means no narration.
+    #[serde(default)]
     pub at: String,
     /// The visualization shown with the answer. Empty means the lab's first.
+    #[serde(default, rename = "view")]
     pub visualization: String,
     /// The metric to predict.
     pub metric: String,
     /// The question.
+    #[serde(rename = "ask")]
     pub prompt: String,
     /// The answer options.
+    #[serde(rename = "options")]
     pub answers: Vec<Answer<String>>,
     /// An explanation that applies to every outcome.
     pub explanation: String,
     /// The variable tables, evaluated in order.
+    #[serde(default)]
     pub draws: Vec<VariableTable>,
 }
 
@@ -44,10 +51,13 @@ pub struct VariableTable {
 #[derive(Serialize, Deserialize, Clone, Debug, Default, PartialEq, Eq)]
 pub struct Answer<N> {
     /// The metric value that this option represents.
+    #[serde(rename = "value")]
     pub number: N,
     /// The label.
+    #[serde(rename = "text")]
     pub words: String,
     /// The feedback shown when this option is chosen and is wrong.
+    #[serde(rename = "why")]
     pub mistake: String,
 }
 

@@ -11,10 +11,10 @@ use super::{
 };
 
 /// Returns all cards in book order. Within a section, interview questions follow definitions and
-/// quizzes. Each drill in `runs` is assigned to the first chapter that links to its lab.
+/// quizzes. Each drill is assigned to the first chapter that links to its lab.
 #[must_use]
-pub fn cards(book: &Book, runs: &[DrillTemplate]) -> Vec<Card> {
-    let mut runs: Vec<&DrillTemplate> = runs.iter().collect();
+pub fn cards(book: &Book) -> Vec<Card> {
+    let mut runs: Vec<&DrillTemplate> = book.drills.iter().collect();
     let cards_for = |chapter: &Chapter| {
         let terms = book.glossary.iter().filter(|entry| entry.chapter == chapter.card.slug);
         chapter_cards(chapter, &terms.map(|entry| (entry.id.as_str(), entry)).collect(), &mut runs)

@@ -8,6 +8,7 @@ use serde::Serialize;
 
 use super::action::Action;
 use super::run::Run;
+use super::typed::Choices;
 use super::world::{Importance, Violation, World};
 use hb_theory::time::Micros;
 
@@ -244,6 +245,8 @@ pub trait DynHistory: Debug + Send + Sync {
     fn end(&self) -> Micros;
     /// Returns the verdict for each invariant.
     fn verdicts(&self) -> &[Verdict];
+    /// Returns the metric with this ID, if the lab has one and it's defined for the run.
+    fn metric(&self, id: &str) -> Option<f64>;
     /// Summarizes the run up to `at`. See [`World::outcome_at`].
     fn outcome_at(&self, at: Micros) -> Option<String>;
     /// Returns the messages in flight at `at`. See [`World::in_flight_messages`].
@@ -255,6 +258,10 @@ pub trait DynHistory: Debug + Send + Sync {
 }
 
 impl<W: World> DynHistory for History<W> {
+    fn metric(&self, id: &str) -> Option<f64> {
+        W::metric(self, W::Metric::from_id(id)?)
+    }
+
     fn event_count(&self) -> usize {
         self.entries.len()
     }

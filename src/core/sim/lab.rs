@@ -6,11 +6,9 @@ use std::sync::Arc;
 use super::action::ActionKind;
 use super::batch::Batch;
 use super::config::Config;
-#[cfg(not(target_arch = "wasm32"))]
-use super::declaration::Drill;
-use super::declaration::{Challenge, ParameterOverride, Prediction, Reference, Scenario, Symptom};
+use super::declaration::{ParameterOverride, Reference, Scenario, Symptom};
 use super::export::{self, Format};
-use super::history::{DynHistory, History, Verdict};
+use super::history::{DynHistory, History};
 use super::model_check::{DynModelChecker, Limits, ModelChecker};
 use super::parameter::{Choice, Parameter};
 use super::protocol::{Cluster, NodeId, Protocol, faults};
@@ -20,7 +18,7 @@ use super::world::World;
 use hb_theory::cast;
 use hb_theory::time::Micros;
 
-/// A lab: its parameters, actions, scenarios, tasks, metrics, and references, plus the engine that
+/// A lab: its parameters, actions, scenarios, metrics, and references, plus the engine that
 /// runs it.
 #[derive(Clone, Copy)]
 pub struct Lab {
@@ -60,14 +58,6 @@ pub struct Lab {
     pub initial_scenario: Option<&'static str>,
     /// The problems the lab demonstrates, phrased as search queries.
     pub symptoms: &'static [Symptom],
-    /// Goals for the user to achieve, checked by the engine.
-    pub challenges: &'static [Challenge],
-    /// Questions about a run, which the engine answers by simulating it.
-    pub predictions: &'static [Prediction],
-    /// Review questions that use a different run each time. Native only: pages receive them with
-    /// the other review cards.
-    #[cfg(not(target_arch = "wasm32"))]
-    pub drills: &'static [Drill],
     /// The numbers measured from a completed run.
     pub metrics: &'static [Choice],
     /// The results the lab is validated against.
@@ -140,10 +130,6 @@ impl Lab {
             scenarios: &[],
             initial_scenario: None,
             symptoms: &[],
-            challenges: &[],
-            predictions: &[],
-            #[cfg(not(target_arch = "wasm32"))]
-            drills: &[],
             metrics: W::Metric::OPTIONS,
             references: &[],
             headline_invariants: None,
@@ -176,79 +162,6 @@ pub type Experiment = fn(&Run) -> Box<dyn Batch>;
 /// of them.
 pub type ModelCheckerFactory = fn(&Run, Option<&str>, Limits) -> Box<dyn DynModelChecker>;
 
-/// A completed run, as seen by a challenge check.
-#[derive(Clone, Copy)]
-pub struct Outcome<'a> {
-    /// The run.
-    pub run: &'a Run,
-    /// Looks up a metric. See [`Outcome::metric`].
-    metric_fn: &'a dyn Fn(&str) -> Option<f64>,
-    /// The verdict for each invariant.
-    pub verdicts: &'a [Verdict],
-}
-
-impl fmt::Debug for Outcome<'_> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Outcome").field("run", self.run).finish_non_exhaustive()
-    }
-}
-
-impl Outcome<'_> {
-    /// Returns a parameter's value.
-    pub fn value<K: ParamKey>(&self, key: K) -> K::Value {
-        self.run.config.get(key)
-    }
-
-    /// Returns whether the run includes an action of this kind.
-    pub fn has_action(&self, action: &str) -> bool {
-        debug_assert!(
-            self.run.lab.actions.iter().any(|kind| kind.id == action),
-            "unknown action {action}"
-        );
-        self.run.actions.iter().any(|applied| applied.kind == action)
-    }
-
-    /// Returns a metric's value.
-    ///
-    /// # Errors
-    /// Fails the challenge if the metric is undefined for this run.
-    pub fn exact_metric<M: Choices>(&self, metric: M) -> Result<f64, String> {
-        let Choice { id, label, .. } = M::OPTIONS[metric.index()];
-        (self.metric_fn)(id).ok_or_else(|| format!("This run has no value for “{label}”."))
-    }
-
-    /// Returns a metric's value, rounded to the nearest integer.
-    ///
-    /// # Errors
-    /// Fails the challenge if the metric is undefined for this run.
-    pub fn metric(&self, metric: impl Choices) -> Result<i64, String> {
-        self.exact_metric(metric).map(round)
-    }
-
-    /// Returns the variant of `T` whose position is the metric's value.
-    ///
-    /// # Errors
-    /// Fails the challenge if the metric is undefined for this run, or isn't such a position.
-    pub fn variant<T: Choices>(&self, metric: impl Choices) -> Result<T, String> {
-        let value = self.metric(metric)?;
-        let variant = usize::try_from(value).ok().and_then(|index| T::VARIANTS.get(index));
-        variant.copied().ok_or_else(|| format!("This run has an unknown result, {value}."))
-    }
-
-    /// Returns whether the run violated any invariant.
-    pub fn any_violated(&self) -> bool {
-        let mut verdicts = self.verdicts.iter();
-        verdicts.any(|verdict| verdict.violation.is_some())
-    }
-
-    /// Returns whether the run violated the given invariant.
-    pub fn violated(&self, property: &str) -> bool {
-        let verdict = self.verdicts.iter().find(|verdict| verdict.id == property);
-        debug_assert!(verdict.is_some(), "unknown invariant {property}");
-        verdict.is_some_and(|verdict| verdict.violation.is_some())
-    }
-}
-
 /// An invariant's metadata, independent of the world type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PropertyInfo {
@@ -265,12 +178,12 @@ pub struct PropertyInfo {
 pub struct Engine {
     /// Exports the run. Returns `None` if the lab doesn't support the format.
     pub export: fn(&Run, Format) -> Option<String>,
+    /// All the metrics, including any that only grade questions and so aren't in [`Lab::metrics`].
+    pub all_metrics: &'static [Choice],
     /// Returns the named metrics at the end of the run. See [`World::metric`].
     pub exact_metrics: fn(&Run, &[&str]) -> Vec<Option<f64>>,
     /// Returns the end time of the run.
     pub end: fn(&Run) -> Micros,
-    /// Checks whether the run solves a challenge. The error says what is missing.
-    pub check_challenge: fn(&Run, &Challenge) -> Result<(), String>,
     /// Returns the world's invariants.
     pub properties: fn() -> Vec<PropertyInfo>,
     /// Returns the ID and description of each violation in the run.
@@ -284,19 +197,12 @@ impl Engine {
     pub const fn new<W: World>() -> Self {
         Self {
             export: |run, format| export::export(run, &History::<W>::simulate(run), format),
+            all_metrics: W::Metric::OPTIONS,
             exact_metrics: |run, metrics| {
                 let history = History::<W>::simulate(run);
                 metrics.iter().map(|id| W::metric(&history, W::Metric::from_id(id)?)).collect()
             },
             end: |run| History::<W>::simulate(run).end(),
-            check_challenge: |run, challenge| {
-                let history = History::<W>::simulate(run);
-                (challenge.check)(&Outcome {
-                    run,
-                    metric_fn: &|id| W::metric(&history, W::Metric::from_id(id)?),
-                    verdicts: history.verdicts(),
-                })
-            },
             properties: || {
                 let description = |property: &super::world::Property<W>| PropertyInfo {
                     id: property.id,
@@ -335,7 +241,7 @@ impl Engine {
 }
 
 #[allow(clippy::cast_possible_truncation, reason = "metrics are far smaller than `i64::MAX`")]
-fn round(value: f64) -> i64 {
+pub(crate) fn round(value: f64) -> i64 {
     value.round() as i64
 }
 

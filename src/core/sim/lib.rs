@@ -33,15 +33,14 @@ pub use action::{Action, ActionKind, ActionTarget, NodeDigits, QuickAction, Targ
 pub use batch::Batch;
 pub use config::Config;
 pub use declaration::{
-    Basis, Challenge, ChallengeCheck, Draw, Drill, ParameterOverride, Prediction, Reference,
-    ReferenceCounts, ReferenceStatus, Scenario, Symptom,
+    Basis, ParameterOverride, Reference, ReferenceCounts, ReferenceStatus, Scenario, Symptom,
 };
 pub use divergence::{Divergence, first_divergence};
 pub use export::Format;
 pub use hb_theory::cast;
 pub use hb_theory::{Micros, Random};
 pub use history::{DynHistory, Entry, History, Verdict};
-pub use lab::{Engine, ForcedValue, Lab, Outcome, PropertyInfo};
+pub use lab::{Engine, ForcedValue, Lab, PropertyInfo};
 pub use link::{Decoded, Notice};
 pub use parameter::{
     Choice, InvalidValue, Kind, MS, Parameter, Scale, Unit, inherit_groups, millis,

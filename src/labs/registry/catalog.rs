@@ -2,8 +2,8 @@
 
 use super::LABS;
 use hb_book::search::{LabText, RunText};
-use hb_book::{self as book, Answer, Catalog, CatalogError, DrillTemplate, LabInfo};
-use hb_sim::{Draw, Drill, Lab, Run, link};
+use hb_book::{Catalog, CatalogError, LabInfo};
+use hb_sim::{Lab, Run, link};
 
 /// The catalog of all labs.
 #[derive(Clone, Copy, Debug)]
@@ -31,13 +31,12 @@ impl Catalog for Labs {
     }
 }
 
-/// Returns a lab's searchable text: its description, scenarios, and challenges.
+/// Returns a lab's searchable text: its description and its scenarios.
 #[must_use]
 pub fn search_entry(lab: &str) -> Option<LabText> {
     let lab = super::lab(lab)?;
-    let challenges = lab.challenges.iter().map(|challenge| challenge.name);
-    let text: Vec<&str> = [lab.about].into_iter().chain(challenges).collect();
-    Some(LabText { title: lab.title.to_owned(), text: text.join("\n"), runs: searchable_runs(lab) })
+    let text = lab.about.to_owned();
+    Some(LabText { title: lab.title.to_owned(), text, runs: searchable_runs(lab) })
 }
 
 /// Returns a lab's searchable runs: its symptoms, then the remaining scenarios.
@@ -61,49 +60,6 @@ fn searchable_runs(lab: &Lab) -> Vec<RunText> {
     let mut runs: Vec<RunText> = symptoms.collect();
     runs.extend(remaining);
     runs
-}
-
-/// Returns every lab's drills in the form that review cards use.
-#[must_use]
-pub fn drill_cards() -> Vec<DrillTemplate> {
-    let lab_drills = |lab: &&'static Lab| {
-        let id = lab.id;
-        lab.drills.iter().map(move |drill| drill_card(id, drill))
-    };
-    LABS.iter().flat_map(lab_drills).collect()
-}
-
-fn drill_card(lab: &str, drill: &Drill) -> DrillTemplate {
-    // The time and visualization aren't parameters, and the page presents them separately.
-    let parts = || drill.run.split(';');
-    let value_of = |key: &str| parts().find_map(|part| part.strip_prefix(key));
-    let is_parameter = |part: &&str| !part.starts_with("at=") && !part.starts_with("view=");
-    let answer = |(number, text, mistake): &(&str, &str, &str)| Answer {
-        number: (*number).to_owned(),
-        words: (*text).to_owned(),
-        mistake: (*mistake).to_owned(),
-    };
-    DrillTemplate {
-        id: drill.id.to_owned(),
-        lab: lab.to_owned(),
-        run: parts().filter(is_parameter).collect::<Vec<_>>().join(";"),
-        at: value_of("at=").unwrap_or_default().to_owned(),
-        visualization: value_of("view=").unwrap_or_default().to_owned(),
-        metric: drill.metric.to_owned(),
-        prompt: drill.question.to_owned(),
-        answers: drill.answers.iter().map(answer).collect(),
-        explanation: drill.explanation.to_owned(),
-        draws: drill.draws.iter().map(convert_draw).collect(),
-    }
-}
-
-fn convert_draw(draw: &Draw) -> book::VariableTable {
-    let to_strings =
-        |to_strings: &&[&str]| to_strings.iter().map(|word| (*word).to_owned()).collect();
-    book::VariableTable {
-        names: to_strings(&draw.names),
-        rows: draw.rows.iter().map(to_strings).collect(),
-    }
 }
 
 fn lab_card(lab: &'static Lab) -> LabInfo {

@@ -15,6 +15,7 @@ use hb_components::layout::shell::WORKBENCH;
 use hb_components::layout::shell::WorkbenchRenderer;
 use hb_components::panels::compare::LabRenderer;
 use hb_components::panels::export::LabExists;
+use hb_components::panels::guide::EmbeddedTasks;
 use hb_components::player::figure_config::Figure;
 #[cfg(feature = "ssr")]
 use hb_components::widgets::visualizations::VisualizationOnly;
@@ -27,8 +28,8 @@ pub type ViewFn = fn(&str, AnyView) -> AnyView;
 pub enum Presentation {
     /// As an inline figure.
     Figure(Figure),
-    /// As a full workbench.
-    Workbench(WorkbenchRenderer),
+    /// As a full workbench, with its tasks.
+    Workbench(WorkbenchRenderer, EmbeddedTasks),
     /// As a lesson, whose script takes the place of the run.
     Lesson(LessonRenderer),
 }
@@ -40,7 +41,10 @@ pub fn view(render: ViewFn, run: &str, presentation: Presentation, caption: AnyV
     provide_context(LabRenderer(render));
     match presentation {
         Presentation::Figure(figure) => provide_context(figure),
-        Presentation::Workbench(workbench) => provide_context(workbench),
+        Presentation::Workbench(workbench, tasks) => {
+            provide_context(workbench);
+            provide_context(tasks);
+        }
         Presentation::Lesson(lesson) => return lesson(run, LabRenderer(render)),
     }
     render(run, caption)
@@ -57,12 +61,22 @@ fn view_by_id(lab: &str, run: &str, presentation: Presentation, caption: AnyView
     }
 }
 
-/// Prerenders a lab in the initial state of its run. `page` is the containing page's path from the
+/// Prerenders a figure in the initial state of its run. `page` is the containing page's path from the
 /// site root, and `caption` is HTML from the book's build.
 #[cfg(feature = "ssr")]
 #[must_use]
-pub fn to_html(lab: &str, run: &str, figure: Option<Figure>, page: &str, caption: &str) -> String {
-    render_to_string(page, || view_by_id(lab, run, presentation(figure), caption_view(caption)))
+pub fn figure_html(lab: &str, run: &str, figure: Figure, page: &str, caption: &str) -> String {
+    render_to_string(page, || {
+        view_by_id(lab, run, Presentation::Figure(figure), caption_view(caption))
+    })
+}
+
+/// Like [`figure_html`], for a lab's workbench. `tasks` are its challenges and predictions, as JSON.
+#[cfg(feature = "ssr")]
+#[must_use]
+pub fn workbench_html(lab: &str, tasks: &str, page: &str, caption: &str) -> String {
+    let workbench = Presentation::Workbench(WORKBENCH, EmbeddedTasks(tasks.to_owned()));
+    render_to_string(page, || view_by_id(lab, "", workbench, caption_view(caption)))
 }
 
 /// Prerenders one step of a lesson, from its script as JSON.
@@ -75,24 +89,13 @@ pub fn lesson_html(lab: &str, script: &str, step: InitialStep, page: &str) -> St
     })
 }
 
-#[cfg(feature = "ssr")]
-fn presentation(figure: Option<Figure>) -> Presentation {
-    figure.map_or(Presentation::Workbench(WORKBENCH), Presentation::Figure)
-}
-
-/// Like [`to_html`], but renders a non-interactive figure for print.
+/// Like [`figure_html`], but renders a non-interactive figure for print.
 #[cfg(feature = "ssr")]
 #[must_use]
-pub fn to_print_html(
-    lab: &str,
-    run: &str,
-    figure: Option<Figure>,
-    page: &str,
-    caption: &str,
-) -> String {
+pub fn to_print_html(lab: &str, run: &str, figure: Figure, page: &str, caption: &str) -> String {
     render_to_string(page, || {
         provide_context(PrintOnly);
-        view_by_id(lab, run, presentation(figure), caption_view(caption))
+        view_by_id(lab, run, Presentation::Figure(figure), caption_view(caption))
     })
 }
 
@@ -102,7 +105,8 @@ pub fn to_print_html(
 pub fn thumbnail(lab: &str) -> String {
     render_to_string("", || {
         provide_context(VisualizationOnly);
-        view_by_id(lab, "", presentation(None), ().into_any())
+        let workbench = Presentation::Workbench(WORKBENCH, EmbeddedTasks::default());
+        view_by_id(lab, "", workbench, ().into_any())
     })
 }
 

@@ -27,10 +27,11 @@ use hb_components::hydrate::hydration::{
 use hb_components::hydrate::hydration_guard::{ELEMENT_COUNT_ATTR, is_unmodified};
 use hb_components::layout::lesson::LessonRenderer;
 use hb_components::layout::shell::WorkbenchRenderer;
+use hb_components::panels::guide::EmbeddedTasks;
 use hb_components::panels::share::RequestedRun;
 use hb_components::site::lab_loader::{
     self, ANSWER_ATTR, EDITOR, EXERCISE, FIGURE_ATTR, FIRST_ATTR, INITIAL_RUN_ATTR, LAB_ATTR,
-    LESSON_ATTR, METRIC_ATTR, READY_ATTR, REQUESTED_RUN_ATTR, STANDALONE_ATTR, events,
+    LESSON_ATTR, METRIC_ATTR, READY_ATTR, REQUESTED_RUN_ATTR, STANDALONE_ATTR, TASKS_ATTR, events,
 };
 use hb_components::site::release::{LoadFailure, diagnose_failure};
 use hb_components::site::{load_status, storage_notice};
@@ -123,7 +124,8 @@ impl ChunkLoaders {
             }
             None => {
                 let (lab, workbench) = try_join(lab, (self.workbench)()).await?;
-                Ok(Content::Lab(lab, Presentation::Workbench(workbench)))
+                let tasks = EmbeddedTasks(attribute(mount, TASKS_ATTR));
+                Ok(Content::Lab(lab, Presentation::Workbench(workbench, tasks)))
             }
         }
     }

@@ -1,6 +1,7 @@
 //! Test helpers shared by the labs' unit tests and by `tests/it`.
 
 use hb_diagram::scene::{Canvas, Scene};
+use hb_sim::lesson::Tasks;
 use hb_sim::{History, Micros, Run, World, link};
 
 /// Draws a run's scene on both canvases, at the start, after every event, and at the end.
@@ -44,6 +45,16 @@ fn assert_fits_at(run: &Run, times: &[Micros], draw: &dyn Fn(Micros, Canvas) -> 
             );
         }
     }
+}
+
+/// Parses a file from `content/tasks/`.
+///
+/// # Panics
+/// Panics if the file is invalid.
+pub fn parse_tasks(text: &str) -> Tasks {
+    let parsed = toml::from_str(text);
+    assert!(parsed.is_ok(), "{parsed:?}");
+    parsed.unwrap_or_default()
 }
 
 /// Defines the standard test helpers for a lab's world type. Each takes a link without the lab ID,

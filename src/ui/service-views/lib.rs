@@ -17,7 +17,7 @@ mod world;
 use std::fmt::Debug;
 
 use hb_service_sim::Fault;
-use hb_sim::{Action, Choices, Config, Lab, Micros, Outcome, Property, link};
+use hb_sim::{Action, Choices, Config, Lab, Micros, Property};
 
 use actions::Targets;
 pub use event::Event;
@@ -80,24 +80,5 @@ pub const fn declare<L: ServiceLab>(
         nodes: |config| Targets(L::new(config, 0).targets()).count(),
         node_name: |config, node| Targets(L::new(config, 0).targets()).name(node),
         ..Lab::new::<ServiceWorld<L>>(id, title, about)
-    }
-}
-
-/// Checks that a challenge's run has no injected faults, and differs from the run `start` only in
-/// the `allowed` parameters and the seed.
-///
-/// # Errors
-///
-/// Returns a sentence that tells the reader what to undo.
-pub fn changes_only(outcome: &Outcome<'_>, start: &str, allowed: &[&str]) -> Result<(), String> {
-    for (parameter, value) in link::decode(outcome.run.lab, start).run.config.iter() {
-        if outcome.value(parameter) != value && !allowed.contains(&parameter.id) {
-            return Err(format!("Set “{}” back to {}.", parameter.label, parameter.display(value)));
-        }
-    }
-    if outcome.run.actions.is_empty() {
-        Ok(())
-    } else {
-        Err("Undo your actions on the instances.".to_owned())
     }
 }

@@ -1,8 +1,6 @@
 //! Tests for presenting a question to a group: a custom question shared by link, or a built-in
 //! prediction that temporarily replaces the current run.
 
-use hb_labs::clock_skew::LAB;
-
 use crate::support::lab::{self, Lab};
 use crate::support::scene;
 use crate::support::session::browser;
@@ -81,7 +79,8 @@ fn leaving_prediction_restores_run_and_note() {
         lab.set_offset(30).await;
         let original_link = lab.copy_link().await;
         // Open two, to check that the first prediction's run doesn't overwrite the saved run.
-        for prediction in LAB.predictions[..2].iter().rev() {
+        let predictions = hb_tests::tasks(lab::NAME).predictions;
+        for prediction in predictions[..2].iter().rev() {
             lab::open_step(&lab.session, &format!("prediction:{}", prediction.id)).await;
         }
         lab.press("copy").await;
@@ -91,7 +90,7 @@ fn leaving_prediction_restores_run_and_note() {
         )
         .await;
         lab.press("full-screen").await;
-        let question = serde_json::json!(LAB.predictions[0].question);
+        let question = serde_json::json!(predictions[0].predict.ask);
         lab.wait_until(
             "the question appears in presentation mode",
             &format!("{DISPLAYED_QUESTION} === {question}"),

@@ -1,7 +1,6 @@
 //! Tests for challenges and predictions, which the engine grades against the reader's run.
 
 use fantoccini::key::Key;
-use hb_labs as labs;
 
 use crate::support::lab::{Lab, NAME, open_step};
 use crate::support::session::browser;
@@ -110,12 +109,12 @@ fn prediction_pauses_run_and_grades_answer() {
             "lab.querySelector('.lab-clock').textContent === '89 ms'",
         )
         .await;
-        let prediction = labs::lab(NAME).unwrap().predictions[0];
+        let prediction = hb_tests::tasks(NAME).predictions.remove(0).predict;
         lab.expect(
             "the question is the fieldset's legend",
             &format!(
                 "lab.querySelector('.task-question legend').textContent === {}",
-                serde_json::json!(prediction.question)
+                serde_json::json!(prediction.ask)
             ),
         )
         .await;
@@ -130,7 +129,7 @@ fn prediction_pauses_run_and_grades_answer() {
         lab.session.press_key(Key::Down).await;
         lab.wait_until(
             "the second option is selected",
-            "lab.querySelector('.task-question input[value=\"2\"]').checked",
+            "lab.querySelector('.task-question input[value=\"1\"]').checked",
         )
         .await;
         lab.expect(
@@ -145,7 +144,10 @@ fn prediction_pauses_run_and_grades_answer() {
             "the explanation is shown",
             &format!(
                 "lab.querySelector('.task-explanation').textContent === {}",
-                serde_json::json!(prediction.explanation)
+                serde_json::json!(format!(
+                    "{} {}",
+                    prediction.options[1].why, prediction.options[0].why
+                ))
             ),
         )
         .await;

@@ -2,7 +2,7 @@
 
 use fantoccini::key::Key;
 use hb_book::{Catalog as _, DrillInstance, DrillTemplate};
-use hb_labs::catalog::{Labs, drill_cards};
+use hb_labs::catalog::Labs;
 use hb_study::{Document, Grade};
 use serde_json::json;
 
@@ -94,7 +94,7 @@ fn missed_run_card_returns_with_new_run() {
     browser().run_test(|session| async move {
         session.open("/about/").await;
         let now = session.eval("Date.now()").await.as_u64().unwrap();
-        let runs = drill_cards();
+        let runs = &crate::support::site::book().drills;
         let run = runs.iter().find(|run| !run.at.is_empty()).unwrap();
         let name = format!("run/{}/{}", run.lab, run.id);
         let document =
@@ -137,7 +137,7 @@ fn wrong_answer_shows_mistake_and_run() {
     browser().run_test(|session| async move {
         session.open("/about/").await;
         let now = session.eval("Date.now()").await.as_u64().unwrap();
-        let runs = drill_cards();
+        let runs = &crate::support::site::book().drills;
         let run = runs.iter().find(|run| run.id == "can-it-miss").unwrap();
         let name = format!("run/{}/{}", run.lab, run.id);
         let document =

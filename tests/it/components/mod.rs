@@ -5,7 +5,6 @@ mod compare;
 mod context_actions;
 mod node_picker;
 mod playback;
-mod predictions;
 mod print;
 mod speed;
 mod workbench;

@@ -100,7 +100,7 @@ impl Tasks<'_> {
     }
 
     fn live(&self, figure: &LiveFigure) -> String {
-        let form = Some(text::figure_config(figure));
+        let form = text::figure_config(figure);
         let caption = html_of(&figure.caption);
         let html = render::to_print_html(&figure.lab, &figure.run, form, &self.url, caption);
         format!("<div id=\"{}\">{}</div>", figure.id, without_controls(&html))

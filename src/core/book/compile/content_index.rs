@@ -74,6 +74,10 @@ pub(super) struct ContentIndex<'a> {
     pub(super) pages: BTreeMap<&'a str, &'a SourceFile>,
     /// The lessons, by slug.
     pub(super) lessons: BTreeMap<&'a str, &'a SourceFile>,
+    /// The workbench's tasks, by lab.
+    pub(super) tasks: BTreeMap<&'a str, &'a SourceFile>,
+    /// The review drills, by lab.
+    pub(super) drills: BTreeMap<&'a str, &'a SourceFile>,
     /// The walkthroughs, by slug.
     pub(super) walkthroughs: BTreeMap<&'a str, &'a SourceFile>,
     /// The simulations files, by walkthrough. Like the challenges, they are parsed by the prerenderer.
@@ -104,6 +108,8 @@ pub(super) fn classify<'a>(
             ("walkthroughs", Some((slug, "md"))) => index.add(|s| &mut s.walkthroughs, slug, file),
             ("simulations", Some((slug, "toml"))) => index.add(|s| &mut s.simulations, slug, file),
             ("lessons", Some((slug, "toml"))) => index.add(|s| &mut s.lessons, slug, file),
+            ("tasks", Some((lab, "toml"))) => index.add(|s| &mut s.tasks, lab, file),
+            ("drills", Some((lab, "toml"))) => index.add(|s| &mut s.drills, lab, file),
             ("questions", Some((slug, "toml"))) => index.add(|s| &mut s.question_banks, slug, file),
             ("formulas", Some((slug, "toml"))) => index.add(|s| &mut s.formulas, slug, file),
             ("figures", Some((_, "svg" | "toml"))) => index.add(|s| &mut s.figures, name, file),
@@ -115,7 +121,7 @@ pub(super) fn classify<'a>(
             ("designs", _) => {}
             ("challenges", Some((id, "toml"))) => index.add(|s| &mut s.challenges, id, file),
             _ => {
-                let help = "content/ may contain book.toml, syllabus.toml, aliases.toml, sources.toml, chapters/*.md, questions/*.toml, formulas/*.toml, sources/*.toml, pages/*.md, lessons/*.toml, walkthroughs/*.md, simulations/*.toml, challenges/*.toml, exercises/*, designs/*, listings/*.py, figures/*.svg, and figures/*.toml";
+                let help = "content/ may contain book.toml, syllabus.toml, aliases.toml, sources.toml, chapters/*.md, questions/*.toml, formulas/*.toml, sources/*.toml, pages/*.md, lessons/*.toml, tasks/*.toml, drills/*.toml, walkthroughs/*.md, simulations/*.toml, challenges/*.toml, exercises/*, designs/*, listings/*.py, figures/*.svg, and figures/*.toml";
                 problems.report(start(file), "unexpected file", help);
             }
         }

@@ -14,6 +14,7 @@ mod checks;
 mod config;
 mod content_index;
 mod context;
+mod drills;
 mod fence;
 mod figure;
 mod files;
@@ -84,6 +85,10 @@ pub struct Book {
     pub labs: Vec<Page>,
     /// The text of each lesson's file, by slug. The prerenderer parses them, because that needs the labs.
     pub lesson_files: BTreeMap<String, String>,
+    /// The text of each lab's tasks, by lab. The prerenderer parses these too.
+    pub task_files: BTreeMap<String, String>,
+    /// The review drills of all the labs.
+    pub drills: Vec<crate::DrillTemplate>,
     /// The page of each lesson. Filled in by the prerenderer.
     pub lessons: Vec<Page>,
     /// The page of each design challenge, then the sandbox. Filled in by the prerenderer.
@@ -175,11 +180,8 @@ fn build_book(
     checks::run(&ctx, &drafts, &records, files);
     contents.chapters = chapters.iter().map(|c| c.card.clone()).collect();
     contents.pages = pages.iter().map(|page| page.card.clone()).collect();
-    let lesson_files = content
-        .lessons
-        .iter()
-        .map(|(slug, file)| ((*slug).to_owned(), file.text.clone()))
-        .collect();
+    let drills =
+        content.drills.iter().flat_map(|(lab, file)| drills::parse(lab, file, catalog, problems));
     let bank = question_bank(&chapters, &glossary);
     Book {
         contents,
@@ -187,10 +189,17 @@ fn build_book(
         glossary,
         pages,
         walkthroughs,
-        lesson_files,
+        lesson_files: texts(&content.lessons),
+        task_files: texts(&content.tasks),
+        drills: drills.collect(),
         bank,
         ..Book::default()
     }
+}
+
+/// Returns the text of each file, for the ones that the prerenderer parses.
+fn texts(files: &BTreeMap<&str, &SourceFile>) -> BTreeMap<String, String> {
+    files.iter().map(|(name, file)| ((*name).to_owned(), file.text.clone())).collect()
 }
 
 /// Collects the questions of all chapters and the terms they cover.

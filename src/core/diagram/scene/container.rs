@@ -32,6 +32,28 @@ impl From<Group> for Part {
     }
 }
 
+/// A large phone, whose screen holds other parts.
+#[derive(Clone, Copy, Debug)]
+pub struct PhoneFrame {
+    /// The outline. Its speaker and its home bar take 12 units at each end.
+    pub bounds: Rect,
+    /// The color of the outline and its tint.
+    pub tone: Tone,
+}
+
+impl From<PhoneFrame> for Part {
+    fn from(PhoneFrame { bounds, tone }: PhoneFrame) -> Self {
+        const INSET: f64 = 7.0;
+        let left = bounds.center().x - 0.12 * bounds.width();
+        let bar = |y: f64| format!("M{left:.1} {y:.1}h{:.1}", 0.24 * bounds.width());
+        let bars = path("scene-detail", bar(bounds.top + INSET) + &bar(bounds.bottom - INSET));
+
+        let element =
+            colored("scene-group", tone).containing([rectangle(bounds, CORNER_RADIUS), bars]);
+        Self { layer: Layer::Groups, element, footprint: None }
+    }
+}
+
 /// A panel of one-line records under a title. If they don't all fit, it shows the newest.
 #[derive(Clone, Debug)]
 pub struct Log {

@@ -59,6 +59,17 @@ impl Mark {
         Self::path(spans.into_iter().map(arc).collect(), tone)
     }
 
+    /// Creates the outline of a heart around each center, for heartbeats or likes.
+    pub fn hearts(centers: impl IntoIterator<Item = Point>, radius: f64, tone: Tone) -> Self {
+        let heart = |center: Point| {
+            let at = |x: f64, y: f64| coordinates(center.offset(x * radius, y * radius));
+            let left_lobe = format!("C{} {} {}", at(-1.9, -0.3), at(-0.6, -1.5), at(0.0, -0.5));
+            let right_lobe = format!("C{} {} {}", at(0.6, -1.5), at(1.9, -0.3), at(0.0, 1.0));
+            format!("M{}{left_lobe}{right_lobe}Z", at(0.0, 1.0))
+        };
+        Self::path(centers.into_iter().map(heart).collect(), tone)
+    }
+
     /// Creates a tinted rectangle with no border.
     pub fn area(bounds: Rect, corner_radius: f64, tone: Tone) -> Self {
         let center = bounds.center();

@@ -19,13 +19,14 @@ use std::fmt::Display;
 use serde::{Deserialize, Serialize};
 
 pub use self::actor::{Actor, Fault, Icon, Sign, Symbol, Target};
-pub use self::container::{Cell, Edge, Group, Log, Queue, Table};
+pub use self::container::{Cell, Edge, Group, Log, PhoneFrame, Queue, Table};
 pub use self::gauge::{Meter, Timer, Trend};
 pub use self::geometry::{Canvas, Point, Rect, Route};
 pub use self::label::{Align, Callout, Label, Pill};
 pub use self::link::{Link, Message, Partition};
 pub use self::mark::{Dot, Mark};
 use crate::Element;
+pub use crate::text::{width as text_width, wrap as wrap_text};
 
 /// A color from the theme. Within a lab, each one means one thing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -3,8 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::condition::summary;
-use super::{Condition, Goal, Hint, Lesson, Prediction, Step};
-use crate::prose::format_thousands;
+use super::{Condition, Goal, Hint, Lesson, Prediction, Step, Trial};
 use crate::{Action, DynHistory, Kind, Lab, Micros, Run, link};
 
 /// The most characters that a step can show at once, so that a phone has room for the diagram.
@@ -31,8 +30,11 @@ impl Lesson {
         for (number, step) in (1..).zip(&mut self.steps) {
             let found = match decode(lab, &step.run) {
                 Ok(run) => {
-                    step.fill_in(&run);
-                    let mut checker = Checker { step, run, problems: Vec::new() };
+                    let trial = Trial::new(&run);
+                    for text in step.texts() {
+                        *text = trial.fill_in(text);
+                    }
+                    let mut checker = Checker { step, run: &run, trial, problems: Vec::new() };
                     checker.all();
                     checker.problems
                 }
@@ -52,23 +54,6 @@ impl Step {
         [&mut self.title, &mut self.text].into_iter().chain(answers).chain(pauses)
     }
 
-    fn fill_in(&mut self, run: &Run) {
-        for text in self.texts() {
-            for metric in run.lab.metrics {
-                let placeholder = format!("{{{}}}", metric.id);
-                if text.contains(&placeholder)
-                    && let Some(value) = run.lab.engine.metric(run, metric.id)
-                {
-                    let sign = if value < 0 { "−" } else { "" };
-                    *text = text.replace(
-                        &placeholder,
-                        &format!("{sign}{}", format_thousands(value.unsigned_abs())),
-                    );
-                }
-            }
-        }
-    }
-
     /// Describes the run at the step's start and at each pause, for its author.
     pub fn transcript(&self, lab: &'static Lab) -> Vec<String> {
         let run = link::decode(lab, &self.run).run;
@@ -78,7 +63,7 @@ impl Step {
     }
 }
 
-fn decode(lab: &'static Lab, text: &str) -> Result<Run, String> {
+pub(super) fn decode(lab: &'static Lab, text: &str) -> Result<Run, String> {
     link::decode_strict(lab, text).map_err(|notices| format!("`{text}` is invalid. {}", notices[0]))
 }
 
@@ -88,9 +73,43 @@ fn evidence(lab: &Lab, history: &dyn DynHistory, at: Micros) -> String {
     format!("{} [{}]", summary(lab, history, at), event.unwrap_or_default())
 }
 
+/// Returns the names in braces that look like metrics. Braces are also used for sets, as in `{a, b}`
+/// and `{milk}`.
+pub(super) fn placeholders<'a>(text: &'a str, lab: &Lab) -> impl Iterator<Item = &'a str> {
+    let names = text.split('{').skip(1).filter_map(|rest| Some(rest.split_once('}')?.0));
+    names.filter(|name| {
+        name.contains('-') || lab.engine.all_metrics.iter().any(|metric| metric.id == *name)
+    })
+}
+
+/// Checks that a prediction offers a choice, and that the run agrees with its one right answer.
+pub(super) fn check_answers(prediction: &Prediction, trial: &Trial<'_>) -> Result<(), String> {
+    if !(2..=4).contains(&prediction.options.len()) {
+        return Err("offer two to four answers".to_owned());
+    }
+
+    let conditions: Vec<&Condition> =
+        prediction.options.iter().filter_map(|answer| answer.right_if.as_ref()).collect();
+    match conditions[..] {
+        [condition] if trial.meets(condition) => Ok(()),
+        [condition] => Err(trial.explain_failure(condition)),
+        _ => Err("give exactly one answer a `right_if`".to_owned()),
+    }
+}
+
+/// Explains each condition that doesn't hold of a run.
+fn failures<'a>(
+    trial: &Trial<'_>,
+    conditions: impl IntoIterator<Item = &'a Condition>,
+) -> Vec<String> {
+    let unmet = conditions.into_iter().filter(|condition| !trial.meets(condition));
+    unmet.map(|condition| trial.explain_failure(condition)).collect()
+}
+
 struct Checker<'a> {
     step: &'a Step,
-    run: Run,
+    run: &'a Run,
+    trial: Trial<'a>,
     problems: Vec<String>,
 }
 
@@ -111,9 +130,7 @@ impl Checker<'_> {
             !(step.expect.is_empty() && step.pauses.is_empty() && step.predict.is_none()),
             "add `expect`, so that the text is checked",
         );
-        for condition in &step.expect {
-            self.require(condition.holds(&self.run), self.describe(condition));
-        }
+        self.problems.extend(failures(&self.trial, &step.expect));
         self.controls();
         self.pauses();
         step.predict.iter().for_each(|prediction| self.prediction(prediction));
@@ -127,30 +144,9 @@ impl Checker<'_> {
             length <= limit,
             format!("“{text:.30}…” has {length} characters; the limit is {limit}"),
         );
-        // Braces are also used for sets, as in `{a, b}` and `{milk}`.
-        for (name, _) in text.split('{').skip(1).filter_map(|rest| rest.split_once('}')) {
-            let is_metric = self.run.lab.metrics.iter().any(|metric| metric.id == name);
-            self.require(
-                !is_metric && !name.contains('-'),
-                format!("`{{{name}}}` has no value here"),
-            );
+        for name in placeholders(text, self.run.lab) {
+            self.problems.push(format!("`{{{name}}}` has no value here"));
         }
-    }
-
-    /// Says that a condition doesn't hold, and what does.
-    fn describe(&self, condition: &Condition) -> String {
-        let (run, engine) = (&self.run, self.run.lab.engine);
-        let actual = match condition {
-            Condition::Compare { metric, .. } | Condition::Varies(metric) => {
-                (engine.exact_metrics)(run, &[metric])[0]
-                    .map_or("no such value".to_owned(), |it| it.to_string())
-            }
-            Condition::Shows(_) => {
-                let history = (engine.history)(run);
-                format!("“{}”", summary(run.lab, &*history, history.end()))
-            }
-        };
-        format!("`{condition}` doesn't hold; the run has {actual}")
     }
 
     fn controls(&mut self) {
@@ -179,10 +175,10 @@ impl Checker<'_> {
 
     fn pauses(&mut self) {
         let (step, lab) = (self.step, self.run.lab);
-        let history = (lab.engine.history)(&self.run);
-        let mut previous = self.run.cursor.min(history.end());
+        let end = self.trial.history().end();
+        let mut previous = self.run.cursor.min(end);
         for (pause, at) in step.pauses.iter().zip(step.stops(lab)) {
-            let at = at.min(history.end());
+            let at = at.min(end);
             self.problems.extend(decode(lab, &format!("at={}", pause.at)).err());
             self.require(
                 at > previous,
@@ -192,7 +188,7 @@ impl Checker<'_> {
                 ),
             );
             self.text(&pause.say, MAX_TEXT);
-            let actual = evidence(lab, &*history, at);
+            let actual = evidence(lab, self.trial.history(), at);
             self.require(
                 !pause.shows.is_empty() && actual.contains(&pause.shows),
                 format!("the pause at {} must have a `shows` from “{actual}”", pause.at),
@@ -203,27 +199,25 @@ impl Checker<'_> {
 
     fn prediction(&mut self, prediction: &Prediction) {
         self.text(&format!("{} {}", self.step.text, prediction.ask), MAX_TEXT);
-        self.require((2..=4).contains(&prediction.options.len()), "offer two to four answers");
         self.require(!self.step.is_hands_on(), "a prediction can't have controls or buttons");
         for answer in &prediction.options {
             self.text(&answer.text, MAX_LABEL);
             self.text(&answer.why, MAX_TEXT);
         }
-        match prediction.options.iter().filter_map(|it| it.right_if.as_ref()).collect::<Vec<_>>()[..]
-        {
-            [condition] => self.require(condition.holds(&self.run), self.describe(condition)),
-            _ => self.problems.push("give exactly one answer a `right_if`".to_owned()),
-        }
+        self.problems.extend(check_answers(prediction, &self.trial).err());
     }
 
     fn goal(&mut self, goal: &Goal) {
         let step = self.step;
         self.text(&goal.say, MAX_TEXT);
-        self.require(!goal.is_met(&self.run), "the goal is met before the reader does anything");
         self.require(
-            !goal.when.iter().any(|it| matches!(it, Condition::Varies(_))),
-            "a goal can't use `varies`, which is too slow to check during a drag",
+            goal.first_unmet(&self.trial).is_some(),
+            "the goal is met before the reader does anything",
         );
+        for requirement in &goal.when {
+            self.require(requirement.test.suits_a_goal(), "a goal can't use `varies` or `shows`");
+            self.require(requirement.otherwise.is_empty(), "use `hints` instead of `otherwise`");
+        }
         for (key, _) in goal.solution.split(';').filter_map(|field| field.split_once('=')) {
             let is_offered =
                 ["do", "input", "at"].contains(&key) || step.controls.iter().any(|id| id == key);
@@ -235,10 +229,10 @@ impl Checker<'_> {
         match decode(self.run.lab, &step.link_with(&goal.solution)) {
             Ok(run) => {
                 self.reachable(&run);
-                let solved = Checker { step, run, problems: Vec::new() };
-                let unmet = goal.when.iter().filter(|it| !it.holds(&solved.run));
-                self.problems
-                    .extend(unmet.map(|it| format!("with the solution, {}", solved.describe(it))));
+                let tests = goal.when.iter().map(|requirement| &requirement.test);
+                for failure in failures(&Trial::new(&run), tests) {
+                    self.problems.push(format!("with the solution, {failure}"));
+                }
             }
             Err(problem) => self.problems.push(problem),
         }
@@ -262,11 +256,15 @@ impl Checker<'_> {
                 Err(problem) => return self.problems.push(problem),
             };
             self.require(hint.applies_to(&run), format!("`{}` is an empty range", hint.setting));
-            self.require(!goal.is_met(&run), format!("`{setting}` meets the goal, but has a hint"));
-            let tried = Checker { step, run, problems: Vec::new() };
-            let unmet = hint.expect.iter().filter(|it| !it.holds(&tried.run));
-            self.problems
-                .extend(unmet.map(|it| format!("with `{setting}`, {}", tried.describe(it))));
+
+            let trial = Trial::new(&run);
+            self.require(
+                goal.first_unmet(&trial).is_some(),
+                format!("`{setting}` meets the goal, but has a hint"),
+            );
+            for failure in failures(&trial, &hint.expect) {
+                self.problems.push(format!("with `{setting}`, {failure}"));
+            }
         }
     }
 

@@ -1,61 +1,176 @@
-//! Claims about a finished run.
+//! Claims about a finished run, which `docs/lessons.md` lists.
 
+use std::cell::OnceCell;
 use std::cmp::Ordering;
 use std::fmt;
+use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::prose::format_thousands;
 use crate::{DynHistory, Lab, Micros, Run, RunSummary};
 
-/// How many seeds [`Condition::Varies`] tries.
+/// How many seeds `METRIC varies` tries.
 const SEEDS: u64 = 20;
 
-/// Each operator, and how a metric can compare with the number for it to hold.
-const OPERATORS: [(&str, &[Ordering]); 5] = [
-    ("=", &[Ordering::Equal]),
-    ("<", &[Ordering::Less]),
-    (">", &[Ordering::Greater]),
-    ("<=", &[Ordering::Less, Ordering::Equal]),
-    (">=", &[Ordering::Greater, Ordering::Equal]),
-];
-
-/// A claim about a run. It's written as in the examples below.
+/// A claim about a run, such as `stale-reads > 0` or `setting n = 3 or setting n = 5`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
-pub enum Condition {
-    /// `stale-reads > 0`. It doesn't hold if the run has no value for the metric.
-    Compare {
-        /// The metric's ID.
-        metric: String,
-        /// The operator, and the orderings that it accepts.
-        operator: (&'static str, &'static [Ordering]),
-        /// The number to compare with.
-        value: f64,
-    },
+pub struct Condition {
+    /// The claim as it's written.
+    text: String,
+    /// At least one of these must pass.
+    alternatives: Vec<Test>,
+}
+
+/// A claim without `or`.
+#[derive(Clone, Debug, PartialEq)]
+enum Test {
+    /// `stale-reads > 0` or `left-mean < right-mean`. It fails if a metric has no value in the run.
+    Metric { id: String, operator: Operator, other: Operand },
+    /// `setting timeout <= 50ms`, with the value as in a link.
+    Setting { id: String, operator: Operator, value: String },
+    /// `actions crash,pause = 0`. Without any kinds, it counts all of the run's actions.
+    Actions { kinds: Vec<String>, operator: Operator, count: usize },
+    /// `violates one-leader` or `keeps one-leader`. Without an ID, it's about all the invariants.
+    Invariant { id: Option<String>, is_violated: bool },
     /// `last-read varies`: the metric with this ID depends on the seed.
     Varies(String),
     /// `shows No update is lost`: the lab's summary of the whole run contains this text.
     Shows(String),
 }
 
-impl Condition {
-    /// Simulates a run and checks the claim.
-    pub fn holds(&self, run: &Run) -> bool {
-        let measure = |run: &Run, metric: &str| (run.lab.engine.exact_metrics)(run, &[metric])[0];
-        match self {
-            Self::Compare { metric, operator: (_, accepted), value } => {
-                let ordering = measure(run, metric).and_then(|it| it.partial_cmp(value));
-                ordering.is_some_and(|ordering| accepted.contains(&ordering))
-            }
-            Self::Varies(metric) => {
-                let own = measure(run, metric);
-                (1..=SEEDS).any(|seed| measure(&Run { seed, ..run.clone() }, metric) != own)
-            }
-            Self::Shows(text) => {
-                let history = (run.lab.engine.history)(run);
-                summary(run.lab, &*history, history.end()).contains(text)
+/// What a metric is compared with.
+#[derive(Clone, Debug, PartialEq)]
+enum Operand {
+    Number(f64),
+    Metric(String),
+}
+
+/// A comparison, as the orderings that it accepts.
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct Operator(&'static [Ordering]);
+
+impl Operator {
+    fn parse(symbol: &str) -> Option<Self> {
+        use Ordering::{Equal, Greater, Less};
+        Some(Self(match symbol {
+            "=" => &[Equal],
+            "!=" => &[Less, Greater],
+            "<" => &[Less],
+            ">" => &[Greater],
+            "<=" => &[Less, Equal],
+            ">=" => &[Greater, Equal],
+            _ => return None,
+        }))
+    }
+
+    fn accepts<T: PartialOrd>(self, left: T, right: T) -> bool {
+        left.partial_cmp(&right).is_some_and(|ordering| self.0.contains(&ordering))
+    }
+}
+
+/// A run that conditions are checked against. It's simulated at most once, when one needs its results.
+#[derive(Debug)]
+pub struct Trial<'a> {
+    run: &'a Run,
+    history: OnceCell<Arc<dyn DynHistory>>,
+}
+
+impl<'a> Trial<'a> {
+    /// Wraps a run without simulating it.
+    pub const fn new(run: &'a Run) -> Self {
+        Self { run, history: OnceCell::new() }
+    }
+
+    /// Returns whether a claim holds. One that names something that the lab lacks never does.
+    pub fn meets(&self, condition: &Condition) -> bool {
+        let tests = &condition.alternatives;
+        tests.iter().all(|test| test.unknown_name(self.run.lab).is_none())
+            && tests.iter().any(|test| self.passes(test))
+    }
+
+    /// Replaces each `{metric}` in a text with its value, rounded to an integer.
+    pub fn fill_in(&self, text: &str) -> String {
+        let mut text = text.to_owned();
+        for metric in self.run.lab.engine.all_metrics {
+            let placeholder = format!("{{{}}}", metric.id);
+            if text.contains(&placeholder)
+                && let Some(value) = self.history().metric(metric.id)
+            {
+                let value = crate::lab::round(value);
+                let sign = if value < 0 { "−" } else { "" };
+                let number = format!("{sign}{}", format_thousands(value.unsigned_abs()));
+                text = text.replace(&placeholder, &number);
             }
         }
+        text
+    }
+
+    /// Says that a claim doesn't hold, and what the run has instead, for the claim's author.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(super) fn explain_failure(&self, condition: &Condition) -> String {
+        let observe = |test: &Test| match (test.unknown_name(self.run.lab), test) {
+            (Some(name), _) => format!("no such value as `{name}`"),
+            (None, Test::Metric { id, .. } | Test::Varies(id)) => {
+                self.history().metric(id).map_or("no value".to_owned(), |value| value.to_string())
+            }
+            (None, Test::Shows(_)) => format!("“{}”", self.summary()),
+            (None, Test::Invariant { .. }) => {
+                format!("the violations {:?}", self.violations().collect::<Vec<_>>())
+            }
+            (None, Test::Setting { .. } | Test::Actions { .. }) => {
+                format!("the link `{}`", crate::link::encode(self.run))
+            }
+        };
+        let observations: Vec<String> = condition.alternatives.iter().map(observe).collect();
+        format!("`{condition}` doesn't hold; the run has {}", observations.join(" and "))
+    }
+
+    fn passes(&self, test: &Test) -> bool {
+        let run = self.run;
+        match test {
+            Test::Metric { id, operator, other } => {
+                let other = match other {
+                    Operand::Number(number) => Some(*number),
+                    Operand::Metric(other) => self.history().metric(other),
+                };
+                let values = self.history().metric(id).zip(other);
+                values.is_some_and(|(value, other)| operator.accepts(value, other))
+            }
+            Test::Setting { id, operator, value } => run.lab.parameter(id).is_some_and(|setting| {
+                let actual = run.lab.effective_value(&run.config, setting);
+                setting.parse(value).is_ok_and(|value| operator.accepts(actual, value))
+            }),
+            Test::Actions { kinds, operator, count } => {
+                let is_counted = |kind: &str| kinds.is_empty() || kinds.iter().any(|id| id == kind);
+                let actual = run.actions.iter().filter(|action| is_counted(action.kind)).count();
+                operator.accepts(actual, *count)
+            }
+            Test::Invariant { id, is_violated } => {
+                let is_meant = |violated| id.as_deref().is_none_or(|id| id == violated);
+                self.violations().any(is_meant) == *is_violated
+            }
+            Test::Varies(id) => {
+                let own = self.history().metric(id);
+                let with_seed = |seed| (run.lab.engine.history)(&Run { seed, ..run.clone() });
+                (1..=SEEDS).any(|seed| with_seed(seed).metric(id) != own)
+            }
+            Test::Shows(text) => self.summary().contains(text),
+        }
+    }
+
+    pub(super) fn history(&self) -> &dyn DynHistory {
+        &**self.history.get_or_init(|| (self.run.lab.engine.history)(self.run))
+    }
+
+    fn violations(&self) -> impl Iterator<Item = &'static str> {
+        let verdicts = self.history().verdicts().iter();
+        verdicts.filter(|verdict| verdict.violation.is_some()).map(|verdict| verdict.id)
+    }
+
+    fn summary(&self) -> String {
+        summary(self.run.lab, self.history(), self.history().end())
     }
 }
 
@@ -65,45 +180,93 @@ pub(super) fn summary(lab: &Lab, history: &dyn DynHistory, at: Micros) -> String
     status.into_iter().chain(violation).collect::<Vec<_>>().join(" ")
 }
 
+impl Condition {
+    /// Returns whether a goal may use it. Checking other seeds is too slow for a drag, and a
+    /// summary's wording is too easy to change.
+    pub fn suits_a_goal(&self) -> bool {
+        !self.alternatives.iter().any(|test| matches!(test, Test::Varies(_) | Test::Shows(_)))
+    }
+}
+
+impl Test {
+    fn parse(text: &str) -> Option<Self> {
+        let words: Vec<&str> = text.split(' ').collect();
+        Some(match words[..] {
+            [verb @ ("violates" | "keeps"), ref id @ ..] if id.len() <= 1 => Self::Invariant {
+                id: id.first().map(|id| (*id).to_owned()),
+                is_violated: verb == "violates",
+            },
+            ["setting", id, symbol, value] => Self::Setting {
+                id: id.to_owned(),
+                operator: Operator::parse(symbol)?,
+                value: value.to_owned(),
+            },
+            ["actions", ref kinds @ .., symbol, count] if kinds.len() <= 1 => Self::Actions {
+                kinds: kinds.iter().flat_map(|list| list.split(',')).map(str::to_owned).collect(),
+                operator: Operator::parse(symbol)?,
+                count: count.parse().ok()?,
+            },
+            [id, "varies"] => Self::Varies(id.to_owned()),
+            [id, symbol, other] => Self::Metric {
+                id: id.to_owned(),
+                operator: Operator::parse(symbol)?,
+                other: other.parse().map_or(Operand::Metric(other.to_owned()), Operand::Number),
+            },
+            _ => return None,
+        })
+    }
+
+    /// Returns a name or a value in it that the lab doesn't have.
+    fn unknown_name(&self, lab: &Lab) -> Option<&str> {
+        let lacks_metric =
+            |id: &&String| lab.engine.all_metrics.iter().all(|metric| metric.id != *id);
+        let unknown = match self {
+            Self::Metric { id, other: Operand::Metric(other), .. } => {
+                [id, other].into_iter().find(lacks_metric)
+            }
+            Self::Metric { id, .. } | Self::Varies(id) => Some(id).filter(lacks_metric),
+            Self::Setting { id, value, .. } => match lab.parameter(id) {
+                Some(setting) => setting.parse(value).is_err().then_some(value),
+                None => Some(id),
+            },
+            Self::Actions { kinds, .. } => kinds.iter().find(|kind| lab.action(kind).is_none()),
+            Self::Invariant { id, .. } => id
+                .as_ref()
+                .filter(|id| (lab.engine.properties)().iter().all(|invariant| invariant.id != *id)),
+            Self::Shows(_) => None,
+        };
+        unknown.map(String::as_str)
+    }
+}
+
 impl TryFrom<String> for Condition {
     type Error = String;
 
     fn try_from(text: String) -> Result<Self, String> {
-        let parsed = match text.split(' ').collect::<Vec<_>>()[..] {
-            ["shows", ref words @ ..] if !words.is_empty() => Some(Self::Shows(words.join(" "))),
-            [metric, "varies"] => Some(Self::Varies(metric.to_owned())),
-            [metric, symbol, value] => {
-                let parts = OPERATORS.into_iter().find(|it| it.0 == symbol).zip(value.parse().ok());
-                parts.map(|(operator, value)| Self::Compare {
-                    metric: metric.to_owned(),
-                    operator,
-                    value,
-                })
-            }
-            _ => None,
+        // A quoted summary can contain the word "or."
+        let alternatives = match text.strip_prefix("shows ") {
+            Some("") => None,
+            Some(quote) => Some(vec![Test::Shows(quote.to_owned())]),
+            None => text.split(" or ").map(Test::parse).collect(),
         };
-        parsed.ok_or_else(|| {
-            format!(
-                "`{text}` isn't a condition; write `METRIC > 0`, `METRIC varies`, or `shows TEXT`"
-            )
-        })
+        match alternatives {
+            Some(alternatives) => Ok(Self { text, alternatives }),
+            None => Err(format!(
+                "`{text}` isn't a condition; write one such as `METRIC > 0`, `setting ID = VALUE`, \
+                 `actions KIND = 0`, or `violates INVARIANT`"
+            )),
+        }
     }
 }
 
 impl fmt::Display for Condition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Compare { metric, operator: (symbol, _), value } => {
-                write!(f, "{metric} {symbol} {value}")
-            }
-            Self::Varies(metric) => write!(f, "{metric} varies"),
-            Self::Shows(text) => write!(f, "shows {text}"),
-        }
+        f.write_str(&self.text)
     }
 }
 
 impl From<Condition> for String {
     fn from(condition: Condition) -> Self {
-        condition.to_string()
+        condition.text
     }
 }

@@ -5,7 +5,11 @@
 
 #[cfg(not(target_arch = "wasm32"))]
 mod check;
+#[cfg(not(target_arch = "wasm32"))]
+mod check_tasks;
 mod condition;
+mod requirement;
+mod tasks;
 #[cfg(test)]
 mod tests;
 
@@ -15,7 +19,9 @@ use std::ops::Range;
 use hb_diagram::scene::Tone;
 use serde::{Deserialize, Serialize};
 
-pub use self::condition::Condition;
+pub use self::condition::{Condition, Trial};
+pub use self::requirement::Requirement;
+pub use self::tasks::{Challenge, PredictionTask, Tasks};
 use crate::{Action, Lab, Micros, Run, link};
 
 /// A lesson.
@@ -104,6 +110,13 @@ pub struct Prediction {
     pub options: Vec<Answer>,
 }
 
+impl Prediction {
+    /// Returns the right answer. A prediction that has been checked has one.
+    pub fn right_answer(&self) -> Option<&Answer> {
+        self.options.iter().find(|answer| answer.right_if.is_some())
+    }
+}
+
 /// An answer to a [`Prediction`].
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -121,7 +134,7 @@ pub struct Answer {
 #[serde(deny_unknown_fields)]
 pub struct Goal {
     /// What must all hold of the reader's run.
-    pub when: Vec<Condition>,
+    pub when: Vec<Requirement>,
     /// One way to get there, as fields that replace those of the step's run: `w=2;r=2`.
     pub solution: String,
     /// Why that works.
@@ -227,6 +240,10 @@ impl Step {
 impl Goal {
     /// Returns whether a run reaches it.
     pub fn is_met(&self, run: &Run) -> bool {
-        self.when.iter().all(|condition| condition.holds(run))
+        self.first_unmet(&Trial::new(run)).is_none()
+    }
+
+    fn first_unmet(&self, trial: &Trial<'_>) -> Option<&Requirement> {
+        self.when.iter().find(|requirement| !trial.meets(&requirement.test))
     }
 }

@@ -4,10 +4,15 @@ use super::*;
 
 #[test]
 fn conditions_survive_formatting() {
-    for text in ["stale-reads >= 1.5", "lost = 0", "last-read varies", "shows No update is lost"] {
+    for text in [
+        "stale-reads >= 1.5",
+        "last-read varies",
+        "shows Commit or abort",
+        "setting n != 3 or actions crash,pause = 0 or keeps one-leader",
+    ] {
         assert_eq!(Condition::try_from(text.to_owned()).unwrap().to_string(), text);
     }
-    for text in ["", "shows", "lost == 0", "lost > many", "lost>0"] {
+    for text in ["", "shows", "lost == 0", "actions > many", "lost>0", "lost = 0 or", "keeps a b"] {
         assert!(Condition::try_from(text.to_owned()).is_err(), "{text}");
     }
 }

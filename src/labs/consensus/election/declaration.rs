@@ -1,7 +1,6 @@
 //! Declaration of the `election` lab: scenarios, metrics, and reference results.
 
 use super::params::{self, Election};
-use super::tasks;
 use hb_sim::protocol::faults;
 use hb_sim::{
     ActionKind, Basis, Lab, Parameter, ParameterOverride, Reference, Scenario, Symptom, TargetKind,
@@ -21,10 +20,6 @@ pub static LAB: Lab = Lab {
     actions: ACTIONS,
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    challenges: tasks::CHALLENGES,
-    predictions: tasks::PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     ..Lab::for_protocol::<Election>(
         "election",

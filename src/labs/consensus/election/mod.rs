@@ -7,8 +7,6 @@
 
 mod bully;
 mod declaration;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 mod invariants;
 mod lease;
 mod majority;
@@ -19,7 +17,6 @@ pub mod report;
 mod ring;
 mod scene;
 mod stats;
-mod tasks;
 #[cfg(test)]
 mod tests;
 mod timeline;

@@ -1,7 +1,7 @@
 //! Declaration of the `fencing` lab: scenarios, metrics, and reference results.
 
+use super::params;
 use super::protocol::Fencing;
-use super::{params, tasks};
 use hb_sim::model_check::Limits;
 use hb_sim::{Basis, Lab, ParameterOverride, Reference, Scenario, Symptom, choices};
 
@@ -18,10 +18,6 @@ pub static LAB: Lab = Lab {
     ],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    challenges: tasks::CHALLENGES,
-    predictions: tasks::PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     headline_invariants: Some(&["trusting-lost", "fenced-lost", "comparing-lost"]),
     // Timers that can fire at any time cause enough failures on their own.

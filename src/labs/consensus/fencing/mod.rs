@@ -8,8 +8,6 @@
 mod account;
 mod client;
 mod declaration;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 mod invariants;
 mod lock;
 mod narration;
@@ -18,7 +16,6 @@ mod protocol;
 mod report;
 mod scene;
 mod summary;
-mod tasks;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

@@ -1,7 +1,7 @@
 //! Declaration of the `paxos` lab: scenarios, metrics, and reference results.
 
+use super::params;
 use super::protocol::Paxos;
-use super::{params, tasks};
 use hb_sim::model_check::Limits;
 use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
@@ -12,10 +12,6 @@ pub static LAB: Lab = Lab {
     key_parameters: &[params::VALUE_RULE.id(), params::BACKOFF.id()],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    challenges: tasks::CHALLENGES,
-    predictions: tasks::PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     limits: Limits { requests: 0, drops: 0, ..Limits::DEFAULT },
     ..Lab::for_protocol::<Paxos>(

@@ -8,8 +8,6 @@
 
 mod acceptor;
 mod declaration;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 mod invariants;
 mod learner;
 mod note;
@@ -18,7 +16,6 @@ pub mod proposer;
 mod protocol;
 mod report;
 mod scene;
-mod tasks;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

@@ -1,7 +1,7 @@
 //! Declaration of the `raft` lab: scenarios, metrics, and reference results.
 
 use super::roster::S1;
-use super::{Raft, params, tasks};
+use super::{Raft, params};
 use hb_sim::model_check::Limits;
 use hb_sim::protocol::faults;
 use hb_sim::{
@@ -18,10 +18,6 @@ pub static LAB: Lab = Lab {
     scenarios: SCENARIOS,
     initial_scenario: Some("isolate"),
     symptoms: SYMPTOMS,
-    challenges: tasks::CHALLENGES,
-    predictions: tasks::PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     // A lost message is indistinguishable from a late one, so the model checker need not try drops.
     limits: Limits { drops: 0, requests: 0, ..Limits::DEFAULT },

@@ -15,8 +15,6 @@ mod client;
 mod declaration;
 mod dispatch;
 mod downtime;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 mod election;
 mod experiment;
 mod failover;
@@ -44,7 +42,6 @@ mod state_machine;
 mod status;
 mod step;
 mod symmetry;
-mod tasks;
 #[cfg(test)]
 mod tests;
 mod transfer;

@@ -1,7 +1,6 @@
 //! Declaration of the `cap-partition` lab: scenarios, metrics, and reference results.
 
 use super::bank::Bank;
-use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::{Site, actions, params};
 use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
@@ -17,10 +16,6 @@ pub static LAB: Lab = Lab {
     scenarios: SCENARIOS,
     initial_scenario: Some("manual"),
     symptoms: SYMPTOMS,
-    challenges: CHALLENGES,
-    predictions: PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     uses_seed: false,
     ..Lab::new::<Bank>(

@@ -9,13 +9,10 @@ pub mod account;
 mod actions;
 mod bank;
 mod declaration;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 mod event;
 mod narration;
 mod params;
 mod scene;
-mod tasks;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

@@ -1,6 +1,5 @@
 //! Declaration of the `consistency-checker` lab: scenarios, metrics, and reference results.
 
-use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Checker;
 use super::{operation, params};
 use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
@@ -13,10 +12,6 @@ pub static LAB: Lab = Lab {
     scenarios: SCENARIOS,
     initial_scenario: Some("two-reads"),
     symptoms: SYMPTOMS,
-    challenges: CHALLENGES,
-    predictions: PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     uses_seed: false,
     ..Lab::new::<Checker>(

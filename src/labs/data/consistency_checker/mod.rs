@@ -7,8 +7,6 @@
 
 mod conflict;
 mod declaration;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 pub mod edit;
 pub mod import;
 mod narration;
@@ -17,7 +15,6 @@ mod order;
 mod params;
 mod scene;
 mod session;
-mod tasks;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

@@ -1,6 +1,5 @@
 //! Declaration of the `crdt` lab: scenarios, metrics, and reference results.
 
-use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Crdt;
 use super::{params, protocol, typing};
 use hb_sim::model_check::Limits;
@@ -20,10 +19,6 @@ pub static LAB: Lab = Lab {
     actions: ACTIONS,
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    challenges: CHALLENGES,
-    predictions: PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     // The last metric only grades a challenge, so it isn't listed.
     metrics: Metric::OPTIONS.split_at(Metric::MilkRemovedLast as usize).0,
     references: REFERENCES,

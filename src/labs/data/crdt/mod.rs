@@ -7,8 +7,6 @@
 mod cart;
 mod counter;
 mod declaration;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 mod invariants;
 mod narration;
 pub mod params;
@@ -16,7 +14,6 @@ mod protocol;
 mod replicas;
 mod scene;
 mod state;
-mod tasks;
 mod tests;
 mod text;
 mod typing;

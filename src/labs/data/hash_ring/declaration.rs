@@ -3,7 +3,6 @@
 use super::experiment::BalanceExperiment;
 use super::names::server_name;
 use super::params::{self, max_node_id};
-use super::tasks;
 use super::world::HashRing;
 use hb_sim::{
     ActionKind, Basis, Lab, Parameter, Reference, Scenario, Symptom, TargetKind, Unit, choices,
@@ -19,10 +18,6 @@ pub static LAB: Lab = Lab {
     scenarios: SCENARIOS,
     initial_scenario: Some("one-point"),
     symptoms: SYMPTOMS,
-    challenges: tasks::CHALLENGES,
-    predictions: tasks::PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     headline_invariants: Some(&["least-movement", "copy-up"]),
     nodes: max_node_id,

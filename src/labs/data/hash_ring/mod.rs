@@ -6,8 +6,6 @@
 //! themselves are in [`hashing`](hb_theory::hashing).
 
 mod declaration;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 mod event;
 mod experiment;
 mod invariants;
@@ -18,7 +16,6 @@ mod outcome;
 mod params;
 pub mod scene;
 mod share;
-mod tasks;
 mod tests;
 mod theory;
 #[cfg(feature = "views")]

@@ -1,6 +1,5 @@
 //! Declaration of the `lsm-tree` lab: scenarios, metrics, and reference results.
 
-use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::{LsmTree, params};
 use hb_sim::{Basis, Lab, Reference, Scenario, choices};
 
@@ -11,10 +10,6 @@ pub static LAB: Lab = Lab {
     key_parameters: &[params::COMPACTION.id(), params::BITS.id(), params::LOOKUPS.id()],
     slowdown: 3,
     scenarios: SCENARIOS,
-    challenges: CHALLENGES,
-    predictions: PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     ..Lab::new::<LsmTree>(
         "lsm-tree",

@@ -7,11 +7,8 @@
 
 mod bloom;
 mod declaration;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 mod params;
 mod scene;
-mod tasks;
 #[cfg(test)]
 mod tests;
 mod tree;

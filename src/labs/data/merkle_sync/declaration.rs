@@ -1,7 +1,6 @@
 //! Declaration of the `merkle-sync` lab: scenarios, metrics, and reference results.
 
 use super::params;
-use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::MerkleSync;
 use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
@@ -13,10 +12,6 @@ pub static LAB: Lab = Lab {
     slowdown: 50,
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    challenges: CHALLENGES,
-    predictions: PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     ..Lab::new::<MerkleSync>(
         "merkle-sync",

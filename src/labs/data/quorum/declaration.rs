@@ -23,10 +23,6 @@ pub static LAB: Lab = Lab {
     scenarios: SCENARIOS,
     initial_scenario: Some(INITIAL),
     symptoms: SYMPTOMS,
-    challenges: super::tasks::CHALLENGES,
-    predictions: super::tasks::PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     // The last metric only grades a drill, so it isn't listed.
     metrics: Metric::OPTIONS.split_at(Metric::AvailableOperations as usize).0,
     references: REFERENCES,
@@ -64,6 +60,11 @@ choices! {
         Hints = ("hints", "Hints"),
         /// Replicas missing the latest acknowledged version at the end of the run.
         StaleReplicas = ("stale-replicas", "Stale replicas"),
+        /// Replicas that never received a message, for example because they were down.
+        UnreachedReplicas = ("unreached-replicas", "Unreached replicas"),
+        /// The fewest replicas that strict write and read quorums share: W + R − N, or 0 if they
+        /// can miss each other.
+        Overlap = ("overlap", "Quorum overlap"),
         /// 1 if only writes complete, 2 if only reads do, 3 if both do, and 0 if neither does.
         AvailableOperations = ("works", "Available operations"),
     }

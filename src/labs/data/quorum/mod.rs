@@ -8,8 +8,6 @@
 mod client;
 mod declaration;
 mod delays;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 mod experiment;
 mod invariants;
 mod message;
@@ -20,7 +18,6 @@ pub mod report;
 pub mod scene;
 mod store;
 pub mod summary;
-mod tasks;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

@@ -25,6 +25,17 @@ pub fn replica_versions(world: &Cluster<Quorum>) -> impl Iterator<Item = u32> {
     })
 }
 
+/// Returns how many replicas never received a message.
+fn unreached_replicas(history: &History<Cluster<Quorum>>) -> usize {
+    let was_reached = |node: NodeId| {
+        let mut events = history.entries().iter().map(|entry| &entry.event);
+        events.any(|event| event.node == node && matches!(event.kind, EventKind::Received(_)))
+    };
+
+    let nodes = (1..).zip(history.last().states());
+    nodes.filter(|(node, state)| matches!(state, Node::Replica(_)) && !was_reached(*node)).count()
+}
+
 /// Describes a client's state in one line.
 pub(super) fn describe_client(client: &Client, params: &Params) -> String {
     let (w, r) = (params.w, params.r);
@@ -150,6 +161,11 @@ pub(super) fn metric(history: &History<Cluster<Quorum>>, metric: Metric) -> Opti
         Metric::StaleReplicas => {
             let newest = completed(true).map(|write| write.version).max().unwrap_or(0);
             replica_versions(world).filter(|version| *version < newest).count() as f64
+        }
+        Metric::UnreachedReplicas => unreached_replicas(history) as f64,
+        Metric::Overlap => {
+            let params = world.protocol().params();
+            (params.w + params.r).saturating_sub(params.n).into()
         }
     })
 }

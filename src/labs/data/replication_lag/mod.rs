@@ -5,12 +5,9 @@
 //! defines her actions and describes the outcome.
 
 mod declaration;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 mod narration;
 mod params;
 mod scene;
-mod tasks;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

@@ -2,7 +2,6 @@
 
 use super::narration::SessionGuarantees;
 use super::params;
-use super::tasks::{CHALLENGES, PREDICTIONS};
 use hb_sim::leader_follower::LeaderFollower;
 use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
@@ -14,10 +13,6 @@ pub static LAB: Lab = Lab {
     key_parameters: &[params::STRATEGY.id(), params::LAG.id()],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    challenges: CHALLENGES,
-    predictions: PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     uses_seed: false,
     ..Lab::new::<LeaderFollower<SessionGuarantees>>(

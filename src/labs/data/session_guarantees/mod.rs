@@ -5,12 +5,9 @@
 //! replication model, and `narration` checks the pages.
 
 mod declaration;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 mod narration;
 mod params;
 mod scene;
-mod tasks;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

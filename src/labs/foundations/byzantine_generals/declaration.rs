@@ -1,7 +1,6 @@
 //! Declaration of the `byzantine-generals` lab: scenarios, metrics, and reference results.
 
 use super::params;
-use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Generals;
 use hb_sim::{Basis, Lab, ParameterOverride, Reference, Scenario, Symptom, choices};
 
@@ -13,10 +12,6 @@ pub static LAB: Lab = Lab {
     inline_overrides: &[ParameterOverride::new(params::GENERALS, "Generals", (3, 5))],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    challenges: CHALLENGES,
-    predictions: PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     uses_seed: false,
     ..Lab::new::<Generals>(

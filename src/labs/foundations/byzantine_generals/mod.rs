@@ -5,13 +5,10 @@
 //! replays them step by step.
 
 mod declaration;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 mod narration;
 pub mod params;
 mod protocol;
 mod scene;
-mod tasks;
 mod tests;
 #[cfg(feature = "views")]
 pub mod view;

@@ -20,10 +20,6 @@ pub static LAB: Lab = Lab {
     actions: ACTIONS,
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    challenges: super::tasks::CHALLENGES,
-    predictions: super::tasks::PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     node_name: |_, node| names::server(cast(node)),
     nodes: |config| u16::from(machine_count(config)),

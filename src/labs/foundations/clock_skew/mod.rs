@@ -8,8 +8,6 @@ pub mod analysis;
 mod chart;
 mod clock_sync;
 mod declaration;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 mod entry;
 mod event;
 mod invariants;
@@ -19,7 +17,6 @@ pub mod params;
 mod ranking;
 pub mod scene;
 mod scheduled;
-mod tasks;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

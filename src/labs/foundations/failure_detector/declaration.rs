@@ -1,7 +1,6 @@
 //! Declaration of the `failure-detector` lab: scenarios, metrics, and reference results.
 
 use super::params;
-use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::FailureDetector;
 use hb_sim::{Basis, Lab, MS, ParameterOverride, Reference, Scenario, Symptom, choices};
 
@@ -18,10 +17,6 @@ pub static LAB: Lab = Lab {
     scenarios: SCENARIOS,
     initial_scenario: Some("one-loss"),
     symptoms: SYMPTOMS,
-    challenges: CHALLENGES,
-    predictions: PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     ..Lab::new::<FailureDetector>(
         "failure-detector",

@@ -6,12 +6,9 @@
 
 mod declaration;
 pub mod detector;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 pub mod heartbeats;
 mod params;
 mod scene;
-mod tasks;
 #[cfg(test)]
 mod tests;
 pub mod trace;

@@ -1,7 +1,6 @@
 //! Declaration of the `gossip` lab: scenarios, metrics, and reference results.
 
 use super::params;
-use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Gossip;
 use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
@@ -14,10 +13,6 @@ pub static LAB: Lab = Lab {
     scenarios: SCENARIOS,
     initial_scenario: Some("small"),
     symptoms: SYMPTOMS,
-    challenges: CHALLENGES,
-    predictions: PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     ..Lab::new::<Gossip>(
         "gossip",

@@ -14,10 +14,6 @@ pub static LAB: Lab = Lab {
     actions: ACTIONS,
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    challenges: super::tasks::CHALLENGES,
-    predictions: super::tasks::PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     // The last metric only grades a drill, so it isn't listed.
     metrics: Metric::OPTIONS.split_at(Metric::Vector as usize).0,
     references: REFERENCES,

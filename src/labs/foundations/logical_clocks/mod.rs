@@ -9,15 +9,12 @@ pub mod analysis;
 mod answers;
 mod cones;
 mod declaration;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 pub mod edit;
 mod event;
 mod generator;
 mod invariants;
 pub mod params;
 mod scene;
-mod tasks;
 #[cfg(test)]
 mod tests;
 mod timestamps;

@@ -1,6 +1,5 @@
 //! Declaration of the `swim` lab: scenarios, metrics, and reference results.
 
-use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::{Swim, params};
 use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
@@ -12,10 +11,6 @@ pub static LAB: Lab = Lab {
     key_parameters: &[params::INDIRECT_PROBES.id(), params::SUSPICION.id()],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    challenges: CHALLENGES,
-    predictions: PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     // The checker fires timers at will, which trivially fools any failure detector.
     model_checker: None,

@@ -10,15 +10,12 @@
 //! And a dead member's gossip is ignored, while its pings get an ack that tells it to leave.
 
 mod declaration;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 mod membership;
 mod narration;
 mod observer;
 mod params;
 pub mod protocol;
 mod scene;
-mod tasks;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

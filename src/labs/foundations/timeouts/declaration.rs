@@ -1,7 +1,6 @@
 //! Declaration of the `timeouts` lab: scenarios, metrics, and reference results.
 
 use super::params;
-use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Timeouts;
 use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
@@ -13,10 +12,6 @@ pub static LAB: Lab = Lab {
     key_parameters: &[params::TIMEOUT.id(), params::RETRIES.id(), params::HEDGE.id()],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    challenges: CHALLENGES,
-    predictions: PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     ..Lab::new::<Timeouts>(
         "timeouts",

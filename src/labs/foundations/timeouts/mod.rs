@@ -6,14 +6,11 @@
 
 pub mod calls;
 mod declaration;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 mod latency;
 mod params;
 mod scene;
 mod slow_call;
 mod stats;
-mod tasks;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

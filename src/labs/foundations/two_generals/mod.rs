@@ -7,13 +7,10 @@
 
 pub mod analysis;
 mod declaration;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 mod narration;
 mod params;
 mod protocol;
 mod scene;
-mod tasks;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

@@ -2,11 +2,8 @@
 //! disciplines, and flow control do once load exceeds capacity.
 
 mod declaration;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 mod params;
 mod scene;
-mod tasks;
 #[cfg(test)]
 mod tests;
 mod theory;

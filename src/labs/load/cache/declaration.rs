@@ -1,7 +1,6 @@
 //! Declaration of the `cache` lab: scenarios, metrics, and reference results.
 
 use super::params;
-use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Caching;
 use hb_service_views::{self as service, actions};
 use hb_sim::{ActionKind, Basis, Lab, Reference, Scenario, Symptom, TargetKind, choices};
@@ -20,10 +19,6 @@ pub static LAB: Lab = Lab {
     scenarios: SCENARIOS,
     initial_scenario: Some("small-stampede"),
     symptoms: SYMPTOMS,
-    challenges: CHALLENGES,
-    predictions: PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     ..service::declare::<Caching>(
         "cache",

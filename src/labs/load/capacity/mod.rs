@@ -6,12 +6,9 @@
 
 mod declaration;
 mod designs;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 mod estimate;
 mod params;
 mod scene;
-mod tasks;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

@@ -1,7 +1,6 @@
 //! Declaration of the `circuit-breaker` lab: scenarios, metrics, and reference results.
 
 use super::params;
-use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::CircuitBreaker;
 use hb_service_views as service;
 use hb_sim::{Basis, Lab, MS, ParameterOverride, Reference, Scenario, Symptom, choices};
@@ -19,10 +18,6 @@ pub static LAB: Lab = Lab {
     )],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    challenges: CHALLENGES,
-    predictions: PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     headline_invariants: Some(&["no-cascade"]),
     ..service::declare::<CircuitBreaker>(

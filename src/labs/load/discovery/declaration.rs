@@ -1,6 +1,5 @@
 //! Declaration of the `discovery` lab: scenarios, metrics, and reference results.
 
-use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::NOTHING_LOST;
 use super::{Params, params};
 use hb_service_views::{self as service, actions};
@@ -15,10 +14,6 @@ pub static LAB: Lab = Lab {
     key_parameters: &[params::DELAY.id(), params::MODE.id(), params::RETRIES.id()],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    challenges: CHALLENGES,
-    predictions: PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     headline_invariants: Some(&[NOTHING_LOST]),
     ..service::declare::<Params>(

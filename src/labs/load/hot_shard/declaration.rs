@@ -1,7 +1,6 @@
 //! Declaration of the `hot-shard` lab: scenarios, metrics, and reference results.
 
 use super::params;
-use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::HotShard;
 use hb_service_views::{self as service, actions};
 use hb_sim::{ActionKind, Basis, Lab, Reference, Scenario, Symptom, TargetKind, choices};
@@ -15,10 +14,6 @@ pub static LAB: Lab = Lab {
     actions: &[SPLIT, MOVE, actions::CRASH, actions::RESTART, actions::SLOW, actions::RESTORE],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    challenges: CHALLENGES,
-    predictions: PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     ..service::declare::<HotShard>(
         "hot-shard",

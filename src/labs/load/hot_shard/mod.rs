@@ -1,13 +1,10 @@
 //! Hot shards: skewed traffic overloads one shard of a database while the others are nearly idle.
 
 mod declaration;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 mod loads;
 mod params;
 mod scene;
 mod setup;
-mod tasks;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

@@ -1,7 +1,6 @@
 //! Declaration of the `load-balancer` lab: scenarios, metrics, and reference results.
 
 use super::params;
-use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::LoadBalancer;
 use hb_service_views as service;
 use hb_sim::{Basis, Lab, ParameterOverride, Reference, Scenario, Symptom, choices};
@@ -20,10 +19,6 @@ pub static LAB: Lab = Lab {
     inline_overrides: &[ParameterOverride::new(params::SLOW, "Slowdown of server 4", (1, 10))],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    challenges: CHALLENGES,
-    predictions: PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     // The outcome compares two policies, so a violation in one pool isn't the headline.
     headline_invariants: Some(&[]),

@@ -5,14 +5,11 @@
 //! missing heartbeats.
 
 mod declaration;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 mod heartbeats;
 mod narration;
 pub mod params;
 mod reconnect;
 mod scene;
-mod tasks;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

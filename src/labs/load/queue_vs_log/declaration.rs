@@ -1,6 +1,5 @@
 //! Declaration of the `queue-vs-log` lab: scenarios, metrics, and reference results.
 
-use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::{Params, params};
 use hb_service_views as service;
 use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
@@ -14,10 +13,6 @@ pub static LAB: Lab = Lab {
     scenarios: SCENARIOS,
     initial_scenario: Some("side-by-side"),
     symptoms: SYMPTOMS,
-    challenges: CHALLENGES,
-    predictions: PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     ..service::declare::<Params>(
         "queue-vs-log",

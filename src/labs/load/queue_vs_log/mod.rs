@@ -3,12 +3,9 @@
 
 mod declaration;
 pub mod deliveries;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 mod invariants;
 mod params;
 mod scene;
-mod tasks;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

@@ -2,7 +2,6 @@
 
 use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
-use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::{RateLimiter, params};
 use hb_service_views as service;
 
@@ -21,10 +20,6 @@ pub static LAB: Lab = Lab {
     scenarios: SCENARIOS,
     initial_scenario: Some("small-burst"),
     symptoms: SYMPTOMS,
-    challenges: CHALLENGES,
-    predictions: PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     headline_invariants: Some(&[]),
     ..service::declare::<RateLimiter>(

@@ -1,7 +1,7 @@
 //! Declaration of the `retry-storm` lab: scenarios, metrics, and reference results.
 
+use super::params;
 use super::world::RetryStorm;
-use super::{params, tasks};
 use hb_service_views as service;
 use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
@@ -17,10 +17,6 @@ pub static LAB: Lab = Lab {
     ],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    challenges: tasks::CHALLENGES,
-    predictions: tasks::PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     headline_invariants: Some(&["recovers"]),
     ..service::declare::<RetryStorm>(

@@ -1,7 +1,6 @@
 //! Declaration of the `trace-detective` lab: scenarios, metrics, and reference results.
 
 use super::params;
-use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Investigation;
 use hb_service_views as service;
 use hb_sim::{Basis, Choices, Lab, Reference, Scenario, Symptom, choices};
@@ -15,10 +14,6 @@ pub static LAB: Lab = Lab {
     key_parameters: &[params::SERVICE.id(), params::CAUSE.id(), params::SUBMIT.id()],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    challenges: CHALLENGES,
-    predictions: PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     // The last metric only grades challenges, so it isn't listed.
     metrics: Metric::OPTIONS.split_at(Metric::Seed as usize).0,
     references: REFERENCES,

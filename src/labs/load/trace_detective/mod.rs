@@ -5,12 +5,9 @@
 
 mod debrief;
 mod declaration;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 pub mod incident;
 pub mod params;
 mod scene;
-mod tasks;
 pub mod telemetry;
 #[cfg(test)]
 mod tests;

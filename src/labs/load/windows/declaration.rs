@@ -2,7 +2,6 @@
 
 use super::params;
 use super::scores::{self, DEFAULT_OFFLINE_DELAY};
-use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Windows;
 use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
@@ -15,10 +14,6 @@ pub static LAB: Lab = Lab {
     key_parameters: &[params::WATERMARK_DELAY.id(), params::LATENESS.id()],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    challenges: CHALLENGES,
-    predictions: PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     uses_seed: false,
     ..Lab::new::<Windows>(

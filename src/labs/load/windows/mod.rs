@@ -6,14 +6,11 @@
 
 mod dashboard;
 mod declaration;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 mod narration;
 mod operator;
 mod params;
 mod scene;
 mod scores;
-mod tasks;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

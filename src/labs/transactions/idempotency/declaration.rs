@@ -2,7 +2,6 @@
 
 use super::params;
 use super::protocol::Payments;
-use super::tasks::{CHALLENGES, PREDICTIONS};
 use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The idempotency keys lab.
@@ -12,10 +11,6 @@ pub static LAB: Lab = Lab {
     key_parameters: &[params::KEY.id()],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    challenges: CHALLENGES,
-    predictions: PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     ..Lab::for_protocol::<Payments>(
         "idempotency",

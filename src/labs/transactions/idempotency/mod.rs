@@ -6,14 +6,11 @@
 
 mod bank;
 mod declaration;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 mod note;
 mod params;
 mod protocol;
 mod report;
 mod scene;
-mod tasks;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

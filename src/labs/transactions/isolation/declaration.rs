@@ -2,7 +2,6 @@
 
 use super::params;
 use super::sql::Schedule;
-use super::tasks::{CHALLENGES, PREDICTIONS};
 use super::world::Isolation;
 use hb_sim::{ActionKind, Basis, Lab, Reference, Scenario, Symptom, TargetKind, choices};
 
@@ -23,10 +22,6 @@ pub static LAB: Lab = Lab {
     scenarios: SCENARIOS,
     initial_scenario: Some("interleave"),
     symptoms: SYMPTOMS,
-    challenges: CHALLENGES,
-    predictions: PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     uses_seed: false,
     ..Lab::new::<Isolation>(

@@ -5,13 +5,10 @@
 
 pub mod database;
 mod declaration;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 mod narration;
 pub mod params;
 mod scene;
 pub mod sql;
-mod tasks;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

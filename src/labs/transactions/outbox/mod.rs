@@ -6,8 +6,6 @@
 //! `services` implements the database and the broker. `scene` draws a run.
 
 mod declaration;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 mod invariants;
 mod note;
 mod params;
@@ -18,7 +16,6 @@ pub mod report;
 mod scene;
 mod services;
 mod state;
-mod tasks;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

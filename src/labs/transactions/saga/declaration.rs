@@ -1,7 +1,7 @@
 //! Declaration of the `saga` lab: scenarios, metrics, and reference results.
 
+use super::params;
 use super::protocol::Saga;
-use super::{params, tasks};
 use hb_sim::protocol::faults;
 use hb_sim::{
     ActionKind, Basis, Choices, Lab, ParameterOverride, Reference, Scenario, Symptom, TargetKind,
@@ -22,10 +22,6 @@ pub static LAB: Lab = Lab {
     actions: ACTIONS,
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    challenges: tasks::CHALLENGES,
-    predictions: tasks::PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     // The last metric only grades questions, so it isn't listed.
     metrics: Metric::OPTIONS.split_at(Metric::Undone as usize).0,
     references: REFERENCES,
@@ -55,6 +51,8 @@ choices! {
         Stuck = ("stuck", "Stuck operations"),
         /// Orders rejected because another order held the last item and later released it.
         DirtyReads = ("dirty-reads", "Dirty reads"),
+        /// How many times the orchestrator crashed, or the order service in a choreography.
+        OrchestratorCrashes = ("orchestrator-crashes", "Orchestrator crashes"),
         /// The compensated steps in order, one digit each.
         Undone = ("undone", "Compensated steps"),
     }

@@ -10,8 +10,6 @@ mod caption;
 mod choreography;
 mod client;
 mod declaration;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 mod invariants;
 mod message;
 mod note;
@@ -23,7 +21,6 @@ pub mod report;
 mod saga_log;
 pub mod scene;
 mod service;
-mod tasks;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

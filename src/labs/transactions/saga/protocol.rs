@@ -291,7 +291,7 @@ impl Protocol for Saga {
     }
 
     fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {
-        report::metric(history.last(), metric)
+        report::metric(history, metric)
     }
 }
 

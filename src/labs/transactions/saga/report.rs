@@ -4,12 +4,12 @@ use super::Metric;
 use super::client::OrderStatus;
 use super::invariants::{dirty_reads, sagas, services};
 use super::message::{Message, Operation, SagaEvent, SagaId, SagaOutcome};
-use super::protocol::{Node, Saga, service_node};
+use super::protocol::{COORDINATOR, Node, Saga, service_node};
 use super::saga_log::{Entry, Log, Position};
 use super::service::{Record, Service};
-use hb_sim::choices;
 use hb_sim::prose::{concat_digits, format_thousands};
-use hb_sim::protocol::Cluster;
+use hb_sim::protocol::{Cluster, EventKind};
+use hb_sim::{History, choices};
 
 choices! {
     /// The overall status of a saga. Metrics report it as the variant's position.
@@ -281,7 +281,8 @@ fn stuck_operations(world: &Cluster<Saga>) -> Vec<SagaId> {
 }
 
 /// Returns the value of the named metric.
-pub(super) fn metric(world: &Cluster<Saga>, metric: Metric) -> Option<f64> {
+pub(super) fn metric(history: &History<Cluster<Saga>>, metric: Metric) -> Option<f64> {
+    let world = history.last();
     let params = world.protocol().params();
     let records = || services(world).flat_map(|service| service.records.values());
     Some(match metric {
@@ -303,6 +304,11 @@ pub(super) fn metric(world: &Cluster<Saga>, metric: Metric) -> Option<f64> {
         Metric::Messages => f64::from(world.messages_sent()),
         Metric::Stuck => stuck_operations(world).len() as f64,
         Metric::DirtyReads => dirty_reads(world).len() as f64,
+        Metric::OrchestratorCrashes => {
+            let events = history.entries().iter().map(|entry| &entry.event);
+            let crashes = events.filter(|event| matches!(event.kind, EventKind::Crashed { .. }));
+            crashes.filter(|crash| crash.node == COORDINATOR).count() as f64
+        }
     })
 }
 

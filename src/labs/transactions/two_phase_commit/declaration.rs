@@ -1,7 +1,7 @@
 //! Declaration of the `two-phase-commit` lab: scenarios, metrics, and reference results.
 
+use super::params;
 use super::protocol::TwoPhaseCommit;
-use super::{params, tasks};
 use hb_sim::model_check::Limits;
 use hb_sim::protocol::faults;
 use hb_sim::{
@@ -20,10 +20,6 @@ pub static LAB: Lab = Lab {
     actions: ACTIONS,
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    challenges: tasks::CHALLENGES,
-    predictions: tasks::PREDICTIONS,
-    #[cfg(not(target_arch = "wasm32"))]
-    drills: super::drills::ALL,
     references: REFERENCES,
     // A heuristic decision can always break atomicity, so exclude them and let the model checker
     // find other violations.

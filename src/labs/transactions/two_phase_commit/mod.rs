@@ -7,8 +7,6 @@
 
 mod coordinator;
 mod declaration;
-#[cfg(not(target_arch = "wasm32"))]
-mod drills;
 mod in_doubt;
 mod invariants;
 pub mod locks;
@@ -19,7 +17,6 @@ mod participant;
 mod protocol;
 pub mod report;
 mod scene;
-mod tasks;
 mod termination;
 #[cfg(test)]
 mod tests;

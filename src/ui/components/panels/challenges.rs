@@ -5,42 +5,41 @@ use leptos::prelude::*;
 use super::guide::{Guide, Step};
 use crate::dom::browser;
 use crate::site::study_store;
-use hb_sim::{Challenge, Lab};
+use hb_sim::Lab;
+use hb_sim::lesson::Challenge;
 
-/// Returns the IDs of the challenges solved without revealing the solution, now or on an earlier
+/// Tracks whether a challenge has been solved without revealing the solution, now or on an earlier
 /// visit.
-pub(super) fn solved_challenges(lab: &'static Lab) -> Signal<Vec<&'static str>> {
-    let solved = RwSignal::new(Vec::<&'static str>::new());
+pub(super) fn is_solved(lab: &'static Lab, challenge: StoredValue<Challenge>) -> Signal<bool> {
+    let is_solved = RwSignal::new(false);
     Effect::new(move |_| {
         study_store::open();
-        let ids = lab.challenges.iter().map(|challenge| challenge.id);
-        solved
-            .set(study_store::with(|saved| ids.filter(|id| saved.is_solved(lab.id, id)).collect()));
+        is_solved
+            .set(study_store::with(|saved| saved.is_solved(lab.id, &challenge.read_value().id)));
     });
-    solved.into()
+    is_solved.into()
 }
 
 /// A challenge in progress. The run is checked whenever it changes.
 #[component]
-pub(super) fn ChallengeTask(
-    guide: Guide,
-    challenge: &'static Challenge,
-    solved: Signal<Vec<&'static str>>,
-) -> impl IntoView {
+pub(super) fn ChallengeTask(guide: Guide, challenge: StoredValue<Challenge>) -> impl IntoView {
     let playback = guide.playback;
-    let (shows_hint, shows_solution) = (RwSignal::new(false), RwSignal::new(false));
+    let shows_hint = RwSignal::new(false);
+    let shows_solution = RwSignal::new(false);
+    let is_solved = is_solved(playback.lab, challenge);
+
     let verdict = Memo::new(move |_| {
         // The next step's run opens before this view is removed, and must not count as a solution.
         let is_attempt = guide.is_at(Step::Solve(challenge)) && !shows_solution.get();
-        is_attempt.then(|| (playback.lab.engine.check_challenge)(&playback.spec(), challenge))
+        is_attempt.then(|| challenge.read_value().judge(&playback.spec()))
     });
     Effect::new(move |_| {
         if verdict.get() == Some(Ok(())) {
-            study_store::update(|saved, now| {
-                saved.solve_challenge(playback.lab.id, challenge.id, now)
-            });
+            let id = challenge.get_value().id;
+            study_store::update(|saved, now| saved.solve_challenge(playback.lab.id, &id, now));
         }
     });
+
     let status = move || match verdict.get() {
         None => (
             "shown",
@@ -50,19 +49,18 @@ pub(super) fn ChallengeTask(
         Some(Err(reason)) => ("missing", format!("Not yet. {reason}")),
     };
     let restart = move |_| {
-        playback.open_link(challenge.start);
+        playback.open_link(&challenge.get_value().run);
         shows_solution.set(false);
     };
     let show_solution = move |_| {
         shows_solution.set(true);
-        playback.open_link(challenge.solution);
+        playback.open_link(&challenge.get_value().goal.solution);
     };
-    let shows_lesson = move || {
-        !challenge.lesson.is_empty()
-            && (shows_solution.get() || solved.read().contains(&challenge.id))
-    };
+    let shows_lesson = move || shows_solution.get() || is_solved.get();
+
+    let Challenge { text, hint, .. } = challenge.get_value();
     view! {
-        <p class="task">{challenge.task}</p>
+        <p class="task">{text}</p>
         <div class="lab-tools">
             <button
                 type="button"
@@ -75,7 +73,7 @@ pub(super) fn ChallengeTask(
             <button type="button" data-command="challenge-solution" on:click=show_solution>"Show solution"</button>
             <button type="button" data-command="challenge-start" on:click=restart>"Restart"</button>
         </div>
-        <p class="task-hint" hidden=move || !shows_hint.get()>{challenge.hint}</p>
+        <p class="task-hint" hidden=move || !shows_hint.get()>{hint}</p>
         <p class="task-verdict" role="status" data-state=move || status().0>{move || status().1}</p>
         <Show when=shows_lesson><Lesson guide challenge /></Show>
     }
@@ -83,13 +81,14 @@ pub(super) fn ChallengeTask(
 
 /// The takeaway from a challenge, with a button that opens its follow-up scenario.
 #[component]
-fn Lesson(guide: Guide, challenge: &'static Challenge) -> impl IntoView {
-    let follow_up = guide.playback.lab.scenario(challenge.follow_up).map(|scenario| {
+fn Lesson(guide: Guide, challenge: StoredValue<Challenge>) -> impl IntoView {
+    let Challenge { follow_up, goal, .. } = challenge.get_value();
+    let follow_up = follow_up.and_then(|id| guide.playback.lab.scenario(&id)).map(|scenario| {
         let open = move |_| {
             browser::focus_selector(".lab-guide h2");
             guide.open_scenario(scenario.id);
         };
         view! { <button type="button" data-command="challenge-beyond" on:click=open>{format!("Open scenario: {}", scenario.name)}</button> }
     });
-    view! { <p class="task-lesson">{challenge.lesson}</p> {follow_up} }
+    view! { <p class="task-lesson">{goal.say}</p> {follow_up} }
 }

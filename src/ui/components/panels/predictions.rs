@@ -1,22 +1,23 @@
-//! Prediction questions: the run pauses before an outcome, the user predicts it, and the engine
-//! grades the answer.
+//! Prediction questions: the run pauses before an outcome, and the user predicts it. The build has
+//! checked each right answer against its run.
 
 use leptos::prelude::*;
 
 use crate::dom::browser;
 use crate::player::playback::Playback;
-use hb_sim::{Prediction, Run, link};
+use hb_sim::Run;
+use hb_sim::lesson::{Prediction, PredictionTask};
 
 /// Context: the most recent question and its run. When presenting to a group, it is shown above the
 /// visualization.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct ActiveQuestion(RwSignal<Option<(&'static str, Run)>>);
+pub struct ActiveQuestion(RwSignal<Option<(String, Run)>>);
 
 impl ActiveQuestion {
     /// Asks a question about the most recently opened run.
-    pub(super) fn ask(self, playback: Playback, question: &'static str) {
+    pub(super) fn ask(self, playback: Playback, question: String) {
+        playback.announce(&question);
         self.0.set(Some((question, untrack(|| playback.initial_run()))));
-        playback.announce(question);
     }
 
     /// Withdraws the question.
@@ -26,7 +27,7 @@ impl ActiveQuestion {
 
     /// Returns the question, provided that its run is still the most recently opened one.
     #[must_use]
-    pub fn question(self, playback: Playback) -> Option<&'static str> {
+    pub fn question(self, playback: Playback) -> Option<String> {
         let (question, run) = self.0.get()?;
         (run == playback.initial_run()).then_some(question)
     }
@@ -35,7 +36,7 @@ impl ActiveQuestion {
     #[must_use]
     pub fn note_or_question(self, playback: Playback) -> String {
         match playback.note.get() {
-            note if note.is_empty() => self.question(playback).unwrap_or_default().to_owned(),
+            note if note.is_empty() => self.question(playback).unwrap_or_default(),
             note => note,
         }
     }
@@ -43,66 +44,64 @@ impl ActiveQuestion {
 
 /// The result of grading a prediction.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Grade {
-    /// Whether the prediction was correct.
-    pub is_correct: bool,
-    /// The feedback shown to the reader.
-    pub feedback: String,
+struct Grade {
+    is_correct: bool,
+    verdict: String,
+    /// What is wrong with the reader's answer, if anything, and why the right one is right.
+    explanation: String,
 }
 
-/// Simulates the question's run and compares the result with `guess`.
-pub fn grade(playback: Playback, prediction: &Prediction, guess: i64) -> Grade {
-    let run = link::decode(playback.lab, prediction.run).run;
-    let answer = playback.lab.engine.metric(&run, prediction.metric);
-    let answer_label = |number: i64| {
-        let known = prediction.answers.iter().find(|(value, _)| *value == number);
-        known.map_or_else(|| number.to_string(), |(_, label)| (*label).to_owned())
-    };
-    match answer {
-        Some(number) if number == guess => Grade {
+/// Grades the answer with this index.
+fn grade(prediction: &Prediction, guess: usize) -> Option<Grade> {
+    let chosen = prediction.options.get(guess)?;
+    let right = prediction.right_answer()?;
+
+    Some(if chosen == right {
+        Grade {
             is_correct: true,
-            feedback: "Correct. The simulation matches your prediction.".to_owned(),
-        },
-        Some(number) => Grade {
+            verdict: "Correct. The simulation matches your prediction.".to_owned(),
+            explanation: right.why.clone(),
+        }
+    } else {
+        Grade {
             is_correct: false,
-            feedback: format!("Not quite. The simulation’s result: {}.", answer_label(number)),
-        },
-        None => Grade {
-            is_correct: false,
-            feedback: "The simulation couldn’t run this question.".to_owned(),
-        },
-    }
+            verdict: format!("Not quite. The simulation’s result: {}.", right.text),
+            explanation: format!("{} {}", chosen.why, right.why),
+        }
+    })
 }
 
 /// A question, its possible answers, and the grade.
 #[component]
-pub(super) fn Question(playback: Playback, prediction: &'static Prediction) -> impl IntoView {
-    let guess = RwSignal::new(None::<i64>);
+pub(super) fn Question(
+    playback: Playback,
+    prediction: StoredValue<PredictionTask>,
+) -> impl IntoView {
+    let guess = RwSignal::new(None::<usize>);
     let graded = RwSignal::new(None::<Grade>);
-    let name = playback.id(&format!("predict-{}", prediction.id));
-    let answers = prediction
-        .answers
-        .iter()
-        .map(|(value, label)| {
-            let value = *value;
-            view! {
-                <label class="task-answer">
-                    <input
-                        type="radio"
-                        name=name.clone()
-                        value=value.to_string()
-                        disabled=move || graded.with(Option::is_some)
-                        on:change=move |_| guess.set(Some(value))
-                    />
-                    <span>{*label}</span>
-                </label>
-            }
-        })
-        .collect_view();
+    let PredictionTask { id, predict: Prediction { ask, options }, .. } = prediction.get_value();
+
+    let name = playback.id(&format!("predict-{id}"));
+    let answers = options.into_iter().enumerate().map(|(index, answer)| {
+        view! {
+            <label class="task-answer">
+                <input
+                    type="radio"
+                    name=name.clone()
+                    value=index
+                    disabled=move || graded.with(Option::is_some)
+                    on:change=move |_| guess.set(Some(index))
+                />
+                <span>{answer.text}</span>
+            </label>
+        }
+    });
+    let answers = answers.collect_view();
+
     let answer = move |event: leptos::ev::SubmitEvent| {
         event.prevent_default();
         if let Some(guess) = guess.get_untracked() {
-            graded.set(Some(grade(playback, prediction, guess)));
+            graded.set(grade(&prediction.get_value().predict, guess));
             browser::focus_selector(".task-question [role=status]");
         }
     };
@@ -119,12 +118,12 @@ pub(super) fn Question(playback: Playback, prediction: &'static Prediction) -> i
         Some(grade) if grade.is_correct => "met",
         Some(_) => "missing",
     };
-    let feedback = move || graded.get().map(|grade| grade.feedback);
-    let explanation = move || graded.with(Option::is_some).then_some(prediction.explanation);
+    let feedback = move || graded.get().map(|grade| grade.verdict);
+    let explanation = move || graded.get().map(|grade| grade.explanation);
     view! {
         <form class="task-question" on:submit=answer>
             <fieldset>
-                <legend>{prediction.question}</legend>
+                <legend>{ask}</legend>
                 {answers}
             </fieldset>
             <button type="submit" data-command="answer" hidden=move || !is_unanswered() disabled=move || guess.get().is_none()>
@@ -136,5 +135,29 @@ pub(super) fn Question(playback: Playback, prediction: &'static Prediction) -> i
             </div>
             <button type="button" data-command="play-on" hidden=is_unanswered on:click=resume>"See what happens"</button>
         </form>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const PREDICTION: &str = r#"{ "ask": "Which price stays?", "options": [
+        { "text": "$20", "why": "Its timestamp is higher.", "right_if": "kept = 1" },
+        { "text": "$25", "why": "It came later, but that doesn’t count." }
+    ] }"#;
+
+    #[test]
+    fn a_wrong_answer_gets_its_own_explanation_and_then_the_right_one() {
+        let prediction: Prediction = serde_json::from_str(PREDICTION).unwrap();
+        assert!(grade(&prediction, 0).unwrap().is_correct);
+
+        let wrong = grade(&prediction, 1).unwrap();
+        assert!(!wrong.is_correct);
+        assert_eq!(wrong.verdict, "Not quite. The simulation’s result: $20.");
+        assert_eq!(
+            wrong.explanation,
+            "It came later, but that doesn’t count. Its timestamp is higher."
+        );
     }
 }

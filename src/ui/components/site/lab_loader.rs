@@ -42,6 +42,8 @@ pub const INITIAL_RUN_ATTR: &str = "data-initial-run";
 pub const FIGURE_ATTR: &str = "data-figure";
 /// The attribute that marks a lesson. Its [`INITIAL_RUN_ATTR`] holds its script as JSON.
 pub const LESSON_ATTR: &str = "data-lesson";
+/// The attribute that holds a workbench's challenges and predictions, as JSON.
+pub const TASKS_ATTR: &str = "data-tasks";
 /// The attribute that holds the run requested by a link, including the lab's ID.
 pub const REQUESTED_RUN_ATTR: &str = "data-requested-run";
 /// The attribute that names the metric a prediction is about.

@@ -198,10 +198,11 @@ pub fn live_figure(figure: &LiveFigure) -> Html {
     }
 }
 
-/// Renders a lab's workbench as the content of its own page.
+/// Renders a lab's workbench as the content of its own page. `tasks` are its tasks, as JSON.
 #[must_use]
-pub fn workbench(lab: &str, prerendered: &Markup) -> String {
-    let html = html! { div.lab-frame { (mount_point(lab, "", Mount::Workbench, prerendered)) } };
+pub fn workbench(lab: &str, tasks: &str, prerendered: &Markup) -> String {
+    let html =
+        html! { div.lab-frame { (mount_point(lab, "", Mount::Workbench(tasks), prerendered)) } };
     html.into_string()
 }
 
@@ -215,14 +216,14 @@ pub fn lesson(lab: &str, script: &str, prerendered: &Markup) -> String {
 #[must_use]
 pub fn editor(challenge: &str, prerendered: &Markup) -> String {
     let html =
-        html! { div.lab-frame { (mount_point(EDITOR, challenge, Mount::Workbench, prerendered)) } };
+        html! { div.lab-frame { (mount_point(EDITOR, challenge, Mount::Editor, prerendered)) } };
     html.into_string()
 }
 
 /// Like [`editor`], for a coding exercise.
 #[must_use]
 pub fn exercise_page(start: &str, prerendered: &Markup) -> String {
-    html! { div.lab-frame { (mount_point(EXERCISE, start, Mount::Workbench, prerendered)) } }
+    html! { div.lab-frame { (mount_point(EXERCISE, start, Mount::Editor, prerendered)) } }
         .into_string()
 }
 
@@ -235,7 +236,10 @@ pub fn simulation(start: &str, prerendered: &Markup) -> String {
 /// How a mount point presents its lab.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Mount<'a> {
-    Workbench,
+    /// A full lab, with its tasks as JSON.
+    Workbench(&'a str),
+    /// The design editor or a coding exercise.
+    Editor,
     /// An inline figure, with its configuration as JSON.
     Figure(&'a str),
     Lesson,
@@ -245,13 +249,18 @@ enum Mount<'a> {
 fn mount_point(lab: &str, run: &str, mount: Mount<'_>, prerendered: &Markup) -> Html {
     // Links to runs go to the mount points that aren't figures, and a lesson can't show one.
     let figure = match mount {
-        Mount::Workbench => None,
+        Mount::Workbench(_) | Mount::Editor => None,
         Mount::Figure(config) => Some(config),
         Mount::Lesson => Some(""),
     };
+    let tasks = match mount {
+        Mount::Workbench(tasks) => Some(tasks),
+        _ => None,
+    };
+
     html! {
         div.lab-mount data-lab=(lab) data-initial-run=(run) data-figure=[figure] data-lesson[mount == Mount::Lesson]
-            data-elements=(count_elements(prerendered.0.as_deref().unwrap_or_default())) {
+            data-tasks=[tasks] data-elements=(count_elements(prerendered.0.as_deref().unwrap_or_default())) {
             (raw_html(prerendered))
         }
         p.lab-load-status role="status" {}

@@ -22,10 +22,9 @@ fn shows_full_declaration() {
         let parameters = lab.parameters.iter().map(|p| ("parameters", p.id, p.help));
         let actions = lab.actions.iter().map(|a| ("actions", a.id, a.help));
         let scenarios = lab.scenarios.iter().map(|s| ("scenarios", s.id, s.prompt));
-        let challenges = lab.challenges.iter().map(|c| ("challenges", c.id, c.task));
         let metrics = lab.metrics.iter().map(|p| ("metrics", p.id, p.help));
         let all = parameters.chain(actions).chain(scenarios);
-        for (section, id, help) in all.chain(challenges).chain(metrics) {
+        for (section, id, help) in all.chain(metrics) {
             assert!(text.contains(&format!("\n  {id}\n")), "{section} {id}");
             assert!(text.contains(help), "{section} {id}: {help}");
             let entries = value[section].as_array().unwrap().iter();
@@ -58,7 +57,7 @@ fn shows_range_and_default_in_set_syntax() {
     assert!(text.contains("\n      0ms to 1024s (0 is never), default 0ms\n"));
     assert!(text.contains("\n      wall or lamport or hlc or truetime, default wall\n"));
     assert!(text.contains("\n      120ms:jump:n2:-30ms\n"));
-    assert!(text.contains("\nChallenges\n"));
+    assert!(text.contains("\nMetrics\n"));
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Tests of the scene's layout and of what it claims.
 
-use hb_test_support::assert_scene_fits;
+use hb_test_support::{assert_scene_fits, parse_tasks};
 
 use super::column::Effect;
 use super::*;
@@ -190,8 +190,11 @@ fn the_callout_names_the_service_that_failed() {
 
 #[test]
 fn a_prediction_does_not_show_its_answer() {
-    for prediction in LAB.predictions {
-        let scene = draw(&simulate(prediction.run), parse_run(prediction.run).cursor, Canvas::Wide);
+    let tasks = parse_tasks(include_str!("../../../../../content/tasks/saga.toml"));
+
+    for prediction in tasks.predictions {
+        let cursor = parse_run(&prediction.run).cursor;
+        let scene = draw(&simulate(&prediction.run), cursor, Canvas::Wide);
         let shown =
             format!("{} {}", scene.description(), scene.text_of("callout").unwrap_or_default());
         for spoiler in ["compensat", "cancel", "Double", "twice", "notices", "stalled"] {

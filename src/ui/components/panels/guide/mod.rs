@@ -9,6 +9,7 @@ use super::predictions::ActiveQuestion;
 use crate::player::playback::Playback;
 use crate::reactive::memo::distinct_memo;
 use hb_sim::link;
+pub use steps::EmbeddedTasks;
 pub(super) use steps::Step;
 pub(crate) use view::{GuidePanel, ScenarioMenu};
 
@@ -23,6 +24,8 @@ type Restore = Box<dyn FnOnce() + Send + Sync>;
 pub(crate) struct Guide {
     pub(crate) playback: Playback,
     pub(crate) question: ActiveQuestion,
+    /// The lab's challenges and predictions.
+    tasks: StoredValue<Vec<Step>>,
     /// The ID of the scenario that the run matches exactly.
     exact_scenario: Memo<Option<&'static str>>,
     /// The step that the user opened last.
@@ -45,7 +48,8 @@ impl Guide {
                     link::scenario(playback.lab, scenario).0 == playback.initial_run()
                 }
                 Step::Predict(prediction) => {
-                    question.question(playback) == Some(prediction.question)
+                    question.question(playback).as_ref()
+                        == Some(&prediction.read_value().predict.ask)
                 }
                 // Any run can solve a challenge, including one that the model checker found.
                 Step::Solve(_) => true,
@@ -56,7 +60,16 @@ impl Guide {
                 playback.lab.scenario(id).map(Step::Explore)
             })
         });
-        Self { playback, question, exact_scenario, opened, current, saved_run: RwSignal::new(None) }
+        let tasks = StoredValue::new(Step::embedded_tasks());
+        Self {
+            playback,
+            question,
+            tasks,
+            exact_scenario,
+            opened,
+            current,
+            saved_run: RwSignal::new(None),
+        }
     }
 
     /// Returns whether `step` is the current one.
@@ -73,19 +86,23 @@ impl Guide {
     pub(crate) fn ask_about_run(self) {
         let playback = self.playback;
         let run = playback.whole_run_untracked();
-        let mut predictions = playback.lab.predictions.iter();
-        let prediction = match self.current.get_untracked() {
-            Some(Step::Predict(prediction)) => Some(prediction),
-            _ => predictions.find(|prediction| {
-                link::decode(playback.lab, prediction.run).run.same_history(&run)
-            }),
+        let is_about_run = |step: &Step| match step {
+            Step::Predict(prediction) => {
+                link::decode(playback.lab, &prediction.read_value().run).run.same_history(&run)
+            }
+            _ => false,
         };
+        let prediction = match self.current.get_untracked() {
+            Some(step @ Step::Predict(_)) => Some(step),
+            _ => self.tasks.get_value().into_iter().find(is_about_run),
+        };
+
         // A note is the presenter's own question, so it takes precedence.
         match prediction.filter(|_| playback.note.with_untracked(String::is_empty)) {
-            Some(prediction) => self.open(Step::Predict(prediction)),
+            Some(prediction) => self.open(prediction),
             None => {
                 playback.pause_before_outcome();
-                self.question.ask(playback, OPEN_QUESTION);
+                self.question.ask(playback, OPEN_QUESTION.to_owned());
             }
         }
     }
@@ -101,10 +118,11 @@ impl Guide {
         playback.announce(&step.title());
         match step {
             Step::Explore(scenario) => playback.open_scenario(scenario.id),
-            Step::Solve(challenge) => playback.open_link(challenge.start),
+            Step::Solve(challenge) => playback.open_link(&challenge.get_value().run),
             Step::Predict(prediction) => {
-                playback.open_link(prediction.run);
-                self.question.ask(playback, prediction.question);
+                let prediction = prediction.get_value();
+                playback.open_link(&prediction.run);
+                self.question.ask(playback, prediction.predict.ask);
             }
         }
     }

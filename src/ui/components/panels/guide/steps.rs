@@ -1,6 +1,12 @@
 //! What the guide can show: a scenario, a prediction, or a challenge.
 
-use hb_sim::{Challenge, Prediction, Scenario};
+use hb_sim::Scenario;
+use hb_sim::lesson::{Challenge, PredictionTask, Tasks};
+use leptos::prelude::*;
+
+/// Context: the lab's [`Tasks`] as JSON, which its workbench's page embeds.
+#[derive(Clone, Debug, Default)]
+pub struct EmbeddedTasks(pub String);
 
 /// What the reader is doing in the workbench.
 #[derive(Clone, Copy, Debug)]
@@ -8,19 +14,29 @@ pub enum Step {
     /// Watch a scenario and experiment with it.
     Explore(&'static Scenario),
     /// Predict how a paused run ends.
-    Predict(&'static Prediction),
+    Predict(StoredValue<PredictionTask>),
     /// Reach a goal.
-    Solve(&'static Challenge),
+    Solve(StoredValue<Challenge>),
 }
 
 impl Step {
+    /// Returns the challenges and then the predictions that the page embeds, if any.
+    pub(super) fn embedded_tasks() -> Vec<Self> {
+        let EmbeddedTasks(json) = use_context().unwrap_or_default();
+        let tasks: Tasks = serde_json::from_str(&json).unwrap_or_default();
+
+        let challenges = tasks.challenges.into_iter().map(StoredValue::new).map(Self::Solve);
+        let predictions = tasks.predictions.into_iter().map(StoredValue::new).map(Self::Predict);
+        challenges.chain(predictions).collect()
+    }
+
     /// Returns an ID that is unique within the lab, such as `challenge:two-down`.
     #[must_use]
     pub fn id(self) -> String {
         match self {
             Self::Explore(scenario) => format!("scenario:{}", scenario.id),
-            Self::Predict(prediction) => format!("prediction:{}", prediction.id),
-            Self::Solve(challenge) => format!("challenge:{}", challenge.id),
+            Self::Predict(prediction) => format!("prediction:{}", prediction.read_value().id),
+            Self::Solve(challenge) => format!("challenge:{}", challenge.read_value().id),
         }
     }
 
@@ -31,7 +47,7 @@ impl Step {
         match self {
             Self::Explore(scenario) => scenario.name.to_owned(),
             Self::Predict(_) => "Predict the outcome".to_owned(),
-            Self::Solve(challenge) => format!("Challenge: {}", challenge.name),
+            Self::Solve(challenge) => format!("Challenge: {}", challenge.read_value().title),
         }
     }
 }

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use super::{Guide, Step};
 use crate::dom::browser;
 use crate::hydrate::control_group::ControlGroup;
-use crate::panels::challenges::{ChallengeTask, solved_challenges};
+use crate::panels::challenges::{ChallengeTask, is_solved};
 use crate::panels::predictions::Question;
 use crate::site::run_url::lesson_url;
 
@@ -16,16 +16,13 @@ const CUSTOM_RUN_PROMPT: &str = "Change any setting of this run, or choose a sce
 #[component]
 pub(crate) fn GuidePanel(guide: Guide) -> impl IntoView {
     let playback = guide.playback;
-    let solved = solved_challenges(playback.lab);
     let title = move || guide.current.get().map_or_else(|| "Custom run".to_owned(), Step::title);
     let prompt = |text: &'static str| view! { <p class="lab-prompt">{text}</p> }.into_any();
     let content = move |step: Option<Step>| match step {
         None => prompt(CUSTOM_RUN_PROMPT),
         Some(Step::Explore(scenario)) => prompt(scenario.prompt),
         Some(Step::Predict(prediction)) => view! { <Question playback prediction /> }.into_any(),
-        Some(Step::Solve(challenge)) => {
-            view! { <ChallengeTask guide challenge solved /> }.into_any()
-        }
+        Some(Step::Solve(challenge)) => view! { <ChallengeTask guide challenge /> }.into_any(),
     };
     let restore = move |_| {
         browser::focus_selector(".lab-guide h2");
@@ -33,7 +30,7 @@ pub(crate) fn GuidePanel(guide: Guide) -> impl IntoView {
     };
     view! {
         <div class="lab-guide">
-            <TaskMenu guide solved />
+            <TaskMenu guide />
             <h2>{title}</h2>
             // Keyed, so that a question doesn't inherit the previous one's checked answer.
             <For each=move || [guide.current.get()] key=|step| step.map(Step::id) children=content />
@@ -44,18 +41,20 @@ pub(crate) fn GuidePanel(guide: Guide) -> impl IntoView {
 
 /// A link to the lab's lesson, and a menu of its challenges and predictions.
 #[component]
-fn TaskMenu(guide: Guide, solved: Signal<Vec<&'static str>>) -> impl IntoView {
+fn TaskMenu(guide: Guide) -> impl IntoView {
     let lab = guide.playback.lab;
-    let tasks = move || {
-        lab.challenges.iter().map(Step::Solve).chain(lab.predictions.iter().map(Step::Predict))
-    };
+    let tasks = move || guide.tasks.get_value().into_iter();
     let item = move |step: Step| {
         let is_selected = move || guide.is_at(step);
+        let is_solved = match step {
+            Step::Solve(challenge) => is_solved(lab, challenge),
+            _ => Signal::stored(false),
+        };
         let label = move || match step {
-            Step::Predict(prediction) => format!("Predict: {:.40}…", prediction.question),
-            Step::Solve(challenge) if solved.read().contains(&challenge.id) => {
-                format!("{} ✓ Solved", step.title())
+            Step::Predict(prediction) => {
+                format!("Predict: {:.40}…", prediction.read_value().predict.ask)
             }
+            _ if is_solved.get() => format!("{} ✓ Solved", step.title()),
             _ => step.title(),
         };
         view! { <option value=step.id() selected=untrack(is_selected) prop:selected=is_selected>{label}</option> }
