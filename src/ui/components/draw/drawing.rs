@@ -97,17 +97,6 @@ pub fn rectangle((left, top): Point, (right, bottom): Point) -> String {
     format!("M{left} {top}H{right}V{bottom}H{left}z")
 }
 
-/// Returns the path data for a rectangle with the given top left corner, size, and corner radius
-/// `r`.
-#[must_use]
-pub fn rounded_rectangle((x, y): Point, (width, height): (f64, f64), r: f64) -> String {
-    let (inner_width, inner_height) = (width - 2.0 * r, height - 2.0 * r);
-    format!(
-        "M{:.1} {y:.1}h{inner_width:.1}q{r} 0 {r} {r}v{inner_height:.1}q0 {r} -{r} {r}h-{inner_width:.1}q-{r} 0 -{r} -{r}v-{inner_height:.1}q0 -{r} {r} -{r}z",
-        x + r
-    )
-}
-
 fn is_finite((x, y): Point) -> bool {
     x.is_finite() && y.is_finite()
 }
@@ -165,13 +154,5 @@ mod tests {
     #[test]
     fn rectangle_spans_given_corners() {
         assert_eq!(rectangle((1.0, 2.0), (30.04, 4.0)), "M1.0 2.0H30.0V4.0H1.0z");
-    }
-
-    #[test]
-    fn rounded_corners_shorten_sides() {
-        assert_eq!(
-            rounded_rectangle((1.0, 2.0), (30.0, 20.0), 4.0),
-            "M5.0 2.0h22.0q4 0 4 4v12.0q0 4 -4 4h-22.0q-4 0 -4 -4v-12.0q0 -4 4 -4z"
-        );
     }
 }
