@@ -92,9 +92,9 @@ pub fn add_lazy_bundles(profile: Profile, dir: &Path) -> Result<()> {
 /// `wasm-split` reads them. Each contains the one before it. What no group covers is loaded with every chunk.
 fn split_groups(sh: &Shell) -> Result<String> {
     let labs = |topic: &str| -> Result<Vec<String>> {
-        let folders =
-            sh.read_dir(root().join("src/labs").join(topic))?.into_iter().filter(|it| it.is_dir());
-        Ok(folders.filter_map(|it| Some(it.file_name()?.to_str()?.to_owned())).collect())
+        let mut folders = sh.read_dir(root().join("src/labs").join(topic))?;
+        folders.retain(|folder| folder.join("declaration.rs").exists());
+        Ok(folders.iter().filter_map(|lab| Some(lab.file_name()?.to_str()?.to_owned())).collect())
     };
     // These use the service simulator.
     let services = [labs("load")?, vec!["editor".to_owned(), "design_job".to_owned()]].concat();
