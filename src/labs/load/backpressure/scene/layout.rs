@@ -14,20 +14,23 @@ pub(super) struct Layout {
     pub canvas: Canvas,
     pub producer: Rect,
     pub station: Station,
+    has_credits: bool,
 }
 
 impl Layout {
     pub fn new(canvas: Canvas, state: &State<'_>) -> Self {
-        let y = canvas.pick(92.0, 146.0);
-        let size = canvas.pick(42.0, 70.0);
+        // The credits take a row of their own, above the callout.
+        let has_credits = state.params.credits.is_some();
+        let y = canvas.pick(if has_credits { 112.0 } else { 128.0 }, 130.0);
+        let size = canvas.pick(48.0, 70.0);
         let producer = Rect::around(Point::new(canvas.pick(38.0, 66.0), y), size, size);
-        let server = Rect::around(Point::new(canvas.pick(296.0, 590.0), y), size, size);
+        let server = Rect::around(Point::new(canvas.pick(292.0, 590.0), y), size, size);
 
         let is_crowd = state.longest_queue() > MAX_SINGLE_FILE;
         let slot = canvas.pick(20.0, 32.0);
         let thickness = if is_crowd { 1.5 * slot } else { slot };
-        let length = canvas.pick(7.0, 9.0) * slot;
-        let head = server.left - 1.4 * slot;
+        let length = canvas.pick(6.0, 8.0) * slot;
+        let head = server.left - 1.6 * slot;
         let station = Station {
             key: "server".to_owned(),
             server,
@@ -36,7 +39,7 @@ impl Layout {
         };
 
         let limit = state.params.limit.map_or(usize::MAX, cast);
-        Self { canvas, producer, station: station.limited_to(limit) }
+        Self { canvas, producer, station: station.limited_to(limit), has_credits }
     }
 
     /// Returns the radius of a request on a wire.
@@ -50,33 +53,41 @@ impl Layout {
 
     /// Returns the wire from the producer to the queue.
     pub fn requests(&self) -> Route {
-        Route::straight(self.producer.right_center(), self.station.entrance())
+        Route::between(self.producer, self.station.queue)
     }
 
     /// Returns the wire from the server back to the producer.
     pub fn responses(&self) -> Route {
-        let height = self.canvas.pick(46.0, 72.0);
+        let height = self.canvas.pick(58.0, 66.0);
         Route::arch(self.station.server.above(2.0), self.producer.above(3.0), height)
     }
 
     /// Returns the path on which a rejected request falls away from the queue.
     pub fn rejections(&self) -> Route {
-        let from = self.station.entrance().offset(-self.canvas.pick(9.0, 14.0), 0.0);
-        let to = Point::new(from.x, self.status_y() - 13.0);
+        let from = self.station.queue.below(2.0);
+        let to = Point::new(from.x, self.rejected_y() - 13.0);
         Route::straight(from, to)
     }
 
-    /// Returns the height of the pills under the producer and the queue.
-    pub fn status_y(&self) -> f64 {
-        self.producer.bottom + self.canvas.pick(49.0, 54.0)
+    /// Returns the height of the count of rejected requests.
+    pub fn rejected_y(&self) -> f64 {
+        self.producer.bottom + 32.0
+    }
+
+    /// Returns the left end of the row of credits, under the producer.
+    pub fn credits(&self) -> Point {
+        Point::new(self.producer.left - 2.0, self.producer.bottom + 60.0)
     }
 
     pub fn callout(&self) -> Point {
-        Point::new(self.canvas.bounds().center().x, self.canvas.pick(194.0, 276.0))
+        Point::new(
+            self.canvas.bounds().center().x,
+            self.canvas.pick(if self.has_credits { 250.0 } else { 232.0 }, 268.0),
+        )
     }
 
-    /// Returns the plot of the queue's length.
-    pub fn chart(&self) -> Rect {
-        self.canvas.pick(Rect::new(14.0, 232.0, 308.0, 38.0), Rect::new(34.0, 322.0, 592.0, 72.0))
+    /// Returns the plot of the queue's length. A phone has no room for it.
+    pub fn chart(&self) -> Option<Rect> {
+        self.canvas.pick(None, Some(Rect::new(34.0, 322.0, 592.0, 70.0)))
     }
 }

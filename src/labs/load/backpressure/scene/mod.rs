@@ -7,13 +7,12 @@ mod tests;
 mod wording;
 
 use hb_diagram::scene::{
-    Actor, Align, Callout, Canvas, Dot, Icon, Label, Link, Mark, Pill, Point, Scene, Stat, Tone,
-    Trend,
+    Actor, Align, Callout, Canvas, Dot, Icon, Label, Link, Pill, Point, Scene, Stat, Tone, Trend,
 };
 use hb_service_sim::Scope;
 use hb_service_views::format;
-use hb_service_views::scene::{Stage, Stream};
-use hb_sim::{History, Micros, capitalize};
+use hb_service_views::scene::{Instance, Stage, Stream};
+use hb_sim::{History, Micros, capitalize, cast};
 
 use self::layout::Layout;
 use self::state::State;
@@ -23,10 +22,12 @@ use super::world::{LATENCY_TARGET, served_in_time};
 
 /// The color of the producer's credits.
 const CREDIT: Tone = Tone::Gold;
+/// The most credits that are drawn one by one.
+const MAX_COINS: usize = 10;
 /// The server's number in actions.
 const SERVER_NODE: u16 = 1;
 
-/// Draws the system at `at`, above the history of its queue.
+/// Draws the system at `at`.
 pub fn draw(history: &History<Backpressure>, at: Micros, canvas: Canvas) -> Scene {
     let Some(state) = State::read(history.last(), at.min(history.end())) else {
         return Scene::new(canvas, "These settings can’t be simulated.");
@@ -39,6 +40,7 @@ pub fn draw(history: &History<Backpressure>, at: Micros, canvas: Canvas) -> Scen
 
     painter.producer();
     painter.server();
+    painter.queue();
     painter.credits();
     painter.responses();
     painter.rejections();
@@ -80,7 +82,7 @@ impl Painter<'_> {
         let bounds = layout.producer;
         scene.add("producer", Actor::new(Icon::Person, bounds, Tone::Purple));
         scene.add("producer/name", Label::name("Producer", bounds));
-        scene.add("requests", Link::wire(layout.requests()));
+        scene.add("requests", Link::arrow(layout.requests(), Tone::Blue));
 
         let verb = if state.params.credits.is_some() { "wants" } else { "sends" };
         let rate = format!("{verb} {}", wording::rate(state.params.rate(100)));
@@ -92,34 +94,38 @@ impl Painter<'_> {
         }
     }
 
-    /// Adds the producer's credits, with a barrier on its wire while it has none.
+    /// Adds the producer's credits as coins, which are hollow while they are in use.
     fn credits(&mut self) {
+        const PITCH: f64 = 20.0;
         let Self { scene, layout, state } = self;
-        let Some(left) = state.credits_left() else { return };
-        let bounds = layout.producer;
-        let text = if left == 1 { "1 credit".to_owned() } else { format!("{left} credits") };
-        let text = text + layout.canvas.pick("", " left");
-        let pill = Pill::new(text, Point::new(bounds.center().x + 3.0, layout.status_y()), CREDIT);
-        scene.add("credits", if left == 0 { pill.filled() } else { pill });
+        let Some((total, left)) = state.params.credits.zip(state.credits_left()) else { return };
+        let total: usize = cast(total);
 
-        let barrier = bounds.right_center().offset(9.0, 0.0);
-        if left == 0 {
-            let reach = 0.3 * bounds.height();
-            let ends = [barrier.offset(0.0, -reach), barrier.offset(0.0, reach)];
-            scene.add("barrier", Mark::lines([ends], CREDIT).width(5.0));
+        let coins = if total <= MAX_COINS { total } else { 0 };
+        for index in 0..coins {
+            let center = layout.credits().offset((index as f64 + 0.5) * PITCH, 0.0);
+            let coin = Dot::new(center, 8.0, CREDIT);
+            scene.add(format!("credit/{index}"), if index < left { coin } else { coin.hollow() });
         }
+
+        let anchor = layout.credits().offset(coins as f64 * PITCH + 5.0, 0.0);
+        let text = format!("{left} of {total} credits left");
+        scene.add("credits", Label::new(text, anchor, CREDIT).align(Align::Start));
+
+        let anchor = layout.responses().point_at(0.5).offset(0.0, 22.0);
+        scene.add("credits/return", Label::new("returns a credit", anchor, CREDIT));
+
         if state.is_held_back {
             let text = format!("sends {}", wording::rate(state.sending_rate().round()));
-            let label = Label::new(text, barrier.offset(8.0, -layout.dot_radius() - 9.0), CREDIT);
-            scene.add_first_that_fits("sending-rate", [label.align(Align::Start)]);
+            let anchor = layout.requests().point_at(0.5).offset(0.0, -18.0);
+            scene.add_first_that_fits("sending-rate", [Label::new(text, anchor, Tone::Blue)]);
         }
     }
 
-    /// Adds the server and its queue.
     fn server(&mut self) {
         let Self { scene, layout, state } = self;
         let station = &layout.station;
-        station.draw(scene, &state.server, state.is_backed_up());
+        station.draw_server(scene, &state.server);
         scene.add("server/target", station.target(SERVER_NODE, "the server"));
 
         if let Some(word) = state.server.condition().map(capitalize) {
@@ -131,10 +137,27 @@ impl Painter<'_> {
         let limit = layout.canvas.pick("up to", "handles up to");
         let rate = format!("{limit} {}", wording::rate(state.service_rate()));
         scene.add("server/rate", Label::note(rate, station.server.below(27.0)));
+    }
 
-        let anchor = Point::new(station.queue.right, station.queue.top - 12.0);
-        let label = Label::new(wording::queue(state), anchor, Tone::Ink);
-        scene.add_first_that_fits("queue/name", [label.align(Align::End)]);
+    /// Adds the queue, with its length and the number of requests that it has no room to show.
+    fn queue(&mut self) {
+        let Self { scene, layout, state } = self;
+        let station = &layout.station;
+        let shown = state.server.queued.min(station.capacity());
+        let visible = Instance { queued: shown, ..state.server.clone() };
+        station.draw_queue(scene, &visible, state.is_backed_up());
+
+        let tone = if state.is_backed_up() { Tone::Red } else { Tone::Ink };
+        let name = Label::new(wording::queue(state), station.queue.above(13.0), tone);
+        scene.add("queue/name", name);
+
+        // The way out for rejected requests takes the same room.
+        if state.server.queued > shown && state.totals.failed() == 0 {
+            let text = format!("+{} more", format::number((state.server.queued - shown) as f64));
+            let corner = Point::new(station.queue.left, station.queue.bottom + 12.0);
+            let label = Label::note(text, corner).align(Align::Start);
+            scene.add_first_that_fits("queue/overflow", [label]);
+        }
     }
 
     /// Adds the way back to the producer, labeled with how long the latest responses took.
@@ -161,26 +184,37 @@ impl Painter<'_> {
         self.scene.add("rejections", Link::dashed_arrow(route, Tone::Red));
 
         let text = format!("✗ {} rejected", format::number(rejected as f64));
-        let anchor = Point::new(route.point_at(1.0).x, self.layout.status_y());
-        let centered = Pill::new(&text, anchor, Tone::Red);
-        let shifted = Pill::new(&text, anchor.offset(-12.0, 0.0), Tone::Red).align(Align::Start);
-        self.scene.add_first_that_fits("rejected", [centered, shifted]);
+        let anchor = Point::new(route.point_at(1.0).x + 26.0, self.layout.rejected_y());
+        self.scene.add("rejected", Pill::new(text, anchor, Tone::Red).align(Align::End));
     }
 
     /// Adds each traced request that is arriving, returning, or falling away.
     fn requests(&mut self) {
         let Self { scene, layout, state } = self;
+        let wire = layout.requests();
+        let spacing = 2.0 * layout.dot_radius() + 4.0;
+        let mut ahead = wire.point_at(1.0).x;
+
         for attempt in &state.server.attempts {
             let (center, tone) = match attempt.stage {
                 Stage::Traveling(progress) => {
                     // A request can't set out before it has a credit, so it waits at the producer.
                     let progress = if state.credits_left() == Some(0) { 0.0 } else { progress };
-                    (layout.requests().point_at(progress), Tone::Blue)
+
+                    // It stays behind the arrowhead, and behind the request that is ahead of it.
+                    let center = wire.point_at(progress);
+                    ahead = center.x.min(ahead - spacing);
+                    if ahead < wire.point_at(0.0).x + layout.dot_radius() {
+                        continue;
+                    }
+                    (Point::new(ahead, center.y), Tone::Blue)
                 }
                 Stage::Succeeded(progress) => {
                     let latency =
                         attempt.span.finished.unwrap_or_default().minus(attempt.span.start);
-                    (layout.responses().point_at(progress), latency_tone(latency))
+                    let has_credit = state.params.credits.is_some();
+                    let tone = if has_credit { CREDIT } else { latency_tone(latency) };
+                    (layout.responses().point_at(progress), tone)
                 }
                 Stage::Failed(_, progress) => (layout.rejections().point_at(progress), Tone::Red),
                 Stage::Queued | Stage::Serving(_) => continue,
@@ -210,7 +244,7 @@ impl Painter<'_> {
     /// Adds a chart of the queue's length so far.
     fn chart(&mut self) {
         let Self { scene, layout, state } = self;
-        let bounds = layout.chart();
+        let Some(bounds) = layout.chart() else { return };
         let duration = state.params.length.0 as f64;
         // The least scale keeps a queue that does no harm from looking tall.
         let scale = state.longest_queue().max(2 * u64::from(state.params.capacity)) as f64;
@@ -225,25 +259,23 @@ impl Painter<'_> {
         scene.add("chart/title", title);
         if let Some(&latest) = trend.points.last() {
             let tip = trend.position(latest);
-            let text = format!("{} waiting", format::number(state.server.queued as f64));
-            let label = |align| Label::new(&text, tip.offset(0.0, -12.0), tone).align(align);
+            let length = format::number(state.server.queued as f64);
             scene.add("chart/tip", Dot::new(tip, 4.0, tone));
-            scene.add_first_that_fits(
-                "chart/length",
-                [Align::Middle, Align::End, Align::Start].map(label),
-            );
+            scene.add("chart/length", Label::new(length, tip.offset(0.0, -14.0), tone));
         }
         scene.add("chart", trend);
     }
 
     fn callout(&mut self) {
         let Some((text, subject)) = wording::explanation(&self.state) else { return };
-        let width = self.layout.canvas.bounds().width() - 4.0;
+        let width = self.layout.canvas.pick(300.0, 600.0);
         let mut callout = Callout::new(text, self.layout.callout(), width);
 
-        // The pointer would cross the count of rejected requests.
-        if subject == Subject::Queue && self.state.totals.failed() == 0 {
-            callout = callout.pointing_at(self.layout.station.queue.below(2.0));
+        // The pointer would cross the count of rejected requests, or the credits.
+        let is_clear = self.state.totals.failed() == 0 && self.state.params.credits.is_none();
+        if subject == Subject::Queue && is_clear {
+            let tube = self.layout.station.queue;
+            callout = callout.pointing_at(tube.below(2.0).offset(0.25 * tube.width(), 0.0));
         }
         self.scene.add("callout", callout);
     }

@@ -34,15 +34,15 @@ fn extreme_settings_fit() {
 #[test]
 fn an_unbounded_queue_overflows_and_makes_responses_late() {
     let scene = small_scene("limit=0");
-    assert_eq!(scene.text_of("chart/length").unwrap(), "20 waiting");
-    assert_eq!(scene.text_of("server/overflow").unwrap(), "+11");
+    assert_eq!(scene.text_of("queue/name").unwrap(), "20 queued");
+    assert_eq!(scene.text_of("queue/overflow").unwrap(), "+12 more");
     assert!(scene.text_of("latency").unwrap().ends_with("too late"));
 }
 
 #[test]
 fn a_limit_trades_lateness_for_rejections() {
     let scene = small_scene("limit=3");
-    assert_eq!(scene.text_of("queue/name").unwrap(), "Queue: full");
+    assert_eq!(scene.text_of("queue/name").unwrap(), "Queue is full");
     assert_eq!(scene.text_of("rejected").unwrap(), "✗ 18 rejected");
     assert!(scene.text_of("latency").unwrap().starts_with('✓'));
 }

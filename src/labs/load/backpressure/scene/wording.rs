@@ -10,7 +10,7 @@ use crate::backpressure::params::QueueOrder;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Subject {
     Queue,
-    /// The pill under the producer or the queue, which needs no pointer.
+    /// The credits or the rejections, which need no pointer.
     Status,
 }
 
@@ -20,13 +20,12 @@ pub(super) fn rate(per_second: f64) -> String {
     format!("{per_second:.*}/s", usize::from(has_fraction))
 }
 
-/// Returns the queue's name, with its limit or its state.
+/// Says how full the queue is.
 pub(super) fn queue(state: &State<'_>) -> String {
-    match state.params.limit {
-        Some(_) if state.is_full() => "Queue: full".to_owned(),
-        Some(limit) => format!("Queue: limit {limit}"),
-        None => "Queue".to_owned(),
+    if state.is_full() {
+        return "Queue is full".to_owned();
     }
+    format!("{} queued", format::number(state.server.queued as f64))
 }
 
 /// Says how long the latest responses took.
@@ -64,7 +63,7 @@ pub(super) fn explanation(state: &State<'_>) -> Option<(&'static str, Subject)> 
             _ => "Rejecting the excess keeps the wait short.",
         })
     } else if state.is_held_back {
-        on_status("The producer waits whenever its credits run out.")
+        on_status("Each request needs a credit, so the producer can’t outrun the server.")
     } else if state.params.load < 100 && state.totals.succeeded > 0 {
         on_queue("With spare capacity, the queue keeps emptying.")
     } else {
