@@ -2,7 +2,7 @@
 
 use hb_diagram::scene::{Canvas, Pill, Point, Rect, Route};
 
-use crate::byzantine_generals::params::{A, General, P};
+use crate::byzantine_generals::params::{A, General, P, Params};
 
 /// The most generals for which every message and report is drawn. Larger armies get totals.
 const MAX_DETAILED: General = 4;
@@ -12,16 +12,34 @@ const MAX_DETAILED: General = 4;
 pub(super) struct Layout {
     pub canvas: Canvas,
     pub generals: General,
+    /// Whether the loyal lieutenants' relays get arrows.
+    pub shows_loyal_relays: bool,
+    /// Whether two lieutenants can have arrows in both directions between them.
+    has_two_lanes: bool,
 }
 
 impl Layout {
-    /// Returns whether there is room for every message and report.
+    /// Creates the layout for an army.
+    pub fn new(canvas: Canvas, params: &Params) -> Self {
+        // Among three lieutenants, the loyal relays would bury a traitor's.
+        let traitors = params.lieutenants().filter(|general| !params.is_loyal(*general)).count();
+        let has_room = canvas == Canvas::Wide && params.generals == MAX_DETAILED && traitors == 0;
+        let shows_loyal_relays = params.generals < MAX_DETAILED || has_room;
+        Self {
+            canvas,
+            generals: params.generals,
+            shows_loyal_relays,
+            has_two_lanes: shows_loyal_relays || traitors > 1,
+        }
+    }
+
+    /// Returns whether there is room for the messages between lieutenants.
     pub const fn is_detailed(self) -> bool {
         self.generals <= MAX_DETAILED
     }
 
-    /// Returns whether there is room for the arrows of the loyal lieutenants' relays.
-    pub fn shows_loyal_relays(self) -> bool {
+    /// Returns whether each report is listed. Otherwise, a lieutenant's reports are counted.
+    pub fn lists_reports(self) -> bool {
         self.generals <= self.canvas.pick(MAX_DETAILED - 1, MAX_DETAILED)
     }
 
@@ -40,11 +58,11 @@ impl Layout {
     pub fn general(self, general: General) -> Rect {
         // Three generals need one less row of reports, which leaves room for larger figures.
         let (size, lieutenants_y) = match self.generals {
-            3 => self.canvas.pick((44.0, 128.0), (68.0, 204.0)),
-            _ => self.canvas.pick((38.0, 116.0), (58.0, 186.0)),
+            3 => self.canvas.pick((40.0, 128.0), (68.0, 212.0)),
+            _ => self.canvas.pick((36.0, 128.0), (58.0, 196.0)),
         };
         let center = if general == P {
-            self.canvas.bounds().above(-size / 2.0 - self.canvas.pick(2.0, 10.0))
+            self.canvas.bounds().above(-size / 2.0 - self.canvas.pick(17.0, 28.0))
         } else {
             Point::new(self.column(general).center().x, lieutenants_y)
         };
@@ -63,7 +81,7 @@ impl Layout {
             return Route([start, bend, bend, end]);
         }
 
-        let lane = self.canvas.pick(4.5, 7.0);
+        let lane = if self.has_two_lanes { self.canvas.pick(4.5, 7.0) } else { 0.0 };
         if from.abs_diff(to) == 1 {
             return Route::between(sender, recipient).in_lane(lane);
         }
@@ -82,7 +100,7 @@ impl Layout {
     /// Returns the center of the label on the commander's order to a lieutenant.
     pub fn order_label(self, to: General) -> Point {
         let route = self.route(P, to);
-        let y = self.general(P).bottom + self.canvas.pick(26.0, 38.0);
+        let y = self.general(P).bottom + self.canvas.pick(22.0, 36.0);
         Point::new(route.point_at(0.72).x, y)
     }
 
@@ -90,16 +108,16 @@ impl Layout {
     pub fn report(self, lieutenant: General, row: usize) -> Rect {
         let height = self.canvas.pick(19.0, 25.0);
         let pitch = height + 3.0;
-        let width = (self.column(lieutenant).width() - 6.0).min(self.canvas.pick(100.0, 140.0));
+        let width = (self.column(lieutenant).width() - 6.0).min(self.canvas.pick(96.0, 140.0));
         let center =
-            self.general(lieutenant).below(self.canvas.pick(33.0, 40.0) + row as f64 * pitch);
+            self.general(lieutenant).below(self.canvas.pick(32.0, 40.0) + row as f64 * pitch);
         Rect::around(center, width, height)
     }
 
     /// Returns the center of a lieutenant's decision, under its reports.
     pub fn decision(self, lieutenant: General) -> Point {
-        let last_row = if self.generals == MAX_DETAILED { 2 } else { 1 };
-        self.report(lieutenant, last_row).below(self.canvas.pick(17.0, 20.0))
+        let last_row = if self.generals == MAX_DETAILED && self.lists_reports() { 2 } else { 1 };
+        self.report(lieutenant, last_row).below(self.canvas.pick(16.0, 20.0))
     }
 
     /// Returns the center of the callout.

@@ -1,11 +1,11 @@
 //! The arrows between the generals, and the targets that flip a traitor's messages.
 
-use hb_diagram::scene::{Dot, Label, Link, Pill, Point, Rect, Route, Scene, Target, Tone};
+use hb_diagram::scene::{Canvas, Dot, Label, Link, Pill, Point, Rect, Route, Scene, Target, Tone};
 use hb_sim::Micros;
 
 use super::layout::Layout;
 use super::moment::{self, Report};
-use super::{TRAITOR, order_tone, wording};
+use super::{order_tone, wording};
 use crate::byzantine_generals::Generals;
 use crate::byzantine_generals::params::{General, P, name};
 use crate::byzantine_generals::world::STEP_INTERVAL;
@@ -21,7 +21,7 @@ pub(super) fn draw(scene: &mut Scene, layout: Layout, world: &Generals, at: Micr
     let params = &execution.params;
     let is_shown = |from: &General| {
         let has_room =
-            layout.shows_loyal_relays() || (layout.is_detailed() && !params.is_loyal(*from));
+            layout.shows_loyal_relays || (layout.is_detailed() && !params.is_loyal(*from));
         *from == P || (has_room && params.rounds > 1)
     };
 
@@ -45,7 +45,7 @@ pub(super) fn draw(scene: &mut Scene, layout: Layout, world: &Generals, at: Micr
 
             let is_lie = moment::is_lie(world, from, to);
             let center = if from == P {
-                order(scene, &key, route, layout.order_label(to), report)
+                order(scene, &key, layout, to, report, params.is_loyal(P))
             } else {
                 relay(scene, &key, layout, [from, to], report, is_lie)
             };
@@ -69,14 +69,27 @@ pub(super) const fn arrow(route: Route, report: Report, tone: Tone) -> Link {
 }
 
 /// Draws an order from the commander. Returns the middle of its label.
-fn order(scene: &mut Scene, key: &str, route: Route, center: Point, report: Report) -> Point {
+fn order(
+    scene: &mut Scene,
+    key: &str,
+    layout: Layout,
+    to: General,
+    report: Report,
+    is_loyal: bool,
+) -> Point {
     let tone = order_tone(report.order());
-    scene.add(format!("{key}/arrow"), arrow(route, report, tone));
+    scene.add(format!("{key}/arrow"), arrow(layout.route(P, to), report, tone));
 
-    let word = wording::word(report);
-    if !scene.add_first_that_fits(key, [Pill::new(word, center, tone)]) {
-        scene.add_first_that_fits(key, [Pill::new(word, center.offset(0.0, 22.0), tone)]);
-    }
+    // A loyal commander tells everyone the same. On a phone, the labels then share one place,
+    // which the first of them takes.
+    let center = layout.order_label(to);
+    let places = if is_loyal && layout.canvas == Canvas::Narrow {
+        vec![Point::new(layout.general(P).center().x, center.y)]
+    } else {
+        vec![center, center.offset(0.0, 22.0)]
+    };
+    let pills = places.into_iter().map(|place| Pill::new(wording::word(report), place, tone));
+    scene.add_first_that_fits(key, pills);
     center
 }
 
@@ -90,27 +103,24 @@ fn relay(
     is_lie: bool,
 ) -> Point {
     let route = layout.route(from, to);
-    let tone = if is_lie { TRAITOR } else { order_tone(report.order()) };
+    let tone = order_tone(report.order());
     scene.add(format!("{key}/arrow"), arrow(route, report, tone));
 
     if from.abs_diff(to) > 1 {
         return route.point_at(0.3);
     }
 
-    let anchor = if layout.shows_loyal_relays() {
+    let anchor = if layout.shows_loyal_relays {
         route.in_lane(12.0).point_at(0.5)
     } else {
-        // A phone has no room for it among the names below.
+        // There is no room for it among the names below.
         let middle = layout.general(from).center().toward(layout.general(to).center(), 0.5);
-        middle.offset(0.0, -16.0)
+        middle.offset(0.0, -layout.canvas.pick(13.0, 18.0))
     };
 
-    // With more than two lieutenants, only the lies need labels.
-    if is_lie || layout.generals == 3 {
-        let length = route.point_at(0.0).distance_to(route.point_at(1.0));
-        // A long label would run into the arrows between the outer lieutenants.
-        let has_arches = layout.shows_loyal_relays() && layout.generals > 3;
-        let room = if has_arches { 0.7 * length } else { length + 4.0 };
+    // Six relays are too many to label.
+    if layout.generals == 3 || !layout.shows_loyal_relays {
+        let room = route.point_at(0.0).distance_to(route.point_at(1.0)) + 4.0;
         let labels =
             wording::relay(report, is_lie).into_iter().map(|text| Label::new(text, anchor, tone));
         scene.add_first_that_fits(key, labels.filter(|label| label.bounds().width() <= room));

@@ -20,7 +20,7 @@ use self::moment::{Report, Verdict};
 use super::Generals;
 use super::params::{General, Order, P, Params, name};
 
-/// The color of traitors and their lies.
+/// The color of traitors.
 const TRAITOR: Tone = Tone::Purple;
 /// The width of the narrowest column that has room for a decision in a pill.
 const MIN_WIDTH_FOR_PILL: f64 = 84.0;
@@ -32,7 +32,7 @@ pub fn draw(history: &History<Generals>, at: Micros, canvas: Canvas) -> Scene {
     let at = at.min(history.end());
     let world = history.world_at(at);
     let params = &world.execution().params;
-    let layout = Layout { canvas, generals: params.generals };
+    let layout = Layout::new(canvas, params);
     let mut scene = Scene::new(canvas, wording::description(&world));
 
     commander(&mut scene, layout, params);
@@ -52,17 +52,16 @@ pub fn stats(history: &History<Generals>, at: Micros) -> Vec<Stat> {
     let world = history.world_at(at.min(history.end()));
     let broadcasts = world.execution().broadcasts.iter().take(world.broadcasts_sent());
     let messages: usize = broadcasts.map(|broadcast| broadcast.messages.len()).sum();
-    let following = |label, order| {
-        let count = world.loyal_decisions().filter(|decision| decision.order == order).count();
-        let has_decisions = world.loyal_decisions().next().is_some();
-        let value = if has_decisions { count.to_string() } else { "–".to_owned() };
-        Stat::new(label, value, order_tone(Some(order)))
+    let decided = world.loyal_decisions().count();
+    let attacking = world.loyal_decisions().filter(|decision| decision.order == Order::Attack);
+    let share = match decided {
+        0 => "–".to_owned(),
+        _ => format!("{} of {decided}", attacking.count()),
     };
 
     vec![
-        Stat::new("Messages", messages.to_string(), Tone::Ink),
-        following("Loyal, attacking", Order::Attack),
-        following("Loyal, retreating", Order::Retreat),
+        Stat::new("Messages sent", messages.to_string(), Tone::Ink),
+        Stat::new("Loyal lieutenants who attack", share, Tone::Ink),
     ]
 }
 
@@ -98,8 +97,8 @@ fn commander(scene: &mut Scene, layout: Layout, params: &Params) {
     let tone = general_tone(params, P);
     scene.add("p", person(params, P, bounds));
 
-    let size = layout.canvas.pick(16.0, 22.0);
-    let center = bounds.left_center().offset(-size, 0.0);
+    let size = layout.canvas.pick(16.0, 26.0);
+    let center = bounds.above(0.25 * size);
     scene.add("p/crown", Symbol { sign: Sign::Crown, center, size, tone });
 
     let [title, ..] = wording::names(params, P);
@@ -124,13 +123,13 @@ fn lieutenant(scene: &mut Scene, layout: Layout, world: &Generals, general: Gene
 
     if !params.is_loyal(general) {
         let anchor = layout.report(general, 0).center();
-        let notes = ["can say anything", "can lie"].map(|text| Label::note(text, anchor));
+        let notes = ["can say anything", "may lie"].map(|text| Label::note(text, anchor));
         let fitting = notes.into_iter().filter(|label| label.bounds().width() <= width);
         scene.add_first_that_fits(format!("{key}/note"), fitting);
         return;
     }
 
-    if layout.is_detailed() {
+    if layout.lists_reports() {
         reports(scene, layout, world, general);
     } else {
         tally(scene, layout, world, general);
@@ -163,7 +162,8 @@ fn reports(scene: &mut Scene, layout: Layout, world: &Generals, to: General) {
 /// Draws how many of a lieutenant's reports support each order.
 fn tally(scene: &mut Scene, layout: Layout, world: &Generals, to: General) {
     for (row, order) in [Order::Attack, Order::Retreat].into_iter().enumerate() {
-        let text = format!("{} {}", moment::support(world, to, order), order.as_str());
+        let preposition = if layout.is_detailed() { " for" } else { "" };
+        let text = format!("{}{preposition} {}", moment::support(world, to, order), order.as_str());
         let bounds = layout.report(to, row);
         let tone = order_tone(Some(order));
         let key = format!("{}/tally/{}", name(to), order.as_str());

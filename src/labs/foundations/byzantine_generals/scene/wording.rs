@@ -30,7 +30,7 @@ pub(super) fn relay(report: Report, is_lie: bool) -> Vec<String> {
         Report::Nothing => vec!["stays silent".to_owned()],
         Report::Forged(_) => vec![format!("forged: “p said {word}”"), "forged".to_owned()],
         _ if is_lie => vec![format!("lie: “p said {word}”"), format!("lie: {word}")],
-        _ => vec![format!("“p said {word}”")],
+        _ => vec![format!("“p said {word}”"), word.to_owned()],
     }
 }
 
@@ -69,7 +69,7 @@ pub(super) fn callout(world: &Generals) -> Option<String> {
     if let Some(decision) = world.disobedient_lieutenant() {
         let name = name(decision.general);
         return Some(if decision.attack == decision.retreat {
-            format!("A tie: lieutenant {name} can’t tell who lied.")
+            format!("Lying forces a tie, and a tie means {}.", decision.order.as_str())
         } else {
             format!("For lieutenant {name}, the lies outvote the truth.")
         });
@@ -99,7 +99,7 @@ fn reason_for_success(world: &Generals) -> &'static str {
         world.loyal_decisions().any(|decision| decision.attack > 0 && decision.retreat > 0);
 
     if params.lies.is_empty() {
-        "Nobody lied, this time."
+        "No traitor lies this time, so the order holds."
     } else if !params.is_safe() {
         "The lie failed, but that isn’t guaranteed."
     } else if params.signed && has_both_orders {
@@ -109,7 +109,7 @@ fn reason_for_success(world: &Generals) -> &'static str {
     } else if params.signed {
         "All hold the same signed orders, so they agree."
     } else if params.is_loyal(P) {
-        "The true reports outvote the lies."
+        "The true reports outvote any lie."
     } else {
         "All hold the same reports, so they agree."
     }
