@@ -15,27 +15,27 @@ impl Layout {
     pub fn replica(self, site: Site) -> Rect {
         let canvas = self.canvas;
         let y = match site {
-            Site::North => canvas.pick(76.0, 122.0),
-            _ => canvas.pick(144.0, 226.0),
+            Site::North => canvas.pick(78.0, 128.0),
+            _ => canvas.pick(140.0, 226.0),
         };
-        Rect::around(Point::new(self.x(site), y), canvas.pick(48.0, 70.0), canvas.pick(44.0, 68.0))
+        Rect::around(Point::new(self.x(site), y), canvas.pick(48.0, 70.0), canvas.pick(40.0, 68.0))
     }
 
     /// Returns the area of a site's client.
     pub fn client(self, site: Site) -> Rect {
         let canvas = self.canvas;
         let y = match site {
-            Site::North => canvas.pick(17.0, 28.0),
-            _ => canvas.pick(222.0, 342.0),
+            Site::North => canvas.pick(22.0, 36.0),
+            _ => canvas.pick(218.0, 338.0),
         };
-        let diameter = canvas.pick(30.0, 50.0);
+        let diameter = canvas.pick(28.0, 50.0);
         Rect::around(Point::new(self.x(site), y), diameter, diameter)
     }
 
     /// Returns where to write what a client asked for, and what it got.
     pub fn captions(self, site: Site) -> [(Point, Align); 2] {
         let client = self.client(site);
-        let gap = self.canvas.pick(6.0, 10.0);
+        let gap = self.canvas.pick(8.0, 10.0);
         let left = client.left_center().offset(-gap, 0.0);
         let right = client.right_center().offset(gap, 0.0);
         let stacked =
@@ -76,12 +76,12 @@ impl Layout {
     /// Returns the ends of the upright line that separates West or East from the other sites.
     pub fn partition(self, site: Site) -> [Point; 2] {
         let x = self.link(site, Site::North).point_at(0.5).x;
-        [self.canvas.pick(58.0, 84.0), self.canvas.pick(186.0, 300.0)].map(|y| Point::new(x, y))
+        [self.canvas.pick(62.0, 92.0), self.canvas.pick(180.0, 296.0)].map(|y| Point::new(x, y))
     }
 
     /// Returns the center of the callout.
     pub fn callout(self) -> Point {
-        self.canvas.bounds().below(-self.canvas.pick(17.0, 20.0))
+        self.canvas.bounds().below(-self.canvas.pick(21.0, 24.0))
     }
 
     fn x(self, site: Site) -> f64 {

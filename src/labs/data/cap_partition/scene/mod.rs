@@ -59,13 +59,23 @@ pub fn stats(history: &History<Bank>, at: Micros) -> Vec<Stat> {
     let bank = history.world_at(at);
     let wrong = bank.requests.iter().filter(|request| request.is_wrong()).count();
     let errors = bank.requests.iter().filter(|request| request.has_reply(Reply::Error)).count();
-    let tone = if wrong + errors > 0 { Tone::Red } else { Tone::Ink };
-    let slowest = max_latency(&bank).map_or("–".to_owned(), |latency| latency.to_string());
+    let count = |label, count: usize| {
+        Stat::new(label, count.to_string(), if count > 0 { Tone::Red } else { Tone::Ink })
+    };
+
+    // With no partition, the cost of consistency is time instead of errors.
+    let is_about_latency = bank.params.is_scripted && bank.params.links == [LinkState::Up; 3];
+    let cost = if is_about_latency {
+        let slowest = max_latency(&bank).map_or("–".to_owned(), |latency| latency.to_string());
+        Stat::new("Slowest response", slowest, Tone::Ink)
+    } else {
+        count("Errors", errors)
+    };
 
     vec![
         Stat::new("True balance", format_dollars(bank.true_balance), CURRENT),
-        Stat::new("Wrong or failed", (wrong + errors).to_string(), tone),
-        Stat::new("Slowest response", slowest, Tone::Ink),
+        count("Wrong answers", wrong),
+        cost,
     ]
 }
 
@@ -154,6 +164,8 @@ impl Painter<'_> {
 
         let link = match request.response {
             None => Link::arrow(route.reversed(), CLIENT),
+            // Money goes toward the bank, and a balance comes from it.
+            Some(_) if request.is_payment => Link::arrow(route.reversed(), tone),
             Some(_) => Link::arrow(route, tone),
         };
         self.scene.add(key("line"), link);
@@ -202,6 +214,7 @@ impl Painter<'_> {
         }
 
         let mut label = match state {
+            LinkState::Up if self.bank.requests.is_empty() => Some(("in sync".to_owned(), CURRENT)),
             LinkState::Up => None,
             LinkState::Down if is_across_partition => None,
             LinkState::Down => Some(("down".to_owned(), Tone::Red)),

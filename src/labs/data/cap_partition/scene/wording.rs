@@ -60,11 +60,13 @@ pub(super) fn callout(bank: &Bank) -> Option<String> {
         return Some(explain_failure(bank, failure));
     }
 
-    let last = bank.requests.last()?;
+    let Some(last) = bank.requests.last() else {
+        return Some(format!("Three sites each keep a copy of one ${opening} account."));
+    };
     let (latency, _) = last.response?;
     if latency > bank.params.rtt && !last.timed_out {
         Some(format!("{} took {latency}, because it asked another site.", last.site.name()))
-    } else if paid > 0 && converged_balance(bank).is_some() {
+    } else if paid > 0 && converged_balance(bank) == Some(bank.true_balance) {
         Some("Every site has the new balance.".to_owned())
     } else {
         None
