@@ -1,24 +1,15 @@
 //! The provisioned servers in their three zones, before and after one zone fails.
 
-use hb_diagram::scene::{
-    Align, Canvas, Group, Label, Link, Meter, Pill, Point, Rect, Route, Scene, Tone,
-};
-use hb_sim::prose::format_thousands;
+use hb_diagram::scene::{Align, Canvas, Group, Label, Link, Pill, Point, Rect, Route, Scene, Tone};
 
-use super::rack::Rack;
-use super::{callout, crowd};
+use super::rack::{Machines, Rack};
+use super::{USERS, callout, crowd, rate, text_size};
 use crate::capacity::Capacity;
 use crate::capacity::designs::{ALL_ZONES, ZONE_DOWN};
 use crate::capacity::estimate::Quantity;
 
 /// The zones' names. The last one fails.
 pub(super) const ZONES: [&str; 3] = ["Zone A", "Zone B", "Zone C"];
-/// How many servers fill a zone at their largest size.
-const MIN_PLACES: u64 = 2;
-
-pub(super) fn tone(utilization: Quantity) -> Tone {
-    if is_overloaded(utilization) { Tone::Red } else { Tone::Green }
-}
 
 fn is_overloaded(utilization: Quantity) -> bool {
     utilization.0 > 1.0
@@ -26,66 +17,74 @@ fn is_overloaded(utilization: Quantity) -> bool {
 
 pub(super) fn draw(scene: &mut Scene, canvas: Canvas, world: &Capacity) {
     let Some(load) = world.sizing_estimates().next() else { return };
+    let traffic = load.result;
     let outage = world.computed_result(ZONE_DOWN);
     let utilization = outage.or_else(|| world.computed_result(ALL_ZONES));
     let zones_up = ZONES.len() - usize::from(outage.is_some());
-    let share = Quantity(load.result.0 / zones_up as f64, load.result.1);
 
-    let top_center = canvas.bounds().top_center();
-    let title = format!("{}: {}", load.name, load.result);
-    let users = Rect::around(
-        top_center.offset(0.0, canvas.pick(38.0, 56.0)),
-        canvas.pick(165.0, 260.0),
-        canvas.pick(33.0, 52.0),
-    );
-    crowd(scene, users, 5, 1);
-    scene.add(
-        "traffic",
-        Label::new(title, users.above(canvas.pick(12.0, 16.0)), Tone::Purple)
-            .size(canvas.pick(13.0, 16.0)),
-    );
+    let users = canvas.pick(Rect::new(146.0, 8.0, 44.0, 44.0), Rect::new(240.0, 14.0, 180.0, 60.0));
+    crowd(scene, users, canvas.pick(1, 3), 1);
+    let name = Label::new("Users", users.left_center().offset(-6.0, 0.0), Tone::Ink);
+    scene.add("users", name.size(text_size(canvas)).align(Align::End));
+    let label = |text| {
+        let anchor = users.right_center().offset(6.0, 0.0);
+        Label::new(text, anchor, USERS).size(text_size(canvas)).align(Align::Start)
+    };
+    scene.add_first_that_fits("traffic", [rate(traffic), traffic.to_string()].map(label));
 
-    let row =
-        canvas.pick(Rect::new(-2.0, 120.0, 340.0, 136.0), Rect::new(0.0, 176.0, 660.0, 204.0));
     for (index, name) in ZONES.into_iter().enumerate() {
-        let column = row.column(index, ZONES.len());
-        let bounds =
-            Rect::around(column.center(), column.width() - canvas.pick(7.0, 20.0), column.height());
+        let bounds = zone_bounds(canvas, index);
         let is_up = index < zones_up;
-        let zone = Zone {
-            name,
-            canvas,
-            bounds,
-            servers: world.servers_per_zone().into(),
-            is_up,
-            utilization,
-        };
-        zone.draw(scene);
+        let servers = world.servers_per_zone().into();
+        let utilization = utilization.filter(|_| is_up);
+        Zone { name, canvas, bounds, servers, is_up, utilization }.draw(scene);
 
-        let route = Route::vertical(users.below(3.0), bounds.above(2.0));
-        if is_up {
-            let anchor = route.point_at(0.68);
-            scene.add(format!("{name}/traffic"), Link::arrow(route, Tone::Purple));
-            scene.add_first_that_fits(
-                format!("{name}/share"),
-                [Pill::new(share.to_string(), anchor, Tone::Purple)],
-            );
+        let route = Route::vertical(users.below(1.0), bounds.above(3.0));
+        let link = if is_up { Link::arrow(route, USERS) } else { Link::cut(route) };
+        scene.add(format!("{name}/traffic"), link);
+    }
+
+    let Some(utilization) = utilization else { return };
+    let capacity = Quantity(traffic.0 / utilization.0, traffic.1);
+    let excess = is_overloaded(utilization).then_some(Quantity(traffic.0 - capacity.0, traffic.1));
+    outcome(scene, canvas, zones_up, excess);
+
+    let zones = if outage.is_some() { "Two zones" } else { "Three zones" };
+    let verb = if excess.is_some() { "can handle only" } else { "can handle" };
+    let amounts = [rate(capacity), capacity.to_string()];
+    callout(scene, canvas, &amounts.map(|amount| format!("{zones} {verb} {amount}.")));
+}
+
+fn zone_bounds(canvas: Canvas, index: usize) -> Rect {
+    let row = canvas.pick(Rect::new(5.0, 79.0, 326.0, 120.0), Rect::new(20.0, 122.0, 620.0, 186.0));
+    row.column(index, ZONES.len()).expanded(-canvas.pick(5.0, 12.0))
+}
+
+/// Adds what becomes of the traffic, under the zones that are up.
+fn outcome(scene: &mut Scene, canvas: Canvas, zones_up: usize, excess: Option<Quantity>) {
+    let exits = (0..zones_up).map(|index| zone_bounds(canvas, index).below(2.0));
+    let first = zone_bounds(canvas, 0);
+    let last = zone_bounds(canvas, zones_up.saturating_sub(1));
+    let center =
+        Point::new(first.left.midpoint(last.right), first.bottom + canvas.pick(36.0, 54.0));
+
+    let (text, tone) = match excess {
+        Some(excess) => (format!("✗ {} dropped", rate(excess)), Tone::Red),
+        None => ("✓ Every request served".to_owned(), Tone::Green),
+    };
+    let pill = Pill::new(text, center, tone).filled();
+
+    for (index, exit) in exits.enumerate() {
+        let end = pill.bounds().column(index, zones_up).above(3.0);
+        let route = Route::straight(exit, end);
+        let link = if excess.is_some() {
+            Link::dashed_arrow(route, tone)
         } else {
-            scene.add(format!("{name}/traffic"), Link::cut(route));
-        }
-    }
-
-    if let Some(utilization) = utilization {
-        let capacity = Quantity(share.0 / utilization.0, share.1);
-        let verdict = match (outage.is_some(), is_overloaded(utilization)) {
-            (false, false) => "Three zones share the traffic, and keep up.",
-            (false, true) => "Even three zones can’t keep up.",
-            (true, false) => "Two zones have the headroom for all the traffic.",
-            (true, true) => "Two zones get all the traffic, and can’t keep up.",
+            Link::arrow(route, tone)
         };
-        let detailed = format!("{verdict} Each can handle {capacity}.");
-        callout(scene, canvas, &[detailed, verdict.to_owned()]);
+        scene.add(format!("outcome/{index}"), link);
     }
+    scene.add("outcome", pill);
 }
 
 /// One zone's box.
@@ -95,63 +94,44 @@ struct Zone {
     bounds: Rect,
     servers: u64,
     is_up: bool,
-    /// How busy the servers that are up are, once that is computed.
+    /// How busy its servers are, if it's up and that is computed.
     utilization: Option<Quantity>,
 }
 
 impl Zone {
     fn draw(&self, scene: &mut Scene) {
         let Self { name, canvas, bounds, .. } = *self;
-        let tone = if self.is_up { self.utilization.map_or(Tone::Blue, tone) } else { Tone::Gray };
+        let size = text_size(canvas);
+        let heading = Label::new(name, bounds.above(-1.1 * size), Tone::Ink);
+        scene.add(format!("{name}/name"), heading.size(size));
+
+        let tone = match self.utilization {
+            Some(utilization) if is_overloaded(utilization) => Tone::Red,
+            _ if self.is_up => Tone::Blue,
+            _ => Tone::Gray,
+        };
         scene.add(name, Group { bounds, tone });
 
-        let inner = bounds.expanded(-canvas.pick(7.0, 14.0));
-        let heading = inner.top_center().offset(0.0, 6.0);
-        self.heading(scene, heading, inner);
-
-        let floor = Rect {
-            top: heading.y + canvas.pick(10.0, 16.0),
-            bottom: inner.bottom - canvas.pick(38.0, 46.0),
-            ..inner
-        };
-        let rack = Rack::fitting(self.servers.max(MIN_PLACES), floor.expanded(-2.0));
-        let start = floor.center().offset(-rack.width(self.servers) / 2.0, 0.0);
-        rack.draw(scene, &format!("{name}/server"), start, self.servers, tone);
-
-        let status = inner.below(-Pill::HEIGHT / 2.0);
-        if !self.is_up {
-            return scene
-                .add(format!("{name}/status"), Pill::new("✗ Down", status, Tone::Gray).filled());
-        }
-        let meter = Rect::around(status.offset(0.0, -canvas.pick(20.0, 25.0)), inner.width(), 9.0);
-        let fraction = self.utilization.map_or(0.0, |utilization| utilization.0);
-        scene.add(format!("{name}/meter"), Meter { bounds: meter, fraction, tone });
-
-        let Some(utilization) = self.utilization else { return };
-        let sign = if is_overloaded(utilization) { '✗' } else { '✓' };
-        // Far beyond capacity, the number is too long for the zone.
-        let text = if utilization.0 < 10.0 {
-            format!("{sign} {utilization} busy")
-        } else {
-            format!("{sign} Overloaded")
-        };
-        scene.add(format!("{name}/status"), Pill::new(text, status, tone).filled());
-    }
-
-    /// Adds the zone's name and, on the wide canvas, how many servers it has.
-    fn heading(&self, scene: &mut Scene, center: Point, inner: Rect) {
-        let key = format!("{}/name", self.name);
-        if self.canvas == Canvas::Narrow {
-            return scene.add(key, Label::new(self.name, center, Tone::Ink));
-        }
-
-        let name = Label::new(self.name, Point::new(inner.left, center.y), Tone::Ink);
-        scene.add(key, name.align(Align::Start));
-        let noun = if self.servers == 1 { "server" } else { "servers" };
-        let count = Label::note(
-            format!("{} {noun}", format_thousands(self.servers)),
-            Point::new(inner.right, center.y),
+        let floor =
+            Rect::around(bounds.center(), bounds.width() - 8.0, bounds.height() - 4.0 * size);
+        let utilization = self.utilization.map_or(0.0, |utilization| utilization.0);
+        let machines = Machines { count: self.servers, utilization, tone };
+        Rack::fitting(self.servers, floor).draw(
+            scene,
+            &format!("{name}/servers"),
+            floor.center(),
+            machines,
         );
-        scene.add(format!("{}/count", self.name), count.align(Align::End));
+
+        let status = match self.utilization {
+            // Far beyond capacity, the number is too long for the zone.
+            Some(Quantity(10.0.., _)) => "overloaded".to_owned(),
+            Some(utilization) => format!("{utilization} busy"),
+            None if self.is_up => return,
+            None => "✗ down".to_owned(),
+        };
+        let tone = if self.is_up { tone } else { Tone::Red };
+        let status = Label::new(status, bounds.below(-1.1 * size), tone);
+        scene.add(format!("{name}/status"), status.size(size));
     }
 }

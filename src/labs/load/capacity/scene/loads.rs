@@ -1,14 +1,14 @@
-//! The users, with an arrow to each kind of load and the machines that it needs.
+//! Each kind of load and the machines that it needs. The wide canvas adds the users.
 
 use hb_diagram::scene::{
-    Align, Canvas, Cell, Group, Label, Link, Mark, Meter, Point, Rect, Route, Scene, Tone,
+    Align, Canvas, Cell, Group, Label, Link, Mark, Point, Rect, Route, Scene, Tone,
 };
 use hb_sim::prose::format_thousands;
 
-use super::rack::Rack;
-use super::{callout, crowd};
+use super::rack::{Machines, Rack};
+use super::{USERS, audience, callout, crowd, machine_count};
 use crate::capacity::Capacity;
-use crate::capacity::estimate::{Estimate, format_number};
+use crate::capacity::estimate::Estimate;
 use crate::capacity::world::largest;
 
 /// The color of the load that needs the most machines.
@@ -17,14 +17,19 @@ pub(super) const BOTTLENECK: Tone = Tone::Gold;
 const MAX_LOADS: usize = 4;
 /// How many machines fill a box at their largest size.
 const MIN_PLACES: u64 = 12;
+/// The users, on the wide canvas.
+const CROWD: Rect = Rect::new(12.0, 130.0, 120.0, 120.0);
 
 pub(super) fn draw(scene: &mut Scene, canvas: Canvas, world: &Capacity) {
-    users(scene, canvas, world);
+    if canvas == Canvas::Wide {
+        crowd(scene, CROWD, 3, 3);
+        audience(scene, canvas, world, CROWD.below(16.0));
+    }
 
     let loads = || world.estimates().iter().filter(|estimate| estimate.per_machine.is_some());
     let most = loads().filter_map(Estimate::machines).max().unwrap_or(1);
     let column =
-        canvas.pick(Rect::new(30.0, 33.0, 305.0, 228.0), Rect::new(186.0, 0.0, 472.0, 388.0));
+        canvas.pick(Rect::new(8.0, 5.0, 320.0, 244.0), Rect::new(190.0, 4.0, 460.0, 376.0));
     let largest = largest(world.computed());
     let bottleneck = largest.filter(|load| world.is_sized() && load.machines() > Some(1));
 
@@ -37,7 +42,7 @@ pub(super) fn draw(scene: &mut Scene, canvas: Canvas, world: &Capacity) {
             _ => Tone::Blue,
         };
         let place = column.row(index, loads().count());
-        let height = column.height() / MAX_LOADS as f64 - canvas.pick(5.0, 10.0);
+        let height = column.height() / MAX_LOADS as f64 - canvas.pick(6.0, 10.0);
         let bounds = Rect::around(place.center(), place.width(), height);
         let pool = Pool { key: format!("load/{index}"), canvas, estimate, bounds, tone };
 
@@ -52,25 +57,6 @@ pub(super) fn draw(scene: &mut Scene, canvas: Canvas, world: &Capacity) {
     if let Some(load) = largest {
         callout(scene, canvas, &explanations(load, world.is_sized()));
     }
-}
-
-fn users(scene: &mut Scene, canvas: Canvas, world: &Capacity) {
-    let bounds = users_bounds(canvas);
-    let audience = world.audience();
-    crowd(scene, bounds, 3, canvas.pick(1, 3));
-
-    if canvas == Canvas::Narrow {
-        let label =
-            Label::new(audience.to_string(), bounds.right_center().offset(6.0, 0.0), Tone::Purple);
-        return scene.add("audience", label.align(Align::Start));
-    }
-    let count = Label::new(format_number(audience.count), bounds.below(15.0), Tone::Purple);
-    scene.add("audience", count.size(17.0));
-    scene.add("audience/unit", Label::new(audience.unit, bounds.below(34.0), Tone::Purple));
-}
-
-fn users_bounds(canvas: Canvas) -> Rect {
-    canvas.pick(Rect::new(0.0, 1.0, 84.0, 28.0), Rect::new(2.0, 138.0, 112.0, 112.0))
 }
 
 /// Returns what the callout can say about the largest load so far, longest first.
@@ -115,7 +101,7 @@ impl Pool<'_> {
             left + padding,
             top + 2.0,
             self.bounds.width() - 2.0 * padding,
-            self.canvas.pick(19.0, 28.0),
+            self.canvas.pick(22.0, 28.0),
         )
     }
 
@@ -136,32 +122,18 @@ impl Pool<'_> {
             );
         }
 
-        let key = format!("{}/traffic", self.key);
-        let users = users_bounds(self.canvas);
-        let end = self.bounds.left_center().offset(-2.0, 0.0);
         if self.canvas == Canvas::Wide {
-            let route = Route::horizontal(users.right_center().offset(2.0, 0.0), end);
+            let route = Route::horizontal(
+                CROWD.right_center(),
+                self.bounds.left_center().offset(-2.0, 0.0),
+            );
             let link = if self.estimate.is_rejected {
                 Link::idle(route)
             } else {
-                Link::arrow(route, Tone::Purple)
+                Link::arrow(route, USERS)
             };
-            return scene.add(key, link);
+            scene.add(format!("{}/traffic", self.key), link);
         }
-
-        let start = users.column(0, 3).below(1.0);
-        let corner = Point::new(start.x, end.y);
-        let path =
-            format!("M{:.1} {:.1}V{:.1}q0 6 6 6H{:.1}", start.x, start.y, end.y - 6.0, end.x - 2.0);
-        let line = Mark::path(path, Tone::Purple);
-        scene.add(
-            key,
-            if self.estimate.is_rejected {
-                line.dashed()
-            } else {
-                line.with_arrowhead(corner, end)
-            },
-        );
     }
 
     /// Adds the load's name, followed by `detail` if there is room.
@@ -202,18 +174,17 @@ impl Pool<'_> {
     /// Adds the machines, on a grid that has room for `most`.
     fn machines(&self, scene: &mut Scene, most: u64) {
         let Self { key, canvas, estimate, tone, .. } = self;
-        let Some((count, needed)) = estimate.machines().zip(estimate.format_machines()) else {
-            return;
-        };
+        let machines = Machines::needed_by(estimate, *tone);
+        let count = machines.count;
 
         let floor = self.floor();
-        // A lone machine stays large beside its meter, even if other loads need thousands.
+        // A lone machine stays large, even if other loads need thousands.
         let places = if count == 1 { MIN_PLACES } else { most.max(MIN_PLACES) };
         let rack = Rack::fitting(places, floor);
-        rack.draw(scene, &format!("{key}/machine"), floor.left_center(), count, *tone);
+        let center = floor.left_center().offset(rack.width(count) / 2.0, 0.0);
+        rack.draw(scene, &format!("{key}/machines"), center, machines);
 
-        let needed = if count == 1 { "1 machine".to_owned() } else { needed };
-        let label = Label::new(needed, self.heading().right_center(), *tone);
+        let label = Label::new(machine_count(count), self.heading().right_center(), *tone);
         scene.add(format!("{key}/count"), label.size(canvas.pick(13.0, 16.0)).align(Align::End));
         if estimate.is_rejected {
             return self.title(scene, "not used");
@@ -222,30 +193,11 @@ impl Pool<'_> {
 
         let right = floor.left + rack.width(count);
         if count == 1 {
-            self.utilization(scene, right);
+            self.note(scene, right, estimate.format_machines());
         } else if rack.scale > 1 {
             self.note(scene, right, [format!("up to {} per block", format_thousands(rack.scale))]);
         } else if *canvas == Canvas::Wide {
             self.note(scene, right, estimate.per_machine.map(|one| format!("{one} each")));
         }
-    }
-
-    /// Adds how much of its one machine the load uses, starting at `left`.
-    fn utilization(&self, scene: &mut Scene, left: f64) {
-        let fraction = self.estimate.fractional_machines().unwrap_or_default();
-        let bounds = Rect::new(
-            left + 8.0,
-            self.floor().center().y - 5.0,
-            self.canvas.pick(70.0, 110.0),
-            10.0,
-        );
-        scene.add(format!("{}/meter", self.key), Meter { bounds, fraction, tone: self.tone });
-
-        let share = if fraction < 0.01 {
-            "under 1%".to_owned()
-        } else {
-            format!("{:.0}%", 100.0 * fraction)
-        };
-        self.note(scene, bounds.right, [format!("{share} used")]);
     }
 }

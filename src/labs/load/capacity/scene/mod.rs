@@ -1,23 +1,27 @@
 //! The lab's scene: the users, the loads that they create, and the machines that each load needs.
 //!
-//! Once servers are provisioned and the estimate is done, it shows those servers in their zones.
+//! While only one load is computed, that one fills the picture. Once servers are provisioned and
+//! the estimate is done, it shows those servers in their zones.
 
 mod fleet;
 mod loads;
 mod rack;
 #[cfg(test)]
 mod tests;
+mod traffic;
 
-use hb_diagram::scene::{Actor, Callout, Canvas, Icon, Point, Rect, Scene, Stat, Tone};
+use hb_diagram::scene::{Actor, Callout, Canvas, Icon, Label, Point, Rect, Scene, Stat, Tone};
 use hb_sim::prose::format_thousands;
 use hb_sim::{History, Micros};
 
 use super::Capacity;
-use super::designs::{ALL_ZONES, ZONE_DOWN};
-use super::estimate::Estimate;
+use super::designs::ALL_ZONES;
+use super::estimate::{Estimate, Quantity, QuantityUnit, format_number};
 use super::world::{describe_estimate, largest};
 
 const UNKNOWN: &str = "–";
+/// The color of the users and their traffic.
+const USERS: Tone = Tone::Purple;
 
 /// Draws the estimates that are computed by `at`.
 pub fn draw(history: &History<Capacity>, at: Micros, canvas: Canvas) -> Scene {
@@ -28,6 +32,8 @@ pub fn draw(history: &History<Capacity>, at: Micros, canvas: Canvas) -> Scene {
 
     if world.servers_per_zone() > 0 && world.is_sized() {
         fleet::draw(&mut scene, canvas, &world);
+    } else if let Some(load) = only_load(&world) {
+        traffic::draw(&mut scene, canvas, &world, load);
     } else {
         loads::draw(&mut scene, canvas, &world);
     }
@@ -38,15 +44,21 @@ pub fn draw(history: &History<Capacity>, at: Micros, canvas: Canvas) -> Scene {
 pub fn stats(history: &History<Capacity>, at: Micros) -> Vec<Stat> {
     let world = history.world_at(at.min(history.end()));
     if world.servers_per_zone() > 0 {
-        let utilization = |label, name| match world.computed_result(name) {
-            Some(load) => Stat::new(label, load.to_string(), fleet::tone(load)),
-            None => Stat::new(label, UNKNOWN, Tone::Ink),
-        };
         let servers = u64::from(world.servers_per_zone()) * fleet::ZONES.len() as u64;
+        let busy =
+            world.computed_result(ALL_ZONES).map_or(UNKNOWN.to_owned(), |load| load.to_string());
         return vec![
             Stat::new("Servers", format_thousands(servers), Tone::Ink),
-            utilization("Busy, all zones", ALL_ZONES),
-            utilization("Busy, one zone down", ZONE_DOWN),
+            Stat::new("Busy with three zones", busy, Tone::Ink),
+        ];
+    }
+
+    if let Some(load) = only_load(&world)
+        && let Some(capacity) = load.per_machine
+    {
+        return vec![
+            Stat::new("Traffic", rate(load.result), USERS),
+            Stat::new("One machine handles", rate(capacity), Tone::Blue),
         ];
     }
 
@@ -60,13 +72,46 @@ pub fn stats(history: &History<Capacity>, at: Micros) -> Vec<Stat> {
     ]
 }
 
+/// Returns the first load, while no other is computed. It's always a rate.
+fn only_load(world: &Capacity) -> Option<&Estimate> {
+    let mut loads = world.computed().iter().filter(|estimate| estimate.per_machine.is_some());
+    loads.next().filter(|load| !load.is_rejected && loads.next().is_none())
+}
+
+/// Formats an amount of traffic, saying what it counts.
+fn rate(traffic: Quantity) -> String {
+    match traffic {
+        Quantity(count, QuantityUnit::Plain(_)) => format!("{} requests/s", format_number(count)),
+        _ => traffic.to_string(),
+    }
+}
+
+fn machine_count(count: u64) -> String {
+    match count {
+        1 => "1 machine".to_owned(),
+        _ => format!("{} machines", format_thousands(count)),
+    }
+}
+
+fn text_size(canvas: Canvas) -> f64 {
+    canvas.pick(13.0, 16.0)
+}
+
+/// Says how many users there are, on two lines that start at `anchor`.
+fn audience(scene: &mut Scene, canvas: Canvas, world: &Capacity, anchor: Point) {
+    let audience = world.audience();
+    let size = text_size(canvas);
+    let unit = Label::note(audience.unit, anchor.offset(0.0, 1.3 * size));
+    scene.add("audience", Label::new(format_number(audience.count), anchor, USERS).size(size));
+    scene.add("audience/unit", unit.size(size));
+}
+
 /// Fills `bounds` with people.
 fn crowd(scene: &mut Scene, bounds: Rect, columns: usize, rows: usize) {
     for index in 0..columns * rows {
         let place = bounds.row(index / columns, rows).column(index % columns, columns);
-        let size = 0.92 * place.width().min(place.height());
-        let person =
-            Actor::new(Icon::Person, Rect::around(place.center(), size, size), Tone::Purple);
+        let size = 0.86 * place.width().min(place.height());
+        let person = Actor::new(Icon::Person, Rect::around(place.center(), size, size), USERS);
         scene.add(format!("user/{index}"), person);
     }
 }
@@ -74,7 +119,8 @@ fn crowd(scene: &mut Scene, bounds: Rect, columns: usize, rows: usize) {
 /// Adds the first of `wordings` that fits on one line at the bottom.
 fn callout(scene: &mut Scene, canvas: Canvas, wordings: &[String]) {
     let bounds = canvas.bounds();
-    let center = Point::new(bounds.center().x, bounds.bottom - 15.0);
-    let callouts = wordings.iter().map(|text| Callout::new(text, center, bounds.width() - 2.0));
+    let center = Point::new(bounds.center().x, bounds.bottom - 22.0);
+    let callouts = wordings.iter().map(|text| Callout::new(text, center, f64::INFINITY));
+    let callouts = callouts.filter(|callout| callout.bounds().width() <= bounds.width() - 8.0);
     scene.add_first_that_fits("callout", callouts);
 }

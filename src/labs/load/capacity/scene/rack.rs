@@ -1,7 +1,9 @@
-//! Draws any number of machines in a fixed area, so that twice as many take twice the room.
+//! Draws any number of machines in a fixed area, each filled about as high as it's busy.
 
-use hb_diagram::scene::{Actor, Icon, Mark, Point, Rect, Scene, Tone};
+use hb_diagram::scene::{Mark, Point, Rect, Scene, Tone};
 use hb_sim::cast;
+
+use crate::capacity::estimate::Estimate;
 
 /// The least distance between machines that are drawn as servers instead of as small blocks.
 const MIN_ICON_PITCH: f64 = 16.0;
@@ -9,12 +11,8 @@ const MIN_ICON_PITCH: f64 = 16.0;
 const MAX_LINES: u64 = 16;
 /// The least distance between blocks. Below it, each block stands for several machines.
 const MIN_PITCH: f64 = 3.0;
-
-/// An upright server. A row of [`Icon::Server`], with two units each, would look like twice as many.
-const MACHINE: Icon = Icon::Pictogram(
-    "M -1.42 -.63 L 1.42 -.63 M -1.42 .63 L 1.42 .63 M -.8 -1.24 L -.72 -1.24 \
-    M .1 -1.24 L .8 -1.24 M -.8 0 L -.72 0 M .1 0 L .8 0 M -.8 1.24 L -.72 1.24 M .1 1.24 L .8 1.24",
-);
+/// The number of units in a server's case. They light up from the bottom as it gets busier.
+const UNITS: usize = 5;
 
 /// A grid that fills one column at a time, from the left.
 #[derive(Clone, Copy, Debug)]
@@ -23,6 +21,24 @@ pub(super) struct Rack {
     pitch: f64,
     /// How many machines each one that is drawn stands for.
     pub scale: u64,
+}
+
+/// Machines that share a load evenly.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Machines {
+    pub count: u64,
+    /// The share of each one's capacity that is used.
+    pub utilization: f64,
+    pub tone: Tone,
+}
+
+impl Machines {
+    /// Returns the fewest that can handle `load`.
+    pub fn needed_by(load: &Estimate, tone: Tone) -> Self {
+        let count = load.machines().unwrap_or(1);
+        let utilization = load.fractional_machines().unwrap_or_default() / count as f64;
+        Self { count, utilization, tone }
+    }
 }
 
 impl Rack {
@@ -48,35 +64,76 @@ impl Rack {
         count.div_ceil(self.scale).div_ceil(self.lines) as f64 * self.pitch
     }
 
-    /// Adds `count` machines, to the right of `start` and centered on it vertically.
-    pub fn draw(self, scene: &mut Scene, key: &str, start: Point, count: u64, tone: Tone) {
+    /// Adds the machines around `center`. Hundreds of parts would be slow, so they share paths.
+    pub fn draw(self, scene: &mut Scene, key: &str, center: Point, machines: Machines) {
+        let Machines { count, utilization, tone } = machines;
         let shown = count.div_ceil(self.scale);
         let lines = self.lines.min(shown);
-        let center = |column: u64, line: u64| {
-            let down = line as f64 + 0.5 - lines as f64 / 2.0;
-            start.offset((column as f64 + 0.5) * self.pitch, down * self.pitch)
+        let area = Rect::around(center, self.width(count), lines as f64 * self.pitch);
+        let place = |index: u64| {
+            let row = area.row(cast(index % lines), cast(lines));
+            row.column(cast(index / lines), cast(shown.div_ceil(lines))).center()
         };
+        let bodies = (0..shown)
+            .map(|index| Rect::around(place(index), 0.66 * self.pitch, 0.84 * self.pitch));
 
-        if self.pitch >= MIN_ICON_PITCH {
-            for index in 0..shown {
-                let bounds = Rect::around(
-                    center(index / lines, index % lines),
-                    0.68 * self.pitch,
-                    0.9 * self.pitch,
-                );
-                scene.add(format!("{key}/{index}"), Actor::new(MACHINE, bounds, tone));
-            }
-            return;
+        if self.pitch < MIN_ICON_PITCH {
+            return scene.add(key, Mark::path(bodies.map(rectangle).collect(), tone).filled());
         }
 
-        // Hundreds of parts would be slow to draw, so the blocks are the dashes of one path.
-        let dash = format!("h{:.2}m{:.2} 0", 0.78 * self.pitch, 0.22 * self.pitch);
-        let line = |line: u64| {
-            let first = center(0, line).offset(-self.pitch / 2.0, 0.0);
-            let dashes: String =
-                (line..shown).step_by(cast(lines)).map(|_| dash.as_str()).collect();
-            format!("M{:.1} {:.1}{dashes}", first.x, first.y)
-        };
-        scene.add(key, Mark::path((0..lines).map(line).collect(), tone).width(0.66 * self.pitch));
+        let mut cases = String::new();
+        let mut idle = String::new();
+        let mut busy = String::new();
+        for body in bodies {
+            cases += &rounded(body, 0.1 * body.width());
+            let inside = body.expanded(-0.06 * body.width() - 1.0);
+
+            for index in 0..UNITS {
+                let slot = inside.row(UNITS - 1 - index, UNITS);
+                let is_busy = (index as f64 + 0.5) / UNITS as f64 <= utilization;
+                let path = if is_busy { &mut busy } else { &mut idle };
+                *path += &unit(slot);
+            }
+        }
+        scene.add(key, Mark::path(cases, tone));
+        scene.add(format!("{key}/idle"), Mark::path(idle, tone).filled().faint());
+        scene.add(format!("{key}/busy"), Mark::path(busy, tone).filled());
     }
+}
+
+/// Returns path data for one unit. Its light and its drive bay wind the other way, to make holes.
+fn unit(slot: Rect) -> String {
+    let body = Rect::around(slot.center(), slot.width(), 0.8 * slot.height());
+    let size = 0.26 * body.height();
+    let hole = |share: f64, width: f64| {
+        let area = Rect::around(body.left_center().offset(share * body.width(), 0.0), width, size);
+        rectangle(Rect { left: area.right, right: area.left, ..area })
+    };
+    rounded(body, size) + &hole(0.16, size) + &hole(0.64, 0.44 * body.width())
+}
+
+/// Returns clockwise path data for a rectangle with round corners.
+fn rounded(Rect { left, top, right, bottom }: Rect, radius: f64) -> String {
+    let turn = |x: f64, y: f64| {
+        format!("a{radius:.1} {radius:.1} 0 0 1 {:.1} {:.1}", x * radius, y * radius)
+    };
+
+    let upper = format!(
+        "M{left:.1} {:.1}{}H{:.1}{}",
+        top + radius,
+        turn(1.0, -1.0),
+        right - radius,
+        turn(1.0, 1.0)
+    );
+    format!(
+        "{upper}V{:.1}{}H{:.1}{}Z",
+        bottom - radius,
+        turn(-1.0, 1.0),
+        left + radius,
+        turn(-1.0, -1.0)
+    )
+}
+
+fn rectangle(Rect { left, top, right, bottom }: Rect) -> String {
+    format!("M{left:.1} {top:.1}H{right:.1}V{bottom:.1}H{left:.1}Z")
 }

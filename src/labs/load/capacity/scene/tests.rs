@@ -11,10 +11,6 @@ fn scene_at(link: &str, at: Micros) -> Scene {
     draw(&simulate(link), at, Canvas::Wide)
 }
 
-fn servers_drawn(scene: &Scene, key: &str) -> usize {
-    (0..).take_while(|index| scene.text_of(&format!("{key}/{index}")).is_some()).count()
-}
-
 #[test]
 fn every_scenario_fits_at_the_extremes() {
     for scenario in LAB.scenarios {
@@ -30,11 +26,17 @@ fn every_scenario_fits_at_the_extremes() {
 }
 
 #[test]
-fn every_machine_is_drawn() {
+fn the_first_load_fills_the_picture() {
+    let scene = scene_at("scenario=shortener;peak=1", Micros::from_secs(1));
+    assert_eq!(scene.text_of("traffic/rate").unwrap(), "4,167 requests/s");
+    assert_eq!(scene.text_of("machines/utilization").unwrap(), "83% busy");
+}
+
+#[test]
+fn storage_needs_the_most_machines() {
     let scene = scene_at("scenario=shortener", Micros::END);
-    let counts = [0, 1, 2, 3].map(|load| servers_drawn(&scene, &format!("load/{load}/machine")));
-    assert_eq!(counts, [5, 1, 12, 1]);
-    assert_eq!(scene.text_of("load/1/note").unwrap(), "8% used");
+    assert_eq!(scene.text_of("load/1/note").unwrap(), "8% of one");
+    assert_eq!(scene.text_of("load/2/count").unwrap(), "12 machines");
     assert!(scene.text_of("callout").unwrap().starts_with("The bottleneck is “Storage”"));
 }
 
@@ -42,15 +44,16 @@ fn every_machine_is_drawn() {
 fn a_load_is_a_question_until_it_is_computed() {
     let scene = scene_at("scenario=shortener", Micros::from_secs(2));
     assert_eq!(scene.text_of("load/2/title").unwrap(), "Storage: 40 billion links × 500 bytes");
-    assert_eq!(servers_drawn(&scene, "load/2/machine"), 0);
+    assert_eq!(scene.text_of("load/2/machines"), None);
 }
 
 #[test]
 fn a_zone_outage_overloads_the_other_two() {
     let before = scene_at("scenario=zone", Micros::from_secs(6));
-    assert_eq!(before.text_of("Zone C/status").unwrap(), "✓ 69% busy");
+    assert_eq!(before.text_of("Zone C/status").unwrap(), "69% busy");
 
     let after = scene_at("scenario=zone", Micros::END);
-    assert_eq!(after.text_of("Zone A/status").unwrap(), "✗ 104% busy");
-    assert_eq!(after.text_of("Zone C/status").unwrap(), "✗ Down");
+    assert_eq!(after.text_of("Zone A/status").unwrap(), "104% busy");
+    assert_eq!(after.text_of("Zone C/status").unwrap(), "✗ down");
+    assert_eq!(after.text_of("outcome").unwrap(), "✗ 833 requests/s dropped");
 }
