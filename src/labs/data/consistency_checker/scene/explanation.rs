@@ -48,19 +48,22 @@ impl Explanation {
         Self { allowed, impossible, order, client: model.is_per_client().then_some(client) }
     }
 
-    /// Returns a read that takes effect before an overlapping one that started earlier and got a
-    /// different value.
-    pub(super) fn overtaking_read<'a>(&self, operations: &'a [Operation]) -> Option<&'a Operation> {
+    /// Returns two overlapping reads with different values, in the order that they take effect, if
+    /// they started in the other order.
+    pub(super) fn reordered_reads<'a>(
+        &self,
+        operations: &'a [Operation],
+    ) -> Option<[&'a Operation; 2]> {
         let in_order = self.order.iter().map(|index| &operations[*index]);
         let mut reads = in_order.filter(|operation| !operation.is_write);
 
         while let Some(read) = reads.next() {
-            let is_overtaken = |later: &Operation| {
+            let is_overtaken = |later: &&Operation| {
                 let overlaps = later.start < read.start && read.start <= later.end;
                 overlaps && later.object == read.object && later.value != read.value
             };
-            if reads.clone().any(is_overtaken) {
-                return Some(read);
+            if let Some(later) = reads.clone().find(is_overtaken) {
+                return Some([read, later]);
             }
         }
         None

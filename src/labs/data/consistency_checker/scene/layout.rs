@@ -5,14 +5,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use hb_diagram::scene::{Canvas, Label, Point, Rect};
+use hb_diagram::scene::{Canvas, Point, Rect, text_width};
 
 use super::wording;
 use crate::consistency_checker::{OpSet, Operation};
 
 /// The least distance between two different times.
 const MIN_STEP: f64 = 6.0;
-const MIN_ROW_HEIGHT: f64 = 40.0;
 /// The room that a name needs under its icon.
 const NAME_HEIGHT: f64 = 22.0;
 
@@ -30,10 +29,9 @@ pub(super) enum BarText {
 impl BarText {
     /// Returns the width of a bar that has room for an operation's text.
     fn width(self, operation: &Operation) -> f64 {
-        let measure = |text: String| Label::note(text, Point::new(0.0, 0.0)).bounds().width();
         match self {
-            Self::Stacked => measure(wording::value(operation, true)).max(40.0) + 6.0,
-            Self::OneLine | Self::WithTimes => measure(wording::action(operation, true)) + 14.0,
+            Self::Stacked => text_width(&wording::value(operation, true)).max(40.0) + 6.0,
+            Self::OneLine | Self::WithTimes => text_width(&wording::action(operation, true)) + 14.0,
         }
     }
 
@@ -131,8 +129,9 @@ impl<'a> Layout<'a> {
     }
 
     fn fits(&self) -> bool {
+        let min_row_height = self.canvas.pick(36.0, 40.0);
         self.offsets.values().all(|offset| *offset <= self.plot().width())
-            && self.row(0).height() >= MIN_ROW_HEIGHT
+            && self.row(0).height() >= min_row_height
     }
 
     /// Shares out the spare width in proportion to time.
@@ -148,14 +147,14 @@ impl<'a> Layout<'a> {
 
     /// Returns the area of the bars and the values, between the verdict and the callout.
     pub(super) fn plot(&self) -> Rect {
-        self.canvas.pick(Rect::new(66.0, 30.0, 264.0, 208.0), Rect::new(104.0, 40.0, 540.0, 328.0))
+        self.canvas.pick(Rect::new(72.0, 34.0, 256.0, 202.0), Rect::new(104.0, 40.0, 540.0, 328.0))
     }
 
     /// Returns the part of the plot that belongs to the single copy.
     fn copy_area(&self) -> Rect {
         let height = match self.objects.len() {
             0 => 0.0,
-            1 | 2 => self.canvas.pick(52.0, 72.0),
+            1 | 2 => self.canvas.pick(50.0, 72.0),
             _ => self.canvas.pick(72.0, 90.0),
         };
         Rect { top: self.plot().bottom - height, ..self.plot() }
@@ -174,9 +173,11 @@ impl<'a> Layout<'a> {
         Rect::around(center, size, size)
     }
 
-    /// Returns the area of a client's icon.
+    /// Returns the area of a client's icon. On a phone, its name is beside it.
     pub(super) fn client(&self, client: usize) -> Rect {
-        self.icon(self.row(client))
+        let row = self.row(client);
+        let small = Rect::around(row.left_center().offset(-18.0, -3.0), 26.0, 26.0);
+        self.canvas.pick(small, self.icon(row))
     }
 
     /// Returns the area of the single copy's icon.
@@ -212,6 +213,11 @@ impl<'a> Layout<'a> {
         let starts = self.shown.indices().map(|index| self.operations[index].start);
         let newest = starts.filter(|start| *start <= now).max().unwrap_or(0);
         self.x(now).max(self.x(newest) + self.min_bar_width)
+    }
+
+    /// Returns the part of a bar that its text can cover.
+    pub(super) fn text_area(&self, bar: Rect) -> Rect {
+        Rect::around(bar.center(), self.min_bar_width, bar.height())
     }
 
     /// Returns an operation's bar, which grows until its response.

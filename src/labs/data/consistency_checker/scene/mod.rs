@@ -22,7 +22,7 @@ use self::explanation::Explanation;
 use self::layout::{BarText, Layout};
 use super::conflict::Conflict;
 use super::operation::{CLIENTS, OBJECTS};
-use super::{Checker, Model, OpSet};
+use super::{Checker, OpSet};
 
 /// The color of each client, and of the values that it writes.
 const TONES: [Tone; CLIENTS.len()] =
@@ -84,19 +84,13 @@ pub fn draw(history: &History<Checker>, at: Micros, canvas: Canvas) -> Scene {
 /// Sums up the checker's findings at `at`.
 pub fn stats(history: &History<Checker>, at: Micros) -> Vec<Stat> {
     let world = history.world_at(at.min(history.end()));
-    let answered = world.returned.indices().count();
+    let reads = world.returned.filter(world.operations(), |operation| !operation.is_write);
     let impossible = Explanation::of(&world).impossible.len();
-    let strongest = match Model::HIERARCHY.into_iter().find(|model| world.satisfies(*model)) {
-        _ if answered == 0 => "–",
-        Some(model) => model.name(),
-        None => "none",
-    };
 
     let tone = if impossible == 0 { Tone::Ink } else { Tone::Red };
     vec![
-        Stat::new("Responses", answered.to_string(), Tone::Ink),
-        Stat::new("Impossible reads", impossible.to_string(), tone),
-        Stat::new("Strongest model", strongest, Tone::Ink),
+        Stat::new("Reads answered", reads.indices().count().to_string(), Tone::Ink),
+        Stat::new("Impossible results", impossible.to_string(), tone),
     ]
 }
 
@@ -149,9 +143,9 @@ impl Painter<'_> {
     /// Puts the verdict at the top, and its reason at the bottom.
     fn verdict(&mut self, reason: &str) {
         let canvas = self.layout.canvas;
-        let start = canvas.pick(Point::new(6.0, 12.0), Point::new(20.0, 18.0));
+        let start = canvas.pick(Point::new(8.0, 17.0), Point::new(20.0, 18.0));
         let tone = if self.explanation.impossible.is_empty() { Tone::Green } else { Tone::Red };
-        let verdict = Pill::new(wording::verdict(self.world), start, tone);
+        let verdict = Pill::new(wording::verdict(self.world, canvas), start, tone);
         self.scene.add("verdict", verdict.filled().align(Align::Start));
 
         let total = self.world.operations().len();
@@ -163,7 +157,7 @@ impl Painter<'_> {
 
         let area = canvas.bounds();
         let reason = canvas.pick(reason.to_owned(), reason.replace('\n', " "));
-        let center = Point::new(area.center().x, canvas.pick(265.0, 396.0));
+        let center = Point::new(area.center().x, canvas.pick(261.0, 396.0));
         self.scene.add("callout", Callout::new(&reason, center, area.width()));
     }
 
@@ -173,7 +167,10 @@ impl Painter<'_> {
             let name = CLIENTS[client];
             let bounds = self.layout.client(client);
             self.scene.add(name, Actor::new(Icon::Person, bounds, TONES[client]));
-            self.scene.add(format!("{name}/name"), Label::name(name, bounds));
+            let beside = Label::new(name, bounds.left_center().offset(-4.0, 0.0), Tone::Ink);
+            let label =
+                self.layout.canvas.pick(beside.align(Align::End), Label::name(name, bounds));
+            self.scene.add(format!("{name}/name"), label);
 
             let own = self.bars.iter().filter(|(index, _)| self.client_of(**index) == client);
             let mut stops: Vec<f64> = own.flat_map(|(_, bar)| [bar.left, bar.right]).collect();
@@ -281,20 +278,24 @@ impl Painter<'_> {
             self.scene.add(format!("{key}/detour"), Mark::lines(pieces, tone).dashed().width(2.0));
         }
 
-        self.scene.add(format!("{key}/point"), Dot::new(start, 4.5, tone));
-        self.line_to_copy(effect.operation, start, tone);
+        let (line, end) = self.line_to_copy(effect.operation, start, tone);
+        // The arrow follows the value: into the copy for a write, and out of it for a read.
+        let is_write = self.world.operations()[effect.operation].is_write;
+        let [tail, tip] = if is_write { [start, end] } else { [end, start] };
+        self.scene.add(format!("{key}/point"), Dot::new(tail, 4.0, tone));
+        self.scene.add(format!("{key}/line"), line.with_arrowhead(tail, tip));
     }
 
-    /// Draws a line from `start` down to the values of an operation's object.
-    fn line_to_copy(&mut self, operation: usize, start: Point, tone: Tone) {
-        let mut boxes: Vec<Rect> = self.boxes().collect();
+    /// Returns a line from `start` down to the values of an operation's object, and where it ends.
+    fn line_to_copy(&self, operation: usize, start: Point, tone: Tone) -> (Mark, Point) {
+        let texts = self.bars.values().map(|bar| self.layout.text_area(*bar));
+        let values = self.layout.objects.iter().map(|object| self.layout.values(*object));
+        let mut boxes: Vec<Rect> = texts.chain(values).collect();
         boxes.sort_by(|upper, lower| upper.top.total_cmp(&lower.top));
 
         let object = self.world.operations()[operation].object;
         let end = Point::new(start.x, self.layout.values(object).top);
-        let line = Mark::lines(points::line_down(start, end.y, &boxes), tone);
-        self.scene.add(format!("operation/{operation}/line"), line);
-        self.scene.add(format!("operation/{operation}/end"), Dot::new(end, 3.2, tone));
+        (Mark::lines(points::line_down(start, end.y, &boxes), tone), end)
     }
 
     /// Marks a read that no order explains, and points at the value that it should have returned.
@@ -325,20 +326,29 @@ impl Painter<'_> {
         let write = past.rfind(|other| other.is_write && other.object == read.object);
         let is_contradicted = write.map_or(0, |write| write.value) != read.value;
         if is_contradicted && self.layout.objects.contains(&read.object) {
-            self.line_to_copy(index, start, Tone::Red);
+            let (line, center) = self.line_to_copy(index, start, Tone::Red);
+            let cross = Symbol { sign: Sign::Cross, center, size: 16.0, tone: Tone::Red };
+            self.scene.add(format!("operation/{index}/line"), line.dashed());
+            self.scene.add(format!("operation/{index}/mismatch"), cross);
         }
     }
 
-    /// Says what the points are, beside the first one that has room.
+    /// Says what a write's point is, beside the first one that has room.
     fn label_points(&mut self) {
         // The label would lie on the detour of a point that is outside its bar.
         let inside = self.effects.iter().filter(|effect| points::spans(effect.bar, effect.x));
+        let writes = inside.filter(|effect| self.world.operations()[effect.operation].is_write);
         let beside = |effect: &Effect| {
-            let anchor = Point::new(effect.x + 8.0, effect.bar.bottom + 11.0);
-            Label::note("takes effect", anchor).align(Align::Start)
+            let label = |shift| {
+                Label::note(
+                    "write lands here",
+                    Point::new(effect.x + shift, effect.bar.bottom + 13.0),
+                )
+            };
+            [label(8.0).align(Align::Start), label(-8.0).align(Align::End)]
         };
 
-        let mut labels: Vec<Label> = inside.map(beside).collect();
+        let mut labels: Vec<Label> = writes.flat_map(beside).collect();
         labels.retain(|label| self.is_clear(label.bounds().expanded(3.0)));
         self.scene.add_first_that_fits("points", labels);
     }

@@ -4,7 +4,7 @@ use hb_sim::Choices;
 use hb_test_support::{assert_scene_fits, assert_scene_fits_at_samples};
 
 use super::*;
-use crate::consistency_checker::LAB;
+use crate::consistency_checker::{LAB, Model};
 
 hb_test_support::lab_helpers!(Checker);
 
@@ -59,7 +59,7 @@ fn a_result_is_hidden_until_its_response() {
 
 #[test]
 fn a_stale_read_is_blamed_on_what_had_already_returned() {
-    assert_eq!(text(REVERSAL, "verdict"), "✗ Not linearizable");
+    assert_eq!(text(REVERSAL, "verdict"), "✗ Doesn’t act like one copy (not linearizable)");
     assert_eq!(text(REVERSAL, "operation/2/problem"), "✗ stale");
     assert_eq!(
         text(REVERSAL, "callout"),
@@ -74,7 +74,7 @@ fn points_stay_in_their_bars_if_the_bars_so_much_as_touch() {
     for link in [touching, &format!("{REVERSAL};read-wait=20ms")] {
         assert_eq!(
             text(link, "callout"),
-            "The reads overlap, so Cleo’s can take effect first.",
+            "The reads overlap in time, so one copy can give Cleo 0 first, and then Ben 1.",
             "{link}"
         );
     }

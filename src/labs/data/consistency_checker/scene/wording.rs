@@ -1,5 +1,6 @@
 //! The scene's words.
 
+use hb_diagram::scene::Canvas;
 use hb_sim::prose::{as_sentence, capitalize};
 
 use super::explanation::Explanation;
@@ -26,10 +27,19 @@ pub(super) fn action(operation: &Operation, has_returned: bool) -> String {
 }
 
 /// Says whether the model allows the history so far.
-pub(super) fn verdict(world: &Checker) -> String {
+pub(super) fn verdict(world: &Checker, canvas: Canvas) -> String {
     let name = world.model.name();
     let is_finished = world.returned == OpSet::matching(world.operations(), |_| true);
     let qualifier = if is_finished { "" } else { " so far" };
+
+    if world.model == Model::Linearizable {
+        let (plain, term) = if world.satisfies(world.model) {
+            (format!("✓ Acts like one copy{qualifier}"), "linearizable")
+        } else {
+            ("✗ Doesn’t act like one copy".to_owned(), "not linearizable")
+        };
+        return canvas.pick(plain.clone(), format!("{plain} ({term})"));
+    }
 
     match (world.satisfies(world.model), world.model.is_session_guarantee()) {
         (true, true) => format!("✓ Satisfies {name}{qualifier}"),
@@ -61,10 +71,11 @@ pub(super) fn callout(
             CLIENTS[moved.client],
             if moved.is_write { "write" } else { "read" },
         ),
-        (None, None) => match explanation.overtaking_read(world.operations()) {
-            Some(read) => {
-                format!("The reads overlap, so {}’s can take effect first.", CLIENTS[read.client])
-            }
+        (None, None) => match explanation.reordered_reads(world.operations()) {
+            Some([first, second]) => format!(
+                "The reads overlap in time, so one copy\ncan give {} {} first, and then {} {}.",
+                CLIENTS[first.client], first.value, CLIENTS[second.client], second.value,
+            ),
             None => "A single copy could give all these results.".to_owned(),
         },
     }
