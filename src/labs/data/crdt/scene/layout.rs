@@ -16,12 +16,12 @@ impl Layout {
     /// Returns the outline of a phone.
     pub fn phone(self, index: usize) -> Rect {
         let (margin, width) = match self.phones {
-            2 => self.canvas.pick((10.0, 94.0), (70.0, 144.0)),
+            2 => self.canvas.pick((15.0, 92.0), (70.0, 144.0)),
             _ => self.canvas.pick((10.0, 84.0), (16.0, 132.0)),
         };
         let travel = self.canvas.bounds().width() - 2.0 * margin - width;
         let left = margin + travel * index as f64 / (self.phones as f64 - 1.0);
-        Rect::new(left, self.canvas.pick(38.0, 60.0), width, self.canvas.pick(158.0, 250.0))
+        Rect::new(left, self.canvas.pick(45.0, 62.0), width, self.canvas.pick(156.0, 250.0))
     }
 
     /// Returns the space between a phone and the next one.
@@ -37,7 +37,7 @@ impl Layout {
 
     /// Returns the center of the callout.
     pub fn callout(self) -> Point {
-        self.canvas.bounds().below(self.canvas.pick(-23.0, -32.0))
+        self.canvas.bounds().below(self.canvas.pick(-22.0, -32.0))
     }
 
     /// Returns a message's path. Each direction has a lane, and so does a duplicate.

@@ -8,7 +8,7 @@ mod tests;
 mod wording;
 
 use hb_diagram::scene::{
-    Callout, Canvas, Group, Label, Link, Mark, Partition, Pill, Point, Route, Scene, Stat, Target,
+    Callout, Canvas, Label, Link, Partition, PhoneFrame, Pill, Point, Route, Scene, Stat, Target,
     Tone,
 };
 use hb_sim::{History, Micros, cast};
@@ -41,18 +41,27 @@ pub fn draw(history: &History<Crdt>, at: Micros, canvas: Canvas) -> Scene {
     scene
 }
 
-/// Returns the number of edits, the value that they add up to, and whether the phones agree.
+/// Returns the starting value and what the edits make of it, or whether the phones agree if the data
+/// isn't a number.
 pub fn stats(history: &History<Crdt>, at: Micros) -> Vec<Stat> {
     let moment = Moment::at(history, at);
     let data = moment.replicas.data();
-
-    let mut stats = vec![Stat::new("Edits", moment.replicas.edit_count().to_string(), Tone::Ink)];
-    if let Some(value) = moment.value_of_all_edits() {
-        stats.push(Stat::new("Correct value", data.format_value(value), Tone::Ink));
+    if data.is_text() || data.is_cart() {
+        return vec![
+            Stat::new("Edits", moment.replicas.edit_count().to_string(), Tone::Ink),
+            Stat::new("Phones agree", if moment.phones_agree() { "Yes" } else { "No" }, Tone::Ink),
+        ];
     }
-    let agreement = if moment.phones_agree() { "Yes" } else { "No" };
-    stats.push(Stat::new("Phones agree", agreement, Tone::Ink));
-    stats
+
+    let start = &history.start().replicas;
+    let terms = start.phones().first().and_then(|phone| wording::terms(start, &phone.state));
+    let initial = data.format_value(data.initial_value());
+    let initial = terms.map_or(initial.clone(), |terms| format!("{terms} = {initial}"));
+    let correct = moment.value_of_all_edits().map(|value| data.format_value(value));
+    vec![
+        Stat::new("At the start", initial, Tone::Ink),
+        Stat::new("With every edit", correct.unwrap_or_default(), Tone::Ink),
+    ]
 }
 
 /// Returns the color of a phone and of what it wrote.
@@ -64,17 +73,11 @@ const fn tone_of(phone: usize) -> Tone {
     }
 }
 
-/// Draws a phone's case, name, and verdict. An `Icon::Phone` can't have parts on its screen.
+/// Draws a phone's case, name, and verdict.
 fn add_phone(scene: &mut Scene, layout: Layout, moment: &Moment, index: usize, phone: &Phone) {
     let name = wording::name(index);
     let bounds = layout.phone(index);
-    let tone = tone_of(index);
-    scene.add(&name, Group { bounds, tone });
-
-    let reach = 0.13 * bounds.width();
-    let bars = [bounds.above(-9.0), bounds.below(-9.0)]
-        .map(|center| [center.offset(-reach, 0.0), center.offset(reach, 0.0)]);
-    scene.add(format!("{name}/bars"), Mark::lines(bars, tone).width(3.0));
+    scene.add(&name, PhoneFrame { bounds, tone: tone_of(index) });
     scene.add(format!("{name}/name"), Label::name(format!("Phone {name}"), bounds));
 
     let verdict = moment.verdict(phone);
@@ -99,7 +102,7 @@ fn add_edit(scene: &mut Scene, layout: Layout, moment: &Moment, index: usize) {
     let name = wording::name(index);
     let bounds = layout.phone(index);
     let tone = if attempt.is_accepted { tone_of(index) } else { Tone::Red };
-    let center = bounds.above(layout.canvas.pick(26.0, 38.0));
+    let center = bounds.above(layout.canvas.pick(27.0, 38.0));
     let pills = wording::attempts(moment.replicas.data(), attempt)
         .map(|text| Pill::new(text, center, tone))
         .into_iter()
@@ -145,7 +148,7 @@ fn add_network(scene: &mut Scene, layout: Layout, moment: &Moment) {
     }
 
     if let Some(rule) = wording::merge_rule(moment).filter(|_| layout.phones == 2) {
-        let anchor = Point::new(layout.gap(0).center().x, layout.canvas.pick(8.0, 18.0));
+        let anchor = Point::new(layout.gap(0).center().x, layout.canvas.pick(15.0, 22.0));
         scene.add("rule/title", Label::note("Merge rule", anchor));
         scene.add("rule", Label::new(rule, anchor.offset(0.0, 16.0), Tone::Ink));
     }

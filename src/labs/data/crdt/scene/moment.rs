@@ -116,13 +116,13 @@ impl Moment {
             .all(|(left, right)| left.state.value() == right.state.value())
     }
 
-    /// Returns what a phone with every edit should show. Text has no single right value.
+    /// Returns what a phone with every edit should show.
     pub fn value_of_all_edits(&self) -> Option<Value> {
         let mut informed = self.replicas.phones().first()?.clone();
         for phone in self.replicas.phones() {
             vector::merge(&mut informed.version, &phone.version);
         }
-        (!self.replicas.data().is_text()).then(|| self.replicas.expected_value(&informed))
+        Some(self.replicas.expected_value(&informed))
     }
 }
 

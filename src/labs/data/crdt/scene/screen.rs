@@ -1,6 +1,6 @@
 //! What a phone's screen shows: a count and its entries, a cart, or a text.
 
-use hb_diagram::scene::{Cell, Label, Mark, Point, Rect, Scene, Tone};
+use hb_diagram::scene::{Cell, Label, Mark, Rect, Scene, Tone, text_width};
 use unicode_segmentation::UnicodeSegmentation;
 
 use super::layout::Layout;
@@ -33,11 +33,21 @@ pub fn add(scene: &mut Scene, layout: Layout, replicas: &Replicas, index: usize,
             let unit = if data == DataKind::Account { "balance" } else { "likes" };
             screen.heading(data.format_value(value.clone()), unit);
 
-            let entries = entries(counter, layout.phones);
-            if entries.is_empty() && data == DataKind::Likes {
-                screen.hearts(value.size(), expected.size());
+            match counter {
+                Counter::Plain(..) | Counter::LwwRegister(..) if data == DataKind::Likes => {
+                    screen.hearts((0..value.size()).map(|_| index), expected.size());
+                    screen.footnote(wording::error(value.size(), expected.size()), Tone::Red);
+                }
+                Counter::GrowOnly(counts) if data == DataKind::Likes => {
+                    let owners = counts
+                        .iter()
+                        .enumerate()
+                        .flat_map(|(owner, count)| (0..*count).map(move |_| owner));
+                    screen.hearts(owners, expected.size());
+                    screen.footnote(wording::terms(replicas, &phone.state), Tone::Ink);
+                }
+                _ => screen.entries(entries(counter, layout.phones)),
             }
-            screen.entries(entries);
         }
         State::Cart(_) => {
             screen.heading(value.size().to_string(), "in the cart");
@@ -97,27 +107,33 @@ impl Screen<'_> {
             .add(self.key("unit"), Label::note(unit, self.list.above(canvas.pick(11.0, 20.0))));
     }
 
-    /// Draws a heart for each like. Lost likes are hollow, and both lost and extra likes are red.
-    fn hearts(&mut self, shown: i64, expected: i64) {
-        let mut counted = String::new();
-        let mut extra = String::new();
-        let mut lost = String::new();
-        let radius = 0.36 * self.list.width() / HEARTS_PER_ROW as f64;
+    /// Draws a heart for each like, in the color of the phone that counted it. Lost likes are
+    /// hollow, and both lost and extra likes are red.
+    fn hearts(&mut self, mut owners: impl Iterator<Item = usize>, expected: i64) {
+        let radius = 0.38 * self.list.width() / HEARTS_PER_ROW as f64;
+        let area =
+            Rect { bottom: self.list.bottom - self.layout.canvas.pick(14.0, 16.0), ..self.list };
 
-        for (like, slot) in (0..shown.max(expected)).zip(0..ROWS * HEARTS_PER_ROW) {
-            let row = self.list.row(slot / HEARTS_PER_ROW, ROWS);
+        for (slot, like) in (0..ROWS * HEARTS_PER_ROW).zip(0..) {
+            let row = area.row(slot / HEARTS_PER_ROW, ROWS);
             let center = row.column(slot % HEARTS_PER_ROW, HEARTS_PER_ROW).center();
-            match (like < shown, like < expected) {
-                (true, true) => counted += &solid_heart(center, radius),
-                (true, false) => extra += &solid_heart(center, radius),
-                (false, _) => lost += &heart(center, radius),
-            }
+            let heart = |tone| Mark::hearts([center], radius, tone);
+            let heart = match (owners.next(), like < expected) {
+                (Some(owner), true) => heart(tone_of(owner)).filled(),
+                (Some(_), false) => heart(Tone::Red).filled(),
+                (None, true) => heart(Tone::Red),
+                (None, false) => break,
+            };
+            self.scene.add(self.key(&format!("like/{slot}")), heart);
         }
+    }
 
-        let solid = |outline, tone| Mark::path(outline, tone).width(0.35 * radius);
-        self.scene.add(self.key("likes"), solid(counted, tone_of(self.index)));
-        self.scene.add(self.key("extra-likes"), solid(extra, Tone::Red));
-        self.scene.add(self.key("lost-likes"), Mark::path(lost, Tone::Red));
+    /// Writes a few characters under the hearts, if there is room.
+    fn footnote(&mut self, text: Option<String>, tone: Tone) {
+        let size = self.layout.canvas.pick(13.0, 17.0);
+        let label = text.map(|text| Label::new(text, self.list.below(-7.0), tone).size(size));
+        let fitting = label.filter(|label| label.bounds().width() <= self.list.width());
+        self.scene.add_first_that_fits(self.key("footnote"), fitting);
     }
 
     fn entries(&mut self, mut entries: Vec<(String, Tone)>) {
@@ -171,7 +187,8 @@ impl Screen<'_> {
 
 /// Estimates the width of a line, as a multiple of its font size.
 fn width_in_ems(line: &str) -> f64 {
-    Label::note(line, Point::new(0.0, 0.0)).size(1.0).bounds().width()
+    const MEASURED_SIZE: f64 = 13.0;
+    text_width(line) / MEASURED_SIZE
 }
 
 /// Breaks text into lines of at most `ems`, between words if it can.
@@ -192,20 +209,4 @@ fn wrap(content: &str, ems: f64) -> Vec<String> {
         }
     }
     lines
-}
-
-/// Returns nested hearts, whose outlines fill the largest one. A [`Mark`] has no solid fill.
-fn solid_heart(center: Point, radius: f64) -> String {
-    [0.95, 0.7, 0.45, 0.2].map(|scale| heart(center, scale * radius)).concat()
-}
-
-/// Returns path data for a heart.
-fn heart(center: Point, radius: f64) -> String {
-    let point = |right: f64, down: f64| {
-        format!("{:.1} {:.1}", center.x + right * radius, center.y + down * radius)
-    };
-    let tip = point(0.0, 0.95);
-    let left_lobe = [point(-1.9, -0.3), point(-0.6, -1.5), point(0.0, -0.45)].join(" ");
-    let right_lobe = [point(0.6, -1.5), point(1.9, -0.3)].join(" ");
-    format!("M{tip}C{left_lobe}C{right_lobe} {tip}Z")
 }

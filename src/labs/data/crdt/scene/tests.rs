@@ -34,9 +34,10 @@ fn max_loses_likes_that_a_g_counter_keeps() {
     let max = final_scene("scenario=likes");
     assert_eq!(max.text_of("n2-n1").unwrap(), "I have 12");
     assert_eq!(max.text_of("n1/verdict").unwrap(), "✗ Should be 15");
+    assert_eq!(max.text_of("n1/footnote").unwrap(), "2 lost");
 
     let g_counter = final_scene("scenario=likes;counter=g-counter");
-    assert_eq!(g_counter.text_of("n1/entry/1").unwrap(), "6 on n2");
+    assert_eq!(g_counter.text_of("n1/footnote").unwrap(), "9 + 6");
     assert_eq!(g_counter.text_of("n1/verdict").unwrap(), "✓ Correct");
 }
 

@@ -6,7 +6,7 @@ use crate::crdt::counter::{Counter, MergeRule};
 use crate::crdt::narration::{edit_label, healthy_summary, increment_label};
 use crate::crdt::replicas::Phone;
 use crate::crdt::state::Edit;
-use crate::crdt::{DataKind, State, invariants};
+use crate::crdt::{DataKind, Replicas, State, invariants};
 
 /// Returns a phone's name, as in the event log.
 pub fn name(phone: usize) -> String {
@@ -16,6 +16,22 @@ pub fn name(phone: usize) -> String {
 /// Formats an integer with a true minus sign.
 pub fn number(value: i64) -> String {
     value.to_string().replace('-', "−")
+}
+
+/// Writes a G-counter as the sum of its entries, such as `9 + 6`.
+pub fn terms(replicas: &Replicas, state: &State) -> Option<String> {
+    let State::Counter(Counter::GrowOnly(counts)) = state else { return None };
+    let terms = counts.iter().take(replicas.phones().len()).map(|count| number(*count));
+    Some(terms.collect::<Vec<_>>().join(" + "))
+}
+
+/// Says how far a count is from the right one, if it's wrong.
+pub fn error(shown: i64, expected: i64) -> Option<String> {
+    match shown - expected {
+        0 => None,
+        extra @ 1.. => Some(format!("{extra} extra")),
+        missing => Some(format!("{} lost", -missing)),
+    }
 }
 
 /// Returns the scene's text equivalent.
@@ -89,11 +105,9 @@ pub fn contents(moment: &Moment, delivery: &Delivery) -> Vec<String> {
             let value = moment.replicas.data().format_value(message.state.value());
             vec![format!("I have {value}"), value]
         }
-        State::Counter(Counter::GrowOnly(counts)) => {
-            let entries = counts.iter().zip(0..moment.replicas.phones().len());
-            let entries =
-                entries.map(|(count, phone)| format!("{}: {}", name(phone), number(*count)));
-            vec![entries.collect::<Vec<_>>().join(", "), "Entries".to_owned()]
+        State::Counter(Counter::GrowOnly(_)) => {
+            let terms = terms(&moment.replicas, &message.state).unwrap_or_default();
+            vec![format!("I have {terms}"), terms, "Entries".to_owned()]
         }
         State::Counter(_) => vec![format!("{sender}’s entries"), "Entries".to_owned()],
         State::Cart(_) => vec![format!("{sender}’s cart")],
@@ -112,7 +126,7 @@ pub fn merge_rule(moment: &Moment) -> Option<&'static str> {
         State::Counter(Counter::LwwRegister(..)) | State::Cart(Cart::LwwRegister(..)) => {
             "Last write wins"
         }
-        State::Counter(_) => "Max of each entry",
+        State::Counter(_) => "Max per phone",
         State::Cart(Cart::MvRegister(_) | Cart::GSet(_)) => "Take the union",
         State::Cart(Cart::TwoPhaseSet(..)) => "Remove wins",
         State::Cart(Cart::OrSet(..)) => "Add wins",
@@ -169,7 +183,7 @@ const fn why_wrong(state: &State) -> &'static str {
 fn why_right(state: &State, latest: &Delivery) -> Option<&'static str> {
     match state {
         State::Counter(Counter::Plain(_, MergeRule::Max)) => {
-            Some("This time, the larger count includes every edit.")
+            Some("This time, keeping the larger count loses nothing.")
         }
         State::Counter(Counter::Plain(_, MergeRule::Increments)) => {
             Some("Each change has arrived exactly once, so far.")
@@ -178,7 +192,7 @@ fn why_right(state: &State, latest: &Delivery) -> Option<&'static str> {
         State::Counter(_) if latest.is_duplicate => {
             Some("A duplicate raises no entry, so it’s harmless.")
         }
-        State::Counter(_) => Some("With one entry per phone, no edit is lost."),
+        State::Counter(_) => Some("Each phone counts its own edits, so none is lost."),
         State::Cart(Cart::OrSet(..)) => Some("A remove cancels only the adds that it has seen."),
         State::Cart(_) | State::Text(_) => None,
     }
