@@ -63,7 +63,7 @@ pub(super) struct Layout {
 
 impl Layout {
     pub fn new(canvas: Canvas, moment: &Moment, has_clients: bool) -> Self {
-        let leader_y = if has_clients { canvas.pick(72.0, 112.0) } else { canvas.pick(46.0, 82.0) };
+        let leader_y = if has_clients { canvas.pick(78.0, 112.0) } else { canvas.pick(50.0, 82.0) };
         let mut layout = Self { canvas, divide: None, leader_y, places: BTreeMap::new() };
         match moment.protocol().algorithm {
             Algorithm::Ring => layout.place_ring(&moment.protocol().ring),
@@ -101,14 +101,14 @@ impl Layout {
     /// Returns the icon of the client in the top left or the top right corner.
     pub fn client(&self, is_left: bool) -> Rect {
         let size = self.canvas.pick(26.0, 44.0);
-        let margin = self.canvas.pick(3.0, 12.0);
+        let margin = self.canvas.pick(8.0, 12.0);
         let left = if is_left { margin } else { self.canvas.bounds().right - margin - size };
-        Rect::new(left, self.canvas.pick(2.0, 8.0), size, size)
+        Rect::new(left, margin, size, size)
     }
 
     /// Returns the center of the callout.
     pub fn callout(&self) -> Point {
-        Point::new(self.canvas.bounds().center().x, self.canvas.pick(275.0, 400.0))
+        Point::new(self.canvas.bounds().center().x, self.canvas.pick(269.0, 396.0))
     }
 
     fn place_sides(&mut self, moment: &Moment) {
@@ -137,7 +137,7 @@ impl Layout {
     fn place_row(&mut self, nodes: &[NodeId], area: Rect, tier: Tier) {
         let (y, full_size) = match tier {
             Tier::Top => (self.leader_y, self.canvas.pick(38.0, 64.0)),
-            _ => (self.canvas.pick(192.0, 292.0), self.canvas.pick(34.0, 56.0)),
+            _ => (self.canvas.pick(189.0, 292.0), self.canvas.pick(34.0, 56.0)),
         };
 
         for (index, node) in nodes.iter().enumerate() {
@@ -152,8 +152,8 @@ impl Layout {
     }
 
     fn place_ring(&mut self, ring: &[NodeId]) {
-        let center = Point::new(self.canvas.bounds().center().x, self.canvas.pick(132.0, 194.0));
-        let radius = self.canvas.pick(78.0, 128.0);
+        let center = Point::new(self.canvas.bounds().center().x, self.canvas.pick(130.0, 194.0));
+        let radius = self.canvas.pick(74.0, 128.0);
         let count = ring.len() as f64;
         let size = f64::min(self.canvas.pick(32.0, 52.0), 3.6 * radius / count);
 

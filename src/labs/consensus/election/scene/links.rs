@@ -1,10 +1,9 @@
 //! What is between the nodes: the partition, each leader's links, and the messages in flight.
 
-use hb_diagram::scene::{self, Canvas, Dot, Link, Partition, Pill, Point, Route, Tone};
+use hb_diagram::scene::{self, Canvas, Dot, Link, Mark, Partition, Pill, Point, Route, Tone};
 use hb_sim::protocol::{NodeId, Protocol as _};
 
 use super::Painter;
-
 use crate::election::Algorithm;
 use crate::election::protocol::Message;
 
@@ -18,7 +17,7 @@ impl Painter<'_> {
         let Some(x) = self.layout.divide else { return };
         let canvas = self.layout.canvas;
         let from = Point::new(x, self.layout.leader_y - canvas.pick(14.0, 56.0));
-        let to = Point::new(x, canvas.pick(252.0, 372.0));
+        let to = Point::new(x, canvas.pick(246.0, 370.0));
         self.scene.add("partition", Partition { from, to });
 
         let label = Pill::new(canvas.pick("partition", "network partition"), from, Tone::Red);
@@ -77,13 +76,12 @@ impl Painter<'_> {
             self.scene.add(format!("link/{leader}/blocked"), Link::lost(stub));
         }
 
-        // On a phone, a partition or a client needs the attention more than this label does.
-        let is_busy = self.layout.divide.is_some() || !self.moment.writes.is_empty();
-        let has_room = self.layout.canvas == Canvas::Wide || !is_busy;
-        if let Some((first, last)) = heard.first().zip(heard.last()).filter(|_| has_room) {
-            let center = first.point_at(0.4).toward(last.point_at(0.4), 0.5);
-            let label = Pill::new("heartbeats", center, tone);
-            self.scene.add_first_that_fits(format!("link/{leader}/name"), [label]);
+        // On a phone, a partition leaves the arrows too short for hearts.
+        let canvas = self.layout.canvas;
+        if canvas == Canvas::Wide || self.layout.divide.is_none() {
+            let centers = heard.iter().map(|route| route.point_at(0.55));
+            let hearts = Mark::hearts(centers, canvas.pick(6.0, 8.0), tone).filled();
+            self.scene.add(format!("link/{leader}/hearts"), hearts);
         }
     }
 

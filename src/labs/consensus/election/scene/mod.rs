@@ -25,10 +25,12 @@ pub fn draw(history: &History<Cluster<Election>>, at: Micros, canvas: Canvas) ->
     let moment = Moment::read(history, at);
     let has_clients = history.last().states().any(|node| node.value != 0);
     let layout = Layout::new(canvas, &moment, has_clients);
-    let callout = wording::callout(&moment);
+    let headline = wording::callout(&moment);
+    let has_failed = moment.active.len() > 1 || moment.lost_write().is_some();
+    let callout = Callout::new(&headline, layout.callout(), canvas.bounds().width());
 
-    let mut scene = Scene::new(canvas, wording::description(&moment, &callout));
-    scene.add("callout", Callout::new(&callout, layout.callout(), canvas.bounds().width()));
+    let mut scene = Scene::new(canvas, wording::description(&moment, &headline));
+    scene.add("callout", callout.tone(if has_failed { Tone::Red } else { Tone::Ink }));
     let mut painter = Painter { scene, layout: &layout, moment: &moment };
 
     // Text is added after all the icons, because a large cluster has room for only some of it.
@@ -51,16 +53,14 @@ pub fn draw(history: &History<Cluster<Election>>, at: Micros, canvas: Canvas) ->
     painter.scene
 }
 
-/// Returns how many nodes lead as of `at`, and how many writes they have acknowledged.
+/// Returns how many nodes think they lead as of `at`, and how many of them can save a write.
 pub fn stats(history: &History<Cluster<Election>>, at: Micros) -> Vec<Stat> {
     let moment = Moment::read(history, at);
-    let saved = moment.writes.iter().filter(|write| write.is_acked).count();
     let tone = if moment.active.len() == 1 { Tone::Ink } else { Tone::Red };
 
     vec![
-        Stat::new("Think they lead", moment.leaders.len().to_string(), Tone::Ink),
-        Stat::new("Can save writes", moment.active.len().to_string(), tone),
-        Stat::new("Writes saved", saved.to_string(), Tone::Ink),
+        Stat::new("Nodes claiming to lead", moment.leaders.len().to_string(), Tone::Ink),
+        Stat::new("Leaders able to save", moment.active.len().to_string(), tone),
     ]
 }
 
@@ -122,7 +122,7 @@ impl Painter<'_> {
     }
 
     fn name(&mut self, node: NodeId, member: &Member<Election>, place: Place) {
-        let names = wording::names(self.moment, node, member);
+        let names = wording::names(self.moment, node, member, self.layout.canvas);
         let labels = names.into_iter().map(|text| Label::new(text, place.line(0), Tone::Ink));
         self.label(format!("{}/name", self.moment.protocol().name(node)), place, labels);
     }
@@ -136,7 +136,13 @@ impl Painter<'_> {
 
         let has_value = member.state.value != 0 && member.status == Status::Up;
         let shows_value = has_value && self.value(&name, member.state.value, place);
-        if shows_value && place.tier != Tier::Top {
+        let has_arrow = place.tier == Tier::Bottom
+            && member.status == Status::Up
+            && matches!(member.state.role, Role::Follower(leader) if self.moment.hears(node, leader));
+
+        // An arrow already says whom a node follows, so a phone doesn't repeat it.
+        let is_implied = has_arrow && self.layout.canvas == Canvas::Narrow;
+        if is_implied || (shows_value && place.tier != Tier::Top) {
             return;
         }
 
@@ -148,13 +154,16 @@ impl Painter<'_> {
         self.label(format!("{name}/state"), place, [label]);
     }
 
-    /// Shows a copy of x in the color of the leader that wrote it. Returns whether it had room.
+    /// Shows a copy of x in the color of the leader that saved it. Returns whether it had room.
     fn value(&mut self, name: &str, value: i64, place: Place) -> bool {
         const GAP: f64 = 5.0;
 
         let write = self.moment.writes.iter().rfind(|write| write.value == value);
-        let tone = write.map_or(Tone::Gray, |write| self.leader_tone(write.node));
-        let pill = |anchor, align| Pill::new(format!("x = {value}"), anchor, tone).align(align);
+        let (text, tone) = match write {
+            Some(write) if write.is_acked => (format!("x = {value}"), self.leader_tone(write.node)),
+            _ => (format!("x = {value}?"), Tone::Gray),
+        };
+        let pill = |anchor, align| Pill::new(&text, anchor, tone).align(align);
 
         // A leader's client comes from the outside, so its value goes on the inside. On a phone,
         // a partition takes that space.
@@ -217,7 +226,7 @@ impl Painter<'_> {
     }
 
     fn client(&mut self, write: AcceptedWrite, target: Place, is_left: bool) {
-        const GAP: f64 = 4.0;
+        const GAP: f64 = 5.0;
 
         let key = format!("client/{}", write.node);
         let bounds = self.layout.client(is_left);

@@ -1,6 +1,6 @@
 //! The scene's text: each node's state, the fate of a write, the callout, and the description.
 
-use hb_diagram::scene::Tone;
+use hb_diagram::scene::{Canvas, Tone};
 use hb_sim::Micros;
 use hb_sim::protocol::{Member, NodeId, Protocol as _, Status};
 
@@ -11,14 +11,20 @@ use crate::election::timeline::AcceptedWrite;
 use crate::election::{Algorithm, Election};
 
 /// Returns a node's name and title, from the longest form to the shortest.
-pub(super) fn names(moment: &Moment, node: NodeId, member: &Member<Election>) -> Vec<String> {
+pub(super) fn names(
+    moment: &Moment,
+    node: NodeId,
+    member: &Member<Election>,
+    canvas: Canvas,
+) -> Vec<String> {
     let protocol = moment.protocol();
     let name = protocol.name(node);
     let mut names = Vec::new();
 
     if moment.holds_office(node, member) {
         // An epoch means nothing until there is another to compare it with.
-        if protocol.algorithm == Algorithm::Majority && moment.has_changed_leader {
+        let has_epoch = protocol.algorithm == Algorithm::Majority && moment.has_changed_leader;
+        if has_epoch && canvas == Canvas::Wide {
             names.push(format!("Leader {name}, epoch {}", member.state.epoch));
         }
         names.push(format!("Leader {name}"));
@@ -96,11 +102,7 @@ pub(super) fn callout(moment: &Moment) -> String {
     let unheard = moment.followers().find(|(node, leader)| !moment.hears(*node, *leader));
 
     if let [first, second, ..] = moment.active[..] {
-        return if moment.hears(first, second) || moment.hears(second, first) {
-            format!("Split brain: {} and {} both act as leader.", name(first), name(second))
-        } else {
-            "Split brain: neither leader can hear the other.".to_owned()
-        };
+        return explain_split_brain(moment, first, second);
     }
     if let (Some((writer, value)), [leader]) = (moment.lost_write(), &moment.active[..]) {
         return format!(
@@ -139,6 +141,25 @@ pub(super) fn callout(moment: &Moment) -> String {
             format!("Some nodes don’t know that {} is gone.", name(leader))
         }
         (None, None) => "There is no leader to take writes.".to_owned(),
+    }
+}
+
+/// Says what is wrong with two active leaders.
+fn explain_split_brain(moment: &Moment, first: NodeId, second: NodeId) -> String {
+    let last_saved = |leader| {
+        let write = moment.writes.iter().rfind(|write| write.node == leader && write.is_acked);
+        write.map(|write| write.value)
+    };
+
+    match (last_saved(first), last_saved(second)) {
+        (Some(one), Some(other)) if one != other => {
+            format!("✗ Two leaders disagree: x = {one} or x = {other}?")
+        }
+        _ if moment.hears(first, second) || moment.hears(second, first) => {
+            let [first, second] = [first, second].map(|leader| moment.protocol().name(leader));
+            format!("Split brain: {first} and {second} both act as leader.")
+        }
+        _ => "Split brain: neither leader can hear the other.".to_owned(),
     }
 }
 
