@@ -2,27 +2,30 @@
 
 mod layout;
 mod moment;
+mod rows;
 #[cfg(test)]
 mod tests;
 mod wording;
 
-use hb_diagram::Kind;
 use hb_diagram::scene::{
-    Actor, Align, Canvas, Fault, Icon, Label, Link, Mark, Pill, Rect, Scene, Sign, Stat, Symbol,
-    Target, Tone,
+    Actor, Align, Canvas, Fault, Icon, Label, Link, Mark, Pill, Rect, Route, Scene, Sign, Stat,
+    Symbol, Target, Tone,
 };
-use hb_sim::protocol::{Cluster, NodeId, Protocol as _};
-use hb_sim::{History, Micros, capitalize};
+use hb_sim::protocol::{Cluster, NodeId, Status};
+use hb_sim::{History, Micros};
 
-use self::layout::{LINE, Lane, Layout, outward};
-use self::moment::{Access, Attempt, Depositor, Fate, LeaseState, Moment};
-use super::account::{Account, WritePolicy};
+use self::layout::{Layout, MAX_ROWS, outward};
+use self::moment::{Activity, Depositor, Fate, LeaseState, Moment};
+use self::rows::Placed;
+use super::account::{OPENING_BALANCE, WritePolicy};
 use super::client::deposit_amount;
 use super::protocol::{ACCOUNTS, INSTANCES, LOCK};
 use super::{C1, Fencing};
 
 /// The color of a pause or a delay.
 const STALL: Tone = Tone::Gold;
+/// The distance from an arrow to the middle of its label.
+const LABEL_RISE: f64 = 12.0;
 
 /// Returns the color of a client and of what belongs to it.
 const fn tone_of(client: NodeId) -> Tone {
@@ -32,41 +35,52 @@ const fn tone_of(client: NodeId) -> Tone {
 /// Draws the lock, the clients, and the shown account as of `at`.
 pub fn draw(history: &History<Cluster<Fencing>>, at: Micros, canvas: Canvas) -> Scene {
     let moment = Moment::new(history, at);
+    let steps = rows::arrange(&moment.steps, canvas.pick(MAX_ROWS - 1, MAX_ROWS));
+    let rows = steps.last().map_or(1, |last| last.row + 1);
     let mut painter = Painter {
         scene: Scene::new(canvas, wording::description(&moment)),
-        layout: Layout(canvas),
+        layout: Layout { canvas, rows, is_redlock: moment.params().redlock },
         moment: &moment,
+        steps: &steps,
     };
 
-    if let Some(account) = moment.account() {
-        painter.account(account);
-    }
+    painter.lock_service();
+    painter.account();
+    painter.balances();
     for client in &moment.clients {
         painter.client(client);
-        painter.requests(client);
+        painter.grant(client);
     }
-    if moment.params().redlock {
-        painter.instances();
-    } else {
-        painter.lock_service();
+    for (number, request) in (1..).zip(steps.iter().filter(|placed| !placed.step.is_stall())) {
+        painter.request(number, request);
+    }
+    for stall in steps.iter().filter(|placed| placed.step.is_stall()) {
+        painter.stall(stall);
     }
 
-    let callout = painter.layout.callout(&wording::callout(&moment));
-    painter.scene.add("callout", callout);
+    painter.scene.add("callout", painter.layout.callout(&wording::callout(&moment)));
     painter.scene
 }
 
-/// Returns what the shown account has accepted, lost, and rejected, as of `at`.
+/// Returns the shown account's balance, what it should be, and what it checks, as of `at`.
 pub fn stats(history: &History<Cluster<Fencing>>, at: Micros) -> Vec<Stat> {
     let moment = Moment::new(history, at);
-    let deposits: i64 = moment.account().map_or(0, |account| account.applied.values().sum());
-    let lost = moment.lost();
+    let Some(account) = moment.account() else { return Vec::new() };
+    let tone = if moment.lost() > 0 { Tone::Red } else { Tone::Ink };
+    let mut stats = vec![
+        Stat::new("Balance", format!("€{}", account.balance), tone),
+        Stat::new("Correct balance", format!("€{}", account.expected_balance()), Tone::Ink),
+    ];
 
-    vec![
-        Stat::new("Deposited", format!("€{deposits}"), Tone::Ink),
-        Stat::new("Lost", format!("€{lost}"), if lost > 0 { Tone::Red } else { Tone::Ink }),
-        Stat::new("Rejected requests", moment.rejections.to_string(), Tone::Ink),
-    ]
+    let fence = moment.params().token(account.fence);
+    stats.extend(match account.policy {
+        WritePolicy::Unfenced => None,
+        WritePolicy::Fenced => Some(Stat::new("Fence", format!("token {fence}"), Tone::Ink)),
+        WritePolicy::Versioned => {
+            Some(Stat::new("Version", account.version.to_string(), Tone::Ink))
+        }
+    });
+    stats
 }
 
 /// Adds the parts of one moment to a scene.
@@ -74,192 +88,224 @@ struct Painter<'a> {
     scene: Scene,
     layout: Layout,
     moment: &'a Moment,
+    steps: &'a [Placed],
 }
 
 impl Painter<'_> {
     /// Adds a node's icon with any fault, and the target that selects it.
-    fn node(&mut self, node: NodeId, actor: Actor, bounds: Rect) {
-        let world = &self.moment.world;
-        let name = world.protocol().name(node);
+    fn node(&mut self, node: NodeId, icon: Icon, bounds: Rect, tone: Tone) {
         // The configured pause is a slow step, so the cluster doesn't know that it's a pause.
-        let mut clients = self.moment.clients.iter();
-        let is_paused = clients.any(|client| client.id == node && self.moment.is_paused(client));
-        let fault = world.status(node).fault().or(is_paused.then_some(Fault::Paused));
+        let pause = self.moment.is_paused(node).then_some(Fault::Paused);
+        let fault = self.moment.world.status(node).fault().or(pause);
+        self.scene.add(self.moment.name(node), Actor::new(icon, bounds, tone).fault(fault));
+        self.target(node, bounds);
+    }
 
-        self.scene.add(&name, actor.fault(fault));
+    fn target(&mut self, node: NodeId, bounds: Rect) {
+        let name = self.moment.name(node);
         let target =
             Target { node, action: format!("Select {name}"), bounds: bounds.expanded(4.0) };
         self.scene.add(format!("{name}/target"), target);
     }
 
-    /// Draws the single lock service, and its latest grant to each client.
+    /// Draws the lock service, or Redlock's instances in the colors of their keys' owners.
     fn lock_service(&mut self) {
         let bounds = self.layout.lock_service();
-        self.node(LOCK, Actor::new(Icon::Server, bounds, Tone::Gray), bounds);
-        let name = Label::new("Lock service", bounds.right_center().offset(8.0, 0.0), Tone::Ink);
-        self.scene.add("lock/name", name.align(Align::Start));
-
-        for client in &self.moment.clients {
-            let name = wording::name(self.moment, client);
-            let route = self.layout.grant(client.id);
-            let Some(lease) = client.lease else {
-                self.scene.add(format!("{name}/grant"), Link::idle(route));
-                continue;
-            };
-
-            let state = lease.state(self.moment.at);
-            let tone = match state {
-                LeaseState::Held => tone_of(client.id),
-                LeaseState::Expired => Tone::Red,
-                LeaseState::Released => Tone::Gray,
-            };
-            let style = if state == LeaseState::Held { Link::arrow } else { Link::dashed_arrow };
-            self.scene.add(format!("{name}/grant"), style(route, tone));
-
-            let text = wording::grant(self.moment, lease, self.layout.0);
-            let label = text.map(|text| Pill::new(text, self.layout.grant_label(client.id), tone));
-            self.scene.add_first_that_fits(format!("{name}/lock"), label);
+        if !self.layout.is_redlock {
+            self.node(LOCK, Icon::Server, bounds, Tone::Gray);
+            self.scene.add("lock/name", Label::name("Lock service", bounds));
+            return;
         }
-    }
 
-    /// Draws Redlock's instances, each joined to the client whose key it holds.
-    fn instances(&mut self) {
+        self.scene.add("lock/name", Label::new("Redis", bounds.above(-3.0), Tone::Ink));
         for node in INSTANCES {
-            let name = self.moment.world.protocol().name(node);
+            let name = self.moment.name(node);
             let bounds = self.layout.instance(node);
-            let owner = self.moment.key_owner(node).map(|client| client.id);
-            let tone = owner.map_or(Tone::Gray, tone_of);
-            self.node(node, Actor::new(Icon::Server, bounds, tone), bounds);
-
-            let label = Label::new(&name, bounds.left_center().offset(-10.0, 0.0), Tone::Ink);
-            self.scene.add(format!("{name}/name"), label);
-            if let Some(owner) = owner {
-                self.scene
-                    .add(format!("{name}/key"), Link::arrow(self.layout.key(node, owner), tone));
-            }
-        }
-        let title = Label::new("Redis", self.layout.instance(LOCK).above(13.0), Tone::Ink);
-        self.scene.add("lock/name", title);
-    }
-
-    /// Draws the account, with its rule above it and its result below.
-    fn account(&mut self, account: &Account) {
-        let bounds = self.layout.account();
-        let is_complete = self.moment.clients.iter().all(|client| client.deposit().is_some());
-        let (result, tone) = match self.moment.lost() {
-            0 if is_complete => (Some("✓ correct".to_owned()), Tone::Green),
-            0 => (None, Tone::Ink),
-            lost => (Some(format!("✗ €{lost} lost")), Tone::Red),
-        };
-
-        let actor = Actor::new(Icon::Component(Kind::Database), bounds, tone);
-        self.node(ACCOUNTS, actor.value(format!("€{}", account.balance)), bounds);
-        let full_name = format!("{} account", capitalize(account.policy.label()));
-        let name = self.layout.0.pick("Account", &full_name);
-        self.scene.add("account/name", Label::name(name, bounds));
-        if let Some(result) = result {
-            let pill = Pill::status(result, bounds, tone);
-            self.scene.add("account/result", pill.filled());
-        }
-
-        let requirement = wording::requirement(self.moment, account);
-        self.scene.add("account/accepts", Label::note("accepts", bounds.above(12.0 + LINE)));
-        // In a run that never ends, the token outgrows its space.
-        let rule = |size| Label::new(&requirement, bounds.above(12.0), Tone::Ink).size(size);
-        self.scene.add_first_that_fits("account/rule", [13.0, 12.0].map(rule));
-
-        if account.policy != WritePolicy::Unfenced {
-            self.wall(account.policy);
+            let tone = self.moment.key_owner(node).map_or(Tone::Gray, tone_of);
+            self.node(node, Icon::Server, bounds, tone);
+            self.scene.add(format!("{name}/name"), Label::name(name, bounds));
         }
     }
 
-    /// Draws the wall that stops a rejected request.
-    fn wall(&mut self, policy: WritePolicy) {
-        let wall = self.layout.wall();
-        let line = Mark::lines([[wall.top_center(), wall.bottom_center()]], Tone::Gray);
-        self.scene.add("wall", line.width(wall.width()));
-
-        if self.layout.0 == Canvas::Wide {
-            let name = if policy == WritePolicy::Fenced { "fence" } else { "check" };
-            self.scene.add("wall/name", Label::note(name, wall.above(11.0)));
-        }
-    }
-
-    /// Draws a client, with a padlock while it holds the lock.
+    /// Draws a client, and the line that its steps hang from.
     fn client(&mut self, client: &Depositor) {
-        let name = wording::name(self.moment, client);
+        let name = self.moment.name(client.id);
         let bounds = self.layout.client(client.id);
-        let tone = tone_of(client.id);
-        self.node(client.id, Actor::new(Icon::Person, bounds, tone), bounds);
+        self.node(client.id, Icon::Person, bounds, tone_of(client.id));
 
-        if self.moment.lease_state(client) == Some(LeaseState::Held) {
-            let size = 0.42 * bounds.width();
-            let center = bounds.center().offset(0.0, -outward(client.id) * 0.76 * bounds.height());
+        let label = if self.moment.world.status(client.id) == Status::Crashed {
+            Label::new(format!("{name} crashed"), bounds.below(11.0), Tone::Red)
+        } else {
+            let task = format!("Client {name} adds €{}", deposit_amount(client.id));
+            Label::name(self.layout.canvas.pick(format!("Client {name}"), task), bounds)
+        };
+        self.scene.add(format!("{name}/name"), label);
+
+        if let Some(last) = self.steps.iter().rfind(|placed| placed.step.client == client.id) {
+            let end = self.layout.stop(client.id, last.last_row);
+            let line = Link::wire(Route::straight(bounds.below(22.0), end));
+            self.scene.add(format!("{name}/line"), line);
+        }
+    }
+
+    /// Draws a client's latest grant, with its state above the arrow and what it gave under it.
+    fn grant(&mut self, client: &Depositor) {
+        let name = self.moment.name(client.id);
+        let route = self.layout.grant(client.id);
+        let state = self.moment.lease_state(client);
+        let tone = match state {
+            Some(LeaseState::Held) => tone_of(client.id),
+            Some(LeaseState::Expired) => Tone::Red,
+            Some(LeaseState::Released) | None => Tone::Gray,
+        };
+        let link = match state {
+            None => Link::idle(route),
+            Some(LeaseState::Held) => Link::arrow(route, tone),
+            Some(_) => Link::dashed_arrow(route, tone),
+        };
+        self.scene.add(format!("{name}/grant"), link);
+
+        let size = self.layout.text_size();
+        let above = route.point_at(0.5).offset(0.0, -LABEL_RISE);
+        let under = route.point_at(0.5).offset(0.0, LABEL_RISE);
+        let is_held = state == Some(LeaseState::Held);
+        if is_held {
+            let center = above.offset(0.0, -0.1 * size);
+            let padlock = Symbol { sign: Sign::Lock, center, size: 1.4 * size, tone };
+            self.scene.add(format!("{name}/padlock"), padlock);
+        } else {
+            let label =
+                wording::lock_state(client, state).map(|text| Label::new(text, above, tone));
             self.scene
-                .add(format!("{name}/padlock"), Symbol { sign: Sign::Lock, center, size, tone });
+                .add_first_that_fits(format!("{name}/lock"), label.map(|label| label.size(size)));
         }
 
-        // The name is always next to the icon, and the status is beyond it.
-        let (name_line, status_line) = if client.id == C1 { (1.0, 0.0) } else { (0.0, 1.0) };
-        let task = format!("Client {name} adds €{}", deposit_amount(client.id));
-        let task = Label::new(task, self.layout.client_line(client.id, name_line), Tone::Ink);
-        self.scene.add(format!("{name}/name"), task);
-
-        if let Some((text, tone)) = wording::status(self.moment, client) {
-            let status = Label::new(text, self.layout.client_line(client.id, status_line), tone);
-            self.scene.add(format!("{name}/status"), status);
-        }
+        let label = wording::grant(self.moment, client).map(|text| Label::new(text, under, tone));
+        self.scene
+            .add_first_that_fits(format!("{name}/token"), label.map(|label| label.size(size)));
     }
 
-    /// Draws a client's latest attempt, after the first one that was rejected.
-    fn requests(&mut self, client: &Depositor) {
-        match (client.rejected, client.latest) {
-            (_, None) => {
-                let key = format!("{}/idle", wording::name(self.moment, client));
-                self.scene.add(key, Link::idle(self.layout.request(client.id, Lane::Direct)));
-            }
-            (_, Some(latest)) if latest.is_rejected() => self.request(client, latest, Lane::ToWall),
-            (None, Some(only)) => self.request(client, only, Lane::Direct),
-            (Some(rejected), Some(retry)) => {
-                self.request(client, rejected, Lane::ToWall);
-                self.request(client, retry, Lane::Retry);
-            }
-        }
+    /// Draws the account as a cylinder that is tall enough to hold its history.
+    fn account(&mut self) {
+        let bounds = self.layout.account();
+        let lid = self.layout.lid();
+        let Rect { left, right, .. } = bounds;
+        let depth = lid.height() / 2.0;
+        let arc = format!("A{} {depth} 0 0 0", lid.width() / 2.0);
+        let rim = bounds.top + depth;
+        let base = bounds.bottom - depth;
+        let body = format!("M{left} {rim}V{base}{arc} {right} {base}V{rim}{arc} {left} {rim}");
+        let outline = format!("{body}{arc} {right} {rim}");
+        self.scene.add("account/tint", Mark::path(body, Tone::Gray).filled().faint());
+        self.scene.add("account", Mark::path(outline, Tone::Gray));
+        self.target(ACCOUNTS, bounds);
+
+        let name = match self.moment.world.status(ACCOUNTS) {
+            Status::Up => Label::new("Account", lid.center(), Tone::Ink),
+            Status::Paused => Label::new("paused", lid.center(), STALL),
+            Status::Crashed => Label::new("crashed", lid.center(), Tone::Red),
+        };
+        self.scene.add("account/name", name.size(self.layout.text_size()));
     }
 
-    /// Draws one attempt as a labeled arrow.
-    fn request(&mut self, client: &Depositor, attempt: Attempt, lane: Lane) {
-        const VERDICT_OFFSET: f64 = 23.0;
+    /// Writes the balance in the top row, and again at each write that the account accepted.
+    fn balances(&mut self) {
+        let mut requests = self.steps.iter().filter(|placed| !placed.step.is_stall());
+        let first = requests.find(|placed| !placed.step.is_rejected());
+        let mut entries: Vec<&Placed> = first.into_iter().collect();
+        entries.extend(requests.filter(|placed| placed.step.deposit().is_some()));
 
-        let name = wording::name(self.moment, client);
-        let key =
-            |part| format!("{name}/{}/{part}", if lane == Lane::Retry { "retry" } else { "first" });
-        let route = self.layout.request(client.id, lane);
-        let (verdict, tone) = wording::verdict(self.moment, client, attempt);
+        let size = self.layout.canvas.pick(15.0, 20.0);
+        let lost = self.moment.lost();
+        let current = entries.pop();
+        for Placed { step, row, .. } in entries {
+            let center = self.layout.row(*row).center();
+            let label = Label::note(format!("€{}", step.balance), center).size(size);
+            if lost > 0 && step.deposit().is_some() {
+                let ends = [label.bounds().left_center(), label.bounds().right_center()];
+                self.scene.add(format!("balance/{row}/erased"), Mark::lines([ends], Tone::Red));
+            }
+            self.scene.add(format!("balance/{row}"), label);
+        }
+
+        // Until there is a request, the first row is free for the opening balance.
+        let is_first_row_free = self.steps.iter().all(|placed| placed.step.is_stall());
+        let Some(row) = current.map(|placed| placed.row).or(is_first_row_free.then_some(0)) else {
+            return;
+        };
+        let balance = current.map_or(OPENING_BALANCE, |placed| placed.step.balance);
+        let tone = match lost {
+            0 if balance == OPENING_BALANCE => Tone::Ink,
+            0 => Tone::Green,
+            _ => Tone::Red,
+        };
+        let label = Label::new(format!("€{balance}"), self.layout.row(row).center(), tone);
+        self.scene.add("balance", label.size(1.3 * size));
+
+        // The result goes across from the last write.
+        let result = current.zip(wording::result(self.moment)).map(|(placed, text)| {
+            let lane = self.layout.request(self.moment.other(placed.step.client).id, row);
+            Pill::new(text, lane.point_at(0.38), tone).filled()
+        });
+        self.scene.add_first_that_fits("account/result", result);
+    }
+
+    /// Draws a read or a write as a numbered arrow.
+    fn request(&mut self, number: usize, &Placed { step, row, .. }: &Placed) {
+        let key = format!("request/{number}");
+        let route = self.layout.request(step.client, row);
+        let size = self.layout.text_size();
+        let is_harmful = self.moment.lost() > 0 && self.moment.last_deposit() == Some(step);
+        let tone = if is_harmful || step.is_rejected() { Tone::Red } else { tone_of(step.client) };
 
         // Each shape has its own key, so that one doesn't morph into the next.
-        let (shape, link) = match attempt.access {
-            Access::Read(_) => ("read", Link::dashed_arrow(route.reversed(), tone)),
-            Access::Write(_, Fate::Accepted) => ("write", Link::arrow(route, tone)),
-            Access::Write(_, Fate::InFlight(progress)) => {
-                // The tip starts beyond the label, and stops short of the account.
-                ("write", Link::dashed_arrow(route.until(0.8 + 0.15 * progress), tone))
+        let (shape, link) = match step.activity {
+            Activity::Read => ("read", Link::arrow(route.reversed(), tone)),
+            Activity::Write(_, Fate::Accepted) => ("write", Link::arrow(route, tone)),
+            Activity::Write(_, Fate::InFlight) => {
+                ("sent", Link::dashed_arrow(route.until(0.92), tone))
             }
-            Access::Write(_, Fate::Lost) => ("stop", Link::lost(route.until(0.85))),
-            Access::Write(_, Fate::Rejected(_)) | Access::ReadRejected => {
-                ("stop", Link::lost(route))
-            }
+            Activity::Write(_, Fate::Lost) => ("lost", Link::lost(route.until(0.6))),
+            _ => ("rejected", Link::lost(route.until(0.95))),
         };
-        self.scene.add(key(shape), link);
+        self.scene.add(format!("{key}/{}/{shape}", step.client), link);
 
-        let center = self.layout.request_label(client.id, lane);
-        let label = Pill::new(wording::attempt(self.moment, attempt, self.layout.0), center, tone);
-        let is_read = matches!(attempt.access, Access::Read(_));
-        self.scene.add(key("label"), if is_read { label } else { label.filled() });
-
-        if let Some(verdict) = verdict.filter(|_| lane != Lane::Retry) {
-            let anchor = center.offset(10.0, outward(client.id) * VERDICT_OFFSET);
-            self.scene.add(key("verdict"), Label::new(verdict, anchor, tone));
+        let stop = self.layout.stop(step.client, row);
+        let badge = Pill::new(number.to_string(), stop, tone_of(step.client));
+        self.scene.add(format!("{key}/number"), badge.filled());
+        if step.is_rejected() {
+            let verdict = Label::new("rejected", self.layout.row(row).center(), Tone::Red);
+            self.scene.add(format!("{key}/verdict"), verdict.size(size));
         }
+
+        // With room for only one label, what the account checks matters more.
+        let has_room = self.layout.row(row).height() >= 3.0 * LABEL_RISE;
+        let action = wording::action(step, self.layout.canvas);
+        let (above, under) = match wording::proof(self.moment, step) {
+            Some(proof) if !has_room => (proof, None),
+            proof => (action, proof),
+        };
+        let label =
+            |text, drop| Label::new(text, route.point_at(0.5).offset(0.0, drop), tone).size(size);
+        self.scene.add_first_that_fits(&key, [label(above, -LABEL_RISE)]);
+        self.scene
+            .add_first_that_fits(format!("{key}/proof"), under.map(|text| label(text, LABEL_RISE)));
+    }
+
+    /// Draws a pause or a delay as a thick part of its client's line.
+    fn stall(&mut self, &Placed { step, row, last_row }: &Placed) {
+        const BAR_WIDTH: f64 = 7.0;
+
+        let key = format!("{}/stall/{row}", self.moment.name(step.client));
+        let reach = 0.4 * self.layout.row(row).height().min(50.0);
+        let top = self.layout.stop(step.client, row).offset(0.0, -reach);
+        let bottom = self.layout.stop(step.client, last_row).offset(0.0, reach);
+        self.scene.add(format!("{key}/bar"), Mark::lines([[top, bottom]], STALL).width(BAR_WIDTH));
+
+        let text = wording::action(step, self.layout.canvas);
+        let anchor = top.toward(bottom, 0.5).offset(-outward(step.client) * 1.3 * BAR_WIDTH, -2.0);
+        let align = if step.client == C1 { Align::Start } else { Align::End };
+        let label = Label::new(text, anchor, STALL).size(self.layout.text_size()).align(align);
+        self.scene.add_first_that_fits(key, [label]);
     }
 }

@@ -3,10 +3,10 @@
 //! A client that this account has accepted may start over for the sake of another account. Those
 //! attempts never write to this one, so they are left out.
 
-use hb_sim::protocol::{Cluster, Event, EventKind, NodeId};
+use hb_sim::protocol::{Cluster, Envelope, Event, EventKind, NodeId, Protocol as _};
 use hb_sim::{History, Micros};
 
-use crate::fencing::account::{Account, PerAccount, Snapshot, WriteResult};
+use crate::fencing::account::{Account, OPENING_BALANCE, PerAccount, Snapshot, WriteResult};
 use crate::fencing::client::C1_STEP_TIME;
 use crate::fencing::protocol::{Message, Node};
 use crate::fencing::{C1, C2, Fencing, Note, Params, report};
@@ -43,54 +43,66 @@ impl Lease {
     }
 }
 
-/// How far a client got with the account under one grant.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Access {
-    /// It read this balance.
-    Read(i64),
-    /// The account rejected its read.
-    ReadRejected,
-    /// It sent a write.
+/// Something that a client did, or that held it up.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Step {
+    /// When a request ended, or when a stall began.
+    at: Micros,
+    pub client: NodeId,
+    pub activity: Activity,
+    /// The account's balance after it.
+    pub balance: i64,
+}
+
+/// What a step is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Activity {
+    Read,
+    /// A read with this token, which the account rejected.
+    RejectedRead(u32),
     Write(Write, Fate),
+    /// A pause that has lasted this long.
+    Pause(Micros),
+    /// A write that has spent this long in the network.
+    Delay(Micros),
 }
 
 /// A write of a new balance.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Write {
+    pub token: u32,
     /// The read that it's based on.
     pub read: Snapshot,
-    pub balance: i64,
-    /// How long it has spent in the network, if that's unusually long.
-    pub delay: Option<Micros>,
+    /// The deposit, in euros.
+    pub amount: i64,
+    /// Whether its lock had expired when it arrived.
+    pub is_late: bool,
 }
 
 /// What has become of a write.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
-    /// It has covered this share of its way.
-    InFlight(f64),
+    InFlight,
     Lost,
     Accepted,
     Rejected(WriteResult),
 }
 
-/// An access, and the token that came with it.
-#[derive(Clone, Copy, Debug)]
-pub struct Attempt {
-    pub token: u32,
-    pub access: Access,
-}
-
-impl Attempt {
-    /// Returns whether the account turned it away.
-    pub const fn is_rejected(self) -> bool {
-        matches!(self.access, Access::ReadRejected | Access::Write(_, Fate::Rejected(_)))
+impl Step {
+    /// Returns whether it's a pause or a delay, and not a request.
+    pub const fn is_stall(self) -> bool {
+        matches!(self.activity, Activity::Pause(_) | Activity::Delay(_))
     }
 
-    /// Returns the write, if the account accepted it.
-    pub const fn accepted_write(self) -> Option<Write> {
-        match self.access {
-            Access::Write(write, Fate::Accepted) => Some(write),
+    /// Returns whether the account turned it away.
+    pub const fn is_rejected(self) -> bool {
+        matches!(self.activity, Activity::RejectedRead(_) | Activity::Write(_, Fate::Rejected(_)))
+    }
+
+    /// Returns the write, if it's one that the account accepted.
+    pub const fn deposit(self) -> Option<Write> {
+        match self.activity {
+            Activity::Write(write, Fate::Accepted) => Some(write),
             _ => None,
         }
     }
@@ -104,29 +116,18 @@ pub struct Depositor {
     /// The Redis instances that granted its latest lock, as a bitset.
     pub instances: u8,
     /// The start and the end of its latest pause. Either can be in the future.
-    pub pause: Option<[Micros; 2]>,
+    pause: Option<[Micros; 2]>,
     /// Whether it has asked for the lock, and hasn't gotten it yet.
     pub is_waiting: bool,
     /// Whether it checked that its lock was valid before it wrote.
     pub checked_lock: bool,
-    /// Its first attempt that was rejected, once it has made another.
-    pub rejected: Option<Attempt>,
-    pub latest: Option<Attempt>,
+    /// Whether the account has accepted its write.
+    pub has_deposited: bool,
 }
 
 impl Depositor {
-    /// Returns its write that the account accepted.
-    pub fn deposit(&self) -> Option<Write> {
-        self.latest?.accepted_write()
-    }
-
-    /// Returns its first attempt that the account rejected.
-    pub fn rejection(&self) -> Option<Attempt> {
-        self.rejected.or(self.latest.filter(|attempt| attempt.is_rejected()))
-    }
-
     fn acquire(&mut self, token: u32, at: Micros, validity: Micros) {
-        if self.deposit().is_some() {
+        if self.has_deposited {
             return;
         }
         self.is_waiting = false;
@@ -146,16 +147,6 @@ impl Depositor {
         let start = at.plus(C1_STEP_TIME);
         self.pause = length.map(|length| [start, start.plus(length)]).or(self.pause);
     }
-
-    fn attempt(&mut self, attempt: Attempt) {
-        if self.deposit().is_some() && attempt.accepted_write().is_none() {
-            return;
-        }
-        if self.latest.is_some_and(|latest| latest.token != attempt.token) {
-            self.rejected = self.rejection();
-        }
-        self.latest = Some(attempt);
-    }
 }
 
 /// The two deposits at one time.
@@ -163,10 +154,8 @@ pub struct Moment {
     pub at: Micros,
     pub world: Cluster<Fencing>,
     pub clients: [Depositor; 2],
-    /// The client whose write the account accepted last.
-    pub last_writer: Option<NodeId>,
-    /// The number of reads and writes that the account has rejected.
-    pub rejections: usize,
+    /// What both clients have done, in order.
+    pub steps: Vec<Step>,
 }
 
 impl Moment {
@@ -177,18 +166,41 @@ impl Moment {
             at,
             world: history.world_at(at),
             clients: [C1, C2].map(|id| Depositor { id, ..Depositor::default() }),
-            last_writer: None,
-            rejections: 0,
+            steps: Vec::new(),
         };
 
         for entry in history.entries().iter().take(history.count_until(at)) {
             moment.record_lock(&entry.event, entry.at);
-            if let Some((client, attempt)) = moment.finished_attempt(&entry.event, entry.at) {
-                moment.record_attempt(client, attempt);
-            }
+            moment.record_request(&entry.event, entry.at);
         }
-        moment.record_writes_in_flight();
+        let in_flight: Vec<_> = moment.world.in_flight().map(|(_, sent)| sent.clone()).collect();
+        for envelope in &in_flight {
+            moment.record_write(envelope, Fate::InFlight, at);
+        }
+        moment.record_pauses();
+        moment.steps.sort_by_key(|step| step.at);
         moment
+    }
+
+    /// Returns a node's name.
+    pub fn name(&self, node: NodeId) -> String {
+        self.world.protocol().name(node)
+    }
+
+    /// Returns the client that isn't `client`.
+    pub const fn other(&self, client: NodeId) -> &Depositor {
+        let [first, second] = &self.clients;
+        if client == first.id { second } else { first }
+    }
+
+    /// Returns the last write that the account accepted.
+    pub fn last_deposit(&self) -> Option<Step> {
+        self.steps.iter().copied().rfind(|step| step.deposit().is_some())
+    }
+
+    /// Returns whether the account has accepted both deposits.
+    pub fn is_complete(&self) -> bool {
+        self.clients.iter().all(|client| client.has_deposited)
     }
 
     /// Returns the run's parameters.
@@ -211,18 +223,21 @@ impl Moment {
         client.lease.map(|lease| lease.state(self.at))
     }
 
-    /// Returns whether a client is frozen.
-    pub fn is_paused(&self, client: &Depositor) -> bool {
-        client.pause.is_some_and(|[start, end]| (start..end).contains(&self.at))
+    /// Returns whether a node is a client that is frozen.
+    pub fn is_paused(&self, node: NodeId) -> bool {
+        let client = self.clients.iter().find(|client| client.id == node);
+        let pause = client.and_then(|client| client.pause);
+        pause.is_some_and(|[start, end]| (start..end).contains(&self.at))
     }
 
     /// Returns the client whose current grant a Redis instance holds a key for.
-    pub fn key_owner(&self, instance: NodeId) -> Option<&Depositor> {
+    pub fn key_owner(&self, instance: NodeId) -> Option<NodeId> {
         let member = self.world.members().get(usize::from(instance.checked_sub(1)?))?;
         let Node::Instance(redis) = &member.state else { return None };
         // An instance deletes an expired key only when its next request arrives.
         let (value, _) = redis.key.filter(|(_, until)| member.clock.reading(self.at) < *until)?;
-        self.clients.iter().find(|client| client.lease.is_some_and(|lease| lease.token == value))
+        let has_key = |client: &&Depositor| client.lease.is_some_and(|lease| lease.token == value);
+        self.clients.iter().find(has_key).map(|client| client.id)
     }
 
     fn client_mut(&mut self, node: NodeId) -> Option<&mut Depositor> {
@@ -258,7 +273,7 @@ impl Moment {
 
         match event.note {
             Some(Note::LockRequested | Note::RedlockRequested(_)) => {
-                client.is_waiting = client.deposit().is_none();
+                client.is_waiting = !client.has_deposited;
             }
             Some(Note::LockGranted(_, token)) => client.acquire(token, at, ttl),
             Some(Note::HolderRecovered(_, token)) => {
@@ -281,60 +296,64 @@ impl Moment {
         }
     }
 
-    /// Returns the sender and the result of a read or a write, if the event is its end.
-    fn finished_attempt(&self, event: &Event<Fencing>, at: Micros) -> Option<(NodeId, Attempt)> {
+    /// Records a read or a write, if the event is its end.
+    fn record_request(&mut self, event: &Event<Fencing>, at: Micros) {
         let (EventKind::Received(envelope) | EventKind::Lost(envelope, _)) = &event.kind else {
-            return None;
+            return;
         };
-        let trip = at.minus(envelope.sent);
 
-        let attempt = match (&envelope.message, &event.note) {
-            (_, Some(Note::ReadServed(token, snapshots, _))) => {
+        match &event.note {
+            Some(Note::ReadServed(token, snapshots, _)) => {
                 let read = self.shown(snapshots);
-                let access = read.map_or(Access::ReadRejected, |read| Access::Read(read.balance));
-                Attempt { token: *token, access }
+                let activity = read.map_or(Activity::RejectedRead(*token), |_| Activity::Read);
+                if self.client_mut(envelope.from).is_some_and(|client| !client.has_deposited) {
+                    self.push(at, envelope.from, activity);
+                }
             }
-            (message, Some(Note::WriteProcessed(_, results))) => {
-                let fate = match self.shown(results)? {
-                    WriteResult::Accepted(_) => Fate::Accepted,
-                    WriteResult::Duplicate(_) => return None,
-                    rejection => Fate::Rejected(rejection),
-                };
-                self.write(message, trip, fate)?
+            Some(Note::WriteProcessed(_, results)) => match self.shown(results) {
+                None | Some(WriteResult::Duplicate(_)) => {}
+                Some(WriteResult::Accepted(_)) => self.record_write(envelope, Fate::Accepted, at),
+                Some(rejection) => self.record_write(envelope, Fate::Rejected(rejection), at),
+            },
+            _ => self.record_write(envelope, Fate::Lost, at),
+        }
+    }
+
+    /// Records a message and any delay, if it's a write to the shown account.
+    fn record_write(&mut self, envelope: &Envelope<Fencing>, fate: Fate, at: Micros) {
+        let Message::Write(token, amount, reads) = envelope.message else { return };
+        let Some(read) = self.shown(&reads) else { return };
+        let Some(client) = self.client_mut(envelope.from) else { return };
+        if client.has_deposited && fate != Fate::Accepted {
+            return;
+        }
+        client.has_deposited |= fate == Fate::Accepted;
+
+        let lease = client.lease.filter(|lease| lease.token == token);
+        let is_late = lease.is_none_or(|lease| lease.state(at) == LeaseState::Expired);
+        let trip = at.minus(envelope.sent);
+        if trip >= NOTABLE_DELAY {
+            self.push(envelope.sent, envelope.from, Activity::Delay(trip));
+        }
+        self.push(at, envelope.from, Activity::Write(Write { token, read, amount, is_late }, fate));
+    }
+
+    /// Records each client's latest pause, as far as it has gone.
+    fn record_pauses(&mut self) {
+        for (client, pause) in self.clients.each_ref().map(|client| (client.id, client.pause)) {
+            let Some([start, end]) = pause else { continue };
+            let length = end.min(self.at).minus(start);
+            if length > Micros::ZERO {
+                self.push(start, client, Activity::Pause(length));
             }
-            (message, _) => self.write(message, trip, Fate::Lost)?,
+        }
+    }
+
+    fn push(&mut self, at: Micros, client: NodeId, activity: Activity) {
+        let balance = match activity {
+            Activity::Write(write, Fate::Accepted) => write.read.balance + write.amount,
+            _ => self.steps.last().map_or(OPENING_BALANCE, |step| step.balance),
         };
-        Some((envelope.from, attempt))
-    }
-
-    fn record_attempt(&mut self, sender: NodeId, attempt: Attempt) {
-        self.rejections += usize::from(attempt.is_rejected());
-        if attempt.accepted_write().is_some() {
-            self.last_writer = Some(sender);
-        }
-        if let Some(client) = self.client_mut(sender) {
-            client.attempt(attempt);
-        }
-    }
-
-    fn record_writes_in_flight(&mut self) {
-        let writes = self.world.in_flight().filter_map(|(arrives_at, envelope)| {
-            let fate = Fate::InFlight(self.at.progress(envelope.sent, arrives_at));
-            let write = self.write(&envelope.message, self.at.minus(envelope.sent), fate)?;
-            Some((envelope.from, write))
-        });
-
-        for (sender, attempt) in writes.collect::<Vec<_>>() {
-            self.record_attempt(sender, attempt);
-        }
-    }
-
-    /// Returns a message as an attempt, if it's a write to the shown account.
-    fn write(&self, message: &Message, trip: Micros, fate: Fate) -> Option<Attempt> {
-        let Message::Write(token, amount, reads) = message else { return None };
-        let read = self.shown(reads)?;
-        let delay = (trip >= NOTABLE_DELAY).then_some(trip);
-        let write = Write { read, balance: read.balance.saturating_add(*amount), delay };
-        Some(Attempt { token: *token, access: Access::Write(write, fate) })
+        self.steps.push(Step { at, client, activity, balance });
     }
 }

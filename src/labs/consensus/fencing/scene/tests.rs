@@ -45,23 +45,23 @@ fn extreme_settings_fit() {
 fn a_late_write_erases_a_deposit_in_the_unfenced_account() {
     let text = |key| text("scenario=paused-holder;at=end", key);
     assert_eq!(text("c1/lock").unwrap(), "lock expired");
-    assert_eq!(text("c2/first/verdict").unwrap(), "overwritten");
+    assert_eq!(text("request/3").unwrap(), "writes €120");
+    assert!(text("balance/1/erased").is_some());
     assert_eq!(text("account/result").unwrap(), "✗ €30 lost");
-    assert_eq!(text("c1/retry/label"), None, "the retry is for the other accounts");
 }
 
 #[test]
 fn the_fenced_account_shows_the_rejected_write_and_its_retry() {
     let text = |key| text("scenario=paused-holder;account=fenced;at=end", key).unwrap();
-    assert_eq!(text("c1/first/label"), "token 33");
-    assert_eq!(text("c1/first/verdict"), "rejected");
-    assert_eq!(text("c1/retry/label"), "token 35");
+    assert_eq!(text("request/3"), "token 33");
+    assert_eq!(text("request/3/verdict"), "rejected");
+    assert_eq!(text("request/4"), "token 35");
     assert_eq!(text("account/result"), "✓ correct");
 }
 
 #[test]
 fn a_pause_is_measured_only_up_to_the_cursor() {
-    assert_eq!(text("scenario=paused-holder;at=5204ms", "c1/status").unwrap(), "paused for 5 s");
+    assert_eq!(text("scenario=paused-holder;at=5204ms", "c1/stall/1").unwrap(), "paused 5 s");
 }
 
 #[test]

@@ -1,22 +1,16 @@
-//! The scene's words: statuses, labels, the callout, and the text equivalent.
+//! The scene's words: labels, the callout, and the text equivalent.
 
-use hb_diagram::scene::{Canvas, Tone};
-use hb_sim::protocol::{Protocol as _, Status};
+use hb_diagram::scene::Canvas;
+use hb_sim::protocol::Status;
 use hb_sim::{Micros, join_names};
 
-use super::moment::{Access, Attempt, Depositor, Fate, Lease, LeaseState, Moment};
-use super::{STALL, tone_of};
-use crate::fencing::account::{Account, WritePolicy, WriteResult};
+use super::moment::{Activity, Depositor, Fate, LeaseState, Moment, Step, Write};
+use crate::fencing::account::{WritePolicy, WriteResult};
 use crate::fencing::client::{deposit_amount, instances};
 use crate::fencing::report;
 
-/// Returns a client's name.
-pub fn name(moment: &Moment, client: &Depositor) -> String {
-    moment.world.protocol().name(client.id)
-}
-
 /// Formats a duration to a tenth of a second.
-pub fn seconds(duration: Micros) -> String {
+fn seconds(duration: Micros) -> String {
     const TENTH: u64 = 100_000;
     let tenths = duration.0.saturating_add(TENTH / 2) / TENTH;
     match tenths % 10 {
@@ -25,176 +19,145 @@ pub fn seconds(duration: Micros) -> String {
     }
 }
 
-/// Returns what is holding a client up, or what did.
-pub fn status(moment: &Moment, client: &Depositor) -> Option<(String, Tone)> {
-    if moment.world.status(client.id) == Status::Crashed {
-        return Some(("crashed".to_owned(), Tone::Red));
-    }
-    if client.is_waiting && !moment.is_paused(client) {
-        return Some(("waiting for the lock".to_owned(), Tone::Gray));
-    }
-
-    let mut attempts = client.rejected.into_iter().chain(client.latest);
-    let delay = attempts.find_map(|attempt| match attempt.access {
-        Access::Write(write, _) => write.delay,
+/// Returns why a client doesn't hold the lock, if it has asked for it.
+pub const fn lock_state(client: &Depositor, state: Option<LeaseState>) -> Option<&'static str> {
+    match state {
+        Some(LeaseState::Expired) => Some("lock expired"),
+        _ if client.is_waiting => Some("waiting"),
+        Some(LeaseState::Released) => Some("released"),
         _ => None,
-    });
-    if let Some(delay) = delay {
-        let check = if client.checked_lock { "lock checked, " } else { "" };
-        return Some((format!("{check}write delayed {}", seconds(delay)), STALL));
     }
-
-    let [start, end] = client.pause.filter(|[start, end]| *start < moment.at.min(*end))?;
-    let verb = if moment.is_paused(client) { "paused" } else { "was paused" };
-    Some((format!("{verb} for {}", seconds(end.min(moment.at).minus(start))), STALL))
 }
 
-/// Returns the label on a client's grant. It has a token only if the account looks at tokens.
-pub fn grant(moment: &Moment, lease: Lease, canvas: Canvas) -> Option<String> {
-    let is_fenced = moment.params().shown_account == WritePolicy::Fenced;
-    let subject = if is_fenced { format!("token {}", lease.token) } else { "lock".to_owned() };
-    let time_left = format!("{} left", seconds(lease.expires_at.minus(moment.at)));
+/// Returns what matters about a client's grant: who gave it, its token, or the time that it has left.
+pub fn grant(moment: &Moment, client: &Depositor) -> Option<String> {
+    let lease = client.lease?;
+    let is_held = lease.state(moment.at) == LeaseState::Held;
 
-    Some(match (lease.state(moment.at), canvas) {
-        (LeaseState::Held, Canvas::Narrow) if is_fenced => subject,
-        (LeaseState::Held, Canvas::Narrow) => time_left,
-        (LeaseState::Held, Canvas::Wide) => format!("{subject}, {time_left}"),
-        (LeaseState::Expired, Canvas::Narrow) if is_fenced => format!("{} expired", lease.token),
-        (LeaseState::Expired, _) => format!("{subject} expired"),
-        (LeaseState::Released, Canvas::Narrow) => return None,
-        (LeaseState::Released, Canvas::Wide) => format!("{subject} released"),
-    })
+    if moment.params().redlock {
+        let names: Vec<String> = instances(client.instances).map(report::instance_name).collect();
+        is_held.then(|| names.join(" "))
+    } else if moment.params().shown_account == WritePolicy::Fenced {
+        Some(format!("token {}", lease.token))
+    } else {
+        is_held.then(|| format!("{} left", seconds(lease.expires_at.minus(moment.at))))
+    }
 }
 
-/// Returns the label on a read or a write. A phone has room only for what the account checks.
-pub fn attempt(moment: &Moment, attempt: Attempt, canvas: Canvas) -> String {
-    let token = format!("token {}", moment.params().token(attempt.token));
-    let (request, proof) = match attempt.access {
-        Access::Read(balance) => return format!("read €{balance}"),
-        Access::ReadRejected => ("read".to_owned(), token),
-        Access::Write(write, _) => {
-            let balance = format!("€{}", write.balance);
-            match moment.params().shown_account {
-                WritePolicy::Unfenced => return format!("write {balance}"),
-                WritePolicy::Fenced => (balance, token),
-                WritePolicy::Versioned => (balance, format!("version {}", write.read.version)),
-            }
+/// Returns the label of a step.
+pub fn action(step: Step, canvas: Canvas) -> String {
+    match step.activity {
+        Activity::Pause(length) => format!("paused {}", seconds(length)),
+        Activity::Delay(length) => {
+            format!("{}delayed {}", canvas.pick("", "write "), seconds(length))
         }
-    };
-    let full = format!("{request}, {proof}");
-    canvas.pick(proof, full)
-}
-
-/// Returns what went wrong with an attempt, if anything, and the attempt's color.
-pub fn verdict(
-    moment: &Moment,
-    client: &Depositor,
-    attempt: Attempt,
-) -> (Option<&'static str>, Tone) {
-    let is_last_writer = moment.last_writer == Some(client.id);
-    match attempt.access {
-        _ if attempt.is_rejected() => (Some("rejected"), Tone::Red),
-        Access::Write(_, Fate::Lost) => (Some("lost"), Tone::Red),
-        Access::Write(_, Fate::InFlight(_)) => (Some("on its way"), tone_of(client.id)),
-        Access::Write(..) if moment.lost() > 0 && is_last_writer => (Some("stale"), Tone::Red),
-        Access::Write(..) if moment.lost() > 0 => (Some("overwritten"), tone_of(client.id)),
-        _ => (None, tone_of(client.id)),
+        Activity::Read => format!("reads €{}", step.balance),
+        Activity::RejectedRead(_) => "reads".to_owned(),
+        Activity::Write(write, _) => format!("writes €{}", write.read.balance + write.amount),
     }
 }
 
-/// Returns what a write needs for the account to accept it.
-pub fn requirement(moment: &Moment, account: &Account) -> String {
+/// Returns what the account checks in a write, or in a read that it rejects.
+pub fn proof(moment: &Moment, step: Step) -> Option<String> {
     let params = moment.params();
-    match account.policy {
-        WritePolicy::Unfenced => "any write".to_owned(),
-        WritePolicy::Fenced if params.redlock => "last reader".to_owned(),
-        WritePolicy::Fenced if params.unordered_tokens => format!("token {}", account.fence),
-        WritePolicy::Fenced => format!("token ≥ {}", account.fence),
-        WritePolicy::Versioned => format!("version {}", account.version),
+    match (step.activity, params.shown_account) {
+        (
+            Activity::RejectedRead(token) | Activity::Write(Write { token, .. }, _),
+            WritePolicy::Fenced,
+        ) => Some(format!("token {}", params.token(token))),
+        (Activity::Write(write, _), WritePolicy::Versioned) => {
+            Some(format!("version {}", write.read.version))
+        }
+        _ => None,
+    }
+}
+
+/// Returns the verdict on the balance, once there is one.
+pub fn result(moment: &Moment) -> Option<String> {
+    match moment.lost() {
+        0 => moment.is_complete().then(|| "✓ correct".to_owned()),
+        lost => Some(format!("✗ €{lost} lost")),
     }
 }
 
 /// Returns the sentence that explains this moment.
 pub fn callout(moment: &Moment) -> String {
+    let explanations = [why_two_holders, why_lost, why_rejected, why_unprotected, whose_turn];
+    let fallback = if moment.is_complete() {
+        "They took turns, so both deposits count."
+    } else {
+        "A client takes the lock, reads, and then writes."
+    };
+    explanations.iter().find_map(|explain| explain(moment)).unwrap_or_else(|| fallback.to_owned())
+}
+
+/// Explains how both clients got the Redlock, if they hold it.
+fn why_two_holders(moment: &Moment) -> Option<String> {
     let [first, second] = &moment.clients;
     let holds = |client| moment.lease_state(client) == Some(LeaseState::Held);
-    if holds(first) && holds(second) && moment.params().redlock {
-        let in_both = instances(first.instances & second.instances);
-        let names: Vec<String> = in_both.map(report::instance_name).collect();
-        return format!(
-            "{} granted the lock twice, so both clients have a majority.",
-            join_names(&names)
-        );
-    }
+    let in_both = instances(first.instances & second.instances);
+    let names: Vec<String> = in_both.map(report::instance_name).collect();
 
-    let pairs = [[first, second], [second, first]];
-    let explanations = [why_lost, why_rejected, why_unprotected, whose_turn];
-    let mut found = explanations
-        .into_iter()
-        .flat_map(|explain| pairs.map(|[client, other]| explain(moment, client, other)));
-
-    found.find_map(|sentence| sentence).unwrap_or_else(|| {
-        let are_done = first.deposit().is_some() && second.deposit().is_some();
-        let sentence = if are_done {
-            "They took turns, so both deposits count."
-        } else {
-            "A client takes the lock, reads, and then writes."
-        };
-        sentence.to_owned()
+    (holds(first) && holds(second) && !names.is_empty()).then(|| {
+        format!("{} granted the lock twice, so both clients have a majority.", join_names(&names))
     })
 }
 
-/// Explains how `client` erased the other one's deposit, if it did.
-fn why_lost(moment: &Moment, client: &Depositor, other: &Depositor) -> Option<String> {
-    let write = client.deposit().filter(|_| moment.last_writer == Some(client.id))?;
-    let lost = Some(moment.lost()).filter(|lost| *lost > 0)?;
+/// Explains how the last write erased a deposit, if it did.
+fn why_lost(moment: &Moment) -> Option<String> {
+    let step = moment.last_deposit().filter(|_| moment.lost() > 0)?;
+    let write = step.deposit()?;
+    let victim = moment.other(step.client);
+    let writer = moment.other(victim.id);
 
-    let mistake = if moment.lease_state(client) == Some(LeaseState::Expired) {
-        "’s write landed after its lock expired".to_owned()
-    } else {
+    let mistake = if !write.is_late {
         format!(" built on an old read of €{}", write.read.balance)
+    } else if writer.checked_lock {
+        " checked its lock, but the write landed late".to_owned()
+    } else {
+        "’s write landed after its lock expired".to_owned()
     };
     Some(format!(
-        "{}{mistake}, and erased {}’s €{lost}.",
-        name(moment, client),
-        name(moment, other)
+        "{}{mistake}, and erased {}’s €{} deposit.",
+        moment.name(writer.id),
+        moment.name(victim.id),
+        moment.lost()
     ))
 }
 
-/// Explains why the account rejected `client`, if it did.
-fn why_rejected(moment: &Moment, client: &Depositor, other: &Depositor) -> Option<String> {
-    let attempt = client.rejection()?;
-    let reason = match attempt.access {
-        Access::Write(_, Fate::Rejected(WriteResult::StaleToken(fence))) => {
-            format!("Token {} is older than {fence}", attempt.token)
+/// Explains the account's latest rejection, if there is one.
+fn why_rejected(moment: &Moment) -> Option<String> {
+    let step = moment.steps.iter().rfind(|step| step.is_rejected())?;
+    let reason = match step.activity {
+        Activity::RejectedRead(token) => format!("Token {token} is older than the fence"),
+        Activity::Write(write, Fate::Rejected(WriteResult::StaleToken(fence))) => {
+            format!("Token {} is older than {fence}", write.token)
         }
-        Access::Write(_, Fate::Rejected(WriteResult::TokenMismatch(_))) => {
-            format!("{}’s read replaced the token", name(moment, other))
-        }
-        Access::Write(_, Fate::Rejected(WriteResult::VersionMismatch(read, _))) => {
+        Activity::Write(_, Fate::Rejected(WriteResult::VersionMismatch(read, _))) => {
             format!("Version {read} is out of date")
         }
-        _ => format!("Token {} is older than the fence", attempt.token),
+        _ => "Another read replaced the token".to_owned(),
     };
 
-    let name = name(moment, client);
-    Some(if client.deposit().is_some() {
+    let name = moment.name(step.client);
+    let request = if matches!(step.activity, Activity::Write(..)) { "write" } else { "read" };
+    Some(if moment.is_complete() {
         format!("{reason}, so {name} had to start over.")
     } else {
-        format!("{reason}, so the account rejects {name}.")
+        format!("{reason}, so the account rejects {name}’s {request}.")
     })
 }
 
-/// Says that `client` has lost its lock without finishing, if it has.
-fn why_unprotected(moment: &Moment, client: &Depositor, _: &Depositor) -> Option<String> {
-    if moment.lease_state(client) != Some(LeaseState::Expired) || client.deposit().is_some() {
-        return None;
-    }
-    let is_writing = client
-        .latest
-        .is_some_and(|attempt| matches!(attempt.access, Access::Write(_, Fate::InFlight(_))));
+/// Says that a client has lost its lock without finishing, if one has.
+fn why_unprotected(moment: &Moment) -> Option<String> {
+    let client = moment.clients.iter().find(|client| {
+        moment.lease_state(client) == Some(LeaseState::Expired) && !client.has_deposited
+    })?;
+    let is_writing = moment.steps.iter().any(|step| {
+        step.client == client.id && matches!(step.activity, Activity::Write(_, Fate::InFlight))
+    });
 
-    let name = name(moment, client);
+    let name = moment.name(client.id);
     Some(if moment.world.status(client.id) == Status::Crashed {
         format!("{name} crashed, but its lock expired, so work can go on.")
     } else if is_writing {
@@ -204,11 +167,17 @@ fn why_unprotected(moment: &Moment, client: &Depositor, _: &Depositor) -> Option
     })
 }
 
-/// Says that `client` is keeping the other one waiting, if it is.
-fn whose_turn(moment: &Moment, client: &Depositor, other: &Depositor) -> Option<String> {
-    let holds = moment.lease_state(client) == Some(LeaseState::Held);
-    (holds && other.is_waiting).then(|| {
-        format!("{} holds the lock, so {} has to wait.", name(moment, client), name(moment, other))
+/// Says that one client is keeping the other waiting, if it is.
+fn whose_turn(moment: &Moment) -> Option<String> {
+    let waiter = moment.clients.iter().find(|client| client.is_waiting)?;
+    let holder = moment.other(waiter.id);
+    (moment.lease_state(holder) == Some(LeaseState::Held)).then(|| {
+        format!(
+            "{} holds the lock while it adds €{}, so {} has to wait its turn.",
+            moment.name(holder.id),
+            deposit_amount(holder.id),
+            moment.name(waiter.id)
+        )
     })
 }
 
@@ -223,7 +192,7 @@ pub fn description(moment: &Moment) -> String {
             Some(LeaseState::Released) => "has released the lock",
         };
         let amount = deposit_amount(client.id);
-        sentences.push(format!("Client {} adds €{amount}, and {lock}.", name(moment, client)));
+        sentences.push(format!("Client {} adds €{amount}, and {lock}.", moment.name(client.id)));
     }
     if let Some(account) = moment.account() {
         sentences.push(format!(

@@ -1,0 +1,51 @@
+//! Picks the steps that have room, and gives each a row.
+
+use super::layout::MAX_ROWS;
+use super::moment::{Activity, Step};
+
+/// A step and the rows that it covers, counting from 0.
+#[derive(Clone, Copy, Debug)]
+pub struct Placed {
+    pub step: Step,
+    pub row: usize,
+    /// A stall lasts until its client's next step, so it can cover several rows.
+    pub last_row: usize,
+}
+
+/// Fits the latest steps into the rows, and leaves out routine reads to get down to `ideal_rows`.
+pub fn arrange(steps: &[Step], ideal_rows: usize) -> Vec<Placed> {
+    let mut shown = steps[steps.len().saturating_sub(3 * MAX_ROWS)..].to_vec();
+    loop {
+        let placed = place(&shown);
+        let rows = placed.last().map_or(0, |last| last.row + 1);
+
+        // A read says the least when nothing comes between it and its write.
+        let routine_read = shown.iter().zip(shown.iter().skip(1)).position(|(step, next)| {
+            step.client == next.client
+                && step.activity == Activity::Read
+                && matches!(next.activity, Activity::Write(..))
+        });
+        match routine_read {
+            Some(index) if rows > ideal_rows => shown.remove(index),
+            _ if rows > MAX_ROWS => shown.remove(0),
+            _ => return placed,
+        };
+    }
+}
+
+fn place(steps: &[Step]) -> Vec<Placed> {
+    let mut placed: Vec<Placed> = Vec::new();
+    for &step in steps {
+        // A stall shares its rows with what the other client does meanwhile.
+        let row = placed.last().map_or(0, |previous| {
+            let is_meanwhile = previous.step.is_stall() && previous.step.client != step.client;
+            previous.row + usize::from(!is_meanwhile || step.is_stall())
+        });
+        let other = placed.iter_mut().rfind(|other| other.step.client != step.client);
+        if let Some(stall) = other.filter(|other| other.step.is_stall()) {
+            stall.last_row = row;
+        }
+        placed.push(Placed { step, row, last_row: row });
+    }
+    placed
+}
