@@ -25,7 +25,7 @@ pub fn draw(history: &History<Gossip>, at: Micros, canvas: Canvas) -> Scene {
     let moment = Moment::new(history, at);
     let mut scene = Scene::new(canvas, moment.description());
 
-    let center = Point::new(canvas.bounds().center().x, canvas.pick(274.0, 402.0));
+    let center = Point::new(canvas.bounds().center().x, canvas.pick(268.0, 396.0));
     scene.add("callout", Callout::new(&moment.callout(), center, canvas.bounds().width()));
 
     if moment.epidemic.params.nodes <= MAX_RECORDED_NODES {

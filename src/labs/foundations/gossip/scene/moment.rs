@@ -87,7 +87,7 @@ impl<'a> Moment<'a> {
         let rumor_had_died = self.epidemic.round(last.number.saturating_sub(1)).infective == 0;
 
         if rumor_had_died {
-            "✓ A periodic sync finds the nodes gossip missed.".to_owned()
+            "✓ A periodic sync repairs what gossip missed.".to_owned()
         } else if params.stop_after > 0 && params.anti_entropy_interval == 0 {
             "✓ All have v2 this time, but it isn’t guaranteed.".to_owned()
         } else {

@@ -7,38 +7,57 @@ use hb_diagram::scene::{
 
 use super::moment::Moment;
 use super::{SPREADING, SYNC, tone_of};
-use crate::gossip::NodeState;
 use crate::gossip::protocol::{Transfer, TransferKind};
+use crate::gossip::{Epidemic, NodeState};
 
 /// The most calls to draw in one round.
 const MAX_CALLS: usize = 32;
 
 /// Where the nodes go: clockwise from the origin, at the top.
-#[derive(Clone, Copy)]
 struct Ring {
     canvas: Canvas,
-    nodes: usize,
+    /// The nodes, in the order of their places.
+    order: Vec<usize>,
 }
 
 impl Ring {
-    fn center(self) -> Point {
-        self.canvas.pick(Point::new(168.0, 129.0), Point::new(330.0, 190.0))
+    /// Puts each node after the one that tells it the rumor, so that the rumor's paths never cross.
+    /// A position means nothing else, since any node can call any other.
+    fn new(canvas: Canvas, epidemic: &Epidemic) -> Self {
+        let is_told =
+            |transfer: &&Transfer| transfer.is_news && transfer.kind == TransferKind::Rumor;
+        let mut order = vec![0];
+        for transfer in epidemic.transfers.iter().filter(is_told) {
+            if let Some(place) = order.iter().position(|node| *node == transfer.from) {
+                order.insert(place + 1, transfer.to);
+            }
+        }
+
+        let missed: Vec<usize> =
+            (0..epidemic.nodes.len()).filter(|node| !order.contains(node)).collect();
+        order.extend(missed);
+        Self { canvas, order }
     }
 
-    fn direction(self, node: usize) -> Point {
-        Point::new(0.0, 0.0).on_circle(1.0, node as f64 / self.nodes as f64)
+    fn center(&self) -> Point {
+        self.canvas.pick(Point::new(168.0, 133.0), Point::new(330.0, 194.0))
     }
 
-    fn node(self, node: usize) -> Rect {
+    fn direction(&self, node: usize) -> Point {
+        let place = self.order.iter().take_while(|other| **other != node).count();
+        Point::new(0.0, 0.0).on_circle(1.0, place as f64 / self.order.len() as f64)
+    }
+
+    fn node(&self, node: usize) -> Rect {
         let direction = self.direction(node);
-        let across = direction.x * self.canvas.pick(108.0, 210.0);
-        let down = direction.y * self.canvas.pick(88.0, 134.0);
-        let size = self.canvas.pick(34.0, 56.0);
+        let across = direction.x * self.canvas.pick(116.0, 220.0);
+        let down = direction.y * self.canvas.pick(87.0, 132.0);
+        let size = self.canvas.pick(32.0, 54.0);
         Rect::around(self.center().offset(across, down), size, size)
     }
 
     /// Creates a label just outside the ring, beside a node.
-    fn label(self, node: usize, text: &str, tone: Tone) -> Label {
+    fn label(&self, node: usize, text: &str, tone: Tone) -> Label {
         let bounds = self.node(node);
         let direction = self.direction(node);
         let size = Label::new(text, bounds.center(), tone).bounds();
@@ -47,14 +66,14 @@ impl Ring {
             let down = (bounds.height() / 2.0 + 11.0).copysign(direction.y);
             bounds.center().offset(0.0, down)
         } else {
-            let across = (bounds.width() + size.width()) / 2.0 + 4.0;
+            let across = (bounds.width() + size.width()) / 2.0 + 6.0;
             bounds.center().offset(across.copysign(direction.x), 0.0)
         };
         Label::new(text, anchor, tone)
     }
 
     /// Returns a curve that bends toward the center, so that it clears the nodes in between.
-    fn route(self, from: usize, to: usize) -> Route {
+    fn route(&self, from: usize, to: usize) -> Route {
         const BEND: f64 = 0.3;
         let from = self.node(from).expanded(2.0);
         let to = self.node(to).expanded(3.0);
@@ -67,12 +86,13 @@ impl Ring {
 }
 
 pub(super) fn add(scene: &mut Scene, moment: &Moment<'_>, canvas: Canvas) {
-    let ring = Ring { canvas, nodes: moment.epidemic.nodes.len() };
+    let ring = &Ring::new(canvas, moment.epidemic);
     for (index, node) in moment.epidemic.nodes.iter().enumerate() {
         let state = moment.state(node);
         let version = if state == NodeState::Susceptible { "v1" } else { "v2" };
-        let actor =
-            Actor::new(Icon::Component(Kind::Database), ring.node(index), tone_of(state, moment));
+        let is_repaired = repairs(moment).any(|transfer| transfer.to == index);
+        let tone = if is_repaired { SYNC } else { tone_of(state, moment) };
+        let actor = Actor::new(Icon::Component(Kind::Database), ring.node(index), tone);
         scene.add(format!("node/{index}"), actor.value(version));
     }
     add_labels(scene, moment, ring);
@@ -85,7 +105,7 @@ pub(super) fn add(scene: &mut Scene, moment: &Moment<'_>, canvas: Canvas) {
 }
 
 /// Names the origin, and each node that was missed, was repaired, or has stopped before others.
-fn add_labels(scene: &mut Scene, moment: &Moment<'_>, ring: Ring) {
+fn add_labels(scene: &mut Scene, moment: &Moment<'_>, ring: &Ring) {
     let nodes = moment.epidemic.nodes.iter().enumerate();
     let in_state = |state| {
         nodes.clone().filter(move |(_, node)| moment.state(node) == state).map(|(index, _)| index)
@@ -98,9 +118,9 @@ fn add_labels(scene: &mut Scene, moment: &Moment<'_>, ring: Ring) {
             scene.add_first_that_fits(format!("node/{index}/missed"), labels);
         }
     }
-    for transfer in first_deliveries(moment).filter(|transfer| transfer.kind == TransferKind::Sync)
-    {
-        let labels = ["✓ synced", "✓"].map(|text| ring.label(transfer.to, text, SYNC));
+    for transfer in repairs(moment) {
+        let labels = ["✓ was v1, now synced", "✓ synced", "✓"]
+            .map(|text| ring.label(transfer.to, text, SYNC));
         scene.add_first_that_fits(format!("node/{}/synced", transfer.to), labels);
     }
 
@@ -114,7 +134,7 @@ fn add_labels(scene: &mut Scene, moment: &Moment<'_>, ring: Ring) {
 }
 
 /// Draws the next round's calls on their way, before anyone knows what they will find.
-fn add_calls_in_flight(scene: &mut Scene, moment: &Moment<'_>, ring: Ring, progress: f64) {
+fn add_calls_in_flight(scene: &mut Scene, moment: &Moment<'_>, ring: &Ring, progress: f64) {
     let round = moment.round.number + 1;
     for (index, transfer) in moment.transfers(round).take(MAX_CALLS).enumerate() {
         let route = ring.route(transfer.from, transfer.to);
@@ -127,7 +147,7 @@ fn add_calls_in_flight(scene: &mut Scene, moment: &Moment<'_>, ring: Ring, progr
 }
 
 /// Draws the latest round's calls, and fades the ones that found the update already there.
-fn add_calls(scene: &mut Scene, moment: &Moment<'_>, ring: Ring) {
+fn add_calls(scene: &mut Scene, moment: &Moment<'_>, ring: &Ring) {
     let round = moment.round.number;
     let mut transfers: Vec<&Transfer> = moment.transfers(round).collect();
     transfers.sort_by_key(|transfer| !transfer.is_news);
@@ -146,18 +166,31 @@ fn add_calls(scene: &mut Scene, moment: &Moment<'_>, ring: Ring) {
 }
 
 /// Draws who has told whom. After a sync, the rumor's paths fade so that the repairs stand out.
-fn add_paths(scene: &mut Scene, moment: &Moment<'_>, ring: Ring) {
-    let has_repairs = first_deliveries(moment).any(|transfer| transfer.kind == TransferKind::Sync);
+fn add_paths(scene: &mut Scene, moment: &Moment<'_>, ring: &Ring) {
+    let has_repairs = repairs(moment).next().is_some();
 
     for transfer in first_deliveries(moment) {
         let route = ring.route(transfer.from, transfer.to);
         let key = format!("path/{}", transfer.to);
         if transfer.kind == TransferKind::Rumor && has_repairs {
-            scene.add(key, Link::wire(route));
+            scene.add(key, Link::arrow(route, Tone::Gray));
         } else {
             scene.add(key, Link::arrow(route, transfer_tone(transfer)));
         }
+
+        // A phone has room to date only the last delivery.
+        let is_last = moment.round.susceptible == 0
+            && transfer.round == moment.epidemic.last_informed_round();
+        if !has_repairs && (is_last || ring.canvas == Canvas::Wide) {
+            let label = ring.label(transfer.to, &format!("round {}", transfer.round), Tone::Gray);
+            scene.add_first_that_fits(format!("path/{}/label", transfer.to), [label]);
+        }
     }
+}
+
+/// Iterates over the syncs so far that gave a node the update.
+fn repairs<'a>(moment: &'a Moment<'_>) -> impl Iterator<Item = &'a Transfer> {
+    first_deliveries(moment).filter(|transfer| transfer.kind == TransferKind::Sync)
 }
 
 /// Iterates over the transfers so far that gave a node the update.

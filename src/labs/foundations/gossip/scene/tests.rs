@@ -42,7 +42,10 @@ fn a_node_is_missed_only_once_gossip_is_over() {
 #[test]
 fn a_sync_repairs_the_missed_node() {
     assert_eq!(text("scenario=small;anti-entropy=10", "node/1").unwrap(), "v2");
-    assert_eq!(text("scenario=small;anti-entropy=10", "node/1/synced").unwrap(), "✓ synced");
+    assert_eq!(
+        text("scenario=small;anti-entropy=10", "node/1/synced").unwrap(),
+        "✓ was v1, now synced"
+    );
 }
 
 #[test]
