@@ -7,7 +7,7 @@ use super::{OTHER, database, target, wording};
 
 /// Adds each strategy in a band of its own.
 pub(super) fn draw(scene: &mut Scene, states: &[State<'_>], canvas: Canvas) {
-    let area = canvas.bounds().expanded(-canvas.pick(2.0, 8.0));
+    let area = canvas.bounds().expanded(-canvas.pick(6.0, 8.0));
     for (index, state) in states.iter().enumerate() {
         let band = area.row(index, states.len());
         let size = canvas.pick(26.0, 38.0);

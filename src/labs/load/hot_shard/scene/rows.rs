@@ -3,6 +3,7 @@
 use hb_diagram::Kind;
 use hb_diagram::scene::{
     Actor, Align, Callout, Canvas, Cell, Icon, Label, Link, Mark, Point, Rect, Route, Scene, Tone,
+    text_width,
 };
 use hb_service_views::format;
 use hb_service_views::scene::Stream;
@@ -15,20 +16,23 @@ const MAX_LOAD: f64 = 1.5;
 
 /// Adds the users, the cache if there is one, and the shards.
 pub(super) fn draw(scene: &mut Scene, state: &State<'_>, canvas: Canvas) {
-    let [shown, rest] = state.partition(canvas.pick(5, 6));
+    // Even on a phone, a few subkeys need a row each.
+    let max_rows = if canvas == Canvas::Narrow && state.params.salt == 1 { 4 } else { 5 };
+    let [shown, rest] = state.partition(max_rows);
     let layout = Layout::new(canvas, shown.len() + usize::from(!rest.is_empty()));
     let mut painter = Painter { scene, state, layout };
 
     painter.users();
     painter.cache();
     painter.capacity();
+    painter.bands(&shown);
     for (row, shard) in shown.iter().enumerate() {
         painter.shard(row, shard);
     }
     painter.rest(shown.len(), &rest);
 
     if let Some(text) = wording::explanation(state) {
-        let center = Point::new(canvas.bounds().center().x, canvas.pick(272.0, 396.0));
+        let center = Point::new(canvas.bounds().center().x, canvas.pick(268.0, 396.0));
         painter.scene.add("callout", Callout::new(text, center, canvas.bounds().width()));
     }
 }
@@ -45,14 +49,14 @@ struct Layout {
 impl Layout {
     fn new(canvas: Canvas, rows: usize) -> Self {
         let bars =
-            canvas.pick(Rect::new(176.0, 26.0, 100.0, 224.0), Rect::new(340.0, 36.0, 200.0, 330.0));
+            canvas.pick(Rect::new(180.0, 28.0, 96.0, 216.0), Rect::new(340.0, 36.0, 200.0, 330.0));
         let size = canvas.pick(42.0, 68.0);
-        let center = Point::new(canvas.pick(50.0, 84.0), bars.center().y);
+        let center = Point::new(canvas.pick(54.0, 84.0), bars.center().y);
         Self { canvas, users: Rect::around(center, size, size), bars, rows }
     }
 
     fn icon(&self, row: usize) -> Rect {
-        let size = self.canvas.pick(31.0, 42.0);
+        let size = self.canvas.pick(33.0, 46.0);
         let center = self.bars.row(row, self.rows).left_center().offset(-0.8 * size, 0.0);
         Rect::around(center, size, 1.08 * size)
     }
@@ -75,6 +79,11 @@ impl Layout {
 
     fn wire(&self, row: usize) -> Route {
         Route::horizontal(self.fork(), self.icon(row).left_center())
+    }
+
+    /// Creates a tint along `path`, which is as wide as its load.
+    fn band(&self, path: String, load: f64, tone: Tone) -> Mark {
+        Mark::path(path, tone).width(self.canvas.pick(9.0, 16.0) * load.min(MAX_LOAD)).faint()
     }
 }
 
@@ -107,18 +116,20 @@ impl Painter<'_> {
             return;
         }
         let size = layout.canvas.pick(36.0, 54.0);
-        let bounds = Rect::around(layout.users.above(layout.canvas.pick(58.0, 88.0)), size, size);
+        let bounds = Rect::around(layout.users.above(layout.canvas.pick(54.0, 88.0)), size, size);
         let route = Route::between(layout.users, bounds);
         let is_used = state.cached_rate > 0.0;
 
         let tone = if is_used { Tone::Green } else { Tone::Gray };
         scene.add("cache", Actor::new(Icon::Component(Kind::Cache), bounds, tone));
-        scene.add("cache/name", Label::new("Cache", bounds.above(28.0), Tone::Ink));
-        let text = format!("{} reads/s", format::number(state.cached_rate));
-        scene.add("cache/rate", Label::new(text, bounds.above(12.0), tone));
+        let text = format!("Cache: {}/s", format::number(state.cached_rate));
+        scene.add("cache/name", Label::new(text, bounds.above(12.0), tone));
 
         scene.add("cache/wire", if is_used { Link::arrow(route, HOT) } else { Link::idle(route) });
-        let density = 0.3 * (state.cached_rate / f64::from(state.params.capacity)).min(1.0);
+        let load = state.cached_rate / f64::from(state.params.capacity);
+        scene.add("cache/band", layout.band(route.path_data(), load, HOT));
+
+        let density = 0.3 * load.min(1.0);
         let radius = layout.canvas.pick(4.0, 6.0);
         let stream = Stream { route: route.until(0.8), density, radius, tone: HOT };
         stream.draw(scene, "cache/reads", &state.snapshot);
@@ -131,6 +142,24 @@ impl Painter<'_> {
         let text = format!("capacity: {}/s", format::number(self.state.params.capacity.into()));
         self.scene.add("capacity", Mark::lines([ends], Tone::Ink).dashed());
         self.scene.add("capacity/name", Label::note(text, ends[0].offset(0.0, -11.0)));
+    }
+
+    /// Adds the traffic to each shard. Similar loads share a path, so their tints don't add up.
+    fn bands(&mut self, shards: &[&Shard]) {
+        let Self { scene, layout, .. } = self;
+        let lightest = shards.iter().map(|shard| shard.load).fold(MAX_LOAD, f64::min);
+
+        let mut shared = String::new();
+        for (row, shard) in shards.iter().enumerate() {
+            let path = layout.stem().path_data() + &layout.wire(row).path_data();
+            if shard.is_busy_with_hot_key() || shard.load > 1.5 * lightest {
+                scene
+                    .add(format!("band/{row}"), layout.band(path, shard.load, request_tone(shard)));
+            } else {
+                shared += &path;
+            }
+        }
+        scene.add("band", layout.band(shared, lightest, OTHER));
     }
 
     fn shard(&mut self, row: usize, shard: &Shard) {
@@ -157,7 +186,7 @@ impl Painter<'_> {
             let icon = Actor::new(Icon::Component(Kind::Database), bounds, shard_tone(shard));
             self.scene.add(format!("rest/{index}"), icon);
         }
-        self.load("rest", row, shard, format!("{} more shards", shards.len()), true);
+        self.load("rest", row, shard, format!("{} others", shards.len()), true);
     }
 
     /// Adds a row's name, its requests, and its bar. A group shows its busiest `shard`.
@@ -180,7 +209,7 @@ impl Painter<'_> {
         let label = if shard.is_overloaded() {
             let mark = if is_group { "≤" } else { "✗" };
             Label::new(format!("{mark} {percent}"), Point::new(anchor.x, heading.y), Tone::Red)
-        } else if is_group {
+        } else if is_group && !is_all_well {
             Label::note(format!("≤ {percent}"), anchor)
         } else if is_all_well && shard.instance.condition().is_none() {
             Label::new(format!("✓ {percent}"), anchor, Tone::Green)
@@ -195,21 +224,16 @@ impl Painter<'_> {
         self.scene.add_first_that_fits(format!("{key}/load"), labels);
     }
 
-    /// Adds a row's wire, which gets wider and busier with its load.
+    /// Adds a row's wire, which gets busier with its load.
     fn requests(&mut self, key: &str, row: usize, shard: &Shard) {
         let Self { scene, state, layout } = self;
         let route = layout.wire(row);
-        let tone = if shard.hot_load > shard.load / 4.0 { HOT } else { OTHER };
-        let load = shard.load.min(MAX_LOAD);
-
-        let path = layout.stem().path_data() + &route.path_data();
-        let band = Mark::path(path, tone).width(layout.canvas.pick(8.0, 16.0) * load);
+        let tone = request_tone(shard);
         scene.add(format!("{key}/wire"), Link::wire(route));
-        scene.add(format!("{key}/band"), band.faint());
 
         // The dots skip the fork, where they would pile up, and a light load still gets one.
         let route = route.reversed().until(0.7).reversed();
-        let density = 0.5 * load.sqrt();
+        let density = 0.5 * shard.load.min(MAX_LOAD).sqrt();
         let stream = Stream { route, density, radius: layout.canvas.pick(3.5, 5.5), tone };
         stream.draw(scene, &format!("{key}/requests"), &state.snapshot);
     }
@@ -223,16 +247,20 @@ impl Painter<'_> {
         for (part, name, [from, to], tone) in [
             ("hot", hot_name, [0.0, hot], HOT),
             ("other", self.layout.canvas.pick("", "many keys"), [hot, served], OTHER),
-            ("excess", "throttled", [served, shard.load], Tone::Red),
+            ("excess", "rejected", [served, shard.load], Tone::Red),
         ] {
             let bounds = self.layout.bar(row, from, to);
             if bounds.width() < 1.0 {
                 continue;
             }
-            let has_room =
-                Label::new(name, bounds.center(), tone).bounds().width() + 2.0 <= bounds.width();
+            let has_room = text_width(name) + 2.0 <= bounds.width();
             let cell = Cell::new(if has_room { name } else { "" }, bounds.expanded(-0.4), tone);
             self.scene.add(format!("{key}/{part}"), cell.filled());
         }
     }
+}
+
+/// Returns the color of the requests that go to a shard.
+fn request_tone(shard: &Shard) -> Tone {
+    if shard.is_busy_with_hot_key() { HOT } else { OTHER }
 }

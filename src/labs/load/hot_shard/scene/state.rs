@@ -27,6 +27,11 @@ impl Shard {
     pub fn is_overloaded(&self) -> bool {
         self.load >= 1.005
     }
+
+    /// Returns whether the hottest key is a large part of its load.
+    pub fn is_busy_with_hot_key(&self) -> bool {
+        self.hot_load > self.load / 4.0
+    }
 }
 
 /// The database under one sharding strategy. Everything is measured since keys last moved.

@@ -35,11 +35,11 @@ fn the_hot_key_overloads_one_shard_until_it_is_cached() {
     let scene = last_scene("scenario=viral");
     assert_eq!(scene.text_of("shard/1/hot").unwrap(), "hot key");
     assert_eq!(scene.text_of("shard/1/load").unwrap(), "✗ 134%");
-    assert_eq!(scene.text_of("rest/name").unwrap(), "15 more shards");
+    assert_eq!(scene.text_of("rest/name").unwrap(), "16 others");
 
     let scene = last_scene("scenario=viral;cache=1");
     assert_eq!(scene.text_of("shard/1/hot"), None);
-    assert_eq!(scene.text_of("cache/rate").unwrap(), "3,600 reads/s");
+    assert_eq!(scene.text_of("cache/name").unwrap(), "Cache: 3,600/s");
 }
 
 #[test]

@@ -45,13 +45,13 @@ pub(super) fn explanation(state: &State<'_>) -> Option<&'static str> {
 
 fn explain_overload(state: &State<'_>, shard: &Shard) -> &'static str {
     let params = state.params;
-    let is_due_to_hot_key = shard.hot_load > shard.load / 4.0;
+    let is_due_to_hot_key = shard.is_busy_with_hot_key();
     let is_ranged = state.strategy == Strategy::Range;
     let reads_reach_shards = params.write_percent < 100 && params.cached == 0;
 
     match params.pattern {
         _ if is_due_to_hot_key && params.salt == 1 => {
-            "Every request for the hot key goes to one shard."
+            "All requests for one key go to the same shard."
         }
         _ if is_due_to_hot_key && reads_reach_shards => {
             "Each read has to visit every subkey’s shard."
