@@ -30,17 +30,17 @@ impl Layout {
     }
 
     pub fn phone(self) -> Rect {
-        self.canvas.pick(Rect::new(12.0, 4.0, 62.0, 134.0), Rect::new(40.0, 22.0, 98.0, 184.0))
+        self.canvas.pick(Rect::new(14.0, 8.0, 62.0, 124.0), Rect::new(40.0, 22.0, 98.0, 184.0))
     }
 
     /// Returns the box around the bank's server, which is as tall as the phone.
     pub fn bank(self) -> Rect {
         let left = self.canvas.pick(262.0, 510.0);
-        Rect { left, right: self.canvas.pick(330.0, 630.0), ..self.phone() }
+        Rect { left, right: self.canvas.pick(328.0, 630.0), ..self.phone() }
     }
 
     pub fn server(self) -> Rect {
-        let size = self.canvas.pick(48.0, 72.0);
+        let size = self.canvas.pick(44.0, 72.0);
         Rect::around(self.bank().center().offset(0.0, -10.0), size, size)
     }
 
@@ -60,16 +60,16 @@ impl Layout {
         let row = self.phone().row(slot, self.slots);
 
         // Each line has its label above it, so the pair sits a little low.
-        let spread = (0.22 * row.height()).min(17.0);
+        let spread = (0.24 * row.height()).min(17.0);
         let y = row.center().y + 6.0 + side * spread;
         Route::straight(Point::new(row.right + GAP, y), Point::new(self.bank().left - GAP, y))
     }
 
     /// Returns the area of everything that the bank stores.
     pub fn storage(self) -> Rect {
-        let left = self.canvas.pick(6.0, if self.has_keys { 150.0 } else { 250.0 });
-        let top = self.canvas.pick(165.0, 244.0);
-        Rect { left, top, right: self.bank().right, bottom: self.canvas.pick(249.0, 354.0) }
+        let left = self.canvas.pick(8.0, if self.has_keys { 150.0 } else { 250.0 });
+        let top = self.canvas.pick(158.0, 244.0);
+        Rect { left, top, right: self.bank().right, bottom: self.canvas.pick(246.0, 354.0) }
     }
 
     pub fn column(self, column: Column) -> Rect {
@@ -80,7 +80,7 @@ impl Layout {
         // The gap before the keys separates two stores, if there are two.
         let payments_right =
             keys_left - if self.has_keys { self.canvas.pick(5.0, 12.0) } else { 0.0 };
-        let payments_left = storage.left.midpoint(payments_right) - self.canvas.pick(14.0, 20.0);
+        let payments_left = storage.left.midpoint(payments_right) - self.canvas.pick(18.0, 20.0);
         match column {
             Column::Balance => Rect { right: payments_left, ..storage },
             Column::Payments => Rect { left: payments_left, right: payments_right, ..storage },
@@ -89,12 +89,12 @@ impl Layout {
     }
 
     pub fn heading(self, column: Column) -> Point {
-        self.column(column).above(self.canvas.pick(-13.0, -18.0))
+        self.column(column).above(self.canvas.pick(-14.0, -18.0))
     }
 
     /// Returns the area under a column's heading.
     fn contents(self, column: Column) -> Rect {
-        let area = self.column(column).expanded(self.canvas.pick(-4.0, -8.0));
+        let area = self.column(column).expanded(self.canvas.pick(-6.0, -8.0));
         Rect { top: self.heading(column).y + self.canvas.pick(9.0, 12.0), ..area }
     }
 
@@ -110,7 +110,7 @@ impl Layout {
     /// Places the callout under the records, as close to `subject` as fits.
     pub fn callout(self, text: &str, subject: Option<Point>) -> Callout {
         let area = self.canvas.bounds();
-        let center = area.above(self.canvas.pick(-273.0, -390.0));
+        let center = area.above(self.canvas.pick(-268.0, -390.0));
         let callout = Callout::new(text, center, area.width());
         let Some(subject) = subject else { return callout };
 

@@ -8,8 +8,8 @@ mod tests;
 mod wording;
 
 use hb_diagram::scene::{
-    Actor, Align, Canvas, Group, Icon, Label, Link, Pill, Point, Route, Scene, Stat, Target, Timer,
-    Tone,
+    Actor, Align, Canvas, Group, Icon, Label, Link, Point, Route, Scene, Stat, Target, Timer, Tone,
+    text_width,
 };
 use hb_sim::protocol::Cluster;
 use hb_sim::{History, Micros};
@@ -28,7 +28,7 @@ const BANK_TONE: Tone = Tone::Purple;
 const KEY_TONE: Tone = Tone::Gold;
 
 /// The distance from a message's line to the middle of its label.
-const LABEL_RISE: f64 = 13.0;
+const LABEL_RISE: f64 = 12.0;
 
 /// Draws the payment as of `at`.
 pub fn draw(history: &History<Cluster<Payments>>, at: Micros, canvas: Canvas) -> Scene {
@@ -49,29 +49,26 @@ pub fn draw(history: &History<Cluster<Payments>>, at: Micros, canvas: Canvas) ->
     painter.scene
 }
 
-/// Returns the number of requests and payments, and Ada's balance, as of `at`.
+/// Returns Ada's opening balance, and the number of requests and payments as of `at`.
 pub fn stats(history: &History<Cluster<Payments>>, at: Micros) -> Vec<Stat> {
-    let story = Story::at(history, at);
-    let payments = report::payments(&story.world).len();
-    let (balance, tone) = balance(&story);
-    let tone = if tone == BANK_TONE { Tone::Ink } else { tone };
+    let world = history.world_at(at);
+    let requests = report::phone(&world).map_or(0, |phone| phone.attempts);
+    let payments = report::payments(&world).len();
 
     vec![
-        Stat::new("Requests sent", story.attempts.len().to_string(), Tone::Ink),
-        Stat::new("Payments made", payments.to_string(), tone),
-        Stat::new("Ada’s balance", balance, tone),
+        Stat::new("Starting balance", report::euros(OPENING_BALANCE), Tone::Ink),
+        Stat::new("Requests sent", requests.to_string(), Tone::Ink),
+        Stat::new("Payments made", payments.to_string(), verdict(&world).unwrap_or(Tone::Ink)),
     ]
 }
 
-/// Returns Ada's balance, and a color that says whether it's right.
-fn balance(story: &Story) -> (String, Tone) {
-    let amount = report::bank(&story.world).map_or(OPENING_BALANCE, report::balance);
-    let tone = match report::payments(&story.world) {
-        [] => BANK_TONE,
-        [_] => Tone::Green,
-        _ => Tone::Red,
-    };
-    (report::euros(amount), tone)
+/// Returns a color that says whether Ben was paid exactly once, if he has been paid.
+fn verdict(world: &Cluster<Payments>) -> Option<Tone> {
+    match report::payments(world) {
+        [] => None,
+        [_] => Some(Tone::Green),
+        _ => Some(Tone::Red),
+    }
 }
 
 /// Adds the parts of one moment to a scene.
@@ -129,12 +126,12 @@ impl Painter<'_> {
         let mut anchor = label_anchor(route);
         if let Some(key) = self.story.params().key(attempt.number) {
             // The label and the key are centered as a pair.
-            let pill = |anchor| Pill::new(format!("key {}", key_label(key)), anchor, KEY_TONE);
-            let label_width = Label::new(&text, anchor, tone).bounds().width();
-            anchor.x -= (pill(anchor).bounds().width() + GAP) / 2.0;
+            let key = format!("key {}", key_label(key));
+            anchor.x -= (text_width(&key) + GAP) / 2.0;
 
-            let start = anchor.offset(label_width / 2.0 + GAP, 0.0);
-            self.scene.add(format!("{name}/key"), pill(start).align(Align::Start));
+            let start = anchor.offset(text_width(&text) / 2.0 + GAP, 0.0);
+            self.scene
+                .add(format!("{name}/key"), Label::new(key, start, KEY_TONE).align(Align::Start));
         }
         self.scene.add(name, Label::new(text, anchor, tone));
     }
@@ -142,7 +139,7 @@ impl Painter<'_> {
     fn response(&mut self, slot: usize, attempt: &Attempt) {
         let name = format!("response/{}", attempt.number);
         let route = self.layout.response(slot);
-        let anchor = label_anchor(route).offset(0.0, 3.0);
+        let anchor = label_anchor(route);
 
         if let Some((response, transit)) = attempt.response {
             let (text, tone) = wording::response(response, transit, attempt.has_timed_out);

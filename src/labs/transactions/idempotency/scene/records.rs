@@ -2,14 +2,14 @@
 
 use hb_diagram::Kind;
 use hb_diagram::scene::{
-    Actor, Align, Canvas, Cell, Group, Icon, Label, Link, Point, Rect, Route, Tone,
+    Actor, Align, Canvas, Cell, Group, Icon, Label, Mark, Point, Rect, Route, Tone,
 };
 
 use super::layout::{Column, Layout};
 use super::story::Miss;
-use super::{BANK_TONE, KEY_TONE, Painter, balance};
+use super::{BANK_TONE, KEY_TONE, Painter, verdict};
 use crate::idempotency::bank::Step;
-use crate::idempotency::params::{KeyPolicy, KeyStorage, key_label};
+use crate::idempotency::params::{KeyPolicy, KeyStorage, OPENING_BALANCE, key_label};
 use crate::idempotency::report;
 
 /// A line in one of the bank's tables.
@@ -48,10 +48,13 @@ impl Painter<'_> {
             self.scene.add("database/name", name.align(Align::End));
         }
 
-        let (balance, tone) = balance(self.story);
+        let balance = report::bank(&self.story.world).map_or(OPENING_BALANCE, report::balance);
+        let tone = verdict(&self.story.world).unwrap_or(BANK_TONE);
         let cylinder = Actor::new(Icon::Component(Kind::Database), self.layout.cylinder(), tone);
-        self.scene.add("balance", cylinder.value(balance));
-        self.table("balance", Column::Balance, "Ada’s balance", Vec::new());
+        self.scene.add("balance", cylinder.value(report::euros(balance)));
+        let is_tight = has_keys && self.layout.canvas == Canvas::Narrow;
+        let heading = if is_tight { "Balance" } else { "Ada’s balance" };
+        self.table("balance", Column::Balance, heading, Vec::new());
         self.table("payments", Column::Payments, "Payments", self.payments());
 
         if has_keys {
@@ -69,7 +72,8 @@ impl Painter<'_> {
         let end = Point::new(start.x.min(bounds.right - INSET), bounds.top);
 
         self.scene.add(key, Group { bounds, tone });
-        self.scene.add(format!("{key}/link"), Link::wire(Route::vertical(start, end)));
+        let link = Mark::path(Route::vertical(start, end).path_data(), tone);
+        self.scene.add(format!("{key}/link"), link.width(3.0));
     }
 
     /// Draws a heading and the newest records.
@@ -78,7 +82,7 @@ impl Painter<'_> {
         self.scene.add(format!("{key}/heading"), heading);
         if records.is_empty() && column != Column::Balance {
             let center = self.layout.record(column, 0).center();
-            self.scene.add(format!("{key}/empty"), Label::note("none", center));
+            self.scene.add(format!("{key}/empty"), Label::note("none yet", center));
         }
 
         let hidden = records.len().saturating_sub(Layout::RECORDS);

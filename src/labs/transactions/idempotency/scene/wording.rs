@@ -73,7 +73,9 @@ pub fn callout(story: &Story) -> Option<(&'static str, Option<Column>)> {
     let about_payments = |text| Some((text, Some(Column::Payments)));
     let was_request_lost = story.attempts.first()?.request == Transit::Lost;
     let is_unanswered = matches!(story.attempts.last()?.response, Some((_, Transit::Lost)));
+    let is_starting = matches!(story.attempts[..], [Attempt { request: Transit::InFlight(_), .. }]);
     match story.decision {
+        None if is_starting => Some(("Ada wants to pay once, but messages can get lost.", None)),
         _ if is_unanswered => Some(("The phone can’t tell whether Ben was paid.", None)),
         Some(Decision::Replay) => about_keys("The bank finds the key, so it doesn’t pay again."),
         Some(Decision::Wait) => about_keys("The key is in use, so this request waits."),
