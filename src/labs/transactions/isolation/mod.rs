@@ -16,6 +16,5 @@ pub mod view;
 pub mod world;
 
 pub use declaration::LAB;
-use declaration::Metric;
 pub use params::Level;
 pub use world::Isolation;

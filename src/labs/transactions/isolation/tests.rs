@@ -4,9 +4,10 @@
 use proptest::prelude::*;
 
 use super::database::{Failure, Status};
+use super::declaration::Metric;
 use super::sql::{Schedule, Session, TxnId};
 use super::world::with_turns;
-use super::{Isolation, Level, Metric};
+use super::{Isolation, Level};
 use hb_sim::{History, World};
 
 hb_test_support::lab_helpers!(Isolation);

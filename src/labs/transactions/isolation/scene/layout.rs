@@ -17,26 +17,26 @@ pub(super) struct Layout {
 impl Layout {
     /// Returns the box around everything that belongs to the database.
     pub fn database(self) -> Rect {
-        self.canvas.pick(Rect::new(2.0, 2.0, 332.0, 80.0), Rect::new(16.0, 10.0, 628.0, 116.0))
+        self.canvas.pick(Rect::new(8.0, 8.0, 320.0, 79.0), Rect::new(16.0, 10.0, 628.0, 116.0))
     }
 
     pub fn cylinder(self) -> Rect {
-        self.canvas.pick(Rect::new(21.0, 13.0, 36.0, 42.0), Rect::new(63.0, 22.0, 54.0, 58.0))
+        self.canvas.pick(Rect::new(26.0, 18.0, 34.0, 40.0), Rect::new(63.0, 22.0, 54.0, 58.0))
     }
 
     pub fn row(self, index: usize) -> Rect {
-        let pitch = self.canvas.pick(82.0, 140.0);
+        let pitch = self.canvas.pick(80.0, 140.0);
         let from_middle = index as f64 + 0.5 - self.rows as f64 / 2.0;
-        self.cell(self.canvas.bounds().center().x + from_middle * pitch)
+        self.cell(self.canvas.pick(157.0, 330.0) + from_middle * pitch)
     }
 
     /// Returns the cell to the right of the rows, which sums them up.
     pub fn total(self) -> Rect {
-        self.cell(self.canvas.pick(291.0, 566.0))
+        self.cell(self.canvas.pick(281.0, 552.0))
     }
 
     fn cell(self, x: f64) -> Rect {
-        let center = Point::new(x, self.canvas.pick(42.0, 68.0));
+        let center = Point::new(x, self.canvas.pick(47.0, 68.0));
         Rect::around(center, self.canvas.pick(72.0, 104.0), self.canvas.pick(30.0, 42.0))
     }
 
@@ -44,7 +44,7 @@ impl Layout {
     pub fn column(self, index: usize) -> Rect {
         let all = self
             .canvas
-            .pick(Rect::new(0.0, 136.0, 336.0, 100.0), Rect::new(16.0, 208.0, 628.0, 150.0));
+            .pick(Rect::new(0.0, 134.0, 336.0, 106.0), Rect::new(16.0, 208.0, 628.0, 150.0));
         all.column(index, self.clients)
     }
 
@@ -56,7 +56,7 @@ impl Layout {
 
     /// Returns the centers of a session's name, what it read, and its status.
     pub fn captions(self, index: usize) -> [Point; 3] {
-        let distances = self.canvas.pick([12.0, 29.0, 51.0], [15.0, 37.0, 64.0]);
+        let distances = self.canvas.pick([13.0, 30.0, 53.0], [15.0, 37.0, 64.0]);
         distances.map(|distance| self.person(index).below(distance))
     }
 

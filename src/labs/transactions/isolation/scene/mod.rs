@@ -9,7 +9,7 @@ mod wording;
 use hb_diagram::Kind;
 use hb_diagram::scene::{
     Actor, Align, Callout, Canvas, Cell, Group, Icon, Label, Link, Pill, Point, Rect, Route, Scene,
-    Sign, Stat, Symbol, Target, Tone,
+    Sign, Stat, Symbol, Target, Tone, text_width,
 };
 use hb_sim::{History, Micros, capitalize};
 
@@ -19,6 +19,9 @@ use super::Isolation;
 use super::database::{RowName, Status};
 use super::params::Example;
 use super::sql::{Row, Session, TxnId};
+
+/// The font size that `text_width` measures.
+const LABEL_SIZE: f64 = 13.0;
 
 /// Draws the rows and the sessions as of `at`.
 pub fn draw(history: &History<Isolation>, at: Micros, canvas: Canvas) -> Scene {
@@ -48,22 +51,24 @@ pub fn draw(history: &History<Isolation>, at: Micros, canvas: Canvas) -> Scene {
     painter.scene
 }
 
-/// Counts the transactions that have committed, been aborted, or had to wait, as of `at`.
+/// Counts the transactions that have been aborted or had to wait, as of `at`.
 pub fn stats(history: &History<Isolation>, at: Micros) -> Vec<Stat> {
     let world = history.world_at(at);
     let database = world.database();
     let count =
         |test: &dyn Fn(TxnId) -> bool| database.transactions().filter(|txn| test(*txn)).count();
 
-    let committed = count(&|txn| database.is_committed(txn));
     let aborted = count(&|txn| matches!(database.status(txn), Status::Aborted(_)));
     let waited = count(&|txn| {
         let has_resumed = world.steps().iter().any(|step| step.txn == txn && step.resumed);
         has_resumed || database.blockers(txn).is_some()
     });
     vec![
-        Stat::new("Committed", committed.to_string(), Tone::Ink),
-        Stat::new("Aborted", aborted.to_string(), if aborted > 0 { Tone::Red } else { Tone::Ink }),
+        Stat::new(
+            "Transactions aborted",
+            aborted.to_string(),
+            if aborted > 0 { Tone::Red } else { Tone::Ink },
+        ),
         Stat::new("Waited for a lock", waited.to_string(), Tone::Ink),
     ]
 }
@@ -120,6 +125,14 @@ impl Painter<'_> {
         let sum = wording::total(self.example, &self.moment.database.rows().concat());
         self.scene.add("total/name", Label::new("Total", self.heading(bounds), Tone::Ink));
 
+        if self.layout.canvas == Canvas::Wide && self.rows.len() == MAX_ROWS {
+            let [first, second] = [0, 1].map(|index| self.layout.row(index).center());
+            for (sign, left, right) in [("+", first, second), ("=", second, bounds.center())] {
+                let label = Label::note(sign, left.toward(right, 0.5)).size(20.0);
+                self.scene.add(format!("total/{sign}"), label);
+            }
+        }
+
         let has_rule = self.example == Some(Example::WriteSkew);
         if has_rule {
             let anchor = bounds.below(self.layout.canvas.pick(12.0, 16.0));
@@ -144,7 +157,8 @@ impl Painter<'_> {
         self.scene.add(&key, self.row_cell(row, bounds));
 
         if self.moment.versions(row).next().is_some() {
-            let name = shortened(&wording::row_name(self.example, row), 13.0, bounds.width() - 4.0);
+            let name =
+                shortened(&wording::row_name(self.example, row), LABEL_SIZE, bounds.width() - 4.0);
             self.scene
                 .add(format!("{key}/name"), Label::new(name, self.heading(bounds), Tone::Ink));
         }
@@ -211,9 +225,30 @@ impl Painter<'_> {
             if client.read.is_some() { status_anchor } else { read_anchor.offset(0.0, 5.0) };
         self.scene.add(format!("{session}/status"), Pill::new(status, anchor, status_tone));
 
+        if client.has_waited() {
+            self.past_wait(index, session);
+        }
+
         let action = format!("Run {session}’s next statement");
         let target = Target { node: session.number(), action, bounds: column };
         self.scene.add(format!("{session}/target"), target);
+    }
+
+    /// Recalls that a session waited for a lock, which is gone by now.
+    fn past_wait(&mut self, index: usize, session: Session) {
+        let canvas = self.layout.canvas;
+        let size = canvas.pick(16.0, 24.0);
+        let center =
+            self.layout.person(index).right_center().offset(canvas.pick(28.0, 46.0), -size / 2.0);
+        let label = Label::new(
+            canvas.pick("Waited", "Waited first"),
+            center.offset(0.0, size + 1.0),
+            Tone::Ink,
+        );
+        if self.scene.add_first_that_fits(format!("{session}/waited"), [label]) {
+            let lock = Symbol { sign: Sign::Lock, center, size, tone: Tone::Ink };
+            self.scene.add(format!("{session}/waited/lock"), lock);
+        }
     }
 
     /// Draws an arrow between a client and each row that it has used.
@@ -223,19 +258,34 @@ impl Painter<'_> {
             .filter_map(|(position, row)| Some((position, self.moment.access(client, row)?)))
             .collect();
         // Once it has moved on, the text under it is enough to recall what it read.
-        let has_only_read = accesses.iter().all(|(_, access)| matches!(access, Access::Read));
+        let has_only_read = accesses.iter().all(|(_, access)| matches!(access, Access::Read(_)));
         if !has_only_read {
-            accesses.retain(|(_, access)| !matches!(access, Access::Read));
+            accesses.retain(|(_, access)| !matches!(access, Access::Read(_)));
         }
         // Labels on two arrows would crowd each other, and by now the rows show the result.
         let has_labels = accesses.len() == 1 || self.moment.database.is_active(client.txn);
+        // Two readers' arrows cross where their labels would go.
+        let is_only_reader = self.layout.canvas == Canvas::Wide
+            && self.moment.clients.iter().all(|other| {
+                other.txn == client.txn
+                    || other.read.is_none()
+                    || !self.moment.database.is_active(other.txn)
+            });
 
         for (position, access) in accesses {
             let key = format!("{}/row/{position}", client.txn.session);
             let route = self.layout.link(index, position);
             self.arrow(&key, client.txn, access, route);
-            if let (Access::Write(contents), true) = (access, has_labels) {
-                self.label_write(&key, client.txn, contents, route);
+            match access {
+                Access::Write(contents) if has_labels => {
+                    self.label_write(&key, client.txn, contents, route);
+                }
+                Access::Read(contents) if is_only_reader => {
+                    let text = wording::contents(self.example, contents);
+                    let pill = Pill::new(text, route.point_at(0.5), tone_of(client.txn));
+                    self.scene.add_first_that_fits(format!("{key}/value"), [pill]);
+                }
+                _ => {}
             }
         }
     }
@@ -247,7 +297,7 @@ impl Painter<'_> {
         let database = self.moment.database;
         let tone = tone_of(txn);
         let link = match access {
-            Access::Read => Link::arrow(route.reversed(), tone),
+            Access::Read(_) => Link::arrow(route.reversed(), tone),
             Access::Wait => Link::dashed_arrow(route, Tone::Gray),
             Access::Write(_) if database.is_committed(txn) => Link::arrow(route, tone),
             Access::Write(_) if database.is_active(txn) => Link::dashed_arrow(route, tone),
@@ -294,10 +344,7 @@ fn value_cell(text: &str, bounds: Rect, tone: Tone) -> Cell {
 fn shortened(text: &str, size: f64, width: f64) -> String {
     // The estimates are generous, especially for symbols.
     const TOLERANCE: f64 = 1.14;
-    let fits = |text: &str| {
-        let label = Label::note(text, Point::new(0.0, 0.0)).size(size);
-        label.bounds().width() <= TOLERANCE * width
-    };
+    let fits = |text: &str| text_width(text) * size / LABEL_SIZE <= TOLERANCE * width;
     if fits(text) {
         return text.to_owned();
     }

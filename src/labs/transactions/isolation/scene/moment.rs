@@ -26,8 +26,8 @@ pub(super) struct Client<'a> {
 /// What a transaction last did to a row.
 #[derive(Clone, Copy)]
 pub(super) enum Access<'a> {
-    /// A query returned the whole row.
-    Read,
+    /// A query returned these contents, which are the whole row.
+    Read(&'a Row),
     /// It wrote these contents, or deleted the row.
     Write(Option<&'a Row>),
     /// It's waiting for the row's lock.
@@ -87,8 +87,8 @@ impl<'a> Moment<'a> {
             }
         });
         let returned = client.read.as_deref().unwrap_or_default();
-        let was_read = self.versions(row).any(|version| returned.contains(&version.row));
-        write.or(was_read.then_some(Access::Read))
+        let read = self.versions(row).rfind(|version| returned.contains(&version.row));
+        write.or(read.map(|version| Access::Read(&version.row)))
     }
 
     /// Returns the transaction whose query had the wrong result, if the anomaly is about a read.

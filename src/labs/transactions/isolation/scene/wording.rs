@@ -176,7 +176,7 @@ fn setback(moment: &Moment<'_>, client: &Client<'_>) -> Option<String> {
     let left = total(example, client.read.as_deref().unwrap_or_default());
     Some(match example {
         Some(Example::WriteSkew) if client.has_waited() => {
-            format!("{txn} waited for the locks, and saw only {left} left.")
+            format!("Locks made {txn} wait its turn. It saw only {left} left.")
         }
         Some(Example::WriteSkew) => format!("{txn} saw only {left} left, so it withdrew nothing."),
         _ => format!("{txn}’s check was false, so it skipped its write."),
@@ -207,9 +207,7 @@ fn progress(moment: &Moment<'_>) -> Option<String> {
     let step = moment.world.steps().last()?;
     let txn = step.txn;
     match &step.response {
-        _ if moment.has_ended() => {
-            Some("This run has the same result as one transaction at a time.".to_owned())
-        }
+        _ if moment.has_ended() => Some("Same result as one transaction at a time.".to_owned()),
         Response::Rows(rows) if example == Some(Example::WriteSkew) => {
             Some(format!("Before it withdraws, {txn} checks the total: {}.", total(example, rows)))
         }
