@@ -1,4 +1,4 @@
-//! Where a pool's parts go. Requests flow down, from the load balancer to the servers.
+//! Where the parts of a pool's column go.
 
 use hb_diagram::scene::{Canvas, Point, Rect, Route};
 use hb_service_views::scene::Station;
@@ -20,7 +20,7 @@ impl Layout {
     /// Lays out the pool with this index, of `count` that stand side by side.
     pub fn new(canvas: Canvas, pool: &Pool<'_>, index: usize, count: usize) -> Self {
         let column = canvas.bounds().column(index, count);
-        let width = if count == 1 { canvas.pick(300.0, 510.0) } else { canvas.pick(162.0, 314.0) };
+        let width = if count == 1 { canvas.pick(300.0, 510.0) } else { canvas.pick(154.0, 306.0) };
         let left = column.center().x - width / 2.0;
         Self {
             canvas,
@@ -36,16 +36,16 @@ impl Layout {
     }
 
     pub fn title(&self) -> Point {
-        self.centered(13.0, 18.0)
+        self.centered(15.0, 18.0)
     }
 
     pub fn result(&self) -> Point {
-        self.centered(34.0, 44.0)
+        self.centered(37.0, 44.0)
     }
 
     pub fn balancer(&self) -> Rect {
         let size = self.canvas.pick(30.0, 48.0);
-        Rect::around(self.centered(66.0, 90.0), size, size)
+        Rect::around(self.centered(70.0, 90.0), size, size)
     }
 
     pub fn client(&self) -> Rect {
@@ -85,12 +85,12 @@ impl Layout {
 
         // The servers stand on one line, and the queues take the room that small ones leave.
         let x = column.center().x;
-        let floor = self.canvas.pick(234.0, 333.0);
+        let floor = self.canvas.pick(229.0, 328.0);
         let server = Rect::new(x - size / 2.0, floor - size, size, size);
         let tail = if self.is_crowded {
             self.canvas.pick(120.0, 166.0)
         } else {
-            self.canvas.pick(109.0, 150.0)
+            self.canvas.pick(114.0, 150.0)
         };
         let head = server.top - thickness * if self.is_crowded { 0.8 } else { 1.27 };
         let queue = Rect::new(x - thickness / 2.0, tail, thickness, head - tail);
@@ -112,6 +112,6 @@ impl Layout {
 
     /// Returns the middle of the first line of text under the servers, at `x`.
     pub fn caption(&self, x: f64) -> Point {
-        Point::new(x, self.canvas.pick(244.0, 346.0))
+        Point::new(x, self.canvas.pick(240.0, 341.0))
     }
 }

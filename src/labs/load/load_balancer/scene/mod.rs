@@ -1,24 +1,19 @@
-//! The lab's scene: two load balancers side by side, each sending requests to its servers' queues.
+//! The lab's scene: a load balancer sends requests to its servers' queues, in one pool or two.
 
+mod close_up;
+mod columns;
 mod layout;
 mod pool;
 #[cfg(test)]
 mod tests;
 mod wording;
 
-use hb_diagram::scene::{
-    Actor, Align, Callout, Canvas, Dot, Icon, Label, Link, Mark, Pill, Point, Rect, Route, Scene,
-    Stat, Tone,
-};
-use hb_service_views::scene::{Instance, Stage, Station, Stream};
+use hb_diagram::scene::{Callout, Canvas, Icon, Link, Point, Route, Scene, Stat, Tone};
 use hb_service_views::{ServiceWorld, format};
-use hb_sim::{History, Micros, cast};
+use hb_sim::{History, Micros};
 
-use self::layout::Layout;
 use self::pool::{Pool, Server, Trouble};
-use self::wording::Remark;
 use super::LoadBalancer;
-use super::world::results;
 
 /// One line that forks into three arrows.
 const BALANCER: Icon = Icon::Pictogram(
@@ -26,295 +21,59 @@ const BALANCER: Icon = Icon::Pictogram(
      M -.94 .5 L -.72 .8 L -.5 .5 M -.22 .5 L 0 .8 L .22 .5 M .5 .5 L .72 .8 L .94 .5",
 );
 /// The share of a request's trip that is on the wire to the load balancer.
-const INLET_SHARE: f64 = 1.0 / 3.0;
+const INLET_SHARE: f64 = 0.5;
 
 /// Draws the pools at `at`.
 pub fn draw(history: &History<ServiceWorld<LoadBalancer>>, at: Micros, canvas: Canvas) -> Scene {
-    let world = history.last();
-    let pools = Pool::read_all(&world.params, world.recordings(), at.min(history.end()));
-    let remark = wording::remark(&pools);
-
+    let pools = Pool::read_all(history.last(), at.min(history.end()));
     let mut scene = Scene::new(canvas, wording::description(&pools));
-    if pools.len() > 1 {
-        let top = canvas.bounds().top_center().offset(0.0, 6.0);
-        let divider = [top, top.offset(0.0, canvas.pick(244.0, 362.0))];
-        scene.add("divider", Mark::lines([divider], Tone::Gray).width(1.0).dashed());
+
+    match pools.as_slice() {
+        [pool] if close_up::has_room_for(pool) => close_up::draw(&mut scene, canvas, pool),
+        pools => columns::draw(&mut scene, canvas, pools),
     }
 
-    for (index, pool) in pools.iter().enumerate() {
-        let layout = Layout::new(canvas, pool, index, pools.len());
-        let mut painter = Painter { scene: &mut scene, layout, pool };
-        painter.heading(&pools);
-        painter.balancer();
-        painter.servers();
-        painter.names();
-        painter.name_parts();
-        let own_remark = remark.as_ref().filter(|remark| remark.pool == index);
-        let pointer_x = own_remark.and_then(|remark| painter.callout(remark));
-        painter.size(pointer_x);
+    if let Some(text) = wording::explanation(&pools) {
+        let center = Point::new(canvas.bounds().center().x, canvas.pick(268.0, 392.0));
+        scene.add("callout", Callout::new(&text, center, canvas.bounds().width()));
     }
     scene
 }
 
-/// Returns the number of requests so far, and each pool's p99 latency.
+/// Returns the last server's share and the average latency of one pool, or the p99 latency of two.
 pub fn stats(history: &History<ServiceWorld<LoadBalancer>>, at: Micros) -> Vec<Stat> {
-    let world = history.last();
-    let pools = world.recordings().iter().map(|pool| results(pool, at.min(history.end())));
-    let pools: Vec<_> = pools.collect();
-    let [left_policy, right_policy] = world.params.policies();
-    let labels: &[&str] = if left_policy == right_policy {
-        &["p99 latency"]
-    } else {
-        &["Left p99 latency", "Right p99 latency"]
-    };
+    let pools = Pool::read_all(history.last(), at.min(history.end()));
+    let Some(first) = pools.first() else { return Vec::new() };
+    let requests = format::number(first.results.started as f64);
 
-    let requests = pools.first().map_or(0, |pool| pool.started);
-    let mut stats = vec![Stat::new("Requests", format::number(requests as f64), Tone::Ink)];
-    for (label, pool) in labels.iter().zip(&pools) {
-        stats.push(Stat::new(*label, wording::latency(pool.latency.quantile(0.99)), Tone::Ink));
+    if let [left, right] = pools.as_slice() {
+        let p99 = |pool: &Pool<'_>| wording::latency(pool.results.latency.quantile(0.99));
+        return vec![
+            Stat::new("Requests", requests, Tone::Ink),
+            Stat::new("Left p99 latency", p99(left), Tone::Ink),
+            Stat::new("Right p99 latency", p99(right), Tone::Ink),
+        ];
     }
-    stats
+
+    let share = first.servers.last().map(|server| {
+        let label = format!("Requests sent to {}", wording::name(server).to_lowercase());
+        let received = format::number(server.received as f64);
+        Stat::new(label, format!("{received} of {requests}"), Tone::Ink)
+    });
+    let mean = wording::latency(first.results.latency.mean());
+    let tone = if first.is_doing_badly(&pools) { Tone::Red } else { Tone::Ink };
+    share.into_iter().chain([Stat::new("Average response time", mean, tone)]).collect()
 }
 
-/// Adds one pool to a scene.
-struct Painter<'a> {
-    scene: &'a mut Scene,
-    layout: Layout,
-    pool: &'a Pool<'a>,
-}
+/// Creates the wire to a server's queue, as an arrow if the load balancer is picking that server.
+fn wire(pool: &Pool<'_>, server: &Server, route: Route, is_picked: bool) -> Link {
+    let is_harmful = server.is_failing || pool.is_backed_up(&server.instance);
+    let tone = if is_harmful { Tone::Red } else { Tone::Blue };
 
-impl Painter<'_> {
-    fn key(&self, part: &str) -> String {
-        format!("{}/{part}", self.layout.key)
-    }
-
-    /// Adds the policy's name, and its result compared with the other pool's.
-    fn heading(&mut self, pools: &[Pool<'_>]) {
-        let size = self.layout.canvas.pick(14.0, 17.0);
-        let title = Label::new(self.pool.name(), self.layout.title(), Tone::Ink).size(size);
-        self.scene.add(self.key("title"), title);
-
-        let Some(result) = wording::result(self.pool, self.layout.canvas) else { return };
-        let anchor = self.layout.result();
-        let is_worse = pools.iter().any(|other| self.pool.is_worse_than(other));
-        let is_better = pools.iter().any(|other| other.is_worse_than(self.pool));
-        let mut servers = self.pool.servers.iter();
-        let is_backed_up = servers.any(|server| self.pool.is_backed_up(&server.instance));
-        let pill = if is_worse || self.pool.has_many_errors() || (pools.len() == 1 && is_backed_up)
-        {
-            Pill::new(format!("✗ {result}"), anchor, Tone::Red).filled()
-        } else if is_better {
-            Pill::new(format!("✓ {result}"), anchor, Tone::Green).filled()
-        } else {
-            Pill::new(result, anchor, Tone::Gray)
-        };
-        self.scene.add(self.key("result"), pill);
-    }
-
-    /// Adds the client, the load balancer, and any queue that it has.
-    fn balancer(&mut self) {
-        let canvas = self.layout.canvas;
-        let balancer = self.layout.balancer();
-        let client = self.layout.client();
-        self.scene.add(self.key("client"), Actor::new(Icon::Person, client, Tone::Gray));
-        self.scene.add(self.key("balancer"), Actor::new(BALANCER, balancer, Tone::Purple));
-        self.scene.add(self.key("inlet"), Link::wire(self.layout.inlet()));
-        if !self.pool.snapshot.is_traced() {
-            let radius = self.layout.dot_radius();
-            let stream =
-                Stream { route: self.layout.inlet(), density: 0.5, radius, tone: Tone::Blue };
-            stream.draw(self.scene, &self.key("inlet"), &self.pool.snapshot);
-        }
-
-        let (lines, tone) = match self.pool.report_age {
-            Some(age) => {
-                let age = format!("{:.1} s old", age.0 as f64 / 1e6);
-                ([canvas.pick("report", "load report").to_owned(), age], Tone::Gold)
-            }
-            None => (["load".to_owned(), "balancer".to_owned()], Tone::Purple),
-        };
-        for (row, line) in lines.into_iter().enumerate() {
-            let anchor = balancer.right_center().offset(6.0, 15.0 * row as f64 - 7.5);
-            let label = Label::new(line, anchor, tone).align(Align::Start);
-            self.scene.add(self.key(&format!("balancer/{row}")), label);
-        }
-
-        if let Some(queue) = &self.pool.shared_queue {
-            let station = self.layout.shared_queue();
-            station.draw_queue(self.scene, queue, self.pool.is_backed_up(queue));
-            self.scene.add(self.key("shared/wire"), Link::wire(self.layout.outlet(&station)));
-            self.arrivals(queue, &station);
-        }
-    }
-
-    fn servers(&mut self) {
-        // The longest queues go first, to get the room for their overflow counts.
-        let mut servers: Vec<_> = self.pool.servers.iter().enumerate().collect();
-        servers.sort_by_key(|(_, server)| std::cmp::Reverse(server.instance.queued));
-        let latest_pick = self.pool.latest_pick().filter(|_| !self.pool.is_crowded());
-
-        for (index, server) in servers {
-            let station = self.layout.station(index);
-            let instance = &server.instance;
-            if self.pool.shared_queue.is_some() {
-                let head = self.layout.shared_queue().queue.bottom_center();
-                let route = Route::vertical(head, station.server.top_center());
-                self.scene.add(format!("{}/wire", station.key), Link::wire(route));
-                station.draw_server(self.scene, instance);
-            } else {
-                station.draw(self.scene, instance, self.pool.is_backed_up(instance));
-                self.wire(server, &station, latest_pick == Some(instance.node));
-                self.arrivals(instance, &station);
-                self.past_queue(server, &station);
-            }
-        }
-
-        // Targets keep one order, so that the keyboard's focus does too.
-        for (index, server) in self.pool.servers.iter().enumerate() {
-            let station = self.layout.station(index);
-            let node = cast(server.instance.node.instance + 1);
-            let target = station.target(node, &wording::name(server));
-            self.scene.add(format!("{}/target", station.key), target);
-        }
-    }
-
-    /// Adds the wire to a server's queue, as an arrow if the load balancer is picking that server.
-    fn wire(&mut self, server: &Server, station: &Station, is_latest_pick: bool) {
-        let route = self.layout.outlet(station);
-        let is_favorite = self.pool.is_crowded() && self.pool.is_favorite(server);
-        let is_harmful = server.is_failing || self.pool.is_backed_up(&server.instance);
-        let tone = if is_harmful { Tone::Red } else { Tone::Blue };
-
-        let link = match server.trouble {
-            Some(Trouble::Starting | Trouble::Ejected) => Link::idle(route),
-            _ if is_favorite || is_latest_pick || server.is_failing => Link::arrow(route, tone),
-            _ => Link::wire(route),
-        };
-        self.scene.add(format!("{}/wire", station.key), link);
-    }
-
-    /// Adds the requests that are on their way to a queue, and those that it has just refused.
-    fn arrivals(&mut self, instance: &Instance, station: &Station) {
-        let outlet = self.layout.outlet(station);
-        for attempt in &instance.attempts {
-            let (center, tone) = match attempt.stage {
-                Stage::Traveling(progress) if progress < INLET_SHARE => {
-                    (self.layout.inlet().point_at(progress / INLET_SHARE), Tone::Blue)
-                }
-                Stage::Traveling(progress) => {
-                    (outlet.point_at((progress - INLET_SHARE) / (1.0 - INLET_SHARE)), Tone::Blue)
-                }
-                Stage::Failed(_, progress) => {
-                    (station.entrance().toward(station.server.center(), progress), Tone::Red)
-                }
-                _ => continue,
-            };
-            self.scene.add(&attempt.key, Dot::new(center, self.layout.dot_radius(), tone).moving());
-        }
-    }
-
-    /// Outlines the longest that a queue has been, so that a finished run still shows it.
-    fn past_queue(&mut self, server: &Server, station: &Station) {
-        if self.pool.has_drained() && !self.pool.is_crowded() {
-            for position in 0..server.longest_queue.min(station.capacity()) {
-                let dot = Dot::new(station.slot(position), station.dot_radius() - 1.0, Tone::Red);
-                self.scene.add(format!("{}/past/{position}", station.key), dot.hollow());
-            }
-        }
-    }
-
-    /// Names each server if there is room, and otherwise only those with trouble.
-    fn names(&mut self) {
-        let area = self.layout.area;
-        let has_room = self.layout.has_room_for_names();
-        let is_wide = self.layout.canvas == Canvas::Wide;
-
-        for (index, server) in self.pool.servers.iter().enumerate().rev() {
-            let station = self.layout.station(index);
-            let anchor = self.layout.caption(station.server.center().x);
-            let name = wording::name(server);
-            let key = format!("{}/name", station.key);
-
-            if let Some(word) = server.trouble.map(wording::trouble) {
-                let in_full = (has_room || is_wide).then(|| format!("{name}: {word}"));
-                let labels = in_full.into_iter().chain([word.to_owned()]).map(|text| {
-                    let label = |anchor| Label::new(&text, anchor, Tone::Red);
-                    let overhang = (label(anchor).bounds().right - area.right - 2.0).max(0.0);
-                    label(anchor.offset(-overhang, 0.0))
-                });
-                self.scene.add_first_that_fits(key, labels);
-            } else if has_room {
-                self.scene.add_first_that_fits(key, [Label::new(name, anchor, Tone::Ink)]);
-            }
-
-            if has_room && is_wide {
-                let count = format!("got {}", format::number(server.received as f64));
-                let label = Label::note(count, anchor.offset(0.0, 17.0));
-                self.scene.add_first_that_fits(format!("{}/received", station.key), [label]);
-            }
-        }
-    }
-
-    /// Says what the dots and the tubes are, where there is room.
-    fn name_parts(&mut self) {
-        if self.layout.canvas == Canvas::Wide {
-            let anchor = self.layout.inlet().point_at(0.5).offset(0.0, -18.0);
-            self.scene.add(self.key("requests"), Label::note("requests", anchor));
-        }
-
-        let has_room = self.layout.has_room_for_names() && self.pool.shared_queue.is_none();
-        let Some(last) = self.pool.servers.last().filter(|_| has_room) else { return };
-        let tube = self.layout.station(self.pool.servers.len() - 1).queue;
-        let anchor = tube.left_center().offset(-6.0, 0.0);
-        let waiting = self
-            .pool
-            .is_backed_up(&last.instance)
-            .then(|| Label::new(format!("{} waiting", last.instance.queued), anchor, Tone::Red));
-        let labels = waiting.into_iter().chain([Label::note("queue", anchor)]);
-        self.scene
-            .add_first_that_fits(self.key("queue"), labels.map(|label| label.align(Align::End)));
-    }
-
-    /// Adds the callout under the pool. If it points at a server, returns the pointer's position.
-    fn callout(&mut self, remark: &Remark) -> Option<f64> {
-        let Layout { canvas, area, .. } = self.layout;
-        let server = remark.server.map(|index| self.layout.station(index).server);
-
-        let right = canvas.bounds().right;
-        let center = Point::new(server.unwrap_or(area).center().x, canvas.pick(275.5, 402.0));
-        let mut callout = Callout::new(&remark.text, center, right - 4.0);
-        let reach = callout.bounds().width() / 2.0 + 2.0;
-        callout = callout.centered_on(Point::new(center.x.min(right - reach).max(reach), center.y));
-
-        // The pointer stops short of any text under the server.
-        if let Some(server) = server {
-            let mut tips = [3.0, 22.0, 42.0].map(|distance| server.below(distance)).into_iter();
-            let is_clear = |tip: &Point| {
-                self.scene.has_room_for(Rect::new(tip.x, tip.y, 1.0, area.bottom - tip.y))
-            };
-            callout = callout.pointing_at(tips.find(is_clear).unwrap_or(area.bottom_center()));
-        }
-        self.scene.add("callout", callout);
-        server.map(|server| server.center().x)
-    }
-
-    /// Counts the servers of a large pool, clear of the callout's pointer.
-    fn size(&mut self, pointer_x: Option<f64>) {
-        if !self.pool.is_crowded() {
-            return;
-        }
-        let text = match self.pool.servers.len() {
-            shown if shown < self.pool.size => format!("{shown} of {} servers", self.pool.size),
-            shown => format!("{shown} servers"),
-        };
-
-        let area = self.layout.area.expanded(-4.0);
-        let label = |x, align| Label::note(&text, self.layout.caption(x)).align(align);
-        let places = [label(area.center().x, Align::Middle), label(area.left, Align::Start)];
-        let clear = places.into_iter().filter(|label| {
-            let bounds = label.bounds().expanded(4.0);
-            pointer_x.is_none_or(|x| !(bounds.left..bounds.right).contains(&x))
-        });
-        self.scene.add_first_that_fits(self.key("size"), clear);
+    match server.trouble {
+        Some(Trouble::Starting | Trouble::Ejected) => Link::idle(route),
+        _ if is_picked || server.is_failing => Link::arrow(route, tone),
+        _ if pool.is_skipping(server) => Link::idle(route),
+        _ => Link::wire(route),
     }
 }

@@ -1,8 +1,8 @@
 //! What is true of one pool at one time.
 
 use hb_service_sim::{Change, Node, Scope, Stats};
-use hb_service_views::Recording;
 use hb_service_views::scene::{Instance, Snapshot};
+use hb_service_views::{Recording, ServiceWorld};
 use hb_sim::{Micros, cast};
 
 use crate::load_balancer::LoadBalancer;
@@ -64,17 +64,18 @@ pub(super) struct Pool<'a> {
 
 impl<'a> Pool<'a> {
     /// Reads both pools, or only one if they have the same policy and so are identical.
-    pub fn read_all(lab: &LoadBalancer, recordings: &'a [Recording], at: Micros) -> Vec<Self> {
+    pub fn read_all(world: &'a ServiceWorld<LoadBalancer>, at: Micros) -> Vec<Self> {
+        let lab = &world.params;
         let mut policies = lab.policies().to_vec();
         policies.dedup();
-        let pools = policies.into_iter().zip(recordings);
+        let pools = policies.into_iter().zip(world.recordings().iter());
         pools.map(|(policy, recording)| Self::read(lab, policy, recording, at)).collect()
     }
 
     fn read(lab: &LoadBalancer, policy: Policy, recording: &'a Recording, at: Micros) -> Self {
-        // About one request per server is on its way at any time.
+        // This many requests are on their way at any time. A small pool has one on each leg.
         let size = lab.0.get(params::SERVERS);
-        let traveling = size.min(MAX_SERVERS) as u64;
+        let traveling = if size > MAX_ROOMY_SERVERS { size.min(MAX_SERVERS) as u64 } else { 2 };
         let lead = Micros(traveling * 1_000_000 / u64::from(lab.0.get(params::RATE).max(1)));
         let snapshot = Snapshot::new(recording, at, lead);
         let node = |name, instance| {
@@ -145,9 +146,24 @@ impl<'a> Pool<'a> {
         self.results.error_rate().filter(|&rate| rate > 0.0)
     }
 
-    /// Returns whether more requests have failed than the lab's invariant allows.
-    pub fn has_many_errors(&self) -> bool {
+    /// Returns whether least connections is avoiding a troubled server because it's still busy.
+    pub fn is_skipping(&self, server: &Server) -> bool {
+        let instance = &server.instance;
+        let sees_load = self.policy == Policy::LeastConnections && self.report_age.is_none();
+        let has_one_request = instance.busy == 1 && instance.queued == 0;
+        sees_load
+            && server.trouble.is_some()
+            && has_one_request
+            && self.latest_pick().is_some_and(|node| node != instance.node)
+    }
+
+    /// Returns whether it has many failures or is worse than the other pool. A lone pool is judged
+    /// by its queues.
+    pub fn is_doing_badly(&self, pools: &[Self]) -> bool {
+        let has_backlog = self.servers.iter().any(|server| self.is_backed_up(&server.instance));
         self.results.failed() > MAX_ERRORS.into()
+            || pools.iter().any(|other| self.is_worse_than(other))
+            || (pools.len() == 1 && has_backlog)
     }
 
     /// Returns whether it has clearly more failures than `other` or, without any, more latency.

@@ -23,6 +23,8 @@ fn extreme_settings_fit() {
     for link in [
         "servers=2;rate=100;work=1s;slow=10;length=20s;bottom=shared-queue",
         "servers=5;rate=100;work=1s;length=2s;reports=1s;do=0ms:crash:n1,0ms:slow:n4",
+        "scenario=three-servers;bottom=round-robin;rate=45;do=0ms:crash:n1,0ms:slow:n2",
+        "scenario=three-servers;top=least-connections",
         "servers=6;last-server=failing;eject=on;bottom=power-of-choices;choices=10",
         "servers=100;rate=10;work=10ms;last-server=cold;bottom=round-robin",
     ] {
@@ -33,7 +35,6 @@ fn extreme_settings_fit() {
 #[test]
 fn only_round_robin_queues_at_the_slow_server() {
     let scene = scene_of("scenario=three-servers");
-    assert_eq!(scene.text_of("left/queue").unwrap(), "5 waiting");
     assert_eq!(scene.text_of("left/server/2/received").unwrap(), "got 8");
     assert_eq!(scene.text_of("right/server/2/received").unwrap(), "got 3");
     assert!(scene.text_of("left/result").unwrap().starts_with('✗'));
@@ -45,6 +46,15 @@ fn identical_pools_are_drawn_once() {
     let scene = scene_of("bottom=round-robin");
     assert_eq!(scene.text_of("left/title").unwrap(), "Round robin");
     assert_eq!(scene.text_of("right/title"), None);
+}
+
+#[test]
+fn a_close_up_shows_whether_requests_pile_up() {
+    let round_robin = scene_of("scenario=three-servers;bottom=round-robin");
+    assert_eq!(round_robin.text_of("server/2/status").unwrap(), "✗ 6 requests pile up");
+
+    let least_connections = scene_of("scenario=three-servers;top=least-connections;at=625ms");
+    assert!(least_connections.text_of("server/2/skipped").is_some());
 }
 
 #[test]

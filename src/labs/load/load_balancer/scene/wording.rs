@@ -37,93 +37,55 @@ pub(super) fn result(pool: &Pool<'_>, canvas: Canvas) -> Option<String> {
     Some(format!("{} {mean}", canvas.pick("average", "average latency")))
 }
 
-/// What the callout says.
-pub(super) struct Remark {
-    /// The index of the pool that it's about.
-    pub pool: usize,
-    /// The index of the server that it points at, if any.
-    pub server: Option<usize>,
-    pub text: String,
-}
-
-/// Chooses what to say: how one pool avoids the other's problem, or else the worse pool's problem,
-/// or else how the last pool works.
-pub(super) fn remark(pools: &[Pool<'_>]) -> Option<Remark> {
+/// Explains the worse pool's problem, or else the other's, or else how the last pool works.
+pub(super) fn explanation(pools: &[Pool<'_>]) -> Option<String> {
     let is_worse = |pool: &Pool<'_>| pools.iter().any(|other| pool.is_worse_than(other));
-    let problems = pools.iter().enumerate().filter_map(|(index, pool)| {
-        let (text, server) = problem(pool)?;
-        Some((is_worse(pool), Remark { pool: index, server: Some(server), text }))
-    });
-    let worst = problems.max_by_key(|(is_worse, _)| *is_worse).map(|(_, remark)| remark);
+    let problems = pools.iter().filter_map(|pool| Some((is_worse(pool), problem(pool)?)));
+    if let Some((_, problem)) = problems.max_by_key(|(is_worse, _)| *is_worse) {
+        return Some(problem);
+    }
 
-    let Some(worst) = worst else {
-        let last = pools.last()?;
-        let text = rule(last, is_worse(last)).to_owned();
-        return Some(Remark { pool: pools.len() - 1, server: None, text });
+    let last = pools.last()?;
+    let skipped = last.servers.iter().find(|server| last.is_skipping(server));
+    Some(match skipped {
+        Some(server) => format!("{} is still busy, so requests go elsewhere.", name(server)),
+        None => rule(last, is_worse(last)).to_owned(),
+    })
+}
+
+/// Explains what is wrong in a pool, if anything is.
+fn problem(pool: &Pool<'_>) -> Option<String> {
+    let servers = pool.servers.iter();
+    let failing = servers.clone().find(|server| server.is_failing && pool.is_overused(server));
+    if let Some(server) = failing {
+        return Some(format!("{} fails instantly, so it looks least busy.", name(server)));
+    }
+
+    let backed_up = servers.clone().filter(|server| pool.is_backed_up(&server.instance));
+    let Some(server) = backed_up.max_by_key(|server| server.instance.queued) else {
+        let longest = servers.map(|server| server.longest_queue).max()?;
+        return (pool.has_drained() && longest > 1)
+            .then(|| format!("Up to {longest} requests were stuck in one queue."));
     };
-    let other = pools.iter().enumerate().find(|(index, _)| *index != worst.pool);
-    let remedy = other.filter(|(_, pool)| !is_worse(pool)).and_then(|(index, pool)| {
-        let (text, server) = remedy(pool, pools.get(worst.pool)?, worst.server?)?;
-        Some(Remark { pool: index, server, text })
-    });
-    remedy.or(Some(worst))
-}
 
-/// Explains how `pool` avoids the queue that `other` has at the server with this index.
-fn remedy(pool: &Pool<'_>, other: &Pool<'_>, index: usize) -> Option<(String, Option<usize>)> {
-    let server = pool.servers.get(index)?;
-    let is_avoided = server.trouble.is_some() && !server.is_failing && server.instance.queued == 0;
-    match (pool.policy, pool.report_age) {
-        (Policy::LeastConnections, None) if is_avoided && !pool.has_drained() => Some((
-            format!("Here, {} is skipped while it’s busy.", name(server).to_lowercase()),
-            Some(index),
-        )),
-        (Policy::PowerOfChoices, Some(_)) if other.is_worse_than(pool) => {
-            Some(("Small random samples break up the herd.".to_owned(), None))
+    Some(match (pool.policy, server.trouble) {
+        (Policy::RoundRobin, Some(_)) => {
+            format!("{} can’t keep up, but it still gets its turn.", name(server))
         }
-        _ => None,
-    }
-}
-
-/// Explains what is wrong in a pool, and returns the index of the server where it shows.
-fn problem(pool: &Pool<'_>) -> Option<(String, usize)> {
-    let servers = || pool.servers.iter().enumerate();
-    let failing = servers().find(|(_, server)| server.is_failing && pool.is_overused(server));
-    if let Some((index, server)) = failing {
-        return Some((format!("{} fails instantly, so it looks least busy.", name(server)), index));
-    }
-
-    let backed_up = servers().filter(|(_, server)| pool.is_backed_up(&server.instance));
-    let favorites = backed_up.clone().filter(|(_, server)| pool.is_favorite(server));
-    let favorite = favorites.max_by_key(|(_, server)| server.instance.queued);
-    if let Some((index, _)) = favorite.filter(|_| pool.report_age.is_some()) {
-        return Some(("This server looked least busy in the old report.".to_owned(), index));
-    }
-
-    if let Some((index, server)) = backed_up.max_by_key(|(_, server)| server.instance.queued) {
-        let text = match (pool.policy, server.trouble) {
-            (Policy::RoundRobin, Some(word)) => {
-                format!("{} is {}, but it still gets its turn.", name(server), trouble(word))
-            }
-            (Policy::RoundRobin | Policy::Random, _) => {
-                format!("{} ignores how long a queue is.", pool.name())
-            }
-            _ if pool.report_age.is_some() => "Old reports send requests in herds.".to_owned(),
-            _ => "Requests arrive faster than they are served.".to_owned(),
-        };
-        return Some((text, index));
-    }
-
-    let (index, server) = servers().max_by_key(|(_, server)| server.longest_queue)?;
-    (pool.has_drained() && server.longest_queue > 1).then(|| {
-        (format!("Up to {} requests were stuck in this queue.", server.longest_queue), index)
+        (Policy::RoundRobin | Policy::Random, _) => {
+            format!("{} ignores how long a queue is.", pool.name())
+        }
+        _ if pool.report_age.is_some() => {
+            "Requests follow an old report into the same queue.".to_owned()
+        }
+        _ => "Requests arrive faster than they are served.".to_owned(),
     })
 }
 
 /// Says how a pool's policy works.
 const fn rule(pool: &Pool<'_>, is_worse: bool) -> &'static str {
     match pool.policy {
-        Policy::RoundRobin => "Round robin sends to each server in turn.",
+        Policy::RoundRobin => "Round robin gives each server a request in turn.",
         Policy::LeastConnections => "Least connections picks the least busy server.",
         Policy::PowerOfChoices if is_worse => "A small sample can miss an idle server.",
         Policy::PowerOfChoices => "Each request goes to the best of a random few.",
