@@ -4,21 +4,22 @@
 
 use std::ops::Range;
 
-use hb_diagram::scene::{Canvas, Label, Point, Rect, Route};
+use hb_diagram::scene::{Canvas, Point, Rect, Route, text_width};
 
 use super::focus::Hop;
+use super::wording;
 use crate::logical_clocks::{ClockKind, LogicalClocks, ProcessEvent};
 
 /// The most events shown at once.
 const MAX_EVENTS: usize = 20;
-/// A shorter run leaves room on the right, so that a new event barely moves the others.
-const MIN_COLUMNS: usize = 5;
+/// A shorter run leaves room on the right.
+const MIN_COLUMNS: usize = 3;
 /// The least distance between consecutive events, and the least gap between two on one line.
 const MIN_STEP: f64 = 16.0;
 const MIN_GAP: f64 = 8.0;
 /// The room that a process's name needs under its icon.
-const NAME_HEIGHT: f64 = 26.0;
-const MIN_ICON_SIZE: f64 = 16.0;
+const NAME_HEIGHT: f64 = 28.0;
+const MIN_ICON_SIZE: f64 = 14.0;
 /// How far to pull a line sideways to get around an event, in event widths and in order of preference.
 const BENDS: [f64; 8] = [-0.6, 0.6, -1.2, 1.2, -2.0, 2.0, -2.8, 2.8];
 
@@ -30,6 +31,8 @@ pub(super) struct Layout<'a> {
     /// All of the run's events, so that they don't move as more of them happen.
     events: &'a [ProcessEvent],
     process_count: usize,
+    /// Whether a vector's counters are stacked. See [`wording::names_counters`].
+    is_stacked: bool,
     event_width: f64,
     /// The x coordinate of each event that is shown.
     centers: Vec<f64>,
@@ -44,6 +47,7 @@ impl<'a> Layout<'a> {
             shown: 0..0,
             events,
             process_count: run.names().len(),
+            is_stacked: wording::names_counters(run),
             event_width: event_width(canvas, run),
             centers: Vec::new(),
         };
@@ -64,6 +68,11 @@ impl<'a> Layout<'a> {
         layout.centers = packed.iter().enumerate().map(spread).collect();
         layout.shown = shown;
         layout
+    }
+
+    /// Returns whether there are few enough events to label them and their messages with words.
+    pub(super) fn is_sparse(&self) -> bool {
+        self.events.len() <= self.canvas.pick(10, 20) / self.process_count
     }
 
     fn has_room_for(&self, events: Range<usize>) -> bool {
@@ -91,14 +100,18 @@ impl<'a> Layout<'a> {
 
     /// Returns the area of the events, between the heading and the callout.
     fn plot(&self) -> Rect {
-        self.canvas.pick(Rect::new(56.0, 28.0, 266.0, 206.0), Rect::new(124.0, 40.0, 500.0, 324.0))
+        match self.canvas {
+            Canvas::Narrow if self.process_count == 2 => Rect::new(86.0, 24.0, 230.0, 212.0),
+            Canvas::Narrow => Rect::new(70.0, 30.0, 252.0, 196.0),
+            Canvas::Wide => Rect::new(150.0, 40.0, 460.0, 312.0),
+        }
     }
 
     /// Returns the area of a process's icon.
     pub(super) fn process(&self, process: usize) -> Rect {
         let row = self.plot().row(process, self.process_count);
-        let size = (row.height() - NAME_HEIGHT).clamp(MIN_ICON_SIZE, self.canvas.pick(36.0, 56.0));
-        Rect::around(Point::new(self.canvas.pick(24.0, 50.0), row.center().y), size, size)
+        let size = (row.height() - NAME_HEIGHT).clamp(MIN_ICON_SIZE, self.canvas.pick(42.0, 64.0));
+        Rect::around(Point::new(self.canvas.pick(38.0, 58.0), row.center().y), size, size)
     }
 
     /// Returns a process's timeline, from its icon to the right edge.
@@ -109,7 +122,7 @@ impl<'a> Layout<'a> {
 
     /// Returns the x coordinate where the timelines end.
     pub(super) fn right(&self) -> f64 {
-        self.canvas.bounds().right - self.canvas.pick(6.0, 16.0)
+        self.canvas.bounds().right - self.canvas.pick(8.0, 20.0)
     }
 
     /// Returns the area of an event's timestamp. An event that isn't shown is at an end of its line.
@@ -120,11 +133,36 @@ impl<'a> Layout<'a> {
         };
         let end = timeline.point_at(1.0);
         match self.centers.get(column) {
-            Some(&x) => {
-                Rect::around(Point::new(x, end.y), self.event_width, self.canvas.pick(24.0, 32.0))
-            }
+            Some(&x) => Rect::around(Point::new(x, end.y), self.event_width, self.event_height()),
             None => Rect::around(end, 1.0, 1.0),
         }
+    }
+
+    fn event_height(&self) -> f64 {
+        match self.process_count {
+            _ if self.is_stacked => self.canvas.pick(44.0, 58.0),
+            2 => self.canvas.pick(32.0, 42.0),
+            _ => self.canvas.pick(24.0, 32.0),
+        }
+    }
+
+    /// Returns the area of one process's counter in an event's vector.
+    pub(super) fn counter(&self, event: usize, process: usize) -> Rect {
+        let share = if self.is_stacked { Rect::row } else { Rect::column };
+        // A sliver between the cells keeps both of their borders visible.
+        share(self.event(event), process, self.process_count).expanded(-0.7)
+    }
+
+    /// Returns the corners of a bracket between two events, which turns just above the lower one.
+    pub(super) fn bracket(&self, first: usize, second: usize) -> [Point; 4] {
+        let from = self.event(first);
+        let to = self.event(second);
+        let lower = self.events[first].process.max(self.events[second].process);
+        let y = self.plot().row(lower, self.process_count).top;
+
+        let start = from.edge_toward(Point::new(from.center().x, y));
+        let end = to.edge_toward(Point::new(to.center().x, y));
+        [start, Point::new(start.x, y), Point::new(end.x, y), end]
     }
 
     /// Returns a line between two events, which bends around the others if it can.
@@ -164,14 +202,18 @@ pub(super) fn crosses(route: Route, areas: &[Rect]) -> bool {
 
 /// Returns the width that the run's longest timestamp needs.
 fn event_width(canvas: Canvas, run: &LogicalClocks) -> f64 {
-    let text_width = |text: String| Label::note(text, Point::new(0.0, 0.0)).bounds().width();
-    let stamps = run.events().iter().map(|event| &event.stamps);
-    if run.clock_kind() == ClockKind::Vector {
-        let highest = stamps.flat_map(|stamps| &stamps.vector.0).max().unwrap_or(&0);
-        let counter_width = text_width(highest.to_string()) + canvas.pick(10.0, 17.0);
-        return counter_width * run.names().len() as f64;
+    if run.clock_kind() != ClockKind::Vector {
+        let widths =
+            (0..run.events().len()).map(|event| text_width(&wording::timestamp(run, event)));
+        let widest = widths.fold(0.0, f64::max) + canvas.pick(4.0, 20.0);
+        return widest.max(canvas.pick(30.0, 42.0));
     }
 
-    let widths = stamps.map(|stamps| text_width(stamps.display(run.clock_kind(), run.names())));
-    widths.fold(0.0, f64::max) + canvas.pick(18.0, 26.0)
+    let counters = run.events().iter().flat_map(|event| &event.stamps.vector.0);
+    let widest = text_width(&wording::counter(run, 0, *counters.max().unwrap_or(&0)));
+    if wording::names_counters(run) {
+        widest + canvas.pick(16.0, 34.0)
+    } else {
+        (widest + canvas.pick(10.0, 17.0)) * run.names().len() as f64
+    }
 }

@@ -11,20 +11,17 @@ use std::ops::Range;
 
 use hb_diagram::scene::{
     Actor, Align, Callout, Canvas, Cell, Icon, Label, Link, Mark, Message, Pill, Point, Rect,
-    Route, Scene, Stat, Target, Tone,
+    Route, Scene, Target, Tone,
 };
 use hb_sim::{History, Micros, cast};
 
-use self::focus::{Focus, Hop};
+use self::focus::{Focus, Hop, are_concurrent};
 use self::layout::{Layout, crosses};
 use super::event::event_name;
-use super::{ClockKind, LogicalClocks, analysis, params};
+use super::{ClockKind, LogicalClocks, params};
 
 /// The color of each process, and of its counter in every vector.
 const TONES: [Tone; 6] = [Tone::Blue, Tone::Purple, Tone::Gold, Tone::Navy, Tone::Olive, Tone::Ink];
-
-/// With more events than this, each is named only by its letter.
-const MAX_LONG_NAMES: usize = 10;
 
 /// Draws the events up to `at`. The target of an event is its value of [`params::EVENT`].
 pub fn draw(history: &History<LogicalClocks>, at: Micros, canvas: Canvas) -> Scene {
@@ -37,51 +34,30 @@ pub fn draw(history: &History<LogicalClocks>, at: Micros, canvas: Canvas) -> Sce
         let has_end_shown = layout.shown.contains(&hop.from) || layout.shown.contains(&hop.to);
         has_end_shown && hop.from < world.events().len()
     };
-    let messages = focus::messages(history.last()).into_iter().filter(is_shown);
-    let messages: Vec<(Hop, Route)> = messages.map(|hop| (hop, layout.route(hop))).collect();
+    let messages: Vec<Hop> = focus::messages(history.last()).into_iter().filter(is_shown).collect();
 
     let mut painter = Painter {
         scene: Scene::new(canvas, wording::description(&world, focus)),
-        lines: messages.iter().map(|(_, route)| *route).collect(),
+        lines: messages.iter().map(|hop| layout.route(*hop)).collect(),
         world: &world,
         focus,
         layout,
     };
-    painter.heading();
+    painter.captions();
     painter.processes();
-    painter.callout();
     for event in painter.events() {
         painter.timestamp(event);
     }
-    painter.paths(&messages);
     painter.comparison();
     for event in painter.events() {
         painter.name(event);
+        painter.increment(event);
     }
-    for &(hop, route) in &messages {
+    for hop in messages {
         let events = history.last().events();
-        painter.message(hop, route, at.progress(events[hop.from].at, events[hop.to].at));
+        painter.message(hop, at.progress(events[hop.from].at, events[hop.to].at));
     }
-    painter.label_arrows(&messages);
     painter.scene
-}
-
-/// Counts the events up to `at`, and the numbers that a timestamp takes.
-pub fn stats(history: &History<LogicalClocks>, at: Micros) -> Vec<Stat> {
-    let world = history.world_at(at.min(history.end()));
-    let pairs =
-        analysis::computation(&world).map(|events| events.pair_counts()).unwrap_or_default();
-    let size = match world.clock_kind() {
-        ClockKind::Lamport => 1,
-        ClockKind::Total | ClockKind::Hybrid => 2,
-        ClockKind::Vector => world.names().len(),
-    };
-
-    vec![
-        Stat::new("Events", world.events().len().to_string(), Tone::Ink),
-        Stat::new("Concurrent pairs", pairs.concurrent.to_string(), Tone::Ink),
-        Stat::new("Numbers per timestamp", size.to_string(), Tone::Ink),
-    ]
 }
 
 /// Adds the parts of one moment to a scene.
@@ -100,39 +76,41 @@ impl Painter<'_> {
         self.layout.shown.start..self.layout.shown.end.min(self.world.events().len())
     }
 
-    fn tone_of(&self, event: usize) -> Tone {
-        TONES[self.world.events()[event].process]
-    }
-
-    fn heading(&mut self) {
+    /// Draws the heading and the callout.
+    fn captions(&mut self) {
         let canvas = self.layout.canvas;
-        let start = canvas.pick(Point::new(6.0, 11.0), Point::new(22.0, 18.0));
+        let start = canvas.pick(Point::new(10.0, 15.0), Point::new(24.0, 24.0));
         let heading = Label::new(wording::heading(self.world), start, Tone::Ink);
-        self.scene.add("heading", heading.align(Align::Start).size(canvas.pick(13.0, 15.0)));
+        self.scene.add("heading", heading.align(Align::Start).size(canvas.pick(13.0, 16.0)));
 
         let end = Point::new(self.layout.right(), start.y);
         self.scene.add("time", Label::note("time →", end).align(Align::End));
+
+        let area = canvas.bounds();
+        let text = wording::callout(self.world, self.focus);
+        let center = area.below(canvas.pick(-30.0, -34.0));
+        self.scene.add("callout", Callout::new(&text, center, area.width()));
     }
 
     fn processes(&mut self) {
         for (process, (name, tone)) in self.world.names().iter().zip(TONES).enumerate() {
             let bounds = self.layout.process(process);
-            let text = self.layout.canvas.pick(name.clone(), format!("Process {name}"));
-
             self.scene.add(name, Actor::new(Icon::Server, bounds, tone));
-            self.scene.add(format!("{name}/name"), Label::name(text, bounds));
+            self.scene.add(format!("{name}/name"), Label::name(format!("Server {name}"), bounds));
             self.scene.add(format!("{name}/line"), Link::wire(self.layout.timeline(process)));
         }
     }
 
-    fn callout(&mut self) {
-        let canvas = self.layout.canvas;
-        let text = wording::callout(self.world, self.focus);
-        let text = canvas.pick(text.clone(), text.replace('\n', " "));
-
-        let area = canvas.bounds();
-        let center = Point::new(area.center().x, canvas.pick(265.0, 394.0));
-        self.scene.add("callout", Callout::new(&text, center, area.width()));
+    /// Returns whether an event recedes behind the two that are being compared. With more than two
+    /// processes, paths are hard to trace, so the selected event's past and future keep their color.
+    fn is_dimmed(&self, index: usize) -> bool {
+        let (Focus::Concurrent { .. }, Some(selected)) = (self.focus, self.world.chosen_event())
+        else {
+            return false;
+        };
+        self.focus.counterpart(index).is_none()
+            && (self.world.names().len() == 2
+                || are_concurrent(self.world.events(), selected, index))
     }
 
     /// Draws an event as its timestamp. The numbers that the callout is about are filled.
@@ -142,29 +120,34 @@ impl Painter<'_> {
         let bounds = self.layout.event(index);
         let counterpart = self.focus.counterpart(index);
         let is_subject = self.world.selected_event() == Some(index);
-        let emphasize = |cell: Cell, is_filled| if is_filled { cell.filled() } else { cell };
+        let is_dimmed = self.is_dimmed(index);
+
+        let cell = |text: String, area: Rect, process: usize, is_filled: bool| {
+            let tone = if is_dimmed { Tone::Gray } else { TONES[process] };
+            let cell = Cell::new(text, area, tone);
+            if is_filled { cell.filled() } else { cell }
+        };
 
         if self.world.clock_kind() == ClockKind::Vector {
-            let counters = &events[index].stamps.vector.0;
-            for (process, (counter, tone)) in counters.iter().zip(TONES).enumerate() {
+            for (process, &counter) in events[index].stamps.vector.0.iter().enumerate() {
                 let counter_of = |event: usize| events[event].stamps.vector.0[process];
                 let is_filled = match counterpart {
-                    Some(other) => *counter > counter_of(other),
+                    Some(other) => counter > counter_of(other),
                     None if self.focus == Focus::Latest(index) => {
-                        *counter > events[index].previous.map_or(0, counter_of)
+                        counter > events[index].previous.map_or(0, counter_of)
                     }
                     None => is_subject,
                 };
-                // A sliver between the cells keeps both of their borders visible.
-                let area = bounds.column(process, counters.len()).expanded(-0.7);
-                let cell = Cell::new(counter.to_string(), area, tone);
-                self.scene.add(format!("event/{name}/{process}"), emphasize(cell, is_filled));
+                let text = wording::counter(self.world, process, counter);
+                let area = self.layout.counter(index, process);
+                self.scene
+                    .add(format!("event/{name}/{process}"), cell(text, area, process, is_filled));
             }
         } else {
-            let cell =
-                Cell::new(wording::timestamp(self.world, index), bounds, self.tone_of(index));
+            let text = wording::timestamp(self.world, index);
             let is_filled = is_subject || counterpart.is_some();
-            self.scene.add(format!("event/{name}"), emphasize(cell, is_filled));
+            self.scene
+                .add(format!("event/{name}"), cell(text, bounds, events[index].process, is_filled));
         }
 
         // The parameter's first option is "last".
@@ -176,74 +159,66 @@ impl Painter<'_> {
         }
     }
 
-    /// Highlights every path into and out of the selected event.
-    fn paths(&mut self, messages: &[(Hop, Route)]) {
-        let Some(selected) = self.focus.selected() else { return };
-        let events = self.world.events();
-
-        let steps = self.events().filter_map(|to| {
-            let from = events[to].previous?;
-            let route =
-                Route::straight(self.layout.event(from).center(), self.layout.event(to).center());
-            Some((Hop { from, to }, route))
-        });
-        let outline: String = steps
-            .chain(messages.iter().copied())
-            .filter(|(hop, _)| hop.is_on_path_through(selected, events))
-            .map(|(_, route)| route.path_data())
-            .collect();
-
-        let band = Mark::path(outline, self.tone_of(selected));
-        self.scene.add("paths", band.faint().width(self.layout.canvas.pick(12.0, 16.0)));
-    }
-
-    /// Joins two concurrent events with a dashed line, and says what their timestamps suggest.
+    /// Says what the timestamps of two concurrent events suggest, on a bracket between them. Its
+    /// right angles keep it from looking like a message.
     fn comparison(&mut self) {
-        let Focus::Concurrent { selected, other } = self.focus else { return };
-        let (text, tone) = wording::verdict(self.world, selected, other);
-        let route = self.layout.route(Hop { from: selected.min(other), to: selected.max(other) });
-        self.scene.add("comparison", Mark::path(route.path_data(), tone).dashed().width(3.0));
+        let Focus::Concurrent { earlier, later } = self.focus else { return };
+        let (text, tone) = wording::verdict(self.world, self.layout.canvas, earlier, later);
 
-        let pill_at = |progress: f64| {
-            let point = route.point_at(progress);
-            let pill = |shift, align| Pill::new(text, point.offset(shift, 0.0), tone).align(align);
-            [pill(0.0, Align::Middle), pill(14.0, Align::End), pill(-14.0, Align::Start)]
-        };
-        let mut pills: Vec<Pill> = [0.5, 0.7, 0.3].into_iter().flat_map(pill_at).collect();
-        pills.sort_by_cached_key(|pill| self.is_crossed(pill.bounds().expanded(7.0)));
-        self.scene.add_first_that_fits("verdict", pills.into_iter().map(Pill::filled));
-        self.lines.push(route);
+        let [start, first, second, end] = self.layout.bracket(earlier, later);
+        let pieces = [[start, first], [first, second], [second, end]];
+        self.scene.add("comparison", Mark::lines(pieces, tone).width(1.2));
+
+        let pill = |anchor| Pill::new(text, anchor, tone).filled();
+        let mut pills = [
+            pill(first.toward(second, 0.5)),
+            pill(second.offset(Pill::HEIGHT, 0.0)).align(Align::End),
+            pill(first.offset(-Pill::HEIGHT, 0.0)).align(Align::Start),
+        ];
+        pills.sort_by_cached_key(|pill| {
+            pill.bounds().right > self.layout.right() || self.is_crossed(pill.bounds())
+        });
+        self.scene.add_first_that_fits("verdict", pills);
+        self.lines.extend(pieces.map(|[from, to]| Route::straight(from, to)));
     }
 
-    /// Puts an event's letter above or below it, wherever no line passes.
+    /// Puts an event's name above or below it, wherever no line passes.
     fn name(&mut self, index: usize) {
-        let events = self.world.events();
-        let canvas = self.layout.canvas;
-        let long_name = match self.focus.selected() {
-            Some(selected) => {
-                let relation = focus::relation(&events[index], &events[selected]);
-                wording::related_name(index, relation, selected)
-            }
-            None => wording::described_name(index, &events[index]),
-        };
-
+        let event = &self.world.events()[index];
         let bounds = self.layout.event(index);
-        let distance = canvas.pick(10.0, 13.0);
+        let distance = self.layout.canvas.pick(11.0, 15.0);
         let mut anchors = [bounds.above(distance), bounds.below(distance)];
         // Messages rarely pass on the side that faces away from the middle.
-        if 2 * events[index].process + 1 >= self.world.names().len() {
+        if 2 * event.process + 1 >= self.world.names().len() {
             anchors.reverse();
         }
-        let corners = anchors.map(|anchor| Point::new(bounds.left + 4.0, anchor.y));
 
-        let has_long_names = canvas == Canvas::Wide && self.layout.shown.len() <= MAX_LONG_NAMES;
-        let texts = has_long_names.then_some(long_name).into_iter().chain([event_name(index)]);
-        let mut labels: Vec<Label> = texts
+        let long_name = self.layout.is_sparse().then(|| wording::described_name(index, event));
+        let mut labels: Vec<Label> = long_name
+            .into_iter()
+            .chain([event_name(index)])
             .flat_map(|text| anchors.map(|anchor| Label::new(&text, anchor, Tone::Ink)))
             .collect();
+        let corners = anchors.map(|anchor| Point::new(bounds.left + 4.0, anchor.y));
         labels.extend(corners.map(|anchor| Label::new(event_name(index), anchor, Tone::Ink)));
         labels.sort_by_cached_key(|label| self.is_crossed(label.bounds()));
         self.scene.add_first_that_fits(format!("event/{}/name", event_name(index)), labels);
+    }
+
+    /// Writes "+1" on the way to an event that only adds 1 to a Lamport clock.
+    fn increment(&mut self, index: usize) {
+        let event = &self.world.events()[index];
+        let Some(previous) = event.previous else { return };
+        let is_counting =
+            self.world.clock_kind() == ClockKind::Lamport && event.receives.is_empty();
+
+        if is_counting && self.layout.is_sparse() {
+            let middle =
+                self.layout.event(previous).center().toward(self.layout.event(index).center(), 0.5);
+            let label = Label::note("+1", middle.offset(0.0, -10.0));
+            self.scene
+                .add_first_that_fits(format!("event/{}/increment", event_name(index)), [label]);
+        }
     }
 
     fn is_crossed(&self, area: Rect) -> bool {
@@ -251,53 +226,31 @@ impl Painter<'_> {
     }
 
     /// Draws a message. It shows its timestamp in flight, and while the callout is about it.
-    fn message(&mut self, hop: Hop, route: Route, progress: f64) {
+    fn message(&mut self, hop: Hop, progress: f64) {
         let key = format!("message/{}/{}", event_name(hop.from), event_name(hop.to));
-        let tone = self.tone_of(hop.from);
-        let timestamp = wording::timestamp(self.world, hop.from);
-        let is_long = self.world.clock_kind() != ClockKind::Lamport;
-        let text = match self.layout.canvas {
-            Canvas::Narrow if is_long => timestamp,
-            _ => format!("carries {timestamp}"),
-        };
+        let label_key = format!("{key}/label");
+        let route = self.layout.route(hop);
+        let tone = TONES[self.world.events()[hop.from].process];
+        let contents = format!("message: {}", wording::timestamp(self.world, hop.from));
 
         if hop.to >= self.world.events().len() {
             // The receive doesn't exist yet, so the line goes on to the process's timeline.
-            let mut whole = route;
-            whole.0[3] = self.layout.event(hop.to).center();
-            self.scene.add(&key, Link::idle(whole));
-            self.scene
-                .add_message(format!("{key}/label"), Message::new(text, route, progress, tone));
+            let Route([start, first, second, _]) = route;
+            let end = self.layout.event(hop.to).center();
+            self.scene.add(key, Link::idle(Route([start, first, second, end])));
+            self.scene.add_message(label_key, Message::new(contents, route, progress, tone));
             return;
         }
 
-        self.scene.add(&key, Link::arrow(route, tone));
+        self.scene.add(key, Link::arrow(route, tone));
+        let middle = route.point_at(0.5);
         if self.focus == Focus::Latest(hop.to) {
-            let pills = [0.5, 0.7, 0.3]
-                .map(|progress| Pill::new(&text, route.point_at(progress), tone).filled());
-            self.scene.add_first_that_fits(format!("{key}/label"), pills);
+            self.scene.add_first_that_fits(label_key, [Pill::new(contents, middle, tone).filled()]);
+        } else if self.layout.is_sparse() {
+            let pill = Pill::new("message", middle, tone);
+            if self.scene.has_room_for(pill.bounds().expanded(6.0)) {
+                self.scene.add(label_key, pill);
+            }
         }
-    }
-
-    /// Says what the arrows are, beside the first one that has room.
-    fn label_arrows(&mut self, messages: &[(Hop, Route)]) {
-        const GAP: f64 = 18.0;
-        let beside = |route: &Route| {
-            let middle = route.point_at(0.5);
-            [
-                Label::note("message", middle.offset(-GAP, 0.0)).align(Align::End),
-                Label::note("message", middle.offset(GAP, 0.0)).align(Align::Start),
-            ]
-        };
-
-        let arrows = messages.iter().filter(|(hop, _)| hop.to < self.world.events().len());
-        let mut labels: Vec<Label> = arrows.flat_map(|(_, route)| beside(route)).collect();
-        let timelines = (0..self.world.names().len()).map(|process| self.layout.timeline(process));
-        self.lines.extend(timelines);
-        labels.retain(|label| {
-            !self.is_crossed(label.bounds())
-                && self.scene.has_room_for(label.bounds().expanded(12.0))
-        });
-        self.scene.add_first_that_fits("arrows", labels);
     }
 }

@@ -37,10 +37,10 @@ fn extreme_settings_fit() {
 #[test]
 fn a_receive_shows_its_message_and_its_rule() {
     let link = "scenario=three-processes;at=36ms";
-    assert_eq!(text(link, "message/a/c/label").unwrap(), "carries 1");
+    assert_eq!(text(link, "message/a/c/label").unwrap(), "message: 1");
     assert_eq!(
         text(link, "callout").unwrap(),
-        "n1 had 0 and received 1. The larger, plus 1, is 2."
+        "The message carries 1, so n1’s counter jumps past it, from 0 to 2."
     );
     assert_eq!(text(link, "event/d"), None);
 }
@@ -48,22 +48,20 @@ fn a_receive_shows_its_message_and_its_rule() {
 #[test]
 fn only_vectors_show_that_d_and_e_are_concurrent() {
     let lamport = "scenario=three-processes;at=end";
-    assert_eq!(text(lamport, "verdict").unwrap(), "✗ Looks ordered");
+    assert_eq!(text(lamport, "verdict").unwrap(), "✗ Later, yet a lower number");
     assert_eq!(
         text(lamport, "callout").unwrap(),
-        "Timestamps put e before d, but neither knew of the other."
+        "n3 hadn’t heard about event d, so e comes later but gets a lower number."
     );
 
     let vector = "scenario=three-processes;clock=vector;at=end";
-    assert_eq!(text(vector, "verdict").unwrap(), "✓ Concurrent");
+    assert_eq!(text(vector, "verdict").unwrap(), "✓ Detected as concurrent");
 }
 
 #[test]
-fn events_are_named_by_their_relation_to_the_selected_one() {
-    let name = |event| text("scenario=three-processes;at=end", &format!("event/{event}/name"));
-    assert_eq!(name("a").unwrap(), "a: before d");
-    assert_eq!(name("b").unwrap(), "b: concurrent");
-    assert_eq!(name("f").unwrap(), "f: after d");
+fn an_earlier_event_with_a_lower_timestamp_only_looks_ordered() {
+    let link = "processes=2;do=10ms:event:n1,20ms:event:n2,30ms:event:n2;event=a;at=end";
+    assert_eq!(text(link, "verdict").unwrap(), "✗ Looks ordered");
 }
 
 #[test]

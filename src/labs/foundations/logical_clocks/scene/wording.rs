@@ -2,9 +2,8 @@
 
 use std::cmp::Ordering;
 
-use hb_diagram::scene::Tone;
+use hb_diagram::scene::{Canvas, Tone};
 use hb_sim::join_names;
-use hb_theory::causality::Relation;
 
 use super::focus::Focus;
 use crate::logical_clocks::event::event_name;
@@ -14,10 +13,10 @@ use crate::logical_clocks::{ClockKind, LogicalClocks, ProcessEvent};
 /// Says what the numbers are.
 pub(super) fn heading(world: &LogicalClocks) -> &'static str {
     match world.clock_kind() {
-        ClockKind::Lamport => "Events and their Lamport timestamps",
-        ClockKind::Total => "Events: (Lamport timestamp, process)",
-        ClockKind::Vector => "Vector timestamps: a counter per process",
-        ClockKind::Hybrid => "Hybrid timestamps: (time in ms, counter)",
+        ClockKind::Lamport => "Lamport clocks: servers count events",
+        ClockKind::Total => "Timestamps: (Lamport clock, server)",
+        ClockKind::Vector => "Vector clocks: events seen per server",
+        ClockKind::Hybrid => "Hybrid clocks: (time in ms, counter)",
     }
 }
 
@@ -26,39 +25,70 @@ pub(super) fn timestamp(world: &LogicalClocks, event: usize) -> String {
     world.events()[event].stamps.display(world.clock_kind(), world.names())
 }
 
-/// Names an event, with what it does.
+/// Returns whether the timestamps are vectors that are short enough to name each counter.
+pub(super) fn names_counters(world: &LogicalClocks) -> bool {
+    world.clock_kind() == ClockKind::Vector && world.names().len() == 2
+}
+
+/// Labels one process's counter in a vector.
+pub(super) fn counter(world: &LogicalClocks, process: usize, count: u32) -> String {
+    if names_counters(world) {
+        format!("{}: {count}", world.names()[process])
+    } else {
+        count.to_string()
+    }
+}
+
+/// Names an event, with what it does. A write stands for any local event.
 pub(super) fn described_name(index: usize, event: &ProcessEvent) -> String {
     let name = event_name(index);
     match event.sends {
         _ if !event.receives.is_empty() => format!("{name}: receive"),
         Some(_) => format!("{name}: send"),
-        None => format!("{name}: local event"),
+        None => format!("{name}: write"),
     }
 }
 
-/// Names an event, with its relation to the selected one.
-pub(super) fn related_name(event: usize, relation: Relation, selected: usize) -> String {
-    let name = event_name(event);
-    match relation {
-        Relation::Before => format!("{name}: before {}", event_name(selected)),
-        Relation::After => format!("{name}: after {}", event_name(selected)),
-        Relation::Concurrent => format!("{name}: concurrent"),
-        Relation::Same => format!("{name}: selected"),
+/// What their timestamps suggest about two concurrent events.
+enum Appearance {
+    /// Neither timestamp is lower, so they rightly look concurrent.
+    Incomparable,
+    Tied,
+    /// The event that is later in real time has the lower timestamp.
+    Inverted,
+    Ordered,
+}
+
+impl Appearance {
+    fn of(world: &LogicalClocks, earlier: usize, later: usize) -> Self {
+        let earlier = &world.events()[earlier];
+        let later = &world.events()[later];
+        match later.stamps.compare(&earlier.stamps, world.clock_kind()) {
+            None => Self::Incomparable,
+            Some(Ordering::Equal) => Self::Tied,
+            Some(Ordering::Less) if earlier.at < later.at => Self::Inverted,
+            Some(_) => Self::Ordered,
+        }
     }
 }
 
 /// Judges what the timestamps say about two concurrent events.
-pub(super) fn verdict(world: &LogicalClocks, first: usize, second: usize) -> (&'static str, Tone) {
-    match compare(world, first, second) {
-        None => ("✓ Concurrent", Tone::Green),
-        Some(Ordering::Equal) => ("Concurrent", Tone::Gray),
-        Some(_) => ("✗ Looks ordered", Tone::Red),
+pub(super) fn verdict(
+    world: &LogicalClocks,
+    canvas: Canvas,
+    earlier: usize,
+    later: usize,
+) -> (&'static str, Tone) {
+    match Appearance::of(world, earlier, later) {
+        Appearance::Incomparable => {
+            (canvas.pick("✓ Concurrent", "✓ Detected as concurrent"), Tone::Green)
+        }
+        Appearance::Tied => ("Concurrent", Tone::Gray),
+        Appearance::Inverted => {
+            (canvas.pick("✗ Later, yet lower", "✗ Later, yet a lower number"), Tone::Red)
+        }
+        Appearance::Ordered => ("✗ Looks ordered", Tone::Red),
     }
-}
-
-fn compare(world: &LogicalClocks, first: usize, second: usize) -> Option<Ordering> {
-    let events = world.events();
-    events[first].stamps.compare(&events[second].stamps, world.clock_kind())
 }
 
 /// Explains what is in focus.
@@ -69,7 +99,7 @@ pub(super) fn callout(world: &LogicalClocks, focus: Focus) -> String {
         Focus::Ordered(event) => {
             format!("Timestamps rise along every path through {}.", event_name(event))
         }
-        Focus::Concurrent { selected, other } => comparison(world, selected, other),
+        Focus::Concurrent { earlier, later } => comparison(world, earlier, later),
     }
 }
 
@@ -87,10 +117,11 @@ fn rule(world: &LogicalClocks, event: &ProcessEvent) -> String {
         (ClockKind::Lamport | ClockKind::Total, None) => {
             format!("Each event adds 1, so {process} counts from {own} to {result}.")
         }
+        (ClockKind::Lamport | ClockKind::Total, Some(received)) if received >= own => format!(
+            "The message carries {received}, so {process}’s counter\njumps past it, from {own} to {result}."
+        ),
         (ClockKind::Lamport | ClockKind::Total, Some(received)) => {
-            format!(
-                "{process} had {own} and received {received}.\nThe larger, plus 1, is {result}."
-            )
+            format!("{process} is already past {received}, so it just adds 1.")
         }
         (ClockKind::Vector, None) => format!("{process} adds 1 to its own counter."),
         (ClockKind::Vector, Some(_)) => {
@@ -108,27 +139,33 @@ fn rule(world: &LogicalClocks, event: &ProcessEvent) -> String {
 }
 
 /// Compares the timestamps of two concurrent events.
-fn comparison(world: &LogicalClocks, selected: usize, other: usize) -> String {
-    let misleading = |lower: usize, higher: usize| {
-        format!(
-            "Timestamps put {} before {},\nbut neither knew of the other.",
-            event_name(lower),
-            event_name(higher),
-        )
-    };
-    // An event always knows more of its own process than a concurrent one does.
-    let process_of = |event: usize| &world.names()[world.events()[event].process];
-    let [first, second] = [selected, other].map(event_name);
+fn comparison(world: &LogicalClocks, earlier: usize, later: usize) -> String {
+    let events = world.events();
+    let [first, second] = [earlier, later].map(event_name);
 
-    match compare(world, selected, other) {
-        Some(Ordering::Less) => misleading(selected, other),
-        Some(Ordering::Greater) => misleading(other, selected),
-        Some(Ordering::Equal) => format!("{first} and {second} tie, and no path connects them."),
-        None => format!(
-            "{first} is higher for {}, and {second} for {},\nso neither knew of the other.",
-            process_of(selected),
-            process_of(other),
+    // An event always knows more of its own process than a concurrent one does.
+    let lead = |event: usize, other: usize| {
+        let process = events[event].process;
+        let [more, fewer] = [event, other].map(|index| events[index].stamps.vector.0[process]);
+        format!("{} ({more} > {fewer})", world.names()[process])
+    };
+
+    match Appearance::of(world, earlier, later) {
+        Appearance::Incomparable => format!(
+            "{first} is ahead on {}, and {second} on {},\nso neither knew of the other.",
+            lead(earlier, later),
+            lead(later, earlier),
         ),
+        Appearance::Tied => format!("{first} and {second} tie, and neither knew of the other."),
+        Appearance::Inverted => format!(
+            "{} hadn’t heard about event {first},\nso {second} comes later but gets a lower number.",
+            world.names()[events[later].process],
+        ),
+        Appearance::Ordered => {
+            format!(
+                "The numbers put {first} and {second} in order,\nbut neither knew of the other."
+            )
+        }
     }
 }
 

@@ -39,7 +39,7 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
     })));
     let visualizations = vec![
         Visualization::new("scene", "Timelines", move || scene_view(state.player))
-            .with_hint("Select an event to see its paths. To draw your own, open the Editor view.")
+            .with_hint("Select an event to compare it with the others. To draw your own, open the Editor view.")
             .unmount_when_hidden(),
         Visualization::new(EDITOR, "Editor", move || view! { <DiagramPanel state /> }.into_any()),
         Visualization::new("timestamps", "Timestamps", move || {
@@ -63,7 +63,7 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
 fn scene_view(player: Player<LogicalClocks>) -> AnyView {
     let Player { playback, history } = player;
     let draw = Callback::new(move |canvas| scene::draw(&history.get(), playback.at(), canvas));
-    let stats = Memo::new(move |_| scene::stats(&history.get(), playback.at()));
+    let stats = Signal::stored(Vec::new());
 
     // A figure or a lesson's step is about one event, unless it has the control that changes it.
     let can_select = use_context::<Figure>()
