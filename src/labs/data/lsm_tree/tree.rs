@@ -147,11 +147,6 @@ impl Tree {
         file.id >= self.first_new_id
     }
 
-    /// Returns the ID that the next file will get.
-    pub fn next_file_id(&self) -> u32 {
-        self.next_id
-    }
-
     /// Writes an entry to the memtable.
     pub fn put(&mut self, key: u32, value: u32) {
         self.puts += 1;

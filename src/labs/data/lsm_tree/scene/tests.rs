@@ -31,22 +31,16 @@ fn extreme_settings_fit() {
 fn a_lookup_stops_at_the_newest_entry() {
     let scene = final_scene("flushes=4");
     assert_eq!(scene.text_of("result").unwrap(), "✓ Found: 3 files read");
-    assert_eq!(scene.text_of("file/3/status").unwrap(), "✗ Read, not here");
+    assert_eq!(scene.text_of("file/3/status").unwrap(), "✗ Not here");
     assert_eq!(scene.text_of("file/1/status").unwrap(), "✓ Found");
-    assert_eq!(scene.text_of("file/0/status").unwrap(), "Not needed");
+    assert_eq!(scene.text_of("file/0/status").unwrap(), "Not read");
 }
 
 #[test]
-fn the_oldest_files_share_a_row() {
-    assert_eq!(final_scene("flushes=45").text_of("row/5/name").unwrap(), "40 more files");
-}
-
-#[test]
-fn an_abridged_row_keeps_its_range_and_its_subject() {
-    let keys: Vec<u32> = (0..10).collect();
-    for subject in 0..=10 {
-        let cells = rows::abridge(&keys, 5, Some(subject));
-        assert_eq!(cells.len(), 5, "{cells:?}");
-        assert!([0, subject.min(9), 9].iter().all(|key| cells.contains(&Some(*key))), "{cells:?}");
-    }
+fn a_merge_shows_the_files_that_it_replaced() {
+    let history = simulate("compaction=size-tiered;flushes=4");
+    let scene = draw(&history, Micros::from_millis(1260), Canvas::Wide);
+    assert_eq!(scene.text_of("file/0/status").unwrap(), "10 keys");
+    assert_eq!(scene.text_of("file/4/status").unwrap(), "37 keys");
+    assert_eq!(scene.text_of("disk/title").unwrap(), "Disk: 1 file");
 }

@@ -1,10 +1,9 @@
 //! The scene's text.
 
-use hb_diagram::scene::{Canvas, Tone};
+use hb_diagram::scene::Tone;
 use hb_sim::World as _;
 
-use super::rows::{Row, RowKind};
-use super::{FILTER, WRITTEN};
+use super::shelves::{Page, Shelf, State};
 use crate::lsm_tree::LsmTree;
 use crate::lsm_tree::params::Compaction;
 use crate::lsm_tree::tree::{Check, MEMTABLE_ENTRIES};
@@ -42,82 +41,50 @@ pub fn result(world: &LsmTree) -> Option<(String, Tone)> {
     let Some(Step::Recorded(Event::LookedUp { value, files_read, .. })) = world.last_step else {
         return None;
     };
-    let (outcome, tone) = match (value, files_read) {
-        (Some(_), _) => ("✓ Found", Tone::Green),
-        (None, 0..=FEW_READS) => ("✓ Ruled out", Tone::Green),
-        (None, _) => ("✗ Not found", Tone::Red),
-    };
-    Some((format!("{outcome}: {} read", format_files(files_read)), tone))
+    let files = format_files(files_read);
+    Some(match (value, files_read) {
+        (Some(_), _) => (format!("✓ Found: {files} read"), Tone::Green),
+        (None, 0..=FEW_READS) => (format!("✓ Ruled out: {files} read"), Tone::Green),
+        (None, _) => (format!("✗ {files} read for nothing"), Tone::Red),
+    })
 }
 
-/// Says how full the memtable is, or whether a lookup found its key there.
-pub fn memtable_status(world: &LsmTree) -> (String, Tone) {
-    let memtable = &world.tree.memtable;
-    match world.last_step {
-        Some(Step::Recorded(Event::LookedUp { key, .. })) if memtable.contains_key(&key) => {
-            ("✓ Found".to_owned(), Tone::Green)
-        }
-        Some(Step::Recorded(Event::LookedUp { .. })) => ("Not here".to_owned(), Tone::Gray),
-        _ => (format!("{} of {MEMTABLE_ENTRIES} keys", memtable.len()), Tone::Gray),
+/// Returns the disk's title.
+pub fn disk(world: &LsmTree) -> String {
+    let count = world.tree.files().count();
+    let is_by_age = world.tree.compaction == Compaction::Off && count > 1;
+    format!("Disk: {}{}", format_files(count), if is_by_age { ", newest first" } else { "" })
+}
+
+/// Names a shelf, if there is compaction.
+pub fn shelf_name(world: &LsmTree, shelf: &Shelf<'_>) -> Option<String> {
+    if shelf.has(State::Deleted) {
+        return Some("Old".to_owned());
     }
-}
-
-/// Names a row.
-pub fn row_name(world: &LsmTree, row: &Row<'_>, canvas: Canvas) -> String {
-    match (row.kind, world.tree.compaction) {
-        (RowKind::Deleted, _) => "Old file".to_owned(),
-        (RowKind::Rest, _) => format!("{} {}", row.files.len(), canvas.pick("more", "more files")),
-        (RowKind::Level(level), _) | (RowKind::File(level), Compaction::Leveled) => {
-            format!("Level {level}")
-        }
-        (RowKind::File(tier), Compaction::SizeTiered) => {
-            format!("Tier {tier}{}", canvas.pick("", " file"))
-        }
-        (RowKind::File(_), Compaction::Off) => {
-            format!("File {}", row.single_file().map_or(0, |state| state.file.id + 1))
-        }
+    if shelf.has(State::Written)
+        && matches!(world.last_step, Some(Step::Recorded(Event::Merged(_))))
+    {
+        return Some("New".to_owned());
     }
+    let noun = if world.tree.compaction == Compaction::Leveled { "Level" } else { "Tier" };
+    shelf.level.map(|level| format!("{noun} {level}"))
 }
 
-/// Says what has just happened to a row's files, or else what they hold.
-pub fn row_status(world: &LsmTree, row: &Row<'_>, canvas: Canvas) -> (String, Tone) {
-    if world.is_looking_up() {
-        return lookup_status(row, canvas);
-    }
-
-    let tone = if row.has_new_file() { WRITTEN } else { Tone::Gray };
-    let text = match row.single_file() {
-        None => format_files(row.files.len()),
-        Some(_) if row.kind == RowKind::Deleted => "Deleted".to_owned(),
-        Some(state) if state.is_new => {
-            format!("{}{} keys", canvas.pick("", "New: "), state.file.entries.len())
+/// Says what has just happened to a file, or else what it holds, in a long and a short form.
+pub fn status(page: Page<'_>) -> [String; 2] {
+    let keys = page.file.entries.len();
+    let texts = match page.state {
+        State::Checked(Check::Found(_)) => ["✓ Found", "✓"],
+        State::Checked(Check::Missed) => ["✗ Not here", "✗"],
+        State::Checked(Check::Filtered) => ["Filter: skip", "Skip"],
+        State::Checked(Check::OutOfRange) => ["Out of range", "Skip"],
+        State::Unreached => ["Not read", "Unread"],
+        State::Idle { stale_keys: stale @ 1.. } => {
+            return [format!("{stale} of {keys} stale"), format!("{stale} stale")];
         }
-        Some(state) if state.stale_keys.is_empty() => format!("{} keys", state.file.entries.len()),
-        Some(state) => format!("{} stale", state.stale_keys.len()),
+        _ => return [format!("{keys} keys"), String::new()],
     };
-    (text, tone)
-}
-
-fn lookup_status(row: &Row<'_>, canvas: Canvas) -> (String, Tone) {
-    let misses = row.checks().filter(|check| *check == Check::Missed).count();
-    let is_found = row.checks().any(|check| matches!(check, Check::Found(_)));
-
-    let (text, tone) = if is_found {
-        ("✓ Found", Tone::Green)
-    } else if misses > 0 && row.single_file().is_none() {
-        let text =
-            canvas.pick(format!("✗ Read {misses}"), format!("✗ Read {}", format_files(misses)));
-        return (text, Tone::Red);
-    } else if misses > 0 {
-        (canvas.pick("✗ Not here", "✗ Read, not here"), Tone::Red)
-    } else if row.checks().any(|check| check == Check::Filtered) {
-        (canvas.pick("Filter: skip", "Bloom filter: skip"), FILTER)
-    } else if row.is_reached() {
-        (canvas.pick("Out of range", "Out of range: skip"), Tone::Gray)
-    } else {
-        ("Not needed", Tone::Gray)
-    };
-    (text.to_owned(), tone)
+    texts.map(str::to_owned)
 }
 
 /// Explains the latest step, in one line on a phone.
@@ -132,6 +99,9 @@ pub fn callout(world: &LsmTree) -> String {
 
     match event {
         Event::Flushed => "A full memtable becomes a new sorted file.".to_owned(),
+        Event::Merged(merge) if merge.outputs < merge.inputs => {
+            format!("Merging {} files into {} leaves fewer to search.", merge.inputs, merge.outputs)
+        }
         Event::Merged(merge) => {
             format!("Compaction rewrites {} as {}.", format_files(merge.inputs), merge.outputs)
         }
@@ -145,10 +115,10 @@ pub fn callout(world: &LsmTree) -> String {
             "Below level 0, a level’s files never overlap.".to_owned()
         }
         Event::LookedUp { value: Some(_), .. } => {
-            "A lookup tries the newest file first.".to_owned()
+            "A lookup tries memory, then each file in turn.".to_owned()
         }
-        Event::LookedUp { value: None, .. } => {
-            "Every file whose range fits must be read.".to_owned()
+        Event::LookedUp { key, value: None, .. } => {
+            format!("Any file whose range covers {key} must be read.")
         }
     }
 }
