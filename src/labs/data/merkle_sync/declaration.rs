@@ -36,6 +36,9 @@ const SCENARIOS: &[Scenario] = &[
     Scenario::new("short", "Shallow tree")
         .run("levels=5")
         .prompt("Each leaf covers 32 keys, and all 32 are sent if one differs: increase the depth and watch the number of keys sent."),
+    Scenario::new("eight", "Eight keys")
+        .run("keys=8;levels=3;differences=1;key=5")
+        .prompt("The whole tree fits in the picture: add differences until it compares more hashes than there are keys."),
 ];
 
 /// The symptoms these scenarios demonstrate, indexed for search.

@@ -1,6 +1,5 @@
 //! Desirable properties of a comparison. Only the first always holds.
 
-use super::replicas::{KEYS, key_range};
 use super::world::{MerkleSync, format_hashes, format_keys};
 use hb_sim::{Property, Violation, violated};
 
@@ -20,8 +19,8 @@ pub(super) const ALL: &[Property<MerkleSync>] = &[
 fn finds_all_differences(world: &MerkleSync) -> Result<(), Violation> {
     let is_sent = |key: u32| {
         let leaves = world.sent_leaves();
-        let index = leaves.partition_point(|leaf| key_range(*leaf).end <= key);
-        leaves.get(index).is_some_and(|leaf| key_range(*leaf).contains(&key))
+        let index = leaves.partition_point(|leaf| world.params().key_range(*leaf).end <= key);
+        leaves.get(index).is_some_and(|leaf| world.params().key_range(*leaf).contains(&key))
     };
     let mut stale = world.replicas().stale_keys.iter();
     match stale.find(|key| world.is_done() && !is_sent(**key)) {
@@ -31,10 +30,12 @@ fn finds_all_differences(world: &MerkleSync) -> Result<(), Violation> {
 }
 
 pub(super) fn beats_flat_list(world: &MerkleSync) -> Result<(), Violation> {
-    match world.hashes_compared() {
-        ..=KEYS => Ok(()),
-        hashes => violated(format!("{} were compared for 1,024 keys", format_hashes(hashes))),
+    let hashes = world.hashes_compared();
+    let keys = world.params().keys;
+    if hashes <= keys {
+        return Ok(());
     }
+    violated(format!("{} were compared for {}", format_hashes(hashes), format_keys(keys)))
 }
 
 pub(super) fn no_overstreaming(world: &MerkleSync) -> Result<(), Violation> {

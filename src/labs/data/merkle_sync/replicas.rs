@@ -2,14 +2,10 @@
 //!
 //! Nodes use binary heap numbering: the root is 1, and the children of n are 2n and 2n + 1.
 
-use std::ops::Range;
-
 use super::params::Params;
 use hb_sim::{Random, cast};
 use hb_theory::hashing::splitmix;
 
-/// The number of keys on each replica.
-pub const KEYS: u32 = 1_024;
 /// The wire size of a hash in bytes, as for SHA-256. The hashes actually computed here are shorter.
 pub const HASH_BYTES: u32 = 32;
 /// The number of the root node.
@@ -36,12 +32,12 @@ impl Replicas {
     /// Creates two replicas that differ as the parameters specify.
     pub fn new(params: &Params, seed: u64) -> Self {
         let stale_keys = pick_stale_keys(params, seed);
-        let mut versions = vec![2; KEYS as usize];
-        let fresh = build_tree(&versions, params.levels);
+        let mut versions = vec![2; params.keys as usize];
+        let fresh = build_tree(&versions, params);
         for key in &stale_keys {
             versions[*key as usize] = 1;
         }
-        let trees = [fresh, build_tree(&versions, params.levels)];
+        let trees = [fresh, build_tree(&versions, params)];
         Self { stale_keys, trees }
     }
 
@@ -56,24 +52,16 @@ impl Replicas {
     }
 }
 
-/// Returns the range of keys under `node`.
-pub fn key_range(node: u32) -> Range<u32> {
-    let level = node.max(1).ilog2();
-    let count = KEYS >> level;
-    let first = node.saturating_sub(1 << level) * count;
-    first..first + count
-}
-
 /// Picks the differing keys. Adding a difference leaves the existing ones in place.
 fn pick_stale_keys(params: &Params, seed: u64) -> Vec<u32> {
-    let count = params.differences.min(KEYS);
+    let count = params.differences;
     if params.contiguous {
-        let first = params.selected_key.min(KEYS - count);
+        let first = params.selected_key.min(params.keys - count);
         return (first..first + count).collect();
     }
     let mut random = Random::from_seed(seed);
-    let mut remaining: Vec<u32> = (0..KEYS).collect();
-    let shuffled = (1..=KEYS).rev().map(|remaining_count| {
+    let mut remaining: Vec<u32> = (0..params.keys).collect();
+    let shuffled = (1..=params.keys).rev().map(|remaining_count| {
         let index = cast::<usize>(random.below(remaining_count.into()));
         remaining.swap_remove(index)
     });
@@ -83,8 +71,8 @@ fn pick_stale_keys(params: &Params, seed: u64) -> Vec<u32> {
 }
 
 /// Computes the hashes of a replica's tree, indexed by node number.
-fn build_tree(versions: &[u64], levels: u32) -> Vec<u64> {
-    let leaves = 1 << levels;
+fn build_tree(versions: &[u64], params: &Params) -> Vec<u64> {
+    let leaves = 1 << params.levels;
     let mut hashes = vec![0; 2 * leaves as usize];
     for node in (1..2 * leaves).rev() {
         let index = node as usize;
@@ -93,7 +81,7 @@ fn build_tree(versions: &[u64], levels: u32) -> Vec<u64> {
         } else {
             let fold_key =
                 |hash, key: u32| splitmix::nth(hash ^ versions[key as usize], key.into());
-            key_range(node).fold(0, fold_key)
+            params.key_range(node).fold(0, fold_key)
         };
     }
     hashes

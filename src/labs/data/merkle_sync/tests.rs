@@ -13,6 +13,8 @@ fn finds_all_differences_for_any_depth_and_distribution() {
             "levels=1;key=0",
             "levels=6;distribution=contiguous;key=1023",
             "key=1023",
+            "keys=8",
+            "keys=8;levels=2;distribution=contiguous",
             "distribution=contiguous",
         ] {
             let run = format!("differences={differences};{options}");

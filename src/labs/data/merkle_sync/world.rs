@@ -9,7 +9,7 @@ use super::Metric;
 use super::declaration::LAB;
 use super::invariants::{self, beats_flat_list, no_overstreaming};
 use super::params::Params;
-use super::replicas::{HASH_BYTES, KEYS, ROOT, Replicas};
+use super::replicas::{HASH_BYTES, ROOT, Replicas};
 use hb_sim::prose::format_thousands;
 use hb_sim::{Config, EventClass, History, Importance, Lab, Micros, Property, Queue, World, cast};
 
@@ -83,8 +83,9 @@ impl MerkleSync {
 
     /// Returns the number of keys that are known to match.
     pub fn keys_ruled_out(&self) -> u32 {
+        let keys = self.params.keys;
         let level = self.rounds.checked_sub(1);
-        level.map_or(0, |level| KEYS - count(&self.differing) * (KEYS >> level))
+        level.map_or(0, |level| keys - count(&self.differing) * (keys >> level))
     }
 
     /// Returns whether there is nothing left to compare or send.
@@ -178,7 +179,7 @@ impl World for MerkleSync {
             Event::Compared { level, hashes, differing } => format!(
                 "Level {level}: {} compared, each covering {}; {} matching, {} different.",
                 format_hashes(hashes),
-                format_keys(KEYS >> level),
+                format_keys(self.params.keys >> level),
                 format_thousands((hashes - differing).into()),
                 format_thousands(differing.into())
             ),
@@ -199,14 +200,18 @@ impl World for MerkleSync {
 
     fn outcome(&self) -> Option<String> {
         let hashes = format_hashes(self.hashes_compared());
-        let flat_list_note =
-            if self.hashes_compared() > KEYS { "; a flat list needs only 1,024" } else { "" };
+        let keys = format_thousands(self.params.keys.into());
+        let flat_list_note = if self.hashes_compared() > self.params.keys {
+            format!("; a flat list needs only {keys}")
+        } else {
+            String::new()
+        };
         let differences = self.params.differences;
         let sent = format_keys(self.keys_sent());
         Some(match (self.rounds, self.is_done) {
-            (0, _) => "Each replica has built a Merkle tree over its 1,024 keys.".to_owned(),
+            (0, _) => format!("Each replica has built a Merkle tree over its {keys} keys."),
             (_, false) => format!("{hashes} compared so far{flat_list_note}."),
-            _ if differences == 0 => "One hash confirms that all 1,024 keys match.".to_owned(),
+            _ if differences == 0 => format!("One hash confirms that all {keys} keys match."),
             _ if self.keys_sent() > differences => {
                 format!(
                     "{hashes} compared and {sent} sent to repair {differences}: leaves are sent in full."

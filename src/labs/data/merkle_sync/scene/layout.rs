@@ -1,67 +1,86 @@
-//! Where a replica, its tree, and its keys go.
+//! Where the tree's nodes and the replicas' keys go.
 
 use std::ops::Range;
 
 use hb_diagram::scene::{Canvas, Point, Rect};
 
-use crate::merkle_sync::replicas::{KEYS, Side, key_range};
+use crate::merkle_sync::Params;
+use crate::merkle_sync::replicas::Side;
 
-/// The lowest level whose branches can be told apart.
-pub const LAST_DRAWN_LEVEL: u32 = 5;
+/// The lowest level whose nodes have room for a box. The levels under it are only lines.
+pub const LAST_BOXED_LEVEL: u32 = 3;
+/// The number of nodes on that level, and of cells in a row of keys.
+pub const COLUMNS: u32 = 1 << LAST_BOXED_LEVEL;
 
-/// The positions in one replica's half of a canvas. Each node is centered over its keys.
+/// The positions on one canvas. Each node is centered over its keys.
 #[derive(Clone, Copy)]
 pub struct Layout {
     pub canvas: Canvas,
-    pub side: Side,
+    pub params: Params,
 }
 
 impl Layout {
-    /// Returns the lowest level whose nodes have room for text.
-    pub fn last_labeled_level(self) -> u32 {
-        self.canvas.pick(2, 3)
-    }
-
-    /// Returns the row of keys.
-    pub fn keys(self) -> Rect {
-        let left = match self.side {
-            Side::Fresh => self.canvas.pick(6.0, 14.0),
-            Side::Stale => self.canvas.pick(178.0, 346.0),
+    /// Returns a replica's row of keys.
+    pub fn row(self, side: Side) -> Rect {
+        let top = match side {
+            Side::Fresh => self.canvas.pick(146.0, 226.0),
+            Side::Stale => self.canvas.pick(200.0, 304.0),
         };
-        self.canvas.pick(Rect::new(left, 206.0, 152.0, 16.0), Rect::new(left, 332.0, 300.0, 22.0))
+        self.canvas.pick(Rect::new(70.0, top, 258.0, 26.0), Rect::new(112.0, top, 528.0, 38.0))
     }
 
-    /// Returns the part of the row that holds `keys`.
-    pub fn span(self, keys: Range<u32>) -> Rect {
-        let row = self.keys();
-        let edge = |key: u32| row.left + row.width() * f64::from(key) / f64::from(KEYS);
+    /// Returns the part of a row that holds `keys`.
+    pub fn span(self, side: Side, keys: Range<u32>) -> Rect {
+        let row = self.row(side);
+        let edge = |key: u32| row.left + row.width() * f64::from(key) / f64::from(self.params.keys);
         Rect { left: edge(keys.start), right: edge(keys.end), ..row }
     }
 
-    /// Returns the replica's cylinder.
-    pub fn database(self) -> Rect {
-        let center = Point::new(self.keys().center().x, self.canvas.pick(20.0, 34.0));
-        Rect::around(center, self.canvas.pick(40.0, 58.0), self.canvas.pick(36.0, 56.0))
+    /// Returns one of a row's cells.
+    pub fn cell(self, side: Side, column: u32) -> Rect {
+        let span = self.span(side, self.params.key_range(COLUMNS + column));
+        Rect::around(span.center(), span.width() - self.canvas.pick(6.0, 10.0), span.height())
+    }
+
+    /// Returns a replica's cylinder, at the start of its row.
+    pub fn database(self, side: Side) -> Rect {
+        let center = Point::new(self.canvas.pick(36.0, 56.0), self.row(side).center().y - 2.0);
+        Rect::around(center, self.canvas.pick(32.0, 52.0), self.canvas.pick(28.0, 48.0))
+    }
+
+    /// Returns the y coordinate of a level's nodes.
+    pub fn level(self, level: u32) -> f64 {
+        let top = self.canvas.pick(19.0, 30.0);
+        let hidden_levels = self.params.levels.saturating_sub(LAST_BOXED_LEVEL);
+        let step = if hidden_levels == 0 {
+            self.canvas.pick(33.0, 52.0)
+        } else {
+            self.canvas.pick(28.0, 43.0)
+        };
+        let y = top + step * f64::from(level.min(LAST_BOXED_LEVEL));
+        if level <= LAST_BOXED_LEVEL {
+            return y;
+        }
+
+        // These levels share the space between the lowest boxes and the keys.
+        let start = y + self.canvas.pick(10.0, 14.0);
+        let share = f64::from(level - LAST_BOXED_LEVEL) / f64::from(hidden_levels);
+        start + share * (self.row(Side::Fresh).top - start)
     }
 
     /// Returns the center of a node.
     pub fn node(self, node: u32) -> Point {
-        let level = node.ilog2();
-        let labeled_levels = level.min(self.last_labeled_level());
-        let y = self.canvas.pick(74.0, 104.0)
-            + f64::from(labeled_levels) * self.canvas.pick(34.0, 48.0)
-            + f64::from(level - labeled_levels) * self.canvas.pick(18.0, 32.0);
-        Point::new(self.span(key_range(node)).center().x, y)
+        let span = self.span(Side::Fresh, self.params.key_range(node));
+        Point::new(span.center().x, self.level(node.ilog2()))
     }
 
-    /// Returns the box around a node's hash.
-    pub fn cell(self, node: u32) -> Rect {
-        Rect::around(self.node(node), 31.0, self.canvas.pick(20.0, 24.0))
-    }
-
-    /// Returns the area from a node down to its keys.
-    pub fn subtree(self, node: u32) -> Rect {
-        let span = self.span(key_range(node));
-        Rect { top: self.node(node).y, bottom: span.top - 3.0, ..span }.expanded(-0.5)
+    /// Returns the box around a node.
+    pub fn node_box(self, node: u32) -> Rect {
+        let width = match node.ilog2() {
+            0 => self.canvas.pick(100.0, 124.0),
+            1 => self.canvas.pick(54.0, 72.0),
+            _ => self.canvas.pick(22.0, 56.0),
+        };
+        Rect::around(self.node(node), width, self.canvas.pick(20.0, 28.0))
     }
 }

@@ -1,4 +1,6 @@
-//! The lab's scene: two replicas, each above its Merkle tree and its row of keys.
+//! The lab's scene: two replicas' keys, under a tree that shows where their hashes agree.
+//!
+//! The replicas' trees have the same shape, so they are drawn as one.
 
 mod layout;
 #[cfg(test)]
@@ -9,52 +11,57 @@ use std::ops::Range;
 
 use hb_diagram::Kind;
 use hb_diagram::scene::{
-    Actor, Callout, Canvas, Cell, Dot, Icon, Label, Link, Mark, Pill, Point, Rect, Route, Scene,
+    Actor, Align, Callout, Canvas, Cell, Dot, Icon, Label, Link, Mark, Point, Rect, Route, Scene,
     Stat, Tone,
 };
 use hb_sim::prose::format_thousands;
 use hb_sim::{History, Micros};
 
-use self::layout::{LAST_DRAWN_LEVEL, Layout};
+use self::layout::{COLUMNS, LAST_BOXED_LEVEL, Layout};
 use super::MerkleSync;
-use super::replicas::{KEYS, ROOT, Side, key_range};
+use super::replicas::{ROOT, Side};
 use super::world::{format_bytes, format_keys};
 
-/// The keys sent per stale key beyond which a repair is marked as wasteful.
-const WASTEFUL_RATIO: u32 = 10;
-
-/// Draws the comparison as of `at`. The hashes are those from before the repair.
+/// Draws the comparison as of `at`. The hashes and values are those from before the repair.
 pub fn draw(history: &History<MerkleSync>, at: Micros, canvas: Canvas) -> Scene {
     let world = history.world_at(at);
-    let mut scene = Scene::new(canvas, wording::description(&world));
+    let mut painter = Painter {
+        scene: Scene::new(canvas, wording::description(&world)),
+        layout: Layout { canvas, params: *world.params() },
+        world: &world,
+    };
 
-    for side in [Side::Fresh, Side::Stale] {
-        let mut painter =
-            Painter { scene: &mut scene, layout: Layout { canvas, side }, world: &world };
-        painter.replica();
-        painter.hashes();
-        painter.branches();
-        painter.keys();
-        painter.skipped_subtrees();
+    for node in painter.boxed_nodes() {
+        painter.node(node);
     }
-    add_messages(&mut scene, canvas, &world);
+    painter.branches();
+    painter.notes();
+    painter.replica(Side::Fresh, "A", Tone::Blue);
+    painter.replica(Side::Stale, "B", Tone::Purple);
+    painter.stale_keys();
+    painter.copies();
 
-    let center = canvas.bounds().below(-22.0);
+    let center = canvas.bounds().below(canvas.pick(-22.0, -26.0));
     let callout = Callout::new(&wording::callout(&world), center, canvas.bounds().width());
-    scene.add("callout", callout);
-    scene
+    painter.scene.add("callout", callout);
+    painter.scene
 }
 
 /// Returns what the comparison has cost as of `at`.
 pub fn stats(history: &History<MerkleSync>, at: Micros) -> Vec<Stat> {
     let world = history.world_at(at);
+    let keys = world.params().keys;
     let hashes = world.hashes_compared();
-    let hashes_tone = if hashes > KEYS { Tone::Red } else { Tone::Ink };
-    vec![
-        Stat::new("Hashes compared", format_thousands(hashes.into()), hashes_tone),
-        Stat::new("Round trips", world.rounds().to_string(), Tone::Ink),
-        Stat::new("Data sent", format_bytes(world.bytes_sent()), Tone::Ink),
-    ]
+    let tone = if hashes > keys { Tone::Red } else { Tone::Ink };
+
+    let mut stats = vec![Stat::new("Hashes compared", format_thousands(hashes.into()), tone)];
+    if keys == COLUMNS {
+        stats.push(Stat::new("Without a tree (one per key)", keys.to_string(), Tone::Ink));
+    } else {
+        stats.push(Stat::new("Round trips", world.rounds().to_string(), Tone::Ink));
+        stats.push(Stat::new("Data sent", format_bytes(world.bytes_sent()), Tone::Ink));
+    }
+    stats
 }
 
 /// What the replicas know about a node so far.
@@ -84,188 +91,181 @@ impl Finding {
     }
 }
 
-/// Draws the comparison of the roots, and the keys that are sent.
-fn add_messages(scene: &mut Scene, canvas: Canvas, world: &MerkleSync) {
-    let [fresh, stale] = [Side::Fresh, Side::Stale].map(|side| Layout { canvas, side });
-
-    let route = Route::between(fresh.cell(ROOT), stale.cell(ROOT));
-    let (text, tone) = match Finding::of(ROOT, world) {
-        Finding::Matches => ("✓ Same hash", Tone::Green),
-        Finding::Differs => ("Hashes differ", Tone::Red),
-        Finding::Pending | Finding::Skipped => ("Root hashes", Tone::Gray),
-    };
-    scene.add("roots/link", Link::idle(route));
-    scene.add("roots", Pill::new(text, route.point_at(0.5), tone));
-
-    let sent = world.keys_sent();
-    if sent > 0 {
-        let route = Route::between(fresh.database(), stale.database());
-        let verb = canvas.pick("", "Send ");
-        let (text, tone) = match sent {
-            1 => (format!("Send key {}", world.params().selected_key), Tone::Blue),
-            _ if sent > WASTEFUL_RATIO * world.params().differences => {
-                (format!("✗ {verb}{}", format_keys(sent)), Tone::Red)
-            }
-            _ => (format!("{verb}{}", format_keys(sent)), Tone::Blue),
-        };
-        scene.add("sent/arrow", Link::arrow(route, tone));
-        scene.add("sent", Pill::new(text, route.point_at(0.48), tone).filled());
-    }
-}
-
-/// Adds one replica's half of the scene.
+/// Adds the parts of one moment to a scene.
 struct Painter<'a> {
-    scene: &'a mut Scene,
+    scene: Scene,
     layout: Layout,
     world: &'a MerkleSync,
 }
 
 impl Painter<'_> {
-    const fn name(&self) -> &'static str {
-        match self.layout.side {
-            Side::Fresh => "A",
-            Side::Stale => "B",
+    fn boxed_nodes(&self) -> Range<u32> {
+        ROOT..2 << self.layout.params.levels.min(LAST_BOXED_LEVEL)
+    }
+
+    /// Returns whether each cell is one key, instead of a range of them.
+    fn shows_values(&self) -> bool {
+        self.layout.params.keys == COLUMNS
+    }
+
+    /// Draws a node as the result of comparing the replicas' hashes there.
+    fn node(&mut self, node: u32) {
+        let key = format!("node/{node}");
+        let bounds = self.layout.node_box(node);
+        let finding = Finding::of(node, self.world);
+        let text = wording::finding(finding, bounds.width());
+
+        match finding {
+            Finding::Pending => self.scene.add(key, Cell::new(text, bounds, Tone::Gray)),
+            Finding::Matches => self.scene.add(key, Cell::new(text, bounds, Tone::Green).filled()),
+            Finding::Differs => self.scene.add(key, Cell::new(text, bounds, Tone::Red)),
+            Finding::Skipped => {
+                self.scene.add(key, Dot::new(bounds.center(), 4.5, Tone::Gray).hollow());
+            }
         }
     }
 
-    const fn tone(&self) -> Tone {
-        match self.layout.side {
-            Side::Fresh => Tone::Blue,
-            Side::Stale => Tone::Purple,
-        }
-    }
-
-    fn key(&self, part: &str) -> String {
-        format!("{}/{part}", self.name())
-    }
-
-    /// Returns the nodes from the root down to `level`, or to the leaves if those come first.
-    fn nodes_through(&self, level: u32) -> Range<u32> {
-        ROOT..2 << level.min(self.world.params().levels)
-    }
-
-    fn replica(&mut self) {
-        let bounds = self.layout.database();
-        self.scene
-            .add(self.name(), Actor::new(Icon::Component(Kind::Database), bounds, self.tone()));
-        self.scene.add(self.key("name"), Label::name(format!("Replica {}", self.name()), bounds));
-    }
-
-    /// Draws the top levels, where there is room for the start of each hash.
-    fn hashes(&mut self) {
-        for node in self.nodes_through(self.layout.last_labeled_level()) {
-            let key = self.key(&node.to_string());
-            let hash = self.world.replicas().hash(self.layout.side, node).unwrap_or_default();
-            let text = wording::short_hash(hash);
-            let bounds = self.layout.cell(node);
-            let cell = match Finding::of(node, self.world) {
-                Finding::Pending => Cell::new(text, bounds, self.tone()),
-                Finding::Skipped => {
-                    self.scene.add(key, Dot::new(bounds.center(), 5.0, Tone::Gray).hollow());
-                    continue;
-                }
-                Finding::Matches => Cell::new(text, bounds, Tone::Green).filled(),
-                Finding::Differs => Cell::new(text, bounds, Tone::Red).filled(),
-            };
-            self.scene.add(key, cell);
-        }
-    }
-
-    /// Draws the line up from each node, and down from the lowest ones to their keys.
+    /// Draws the tree's lines, with the trail of differing hashes in red.
     fn branches(&mut self) {
         let layout = self.layout;
-        let nodes = self.nodes_through(LAST_DRAWN_LEVEL);
-        let first_lowest = nodes.end / 2;
+        let differs = |node: &u32| Finding::of(*node, self.world) == Finding::Differs;
+        let line_to = |node: u32| [layout.node(node / 2), layout.node(node)];
 
-        let mut unvisited = Vec::new();
-        let mut matching = Vec::new();
-        let mut differing = Vec::new();
-        for node in nodes.skip(1) {
-            let finding = Finding::of(node, self.world);
-            let lines = match finding {
-                // Leave room for the subtree's label.
-                Finding::Skipped if node.ilog2() > layout.last_labeled_level() => continue,
-                Finding::Pending | Finding::Skipped => &mut unvisited,
-                Finding::Matches => &mut matching,
-                Finding::Differs => &mut differing,
-            };
+        let boxed = self.boxed_nodes();
+        let (trail, others): (Vec<u32>, Vec<u32>) = boxed.clone().skip(1).partition(differs);
+        let deep_trail = self.world.compared().iter().copied().filter(|node| *node >= boxed.end);
+        let deep_trail = deep_trail.filter(|node| self.world.replicas().differ_at(*node));
 
-            let center = layout.node(node);
-            lines.push([layout.node(node / 2), center]);
-            if node >= first_lowest && matches!(finding, Finding::Pending | Finding::Differs) {
-                lines.push([center, self.foot(node, finding)]);
-            }
-        }
+        // Each of the lowest boxes covers the cells under it.
+        let covers = (0..COLUMNS).map(|column| {
+            let generations = LAST_BOXED_LEVEL.saturating_sub(layout.params.levels);
+            let node = (COLUMNS + column) >> generations;
+            [layout.node(node), layout.cell(Side::Fresh, column).top_center()]
+        });
 
-        self.scene.add(self.key("unvisited"), Mark::lines(unvisited, Tone::Gray).width(0.6));
-        self.scene.add(self.key("matching"), Mark::lines(matching, Tone::Green).width(1.2));
-        // Many thick lines would run together.
-        let width = if differing.len() > 20 { 1.0 } else { 2.2 };
-        self.scene.add(self.key("differing"), Mark::lines(differing, Tone::Red).width(width));
+        let plain = others.into_iter().map(line_to).chain(covers);
+        self.scene.add("branches", Mark::lines(plain, Tone::Gray).width(0.7));
+        self.scene.add("trail", Mark::lines(trail.into_iter().map(line_to), Tone::Red).width(2.2));
+        self.scene.add("trail/deep", Mark::lines(deep_trail.map(line_to), Tone::Red).width(1.4));
     }
 
-    /// Returns where the line down from a node meets the keys: at a stale key, if it has just one.
-    fn foot(&self, node: u32, finding: Finding) -> Point {
-        let keys = key_range(node);
-        let mut stale = self.world.replicas().stale_keys.iter().filter(|key| keys.contains(key));
-        match (finding, stale.next(), stale.next()) {
-            (Finding::Differs, Some(&key), None) => self.layout.span(key..key + 1).top_center(),
-            _ => self.layout.span(keys).top_center(),
-        }
-    }
-
-    /// Draws the row of keys, with the ones that A sends or the ones that are stale on B.
-    fn keys(&mut self) {
+    /// Says what each level's hashes cover, and where the search stops.
+    fn notes(&mut self) {
         let layout = self.layout;
-        let row = layout.keys();
-        let (marked, tone): (Vec<_>, _) = match layout.side {
-            Side::Fresh => {
-                (self.world.sent_leaves().iter().map(|leaf| key_range(*leaf)).collect(), Tone::Blue)
+        for level in 0..self.boxed_nodes().end.ilog2() {
+            let anchor = Point::new(layout.canvas.pick(9.0, 20.0), layout.level(level));
+            let keys = format_keys(layout.params.keys >> level);
+            let has_room = level == 0 || layout.canvas == Canvas::Wide;
+            let texts = has_room.then(|| format!("Hash of {keys}")).into_iter().chain([keys]);
+            let labels = texts.map(|text| Label::note(text, anchor).align(Align::Start));
+            self.scene.add_first_that_fits(format!("level/{level}"), labels);
+        }
+
+        for node in ROOT..self.boxed_nodes().end / 2 {
+            let [left, right] = [2 * node, 2 * node + 1].map(|child| layout.node(child));
+            let label = Label::new("skipped", left.toward(right, 0.5), Tone::Green);
+            let has_room = label.bounds().width() + 12.0 < left.distance_to(right);
+            if has_room && Finding::of(node, self.world) == Finding::Matches {
+                self.scene.add(format!("node/{node}/skipped"), label);
             }
-            Side::Stale => {
-                let stale = self.world.replicas().stale_keys.iter();
-                (stale.map(|key| *key..key + 1).collect(), Tone::Red)
+        }
+
+        if layout.canvas == Canvas::Wide {
+            let root = layout.node_box(ROOT);
+            let hash = |side| wording::root_hash(self.world, side);
+            let fresh =
+                Label::new(hash(Side::Fresh), root.left_center().offset(-12.0, 0.0), Tone::Blue);
+            let stale =
+                Label::new(hash(Side::Stale), root.right_center().offset(12.0, 0.0), Tone::Purple);
+            self.scene.add("A/hash", fresh.align(Align::End));
+            self.scene.add("B/hash", stale.align(Align::Start));
+        }
+    }
+
+    /// Draws a replica and its row of keys.
+    fn replica(&mut self, side: Side, name: &str, tone: Tone) {
+        let bounds = self.layout.database(side);
+        self.scene.add(name, Actor::new(Icon::Component(Kind::Database), bounds, tone));
+        self.scene.add(format!("{name}/name"), Label::name(format!("Replica {name}"), bounds));
+
+        if !self.shows_values() {
+            self.scene.add(format!("{name}/keys"), Mark::area(self.layout.row(side), 4.0, tone));
+            return;
+        }
+        for (column, price) in (0..COLUMNS).zip(wording::PRICES) {
+            let key = format!("{name}/{column}");
+            let bounds = self.layout.cell(side, column);
+            let is_stale =
+                matches!(side, Side::Stale) && self.world.replicas().stale_keys.contains(&column);
+
+            if is_stale {
+                let old_price = price - wording::PRICE_RISE;
+                self.scene.add(key, Cell::new(format!("${old_price}"), bounds, Tone::Red).filled());
+            } else {
+                self.scene.add(key, Cell::new(format!("${price}"), bounds, tone));
             }
+        }
+    }
+
+    /// Marks the keys that are stale on B.
+    fn stale_keys(&mut self) {
+        let layout = self.layout;
+        let stale = &self.world.replicas().stale_keys;
+        let spans = stale.iter().map(|key| layout.span(Side::Stale, *key..key + 1));
+
+        if self.shows_values() {
+            // On a phone, neighboring labels would run together.
+            let labeled = layout.canvas.pick(1, stale.len());
+            for (key, span) in stale.iter().zip(spans).take(labeled) {
+                let label = Label::new("stale", span.below(11.0), Tone::Red);
+                self.scene.add(format!("stale/{key}"), label);
+            }
+        } else {
+            // Many thick lines would run together.
+            let width = if stale.len() > 50 { 0.4 } else { 2.5 };
+            let ticks = spans.map(|span| [span.top_center(), span.bottom_center()]);
+            self.scene.add("stale/keys", Mark::lines(ticks, Tone::Red).width(width));
+
+            let total = Label::new(
+                format_keys(layout.params.keys),
+                layout.row(Side::Fresh).center(),
+                Tone::Blue,
+            );
+            self.scene.add("total", total);
+
+            let anchor = layout.row(Side::Stale).below(12.0);
+            self.scene.add("stale", Label::note(wording::stale_keys(self.world), anchor));
+        }
+    }
+
+    /// Draws an arrow from A to B in each column that has had keys copied.
+    fn copies(&mut self) {
+        let layout = self.layout;
+        let sent = self.world.sent_leaves().iter().flat_map(|leaf| layout.params.key_range(*leaf));
+        let sent: Vec<u32> = sent.collect();
+        let column_of = |key: &u32| key * COLUMNS / layout.params.keys;
+
+        let mut arrows: Vec<Rect> = Vec::new();
+        for keys in sent.chunk_by(|left, right| column_of(left) == column_of(right)) {
+            let key = keys[keys.len() / 2];
+            let [from, to] = [Side::Fresh, Side::Stale].map(|side| layout.span(side, key..key + 1));
+            let route = Route::between(from, to);
+            self.scene.add(format!("copy/{key}"), Link::arrow(route, Tone::Blue));
+            arrows.push(Rect::around(route.point_at(0.5), 14.0, 1.0));
+        }
+
+        let row = layout.row(Side::Fresh);
+        let label = |anchor| Label::new(wording::copy(self.world), anchor, Tone::Blue);
+        let beside = arrows.iter().flat_map(|arrow| {
+            [
+                label(arrow.right_center().offset(1.0, 0.0)).align(Align::Start),
+                label(arrow.left_center().offset(-1.0, 0.0)).align(Align::End),
+            ]
+        });
+        let is_clear = |area: Rect| {
+            let is_in_row = row.left < area.left && area.right < row.right;
+            is_in_row && !arrows.iter().any(|arrow| arrow.overlaps(area))
         };
-
-        // A single key would be too thin to see.
-        let min_width = if marked.len() > 50 { 0.0 } else { 2.5 };
-        let segments = marked.into_iter().map(|keys| {
-            let span = layout.span(keys);
-            let span = Rect::around(span.center(), span.width().max(min_width), span.height());
-            [span.left_center(), span.right_center()]
-        });
-
-        // Notches suggest that the row is made of many small things.
-        let notches = (0..KEYS).step_by(16).map(|first| {
-            let span = layout.span(first..first + 16);
-            [span.top_center(), span.bottom_center()]
-        });
-
-        self.scene.add(self.key("keys"), Mark::area(row, 2.0, self.tone()));
-        self.scene.add(self.key("notches"), Mark::lines(notches, self.tone()).width(1.0).faint());
-        self.scene.add(self.key("marked"), Mark::lines(segments, tone).width(row.height()));
-        let label = Label::note(wording::keys(self.world, layout.side), row.below(13.0));
-        self.scene.add(self.key("keys/label"), label);
-    }
-
-    /// Tints everything under a matching hash, and labels the areas that are wide enough.
-    fn skipped_subtrees(&mut self) {
-        let layout = self.layout;
-        for node in self.nodes_through(LAST_DRAWN_LEVEL) {
-            if Finding::of(node, self.world) != Finding::Matches {
-                continue;
-            }
-
-            let area = layout.subtree(node);
-            self.scene
-                .add(self.key(&format!("{node}/skipped")), Mark::area(area, 4.0, Tone::Green));
-
-            let count = format_keys(KEYS >> node.ilog2());
-            let labels = [format!("✓ Skip {count}"), "✓ Skip".to_owned(), "✓".to_owned()]
-                .map(|text| Label::new(text, area.below(-22.0), Tone::Green));
-            let fitting = labels.into_iter().filter(|label| area.contains(label.bounds()));
-            self.scene.add_first_that_fits(self.key(&format!("{node}/label")), fitting);
-        }
+        self.scene.add_first_that_fits("copy", beside.filter(|label| is_clear(label.bounds())));
     }
 }

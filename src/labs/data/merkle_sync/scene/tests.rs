@@ -20,7 +20,7 @@ fn every_scenario_fits() {
 
 #[test]
 fn extreme_settings_fit() {
-    for depth in ["levels=1;key=0", "levels=3", "levels=10;key=1023"] {
+    for depth in ["levels=1;key=0", "levels=3", "levels=10;key=1023", "keys=8", "keys=8;levels=1"] {
         for differences in [0, 1, 1_024] {
             assert_scene_fits(&parse_run(&format!("{depth};differences={differences}")), draw);
         }
@@ -29,21 +29,23 @@ fn extreme_settings_fit() {
 
 #[test]
 fn only_hashes_above_the_stale_key_differ() {
-    let scene = final_scene("scenario=one");
-    assert_eq!(scene.text_of("A/2"), scene.text_of("B/2"));
-    assert_ne!(scene.text_of("A/3"), scene.text_of("B/3"));
-    assert_eq!(scene.text_of("B/2/label").unwrap(), "✓ Skip 512 keys");
-    assert_eq!(scene.text_of("sent").unwrap(), "Send key 700");
+    let scene = final_scene("scenario=eight");
+    assert_eq!(scene.text_of("node/2").unwrap(), "match");
+    assert_eq!(scene.text_of("node/3").unwrap(), "differ");
+    assert_eq!(scene.text_of("A/4"), scene.text_of("B/4"));
+    assert_ne!(scene.text_of("A/5"), scene.text_of("B/5"));
+    assert!(scene.text_of("copy/5").is_some());
 }
 
 #[test]
 fn nothing_is_skipped_before_it_is_compared() {
     let scene = draw(&simulate("scenario=one"), Micros::from_millis(10), Canvas::Wide);
-    assert_eq!(scene.text_of("roots").unwrap(), "Hashes differ");
-    assert!(scene.text_of("A/2/skipped").is_none());
+    assert_eq!(scene.text_of("node/1").unwrap(), "Hashes differ");
+    assert!(scene.text_of("node/2/skipped").is_none());
 }
 
 #[test]
-fn overstreaming_is_marked() {
-    assert_eq!(final_scene("differences=1;levels=5").text_of("sent").unwrap(), "✗ Send 32 keys");
+fn overstreaming_is_explained() {
+    let scene = final_scene("differences=1;levels=5");
+    assert_eq!(scene.text_of("callout").unwrap(), "A leaf is sent whole: 32 keys to repair 1.");
 }

@@ -1,63 +1,92 @@
 //! The scene's text.
 
+use hb_diagram::scene::text_width;
 use hb_sim::World as _;
 use hb_sim::prose::format_thousands;
 
+use super::Finding;
+use super::layout::COLUMNS;
 use crate::merkle_sync::MerkleSync;
-use crate::merkle_sync::replicas::{KEYS, Side};
+use crate::merkle_sync::replicas::{ROOT, Side};
 use crate::merkle_sync::world::{format_hashes, format_keys};
+
+/// The values of eight keys, in dollars. The simulation itself has only version numbers.
+pub const PRICES: [u32; COLUMNS as usize] = [4, 9, 6, 3, 8, 5, 7, 6];
+/// The change that a stale key has missed.
+pub const PRICE_RISE: u32 = 2;
 
 /// Returns the scene's text equivalent.
 pub fn description(world: &MerkleSync) -> String {
     format!(
-        "Replicas A and B have Merkle trees over 1,024 keys. B missed writes to {}. {} {}",
+        "Replicas A and B have Merkle trees over {}. B missed writes to {}. {} {}",
+        format_keys(world.params().keys),
         format_keys(world.params().differences),
         world.outcome().unwrap_or_default(),
         callout(world)
     )
 }
 
-/// Returns the first three hexadecimal digits of a hash.
-pub fn short_hash(hash: u64) -> String {
-    format!("{:03x}", hash >> (u64::BITS - 12))
+/// Labels a node with the longest wording that fits in its box.
+pub(super) fn finding(finding: Finding, width: f64) -> &'static str {
+    let texts = match finding {
+        Finding::Pending | Finding::Skipped => ["Same hash?", "same?", "?"],
+        Finding::Matches => ["Hashes match", "match", "✓"],
+        Finding::Differs => ["Hashes differ", "differ", "✗"],
+    };
+    texts.into_iter().find(|text| text_width(text) + 6.0 < width).unwrap_or_default()
 }
 
-/// Labels a replica's row of keys.
-pub fn keys(world: &MerkleSync, side: Side) -> String {
+/// Returns the first hexadecimal digits of a replica's root hash.
+pub fn root_hash(world: &MerkleSync, side: Side) -> String {
+    let name = match side {
+        Side::Fresh => "A",
+        Side::Stale => "B",
+    };
+    let hash = world.replicas().hash(side, ROOT).unwrap_or_default();
+    format!("{name}: {:04x}", hash >> (u64::BITS - 16))
+}
+
+/// Labels B's row, when it has too many keys to show their values.
+pub fn stale_keys(world: &MerkleSync) -> String {
     let params = world.params();
-    match (side, params.differences) {
-        (Side::Fresh, _) => format!("1,024 keys, {} per leaf", params.keys_per_leaf()),
-        (Side::Stale, 0) => "No stale keys".to_owned(),
-        (Side::Stale, 1) => format!("Stale: key {}", params.selected_key),
-        (Side::Stale, count) => format!("Stale: {}", format_keys(count)),
+    match params.differences {
+        0 => "No key is stale".to_owned(),
+        1 => format!("Key {} is stale", params.selected_key),
+        count => format!("{} are stale", format_keys(count)),
     }
+}
+
+/// Labels the arrows from A to B.
+pub fn copy(world: &MerkleSync) -> &'static str {
+    if world.keys_sent() == 1 { "copy this key" } else { "copy" }
 }
 
 /// Says what the latest level showed, or why the repair cost what it did.
 pub fn callout(world: &MerkleSync) -> String {
     let Some(level) = world.rounds().checked_sub(1) else {
-        return "Each hash covers all the keys below it.".to_owned();
+        return "Each hash is a fingerprint of the keys below it.".to_owned();
     };
-    let hashes = format_hashes(world.hashes_compared());
-    let stale = world.params().differences;
-
     if !world.is_done() {
         return match (level, world.keys_ruled_out()) {
-            (0, _) => "The roots differ, so some key below them differs.".to_owned(),
+            (0, _) => "The top hashes differ, so some key is stale.".to_owned(),
             (_, 0) => format!("Level {level}: every hash differs, so nothing is skipped."),
             (_, keys) => format!("Level {level}: matches have ruled out {}.", format_keys(keys)),
         };
     }
+
+    let keys = world.params().keys;
+    let stale = world.params().differences;
+    let hashes = format_hashes(world.hashes_compared());
     if stale == 0 {
-        "The roots match, so all 1,024 keys match.".to_owned()
-    } else if world.hashes_compared() > KEYS {
-        format!("✗ Little to skip: {hashes} for 1,024 keys.")
+        format!("One matching hash shows that all {} agree.", format_keys(keys))
+    } else if world.hashes_compared() > keys {
+        "Most branches hold a stale key, so little is skipped.".to_owned()
     } else if world.keys_sent() > stale {
         let sent = format_keys(world.keys_sent());
         format!("A leaf is sent whole: {sent} to repair {}.", format_thousands(stale.into()))
-    } else if world.hashes_compared() > KEYS / 2 {
-        format!("Only small branches match: {hashes}.")
+    } else if keys == COLUMNS {
+        "Follow the hashes that differ, and skip the rest.".to_owned()
     } else {
-        format!("✓ Skipping matches takes {hashes}, not 1,024.")
+        format!("The tree takes {hashes} instead of {}.", format_thousands(keys.into()))
     }
 }

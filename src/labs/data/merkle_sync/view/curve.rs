@@ -4,7 +4,6 @@
 use leptos::prelude::*;
 
 use crate::merkle_sync::MerkleSync;
-use crate::merkle_sync::replicas::KEYS;
 use crate::merkle_sync::world::{format_hashes, format_keys};
 use hb_components::diagrams::svg_figure::SvgFigure;
 use hb_components::draw::chart::Chart;
@@ -19,34 +18,36 @@ const TOP: f64 = 28.0;
 const LEFT: f64 = 44.0;
 /// The difference counts at which the formula is evaluated.
 const POINTS: [u32; 20] =
-    [0, 1, 3, 5, 10, 15, 20, 30, 45, 70, 100, 150, 200, 300, 400, 500, 650, 800, 900, KEYS];
+    [0, 1, 3, 5, 10, 15, 20, 30, 45, 70, 100, 150, 200, 300, 400, 500, 650, 800, 900, 1_024];
 
 /// Renders the cost curve.
 pub(super) fn view(player: Player<MerkleSync>) -> AnyView {
     let frame = Frame::new(265.0);
     let snapshot = current_snapshot(player);
+    let keys = Memo::new(move |_| snapshot.with(|snapshot| snapshot.world.params().keys));
     view! {
         <SvgFigure class="merkle-sync" frame label=move || snapshot.with(|snapshot| describe(&snapshot.world))>
-            {move || axes(chart(frame.get()))}
-            {move || snapshot.with(|snapshot| draw(chart(frame.get()), &snapshot.world))}
+            {move || axes(chart(frame.get(), keys.get()), keys.get())}
+            {move || snapshot.with(|snapshot| draw(chart(frame.get(), keys.get()), &snapshot.world))}
         </SvgFigure>
     }
     .into_any()
 }
 
-fn chart(bounds: Bounds) -> Chart<u32> {
+fn chart(bounds: Bounds, keys: u32) -> Chart<u32> {
     Chart {
-        x: Scale::log_with_zero((1, KEYS), (LEFT, bounds.width - 20.0), 30.0),
-        y: Scale::linear((0.0, 2.0 * f64::from(KEYS)), (bounds.height - 39.0, TOP)),
+        x: Scale::log_with_zero((1, keys), (LEFT, bounds.width - 20.0), 30.0),
+        y: Scale::linear((0.0, 2.0 * f64::from(keys)), (bounds.height - 39.0, TOP)),
     }
 }
 
-fn axes(chart: Chart<u32>) -> Vec<AnyView> {
+fn axes(chart: Chart<u32>, keys: u32) -> Vec<AnyView> {
     let note = |at, text| label("merkle-sync-note", at, "start", text);
-    let flat_list_y = chart.y.map(KEYS.into());
-    let x_ticks = [0, 1, 10, 100, KEYS].map(|keys| (keys, format_thousands(keys.into())));
+    let flat_list_y = chart.y.map(keys.into());
+    let x_ticks = [0, 1, 10, 100].into_iter().filter(|tick| *tick < keys).chain([keys]);
+    let x_ticks = x_ticks.map(|tick| (tick, format_thousands(tick.into())));
     let y_ticks =
-        [0, KEYS, 2 * KEYS].map(|hashes| (f64::from(hashes), format_thousands(hashes.into())));
+        [0, keys, 2 * keys].map(|hashes| (f64::from(hashes), format_thousands(hashes.into())));
     vec![
         path("merkle-sync-costlier", rectangle((LEFT, TOP), (chart.x.end(), flat_list_y))),
         chart.y_axis().tick_labels(y_ticks).title("hashes compared").render(),
@@ -59,7 +60,8 @@ fn axes(chart: Chart<u32>) -> Vec<AnyView> {
 
 fn draw(chart: Chart<u32>, world: &MerkleSync) -> Vec<AnyView> {
     let params = world.params();
-    let expected = POINTS.map(|keys| (keys, params.expected_hashes(keys)));
+    let expected =
+        POINTS.map(|keys| keys.min(params.keys)).map(|keys| (keys, params.expected_hashes(keys)));
     let (x, y) = chart.point(params.differences, world.hashes_compared().into());
     let text = format_thousands(world.hashes_compared().into());
     let (offset, anchor) = if x < LEFT + 20.0 { (6.0, "start") } else { (-7.0, "end") };
@@ -74,9 +76,10 @@ fn draw(chart: Chart<u32>, world: &MerkleSync) -> Vec<AnyView> {
 fn describe(world: &MerkleSync) -> String {
     let params = world.params();
     format!(
-        "{} compared to find differences in {}. The mean for scattered keys is {:.0}; a flat list has 1,024.",
+        "{} compared to find differences in {}. The mean for scattered keys is {:.0}; a flat list has {}.",
         format_hashes(world.hashes_compared()),
         format_keys(params.differences),
-        params.expected_hashes(params.differences)
+        params.expected_hashes(params.differences),
+        format_thousands(params.keys.into())
     )
 }
