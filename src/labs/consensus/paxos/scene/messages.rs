@@ -1,114 +1,107 @@
-//! The links between proposers and acceptors, and the messages on them.
+//! The links between proposers and acceptors, each showing its latest message.
 
-use hb_diagram::scene::{self, Canvas, Label, Link, Pill, Route, Tone};
-use hb_sim::Micros;
+use hb_diagram::scene::{Label, Link, Pill, Route, Tone};
 use hb_sim::protocol::NodeId;
 
-use super::story::Exchange;
-use super::{Painter, wording};
+use super::layout::extending;
+use super::story::{Exchange, Transit};
+use super::{Painter, value_tone, wording};
 use crate::paxos::protocol::Message;
 
-/// A pipelined log can have many more messages in flight than anyone can follow.
-const MAX_FLIGHTS: usize = 24;
-/// How far along its link a lost message is drawn.
-const LOSS_PROGRESS: f64 = 0.55;
-/// The widest fan of links that one label can cover.
-const LABEL_SPAN: f64 = 45.0;
+/// The label of a link.
+struct Caption {
+    text: String,
+    tone: Tone,
+    route: Route,
+}
 
 impl Painter<'_> {
-    /// Draws a proposer's links. Each shows its last message, unless another is on its way.
-    pub(super) fn links(&mut self, proposer: NodeId) {
-        let mut delivered = Vec::new();
-        for acceptor in self.layout.params.acceptor_ids() {
-            if !self.is_connected(proposer, acceptor) {
-                continue;
-            }
+    /// Draws a proposer's links to the acceptors that it can reach. Unless it `has_news`, they
+    /// show no messages.
+    pub(super) fn links(&mut self, proposer: NodeId, has_news: bool) {
+        let params = self.layout.params;
+        let network = self.world.network();
+        let mut labels = Vec::new();
 
+        for acceptor in params.acceptor_ids().filter(|node| network.can_reach(proposer, *node)) {
+            let key = format!("link/{proposer}/{acceptor}");
             let route = self.layout.route(proposer, acceptor);
-            let is_busy = self.world.in_flight().any(|(_, envelope)| {
-                let ends = [envelope.from, envelope.to];
-                ends.contains(&proposer) && ends.contains(&acceptor)
-            });
-            let link = match self.story.exchanges.get(&(proposer, acceptor)) {
-                _ if is_busy => Link::wire(route),
-                None => Link::idle(route),
-                Some(Exchange { message, is_lost: true }) => {
-                    let lost = directed(route, message).until(LOSS_PROGRESS);
-                    self.label_loss(proposer, acceptor, lost);
-                    Link::lost(lost)
+            match self.story.exchanges.get(&(proposer, acceptor)) {
+                None => self.scene.add(key, Link::idle(route)),
+                Some(_) if !has_news => self.scene.add(key, Link::wire(route)),
+                Some(exchange) => {
+                    let (text, tone) = wording::exchange(params, exchange);
+                    self.arrow(&key, route, exchange, tone);
+                    labels.push(Caption { text, tone, route });
                 }
-                Some(Exchange { message, is_lost: false }) => {
-                    let (texts, tone) = wording::message(self.layout.params, message);
-                    delivered.push((texts, tone, route));
-                    let arrow = if is_reply(message) { Link::dashed_arrow } else { Link::arrow };
-                    arrow(directed(route, message), tone)
-                }
-            };
-            self.scene.add(format!("link/{proposer}/{acceptor}"), link);
+            }
         }
 
-        // On a phone, the logs leave too little room between the rows for labels.
-        if self.layout.has_logs() && self.layout.canvas == Canvas::Narrow {
+        // A fan of links has room for a label on each side, unless it's between two others.
+        if proposer > 1 && proposer < params.proposers {
             return;
         }
-
-        // Neighboring links that carried the same message share a label, where they are close.
-        for (index, links) in delivered.chunk_by(|left, right| left.0 == right.0).enumerate() {
-            let Some(((texts, tone, first), (.., last))) = links.first().zip(links.last()) else {
-                continue;
-            };
-            let spread = first.point_at(1.0).distance_to(last.point_at(1.0));
-            let narrow_part = (LABEL_SPAN / spread).clamp(0.28, 0.45);
-            let center = |progress| first.point_at(progress).toward(last.point_at(progress), 0.5);
-            let pills = texts.iter().flat_map(|text| {
-                [narrow_part, 0.7].map(|progress| Pill::new(text, center(progress), *tone))
-            });
-            self.scene.add_first_that_fits(format!("link/{proposer}/label/{index}"), pills);
+        let inward = self.layout.inward(proposer);
+        if inward < 0.0 {
+            labels.reverse();
+        }
+        let Some((outer, inner)) = labels.first().zip(labels.last()) else { return };
+        self.caption(format!("link/{proposer}/outer"), outer, -inward);
+        if inner.text != outer.text {
+            self.caption(format!("link/{proposer}/inner"), inner, inward);
         }
     }
 
-    fn label_loss(&mut self, proposer: NodeId, acceptor: NodeId, lost: Route) {
-        let anchor = lost.point_at(1.0).offset(0.0, 15.0);
-        let label = Label::new("lost", anchor, Tone::Red);
-        self.scene.add_first_that_fits(format!("link/{proposer}/{acceptor}/lost"), [label]);
+    /// Draws how far a message has come. Each direction has its own key, so that an arrow doesn't
+    /// flip over.
+    fn arrow(&mut self, key: &str, route: Route, exchange: &Exchange, tone: Tone) {
+        let is_request = matches!(exchange.message, Message::Prepare(_) | Message::Accept(..));
+        let direction = if is_request { "request" } else { "reply" };
+        let path = if is_request { route } else { route.reversed() };
+        let style = if is_request { Link::arrow } else { Link::dashed_arrow };
+
+        let link = match exchange.transit {
+            Transit::Arrived => style(path, tone),
+            Transit::Lost => Link::lost(path.until(0.85)),
+            Transit::InFlight(progress) => {
+                self.scene.add(key, Link::wire(route));
+                style(path.until(0.2 + 0.75 * progress), tone)
+            }
+        };
+        self.scene.add(format!("{key}/{direction}"), link);
     }
 
-    /// Draws the messages in flight between proposers and acceptors.
-    pub(super) fn flights(&mut self, at: Micros) {
+    /// Writes a label on the left of its link if `side` is −1, or on the right if `side` is 1.
+    fn caption(&mut self, key: String, Caption { text, tone, route }: &Caption, side: f64) {
+        const GAP: f64 = 14.0;
+
+        // The label goes above a link that slants toward it, and under one that slants away.
+        let is_above = (route.point_at(1.0).x - route.point_at(0.0).x) * side > 0.0;
+        let (shares, drop) = if is_above { ([0.45, 0.3], -7.0) } else { ([0.65, 0.85], 2.0) };
+        let labels = shares.map(|share| {
+            let anchor = route.point_at(share).offset(side * GAP, drop);
+            Label::new(text, anchor, *tone).size(self.layout.text_size()).align(extending(side))
+        });
+        if !self.scene.add_first_that_fits(&key, labels) {
+            self.scene.add_first_that_fits(key, [Pill::new(text, route.point_at(0.5), *tone)]);
+        }
+    }
+
+    /// Keeps the reported vote that a proposer adopted or ignored on screen, beside their link.
+    pub(super) fn report(&mut self) {
         let params = self.layout.params;
-        let mut flights: Vec<_> = self.world.in_flight().collect();
-        flights.sort_by_key(|(_, envelope)| envelope.id);
+        let Some(attempt) = self.story.attempt else { return };
+        let Some(report) = attempt.report else { return };
 
-        for (arrives_at, envelope) in flights.into_iter().take(MAX_FLIGHTS) {
-            let proposer = envelope.from.min(envelope.to);
-            let acceptor = envelope.from.max(envelope.to);
-            if proposer > params.proposers || !self.is_connected(proposer, acceptor) {
-                continue;
-            }
+        let proposer = params.owner(attempt.ballot);
+        let inward = self.layout.inward(proposer);
+        let route = self.layout.report(proposer, report.acceptor);
+        let tone = value_tone(report.value);
+        self.scene.add("report/arrow", Link::dashed_arrow(route, tone));
 
-            let ([long, short], tone) = wording::message(params, &envelope.message);
-            let route = directed(self.layout.route(proposer, acceptor), &envelope.message);
-            let progress = at.progress(envelope.sent, arrives_at);
-            let mut message =
-                scene::Message::new(self.layout.canvas.pick(short, long), route, progress, tone);
-            if is_reply(&envelope.message) {
-                message = message.reply();
-            }
-            self.scene.add_message(format!("message/{}", envelope.id), message);
-        }
+        let text = format!("“I voted {}”", params.value_name(report.value));
+        let anchor = route.point_at(0.45).offset(inward * 16.0, -7.0);
+        let label = Label::new(text, anchor, tone).size(self.layout.text_size());
+        self.scene.add_first_that_fits("report", [label.align(extending(inward))]);
     }
-
-    /// Returns whether a proposer's requests can reach an acceptor.
-    pub(super) fn is_connected(&self, proposer: NodeId, acceptor: NodeId) -> bool {
-        self.world.network().can_reach(proposer, acceptor)
-    }
-}
-
-fn is_reply(message: &Message) -> bool {
-    !matches!(message, Message::Prepare(_) | Message::Accept(..))
-}
-
-/// Turns a route from a proposer to an acceptor in the direction that `message` travels.
-fn directed(route: Route, message: &Message) -> Route {
-    if is_reply(message) { route.reversed() } else { route }
 }

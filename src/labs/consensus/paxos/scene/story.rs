@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use hb_sim::Entry;
-use hb_sim::protocol::{Cluster, Event, EventKind, NodeId};
+use hb_sim::protocol::{Cluster, Envelope, Event, EventKind, NodeId};
+use hb_sim::{Entry, Micros};
 
 use crate::paxos::protocol::{Message, Node};
 use crate::paxos::{Ballot, Note, Params, Paxos, Proposal, Value};
@@ -15,39 +15,78 @@ pub(super) struct Story {
     pub exchanges: BTreeMap<(NodeId, NodeId), Exchange>,
     /// How many ballots have started.
     pub ballot_count: usize,
-    /// The ballot that started last.
+    /// The highest ballot.
     pub attempt: Option<Attempt>,
-    /// The chosen values, in the order of their ballots.
-    pub choices: Vec<Choice>,
+    /// The votes in each ballot that has any.
+    pub tallies: BTreeMap<Ballot, Tally>,
     /// The competition between proposers before any value was chosen.
     pub duel: Option<Duel>,
     /// The last time that a node broke a rule.
     pub breach: Option<Breach>,
+    /// The first acceptor whose promise for a ballot reported a vote.
+    reporters: BTreeMap<(Ballot, Proposal), NodeId>,
 }
 
-/// The last message between a proposer and an acceptor. An acceptance leaves the request that it
-/// answers in place, because that names the value.
+/// The last message between a proposer and an acceptor. An acceptance that has arrived leaves the
+/// request that it answers in place, because that names the value.
 #[derive(Clone, Debug)]
 pub(super) struct Exchange {
     pub message: Message,
-    pub is_lost: bool,
+    pub transit: Transit,
+}
+
+/// Where a message is.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Transit {
+    /// It has covered this share of the way.
+    InFlight(f64),
+    Arrived,
+    Lost,
 }
 
 /// How far a ballot has come.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Attempt {
     pub ballot: Ballot,
-    /// The report with the highest ballot.
-    pub report: Option<Proposal>,
+    /// The report with the highest ballot, once a majority has promised.
+    pub report: Option<Report>,
     /// The proposed value, once a majority has promised.
     pub value: Option<Value>,
 }
 
-/// A chosen value, and the majority that first accepted it.
+/// An earlier vote that an acceptor reported with its promise.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Report {
+    pub acceptor: NodeId,
+    pub value: Value,
+}
+
+/// The votes in one ballot.
 #[derive(Clone, Debug)]
-pub(super) struct Choice {
-    pub proposal: Proposal,
+pub(super) struct Tally {
+    pub value: Value,
     pub voters: Vec<NodeId>,
+    pub outcome: Outcome,
+}
+
+/// What the votes in a ballot or a slot amount to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Outcome {
+    /// It has this many votes, and has chosen nothing.
+    Open(usize),
+    /// It chose the first value.
+    Chosen,
+    /// It chose that value again.
+    Repeated,
+    /// It chose a different value.
+    Conflict,
+}
+
+impl Outcome {
+    /// Returns whether it chose the first value, or contradicted it.
+    pub const fn is_new_choice(self) -> bool {
+        matches!(self, Self::Chosen | Self::Conflict)
+    }
 }
 
 /// A competition in which acceptors rejected one ballot because of another.
@@ -64,8 +103,8 @@ pub(super) struct Duel {
 /// A broken rule, which can get a second value chosen.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Breach {
-    /// The proposer didn't adopt this value, which was reported with the highest ballot.
-    IgnoredReport(NodeId, Value),
+    /// The proposer didn't adopt the value that was reported with the highest ballot.
+    IgnoredReport(NodeId),
     /// The acceptor accepted a ballot below its promise.
     BrokenPromise(NodeId),
     /// The acceptor lost its state in a crash.
@@ -73,8 +112,8 @@ pub(super) enum Breach {
 }
 
 impl Story {
-    /// Reads the events that led to `world`.
-    pub fn read(world: &Cluster<Paxos>, past: &[Entry<Event<Paxos>>]) -> Self {
+    /// Reads the events that led to `world`, which is the cluster as of `at`.
+    pub fn read(world: &Cluster<Paxos>, past: &[Entry<Event<Paxos>>], at: Micros) -> Self {
         let params = world.protocol().params();
         let mut story = Self::default();
         let mut is_decided = false;
@@ -90,21 +129,43 @@ impl Story {
             }
         }
 
-        story.choices = choices(world);
+        let mut flights: Vec<_> = world.in_flight().collect();
+        flights.sort_by_key(|(_, envelope)| envelope.id);
+        for (arrives_at, envelope) in flights {
+            story.record_message(
+                envelope,
+                Transit::InFlight(at.progress(envelope.sent, arrives_at)),
+            );
+        }
+
+        story.tallies = tallies(world);
         story
+    }
+
+    /// Returns the first ballot with this outcome, and its value.
+    pub fn first(&self, outcome: Outcome) -> Option<Proposal> {
+        let (ballot, tally) = self.tallies.iter().find(|(_, tally)| tally.outcome == outcome)?;
+        Some(Proposal { ballot: *ballot, value: tally.value })
+    }
+
+    fn record_message(&mut self, envelope: &Envelope<Paxos>, transit: Transit) {
+        // Proposers have lower IDs than acceptors.
+        let link = (envelope.from.min(envelope.to), envelope.from.max(envelope.to));
+        self.exchanges.insert(link, Exchange { message: envelope.message.clone(), transit });
+
+        if let Message::Promise(ballot, reported) = &envelope.message
+            && let Some(vote) = reported.get(&1).filter(|_| transit == Transit::Arrived)
+        {
+            self.reporters.entry((*ballot, *vote)).or_insert(envelope.from);
+        }
     }
 
     fn record_event(&mut self, params: &Params, event: &Event<Paxos>) {
         match &event.kind {
             EventKind::Received(envelope) | EventKind::Lost(envelope, _)
-                if !matches!(envelope.message, Message::Accepted(..)) =>
-            {
-                // Proposers have lower IDs than acceptors.
-                let link = (envelope.from.min(event.node), envelope.from.max(event.node));
-                let is_lost = matches!(event.kind, EventKind::Lost(..));
-                self.exchanges
-                    .insert(link, Exchange { message: envelope.message.clone(), is_lost });
-            }
+                if matches!(envelope.message, Message::Accepted(..)) => {}
+            EventKind::Received(envelope) => self.record_message(envelope, Transit::Arrived),
+            EventKind::Lost(envelope, _) => self.record_message(envelope, Transit::Lost),
             EventKind::Crashed { kept_memory: false }
                 if !params.durable && params.acceptor_ids().any(|node| node == event.node) =>
             {
@@ -118,29 +179,30 @@ impl Story {
         match note {
             Note::BallotStarted(ballot, _) => {
                 self.ballot_count += 1;
-                self.attempt = Some(Attempt { ballot: *ballot, report: None, value: None });
-            }
-            Note::Promised(ballot, reported) => {
-                if let Some(attempt) = &mut self.attempt
-                    && attempt.ballot == *ballot
-                    && attempt.value.is_none()
-                {
-                    attempt.report = attempt.report.max(reported.get(&1).copied());
-                }
+                self.record_attempt(Attempt { ballot: *ballot, report: None, value: None });
             }
             Note::Proposed { ballot, reported, plan } => {
-                let report = reported.get(&1).copied();
+                let report = reported.get(&1).and_then(|vote| {
+                    let acceptor = *self.reporters.get(&(*ballot, *vote))?;
+                    Some(Report { acceptor, value: vote.value })
+                });
                 let value = plan.get(&1).copied();
-                self.attempt = Some(Attempt { ballot: *ballot, report, value });
+                self.record_attempt(Attempt { ballot: *ballot, report, value });
 
-                if let Some(report) = report.filter(|report| Some(report.value) != value) {
-                    self.breach = Some(Breach::IgnoredReport(node, report.value));
+                if report.is_some_and(|report| Some(report.value) != value) {
+                    self.breach = Some(Breach::IgnoredReport(node));
                 }
             }
             Note::Accepted(_, proposal, promised) if proposal.ballot < *promised => {
                 self.breach = Some(Breach::BrokenPromise(node));
             }
             _ => {}
+        }
+    }
+
+    fn record_attempt(&mut self, attempt: Attempt) {
+        if self.attempt.is_none_or(|highest| highest.ballot <= attempt.ballot) {
+            self.attempt = Some(attempt);
         }
     }
 
@@ -159,8 +221,8 @@ impl Story {
     }
 }
 
-/// Returns the acceptors that have ever accepted each proposal for the first slot.
-pub(super) fn voters(world: &Cluster<Paxos>) -> BTreeMap<Proposal, Vec<NodeId>> {
+/// Counts every vote that has ever been cast for the first slot.
+fn tallies(world: &Cluster<Paxos>) -> BTreeMap<Ballot, Tally> {
     let mut voters: BTreeMap<Proposal, Vec<NodeId>> = BTreeMap::new();
     for (node, state) in (1..).zip(world.states()) {
         let Node::Acceptor(acceptor) = state else { continue };
@@ -168,17 +230,21 @@ pub(super) fn voters(world: &Cluster<Paxos>) -> BTreeMap<Proposal, Vec<NodeId>> 
             voters.entry(*proposal).or_default().push(node);
         }
     }
-    voters
-}
 
-fn choices(world: &Cluster<Paxos>) -> Vec<Choice> {
     let majority = world.protocol().params().majority();
-    let mut choices: Vec<Choice> = Vec::new();
-    for (proposal, voters) in voters(world) {
-        let is_new = choices.iter().all(|choice| choice.proposal.value != proposal.value);
-        if is_new && voters.len() >= majority {
-            choices.push(Choice { proposal, voters });
-        }
+    let mut first_choice = None;
+    let mut tallies = BTreeMap::new();
+    for (Proposal { ballot, value }, voters) in voters {
+        let outcome = match first_choice {
+            _ if voters.len() < majority => Outcome::Open(voters.len()),
+            Some(first) if first == value => Outcome::Repeated,
+            Some(_) => Outcome::Conflict,
+            None => {
+                first_choice = Some(value);
+                Outcome::Chosen
+            }
+        };
+        tallies.insert(ballot, Tally { value, voters, outcome });
     }
-    choices
+    tallies
 }

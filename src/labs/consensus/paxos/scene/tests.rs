@@ -32,23 +32,24 @@ fn extreme_settings_fit() {
 #[test]
 fn one_vote_chooses_nothing() {
     let link = "scenario=competing-values;at=45ms";
-    assert_eq!(text(link, "a1").unwrap(), "gold");
-    assert_eq!(text(link, "choice/0"), None);
+    assert_eq!(text(link, "ballot/1/3").unwrap(), "gold");
+    assert_eq!(text(link, "ballot/1").unwrap(), "1 vote");
 }
 
 #[test]
 fn a_proposer_adopts_the_chosen_value() {
     let link = "scenario=competing-values;at=end";
-    assert_eq!(text(link, "choice/0").unwrap(), "✓ blue chosen in ballot 2");
-    assert_eq!(text(link, "choice/1"), None);
+    assert_eq!(text(link, "ballot/2").unwrap(), "✓ chosen");
+    assert_eq!(text(link, "ballot/3").unwrap(), "✓ agrees");
+    assert_eq!(text(link, "report").unwrap(), "“I voted blue”");
     assert_eq!(text(link, "p1/state").unwrap(), "learned blue");
 }
 
 #[test]
 fn two_chosen_values_are_blamed_on_the_broken_rule() {
     let ignored = "scenario=competing-values;value-rule=own;at=end";
-    assert_eq!(text(ignored, "choice/1").unwrap(), "✗ gold chosen in ballot 3");
-    assert!(text(ignored, "callout").unwrap().contains("p1 ignored the vote for blue"));
+    assert_eq!(text(ignored, "ballot/3").unwrap(), "✗ conflict");
+    assert!(text(ignored, "callout").unwrap().contains("p1 ignored an earlier vote"));
 
     let forgotten = "scenario=forgotten-promise;at=end";
     assert!(text(forgotten, "callout").unwrap().contains("a2 crashed and forgot"));
@@ -57,6 +58,6 @@ fn two_chosen_values_are_blamed_on_the_broken_rule() {
 #[test]
 fn a_new_leader_fills_a_gap_with_a_no_op() {
     let link = "scenario=new-leader;at=end";
-    assert_eq!(text(link, "a2/slot/3").unwrap(), "no-op");
-    assert_eq!(text(link, "slot/3").unwrap(), "✓ slot 3");
+    assert_eq!(text(link, "slot/3/4").unwrap(), "no-op");
+    assert_eq!(text(link, "slot/3").unwrap(), "✓ chosen");
 }

@@ -3,9 +3,10 @@
 use std::collections::BTreeMap;
 
 use hb_diagram::scene::Tone;
+use hb_sim::capitalize;
 use hb_sim::protocol::{Cluster, NodeId, Status};
 
-use super::story::{Attempt, Breach, Duel, Story, voters};
+use super::story::{Attempt, Breach, Duel, Exchange, Outcome, Story, Transit};
 use super::{proposer_tone, value_tone};
 use crate::paxos::acceptor::Acceptor;
 use crate::paxos::proposer::{Phase, Proposer};
@@ -23,13 +24,10 @@ pub(super) fn proposer_state(
     match (status, &proposer.phase) {
         (Status::Crashed, _) => ("crashed".to_owned(), Tone::Red),
         (Status::Paused, _) => ("paused".to_owned(), Tone::Gray),
-        (_, Phase::Waiting) if proposer.attempts == 0 => ("not started".to_owned(), Tone::Gray),
-        (_, Phase::Waiting) => ("backing off".to_owned(), Tone::Gray),
+        (_, Phase::Waiting) if proposer.attempts > 0 => ("backing off".to_owned(), Tone::Gray),
         (_, Phase::GaveUp) => ("gave up".to_owned(), Tone::Gray),
         (_, Phase::Done) => knowledge(params, &proposer.chosen),
-        (_, Phase::Preparing(_) | Phase::Proposing { .. }) => {
-            (format!("ballot {}", proposer.ballot), proposer_tone(node))
-        }
+        _ => (format!("wants {}", params.value_name(Value::Proposer(node))), proposer_tone(node)),
     }
 }
 
@@ -44,76 +42,50 @@ pub(super) fn knowledge(params: &Params, known: &BTreeMap<Slot, Value>) -> (Stri
     }
 }
 
-/// Returns an acceptor's promise and its vote, each in a long and a short form, newest first.
-pub(super) fn acceptor_state(acceptor: &Acceptor) -> Vec<[String; 2]> {
-    let promised = acceptor.promised;
-    let promise = [format!("promised ballot {promised}"), format!("promised {promised}")];
-
-    let Some(&Proposal { ballot, .. }) = acceptor.accepted.get(&1) else {
-        return vec![if promised > 0 {
-            promise
-        } else {
-            ["no vote yet", "no vote"].map(String::from)
-        }];
-    };
-    let vote = [format!("voted in ballot {ballot}"), format!("ballot {ballot}")];
-    if promised > ballot { vec![promise, vote] } else { vec![vote] }
-}
-
-/// Returns a message's label in a long and a short form, and its color.
-pub(super) fn message(params: &Params, message: &Message) -> ([String; 2], Tone) {
+/// Returns the label of a message, and its color.
+pub(super) fn exchange(params: &Params, exchange: &Exchange) -> (String, Tone) {
     let ballot_tone = |ballot| proposer_tone(params.owner(ballot));
-    match message {
-        Message::Prepare(ballot) => {
-            ([format!("prepare ballot {ballot}"), "prepare".to_owned()], ballot_tone(*ballot))
-        }
+    match &exchange.message {
+        _ if exchange.transit == Transit::Lost => ("lost".to_owned(), Tone::Red),
+        Message::Prepare(ballot) => ("prepare to vote".to_owned(), ballot_tone(*ballot)),
         Message::Promise(ballot, reported) => {
             match reported.get(&1).filter(|_| params.slots == 1) {
                 Some(vote) => {
-                    let report = format!("had {}", params.value_name(vote.value));
-                    (
-                        [format!("{report} in ballot {}", vote.ballot), report],
-                        value_tone(vote.value),
-                    )
+                    (format!("voted {}", params.value_name(vote.value)), value_tone(vote.value))
                 }
-                None => (["promise"; 2].map(String::from), ballot_tone(*ballot)),
+                None => ("promise".to_owned(), ballot_tone(*ballot)),
             }
         }
         Message::Accept(_, Proposal { value, .. }) => {
-            let name = params.value_name(*value);
-            ([format!("accept {name}"), name.to_owned()], value_tone(*value))
+            (format!("accept {}", params.value_name(*value)), value_tone(*value))
         }
-        Message::Accepted(_, proposal) => {
-            (["accepted"; 2].map(String::from), value_tone(proposal.value))
-        }
-        Message::Nack(ballot, _) => {
-            ([format!("✗ ballot {ballot} rejected"), "✗ rejected".to_owned()], Tone::Red)
-        }
+        Message::Accepted(_, proposal) => ("accepted".to_owned(), value_tone(proposal.value)),
+        Message::Nack(..) => ("✗ rejected".to_owned(), Tone::Red),
     }
 }
 
-/// Explains the state of a single decision, in one line on a phone.
+/// Explains the state of a single decision.
 pub(super) fn callout(world: &Cluster<Paxos>, story: &Story) -> Option<String> {
     let params = world.protocol().params();
-    if story.choices.len() > 1 {
-        return story.breach.map(|breach| explain_breach(params, story.choices.len(), breach));
+    if let Some((first, second)) = story.first(Outcome::Chosen).zip(story.first(Outcome::Conflict))
+    {
+        return story.breach.map(|breach| explain_breach(params, [first, second], breach));
     }
     if let Some(text) = story.duel.and_then(|duel| explain_duel(params, story, duel)) {
         return Some(text);
     }
-    story.attempt.map(|attempt| explain_attempt(world, attempt))
+    story.attempt.map(|attempt| explain_attempt(params, story, attempt))
 }
 
-fn explain_breach(params: &Params, value_count: usize, breach: Breach) -> String {
+fn explain_breach(params: &Params, choices: [Proposal; 2], breach: Breach) -> String {
     let name = |node| node_name(params, node);
     let cause = match breach {
-        Breach::IgnoredReport(proposer, value) => {
-            format!("{} ignored the vote for {}", name(proposer), params.value_name(value))
-        }
+        Breach::IgnoredReport(proposer) => format!("{} ignored an earlier vote", name(proposer)),
         Breach::BrokenPromise(acceptor) => format!("{} broke its promise", name(acceptor)),
         Breach::LostState(acceptor) => format!("{} crashed and forgot its state", name(acceptor)),
     };
-    format!("{value_count} values are chosen: {cause}.")
+    let [first, second] = choices.map(|choice| params.value_name(choice.value));
+    format!("{cause}, so {first} and {second} both won a majority.")
 }
 
 /// Says why a duel goes on or how it ended, unless it ended by luck.
@@ -122,10 +94,11 @@ fn explain_duel(params: &Params, story: &Story, duel: Duel) -> Option<String> {
     let loser = node_name(params, params.owner(rejected));
     let rival = node_name(params, params.owner(promised));
 
-    let has_rival_won = story.choices.iter().any(|choice| choice.proposal.ballot == promised);
+    let choice = story.first(Outcome::Chosen);
+    let has_rival_won = choice.is_some_and(|choice| choice.ballot == promised);
 
     match quitter {
-        _ if story.choices.is_empty() => {
+        _ if choice.is_none() => {
             Some(format!("{rival} outbid {loser} with ballot {promised}. Nothing is chosen."))
         }
         Some(quitter) => Some(format!(
@@ -140,32 +113,36 @@ fn explain_duel(params: &Params, story: &Story, duel: Duel) -> Option<String> {
     }
 }
 
-fn explain_attempt(world: &Cluster<Paxos>, attempt: Attempt) -> String {
-    let params = world.protocol().params();
+fn explain_attempt(params: &Params, story: &Story, attempt: Attempt) -> String {
     let owner = params.owner(attempt.ballot);
     let proposer = node_name(params, owner);
+    let own = params.value_name(Value::Proposer(owner));
     let majority = params.majority();
-    let total = params.acceptors;
 
     let Some(value) = attempt.value else {
-        return match attempt.report {
-            Some(_) => "Each promise reports the acceptor’s last vote.".to_owned(),
-            None => format!("{proposer} needs promises from {majority} of {total} acceptors."),
+        return if story.tallies.is_empty() {
+            let total = params.acceptors;
+            format!(
+                "The servers must agree on one color. It takes {majority} of the {total} votes."
+            )
+        } else {
+            format!("{proposer} first asks the acceptors how they last voted.")
         };
     };
 
     let name = params.value_name(value);
-    let proposal = Proposal { ballot: attempt.ballot, value };
-    let votes = voters(world).get(&proposal).map_or(0, Vec::len);
+    let votes = story.tallies.get(&attempt.ballot).map_or(0, |tally| tally.voters.len());
     match attempt.report {
         Some(report) if report.value != value => {
             format!("{proposer} ignores the reported vote for {}.", params.value_name(report.value))
         }
         Some(_) if value != Value::Proposer(owner) => {
-            format!("The newest vote reported is {name}, so {proposer} adopts it.")
+            format!(
+                "{proposer} wanted {own}, but heard of a vote for {name}, so it proposed {name}."
+            )
         }
         _ if votes >= majority => format!("A majority accepted {name}, so it’s chosen."),
-        _ => format!("To be chosen, {name} needs {majority} votes. It has {votes}."),
+        _ => format!("{} has {votes} of the {majority} votes that it needs.", capitalize(name)),
     }
 }
 
