@@ -3,6 +3,7 @@
 
 use hb_diagram::scene::{
     Actor, Align, Callout, Canvas, Cell, Dot, Icon, Label, Mark, Point, Rect, Scene, Stat, Tone,
+    text_width,
 };
 use hb_sim::prose::format_thousands;
 use hb_sim::{History, Micros};
@@ -36,7 +37,7 @@ pub fn draw(history: &History<Presence>, at: Micros, canvas: Canvas) -> Scene {
     draw_departure(&mut scene, timeline, &silence);
     draw_signal_loss(&mut scene, timeline, &silence);
 
-    let center = canvas.bounds().below(canvas.pick(-15.0, -22.0));
+    let center = canvas.bounds().below(-22.0);
     scene.add("reason", Callout::new(silence.reason(), center, canvas.bounds().width()));
     scene
 }
@@ -56,7 +57,7 @@ pub fn stats(history: &History<Presence>, at: Micros) -> Vec<Stat> {
 struct Silence {
     params: Params,
     totals: PresenceStats,
-    /// The time from Ben's last heartbeat until she leaves, which is the mean.
+    /// The time from Ben's last heartbeat until he leaves, which is the mean.
     departure: Micros,
     /// The time between Cem's heartbeats, which is the upper quartile of the late ones so far.
     gap: Micros,
@@ -109,7 +110,7 @@ impl Timeline {
     fn bar(self, row: u8) -> Rect {
         let row = f64::from(row);
         self.canvas.pick(
-            Rect::new(52.0, 86.0 + 92.0 * row, 278.0, 26.0),
+            Rect::new(52.0, 86.0 + 90.0 * row, 276.0, 26.0),
             Rect::new(104.0, 130.0 + 134.0 * row, 530.0, 42.0),
         )
     }
@@ -137,7 +138,7 @@ fn draw_gateway(scene: &mut Scene, timeline: Timeline, params: &Params) {
     let canvas = timeline.canvas;
     let size = canvas.pick(34.0, 56.0);
     let x = timeline.x(timeline.offline_after);
-    let bounds = Rect::around(Point::new(x, canvas.pick(24.0, 46.0)), size, size);
+    let bounds = Rect::around(Point::new(x, canvas.pick(27.0, 46.0)), size, size);
     scene.add("gateway", Actor::new(Icon::Server, bounds, GATEWAY));
 
     let (anchor, align) = if x > canvas.bounds().center().x {
@@ -223,7 +224,6 @@ fn draw_user(scene: &mut Scene, timeline: Timeline, row: u8, name: &str, story: 
 
 /// Creates part of a status bar, with the first of `wordings` that fits in it.
 fn status(wordings: &[&str], bounds: Rect, tone: Tone) -> Cell {
-    let fits =
-        |text: &&str| Label::note(*text, bounds.center()).bounds().width() + 2.0 <= bounds.width();
+    let fits = |text: &&str| text_width(text) + 2.0 <= bounds.width();
     Cell::new(wordings.iter().copied().find(fits).unwrap_or_default(), bounds, tone)
 }

@@ -1,91 +1,82 @@
-//! Where things go. Clients move from gateway D at the top, through the queue, to the bottom.
+//! Where things go. Clients move from gateway D at the top left, through the queue, to the other
+//! gateways at the bottom right.
 
 use hb_diagram::scene::{Canvas, Point, Rect};
 
-/// The names of the gateways that keep running.
-pub(super) const SURVIVORS: [&str; 3] = ["A", "B", "C"];
 /// The number of phones that stand for gateway D's clients.
-pub(super) const PHONES: usize = 25;
-/// The queue's dots are in this many files, and this many rows.
-const QUEUE_FILES: usize = 5;
-const QUEUE_ROWS: usize = 6;
-/// The most dots that the queue can show.
-pub(super) const QUEUE_CAPACITY: usize = QUEUE_FILES * QUEUE_ROWS;
+pub(super) const PHONES: usize = 5;
+/// The number of logins that the queue can show, if some of them can be abandoned.
+const MAX_SLOTS: usize = 8;
 
 /// The places of the storm's parts.
 #[derive(Clone, Copy)]
 pub(super) struct Layout {
     pub canvas: Canvas,
     pub crashed: Rect,
-    /// The box around the disconnected clients.
-    pub crowd: Rect,
-    /// The login queue, whose head is at the bottom.
+    /// The row of clients that haven't tried to log in yet.
+    pub delayed: Rect,
+    /// The login queue, whose head is on the right.
     pub queue: Rect,
-    pub contacts: Rect,
+    /// The number of logins that the queue can show.
+    pub slots: usize,
+    /// The one icon for all the gateways that keep running.
+    pub survivors: Rect,
+    /// The row of clients that are back.
+    pub online: Rect,
     pub callout: Point,
-    /// The row of running gateways, which is as tall as their icons.
-    survivors: Rect,
 }
 
 impl Layout {
-    pub fn new(canvas: Canvas) -> Self {
+    pub fn new(canvas: Canvas, has_timeout: bool) -> Self {
+        let slots = if has_timeout { MAX_SLOTS } else { PHONES };
         match canvas {
             Canvas::Narrow => Self {
                 canvas,
-                crashed: Rect::new(24.0, 5.0, 34.0, 34.0),
-                crowd: Rect::new(86.0, 2.0, 248.0, 54.0),
-                queue: Rect::new(140.0, 80.0, 56.0, 66.0),
-                contacts: Rect::new(252.0, 68.0, 30.0, 30.0),
-                callout: Point::new(168.0, 274.0),
-                survivors: Rect::new(3.0, 178.0, 330.0, 34.0),
+                slots,
+                crashed: Rect::new(12.0, 30.0, 38.0, 38.0),
+                delayed: Rect::new(178.0, 30.0, 140.0, 36.0),
+                queue: Rect::new(50.0, 92.0, 236.0, 50.0),
+                survivors: Rect::new(286.0, 170.0, 38.0, 38.0),
+                online: Rect::new(36.0, 171.0, 140.0, 36.0),
+                callout: Point::new(168.0, 260.0),
             },
             Canvas::Wide => Self {
                 canvas,
-                crashed: Rect::new(50.0, 14.0, 58.0, 58.0),
-                crowd: Rect::new(168.0, 10.0, 462.0, 72.0),
-                queue: Rect::new(282.0, 118.0, 96.0, 112.0),
-                contacts: Rect::new(490.0, 122.0, 52.0, 52.0),
-                callout: Point::new(330.0, 402.0),
-                survivors: Rect::new(24.0, 270.0, 612.0, 56.0),
+                slots,
+                crashed: Rect::new(32.0, 42.0, 64.0, 64.0),
+                delayed: Rect::new(380.0, 42.0, 230.0, 60.0),
+                queue: Rect::new(120.0, 146.0, 420.0, 84.0),
+                survivors: Rect::new(564.0, 274.0, 64.0, 64.0),
+                online: Rect::new(130.0, 276.0, 230.0, 60.0),
+                callout: Point::new(330.0, 394.0),
             },
         }
     }
 
-    /// Returns the icon of a running gateway.
-    pub fn survivor(self, index: usize) -> Rect {
-        let column = self.survivors.column(index, SURVIVORS.len());
-        Rect::around(column.center(), column.height(), column.height())
+    /// Returns the place of a login in the queue. The head is position 0.
+    pub fn queued_phone(self, position: usize) -> Rect {
+        let inside = self.queue.expanded(-self.canvas.pick(7.0, 12.0));
+        phone(inside, position, self.slots)
     }
 
-    /// Returns the place of one of the `count` phones that are disconnected.
-    pub fn waiting_phone(self, index: usize, count: usize) -> Rect {
-        let rise = self.canvas.pick(7.0, 10.0) + self.phone_height() / 2.0;
-        self.phone_in_row(self.crowd.below(-rise), index, count)
+    /// Returns the place of a client that hasn't tried yet. The leftmost is the first to go.
+    pub fn delayed_phone(self, index: usize) -> Rect {
+        phone(self.delayed, PHONES.saturating_sub(index + 1), PHONES)
     }
 
-    /// Returns the place of one of the `count` phones that have reconnected. The gateways take
-    /// turns.
-    pub fn connected_phone(self, index: usize, count: usize) -> Rect {
-        let gateway = index % SURVIVORS.len();
-        let share = count.saturating_sub(gateway).div_ceil(SURVIVORS.len());
-        let center = self.survivor(gateway).below(self.canvas.pick(30.0, 35.0));
-        self.phone_in_row(center, index / SURVIVORS.len(), share)
+    /// Returns the place of a client that is back. The first is next to the gateways.
+    pub fn online_phone(self, index: usize) -> Rect {
+        phone(self.online, index, PHONES)
     }
 
-    /// Returns the square of one place in the queue. The head is position 0.
-    pub fn queue_slot(self, position: usize) -> Rect {
-        let row = QUEUE_ROWS.saturating_sub(1 + position / QUEUE_FILES);
-        let inside = self.queue.expanded(-self.canvas.pick(3.0, 5.0));
-        inside.row(row, QUEUE_ROWS).column(position % QUEUE_FILES, QUEUE_FILES)
+    /// Returns the font size of the labels.
+    pub fn text_size(self) -> f64 {
+        self.canvas.pick(13.0, 16.0)
     }
+}
 
-    fn phone_in_row(self, center: Point, index: usize, count: usize) -> Rect {
-        let height = self.phone_height();
-        let row = Rect::around(center, 0.59 * height * count as f64, height);
-        Rect::around(row.column(index, count).center(), 0.44 * height, height)
-    }
-
-    fn phone_height(self) -> f64 {
-        self.canvas.pick(16.0, 27.0)
-    }
+/// Returns a phone in a row of `count`, counting from 0 on the right.
+fn phone(row: Rect, position: usize, count: usize) -> Rect {
+    let column = row.column(count.saturating_sub(position + 1), count);
+    Rect::around(column.center(), 0.57 * row.height(), row.height())
 }

@@ -3,204 +3,237 @@
 mod layout;
 mod state;
 
+use std::ops::Range;
+
 use hb_diagram::scene::{
-    Actor, Align, Callout, Canvas, Dot, Fault, Group, Icon, Label, Link, Pill, Point, Route, Scene,
-    Stat, Tone,
+    Actor, Align, Callout, Canvas, Cell, Fault, Group, Icon, Label, Link, Pill, Point, Rect, Route,
+    Scene, Sign, Stat, Symbol, Timer, Tone,
 };
 use hb_sim::prose::format_thousands;
 use hb_sim::{History, Micros, cast};
 
-use self::layout::{Layout, PHONES, QUEUE_CAPACITY, SURVIVORS};
+use self::layout::{Layout, PHONES};
 use self::state::Storm;
 use super::{CLIENT, GATEWAY, seconds};
 use crate::presence::Presence;
 use crate::presence::reconnect::CLIENTS_PER_GATEWAY;
 
-/// The number of clients that a phone stands for, and of logins that a dot does.
-const SCALE: u64 = CLIENTS_PER_GATEWAY / PHONES as u64;
+const CLIENTS_PER_PHONE: u64 = CLIENTS_PER_GATEWAY / PHONES as u64;
 const CONTACTS: Tone = Tone::Gold;
-const LINE_HEIGHT: f64 = 17.0;
 
 pub(super) fn draw(history: &History<Presence>, at: Micros, canvas: Canvas) -> Scene {
     let storm = Storm::new(history, at);
-    let layout = Layout::new(canvas);
+    let layout = Layout::new(canvas, storm.params.login_timeout.is_some());
     let mut scene = Scene::new(canvas, storm.description());
+    let mut painter = Painter { scene: &mut scene, layout, storm: &storm };
 
-    draw_crashed_gateway(&mut scene, layout);
-    draw_clients(&mut scene, layout, &storm);
-    draw_queue(&mut scene, layout, &storm);
-    label_queue(&mut scene, layout, &storm);
-    draw_survivors(&mut scene, layout, &storm);
+    // A phone is in the queue from its first client's attempt until its last client is back.
+    let online: usize = cast(storm.counts.reconnected / CLIENTS_PER_PHONE);
+    let started: usize = cast(storm.counts.first_attempts.div_ceil(CLIENTS_PER_PHONE));
 
-    // These share the space beside the queue.
-    if storm.abandoned() > 0 {
-        draw_retries(&mut scene, layout, &storm);
-    } else if storm.params.grace_period > Micros::ZERO {
-        draw_contacts(&mut scene, layout, &storm);
-    } else {
-        draw_capacity(&mut scene, layout, &storm);
+    painter.gateways();
+    painter.online(0..online);
+    if started < PHONES {
+        painter.delayed(started..PHONES);
+    } else if storm.abandoned() == 0 && storm.params.grace_period > Micros::ZERO {
+        painter.contacts();
     }
+    painter.queue(online..started);
 
-    let width = canvas.bounds().width() - 4.0;
-    scene.add("reason", Callout::new(&storm.reason(), layout.callout, width));
+    scene.add("reason", Callout::new(&storm.reason(), layout.callout, canvas.pick(260.0, 620.0)));
     scene
 }
 
 pub(super) fn stats(history: &History<Presence>, at: Micros) -> Vec<Stat> {
     let storm = Storm::new(history, at);
+    let percent = 100 * storm.counts.reconnected / CLIENTS_PER_GATEWAY;
     vec![
         Stat::new("Since the crash", seconds(storm.at), Tone::Ink),
-        Stat::new("Reconnected", format_thousands(storm.counts.reconnected), Tone::Green),
-        Stat::new("Presence updates", format_thousands(storm.presence_updates), Tone::Ink),
+        Stat::new("Clients back online", format!("{percent}%"), Tone::Ink),
     ]
 }
 
-fn draw_crashed_gateway(scene: &mut Scene, layout: Layout) {
-    let bounds = layout.crashed;
-    scene.add("D", Actor::new(Icon::Server, bounds, GATEWAY).fault(Some(Fault::Crashed)));
-    scene.add("D/name", Label::name("Gateway D", bounds));
-    scene.add("D/status", Label::new("crashed", bounds.below(26.0), Tone::Red));
-
-    let start = bounds.right_center().offset(4.0, 0.0);
-    scene.add("D/link", Link::idle(Route::straight(start, Point::new(layout.crowd.left, start.y))));
+/// Adds the parts of one moment to a scene. A phone keeps its key, so it glides from row to row.
+struct Painter<'a> {
+    scene: &'a mut Scene,
+    layout: Layout,
+    storm: &'a Storm,
 }
 
-fn draw_clients(scene: &mut Scene, layout: Layout, storm: &Storm) {
-    let disconnected = format_thousands(storm.disconnected());
-    let (title, tone) = if storm.recovered_at.is_some() {
-        (format!("✓ All {} clients are back", format_thousands(CLIENTS_PER_GATEWAY)), Tone::Green)
-    } else if storm.abandoned() > 0 {
-        (format!("✗ {disconnected} clients can’t get in"), Tone::Red)
-    } else {
-        (format!("{disconnected} clients are disconnected"), CLIENT)
-    };
-    scene.add("crowd", Group { bounds: layout.crowd, tone });
+impl Painter<'_> {
+    fn gateways(&mut self) {
+        let Layout { crashed, queue, survivors, .. } = self.layout;
+        self.scene.add("D", Actor::new(Icon::Server, crashed, GATEWAY).fault(Some(Fault::Crashed)));
+        let anchor = Point::new(crashed.left, self.above(crashed).y);
+        let name = self.label("Gateway D crashed", anchor, Tone::Ink);
+        self.scene.add("D/name", name.align(Align::Start));
 
-    let anchor = match storm.recovered_at {
-        Some(_) => layout.crowd.center(),
-        None => layout.crowd.top_center().offset(0.0, 17.0),
-    };
-    scene.add("crowd/title", Label::new(title, anchor, tone).size(layout.canvas.pick(14.0, 16.0)));
+        self.scene.add("survivors", Actor::new(Icon::Server, survivors, GATEWAY));
+        let anchor = Point::new(survivors.right, self.below(survivors).y);
+        let name = self.label("Other gateways", anchor, Tone::Ink);
+        self.scene.add("survivors/name", name.align(Align::End));
 
-    // A phone keeps its key, so it glides to its new gateway.
-    let connected: usize = cast(storm.counts.reconnected / SCALE);
-    for index in 0..PHONES {
-        let phone = if index < connected {
-            Actor::new(Icon::Phone, layout.connected_phone(index, connected), Tone::Green)
-        } else {
-            Actor::new(
-                Icon::Phone,
-                layout.waiting_phone(index - connected, PHONES - connected),
-                tone,
-            )
+        let corner = Point::new(crashed.center().x, queue.center().y);
+        let entrance = Route([crashed.below(4.0), corner, corner, queue.left_center()]);
+        self.scene.add("queue/entrance", Link::arrow(entrance, CLIENT));
+
+        let corner = Point::new(survivors.center().x, queue.center().y);
+        let exit = Route([queue.right_center(), corner, corner, survivors.above(4.0)]);
+        let tone = if self.storm.abandoned() > 0 { Tone::Red } else { CLIENT };
+        self.scene.add("queue/exit", Link::arrow(exit, tone));
+    }
+
+    /// Draws the clients that are waiting out their jitter.
+    fn delayed(&mut self, phones: Range<usize>) {
+        let row = self.layout.delayed;
+        let first = self.layout.delayed_phone(phones.start);
+        for index in phones {
+            self.phone(index, self.layout.delayed_phone(index), CLIENT);
+        }
+
+        let jitter = self.storm.params.jitter;
+        if jitter == Micros::ZERO {
+            return;
+        }
+        let text = format!("Random delay, up to {}", seconds(jitter));
+        self.scene.add("delayed", self.label(text, self.above(row), CLIENT));
+
+        let radius = 0.3 * row.height();
+        let remaining = 1.0 - self.storm.at.progress(Micros::ZERO, jitter);
+        let timer = Timer {
+            center: first.left_center().offset(-2.0 * radius, 0.0),
+            radius,
+            remaining,
+            tone: CLIENT,
         };
-        scene.add(format!("phone/{index}"), phone);
-    }
-}
+        self.scene.add("delayed/timer", timer);
 
-fn draw_queue(scene: &mut Scene, layout: Layout, storm: &Storm) {
-    let bounds = layout.queue;
-    let queued = storm.counts.queued();
-    let abandoned = storm.abandoned();
-    scene.add("queue", Group { bounds, tone: Tone::Gray });
-
-    let start = Point::new(bounds.center().x, layout.crowd.bottom);
-    let tone = if storm.recovered_at.is_some() { Tone::Green } else { CLIENT };
-    scene.add("queue/entrance", Link::arrow(Route::straight(start, bounds.above(2.0)), tone));
-
-    // A longer queue than fits is drawn in proportion. The abandoned logins are the oldest.
-    let dots = |logins: u64| logins.div_ceil(SCALE).min(QUEUE_CAPACITY as u64);
-    let dot = |position: u64, tone| {
-        let slot = layout.queue_slot(cast(position));
-        Dot::new(slot.center(), 0.42 * slot.width(), tone)
-    };
-    let abandoned_dots = (dots(queued) * abandoned).div_ceil(queued.max(1));
-    for position in 0..dots(queued) {
-        let tone = if position < abandoned_dots { Tone::Red } else { CLIENT };
-        scene.add(format!("login/{position}"), dot(position, tone));
-    }
-
-    if storm.recovered_at.is_some() {
-        for position in 0..dots(storm.peak_queue) {
-            scene.add(format!("login/{position}"), dot(position, Tone::Gray).hollow());
+        // The retries' arrow needs this space once there are any.
+        if self.storm.abandoned() == 0 {
+            let start = timer.center.offset(-1.5 * radius, 0.0);
+            let tail = self.layout.queued_phone(self.layout.slots - 1).center().x;
+            let corner = Point::new(tail, start.y);
+            let end = Point::new(tail, self.layout.queue.top - 3.0);
+            self.scene.add(
+                "delayed/link",
+                Link::dashed_arrow(Route([start, corner, corner, end]), CLIENT),
+            );
         }
     }
-}
 
-fn label_queue(scene: &mut Scene, layout: Layout, storm: &Storm) {
-    let line = |row: f64| layout.queue.left_center().offset(-10.0, row * LINE_HEIGHT);
-    let mut add = |key: &str, label: Label| scene.add(key, label.align(Align::End));
-    add("queue/name", Label::new("Login queue", line(-1.0), Tone::Ink));
+    fn queue(&mut self, phones: Range<usize>) {
+        let bounds = self.layout.queue;
+        self.scene.add("queue", Group { bounds, tone: Tone::Gray });
+        self.scene.add("queue/name", self.label("Login queue", self.above(bounds), Tone::Ink));
 
-    if storm.recovered_at.is_some() {
-        let peak = format!("peaked at {}", format_thousands(storm.peak_queue));
-        add("queue/peak", Label::note(peak, line(0.0)));
-        return;
+        if self.storm.recovered_at.is_some() {
+            let text = format!("Empty. It peaked at {}.", format_thousands(self.storm.peak_queue));
+            let note = Label::note(text, bounds.center()).size(self.layout.text_size());
+            return self.scene.add("queue/peak", note);
+        }
+
+        // The abandoned logins are the oldest. They get the slots that the phones leave free.
+        let abandoned: usize = cast(self.storm.abandoned().div_ceil(CLIENTS_PER_PHONE));
+        let abandoned = abandoned.min(self.layout.slots - phones.len());
+        for (position, index) in (abandoned..).zip(phones) {
+            self.phone(index, self.layout.queued_phone(position), CLIENT);
+        }
+
+        let text = format!("{} waiting", format_thousands(self.storm.waiting()));
+        let y = self.below(bounds).y;
+        if abandoned == 0 {
+            let label = self.label(text, Point::new(self.layout.queued_phone(0).right, y), CLIENT);
+            return self.scene.add("queue/waiting", label.align(Align::End));
+        }
+
+        let label = self.label(text, Point::new(bounds.left, y), CLIENT);
+        self.scene.add("queue/waiting", label.align(Align::Start));
+        self.abandoned(abandoned);
+        self.retries();
     }
 
-    let abandoned = storm.abandoned();
-    let waiting = format_thousands(storm.counts.queued().saturating_sub(abandoned));
-    add("queue/waiting", Label::new(format!("{waiting} waiting"), line(0.0), CLIENT));
-    if abandoned > 0 {
-        let text = format!("{} abandoned", format_thousands(abandoned));
-        add("queue/abandoned", Label::new(text, line(1.0), Tone::Red));
+    /// Draws the outlines that clients left at the head of the queue when they gave up.
+    fn abandoned(&mut self, count: usize) {
+        for position in 0..count {
+            let outline = Cell::new("", self.layout.queued_phone(position), Tone::Red);
+            self.scene.add(format!("abandoned/{position}"), outline.dashed());
+        }
+
+        let queue = self.layout.queue;
+        let text = format!("{} abandoned", format_thousands(self.storm.abandoned()));
+        let label = self.label(text, Point::new(queue.right, self.below(queue).y), Tone::Red);
+        self.scene.add("queue/abandoned", label.align(Align::End));
     }
-}
 
-fn draw_survivors(scene: &mut Scene, layout: Layout, storm: &Storm) {
-    let tone = match storm.recovered_at {
-        Some(_) => Tone::Green,
-        None if storm.abandoned() > 0 => Tone::Red,
-        None => CLIENT,
-    };
+    /// Draws the jump from the head of the queue to its tail.
+    fn retries(&mut self) {
+        let Layout { canvas, queue, .. } = self.layout;
+        let above =
+            |position| Point::new(self.layout.queued_phone(position).center().x, queue.top - 3.0);
+        let route = Route::arch(above(1), above(self.layout.slots - 2), canvas.pick(26.0, 42.0));
+        self.scene.add("retries", Link::dashed_arrow(route, Tone::Red));
 
-    for (index, name) in SURVIVORS.into_iter().enumerate() {
-        let bounds = layout.survivor(index);
-        scene.add(name, Actor::new(Icon::Server, bounds, GATEWAY));
-        scene.add(format!("{name}/name"), Label::name(format!("Gateway {name}"), bounds));
-
-        let route = Route::vertical(layout.queue.bottom_center(), bounds.above(3.0));
-        scene.add(format!("{name}/link"), Link::arrow(route, tone));
+        let timeout = self.storm.params.login_timeout.unwrap_or_default();
+        let text = format!("Give up after {timeout}, and try again");
+        let anchor = route.point_at(0.5).offset(0.0, -self.layout.text_size());
+        self.scene.add_first_that_fits("retries/name", [self.label(text, anchor, Tone::Red)]);
     }
-}
 
-fn draw_capacity(scene: &mut Scene, layout: Layout, storm: &Storm) {
-    let rate = format!("{} logins", format_thousands(storm.params.capacity));
-    for (row, text) in ["Gateways handle", &rate, "per second"].into_iter().enumerate() {
-        let anchor = layout.queue.right_center().offset(10.0, (row as f64 - 1.0) * LINE_HEIGHT);
-        scene.add(format!("capacity/{row}"), Label::new(text, anchor, GATEWAY).align(Align::Start));
+    fn online(&mut self, phones: Range<usize>) {
+        let Layout { online, survivors, .. } = self.layout;
+        let reconnected = self.storm.counts.reconnected;
+        if reconnected == 0 {
+            return;
+        }
+
+        for index in phones {
+            let bounds = self.layout.online_phone(index);
+            let size = 0.55 * bounds.width();
+            let check =
+                Symbol { sign: Sign::Check, center: bounds.center(), size, tone: Tone::Green };
+            self.phone(index, bounds, Tone::Green);
+            self.scene.add(format!("phone/{index}/check"), check);
+        }
+
+        let route =
+            Route::straight(survivors.left_center().offset(-4.0, 0.0), online.right_center());
+        self.scene.add("online/link", Link::arrow(route, Tone::Green));
+
+        let text = format!("{} back online", format_thousands(reconnected));
+        let anchor = Point::new(online.right, self.below(survivors).y);
+        self.scene.add("online", self.label(text, anchor, Tone::Green).align(Align::End));
     }
-}
 
-/// Draws the loop from the queue back to the clients, who try again.
-fn draw_retries(scene: &mut Scene, layout: Layout, storm: &Storm) {
-    let reach = layout.canvas.pick(26.0, 60.0);
-    let start = layout.queue.right_center().offset(2.0, 0.0);
-    let corner = start.offset(reach, 0.0);
-    let end = Point::new(corner.x, layout.crowd.bottom + 3.0);
-    scene.add("retries", Link::dashed_arrow(Route([start, corner, corner, end]), Tone::Red));
+    /// Draws what the crash looks like to the clients' contacts.
+    fn contacts(&mut self) {
+        let row = self.layout.delayed;
+        let bounds = Rect::around(row.left_center(), row.height(), row.height());
+        self.scene.add("contacts", Actor::new(Icon::Person, bounds, CONTACTS));
+        self.scene
+            .add("contacts/name", self.label("Their contacts get", self.above(row), Tone::Ink));
 
-    let timeout = storm.params.login_timeout.unwrap_or_default();
-    let lines =
-        ["Clients give up".to_owned(), format!("after {timeout},"), "and try again".to_owned()];
-    for (row, text) in lines.into_iter().enumerate() {
-        let anchor = corner.offset(9.0, (row as f64 - 1.5) * LINE_HEIGHT);
-        scene
-            .add(format!("retries/{row}"), Label::new(text, anchor, Tone::Red).align(Align::Start));
+        let (text, tone) = match (self.storm.presence_updates, self.storm.recovered_at) {
+            (0, Some(_)) => ("✓ no updates".to_owned(), Tone::Green),
+            (0, None) => ("no updates yet".to_owned(), CONTACTS),
+            (updates, _) => (format!("{} updates", format_thousands(updates)), Tone::Red),
+        };
+        let pill = Pill::new(text, bounds.right_center().offset(4.0, 0.0), tone);
+        self.scene.add("contacts/updates", pill.filled().align(Align::Start));
     }
-}
 
-/// Draws what the crash looks like to the clients' contacts.
-fn draw_contacts(scene: &mut Scene, layout: Layout, storm: &Storm) {
-    let bounds = layout.contacts;
-    scene.add("contacts", Actor::new(Icon::Person, bounds, CONTACTS));
-    scene.add("contacts/name", Label::name("Their contacts get", bounds));
+    fn phone(&mut self, index: usize, bounds: Rect, tone: Tone) {
+        self.scene.add(format!("phone/{index}"), Actor::new(Icon::Phone, bounds, tone));
+    }
 
-    let updates = format!("{} updates", format_thousands(storm.presence_updates));
-    let pill = match (storm.presence_updates, storm.recovered_at) {
-        (0, Some(_)) => Pill::status("✓ no updates", bounds, Tone::Green).filled(),
-        (0, None) => Pill::status("no updates yet", bounds, CONTACTS),
-        _ => Pill::status(updates, bounds, Tone::Red).filled(),
-    };
-    scene.add("contacts/updates", pill);
+    fn label(&self, text: impl Into<String>, anchor: Point, tone: Tone) -> Label {
+        Label::new(text, anchor, tone).size(self.layout.text_size())
+    }
+
+    fn above(&self, bounds: Rect) -> Point {
+        bounds.above(self.layout.text_size())
+    }
+
+    fn below(&self, bounds: Rect) -> Point {
+        bounds.below(self.layout.text_size())
+    }
 }

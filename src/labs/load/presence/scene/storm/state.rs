@@ -38,8 +38,9 @@ impl Storm {
         }
     }
 
-    pub fn disconnected(&self) -> u64 {
-        CLIENTS_PER_GATEWAY - self.counts.reconnected
+    /// Counts the clients that have a login in the queue, and are still waiting for it.
+    pub fn waiting(&self) -> u64 {
+        self.counts.first_attempts - self.counts.reconnected
     }
 
     /// Counts the queued logins whose clients have timed out. Every retry leaves one behind.
@@ -54,19 +55,29 @@ impl Storm {
 
         match self.recovered_at {
             Some(_) if has_grace && self.marked_offline == 0 => {
-                format!("All were back within the {grace_period} grace period.")
+                format!(
+                    "All were back within the {grace_period} grace period, so none appeared offline."
+                )
             }
             Some(_) if has_grace => {
-                format!("The {grace_period} grace period ended too soon.")
+                format!("The {grace_period} grace period ended before everyone was back.")
             }
             Some(at) if jitter == Micros::ZERO || self.counts.retries > 0 => {
                 format!("The gateways emptied the queue in {}.", seconds(at))
             }
-            Some(_) => format!("Random delays spread the logins over {jitter}."),
-            None if self.abandoned() > 0 => {
-                "The gateways serve only clients that gave up.".to_owned()
+            Some(_) => {
+                format!("Random delays spread the logins over {jitter}, and none timed out.")
             }
-            None if jitter == Micros::ZERO => "All of D’s clients log in again at once.".to_owned(),
+            None if self.abandoned() > 0 => {
+                "Abandoned logins keep the gateways busy, so nobody else gets in.".to_owned()
+            }
+            None if jitter == Micros::ZERO => format!(
+                "All {} of D’s clients try to log in again at the same moment.",
+                format_thousands(CLIENTS_PER_GATEWAY)
+            ),
+            None if self.waiting() < self.counts.reconnected / 4 => {
+                "Random delays spread out the logins, so the queue is short.".to_owned()
+            }
             None => format!("Each client waits a random time, up to {jitter}."),
         }
     }
