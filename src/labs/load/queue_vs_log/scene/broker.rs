@@ -1,8 +1,9 @@
 //! Draws what a queue, a log, or a topic holds, and its links to the workers.
 
-use hb_diagram::scene::{Align, Cell, Group, Label, Link, Point, Rect, Route, Tone};
+use hb_diagram::scene::{Align, Group, Label, Link, Point, Tone};
 
-use super::layout::{NOTE_RISE, slot};
+use super::layout::{NOTE_RISE, Place};
+use super::message::Look;
 use super::state::{Activity, Partition};
 use super::{Painter, wording};
 use crate::queue_vs_log::Model;
@@ -26,10 +27,11 @@ impl Painter<'_> {
         let queued = system.queued();
         self.add("outline", Group { bounds: outline, tone: Tone::Gray });
 
-        let place = |position| slot(inside(outline), position, system.params.messages);
+        let layout = self.layout;
+        let place = |position| layout.place(outline, position, system.params.messages);
         for (position, &message) in queued.iter().enumerate() {
-            let cell = self.unprocessed(message, place(position), system.hiding(message).is_some());
-            self.add(&wording::message(message), cell);
+            let look = self.unprocessed(message, system.hiding(message).is_some());
+            self.message(&format!("message/{message}"), message, place(position), look);
         }
 
         for worker in 0..system.params.workers {
@@ -40,18 +42,28 @@ impl Painter<'_> {
                 }
                 _ => activity == Activity::Processing(message),
             };
-            let source = queued.iter().position(is_held).map(|position| place(position).center().x);
+            let source = queued.iter().position(is_held).map(place);
             self.link(&format!("link/{worker}"), source, worker, activity);
         }
 
-        if let Some(note) = wording::hidden_message(system, &queued)
-            && self.layout.has_notes()
+        if let Some(wordings) = wording::hidden_message(system, &queued)
+            && layout.has_notes(1)
         {
-            let anchor = Point::new(outline.left, outline.top - NOTE_RISE);
-            self.caption("hidden", [Label::new(note, anchor, Tone::Blue).align(Align::Start)]);
+            let center = outline.above(NOTE_RISE);
+            let (anchor, align) = if layout.is_alone {
+                (center, Align::Middle)
+            } else {
+                (Point::new(outline.left, center.y), Align::Start)
+            };
+            let labels = wordings.map(|text| Label::note(text, anchor).align(align));
+            self.caption("hidden", labels);
         }
         if queued.is_empty() {
-            self.note_inside("Empty: processed messages are deleted");
+            self.note_inside(if layout.is_alone {
+                "Empty"
+            } else {
+                "Empty: processed messages are deleted"
+            });
         }
     }
 
@@ -67,20 +79,19 @@ impl Painter<'_> {
             if is_stuck { Label::new(text, anchor, Tone::Red) } else { Label::note(text, anchor) }
         };
         let names = wording::partition(system, index, partition).into_iter().map(label);
-        let names = names.filter(|name| name.bounds().width() <= outline.width() + 2.0);
-        if self.layout.has_notes() {
+        let layout = self.layout;
+        let names =
+            names.filter(|name| layout.is_alone || name.bounds().width() <= outline.width());
+        if layout.has_notes(system.partitions.len()) {
             self.caption(&format!("partition/{index}/name"), names);
         }
 
-        // Messages behind the offset turn gray, but stay where they are.
-        let place = |position| slot(inside(outline), position, partition.final_length);
+        // Messages behind the offset stay where they are.
+        let place = |position| layout.place(outline, position, partition.final_length);
         for (position, &message) in partition.messages.iter().enumerate() {
-            let cell = if position < partition.offset {
-                self.cell(message, place(position), Tone::Gray)
-            } else {
-                self.unprocessed(message, place(position), false)
-            };
-            self.add(&format!("record/{message}"), cell);
+            let is_read = position < partition.offset;
+            let look = if is_read { Look::Read } else { self.unprocessed(message, false) };
+            self.message(&format!("message/{message}"), message, place(position), look);
         }
 
         let Some(owner) = partition.owner else { return };
@@ -88,7 +99,7 @@ impl Painter<'_> {
             Activity::Processing(message) if partition.next() != Some(message) => Activity::Idle,
             activity => activity,
         };
-        let source = place(partition.offset).center().x.min(inside(outline).right - 3.0);
+        let source = place(partition.offset.min(partition.final_length.saturating_sub(1)));
         self.link(&format!("link/{index}"), Some(source), owner, activity);
     }
 
@@ -101,31 +112,25 @@ impl Painter<'_> {
         }
     }
 
-    /// Creates the cell of a message that the broker still has to get processed.
-    fn unprocessed(&self, message: usize, bounds: Rect, is_hidden: bool) -> Cell {
-        let is_poison = self.system.has_failed_as_poison(message);
-        let cell =
-            self.cell(message, bounds, if is_poison { Tone::Red } else { self.tone_of(message) });
-
-        if self.system.in_progress().any(|delivery| delivery.message == message) {
-            cell.filled()
+    /// Returns the look of a message that the broker still has to get processed.
+    fn unprocessed(&self, message: usize, is_hidden: bool) -> Look {
+        if self.system.has_failed_as_poison(message) {
+            Look::Wrong
+        } else if self.system.in_progress().any(|delivery| delivery.message == message) {
+            Look::InProgress
         } else if is_hidden {
-            cell.dashed()
+            Look::Hidden
         } else {
-            cell
+            Look::Plain
         }
     }
 
-    /// Connects the broker to a worker, from the x coordinate `source` or else from straight above.
-    fn link(&mut self, key: &str, source: Option<f64>, worker: usize, activity: Activity) {
-        let broker = self.layout.broker;
-        let end = self.worker_bounds(worker).above(3.0);
-        let x = source.unwrap_or(end.x.min(inside(broker).right));
-        let route = Route::vertical(Point::new(x, broker.bottom), end);
-
+    /// Connects the broker to a worker, starting from the message at `source` if there is one.
+    fn link(&mut self, key: &str, source: Option<Place>, worker: usize, activity: Activity) {
+        let route = self.layout.delivery(source, self.worker_bounds(worker));
         let link = match activity {
             Activity::NotStarted => return,
-            Activity::Crashed if self.layout.is_alone() => Link::cut(route),
+            Activity::Crashed if self.layout.is_alone => Link::cut(route),
             // On a short link, a cross would crowd the worker's badge.
             Activity::Crashed => Link::idle(route),
             Activity::Processing(message) => Link::arrow(route, self.tone_of(message)),
@@ -137,9 +142,4 @@ impl Painter<'_> {
     fn note_inside(&mut self, text: &str) {
         self.add("note", Label::note(text, self.layout.broker.center()));
     }
-}
-
-/// Returns the strip that a broker's cells go in.
-fn inside(outline: Rect) -> Rect {
-    outline.expanded(-0.12 * outline.height().min(outline.width()))
 }

@@ -1,8 +1,9 @@
-//! The lab's scene: a queue, a log, or a topic hands messages to workers, and a panel lists the
+//! The lab's scene: a queue, a log, or a topic hands messages to workers, and a list shows the
 //! sequence in which they were processed.
 
 mod broker;
 mod layout;
+mod message;
 mod results;
 mod state;
 #[cfg(test)]
@@ -10,8 +11,8 @@ mod tests;
 mod wording;
 
 use hb_diagram::scene::{
-    Actor, Align, Callout, Canvas, Cell, Fault, Icon, Label, Link, Mark, Part, Point, Rect, Route,
-    Scene, Stat, Target, Tone,
+    Actor, Align, Callout, Canvas, Fault, Icon, Label, Mark, Part, Point, Rect, Scene, Stat,
+    Target, Tone,
 };
 use hb_sim::{History, Micros};
 
@@ -20,9 +21,7 @@ use self::state::{Activity, System};
 use super::QueueVsLog;
 use super::world::DURATION;
 
-/// The colors of the orders' messages. With more orders than this, all have the first color.
-const ORDER_TONES: [Tone; 2] = [Tone::Blue, Tone::Purple];
-/// The color of the producer and the workers.
+/// The color of the workers.
 const MACHINE: Tone = Tone::Gold;
 const TITLE_SIZE: f64 = 16.0;
 
@@ -36,8 +35,11 @@ pub fn draw(history: &History<QueueVsLog>, at: Micros, canvas: Canvas) -> Scene 
     for (index, system) in systems.iter().enumerate() {
         let layout = Layout::new(canvas, index, systems.len());
         let mut painter = Painter { scene: &mut scene, captions: &mut captions, layout, system };
-        painter.heading(canvas);
-        painter.producer();
+        if layout.is_alone {
+            painter.column_headings();
+        } else {
+            painter.band_heading();
+        }
         painter.workers();
         painter.broker();
         painter.results();
@@ -69,7 +71,8 @@ pub fn stats(history: &History<QueueVsLog>, at: Micros) -> Vec<Stat> {
             Some(finished) => format!("all by {finished}"),
             None => format!("{} of {}", system.progress.processed(), system.params.messages),
         };
-        stats.push(Stat::new(format!("{} processed", system.model().name()), value, Tone::Ink));
+        let subject = if systems.len() == 1 { "Messages" } else { system.model().name() };
+        stats.push(Stat::new(format!("{subject} processed"), value, Tone::Ink));
     }
     stats
 }
@@ -99,8 +102,23 @@ struct Painter<'a> {
 }
 
 impl Painter<'_> {
-    /// Draws the system's name, how it works, and why its results are what they are.
-    fn heading(&mut self, canvas: Canvas) {
+    /// Names the three columns of a system that is alone, and says why its results are what they are.
+    fn column_headings(&mut self) {
+        let Layout { canvas, title, broker, workers, results, reason, .. } = self.layout;
+        let model = self.system.model();
+        let columns = [broker, workers].into_iter().chain(results);
+        for (name, column) in [model.name(), "Workers", "Processed"].into_iter().zip(columns) {
+            let heading = Label::new(name, Point::new(column.center().x, title.y), Tone::Ink);
+            self.add(&format!("heading/{name}"), heading.size(canvas.pick(14.0, TITLE_SIZE)));
+        }
+
+        let Some(center) = reason else { return };
+        let text = wording::reason(self.system).unwrap_or(format!("{}.", wording::rule(model)));
+        self.add("reason", Callout::new(&text, center, canvas.bounds().width() - 12.0));
+    }
+
+    /// Draws the name of a system in a comparison, how it works, and the reason for its results.
+    fn band_heading(&mut self) {
         let model = self.system.model();
         let title = Label::new(model.name(), self.layout.title, Tone::Ink);
         let title = title.size(TITLE_SIZE).align(Align::Start);
@@ -111,21 +129,9 @@ impl Painter<'_> {
             self.caption("rule", [rule.align(Align::Start)]);
         }
 
-        let Some((reason, anchor)) = wording::reason(self.system).zip(self.layout.reason) else {
-            return;
-        };
-        if self.layout.is_alone() {
-            self.add("reason", Callout::new(&reason, anchor, canvas.bounds().width()));
-        } else {
+        if let Some((reason, anchor)) = wording::reason(self.system).zip(self.layout.reason) {
             self.add("reason", Label::new(reason, anchor, Tone::Ink).align(Align::Start));
         }
-    }
-
-    fn producer(&mut self) {
-        let Some(bounds) = self.layout.producer else { return };
-        self.add("producer", Actor::new(Icon::Server, bounds, MACHINE));
-        self.add("producer/name", Label::name("Producer", bounds));
-        self.add("producer/link", Link::arrow(Route::between(bounds, self.layout.broker), MACHINE));
     }
 
     fn workers(&mut self) {
@@ -144,68 +150,42 @@ impl Painter<'_> {
                 Target { node, action, bounds: bounds.expanded(4.0) },
             );
 
-            if self.layout.has_side_captions(self.system.params.workers) {
-                self.describe_worker(name, bounds, activity);
-            } else {
-                self.caption(&format!("{name}/name"), [Label::name(name, bounds)]);
-            }
+            self.describe_worker(name, bounds, activity);
         }
     }
 
-    /// Writes a worker's name and activity beside it, and connects it to any results under it.
+    /// Writes a worker's name, and its activity if there is room.
     fn describe_worker(&mut self, name: &str, bounds: Rect, activity: Activity) {
-        let upper = bounds.right_center().offset(7.0, -7.5);
-        // Without room to spare, the longer wordings would fit beside only some of the workers.
-        let is_roomy = self.layout.has_long_captions(self.system.params.workers);
-        let title = if is_roomy { format!("Worker {name}") } else { name.to_owned() };
-        self.caption(
-            &format!("{name}/name"),
-            [Label::new(title, upper, Tone::Ink).align(Align::Start)],
-        );
-
-        let lower = upper.offset(0.0, 15.0);
-        let text = wording::activity(activity, is_roomy);
-        let label = match activity {
-            Activity::Crashed => Label::new(text, lower, Tone::Red),
-            _ => Label::note(text, lower),
+        let layout = self.layout;
+        let workers = self.system.params.workers;
+        let is_beside = layout.has_side_captions(workers);
+        let (anchor, align) = if is_beside {
+            (bounds.right_center().offset(7.0, -7.5), Align::Start)
+        } else {
+            (bounds.below(11.0), Align::Middle)
         };
-        self.caption(&format!("{name}/activity"), [label.align(Align::Start)]);
 
-        let is_running = !matches!(activity, Activity::Crashed | Activity::NotStarted);
-        if let Some(results) = self.layout.results.filter(|_| is_running && self.layout.is_alone())
-        {
-            let end = Point::new(bounds.center().x, results.top - 2.0);
-            let route = Route::straight(bounds.below(3.0), end);
-            self.add(&format!("{name}/output"), Link::arrow(route, Tone::Gray));
+        // Without room to spare, the longer wordings would fit beside only some of the workers.
+        let is_roomy = layout.has_long_captions(workers);
+        let title = if is_roomy { format!("Worker {name}") } else { name.to_owned() };
+        self.caption(&format!("{name}/name"), [Label::new(title, anchor, Tone::Ink).align(align)]);
+
+        // In columns, the arrows already show who is working on what.
+        let shows_activity =
+            if layout.is_alone { !is_beside && activity == Activity::Crashed } else { is_beside };
+        if shows_activity {
+            let anchor = anchor.offset(0.0, 15.0);
+            let text = wording::activity(self.system.params, activity, is_roomy);
+            let label = match activity {
+                Activity::Crashed => Label::new(text, anchor, Tone::Red),
+                _ => Label::note(text, anchor),
+            };
+            self.caption(&format!("{name}/activity"), [label.align(align)]);
         }
     }
 
     fn worker_bounds(&self, worker: usize) -> Rect {
         self.layout.worker(worker, self.system.params.workers)
-    }
-
-    /// Creates a message's cell, with as much of its name as fits.
-    fn cell(&self, message: usize, bounds: Rect, tone: Tone) -> Cell {
-        /// The widths of “m3 change,” “m60,” and “60.”
-        const PURPOSE_WIDTH: f64 = 70.0;
-        const NAME_WIDTH: f64 = 26.0;
-        const NUMBER_WIDTH: f64 = 14.5;
-
-        // Deciding by the size of the cell, and not by the name, labels a whole strip alike.
-        let name = match bounds.width() {
-            PURPOSE_WIDTH.. => wording::message_with_purpose(self.system.params, message),
-            NAME_WIDTH.. => wording::message(message),
-            NUMBER_WIDTH.. => (message + 1).to_string(),
-            _ => String::new(),
-        };
-        Cell::new(name, bounds, tone)
-    }
-
-    /// Returns the color of a message's order.
-    fn tone_of(&self, message: usize) -> Tone {
-        let orders = self.system.params.orders;
-        let tone = ORDER_TONES.get(message % orders).filter(|_| orders <= ORDER_TONES.len());
-        tone.copied().unwrap_or(Tone::Blue)
     }
 
     /// Keeps one system's keys apart from another's.

@@ -1,8 +1,9 @@
-//! Draws the panel that lists each order's messages in the sequence in which they were processed.
+//! Draws the messages in the sequence in which they were processed.
 
-use hb_diagram::scene::{Align, Group, Label, Meter, Pill, Point, Rect, Tone};
+use hb_diagram::scene::{Align, Cell, Group, Label, Link, Meter, Pill, Point, Rect, Route, Tone};
 
-use super::layout::slot;
+use super::layout::{NOTE_RISE, Place};
+use super::message::Look;
 use super::state::{Fate, Receipt};
 use super::{MACHINE, Painter, wording};
 use crate::queue_vs_log::Model;
@@ -12,14 +13,67 @@ const MAX_ROWS: usize = 2;
 const MAX_MESSAGES: usize = 8;
 const PADDING: f64 = 6.0;
 /// The room for a row's name, beside its cells.
-const NAME_WIDTH: f64 = 62.0;
+const NAME_WIDTH: f64 = 58.0;
 
 impl Painter<'_> {
     pub(super) fn results(&mut self) {
-        let Some(panel) = self.layout.results else {
-            self.verdict(Point::new(self.layout.broker.right, self.layout.title.y));
+        match self.layout.results {
+            Some(column) if self.layout.is_alone => self.results_column(column),
+            Some(panel) => self.results_panel(panel),
+            None => self.verdict(Point::new(self.layout.broker.right, self.layout.title.y)),
+        }
+    }
+
+    /// Lists all the messages from the top down, with an arrow from each worker to its latest.
+    fn results_column(&mut self, column: Rect) {
+        let system = self.system;
+        let (text, tone) = wording::verdict(system);
+        self.add("results", Group { bounds: column, tone });
+        self.add("verdict", Label::new(text, column.above(NOTE_RISE), tone));
+
+        // A message that was overtaken leaves a gap at the top, until it's processed too.
+        let has_receipt =
+            |message| system.receipts.iter().any(|receipt| receipt.message == message);
+        let skipped = system.reordering().map(|(_, earlier)| earlier);
+        let missing = skipped.filter(|&earlier| earlier == 0 && !has_receipt(earlier));
+        let gap = usize::from(missing.is_some());
+
+        let used = gap + system.receipts.len();
+        let count = system.params.messages.max(used);
+        let layout = self.layout;
+        let place = |position| layout.place(column, gap + position, count);
+        for (position, receipt) in system.receipts.iter().enumerate() {
+            self.receipt(&format!("results/{position}"), receipt, place(position));
+        }
+
+        if let Some(message) = missing {
+            self.message("results/missing", message, layout.place(column, 0, count), Look::Missing);
+        }
+        for position in used..count {
+            if let Place::Envelope(bounds) = layout.place(column, position, count) {
+                self.add(
+                    &format!("results/free/{position}"),
+                    Cell::new("", bounds, Tone::Gray).dashed(),
+                );
+            }
+        }
+
+        // Names beside the workers would be in the arrows' way.
+        if layout.has_side_captions(system.params.workers) {
             return;
-        };
+        }
+        for worker in 0..system.params.workers {
+            let latest = system.receipts.iter().rposition(|receipt| receipt.worker == Some(worker));
+            let Some(position) = latest else { continue };
+
+            let start = self.worker_bounds(worker).right_center().offset(4.0, 0.0);
+            let end = place(position).bounds().left_center().offset(-4.0, 0.0);
+            self.add(&format!("output/{worker}"), Link::arrow(Route::horizontal(start, end), tone));
+        }
+    }
+
+    /// Lists each order's or each subscriber's messages in a row.
+    fn results_panel(&mut self, panel: Rect) {
         self.add("results", Group { bounds: panel, tone: Tone::Gray });
 
         let content = panel.expanded(-PADDING);
@@ -32,9 +86,10 @@ impl Painter<'_> {
         let params = self.system.params;
         let rows = if self.system.model() == Model::Topic { params.workers } else { params.orders };
         if rows > MAX_ROWS || params.messages > MAX_MESSAGES {
-            self.progress_bar(body);
-        } else {
-            self.table(body, rows);
+            return self.progress_bar(body);
+        }
+        for row in 0..rows {
+            self.results_row(row, body.row(row, MAX_ROWS));
         }
     }
 
@@ -55,43 +110,38 @@ impl Painter<'_> {
         self.add("results/bar", Meter { bounds, fraction, tone: Tone::Blue });
     }
 
-    fn table(&mut self, area: Rect, rows: usize) {
-        let model = self.system.model();
-        for row in 0..rows {
-            let line = area.row(row, MAX_ROWS);
+    fn results_row(&mut self, row: usize, line: Rect) {
+        let system = self.system;
+        let messages = system.params.messages;
+        let (tone, expected) = match system.model() {
+            Model::Topic => (MACHINE, messages),
             // An order's first message has the same index as the order.
-            let tone = if model == Model::Topic { MACHINE } else { self.tone_of(row) };
-            let name = Label::new(wording::row(model, row), line.left_center(), tone);
-            self.add(&format!("results/{row}"), name.align(Align::Start));
+            Model::Queue | Model::Log => {
+                (self.tone_of(row), messages.div_ceil(system.params.orders))
+            }
+        };
+        let name = Label::new(wording::row(system.model(), row), line.left_center(), tone);
+        self.add(&format!("results/{row}"), name.align(Align::Start));
 
-            let strip = Rect { left: line.left + NAME_WIDTH, ..line };
-            self.receipts(row, strip.expanded(-0.08 * line.height()));
+        let strip = Rect { left: line.left + NAME_WIDTH, ..line };
+        let receipts: Vec<&Receipt> =
+            system.receipts.iter().filter(|receipt| receipt.row == row).collect();
+        if receipts.is_empty() {
+            let note = Label::note("nothing yet", strip.left_center().offset(8.0, 0.0));
+            self.add(&format!("results/{row}/empty"), note.align(Align::Start));
+        }
+        for (position, receipt) in receipts.iter().enumerate() {
+            let place = self.layout.place(strip, position, expected.max(receipts.len()));
+            self.receipt(&format!("results/{row}/{position}"), receipt, place);
         }
     }
 
-    fn receipts(&mut self, row: usize, strip: Rect) {
-        let system = self.system;
-        let receipts: Vec<&Receipt> =
-            system.receipts.iter().filter(|receipt| receipt.row == row).collect();
-        let expected = match system.model() {
-            Model::Topic => system.params.messages,
-            Model::Queue | Model::Log => system.params.messages.div_ceil(system.params.orders),
+    fn receipt(&mut self, key: &str, receipt: &Receipt, place: Place) {
+        let look = match receipt.fate {
+            Fate::InOrder => Look::Done,
+            Fate::Overtook(_) | Fate::Duplicate => Look::Wrong,
+            Fate::Lost | Fate::DeadLettered => Look::Dropped,
         };
-
-        if receipts.is_empty() {
-            let note = Label::note("nothing yet", strip.left_center().offset(4.0, 0.0));
-            self.add(&format!("results/{row}/empty"), note.align(Align::Start));
-        }
-        for (position, &&Receipt { message, fate, .. }) in receipts.iter().enumerate() {
-            let bounds = slot(strip, position, expected.max(receipts.len()));
-            let cell = match fate {
-                Fate::InOrder => self.cell(message, bounds, self.tone_of(message)),
-                Fate::Overtook(_) | Fate::Duplicate => {
-                    self.cell(message, bounds, Tone::Red).filled()
-                }
-                Fate::Lost | Fate::DeadLettered => self.cell(message, bounds, Tone::Red).struck(),
-            };
-            self.add(&format!("results/{row}/{position}"), cell);
-        }
+        self.message(key, receipt.message, place, look);
     }
 }

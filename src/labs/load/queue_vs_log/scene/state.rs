@@ -27,6 +27,8 @@ pub(super) struct Receipt {
     /// What it's listed under: its subscriber in a topic, and otherwise its order.
     pub row: usize,
     pub fate: Fate,
+    /// The worker that processed it, if one did.
+    pub worker: Option<usize>,
     at: Micros,
 }
 
@@ -207,7 +209,8 @@ impl<'a> System<'a> {
                 Status::Failed | Status::InProgress => continue,
             };
             let row = if is_topic { worker } else { message % self.params.orders };
-            receipts.push(Receipt { message, row, fate, at: end });
+            let worker = (fate != Fate::Lost).then_some(worker);
+            receipts.push(Receipt { message, row, fate, worker, at: end });
         }
 
         for event in self.recording.report.events.iter().take_while(|event| event.at <= self.at) {
@@ -216,7 +219,13 @@ impl<'a> System<'a> {
                     self.recording.traces.iter().position(|trace| trace.id == request)
             {
                 let row = message % self.params.orders;
-                receipts.push(Receipt { message, row, fate: Fate::DeadLettered, at: event.at });
+                receipts.push(Receipt {
+                    message,
+                    row,
+                    fate: Fate::DeadLettered,
+                    worker: None,
+                    at: event.at,
+                });
             }
         }
 
@@ -243,7 +252,13 @@ impl<'a> System<'a> {
 
             let next_crash = crashes.clone().map(|event| event.at).find(|&crash| crash >= sent);
             let at = if self.is_down(worker, sent) { sent } else { next_crash? };
-            (at <= self.at).then_some(Receipt { message, row: worker, fate: Fate::Lost, at })
+            (at <= self.at).then_some(Receipt {
+                message,
+                row: worker,
+                fate: Fate::Lost,
+                worker: None,
+                at,
+            })
         })
     }
 

@@ -84,12 +84,21 @@ fn a_crash_reorders_the_queue_and_stalls_the_log() {
 #[test]
 fn only_the_log_keeps_processed_messages() {
     let scene = scene_at("scenario=replay", 71);
-    assert_eq!(scene.text_of("Queue/m1"), None);
-    assert_eq!(scene.text_of("Log/record/0").unwrap(), "m1");
+    assert_eq!(scene.text_of("Queue/message/0"), None);
+    assert_eq!(scene.text_of("Log/message/0").unwrap(), "m1");
     assert_eq!(scene.text_of("Log/partition/0/name").unwrap(), "Partition 0: offset 0");
 }
 
 #[test]
 fn a_short_timeout_repeats_the_message() {
-    assert_eq!(first_order(&scene_at("scenario=slow", 120), "Queue"), ["m1", "m1", "m1"]);
+    let scene = scene_at("scenario=slow", 120);
+    assert_eq!(scene.text_of("Queue/results/2/name").unwrap(), "m1");
+    assert_eq!(scene.text_of("Queue/verdict").unwrap(), "✗ 2 duplicates");
+}
+
+#[test]
+fn a_queue_ships_an_order_before_charging_for_it() {
+    let scene = scene_at("models=queue;messages=3;orders=1", 20);
+    assert_eq!(scene.text_of("Queue/results/0/name").unwrap(), "2. Ship");
+    assert_eq!(scene.text_of("Queue/verdict").unwrap(), "✗ Out of order");
 }

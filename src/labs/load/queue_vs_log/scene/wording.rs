@@ -11,17 +11,31 @@ use crate::queue_vs_log::{Model, Params};
 const ORDER_NAMES: [&str; 2] = ["Order 74", "Order 71"];
 /// What each of its six messages does to its order.
 const PURPOSES: [&str; 6] = ["place", "place", "change", "pay", "cancel", "ship"];
+/// What the messages do if there are three, all for one order.
+const STEPS: [&str; 3] = ["Charge", "Ship", "Email"];
 
-pub(super) fn message(message: usize) -> String {
-    format!("m{}", message + 1)
+fn step(params: &Params, index: usize) -> Option<&'static str> {
+    STEPS.get(index).copied().filter(|_| params.orders == 1 && params.messages == STEPS.len())
 }
 
-/// Names a message, and adds what it does if the run has the chapter's orders.
+/// Names a message in one word.
+pub(super) fn short_name(params: &Params, index: usize) -> String {
+    step(params, index).map_or(format!("m{}", index + 1), str::to_owned)
+}
+
+/// Names a message in a sentence.
+fn message(params: &Params, index: usize) -> String {
+    step(params, index).map_or(format!("m{}", index + 1), |step| format!("“{step}”"))
+}
+
+/// Numbers a message, and adds what it does if the run is one of the two examples.
 pub(super) fn message_with_purpose(params: &Params, index: usize) -> String {
-    let is_example = params.orders == ORDER_NAMES.len() && params.messages == PURPOSES.len();
-    match PURPOSES.get(index).filter(|_| is_example) {
-        Some(purpose) => format!("{} {purpose}", message(index)),
-        None => message(index),
+    let number = index + 1;
+    let has_two_orders = params.orders == ORDER_NAMES.len() && params.messages == PURPOSES.len();
+    match (step(params, index), PURPOSES.get(index)) {
+        (Some(step), _) => format!("{number}. {step}"),
+        (None, Some(purpose)) if has_two_orders => format!("m{number} {purpose}"),
+        _ => format!("m{number}"),
     }
 }
 
@@ -47,10 +61,12 @@ pub(super) fn rule(model: Model) -> &'static str {
 }
 
 /// Says what a worker is doing, in full if there is room.
-pub(super) fn activity(activity: Activity, is_roomy: bool) -> String {
+pub(super) fn activity(params: &Params, activity: Activity, is_roomy: bool) -> String {
     match activity {
-        Activity::Processing(index) if is_roomy => format!("processing {}", message(index)),
-        Activity::Processing(index) => format!("has {}", message(index)),
+        Activity::Processing(index) if is_roomy => {
+            format!("processing {}", short_name(params, index))
+        }
+        Activity::Processing(index) => format!("has m{}", index + 1),
         Activity::NotStarted if is_roomy => "not started".to_owned(),
         Activity::NotStarted => "off".to_owned(),
         Activity::Unassigned if is_roomy => "no partition".to_owned(),
@@ -67,11 +83,12 @@ pub(super) fn partition(system: &System<'_>, index: usize, partition: &Partition
         return vec![format!("Topic {topic}, partition {number}"), format!("t{topic}p{number}")];
     }
 
-    let state = if system.is_stalled(partition) || system.is_blocked(partition) {
-        "stuck".to_owned()
-    } else {
-        format!("offset {}", partition.offset)
-    };
+    let is_stuck = system.is_stalled(partition) || system.is_blocked(partition);
+    if system.params.partitions == 1 {
+        return vec![if is_stuck { "stuck" } else { "read in order" }.to_owned()];
+    }
+
+    let state = if is_stuck { "stuck".to_owned() } else { format!("offset {}", partition.offset) };
     vec![
         format!("Partition {number}: {state}"),
         format!("Partition {number}"),
@@ -79,13 +96,15 @@ pub(super) fn partition(system: &System<'_>, index: usize, partition: &Partition
     ]
 }
 
-/// Says how long a queue will hide the first message that won't be acknowledged in time.
-pub(super) fn hidden_message(system: &System<'_>, queued: &[usize]) -> Option<String> {
+/// Says how long a queue will hide the first message that won't be acknowledged in time, in full
+/// and in short.
+pub(super) fn hidden_message(system: &System<'_>, queued: &[usize]) -> Option<[String; 2]> {
     let is_too_slow = system.params.work >= system.params.timeout;
     let mut hidden = queued.iter().filter_map(|&index| system.hiding(index));
     let (delivery, until) =
         hidden.find(|(delivery, _)| is_too_slow || delivery.status == Status::Failed)?;
-    Some(format!("{} is hidden until {until}", message(delivery.message)))
+    let name = message(system.params, delivery.message);
+    Some([format!("{name} is hidden until {until}"), format!("retry at {until}")])
 }
 
 /// Judges the results so far.
@@ -94,10 +113,8 @@ pub(super) fn verdict(system: &System<'_>) -> (String, Tone) {
     if lost > 0 {
         return (format!("✗ {lost} lost"), Tone::Red);
     }
-    if let Some((later, earlier)) = system.reordering() {
-        let is_skipped = system.with_fate(Fate::DeadLettered).any(|dead| dead.message == earlier);
-        let relation = if is_skipped { "without" } else { "before" };
-        return (format!("✗ {} {relation} {}", message(later), message(earlier)), Tone::Red);
+    if system.reordering().is_some() {
+        return ("✗ Out of order".to_owned(), Tone::Red);
     }
 
     let duplicates = system.progress.duplicates();
@@ -105,9 +122,11 @@ pub(super) fn verdict(system: &System<'_>) -> (String, Tone) {
     match (duplicates, remaining) {
         (1, _) => ("✗ 1 duplicate".to_owned(), Tone::Red),
         (2.., _) => (format!("✗ {duplicates} duplicates"), Tone::Red),
-        (0, 1..) => (format!("{remaining} to go"), Tone::Gray),
         // A queue that kept the sequence was only lucky.
-        (0, 0) if system.model() == Model::Log => ("✓ All in order".to_owned(), Tone::Green),
+        (0, _) if system.model() == Model::Log && system.progress.processed() > 1 => {
+            ("✓ In order".to_owned(), Tone::Green)
+        }
+        (0, 1..) => (format!("{remaining} to go"), Tone::Gray),
         (0, 0) => ("✓ Done".to_owned(), Tone::Green),
     }
 }
@@ -117,15 +136,16 @@ pub(super) fn reason(system: &System<'_>) -> Option<String> {
     if let Some(lost) = system.with_fate(Fate::Lost).next() {
         return Some(match system.model() {
             Model::Topic => format!("Nothing is stored, so {} can’t catch up.", worker(lost.row)),
-            _ => format!("{} was acknowledged first, so it’s gone.", message(lost.message)),
+            _ => format!("{} was acknowledged too early.", message(system.params, lost.message)),
         });
     }
 
     let dead_letter = system.with_fate(Fate::DeadLettered).next();
     match (dead_letter, system.model()) {
-        (Some(receipt), _) => {
-            Some(format!("{} was dead-lettered, so the rest go on.", message(receipt.message)))
-        }
+        (Some(receipt), _) => Some(format!(
+            "{} was set aside, so the rest go on.",
+            message(system.params, receipt.message)
+        )),
         (None, Model::Queue) => queue_reason(system),
         (None, Model::Log) => log_reason(system),
         (None, Model::Topic) => None,
@@ -138,10 +158,12 @@ fn queue_reason(system: &System<'_>) -> Option<String> {
     };
 
     if let Some(index) = (0..system.params.messages).find(is_repeated) {
-        Some(format!("{} timed out mid-work, so it went out again.", message(index)))
+        Some(format!("{} timed out, so it went out again.", message(system.params, index)))
     } else if let Some((later, earlier)) = system.reordering() {
-        let cause = if system.has_failed_as_poison(earlier) { "failed" } else { "was held up" };
-        Some(format!("{} {cause}, and {} didn’t wait for it.", message(earlier), message(later)))
+        let cause = if system.has_failed_as_poison(earlier) { "failed" } else { "got stuck" };
+        let earlier = message(system.params, earlier);
+        let later = message(system.params, later);
+        Some(format!("{earlier} {cause}, so {later} ran first."))
     } else if system.replayed_at().is_some() {
         Some("Deleted messages can’t be replayed.".to_owned())
     } else {
@@ -154,12 +176,12 @@ fn queue_reason(system: &System<'_>) -> Option<String> {
 fn log_reason(system: &System<'_>) -> Option<String> {
     let partitions = || system.partitions.iter();
     if let Some(stalled) = partitions().find(|partition| system.is_stalled(partition)) {
-        return Some(format!("No one else may read {}’s partition yet.", worker(stalled.owner?)));
+        return Some(format!("No one else may read {}’s messages yet.", worker(stalled.owner?)));
     }
     if let Some(blocked) = partitions().find(|partition| system.is_blocked(partition)) {
         return Some(format!(
-            "{} keeps failing, and blocks its partition.",
-            message(blocked.next()?)
+            "{} keeps failing, and blocks the rest.",
+            message(system.params, blocked.next()?)
         ));
     }
     if let Some(at) = system.replayed_at() {
@@ -169,11 +191,8 @@ fn log_reason(system: &System<'_>) -> Option<String> {
     let at = partitions().filter_map(|partition| partition.moved_at).max()?;
     let moved: Vec<_> = partitions().filter(|partition| partition.moved_at == Some(at)).collect();
     Some(match moved.as_slice() {
-        [partition] if partition.next().is_none() => {
-            format!("{} took over at {at}, and kept the sequence.", worker(partition.owner?))
-        }
         [partition] => {
-            format!("At {at}, {} took over from the saved offset.", worker(partition.owner?))
+            format!("{} took over at {at}, and skipped nothing.", worker(partition.owner?))
         }
         _ => format!("At {at}, a rebalance moved {} partitions.", moved.len()),
     })
@@ -186,7 +205,9 @@ pub(super) fn description(system: &System<'_>) -> String {
         let predicate = match system.activity(index) {
             Activity::NotStarted => "hasn’t started".to_owned(),
             Activity::Crashed => "has crashed".to_owned(),
-            Activity::Processing(current) => format!("is processing {}", message(current)),
+            Activity::Processing(current) => {
+                format!("is processing {}", message(system.params, current))
+            }
             Activity::Unassigned => "has no partition".to_owned(),
             Activity::Idle => "is idle".to_owned(),
         };
