@@ -7,7 +7,7 @@ use hb_diagram::scene::{
 };
 use hb_sim::capitalize;
 
-use super::layout::Layout;
+use super::layout::{Layout, MARGIN};
 use super::moment::{Moment, Replica, Request};
 use super::{links, wording};
 use crate::raft::roster::node_name;
@@ -35,10 +35,10 @@ pub fn draw(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) {
         })
         .collect();
 
-    // A phone has room for only one client over a server.
+    // A phone has room for only one client in a place.
     visitors.sort_by_key(|visitor| Reverse(visitor.request.operation.invoked_at));
     if layout.canvas == Canvas::Narrow {
-        visitors.dedup_by_key(|visitor| visitor.host.node);
+        visitors.dedup_by(|older, newer| (older.x - newer.x).abs() < WIDTH);
     }
 
     // Two clients that want the same place stand on either side of it.
@@ -74,17 +74,20 @@ fn person(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>, visitor: &Vis
 
     let node = visitor.request.client;
     let name = node_name(node);
-    let size = layout.canvas.pick(24.0, 40.0);
-    let bounds = Rect::new(visitor.x - (size + NAME_WIDTH) / 2.0, 1.0, size, size);
+
+    // The name is beside the client on a phone, and otherwise over it.
+    let size = layout.canvas.pick(26.0, 38.0);
+    let width = layout.canvas.pick(size + NAME_WIDTH, size);
+    let bounds = Rect::new(visitor.x - width / 2.0, layout.canvas.pick(MARGIN, 26.0), size, size);
     let actor = Actor::new(Icon::Person, bounds, Tone::Ink);
     scene.add(&name, actor.fault(moment.world.status(node).fault()));
 
-    let label = Label::new(capitalize(&name), bounds.right_center().offset(5.0, 0.0), Tone::Ink);
-    scene.add(format!("{name}/name"), label.align(Align::Start));
+    let label = |anchor| Label::new(capitalize(&name), anchor, Tone::Ink);
+    let beside = label(bounds.right_center().offset(5.0, 0.0)).align(Align::Start);
+    scene.add(format!("{name}/name"), layout.canvas.pick(beside, label(bounds.above(10.0))));
 
-    let anchor = Point::new(visitor.x, bounds.bottom + layout.canvas.pick(13.0, 15.0));
     let (text, tone) = wording::result(moment, visitor.request);
-    let pill = Pill::new(text, anchor, tone);
+    let pill = Pill::new(text, Point::new(visitor.x, bounds.bottom + 15.0), tone);
     let area = pill.bounds();
     let is_done = visitor.request.operation.outcome.is_some();
     scene.add_first_that_fits(
@@ -114,7 +117,11 @@ fn link(
 
     let is_replying = (moment.world.in_flight())
         .any(|(_, envelope)| envelope.from == host.node && envelope.to == request.client);
-    let link = if request.operation.outcome.is_some() || is_replying {
+    let is_done = request.operation.outcome.is_some();
+    let link = if is_done && !host.is_up() {
+        // An arrow would look as if the server had answered after its crash.
+        Link::idle(route)
+    } else if is_done || is_replying {
         Link::arrow(route.reversed(), wording::result(moment, *request).1)
     } else if host.is_up() && moment.can_reach(request.client, host.node) {
         Link::arrow(route, Tone::Ink)

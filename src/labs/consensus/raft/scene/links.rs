@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use hb_diagram::scene::{
-    self, Canvas, Dot, Label, Link, Partition, Pill, Point, Route, Scene, Tone,
+    self, Canvas, Dot, Label, Link, Mark, Partition, Pill, Point, Route, Scene, Tone,
 };
 use hb_sim::protocol::Envelope;
 
@@ -44,8 +44,13 @@ pub fn draw(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) {
 
     // While only heartbeats are moving, labels that hold still say what the arrows were for.
     let has_news = messages(scene, layout, moment);
-    for (candidate, votes) in candidates {
-        label_votes(scene, layout, moment, candidate, votes);
+    let has_only_own_votes = candidates.iter().all(|(_, votes)| votes.yes.count() == 1);
+    if let [(candidate, votes)] = candidates.as_slice() {
+        label_votes(scene, layout, moment, candidate, *votes);
+    } else if moment.is_split_vote() && has_only_own_votes && !has_news {
+        for (candidate, _) in candidates {
+            own_vote(scene, layout, candidate);
+        }
     }
     if let Some(leader) = moment.leader().filter(|_| !has_news) {
         label_arrows(scene, layout, moment, leader);
@@ -110,11 +115,33 @@ fn arch(
         _ if !peer.is_up() => return,
         _ if !moment.can_reach(contender.node, peer.node) => Link::cut(route),
         Some(votes) if votes.yes.contains(peer.node) => Link::arrow(route.reversed(), Tone::Green),
+        // Every rival refuses every other, and those arrows would be a tangle.
+        Some(votes) if votes.no.contains(peer.node) && moment.candidates().len() > 1 => return,
         Some(votes) if votes.no.contains(peer.node) => Link::arrow(route.reversed(), Tone::Red),
+        None if moment.overwrite_on(peer).is_some() => Link::arrow(route, Tone::Red),
         None if moment.is_in_step(peer, contender) => Link::arrow(route, LEADER),
         _ => Link::wire(route),
     };
-    scene.add(format!("{}/arch/{}", contender.name(), peer.name()), link);
+    let key = format!("{}/arch/{}", contender.name(), peer.name());
+    scene.add(&key, link);
+
+    let is_heard = contender.is_leader() && moment.can_reach(contender.node, peer.node);
+    if is_heard && !moment.contents.has_logs {
+        let heart = Mark::hearts([route.point_at(0.5)], layout.canvas.pick(7.0, 10.0), LEADER);
+        scene.add(format!("{key}/heart"), heart.filled());
+    }
+}
+
+/// Shows a candidate's vote for itself.
+fn own_vote(scene: &mut Scene, layout: &Layout, candidate: &Replica<'_>) {
+    let key = format!("{}/own-vote", candidate.name());
+    let route = layout.self_loop(candidate.column);
+    scene.add(&key, Link::arrow(route, CANDIDATE));
+
+    let anchor = route.point_at(0.5).offset(0.0, -13.0);
+    let text = ["voted for itself", "own vote"].into_iter().find(|text| layout.fits(text));
+    let label = text.map(|text| Label::new(text, anchor, CANDIDATE));
+    scene.add_first_that_fits(format!("{key}/label"), label);
 }
 
 /// Leaves each response that a candidate has received on its arrow.
@@ -140,26 +167,25 @@ const fn vote(is_granted: bool) -> (&'static str, Tone) {
     if is_granted { ("yes", Tone::Green) } else { ("no", Tone::Red) }
 }
 
-/// Says what a leader last sent, over its highest arrow.
+/// Says what a leader last sent, over the arrow of an overwrite or else its highest one.
 fn label_arrows(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>, leader: &Replica<'_>) {
-    let farthest = peers(moment, leader)
-        .filter(|peer| peer.is_up())
-        .max_by_key(|peer| peer.column.abs_diff(leader.column));
+    let subject = peers(moment, leader).filter(|peer| peer.is_up()).max_by_key(|peer| {
+        (moment.overwrite_on(peer).is_some(), peer.column.abs_diff(leader.column))
+    });
     let has_arrow = |peer: &&Replica<'_>| {
         moment.can_reach(leader.node, peer.node) && moment.is_in_step(peer, leader)
     };
-    let Some(peer) = farthest.filter(has_arrow) else { return };
+    let Some(peer) = subject.filter(has_arrow) else { return };
 
-    let text = match moment.newest_command(leader).map(|spread| spread.entry) {
-        Some(Entry { term, command: write @ Command::Write(_) })
-            if term == leader.server.current_term =>
-        {
-            format!("copied {}", describe_command(&write))
+    let (text, tone) = match leader.commands().next() {
+        _ if moment.overwrite_on(peer).is_some() => ("“use my log”".to_owned(), Tone::Red),
+        Some((_, Entry { term, command: write @ Command::Write(_) })) if leader.led(term) => {
+            (format!("copied {}", describe_command(&write)), LEADER)
         }
-        Some(_) => "copied its log".to_owned(),
-        None => "heartbeats".to_owned(),
+        Some(_) => ("copied its log".to_owned(), LEADER),
+        None => ("heartbeats".to_owned(), LEADER),
     };
-    let label = Label::new(text, layout.above_arch(leader.column, peer.column), LEADER);
+    let label = Label::new(text, layout.above_arch(leader.column, peer.column), tone);
 
     // A label that is wider than its arch would run into a client's arrow.
     let span = peer.column.abs_diff(leader.column) as f64 * layout.pitch();
@@ -196,9 +222,8 @@ fn messages(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) -> bool {
         if let Some(text) = text {
             let message = scene::Message::new(text, route, progress, tone);
             scene.add_message(key, if is_reply { message.reply() } else { message });
-        } else {
-            let dot = Dot::new(route.point_at(progress), DOT_RADIUS, tone).moving();
-            scene.add(key, if is_reply { dot.hollow() } else { dot });
+        } else if !is_reply && !moment.contents.has_logs {
+            scene.add(key, Dot::new(route.point_at(progress), DOT_RADIUS, tone).moving());
         }
     }
     has_news
@@ -211,7 +236,7 @@ struct Flight {
     /// How many columns it crosses.
     span: usize,
     progress: f64,
-    /// What it says. A heartbeat and its response are only dots.
+    /// What it says. A heartbeat says nothing, and is drawn only in a run about elections.
     text: Option<String>,
     tone: Tone,
     is_reply: bool,
@@ -238,11 +263,10 @@ impl Flight {
                 let (text, tone) = vote(*granted);
                 (Some(text.into()), tone)
             }
-            Message::AppendEntries { prev, entries, .. } => {
-                (wording::entries(moment, prev.index, entries), LEADER)
-            }
+            Message::AppendEntries { entries, .. } => (wording::entries(entries), LEADER),
             Message::AppendAccepted { match_index, .. } => {
-                let is_awaited = moment.contents.has_logs && *match_index > to.server.commit_index;
+                let awaited = to.server.commit_index + 1..=*match_index;
+                let is_awaited = to.commands().any(|(index, _)| awaited.contains(&index));
                 (is_awaited.then(|| "stored".into()), FOLLOWER)
             }
             Message::AppendRejected { .. } => (Some("rejected".into()), Tone::Red),

@@ -51,41 +51,46 @@ pub fn draw(history: &History<Cluster<Raft>>, at: Micros, canvas: Canvas) -> Sce
     scene
 }
 
-/// Returns who leads, the highest term, and the saved writes or, without clients, the last outage.
+/// Returns who leads and how many writes are saved or, without clients, the term and the outage.
 pub fn stats(history: &History<Cluster<Raft>>, at: Micros) -> Vec<Stat> {
     let at = at.min(history.end());
     let world = history.world_at(at);
-
-    let names: Vec<String> = report::leaders(&world).map(|(node, _)| node_name(node)).collect();
-    let leader = if names.is_empty() {
-        Stat::new("Leader", "none", Tone::Red)
-    } else {
-        Stat::new("Leader", join_names(&names), LEADER)
-    };
+    if Contents::of(history.last()).has_clients {
+        return vec![leaders(&world), saved_writes(&world)];
+    }
 
     let terms = report::servers(&world).map(|(_, server)| server.current_term);
-    let term = Stat::new("Latest term", terms.max().unwrap_or(0).to_string(), Tone::Ink);
+    let term = Stat::new("Election round (term)", terms.max().unwrap_or(0).to_string(), Tone::Ink);
+    vec![term, outage(&world, Downtime::latest(history, at))]
+}
 
-    let last = if Contents::of(history.last()).has_clients {
-        saved_writes(&world)
-    } else {
-        outage(history, at)
-    };
-    vec![leader, term, last]
+fn leaders(world: &Cluster<Raft>) -> Stat {
+    let names: Vec<String> = report::leaders(world).map(|(node, _)| node_name(node)).collect();
+    match names.as_slice() {
+        [] => Stat::new("Leader", "none", Tone::Red),
+        [name] => Stat::new("Leader", name, LEADER),
+        _ => Stat::new("Claiming to lead", join_names(&names), LEADER),
+    }
 }
 
 fn saved_writes(world: &Cluster<Raft>) -> Stat {
-    let saved = report::clients(world)
-        .flat_map(|(_, client)| client.operations.iter())
-        .filter(|operation| matches!(operation.op, ClientOp::Write(..)))
-        .filter(|write| write.outcome.is_some());
-    Stat::new("Writes saved", saved.count().to_string(), Tone::Ink)
+    let writes = || {
+        report::clients(world)
+            .flat_map(|(_, client)| client.operations.iter())
+            .filter(|operation| matches!(operation.op, ClientOp::Write(..)))
+    };
+    let saved = writes().filter(|write| write.outcome.is_some()).count();
+    Stat::new("Writes saved", format!("{saved} of {}", writes().count()), Tone::Ink)
 }
 
-/// Measures the latest time without a leader, apart from the wait for the first one.
-fn outage(history: &History<Cluster<Raft>>, at: Micros) -> Stat {
-    let downtime = Downtime::latest(history, at);
-    let value =
-        if downtime.had_leader { format_rounded(downtime.duration) } else { "–".to_owned() };
-    Stat::new("Last outage", value, Tone::Ink)
+/// Measures the latest time without a leader. The wait for the first one isn't an outage.
+fn outage(world: &Cluster<Raft>, downtime: Downtime) -> Stat {
+    let duration = format_rounded(downtime.duration);
+    if report::leader(world).is_none() {
+        Stat::new("No leader for", duration, Tone::Red)
+    } else if downtime.had_leader {
+        Stat::new("Last outage", duration, Tone::Ink)
+    } else {
+        Stat::new("Outages", "none", Tone::Ink)
+    }
 }

@@ -5,7 +5,7 @@ use hb_sim::protocol::{Cluster, NodeId, Status};
 
 use crate::raft::client::Operation;
 use crate::raft::invariants::{client_clocks_in_sync, missed_operation};
-use crate::raft::log::{Command, Entry, EntryId, Index};
+use crate::raft::log::{Command, Entry, EntryId, Index, Term};
 use crate::raft::message::ClientOp;
 use crate::raft::overwrite::Overwrite;
 use crate::raft::quorum::Voters;
@@ -21,10 +21,6 @@ pub struct Contents {
     pub has_clients: bool,
     /// Whether the logs matter. They don't in a run that is only about elections.
     pub has_logs: bool,
-    /// The first entry worth showing. If the logs start empty, entry 1 is always a no-op.
-    pub first_index: Index,
-    /// The end of the longest log.
-    pub last_index: Index,
 }
 
 impl Contents {
@@ -33,13 +29,7 @@ impl Contents {
         let has_clients = clients(last).any(|(_, client)| client.operations.last().is_some());
         let starts_empty = last.protocol().params().initial_logs.term == 0;
         let changes_members = servers(last).any(|(_, server)| server.members_index > 0);
-        let ends = servers(last).map(|(_, server)| server.log.last().index);
-        Self {
-            has_clients,
-            has_logs: has_clients || changes_members || !starts_empty,
-            first_index: if starts_empty { 2 } else { 1 },
-            last_index: ends.max().unwrap_or(0),
-        }
+        Self { has_clients, has_logs: has_clients || changes_members || !starts_empty }
     }
 }
 
@@ -80,6 +70,20 @@ impl Replica<'_> {
             Role::Candidate(votes) | Role::PreCandidate(votes) if self.is_up() => Some(votes),
             _ => None,
         }
+    }
+
+    /// Returns the entries in its log that aren't no-ops, newest first.
+    pub fn commands(&self) -> impl Iterator<Item = (Index, Entry)> {
+        let log = &self.server.log;
+        (1..=log.last().index)
+            .rev()
+            .map_while(|index| Some((index, *log.get(index)?)))
+            .filter(|(_, entry)| entry.command != Command::Noop)
+    }
+
+    /// Returns whether `term` is the last one that it led.
+    pub const fn led(&self, term: Term) -> bool {
+        self.server.ghost.last_led_term == term
     }
 
     /// Returns the last index that it has ever known to be committed, and still holds.
@@ -170,6 +174,24 @@ impl<'a> Moment<'a> {
         self.leaders().max_by_key(|leader| leader.server.current_term)
     }
 
+    /// Returns whether a server is in an earlier term than the newest leader.
+    pub fn is_replaced(&self, replica: &Replica<'_>) -> bool {
+        self.leader().is_some_and(|leader| leader.server.current_term > replica.server.current_term)
+    }
+
+    /// Returns the other server that led most recently before this leader.
+    pub fn predecessor(&self, leader: &Replica<'_>) -> Option<&Replica<'a>> {
+        let earlier_terms = 1..leader.server.current_term;
+        (self.replicas.iter())
+            .filter(|other| earlier_terms.contains(&other.server.ghost.last_led_term))
+            .max_by_key(|other| other.server.ghost.last_led_term)
+    }
+
+    /// Returns the write that was just overwritten on a server.
+    pub fn overwrite_on(&self, replica: &Replica<'_>) -> Option<&Overwrite> {
+        self.overwrites.iter().find(|old| old.node == replica.node)
+    }
+
     /// Returns the candidates in the latest term that has any, with their votes.
     pub fn candidates(&self) -> Vec<(&Replica<'a>, Votes)> {
         let all = self.replicas.iter().filter_map(|replica| Some((replica, replica.votes()?)));
@@ -224,11 +246,7 @@ impl<'a> Moment<'a> {
 
     /// Follows the newest entry on a server that isn't a no-op, if there is one.
     pub fn newest_command(&self, replica: &Replica<'_>) -> Option<Spread> {
-        let log = &replica.server.log;
-        let (index, &entry) = (1..=log.last().index)
-            .rev()
-            .map_while(|index| Some((index, log.get(index)?)))
-            .find(|(_, entry)| entry.command != Command::Noop)?;
+        let (index, entry) = replica.commands().next()?;
         let id = EntryId { term: entry.term, index };
 
         let holders: Voters = (self.replicas.iter())

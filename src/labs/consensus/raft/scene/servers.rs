@@ -1,6 +1,6 @@
-//! The servers, each with its role, its term, and its election timer.
+//! The servers, each with its role, and its election timer or its votes.
 
-use hb_diagram::scene::{Actor, Icon, Label, Pill, Rect, Scene, Sign, Symbol, Target, Timer, Tone};
+use hb_diagram::scene::{Actor, Cell, Icon, Label, Rect, Scene, Sign, Symbol, Target, Timer, Tone};
 use hb_sim::Micros;
 
 use super::layout::Layout;
@@ -8,23 +8,19 @@ use super::moment::{Moment, Replica};
 use super::{CANDIDATE, FOLLOWER, LEADER, wording};
 use crate::raft::inspector::election_timer;
 
-/// The font size in a narrow column.
-const SMALL_TEXT: f64 = 12.0;
-
 /// Adds every server to the scene.
 pub fn draw(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) {
     for replica in &moment.replicas {
-        machine(scene, layout, replica);
+        machine(scene, layout, moment, replica);
         labels(scene, layout, moment, replica);
     }
 
     for replica in moment.replicas.iter().filter(|replica| replica.is_up()) {
-        // Beside a log, a timer that heartbeats keep resetting is only a distraction.
-        if !moment.contents.has_logs || !moment.hears_leader(replica) {
-            timer(scene, layout, moment, replica);
-        }
         if !moment.contents.has_logs {
-            election_caption(scene, layout, moment, replica);
+            standing(scene, layout, moment, replica);
+        } else if !moment.hears_leader(replica) {
+            // Beside a log, a timer that heartbeats keep resetting is only a distraction.
+            timer(scene, moment, replica, layout.small_timer(replica.column));
         }
     }
 }
@@ -41,100 +37,104 @@ fn tone_of(replica: &Replica<'_>) -> Tone {
     }
 }
 
-fn machine(scene: &mut Scene, layout: &Layout, replica: &Replica<'_>) {
+fn machine(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>, replica: &Replica<'_>) {
     let name = replica.name();
-    let bounds = layout.server(replica.column);
-    let actor = Actor::new(Icon::Server, bounds, tone_of(replica));
+    let actor = Actor::new(Icon::Server, layout.server(replica.column), tone_of(replica));
     scene.add(&name, actor.fault(replica.status.fault()));
 
     if replica.is_leader() {
         let place = layout.crown(replica.column);
-        let crown =
-            Symbol { sign: Sign::Crown, center: place.center(), size: place.width(), tone: LEADER };
+        let tone = if moment.is_replaced(replica) { Tone::Gray } else { LEADER };
+        let crown = Symbol { sign: Sign::Crown, center: place.center(), size: place.width(), tone };
         scene.add(format!("{name}/crown"), crown);
     }
 
-    let area = Rect {
-        top: layout.crown(replica.column).top,
-        bottom: layout.caption(replica.column).y - Pill::HEIGHT / 2.0,
-        ..layout.column(replica.column)
-    };
-    let target = Target { node: replica.node, action: format!("Select {name}"), bounds: area };
+    let bounds = layout.selectable(replica.column);
+    let target = Target { node: replica.node, action: format!("Select {name}"), bounds };
     scene.add(format!("{name}/target"), target);
 }
 
-/// Adds a server's name and term, and its role under them.
+/// Adds a server's name, and its role if that fits.
 fn labels(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>, replica: &Replica<'_>) {
     let name = replica.name();
-    let label = |text: String, line, tone| {
-        let label = Label::new(text, layout.line(replica.column, line), tone);
-        if layout.is_roomy() { label } else { label.size(SMALL_TEXT) }
+    let role = wording::role(moment, replica);
+    let tone = if replica.is_up() { tone_of(replica) } else { Tone::Red };
+    let anchor = layout.name(replica.column);
+
+    let label = if let Some(role_anchor) = layout.role(replica.column) {
+        let role = layout.fits(&role).then(|| Label::new(role, role_anchor, tone));
+        scene.add_first_that_fits(format!("{name}/role"), role);
+        Label::new(&name, anchor, Tone::Ink)
+    } else {
+        let both = format!("{name}, {role}");
+        Label::new(if layout.fits(&both) { &both } else { &name }, anchor, tone)
+    };
+    scene.add(format!("{name}/name"), label);
+}
+
+/// Adds a contender's votes or a follower's timer, with a caption.
+fn standing(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>, replica: &Replica<'_>) {
+    let needed = replica.server.members.all().majority();
+    let place = layout.gauge(replica.column);
+
+    let (lines, tone) = if let Some(votes) = replica.votes() {
+        let count = votes.yes.count();
+        ballots(scene, replica, place, count, CANDIDATE);
+        let tone = if moment.is_split_vote() { Tone::Red } else { CANDIDATE };
+        ([format!("{},", wording::votes(count)), format!("needs {needed}")], tone)
+    } else if replica.is_leader() {
+        ballots(scene, replica, place, needed, Tone::Green);
+        (["won a", "majority"].map(str::to_owned), Tone::Green)
+    } else if let Some((deadline, _)) = election_timer(moment.world, replica.node) {
+        timer(scene, moment, replica, place);
+        let millis = deadline.minus(moment.at).0.div_ceil(1_000);
+        let name = if layout.fits("election timer") { "election timer" } else { "timer" };
+        ([name.to_owned(), format!("{millis} ms")], Tone::Gray)
+    } else {
+        return;
     };
 
-    // In a narrow column, the term appears only on a leader or a lone candidate.
-    let term = replica.server.current_term;
-    let is_contender =
-        replica.is_leader() || (replica.votes().is_some() && moment.candidates().len() == 1);
-    let shows_term = term > 0 && (layout.is_roomy() || is_contender);
-    let names =
-        shows_term.then(|| format!("{name}, term {term}")).into_iter().chain([name.clone()]);
-    if let Some(label) = layout.fitting(names.map(|text| label(text, 0, Tone::Ink))) {
-        scene.add(format!("{name}/name"), label);
-    }
-
-    let tone = if replica.is_up() { tone_of(replica) } else { Tone::Red };
-    let roles = wording::roles(moment, replica).into_iter().map(|text| {
-        if tone == FOLLOWER && !layout.is_roomy() {
-            Label::note(text, layout.line(replica.column, 1)).size(SMALL_TEXT)
-        } else {
-            label(text, 1, tone)
+    if lines.iter().all(|line| layout.fits(line)) {
+        for (row, (line, anchor)) in lines.iter().zip(layout.caption(replica.column)).enumerate() {
+            let label = match tone {
+                Tone::Gray => Label::note(line, anchor),
+                _ => Label::new(line, anchor, tone),
+            };
+            scene.add(format!("{}/caption/{row}", replica.name()), label);
         }
-    });
-    if let Some(label) = layout.fitting(roles) {
-        scene.add(format!("{name}/role"), label);
     }
 }
 
-fn timer(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>, replica: &Replica<'_>) {
+/// Adds a box for each vote that a server needs, and checks `count` of them.
+fn ballots(scene: &mut Scene, replica: &Replica<'_>, place: Rect, count: u32, tone: Tone) {
+    let needed = replica.server.members.all().majority() as usize;
+    let pitch = place.height().min(place.width() / needed as f64);
+    let row = Rect::around(place.center(), pitch * needed as f64, pitch);
+
+    for vote in 0..needed {
+        let bounds = row.column(vote, needed).expanded(-0.08 * pitch);
+        let key = format!("{}/ballot/{vote}", replica.name());
+        let cell = Cell::new("", bounds, tone);
+        if vote < count as usize {
+            let size = 0.55 * bounds.width();
+            let check = Symbol { sign: Sign::Check, center: bounds.center(), size, tone };
+            scene.add(format!("{key}/check"), check);
+            scene.add(key, cell);
+        } else {
+            scene.add(key, cell.dashed());
+        }
+    }
+}
+
+fn timer(scene: &mut Scene, moment: &Moment<'_>, replica: &Replica<'_>, place: Rect) {
     let Some((deadline, longest)) = election_timer(moment.world, replica.node) else { return };
-    let place = layout.timer(replica.column);
 
     // Every face has the same scale, so the emptiest one runs out first.
     let timer = Timer {
         center: place.center(),
-        radius: place.width() / 2.0,
+        radius: 0.4 * place.height().min(place.width()),
         remaining: deadline.minus(moment.at).progress(Micros::ZERO, longest),
         tone: tone_of(replica),
     };
     scene.add_first_that_fits(format!("{}/timer", replica.name()), [timer]);
-}
-
-/// Adds a contender's votes, or the time that a follower has left.
-fn election_caption(
-    scene: &mut Scene,
-    layout: &Layout,
-    moment: &Moment<'_>,
-    replica: &Replica<'_>,
-) {
-    let key = format!("{}/caption", replica.name());
-    let anchor = layout.caption(replica.column);
-
-    if let Some(votes) = replica.votes() {
-        let members = replica.server.members.all().count();
-        let count = votes.yes.count();
-        let texts = [format!("{count} of {members} votes"), wording::votes(count)];
-        let pills = texts.map(|text| Pill::new(text, anchor, CANDIDATE));
-        let narrow_enough = pills.into_iter().filter(|pill| pill.bounds().width() < layout.pitch());
-        scene.add_first_that_fits(key, narrow_enough);
-    } else if replica.is_leader() {
-        let anchor = layout.timer(replica.column).center();
-        let pills =
-            ["✓ elected", "✓ won"].map(|text| Pill::new(text, anchor, Tone::Green).filled());
-        let narrow_enough = pills.into_iter().filter(|pill| pill.bounds().width() < layout.pitch());
-        scene.add_first_that_fits(key, narrow_enough);
-    } else if let Some((deadline, _)) = election_timer(moment.world, replica.node) {
-        let left = deadline.minus(moment.at).0.div_ceil(1_000);
-        let texts = [format!("timeout in {left} ms"), format!("{left} ms")];
-        scene.add_first_that_fits(key, layout.fitting(texts.map(|text| Label::note(text, anchor))));
-    }
 }

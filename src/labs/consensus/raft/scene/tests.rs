@@ -34,7 +34,10 @@ fn extreme_settings_fit() {
 
 #[test]
 fn an_entry_counts_its_copies_until_it_commits() {
-    assert_eq!(text("scenario=writes;at=115ms", "uncommitted").unwrap(), "uncommitted: 1 of 5");
+    assert_eq!(
+        text("scenario=writes;at=115ms", "callout").unwrap(),
+        "S1 needs 3 copies of x = 1 to commit it, and has only 1."
+    );
     assert_eq!(text("scenario=writes;at=115ms", "S1/log/2").unwrap(), "x = 1");
     assert_eq!(text("scenario=writes;at=141ms", "S1/log/2").unwrap(), "✓ x = 1");
     assert_eq!(text("scenario=writes;at=141ms", "client 1/result").unwrap(), "✓ x = 1 saved");
@@ -47,14 +50,27 @@ fn a_crash_does_not_uncommit_an_entry() {
 
 #[test]
 fn an_old_entry_on_a_majority_is_not_committed() {
-    assert_eq!(text("scenario=figure-8", "uncommitted").unwrap(), "uncommitted: 3 of 5");
+    assert_eq!(text("scenario=figure-8", "S1/log/2").unwrap(), "x = 2");
 }
 
 #[test]
 fn an_overwritten_entry_is_flagged() {
     let link = "scenario=partition;at=821ms";
-    assert_eq!(text(link, "S1/log/flag").unwrap(), "✗ overwritten");
-    assert_eq!(text(link, "callout").unwrap(), "x = 101 wasn’t committed, so S3 overwrote it.");
+    assert_eq!(text(link, "S1/log/overwritten").unwrap(), "x = 101 erased");
+    assert_eq!(
+        text(link, "callout").unwrap(),
+        "✗ The write x = 101 was never committed, so the new leader overwrote it."
+    );
+}
+
+#[test]
+fn only_the_election_restriction_gets_credit_for_a_surviving_write() {
+    let callout = |link| text(link, "callout").unwrap();
+    assert!(callout("scenario=after-commit;client-timeout=10s;at=end").contains("survived"));
+    assert!(
+        !callout("scenario=after-commit;client-timeout=10s;up-to-date=off;at=end")
+            .contains("survived")
+    );
 }
 
 #[test]
@@ -68,7 +84,7 @@ fn a_stale_read_is_flagged() {
 fn a_vote_is_split_only_once_nobody_can_win() {
     let callout = |at| text(&format!("timeout-jitter=0ms;scenario=split;at={at}"), "callout");
     assert!(callout("155ms").unwrap().contains("5 servers timed out"));
-    assert!(callout("190ms").unwrap().contains("Split vote"));
+    assert!(callout("190ms").unwrap().contains("split the vote"));
 }
 
 #[test]

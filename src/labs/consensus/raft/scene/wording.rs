@@ -1,4 +1,4 @@
-//! The scene's text. A headline must fit on one line of a phone, which is about 50 characters.
+//! The scene's text. A headline must fit on two lines of a phone, which is about 85 characters.
 
 use hb_diagram::scene::Tone;
 use hb_sim::capitalize;
@@ -6,7 +6,7 @@ use hb_sim::capitalize;
 use super::moment::{Moment, Replica, Request};
 use crate::raft::Role;
 use crate::raft::inspector::{effective_members, membership_label};
-use crate::raft::log::{Command, Entry, Index};
+use crate::raft::log::{Command, Entry};
 use crate::raft::message::ClientOp;
 use crate::raft::params::ReadMode;
 use crate::raft::quorum::Voters;
@@ -17,18 +17,19 @@ use crate::raft::roster::{
 };
 use crate::raft::server::Votes;
 
-/// Explains the most important thing that is happening. A failure is red.
+/// Explains the most important thing that is happening. A failure is red, and a recovery is green.
 pub fn headline(moment: &Moment<'_>) -> (String, Tone) {
-    if let Some(text) = violation(moment) {
-        return (text, Tone::Red);
+    let failure = violation(moment).or_else(|| split_vote(moment)).or_else(|| overwrite(moment));
+    if let Some(text) = failure {
+        return (format!("✗ {text}"), Tone::Red);
     }
 
-    if moment.leader().is_none() && moment.is_split_vote() {
-        return ("✗ Split vote: each voted for itself, so nobody wins.".to_owned(), Tone::Red);
+    let isolation = isolation(moment);
+    if let Some(text) = recovery(moment).filter(|_| isolation.is_none()) {
+        return (format!("✓ {text}"), Tone::Green);
     }
 
-    let text = overwrite(moment)
-        .or_else(|| isolation(moment))
+    let text = isolation
         .or_else(|| confirmed_read(moment))
         .or_else(|| moment.leader().map(|leader| replication(moment, leader)))
         .unwrap_or_else(|| election(moment));
@@ -48,25 +49,68 @@ fn violation(moment: &Moment<'_>) -> Option<String> {
             ClientOp::Read(_) => "a write".to_owned(),
         };
         return Some(format!(
-            "{} answered from its own log, and missed {value}.",
+            "{} answered without asking the others, so it missed {value}.",
             node_name(server)
         ));
     }
 
     let term = leader?.server.current_term;
     let winners = moment.leaders().filter(|other| other.server.current_term == term).count();
-    (winners > 1).then(|| format!("✗ {winners} servers won the same election, in term {term}."))
+    (winners > 1).then(|| format!("{winners} servers won the same election, in term {term}."))
+}
+
+fn split_vote(moment: &Moment<'_>) -> Option<String> {
+    (moment.leader().is_none() && moment.is_split_vote())
+        .then(|| "They timed out together and split the vote, so nobody becomes leader.".to_owned())
 }
 
 fn overwrite(moment: &Moment<'_>) -> Option<String> {
     let old = moment.overwrites.first()?;
-    let write = describe_command(&old.entry.command);
-    let leader = moment.leader()?.name();
+    let loser = moment.replica(old.node)?;
 
-    let ghost = moment.replica(old.node)?.server.ghost;
-    let was_committed = ghost.overwritten.is_some_and(|applied| applied.index == old.index);
-    let state = if was_committed { "was committed, but" } else { "wasn’t committed, so" };
-    Some(format!("{write} {state} {leader} overwrote it."))
+    let was_committed =
+        loser.server.ghost.overwritten.is_some_and(|applied| applied.index == old.index);
+    let was_only_copy = moment.replicas.iter().all(|replica| {
+        replica.server.log.get(old.index) != Some(&old.entry)
+            && (replica.node == old.node || moment.overwrite_on(replica).is_none())
+    });
+    let reason = if was_committed {
+        "was committed, but"
+    } else if was_only_copy && loser.led(old.entry.term) {
+        "was only on the old leader, so"
+    } else {
+        "was never committed, so"
+    };
+    Some(format!(
+        "The write {} {reason} the new leader overwrote it.",
+        describe_command(&old.entry.command)
+    ))
+}
+
+/// Explains how the cluster got over its leader's crash.
+fn recovery(moment: &Moment<'_>) -> Option<String> {
+    let leader = moment.leader()?;
+    let crashed = moment.predecessor(leader).filter(|old| !old.is_up())?;
+    let name = leader.name();
+
+    if !moment.contents.has_logs {
+        let mut running = moment.replicas.iter().filter(|replica| replica.is_up());
+        let had_no_rival = running.all(|voter| voter.server.voted_for == Some(leader.node));
+        return had_no_rival
+            .then(|| format!("{name}’s timer ran out first, so it got the votes to take over."));
+    }
+
+    // Without the election restriction, the write survived only by luck.
+    let (index, entry) = leader.commands().next()?;
+    let is_guaranteed = moment.world.protocol().params().rules.election_restriction
+        && crashed.server.ghost.max_applied >= index
+        && crashed.server.log.get(index) == Some(&entry);
+    is_guaranteed.then(|| {
+        format!(
+            "A majority had stored {}, so it survived the old leader’s crash.",
+            subject(entry.command)
+        )
+    })
 }
 
 /// Explains what a leader can't do while it's cut off from the majority.
@@ -81,7 +125,7 @@ fn isolation(moment: &Moment<'_>) -> Option<String> {
     let successor = moment.leader().filter(|leader| leader.node != isolated.node);
 
     Some(if has_reads {
-        format!("{name} can’t confirm that it leads, so it won’t answer.")
+        format!("{name} can’t reach a majority to confirm that it still leads, so it won’t answer.")
     } else if let Some(spread) = stuck {
         format!("Without a majority, {name} can’t commit {}.", subject(spread.entry.command))
     } else if let Some(successor) = successor {
@@ -110,7 +154,7 @@ fn replication(moment: &Moment<'_>, leader: &Replica<'_>) -> String {
         return if moment.contents.has_logs {
             format!("{name} was elected, so the others copy its log.")
         } else {
-            format!("{name} won a majority. Its heartbeats reset the timers.")
+            "Each heartbeat from the leader restarts a follower’s election timer.".to_owned()
         };
     };
 
@@ -122,11 +166,12 @@ fn replication(moment: &Moment<'_>, leader: &Replica<'_>) -> String {
         "Both the old and the new majority must agree.".to_owned()
     } else if !members.is_quorum(spread.holders) {
         let needed = members.new.majority();
-        format!("{name} needs {subject} on {needed} servers to commit it.")
+        let copies = spread.holders.count();
+        format!("{name} needs {needed} copies of {subject} to commit it, and has only {copies}.")
     } else if spread.entry.term < leader.server.current_term {
-        format!("{name} can’t commit {subject} yet: its term is old.")
+        format!("{name} can’t commit {subject} yet, because it’s from an earlier term.")
     } else {
-        format!("A majority has {subject}. {name} doesn’t know yet.")
+        format!("A majority has {subject}, but {name} hasn’t heard that yet.")
     }
 }
 
@@ -135,7 +180,10 @@ fn election(moment: &Moment<'_>) -> String {
     let needed = votes(effective_members(moment.world).new.majority());
     match moment.candidates().as_slice() {
         [] => match moment.missing_leader() {
-            Some(leader) => format!("{} crashed, so the election timers run down.", leader.name()),
+            Some(leader) => format!(
+                "{}, the leader, crashed. The election timers are running down.",
+                leader.name()
+            ),
             None => "With no leader, the election timers run down.".to_owned(),
         },
         [(candidate, responses)] if is_refused_for_log(moment, candidate, *responses) => {
@@ -178,35 +226,32 @@ pub fn votes(count: u32) -> String {
     if count == 1 { "1 vote".to_owned() } else { format!("{count} votes") }
 }
 
-/// Returns ways to say what a server is doing, longest first.
-pub fn roles(moment: &Moment<'_>, replica: &Replica<'_>) -> Vec<String> {
+/// Says what a server is doing.
+pub fn role(moment: &Moment<'_>, replica: &Replica<'_>) -> String {
     let server = replica.server;
-    if !replica.is_up() {
-        return vec!["crashed".to_owned(), "down".to_owned()];
-    }
-    if replica.is_leader() {
-        return vec!["leader".to_owned()];
-    }
-    if let Some(responses) = replica.votes() {
-        let count = votes(responses.yes.count());
-        let is_pre_vote = matches!(server.role, Role::PreCandidate(_));
-        let role = if is_pre_vote { "pre-vote" } else { "candidate" }.to_owned();
-        // Without a log, the count has a place of its own.
-        let has_logs = moment.contents.has_logs;
-        return if has_logs { vec![format!("{role}, {count}"), count] } else { vec![role] };
-    }
-    if let Some(label) = membership_label(effective_members(moment.world), replica.node) {
-        return vec![label.to_owned()];
-    }
+    let lost_own_write =
+        moment.overwrite_on(replica).is_some_and(|old| replica.led(old.entry.term));
+    let membership = membership_label(effective_members(moment.world), replica.node);
 
     let is_vote_news = server.leader.is_none() || !moment.contents.has_logs;
-    let choice = server.voted_for.filter(|_| is_vote_news).and_then(|node| moment.replica(node));
-    match choice.filter(|choice| choice.is_leader() || choice.votes().is_some()) {
-        Some(choice) => {
-            ["voted for", "voted"].map(|verb| format!("{verb} {}", choice.name())).into()
-        }
-        None => vec!["follower".to_owned()],
-    }
+    let choice = (server.voted_for.filter(|_| is_vote_news))
+        .and_then(|node| moment.replica(node))
+        .filter(|choice| choice.is_leader() || choice.votes().is_some());
+
+    let role = match server.role {
+        _ if !replica.is_up() => "crashed",
+        Role::Leader(_) if moment.is_replaced(replica) => "old leader",
+        Role::Leader(_) if moment.predecessor(replica).is_some() => "new leader",
+        Role::Leader(_) => "leader",
+        Role::Candidate(_) => "candidate",
+        Role::PreCandidate(_) => "pre-vote",
+        Role::Follower if lost_own_write => "old leader",
+        Role::Follower => match (membership, choice) {
+            (None, Some(choice)) => return format!("voted for {}", choice.name()),
+            _ => membership.unwrap_or("follower"),
+        },
+    };
+    role.to_owned()
 }
 
 /// Returns ways to label a log entry, longest first.
@@ -225,10 +270,11 @@ pub fn commands(command: Command) -> Vec<String> {
     }
 }
 
-/// Labels the entries that follow index `previous` in a message, unless the logs show none of them.
-pub fn entries(moment: &Moment<'_>, previous: Index, entries: &[Entry]) -> Option<String> {
-    let hidden = moment.contents.first_index.saturating_sub(previous + 1);
-    match entries.get(hidden as usize..).filter(|_| moment.contents.has_logs)? {
+/// Labels the entries in a message, unless they are all no-ops.
+pub fn entries(entries: &[Entry]) -> Option<String> {
+    let shown: Vec<&Entry> =
+        entries.iter().filter(|entry| entry.command != Command::Noop).collect();
+    match shown.as_slice() {
         [] => None,
         [entry] => commands(entry.command).into_iter().next(),
         batch => Some(format!("{} entries", batch.len())),
