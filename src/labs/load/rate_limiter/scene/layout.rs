@@ -1,4 +1,4 @@
-//! Where the parts go. Requests flow from left to right, above a timeline of what became of them.
+//! Where the parts go. Requests flow from left to right, above the limiter's windows or its bucket.
 
 use hb_diagram::scene::{Canvas, Point, Rect, Route};
 
@@ -10,39 +10,57 @@ pub(super) struct Layout {
     pub canvas: Canvas,
     pub client: Rect,
     pub api: Rect,
-    /// A lone gateway is a gate across the wire, and several are a column of servers.
+    /// The lone limiter, or a column of gateways.
     gateways: Vec<Rect>,
     /// The store of a count that several gateways share.
     pub store: Option<Rect>,
+    /// The bucket of a lone limiter that has one.
+    pub bucket: Option<Rect>,
+    /// The plot of the timeline. A phone has no room for it beside a bucket or several gateways.
+    pub timeline: Option<Rect>,
 }
 
 impl Layout {
     pub fn new(canvas: Canvas, state: &State<'_>) -> Self {
         let count = state.allowances.len();
-        let x = canvas.bounds().center().x - if count == 1 { 0.0 } else { 24.0 };
-        let is_shared = count > 1 && state.counting == Counting::Shared;
-
-        let y = if count == 1 { canvas.pick(110.0, 166.0) } else { canvas.pick(94.0, 142.0) };
-        let gateway = |index| {
-            if count == 1 {
-                let center = Point::new(x, y);
-                return Rect::around(center, canvas.pick(8.0, 12.0), canvas.pick(34.0, 52.0));
-            }
-            let column = Rect::around(Point::new(x, y), 0.0, canvas.pick(126.0, 190.0));
-            let row = column.row(index, count);
-            let size = (0.72 * row.height()).min(canvas.pick(36.0, 56.0));
-            Rect::around(row.center(), size, size)
+        let is_alone = state.has_one_gateway();
+        let center = if is_alone {
+            Point::new(canvas.bounds().center().x, canvas.pick(52.0, 84.0))
+        } else {
+            canvas.pick(Point::new(130.0, 134.0), Point::new(306.0, 150.0))
         };
 
-        let size = canvas.pick(40.0, 66.0);
-        let store_size = canvas.pick(24.0, 36.0);
-        let store_center = Point::new(x, canvas.pick(15.0, 23.0));
+        let size = canvas.pick(44.0, 68.0);
+        let gateway = |index| {
+            let row = Rect::around(center, 0.0, canvas.pick(168.0, 180.0)).row(index, count);
+            let size = (0.74 * row.height()).min(size);
+            Rect::around(row.center(), size, size)
+        };
+        let endpoint = |x| Rect::around(Point::new(x, center.y), size, size);
+
+        let store_size = canvas.pick(32.0, 38.0);
+        let store =
+            Rect::around(Point::new(center.x, canvas.pick(26.0, 30.0)), store_size, store_size);
+
+        let has_bucket = is_alone && state.has_bucket();
+        let bucket =
+            canvas.pick(Rect::new(98.0, 128.0, 140.0, 66.0), Rect::new(32.0, 204.0, 150.0, 80.0));
+        let timeline = match canvas {
+            Canvas::Narrow if has_bucket || !is_alone => None,
+            Canvas::Narrow => Some(Rect::new(12.0, 128.0, 312.0, 68.0)),
+            Canvas::Wide if has_bucket => Some(Rect::new(222.0, 192.0, 406.0, 112.0)),
+            Canvas::Wide if is_alone => Some(Rect::new(32.0, 192.0, 596.0, 112.0)),
+            Canvas::Wide => Some(Rect::new(32.0, 284.0, 596.0, 50.0)),
+        };
+
         Self {
             canvas,
-            client: Rect::around(Point::new(canvas.pick(30.0, 62.0), y), size, size),
-            api: Rect::around(Point::new(canvas.pick(306.0, 598.0), y), size, size),
+            client: endpoint(canvas.pick(34.0, 66.0)),
+            api: endpoint(canvas.pick(302.0, 594.0)),
             gateways: (0..count).map(gateway).collect(),
-            store: is_shared.then_some(Rect::around(store_center, store_size, store_size)),
+            store: (!is_alone && state.counting == Counting::Shared).then_some(store),
+            bucket: has_bucket.then_some(bucket),
+            timeline,
         }
     }
 
@@ -56,54 +74,30 @@ impl Layout {
 
     /// Returns the wire from the client to a gateway.
     pub fn inbound(&self, gateway: usize) -> Route {
-        let from = self.client.right_center();
-        let to = self.gateway(gateway).left_center();
-        if self.has_gate() { Route::straight(from, to) } else { Route::horizontal(from, to) }
+        if self.gateways.len() == 1 {
+            return Route::between(self.client, self.gateway(0));
+        }
+        Route::horizontal(self.client.right_center(), self.gateway(gateway).left_center())
     }
 
     /// Returns the wire from a gateway to the API.
     pub fn outbound(&self, gateway: usize) -> Route {
-        let from = self.gateway(gateway).right_center();
-        let to = self.api.left_center();
-        if self.has_gate() {
-            return Route::straight(from, to);
+        if self.gateways.len() == 1 {
+            return Route::between(self.gateway(0), self.api);
         }
         // The wire stays level for long enough to carry the gateway's count.
+        let from = self.gateway(gateway).right_center();
+        let to = self.api.left_center();
         Route([from, Point::new(to.x, from.y), to.offset(0.35 * (from.x - to.x), 0.0), to])
     }
 
-    /// Returns the center of the count of rejected requests.
-    pub fn rejected(&self) -> Point {
-        if self.has_gate() {
-            self.canvas.pick(Point::new(88.0, 163.0), Point::new(230.0, 234.0))
-        } else {
-            Point::new(self.canvas.pick(48.0, 62.0), self.client.bottom + 34.0)
-        }
-    }
-
-    /// Returns the path on which a rejected request falls away. A column of gateways leaves no room.
-    pub fn rejection(&self) -> Option<Route> {
-        let from = self.gateway(0).left_center().offset(-3.0, 6.0);
-        let to = self.rejected().offset(16.0, -13.0);
-        self.has_gate().then_some(Route([from, from.offset(-30.0, 2.0), to.offset(6.0, -20.0), to]))
-    }
-
-    fn has_gate(&self) -> bool {
-        self.gateways.len() == 1
-    }
-
-    /// Returns the area that shows a lone limiter's state, above its gate.
-    pub fn mechanism(&self) -> Rect {
-        let center = Point::new(self.canvas.bounds().center().x, self.canvas.pick(50.0, 74.0));
-        Rect::around(center, self.canvas.pick(104.0, 168.0), self.canvas.pick(56.0, 88.0))
+    /// Returns the way back from a lone limiter to the client, for rejections.
+    pub fn rejections(&self) -> Route {
+        self.inbound(0).reversed().in_lane(self.canvas.pick(15.0, 22.0))
     }
 
     pub fn callout(&self) -> Point {
-        Point::new(self.canvas.bounds().center().x, self.canvas.pick(194.0, 280.0))
-    }
-
-    /// Returns the plot of the timeline.
-    pub fn timeline(&self) -> Rect {
-        self.canvas.pick(Rect::new(14.0, 236.0, 308.0, 35.0), Rect::new(34.0, 332.0, 592.0, 62.0))
+        let wide_y = if self.gateways.len() == 1 { 380.0 } else { 394.0 };
+        Point::new(self.canvas.bounds().center().x, self.canvas.pick(264.0, wide_y))
     }
 }

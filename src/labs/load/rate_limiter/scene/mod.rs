@@ -1,7 +1,7 @@
 //! The lab's scene: a client's requests reach a limiter, which passes them to an API or rejects them.
 
+mod bucket;
 mod layout;
-mod mechanism;
 mod state;
 #[cfg(test)]
 mod tests;
@@ -26,8 +26,13 @@ const REQUEST: Tone = Tone::Blue;
 /// The color of a limiter and its count.
 const LIMITER: Tone = Tone::Purple;
 const TOKEN: Tone = Tone::Gold;
+/// A dial and its needle, for a lone limiter.
+const GAUGE: Icon = Icon::Pictogram(
+    "M -.9 .55 C -1.1 -1.1 1.1 -1.1 .9 .55 M 0 .45 L .4 -.2 M -.2 .55 L .2 .55 \
+     M 0 -.68 L 0 -.45 M -.68 -.35 L -.5 -.2",
+);
 
-/// Draws the selected algorithm at `at`, above a timeline of its decisions.
+/// Draws the selected algorithm at `at`.
 pub fn draw(history: &History<ServiceWorld<RateLimiter>>, at: Micros, canvas: Canvas) -> Scene {
     let state = State::read(history.last(), at.min(history.end()));
     let layout = Layout::new(canvas, &state);
@@ -35,18 +40,22 @@ pub fn draw(history: &History<ServiceWorld<RateLimiter>>, at: Micros, canvas: Ca
 
     endpoints(&mut scene, &layout, &state);
     if let [allowance] = state.allowances.as_slice() {
-        mechanism::draw(&mut scene, &layout, &state, allowance);
-        gate(&mut scene, &layout, allowance);
+        limiter(&mut scene, &layout, &state);
+        if let Some(bounds) = layout.bucket {
+            bucket::draw(&mut scene, bounds, &state, allowance);
+        }
     } else {
         gateways(&mut scene, &layout, &state);
+        gateway_results(&mut scene, &layout, &state);
     }
-    results(&mut scene, &layout, &state);
     requests(&mut scene, &layout, &state);
 
     if let Some(text) = wording::explanation(&state) {
         scene.add("callout", Callout::new(&text, layout.callout(), canvas.bounds().width()));
     }
-    timeline::draw(&mut scene, layout.timeline(), &state);
+    if let Some(bounds) = layout.timeline {
+        timeline::draw(&mut scene, bounds, &state);
+    }
     scene
 }
 
@@ -58,14 +67,14 @@ pub fn stats(history: &History<ServiceWorld<RateLimiter>>, at: Micros) -> Vec<St
         Stat::new(label, count.to_string(), if count > 0 { tone } else { Tone::Ink })
     };
     vec![
-        stat("Allowed", state.departures().count(), Tone::Green),
-        stat("Rejected", state.rejected(), Tone::Red),
+        stat("Allowed", state.departures().count(), Tone::Ink),
+        stat("Rejected", state.rejected(), Tone::Ink),
         stat("Most in one second", state.peak.requests, peak_tone),
     ]
 }
 
 /// Returns the color of an allowance's count, which is red while it rejects requests.
-fn tone(state: &State<'_>, allowance: &Allowance) -> Tone {
+fn count_tone(state: &State<'_>, allowance: &Allowance) -> Tone {
     match state.algorithm {
         _ if allowance.left == 0 => Tone::Red,
         Algorithm::TokenBucket => TOKEN,
@@ -73,7 +82,7 @@ fn tone(state: &State<'_>, allowance: &Allowance) -> Tone {
     }
 }
 
-/// Adds the client, the API, and the wires between them.
+/// Adds the client, and the API, which is red if too many requests have reached it.
 fn endpoints(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
     scene.add("client", Actor::new(Icon::Person, layout.client, REQUEST));
     scene.add("client/name", Label::name("Client", layout.client));
@@ -81,31 +90,35 @@ fn endpoints(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
     let tone = if state.verdict() == Verdict::OverLimit { Tone::Red } else { Tone::Gray };
     scene.add("api", Actor::new(Icon::Server, layout.api, tone));
     scene.add("api/name", Label::name("API", layout.api));
-
-    for index in 0..state.allowances.len() {
-        scene.add(format!("inbound/{index}"), Link::wire(layout.inbound(index)));
-        scene.add(format!("outbound/{index}"), Link::wire(layout.outbound(index)));
-    }
 }
 
-/// Adds a lone limiter's gate, which is shut while it has no allowance left.
-fn gate(scene: &mut Scene, layout: &Layout, allowance: &Allowance) {
+/// Adds a lone limiter, with the ways in, on, and back.
+fn limiter(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
     let bounds = layout.gateway(0);
-    let is_shut = allowance.left == 0;
-    let tone = if is_shut { Tone::Red } else { Tone::Green };
+    let rule = format!("Rate limit: {} per second", state.share);
+    let size = layout.canvas.pick(14.0, 16.0);
+    scene.add("limiter", Actor::new(GAUGE, bounds, LIMITER));
+    scene.add("limiter/rule", Label::new(rule, bounds.above(size), LIMITER).size(size));
+    scene.add("limiter/name", Label::name(state.algorithm.label(), bounds));
 
-    // The gate's two halves part in the middle.
-    let reach = if is_shut { 0.5 } else { 0.22 };
-    let top = bounds.top_center();
-    let bottom = bounds.bottom_center();
-    let halves = [[top, top.toward(bottom, reach)], [bottom, bottom.toward(top, reach)]];
-    scene.add("gate", Mark::lines(halves, tone).width(bounds.width()));
-    scene.add("gate/name", Label::name("Rate limiter", bounds));
+    scene.add("inbound", Link::arrow(layout.inbound(0), REQUEST));
+    scene.add("outbound", Link::arrow(layout.outbound(0), Tone::Green));
+    if layout.canvas == Canvas::Wide {
+        let anchor = layout.inbound(0).point_at(0.5).offset(0.0, -20.0);
+        scene.add("inbound/name", Label::new("requests", anchor, REQUEST));
+    }
+
+    if state.rejected() > 0 {
+        let route = layout.rejections();
+        let anchor = route.point_at(0.6).offset(0.0, 14.0);
+        scene.add("rejections", Link::dashed_arrow(route, Tone::Red));
+        scene.add("rejections/name", Label::new("rejected", anchor, Tone::Red));
+    }
 }
 
 /// Adds several gateways, each with its own count unless they share one.
 fn gateways(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
-    let corner = Point::new(layout.canvas.pick(8.0, 30.0), layout.canvas.pick(14.0, 24.0));
+    let corner = Point::new(layout.canvas.pick(8.0, 30.0), layout.canvas.pick(16.0, 24.0));
     let name = Label::new(state.algorithm.label(), corner, Tone::Ink);
     let rule = Label::note(format!("{} per second", state.limit), corner.offset(0.0, 18.0));
     scene.add("limiter/name", name.size(layout.canvas.pick(13.0, 16.0)).align(Align::Start));
@@ -114,11 +127,13 @@ fn gateways(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
 
     let count = |allowance, owner: Point| {
         let text = wording::count(state, allowance);
-        Pill::new(text, owner.offset(4.0, 0.0), tone(state, allowance)).align(Align::Start)
+        Pill::new(text, owner.offset(4.0, 0.0), count_tone(state, allowance)).align(Align::Start)
     };
     for (index, allowance) in state.allowances.iter().enumerate() {
         let bounds = layout.gateway(index);
         scene.add(format!("gateway/{index}"), Actor::new(Icon::Server, bounds, LIMITER));
+        scene.add(format!("inbound/{index}"), Link::wire(layout.inbound(index)));
+        scene.add(format!("outbound/{index}"), Link::wire(layout.outbound(index)));
         if layout.store.is_none() {
             scene.add(format!("gateway/{index}/count"), count(allowance, bounds.right_center()));
         }
@@ -130,7 +145,7 @@ fn gateways(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
         let anchor = store.right_center().offset(6.0, 0.0);
         scene.add(
             "store/count",
-            Label::new(text, anchor, tone(state, allowance)).align(Align::Start),
+            Label::new(text, anchor, count_tone(state, allowance)).align(Align::Start),
         );
 
         let bus = [store.bottom_center(), layout.last_gateway().top_center()];
@@ -139,43 +154,39 @@ fn gateways(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
 }
 
 /// Adds the count of rejected requests, and a warning under the API if too many have reached it.
-fn results(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
+fn gateway_results(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
     if state.rejected() > 0 {
         let text = format!("{} rejected", state.rejected());
-        scene.add("rejected", Pill::new(text, layout.rejected(), Tone::Red));
-        if let Some(route) = layout.rejection() {
-            scene.add("rejections", Link::dashed_arrow(route, Tone::Red));
-        }
+        let anchor = Point::new(layout.client.left - 4.0, layout.client.bottom + 34.0);
+        scene.add("rejected", Pill::new(text, anchor, Tone::Red).align(Align::Start));
     }
 
     if state.verdict() == Verdict::OverLimit {
         let pill = |anchor| Pill::new("✗ Too many", anchor, Tone::Red).filled();
         let centered = layout.api.below(31.0);
-        let edge = Point::new(layout.canvas.bounds().right - 3.0, centered.y);
+        let edge = Point::new(layout.canvas.bounds().right - 8.0, centered.y);
         scene.add_first_that_fits("api/status", [pill(centered), pill(edge).align(Align::End)]);
     }
 }
 
-/// Adds each request that is arriving, going on to the API, or falling away.
+/// Adds each request that is arriving or going on to the API.
 fn requests(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
     // The dots shrink as the rate rises, so that they don't merge.
     let per_wire = f64::from(state.rate) * TRIP.progress(Micros::ZERO, Micros::from_secs(1));
     let wire = layout.client.right_center().distance_to(layout.api.left_center()) / 2.0;
-    let radius = (0.5 * wire / per_wire).clamp(3.0, layout.canvas.pick(6.0, 9.0));
+    let radius = (0.16 * wire / per_wire).clamp(3.0, layout.canvas.pick(6.0, 9.0));
 
     for attempt in &state.snapshot.attempts {
         let gateway = attempt.span.node.map_or(0, |node| node.instance);
-        let (center, tone) = match attempt.stage {
-            Stage::Traveling(progress) => (layout.inbound(gateway).point_at(progress), REQUEST),
-            Stage::Succeeded(progress) => {
-                (layout.outbound(gateway).point_at(progress), Tone::Green)
-            }
-            Stage::Failed(_, progress) => {
-                let Some(route) = layout.rejection() else { continue };
-                (route.point_at(progress), Tone::Red)
-            }
-            Stage::Queued | Stage::Serving(_) => continue,
+        let (route, progress, tone) = match attempt.stage {
+            Stage::Traveling(progress) => (layout.inbound(gateway), progress, REQUEST),
+            Stage::Succeeded(progress) => (layout.outbound(gateway), progress, Tone::Green),
+            Stage::Queued | Stage::Serving(_) | Stage::Failed(..) => continue,
         };
-        scene.add(&attempt.key, Dot::new(center, radius, tone).moving());
+        // The dots stay clear of the actors and the arrowhead.
+        scene.add(
+            &attempt.key,
+            Dot::new(route.point_at(0.08 + 0.72 * progress), radius, tone).moving(),
+        );
     }
 }

@@ -11,7 +11,7 @@ use crate::rate_limiter::params::{self, Algorithm, Counting};
 use crate::rate_limiter::world::{Peak, WINDOW, selected};
 
 /// How long a request takes to cross a wire, so that the eye can follow it.
-pub(super) const TRIP: Micros = Micros::from_millis(200);
+pub(super) const TRIP: Micros = Micros::from_millis(125);
 
 /// A request that has reached a gateway.
 #[derive(Clone, Copy, Debug)]
@@ -46,12 +46,6 @@ impl Allowance {
 
     pub fn used(&self) -> usize {
         self.size.saturating_sub(self.left)
-    }
-
-    /// Returns the times of the requests that a sliding log still counts.
-    pub fn latest(&self) -> &[Micros] {
-        let expired = self.allowed_at.len().saturating_sub(self.used());
-        self.allowed_at.get(expired..).unwrap_or_default()
     }
 
     /// Returns how much of a sliding counter's count is its estimate for the previous window.
@@ -123,6 +117,11 @@ impl<'a> State<'a> {
 
     pub fn has_one_gateway(&self) -> bool {
         self.allowances.len() == 1
+    }
+
+    /// Returns whether the algorithm uses a bucket, as opposed to windows.
+    pub const fn has_bucket(&self) -> bool {
+        matches!(self.algorithm, Algorithm::TokenBucket | Algorithm::LeakyBucket)
     }
 
     /// Returns when each request that has got through did so.

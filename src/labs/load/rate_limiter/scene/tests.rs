@@ -38,21 +38,20 @@ fn every_algorithm_fits_at_extreme_settings() {
 #[test]
 fn a_fixed_window_allows_twice_the_limit_around_a_reset() {
     let scene = after_burst("algorithm=fixed-window");
-    assert_eq!(scene.text_of("timeline/peak").unwrap(), "✗ 10 allowed in 0.4 s");
+    assert_eq!(scene.text_of("timeline/peak").unwrap(), "✗ 10 requests passed in 0.4 s");
     assert_eq!(scene.text_of("callout").unwrap(), "The count reset at 1 s, so 5 more got through.");
 }
 
 #[test]
 fn each_algorithm_shows_its_own_state() {
-    for (algorithm, count, detail) in [
-        ("sliding-log", "5 of 5 used", "frees one in 0.7 s"),
-        ("sliding-counter", "5 of 5 used", "4 carried over"),
-        ("token-bucket", "0 of 5 tokens", "refills 5/s"),
-        ("leaky-bucket", "4 waiting", "releases 5/s"),
+    for (algorithm, key, count) in [
+        ("fixed-window", "window/1/count", "Window 2: 5 allowed"),
+        ("sliding-log", "window/count", "The last second: 5 of 5 used"),
+        ("sliding-counter", "window/1/count", "Window 2: 1 + 4 carried over"),
+        ("token-bucket", "bucket/count", "0 of 5 tokens"),
+        ("leaky-bucket", "bucket/count", "4 waiting"),
     ] {
-        let scene = after_burst(&format!("algorithm={algorithm}"));
-        assert_eq!(scene.text_of("limiter/count").unwrap(), count);
-        assert_eq!(scene.text_of("limiter/detail").unwrap(), detail);
+        assert_eq!(after_burst(&format!("algorithm={algorithm}")).text_of(key).unwrap(), count);
     }
 }
 

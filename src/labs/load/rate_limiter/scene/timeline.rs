@@ -1,107 +1,199 @@
-//! Every request so far on a time axis, with a bracket over the busiest second.
+//! Every request so far on a time axis, inside the windows that count it.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
-use hb_diagram::scene::{Align, Label, Mark, Point, Rect, Scene, Tone};
+use hb_diagram::scene::{Align, Group, Label, Mark, Point, Rect, Scene, Tone};
 use hb_service_views::scene::{crosses, crowd};
 use hb_sim::Micros;
 
-use super::state::{self, State};
-use super::wording;
+use super::state::{self, State, window_start};
+use super::{LIMITER, wording};
 use crate::rate_limiter::params::Algorithm;
 use crate::rate_limiter::world::WINDOW;
 
-/// The periods that a column of requests can stand for. Each divides a window evenly.
-const COLUMN_PERIODS: [Micros; 2] = [Micros::from_millis(50), Micros::from_millis(100)];
+/// The height of the strip that holds a window's label.
+const HEADING: f64 = 24.0;
+const PADDING: f64 = 6.0;
+/// The most room for one request.
+const MAX_PITCH: f64 = 52.0;
 
-/// The scales of the timeline, which are fixed for a run.
-#[derive(Clone, Copy)]
+/// The scales of the timeline, which are fixed for a run. Requests stack up in equal columns.
 struct Plot {
     bounds: Rect,
-    duration: Micros,
-    /// The time that one column stands for.
-    period: Micros,
+    /// The area that the columns fill.
+    area: Rect,
+    columns_per_window: u64,
+    /// The columns that are in view.
+    columns: Range<u64>,
     /// The room for one request.
     pitch: f64,
+    /// The height of the tallest column.
+    height: f64,
 }
 
 impl Plot {
-    /// Chooses the columns that let the requests be largest, and trims the plot to the tallest.
+    /// Zooms in on the traffic, with columns that let the requests be about as large as they can.
     fn new(bounds: Rect, state: &State<'_>) -> Self {
-        let recording = state.snapshot.recording;
-        let duration = recording.setup.workload.duration;
-        let [fine, coarse] = COLUMN_PERIODS.map(|period| {
-            let mut heights = BTreeMap::<u64, u32>::new();
-            for request in state::requests(recording) {
-                *heights.entry(request.left.0 / period.0).or_default() += 1;
-            }
-            let tallest = heights.into_values().max().unwrap_or(1);
-            let width = bounds.width() * period.progress(Micros::ZERO, duration);
-            let pitch = width.min(bounds.height() / f64::from(tallest));
-            let top = bounds.bottom - pitch * f64::from(tallest);
-            Self { bounds: Rect { top, ..bounds }, duration, period, pitch }
-        });
-        if fine.pitch > coarse.pitch { fine } else { coarse }
+        let mut area = bounds.expanded(-PADDING);
+        if state.has_one_gateway() && !state.has_bucket() {
+            area.top = bounds.top + HEADING;
+        }
+
+        // Traffic that stays inside one window is shown in all of that window.
+        let times: Vec<Micros> =
+            state::requests(state.snapshot.recording).map(|request| request.left).collect();
+        let mut first = times.iter().min().copied().unwrap_or_default();
+        let mut last = times.iter().max().copied().unwrap_or_default();
+        if window_start(first) == window_start(last) {
+            first = window_start(first);
+            last = Micros(first.0 + WINDOW.0 - 1);
+        }
+
+        // Stacking requests two deep halves the number of columns, and so on.
+        let places = f64::from(state.rate) * last.minus(first).0 as f64 / WINDOW.0 as f64;
+        let squared_depth = places * area.height() / area.width();
+        let depth = (1..).find(|&depth| f64::from(depth * (depth + 1)) > squared_depth);
+        let columns_per_window = state.rate.div_ceil(depth.unwrap_or(1)).into();
+        let columns = column(first, columns_per_window)..column(last, columns_per_window) + 1;
+
+        let mut heights = BTreeMap::<u64, u32>::new();
+        for &time in &times {
+            *heights.entry(column(time, columns_per_window)).or_default() += 1;
+        }
+        let tallest = f64::from(heights.into_values().max().unwrap_or(1));
+
+        let width = area.width() / (columns.end - columns.start) as f64;
+        let pitch = width.min(area.height() / tallest).min(MAX_PITCH);
+        Self { bounds, area, columns_per_window, columns, pitch, height: tallest * pitch }
     }
 
-    fn x(self, time: Micros) -> f64 {
-        self.bounds.left + self.bounds.width() * time.progress(Micros::ZERO, self.duration)
+    /// Returns the position of a time, which may be outside the plot.
+    fn x(&self, time: Micros) -> f64 {
+        self.column_x(time.0 as f64 * self.columns_per_window as f64 / WINDOW.0 as f64)
     }
 
-    /// Returns the start of the column that contains `time`.
-    fn column(self, time: Micros) -> Micros {
-        Micros(time.0 - time.0 % self.period.0)
+    fn column_x(&self, column: f64) -> f64 {
+        let Range { start, end } = self.columns;
+        self.area.left + self.area.width() * (column - start as f64) / (end - start) as f64
     }
+
+    /// Returns the left and right edges of the column that contains `time`.
+    fn edges(&self, time: Micros) -> [f64; 2] {
+        let column = column(time, self.columns_per_window) as f64;
+        [column, column + 1.0].map(|edge| self.column_x(edge))
+    }
+
+    /// Returns the part of the plot between two times, unless it's too thin to draw.
+    fn band(&self, start: Micros, end: Micros) -> Option<Rect> {
+        let left = (self.x(start) + 2.0).max(self.bounds.left);
+        let right = (self.x(end) - 2.0).min(self.bounds.right);
+        (right - left > 2.0 * PADDING).then_some(Rect { left, right, ..self.bounds })
+    }
+}
+
+/// Returns the column that contains `time`. No column crosses the boundary of a window.
+fn column(time: Micros, per_window: u64) -> u64 {
+    // Rounding can make an evenly spaced request a few microseconds early for its column.
+    const SLACK: u64 = 100;
+    let offset = (time.0 % WINDOW.0 + SLACK).min(WINDOW.0 - 1);
+    time.0 / WINDOW.0 * per_window + offset * per_window / WINDOW.0
 }
 
 /// Adds the timeline, in `bounds`.
 pub(super) fn draw(scene: &mut Scene, bounds: Rect, state: &State<'_>) {
     let plot = Plot::new(bounds, state);
-    axis(scene, plot, state);
-    requests(scene, plot, state);
-    peak(scene, plot, state);
+    if !state.has_one_gateway() || state.has_bucket() {
+        scene.add("timeline", Mark::area(bounds, 9.0, Tone::Gray));
+    } else if state.algorithm == Algorithm::SlidingLog {
+        sliding_window(scene, &plot, state);
+    } else {
+        fixed_windows(scene, &plot, state);
+    }
+
+    axis(scene, &plot, state);
+    requests(scene, &plot, state);
+    peak(scene, &plot, state);
 }
 
-/// Adds the axis, which is thicker up to the present, and the boundaries of the windows if the algorithm has any.
-fn axis(scene: &mut Scene, plot: Plot, state: &State<'_>) {
-    let Rect { left, top, right, bottom } = plot.bounds;
-    let baseline = [Point::new(left, bottom), Point::new(right, bottom)];
-    scene.add("timeline/axis", Mark::lines([baseline], Tone::Gray).width(1.0));
-    let past =
-        [Point::new(left, bottom + 1.0), Point::new(plot.x(state.snapshot.at), bottom + 1.0)];
-    scene.add("timeline/past", Mark::lines([past], Tone::Gray).width(3.0));
+/// Adds a box for each whole second, with its count once it has begun.
+fn fixed_windows(scene: &mut Scene, plot: &Plot, state: &State<'_>) {
+    let Range { start, end } = plot.columns;
+    for index in start / plot.columns_per_window..end.div_ceil(plot.columns_per_window) {
+        let start = Micros(index * WINDOW.0);
+        let Some(bounds) = plot.band(start, start.plus(WINDOW)) else { continue };
 
-    let has_windows = matches!(state.algorithm, Algorithm::FixedWindow | Algorithm::SlidingCounter);
-    for second in 0..=plot.duration.0 / WINDOW.0 {
-        let foot = Point::new(plot.x(Micros::from_secs(second)), bottom);
-        let is_boundary = has_windows && second > 0;
-        let tick = if is_boundary {
-            Mark::lines([[Point::new(foot.x, top), foot.offset(0.0, 4.0)]], super::LIMITER)
-        } else {
-            Mark::lines([[foot, foot.offset(0.0, 4.0)]], Tone::Gray).width(1.0)
+        let name = format!("Window {}", index + 1);
+        let count = wording::window_count(state, start);
+        let texts = match count {
+            Some(count) => vec![format!("{name}: {count}"), count],
+            None => vec![name],
         };
-        scene.add(format!("timeline/tick/{second}"), tick);
+        window(scene, &format!("window/{index}"), bounds, texts);
+    }
+}
 
-        let anchor = foot.offset(0.0, 12.0);
-        let reset = Label::new(format!("{second} s: reset"), anchor, super::LIMITER);
-        let reset = (is_boundary && state.algorithm == Algorithm::FixedWindow).then_some(reset);
+/// Adds a box around the last second.
+fn sliding_window(scene: &mut Scene, plot: &Plot, state: &State<'_>) {
+    let at = state.snapshot.at;
+    let Some(bounds) = plot.band(at.minus(WINDOW), at) else { return };
+    let Some(allowance) = state.allowances.first() else { return };
+
+    // The box takes in all of the current request's column.
+    let [_, edge] = plot.edges(at);
+    let bounds = Rect { right: (edge + PADDING).min(plot.bounds.right), ..bounds };
+    let count = wording::count(state, allowance);
+    window(scene, "window", bounds, vec![format!("The last second: {count}"), count]);
+}
+
+/// Adds a window's box, with the first of `texts` that fits inside it.
+fn window(scene: &mut Scene, key: &str, bounds: Rect, texts: Vec<String>) {
+    scene.add(key, Group { bounds, tone: LIMITER });
+
+    let labels = texts.into_iter().map(|text| Label::new(text, bounds.above(-15.0), LIMITER));
+    let fitting = labels.filter(|label| bounds.contains(label.bounds().expanded(3.0)));
+    scene.add_first_that_fits(format!("{key}/count"), fitting);
+}
+
+/// Labels the whole seconds above the plot, and then its ends if there is room.
+fn axis(scene: &mut Scene, plot: &Plot, state: &State<'_>) {
+    let Rect { left, right, top, .. } = plot.bounds;
+    let y = top - 11.0;
+    let has_resets = state.has_one_gateway() && state.algorithm == Algorithm::FixedWindow;
+
+    let Range { start, end } = plot.columns;
+    for second in start / plot.columns_per_window + 1..end.div_ceil(plot.columns_per_window) {
+        let anchor = Point::new(plot.x(Micros::from_secs(second)), y);
+        let reset = Label::new(format!("reset at {second} s"), anchor, LIMITER);
         let plain = Label::note(format!("{second} s"), anchor);
-        scene.add_first_that_fits(format!("timeline/{second}"), reset.into_iter().chain([plain]));
+        let labels = has_resets.then_some(reset).into_iter().chain([plain]);
+        scene.add_first_that_fits(format!("timeline/{second}"), labels);
+    }
+
+    for (key, column, x, align) in
+        [("start", start, left, Align::Start), ("end", end, right, Align::End)]
+    {
+        let text =
+            format!("{} s", (10.0 * column as f64 / plot.columns_per_window as f64).round() / 10.0);
+        let label = Label::note(text, Point::new(x, y)).align(align);
+        if scene.has_room_for(label.bounds().expanded(6.0)) {
+            scene.add(format!("timeline/{key}"), label);
+        }
     }
 }
 
 /// Stacks the requests in columns: a dot for each that got through, then a cross for each rejected.
-fn requests(scene: &mut Scene, plot: Plot, state: &State<'_>) {
-    let mut heights = BTreeMap::<Micros, f64>::new();
+fn requests(scene: &mut Scene, plot: &Plot, state: &State<'_>) {
+    let floor = plot.area.center().y + plot.height / 2.0;
+    let mut heights = BTreeMap::<u64, f64>::new();
     let mut stack = |time| {
-        let start = plot.column(time);
-        let height = heights.entry(start).or_default();
+        let height = heights.entry(column(time, plot.columns_per_window)).or_default();
         *height += plot.pitch;
-        let x = plot.x(start).midpoint(plot.x(start.plus(plot.period)));
-        Point::new(x, plot.bounds.bottom - *height + plot.pitch / 2.0)
+        let [left, right] = plot.edges(time);
+        Point::new(left.midpoint(right), floor - *height + plot.pitch / 2.0)
     };
 
-    let radius = 0.43 * plot.pitch;
+    let radius = 0.29 * plot.pitch;
     scene.add("timeline/allowed", crowd(state.departures().map(&mut stack), radius, Tone::Green));
 
     let rejected = state.requests.iter().filter(|request| !request.is_allowed);
@@ -109,23 +201,21 @@ fn requests(scene: &mut Scene, plot: Plot, state: &State<'_>) {
     scene.add("timeline/rejected", crosses(centers, radius, Tone::Red));
 }
 
-/// Adds a bracket over the most requests that have got through within a second.
-fn peak(scene: &mut Scene, plot: Plot, state: &State<'_>) {
-    let label_y = plot.bounds.top - 18.0;
-    let Some(last) = state.peak_departures().max() else {
-        let title = Label::note("Requests over time", Point::new(plot.bounds.left, label_y + 6.0));
-        return scene.add("timeline/peak", title.align(Align::Start));
-    };
-
-    let left = plot.x(plot.column(state.peak.start));
-    let right = plot.x(plot.column(last).plus(plot.period));
+/// Adds a bracket under the most requests that have got through within a second.
+fn peak(scene: &mut Scene, plot: &Plot, state: &State<'_>) {
+    let Some(last) = state.peak_departures().max() else { return };
+    let [left, _] = plot.edges(state.peak.start);
+    let [_, right] = plot.edges(last);
     let (mark, tone) = wording::verdict(state);
-    let bracket = format!("M{left:.1} {:.1}v-5H{right:.1}v5", plot.bounds.top - 2.0);
+    let bracket = format!("M{left:.1} {:.1}v6H{right:.1}v-6", plot.bounds.bottom + 5.0);
     scene.add("timeline/bracket", Mark::path(bracket, tone));
 
     let length = wording::seconds(last.minus(state.peak.start).next());
-    let text = format!("{mark}{} allowed in {length}", state.peak.requests);
-    let label = |x, align| Label::new(&text, Point::new(x, label_y), tone).align(align);
-    let places = [(left.midpoint(right), Align::Middle), (left, Align::Start), (right, Align::End)];
-    scene.add_first_that_fits("timeline/peak", places.map(|(x, align)| label(x, align)));
+    let noun = if state.peak.requests == 1 { "request" } else { "requests" };
+    let text = format!("{mark}{} {noun} passed in {length}", state.peak.requests);
+    let y = plot.bounds.bottom + 25.0;
+    let label = |x| Label::new(&text, Point::new(x, y), tone).size(14.0);
+    let reach = label(0.0).bounds().right;
+    let x = left.midpoint(right).max(plot.bounds.left + reach).min(plot.bounds.right - reach);
+    scene.add("timeline/peak", label(x));
 }

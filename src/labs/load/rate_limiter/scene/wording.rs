@@ -12,11 +12,6 @@ pub(super) fn seconds(duration: Micros) -> String {
     format!("{} s", duration.0.div_ceil(100_000) as f64 / 10.0)
 }
 
-/// Says what one limiter enforces.
-pub(super) fn rule(state: &State<'_>) -> String {
-    format!("{} per second", state.share)
-}
-
 /// Says how much of an allowance is used or left.
 pub(super) fn count(state: &State<'_>, allowance: &Allowance) -> String {
     let Allowance { size, left, .. } = allowance;
@@ -27,20 +22,17 @@ pub(super) fn count(state: &State<'_>, allowance: &Allowance) -> String {
     }
 }
 
-/// Says how an allowance comes back.
-pub(super) fn detail(state: &State<'_>, allowance: &Allowance) -> String {
+/// Says what the fixed window that starts at `start` has counted, once it has begun.
+pub(super) fn window_count(state: &State<'_>, start: Micros) -> Option<String> {
     let at = state.snapshot.at;
-    let until_expiry = |start: Micros| seconds(start.plus(WINDOW).minus(at));
-    match state.algorithm {
-        Algorithm::FixedWindow => format!("resets in {}", until_expiry(window_start(at))),
-        Algorithm::SlidingLog => match allowance.latest().first() {
-            Some(&oldest) => format!("frees one in {}", until_expiry(oldest)),
-            None => "in the last second".to_owned(),
-        },
-        Algorithm::SlidingCounter => format!("{} carried over", allowance.carried_over(at)),
-        Algorithm::TokenBucket => format!("refills {}/s", state.share),
-        Algorithm::LeakyBucket => format!("releases {}/s", state.share),
+    let allowance = state.allowances.first().filter(|_| start <= at)?;
+    let own = allowance.allowed_at.iter().filter(|&&time| window_start(time) == start).count();
+
+    let carried_over = allowance.carried_over(at);
+    if carried_over > 0 && start == window_start(at) {
+        return Some(format!("{own} + {carried_over} carried over"));
     }
+    Some(format!("{own} allowed"))
 }
 
 /// Returns the mark and the color of the busiest second.
@@ -83,7 +75,11 @@ fn explain_algorithm(state: &State<'_>) -> String {
         Algorithm::FixedWindow if has_rejected => {
             "At the limit, it rejects requests until the reset."
         }
-        Algorithm::FixedWindow => "Each allowed request adds one to the count.",
+        Algorithm::FixedWindow => {
+            let share = state.share;
+            return format!("Each one-second window allows {share} requests.");
+        }
+        Algorithm::SlidingLog if has_rejected => "The window slides with time, so it never resets.",
         Algorithm::SlidingLog => "Each allowed request counts for a full second.",
         Algorithm::SlidingCounter if is_over => "The estimate ran low, so too many got through.",
         Algorithm::SlidingCounter => "Part of each window’s count carries over.",
