@@ -1,11 +1,11 @@
 //! The chart of the load on the service over time.
 
-use hb_diagram::scene::{Align, Dot, Label, Mark, Point, Rect, Scene, Tone, Trend};
+use hb_diagram::scene::{Align, Label, Mark, Point, Rect, Scene, Tone, Trend};
 use hb_service_sim::{Scope, Stats};
 use hb_sim::Micros;
 
 use super::state::State;
-use super::{NEW, RETRY, wording};
+use super::{NEW, RETRY};
 use crate::retry_storm::params::{self, FailureMode};
 
 /// The least height of the chart, as a multiple of the capacity. It has room for the default storm,
@@ -36,39 +36,45 @@ pub(super) fn draw(scene: &mut Scene, state: &State<'_>, bounds: Rect) {
     let title = Label::note("Load over time", corner).align(Align::End);
     scene.add_first_that_fits("chart/title", [title]);
 
-    if !state.is_contention() {
+    if !state.is_burst {
         let ends = [0.0, 1.0].map(|across| load.position((across, state.capacity() / scale)));
         scene.add("chart/capacity", Mark::lines([ends], Tone::Ink).dashed());
-        let label = Label::note("capacity", ends[1].offset(8.0, 0.0));
-        scene.add("chart/capacity/name", label.align(Align::Start));
-    }
-    if let Some(&latest) = load.points.last().filter(|_| !state.is_burst) {
-        tip(scene, state, load.position(latest));
+        let label = Label::note("service capacity", ends[1].offset(-4.0, -10.0));
+        scene.add("chart/capacity/name", label.align(Align::End));
     }
 
+    let new = trend(Scope::Overall, NEW);
+    if !state.is_burst {
+        name_band(scene, "new requests", &new, None);
+        name_band(scene, "retries", &load, Some(&new));
+    }
     scene.add("chart/load", load);
-    scene.add("chart/new", trend(Scope::Overall, NEW));
+    scene.add("chart/new", new);
+}
+
+/// Names the band between a line and the one under it, in the middle of the run, if it has room.
+fn name_band(scene: &mut Scene, name: &str, upper: &Trend, lower: Option<&Trend>) {
+    const MIN_HEIGHT: f64 = 20.0;
+    let middle = |trend: &Trend| {
+        let point = trend.points.iter().find(|(across, _)| *across >= 0.5)?;
+        Some(trend.position(*point))
+    };
+    let Some(top) = middle(upper) else { return };
+    let bottom = lower.and_then(middle).map_or(upper.bounds.bottom, |point| point.y);
+
+    if bottom - top.y >= MIN_HEIGHT {
+        let label = Label::new(name, top.offset(0.0, 12.0), upper.tone).align(Align::End);
+        scene.add_first_that_fits(format!("chart/band/{name}"), [label]);
+    }
 }
 
 /// Shades the period of the scheduled fault.
 fn fault(scene: &mut Scene, state: &State<'_>, band: Rect) {
     let name = match state.config.get(params::FAILURE_MODE) {
-        FailureMode::Stall => "stall",
-        FailureMode::Crash => "crash",
+        FailureMode::Stall => "service stalls",
+        FailureMode::Crash => "service is down",
     };
     scene.add("chart/fault", Mark::area(band, 0.0, Tone::Red));
     let label = |align| Label::new(name, band.below(12.0), Tone::Red).align(align);
     scene.add_first_that_fits("chart/fault/name", [Align::Middle, Align::Start].map(label));
-}
-
-/// Labels the end of the line with the current load.
-fn tip(scene: &mut Scene, state: &State<'_>, end: Point) {
-    let tone = if state.retries() > 0 { RETRY } else { NEW };
-    scene.add("chart/tip", Dot::new(end, 4.0, tone));
-
-    let text = wording::amount(state, state.service.started);
-    let label = |down| Label::new(&text, end.offset(8.0, down), tone).align(Align::Start);
-    let away_from_capacity = if state.is_overloaded() { -1.0 } else { 1.0 };
-    let places = [3.0, 8.0, 14.0].map(|distance| label(distance * away_from_capacity));
-    scene.add_first_that_fits("chart/tip/rate", places);
 }

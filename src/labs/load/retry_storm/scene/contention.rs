@@ -13,8 +13,8 @@ use crate::retry_storm::params;
 /// Adds the clients, the service that they call, and the row.
 pub(super) fn draw(scene: &mut Scene, state: &State<'_>, layout: &Layout) {
     let canvas = layout.canvas;
-    let y = layout.clients.center().y - 10.0;
-    let side = canvas.pick(100.0, 170.0);
+    let y = layout.canvas.pick(90.0, 124.0);
+    let side = canvas.pick(92.0, 170.0);
     let clients = Rect::around(Point::new(canvas.pick(54.0, 120.0), y), side, side);
     crowd(scene, state, clients);
 
@@ -22,8 +22,8 @@ pub(super) fn draw(scene: &mut Scene, state: &State<'_>, layout: &Layout) {
     let servers = Rect::around(center, layout.service.width(), layout.service.height());
     service(scene, state, &Layout { service: servers, ..*layout });
 
-    let size = layout.clients.width();
-    let row = Rect::around(Point::new(canvas.pick(304.0, 594.0), y), size, 1.1 * size);
+    let size = canvas.pick(42.0, 70.0);
+    let row = Rect::around(Point::new(canvas.pick(302.0, 594.0), y), size, 1.1 * size);
     let version = format!("v{}", state.requests.succeeded);
     scene.add("row", Actor::new(Icon::Component(Kind::Database), row, Tone::Blue).value(version));
     scene.add("row/name", Label::name("One row", row));

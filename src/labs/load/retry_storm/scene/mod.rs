@@ -1,4 +1,4 @@
-//! The lab's scene: clients send new requests and retries to a service, above a chart of its load.
+//! The lab's scene: clients send requests to a service, and its failures come back as retries.
 
 mod chart;
 mod contention;
@@ -9,87 +9,86 @@ mod tests;
 mod wording;
 
 use hb_diagram::scene::{
-    Actor, Align, Callout, Canvas, Icon, Label, Link, Mark, Pill, Point, Queue, Rect, Route, Scene,
-    Stat, Target, Tone,
+    Actor, Align, Callout, Canvas, Icon, Label, Link, Mark, Pill, Point, Rect, Route, Scene, Stat,
+    Target, Tone,
 };
-use hb_service_sim::{FaultKind, Scope};
+use hb_service_sim::FaultKind;
 use hb_service_views::format;
 use hb_service_views::scene::{Instance, Stream, crowd};
 use hb_sim::{History, Micros, capitalize, cast};
 
 use self::layout::Layout;
 use self::state::State;
-use super::params::{self, Discipline};
+use super::params;
 use super::setup::INVENTORY;
 use super::world::World;
 
 /// The color of a first attempt.
 const NEW: Tone = Tone::Blue;
 /// The color of a retry.
-const RETRY: Tone = Tone::Gold;
+const RETRY: Tone = Tone::Purple;
+/// A funnel, for the retry budget.
+const FUNNEL: Icon = Icon::Pictogram("M -.85 -.75 L .85 -.75 L .2 .1 L .2 .6 L -.2 .9 L -.2 .1 Z");
 /// The rate at which a lane is full of dots, as a multiple of the service's capacity.
 const FULL_LANE: f64 = 1.4;
 /// The most lines between two layers: three attempts at each of three.
 const MAX_LINES: u64 = 27;
 
-/// Draws the system at `at`, above the history of its load.
+/// Draws the system at `at`.
 pub fn draw(history: &History<World>, at: Micros, canvas: Canvas) -> Scene {
     let Some(state) = State::read(history.last(), at.min(history.end())) else {
         return Scene::new(canvas, "These settings can’t be simulated.");
     };
-    let layout = Layout::new(canvas);
+    let layout = Layout::new(canvas, &state);
     let mut scene = Scene::new(canvas, wording::description(&state));
 
     if state.is_contention() {
         contention::draw(&mut scene, &state, &layout);
     } else {
-        clients(&mut scene, &state, &layout);
+        clients(&mut scene, &layout);
         service(&mut scene, &state, &layout);
-        responses(&mut scene, &state, &layout);
+        successes(&mut scene, &state, &layout);
+        let failures = failures(&mut scene, &state, &layout);
         if state.proxies.is_empty() {
             queue(&mut scene, &state, &layout);
-            lanes(&mut scene, &state, &layout);
+            new_requests(&mut scene, &state, &layout);
+            if let Some(start) = failures {
+                retries(&mut scene, &state, &layout, start);
+            }
         } else {
             layers(&mut scene, &state, &layout);
         }
     }
 
-    if let Some(text) = wording::explanation(&state) {
-        scene.add("callout", Callout::new(text, layout.callout(), canvas.bounds().width()));
+    if let Some((text, center)) = wording::explanation(&state).zip(layout.callout) {
+        scene.add("callout", Callout::new(text, center, canvas.pick(280.0, 600.0)));
     }
-    chart::draw(&mut scene, &state, layout.chart());
+    if let Some(bounds) = layout.chart {
+        chart::draw(&mut scene, &state, bounds);
+    }
     scene
 }
 
-/// Returns the load on the service, and what the clients get from it.
+/// Returns the load on the service, its capacity, and the requests that have failed.
 pub fn stats(history: &History<World>, at: Micros) -> Vec<Stat> {
-    let at = at.min(history.end());
-    let Some(state) = State::read(history.last(), at) else { return Vec::new() };
-    let failed = history.last().recording().until(Scope::Overall, at).failed();
+    let Some(state) = State::read(history.last(), at.min(history.end())) else { return Vec::new() };
+    let failed = state.totals.failed();
+    let load_tone = if state.is_overloaded() { Tone::Red } else { Tone::Ink };
 
     let load = wording::amount(&state, state.service.started);
-    let goodput = wording::amount(&state, state.requests.succeeded);
-    let is_down = 2 * state.requests.succeeded < state.requests.started;
-    let red_if = |is_bad| if is_bad { Tone::Red } else { Tone::Ink };
-    vec![
-        Stat::new("Attempts", load, red_if(state.is_overloaded())),
-        Stat::new("Successes", goodput, if is_down { Tone::Red } else { Tone::Green }),
-        Stat::new("Failed requests", format::number(failed as f64), red_if(failed > 0)),
-    ]
+    let load = Stat::new("Total load", load, load_tone);
+    let capacity = format!("{}/s", format::number(state.capacity()));
+    let capacity = (!state.is_burst).then(|| Stat::new("Service capacity", capacity, Tone::Ink));
+    let failed = Stat::new("Failed so far", format::number(failed as f64), Tone::Ink);
+    [load].into_iter().chain(capacity).chain([failed]).collect()
 }
 
-fn clients(scene: &mut Scene, state: &State<'_>, layout: &Layout) {
-    scene.add("clients", Actor::new(Icon::Person, layout.clients, Tone::Purple));
+fn clients(scene: &mut Scene, layout: &Layout) {
+    scene.add("clients", Actor::new(Icon::Person, layout.clients, NEW));
     scene.add("clients/name", Label::name("Clients", layout.clients));
-
-    // With more layers, it's the last of them that times out.
-    if layout.canvas == Canvas::Wide && state.proxies.is_empty() {
-        let text = format!("wait up to {}", format::duration(state.config.get(params::TIMEOUT)));
-        scene.add("clients/timeout", Label::note(text, layout.clients.below(27.0)));
-    }
 }
 
-/// Adds the service's instances, with its capacity or what is wrong with it.
+/// Adds the service's instances, with its name or what is wrong with it.
 fn service(scene: &mut Scene, state: &State<'_>, layout: &Layout) {
     for (node, (index, instance)) in (1..).zip(state.instances.iter().enumerate()) {
         let bounds = layout.instance(index, state.instances.len());
@@ -101,20 +100,14 @@ fn service(scene: &mut Scene, state: &State<'_>, layout: &Layout) {
         let target = Target { node, action, bounds: bounds.expanded(4.0) };
         scene.add(format!("instance/{index}/target"), target);
     }
-    scene.add("service/name", Label::new("Inventory", layout.service.below(7.0), Tone::Ink));
 
-    let anchor = layout.service.below(23.0);
-    let error_rate = state.config.get(params::ERROR_RATE);
-    if let Some(word) = state.instances.iter().find_map(condition) {
-        scene.add("service/state", Label::new(word, anchor, Tone::Red));
-    } else if !state.is_contention() {
-        let limit = layout.canvas.pick("≤", "handles");
-        let label = match error_rate {
-            0 => Label::note(format!("{limit} {}/s", format::number(state.capacity())), anchor),
-            _ => Label::new(format!("{error_rate}% fail"), anchor, Tone::Red),
-        };
-        scene.add("service/state", label);
-    }
+    let anchor = layout.service.below(8.0);
+    let name = match state.instances.iter().find_map(condition) {
+        Some(word) => Label::new(capitalize(word), anchor, Tone::Red),
+        None if state.proxies.is_empty() => Label::new("Service", anchor, Tone::Ink),
+        None => Label::new(capitalize(INVENTORY), anchor, Tone::Ink),
+    };
+    scene.add("service/name", name);
 }
 
 /// Returns what is wrong with an instance, apart from random errors, which leave it usable.
@@ -123,101 +116,120 @@ fn condition(instance: &Instance) -> Option<&'static str> {
     instance.condition().filter(|_| !has_only_errors)
 }
 
-/// Adds the way back to the clients, labeled with how the attempts end.
-fn responses(scene: &mut Scene, state: &State<'_>, layout: &Layout) {
+/// Adds the way back to the clients, labeled with the requests that succeed.
+fn successes(scene: &mut Scene, state: &State<'_>, layout: &Layout) {
     let route = layout.responses();
+    let middle = route.point_at(0.5);
     let succeeded = state.requests.succeeded;
-    let is_answering = state.is_burst || !state.is_stopped();
-    let good = (succeeded > 0 && is_answering)
-        .then(|| format!("✓ {}", wording::flow(state, succeeded, "served")));
-    let bad = wording::bad_responses(state);
 
-    let link = match (&good, &bad) {
-        (None, None) => Link::idle(route),
-        (Some(_), _) if !state.is_behind() => Link::dashed_arrow(route, Tone::Green),
-        _ => Link::dashed_arrow(route, Tone::Red),
-    };
-    scene.add("responses", link);
-
-    // Two pills go on either side of the middle.
-    let is_shared = good.is_some() && bad.is_some();
-    for (key, text, tone, align, shift) in [
-        ("responses/good", good, Tone::Green, Align::End, -3.0),
-        ("responses/bad", bad, Tone::Red, Align::Start, 3.0),
-    ] {
-        let Some(text) = text else { continue };
-        let pill = Pill::new(text, route.point_at(0.5).offset(shift, 0.0), tone).filled();
-        scene.add(key, if is_shared { pill.align(align) } else { pill });
+    if succeeded > 0 && (state.is_burst || !state.is_stopped()) {
+        let text = format!("✓ {}", wording::flow(state, succeeded, "served"));
+        scene.add("successes", Link::arrow(route, Tone::Green));
+        scene.add("successes/rate", Pill::new(text, middle, Tone::Green).filled());
+    } else {
+        scene.add("successes", Link::idle(route));
+        if state.requests.started > 0 {
+            scene.add("successes/rate", Pill::new("Nothing succeeds", middle, Tone::Gray));
+        }
     }
 }
 
-/// Adds the queue, in which the attempts that have already timed out are red.
+/// Says under the service how attempts fail, if any have. Returns where their way back starts.
+fn failures(scene: &mut Scene, state: &State<'_>, layout: &Layout) -> Option<Point> {
+    // Retries can outlast the failures that caused them.
+    let has_aftermath = state.retries() > 0 || state.blocked > 0;
+    let (text, tone) = match wording::failures(state) {
+        Some(text) => (text, Tone::Red),
+        None if has_aftermath => ("Earlier failures".to_owned(), Tone::Gray),
+        None => return None,
+    };
+    let pill = Pill::new(text, layout.failures(), tone).align(Align::End);
+    let bounds = pill.bounds();
+
+    let start = layout.service.below(19.0);
+    let route = Route::straight(start, Point::new(start.x, bounds.top - 2.0));
+    scene.add("failures", Link::arrow(route, tone));
+    scene.add("failures/rate", if tone == Tone::Red { pill.filled() } else { pill });
+    Some(bounds.left_center())
+}
+
+/// Adds the queue, which is red once it holds attempts that have timed out.
 fn queue(scene: &mut Scene, state: &State<'_>, layout: &Layout) {
     let station = layout.station();
-    let outline = if state.abandoned() > 0 { Tone::Red } else { Tone::Gray };
-    scene.add("queue", Queue { bounds: station.queue, tone: outline });
+    let red_or = |tone| if state.abandoned() > 0 { Tone::Red } else { tone };
+    let radius = station.queue.height() / 2.0;
+    scene.add("queue", Mark::area(station.queue, radius, red_or(Tone::Gray)));
 
     // The tube is full at the queue's limit, or with twice the work that fits in a timeout.
     let timeout = state.config.get(params::TIMEOUT);
     let backlog = 2 * u64::from(state.config.get(params::CAPACITY)) * timeout.0 / 1_000_000;
     let limit = u64::from(state.config.get(params::QUEUE_LIMIT));
     let full = if limit > 0 { limit.min(backlog) } else { backlog }.max(state.queued()).max(1);
-    let dots = |count: u64| -> usize { cast((count * station.capacity() as u64).div_ceil(full)) };
+    let dots: usize = cast((state.queued() * station.capacity() as u64).div_ceil(full));
+    let centers = (0..dots).map(|place| station.slot(place));
+    scene.add("queue/attempts", crowd(centers, station.dot_radius(), red_or(NEW)));
 
-    // The oldest attempts are at the head, unless the newest go first.
-    let all = dots(state.queued());
-    let live = dots(state.queued() - state.abandoned());
-    let (waiting, abandoned) = match state.config.get(params::DISCIPLINE) {
-        Discipline::Lifo => (0..live, live..all),
-        Discipline::Fifo | Discipline::Codel => (all - live..all, 0..all - live),
+    let name = match state.queued() {
+        0 => Label::note("empty queue", station.queue.center()),
+        queued => {
+            let text = format!("{} queued", format::number(queued as f64));
+            Label::new(text, station.queue.above(12.0), red_or(Tone::Ink))
+        }
     };
-    for (key, places, tone) in [("waiting", waiting, NEW), ("abandoned", abandoned, Tone::Red)] {
-        let centers = places.map(|place| station.slot(place));
-        scene.add(format!("queue/{key}"), crowd(centers, station.dot_radius(), tone));
-    }
-
-    let text = match state.queued() {
-        0 => "Queue: empty".to_owned(),
-        queued => format!("{} queued", format::number(queued as f64)),
-    };
-    scene.add("queue/name", Label::new(text, station.queue.above(12.0), Tone::Ink));
-    if state.abandoned() > 0 {
-        let fate = layout.canvas.pick("timed out", "have already timed out");
-        let text = format!("{} {fate}", format::number(state.abandoned() as f64));
-        let label = Label::new(text, station.queue.below(12.0), Tone::Red);
-        scene.add_first_that_fits("queue/timed-out", [label]);
-    }
+    scene.add("queue/name", name);
 }
 
-/// Adds the new requests and the retries on their way to the queue.
-fn lanes(scene: &mut Scene, state: &State<'_>, layout: &Layout) {
-    let gap = layout.canvas.pick(17.0, 22.0);
-    for (noun, route, count, tone, shift) in [
-        ("new", layout.new_requests(), state.requests.started, NEW, -gap),
-        ("retries", layout.retries(), state.retries(), RETRY, gap),
-    ] {
-        let anchor = route.point_at(0.5).offset(0.0, shift);
-        if count == 0 {
-            scene.add(noun, Link::idle(route));
-            scene.add(format!("{noun}/rate"), Label::note(wording::flow(state, 0, noun), anchor));
-            continue;
-        }
-        scene.add(noun, Link::arrow(route, tone));
-        let label = Label::new(wording::flow(state, count, noun), anchor, tone);
-        scene.add_first_that_fits(format!("{noun}/rate"), [label]);
+fn new_requests(scene: &mut Scene, state: &State<'_>, layout: &Layout) {
+    let route = layout.new_requests();
+    let count = state.requests.started;
+    lane(scene, state, layout, "new", route, count, NEW);
 
-        if !state.is_burst {
-            let density = state.requests.rate(count) / (FULL_LANE * state.capacity());
-            // The dots stay clear of the clients and of the arrowhead.
-            let route = Route::straight(route.point_at(0.07), route.point_at(0.92));
-            let stream = Stream { route, density, radius: layout.dot_radius(), tone };
-            stream.draw(scene, noun, &state.snapshot);
-        }
+    let text = wording::flow(state, count, layout.canvas.pick("new", "new requests"));
+    scene.add("new/rate", Label::new(text, route.point_at(0.5).offset(0.0, -18.0), NEW));
+}
+
+/// Adds the way from `start` back into the queue, or to the clients if they don't retry.
+fn retries(scene: &mut Scene, state: &State<'_>, layout: &Layout, mut start: Point) {
+    if state.config.get(params::ATTEMPTS) == 1 {
+        let end = layout.clients.below(21.0);
+        let corner = Point::new(end.x, start.y);
+        let route = Route([start, corner, corner.offset(0.0, 6.0), end]);
+        return scene.add("errors", Link::arrow(route, Tone::Red));
     }
 
-    if let Some(policy) = wording::retry_policy(state) {
-        let anchor = layout.retries().point_at(0.5).offset(0.0, gap + 22.0);
-        scene.add("retries/policy", Pill::new(policy, anchor, RETRY));
+    let budget = state.config.get(params::BUDGET);
+    if budget > 0 {
+        let funnel = layout.budget();
+        let inlet = Route::straight(start, funnel.right_center().offset(2.0, 0.0));
+        scene.add("budget", Actor::new(FUNNEL, funnel, RETRY));
+        scene.add("budget/name", Label::name(format!("{budget}% retry budget"), funnel));
+        scene.add("budget/inlet", Link::arrow(inlet, RETRY));
+        start = funnel.left_center();
+    }
+
+    lane(scene, state, layout, "retries", layout.retries(start), state.retries(), RETRY);
+    let anchor = Point::new(layout.canvas.pick(116.0, 262.0), layout.budget().top - 19.0);
+    let label = Label::new(wording::retries(state), anchor, RETRY);
+    scene.add("retries/rate", label.align(Align::Start));
+}
+
+/// Adds an arrow that carries dots in proportion to `count`.
+fn lane(
+    scene: &mut Scene,
+    state: &State<'_>,
+    layout: &Layout,
+    key: &str,
+    route: Route,
+    count: u64,
+    tone: Tone,
+) {
+    scene.add(key, if count > 0 { Link::arrow(route, tone) } else { Link::idle(route) });
+    if !state.is_burst {
+        // The dots stay clear of where the arrow starts, and of its head.
+        let route = route.until(0.92).reversed().until(0.92).reversed();
+        let density = state.requests.rate(count) / (FULL_LANE * state.capacity());
+        let stream = Stream { route, density, radius: layout.dot_radius(), tone };
+        stream.draw(scene, key, &state.snapshot);
     }
 }
 

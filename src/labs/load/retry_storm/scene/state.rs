@@ -19,6 +19,10 @@ pub(super) struct State<'a> {
     pub is_burst: bool,
     /// The clients' requests, each counted once however often it's retried.
     pub requests: Stats,
+    /// The same requests, over the whole run so far.
+    pub totals: Stats,
+    /// The number of retries that the budget has blocked in the whole run so far.
+    pub blocked: u64,
     /// The layers between the clients and the service, with the attempts that each one receives.
     pub proxies: Vec<(&'static str, Stats)>,
     /// The attempts on the service, as their caller sees them.
@@ -46,6 +50,7 @@ impl<'a> State<'a> {
         let proxy = |name| Some((name, measure(recording.component(name)?)));
         let proxies: Vec<_> = PROXIES.into_iter().filter_map(proxy).collect();
         let caller = proxies.last().map_or(CLIENTS, |(name, _)| name);
+        let edge = recording.edge(caller, INVENTORY)?;
 
         let instance = |instance| snapshot.instance(Node { component, instance });
         let fault = [FAULT_START, world.params.fault_end().min(at)];
@@ -53,7 +58,9 @@ impl<'a> State<'a> {
             config,
             is_burst,
             requests: measure(Scope::Overall),
-            calls: measure(recording.edge(caller, INVENTORY)?),
+            totals: recording.until(Scope::Overall, at),
+            blocked: recording.until(edge, at).count(Counter::RetriesDenied),
+            calls: measure(edge),
             proxies,
             service: measure(Scope::Component(component)),
             service_scope: Scope::Component(component),
@@ -92,13 +99,17 @@ impl<'a> State<'a> {
     }
 
     /// Counts the responses that came after their client had timed out.
-    pub fn late(&self) -> u64 {
+    fn late(&self) -> u64 {
         self.service.count(Counter::Wasted)
+    }
+
+    pub fn timeouts(&self) -> u64 {
+        self.calls.failed_with(Failure::Timeout)
     }
 
     /// Counts the attempts that failed other than by timing out.
     pub fn errors(&self) -> u64 {
-        self.calls.failed() - self.calls.failed_with(Failure::Timeout)
+        self.calls.failed() - self.timeouts()
     }
 
     /// Returns whether most of the errors are deliberate, to reduce the load.

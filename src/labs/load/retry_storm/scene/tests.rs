@@ -36,15 +36,15 @@ fn extreme_settings_fit() {
 fn retries_keep_every_response_late_after_the_stall() {
     let scene = last_scene("scenario=storm;length=5s");
     assert_eq!(scene.text_of("retries/rate").unwrap(), "1,400 retries/s");
-    assert!(scene.text_of("responses/bad").unwrap().ends_with("too late"));
-    assert_eq!(scene.text_of("responses/good"), None);
+    assert_eq!(scene.text_of("failures/rate").unwrap(), "✗ Clients time out");
+    assert_eq!(scene.text_of("successes/rate").unwrap(), "Nothing succeeds");
 }
 
 #[test]
 fn a_budget_lets_the_queue_drain() {
     let scene = last_scene("scenario=budget;length=7s");
-    assert_eq!(scene.text_of("responses/good").unwrap(), "✓ 700 served/s");
-    assert_eq!(scene.text_of("queue/timed-out"), None);
+    assert_eq!(scene.text_of("successes/rate").unwrap(), "✓ 700 served/s");
+    assert_eq!(scene.text_of("retries/rate").unwrap(), "1,365 retries blocked");
 }
 
 #[test]

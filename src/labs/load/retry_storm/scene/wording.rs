@@ -25,33 +25,30 @@ fn figure(state: &State<'_>, count: u64) -> String {
     }
     // The last digit of a high rate would only flicker.
     let rate = state.requests.rate(count);
-    format::number(if rate < 100.0 { rate } else { 10.0 * (rate / 10.0).round() })
+    format::number(if rate < 25.0 { rate } else { 10.0 * (rate / 10.0).round() })
 }
 
-/// Says what goes wrong with the attempts, if anything does.
-pub(super) fn bad_responses(state: &State<'_>) -> Option<String> {
-    if state.late() > 0 && state.requests.succeeded == 0 {
-        Some("✗ Every response is too late".to_owned())
-    } else if state.late() > state.errors() {
-        Some("✗ Some too late".to_owned())
-    } else {
-        // Layers in between absorb most of the service's errors by retrying.
-        let errors =
-            if state.proxies.is_empty() { state.errors() } else { state.requests.failed() };
-        let noun = if state.is_shedding() { "rejected" } else { "errors" };
-        (errors > 0).then(|| format!("✗ {}", flow(state, errors, noun)))
+/// Says how attempts fail, if any do.
+pub(super) fn failures(state: &State<'_>) -> Option<String> {
+    if state.timeouts() > state.errors() {
+        // With more layers, it's the last of them that times out.
+        let who = if state.proxies.is_empty() { "Clients" } else { "Calls" };
+        return Some(format!("✗ {who} time out"));
     }
+    // Layers in between absorb most of the service's errors by retrying.
+    let errors = if state.proxies.is_empty() { state.errors() } else { state.requests.failed() };
+    let noun = if state.is_shedding() { "rejected" } else { "errors" };
+    (errors > 0).then(|| format!("✗ {}", flow(state, errors, noun)))
 }
 
-/// Names what holds the retries back, if anything does.
-pub(super) fn retry_policy(state: &State<'_>) -> Option<String> {
-    let budget = state.config.get(params::BUDGET);
-    let backoff = state.config.get(params::BACKOFF);
-    if budget > 0 {
-        Some(format!("{budget}% budget"))
-    } else {
-        (backoff > Micros::ZERO).then(|| format!("{} backoff", format::duration(backoff)))
+/// Says how many retries there are and how long they wait, or else how many the budget has blocked.
+pub(super) fn retries(state: &State<'_>) -> String {
+    if state.retries() == 0 && state.blocked > 0 {
+        return format!("{} retries blocked", format::number(state.blocked as f64));
     }
+    let retries = flow(state, state.retries(), "retries");
+    let has_backoff = state.config.get(params::BACKOFF) > Micros::ZERO;
+    if has_backoff { format!("{retries}, delayed") } else { retries }
 }
 
 /// Says why the system is as it is, once there is anything to say.
@@ -78,8 +75,8 @@ pub(super) fn explanation(state: &State<'_>) -> Option<&'static str> {
         None
     } else if state.fault.is_none() {
         Some("The service has capacity to spare.")
-    } else if state.config.get(params::BUDGET) > 0 {
-        Some("The budget capped retries, so the queue drained.")
+    } else if state.blocked > 0 {
+        Some("The budget blocked the flood of retries, so the service recovered.")
     } else {
         Some("The service is responding in time again.")
     }
@@ -102,7 +99,7 @@ fn explain_backlog(state: &State<'_>) -> &'static str {
     } else if state.retries() == 0 {
         "Requests arrive faster than they’re served."
     } else {
-        "Timeouts cause retries, and retries fill the queue."
+        "Retries fill the queue. The long wait causes timeouts, and more retries."
     }
 }
 
