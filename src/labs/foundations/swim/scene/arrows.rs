@@ -1,151 +1,190 @@
 //! The messages that mattered, as labeled arrows.
 
-use hb_diagram::scene::{Canvas, Label, Link, Pill, Point, Rect, Route, Scene, Tone};
-use hb_sim::protocol::NodeId;
+use hb_diagram::scene::{Align, Canvas, Label, Link, Point, Scene, Tone};
+use hb_sim::protocol::Status;
 
-use super::layout::Layout;
+use super::layout::{Layout, Place};
+use super::moment::Moment;
 use super::story::Hop;
-use super::{ACK, GOSSIP, Moment, PING};
-use crate::swim::protocol::MessageKind;
+use super::{ACK, GOSSIP, PING};
+use crate::swim::membership::{Entry, Health};
 
-/// The most broken links to draw. A partition of a large group has far more.
-const MAX_BROKEN_LINKS: usize = 18;
+/// How far along its route a lost message gets.
+const LOSS_POINT: f64 = 0.5;
 
-/// A line between two members, and what travels on it.
-struct Arrow {
-    key: String,
-    route: Route,
-    link: Link,
-    text: String,
-    tone: Tone,
+/// Adds the arrows of one moment to a scene.
+pub(super) struct Arrows<'a> {
+    pub scene: &'a mut Scene,
+    pub layout: &'a Layout,
+    pub moment: &'a Moment,
 }
 
-/// Draws the probe and the gossip about it, and labels one arrow of each kind.
-pub(super) fn add(scene: &mut Scene, moment: &Moment, layout: Layout) {
-    let gossip = gossip(moment, layout);
-    let mut arrows = Vec::new();
-    if moment.comeback().is_none() {
-        // The indirect paths give way to the gossip that follows them.
-        arrows.extend(probe(moment, layout, gossip.is_empty()));
-    }
-    arrows.extend(gossip);
-    if !moment.story.has_doubt() {
-        arrows.extend(broken_links(moment, layout));
-    }
+impl Arrows<'_> {
+    /// Draws the probe and what came of it, until the target's comeback replaces them.
+    pub fn draw(mut self) {
+        if let Some(claim) = self.moment.comeback() {
+            return self.comeback(claim);
+        }
 
-    let mut labeled = Vec::new();
-    for arrow in &arrows {
-        scene.add(&arrow.key, arrow.link);
-        if !labeled.contains(&&arrow.text) && add_label(scene, arrow, &arrows) {
-            labeled.push(&arrow.text);
+        self.direct_probe();
+        if self.moment.helpers().is_empty() {
+            self.gossip();
+        } else {
+            self.indirect_probe();
         }
     }
-}
 
-fn probe(moment: &Moment, layout: Layout, shows_helpers: bool) -> Vec<Arrow> {
-    const LOSS_POINT: f64 = 0.95;
-    const LANE_OFFSET: f64 = 4.8;
+    fn direct_probe(&mut self) {
+        let moment = self.moment;
+        let route = self.layout.route(Place::Prober, Place::Target);
+        let above = route.point_at(0.5).offset(0.0, -self.layout.canvas.pick(17.0, 22.0));
+        let below = route.point_at(0.5).offset(0.0, self.layout.canvas.pick(17.0, 22.0));
 
-    let Some(probe) = moment.story.probe() else { return Vec::new() };
-    let ends = [probe.origin, probe.target];
-    let is_direct = |hop: &Hop| ends.contains(&hop.from) && ends.contains(&hop.to);
-    let hops = moment.story.hops();
+        let pings = self.hops(Place::Prober, Place::Target);
+        if pings.is_empty() {
+            if moment.world.blocked_links().contains(&(moment.prober, moment.target)) {
+                self.scene.add("link", Link::cut(route));
+                self.label("ping", "bad link", above, Align::Middle, Tone::Red);
+            } else {
+                self.scene.add("link", Link::idle(route));
+            }
+            return;
+        }
 
-    let arrow = |hop: &Hop| {
-        let has_return = hops.iter().any(|other| other.from == hop.to && other.to == hop.from);
-        let lane = if has_return { LANE_OFFSET } else { 0.0 };
-        let route = layout.route(hop.from, hop.to).in_lane(lane);
-        let is_overdue = is_direct(hop) && moment.story.has_doubt() && !has_return;
+        let number = if moment.story.has_doubt() { "1. " } else { "" };
+        self.leg(Place::Prober, Place::Target, PING);
+        self.label("ping", &format!("{number}Ping: “Are you alive?”"), above, Align::Middle, PING);
 
-        let (text, tone) = match hop.kind {
-            MessageKind::Ack if hop.is_lost => ("ack lost", Tone::Red),
-            MessageKind::Ack => ("ack", ACK),
-            MessageKind::Ping if hop.is_lost => ("ping lost", Tone::Red),
-            MessageKind::Ping if is_overdue => ("ping, no ack", PING),
-            MessageKind::Ping => ("ping", PING),
-            MessageKind::PingReq if hop.is_lost => ("request lost", Tone::Red),
-            MessageKind::PingReq => (layout.canvas.pick("ask", "“ping it for me”"), PING),
+        let is_lost = pings.iter().any(|ping| ping.is_lost);
+        let acks = self.hops(Place::Target, Place::Prober);
+        let (text, tone) = match acks.first() {
+            Some(ack) if ack.is_lost => ("ack lost", Tone::Red),
+            Some(_) => ("Ack: “Yes”", ACK),
+            None if is_lost && moment.world.status(moment.target) != Status::Crashed => {
+                ("lost on the way", Tone::Red)
+            }
+            None if moment.story.has_doubt() => ("no answer", Tone::Red),
+            None => return,
         };
-        let link = if hop.is_lost {
+        self.leg(Place::Target, Place::Prober, ACK);
+        self.label("ack", text, below, Align::Middle, tone);
+    }
+
+    /// Draws the way through the helpers and back.
+    fn indirect_probe(&mut self) {
+        let request = format!("2. “Ask n{} for me”", self.moment.target);
+        let question = self.layout.canvas.pick("3. “Alive?”", "3. “Are you alive?”");
+        let sides = [
+            (Place::Prober, Place::Others, &request[..], "5. “It’s alive”"),
+            (Place::Others, Place::Target, question, "4. “Yes”"),
+        ];
+
+        for (from, to, question, answer) in sides {
+            let side = if from == Place::Others { to } else { from };
+            if self.leg(from, to, PING) {
+                let (anchor, align) = self.layout.beside(side, 0.0);
+                self.label(&format!("question/{side:?}"), question, anchor, align, PING);
+            }
+            if self.leg(to, from, ACK) {
+                let (anchor, align) = self.layout.beside(side, 1.0);
+                self.label(&format!("answer/{side:?}"), answer, anchor, align, ACK);
+            }
+        }
+    }
+
+    /// Draws the prober's verdict reaching the others, and then the target.
+    fn gossip(&mut self) {
+        let moment = self.moment;
+        let Some(verdict) = moment.gossiped_verdict() else { return };
+        let state = if verdict == Health::Dead { "is dead" } else { "may be dead" };
+        let text =
+            format!("2. {}“n{} {state}”", self.layout.canvas.pick("", "Gossip: "), moment.target);
+        self.news(Place::Prober, Place::Others, &text);
+
+        if moment.was_evicted_by_others() {
+            self.news(Place::Others, Place::Target, "3. “You’re out”");
+        }
+    }
+
+    fn comeback(&mut self, claim: Entry) {
+        let text = match claim.incarnation {
+            number @ 1.. if self.layout.canvas == Canvas::Wide => {
+                format!("“I’m alive, incarnation {number}”")
+            }
+            _ => "“I’m alive”".to_owned(),
+        };
+
+        let moment = self.moment;
+        let has_heard = |member| {
+            moment.story.change(member).filter(|change| change.entry.health == Health::Alive)
+        };
+        if moment.others().filter_map(has_heard).next().is_some() {
+            self.news(Place::Target, Place::Others, &text);
+        }
+        let Some(change) = has_heard(moment.prober) else { return };
+        if change.source == Some(moment.target) {
+            let route = self.layout.route(Place::Target, Place::Prober);
+            self.scene.add("comeback/arrow", Link::arrow(route, GOSSIP));
+            let anchor = route.point_at(0.5).offset(0.0, -14.0);
+            self.label("comeback", &text, anchor, Align::Middle, GOSSIP);
+        } else {
+            self.news(Place::Others, Place::Prober, &format!("“n{} is alive”", moment.target));
+        }
+    }
+
+    /// Draws gossip to or from the row, with its label toward the middle of the canvas.
+    fn news(&mut self, from: Place, to: Place, text: &str) {
+        let key = format!("news/{from:?}/{to:?}");
+        let route = self.layout.route(from, to);
+        self.scene.add(format!("{key}/arrow"), Link::arrow(route, GOSSIP));
+
+        let (anchor, align) =
+            self.layout.beside(if from == Place::Others { to } else { from }, 0.0);
+        self.label(&key, text, anchor, align, GOSSIP);
+    }
+
+    /// Draws the probe's messages from one place to another as one arrow, and returns whether there
+    /// are any.
+    fn leg(&mut self, from: Place, to: Place, tone: Tone) -> bool {
+        let hops = self.hops(from, to);
+        if hops.is_empty() {
+            return false;
+        }
+
+        // A question and its answer each get a lane. Through the helpers, the question's is outside.
+        let lane = if self.hops(to, from).is_empty() {
+            0.0
+        } else if [from, to].contains(&Place::Others) {
+            -self.layout.canvas.pick(6.5, 9.0)
+        } else {
+            self.layout.canvas.pick(4.5, 6.0)
+        };
+        let route = self.layout.route(from, to).in_lane(lane);
+
+        let link = if hops.iter().all(|hop| hop.is_lost) {
             Link::lost(route.until(LOSS_POINT))
-        } else if moment.is_in_flight(hop) {
+        } else if hops.iter().all(|hop| hop.is_lost || self.moment.is_in_flight(hop)) {
             Link::dashed_arrow(route, tone)
         } else {
             Link::arrow(route, tone)
         };
-        Arrow { key: format!("hop/{}/{}", hop.from, hop.to), route, link, text: text.into(), tone }
-    };
-    hops.iter().filter(|hop| shows_helpers || is_direct(hop)).map(arrow).collect()
-}
-
-fn gossip(moment: &Moment, layout: Layout) -> Vec<Arrow> {
-    let text = match moment.comeback().map(|entry| entry.incarnation) {
-        Some(number @ 1..) if layout.canvas == Canvas::Wide => {
-            format!("alive, incarnation {number}")
-        }
-        _ => "gossip".to_owned(),
-    };
-
-    let arrow = |(from, to): (NodeId, NodeId)| {
-        let route = layout.route(from, to);
-        let link = Link::arrow(route, GOSSIP);
-        Arrow { key: format!("gossip/{to}"), route, link, text: text.clone(), tone: GOSSIP }
-    };
-    moment.gossip().into_iter().map(arrow).collect()
-}
-
-fn broken_links(moment: &Moment, layout: Layout) -> Vec<Arrow> {
-    let arrow = |(from, to): (NodeId, NodeId)| {
-        let route = layout.route(from, to);
-        let key = format!("cut/{from}/{to}");
-        Arrow { key, route, link: Link::cut(route), text: "bad link".to_owned(), tone: Tone::Red }
-    };
-    moment.world.network().blocked_links().into_iter().take(MAX_BROKEN_LINKS).map(arrow).collect()
-}
-
-/// Puts an arrow's label on it, or else beside it, clear of the other arrows. Returns whether there
-/// was room.
-fn add_label(scene: &mut Scene, arrow: &Arrow, arrows: &[Arrow]) -> bool {
-    /// Where to try along the arrow, best first.
-    const POSITIONS: [f64; 5] = [0.5, 0.36, 0.64, 0.24, 0.74];
-    /// The length of an arrow that its label must leave visible.
-    const MIN_VISIBLE: f64 = 30.0;
-
-    let key = format!("{}/label", arrow.key);
-    let is_clear = |area: Rect| {
-        let mut others = arrows.iter().filter(|other| other.key != arrow.key);
-        scene.has_room_for(area.expanded(6.0)) && !others.any(|other| crosses(other.route, area))
-    };
-
-    let [start, .., end] = arrow.route.0;
-    let pill = |position| Pill::new(&arrow.text, arrow.route.point_at(position), arrow.tone);
-    let is_long = start.distance_to(end) > pill(0.5).bounds().width() + MIN_VISIBLE;
-    let on_line = POSITIONS.into_iter().map(pill).find(|pill| is_long && is_clear(pill.bounds()));
-    if let Some(pill) = on_line {
-        scene.add(key, pill);
-        return true;
+        self.scene.add(format!("leg/{from:?}/{to:?}"), link);
+        true
     }
 
-    let lanes = [12.0, 18.0, 25.0, -12.0, -18.0].map(|distance| arrow.route.in_lane(distance));
-    let anchors = lanes.iter().flat_map(|lane| POSITIONS.map(|position| lane.point_at(position)));
-    let beside = anchors
-        .map(|anchor| Label::new(&arrow.text, anchor, arrow.tone))
-        .find(|label| is_clear(label.bounds()) && !crosses(arrow.route, label.bounds()));
-    beside.is_some_and(|label| scene.add_first_that_fits(key, [label]))
-}
+    /// Returns the probe's messages from one place to another.
+    fn hops(&self, from: Place, to: Place) -> Vec<Hop> {
+        let place = |member| match member {
+            _ if member == self.moment.prober => Place::Prober,
+            _ if member == self.moment.target => Place::Target,
+            _ => Place::Others,
+        };
+        let hops = self.moment.story.hops().iter().copied();
+        hops.filter(|hop| place(hop.from) == from && place(hop.to) == to).collect()
+    }
 
-/// Returns whether a straight route runs through an area.
-fn crosses(route: Route, area: Rect) -> bool {
-    let [start, .., end] = route.0;
-    let span =
-        Rect::around(start.toward(end, 0.5), (end.x - start.x).abs(), (end.y - start.y).abs());
-
-    // The line misses the area if all four corners are on one side of it.
-    let is_left = |corner: Point| {
-        (end.x - start.x) * (corner.y - start.y) < (end.y - start.y) * (corner.x - start.x)
-    };
-    let sides =
-        [area.left, area.right].map(|x| [area.top, area.bottom].map(|y| is_left(Point::new(x, y))));
-    let sides = sides.as_flattened();
-    span.expanded(1.0).overlaps(area) && sides.contains(&true) && sides.contains(&false)
+    fn label(&mut self, key: &str, text: &str, anchor: Point, align: Align, tone: Tone) {
+        let label = Label::new(text, anchor, tone).align(align);
+        self.scene.add_first_that_fits(key, [label.size(self.layout.canvas.pick(13.0, 15.0))]);
+    }
 }

@@ -1,98 +1,108 @@
-//! Where the members go: on a ring, clockwise from n1 on the left.
+//! Where the members go: the prober and its target on top, and the rest of the group in a row below.
 
-use hb_diagram::scene::{Canvas, Pill, Point, Rect, Route};
+use hb_diagram::scene::{Align, Canvas, Point, Rect, Route};
 use hb_sim::protocol::NodeId;
 
-/// The largest group in which there is room for what each member believes.
-const MAX_DETAILED: usize = 6;
+use super::moment::Moment;
 
-#[derive(Clone, Copy)]
+/// A place that arrows start and end at.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Place {
+    Prober,
+    Target,
+    /// The box around the helpers, or else around the whole row.
+    Others,
+}
+
+/// The positions of one moment on one canvas.
 pub(super) struct Layout {
     pub canvas: Canvas,
-    pub members: usize,
+    /// The bounds of each member of the row.
+    pub row: Vec<(NodeId, Rect)>,
+    /// The box in the row.
+    pub others: Rect,
 }
 
 impl Layout {
-    /// Returns whether each member has a status under or over its name.
-    pub const fn is_detailed(self) -> bool {
-        self.members <= MAX_DETAILED
-    }
+    /// Lays out the row. Helpers move to its middle, and the others duck under their arrows.
+    pub fn new(canvas: Canvas, moment: &Moment) -> Self {
+        let area =
+            canvas.pick(Rect::new(10.0, 150.0, 316.0, 92.0), Rect::new(40.0, 226.0, 580.0, 130.0));
+        let helpers = moment.helpers();
+        let rest: Vec<NodeId> = moment.others().filter(|other| !helpers.contains(other)).collect();
+        let (left, right) = rest.split_at(rest.len() / 2);
 
-    pub fn server(self, member: NodeId) -> Rect {
-        let direction = self.direction(member);
-        let (size, across, down) = if self.is_detailed() {
-            // Pinching the ring keeps arrows clear of the labels of the members at its sides.
-            let pinched = direction.x * direction.x.abs().sqrt();
-            let down = direction.y.clamp(-0.87, 0.87) * self.canvas.pick(77.0, 130.0);
-            (self.canvas.pick(34.0, 56.0), pinched * self.canvas.pick(138.0, 262.0), down)
-        } else {
-            let across = direction.x * self.canvas.pick(124.0, 250.0);
-            (self.canvas.pick(20.0, 34.0), across, direction.y * self.canvas.pick(92.0, 142.0))
+        let pitch = area.width() / (helpers.len() + 2 * right.len()).max(6) as f64;
+        let middle = Rect::around(area.center(), pitch * helpers.len() as f64, area.height());
+        let size = canvas.pick(36.0_f64, 56.0).min(0.75 * pitch);
+        let y = area.top + canvas.pick(29.0, 43.0);
+
+        let mut row = Vec::new();
+        let mut line_up = |members: &[NodeId], section: Rect, y, size| {
+            for (index, member) in members.iter().enumerate() {
+                let x = section.column(index, members.len()).center().x;
+                row.push((*member, Rect::around(Point::new(x, y), size, size)));
+            }
         };
-        Rect::around(self.center().offset(across, down), size, size)
-    }
-
-    /// Returns the center of a member's name, which is outside the ring.
-    pub fn name(self, member: NodeId) -> Point {
-        if self.is_detailed() {
-            return self.beside(member, 11.0);
+        if helpers.is_empty() {
+            line_up(&rest, area, y, size);
+        } else {
+            let low = y + canvas.pick(46.0, 60.0);
+            line_up(&helpers, middle, y, size);
+            line_up(left, Rect { right: middle.left, ..area }, low, 0.7 * size);
+            line_up(right, Rect { left: middle.right, ..area }, low, 0.7 * size);
         }
-        let server = self.server(member);
-        let direction = self.direction(member);
-        let outside = Rect::around(server.center(), server.width() + 32.0, server.height() + 20.0);
-        outside.edge_toward(server.center().offset(direction.x, direction.y))
+        Self { canvas, row, others: if helpers.is_empty() { area } else { middle } }
     }
 
-    /// Returns the center of the pill for a member's condition, whose text is `width` wide.
-    pub fn condition(self, member: NodeId, width: f64) -> Point {
-        self.inside(self.beside(member, 30.0), width + Pill::HEIGHT)
+    pub fn bounds(&self, place: Place) -> Rect {
+        let size = self.canvas.pick(46.0, 72.0);
+        let inset = self.canvas.pick(42.0, 96.0);
+        let x = match place {
+            Place::Prober => inset,
+            Place::Target => self.canvas.bounds().right - inset,
+            Place::Others => return self.others,
+        };
+        Rect::around(Point::new(x, self.canvas.pick(58.0, 84.0)), size, size)
     }
 
-    /// Returns the center of what a member believes, which is `width` wide.
-    pub fn belief(self, member: NodeId, width: f64) -> Point {
-        self.inside(self.beside(member, 27.0), width)
-    }
+    /// Returns the way from one place to another.
+    pub fn route(&self, from: Place, to: Place) -> Route {
+        const GAP: f64 = 8.0;
 
-    /// Returns the center of a member's suspicion timer, on a side that arrows don't use.
-    pub fn timer(self, member: NodeId) -> Point {
-        let server = self.server(member);
-        let direction = self.direction(member);
-        let gap = self.canvas.pick(13.0, 18.0);
-        if direction.y.abs() < 0.1 {
-            return server.above(gap);
+        if from == Place::Others {
+            return self.route(to, from).reversed();
         }
-        let across = (server.width() / 2.0 + gap).copysign(direction.x);
-        server.center().offset(across, (server.height() / 4.0).copysign(direction.y))
+        if to != Place::Others {
+            let padded = |place| self.bounds(place).expanded(3.0);
+            let Route(points) = Route::between(padded(from), padded(to));
+            return Route(points.map(|point| point.offset(0.0, GAP)));
+        }
+
+        // The way leads straight down, and turns into the side of a box that isn't under it.
+        let start = self.bounds(from).below(GAP);
+        let sides = self.others.expanded(GAP);
+        if (sides.left..sides.right).contains(&start.x) {
+            return Route::straight(start, Point::new(start.x, sides.top));
+        }
+        let corner = Point::new(start.x, self.others.top + self.canvas.pick(24.0, 36.0));
+        let end = Point::new(start.x.clamp(sides.left, sides.right), corner.y);
+        Route([start, corner, corner, end])
     }
 
-    pub fn route(self, from: NodeId, to: NodeId) -> Route {
-        Route::between(self.server(from), self.server(to))
+    /// Returns the anchor of a label beside the way between `place` and the row, `line` lines below
+    /// its middle.
+    pub fn beside(&self, place: Place, line: f64) -> (Point, Align) {
+        let bounds = self.bounds(place);
+        let y = bounds.bottom.midpoint(self.others.top) + line * self.canvas.pick(20.0, 26.0);
+        let gap = self.canvas.pick(14.0, 20.0);
+        match place {
+            Place::Prober => (Point::new(bounds.center().x + gap, y), Align::Start),
+            _ => (Point::new(bounds.center().x - gap, y), Align::End),
+        }
     }
 
-    pub fn callout(self) -> Point {
-        Point::new(self.center().x, self.canvas.pick(274.0, 402.0))
-    }
-
-    fn center(self) -> Point {
-        self.canvas.pick(Point::new(168.0, 126.0), Point::new(330.0, 188.0))
-    }
-
-    /// Moves the center of something that is `width` wide, so that all of it is on the canvas.
-    fn inside(self, center: Point, width: f64) -> Point {
-        let reach = width / 2.0 + 1.0;
-        Point::new(center.x.min(self.canvas.bounds().right - reach).max(reach), center.y)
-    }
-
-    /// Returns a point over a member in the top half, and under any other.
-    fn beside(self, member: NodeId, distance: f64) -> Point {
-        let server = self.server(member);
-        let is_on_top = self.direction(member).y < -0.1;
-        if is_on_top { server.above(distance) } else { server.below(distance) }
-    }
-
-    /// Returns a member's position on the unit circle.
-    fn direction(self, member: NodeId) -> Point {
-        let turns = (f64::from(member) - 1.0) / self.members as f64 - 0.25;
-        Point::new(0.0, 0.0).on_circle(1.0, turns)
+    pub fn callout(&self) -> Point {
+        self.canvas.bounds().below(-self.canvas.pick(22.0, 30.0))
     }
 }

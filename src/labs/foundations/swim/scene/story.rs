@@ -40,10 +40,14 @@ pub(super) struct Story {
     fault_time: Option<Micros>,
     /// When each member first declared the subject dead, since that fault.
     verdicts: BTreeMap<NodeId, Micros>,
+    /// The member whose link to the subject that fault cut.
+    cut_off: Option<NodeId>,
     /// The probe of the subject that got no direct ack.
     doubt: Option<Probe>,
     /// The probes that have failed on every path.
     failed: Vec<Probe>,
+    /// Who told each evicted member that it was declared dead.
+    pub evictors: BTreeMap<NodeId, NodeId>,
     /// Each member's period number.
     periods: BTreeMap<NodeId, u32>,
     /// Each member's latest probe.
@@ -66,9 +70,18 @@ impl Story {
         story
     }
 
-    /// Returns the probe to draw.
+    /// Returns the member whose probe to draw. It's never the subject.
+    pub fn prober(&self) -> NodeId {
+        let fallback = DEFAULT_PROBER + NodeId::from(self.subject == Some(DEFAULT_PROBER));
+        self.doubt.map(|probe| probe.origin).or(self.cut_off).unwrap_or(fallback)
+    }
+
+    /// Returns the probe to draw. Once there is a subject, only its probes matter.
     pub fn probe(&self) -> Option<Probe> {
-        self.doubt.or(self.latest.get(&DEFAULT_PROBER).copied())
+        let latest = self.latest.get(&self.prober()).copied();
+        let is_relevant =
+            |probe: &Probe| self.subject.is_none_or(|subject| subject == probe.target);
+        self.doubt.or(latest.filter(is_relevant))
     }
 
     /// Returns whether the probe to draw got no direct ack in time.
@@ -104,7 +117,10 @@ impl Story {
                 self.changes.retain(|(member, about), _| *member != node && *about != node);
                 self.follow_fault(at, node);
             }
-            EventKind::LinkBlocked(_, to) => self.follow_fault(at, *to),
+            EventKind::LinkBlocked(from, to) if from != to => {
+                self.follow_fault(at, *to);
+                self.cut_off = Some(*from);
+            }
             EventKind::Timer(Timer::Period) => *self.periods.entry(node).or_default() += 1,
             EventKind::Received(envelope) if envelope.message.kind == MessageKind::Ping => {
                 self.send(envelope.message.probe, node, envelope.from, MessageKind::Ack);
@@ -156,6 +172,9 @@ impl Story {
             (Step::Learned(entry), _) => {
                 self.note_change(node, Change { at, entry: *entry, source: sender(event) });
             }
+            (Step::Left, _) => {
+                self.evictors.extend(sender(event).map(|sender| (node, sender)));
+            }
             _ => {}
         }
     }
@@ -163,6 +182,7 @@ impl Story {
     fn follow_fault(&mut self, at: Micros, member: NodeId) {
         self.subject = Some(member);
         self.fault_time = Some(at);
+        self.cut_off = None;
         self.doubt = None;
         self.verdicts.clear();
     }

@@ -3,7 +3,7 @@
 use hb_test_support::assert_scene_fits_at_samples;
 
 use super::*;
-use crate::swim::LAB;
+use crate::swim::{LAB, observer};
 
 hb_test_support::lab_helpers!(Cluster<Swim>);
 
@@ -35,20 +35,29 @@ fn extreme_settings_fit() {
 #[test]
 fn a_bad_link_evicts_a_live_member_unless_a_helper_reaches_it() {
     let alone = "scenario=bad-link";
-    assert_eq!(text(alone, "hop/1/4/label").unwrap(), "ping lost");
-    assert_eq!(text(alone, "n4/status").unwrap(), "✗ Evicted");
+    assert_eq!(text(alone, "ack").unwrap(), "lost on the way");
+    assert_eq!(text(alone, "n4/status").unwrap(), "✗ Alive, but evicted");
 
     let helped = "scenario=bad-link;indirect-probes=1";
-    assert_eq!(text(helped, "n4/status").unwrap(), "Running");
-    assert_eq!(text(helped, "callout").unwrap(), "✓ n3 can still reach n4, so n4 stays.");
+    assert_eq!(text(helped, "n4/status").unwrap(), "✓ Alive");
+    assert_eq!(
+        text(helped, "callout").unwrap(),
+        "✓ n3 can still reach n4, so n4 stays in the group."
+    );
 }
 
 #[test]
 fn a_refutation_ends_the_suspicion() {
-    assert_eq!(text("scenario=pause", "n1/status").unwrap(), "suspects n4");
+    assert_eq!(
+        text("scenario=pause", "others/caption").unwrap(),
+        "Now they all think n4 may be dead"
+    );
     assert!(text("scenario=pause", "n1/timer").is_some());
 
-    assert_eq!(text("scenario=pause;at=end", "n1/status").unwrap(), "thinks n4 is alive");
+    assert_eq!(
+        text("scenario=pause;at=end", "others/caption").unwrap(),
+        "Now they all think n4 is alive"
+    );
     assert_eq!(text("scenario=pause;at=end", "n1/timer"), None);
 }
 

@@ -1,52 +1,60 @@
 //! What the scene says about each member, and about the moment.
 
-use hb_diagram::scene::{Canvas, Tone};
+use hb_diagram::scene::Tone;
 use hb_sim::protocol::{NodeId, Status};
 
-use super::{Moment, SUSPICION};
+use super::moment::Moment;
+use super::{PING, SUSPICION};
 use crate::swim::membership::Health;
 use crate::swim::observer::seconds;
-use crate::swim::protocol::{MessageKind, Node};
+use crate::swim::protocol::MessageKind;
 
 /// The callout while no probe has gone wrong.
-const ROUTINE: &str = "Like n1, each member pings one peer a second.";
+const ROUTINE: &str = "Every second, each server checks on one other.";
 
-/// Returns what is really true of a member, if that matters more than what it believes.
-pub(super) fn condition(moment: &Moment, node: &Node) -> Option<(&'static str, Tone)> {
-    let member = node.own_entry().member;
-    match moment.world.status(member) {
-        Status::Crashed => Some(("Crashed", Tone::Gray)),
-        Status::Paused => Some(("Paused", Tone::Gray)),
-        Status::Up if node.has_left() => Some(("✗ Evicted", Tone::Red)),
-        Status::Up if moment.story.subject == Some(member) => Some(("Running", Tone::Blue)),
-        Status::Up => None,
+/// Returns what is really true of a member, if that's worth saying.
+pub(super) fn condition(moment: &Moment, member: NodeId) -> Option<(&'static str, Tone)> {
+    let is_target = member == moment.target;
+    match (moment.world.status(member), moment.has_left(member)) {
+        (Status::Crashed, _) => Some(("Crashed", Tone::Gray)),
+        (Status::Paused, _) => Some(("Paused", Tone::Gray)),
+        (Status::Up, true) if is_target => Some(("✗ Alive, but evicted", Tone::Red)),
+        (Status::Up, true) => Some(("✗ Evicted", Tone::Red)),
+        (Status::Up, false) => is_target.then_some(("✓ Alive", Tone::Green)),
     }
 }
 
-/// Returns what a member believes about the subject, unless it has never had a doubt.
-pub(super) fn belief(moment: &Moment, node: &Node, canvas: Canvas) -> Option<(String, Tone)> {
-    let subject = moment.story.subject?;
-    let member = node.own_entry().member;
-    let says = |state| {
-        canvas.pick(format!("“n{subject} {state}”"), format!("thinks n{subject} is {state}"))
-    };
-    let has_crashed = moment.world.status(subject) == Status::Crashed;
-    let entry = node.list.get(subject);
-    let is_right = has_crashed || moment.has_restarted_since(entry);
+/// Returns what the members in the box are doing, or what they believe about the target.
+pub(super) fn caption(moment: &Moment) -> (String, Tone) {
+    match moment.helpers().len() {
+        0 => {}
+        1 => return ("Helper".to_owned(), PING),
+        _ => return ("Helpers".to_owned(), PING),
+    }
 
-    Some(match entry.health {
-        Health::Suspect => (format!("suspects n{subject}"), SUSPICION),
-        Health::Dead if is_right => (says("dead"), Tone::Green),
-        Health::Dead => (says("dead"), Tone::Red),
-        Health::Alive => {
-            let is_prober = moment.story.probe().is_some_and(|probe| probe.origin == member);
-            let was_helped = is_prober && moment.helper().is_some();
-            if !was_helped && moment.story.change(member).is_none() {
-                return None;
-            }
-            (says("alive"), Tone::Green)
-        }
-    })
+    let beliefs: Vec<Health> = moment.others().filter_map(|other| moment.belief(other)).collect();
+    let target = moment.target;
+    let says = |health, state| {
+        let who = match beliefs.iter().filter(|belief| **belief == health).count() {
+            1 => "One of them thinks".to_owned(),
+            count if count == moment.others().count() => "Now they all think".to_owned(),
+            count => format!("{count} of them think"),
+        };
+        format!("{who} n{target} {state}")
+    };
+
+    if moment.comeback().is_some() && beliefs.contains(&Health::Alive) {
+        (says(Health::Alive, "is alive"), Tone::Green)
+    } else if beliefs.contains(&Health::Dead) {
+        let is_wrong = moment.evicted().any(|member| member == target);
+        (says(Health::Dead, "is dead"), if is_wrong { Tone::Red } else { Tone::Green })
+    } else if beliefs.contains(&Health::Suspect) {
+        (says(Health::Suspect, "may be dead"), SUSPICION)
+    } else if moment.story.subject.is_none() {
+        ("The other servers do the same".to_owned(), Tone::Gray)
+    } else {
+        ("The rest of the group".to_owned(), Tone::Gray)
+    }
 }
 
 /// Returns the sentence that explains the moment.
@@ -57,11 +65,11 @@ pub(super) fn callout(moment: &Moment) -> String {
         (Some(subject), []) => about_subject(moment, subject),
         (Some(subject), _) if evicted.contains(&subject) && moment.story.has_failed() => {
             let cause = match moment.story.hops().iter().find(|hop| hop.is_lost) {
-                Some(hop) if hop.kind == MessageKind::Ack => "A lost ack",
-                Some(_) => "A lost ping",
+                Some(hop) if hop.kind == MessageKind::Ack => "One lost ack",
+                Some(_) => "One lost ping",
                 None => return format!("✗ n{subject} was only slow, but it’s declared dead."),
             };
-            format!("✗ {cause} got n{subject} declared dead, but it’s alive.")
+            format!("{cause}, and healthy n{subject} is declared dead.")
         }
         (_, [member]) => format!("✗ n{member} never crashed, but was declared dead."),
         _ => format!("✗ {} live members were declared dead.", evicted.len()),
@@ -92,13 +100,15 @@ fn about_subject(moment: &Moment, subject: NodeId) -> String {
         return format!("n{subject} must speak up before a timer runs out.");
     }
 
-    let Some(probe) = story.probe().filter(|_| story.has_doubt()) else {
+    if !story.has_doubt() {
         return ROUTINE.to_owned();
-    };
-    let has_helpers = story.hops().iter().any(|hop| hop.kind == MessageKind::PingReq);
-    let prober = probe.origin;
+    }
+    let has_helpers = !moment.helpers().is_empty();
+    let prober = moment.prober;
     match moment.helper() {
-        Some(helper) => format!("✓ n{helper} can still reach n{subject}, so n{subject} stays."),
+        Some(helper) => {
+            format!("✓ n{helper} can still reach n{subject}, so n{subject} stays in the group.")
+        }
         None if has_helpers => format!("No ack, so n{prober} asks others to ping n{subject}."),
         None => format!("n{prober} is still waiting for n{subject}’s ack."),
     }

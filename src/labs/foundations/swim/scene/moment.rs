@@ -1,0 +1,120 @@
+//! What is true at one moment of a run: who has which role, and what the members believe.
+
+use hb_sim::protocol::{Cluster, NodeId, Status};
+use hb_sim::{History, Micros};
+
+use super::story::{Hop, Story};
+use crate::swim::membership::{Entry, Health};
+use crate::swim::protocol::{MessageKind, Node};
+use crate::swim::{Swim, observer};
+
+/// A run, as of one time.
+pub(super) struct Moment {
+    pub now: Micros,
+    pub world: Cluster<Swim>,
+    pub story: Story,
+    /// The member whose probe is drawn.
+    pub prober: NodeId,
+    /// The story's subject, or else the member that the prober has just pinged.
+    pub target: NodeId,
+}
+
+impl Moment {
+    pub fn new(history: &History<Cluster<Swim>>, at: Micros) -> Self {
+        let now = at.min(history.end());
+        let story = Story::read(history, now);
+        let prober = story.prober();
+        let pinged = story.probe().map(|probe| probe.target);
+        let target = story.subject.or(pinged).unwrap_or(prober + 1);
+        Self { now, world: history.world_at(now), story, prober, target }
+    }
+
+    /// Iterates over the members that are still in the group, other than the subject.
+    pub fn judges(&self) -> impl Iterator<Item = &Node> {
+        observer::survivors(&self.world)
+            .filter(|node| !node.has_left() && Some(node.own_entry().member) != self.story.subject)
+    }
+
+    /// Returns how many of them list the subject with this health.
+    pub fn count(&self, health: Health) -> usize {
+        let Some(subject) = self.story.subject else { return 0 };
+        self.judges().filter(|node| node.list.get(subject).health == health).count()
+    }
+
+    /// Returns how `member` lists the target, unless it has crashed or left the group.
+    pub fn belief(&self, member: NodeId) -> Option<Health> {
+        let judge = self.judges().find(|node| node.own_entry().member == member)?;
+        Some(judge.list.get(self.target).health)
+    }
+
+    /// Iterates over the live members that are declared dead by a member that the group listens to.
+    pub fn evicted(&self) -> impl Iterator<Item = NodeId> {
+        observer::survivors(&self.world).filter_map(|node| {
+            let own = node.own_entry();
+            let mut entries = self.judges().map(|judge| judge.list.get(own.member));
+            let is_listed = entries
+                .any(|entry| entry.health == Health::Dead && entry.generation == own.generation);
+            (is_listed || node.has_left()).then_some(own.member)
+        })
+    }
+
+    /// Returns whether a message of the probe is still on its way.
+    pub fn is_in_flight(&self, hop: &Hop) -> bool {
+        self.world.in_flight().any(|(_, envelope)| {
+            let is_of_probe = Some(envelope.message.probe) == self.story.probe();
+            is_of_probe && envelope.from == hop.from && envelope.to == hop.to
+        })
+    }
+
+    /// Returns the helper whose relayed ack has answered the probe, if any.
+    pub fn helper(&self) -> Option<NodeId> {
+        let probe = self.story.probe().filter(|_| !self.story.has_failed())?;
+        let mut answers = self.story.hops().iter().filter(|hop| hop.to == probe.origin);
+        let relayed =
+            answers.find(|hop| hop.from != probe.target && !hop.is_lost && !self.is_in_flight(hop));
+        relayed.map(|hop| hop.from)
+    }
+
+    /// Returns the subject's claim to be alive, if that is the newest thing anyone has heard.
+    pub fn comeback(&self) -> Option<Entry> {
+        let subject = self.story.subject?;
+        let changes = self.judges().filter_map(|node| self.story.change(node.own_entry().member));
+        let newest = changes
+            .map(|change| change.entry)
+            .reduce(|newest, entry| if entry.overrides(newest) { entry } else { newest })?;
+        (newest.health == Health::Alive && self.world.status(subject) == Status::Up)
+            .then_some(newest)
+    }
+
+    /// Iterates over the members other than the prober and the target.
+    pub fn others(&self) -> impl Iterator<Item = NodeId> {
+        let members = self.world.states().map(|node| node.own_entry().member);
+        members.filter(|member| ![self.prober, self.target].contains(member))
+    }
+
+    /// Returns the members that were asked for an indirect probe, unless it has failed.
+    pub fn helpers(&self) -> Vec<NodeId> {
+        let is_relevant = !self.story.has_failed() && self.comeback().is_none();
+        let requests = self.story.hops().iter().filter(|hop| hop.kind == MessageKind::PingReq);
+        requests.filter(|_| is_relevant).map(|hop| hop.to).collect()
+    }
+
+    /// Returns what the prober has told any of the others about the target.
+    pub fn gossiped_verdict(&self) -> Option<Health> {
+        let changes = self.others().filter_map(|member| self.story.change(member));
+        let told = changes.filter(|change| change.source == Some(self.prober));
+        told.map(|change| change.entry.health).find(|health| *health != Health::Alive)
+    }
+
+    /// Returns whether `member` has left the group, on hearing that it was declared dead.
+    pub fn has_left(&self, member: NodeId) -> bool {
+        observer::survivors(&self.world)
+            .any(|node| node.own_entry().member == member && node.has_left())
+    }
+
+    /// Returns whether the target has left because of what one of the others told it.
+    pub fn was_evicted_by_others(&self) -> bool {
+        let source = self.story.evictors.get(&self.target);
+        self.has_left(self.target) && source.is_some_and(|source| *source != self.prober)
+    }
+}
