@@ -1,191 +1,131 @@
-//! The upper half of the scene: the client, the server, and the requests and replies of one call.
+//! The upper rows of the scene: how long the client waits for one call, and how long the server takes.
 
 use hb_diagram::scene::{
-    Actor, Canvas, Dot, Icon, Label, Link, Pill, Point, Rect, Route, Scene, Timer, Tone,
+    Actor, Align, Cell, Icon, Label, Link, Mark, Pill, Point, Rect, Route, Scene, Tone, text_width,
 };
 use hb_sim::Micros;
 
+use super::layout::Layout;
 use super::wording;
 use crate::timeouts::Params;
 use crate::timeouts::slow_call::{Purpose, Request, SlowCall};
 
-/// The share of a request's latency that it, and then its reply, is drawn in transit.
-const TRANSIT_SHARE: f64 = 0.15;
+/// The space between a label and the line or bar that it names.
+const GAP: f64 = 6.0;
 
-/// Draws `call` as it is `now`, which counts from its start.
-pub(super) fn draw(
-    scene: &mut Scene,
-    canvas: Canvas,
-    params: &Params,
-    call: Option<&SlowCall>,
-    now: Micros,
-) {
-    let layout = Layout {
-        canvas,
-        has_second_request: params.mitigation().is_some(),
-        has_replica: params.effective_hedge_delay().is_some(),
-    };
-    actors(scene, layout);
-
-    let Some(call) = call else { return };
-    let sent: Vec<Request> =
-        call.requests.iter().copied().filter(|request| request.sent <= now).collect();
-    let Some((first, further)) = sent.split_first() else { return };
-    let latest = further.last().unwrap_or(first);
-    client_state(scene, layout, params, call, *latest, now);
-
-    // Of several further requests, there is room for only the one that matters.
-    let winner = call.winner().filter(|winner| further.contains(winner));
-    let shown = [*first].into_iter().chain(winner.or(further.last().copied()));
-    for (row, request) in shown.enumerate() {
-        exchange(scene, layout, call, row, request, now);
-    }
-}
-
-fn actors(scene: &mut Scene, layout: Layout) {
+/// Draws the client and the server.
+pub(super) fn actors(scene: &mut Scene, layout: Layout, params: &Params) {
     let client = layout.client();
     scene.add("client", Actor::new(Icon::Person, client, Tone::Blue));
     scene.add("client/name", Label::name("Client", client));
 
-    let servers = if layout.has_replica { &["Server", "Replica"][..] } else { &["Server"] };
-    for (row, name) in servers.iter().enumerate() {
-        let bounds = layout.server(row);
-        scene.add(name, Actor::new(Icon::Server, bounds, Tone::Purple));
-        scene.add(format!("{name}/name"), Label::name(*name, bounds));
+    let server = layout.server();
+    let name = if params.effective_hedge_delay().is_some() { "Replicas" } else { "Server" };
+    scene.add("server", Actor::new(Icon::Server, server, Tone::Purple));
+    scene.add("server/name", Label::name(name, server));
+
+    let rows = [client, server]
+        .map(|actor| [Micros::ZERO, layout.limit].map(|time| layout.point(time, actor.center().y)));
+    scene.add("rows", Mark::lines(rows, Tone::Gray).faint());
+}
+
+/// Draws `call` as it is `now`, which counts from its start.
+pub(super) fn draw(scene: &mut Scene, layout: Layout, call: &SlowCall, now: Micros) {
+    let sent: Vec<Request> =
+        call.requests.iter().copied().filter(|request| request.sent <= now).collect();
+    let Some((first, further)) = sent.split_first() else { return };
+    wait(scene, layout, call, *first, now);
+
+    // Of several further requests, there is room for only the one that matters.
+    let winner = call.winner().filter(|winner| further.contains(winner));
+    let second = winner.or(further.last().copied()).filter(|second| second.sent < layout.limit);
+    for request in second.into_iter().chain([*first]) {
+        exchange(scene, layout, call, request, now);
     }
 }
 
-/// Draws the timer of the client's latest attempt, and how the call has ended.
-fn client_state(
-    scene: &mut Scene,
-    layout: Layout,
-    params: &Params,
-    call: &SlowCall,
-    latest: Request,
-    now: Micros,
-) {
-    let client = layout.client();
-    let (text, tone) = if call.latency <= now {
-        ("✓ Success", Tone::Green)
-    } else if latest.deadline <= now {
-        ("✗ Gave up", Tone::Red)
-    } else {
-        ("Waiting", Tone::Gray)
-    };
-    let pill = Pill::status(text, client, tone);
-    scene.add("client/state", if tone == Tone::Gray { pill } else { pill.filled() });
+/// Draws the client's wait as a bar, and how it ended.
+fn wait(scene: &mut Scene, layout: Layout, call: &SlowCall, first: Request, now: Micros) {
+    let last_deadline = call.requests.last().unwrap_or(&first).deadline;
+    let end = call.latency.min(last_deadline);
+    let bounds = bar(layout, Micros::ZERO, end.min(now), layout.client().center().y);
+    let duration = wording::milliseconds(end.min(now));
 
-    let start = latest.deadline.minus(params.timeout);
-    let remaining = 1.0 - now.min(call.latency).progress(start, latest.deadline);
-    let text =
-        layout.canvas.pick(params.timeout.to_string(), format!("{} timeout", params.timeout));
-    let label = Label::new(text, client.above(15.0).offset(10.0, 0.0), Tone::Ink);
-    let center = label.bounds().left_center().offset(-11.0, 0.0);
-    scene.add("timer", Timer { center, radius: 7.0, remaining, tone: Tone::Ink });
-    scene.add("timer/label", label);
+    let waiting = ([format!("waits {duration}"), "waits".to_owned()], Tone::Blue);
+    let gives_up = Pill::new("✗ Gives up", bounds.right_center().offset(GAP, 0.0), Tone::Red);
+    let (texts, tone) = if now < end {
+        waiting
+    } else if call.succeeds() {
+        ([format!("✓ done in {duration}"), "✓".to_owned()], Tone::Green)
+    } else if scene.add_first_that_fits("client/state", [gives_up.filled().align(Align::Start)]) {
+        waiting
+    } else {
+        ([format!("✗ gives up after {duration}"), "✗".to_owned()], Tone::Red)
+    };
+    scene.add("client/wait", labeled_bar(texts, bounds, tone));
 }
 
-/// Draws a request and its reply.
-fn exchange(
-    scene: &mut Scene,
-    layout: Layout,
-    call: &SlowCall,
-    row: usize,
-    request: Request,
-    now: Micros,
-) {
-    let outbound = layout.lane(row, -1.0);
-    let inbound = layout.lane(row, 1.0).reversed();
-    let tone = if request.purpose == Purpose::First { Tone::Blue } else { Tone::Gold };
-    let text = wording::request(request);
-    scene.add(format!("request/{row}/arrow"), Link::arrow(outbound, tone));
-    scene.add(format!("request/{row}"), Pill::new(text, outbound.point_at(0.5), tone));
+/// Draws a request, the server's work on it, and its reply.
+fn exchange(scene: &mut Scene, layout: Layout, call: &SlowCall, request: Request, now: Micros) {
+    let is_first = request.purpose == Purpose::First;
+    let (key, tone) = if is_first { ("first", Tone::Purple) } else { ("second", Tone::Gold) };
 
-    if now < request.answered() {
-        scene.add(format!("reply/{row}/way"), Link::idle(inbound));
+    // The server works on both requests at once, so the second one's bar sits on the first.
+    let y = layout.server().center().y - if is_first { 0.0 } else { bar_height(layout) + 2.0 };
+    let end = request.answered().min(now);
+    let work = bar(layout, request.sent, end, y);
+    let duration = wording::milliseconds(end.minus(request.sent));
+    scene.add(
+        format!("{key}/work"),
+        labeled_bar([format!("takes {duration}"), duration], work, tone),
+    );
 
-        // The model has only a total latency. Most of it is drawn as time spent in the server.
-        let progress = now.progress(request.sent, request.answered());
-        let returned = (progress - (1.0 - TRANSIT_SHARE)) / TRANSIT_SHARE;
-        let position = if returned > 0.0 {
-            inbound.point_at(returned)
-        } else {
-            outbound.point_at((progress / TRANSIT_SHARE).min(1.0))
-        };
-        scene.add(format!("request/{row}/dot"), Dot::new(position, 6.0, tone).moving());
+    let top = layout.client().center().y + bar_height(layout) / 2.0 + 3.0;
+    let down = |x| Route::straight(Point::new(x, top), Point::new(x, work.top - 3.0));
+    let beside = |text, x, tone, align| {
+        let y = layout.client().center().y.midpoint(layout.server().center().y);
+        let x = if align == Align::Start { x + GAP } else { x - GAP };
+        Label::new(text, Point::new(x, y), tone).align(align).size(layout.canvas.pick(13.0, 15.0))
+    };
+
+    let (text, tone, align) = match request.purpose {
+        Purpose::First => ("Request", Tone::Blue, Align::Start),
+        Purpose::Retry => ("Retry", Tone::Gold, Align::End),
+        Purpose::Hedge => ("Hedge", Tone::Gold, Align::End),
+    };
+    scene.add(format!("{key}/request/arrow"), Link::arrow(down(work.left), tone));
+    scene.add_first_that_fits(format!("{key}/request"), [beside(text, work.left, tone, align)]);
+    if request.answered() > now.min(layout.limit) {
         return;
     }
 
-    let latency = wording::milliseconds(request.latency);
-    let (text, tone) = if !request.is_in_time() {
-        let text = if layout.canvas == Canvas::Narrow && layout.has_second_request {
-            format!("✗ Too late: {latency}")
-        } else {
-            format!("✗ Reply in {latency}, too late")
-        };
-        (text, Tone::Red)
-    } else if call.winner() == Some(request) {
-        (format!("✓ Reply in {latency}"), Tone::Green)
+    let (text, tone) = if call.winner() == Some(request) {
+        ("Reply", Tone::Green)
+    } else if request.is_in_time() {
+        ("Unused", Tone::Gray)
     } else {
-        (format!("Unused: {latency}"), Tone::Gray)
+        ("Late reply", Tone::Red)
     };
-    scene.add(format!("reply/{row}/arrow"), Link::dashed_arrow(inbound, tone));
-    scene.add(format!("reply/{row}"), Pill::new(text, inbound.point_at(0.5), tone));
+    scene.add(format!("{key}/reply/arrow"), Link::arrow(down(work.right).reversed(), tone));
+    // The label of a second reply would run into the first one's arrow.
+    if is_first {
+        scene.add_first_that_fits("first/reply", [beside(text, work.right, tone, Align::Start)]);
+    }
 }
 
-/// The positions of the actors and of the lines between them.
-#[derive(Clone, Copy)]
-struct Layout {
-    canvas: Canvas,
-    /// Whether to leave room for a retry or a hedged request.
-    has_second_request: bool,
-    /// Whether that request goes to a second server.
-    has_replica: bool,
+fn bar_height(layout: Layout) -> f64 {
+    layout.canvas.pick(20.0, 26.0)
 }
 
-impl Layout {
-    fn client(self) -> Rect {
-        let size = self.canvas.pick(46.0, 70.0);
-        Rect::around(self.canvas.pick(Point::new(45.0, 58.0), Point::new(84.0, 96.0)), size, size)
-    }
+/// Returns the bounds of a span of time, in the row at `y`.
+fn bar(layout: Layout, start: Micros, end: Micros, y: f64) -> Rect {
+    let reach = bar_height(layout) / 2.0;
+    let top_left = layout.point(start, y - reach);
+    Rect { left: top_left.x, top: top_left.y, right: layout.point(end, y).x, bottom: y + reach }
+}
 
-    /// Returns the bounds of the server that gets the first (0) or the second (1) request.
-    fn server(self, row: usize) -> Rect {
-        let client = self.client();
-        let x = self.canvas.pick(307.0, 576.0);
-        if !self.has_replica {
-            return Rect::around(Point::new(x, client.center().y), client.width(), client.height());
-        }
-        let size = self.canvas.pick(32.0, 54.0);
-        Rect::around(Point::new(x, client.center().y + self.row_offset(row)), size, size)
-    }
-
-    /// Returns how far below the client the middle of a request and its reply is.
-    fn row_offset(self, row: usize) -> f64 {
-        let distance = if self.has_second_request { self.canvas.pick(29.0, 42.0) } else { 0.0 };
-        if row == 0 { -distance } else { distance }
-    }
-
-    /// Returns the line from the client to a server, on the upper (−1) or lower (1) side of a row.
-    fn lane(self, row: usize, side: f64) -> Route {
-        const GAP: f64 = 4.0;
-        /// How much closer together the lines are where they meet an actor.
-        const CONVERGENCE: f64 = 0.4;
-
-        let half_width = if self.has_second_request {
-            self.canvas.pick(13.0, 17.0)
-        } else {
-            self.canvas.pick(20.0, 30.0)
-        };
-        let middle = self.client().center().y + self.row_offset(row) + side * half_width;
-        let near = |actor: Point| actor.offset(0.0, CONVERGENCE * (middle - actor.y));
-        let start = near(self.client().right_center().offset(GAP, 0.0));
-        let end = near(self.server(row).left_center().offset(-GAP, 0.0));
-
-        // A cubic curve gets three quarters of the way to its control points.
-        let chord = start.y.midpoint(end.y);
-        let control =
-            |share| Point::new(start.toward(end, share).x, chord + (middle - chord) / 0.75);
-        Route([start, control(0.2), control(0.8), end])
-    }
+/// Creates a bar with the first text that fits in it, if any does.
+fn labeled_bar(texts: [String; 2], bounds: Rect, tone: Tone) -> Cell {
+    let fitting = texts.into_iter().find(|text| text_width(text) + GAP <= bounds.width());
+    Cell::new(fitting.unwrap_or_default(), bounds, tone)
 }

@@ -1,7 +1,8 @@
-//! The lab's scene: a client waits for one slow call, above a chart of how long all its calls take.
+//! The lab's scene: a client waits for one slow call, on the same time axis as all its calls.
 
 mod call;
 mod chart;
+mod layout;
 #[cfg(test)]
 mod tests;
 mod wording;
@@ -10,6 +11,7 @@ use hb_diagram::scene::{Callout, Canvas, Scene, Stat, Tone};
 use hb_sim::prose::format_thousands;
 use hb_sim::{History, Micros};
 
+use self::layout::Layout;
 use super::Timeouts;
 use super::slow_call::SlowCall;
 use super::stats::format_percent;
@@ -31,14 +33,18 @@ pub fn draw(history: &History<Timeouts>, at: Micros, canvas: Canvas) -> Scene {
     let finished_call = slow_call.as_ref().filter(|_| at >= replay_end);
 
     let mut scene = Scene::new(canvas, wording::description(&world, finished_call));
-    call::draw(&mut scene, canvas, params, slow_call.as_ref(), call_time);
-    if let Some(call) = finished_call {
-        let bounds = canvas.bounds();
-        let center = bounds.above(-canvas.pick(147.0, 216.0));
-        let text = wording::callout(params, &stats, call);
-        scene.add("callout", Callout::new(&text, center, bounds.width()));
+    let layout = Layout::new(canvas, params.timeout);
+    call::actors(&mut scene, layout, params);
+    chart::draw(&mut scene, layout, params, &stats);
+    if let Some(call) = &slow_call {
+        call::draw(&mut scene, layout, call, call_time);
     }
-    chart::draw(&mut scene, canvas, params, &stats, finished_call);
+
+    let text = finished_call.map_or_else(
+        || "The client waits for a reply, up to its timeout.".to_owned(),
+        |call| wording::callout(params, &stats, call),
+    );
+    scene.add("callout", Callout::new(&text, layout.callout(), canvas.bounds().width()));
     scene
 }
 
@@ -58,10 +64,9 @@ pub fn stats(history: &History<Timeouts>, at: Micros) -> Vec<Stat> {
             share(stats.false_timeouts, stats.pages),
             tone(stats.false_timeouts_are_rare()),
         ),
-        Stat::new("Extra requests", share(stats.extra_requests, stats.calls), Tone::Ink),
         Stat::new(
-            "Connections in a hang",
-            format!("{} of {}", format_thousands(held), params.pool_size),
+            "A hung server would tie up",
+            format!("{} connections", format_thousands(held)),
             tone(held <= params.pool_size),
         ),
     ]

@@ -33,28 +33,25 @@ fn extreme_settings_fit() {
 #[test]
 fn the_same_call_fails_or_succeeds_with_the_timeout() {
     let short = final_scene("timeout=26ms");
-    assert_eq!(short.text_of("client/state").unwrap(), "✗ Gave up");
+    assert_eq!(short.text_of("client/state").unwrap(), "✗ Gives up");
 
     let long = final_scene("timeout=100ms");
-    assert_eq!(long.text_of("client/state").unwrap(), "✓ Success");
-
-    let in_time = long.text_of("reply/0").unwrap();
-    assert_eq!(short.text_of("reply/0").unwrap(), in_time.replace('✓', "✗") + ", too late");
+    assert!(long.text_of("client/wait").unwrap().starts_with('✓'));
+    assert_eq!(short.text_of("first/work").unwrap(), long.text_of("first/work").unwrap());
 }
 
 #[test]
 fn a_retry_follows_the_timeout() {
     let scene = final_scene("timeout=50ms;retries=1");
-    assert_eq!(scene.text_of("request/1").unwrap(), "Retry after 50 ms");
-    assert_eq!(scene.text_of("client/state").unwrap(), "✓ Success");
+    assert_eq!(scene.text_of("second/request").unwrap(), "Retry");
+    assert!(scene.text_of("client/wait").unwrap().starts_with('✓'));
 }
 
 #[test]
 fn the_start_of_a_run_shows_no_results() {
     let scene = draw(&simulate("length=10s"), Micros::ZERO, Canvas::Wide);
-    assert_eq!(scene.text_of("client/state").unwrap(), "Waiting");
-    assert_eq!(scene.text_of("late/share").unwrap(), "too late");
-    for key in ["reply/0", "marker", "callout"] {
+    assert_eq!(scene.text_of("late/share").unwrap(), "");
+    for key in ["first/reply", "client/state"] {
         assert_eq!(scene.text_of(key), None, "{key}");
     }
 }

@@ -1,0 +1,53 @@
+//! Where everything goes: rows for the client, the server, and all calls, which share a time axis.
+
+use hb_diagram::scene::{Canvas, Point, Rect};
+use hb_sim::Micros;
+
+use crate::timeouts::stats::{BUCKET_COUNT, BUCKET_WIDTH, TAIL_THRESHOLD};
+
+/// The positions on one canvas.
+#[derive(Clone, Copy)]
+pub(super) struct Layout {
+    pub canvas: Canvas,
+    /// The time at the right edge.
+    pub limit: Micros,
+}
+
+impl Layout {
+    /// Creates a layout that zooms out as the timeout grows, so that some of the tail stays beyond it.
+    pub fn new(canvas: Canvas, timeout: Micros) -> Self {
+        let longest = Micros(BUCKET_WIDTH.0 * BUCKET_COUNT as u64);
+        Self { canvas, limit: Micros(timeout.0 * 3 / 2).clamp(TAIL_THRESHOLD, longest) }
+    }
+
+    /// Returns the bounds of the client, at the start of its row.
+    pub fn client(self) -> Rect {
+        self.actor(self.canvas.pick(50.0, 68.0))
+    }
+
+    /// Returns the bounds of the server, at the start of its row.
+    pub fn server(self) -> Rect {
+        self.actor(self.canvas.pick(122.0, 180.0))
+    }
+
+    /// Returns the area of the chart's bars.
+    pub fn chart(self) -> Rect {
+        self.canvas.pick(Rect::new(70.0, 176.0, 256.0, 48.0), Rect::new(122.0, 254.0, 510.0, 88.0))
+    }
+
+    /// Returns the position of a time, at the height `y`. Times beyond the limit are at the edge.
+    pub fn point(self, time: Micros, y: f64) -> Point {
+        let chart = self.chart();
+        Point::new(chart.left + time.progress(Micros::ZERO, self.limit) * chart.width(), y)
+    }
+
+    /// Returns the center of the callout.
+    pub fn callout(self) -> Point {
+        self.canvas.bounds().below(-self.canvas.pick(22.0, 28.0))
+    }
+
+    fn actor(self, y: f64) -> Rect {
+        let size = self.canvas.pick(40.0, 64.0);
+        Rect::around(Point::new(self.canvas.pick(34.0, 62.0), y), size, size)
+    }
+}
