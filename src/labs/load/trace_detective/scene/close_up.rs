@@ -1,14 +1,17 @@
-//! The instances of the service that has the chapter's hot key, side by side.
+//! The chapter's hot key, and the instances of Stock that its calls go to.
 
 use hb_diagram::scene::{
-    Actor, Align, Canvas, Dot, Group, Icon, Label, Link, Mark, Meter, Pill, Point, Queue, Rect,
-    Route, Scene, Tone,
+    Actor, Align, Canvas, Dot, Icon, Label, Link, Mark, Meter, Pill, Point, Queue, Rect, Route,
+    Scene, Tone,
 };
 use hb_service_sim::Scope;
 use hb_service_views::format::{self, number, percent};
 
+use super::icons::icon;
+use super::state::Checkout;
+use super::wording;
 use crate::trace_detective::incident::{INSTANCES, WINDOW, ZONES};
-use crate::trace_detective::params::{HEATMAP, METRICS, Suspect};
+use crate::trace_detective::params::{HEATMAP, METRICS, SPLIT, Suspect};
 use crate::trace_detective::{Incident, Investigation, Telemetry};
 
 /// An instance is overloaded if more than this share of its calls are slow.
@@ -30,12 +33,12 @@ pub(super) struct CloseUp {
     loads: Vec<Load>,
     /// Whether it's about utilization instead of queues.
     is_dashboard: bool,
+    /// Whether every instance takes calls for the hot key.
+    is_split: bool,
 }
 
 impl CloseUp {
-    pub const SERVICE: Suspect = Incident::CHAPTER.service;
-    /// The rows of the waterfall that stay above it.
-    pub const PATH: [Suspect; 3] = [Suspect::Gateway, Suspect::Checkout, Self::SERVICE];
+    const SERVICE: Suspect = Incident::CHAPTER.service;
 
     /// Returns `None` unless the reader has opened the evidence for it.
     pub fn read(
@@ -62,87 +65,97 @@ impl CloseUp {
         };
         let heatmap = is_measured.then(|| telemetry.heatmap(Self::SERVICE));
         let loads = heatmap.into_iter().flatten().enumerate().map(load).collect();
-        Some(Self { loads, is_dashboard })
+        Some(Self { loads, is_dashboard, is_split: investigation.config.get(SPLIT) })
     }
 
-    /// Adds the instances in a box that hangs from `service`, grouped by zone.
-    pub fn draw(&self, scene: &mut Scene, canvas: Canvas, service: Rect) {
-        let bounds =
-            canvas.pick(Rect::new(1.0, 120.0, 334.0, 137.0), Rect::new(8.0, 180.0, 644.0, 204.0));
-        let stem = Route::straight(service.below(1.0), Point::new(service.center().x, bounds.top));
-        scene.add("instances", Group { bounds, tone: Tone::Blue });
-        scene.add("instances/stem", Link::wire(stem));
-        self.heading(scene, canvas, bounds);
+    /// Adds the customer, the item that they are buying, and the instances under it.
+    pub fn draw(&self, scene: &mut Scene, canvas: Canvas, checkout: &Checkout) {
+        let size = canvas.pick(42.0, 64.0);
+        let y = canvas.pick(30.0, 46.0);
+        let customer = Rect::around(Point::new(canvas.pick(48.0, 96.0), y), size, size);
+        let item = Rect::around(Point::new(canvas.bounds().center().x, y), size, size);
+        let (outcome, tone) = wording::outcome(checkout, canvas);
+        scene.add("customer", Actor::new(Icon::Person, customer, Tone::Purple));
+        scene.add("customer/name", Label::name("Customer", customer));
+        scene.add("customer/call", Link::arrow(Route::between(customer, item), Tone::Blue));
+        scene.add("outcome", Pill::status(outcome, customer, tone).filled());
+        self.item(scene, canvas, item);
 
-        let columns = bounds.expanded(-canvas.pick(3.0, 12.0));
+        let row =
+            canvas.pick(Rect::new(8.0, 180.0, 320.0, 28.0), Rect::new(20.0, 272.0, 620.0, 52.0));
         let mut position = 0;
         for (zone, zone_name) in ZONES.iter().enumerate() {
-            let left = columns.column(position, INSTANCES).left;
+            let left = row.column(position, INSTANCES).left;
             for index in (zone..INSTANCES).step_by(ZONES.len()) {
-                self.instance(scene, canvas, index, columns.column(position, INSTANCES));
+                let center = row.column(position, INSTANCES).center();
+                self.instance(
+                    scene,
+                    canvas,
+                    index,
+                    Rect::around(center, row.height(), row.height()),
+                    item,
+                );
                 position += 1;
             }
-            let right = columns.column(position, INSTANCES).left;
 
-            let y = bounds.bottom - canvas.pick(20.0, 27.0);
-            let bracket = format!("M{:.1} {:.1}v4H{:.1}v-4", left + 4.0, y - 4.0, right - 4.0);
-            let anchor = Point::new(left.midpoint(right), y.midpoint(bounds.bottom));
-            scene.add(format!("zone/{zone_name}"), Mark::path(bracket, Tone::Gray).width(1.0));
-            scene.add(
-                format!("zone/{zone_name}/name"),
-                Label::note(format!("Zone {zone_name}"), anchor),
-            );
+            // Zones are a suspect only until the cause is fixed.
+            if !self.is_split {
+                let right = row.column(position, INSTANCES).left;
+                bracket(scene, canvas, &format!("Zone {zone_name}"), Rect { left, right, ..row });
+            }
+        }
+        if self.is_split {
+            bracket(scene, canvas, "Eight Stock servers", row);
         }
     }
 
-    fn heading(&self, scene: &mut Scene, canvas: Canvas, bounds: Rect) {
-        let y = bounds.top + canvas.pick(14.0, 18.0);
-        let title = if self.loads.is_empty() {
-            "Stock’s eight instances"
-        } else if self.is_dashboard {
-            canvas.pick("Stock’s instances", "How busy Stock’s eight instances are")
-        } else {
-            "Calls waiting at Stock’s eight instances"
-        };
-        let title = Label::new(title, Point::new(bounds.left + 10.0, y), Tone::Blue);
-        scene.add("instances/title", title.align(Align::Start));
+    /// Adds what the calls are for, which is known only once the instances are compared.
+    fn item(&self, scene: &mut Scene, canvas: Canvas, bounds: Rect) {
+        let is_known = !self.loads.is_empty() && !self.is_dashboard;
+        let name = if is_known { "One popular item" } else { "Stock service" };
+        let anchor = bounds.right_center().offset(10.0, 0.0);
+        let label = Label::new(name, anchor, Tone::Ink).size(canvas.pick(13.0, 15.0));
+        scene.add("item", Actor::new(icon(Self::SERVICE), bounds, Tone::Blue));
+        scene.add("item/name", label.align(Align::Start));
 
         if let Some(average) = self.average_utilization().filter(|_| self.is_dashboard) {
-            let text = format!("Dashboard: {} busy", percent(average));
-            let pill = Pill::new(text, Point::new(bounds.right - 6.0, y), Tone::Blue);
-            scene.add("dashboard", pill.filled().align(Align::End));
+            let text = format!("{}{} busy", canvas.pick("", "Dashboard: "), percent(average));
+            let pill = Pill::new(text, anchor.offset(0.0, 22.0), Tone::Blue);
+            scene.add("dashboard", pill.filled().align(Align::Start));
         }
     }
 
-    /// Adds a server, under its queue or its utilization.
-    fn instance(&self, scene: &mut Scene, canvas: Canvas, index: usize, column: Rect) {
+    /// Adds a server under its queue or its utilization, and the calls to it from `item`.
+    fn instance(&self, scene: &mut Scene, canvas: Canvas, index: usize, server: Rect, item: Rect) {
         let key = format!("instance/{index}");
-        let load = self.loads.get(index);
-        let tone = match load {
-            None => Tone::Blue,
-            Some(load) if load.is_overloaded => Tone::Red,
-            Some(_) => Tone::Green,
+        let route_to = |area: Rect| Route::vertical(item.below(3.0), area.above(3.0));
+        let Some(load) = self.loads.get(index) else {
+            scene.add(&key, Actor::new(Icon::Server, server, Tone::Blue));
+            scene.add(format!("{key}/name"), Label::name("?", server));
+            return scene.add(format!("{key}/calls"), Link::wire(route_to(server)));
         };
 
-        let size = canvas.pick(26.0, 44.0);
-        let server = Rect::around(column.below(-canvas.pick(50.0, 63.0)), size, size);
+        let tone = if load.is_overloaded { Tone::Red } else { Tone::Green };
+        let name = if load.is_overloaded { Self::name(index) } else { "✓".to_owned() };
         scene.add(&key, Actor::new(Icon::Server, server, tone));
-        if canvas == Canvas::Wide || load.is_some_and(|load| load.is_overloaded) {
-            scene.add(format!("{key}/name"), Label::name(Self::name(index), server));
-        }
+        scene.add(format!("{key}/name"), Label::new(name, server.below(11.0), tone));
 
-        let slot = canvas.pick(10.5, 16.0);
+        let slot = canvas.pick(13.0, 20.0);
         let height = QUEUE_SLOTS * slot;
-        let gauge = Rect::around(server.above(2.0 + height / 2.0), slot, height);
-        let Some(load) = load else {
-            let unknown = Label::new("?", gauge.center(), Tone::Gray).size(canvas.pick(18.0, 24.0));
-            return scene.add(format!("{key}/unknown"), unknown);
-        };
-
+        let gauge = Rect::around(server.above(3.0 + height / 2.0), slot, height);
         if self.is_dashboard {
             Self::utilization(scene, &key, gauge, load, tone);
-        } else {
-            Self::queue(scene, &key, canvas, Queue { bounds: gauge, tone }, load);
+            if canvas == Canvas::Wide {
+                scene.add(format!("{key}/calls"), Link::wire(route_to(gauge)));
+            }
+        } else if load.is_overloaded {
+            Self::queue(scene, &key, Queue { bounds: gauge, tone }, load);
+            scene.add(format!("{key}/calls"), Link::arrow(route_to(gauge), tone));
+        } else if self.is_split {
+            let route = route_to(server);
+            scene.add(format!("{key}/calls"), Link::arrow(route, Tone::Blue));
+            scene
+                .add(format!("{key}/call"), Dot::new(route.point_at(0.78), slot / 3.0, Tone::Blue));
         }
     }
 
@@ -157,7 +170,7 @@ impl CloseUp {
         scene.add(format!("{key}/busy"), Label::new(percent(load.utilization), anchor, tone));
     }
 
-    fn queue(scene: &mut Scene, key: &str, canvas: Canvas, queue: Queue, load: &Load) {
+    fn queue(scene: &mut Scene, key: &str, queue: Queue, load: &Load) {
         scene.add(format!("{key}/queue"), queue);
         let is_taken = |position: &usize| (*position as f64) < load.queued.round();
         for position in (0..queue.capacity()).filter(is_taken) {
@@ -165,12 +178,10 @@ impl CloseUp {
             scene.add(format!("{key}/waiting/{position}"), dot);
         }
 
-        if load.is_overloaded {
-            let text = number(load.queued) + canvas.pick("", " calls");
-            let anchor = Point::new(queue.bounds.right + 3.0, queue.bounds.top + 10.0);
-            let label = Label::new(text, anchor, queue.tone).align(Align::Start);
-            scene.add(format!("{key}/queued"), label);
-        }
+        let anchor = queue.bounds.right_center().offset(6.0, 0.0);
+        let label =
+            Label::new(format!("{} calls waiting", number(load.queued)), anchor, queue.tone);
+        scene.add(format!("{key}/queued"), label.align(Align::Start));
     }
 
     fn name(index: usize) -> String {
@@ -184,15 +195,15 @@ impl CloseUp {
 
     /// Says what the measurements mean, once they are in.
     pub fn explanation(&self) -> Option<&'static str> {
-        let has_overload = self.loads.iter().any(|load| load.is_overloaded);
-        let text = if !has_overload {
-            "The hot key is split, so no instance falls behind."
+        if self.loads.is_empty() {
+            None
+        } else if self.is_split {
+            Some("Split eight ways, its calls no longer pile up.")
         } else if self.is_dashboard {
-            "The average hides one overloaded instance."
+            Some("The average hides one overloaded instance.")
         } else {
-            "The gap is time in one overloaded instance’s queue."
-        };
-        (!self.loads.is_empty()).then_some(text)
+            Some("Every call for this item goes to one instance.")
+        }
     }
 
     pub fn description(&self) -> String {
@@ -214,4 +225,16 @@ impl CloseUp {
         );
         format!("Stock’s eight instances are {} busy on average. {finding}", percent(average))
     }
+}
+
+/// Adds a named bracket under some servers and their names.
+fn bracket(scene: &mut Scene, canvas: Canvas, name: &str, servers: Rect) {
+    let middle = servers.below(canvas.pick(24.0, 28.0));
+    let path =
+        format!("M{:.1} {:.1}v4H{:.1}v-4", servers.left + 4.0, middle.y - 4.0, servers.right - 4.0);
+    scene.add(format!("bracket/{name}"), Mark::path(path, Tone::Gray).width(1.0));
+    scene.add(
+        format!("bracket/{name}/name"),
+        Label::note(name, middle.offset(0.0, canvas.pick(10.0, 13.0))),
+    );
 }

@@ -24,7 +24,7 @@ use super::telemetry::latency;
 use super::world::{World, telemetry};
 
 /// Draws the checkout at the selected percentile. In the chapter's incident, opening the heatmap
-/// or the metrics adds Stock's instances, whose measurements arrive when the run ends.
+/// or the metrics switches to Stock's instances, whose measurements arrive when the run ends.
 pub fn draw(history: &History<World>, at: Micros, canvas: Canvas) -> Scene {
     let world = history.last();
     let telemetry = telemetry(world);
@@ -32,16 +32,13 @@ pub fn draw(history: &History<World>, at: Micros, canvas: Canvas) -> Scene {
     let Some(close_up) = CloseUp::read(&world.params, &telemetry, at >= history.end()) else {
         return draw_trace(world, trace, canvas);
     };
-    let Some(mut checkout) = trace.and_then(|trace| Checkout::read(world, trace)) else {
+    let Some(checkout) = trace.and_then(|trace| Checkout::read(world, trace)) else {
         return Scene::new(canvas, wording::NO_TRACE);
     };
-    checkout.rows.retain(|row| CloseUp::PATH.contains(&row.service));
 
     let description = format!("{} {}", wording::description(&checkout), close_up.description());
     let mut scene = Scene::new(canvas, description);
-    let waterfall = Waterfall { canvas, checkout: &checkout };
-    waterfall.draw(&mut scene);
-    close_up.draw(&mut scene, canvas, waterfall.icon(CloseUp::SERVICE));
+    close_up.draw(&mut scene, canvas, &checkout);
     if let Some(text) = close_up.explanation() {
         scene.add("callout", callout(text, canvas));
     }
@@ -56,13 +53,17 @@ pub fn stats(history: &History<World>, _at: Micros) -> Vec<Stat> {
     let root = trace.and_then(|trace| trace.spans.first());
 
     let selected = root.map_or_else(|| "–".to_owned(), |root| duration(latency(root)));
-    let share = |label, share: f64| {
-        Stat::new(label, percent(share), if share > 0.0 { Tone::Red } else { Tone::Green })
-    };
     vec![
         Stat::new("This checkout", selected, Tone::Ink),
-        share("Slow checkouts", telemetry.slow_share()),
-        share("Failed checkouts", telemetry.failed_share()),
+        Stat::new(
+            "All checkouts",
+            format!(
+                "{} slow, {} fail",
+                percent(telemetry.slow_share()),
+                percent(telemetry.failed_share())
+            ),
+            Tone::Ink,
+        ),
     ]
 }
 
@@ -72,19 +73,13 @@ pub(super) fn draw_trace(world: &World, trace: Option<&Trace>, canvas: Canvas) -
         return Scene::new(canvas, wording::NO_TRACE);
     };
     let mut scene = Scene::new(canvas, wording::description(&checkout));
-    let waterfall = Waterfall { canvas, checkout: &checkout };
-    waterfall.draw(&mut scene);
-
-    let mut callout = callout(&wording::explanation(&checkout), canvas);
-    if let Some(subject) = waterfall.delay() {
-        callout = callout.pointing_at(subject);
-    }
-    scene.add("callout", callout);
+    Waterfall { canvas, checkout: &checkout }.draw(&mut scene);
+    scene.add("callout", callout(&wording::explanation(&checkout), canvas));
     scene
 }
 
 fn callout(text: &str, canvas: Canvas) -> Callout {
     let bounds = canvas.bounds();
-    let center = Point::new(bounds.center().x, bounds.bottom - 15.0);
-    Callout::new(text, center, bounds.width() - 2.0)
+    let center = Point::new(bounds.center().x, bounds.bottom - 22.0);
+    Callout::new(text, center, bounds.width() - 16.0)
 }

@@ -40,7 +40,7 @@ fn the_chapter_incident_points_out_the_gap() {
 fn an_open_incident_is_not_diagnosed() {
     let scene = final_scene("scenario=gap;heatmap=on");
     assert!(!scene.text_of("callout").unwrap().contains("Payment"));
-    assert_eq!(scene.text_of("instances"), None);
+    assert_eq!(scene.text_of("item"), None);
 }
 
 #[test]
@@ -52,7 +52,7 @@ fn the_dashboard_appears_only_at_the_end() {
     for canvas in Canvas::ALL {
         let scene = draw(&history, Micros::END, canvas);
         assert_fits(&scene, link);
-        assert_eq!(scene.text_of("dashboard").unwrap(), "Dashboard: 48% busy");
+        assert!(scene.text_of("dashboard").unwrap().ends_with("48% busy"));
         assert_eq!(scene.text_of("instance/4/busy").unwrap(), "100%");
     }
 }

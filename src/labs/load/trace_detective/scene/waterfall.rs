@@ -41,7 +41,7 @@ impl Waterfall<'_> {
     }
 
     /// Returns where a service is drawn.
-    pub fn icon(&self, service: Suspect) -> Rect {
+    fn icon(&self, service: Suspect) -> Rect {
         let earlier = self.checkout.rows.iter().take_while(|row| row.service != service);
         let depth = match service {
             Suspect::Gateway => 1,
@@ -51,23 +51,17 @@ impl Waterfall<'_> {
         self.slot(1 + earlier.count(), depth)
     }
 
-    /// Returns a point under the delay that made the checkout slow.
-    pub fn delay(&self) -> Option<Point> {
-        let row = self.checkout.slow_row()?;
-        Some(self.bar(row, row.delay()?).below(1.0))
-    }
-
     fn slot(&self, row: usize, depth: u8) -> Rect {
-        let size = self.canvas.pick(22.0, 36.0);
-        let left = self.canvas.pick(1.0, 8.0) + f64::from(depth) * self.canvas.pick(23.0, 44.0);
-        let top = 2.0 + row as f64 * self.canvas.pick(28.5, 42.5);
+        let size = self.canvas.pick(21.0, 35.0);
+        let left = self.canvas.pick(8.0, 12.0) + f64::from(depth) * self.canvas.pick(21.0, 44.0);
+        let top = 8.0 + row as f64 * self.canvas.pick(27.25, 41.5);
         Rect::new(left, top, size, size)
     }
 
     /// Places a time on the axis, which the checkout fills.
     fn x(&self, time: Micros) -> f64 {
         let left = self.canvas.pick(154.0, 256.0);
-        let right = self.canvas.pick(284.0, 596.0);
+        let right = self.canvas.pick(290.0, 596.0);
         left + (right - left) * time.0 as f64 / self.checkout.latency.0.max(1) as f64
     }
 
@@ -95,14 +89,11 @@ impl Waterfall<'_> {
         scene.add("customer", Actor::new(Icon::Person, bounds, Tone::Purple));
         scene.add("customer/name", self.name("Customer", bounds, Tone::Ink));
 
-        let is_bad = self.checkout.has_failed || self.checkout.is_slow();
-        let tone = if is_bad { Tone::Red } else { Tone::Green };
+        let (outcome, tone) = wording::outcome(self.checkout, self.canvas);
         let start = Point::new(self.x(Micros::ZERO), bounds.center().y);
         let end = Point::new(self.x(self.checkout.latency), start.y);
         let tick = |point: Point| [point.offset(0.0, -7.0), point.offset(0.0, 7.0)];
         scene.add("axis", Mark::lines([tick(start), [start, end], tick(end)], tone));
-
-        let outcome = wording::outcome(self.checkout, self.canvas);
         scene.add("outcome", Pill::new(outcome, start.toward(end, 0.5), tone).filled());
     }
 
@@ -194,6 +185,14 @@ impl Waterfall<'_> {
                 let cross = Symbol { sign: Sign::Cross, center, size: CROSS_SIZE, tone: Tone::Red };
                 scene.add(format!("{key}/cross/{index}"), cross);
             }
+        }
+
+        // A phone leaves out the times that distract from the slow call, or repeat the total.
+        let is_caller = row.segments().any(|segment| segment.phase == Phase::Waiting);
+        let is_secondary =
+            row.delay().is_none() && (is_caller || self.checkout.slow_row().is_some());
+        if self.canvas == Canvas::Narrow && is_secondary && row.calls.len() == 1 {
+            return;
         }
 
         let has_failed = row.calls.last().is_some_and(|call| call.failure.is_some());

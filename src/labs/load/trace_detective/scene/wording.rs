@@ -1,6 +1,6 @@
 //! The waterfall's labels, its callout, and its text equivalent.
 
-use hb_diagram::scene::Canvas;
+use hb_diagram::scene::{Canvas, Tone};
 use hb_service_views::format::duration;
 use hb_sim::capitalize;
 
@@ -13,15 +13,15 @@ pub(super) fn name(service: Suspect) -> String {
     capitalize(service.id())
 }
 
-/// Says how the checkout ended for the customer.
-pub(super) fn outcome(checkout: &Checkout, canvas: Canvas) -> String {
+/// Says how the checkout ended for the customer, and returns the color for that.
+pub(super) fn outcome(checkout: &Checkout, canvas: Canvas) -> (String, Tone) {
     let latency = duration(checkout.latency);
     if checkout.has_failed {
-        canvas.pick("✗ Failed".to_owned(), format!("✗ Failed after {latency}"))
+        (canvas.pick("✗ Failed".to_owned(), format!("✗ Failed after {latency}")), Tone::Red)
     } else if checkout.is_slow() {
-        format!("✗ {}{latency}", canvas.pick("", "Slow: waited "))
+        (format!("✗ {}{latency}", canvas.pick("", "Slow: waited ")), Tone::Red)
     } else {
-        format!("✓ {}{latency}", canvas.pick("", "Done in "))
+        (format!("✓ {}{latency}", canvas.pick("", "Done in ")), Tone::Green)
     }
 }
 
@@ -41,7 +41,7 @@ pub(super) fn segment(row: &Row, segment: &Segment) -> Vec<String> {
         [call] if gaps == 1 => call.latency.minus(call.span),
         _ => segment.length(),
     });
-    vec![format!("{length} gap, outside its span"), format!("{length} gap"), "gap".to_owned()]
+    vec![format!("{length} unexplained gap"), format!("{length} gap"), "gap".to_owned()]
 }
 
 /// Sums up a service's calls: how many there were, or else the one's error or span.
