@@ -1,88 +1,88 @@
-//! Where everything goes: a camp on each hill, the messengers between them, and the enemy below.
+//! Where everything goes: a camp on each hill, the enemy between them, and the messages overhead.
 
 use hb_diagram::scene::{Canvas, Point, Rect, Route};
 use hb_sim::protocol::NodeId;
 
-use crate::two_generals::protocol::A;
+use crate::two_generals::protocol::{A, B};
 
-/// The positions on one canvas.
+/// The positions on one canvas. Coordinates are for A's side, and B's side mirrors them.
 #[derive(Clone, Copy)]
 pub(super) struct Layout {
     pub canvas: Canvas,
 }
 
 impl Layout {
-    /// Returns the box around a general, where messages start and end.
-    pub fn camp(self, node: NodeId) -> Rect {
-        let west =
-            self.canvas.pick(Rect::new(4.0, 4.0, 78.0, 196.0), Rect::new(16.0, 16.0, 150.0, 258.0));
-        let east_left = self.canvas.bounds().right - west.right;
-        if node == A { west } else { Rect::new(east_left, west.top, west.width(), west.height()) }
+    /// Returns the area of the ground, from the hilltops down.
+    pub fn ground(self) -> Rect {
+        Rect { top: self.canvas.pick(178.0, 250.0), ..self.canvas.bounds().expanded(-6.0) }
     }
 
-    /// Returns the bounds of a general.
-    pub fn general(self, node: NodeId) -> Rect {
-        let size = self.canvas.pick(52.0, 72.0);
-        let center = self.camp(node).center().offset(0.0, self.canvas.pick(-18.0, -40.0));
-        Rect::around(center, size, size)
-    }
-
-    /// Returns the space between the camps that the messages share.
-    pub fn road(self) -> Rect {
-        let camp = self.camp(A);
-        let left = camp.right + 3.0;
-        let height = self.canvas.pick(132.0, 200.0);
-        Rect {
-            left,
-            right: self.canvas.bounds().right - left,
-            top: camp.top,
-            bottom: camp.top + height,
-        }
-    }
-
-    /// Returns a messenger's way from one camp to the other.
-    pub fn crossing(self, from: NodeId, y: f64) -> Route {
-        let road = self.road();
-        let eastward = Route::straight(Point::new(road.left, y), Point::new(road.right, y));
-        if from == A { eastward } else { eastward.reversed() }
-    }
-
-    /// Returns the center of the callout, between the messages and the enemy.
-    pub fn callout(self) -> Point {
-        self.road().below(self.canvas.pick(33.0, 42.0))
-    }
-
-    /// Returns the area of the hills, from the camps to the bottom of the canvas.
-    pub fn terrain(self) -> Rect {
-        let canvas = self.canvas.bounds();
-        Rect { top: self.camp(A).bottom, bottom: canvas.bottom - 2.0, ..canvas }
+    /// Returns a hillside, from its top to the floor of the valley.
+    pub fn slope(self, node: NodeId) -> Route {
+        let top = self.mirror(node, self.canvas.pick(96.0, 176.0), self.ground().top);
+        let foot = self.mirror(node, self.canvas.pick(152.0, 296.0), self.fort().bottom);
+        Route::horizontal(top, foot)
     }
 
     /// Returns the bounds of the enemy's fort, which stands on the floor of the valley.
-    pub fn enemy(self) -> Rect {
-        let size = self.canvas.pick(44.0, 64.0);
-        let floor = self.terrain().below(-self.canvas.pick(24.0, 32.0));
-        Rect::around(floor.offset(0.0, -size / 2.0), size, size)
+    pub fn fort(self) -> Rect {
+        let size = self.canvas.pick(40.0, 72.0);
+        Rect::around(self.ground().above(-self.canvas.pick(20.0, 42.0)), size, size)
     }
 
-    /// Returns the center of the pill that says what a general does.
-    pub fn stance(self, node: NodeId) -> Point {
-        // On a phone, the pill is wider than the camp.
-        let inward = self.canvas.pick(16.0, 0.0) * direction(node);
-        self.camp(node).below(self.canvas.pick(20.0, 30.0)).offset(inward, 0.0)
+    /// Returns the bounds of a tent and its flag.
+    pub fn tent(self, node: NodeId) -> Rect {
+        let size = self.canvas.pick(56.0, 96.0);
+        let center =
+            self.mirror(node, self.canvas.pick(38.0, 72.0), self.ground().top - size / 2.0);
+        Rect::around(center, size, size)
     }
 
-    /// Returns the way from a camp down to the enemy.
+    /// Returns the bounds of a general, who stands in front of the tent.
+    pub fn general(self, node: NodeId) -> Rect {
+        let height = self.canvas.pick(40.0, 68.0);
+        let x = self.canvas.pick(82.0, 150.0);
+        Rect::around(self.mirror(node, x, self.ground().top - height / 2.0), 0.6 * height, height)
+    }
+
+    /// Returns the tent and the general together, for the labels under them.
+    pub fn camp(self, node: NodeId) -> Rect {
+        let tent = self.tent(node);
+        let center = self.mirror(node, self.canvas.pick(68.0, 98.0), tent.center().y);
+        Rect::around(center, self.canvas.pick(110.0, 150.0), tent.height())
+    }
+
+    /// Returns the arch of one of `count` lanes between the camps, counting from 0 at the top.
+    pub fn crossing(self, from: NodeId, lane: usize, count: usize) -> Route {
+        // Fewer than three lanes stay near the middle of the sky.
+        let inward = 0.5 + (lane as f64 - (count as f64 - 1.0) / 2.0) / (count.max(3) - 1) as f64;
+        let outermost = self.tent(A).above(9.0).offset(self.canvas.pick(6.0, 10.0), 0.0);
+        let innermost = self.general(A).top_center().offset(self.canvas.pick(16.0, 26.0), -3.0);
+        let start = outermost.toward(innermost, inward);
+        let end = self.mirror(B, start.x, start.y);
+
+        // A cubic curve gets three quarters of the way to its control points.
+        let apex = self.canvas.pick(32.0, 42.0) + inward * self.canvas.pick(94.0, 128.0);
+        let control = |share| start.toward(end, share).offset(0.0, (apex - start.y) / 0.75);
+        let eastward = Route([start, control(0.16), control(0.84), end]);
+        if from == A { eastward } else { eastward.reversed() }
+    }
+
+    /// Returns the way from a general down to the fort, just above the hillside.
     pub fn attack(self, node: NodeId) -> Route {
-        let start = Point::new(self.stance(node).x, self.camp(node).bottom);
-        let enemy = self.enemy();
-        let end = enemy.center().offset(-direction(node) * (enemy.width() / 2.0 + 4.0), 6.0);
-        let corner = Point::new(start.x, end.y);
-        Route([start, start.toward(corner, 0.9), end.toward(corner, 0.9), end])
+        let start = self.general(A).right_center().offset(self.canvas.pick(8.0, 14.0), 8.0);
+        let end = self.fort().left_center().offset(-5.0, -self.canvas.pick(6.0, 8.0));
+        let bend = Point::new(start.toward(end, 0.45).x, start.y);
+        let points = [start, bend, bend.toward(end, 0.6), end];
+        Route(points.map(|point| self.mirror(node, point.x, point.y)))
     }
-}
 
-/// Returns the sign of the direction from a general to the other one.
-const fn direction(node: NodeId) -> f64 {
-    if node == A { 1.0 } else { -1.0 }
+    /// Returns the center of the callout.
+    pub fn callout(self) -> Point {
+        self.ground().below(-self.canvas.pick(21.0, 28.0))
+    }
+
+    fn mirror(self, node: NodeId, x: f64, y: f64) -> Point {
+        Point::new(if node == A { x } else { self.canvas.bounds().right - x }, y)
+    }
 }

@@ -1,6 +1,6 @@
-//! The messages between the camps, one under the other, with a line for each messenger.
+//! The messages, as arches over the valley.
 
-use hb_diagram::scene::{Dot, Label, Link, Point, Rect, Route, Scene, Tone};
+use hb_diagram::scene::{Actor, Align, Dot, Icon, Label, Link, Rect, Route, Scene, Tone};
 
 use super::layout::Layout;
 use super::moment::{CAPTURE_POINT, Dispatch, Fate, Moment};
@@ -9,36 +9,27 @@ use crate::two_generals::protocol::{A, B};
 
 /// The most messages that fit between the camps.
 const MAX_ROWS: u8 = 4;
-/// The least distance between the lines of two messengers. With less room, they share one line.
-const MIN_SPACING: f64 = 11.0;
-const MAX_SPACING: f64 = 24.0;
+/// The most lanes that are far enough apart for an envelope on each.
+const MAX_ENVELOPES: usize = 6;
+const ENVELOPE: Icon = Icon::Pictogram("M -1.7 -1 L 0 .35 L 1.7 -1");
 
-/// Draws the messages. Returns where the messenger on the lowest line was captured, if that happened.
-pub(super) fn draw(scene: &mut Scene, layout: Layout, moment: &Moment) -> Option<Point> {
-    let protocol = moment.world.protocol();
-    let rows = match protocol.threshold {
+/// Draws the messages, from the highest arch to the lowest.
+pub(super) fn draw(scene: &mut Scene, layout: Layout, moment: &Moment) {
+    let rows = match moment.world.protocol().threshold {
         None => chain_rows(moment),
         Some(_) => round_rows(moment),
     };
 
-    let mut capture = None;
-    for (index, row) in rows.iter().enumerate() {
-        let area = layout.road().row(index, rows.len());
-        capture = None;
+    for (lane, row) in rows.iter().enumerate() {
         match row {
-            Row::Message(dispatch) => {
-                capture = message(scene, layout, area, dispatch, protocol.copies);
-            }
+            Row::Message(dispatch) => message(scene, layout, dispatch, lane, rows.len()),
             Row::Earlier(count) => {
-                scene.add(
-                    "earlier",
-                    Label::note(format!("Messages 1 to {count} arrived"), area.center()),
-                );
+                let anchor = layout.crossing(A, lane, rows.len()).point_at(0.5).offset(0.0, -8.0);
+                scene.add("earlier", Label::note(format!("Messages 1 to {count} arrived"), anchor));
             }
             Row::Empty => {}
         }
     }
-    capture
 }
 
 enum Row {
@@ -76,53 +67,36 @@ fn round_rows(moment: &Moment) -> Vec<Row> {
     dispatches.map(|dispatch| dispatch.cloned().map_or(Row::Empty, Row::Message)).collect()
 }
 
-/// Draws one message in `area`. Returns where its last messenger was captured, if they all were.
-fn message(
-    scene: &mut Scene,
-    layout: Layout,
-    area: Rect,
-    dispatch: &Dispatch,
-    copies: u8,
-) -> Option<Point> {
+/// Draws a message in its lane. If it's the only one, each of its copies gets a lane.
+fn message(scene: &mut Scene, layout: Layout, dispatch: &Dispatch, lane: usize, row_count: usize) {
     let key = format!("message/{}/{}", dispatch.number(), dispatch.from);
     let tone = tone_of(dispatch.from);
-
-    let label_gap = layout.canvas.pick(15.0, 19.0);
-    let count = dispatch.messengers.len().max(copies.into());
-    let spacing = ((area.height() - label_gap - 6.0) / count as f64).min(MAX_SPACING);
-    let shares_line = count > 1 && spacing < MIN_SPACING;
-    let spread = if shares_line { 0.0 } else { (count - 1) as f64 * spacing };
-    let top = area.center().y + (label_gap - spread) / 2.0;
-
-    let text = wording::message(dispatch.message, if shares_line { count } else { 1 });
-    let anchor = Point::new(area.center().x, top - label_gap);
-    let size = layout.canvas.pick(13.0, 15.0);
-    let Some(fate) = dispatch.fate() else {
-        scene.add(&key, Label::note(text, anchor).size(size));
-        scene.add(format!("{key}/planned"), Link::idle(layout.crossing(dispatch.from, top)));
-        return None;
+    let (lane_count, fates) = match row_count {
+        1 => (dispatch.messengers.len(), dispatch.messengers.clone()),
+        count => (count, Vec::from_iter(dispatch.fate())),
     };
-    scene.add(&key, Label::new(text, anchor, tone).size(size));
+    let route = |copy| layout.crossing(dispatch.from, lane + copy, lane_count.max(1));
 
-    let lines = if shares_line { &[fate][..] } else { &dispatch.messengers };
-    for (index, &fate) in lines.iter().enumerate() {
-        let route = layout.crossing(dispatch.from, top + index as f64 * spacing);
-        messenger(scene, &format!("{key}/{index}"), route, fate, tone);
+    let text = wording::message(dispatch.message, dispatch.messengers.len());
+    let anchor = route(0).point_at(0.5).offset(0.0, -layout.canvas.pick(16.0, 22.0));
+    let label = if fates.is_empty() {
+        scene.add(format!("{key}/planned"), Link::idle(route(0)));
+        Label::note(text, anchor)
+    } else {
+        Label::new(text, anchor, tone)
+    };
+    scene.add(&key, label.size(layout.canvas.pick(13.0, 15.0)));
+
+    for (copy, fate) in fates.into_iter().enumerate() {
+        let key = format!("{key}/{copy}");
+        messenger(scene, &key, route(copy), fate, tone);
+        if lane_count <= MAX_ENVELOPES {
+            envelope(scene, &key, layout, route(copy), fate, tone);
+        }
     }
-
-    // One label says what the crosses mean.
-    let last_captured = lines.iter().rposition(|fate| *fate == Fate::Captured)?;
-    let route = layout.crossing(dispatch.from, top + last_captured as f64 * spacing);
-    let beyond = route.point_at(CAPTURE_POINT + layout.canvas.pick(0.23, 0.13));
-    scene.add_first_that_fits(
-        format!("{key}/captured"),
-        [Label::new("captured", beyond, Tone::Red)],
-    );
-
-    let lowest = layout.crossing(dispatch.from, top + spread);
-    (fate == Fate::Captured).then(|| lowest.point_at(CAPTURE_POINT))
 }
 
+/// Draws how far a messenger has come.
 fn messenger(scene: &mut Scene, key: &str, route: Route, fate: Fate, tone: Tone) {
     match fate {
         Fate::Crossing(progress) => {
@@ -131,5 +105,27 @@ fn messenger(scene: &mut Scene, key: &str, route: Route, fate: Fate, tone: Tone)
         }
         Fate::Arrived => scene.add(format!("{key}/arrow"), Link::arrow(route, tone)),
         Fate::Captured => scene.add(format!("{key}/lost"), Link::lost(route.until(CAPTURE_POINT))),
+    }
+}
+
+/// Draws the envelope of a message that has arrived or been captured.
+fn envelope(scene: &mut Scene, key: &str, layout: Layout, route: Route, fate: Fate, tone: Tone) {
+    let height = layout.canvas.pick(14.0, 20.0);
+    let bounds = Rect::around(route.point_at(CAPTURE_POINT), 1.5 * height, height);
+    let tone = match fate {
+        Fate::Crossing(_) => return,
+        Fate::Arrived => tone,
+        Fate::Captured => Tone::Red,
+    };
+    scene.add(format!("{key}/envelope"), Actor::new(ENVELOPE, bounds, tone));
+
+    if fate == Fate::Captured {
+        // The label goes on the side that the messenger never reached.
+        let (anchor, align) = if route.point_at(0.0).x < bounds.left {
+            (bounds.right_center().offset(5.0, 0.0), Align::Start)
+        } else {
+            (bounds.left_center().offset(-5.0, 0.0), Align::End)
+        };
+        scene.add(format!("{key}/captured"), Label::new("✗ captured", anchor, tone).align(align));
     }
 }

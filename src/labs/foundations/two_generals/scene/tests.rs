@@ -46,7 +46,7 @@ fn sender_of_the_lost_message_attacks_alone() {
     let scene = final_scene("scenario=last-messenger");
     assert_eq!(scene.text_of("A/stance").unwrap(), "✗ Attacks alone");
     assert_eq!(scene.text_of("B/stance").unwrap(), "Stays in camp");
-    assert_eq!(scene.text_of("callout").unwrap(), "A can’t tell that message 3 was lost.");
+    assert_eq!(scene.text_of("callout").unwrap(), "B needs message 3. A can’t tell it was lost.");
 }
 
 #[test]
@@ -54,8 +54,8 @@ fn a_capture_is_not_shown_before_it_happens() {
     let history = simulate("scenario=last-messenger");
     let scene = draw(&history, Micros::from_millis(22), Canvas::Wide);
     assert_eq!(scene.text_of("A/stance").unwrap(), "Will attack");
-    assert_eq!(scene.text_of("message/3/1/captured"), None);
-    assert_eq!(scene.text_of("callout"), None);
+    assert_eq!(scene.text_of("message/3/1/0/captured"), None);
+    assert_eq!(scene.text_of("callout").unwrap(), "They win only if both attack.");
 }
 
 #[test]
@@ -73,11 +73,11 @@ fn each_delivery_adds_a_level_of_knowledge() {
 fn a_long_chain_shows_its_end() {
     let scene = final_scene("length=10;lost=1");
     assert_eq!(scene.text_of("earlier").unwrap(), "Messages 1 to 7 arrived");
-    assert!(scene.text_of("message/10/2/captured").is_some());
+    assert!(scene.text_of("message/10/2/0/captured").is_some());
 }
 
 #[test]
 fn success_is_not_presented_as_a_guarantee() {
     let callout = final_scene("scenario=all-arrive").text_of("callout").unwrap();
-    assert_eq!(callout, "Nobody was captured, this time.");
+    assert_eq!(callout, "Nothing was lost this time, so both attack.");
 }

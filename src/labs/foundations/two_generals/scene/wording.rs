@@ -8,15 +8,15 @@ use crate::two_generals::analysis;
 use crate::two_generals::narration::describe_knowledge;
 use crate::two_generals::protocol::{A, B, General, Generals, Message};
 
-/// Returns what a message says. One that stands for several `copies` is shorter, and counts them.
+/// Returns what a message says, and how many copies of it were sent.
 pub(super) fn message(message: Message, copies: usize) -> String {
     match (message, copies) {
-        (Message::Chain(1), 1) => "1: Attack at dawn".to_owned(),
-        (Message::Chain(2), 1) => "2: Ack, got your order".to_owned(),
-        (Message::Chain(number), 1) => format!("{number}: Ack, got your ack"),
-        (Message::Chain(1), _) => format!("1: Attack ({copies} copies)"),
-        (Message::Chain(number), _) => format!("{number}: Ack ({copies} copies)"),
-        (Message::Level(round, level, _), _) => format!("Round {round}: I’m at level {level}"),
+        (Message::Chain(1), ..=1) => "1. Attack at dawn".to_owned(),
+        (Message::Chain(2), ..=1) => "2. Got your order".to_owned(),
+        (Message::Chain(number), ..=1) => format!("{number}. Got your reply"),
+        (Message::Chain(1), _) => format!("Attack at dawn ({copies} copies)"),
+        (Message::Chain(number), _) => format!("{number}. Got it ({copies} copies)"),
+        (Message::Level(round, level, _), _) => format!("Round {round}: level {level}"),
     }
 }
 
@@ -31,8 +31,8 @@ pub(super) fn knowledge(
 
     let level = general.level;
     if protocol.threshold.is_some() {
-        let needed = general.threshold.map(|threshold| format!("Needs {threshold}"));
-        return [format!("At level {level}")].into_iter().chain(needed).collect();
+        let needed = general.threshold.map(|threshold| format!(", needs {threshold}"));
+        return vec![format!("Level {level}{}", needed.unwrap_or_default())];
     }
     if canvas == Canvas::Narrow || level == 0 {
         return Vec::new();
@@ -54,8 +54,12 @@ pub(super) const fn stance(stance: Stance) -> &'static str {
     }
 }
 
-/// Returns why the run ended as it did, once it has.
-pub(super) fn callout(moment: &Moment) -> Option<String> {
+/// Returns why the run ended as it did, or else what is at stake.
+pub(super) fn callout(moment: &Moment) -> String {
+    outcome(moment).unwrap_or_else(|| "They win only if both attack.".to_owned())
+}
+
+fn outcome(moment: &Moment) -> Option<String> {
     if !analysis::is_finished(&moment.world) {
         return None;
     }
@@ -74,8 +78,8 @@ pub(super) fn callout(moment: &Moment) -> Option<String> {
 
     if both_attack {
         let reason = match moment.captured() {
-            0 => "Nobody was captured, this time.",
-            _ => "A copy got through, this time.",
+            0 => "Nothing was lost this time, so both attack.",
+            _ => "A copy got through this time, so both attack.",
         };
         return Some(reason.to_owned());
     }
@@ -83,7 +87,13 @@ pub(super) fn callout(moment: &Moment) -> Option<String> {
     let lost = moment.dispatches.last().filter(|last| last.fate() == Some(Fate::Captured))?;
     let number = lost.number();
     Some(match loner {
-        Some(node) => format!("{} can’t tell that message {number} was lost.", protocol.name(node)),
+        Some(node) => {
+            let other = protocol.name(if node == A { B } else { A });
+            format!(
+                "{other} needs message {number}. {} can’t tell it was lost.",
+                protocol.name(node)
+            )
+        }
         None => format!("Without message {number}, both keep waiting."),
     })
 }
