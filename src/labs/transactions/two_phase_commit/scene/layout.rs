@@ -19,7 +19,7 @@ impl Layout {
     /// Returns the area of the coordinator's icon.
     pub fn coordinator(self) -> Rect {
         let size = self.canvas.pick(46.0, 66.0);
-        let center = Point::new(self.canvas.bounds().center().x, self.canvas.pick(28.0, 45.0));
+        let center = Point::new(self.canvas.bounds().center().x, self.canvas.pick(32.0, 52.0));
         Rect::around(center, size, size)
     }
 
@@ -31,14 +31,14 @@ impl Layout {
     /// Returns the area of the coordinator's log.
     pub fn log(self) -> Rect {
         const HEIGHT: f64 = 48.0;
-        let anchor = self.coordinator().right_center().offset(14.0, -HEIGHT / 2.0 - 2.0);
+        let anchor = self.coordinator().right_center().offset(14.0, -HEIGHT / 2.0);
         Rect::new(anchor.x, anchor.y, 122.0, HEIGHT)
     }
 
     /// Returns the area of all the databases and their labels.
-    pub fn row(self) -> Rect {
-        let width = self.canvas.pick(332.0, 630.0);
-        let center = Point::new(self.canvas.bounds().center().x, self.canvas.pick(178.0, 270.0));
+    fn row(self) -> Rect {
+        let width = self.canvas.pick(326.0, 630.0);
+        let center = Point::new(self.canvas.bounds().center().x, self.canvas.pick(182.0, 280.0));
         Rect::around(center, width, self.canvas.pick(104.0, 156.0))
     }
 
@@ -64,12 +64,7 @@ impl Layout {
     pub fn link(self, database: NodeId) -> Route {
         let coordinator = self.coordinator();
         let port = coordinator.column(index(database), self.databases).below(4.0);
-        let end = self.cylinder(database).above(3.0);
-
-        // It fans out early, so that the labels of neighboring links have room.
-        let height = end.y - port.y;
-        let bend = port.offset(0.55 * (end.x - port.x), 0.45 * height);
-        Route([port, bend, end.offset(0.0, -0.6 * height), end])
+        Route::straight(port, self.cylinder(database).above(4.0))
     }
 
     /// Returns the link between two databases. It passes under any that are between them.
@@ -93,13 +88,14 @@ impl Layout {
 
     /// Places the callout, on one line if it fits and otherwise on two of similar length.
     pub fn callout(self, text: &str) -> Callout {
+        const MARGIN: f64 = 8.0;
         const LONG_WORD: f64 = 56.0;
 
         let canvas = self.canvas.bounds();
-        let center = Point::new(canvas.center().x, self.canvas.pick(267.0, 396.0));
+        let center = Point::new(canvas.center().x, self.canvas.pick(261.0, 394.0));
         let one_line = Callout::new(text, center, f64::INFINITY);
         let width = one_line.bounds().width();
-        if width <= canvas.width() {
+        if width <= canvas.expanded(-MARGIN).width() {
             return one_line;
         }
         Callout::new(text, center, width / 2.0 + LONG_WORD)

@@ -1,14 +1,12 @@
 //! The network: the messages that mattered, and any partition.
 
-use hb_diagram::scene::{self, Canvas, Label, Link, Partition, Pill, Point, Route, Tone};
+use hb_diagram::scene::{self, Canvas, Label, Link, Partition, Pill, Point, Tone};
 
 use super::layout::PARTITION_POSITION;
 use super::moment::{Database, Fate, Stage};
 use super::{Painter, wording};
 use crate::two_phase_commit::COORDINATOR;
 
-/// How far along a link, from the coordinator, its label comes to rest.
-const LABEL_POSITION: f64 = 0.55;
 /// How far a lost message gets.
 const LOSS_POSITION: f64 = 0.9;
 /// The shortest share of a link that can hold an arrowhead.
@@ -32,12 +30,14 @@ impl Painter<'_> {
             return self.scene.add(key("idle"), Link::idle(down.until(reach)));
         };
 
-        let (text, tone) = wording::message(exchange.message);
-        let (route, rest) = if exchange.is_vote() {
-            (down.reversed(), 1.0 - LABEL_POSITION)
-        } else {
-            (down, LABEL_POSITION)
-        };
+        let (text, tone) = wording::message(exchange.message, self.layout.canvas);
+        let is_stale = exchange.is_vote() && self.moment.is_coordinator_down();
+        let tone = if is_stale { Tone::Gray } else { tone };
+
+        // On a phone, a label rests farther down, where the links are far enough apart.
+        let depth = self.layout.canvas.pick(0.58, 0.5);
+        let (route, rest) =
+            if exchange.is_vote() { (down.reversed(), 1.0 - depth) } else { (down, depth) };
         let (link, position, tone) = match exchange.fate {
             Fate::Delivered => (Link::arrow(route, tone), rest, tone),
             Fate::Lost => (Link::lost(route.until(reach.min(LOSS_POSITION))), rest, Tone::Red),
@@ -49,8 +49,7 @@ impl Painter<'_> {
         };
         self.scene.add(key(text), link);
 
-        let center = route.point_at(position);
-        let label = scene::Message::new(text, Route::straight(center, center), 0.0, tone);
+        let label = scene::Message::at(text, route.point_at(position), tone);
         let is_outlined = exchange.is_vote() || exchange.fate == Fate::Lost;
         let label = if is_outlined { label.reply() } else { label };
         self.scene.add_message(format!("{}/{text}/label", database.id), label);

@@ -9,10 +9,10 @@ mod wording;
 
 use hb_diagram::Kind;
 use hb_diagram::scene::{
-    Actor, Align, Canvas, Group, Icon, Label, Log, Pill, Rect, Scene, Sign, Stat, Symbol, Target,
-    Tone,
+    Actor, Align, Canvas, Icon, Label, Link, Log, Pill, Rect, Route, Scene, Sign, Stat, Symbol,
+    Target, Tone,
 };
-use hb_sim::protocol::{Cluster, NodeId, Status};
+use hb_sim::protocol::{Cluster, NodeId};
 use hb_sim::{History, Micros};
 
 use self::layout::Layout;
@@ -42,7 +42,7 @@ pub fn draw(history: &History<Cluster<TwoPhaseCommit>>, at: Micros, canvas: Canv
     for database in &moment.databases {
         painter.database(database);
     }
-    painter.callout();
+    painter.scene.add("callout", painter.layout.callout(&wording::callout(&moment)));
 
     for database in &moment.databases {
         painter.exchange(database);
@@ -55,7 +55,7 @@ pub fn draw(history: &History<Cluster<TwoPhaseCommit>>, at: Micros, canvas: Canv
     painter.scene
 }
 
-/// Counts the databases that have committed and the locked rows, and times the longest lock, as of `at`.
+/// Counts the databases that have committed, and times the longest lock, as of `at`.
 pub fn stats(history: &History<Cluster<TwoPhaseCommit>>, at: Micros) -> Vec<Stat> {
     let at = at.min(history.end());
     let world = history.world_at(at);
@@ -66,13 +66,12 @@ pub fn stats(history: &History<Cluster<TwoPhaseCommit>>, at: Micros) -> Vec<Stat
     let is_split = report::outcome(&world) == GlobalOutcome::Split;
     let committed_tone = if is_split { Tone::Red } else { Tone::Ink };
 
-    let locked = world.states().filter(|node| node.locked).count();
+    let lock_tone = if world.states().any(|node| node.locked) { LOCKED } else { Tone::Ink };
     let longest = report::longest_lock_ms(&locks::timelines(history), at);
 
     vec![
-        Stat::new("Committed", format!("{committed} of {databases}"), committed_tone),
-        Stat::new("Locked rows", locked.to_string(), if locked > 0 { LOCKED } else { Tone::Ink }),
-        Stat::new("Longest lock", format!("{longest} ms"), Tone::Ink),
+        Stat::new("Databases committed", format!("{committed} of {databases}"), committed_tone),
+        Stat::new("Longest row lock", format!("{longest} ms"), lock_tone),
     ]
 }
 
@@ -102,6 +101,9 @@ impl Painter<'_> {
             self.scene.add("checkout/status", status.align(Align::End));
         }
 
+        let wire = Route::straight(bounds.right_center(), layout.log().left_center());
+        self.scene.add("log/wire", Link::wire(wire));
+
         let records = vec![wording::log_record(self.moment)];
         self.scene
             .add("log", Log { bounds: layout.log(), title: "Decision log".to_owned(), records });
@@ -123,13 +125,15 @@ impl Painter<'_> {
             self.scene.add(key("sign"), Symbol { sign, center, size: 0.4 * bounds.height(), tone });
         }
 
-        let pill = Pill::status(status, bounds, status_tone);
+        // Only a wrong outcome gets a pill, so that it stands out.
+        let pill = Pill::status(status, bounds, status_tone).filled();
+        let anchor = pill.bounds().center();
         if pill.bounds().width() > column.width() {
-            let label = Label::new(short_status, pill.bounds().center(), status_tone);
-            self.scene.add(key("status"), label.size(12.0));
+            self.scene.add(key("status"), Label::new(short_status, anchor, status_tone).size(12.0));
+        } else if status_tone == Tone::Red {
+            self.scene.add(key("status"), pill);
         } else {
-            let is_wrong = status_tone == Tone::Red;
-            self.scene.add(key("status"), if is_wrong { pill.filled() } else { pill });
+            self.scene.add(key("status"), Label::new(status, anchor, status_tone));
         }
 
         if let (Canvas::Wide, Some(effect)) = (self.layout.canvas, wording::effect(database)) {
@@ -142,21 +146,6 @@ impl Painter<'_> {
         let name = self.moment.params().name(node);
         let action = format!("Select {name}");
         self.scene.add(format!("{name}/target"), Target { node, action, bounds });
-    }
-
-    /// Adds the callout. If every database is blocked, it points at a box around all of them.
-    fn callout(&mut self) {
-        let layout = self.layout;
-        let callout = layout.callout(&wording::callout(self.moment));
-
-        let is_stuck =
-            |database: &Database| database.stage == Stage::Blocked && database.status == Status::Up;
-        if self.moment.is_coordinator_down() && self.moment.databases.iter().all(is_stuck) {
-            self.scene.add("blocked", Group { bounds: layout.row(), tone: LOCKED });
-            self.scene.add("callout", callout.pointing_at(layout.row().bottom_center()));
-        } else {
-            self.scene.add("callout", callout);
-        }
     }
 }
 

@@ -1,6 +1,6 @@
 //! The scene's words and colors: statuses, the callout, and the text equivalent.
 
-use hb_diagram::scene::Tone;
+use hb_diagram::scene::{Canvas, Tone};
 use hb_sim::capitalize;
 use hb_sim::protocol::{NodeId, Status};
 
@@ -33,13 +33,13 @@ pub const fn outcome_tone(outcome: Outcome) -> Tone {
 }
 
 /// Returns the label and the color of a message.
-pub fn message(message: Message) -> (&'static str, Tone) {
+pub fn message(message: Message, canvas: Canvas) -> (&'static str, Tone) {
     match message {
         Message::Prepare => ("prepare", COORDINATION),
         Message::PreCommit => ("pre-commit", COORDINATION),
-        Message::Vote(TxnState::Aborted) => ("vote: no", ABORT),
+        Message::Vote(TxnState::Aborted) => (canvas.pick("no", "vote: no"), ABORT),
         Message::Vote(TxnState::ReadOnly) => ("read-only", Tone::Gray),
-        Message::Vote(_) => ("vote: yes", LOCKED),
+        Message::Vote(_) => (canvas.pick("yes", "vote: yes"), LOCKED),
         Message::Decide(outcome) => (outcome.label(), outcome_tone(outcome)),
         _ => ("", Tone::Gray),
     }
@@ -146,7 +146,7 @@ fn why_waiting(moment: &Moment) -> Option<&'static str> {
     } else if moment.databases.iter().any(is_stranded) {
         Some(match (is_three_phase, moment.any_at(Stage::Blocked)) {
             (true, true) => "Without a majority, they can’t decide. The rows stay locked.",
-            (false, true) => "Commit or abort? Only checkout can say, so the rows stay locked.",
+            (false, true) => "They voted yes, but only checkout can decide. The rows stay locked.",
             (_, false) => "They voted yes, and now checkout is silent.",
         })
     } else if moment.databases.iter().any(is_locked_while_down) {
