@@ -1,5 +1,8 @@
-//! The lab's scene: phones send scores to windows, which send their sums to a dashboard.
+//! The lab's scene: a phone drops scores into windows, which send their sums to a dashboard.
+//!
+//! Each window is a bucket, and the watermark is a lid that slides over the buckets.
 
+mod dashboard;
 mod layout;
 mod moment;
 #[cfg(test)]
@@ -7,17 +10,16 @@ mod tests;
 mod wording;
 
 use hb_diagram::scene::{
-    Actor, Align, Callout, Canvas, Cell, Group, Icon, Label, Link, Mark, Message, Pill, Point,
-    Rect, Route, Scene, Stat, Tone,
+    Align, Callout, Canvas, Dot, Label, Link, Mark, PhoneFrame, Point, Rect, Route, Scene, Sign,
+    Stat, Symbol, Tone,
 };
 use hb_sim::{History, Micros};
 
-use self::layout::Layout;
-use self::moment::{Moment, Phase};
-use super::dashboard::Row;
+use self::layout::{Layout, TAPER};
+use self::moment::{Focus, Moment, Phase};
 use super::params::WindowKind;
 use super::scores::{format_hm, format_hms};
-use super::{Disposition, Score, Span, Timing, Windows};
+use super::{Disposition, Span, Windows};
 
 /// The color of the scores, and of a window that is open for them.
 const SCORE: Tone = Tone::Blue;
@@ -25,45 +27,39 @@ const SCORE: Tone = Tone::Blue;
 const WATERMARK: Tone = Tone::Purple;
 /// The color of a closed window that is kept, and of a late score that it counts.
 const KEPT: Tone = Tone::Gold;
+/// The smallest coin that has room for its points.
+const LABELED_COIN_RADIUS: f64 = 9.0;
 
-/// How long before its arrival a score is drawn leaving its phone, in seconds.
-const TRAVEL_TIME: i64 = 15;
-/// A bar chart.
-const DASHBOARD_ICON: &str = "M -.8 .7 L .8 .7 M -.5 .7 L -.5 0 M 0 .7 L 0 -.7 M .5 .7 L .5 -.3";
-
-/// Draws the scores, the windows, and the dashboard as of `at`.
+/// Draws the windows, the dashboard, and the score that matters most as of `at`.
 pub fn draw(history: &History<Windows>, at: Micros, canvas: Canvas) -> Scene {
     let world = history.world_at(at);
     let moment = Moment::new(&world, at.min(history.end()));
-    let layout = Layout::new(canvas, world.scores(), world.params().size);
-    let windows = moment.windows(layout.end);
 
-    // Every value has its place on the dashboard from the start, so that the others hold still.
+    // The whole run sets the axis and the dashboard's columns, so that they hold still.
     let mut columns: Vec<Span> = history.last().rows().iter().map(|row| row.span).collect();
+    let end = columns.iter().map(|window| window.to).fold(1, i64::max);
+    let windows = moment.windows(end);
     if world.params().kind != WindowKind::Session {
         columns.clone_from(&windows);
     }
 
-    let scene = Scene::new(canvas, wording::description(&moment));
-    let mut painter = Painter { scene, layout, moment: &moment };
-    painter.frame();
-    for score in world.scores().iter().filter(|score| score.event_time <= moment.now) {
-        painter.score(*score);
+    let mut painter = Painter {
+        scene: Scene::new(canvas, wording::description(&moment)),
+        layout: Layout { canvas, params: *world.params(), end },
+        moment: &moment,
+        windows: &windows,
+        focus: moment.focus(),
+    };
+    painter.axis();
+    for window in &windows {
+        painter.bucket(*window);
+    }
+    painter.dashboard(&columns);
+    if let Some(focus) = painter.focus {
+        painter.phone(focus);
+        painter.delivery(focus);
     }
     painter.watermark();
-    painter.label_scores();
-    for (index, window) in windows.iter().enumerate() {
-        painter.window(index, *window);
-    }
-    for (index, span) in columns.iter().enumerate() {
-        let bounds = painter.layout.value(index, columns.len());
-        painter.value(index, *span, bounds);
-        if windows.contains(span) {
-            painter.results(index, *span, bounds);
-        }
-    }
-    painter.callout();
-    painter.messages();
     painter.scene
 }
 
@@ -90,265 +86,203 @@ struct Painter<'a> {
     scene: Scene,
     layout: Layout,
     moment: &'a Moment<'a>,
+    windows: &'a [Span],
+    focus: Option<Focus>,
 }
 
 impl Painter<'_> {
-    /// Draws what never changes: the event times, the dashboard's box, and the name of each row.
-    fn frame(&mut self) {
-        for time in self.layout.ticks() {
-            self.scene
-                .add(format!("tick/{time}"), Label::note(format_hm(time), self.layout.tick(time)));
+    /// Draws the event times, and a bracket over the times that each window covers.
+    fn axis(&mut self) {
+        for (time, anchor) in self.layout.ticks() {
+            let label = Label::note(format_hm(time), anchor);
+            self.scene.add_first_that_fits(format!("tick/{time}"), [label]);
         }
 
-        let dashboard = self.layout.dashboard();
-        self.scene.add("dashboard/box", Group { bounds: dashboard, tone: Tone::Gray });
-        if self.layout.canvas == Canvas::Narrow {
-            let corner = Point::new(dashboard.right - 9.0, dashboard.bottom - 11.0);
-            self.scene.add(
-                "dashboard/name",
-                Label::new("Dashboard", corner, Tone::Ink).align(Align::End),
-            );
-            return;
+        let lanes = if self.layout.params.kind == WindowKind::Sliding { 2 } else { 1 };
+        let bracket = |(index, window): (usize, &Span)| {
+            let y = self.layout.band().bottom + 5.0 + 4.0 * (index % lanes) as f64;
+            let left = self.layout.x(window.from);
+            format!("M{left:.1} {y:.1}m0 -3v6m0 -3H{:.1}m0 -3v6", self.layout.x(window.to))
+        };
+        let brackets = self.windows.iter().enumerate().map(bracket).collect();
+        self.scene.add("axis", Mark::path(brackets, Tone::Gray).width(1.0));
+    }
+
+    /// Draws a window with the scores in it, and a padlock once it takes no more.
+    fn bucket(&mut self, window: Span) {
+        let key = format!("window/{}/{}", window.from, window.to);
+        let bounds = self.layout.bucket(window);
+        let phase = self.moment.phase(window);
+        let tone = match phase {
+            Phase::Open => SCORE,
+            Phase::Retained => KEPT,
+            Phase::Expired => Tone::Gray,
+        };
+
+        let Rect { left, top, right, bottom } = bounds;
+        let outline = format!(
+            "M{left:.1} {top:.1}L{:.1} {bottom:.1}H{:.1}L{right:.1} {top:.1}",
+            left + TAPER,
+            right - TAPER
+        );
+        self.scene.add(format!("{key}/tint"), Mark::path(outline.clone(), tone).filled().faint());
+        self.scene.add(&key, Mark::path(outline, tone).width(2.0));
+
+        let scores = self.moment.scores_in(window);
+        for (score, (center, radius)) in scores.iter().zip(self.layout.coins(bounds, scores.len()))
+        {
+            let coin = format!("{key}/score/{}", score.index);
+            self.scene.add(&coin, Dot::new(center, radius, tone).hollow());
+            if radius >= LABELED_COIN_RADIUS {
+                let points = Label::new(format!("+{}", score.points), center, tone);
+                let points = points.size(self.layout.canvas.pick(13.0, 16.0));
+                self.scene.add_first_that_fits(format!("{coin}/points"), [points]);
+            }
         }
 
-        for (key, name, icon, row) in [
-            ("players", "Players", Icon::Person, self.layout.phones()),
-            ("windows", "Windows", Icon::Server, self.layout.band()),
-            ("dashboard", "Dashboard", Icon::Pictogram(DASHBOARD_ICON), dashboard),
-        ] {
-            let bounds = Layout::row_icon(row);
-            self.scene.add(key, Actor::new(icon, bounds, Tone::Gray));
-            self.scene.add(format!("{key}/name"), Label::name(name, bounds));
+        let size = self.layout.canvas.pick(12.0, 18.0);
+        let center = Point::new(right - size - 1.0, top + size);
+        if phase == Phase::Expired && self.scene.has_room_for(Rect::around(center, size, size)) {
+            self.scene.add(format!("{key}/lock"), Symbol { sign: Sign::Lock, center, size, tone });
         }
     }
 
-    /// Draws a score on its phone until it's sent, and then in its window.
-    fn score(&mut self, score: Score) {
-        let key = format!("score/{}", score.index);
-        let points = format!("+{}", score.points);
-        let token = self.layout.token(score);
-        let route = self.route(score);
-        let phone = |tone| Actor::new(Icon::Phone, self.layout.phone(score), tone);
-        let is_focus = self.moment.focus().is_some_and(|(focus, _)| focus == score);
+    /// Draws the phone that a score comes from, with the callout on its roomier side.
+    fn phone(&mut self, focus: Focus) {
+        let canvas = self.layout.canvas;
+        let bounds = self.layout.phone(self.opening(focus).x);
+        let tone = tone_of(focus);
+        let key = format!("phone/{}", focus.score.index);
 
-        let (phone, link) = match self.moment.world.disposition(score) {
-            None if self.travel_progress(score).is_some() => {
-                (phone(SCORE), Some(Link::idle(route)))
-            }
-            None => (phone(SCORE).value(points), None),
-            Some(Disposition::OnTime) => {
-                // Boxes would crowd a window on a phone.
-                match self.layout.canvas {
-                    Canvas::Narrow => {
-                        self.scene.add(&key, Label::new(points, token.center(), SCORE));
-                    }
-                    Canvas::Wide => self.scene.add(&key, Cell::new(points, token, SCORE)),
-                }
-                if !is_focus {
-                    return;
-                }
-                (phone(SCORE), Some(Link::arrow(route, SCORE)))
-            }
-            Some(Disposition::Late) => {
-                self.scene.add(&key, Cell::new(points, token, KEPT).filled());
-                (phone(KEPT), Some(Link::arrow(route, KEPT)))
+        let points = Label::new(
+            format!("+{}", focus.score.points),
+            bounds.above(-0.4 * bounds.height()),
+            tone,
+        );
+        let time =
+            Label::note(format_hm(focus.score.event_time), bounds.above(-0.67 * bounds.height()));
+        self.scene.add(&key, PhoneFrame { bounds, tone });
+        self.scene.add(format!("{key}/points"), points.size(canvas.pick(20.0, 28.0)));
+        self.scene.add(format!("{key}/time"), time);
+
+        let gap = canvas.pick(10.0, 24.0);
+        let room_left = bounds.left - self.layout.band().left;
+        let room_right = self.layout.band().right - bounds.right;
+        let side = if room_right >= room_left { 1.0 } else { -1.0 };
+        let width = (room_left.max(room_right) - gap).min(260.0);
+
+        let callout = Callout::new(&wording::callout(self.moment, focus), bounds.center(), width);
+        let distance = bounds.width().midpoint(callout.bounds().width()) + gap;
+        let callout = callout.centered_on(bounds.center().offset(side * distance, 0.0));
+        self.scene.add(
+            "callout",
+            callout.pointing_at(bounds.edge_toward(bounds.center().offset(side, 0.0))),
+        );
+    }
+
+    /// Returns the middle of the opening in a score's bucket.
+    fn opening(&self, focus: Focus) -> Point {
+        let mut mouth = self.layout.bucket(focus.window);
+        if let Some(watermark) = self.moment.watermark
+            && self.moment.phase(focus.window) == Phase::Open
+        {
+            mouth.left = mouth.left.max(self.layout.lid_end(watermark, self.windows) + 8.0);
+        }
+        mouth.top_center()
+    }
+
+    /// Returns the path from a score's phone into its bucket, or else to just above it.
+    fn route(&self, focus: Focus) -> Route {
+        let opening = self.opening(focus);
+        let is_counted = matches!(focus.disposition, Some(Disposition::OnTime | Disposition::Late));
+        let end = opening.offset(0.0, if is_counted { 16.0 } else { -14.0 });
+        Route::vertical(self.layout.phone(opening.x).below(2.0), end)
+    }
+
+    /// Draws a score on its way, or the arrow that it left.
+    fn delivery(&mut self, focus: Focus) {
+        let key = format!("delivery/{}", focus.score.index);
+        let route = self.route(focus);
+        match focus.disposition {
+            None => {
+                self.scene.add(&key, Link::idle(route));
+                let center = route.point_at(self.moment.travel_progress(focus.score));
+                self.scene.add(format!("{key}/dot"), Dot::new(center, 5.0, SCORE).moving());
             }
             Some(Disposition::Dropped) => {
-                let edge = Point::new(token.center().x, self.layout.band().top);
-                let stopped = Route::straight(route.point_at(0.0), edge);
-                (phone(Tone::Red).value(points), Some(Link::lost(stopped)))
+                self.scene.add(key, Link::lost(route));
+                let labels = [(10.0, Align::Start), (-10.0, Align::End)].map(|(shift, align)| {
+                    let anchor = route.point_at(1.0).offset(shift, -5.0);
+                    Label::new("Dropped", anchor, Tone::Red).align(align)
+                });
+                self.scene.add_first_that_fits("dropped", labels);
             }
-        };
-
-        self.scene.add(format!("{key}/phone"), phone);
-        if let Some(link) = link {
-            self.scene.add(format!("{key}/link"), link);
+            Some(_) => self.scene.add(key, Link::arrow(route, tone_of(focus))),
         }
     }
 
-    /// Returns the path from a score's phone to its place in its window.
-    fn route(&self, score: Score) -> Route {
-        Route::straight(self.layout.phone(score).below(2.0), self.layout.token(score).above(2.0))
-    }
-
-    /// Returns how far a score has traveled, if it's about to arrive.
-    fn travel_progress(&self, score: Score) -> Option<f64> {
-        let remaining = score.processing_time - self.moment.now;
-        let is_traveling =
-            remaining < TRAVEL_TIME && self.moment.world.disposition(score).is_none();
-        is_traveling.then(|| 1.0 - remaining as f64 / TRAVEL_TIME as f64)
-    }
-
-    /// Labels the score that matters most if it was late, and otherwise one that is still waiting.
-    fn label_scores(&mut self) {
-        let beside = |score| self.layout.phone(score).right_center().offset(6.0, 0.0);
-        let late =
-            self.moment.focus().filter(|(_, disposition)| *disposition != Disposition::OnTime);
-        let Some((score, disposition)) = late else {
-            let mut waiting = self.moment.world.scores_where(|disposition| disposition.is_none());
-            waiting.retain(|score| {
-                score.event_time <= self.moment.now && self.travel_progress(*score).is_none()
-            });
-            let labels = waiting
-                .into_iter()
-                .map(|score| Label::note("Not sent yet", beside(score)).align(Align::Start));
-            self.scene.add_first_that_fits("waiting", labels);
-            return;
-        };
-
-        let text = format!("Arrived at {}", format_hm(score.processing_time));
-        let arrival = Label::note(text, beside(score)).align(Align::Start);
-        self.scene.add_first_that_fits("arrival", [arrival]);
-
-        if disposition == Disposition::Dropped {
-            let anchor = Point::new(self.layout.phone(score).center().x, self.layout.gap_y() - 3.0);
-            let pills = [Align::Middle, Align::Start, Align::End]
-                .map(|align| Pill::new("Dropped", anchor, Tone::Red).filled().align(align));
-            self.scene.add_first_that_fits("dropped", pills);
-        }
-    }
-
-    fn messages(&mut self) {
-        for &score in self.moment.world.scores() {
-            let Some(progress) = self.travel_progress(score) else { continue };
-            if score.event_time <= self.moment.now {
-                let message =
-                    Message::new(format!("+{}", score.points), self.route(score), progress, SCORE);
-                self.scene.add_message(format!("score/{}/message", score.index), message);
-            }
-        }
-    }
-
-    /// Draws the watermark as a flag. When the stream ends, it passes every window.
+    /// Draws the lid. Over the windows that are kept, it's a grate that late scores fall through.
     fn watermark(&mut self) {
-        let Some(time) = self.moment.watermark else { return };
-        let band = self.layout.band();
-        let top = Point::new(self.layout.x(time), self.layout.gap_y());
-        let pole = Mark::lines([[top, Point::new(top.x, band.bottom + 2.0)]], WATERMARK);
-        self.scene.add("watermark/line", pole.width(2.6));
+        let Some(watermark) = self.moment.watermark else { return };
+        let point = |time| Point::new(self.layout.lid_end(time, self.windows), self.layout.lid_y());
+        let tip = point(watermark);
+        let retained =
+            self.windows.iter().find(|window| self.moment.phase(**window) == Phase::Retained);
+        let solid_end =
+            retained.map_or(tip, |window| Point::new(self.layout.bucket(*window).left, tip.y));
+
+        let width = self.layout.canvas.pick(6.0, 7.0);
+        let has_solid_part = retained.is_none() || retained != self.windows.first();
+        self.scene.add(
+            "lid",
+            Mark::lines(has_solid_part.then(|| [point(0), solid_end]), WATERMARK).width(width),
+        );
+        self.scene.add("lid/grate", Mark::lines([[solid_end, tip]], KEPT).width(width).dashed());
+        self.scene.add("lid/handle", Dot::new(tip, width, WATERMARK));
 
         let text = match (self.moment.moving_watermark(), self.layout.canvas) {
-            (Some(time), Canvas::Wide) => format!("Watermark {}", format_hms(time)),
-            _ => "Watermark".to_owned(),
+            (Some(time), Canvas::Wide) => format!("Watermark {} →", format_hms(time)),
+            (Some(_), Canvas::Narrow) => "Watermark →".to_owned(),
+            (None, _) => "Watermark".to_owned(),
         };
-        let flag = |x| Pill::new(&text, Point::new(x, top.y), WATERMARK).filled();
-        let half_width = flag(0.0).bounds().right;
-
-        // The flag flies away from the arrow of the score that matters most.
-        let arrow = self.moment.focus().map(|(score, _)| self.layout.phone(score).center().x);
-        let reach = half_width - Pill::HEIGHT / 2.0;
-        let x = if arrow.is_some_and(|x| x > top.x) { top.x - reach } else { top.x + reach };
-        let limit = self.layout.canvas.bounds().right - half_width - 1.0;
-        self.scene.add("watermark", flag(x.clamp(band.left + half_width, limit)));
+        self.label_lid("watermark", &text, tip, WATERMARK);
+        if retained.is_some() {
+            let text = self.layout.canvas.pick("Late scores OK", "Kept for late scores");
+            self.label_lid("lateness", text, solid_end.toward(tip, 0.5), KEPT);
+        }
     }
 
-    fn window(&mut self, index: usize, span: Span) {
-        let key = format!("window/{}", span.from);
-        let mut bounds = self.layout.window(span);
-        let mut anchor = self.layout.caption(bounds);
-        if self.moment.world.params().kind == WindowKind::Sliding {
-            bounds = self.layout.lane(bounds, index);
-            anchor = bounds.center();
-        }
-
-        let (texts, tone) = match self.moment.phase(span) {
-            Phase::Open => (["Open window", "Open"], SCORE),
-            Phase::Retained => (["Closed, but kept", "Kept"], KEPT),
-            Phase::Expired => (["Closed window", "Closed"], Tone::Gray),
-        };
-        self.scene.add(&key, Group { bounds, tone });
-
-        // A caption stays on the roomier side of the watermark.
-        let mut room = bounds;
-        if let Some(x) = self.moment.watermark.map(|time| self.layout.x(time))
-            && (bounds.left..bounds.right).contains(&x)
-        {
-            room = if x < anchor.x { Rect { left: x, ..room } } else { Rect { right: x, ..room } };
-            anchor.x = room.center().x;
-        }
-        let labels = texts.map(|text| Label::new(text, anchor, tone));
-        let fitting = labels.into_iter().filter(|label| {
-            label.bounds().width() + 10.0 < room.width() && label.bounds().height() < room.height()
+    /// Adds a label over a point on the lid, if there is room beside the score's arrow.
+    fn label_lid(&mut self, key: &str, text: &str, point: Point, tone: Tone) {
+        let arrow = self.focus.map(|focus| {
+            let [start, .., end] = self.route(focus).0;
+            let center = start.toward(end, 0.5);
+            Rect::around(center, (end.x - start.x).abs() + 12.0, self.layout.band().top)
         });
-        self.scene.add_first_that_fits(format!("{key}/phase"), fitting);
+        let inside = self.layout.canvas.bounds().expanded(-4.0);
+
+        let anchor = point.offset(0.0, self.layout.canvas.pick(-15.0, -19.0));
+        let positions = [
+            (0.0, Align::Middle),
+            (0.0, Align::End),
+            (0.0, Align::Start),
+            (-32.0, Align::End),
+            (32.0, Align::Start),
+        ];
+        let labels = positions
+            .map(|(shift, align)| Label::new(text, anchor.offset(shift, 0.0), tone).align(align))
+            .into_iter()
+            .filter(|label| inside.contains(label.bounds()))
+            .filter(|label| arrow.is_none_or(|arrow| !arrow.overlaps(label.bounds())));
+        self.scene.add_first_that_fits(key, labels);
     }
+}
 
-    /// Draws what the dashboard shows for a window, and a note under it.
-    fn value(&mut self, index: usize, span: Span, bounds: Rect) {
-        let key = format!("value/{index}");
-        let row = self.moment.row(span);
-        let Some(row) = row.filter(|row| !row.panes.is_empty() || self.moment.is_wrong(row)) else {
-            if self.moment.world.params().kind != WindowKind::Session {
-                let text = if bounds.width() > 80.0 { "No sum yet" } else { "" };
-                self.scene.add(key, Cell::new(text, bounds, Tone::Gray).dashed());
-            }
-            return;
-        };
-        self.scene.add(&key, self.value_cell(row, bounds));
-
-        let anchor = bounds.below(self.layout.canvas.pick(11.0, 17.0));
-        let size = self.layout.canvas.pick(12.0, 13.0);
-        let is_wrong = self.moment.is_wrong(row);
-        let note = wording::note(row, is_wrong).map(|text| {
-            let label = if is_wrong {
-                Label::new(text, anchor, Tone::Red)
-            } else {
-                Label::note(text, anchor)
-            };
-            label.size(size)
-        });
-        let fitting = note.filter(|label| label.bounds().width() <= 1.3 * bounds.width());
-        self.scene.add_first_that_fits(format!("{key}/note"), fitting);
-    }
-
-    fn value_cell(&self, row: &Row, bounds: Rect) -> Cell {
-        let last = row.panes.last();
-        let sum = row.shown.or(last.map(|pane| pane.value)).unwrap_or_default();
-        let cell = |mark: &str, tone| {
-            let texts = [format!("{mark}Sum {sum}"), format!("{mark}{sum}"), sum.to_string()];
-            let fits = |text: &String| {
-                Label::note(text, bounds.center()).bounds().width() <= bounds.width()
-            };
-            Cell::new(texts.into_iter().find(fits).unwrap_or_default(), bounds, tone)
-        };
-
-        if self.moment.is_wrong(row) {
-            cell("✗ ", Tone::Red).filled()
-        } else if row.shown.is_none() {
-            cell("", Tone::Gray).struck()
-        } else if last.is_some_and(|pane| pane.timing == Timing::Early) {
-            cell("", SCORE).dashed()
-        } else if self.moment.has_counted_straggler(row) {
-            cell("✓ ", Tone::Green).filled()
-        } else {
-            cell("", Tone::Gray)
-        }
-    }
-
-    /// Draws an arrow from a window to its value, and lists its results if it has sent several.
-    fn results(&mut self, index: usize, span: Span, value: Rect) {
-        let Some(row) = self.moment.row(span).filter(|row| !row.panes.is_empty()) else { return };
-        let texts = wording::results(self.moment, row);
-
-        let route = Route::vertical(self.layout.outlet(span), value.above(2.0));
-        self.scene.add(format!("results/{index}"), Link::arrow(route, Tone::Gray));
-
-        let anchor = Point::new(route.point_at(0.5).x, self.layout.results_y());
-        let pills = texts.into_iter().map(|text| Pill::new(text, anchor, Tone::Ink));
-        self.scene.add_first_that_fits(format!("results/{index}/values"), pills);
-    }
-
-    fn callout(&mut self) {
-        let (text, subject) = wording::callout(self.moment);
-        let mut callout =
-            Callout::new(&text, self.layout.callout(), self.layout.canvas.pick(336.0, 548.0));
-        if let Some(score) = subject {
-            let tip = self.layout.phone(score).top_center();
-            let margin = callout.bounds().width() / 2.0 + 0.5;
-            let left = self.layout.canvas.pick(0.0, self.layout.band().left);
-            let x = tip.x.max(left + margin).min(self.layout.canvas.bounds().right - margin);
-            callout = callout.centered_on(Point::new(x, self.layout.callout().y)).pointing_at(tip);
-        }
-        self.scene.add("callout", callout);
+/// Returns the color for what became of a score.
+const fn tone_of(focus: Focus) -> Tone {
+    match focus.disposition {
+        None | Some(Disposition::OnTime) => SCORE,
+        Some(Disposition::Late) => KEPT,
+        Some(Disposition::Dropped) => Tone::Red,
     }
 }

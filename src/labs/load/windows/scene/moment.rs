@@ -6,7 +6,10 @@ use crate::windows::dashboard::Row;
 use crate::windows::operator::FINAL_WATERMARK;
 use crate::windows::params::{SECOND, WindowKind};
 use crate::windows::scores::START_TIME;
-use crate::windows::{Disposition, Score, Span, Timing, Windows};
+use crate::windows::{Disposition, Score, Span, Windows};
+
+/// How long before its arrival a score is drawn leaving its phone, in seconds.
+const TRAVEL_TIME: i64 = 12;
 
 /// One moment of a run.
 pub(super) struct Moment<'a> {
@@ -27,6 +30,16 @@ pub(super) enum Phase {
     Retained,
     /// It drops the score.
     Expired,
+}
+
+/// The one score that the scene follows.
+#[derive(Clone, Copy)]
+pub(super) struct Focus {
+    pub score: Score,
+    /// The window that it belongs in.
+    pub window: Span,
+    /// What became of it, or `None` until it arrives.
+    pub disposition: Option<Disposition>,
 }
 
 impl<'a> Moment<'a> {
@@ -57,41 +70,54 @@ impl<'a> Moment<'a> {
             starts.flat_map(|start| params.assign_windows(start)).collect()
         };
 
+        windows.retain(|window| window.to <= end);
         windows.sort_unstable();
         windows.dedup();
         windows
     }
 
-    /// Returns the score that matters most: the latest of those that fared worst.
-    pub fn focus(&self) -> Option<(Score, Disposition)> {
-        let assignments = self.world.assignments().iter();
-        let worst = assignments.max_by_key(|(.., disposition)| *disposition)?;
-        let (score, _, disposition) = *worst;
-
-        // When every score has counted, the one to point out is the one that took longest.
-        let slowest =
-            self.world.scores().iter().max_by_key(|score| score.processing_time - score.event_time);
-        match slowest {
-            Some(slowest) if self.world.has_ended() && disposition == Disposition::OnTime => {
-                Some((*slowest, disposition))
-            }
-            _ => Some((score, disposition)),
+    /// Returns the score that is about to arrive, or else the latest arrival. Once the stream has
+    /// ended, it's the slowest of those that fared worst.
+    pub fn focus(&self) -> Option<Focus> {
+        let assignments = self.world.assignments();
+        let pending = self.world.scores_where(|disposition| disposition.is_none()).into_iter();
+        let next = pending
+            .filter(|score| score.event_time <= self.now)
+            .min_by_key(|score| score.processing_time)
+            .filter(|score| assignments.is_empty() || self.travel_progress(*score) > 0.0);
+        if let Some(score) = next {
+            let window = *self.world.params().assign_windows(score.event_time).first()?;
+            return Some(Focus { score, window, disposition: None });
         }
+
+        let &(score, window, disposition) = if self.world.has_ended() {
+            assignments.iter().max_by_key(|(score, _, disposition)| {
+                (*disposition, score.processing_time - score.event_time)
+            })?
+        } else {
+            assignments
+                .iter()
+                .max_by_key(|(score, _, disposition)| (score.processing_time, *disposition))?
+        };
+        Some(Focus { score, window, disposition: Some(disposition) })
+    }
+
+    /// Returns how far a score has traveled: 0 until it leaves its phone, and 1 when it arrives.
+    pub fn travel_progress(&self, score: Score) -> f64 {
+        (1.0 - (score.processing_time - self.now) as f64 / TRAVEL_TIME as f64).max(0.0)
+    }
+
+    /// Returns the scores that a window has counted, in order of arrival.
+    pub fn scores_in(&self, window: Span) -> Vec<Score> {
+        let counted = self.world.assignments().iter().filter(|(_, span, disposition)| {
+            *disposition != Disposition::Dropped && window.union(*span) == window
+        });
+        counted.map(|(score, ..)| *score).collect()
     }
 
     /// Returns a window's row on the dashboard, once one of its scores has arrived.
     pub fn row(&self, window: Span) -> Option<&Row> {
         self.rows.iter().find(|row| row.span == window)
-    }
-
-    /// Returns whether a row has been corrected, or else has waited for the slowest score of the run.
-    pub fn has_counted_straggler(&self, row: &Row) -> bool {
-        let has_slowest = self.focus().is_some_and(|(score, disposition)| {
-            disposition == Disposition::OnTime
-                && (row.span.from..row.span.to).contains(&score.event_time)
-        });
-        row.panes.iter().any(|pane| pane.timing == Timing::Late)
-            || (has_slowest && self.world.has_ended())
     }
 
     /// Returns whether a row disagrees with the scores that have arrived. An open window is allowed to.

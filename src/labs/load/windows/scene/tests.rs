@@ -46,33 +46,27 @@ fn the_most_scores_fit() {
 
 #[test]
 fn a_sum_is_wrong_only_once_the_late_score_has_arrived() {
-    assert_eq!(text("at=200s", "score/6/phone").unwrap(), "+9");
-    assert_eq!(text("at=200s", "value/0").unwrap(), "Sum 5");
+    assert_eq!(text("at=220s", "phone/6/points").unwrap(), "+9");
+    assert_eq!(text("at=220s", "value/0").unwrap(), "Sum 5");
     assert_eq!(text("at=230s", "value/0").unwrap(), "✗ Sum 5");
     assert_eq!(text("at=230s", "value/0/note").unwrap(), "Should be 14");
 }
 
 #[test]
-fn a_score_appears_only_after_its_event_time() {
-    assert_eq!(text("at=0s", "score/8/phone"), None);
-    assert!(text("at=200s", "score/8/phone").is_some());
-}
-
-#[test]
 fn a_window_is_kept_for_the_allowed_lateness() {
-    assert_eq!(text("scenario=corrected;at=230s", "window/0/phase").unwrap(), "Closed, but kept");
-    assert_eq!(text("scenario=corrected;at=250s", "window/0/phase").unwrap(), "Closed window");
+    assert!(text("scenario=corrected;at=230s", "window/0/120/lock").is_none());
+    assert!(text("scenario=corrected;at=250s", "window/0/120/lock").is_some());
 }
 
 #[test]
 fn corrections_follow_the_accumulation_mode() {
-    for (mode, results, value) in [
-        ("accumulating", "5, then 14", "✗ Sum 19"),
+    for (mode, note, value) in [
+        ("accumulating", "Should be 14", "✗ Sum 19"),
         ("discarding", "+5, then +9", "✓ Sum 14"),
         ("retracting", "5, −5, 14", "✓ Sum 14"),
     ] {
         let link = format!("scenario=double-count;accumulation={mode}");
-        assert_eq!(text(&link, "results/0/values").unwrap(), results);
+        assert_eq!(text(&link, "value/0/note").unwrap(), note);
         assert_eq!(text(&link, "value/0").unwrap(), value);
     }
 }

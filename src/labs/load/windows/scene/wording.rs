@@ -1,13 +1,13 @@
 //! The scene's text.
 
-use super::moment::{Moment, Phase};
+use super::moment::{Focus, Moment, Phase};
+use crate::windows::Disposition;
 use crate::windows::dashboard::Row;
 use crate::windows::params::AccumulationMode;
 use crate::windows::scores::{format_hm, format_hms};
-use crate::windows::{Disposition, Score, Timing};
 
-/// Returns ways to list the results that a window has sent, longest first.
-pub(super) fn results(moment: &Moment<'_>, row: &Row) -> Vec<String> {
+/// Lists the results that a window has sent, or counts them if there are many.
+fn results(moment: &Moment<'_>, row: &Row) -> String {
     let is_delta = moment.world.params().accumulation == AccumulationMode::Discarding;
     let mut results = Vec::new();
     for pane in &row.panes {
@@ -17,74 +17,64 @@ pub(super) fn results(moment: &Moment<'_>, row: &Row) -> Vec<String> {
         }
     }
 
-    match &results[..] {
-        [] | [_] => Vec::new(),
-        [first, second] => vec![format!("{first}, then {second}"), results.join(", ")],
-        _ => vec![results.join(", ")],
+    match results.len() {
+        ..=2 => results.join(", then "),
+        3 => results.join(", "),
+        _ => format!("{} results", row.panes.len()),
     }
 }
 
 /// Returns the note under a row's value.
-pub(super) fn note(row: &Row, is_wrong: bool) -> Option<String> {
-    if is_wrong {
-        return Some(row.expected.map_or("Outdated".to_owned(), |sum| format!("Should be {sum}")));
+pub(super) fn note(moment: &Moment<'_>, row: &Row) -> String {
+    if moment.is_wrong(row) {
+        return row.expected.map_or("Outdated".to_owned(), |sum| format!("Should be {sum}"));
     }
-    let pane = row.panes.last()?;
-    Some(if pane.is_retracted {
-        "Retracted".to_owned()
-    } else {
-        format!("Sent at {}", format_hms(pane.at))
-    })
+    match &row.panes[..] {
+        [pane] if pane.is_retracted => "Retracted".to_owned(),
+        [pane] => format!("Sent at {}", format_hms(pane.at)),
+        _ => results(moment, row),
+    }
 }
 
-/// Explains the most important thing that has happened so far, and returns the score that it's about.
-pub(super) fn callout(moment: &Moment<'_>) -> (String, Option<Score>) {
-    let Some((score, disposition)) = moment.focus() else {
-        return ("These scores are still on the players’ phones.".to_owned(), None);
-    };
-    let scored = format_hm(score.event_time);
-    let arrived = format_hm(score.processing_time);
+/// Says what became of a score, unless a wrong sum on the dashboard matters more.
+pub(super) fn callout(moment: &Moment<'_>, focus: Focus) -> String {
+    let points = focus.score.points;
+    let scored = format_hm(focus.score.event_time);
+    let arrived = format_hm(focus.score.processing_time);
 
-    if disposition == Disposition::Dropped {
-        return (format!("Scored at {scored}, but arrived after its window closed."), Some(score));
-    }
-    if let Some(row) = moment.rows.iter().find(|row| moment.is_wrong(row)) {
-        return (mismatch(moment, row).to_owned(), None);
-    }
-    if disposition == Disposition::Late {
-        return ("Late, but its window was kept to correct the sum.".to_owned(), Some(score));
-    }
-    if moment.world.has_ended() {
-        return (format!("Counted, because its window waited until {arrived}."), Some(score));
+    let wrong_row = moment.rows.iter().find(|row| moment.is_wrong(row));
+    if let Some(row) = wrong_row.filter(|_| moment.world.dropped().is_empty()) {
+        return mismatch(moment, row);
     }
 
-    let first_open = moment.rows.first().filter(|_| moment.world.operator().panes.is_empty());
-    if let Some(row) = first_open.filter(|row| moment.phase(row.span) == Phase::Open) {
-        return (
-            format!("No window closes until the watermark passes {}.", format_hm(row.span.to)),
-            None,
-        );
-    }
-
-    let mut panes = moment.world.operator().panes.iter();
-    match panes.find(|pane| pane.timing == Timing::OnTime && pane.at >= score.processing_time) {
-        Some(pane) => (
-            format!("A window closed when the watermark passed {}.", format_hm(pane.span.to)),
-            None,
-        ),
-        None => (format!("Scored at {scored}, but didn’t arrive until {arrived}."), Some(score)),
+    match focus.disposition {
+        None => format!("A player scored {points} at {scored}. It hasn’t arrived yet."),
+        Some(Disposition::Dropped) => {
+            format!("Scored at {scored}, but it arrived at {arrived}, after its window closed.")
+        }
+        Some(Disposition::Late) => {
+            format!("The {points} arrived late, but its window was kept to correct the sum.")
+        }
+        Some(Disposition::OnTime) if moment.phase(focus.window) == Phase::Open => {
+            "Scores go in windows by time, until the watermark closes them.".to_owned()
+        }
+        Some(Disposition::OnTime) => {
+            format!("Scored at {scored}. Its window was still open at {arrived}, so it counted.")
+        }
     }
 }
 
 /// Explains why a row is wrong although no score was dropped.
-fn mismatch(moment: &Moment<'_>, row: &Row) -> &'static str {
+fn mismatch(moment: &Moment<'_>, row: &Row) -> String {
     if row.expected.is_none() || row.panes.len() < 2 {
-        "Separate sums are shown for parts of one session."
-    } else if moment.world.params().dashboard_adds {
-        "Adding up full sums counts some points twice."
-    } else {
-        "The newest points overwrote the earlier ones."
+        return "The dashboard has separate sums for parts of one session.".to_owned();
     }
+    let mistake = if moment.world.params().dashboard_adds {
+        "Adding them counts points twice"
+    } else {
+        "Only the last is shown"
+    };
+    format!("A window sent {}. {mistake}.", results(moment, row))
 }
 
 /// Returns the scene's text equivalent.
