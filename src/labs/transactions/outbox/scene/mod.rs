@@ -7,15 +7,12 @@ mod story;
 mod tests;
 mod wording;
 
-use hb_diagram::scene::{
-    Actor, Align, Canvas, Dot, Icon, Label, Link, Pill, Point, Route, Scene, Stat, Target, Tone,
-};
-use hb_sim::protocol::{Cluster, NodeId, Status};
+use hb_diagram::scene::{Actor, Align, Canvas, Dot, Icon, Label, Link, Scene, Stat, Target, Tone};
+use hb_sim::protocol::{Cluster, NodeId};
 use hb_sim::{History, Micros};
 
 use self::layout::Layout;
 use self::story::Story;
-use self::wording::Subject;
 use super::Outbox;
 use super::report::{OrderStatus, order_statuses};
 use super::state::{BROKER, DATABASE, Message, ORDERS, RELAY, SHIPPING};
@@ -27,58 +24,67 @@ const MESSAGE: Tone = Tone::Gold;
 /// The color of shipping and what it stores.
 const SHIPMENT: Tone = Tone::Purple;
 
+/// A cardboard box, seen from one corner.
+const PACKAGE: &str = "M 0 -1 L .9 -.55 L .9 .55 L 0 1 L -.9 .55 L -.9 -.55 Z \
+    M -.9 -.55 L 0 -.1 L .9 -.55 M 0 -.1 L 0 1 M -.45 -.33 L .45 -.78";
 /// Half the distance between two arrows that connect the same nodes.
 const LANE: f64 = 6.0;
 
 /// Draws the system as of `at`.
 pub fn draw(history: &History<Cluster<Outbox>>, at: Micros, canvas: Canvas) -> Scene {
     let story = Story::at(history, at);
-    let outcome = order_statuses(history.last());
-
     let mut painter = Painter {
         scene: Scene::new(canvas, wording::description(&story)),
-        layout: Layout::new(canvas, story.params(), &outcome),
+        layout: Layout { canvas, has_relay: story.params().strategy.has_relay() },
         story: &story,
     };
-    painter.processes();
+
     painter.database();
     painter.broker();
     painter.shipments();
-    painter.writes();
-    painter.deliveries();
-    painter.callout();
-    for node in (ORDERS..).take(story.world.members().len()) {
-        painter.crash(node);
-        painter.target(node);
+    if let Some(text) = wording::callout(&story) {
+        painter.scene.add("callout", painter.layout.callout(text));
     }
+    for node in (ORDERS..).take(story.world.members().len()) {
+        painter.node(node);
+    }
+    painter.links();
     painter.messages();
     painter.scene
 }
 
-/// Returns how many orders, messages, and shipments there are as of `at`. They should be equal.
+/// Returns how many orders and shipments there are as of `at`. They should be equal.
 pub fn stats(history: &History<Cluster<Outbox>>, at: Micros) -> Vec<Stat> {
     let orders = order_statuses(&history.world_at(at.min(history.end())));
-    let stat = |label, count: fn(&OrderStatus) -> usize, is_wrong: fn(&OrderStatus) -> bool| {
-        let total: usize = orders.iter().map(count).sum();
-        let tone = if orders.iter().any(is_wrong) { Tone::Red } else { Tone::Ink };
-        Stat::new(label, total.to_string(), tone)
-    };
+    let saved = orders.iter().filter(|status| status.is_committed).count();
+    let shipped: usize = orders.iter().map(|status| usize::from(status.shipments)).sum();
+    let tone = if orders.iter().any(OrderStatus::is_wrong) { Tone::Red } else { Tone::Ink };
 
     vec![
-        stat("Orders saved", |status| status.is_committed.into(), OrderStatus::is_phantom),
-        stat("Messages published", |status| status.messages, OrderStatus::is_lost),
-        stat("Shipments", |status| status.shipments.into(), OrderStatus::is_wrong),
+        Stat::new("Orders saved", saved.to_string(), Tone::Ink),
+        Stat::new("Packages shipped", shipped.to_string(), tone),
     ]
 }
 
 /// What has traveled from one node to another.
-#[derive(Clone, Copy, Default)]
-struct Traffic {
-    has_arrived: bool,
-    /// Whether something that was due will never come.
-    is_missing: bool,
-    /// Whether the same thing came more than once.
-    is_repeated: bool,
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Traffic {
+    Nothing,
+    /// It was due, but will never come.
+    Missing,
+    Once,
+    Repeated,
+}
+
+impl Traffic {
+    const fn new(arrivals: usize, is_missing: bool) -> Self {
+        match arrivals {
+            0 if is_missing => Self::Missing,
+            0 => Self::Nothing,
+            1 => Self::Once,
+            _ => Self::Repeated,
+        }
+    }
 }
 
 /// Adds the parts of one moment to a scene.
@@ -89,148 +95,95 @@ struct Painter<'a> {
 }
 
 impl Painter<'_> {
-    fn processes(&mut self) {
-        for (node, tone) in [(ORDERS, SERVICE), (SHIPPING, SHIPMENT), (RELAY, MESSAGE)] {
-            if self.story.process(node).is_none() {
-                continue;
-            }
-
-            let bounds = self.layout.node(node);
-            let actor = Actor::new(Icon::Server, bounds, tone);
-            let name = Label::name(wording::name(self.story, node), bounds);
-            self.scene
-                .add(format!("node/{node}"), actor.fault(self.story.world.status(node).fault()));
-            self.scene.add(format!("node/{node}/name"), name);
+    /// Draws a node's name and status, and its icon unless it's a store.
+    fn node(&mut self, node: NodeId) {
+        let bounds = self.layout.node(node);
+        let actor = match node {
+            ORDERS => Some(Actor::new(Icon::Server, bounds, SERVICE)),
+            RELAY => Some(Actor::new(Icon::Server, bounds, MESSAGE)),
+            SHIPPING => Some(Actor::new(Icon::Pictogram(PACKAGE), bounds, SHIPMENT)),
+            _ => None,
+        };
+        if let Some(actor) = actor {
+            let fault = self.story.world.status(node).fault();
+            self.scene.add(format!("node/{node}"), actor.fault(fault));
         }
-    }
 
-    /// Draws the write to the database and the write to the broker.
-    fn writes(&mut self) {
-        let story = self.story;
-        let [save_text, publish_text] = wording::writes(story, self.layout.canvas);
-        let save = Traffic {
-            has_arrived: story.any(|status| status.is_committed),
-            is_missing: story.any(OrderStatus::is_phantom),
-            is_repeated: false,
-        };
-        self.link(ORDERS, DATABASE, save, SERVICE);
-        self.label("save", save_text, self.layout.route(ORDERS, DATABASE), save, SERVICE);
+        let name = wording::name(self.story, node);
+        let status = wording::status(self.story, node);
+        let [name_anchor, status_anchor] = self.layout.name_and_status(node, status.is_some());
+        self.scene.add(format!("node/{node}/name"), Label::new(&name, name_anchor, Tone::Ink));
 
-        let publisher = if story.params().strategy.has_relay() { RELAY } else { ORDERS };
-        let publish = Traffic {
-            has_arrived: story.any(|status| status.messages > 0),
-            is_missing: story.any(OrderStatus::is_lost),
-            is_repeated: story.any(|status| status.messages > 1),
-        };
-        self.link(publisher, BROKER, publish, MESSAGE);
-        self.label("publish", publish_text, self.layout.route(publisher, BROKER), publish, MESSAGE);
-
-        if let Some(relay) = story.process(RELAY) {
-            let has_arrived = relay.order > 0 || publish.has_arrived;
-            let read = Traffic { has_arrived, ..Traffic::default() };
-            self.link(DATABASE, RELAY, read, MESSAGE);
-            if self.layout.canvas == Canvas::Wide {
-                self.label("read", "read", self.layout.route(DATABASE, RELAY), read, MESSAGE);
-            }
+        // Under shipping and a tall database, the usual place may be taken.
+        let places = [status_anchor, bounds.above(11.0).offset(-42.0, 0.0)];
+        if let Some((text, tone)) = status {
+            let labels = places.map(|anchor| Label::new(text, anchor, tone));
+            self.scene.add_first_that_fits(format!("node/{node}/status"), labels);
         }
+
+        let target =
+            Target { node, action: format!("Select {name}"), bounds: bounds.expanded(4.0) };
+        self.scene.add(format!("node/{node}/target"), target);
     }
 
-    /// Draws the way from the broker to a shipment.
-    fn deliveries(&mut self) {
+    /// Draws each step that the order and its message take.
+    fn links(&mut self) {
         let story = self.story;
-        let has_shipped = story.any(|status| status.shipments > 0);
-        let is_working = story.process(SHIPPING).is_some_and(|process| process.order > 0);
-        let delivery = Traffic {
-            has_arrived: has_shipped || is_working,
-            is_missing: false,
-            is_repeated: story.skipped.is_some() || story.any(OrderStatus::is_duplicated),
-        };
-        self.link(BROKER, SHIPPING, delivery, MESSAGE);
+        let order = story.order;
+        let [save_text, publish_text] = wording::writes(story.params().strategy);
 
-        let route = self.layout.shipping_route();
-        let link = if has_shipped { Link::arrow(route, SHIPMENT) } else { Link::wire(route) };
-        self.scene.add("ship", link);
+        let save = Traffic::new(order.is_committed.into(), order.is_phantom());
+        self.link([ORDERS, DATABASE], save, save_text, SERVICE);
+
+        let publish = Traffic::new(order.messages, order.is_lost());
+        if self.layout.has_relay {
+            let has_read = order.messages > 0 || story.is_working(RELAY);
+            self.link([DATABASE, RELAY], Traffic::new(has_read.into(), false), "2. read", MESSAGE);
+            self.link([RELAY, BROKER], publish, publish_text, MESSAGE);
+        } else {
+            self.link([ORDERS, BROKER], publish, publish_text, MESSAGE);
+        }
+
+        let handled = usize::from(order.shipments) + usize::from(story.has_skipped);
+        let delivery = Traffic::new(handled.max(story.is_working(SHIPPING).into()), false);
+        let text = if delivery == Traffic::Nothing { "" } else { "deliver" };
+        self.link([BROKER, SHIPPING], delivery, self.layout.canvas.pick("", text), MESSAGE);
     }
 
-    /// Draws one line, or two if both something right and something wrong happened on it.
-    fn link(&mut self, from: NodeId, to: NodeId, traffic: Traffic, tone: Tone) {
-        const LOST_AT: f64 = 0.6;
+    /// Draws one step, with a label if that has room.
+    fn link(&mut self, [from, to]: [NodeId; 2], traffic: Traffic, text: &str, tone: Tone) {
+        const LOST_AT: f64 = 0.7;
         let key = format!("link/{from}/{to}");
         let route = self.layout.route(from, to);
         let network = self.story.world.network();
-        if !network.can_reach(from, to) || !network.can_reach(to, from) {
-            return self.scene.add(key, Link::cut(route));
-        }
 
-        let has_two_lines = traffic.has_arrived && (traffic.is_missing || traffic.is_repeated);
-        let lane = if has_two_lines { LANE } else { 0.0 };
-        let first = route.in_lane(lane);
         let link = match traffic {
-            Traffic { is_missing: true, .. } => Link::lost(first.until(LOST_AT)),
-            Traffic { has_arrived: true, .. } => Link::arrow(first, tone),
-            _ => Link::wire(first),
+            _ if !network.can_reach(from, to) || !network.can_reach(to, from) => Link::cut(route),
+            Traffic::Nothing => Link::wire(route),
+            Traffic::Missing => Link::lost(route.until(LOST_AT)),
+            Traffic::Once => Link::arrow(route, tone),
+            Traffic::Repeated => {
+                self.scene.add(format!("{key}/again"), Link::arrow(route.in_lane(-LANE), tone));
+                Link::arrow(route.in_lane(LANE), tone)
+            }
         };
         self.scene.add(&key, link);
-        if has_two_lines {
-            self.scene.add(format!("{key}/second"), Link::arrow(route.in_lane(-lane), tone));
-        }
-    }
 
-    /// Labels a line: under it if it's level, and otherwise on its right.
-    fn label(&mut self, key: &str, text: &str, route: Route, traffic: Traffic, tone: Tone) {
-        let Route([start, .., end]) = route;
+        let tone = if traffic == Traffic::Missing { Tone::Red } else { tone };
         let middle = route.point_at(0.5);
-        let tone = if traffic.is_missing && !traffic.has_arrived { Tone::Red } else { tone };
-
-        let label = if (end.x - start.x).abs() > (end.y - start.y).abs() {
-            Label::new(text, middle.offset(0.0, LANE + 11.0), tone)
-        } else {
-            Label::new(text, middle.offset(LANE + 10.0, 0.0), tone).align(Align::Start)
-        };
-        self.scene.add(key, label);
-    }
-
-    /// Marks a node that has crashed. The mark stays after a restart, because it's the cause.
-    fn crash(&mut self, node: NodeId) {
-        // The broker has no icon to carry a pause symbol.
-        let is_paused = node == BROKER && self.story.world.status(node) == Status::Paused;
-        if node == DATABASE || !(is_paused || self.story.crashed.contains(&node)) {
-            return;
-        }
-
-        let key = format!("node/{node}/crash");
-        let bounds = self.layout.node(node);
-        let point = wording::crash_point(self.story, node);
-        let (short, tone) = match self.story.world.status(node) {
-            Status::Paused if is_paused => ("paused", Tone::Gray),
-            Status::Up if point.is_none() => ("restarted", Tone::Gray),
-            _ => ("✗ crashed", Tone::Red),
-        };
-
-        if node == RELAY {
-            self.scene.add(&key, Pill::status(short, bounds, tone));
-            if let Some(point) = point {
-                let label = Label::new(point, bounds.below(52.0), Tone::Red);
-                self.scene.add(format!("{key}/point"), label);
+        let label = match (from, to) {
+            (_, BROKER) => Label::new(text, middle.offset(0.0, -LANE - 11.0), tone),
+            (_, RELAY) => {
+                Label::new(text, route.point_at(0.88).offset(10.0, 0.0), tone).align(Align::Start)
             }
-            return;
+            _ => Label::new(text, middle.offset(LANE + 6.0, 0.0), tone).align(Align::Start),
+        };
+        self.scene.add_first_that_fits(format!("{key}/label"), [label]);
+
+        if traffic == Traffic::Missing && to == BROKER {
+            let label = Label::new("never happens", middle.offset(0.0, LANE + 11.0), tone);
+            self.scene.add(format!("{key}/fate"), label);
         }
-
-        let texts = point.map(|point| format!("{short} {point}")).into_iter().chain([short.into()]);
-        let anchor = bounds.above(self.layout.canvas.pick(15.0, 19.0));
-        let area = self.layout.canvas.bounds().expanded(-2.0);
-        let pills = texts.map(|text| {
-            let half_width = Pill::new(&text, anchor, tone).bounds().width() / 2.0;
-            let x = anchor.x.max(area.left + half_width).min(area.right - half_width);
-            Pill::new(text, Point::new(x, anchor.y), tone)
-        });
-        self.scene.add_first_that_fits(key, pills);
-    }
-
-    fn target(&mut self, node: NodeId) {
-        let action = format!("Select {}", wording::name(self.story, node));
-        let bounds = self.layout.node(node).expanded(4.0);
-        self.scene.add(format!("node/{node}/target"), Target { node, action, bounds });
     }
 
     /// Draws the orders and messages in flight, but not the replies to them.
@@ -247,16 +200,5 @@ impl Painter<'_> {
             self.scene
                 .add(format!("message/{}", envelope.id), Dot::new(center, 6.0, tone).moving());
         }
-    }
-
-    fn callout(&mut self) {
-        let Some((text, subject)) = wording::callout(self.story) else { return };
-        let database = self.layout.node(DATABASE);
-        let subject = subject.map(|subject| match subject {
-            Subject::Database => database.bottom_center(),
-            Subject::Outbox => Point::new(self.layout.cell(0, 1).center().x, database.bottom),
-            Subject::Shipments => self.layout.shipments().bottom_center(),
-        });
-        self.scene.add("callout", self.layout.callout(&text, subject));
     }
 }

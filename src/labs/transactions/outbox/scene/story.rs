@@ -1,4 +1,4 @@
-//! Where the orders are at one time, read from the run.
+//! Where one order is at one time, read from the run.
 
 use std::collections::BTreeSet;
 
@@ -6,24 +6,26 @@ use hb_sim::protocol::{Cluster, EventKind, NodeId};
 use hb_sim::{History, Micros};
 
 use crate::outbox::note::{LineResult, Note};
-use crate::outbox::program::LineKind;
 use crate::outbox::report::{OrderStatus, order_statuses};
-use crate::outbox::state::{Node, OrderId, Process};
+use crate::outbox::state::{Node, Process};
 use crate::outbox::{Outbox, Params};
 
-/// The most orders that the scene shows at once.
-pub const MAX_ORDERS: usize = 2;
+/// The first order, before it arrives.
+const EXPECTED: OrderStatus =
+    OrderStatus { order: 1, is_committed: false, messages: 0, shipments: 0, is_pending: true };
 
 /// The state of the system at one time.
 pub struct Story {
     pub at: Micros,
     pub world: Cluster<Outbox>,
-    /// The orders to show, oldest first: any that the story is about, and then the latest.
-    pub orders: Vec<OrderStatus>,
+    /// The order that the scene follows.
+    pub order: OrderStatus,
+    /// How many orders the database has.
+    pub saved_orders: usize,
     /// The nodes that have crashed so far, even if they have restarted.
     pub crashed: BTreeSet<NodeId>,
-    /// The last order whose duplicate message the inbox caught.
-    pub skipped: Option<OrderId>,
+    /// Whether the inbox has caught a duplicate of the order's message.
+    pub has_skipped: bool,
 }
 
 impl Story {
@@ -45,14 +47,16 @@ impl Story {
             }
         }
 
-        let mut orders = order_statuses(&world);
-        let subject = orders.iter().find(|status| status.is_wrong()).map(|status| status.order);
-        let subject = subject.or(skipped);
-        orders.sort_by_key(|status| (Some(status.order) == subject, status.order));
-        orders.drain(..orders.len().saturating_sub(MAX_ORDERS));
-        orders.sort_by_key(|status| status.order);
+        // Follow an order that ran into trouble. A scheduled crash hits the first one.
+        let orders = order_statuses(&world);
+        let wrong = orders.iter().find(|status| status.is_wrong());
+        let repeated = orders.iter().find(|status| Some(status.order) == skipped);
+        let usual = if crashed.is_empty() { orders.last() } else { orders.first() };
+        let order = *wrong.or(repeated).or(usual).unwrap_or(&EXPECTED);
 
-        Self { at, world, orders, crashed, skipped }
+        let saved_orders = orders.iter().filter(|status| status.is_committed).count();
+        let has_skipped = skipped == Some(order.order);
+        Self { at, world, order, saved_orders, crashed, has_skipped }
     }
 
     /// Returns the run's parameters.
@@ -60,27 +64,19 @@ impl Story {
         self.world.protocol().params()
     }
 
-    /// Returns whether any order that is shown satisfies `predicate`.
-    pub fn any(&self, predicate: impl Fn(&OrderStatus) -> bool) -> bool {
-        self.orders.iter().any(predicate)
-    }
-
     /// Returns the process that runs on a node, if one does.
     pub fn process(&self, node: NodeId) -> Option<&Process> {
         self.world.states().nth(usize::from(node).checked_sub(1)?)?.process()
     }
 
-    /// Returns the broker's messages about the orders that are shown, oldest first.
-    pub fn messages(&self) -> Vec<OrderId> {
-        let topic = self.world.states().flat_map(|node| match node {
-            Node::Broker { topic, .. } => topic.as_slice(),
-            _ => &[],
-        });
-        topic.copied().filter(|order| self.any(|status| status.order == *order)).collect()
+    /// Returns whether a node's process is working on the order.
+    pub fn is_working(&self, node: NodeId) -> bool {
+        self.process(node).is_some_and(|process| process.order == self.order.order)
     }
 
-    /// Returns whether the relay or the connector has recorded that it published an order.
-    pub fn is_marked_as_sent(&self, order: OrderId) -> bool {
+    /// Returns whether the relay or the connector has recorded that it published the order.
+    pub fn is_marked_as_sent(&self) -> bool {
+        let order = self.order.order;
         let position = self.world.states().find_map(|node| match node {
             Node::Relay { position, .. } => Some(usize::from(*position)),
             _ => None,
@@ -92,20 +88,11 @@ impl Story {
         })
     }
 
-    /// Returns whether the database refused to commit an order.
-    pub fn is_rejected(&self, order: OrderId) -> bool {
-        let mut nodes = self.world.states();
-        nodes.any(
-            |node| matches!(node, Node::Database { rejected, .. } if rejected.contains(&order)),
-        )
-    }
-
-    /// Returns the lines that a process had run when its scheduled crash came, if that has come.
-    pub fn lines_before_crash(&self, node: NodeId) -> Option<Vec<LineKind>> {
-        let last =
-            self.process(node).map(|process| process.crashed_after).filter(|line| *line > 0)?;
-        let (first, _) = self.params().line_range(node);
-        let lines = (first..=last).filter_map(|number| self.params().line(node, number));
-        Some(lines.map(|line| line.kind).collect())
+    /// Returns whether the database refused to commit the order.
+    pub fn is_rejected(&self) -> bool {
+        self.world.states().any(|node| match node {
+            Node::Database { rejected, .. } => rejected.contains(&self.order.order),
+            _ => false,
+        })
     }
 }

@@ -37,22 +37,22 @@ fn extreme_settings_fit() {
 #[test]
 fn a_lost_order_stays_on_screen_after_later_ones() {
     let link = "scenario=database-first;orders=4";
-    assert_eq!(final_text(link, "order/4711").unwrap(), "Order 4711");
-    assert_eq!(final_text(link, "node/1/crash").unwrap(), "✗ crashed after saving");
-    assert!(final_text(link, "callout").unwrap().contains("never published"));
+    assert_eq!(final_text(link, "order").unwrap(), "Order 4711");
+    assert_eq!(final_text(link, "verdict").unwrap(), "✗ Never ships");
+    assert!(final_text(link, "callout").unwrap().contains("never told"));
 }
 
 #[test]
 fn a_phantom_order_is_missing_from_the_database() {
-    assert_eq!(final_text("scenario=broker-first", "order/4711").unwrap(), "✗ 4711 not saved");
-    assert_eq!(final_text("scenario=rejected-commit", "order/4711").unwrap(), "✗ 4711 rejected");
+    assert_eq!(final_text("scenario=broker-first", "order").unwrap(), "✗ no order");
+    assert_eq!(final_text("scenario=rejected-commit", "order").unwrap(), "✗ rejected");
 }
 
 #[test]
 fn an_inbox_removes_the_second_package_but_not_the_second_message() {
-    assert_eq!(final_text("scenario=outbox;orders=1", "package/1/name").unwrap(), "✗ again");
-    assert_eq!(final_text("scenario=inbox;orders=1", "package/1/name"), None);
-    assert_eq!(final_text("scenario=inbox;orders=1", "broker/1").unwrap(), "Order 4711");
+    assert_eq!(final_text("scenario=outbox;orders=1", "verdict").unwrap(), "✗ Shipped twice");
+    assert_eq!(final_text("scenario=inbox;orders=1", "verdict").unwrap(), "✓ Shipped");
+    assert!(final_text("scenario=inbox;orders=1", "broker/1").is_some());
 }
 
 #[test]

@@ -1,118 +1,99 @@
 //! The scene's words.
 
-use hb_diagram::scene::Canvas;
+use hb_diagram::scene::Tone;
 use hb_sim::protocol::{NodeId, Status};
 
 use super::story::Story;
-use crate::outbox::order_number;
-use crate::outbox::program::{LineKind, PublishStrategy};
+use crate::outbox::program::PublishStrategy;
 use crate::outbox::report::{self, OrderStatus};
 use crate::outbox::state::{BROKER, DATABASE, ORDERS, RELAY, SHIPPING};
 
-/// The part of the scene that a callout is about.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Subject {
-    Database,
-    Outbox,
-    Shipments,
+/// Returns a node's name.
+pub fn name(story: &Story, node: NodeId) -> String {
+    match node {
+        ORDERS => "Order service".to_owned(),
+        DATABASE if story.saved_orders > 1 => format!("Database: {} orders", story.saved_orders),
+        DATABASE => "Database".to_owned(),
+        BROKER => "Message broker".to_owned(),
+        _ => hb_sim::prose::capitalize(&story.params().name(node)),
+    }
 }
 
-/// Returns a node's name.
-pub fn name(story: &Story, node: NodeId) -> &'static str {
-    match node {
-        ORDERS => "Order service",
-        DATABASE => "Database",
-        BROKER => "Message broker",
-        SHIPPING => "Shipping",
-        _ if story.params().strategy == PublishStrategy::ChangeDataCapture => "Connector",
-        _ => "Relay",
+/// Says that a node is down, or has been.
+pub fn status(story: &Story, node: NodeId) -> Option<(&'static str, Tone)> {
+    match story.world.status(node) {
+        Status::Crashed => Some(("crashed", Tone::Red)),
+        Status::Paused => Some(("paused", Tone::Gray)),
+        Status::Up => story.crashed.contains(&node).then_some(("restarted", Tone::Gray)),
     }
 }
 
 /// Returns the labels of the write to the database and of the write to the broker.
-pub fn writes(story: &Story, canvas: Canvas) -> [&'static str; 2] {
-    let is_repeated = story.any(|status| status.messages > 1);
-    let relayed = if is_repeated { canvas.pick("publish ×2", "publish twice") } else { "publish" };
-    match story.params().strategy {
+pub const fn writes(strategy: PublishStrategy) -> [&'static str; 2] {
+    match strategy {
         PublishStrategy::DatabaseFirst => ["1. save", "2. publish"],
         PublishStrategy::BrokerFirst => ["2. save", "1. publish"],
-        PublishStrategy::Outbox => {
-            [canvas.pick("save both", "save both in one transaction"), relayed]
-        }
-        PublishStrategy::ChangeDataCapture => ["save", relayed],
+        PublishStrategy::Outbox => ["1. save both", "3. publish"],
+        PublishStrategy::ChangeDataCapture => ["1. save", "3. publish"],
     }
 }
 
-/// Says how far a process had come when its scheduled crash came, such as "after saving".
-pub fn crash_point(story: &Story, node: NodeId) -> Option<&'static str> {
-    let lines = story.lines_before_crash(node)?;
-    let last_effect = lines.iter().rev().find_map(|kind| match kind {
-        LineKind::Commit => Some("after saving"),
-        LineKind::Send | LineKind::Confirm | LineKind::Publish => Some("after publishing"),
-        LineKind::FetchNext => Some("after reading"),
-        LineKind::MarkSent | LineKind::SavePosition => Some("after finishing"),
-        LineKind::CommitLocal => Some("after shipping"),
-        LineKind::Acknowledge => Some("after its ack"),
-        LineKind::Compute | LineKind::Statement | LineKind::CheckInbox => None,
-    });
-    last_effect.or(Some(if node == SHIPPING { "before shipping" } else { "before saving" }))
+/// Says whether an order has shipped as it should, once that is known.
+pub fn verdict(order: &OrderStatus) -> Option<(&'static str, Tone)> {
+    match order.shipments {
+        0 => order.is_lost().then_some(("✗ Never ships", Tone::Red)),
+        1 if order.is_committed => Some(("✓ Shipped", Tone::Green)),
+        1 if order.is_phantom() => Some(("✗ Shipped", Tone::Red)),
+        1 => Some(("Shipped", Tone::Gray)),
+        2 => Some(("✗ Shipped twice", Tone::Red)),
+        _ => Some(("✗ Shipped again", Tone::Red)),
+    }
 }
 
-/// Explains the moment, and names the part that shows it, if one does.
-pub fn callout(story: &Story) -> Option<(String, Option<Subject>)> {
-    if let Some(status) = story.orders.iter().find(|status| status.is_wrong()) {
-        let (text, subject) = failure(story, status);
-        return Some((text, Some(subject)));
-    }
-    if let Some(order) = story.skipped.map(order_number) {
-        let text = format!("The inbox has {order}, so shipping skips the copy.");
-        return Some((text, Some(Subject::Shipments)));
+/// Explains the moment.
+pub fn callout(story: &Story) -> Option<&'static str> {
+    let order = story.order;
+    if order.is_wrong() {
+        return Some(failure(story));
     }
 
-    let is_waiting = story.any(|status| status.messages > 0 && status.shipments == 0);
-    if is_waiting && story.world.status(SHIPPING) == Status::Crashed {
-        return Some(("The message waits until shipping is back.".to_owned(), None));
-    }
-    after_crash(story).map(|(text, subject)| (text.to_owned(), subject))
+    let is_down = |node| story.world.status(node) == Status::Crashed;
+    let is_published = order.messages > 0;
+    let is_relayed = order.is_committed && story.params().strategy.has_relay();
+
+    Some(if story.has_skipped {
+        "Shipping has seen this order, so it skips the copy."
+    } else if is_published && order.shipments == 0 && is_down(SHIPPING) {
+        "The message waits until Shipping is back."
+    } else if order.is_absent() {
+        "Nothing was saved, so nothing needs to ship."
+    } else if is_relayed && is_published && is_down(RELAY) && !story.is_marked_as_sent() {
+        "Published, but not yet marked as sent."
+    } else if is_relayed && story.crashed.contains(&ORDERS) {
+        "The saved message survives the service’s crash."
+    } else if order.is_committed && order.shipments == 1 {
+        "The order is saved, published, and shipped once."
+    } else {
+        return None;
+    })
 }
 
-/// Says why an order went wrong.
-fn failure(story: &Story, status: &OrderStatus) -> (String, Subject) {
-    let order = order_number(status.order);
-    if status.is_lost() {
-        return (format!("Order {order} is saved but never published."), Subject::Shipments);
+/// Says why the order went wrong.
+fn failure(story: &Story) -> &'static str {
+    let order = story.order;
+    if order.is_lost() {
+        "Saved, then a crash: Shipping is never told."
+    } else if order.is_phantom() && story.is_rejected() {
+        "The order is rejected after its message has left."
+    } else if order.is_phantom() {
+        "Published, then a crash: the order is lost."
+    } else if order.messages == 1 {
+        "The broker got no ack, so it delivered again."
+    } else if story.params().strategy.has_relay() {
+        "Not yet marked as sent, it was published again."
+    } else {
+        "The message was published more than once."
     }
-    if status.is_phantom() {
-        return (format!("Order {order} is published but never saved."), Subject::Database);
-    }
-
-    let text = match story.params().strategy {
-        _ if status.messages == 1 => format!("The broker got no ack, so {order} ships twice."),
-        PublishStrategy::Outbox => format!("The relay resent the row, so {order} ships twice."),
-        _ => format!("Order {order} is published twice, and ships twice."),
-    };
-    (text, Subject::Shipments)
-}
-
-/// Says why a crash did no harm.
-fn after_crash(story: &Story) -> Option<(&'static str, Option<Subject>)> {
-    let first = story.orders.first()?;
-    let has_crashed = |node| story.crashed.contains(&node);
-
-    if has_crashed(ORDERS) && first.is_absent() {
-        return Some(("Nothing was saved, so nothing needs to ship.", None));
-    }
-    if has_crashed(ORDERS) && first.is_committed && story.params().strategy.has_relay() {
-        return Some(("The saved message survives the crash.", Some(Subject::Outbox)));
-    }
-    if has_crashed(RELAY) && first.messages > 0 && !story.is_marked_as_sent(first.order) {
-        return Some(("Published, but not yet marked as sent.", Some(Subject::Outbox)));
-    }
-    if has_crashed(SHIPPING) && first.shipments == 1 && story.process(SHIPPING)?.crashed_after == 0
-    {
-        return Some(("The message waited, so the order still ships.", Some(Subject::Shipments)));
-    }
-    None
 }
 
 /// Returns the scene's text equivalent.
@@ -127,10 +108,9 @@ pub fn description(story: &Story) -> String {
         vec![format!("The order service {design}. A broker delivers the messages to shipping.")];
 
     for node in &story.crashed {
-        let point = crash_point(story, *node).map(|point| format!(" {point}"));
-        sentences.push(format!("{} crashed{}.", name(story, *node), point.unwrap_or_default()));
+        sentences.push(format!("The {} node crashed.", story.params().name(*node)));
     }
     sentences.push(report::summarize(&story.world));
-    sentences.extend(callout(story).map(|(text, _)| text));
+    sentences.extend(callout(story).map(str::to_owned));
     sentences.join(" ")
 }
