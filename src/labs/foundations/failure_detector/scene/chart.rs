@@ -6,7 +6,7 @@ use hb_diagram::scene::{Align, Canvas, Dot, Label, Mark, Point, Rect, Scene, Ton
 use hb_sim::Micros;
 
 use super::moment::Moment;
-use super::{MONITOR, SERVER, hearts};
+use super::{MONITOR, SERVER};
 use crate::failure_detector::DetectorKind;
 use crate::failure_detector::params::HEARTBEAT_INTERVAL;
 use crate::failure_detector::trace::{Gap, format_seconds};
@@ -17,7 +17,7 @@ const MIN_SILENCE: Micros = Micros::from_secs(3);
 /// The distance from the baseline to the heartbeats under it.
 const HEARTBEAT_DROP: f64 = 14.0;
 /// The distance from the baseline to the labels under the heartbeats.
-const CAUSE_DROP: f64 = 33.0;
+const CAUSE_DROP: f64 = 31.0;
 
 /// The chart and its scales.
 pub(super) struct Chart<'a> {
@@ -39,7 +39,7 @@ impl<'a> Chart<'a> {
         Self {
             moment,
             plot: canvas
-                .pick(Rect::new(84.0, 162.0, 236.0, 86.0), Rect::new(100.0, 218.0, 530.0, 154.0)),
+                .pick(Rect::new(90.0, 130.0, 224.0, 76.0), Rect::new(104.0, 168.0, 516.0, 164.0)),
             end: end.max(moment.trace.crash_time.plus(MIN_SILENCE)),
             longest: heights.fold(MIN_SILENCE, Ord::max),
         }
@@ -51,11 +51,6 @@ impl<'a> Chart<'a> {
         self.add_heartbeats(scene);
         self.add_verdicts(scene);
         self.add_causes(scene);
-    }
-
-    /// Returns the point just over the label of what n1 concluded from `gap`.
-    pub fn verdict_top(&self, gap: &Gap) -> Point {
-        self.verdict_anchor(gap).offset(0.0, -11.0)
     }
 
     /// Draws the silence as a sawtooth, with one tooth for each gap.
@@ -91,22 +86,22 @@ impl<'a> Chart<'a> {
 
     /// Draws each heartbeat that arrived, and a cross for each one that was lost.
     fn add_heartbeats(&self, scene: &mut Scene) {
-        const MIN_HEART_RADIUS: f64 = 4.0;
+        const MIN_HEART_RADIUS: f64 = 3.5;
         const MAX_HEART_RADIUS: f64 = 8.0;
 
         let position = |at| self.point(at, Micros::ZERO).offset(0.0, HEARTBEAT_DROP);
         let pitch = position(HEARTBEAT_INTERVAL).x - self.plot.left;
-        let radius = (0.4 * pitch).min(MAX_HEART_RADIUS);
+        let radius = (0.34 * pitch).min(MAX_HEART_RADIUS);
         let arrivals = self.moment.gaps.iter().map(|gap| position(gap.from));
         let mark = if radius >= MIN_HEART_RADIUS {
-            hearts(arrivals, radius, SERVER)
+            Mark::hearts(arrivals, radius, SERVER).filled()
         } else {
             let tick = |center: Point| [center.offset(0.0, -4.0), center.offset(0.0, 4.0)];
             Mark::lines(arrivals.map(tick), SERVER)
         };
         scene.add("heartbeats", mark);
 
-        let arm = (0.7 * radius).max(2.5);
+        let arm = (0.7 * radius).max(3.0);
         let crosses = self.moment.losses.iter().flat_map(|sent| {
             let center = position(*sent);
             [arm, -arm].map(|rise| [center.offset(-arm, rise), center.offset(arm, -rise)])

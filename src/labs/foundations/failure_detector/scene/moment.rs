@@ -75,8 +75,8 @@ impl<'a> Moment<'a> {
         (self.now >= self.trace.crash_time.plus(elapsed)).then_some(elapsed)
     }
 
-    /// Returns the callout, and the gap that it's about.
-    pub fn callout(&self) -> Option<(String, &Gap)> {
+    /// Explains the latest false alarm, or else the detection.
+    pub fn callout(&self) -> String {
         if let Some(gap) = self.false_alarms().last() {
             let pause = self.params.pause_span();
             let cause = if gap.from < pause.end && pause.start < gap.deadline && !pause.is_empty() {
@@ -88,16 +88,17 @@ impl<'a> Moment<'a> {
                     _ => "a run of losses",
                 }
             };
-            return Some((format!("To n1, {cause} looks just like a crash."), gap));
+            return format!("To the monitor, {cause} looks like a crash.");
         }
 
-        let elapsed = format_seconds(self.detection_time()?);
-        let text = if self.losses.is_empty() && self.params.pause == Micros::ZERO {
-            format!("n1 notices the crash {elapsed} after it happens.")
-        } else {
-            format!("No false alarm, but detection takes {elapsed}.")
+        let Some(gap) = self.detection_time().and(self.gaps.last()) else {
+            return "Each heartbeat resets the monitor’s timer.".to_owned();
         };
-        Some((text, self.gaps.last()?))
+        if self.losses.iter().any(|sent| *sent < gap.from) {
+            "The timeout outlasts a loss, and catches the crash.".to_owned()
+        } else {
+            format!("After {} of silence, the monitor gives up.", format_seconds(gap.timeout()))
+        }
     }
 
     pub fn description(&self) -> String {
@@ -116,9 +117,6 @@ impl<'a> Moment<'a> {
                 " n1 has heard nothing for {silence}, and its timeout is {timeout}, so it {belief} n2."
             );
         }
-        if let Some((callout, _)) = self.callout() {
-            text += &format!(" {callout}");
-        }
-        text
+        format!("{text} {}", self.callout())
     }
 }

@@ -54,7 +54,7 @@ fn the_callout_names_the_cause_of_a_false_alarm() {
 
 #[test]
 fn nothing_is_drawn_before_it_happens() {
-    for key in ["loss/0", "alarm/label", "n2 crashed", "detection", "callout"] {
+    for key in ["loss/0", "alarm/label", "n2 crashed", "detection"] {
         assert!(text("scenario=one-loss", key).is_some(), "{key}");
         assert_eq!(text("scenario=one-loss;at=5400ms", key), None, "{key}");
     }
