@@ -31,10 +31,19 @@ pub(super) fn draw(
         scene.add_first_that_fits(format!("{key}/breaker"), pills);
         anchor = anchor.offset(0.0, -21.0);
     } else {
-        scene.add(&key, Link::arrow(route, Tone::Blue));
-        if let Some(one_in) = caller.call.as_ref().and_then(|call| call.one_in) {
-            let text = format!("1 {}in {one_in}", layout.canvas.pick("", "page "));
-            scene.add(format!("{key}/share"), Label::note(text, middle.offset(0.0, -15.0)));
+        let is_stuck = caller.is_exhausted();
+        scene.add(&key, Link::arrow(route, if is_stuck { Tone::Red } else { Tone::Blue }));
+
+        let over_line = middle.offset(0.0, -15.0);
+        let one_in = caller.call.as_ref().and_then(|call| call.one_in);
+        let label = match one_in {
+            _ if is_stuck => Some(Label::new("waits", over_line, Tone::Red)),
+            Some(one_in) => Some(Label::note(format!("1 page in {one_in}"), over_line)),
+            None => None,
+        };
+        let label = label.filter(|label| scene.has_room_for(label.bounds().expanded(2.0)));
+        if let Some(label) = label {
+            scene.add(format!("{key}/label"), label);
         }
     }
     if let Some(limits) = caller.call.as_ref().and_then(wording::limits) {

@@ -2,9 +2,6 @@
 
 use hb_diagram::scene::{Canvas, Point, Rect};
 
-/// The width of the grid of dots that stands for a pool of any size.
-pub(super) const POOL_COLUMNS: usize = 10;
-
 /// The places of the parts.
 pub(super) struct Layout {
     pub canvas: Canvas,
@@ -15,26 +12,24 @@ pub(super) struct Layout {
 
 impl Layout {
     pub fn new(canvas: Canvas) -> Self {
-        let size = canvas.pick(36.0, 62.0);
-        let icon = |x| Rect::around(Point::new(x, canvas.pick(74.0, 88.0)), size, size);
+        let size = canvas.pick(40.0, 68.0);
+        let icon = |x| Rect::around(Point::new(x, canvas.pick(72.0, 104.0)), size, size);
         Self {
             canvas,
-            customers: icon(canvas.pick(36.0, 66.0)),
-            services: canvas.pick([111.0, 191.0, 295.0], [212.0, 368.0, 590.0]).map(icon),
+            customers: icon(canvas.pick(41.0, 78.0)),
+            services: canvas.pick([117.0, 193.0, 295.0], [226.0, 374.0, 582.0]).map(icon),
         }
     }
 
     /// Returns the area under an actor's name, for a service's workers or the customers' page.
     pub fn panel(&self, actor: Rect) -> Rect {
-        let pitch = self.canvas.pick(6.6, 11.5);
-        let height = self.pool_rows() as f64 * pitch;
-        let center = actor.below(40.0 + height / 2.0);
-        Rect::around(center, POOL_COLUMNS as f64 * pitch, height)
+        let size = self.canvas.pick(56.0, 112.0);
+        Rect::around(actor.below(self.canvas.pick(44.0, 46.0) + size / 2.0), size, size)
     }
 
-    /// Returns the height of a pool's grid, in dots.
-    pub fn pool_rows(&self) -> usize {
-        self.canvas.pick(10, 5)
+    /// Returns the width and height of the grid of dots that stands for a pool of any size.
+    pub fn pool_side(&self) -> usize {
+        self.canvas.pick(5, 10)
     }
 
     /// Returns the radius of a request on its way.
@@ -43,11 +38,6 @@ impl Layout {
     }
 
     pub fn callout(&self) -> Point {
-        Point::new(self.canvas.bounds().center().x, self.canvas.pick(263.0, 268.0))
-    }
-
-    /// Returns the plot of product's blocked workers. A phone has no room for it.
-    pub fn chart(&self) -> Option<Rect> {
-        self.canvas.pick(None, Some(Rect::new(28.0, 318.0, 604.0, 76.0)))
+        self.canvas.bounds().below(self.canvas.pick(-28.0, -42.0))
     }
 }

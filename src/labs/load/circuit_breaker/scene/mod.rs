@@ -1,30 +1,28 @@
 //! The lab's scene: three services in a chain, each above its workers, and the page that they serve.
 
 mod call;
-mod chart;
 mod layout;
+mod page;
 mod state;
 #[cfg(test)]
 mod tests;
 mod wording;
 
 use hb_diagram::scene::{
-    Actor, Align, Callout, Canvas, Cell, Fault, Group, Icon, Label, Link, Point, Rect, Route,
-    Scene, Stat, Target, Tone,
+    Actor, Align, Callout, Canvas, Fault, Group, Icon, Label, Link, Point, Rect, Route, Scene,
+    Stat, Target, Tone,
 };
 use hb_service_views::format;
 use hb_service_views::scene::crowd;
 use hb_sim::{History, Micros, capitalize, cast};
 
-use self::layout::{Layout, POOL_COLUMNS};
+use self::layout::Layout;
 use self::state::{Pages, Service, State};
 use super::params::FailureMode;
 use super::world::{self, Store};
 
 /// The color of a bulkhead, of an open breaker, and of the fallback that they cause.
 const PROTECTION: Tone = Tone::Gold;
-/// Up to this many of product's workers can be waiting for delivery when all is well.
-const NORMALLY_BLOCKED: u64 = 5;
 
 /// Draws the store at `at`.
 pub fn draw(history: &History<Store>, at: Micros, canvas: Canvas) -> Scene {
@@ -49,9 +47,6 @@ pub fn draw(history: &History<Store>, at: Micros, canvas: Canvas) -> Scene {
     if let Some(text) = wording::explanation(&state) {
         scene.add("callout", Callout::new(text, layout.callout(), canvas.bounds().width()));
     }
-    if let Some(bounds) = layout.chart() {
-        chart::draw(&mut scene, &state, bounds);
-    }
     scene
 }
 
@@ -61,22 +56,21 @@ pub fn stats(history: &History<Store>, at: Micros) -> Vec<Stat> {
     let store = history.world_at(at);
     let state = State::read(&store, at);
 
-    let cost = |label, count: u64, harmless: u64| {
-        let tone = if count > harmless { Tone::Red } else { Tone::Ink };
+    let cost = |label, count: u64| {
+        let tone = if count > 0 { Tone::Red } else { Tone::Ink };
         Stat::new(label, format::number(count as f64), tone)
     };
-    let blocked = state.blocked_history().into_iter().map(|(_, blocked)| blocked);
-    let peak = cost("Peak blocked", blocked.max().unwrap_or(0), NORMALLY_BLOCKED);
-    let timeouts = cost("Timeouts", world::timeouts(&store), 0);
     if store.params.recovery().is_some() {
-        let needless = cost("Rejected after recovery", world::needless_rejections(&store), 0);
-        return vec![peak, timeouts, needless];
+        let timeouts = cost("Timeouts", world::timeouts(&store));
+        let needless = cost("Rejected after recovery", world::needless_rejections(&store));
+        return vec![timeouts, needless];
     }
 
     let is_down = matches!(state.pages(), Pages::Slow | Pages::Failing | Pages::Stalled);
     let tone = if is_down { Tone::Red } else { Tone::Green };
     let pages = format!("{}/s", format::number(state.requests.goodput()));
-    vec![Stat::new("Pages served", pages, tone), peak, timeouts]
+    let peak = format!("{} of {}", state.peak_blocked(), world::PRODUCT.workers);
+    vec![Stat::new("Pages served", pages, tone), Stat::new("Peak blocked workers", peak, Tone::Ink)]
 }
 
 /// Adds the customers and their call.
@@ -90,41 +84,7 @@ fn customers(scene: &mut Scene, state: &State<'_>, layout: &Layout) {
     scene.add("customers/call", Link::arrow(route, Tone::Blue));
     call::traffic(scene, state, layout, "customers/call", route, state.requests.offered());
 
-    page(scene, state, layout, layout.panel(bounds));
-}
-
-/// Adds what the customers get: the page, and the delivery date on it.
-fn page(scene: &mut Scene, state: &State<'_>, layout: &Layout, panel: Rect) {
-    let pick = |narrow, wide| layout.canvas.pick(narrow, wide);
-    let row = |index| panel.expanded(2.0).row(index, 2).expanded(-2.0);
-    let loaded = || Cell::new(pick("✓ Page", "✓ Page loads"), row(0), Tone::Green).filled();
-    let broken = |text| Cell::new(text, panel, Tone::Red).filled();
-
-    match state.pages() {
-        Pages::Pending => scene.add("page", Cell::new("Loading", panel, Tone::Gray).dashed()),
-        Pages::Complete => {
-            let text = pick("✓ Date", "✓ Delivery date");
-            scene.add("page", loaded());
-            scene.add("page/date", Cell::new(text, row(1), Tone::Green));
-        }
-        Pages::NoDate => {
-            let text = pick("No date", "No delivery date");
-            scene.add("page", loaded());
-            scene.add("page/date", Cell::new(text, row(1), PROTECTION));
-        }
-        Pages::DateHangs => {
-            let text = pick("20% hang", "1 page in 5 hangs");
-            scene.add("page", Cell::new(text, panel, Tone::Red));
-        }
-        Pages::Slow => scene.add("page", broken(pick("✗ Slow", "✗ Pages are slow"))),
-        Pages::Failing => scene.add("page", broken(pick("✗ Errors", "✗ Error pages"))),
-        Pages::Stalled => scene.add("page", broken(pick("✗ No page", "✗ No page loads"))),
-    }
-
-    if state.queued > 0 {
-        let text = [format::number(state.queued as f64), "queued".to_owned()];
-        caption(scene, layout, "queued", panel, text, Tone::Red);
-    }
+    page::draw(scene, state, layout);
 }
 
 /// Adds a service's icon and name, with what is wrong with it.
@@ -150,23 +110,23 @@ fn server(scene: &mut Scene, service: &Service, node: u16, bounds: Rect) {
 
 /// Adds a service's pool, which fills from the left: first the stuck workers, then the busy ones.
 fn workers(scene: &mut Scene, service: &Service, layout: &Layout, pool: Rect) {
-    let rows = layout.pool_rows();
-    let all = POOL_COLUMNS * rows;
+    let side = layout.pool_side();
+    let all = side * side;
     let key = format!("{}/workers", service.tier.name);
     let size = u64::from(service.tier.workers);
     let dots = |workers: u64| -> usize { cast((workers.min(size) * all as u64).div_ceil(size)) };
 
     let stuck = dots(service.stuck);
     let busy = dots(service.busy).max(stuck);
-    let center = |dot| pool.column(dot / rows, POOL_COLUMNS).row(dot % rows, rows).center();
-    let radius = 0.4 * pool.height() / rows as f64;
+    let center = |dot| pool.column(dot / side, side).row(dot % side, side).center();
+    let radius = 0.4 * pool.height() / side as f64;
     scene.add(format!("{key}/stuck"), crowd((0..stuck).map(center), radius, Tone::Red));
     scene.add(format!("{key}/busy"), crowd((stuck..busy).map(center), radius, Tone::Blue));
     scene.add(format!("{key}/idle"), crowd((busy..all).map(center), radius, Tone::Gray).faint());
 
     if let Some(limit) = service.call.as_ref().and_then(|call| call.bulkhead) {
-        let columns = dots(limit.into()).div_ceil(rows);
-        let right = pool.column(columns, POOL_COLUMNS).left;
+        let columns = dots(limit.into()).div_ceil(side);
+        let right = pool.column(columns, side).left;
         let bounds = Rect { right, ..pool }.expanded(2.0);
         scene.add(format!("{key}/bulkhead"), Group { bounds, tone: PROTECTION });
 
@@ -174,31 +134,18 @@ fn workers(scene: &mut Scene, service: &Service, layout: &Layout, pool: Rect) {
         scene.add_first_that_fits(format!("{key}/bulkhead/name"), [label.align(Align::Start)]);
     }
 
-    let (count, word, tone) = match service.stuck {
-        0 => (service.busy, "busy", Tone::Gray),
-        stuck => (stuck, "blocked", Tone::Red),
+    let percent = |workers: u64| 100 * workers / size;
+    let (state, tone) = match service.stuck {
+        0 => (format!("{}% busy", percent(service.busy)), Tone::Gray),
+        _ if layout.canvas == Canvas::Narrow => ("blocked".to_owned(), Tone::Red),
+        stuck if stuck == size => ("all blocked".to_owned(), Tone::Red),
+        stuck => (format!("{}% blocked", percent(stuck)), Tone::Red),
     };
-    let share = if count == size { "all".to_owned() } else { format!("{}%", 100 * count / size) };
-    let text = ["Workers:".to_owned(), format!("{share} {word}")];
-    caption(scene, layout, &key, pool, text, tone);
+    caption(scene, &key, pool, ["Workers", &state], tone);
 }
 
-/// Adds two phrases under a panel. On a phone, each has its own line.
-fn caption(
-    scene: &mut Scene,
-    layout: &Layout,
-    key: &str,
-    panel: Rect,
-    text: [String; 2],
-    tone: Tone,
-) {
-    let lines = layout.canvas.pick(text.to_vec(), vec![text.join(" ")]);
-    for (row, line) in lines.into_iter().enumerate() {
-        let anchor = panel.below(layout.canvas.pick(13.0, 15.0) + 15.0 * row as f64);
-        let label = match tone {
-            Tone::Gray => Label::note(line, anchor),
-            _ => Label::new(line, anchor, tone),
-        };
-        scene.add(format!("{key}/caption/{row}"), label);
-    }
+/// Says what a panel shows, and what state that is in.
+fn caption(scene: &mut Scene, key: &str, panel: Rect, [subject, state]: [&str; 2], tone: Tone) {
+    scene.add(format!("{key}/subject"), Label::note(subject, panel.below(15.0)));
+    scene.add(format!("{key}/state"), Label::new(state, panel.below(31.0), tone));
 }

@@ -91,8 +91,6 @@ pub(super) struct State<'a> {
     pub requests: Stats,
     /// The pages that are waiting for a worker.
     pub queued: u64,
-    /// When delivery recovered from the scheduled fault, if it has.
-    pub recovery: Option<Micros>,
 }
 
 impl<'a> State<'a> {
@@ -104,7 +102,6 @@ impl<'a> State<'a> {
             services: TIERS.map(|tier| Service::read(store, tier, at)),
             requests: recent(recording, Scope::Overall, at),
             queued: world::queued(store),
-            recovery: store.params.recovery().filter(|&recovery| recovery <= at),
         }
     }
 
@@ -126,31 +123,22 @@ impl<'a> State<'a> {
         }
     }
 
-    /// Returns the end of each interval so far, with how many of product's workers were blocked.
-    pub fn blocked_history(&self) -> Vec<(Micros, u64)> {
+    /// Returns the most of product's workers that have been blocked at the end of an interval.
+    pub fn peak_blocked(&self) -> u64 {
         let Snapshot { recording, at, .. } = self.snapshot;
-        let Some(call) = PRODUCT.outgoing(recording) else { return Vec::new() };
-        let intervals = recording.report.intervals.iter().zip(recording.report.series(call));
-        let past = intervals.take(recording.completed(at));
-        past.map(|(interval, stats)| (interval.end, stats.in_flight.last)).collect()
+        let Some(call) = PRODUCT.outgoing(recording) else { return 0 };
+        let past = recording.report.series(call).take(recording.completed(at));
+        past.map(|stats| stats.in_flight.last).max().unwrap_or(0)
     }
 
-    /// Returns the start and end of each period so far in which `caller`'s breaker was open.
-    pub fn open_periods(&self, caller: Tier) -> Vec<[Micros; 2]> {
+    /// Returns whether product's breaker has opened yet.
+    pub fn has_opened(&self) -> bool {
         let Snapshot { recording, at, .. } = self.snapshot;
-        let call = caller.outgoing(recording);
-
-        let mut periods = Vec::new();
-        let mut opened = None;
-        for event in recording.report.events.iter().take_while(|event| event.at <= at) {
-            if let Change::Breaker(edge, state) = event.change
-                && call == Some(Scope::Edge(edge))
-            {
-                periods.extend(opened.map(|start| [start, event.at]));
-                opened = (state == BreakerState::Open).then_some(event.at);
-            }
-        }
-        periods.extend(opened.map(|start| [start, at]));
-        periods
+        let call = PRODUCT.outgoing(recording);
+        let mut past = recording.report.events.iter().take_while(|event| event.at <= at);
+        past.any(|event| match event.change {
+            Change::Breaker(edge, BreakerState::Open) => call == Some(Scope::Edge(edge)),
+            _ => false,
+        })
     }
 }

@@ -35,14 +35,14 @@ fn extreme_settings_fit() {
 fn a_breaker_without_a_timeout_stays_closed_while_the_store_stalls() {
     let scene = last_scene("breaker=on");
     assert_eq!(scene.text_of("product/call/breaker").unwrap(), "Breaker closed");
-    assert_eq!(scene.text_of("product/workers/caption/0").unwrap(), "Workers: all blocked");
-    assert_eq!(scene.text_of("page").unwrap(), "✗ No page loads");
+    assert_eq!(scene.text_of("product/workers/state").unwrap(), "all blocked");
+    assert_eq!(scene.text_of("page/subject").unwrap(), "No page loads");
 }
 
 #[test]
 fn an_open_breaker_gives_up_the_date_to_save_the_page() {
     let scene = last_scene("breaker=on;timeout=500ms");
     assert_eq!(scene.text_of("product/call/breaker").unwrap(), "Breaker open");
-    assert_eq!(scene.text_of("page").unwrap(), "✓ Page loads");
-    assert_eq!(scene.text_of("page/date").unwrap(), "No delivery date");
+    assert_eq!(scene.text_of("page/state").unwrap(), "✓ loads");
+    assert_eq!(scene.text_of("page/date").unwrap(), "no date");
 }

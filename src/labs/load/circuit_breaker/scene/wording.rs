@@ -46,7 +46,7 @@ pub(super) fn explanation(state: &State<'_>) -> Option<&'static str> {
             "Calls fail at once, so no worker blocks."
         }
         _ if state.queued > 0 => "Pages are waiting for a free worker.",
-        Some(BreakerState::Closed) if !state.open_periods(product.tier).is_empty() => {
+        Some(BreakerState::Closed) if state.has_opened() => {
             "Trial calls succeeded, so the breaker closed."
         }
         _ => "Calls return quickly, so most workers are free.",
