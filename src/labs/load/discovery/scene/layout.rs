@@ -1,4 +1,4 @@
-//! Where the parts go. The registry's list is above the clients' copies, which face the instances.
+//! Where the parts go. The registry's list is between the clients' copies, which face the instances.
 
 use hb_diagram::scene::{Canvas, Point, Rect, Route};
 
@@ -26,36 +26,41 @@ pub(super) struct Layout {
 
 impl Layout {
     pub fn registry(self) -> Holder {
-        self.holder(self.canvas.pick(26.0, 40.0))
+        self.holder(1)
     }
 
+    /// Returns the client above the registry for row 0, and the one below it for row 1.
     pub fn client(self, row: usize) -> Holder {
-        self.holder(self.canvas.pick(106.0, 132.0) + self.canvas.pick(80.0, 92.0) * row as f64)
+        self.holder(2 * row)
     }
 
-    fn holder(self, y: f64) -> Holder {
-        let size = self.canvas.pick(38.0, 56.0);
-        let icon = Rect::around(Point::new(self.canvas.pick(46.0, 76.0), y), size, size);
-        let height = self.canvas.pick(28.0, 36.0);
-        let left = icon.right + self.canvas.pick(13.0, 16.0);
-        Holder {
-            icon,
-            list: Rect::new(left, y - height / 2.0, self.canvas.pick(96.0, 144.0), height),
-        }
+    fn holder(self, level: usize) -> Holder {
+        let icon = self.icon(self.canvas.pick(36.0, 66.0), level);
+        let height = self.canvas.pick(28.0, 40.0);
+        let left = icon.right + self.canvas.pick(14.0, 22.0);
+        let top = icon.center().y - height / 2.0;
+        Holder { icon, list: Rect::new(left, top, self.canvas.pick(102.0, 156.0), height) }
     }
 
     pub fn instance(self, slot: usize) -> Rect {
-        let size = self.canvas.pick(38.0, 56.0);
-        let y = self.canvas.pick(46.0, 40.0) + self.canvas.pick(70.0, 92.0) * slot as f64;
-        Rect::around(Point::new(self.canvas.pick(296.0, 580.0), y), size, size)
+        self.icon(self.canvas.pick(292.0, 586.0), slot)
     }
 
-    /// Returns the way from the registry to a client, around the left of the names.
+    fn icon(self, x: f64, level: usize) -> Rect {
+        let size = self.canvas.pick(40.0, 62.0);
+        let y = self.canvas.pick(46.0, 66.0) + self.canvas.pick(78.0, 120.0) * level as f64;
+        Rect::around(Point::new(x, y), size, size)
+    }
+
+    /// Returns the place of the line about a client's list, on the side away from the registry.
+    pub fn list_note(self, row: usize) -> Point {
+        let list = self.client(row).list;
+        if row == 0 { list.above(11.0) } else { list.below(12.0) }
+    }
+
+    /// Returns the way from the registry's list to a client's.
     pub fn lookup(self, row: usize) -> Route {
-        let from = self.registry().icon.left_center();
-        let to = self.client(row).icon.left_center().offset(-2.0, 0.0);
-        let bulge = self.canvas.pick(22.0, 30.0) + self.canvas.pick(9.0, 20.0) * row as f64;
-        Route([from, from.offset(-bulge, 8.0), to.offset(-bulge, -8.0), to])
+        Route::between(self.registry().list, self.client(row).list)
     }
 
     /// Returns the wire from a client's list to an instance.
@@ -67,11 +72,6 @@ impl Layout {
     }
 
     pub fn callout(self) -> Point {
-        Point::new(self.canvas.bounds().center().x, self.canvas.pick(272.0, 304.0))
-    }
-
-    /// Returns the plot of the clients that call the leaving instance. A phone has no room for it.
-    pub fn chart(self) -> Option<Rect> {
-        self.canvas.pick(None, Some(Rect::new(34.0, 348.0, 592.0, 48.0)))
+        self.canvas.bounds().below(self.canvas.pick(-22.0, -28.0))
     }
 }

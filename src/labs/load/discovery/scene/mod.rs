@@ -8,8 +8,7 @@ mod wording;
 
 use hb_diagram::Kind;
 use hb_diagram::scene::{
-    Actor, Align, Callout, Canvas, Cell, Dot, Icon, Label, Link, Mark, Pill, Point, Rect, Scene,
-    Stat, Target, Timer, Tone, Trend,
+    Actor, Align, Callout, Canvas, Cell, Dot, Icon, Label, Link, Pill, Scene, Stat, Target, Tone,
 };
 use hb_service_views::format;
 use hb_sim::prose::format_thousands;
@@ -18,7 +17,8 @@ use hb_sim::{History, Micros, cast};
 use self::layout::{Holder, Layout};
 use self::state::{Client, LEAVING, State};
 use super::Discovery;
-use super::world::{CLIENTS, START, TIMEOUT};
+use super::params::Retries;
+use super::world::CLIENTS;
 
 const REGISTRY: Tone = Tone::Purple;
 /// The color of the clients, their requests, and the instances that serve them.
@@ -46,9 +46,6 @@ pub fn draw(history: &History<Discovery>, at: Micros, canvas: Canvas) -> Scene {
 
     let text = wording::explanation(&state);
     scene.add("callout", Callout::new(&text, layout.callout(), canvas.bounds().width()));
-    if let Some(bounds) = layout.chart() {
-        chart(&mut scene, bounds, &state);
-    }
     scene
 }
 
@@ -59,9 +56,16 @@ pub fn stats(history: &History<Discovery>, at: Micros) -> Vec<Stat> {
     let stat = |label, count: u64, tone| {
         Stat::new(label, format_thousands(count), if count > 0 { tone } else { Tone::Ink })
     };
+    let cost = match state.params.retries {
+        Retries::None => {
+            let rate = format!("{}/s", format::number(state.params.lookup_rate()));
+            Stat::new("Registry lookups", rate, Tone::Ink)
+        }
+        _ => stat("Retried", state.retried, RETRY),
+    };
     vec![
         Stat::new(format!("Clients calling {}", wording::leaving(&state)), callers, Tone::Ink),
-        stat("Retried", state.retried, RETRY),
+        cost,
         stat("Lost requests", state.lost, Tone::Red),
     ]
 }
@@ -89,7 +93,7 @@ enum Entry {
     Removed,
 }
 
-/// Adds the registry, its list, and its load.
+/// Adds the registry and its list.
 fn registry(scene: &mut Scene, layout: Layout, state: &State<'_>) {
     let holder = layout.registry();
     scene.add("registry", Actor::new(Icon::Component(Kind::Database), holder.icon, REGISTRY));
@@ -101,12 +105,6 @@ fn registry(scene: &mut Scene, layout: Layout, state: &State<'_>) {
         None => Entry::Listed,
     };
     list(scene, "registry/list", holder, state, REGISTRY, entry);
-
-    // On a phone, the load makes way for the shutdown.
-    if layout.canvas == Canvas::Wide || wording::condition(state).is_none() {
-        let load = format!("{} lookups/s", format::number(state.params.lookup_rate()));
-        scene.add("registry/load", Label::note(load, holder.list.below(12.0)));
-    }
 }
 
 /// Adds the instances, and the result of the shutdown under the one that leaves.
@@ -131,11 +129,9 @@ fn instances(scene: &mut Scene, layout: Layout, state: &State<'_>) {
         scene.add(format!("instance/{slot}/target"), target);
     }
 
-    if let Some((text, tone)) = wording::result(state) {
-        let server = layout.instance(LEAVING);
-        let anchor = layout
-            .canvas
-            .pick(Point::new(332.0, server.bottom + 34.0), server.below(11.0).offset(-62.0, 0.0));
+    // On a phone, the callout and the stats say it.
+    if let (Canvas::Wide, Some((text, tone))) = (layout.canvas, wording::result(state)) {
+        let anchor = layout.instance(LEAVING).below(11.0).offset(-62.0, 0.0);
         scene.add("result", Pill::new(text, anchor, tone).filled().align(Align::End));
     }
 }
@@ -162,20 +158,26 @@ fn client(
     };
     list(scene, &format!("{key}/list"), holder, state, TRAFFIC, entry);
 
-    let left = state.until_refresh(client);
-    let remaining = left.progress(Micros::ZERO, state.params.refresh);
-    let center = Point::new(holder.list.left + 9.0, holder.list.bottom + 13.0);
-    let text = format!("refresh in {} s", left.0.div_ceil(1_000_000));
-    scene.add(format!("{key}/timer"), Timer { center, radius: 6.0, remaining, tone: REGISTRY });
-    scene.add(
-        format!("{key}/refresh"),
-        Label::note(text, center.offset(10.0, 0.0)).align(Align::Start),
-    );
+    let seconds = state.until_refresh(client).0.div_ceil(1_000_000);
+    let anchor = layout.list_note(row);
+    let note = match entry {
+        Entry::Listed => Label::note(format!("refresh in {seconds} s"), anchor),
+        Entry::Stale(tone) => Label::new("out of date", anchor, tone),
+        Entry::Removed if state.now < client.drops_at => Label::note("ejected it", anchor),
+        Entry::Removed => Label::note("up to date", anchor),
+    };
+    scene.add(format!("{key}/note"), note);
 
-    let has_just_refreshed = remaining > 0.75;
+    // Until the client has copied the registry's change, that copy is still to come.
     let route = layout.lookup(row);
-    let link = if has_just_refreshed { Link::arrow(route, REGISTRY) } else { Link::idle(route) };
+    let anchor = route.point_at(0.5).offset(9.0, 0.0);
+    let (link, label) = if state.is_registered() || state.now >= client.drops_at {
+        (Link::arrow(route, REGISTRY), Label::new("copy", anchor, REGISTRY))
+    } else {
+        (Link::dashed_arrow(route, Tone::Gray), Label::note(format!("copy in {seconds} s"), anchor))
+    };
     scene.add(format!("{key}/lookup"), link);
+    scene.add(format!("{key}/lookup/name"), label.align(Align::Start));
 }
 
 /// Adds a client's wires to the instances that it calls, and its requests on them.
@@ -203,7 +205,8 @@ fn wires(scene: &mut Scene, layout: Layout, state: &State<'_>, row: usize, clien
     {
         let route = layout.wire(row, LEAVING - 1);
         scene.add("retry", Link::arrow(route, RETRY));
-        scene.add("retry/name", Pill::new("retry", route.point_at(0.5), RETRY).filled());
+        let pills = [0.5, 0.65].map(|at| Pill::new("retry", route.point_at(at), RETRY).filled());
+        scene.add_first_that_fits("retry/name", pills);
     }
 
     for call in state.upcoming(TRIP).filter(|call| call.client == client.index) {
@@ -215,33 +218,4 @@ fn wires(scene: &mut Scene, layout: Layout, state: &State<'_>, row: usize, clien
             scene.add(format!("request/{}", call.request), dot);
         }
     }
-}
-
-/// Adds a chart of the clients that call the leaving instance, which is red once it's down.
-fn chart(scene: &mut Scene, bounds: Rect, state: &State<'_>) {
-    const STEPS: u64 = 60;
-    let duration = START.plus(state.params.shutdown_time()).plus(TIMEOUT);
-    let trend = |start: Micros, end: Micros, tone| {
-        let point = |step| {
-            let time = start.plus(Micros(end.minus(start).0 * step / STEPS));
-            (time.progress(Micros::ZERO, duration), state.callers_at(time) as f64 / CLIENTS as f64)
-        };
-        Trend { bounds, points: (0..=STEPS).map(point).collect(), tone }
-    };
-
-    let name = wording::leaving(state);
-    let stop = state.params.stopped_at();
-    let title = format!("Clients calling {name} over time");
-    scene.add("chart/title", Label::note(title, bounds.below(12.0)));
-    scene.add("chart/served", trend(Micros::ZERO, stop.min(state.now), TRAFFIC));
-    let Some((word, tone)) = wording::condition(state).filter(|_| state.fault().is_some()) else {
-        return;
-    };
-
-    let failing = trend(stop, state.now, if state.retries_new_requests() { RETRY } else { tone });
-    let top = failing.position((stop.progress(Micros::ZERO, duration), 1.0)).offset(0.0, -6.0);
-    scene.add("chart/failing", failing);
-    scene.add("chart/stop", Mark::lines([[top, Point::new(top.x, bounds.bottom)]], Tone::Ink));
-    let label = Label::new(format!("{name} {word}"), top.offset(0.0, -10.0), Tone::Ink);
-    scene.add("chart/stop/name", label);
 }

@@ -34,10 +34,7 @@ fn extreme_settings_fit() {
 #[test]
 fn stale_lists_lose_requests_unless_the_instance_drains() {
     let stopped = scene_at("refresh=2s", 2);
-    assert_eq!(
-        stopped.text_of("callout").unwrap(),
-        "25 of 50 clients still have s3 on their lists."
-    );
+    assert_eq!(stopped.text_of("callout").unwrap(), "Out-of-date lists still send requests to s3.");
     assert!(stopped.text_of("result").unwrap().starts_with('✗'));
 
     let draining = scene_at("refresh=2s;delay=3s", 2);

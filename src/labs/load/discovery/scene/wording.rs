@@ -51,10 +51,10 @@ pub(super) fn explanation(state: &State<'_>) -> String {
     if state.fault().is_none() {
         match callers {
             _ if state.is_registered() => {
-                "Each client calls the instances on its own list.".to_owned()
+                "Clients copy the list, and call the instances on it.".to_owned()
             }
             0 => format!("No client lists {name} anymore, so it can stop."),
-            _ => format!("{name} keeps serving while clients refresh."),
+            _ => format!("{name} keeps serving clients with out-of-date lists."),
         }
     } else if state.params.eject && has_failures {
         format!("Each client ejects {name} after a failure.")
@@ -63,7 +63,7 @@ pub(super) fn explanation(state: &State<'_>) -> String {
     } else if state.is_registered() {
         format!("The registry hasn’t noticed that {name} is down.")
     } else if callers > 0 {
-        format!("{callers} of {CLIENTS} clients still have {name} on their lists.")
+        format!("Out-of-date lists still send requests to {name}.")
     } else if has_failures {
         format!("{name} went down while clients were still calling it.")
     } else {
