@@ -1,4 +1,4 @@
-//! Where the parts go. Reads flow from left to right, and a phone has the database on a second row.
+//! Where the parts go. Reads flow from left to right, and the database is on a second row.
 
 use hb_diagram::scene::{Canvas, Point, Rect, Route};
 use hb_service_views::scene::Station;
@@ -20,21 +20,21 @@ impl Layout {
         let cache = Station {
             key: "cache".to_owned(),
             server: canvas
-                .pick(Rect::new(140.0, 30.0, 140.0, 76.0), Rect::new(190.0, 84.0, 144.0, 112.0)),
+                .pick(Rect::new(138.0, 30.0, 140.0, 76.0), Rect::new(270.0, 56.0, 200.0, 116.0)),
             queue: canvas
-                .pick(Rect::new(76.0, 52.0, 60.0, 32.0), Rect::new(104.0, 120.0, 80.0, 40.0)),
+                .pick(Rect::new(70.0, 52.0, 60.0, 32.0), Rect::new(156.0, 90.0, 92.0, 48.0)),
             abreast: 4,
         };
         let database = Station {
             key: "database".to_owned(),
             server: canvas
-                .pick(Rect::new(276.0, 150.0, 54.0, 62.0), Rect::new(560.0, 96.0, 76.0, 88.0)),
+                .pick(Rect::new(268.0, 150.0, 54.0, 62.0), Rect::new(530.0, 224.0, 84.0, 96.0)),
             queue: canvas
-                .pick(Rect::new(172.0, 166.0, 66.0, 30.0), Rect::new(386.0, 120.0, 104.0, 40.0)),
+                .pick(Rect::new(172.0, 166.0, 62.0, 30.0), Rect::new(352.0, 250.0, 108.0, 44.0)),
             abreast: 3,
         };
         let users =
-            canvas.pick(Rect::new(14.0, 45.0, 46.0, 46.0), Rect::new(22.0, 108.0, 64.0, 64.0));
+            canvas.pick(Rect::new(16.0, 45.0, 46.0, 46.0), Rect::new(56.0, 78.0, 72.0, 72.0));
         Self { canvas, users, cache, database }
     }
 
@@ -47,7 +47,7 @@ impl Layout {
     /// Returns the start of the line about the entry's age.
     pub fn age(&self) -> Point {
         let cache = self.cache.server;
-        Point::new(cache.left + self.canvas.pick(34.0, 18.0), cache.bottom + 14.0)
+        Point::new(cache.left + self.canvas.pick(34.0, 52.0), cache.bottom + 14.0)
     }
 
     /// Returns the wire from the users to the cache.
@@ -59,17 +59,17 @@ impl Layout {
     pub fn hits(&self) -> Route {
         let cache = self.cache.server;
         let from = Point::new(cache.left + 0.25 * cache.width(), cache.top);
-        Route::arch(from, self.users.above(3.0), self.canvas.pick(22.0, 44.0))
+        Route::arch(from, self.users.above(3.0), self.canvas.pick(20.0, 30.0))
     }
 
-    /// Returns the wire from the cache to the database's queue.
-    pub fn queries(&self) -> Route {
+    /// Returns the wire from the cache to the database's queue, or past it if it isn't drawn.
+    pub fn queries(&self, has_queue: bool) -> Route {
         let cache = self.cache.server;
-        let to = self.database.entrance();
-        let from = Point::new(cache.left + 10.0, cache.bottom);
+        let to =
+            if has_queue { self.database.entrance() } else { self.database.queue.right_center() };
+        let from = Point::new(cache.left + self.canvas.pick(12.0, 20.0), cache.bottom);
         let corner = Point::new(from.x, to.y);
-        self.canvas
-            .pick(Route([from, corner, corner, to]), Route::straight(cache.right_center(), to))
+        Route([from, corner, corner, to])
     }
 
     /// Returns one of the wires from the queue into the database.
@@ -84,15 +84,10 @@ impl Layout {
 
     /// Returns the start of one of the two pills under the users.
     pub fn outcome(&self, row: f64) -> Point {
-        Point::new(self.canvas.pick(6.0, 12.0), self.users.bottom + 51.0 + 25.0 * row)
+        Point::new(self.canvas.pick(8.0, 48.0), self.users.bottom + 51.0 + 25.0 * row)
     }
 
     pub fn callout(&self) -> Point {
-        Point::new(self.canvas.bounds().center().x, self.canvas.pick(270.0, 282.0))
-    }
-
-    /// Returns the plot of the database's load, which a phone has no room for.
-    pub fn chart(&self) -> Option<Rect> {
-        self.canvas.pick(None, Some(Rect::new(34.0, 332.0, 592.0, 62.0)))
+        Point::new(self.canvas.bounds().center().x, self.canvas.pick(270.0, 388.0))
     }
 }

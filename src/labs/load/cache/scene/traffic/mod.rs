@@ -7,7 +7,7 @@ mod wording;
 use hb_diagram::Kind;
 use hb_diagram::scene::{
     Actor, Align, Callout, Canvas, Cell, Dot, Group, Icon, Label, Link, Pill, Point, Rect, Route,
-    Scene, Stat, Timer, Tone, Trend,
+    Scene, Stat, Timer, Tone,
 };
 use hb_service_sim::{Counter, Scope};
 use hb_service_views::scene::{Instance, Stream};
@@ -28,7 +28,7 @@ const WAITING: Tone = Tone::Gold;
 const CACHE_NODE: u16 = 1;
 const DATABASE_NODE: u16 = 2;
 
-/// Draws the system at `at`, above the history of the database's load.
+/// Draws the system at `at`.
 pub(super) fn draw(world: &ServiceWorld<Caching>, at: Micros, canvas: Canvas) -> Scene {
     let state = State::read(world, at);
     let layout = Layout::new(canvas);
@@ -43,9 +43,6 @@ pub(super) fn draw(world: &ServiceWorld<Caching>, at: Micros, canvas: Canvas) ->
 
     let text = wording::explanation(&state);
     scene.add("callout", Callout::new(text, layout.callout(), canvas.bounds().width()));
-    if let Some(bounds) = layout.chart() {
-        chart(&mut scene, bounds, &state);
-    }
     scene
 }
 
@@ -152,7 +149,8 @@ fn database(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
     scene.add_first_that_fits("connections", [note(centered), note(edge).align(Align::End)]);
 
     let busy_lanes = (busy * LANES).div_ceil(cast::<usize>(state.connections()).max(1));
-    for index in 0..LANES {
+    // An idle database has a single wire.
+    for index in 0..if busy > 0 { LANES } else { 1 } {
         let lane = layout.lane(index);
         scene.add(format!("lane/{index}"), Link::wire(lane));
         if index < busy_lanes {
@@ -166,27 +164,24 @@ fn database(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
 fn queues(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
     let tube = layout.database.queue;
     let queued = state.database.queued;
-    let route = layout.queries();
-    let link = if state.database.busy > 0 { Link::arrow(route, USER) } else { Link::wire(route) };
-    scene.add("queries", link);
-
-    let anchor = tube.below(12.0);
-    let label = match queued {
-        0 => Label::note("queue", anchor),
-        _ => Label::new(format!("{} queued", format_thousands(cast(queued))), anchor, Tone::Red),
-    };
-    scene.add("database/queued", label);
+    let route = layout.queries(queued > 0);
+    let is_feeding = state.database.busy > 0;
+    scene.add("queries", if is_feeding { Link::arrow(route, USER) } else { Link::wire(route) });
 
     if state.queries > 0 {
         let text = count(state.queries, "query", "queries") + layout.canvas.pick("", " sent");
-        let anchor = Point::new(tube.left - layout.canvas.pick(12.0, 36.0), tube.top - 14.0);
+        let anchor = Point::new(route.point_at(0.0).x + 18.0, tube.top - 16.0);
         scene.add("queries/count", Label::new(text, anchor, USER).align(Align::Start));
     }
 
     // The labels have the totals, so a full tube needs no count of the rest.
-    let shown =
-        Instance { queued: queued.min(layout.database.capacity()), ..state.database.clone() };
-    layout.database.draw_queue(scene, &shown, queued > 0);
+    if queued > 0 {
+        let text = format!("{} queued", format_thousands(cast(queued)));
+        scene.add("database/queued", Label::new(text, tube.below(12.0), Tone::Red));
+
+        let queued = queued.min(layout.database.capacity());
+        layout.database.draw_queue(scene, &Instance { queued, ..state.database.clone() }, true);
+    }
     if is_sharing(state) {
         let queued = cast::<usize>(state.waiting).min(layout.cache.capacity());
         layout.cache.draw_queue(scene, &Instance { queued, ..state.cache.clone() }, false);
@@ -215,42 +210,13 @@ fn streams(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
     if !is_sharing(state) {
         stream("reads", layout.reads(), requests, USER);
     }
-    stream("queries", layout.queries(), queries, USER);
+    // The dots stop short of the arrowhead.
+    stream("queries", layout.queries(state.database.queued > 0).until(0.6), queries, USER);
     stream("hits", layout.hits(), hits, Tone::Green);
 
     if hits > 0 {
         scene.add("hits", Link::dashed_arrow(layout.hits(), Tone::Green));
-        let anchor = layout.hits().point_at(0.5).offset(0.0, layout.canvas.pick(15.0, -15.0));
+        let anchor = layout.hits().point_at(0.5).offset(0.0, layout.canvas.pick(15.0, 18.0));
         scene.add_first_that_fits("hits/name", [Label::new("hits", anchor, Tone::Green)]);
     }
-}
-
-/// Adds a chart of the database's load so far, with a label on its peak.
-fn chart(scene: &mut Scene, bounds: Rect, state: &State<'_>) {
-    let duration = state.snapshot.recording.setup.workload.duration;
-    // The least scale keeps a load that does no harm from looking tall.
-    let scale = state.database_load().map(|(_, load)| load).fold(2 * state.connections(), u64::max);
-    let point = |(end, load): (Micros, u64)| {
-        (end.progress(Micros::ZERO, duration), load as f64 / scale as f64)
-    };
-
-    let past: Vec<_> =
-        state.database_load().take_while(|&(end, _)| end <= state.snapshot.at).collect();
-    let peak = past.iter().rev().copied().max_by_key(|&(_, load)| load).unwrap_or_default();
-    let (_, peak_load) = peak;
-    let is_overload = peak_load > state.connections();
-    let points = [(0.0, 0.0)].into_iter().chain(past.into_iter().map(point)).collect();
-    let trend = Trend { bounds, points, tone: if is_overload { Tone::Red } else { Tone::Green } };
-
-    scene.add("chart/title", Label::note("Database load over time", bounds.below(11.0)));
-    if peak_load > 0 {
-        let tip = trend.position(point(peak));
-        let mark = if is_overload { "✗" } else { "✓" };
-        let text = format!("{mark} peak: {}", count(peak_load, "query", "queries"));
-        let label = |x, align| Label::new(&text, tip.offset(x, -7.0), trend.tone).align(align);
-        scene.add("chart/tip", Dot::new(tip, 3.5, trend.tone));
-        scene
-            .add_first_that_fits("chart/peak", [label(-7.0, Align::End), label(7.0, Align::Start)]);
-    }
-    scene.add("chart", trend);
 }

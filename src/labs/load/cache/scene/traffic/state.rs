@@ -84,13 +84,6 @@ impl<'a> State<'a> {
         let mut examples = self.snapshot.recording.report.anomalies.examples(kind);
         examples.any(|anomaly| anomaly.at <= self.snapshot.at)
     }
-
-    /// Returns the most queries running or queued in each interval of the whole run.
-    pub fn database_load(&self) -> impl Iterator<Item = (Micros, u64)> {
-        let report = &self.snapshot.recording.report;
-        let intervals = report.intervals.iter().zip(report.series(world::DATABASE));
-        intervals.map(|(interval, stats)| (interval.end, stats.in_flight.peak))
-    }
 }
 
 fn contents(config: &Config, snapshot: &Snapshot<'_>) -> Contents {
