@@ -1,4 +1,4 @@
-//! Where things go: the author and the leader on top, and the reader's phone between the followers.
+//! Where things go: the phone on the left, and a column of servers on the right.
 
 use hb_diagram::scene::{Callout, Canvas, Point, Rect, Route};
 use hb_sim::leader_follower::Node;
@@ -11,99 +11,73 @@ const ARROW_GAP: f64 = 4.0;
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Layout {
     pub canvas: Canvas,
+    /// The one follower to draw, under the leader. Otherwise, the leader has one on each side.
+    pub only_follower: Option<Node>,
+    /// How many posts each server lists.
+    pub post_rows: usize,
 }
 
 impl Layout {
-    pub fn author(self) -> Rect {
-        let y = self.server(FIRST_LEADER).center().y;
-        let diameter = self.canvas.pick(34.0, 56.0);
-        Rect::around(Point::new(self.canvas.pick(38.0, 105.0), y), diameter, diameter)
+    pub fn phone(self) -> Rect {
+        self.canvas.pick(Rect::new(8.0, 38.0, 90.0, 190.0), Rect::new(54.0, 54.0, 140.0, 280.0))
     }
 
     pub fn server(self, node: Node) -> Rect {
         let canvas = self.canvas;
-        let x = canvas.bounds().center().x + side(node) * canvas.pick(122.0, 225.0);
-        let y = match node {
-            FIRST_LEADER => canvas.pick(25.0, 42.0),
-            _ => canvas.pick(138.0, 196.0),
+        let (rows, size) = match self.only_follower {
+            Some(_) => {
+                (canvas.pick([72.0, 190.0, 190.0], [102.0, 286.0, 286.0]), canvas.pick(46.0, 76.0))
+            }
+            None => {
+                (canvas.pick([128.0, 34.0, 222.0], [194.0, 58.0, 330.0]), canvas.pick(42.0, 64.0))
+            }
         };
-        Rect::around(Point::new(x, y), canvas.pick(42.0, 64.0), canvas.pick(42.0, 66.0))
+        let y = rows.get(node).copied().unwrap_or_default();
+        Rect::around(Point::new(canvas.pick(213.0, 430.0), y), size, size + 2.0)
     }
 
-    /// Returns the place of a server's `row`th post: beside the leader, and under a follower.
+    /// Returns the place of a server's `row`th post, beside it.
     pub fn post(self, node: Node, row: usize) -> Rect {
-        let canvas = self.canvas;
-        let server = self.server(node);
-        let width = canvas.pick(84.0, 112.0);
-        let height = canvas.pick(20.0, 24.0);
-        let first = match node {
-            FIRST_LEADER => Point::new(server.right + canvas.pick(10.0, 16.0), server.top),
-            _ => server.below(canvas.pick(22.0, 25.0)).offset(-width / 2.0, 0.0),
-        };
-        Rect::new(first.x, first.y + row as f64 * (height + 3.0), width, height)
+        const NAME_HEIGHT: f64 = 18.0;
+        let is_roomy = self.post_rows == 1;
+        let pitch = self.canvas.pick(22.0, 27.0) + if is_roomy { 6.0 } else { 0.0 };
+        let height = NAME_HEIGHT + self.post_rows as f64 * pitch;
+
+        let top = self.server(node).center().y - height / 2.0 + NAME_HEIGHT + row as f64 * pitch;
+        Rect::new(self.canvas.pick(243.0, 484.0), top, self.canvas.pick(85.0, 130.0), pitch - 3.0)
     }
 
-    /// Returns the place of the note under a server's `rows` posts.
-    pub fn note(self, node: Node, rows: usize) -> Point {
-        self.post(node, rows).center()
+    /// Returns the area of an author who doesn't use the phone.
+    pub fn author(self) -> Rect {
+        let diameter = self.canvas.pick(32.0, 52.0);
+        let center =
+            Point::new(self.canvas.pick(142.0, 280.0), self.server(FIRST_LEADER).center().y);
+        Rect::around(center, diameter, diameter)
     }
 
-    pub fn phone(self) -> Rect {
-        let canvas = self.canvas;
-        let center = Point::new(canvas.bounds().center().x, canvas.pick(159.0, 242.0));
-        Rect::around(center, canvas.pick(82.0, 108.0), canvas.pick(110.0, 184.0))
-    }
-
+    /// Returns the line from the phone to the leader.
     pub fn write_route(self) -> Route {
-        Route::between(self.author(), self.server(FIRST_LEADER))
+        let end = self.server(FIRST_LEADER).left_center().offset(-ARROW_GAP, 0.0);
+        Route::straight(Point::new(self.phone().right + ARROW_GAP, end.y), end)
     }
 
-    /// Returns the curve from under the leader's name to a follower.
     pub fn replication_route(self, follower: Node) -> Route {
-        let start = self.below_leader().offset(side(follower) * 12.0, 0.0);
-        let end = self.server(follower).above(ARROW_GAP);
-        let drop = end.y - start.y;
-        // It ends steeply, so that its arrowhead points at the follower.
-        Route([start, start.offset(0.0, 0.6 * drop), end.offset(0.0, -0.9 * drop), end])
+        Route::between(self.server(FIRST_LEADER), self.server(follower))
     }
 
     /// Returns the line on which a page goes from a server to the phone.
     pub fn page_route(self, node: Node) -> Route {
+        const CORNER: f64 = 20.0;
         let phone = self.phone();
-        if node == FIRST_LEADER {
-            return Route::straight(self.below_leader(), phone.above(ARROW_GAP));
-        }
-
-        let start = self.server(node).expanded(ARROW_GAP);
-        let end = Point::new(phone.center().x, start.center().y);
-        let reach = side(node) * (phone.width() / 2.0 + ARROW_GAP);
-        Route::straight(start.edge_toward(end), end.offset(reach, 0.0))
+        // The leader's pages pass under its writes.
+        let drop = if node == FIRST_LEADER { self.canvas.pick(14.0, 20.0) } else { 0.0 };
+        let start = self.server(node).left_center().offset(-ARROW_GAP, drop);
+        let y = start.y.clamp(phone.top + CORNER, phone.bottom - CORNER);
+        Route::horizontal(start, Point::new(phone.right + ARROW_GAP, y))
     }
 
-    /// Places the callout at the bottom, as close to `node` as it fits.
-    pub fn callout(self, text: &str, node: Node) -> Callout {
-        const MARGIN: f64 = 2.0;
-        let bounds = self.canvas.bounds();
-        let is_beside_phone = self.canvas == Canvas::Wide && node != FIRST_LEADER;
-        let max_width = if is_beside_phone { 176.0 } else { bounds.width() - 2.0 * MARGIN };
-        let callout = Callout::new(text, bounds.center(), max_width);
-
-        let reach = callout.bounds().width() / 2.0 + MARGIN;
-        let x = self.server(node).center().x.max(reach).min(bounds.right - reach);
-        let y = bounds.bottom - callout.bounds().height() / 2.0 - MARGIN;
-        callout.centered_on(Point::new(x, y))
-    }
-
-    fn below_leader(self) -> Point {
-        self.server(FIRST_LEADER).below(22.0)
-    }
-}
-
-/// Returns −1 for the server on the left, 0 for the one in the middle, and 1 for the other.
-const fn side(node: Node) -> f64 {
-    match node {
-        FIRST_LEADER => 0.0,
-        1 => -1.0,
-        _ => 1.0,
+    pub fn callout(self, text: &str) -> Callout {
+        let area = self.canvas.bounds().expanded(-4.0);
+        Callout::new(text, area.below(self.canvas.pick(-15.0, -19.0)), area.width())
     }
 }

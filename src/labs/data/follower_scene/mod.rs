@@ -1,60 +1,59 @@
 //! The picture that the `replication-lag` and `session-guarantees` labs share: someone posts to the
-//! leader, the leader copies the post to two followers, and a phone loads the page from one of them.
+//! leader, the leader copies the post to its followers, and a phone loads the page from a server.
 
 mod layout;
 mod moment;
 mod phone;
+mod servers;
 
-use hb_diagram::Kind;
-use hb_diagram::scene::{
-    Actor, Align, Canvas, Cell, Fault, Icon, Label, Link, Message, Partition, Pill, Scene, Tone,
-};
-use hb_sim::leader_follower::{NAMES, Node, Page, Scheduled, Stage, Write};
+use hb_diagram::scene::{Actor, Canvas, Icon, Label, Link, Pill, Route, Scene, Timer, Tone};
+use hb_sim::Micros;
+use hb_sim::leader_follower::{Node, Write};
 
 use self::layout::Layout;
 pub use self::moment::{FIRST_LEADER, FOLLOWERS, Holding, Moment, followers_with};
 pub use self::phone::{add_phone, tone_of};
 
+const LINE_HEIGHT: f64 = 16.0;
+
 /// What a lab says about a moment.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub struct Captions {
     /// The scene's text equivalent.
     pub description: String,
-    /// What the author does, such as "Ann posts".
-    pub author: String,
-    /// What the reader does, under the phone.
-    pub reader: String,
-    /// A few words under each server's posts.
-    pub notes: [Option<String>; 3],
-    /// What the reader's session carries, at the bottom of the screen.
-    pub token: Option<(String, Tone)>,
-    /// Whether the page is right.
+    /// What the author writes, such as "post".
+    pub noun: &'static str,
+    /// What to say in place of "saved".
+    pub saved: Option<String>,
+    /// A second line for the read's label.
+    pub read_note: Option<String>,
+    /// What each server says in place of a post that is still in its backlog.
+    pub backlogs: [Option<String>; 3],
+    /// Whether the page is right. Only the wide canvas has room for it.
     pub verdict: Option<(String, Tone)>,
-    /// Why, and the server that is the reason.
-    pub callout: Option<(String, Node)>,
+    /// Why.
+    pub callout: Option<String>,
 }
 
 /// Draws a moment with a lab's captions. Each server lists only the newest `max_posts` posts.
-pub fn draw(moment: &Moment, captions: Captions, max_posts: usize, canvas: Canvas) -> Scene {
+pub fn draw(moment: &Moment, captions: &Captions, max_posts: usize, canvas: Canvas) -> Scene {
     let hidden = moment.writes().count().saturating_sub(max_posts);
     let mut painter = Painter {
         scene: Scene::new(canvas, &captions.description),
-        layout: Layout { canvas },
+        layout: Layout { canvas, only_follower: moment.only_follower, post_rows: max_posts },
         moment,
         captions,
         listed: moment.writes().skip(hidden).collect(),
     };
 
-    painter.author();
-    for (node, name) in NAMES.into_iter().enumerate() {
-        painter.server(node, name);
-        painter.posts(node, name);
+    if let Some(text) = &captions.callout {
+        painter.scene.add("callout", painter.layout.callout(text));
     }
-    painter.replication();
-    painter.reader();
+    painter.phone();
+    painter.servers();
+    painter.write();
     painter.reads();
-    painter.callout();
-    painter.messages();
+    painter.replication();
     painter.scene
 }
 
@@ -63,212 +62,108 @@ struct Painter<'a> {
     scene: Scene,
     layout: Layout,
     moment: &'a Moment,
-    captions: Captions,
+    captions: &'a Captions,
     /// The writes that each server lists, and their log indices.
     listed: Vec<(usize, &'a Write)>,
 }
 
 impl Painter<'_> {
-    /// Draws the author, and whether the leader has acknowledged their latest write.
-    fn author(&mut self) {
-        let bounds = self.layout.author();
-        let tone = self.moment.author().map_or(Tone::Gray, tone_of);
-        self.scene.add("author", Actor::new(Icon::Person, bounds, tone));
-        self.scene.add("author/name", Label::name(&self.captions.author, bounds));
+    fn phone(&mut self) {
+        let moment = self.moment;
+        let bounds = self.layout.phone();
+        add_phone(&mut self.scene, "phone", bounds, &moment.store, moment.reader(), moment.page());
+
+        if let Some(user) = moment.reader() {
+            let device = if user.device > 0 { "2nd device" } else { "phone" };
+            let name = format!("{}’s {device}", user.name);
+            self.scene.add("phone/name", Label::new(name, bounds.above(13.0), Tone::Ink));
+        }
+        if let (Canvas::Wide, Some((text, tone))) = (self.layout.canvas, &self.captions.verdict) {
+            self.scene.add("verdict", Pill::new(text, bounds.below(20.0), *tone).filled());
+        }
+    }
+
+    /// Draws the latest write, which comes from the phone if the reader is its author.
+    fn write(&mut self) {
+        let moment = self.moment;
+        let Some(author) = moment.author() else { return };
+        let write = moment.last_write();
+        let tone = tone_of(author);
+        let link =
+            |route| if write.is_some() { Link::arrow(route, tone) } else { Link::wire(route) };
+
+        if !moment.is_reader_the_author() {
+            let bounds = self.layout.author();
+            let is_reply = write.is_some_and(|write| !write.prior_reads.is_empty());
+            let name = format!("{} {}", author.name, if is_reply { "replies" } else { "posts" });
+            self.scene.add("author", Actor::new(Icon::Person, bounds, tone));
+            self.scene.add("author/name", Label::name(name, bounds));
+            self.scene.add("write", link(Route::between(bounds, self.layout.server(FIRST_LEADER))));
+            return;
+        }
 
         let route = self.layout.write_route();
-        let Some(write) = self.moment.last_write() else {
-            return self.scene.add("write", Link::idle(route));
+        self.scene.add("write", link(route));
+
+        let Some(write) = write else { return };
+        let state = match (write.acked_at, &self.captions.saved) {
+            (Some(_), Some(text)) => text,
+            (Some(_), None) => "saved",
+            (None, _) if moment.store.is_partitioned => "stuck saving",
+            (None, _) => "saving…",
         };
-        self.scene.add("write", Link::arrow(route, tone));
-
-        let anchor = route.point_at(0.5).offset(-2.0, -14.0);
-        let status = match write.acked_at {
-            Some(_) => Pill::new("✓ Saved", anchor, Tone::Green),
-            None if self.moment.store.is_partitioned => Pill::new("✗ Stuck", anchor, Tone::Red),
-            None => Pill::new("Saving…", anchor, Tone::Gray),
-        };
-        self.scene.add("write/status", status);
-    }
-
-    fn server(&mut self, node: Node, name: &str) {
-        let bounds = self.layout.server(node);
-        let is_down = self.moment.is_down(node);
-        let is_leader = node == self.moment.store.new_leader().unwrap_or(FIRST_LEADER);
-        let tone = if is_leader { Tone::Navy } else { Tone::Gray };
-        let actor = Actor::new(Icon::Component(Kind::Database), bounds, tone).value(name);
-        self.scene.add(name, actor.fault(is_down.then_some(Fault::Crashed)));
-
-        let role = match node {
-            _ if is_down => "Crashed",
-            FIRST_LEADER => "Leader",
-            _ if is_leader => "New leader",
-            _ => "Follower",
-        };
-        self.scene.add(format!("{name}/role"), Label::name(role, bounds));
-
-        if let Some(Some(note)) = self.captions.notes.get(node) {
-            let anchor = self.layout.note(node, self.listed.len());
-            self.scene.add(format!("{name}/note"), Label::note(note, anchor));
-        }
-    }
-
-    /// Lists a server's posts, with a gap for each one that a read there wouldn't show.
-    fn posts(&mut self, node: Node, name: &str) {
-        let moment = self.moment;
-        let served = moment.page().filter(|page| page.from == node);
-        let missed = served.map(Page::missing).unwrap_or_default();
-
-        for (row, &(index, write)) in self.listed.iter().enumerate() {
-            let area = self.layout.post(node, row);
-            let gap_tone = if missed.contains(index) { Tone::Red } else { Tone::Gray };
-            let post = |tone| Cell::new(write.post.text, area, tone);
-            let cell = match moment.holding(node, index) {
-                Holding::Visible if moment.is_down(node) => post(Tone::Gray),
-                Holding::Visible => post(tone_of(write.post.author)),
-                Holding::NotApplied => Cell::new("not applied", area, gap_tone).dashed(),
-                Holding::NotReceived => Cell::new("not received", area, gap_tone).dashed(),
-                Holding::Erased => post(Tone::Gray).struck(),
-                Holding::Lost => Cell::new("✗ lost", area, Tone::Red).dashed(),
-            };
-            self.scene.add(format!("{name}/post/{index}"), cell);
-        }
-    }
-
-    /// Connects the leader to its followers.
-    fn replication(&mut self) {
-        let store = &self.moment.store;
-        let is_stopped = store.is_partitioned || self.moment.is_down(FIRST_LEADER);
-        for follower in FOLLOWERS {
-            let route = self.layout.replication_route(follower);
-            let link =
-                if is_stopped { Link::idle(route) } else { Link::dashed_arrow(route, Tone::Gray) };
-            self.scene.add(format!("replication/{follower}"), link);
-
-            if store.is_partitioned {
-                let center = route.point_at(0.5);
-                let reach = self.layout.canvas.pick(14.0, 22.0);
-                let partition =
-                    Partition { from: center.offset(0.0, -reach), to: center.offset(0.0, reach) };
-                self.scene.add(format!("partition/{follower}"), partition);
-            }
-        }
-
-        let anchor = self.layout.replication_route(1).point_at(0.5).offset(-9.0, -12.0);
-        let is_quiet = self.moment.pending.iter().all(|(_, event)| in_flight(*event).is_none());
-        if store.is_partitioned {
-            let label = Label::new("Partition", anchor, Tone::Red);
-            self.scene.add("partition", label.align(Align::End));
-        } else if is_quiet && !is_stopped {
-            self.scene.add("replication", Label::note("copies", anchor).align(Align::End));
-        }
-    }
-
-    fn reader(&mut self) {
-        let bounds = self.layout.phone();
-        add_phone(&mut self.scene, "phone", bounds, &self.moment.store, self.moment.page());
-        self.scene.add("phone/name", Label::name(&self.captions.reader, bounds));
-
-        if self.moment.page().is_none() {
-            let text = if self.moment.blocked_read.is_some() { "Loading…" } else { "Not loaded" };
-            self.scene.add("phone/status", Label::note(text, bounds.center().offset(0.0, -8.0)));
-        }
-        if let Some((text, tone)) = &self.captions.token {
-            self.scene.add(
-                "token",
-                Label::new(text, bounds.below(-self.layout.canvas.pick(24.0, 32.0)), *tone),
-            );
-        }
-        if let Some((text, tone)) = &self.captions.verdict {
-            self.scene.add("verdict", Pill::status(text, bounds, *tone).filled());
-        }
+        let anchor = route.point_at(0.5).offset(0.0, -14.0);
+        let step = format!("1. {}", self.captions.noun);
+        self.scene.add("write/label", Label::new(step, anchor.offset(0.0, -LINE_HEIGHT), tone));
+        self.scene.add("write/note", Label::note(state, anchor));
     }
 
     /// Draws the current read, and the reader's previous one if another server answered it.
     fn reads(&mut self) {
         let moment = self.moment;
-        let mut current_server = None;
-        if let Some(request) = moment.blocked_read {
-            let route = self.layout.page_route(request.routed_to).reversed();
-            self.scene.add("read", Link::dashed_arrow(route, Tone::Ink));
-            self.label_read("read", "waits", request.routed_to, Tone::Ink);
-            current_server = Some(request.routed_to);
-        } else if let Some(page) = moment.page() {
-            let tone = if page.missing().is_empty() { Tone::Green } else { Tone::Red };
-            self.scene.add("read", Link::arrow(self.layout.page_route(page.from), tone));
-            let text = if moment.earlier_page().is_some() { "now" } else { "read" };
-            self.label_read("read", text, page.from, tone);
-            current_server = Some(page.from);
+        let (server, tone) = match (moment.blocked_read, moment.page()) {
+            (Some(request), _) => (request.routed_to, Tone::Ink),
+            (None, Some(page)) if page.missing().is_empty() => (page.from, Tone::Green),
+            (None, Some(page)) => (page.from, Tone::Red),
+            (None, None) => return,
+        };
+
+        let route = self.layout.page_route(server);
+        let link = match moment.blocked_read {
+            Some(_) => Link::dashed_arrow(route.reversed(), tone),
+            None => Link::arrow(route, tone),
+        };
+        self.scene.add("read", link);
+        if moment.page().is_none_or(|page| page.waited() > Micros::ZERO) {
+            let center = route.point_at(0.5).offset(0.0, -15.0);
+            self.scene.add("wait", Timer { center, radius: 9.0, remaining: 0.3, tone });
         }
 
-        if let Some(page) = moment.earlier_page().filter(|page| Some(page.from) != current_server) {
+        let text = match moment.earlier_page() {
+            _ if moment.is_reader_the_author() => "2. reload",
+            Some(_) => "second read",
+            None => "read",
+        };
+        self.label_read("read", server, text, self.captions.read_note.as_deref(), tone);
+
+        if let Some(page) = moment.earlier_page().filter(|page| page.from != server) {
             let route = self.layout.page_route(page.from);
             self.scene.add("earlier-read", Link::arrow(route, Tone::Gray));
-            self.label_read("earlier-read", "before", page.from, Tone::Gray);
+            self.label_read("earlier-read", page.from, "first read", None, Tone::Gray);
         }
     }
 
-    fn label_read(&mut self, key: &str, text: &str, node: Node, tone: Tone) {
-        let route = self.layout.page_route(node);
-        let label = match node {
-            FIRST_LEADER => Label::new(text, route.point_at(1.0).offset(22.0, -5.0), tone),
-            _ => Label::new(text, route.point_at(0.5).offset(0.0, -13.0), tone),
-        };
-        self.scene.add_first_that_fits(format!("{key}/label"), [label]);
-    }
+    fn label_read(&mut self, key: &str, server: Node, text: &str, note: Option<&str>, tone: Tone) {
+        let route = self.layout.page_route(server);
+        let Route([start, .., end]) = route;
+        let middle = route.point_at(0.5);
+        let anchor = middle.offset(0.0, start.y.max(end.y) - middle.y + 13.0);
 
-    /// Adds the callout. It points at a follower, but would have to cross the phone to the leader.
-    fn callout(&mut self) {
-        let Some((text, node)) = &self.captions.callout else { return };
-        let mut callout = self.layout.callout(text, *node);
-
-        if *node != FIRST_LEADER {
-            let rows = self.listed.len();
-            let has_note = matches!(self.captions.notes.get(*node), Some(Some(_)));
-            let last_row = if has_note { rows } else { rows.saturating_sub(1) };
-            let tip = self.layout.post(*node, last_row).below(2.0);
-            if tip.y < callout.bounds().top {
-                callout = callout.pointing_at(tip);
-            }
+        let note = note.map(|note| Label::note(note, anchor.offset(0.0, LINE_HEIGHT)));
+        if let Some(note) = note.filter(|note| self.scene.has_room_for(note.bounds().expanded(3.0)))
+        {
+            self.scene.add(format!("{key}/note"), note);
         }
-        self.scene.add("callout", callout);
-    }
-
-    /// Draws the posts that are on their way to a follower, and the confirmations coming back.
-    fn messages(&mut self) {
-        let moment = self.moment;
-        if moment.store.is_partitioned {
-            return;
-        }
-
-        // The newest post comes first, so that it gets a label if only one has room.
-        for &(due, event) in moment.pending.iter().rev() {
-            let Some((index, node)) = in_flight(event) else { continue };
-            let delays = node.checked_sub(1).and_then(|slot| moment.store.plan.followers.get(slot));
-            let listed = self.listed.iter().find(|(other, _)| *other == index);
-            let Some((delays, &(_, write))) = delays.zip(listed) else { continue };
-
-            let progress = moment.at.progress(due.minus(delays.ship), due);
-            let route = self.layout.replication_route(node);
-
-            if matches!(event, Scheduled::Reach(..)) {
-                let tone = tone_of(write.post.author);
-                let message = Message::new(write.post.text, route, progress, tone);
-                self.scene.add_message(format!("copy/{node}/{index}"), message);
-            } else if write.acked_at.is_none() {
-                let message = Message::new("Got it", route.reversed(), progress, Tone::Green);
-                self.scene.add_message(format!("ack/{node}/{index}"), message.reply());
-            }
-        }
-    }
-}
-
-/// Returns the write and the server that an event is about, if it's the arrival of a message.
-const fn in_flight(event: Scheduled) -> Option<(usize, Node)> {
-    match event {
-        Scheduled::Reach(index, node, Stage::Memory) | Scheduled::Ack(index, node) => {
-            Some((index, node))
-        }
-        _ => None,
+        self.scene.add(format!("{key}/label"), Label::new(text, anchor, tone));
     }
 }

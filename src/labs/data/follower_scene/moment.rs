@@ -18,9 +18,11 @@ pub struct Moment {
     pub at: Micros,
     pub topic: usize,
     /// The events that are on their way, and when each is due.
-    pub pending: Vec<(Micros, Scheduled)>,
+    pending: Vec<(Micros, Scheduled)>,
     /// The read that a follower is holding.
     pub blocked_read: Option<ReadRequest>,
+    /// The follower that the run is about, if the other plays no part in it.
+    pub only_follower: Option<Node>,
 }
 
 /// What a server has of a write.
@@ -28,6 +30,8 @@ pub struct Moment {
 pub enum Holding {
     /// Reads at this server show it.
     Visible,
+    /// It waits behind other entries, in a run that leaves out the network.
+    Backlogged,
     /// It has arrived, but reads don't show it yet.
     NotApplied,
     /// It hasn't arrived.
@@ -51,7 +55,40 @@ impl Moment {
         let mut pages = history.last().store.pages.iter();
         let blocked = pages.find(|page| (page.requested_at..page.responded_at).contains(&at));
         let blocked_read = blocked.map(|page| page.request);
-        Self { store: world.store, at, topic, pending, blocked_read }
+
+        let only_follower = only_follower(&history.last().store, topic);
+        Self { store: world.store, at, topic, pending, blocked_read, only_follower }
+    }
+
+    /// Returns whether a server plays a part in the run, and so is drawn.
+    pub fn involves(&self, node: Node) -> bool {
+        node == FIRST_LEADER || self.only_follower.is_none_or(|follower| follower == node)
+    }
+
+    /// Returns when a write's copy will arrive at a follower, if it's on its way.
+    pub fn arrival(&self, write: usize, follower: Node) -> Option<Micros> {
+        let awaited = (write, follower, self.arrival_stage());
+        self.pending.iter().find_map(|&(due, event)| match event {
+            Scheduled::Reach(index, node, stage) => {
+                ((index, node, stage) == awaited).then_some(due)
+            }
+            _ => None,
+        })
+    }
+
+    /// Returns when a follower's confirmation of a write will arrive, if it's on its way.
+    pub fn confirmation(&self, write: usize, follower: Node) -> Option<Micros> {
+        self.pending.iter().find_map(|&(due, event)| match event {
+            Scheduled::Ack(index, node) => (index == write && node == follower).then_some(due),
+            _ => None,
+        })
+    }
+
+    /// Returns the stage that ends a copy's trip. Without a network delay, its trip is the wait to
+    /// be applied.
+    fn arrival_stage(&self) -> Stage {
+        let is_instant = self.store.plan.followers.iter().all(|delays| delays.ship == Micros::ZERO);
+        if is_instant { Stage::Applied } else { Stage::Memory }
     }
 
     /// Iterates over the topic's writes and their log indices, oldest first.
@@ -83,6 +120,11 @@ impl Moment {
         });
         let latest = self.pages().last().map(|page| page.request);
         self.blocked_read.or(latest).or(planned).map(|request| request.user)
+    }
+
+    /// Returns whether the latest post comes from the reader's phone.
+    pub fn is_reader_the_author(&self) -> bool {
+        self.reader() == self.author()
     }
 
     /// Returns the page on the reader's screen, which is blank while a read is blocked.
@@ -118,9 +160,24 @@ impl Moment {
             Some(Stage::Applied) => Holding::Visible,
             // After a failure, a follower applies everything that it has before it serves a read.
             Some(_) if node == FIRST_LEADER || self.store.outage.is_some() => Holding::Visible,
+            Some(_) if self.arrival_stage() == Stage::Applied => Holding::Backlogged,
             Some(_) => Holding::NotApplied,
         }
     }
+}
+
+/// Returns the follower that serves all the pages of a topic's last reader and sends all the
+/// confirmations, if one does and nothing fails.
+fn only_follower(store: &Store, topic: usize) -> Option<Node> {
+    let pages = store.pages.iter().filter(|page| page.request.topic == topic);
+    let reader = pages.clone().next_back()?.request.user;
+    let pages = pages.filter(|page| page.request.user == reader);
+    let mut servers =
+        pages.map(|page| page.from).chain(store.log.iter().filter_map(|write| write.acked_by));
+
+    let first = servers.next().filter(|first| *first != FIRST_LEADER)?;
+    let is_healthy = store.outage.is_none() && !store.is_partitioned;
+    (is_healthy && servers.all(|server| server == first)).then_some(first)
 }
 
 /// Counts the followers that had applied `write` when `page` was served.

@@ -1,7 +1,11 @@
 //! A phone that is large enough to show the page that its user loaded.
 
-use hb_diagram::scene::{Cell, Group, Label, Mark, Rect, Scene, Tone};
+use hb_diagram::scene::{Actor, Cell, Icon, Label, Mark, PhoneFrame, Rect, Scene, Tone};
 use hb_sim::leader_follower::{Page, Store, User};
+
+/// The screen has its user's picture, which takes two rows, and then up to three posts.
+const ROWS: usize = 5;
+const FIRST_POST_ROW: usize = 2;
 
 /// Returns the color of a user and their posts.
 pub fn tone_of(user: User) -> Tone {
@@ -12,36 +16,45 @@ pub fn tone_of(user: User) -> Tone {
     }
 }
 
-/// Adds a phone whose screen has the posts on `page`, and a gap for each one that is missing.
-pub fn add_phone(scene: &mut Scene, key: &str, bounds: Rect, store: &Store, page: Option<&Page>) {
-    const SCREEN_MARGIN: f64 = 5.0;
+/// Adds `user`'s phone, whose screen has the posts on `page`, and a gap for each missing one.
+pub fn add_phone(
+    scene: &mut Scene,
+    key: &str,
+    bounds: Rect,
+    store: &Store,
+    user: Option<User>,
+    page: Option<&Page>,
+) {
+    let screen = Rect { top: bounds.top + 12.0, bottom: bounds.bottom - 16.0, ..bounds };
+    let row = |index| screen.expanded(-4.0).row(index, ROWS).expanded(-2.0);
+    scene.add(key, PhoneFrame { bounds, tone: Tone::Ink });
 
-    // `Icon::Phone` leaves no room for other parts on its screen.
-    scene.add(key, Group { bounds, tone: Tone::Ink });
-    let bars = [(bounds.above(-8.0), 8.0), (bounds.below(-7.0), 13.0)]
-        .map(|(center, reach)| [center.offset(-reach, 0.0), center.offset(reach, 0.0)]);
-    scene.add(format!("{key}/bars"), Mark::lines(bars, Tone::Ink).width(2.2));
+    let size = 1.4 * row(0).height();
+    let picture = Rect::around(row(0).bottom_center(), size, size);
+    let tone = user.map_or(Tone::Gray, tone_of);
+    scene.add(format!("{key}/user"), Actor::new(Icon::Person, picture, tone));
 
-    let Some(page) = page else { return };
-    let expected = page.shown.union(page.missing());
-    if expected.is_empty() {
-        scene.add(format!("{key}/empty"), Label::note("No posts", bounds.center()));
-    }
+    let expected: Vec<usize> =
+        page.iter().flat_map(|page| page.shown.union(page.missing()).indices()).collect();
+    for (position, area) in (FIRST_POST_ROW..ROWS).map(row).enumerate() {
+        let key = format!("{key}/post/{position}");
+        let post = expected.get(position).and_then(|index| Some((*index, store.log.get(*index)?)));
+        let Some((page, (index, write))) = page.zip(post) else {
+            if page.is_some() && position == 0 {
+                scene.add(key, Label::note("No posts", area.center()));
+            } else {
+                scene.add(format!("{key}/blank"), Mark::area(area, 4.0, Tone::Gray));
+            }
+            continue;
+        };
 
-    let screen = Rect { top: bounds.top + 18.0, ..bounds.expanded(-SCREEN_MARGIN) };
-    let newest = expected.indices().last();
-    let writes = store.log.iter().enumerate().filter(|(index, _)| expected.contains(*index));
-    for (row, (index, write)) in writes.enumerate() {
-        let slot = screen.row(row, 4);
-        let area = Rect { bottom: slot.top + 0.85 * slot.height(), ..slot };
-        let post = Cell::new(write.post.text, area, tone_of(write.post.author));
         let cell = if !page.shown.contains(index) {
             Cell::new("✗ missing", area, Tone::Red).dashed()
-        } else if Some(index) == newest {
-            post.filled()
+        } else if page.missing().is_empty() && expected.last() == Some(&index) {
+            Cell::new(format!("✓ {}", write.post.text), area, Tone::Green).filled()
         } else {
-            post
+            Cell::new(write.post.text, area, tone_of(write.post.author))
         };
-        scene.add(format!("{key}/post/{index}"), cell);
+        scene.add(key, cell);
     }
 }

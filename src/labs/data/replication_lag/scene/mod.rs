@@ -28,32 +28,36 @@ pub fn draw(
     let has_orders = store.plan.script.iter().any(|(_, step)| matches!(step, Step::Fail(_)));
     let captions = Captions {
         description: description(&moment),
-        author: if has_orders { "Ann orders" } else { "Ann posts" }.to_owned(),
-        reader: reader(&moment),
-        notes: Default::default(),
-        token: None,
+        noun: if has_orders { "order" } else { "post" },
+        read_note: reload_delay(&moment),
         verdict: verdict(&moment),
         callout: callout(&moment),
+        ..Captions::default()
     };
-    // A failover can lose more than the newest write, so orders get a second row on a phone.
-    let max_posts = canvas.pick(if has_orders { 2 } else { 1 }, LAST_WRITE + 1);
-    follower_scene::draw(&moment, captions, max_posts, canvas)
+    // A failover can lose more than the newest write, so orders get more rows.
+    let max_posts = if has_orders { canvas.pick(2, LAST_WRITE + 1) } else { 1 };
+    follower_scene::draw(&moment, &captions, max_posts, canvas)
 }
 
-/// Returns how long Ann's last write took to be acknowledged, and to be applied on each follower.
+/// Returns how long Ann's last write took to be acknowledged, and to be applied on each follower
+/// that is drawn.
 pub fn stats(history: &History<LeaderFollower<ReplicationLag>>, at: Micros) -> Vec<Stat> {
-    let write = history.last().store.log.get(LAST_WRITE);
-    let interval = |start: Option<Micros>, end: Option<Micros>| match start.zip(end) {
-        Some((start, end)) if end <= at => rounded_interval(start, end).to_string(),
+    let moment = Moment::new(history, at.min(history.end()), 0);
+    let write = moment.store.log.get(LAST_WRITE);
+    let interval = |start: Option<Micros>, end: Option<Micros>| match (start, end) {
+        (Some(start), Some(end)) => rounded_interval(start, end).to_string(),
+        (Some(start), None) if at < history.end() => {
+            format!("{} ms so far", rounded_interval(start, at).0 / 1_000)
+        }
         _ => "–".to_owned(),
     };
 
     let sent_at = write.map(|write| write.sent_at);
     let acked_at = write.and_then(|write| write.acked_at);
-    let mut stats = vec![Stat::new("Wait for “saved”", interval(sent_at, acked_at), Tone::Ink)];
+    let mut stats = vec![Stat::new("Time to save", interval(sent_at, acked_at), Tone::Ink)];
 
     let reached_at = |node, stage| write.and_then(|write| write.reached_at(node, stage));
-    for node in FOLLOWERS {
+    for node in FOLLOWERS.into_iter().filter(|node| moment.involves(*node)) {
         let lag = interval(reached_at(FIRST_LEADER, Stage::Disk), reached_at(node, Stage::Applied));
         stats.push(Stat::new(format!("Lag of {}", NAMES[node]), lag, Tone::Ink));
     }
@@ -72,16 +76,13 @@ fn description(moment: &Moment) -> String {
     format!("{text} {}", ReplicationLag::outcome(&moment.store))
 }
 
-fn reader(moment: &Moment) -> String {
-    let acked_at = moment.last_write().and_then(|write| write.acked_at);
-    match moment.page().zip(acked_at) {
-        None => "Ann’s phone".to_owned(),
-        Some(_) if moment.store.outage.is_some() => "Ann reloads".to_owned(),
-        Some((page, acked_at)) => match rounded_interval(acked_at, page.requested_at) {
-            Micros::ZERO => "Ann reloads at once".to_owned(),
-            delay => format!("Ann reloads {delay} later"),
-        },
-    }
+/// Says how soon after "saved" Ann reloaded, unless a failure came in between.
+fn reload_delay(moment: &Moment) -> Option<String> {
+    let page = moment.page().filter(|_| moment.store.outage.is_none())?;
+    Some(match rounded_interval(moment.last_write()?.acked_at?, page.requested_at) {
+        Micros::ZERO => "right away".to_owned(),
+        delay => format!("{delay} later"),
+    })
 }
 
 fn verdict(moment: &Moment) -> Option<(String, Tone)> {
@@ -93,14 +94,14 @@ fn verdict(moment: &Moment) -> Option<(String, Tone)> {
     Some((text.to_owned(), tone))
 }
 
-fn callout(moment: &Moment) -> Option<(String, Node)> {
+fn callout(moment: &Moment) -> Option<String> {
     let store = &moment.store;
     let last = store.log.get(LAST_WRITE)?;
     if let Some(leader) = store.new_leader() {
-        return Some((explain_failover(store, leader), leader));
+        return Some(explain_failover(store, leader));
     }
     if let Some(page) = moment.page() {
-        return Some((explain_page(moment, page, last), page.from));
+        return Some(explain_page(moment, page, last));
     }
 
     let waits_for_follower = matches!(store.plan.level, CommitLevel::Remote(_));
@@ -113,7 +114,7 @@ fn callout(moment: &Moment) -> Option<(String, Node)> {
         Some(_) if waits_for_follower => "The leader gave up waiting, and said “saved.”",
         Some(_) => "“Saved” doesn’t wait for the followers.",
     };
-    Some((text.to_owned(), FIRST_LEADER))
+    Some(text.to_owned())
 }
 
 fn explain_page(moment: &Moment, page: &Page, last: &Write) -> String {
@@ -123,12 +124,12 @@ fn explain_page(moment: &Moment, page: &Page, last: &Write) -> String {
     match moment.holding(page.from, LAST_WRITE) {
         _ if page.from == FIRST_LEADER => "The leader always has her latest comment.".to_owned(),
         Holding::Visible if last.acked_by == Some(page.from) && waits_for_apply => {
-            format!("“Saved” waited until {name} had applied the comment.")
+            format!("“Saved” waited until {name} applied her comment.")
         }
         Holding::Visible => format!("{name} applied her comment before she reloaded."),
         _ if is_confirmed_elsewhere => "The leader waited only for the other follower.".to_owned(),
-        Holding::NotApplied => format!("{name} answered before applying her last comment."),
-        _ => format!("{name} answered before her last comment arrived."),
+        Holding::NotApplied => "The follower hadn’t applied her comment yet.".to_owned(),
+        _ => "The follower answered before it got her comment.".to_owned(),
     }
 }
 

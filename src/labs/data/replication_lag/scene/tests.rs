@@ -40,20 +40,20 @@ fn a_finished_run_shows_the_followers_as_they_were_at_the_reload() {
     assert_eq!(final_text("delay=50ms", "r1/post/2"), "not received");
     assert_eq!(final_text("delay=340ms", "r1/post/2"), "not applied");
     assert_eq!(final_text("delay=340ms", "phone/post/2"), "✗ missing");
-    assert_eq!(final_text("delay=350ms", "phone/post/2"), "See you!");
+    assert_eq!(final_text("delay=350ms", "phone/post/2"), "✓ See you!");
 }
 
 #[test]
 fn a_promoted_follower_shows_what_it_received_and_what_is_lost() {
-    assert_eq!(final_text("scenario=failover", "r1/role"), "New leader");
+    assert_eq!(final_text("scenario=failover", "r1/role"), "New leader r1");
     assert_eq!(final_text("scenario=failover", "r1/post/2"), "✗ lost");
     assert_eq!(final_text("scenario=failover;level=on", "r1/post/2"), "Order 103");
 }
 
 #[test]
-fn lag_appears_once_the_write_is_applied() {
+fn lag_grows_until_the_write_is_applied() {
     let history = simulate("scenario=reload");
     let values = |at| stats(&history, at).into_iter().map(|stat| stat.value).collect::<Vec<_>>();
-    assert_eq!(values(Micros::from_millis(1_000)), ["10 ms", "–", "–"]);
-    assert_eq!(values(Micros::END), ["10 ms", "350 ms", "650 ms"]);
+    assert_eq!(values(Micros::from_millis(1_000)), ["10 ms", "100 ms so far"]);
+    assert_eq!(values(Micros::END), ["10 ms", "350 ms"]);
 }

@@ -6,18 +6,14 @@ mod tests;
 
 use hb_diagram::scene::{Canvas, Scene, Stat, Tone};
 use hb_sim::leader_follower::{
-    Guarantee, LeaderFollower, NAMES, Node, Page, ReadPolicy, Scheduled, Stage, Store,
-    quote_writes, rounded_interval,
+    Guarantee, LeaderFollower, NAMES, Node, Page, ReadPolicy, Store, quote_writes, rounded_interval,
 };
 use hb_sim::{History, Micros};
 
 use super::SessionGuarantees;
-use super::narration::{GUARANTEES, last_page, violated_names};
+use super::narration::{GUARANTEES, last_page};
 use super::params::APPLY_TIME;
-use crate::follower_scene::{self, Captions, FIRST_LEADER, Moment, tone_of};
-
-/// The most posts in one example.
-const MAX_POSTS: usize = 2;
+use crate::follower_scene::{self, Captions, FIRST_LEADER, Moment};
 
 /// Draws the example that is playing at `at`, or once the run is over, its first anomaly.
 pub fn draw(
@@ -30,27 +26,27 @@ pub fn draw(
 
     let captions = Captions {
         description: description(&moment),
-        author: author(&moment),
-        reader: reader(&moment),
-        notes: notes(&moment),
-        token: token(&moment),
+        noun: "post",
         verdict: verdict(&moment),
         callout: callout(&moment),
+        ..token_captions(&moment)
     };
-    follower_scene::draw(&moment, captions, MAX_POSTS, canvas)
+    let writes = history.last().store.log.iter();
+    let posts = writes.filter(|write| write.post.topic == example).count();
+    follower_scene::draw(&moment, &captions, posts, canvas)
 }
 
-/// Returns the violations and the longest wait of any read so far.
+/// Returns how many pages have missed a post so far, and the longest that a read has waited.
 pub fn stats(history: &History<LeaderFollower<SessionGuarantees>>, at: Micros) -> Vec<Stat> {
-    let store = history.world_at(at).store;
-    let violated = violated_names(&store).len();
-    let tone = if violated > 0 { Tone::Red } else { Tone::Ink };
+    let pages = history.world_at(at).store.pages;
+    let wrong = pages.iter().filter(|page| !page.missing().is_empty()).count();
+    let tone = if wrong > 0 { Tone::Red } else { Tone::Ink };
 
-    let wait = store.pages.iter().map(Page::waited).max();
+    let wait = pages.iter().map(Page::waited).max();
     let wait = wait.map_or("–".to_owned(), |wait| format!("{} ms", wait.0 / 1_000));
     vec![
-        Stat::new("Guarantees violated", violated.to_string(), tone),
-        Stat::new("Longest wait for a read", wait, Tone::Ink),
+        Stat::new("Pages missing a post", wrong.to_string(), tone),
+        Stat::new("Longest wait for a page", wait, Tone::Ink),
     ]
 }
 
@@ -70,35 +66,30 @@ fn focus(history: &History<LeaderFollower<SessionGuarantees>>, at: Micros) -> (u
     (example, at.min(loaded_at))
 }
 
-/// Gives each server's log position, in the examples that are about lag rather than order.
-fn notes(moment: &Moment) -> [Option<String>; 3] {
-    match GUARANTEES.get(moment.topic) {
-        Some((Guarantee::ReadYourWrites | Guarantee::MonotonicReads, _)) => {
-            std::array::from_fn(|node| Some(format!("at entry {}", position(moment, node)?)))
-        }
-        _ => Default::default(),
+/// Returns the entry numbers that a token depends on. Without tokens, they don't matter.
+fn token_captions(moment: &Moment) -> Captions {
+    if moment.store.plan.read_policy != ReadPolicy::Token {
+        return Captions::default();
+    }
+
+    let entry = token_entry(moment);
+    let backlog = |node| Some(format!("only at #{}", position(moment, node)?));
+    Captions {
+        saved: entry.map(|entry| format!("saved: #{entry}")),
+        read_note: Some(entry.map_or("no token".to_owned(), |entry| format!("needs #{entry}"))),
+        backlogs: std::array::from_fn(|node| entry.and(backlog(node))),
+        ..Captions::default()
     }
 }
 
-/// Returns the number of the last entry before the first one that `node` hasn't applied.
+/// Returns the last entry that `node` has applied, while a post is in its backlog.
 fn position(moment: &Moment, node: Node) -> Option<u64> {
-    let entry = |index| entry_number(&moment.store, index);
-    let (newest, _) = moment.writes().last()?;
+    let (index, due) =
+        moment.writes().find_map(|(index, _)| Some((index, moment.arrival(index, node)?)))?;
 
-    let unapplied = moment.pending.iter().filter_map(|&(due, event)| match event {
-        Scheduled::Reach(index, server, Stage::Applied) if server == node => Some((index, due)),
-        _ => None,
-    });
-    match unapplied.min() {
-        // The backlog isn't simulated entry by entry, so count back from when this write is due.
-        Some((index, due)) => {
-            let remaining = rounded_interval(moment.at, due).0.div_ceil(APPLY_TIME.0).max(1);
-            Some(entry(index)?.saturating_sub(remaining))
-        }
-        None if node == FIRST_LEADER => entry(newest),
-        // For the microseconds before a write reaches the backlog, there is nothing to count from.
-        None => moment.last_write()?.reached_at(node, Stage::Applied).and(entry(newest)),
-    }
+    // The backlog isn't simulated entry by entry, so count back from when this write is due.
+    let remaining = rounded_interval(moment.at, due).0.div_ceil(APPLY_TIME.0).max(1);
+    Some(entry_number(&moment.store, index)?.saturating_sub(remaining))
 }
 
 fn entry_number(store: &Store, index: usize) -> Option<u64> {
@@ -111,16 +102,6 @@ fn token_entry(moment: &Moment) -> Option<u64> {
     let written = moment.writes().filter(|(_, write)| write.post.author == reader);
     let seen = moment.earlier_page().into_iter().flat_map(|page| page.shown.indices());
     entry_number(&moment.store, written.map(|(index, _)| index).chain(seen).max()?)
-}
-
-fn token(moment: &Moment) -> Option<(String, Tone)> {
-    if moment.store.plan.read_policy != ReadPolicy::Token {
-        return None;
-    }
-    Some(match token_entry(moment) {
-        Some(entry) => (format!("Token: {entry}"), tone_of(moment.reader()?)),
-        None => ("No token".to_owned(), Tone::Gray),
-    })
 }
 
 /// Returns the guarantee that the example is about, its name, and the page that tests it.
@@ -139,87 +120,59 @@ fn description(moment: &Moment) -> String {
         let shown = quote_writes(&moment.store, page.shown);
         sentences.push(format!("{reader} reads from {} and sees {shown}.", NAMES[page.from]));
     }
-    sentences.extend(callout(moment).map(|(text, _)| text));
+    sentences.extend(callout(moment));
     sentences.join(" ")
-}
-
-fn author(moment: &Moment) -> String {
-    let name = moment.author().map_or("", |user| user.name);
-    let is_reply = moment.last_write().is_some_and(|write| !write.prior_reads.is_empty());
-    format!("{name} {}", if is_reply { "replies" } else { "posts" })
-}
-
-fn reader(moment: &Moment) -> String {
-    let Some(user) = moment.reader() else { return String::new() };
-    let name = user.name;
-    let is_reading = moment.page().is_some() || moment.blocked_read.is_some();
-    let is_first_author = moment.writes().take(1).any(|(_, write)| write.post.author == user);
-
-    if user.device > 0 {
-        format!("{name}’s other device")
-    } else if !is_reading {
-        format!("{name}’s phone")
-    } else if is_first_author || moment.earlier_page().is_some() {
-        format!("{name} reloads")
-    } else {
-        format!("{name} reads")
-    }
 }
 
 fn verdict(moment: &Moment) -> Option<(String, Tone)> {
     let (guarantee, name, page) = tested(moment)?;
-    let name = hb_sim::prose::capitalize(name);
     Some(if page.missing_for(guarantee).is_empty() {
-        (format!("✓ {name}"), Tone::Green)
+        (format!("✓ Keeps “{name}”"), Tone::Green)
     } else {
-        (format!("✗ {name}"), Tone::Red)
+        (format!("✗ Breaks “{name}”"), Tone::Red)
     })
 }
 
-fn callout(moment: &Moment) -> Option<(String, Node)> {
+fn callout(moment: &Moment) -> Option<String> {
     if let Some(request) = moment.blocked_read {
-        let name = NAMES[request.routed_to];
-        let entry = token_entry(moment)?;
-        return Some((
-            format!("{name} holds the read until it has entry {entry}."),
-            request.routed_to,
-        ));
+        return Some(format!("The read waits until {} has the post.", NAMES[request.routed_to]));
     }
 
     let (guarantee, _, page) = tested(moment)?;
-    let text = if page.missing().is_empty() {
+    Some(if page.missing().is_empty() {
         explain_success(moment, page)
     } else {
-        explain_anomaly(moment, guarantee, page)
-    };
-    Some((text, page.from))
+        explain_anomaly(moment, guarantee).to_owned()
+    })
 }
 
-fn explain_anomaly(moment: &Moment, guarantee: Guarantee, page: &Page) -> String {
-    let name = NAMES[page.from];
+fn explain_anomaly(moment: &Moment, guarantee: Guarantee) -> &'static str {
     match guarantee {
         Guarantee::ReadYourWrites if moment.store.plan.read_policy == ReadPolicy::Token => {
-            format!("This device has no token, so {name} doesn’t wait.")
+            "Without a token, the follower doesn’t wait."
         }
-        Guarantee::ReadYourWrites => format!("{name} is behind, so Ann can’t see her own post."),
-        Guarantee::MonotonicReads => format!("{name} is behind, so the post she saw vanishes."),
-        Guarantee::MonotonicWrites => format!("{name} applied Ann’s second post before her first."),
-        Guarantee::WritesFollowReads => format!("{name} applied the reply before the question."),
+        Guarantee::ReadYourWrites => "The follower answered before Ann’s post got there.",
+        Guarantee::MonotonicReads => "This follower is behind, so the post vanishes.",
+        Guarantee::MonotonicWrites => "Ann’s second post overtook her first.",
+        Guarantee::WritesFollowReads => "The reply overtook the question.",
     }
 }
 
 fn explain_success(moment: &Moment, page: &Page) -> String {
-    let name = NAMES[page.from];
+    if page.waited() > Micros::ZERO {
+        return format!("The follower waited {} for the post to arrive.", page.waited());
+    }
+
     let is_behind = moment.writes().any(|(index, _)| !page.shown.contains(index));
     let has_stayed = moment.earlier_page().is_some_and(|earlier| earlier.from == page.from);
-
-    match token_entry(moment) {
-        Some(entry) if page.waited() > Micros::ZERO => {
-            format!("{name} held the read {}, until it had entry {entry}.", page.waited())
-        }
-        _ if page.from == FIRST_LEADER => "The leader always has the latest post.".to_owned(),
-        _ if is_behind => format!("{name} is behind, but never out of order."),
-        _ if has_stayed => format!("Both reads go to {name}, so nothing vanishes."),
-        _ => format!("{name} happened to catch up before the read."),
-    }
+    let text = if page.from == FIRST_LEADER {
+        "The leader always has the latest post."
+    } else if is_behind {
+        "The follower is behind, but this page makes sense."
+    } else if has_stayed {
+        "Both reads go to one follower, so nothing vanishes."
+    } else {
+        "The follower happened to catch up in time."
+    };
+    text.to_owned()
 }

@@ -1,7 +1,7 @@
 //! The last page of every example, side by side, to compare which guarantees a fix restores.
 
 use hb_diagram::scene::{Canvas, Label, Point, Rect, Scene, Tone};
-use hb_sim::leader_follower::{LeaderFollower, LeaderFollowerLab, quote_writes};
+use hb_sim::leader_follower::{LeaderFollower, LeaderFollowerLab};
 use hb_sim::prose::capitalize;
 use hb_sim::{History, Micros};
 
@@ -31,9 +31,10 @@ pub fn draw(
     for (example, ((guarantee, name), story)) in GUARANTEES.into_iter().zip(STORIES).enumerate() {
         let column = canvas.bounds().column(example, GUARANTEES.len());
         let center = column.center().offset(0.0, -15.0);
-        let phone = Rect::around(center, canvas.pick(76.0, 120.0), canvas.pick(140.0, 220.0));
+        let phone = Rect::around(center, canvas.pick(78.0, 120.0), canvas.pick(156.0, 230.0));
         let page = last_page(&store, example);
-        add_phone(&mut scene, &format!("{example}/phone"), phone, &store, page);
+        let user = page.map(|page| page.request.user);
+        add_phone(&mut scene, &format!("{example}/phone"), phone, &store, user, page);
 
         let line = |top: Point, row: usize| top.offset(0.0, row as f64 * LINE_HEIGHT);
         for (row, text) in story.into_iter().enumerate() {
@@ -49,14 +50,6 @@ pub fn draw(
         }
 
         let Some(page) = page else { continue };
-        if !page.missing().is_empty() {
-            let missing = quote_writes(&store, page.missing());
-            for (row, text) in [missing.as_str(), "is missing"].into_iter().enumerate() {
-                let label = Label::new(text, line(phone.below(-44.0), row), Tone::Red);
-                scene.add(format!("{example}/missing/{row}"), label);
-            }
-        }
-
         let verdict = if page.missing_for(guarantee).is_empty() {
             Label::new("✓ Holds", phone.below(58.0), Tone::Green)
         } else {

@@ -9,7 +9,7 @@ hb_test_support::lab_helpers!(LeaderFollower<SessionGuarantees>);
 
 fn text(link: &str, key: &str) -> String {
     let at = parse_run(link).cursor;
-    draw(&simulate(link), at, Canvas::Narrow).text_of(key).unwrap()
+    draw(&simulate(link), at, Canvas::Wide).text_of(key).unwrap()
 }
 
 #[test]
@@ -33,24 +33,23 @@ fn extreme_settings_fit() {
 #[test]
 fn positions_match_the_chapters_example() {
     let link = "scenario=token;at=5100us";
-    assert_eq!(text(link, "p1/note"), "at entry 120");
-    assert_eq!(text(link, "r1/note"), "at entry 118");
-    assert_eq!(text(link, "r2/note"), "at entry 97");
-    assert_eq!(text(link, "callout"), "r2 holds the read until it has entry 120.");
+    assert_eq!(text(link, "write/note"), "saved: #120");
+    assert_eq!(text(link, "r2/post/0"), "only at #97");
+    assert_eq!(text(link, "callout"), "The read waits until r2 has the post.");
 }
 
 #[test]
 fn a_token_stays_on_the_device_that_posted() {
-    assert_eq!(text("scenario=token", "token"), "Token: 120");
-    assert_eq!(text("scenario=other-device", "token"), "No token");
+    assert_eq!(text("scenario=token", "read/note"), "needs #120");
+    assert_eq!(text("scenario=other-device", "read/note"), "no token");
 }
 
 #[test]
 fn a_finished_run_shows_its_first_anomaly() {
-    assert_eq!(text("strategy=none", "verdict"), "✗ Read your writes");
-    assert_eq!(text("strategy=leader", "verdict"), "✗ Monotonic reads");
-    assert_eq!(text("strategy=token", "verdict"), "✗ Monotonic writes");
-    assert_eq!(text("scenario=token", "verdict"), "✓ Read your writes");
+    assert_eq!(text("strategy=none", "verdict"), "✗ Breaks “read your writes”");
+    assert_eq!(text("strategy=leader", "verdict"), "✗ Breaks “monotonic reads”");
+    assert_eq!(text("strategy=token", "verdict"), "✗ Breaks “monotonic writes”");
+    assert_eq!(text("scenario=token", "verdict"), "✓ Keeps “read your writes”");
 }
 
 #[test]
