@@ -18,7 +18,7 @@ fn isolated_leader_loses_a_write_in_10_actions() {
         for step in ["partition", "write", "heal"] {
             task.click(&format!(".lab-primary[data-quick-action={step}]")).await;
         }
-        scene::wait_for_text(&session, "✗ overwritten").await;
+        scene::wait_for_text(&session, "overwrote").await;
         session.wait_for_text("#lab-raft", "overwrote x\u{a0}=\u{a0}101 on S1").await;
 
         lab::select_visualization(&session, "raft", "logs").await;
@@ -43,6 +43,6 @@ fn run_continues_until_a_slow_election_after_isolating_the_selected_leader() {
         session.click("[data-selection-action=write]").await;
         scene::wait_for_text(&session, "S1 can’t commit x = 101").await;
         session.click("[data-selection-action=rejoin]").await;
-        scene::wait_for_text(&session, "✗ overwritten").await;
+        scene::wait_for_text(&session, "overwrote").await;
     });
 }
