@@ -1,8 +1,8 @@
-//! Parts that hold other things: groups of actors, logs, queues, cells, and tables.
+//! Parts that hold other things: groups of actors, logs, queues, and cells.
 
 use super::label::LINE_HEIGHT;
 use super::{Layer, Part, Point, Rect, Tone, colored, path, placed, rectangle, text_line};
-use crate::{Element, glyph, text};
+use crate::{glyph, text};
 
 const CORNER_RADIUS: f64 = 9.0;
 const PADDING: f64 = 7.0;
@@ -175,62 +175,5 @@ impl From<Cell> for Part {
         let element = placed(&format!("scene-cell{modifier}"), tone, bounds.center())
             .containing([rectangle(bounds.at_origin(), 4.0), text_line(text, Point::ORIGIN)]);
         Self { layer: Layer::Actors, element, footprint: Some(footprint) }
-    }
-}
-
-/// Rows under column headings, such as a database table. If they don't all fit, it shows the newest.
-#[derive(Clone, Debug)]
-pub struct Table {
-    /// The panel. The headings and each row take [`Table::ROW_HEIGHT`].
-    pub bounds: Rect,
-    /// Each column's heading, and its share of the width. The shares add up to 1.
-    pub columns: Vec<(String, f64)>,
-    /// The text in each column and the color of each row, oldest first.
-    pub rows: Vec<(Vec<String>, Tone)>,
-}
-
-impl Table {
-    /// The height of the headings, and of each row.
-    pub const ROW_HEIGHT: f64 = 21.0;
-
-    /// Returns the area of a row, counting from 0 at the first one shown.
-    pub fn row_bounds(&self, index: usize) -> Rect {
-        let top = self.bounds.top + (index + 1) as f64 * Self::ROW_HEIGHT;
-        Rect::new(self.bounds.left, top, self.bounds.width(), Self::ROW_HEIGHT)
-    }
-
-    /// Draws one line of text for each column, centered vertically on `y`.
-    fn texts(&self, texts: &[String], y: f64, tone: Tone) -> Vec<Element> {
-        let mut left = self.bounds.left + PADDING;
-        let mut elements = Vec::new();
-        for (text, (_, share)) in texts.iter().zip(&self.columns) {
-            let element = text_line(text.clone(), Point::new(left, y));
-            elements.push(element.with("data-color", tone.id()));
-            left += share * (self.bounds.width() - 2.0 * PADDING);
-        }
-        elements
-    }
-}
-
-impl From<Table> for Part {
-    fn from(table: Table) -> Self {
-        let bounds = table.bounds;
-        let rule_y = bounds.top + Table::ROW_HEIGHT;
-        let rule =
-            path("scene-rule", format!("M{:.1} {rule_y:.1}H{:.1}", bounds.left, bounds.right));
-        let mut children = vec![rectangle(bounds, 6.0), rule];
-
-        let headings: Vec<String> = table.columns.iter().map(|(text, _)| text.clone()).collect();
-        let headings = table.texts(&headings, rule_y - Table::ROW_HEIGHT / 2.0, Tone::Gray);
-        children.extend(headings.into_iter().map(|heading| heading.with("class", "scene-note")));
-
-        let capacity = glyph::fit(bounds.bottom - rule_y + 0.01, Table::ROW_HEIGHT);
-        let hidden = table.rows.len().saturating_sub(capacity);
-        for (index, (texts, tone)) in table.rows.iter().skip(hidden).enumerate() {
-            children.extend(table.texts(texts, table.row_bounds(index).center().y, *tone));
-        }
-
-        let element = colored("scene-table", Tone::Gray).containing(children);
-        Self { layer: Layer::Actors, element, footprint: Some(bounds) }
     }
 }

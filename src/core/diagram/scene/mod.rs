@@ -19,7 +19,7 @@ use std::fmt::Display;
 use serde::{Deserialize, Serialize};
 
 pub use self::actor::{Actor, Fault, Icon, Sign, Symbol, Target};
-pub use self::container::{Cell, Edge, Group, Log, PhoneFrame, Queue, Table};
+pub use self::container::{Cell, Edge, Group, Log, PhoneFrame, Queue};
 pub use self::gauge::{Meter, Timer, Trend};
 pub use self::geometry::{Canvas, Point, Rect, Route};
 pub use self::label::{Align, Callout, Label, Pill};

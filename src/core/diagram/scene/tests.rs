@@ -64,19 +64,6 @@ fn a_queue_fills_from_its_head() {
 }
 
 #[test]
-fn a_full_table_keeps_its_headings_and_its_newest_rows() {
-    let table = Table {
-        bounds: Rect::around(CENTER, 100.0, 3.0 * Table::ROW_HEIGHT),
-        columns: vec![("Order".to_owned(), 1.0)],
-        rows: (1..=5).map(|number| (vec![number.to_string()], Tone::Ink)).collect(),
-    };
-
-    let mut scene = Scene::new(Canvas::Narrow, "A table.");
-    scene.add("table", table);
-    assert_eq!(scene.text_of("table").unwrap(), "Order 4 5");
-}
-
-#[test]
 fn the_first_label_with_room_is_the_one_added() {
     let mut scene = scene_with_server();
     let covered = Label::note("covered", CENTER);
