@@ -43,6 +43,7 @@ fn checker_catches_planted_mistakes() {
         ("acknowledged-writes = 0", "acknowledged-writes >= 0", "the goal is met before"),
         ("timeout=200ms", "timeout=200ms;do=0ms:crash-keep:n4", "must keep the step's own actions"),
         ("on_select = \"crash-keep\"", "", "has no button for"),
+        ("on_select = \"crash-keep", "on_select = \"crash-kept", "`crash-kept` isn't an action"),
         ("\"fresh-reads = 1\", \"write-latency", "\"write-latency", "`w=2` meets the goal"),
         ("setting = \"w=1..2\"", "setting = \"w=2..1\"", "is an empty range"),
         ("setting = \"w=1..2\"", "setting = \"n=1\"", "needs one of the step's controls"),

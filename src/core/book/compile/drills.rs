@@ -1,5 +1,7 @@
 //! Parses the files in `content/drills/`. `tests/it/drills.rs` runs each drill under every seed.
 
+use std::collections::BTreeSet;
+
 use serde::Deserialize;
 
 use super::Catalog;
@@ -29,6 +31,11 @@ pub(super) fn parse(
 
     match toml::from_str::<DrillFile>(source.text()) {
         Ok(DrillFile { drills }) => {
+            let mut ids = BTreeSet::new();
+            for repeated in drills.iter().filter(|drill| !ids.insert(&drill.id)) {
+                let message = format!("the ID `{}` is used twice", repeated.id);
+                problems.report(source.start(), message, "give each drill its own ID");
+            }
             drills.into_iter().map(|drill| DrillTemplate { lab: lab.to_owned(), ..drill }).collect()
         }
         Err(error) => {

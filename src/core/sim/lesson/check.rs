@@ -165,6 +165,9 @@ impl Checker<'_> {
                 lab.parameter(id).is_some_and(|it| lab.is_parameter_active(&self.run.config, it));
             self.require(is_active, format!("`{id}` isn't a parameter that affects this run"));
         }
+        if let Some(id) = &step.on_select {
+            self.require(lab.action(id).is_some(), format!("`{id}` isn't an action of this lab"));
+        }
         for button in &step.buttons {
             self.require(
                 step.action(lab, button).is_some(),

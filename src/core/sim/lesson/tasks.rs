@@ -51,9 +51,13 @@ impl Challenge {
         self.require_fixed_settings(run)?;
 
         let trial = Trial::new(run);
-        match self.goal.first_unmet(&trial) {
-            Some(unmet) => Err(trial.fill_in(&unmet.otherwise)),
-            None => Ok(()),
+        let Some(unmet) = self.goal.first_unmet(&trial) else { return Ok(()) };
+        let message = trial.fill_in(&unmet.otherwise);
+
+        let mut metrics = run.lab.engine.all_metrics.iter();
+        match metrics.find(|metric| message.contains(&format!("{{{}}}", metric.id))) {
+            Some(undefined) => Err(format!("This run has no value for “{}.”", undefined.label)),
+            None => Err(message),
         }
     }
 
