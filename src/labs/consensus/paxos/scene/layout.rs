@@ -129,7 +129,8 @@ impl Layout<'_> {
     /// Returns a row of votes, counting from 0.
     pub fn row(self, index: usize) -> Rect {
         let stage = self.stage();
-        let top = self.acceptors().bottom + self.canvas.pick(10.0, 26.0);
+        let phone_gap = if self.has_logs() { 10.0 } else { 14.0 };
+        let top = self.acceptors().bottom + self.canvas.pick(phone_gap, 26.0);
         let room = (stage.bottom - top) / f64::from(self.params.slots);
         let pitch = room.min(self.canvas.pick(34.0, 47.0));
         Rect::new(stage.left, top + index as f64 * pitch, stage.width(), 0.84 * pitch)

@@ -49,14 +49,17 @@ pub fn draw(history: &History<Cluster<Paxos>>, at: Micros, canvas: Canvas) -> Sc
         painter.logs();
     } else {
         painter.ballots();
-        painter.report();
+        if !painter.shows_rivals() {
+            painter.report();
+        }
     }
 
     // The messages of a proposer that has finished would distract from a later ballot.
     let latest = story.attempt.map(|attempt| layout.params.owner(attempt.ballot));
     for (node, state) in (1..).zip(world.states()) {
         if let Node::Proposer(proposer) = state {
-            painter.links(node, proposer.phase != Phase::Done || latest == Some(node));
+            let is_current = proposer.phase != Phase::Done || latest == Some(node);
+            painter.links(node, is_current || painter.shows_rivals());
         }
     }
     painter.scene
@@ -72,10 +75,12 @@ pub fn stats(history: &History<Cluster<Paxos>>, at: Micros) -> Vec<Stat> {
     let chosen: Vec<_> = (1..=params.slots).map(|slot| chosen_values(&world, slot)).collect();
     let tone = if chosen.iter().any(|values| values.len() > 1) { Tone::Red } else { Tone::Ink };
     if let [values] = &chosen[..] {
-        return vec![
-            Stat::new("Values chosen", values.len().to_string(), tone),
-            Stat::new("Ballots started", ballots.count().to_string(), Tone::Ink),
-        ];
+        let context = if values.len() > 1 {
+            Stat::new("Values allowed", "1", Tone::Ink)
+        } else {
+            Stat::new("Ballots started", ballots.count().to_string(), Tone::Ink)
+        };
+        return vec![Stat::new("Values chosen", values.len().to_string(), tone), context];
     }
 
     let decided = chosen.iter().filter(|values| !values.is_empty()).count();
@@ -107,6 +112,11 @@ struct Painter<'a> {
 }
 
 impl Painter<'_> {
+    /// Returns whether the picture is reduced to the two sides of a conflict, as it is on a phone.
+    fn shows_rivals(&self) -> bool {
+        self.layout.canvas == Canvas::Narrow && self.story.has_conflict()
+    }
+
     /// Draws a node with a target over it, and returns its name.
     fn node(&mut self, node: NodeId, actor: Actor, bounds: Rect) -> String {
         const TARGET_MARGIN: f64 = 6.0;

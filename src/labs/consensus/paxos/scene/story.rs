@@ -148,6 +148,11 @@ impl Story {
         Some(Proposal { ballot: *ballot, value: tally.value })
     }
 
+    /// Returns whether two different values have been chosen.
+    pub fn has_conflict(&self) -> bool {
+        self.first(Outcome::Conflict).is_some()
+    }
+
     fn record_message(&mut self, envelope: &Envelope<Paxos>, transit: Transit) {
         // Proposers have lower IDs than acceptors.
         let link = (envelope.from.min(envelope.to), envelope.from.max(envelope.to));

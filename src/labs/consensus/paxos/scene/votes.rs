@@ -39,7 +39,14 @@ impl Painter<'_> {
             let row = self.layout.row(index);
             let (_, tone) = verdict(tally.outcome);
             self.scene.add(format!("row/{index}"), Group { bounds: row, tone });
-            self.row_labels(&key, row, format!("Ballot {ballot}"), tally.outcome);
+
+            // In a conflict, the order of the two ballots matters more than their numbers.
+            let title = match index {
+                _ if !self.shows_rivals() => format!("Ballot {ballot}"),
+                0 => "Earlier".to_owned(),
+                _ => "Later".to_owned(),
+            };
+            self.row_labels(&key, row, title, tally.outcome);
             for &node in &tally.voters {
                 let cell = self.vote(node, row, Some(tally.value));
                 self.scene.add(format!("{key}/{node}"), cell.filled());

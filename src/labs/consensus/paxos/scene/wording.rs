@@ -57,7 +57,7 @@ pub(super) fn exchange(params: &Params, exchange: &Exchange) -> (String, Tone) {
             }
         }
         Message::Accept(_, Proposal { value, .. }) => {
-            (format!("accept {}", params.value_name(*value)), value_tone(*value))
+            (format!("vote {}", params.value_name(*value)), value_tone(*value))
         }
         Message::Accepted(_, proposal) => ("accepted".to_owned(), value_tone(proposal.value)),
         Message::Nack(..) => ("✗ rejected".to_owned(), Tone::Red),
@@ -67,9 +67,8 @@ pub(super) fn exchange(params: &Params, exchange: &Exchange) -> (String, Tone) {
 /// Explains the state of a single decision.
 pub(super) fn callout(world: &Cluster<Paxos>, story: &Story) -> Option<String> {
     let params = world.protocol().params();
-    if let Some((first, second)) = story.first(Outcome::Chosen).zip(story.first(Outcome::Conflict))
-    {
-        return story.breach.map(|breach| explain_breach(params, [first, second], breach));
+    if story.has_conflict() {
+        return story.breach.map(|breach| explain_breach(params, breach));
     }
     if let Some(text) = story.duel.and_then(|duel| explain_duel(params, story, duel)) {
         return Some(text);
@@ -77,15 +76,14 @@ pub(super) fn callout(world: &Cluster<Paxos>, story: &Story) -> Option<String> {
     story.attempt.map(|attempt| explain_attempt(params, story, attempt))
 }
 
-fn explain_breach(params: &Params, choices: [Proposal; 2], breach: Breach) -> String {
+fn explain_breach(params: &Params, breach: Breach) -> String {
     let name = |node| node_name(params, node);
     let cause = match breach {
         Breach::IgnoredReport(proposer) => format!("{} ignored an earlier vote", name(proposer)),
         Breach::BrokenPromise(acceptor) => format!("{} broke its promise", name(acceptor)),
         Breach::LostState(acceptor) => format!("{} crashed and forgot its state", name(acceptor)),
     };
-    let [first, second] = choices.map(|choice| params.value_name(choice.value));
-    format!("{cause}, so {first} and {second} both won a majority.")
+    format!("{cause}, so two colors won.")
 }
 
 /// Says why a duel goes on or how it ended, unless it ended by luck.
