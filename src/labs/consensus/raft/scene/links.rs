@@ -118,7 +118,9 @@ fn arch(
         // Every rival refuses every other, and those arrows would be a tangle.
         Some(votes) if votes.no.contains(peer.node) && moment.candidates().len() > 1 => return,
         Some(votes) if votes.no.contains(peer.node) => Link::arrow(route.reversed(), Tone::Red),
-        None if moment.overwrite_on(peer).is_some() => Link::arrow(route, Tone::Red),
+        None if moment.overwrite_on(peer).is_some() => Link::arrow(route, LEADER),
+        // On a phone, other arrows would crowd the one that overwrote an entry.
+        None if layout.canvas == Canvas::Narrow && !moment.overwrites.is_empty() => return,
         None if moment.is_in_step(peer, contender) => Link::arrow(route, LEADER),
         _ => Link::wire(route),
     };
@@ -177,15 +179,15 @@ fn label_arrows(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>, leader:
     };
     let Some(peer) = subject.filter(has_arrow) else { return };
 
-    let (text, tone) = match leader.commands().next() {
-        _ if moment.overwrite_on(peer).is_some() => ("“use my log”".to_owned(), Tone::Red),
+    let text = match leader.commands().next() {
+        _ if moment.overwrite_on(peer).is_some() => "“copy my log”".to_owned(),
         Some((_, Entry { term, command: write @ Command::Write(_) })) if leader.led(term) => {
-            (format!("copied {}", describe_command(&write)), LEADER)
+            format!("copied {}", describe_command(&write))
         }
-        Some(_) => ("copied its log".to_owned(), LEADER),
-        None => ("heartbeats".to_owned(), LEADER),
+        Some(_) => "copied its log".to_owned(),
+        None => "heartbeats".to_owned(),
     };
-    let label = Label::new(text, layout.above_arch(leader.column, peer.column), tone);
+    let label = Label::new(text, layout.above_arch(leader.column, peer.column), LEADER);
 
     // A label that is wider than its arch would run into a client's arrow.
     let span = peer.column.abs_diff(leader.column) as f64 * layout.pitch();

@@ -44,6 +44,11 @@ pub fn draw(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) {
         };
         scene.add_first_that_fits(format!("{key}/title"), title);
 
+        if !rows.is_empty() && rows.len() < layout.rows {
+            let place = layout.entry(replica.column, rows.len());
+            scene.add_first_that_fits(format!("{key}/absence"), absence(moment, replica, place));
+        }
+
         for (position, (index, row)) in rows.into_iter().enumerate() {
             let key = match row {
                 Row::Snapshot => format!("{key}/snapshot"),
@@ -76,6 +81,15 @@ fn rows(moment: &Moment<'_>, replica: &Replica<'_>, limit: usize) -> Vec<(Index,
         overwritten.into_iter().chain(commands).chain(snapshot).take(limit).collect();
     rows.sort_by_key(|(index, _)| *index);
     rows
+}
+
+/// Notes that a server lacks the write that was just overwritten on another one.
+fn absence(moment: &Moment<'_>, replica: &Replica<'_>, place: Rect) -> Option<Label> {
+    let old = moment.overwrites.first().filter(|_| moment.overwrite_on(replica).is_none())?;
+    let has_write = replica.commands().any(|(_, entry)| entry.command == old.entry.command);
+
+    let text = format!("no {}", wording::commands(old.entry.command).first()?);
+    (!has_write && text_width(&text) <= place.width()).then(|| Label::note(text, place.center()))
 }
 
 fn cell(row: Row, bounds: Rect) -> Cell {

@@ -59,7 +59,7 @@ fn an_overwritten_entry_is_flagged() {
     assert_eq!(text(link, "S1/log/overwritten").unwrap(), "x = 101 erased");
     assert_eq!(
         text(link, "callout").unwrap(),
-        "✗ The write x = 101 was never committed, so the new leader overwrote it."
+        "The write x = 101 was never committed, so the new leader overwrote it."
     );
 }
 

@@ -19,9 +19,14 @@ use crate::raft::server::Votes;
 
 /// Explains the most important thing that is happening. A failure is red, and a recovery is green.
 pub fn headline(moment: &Moment<'_>) -> (String, Tone) {
-    let failure = violation(moment).or_else(|| split_vote(moment)).or_else(|| overwrite(moment));
+    let failure = violation(moment).or_else(|| split_vote(moment));
     if let Some(text) = failure {
         return (format!("✗ {text}"), Tone::Red);
+    }
+
+    // The erased entry is already red, and a red headline would compete with it.
+    if let Some(text) = overwrite(moment) {
+        return (text, Tone::Ink);
     }
 
     let isolation = isolation(moment);
@@ -74,17 +79,15 @@ fn overwrite(moment: &Moment<'_>) -> Option<String> {
         replica.server.log.get(old.index) != Some(&old.entry)
             && (replica.node == old.node || moment.overwrite_on(replica).is_none())
     });
-    let reason = if was_committed {
-        "was committed, but"
+
+    let write = describe_command(&old.entry.command);
+    Some(if was_committed {
+        format!("The write {write} was committed, but the new leader overwrote it.")
     } else if was_only_copy && loser.led(old.entry.term) {
-        "was only on the old leader, so"
+        format!("Only {} had {write}, so the new leader overwrote it.", loser.name())
     } else {
-        "was never committed, so"
-    };
-    Some(format!(
-        "The write {} {reason} the new leader overwrote it.",
-        describe_command(&old.entry.command)
-    ))
+        format!("The write {write} was never committed, so the new leader overwrote it.")
+    })
 }
 
 /// Explains how the cluster got over its leader's crash.
