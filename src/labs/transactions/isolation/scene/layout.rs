@@ -17,34 +17,35 @@ pub(super) struct Layout {
 impl Layout {
     /// Returns the box around everything that belongs to the database.
     pub fn database(self) -> Rect {
-        self.canvas.pick(Rect::new(8.0, 8.0, 320.0, 79.0), Rect::new(16.0, 10.0, 628.0, 116.0))
+        self.canvas.pick(Rect::new(8.0, 8.0, 320.0, 94.0), Rect::new(16.0, 10.0, 628.0, 116.0))
     }
 
     pub fn cylinder(self) -> Rect {
-        self.canvas.pick(Rect::new(26.0, 18.0, 34.0, 40.0), Rect::new(63.0, 22.0, 54.0, 58.0))
+        self.canvas.pick(Rect::new(18.0, 14.0, 18.0, 21.0), Rect::new(63.0, 22.0, 54.0, 58.0))
     }
 
     pub fn row(self, index: usize) -> Rect {
-        let pitch = self.canvas.pick(80.0, 140.0);
+        let pitch = self.canvas.pick(108.0, 140.0);
         let from_middle = index as f64 + 0.5 - self.rows as f64 / 2.0;
-        self.cell(self.canvas.pick(157.0, 330.0) + from_middle * pitch)
+        let phone_middle = if self.rows == MAX_ROWS { 114.0 } else { 168.0 };
+        self.cell(self.canvas.pick(phone_middle, 330.0) + from_middle * pitch)
     }
 
     /// Returns the cell to the right of the rows, which sums them up.
     pub fn total(self) -> Rect {
-        self.cell(self.canvas.pick(281.0, 552.0))
+        self.cell(self.canvas.pick(276.0, 552.0))
     }
 
     fn cell(self, x: f64) -> Rect {
-        let center = Point::new(x, self.canvas.pick(47.0, 68.0));
-        Rect::around(center, self.canvas.pick(72.0, 104.0), self.canvas.pick(30.0, 42.0))
+        let center = Point::new(x, self.canvas.pick(78.0, 68.0));
+        Rect::around(center, self.canvas.pick(80.0, 104.0), self.canvas.pick(30.0, 42.0))
     }
 
     /// Returns the area of a session and the text under it.
     pub fn column(self, index: usize) -> Rect {
         let all = self
             .canvas
-            .pick(Rect::new(0.0, 134.0, 336.0, 106.0), Rect::new(16.0, 208.0, 628.0, 150.0));
+            .pick(Rect::new(0.0, 156.0, 336.0, 90.0), Rect::new(16.0, 208.0, 628.0, 150.0));
         all.column(index, self.clients)
     }
 
@@ -54,9 +55,10 @@ impl Layout {
         Rect::around(center, size, size)
     }
 
-    /// Returns the centers of a session's name, what it read, and its status.
+    /// Returns the centers of a session's name, what it read, and its status. A phone shows only
+    /// one of the last two.
     pub fn captions(self, index: usize) -> [Point; 3] {
-        let distances = self.canvas.pick([13.0, 30.0, 53.0], [15.0, 37.0, 64.0]);
+        let distances = self.canvas.pick([13.0, 31.0, 35.0], [15.0, 37.0, 64.0]);
         distances.map(|distance| self.person(index).below(distance))
     }
 
@@ -87,6 +89,6 @@ impl Layout {
     }
 
     pub fn callout(self) -> Point {
-        Point::new(self.canvas.bounds().center().x, self.canvas.pick(265.0, 392.0))
+        Point::new(self.canvas.bounds().center().x, self.canvas.pick(267.0, 392.0))
     }
 }

@@ -22,6 +22,10 @@ use super::sql::{Row, Session, TxnId};
 
 /// The font size that `text_width` measures.
 const LABEL_SIZE: f64 = 13.0;
+/// The space between a label and what it names.
+const GAP: f64 = 7.0;
+/// The distance from the total down to its rule, on the wide canvas.
+const RULE_DROP: f64 = 16.0;
 
 /// Draws the rows and the sessions as of `at`.
 pub fn draw(history: &History<Isolation>, at: Micros, canvas: Canvas) -> Scene {
@@ -51,7 +55,7 @@ pub fn draw(history: &History<Isolation>, at: Micros, canvas: Canvas) -> Scene {
     painter.scene
 }
 
-/// Counts the transactions that have been aborted or had to wait, as of `at`.
+/// Counts the transactions that have finished, and those that were aborted, as of `at`.
 pub fn stats(history: &History<Isolation>, at: Micros) -> Vec<Stat> {
     let world = history.world_at(at);
     let database = world.database();
@@ -59,17 +63,10 @@ pub fn stats(history: &History<Isolation>, at: Micros) -> Vec<Stat> {
         |test: &dyn Fn(TxnId) -> bool| database.transactions().filter(|txn| test(*txn)).count();
 
     let aborted = count(&|txn| matches!(database.status(txn), Status::Aborted(_)));
-    let waited = count(&|txn| {
-        let has_resumed = world.steps().iter().any(|step| step.txn == txn && step.resumed);
-        has_resumed || database.blockers(txn).is_some()
-    });
+    let finished = count(&|txn| !database.is_active(txn));
     vec![
-        Stat::new(
-            "Transactions aborted",
-            aborted.to_string(),
-            if aborted > 0 { Tone::Red } else { Tone::Ink },
-        ),
-        Stat::new("Waited for a lock", waited.to_string(), Tone::Ink),
+        Stat::new("Transactions finished", finished.to_string(), Tone::Ink),
+        Stat::new("Aborted", aborted.to_string(), if aborted > 0 { Tone::Red } else { Tone::Ink }),
     ]
 }
 
@@ -90,7 +87,11 @@ impl Painter<'_> {
         self.scene.add("database/box", Group { bounds: self.layout.database(), tone: Tone::Gray });
         self.scene
             .add("database", Actor::new(Icon::Component(Kind::Database), cylinder, Tone::Gray));
-        self.scene.add("database/name", Label::name("Database", cylinder));
+
+        let beside = Label::new("Database", cylinder.right_center().offset(GAP, 0.0), Tone::Ink);
+        let name =
+            self.layout.canvas.pick(beside.align(Align::Start), Label::name("Database", cylinder));
+        self.scene.add("database/name", name);
 
         let Some(example) = self.example else { return self.hidden_rows(hidden_rows) };
         let first = self.moment.database.transactions().next();
@@ -125,7 +126,7 @@ impl Painter<'_> {
         let sum = wording::total(self.example, &self.moment.database.rows().concat());
         self.scene.add("total/name", Label::new("Total", self.heading(bounds), Tone::Ink));
 
-        if self.layout.canvas == Canvas::Wide && self.rows.len() == MAX_ROWS {
+        if self.rows.len() == MAX_ROWS {
             let [first, second] = [0, 1].map(|index| self.layout.row(index).center());
             for (sign, left, right) in [("+", first, second), ("=", second, bounds.center())] {
                 let label = Label::note(sign, left.toward(right, 0.5)).size(20.0);
@@ -135,9 +136,12 @@ impl Painter<'_> {
 
         let has_rule = self.example == Some(Example::WriteSkew);
         if has_rule {
-            let anchor = bounds.below(self.layout.canvas.pick(12.0, 16.0));
-            let rule = self.layout.canvas.pick("Must be ≥ 0", "Must not be negative");
-            self.scene.add("total/rule", Label::note(rule, anchor));
+            let corner = Point::new(bounds.right, self.layout.cylinder().center().y);
+            let rule = self.layout.canvas.pick(
+                Label::note("Rule: total must stay ≥ €0", corner).align(Align::End),
+                Label::note("Must not be negative", bounds.below(RULE_DROP)),
+            );
+            self.scene.add("total/rule", rule);
         }
 
         let cell = if has_rule && self.moment.anomaly.is_some() {
@@ -205,8 +209,13 @@ impl Painter<'_> {
         let task = Label::new(wording::task(self.example, client.txn), name_anchor, tone);
         self.scene.add(format!("{session}/name"), task.size(self.layout.canvas.pick(13.0, 15.0)));
 
-        if let Some(rows) = &client.read {
-            let is_wrong = self.moment.misled_reader() == Some(client.txn);
+        // A phone has one line for both, so what it read replaces a routine status.
+        let (status, status_tone) = wording::status(self.moment, client);
+        let is_wide = self.layout.canvas == Canvas::Wide;
+        let is_wrong = self.moment.misled_reader() == Some(client.txn);
+        let prefers_read = client.read.is_some() && (is_wrong || status_tone == tone);
+
+        if let Some(rows) = client.read.as_ref().filter(|_| is_wide || prefers_read) {
             let mut labels = wording::reading(self.example, rows).into_iter().map(|text| {
                 if is_wrong {
                     Label::new(format!("✗ {text}"), read_anchor, Tone::Red)
@@ -220,10 +229,11 @@ impl Painter<'_> {
             }
         }
 
-        let (status, status_tone) = wording::status(self.moment, client);
         let anchor =
             if client.read.is_some() { status_anchor } else { read_anchor.offset(0.0, 5.0) };
-        self.scene.add(format!("{session}/status"), Pill::new(status, anchor, status_tone));
+        if is_wide || !prefers_read {
+            self.scene.add(format!("{session}/status"), Pill::new(status, anchor, status_tone));
+        }
 
         if client.has_waited() {
             self.past_wait(index, session);
