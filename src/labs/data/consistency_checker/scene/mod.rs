@@ -146,7 +146,7 @@ impl Painter<'_> {
         let start = canvas.pick(Point::new(8.0, 17.0), Point::new(20.0, 18.0));
         let tone = if self.explanation.impossible.is_empty() { Tone::Green } else { Tone::Red };
         let verdict = Pill::new(wording::verdict(self.world, canvas), start, tone);
-        self.scene.add("verdict", verdict.filled().align(Align::Start));
+        self.scene.add("verdict", verdict.align(Align::Start));
 
         let total = self.world.operations().len();
         let shown = self.layout.shown.indices().count();
@@ -222,11 +222,12 @@ impl Painter<'_> {
         let key = format!("copy/{}/{value}", OBJECTS[object]);
         self.scene.add(&key, Group { bounds, tone });
 
-        let texts = [format!("{} = {value}", OBJECTS[object]), value.to_string()];
+        let equation = format!("{} = {value}", OBJECTS[object]);
+        let sentence = self.explanation.client.is_none().then(|| format!("holds {equation}"));
+        let texts = sentence.into_iter().chain([equation, value.to_string()]);
         let size = self.layout.canvas.pick(13.0, 15.0);
         let labels = texts.map(|text| Label::new(text, bounds.center(), tone).size(size));
-        let fitting =
-            labels.into_iter().filter(|label| bounds.contains(label.bounds().expanded(1.0)));
+        let fitting = labels.filter(|label| bounds.contains(label.bounds().expanded(1.0)));
         self.scene.add_first_that_fits(format!("{key}/text"), fitting);
     }
 
@@ -256,10 +257,28 @@ impl Painter<'_> {
             self.scene.add(format!("{key}/{row}"), label);
         }
 
+        // Lines from the bars above would run through these labels on any other row.
+        if has_returned && self.layout.clients.first() == Some(&operation.client) {
+            self.label_ends(&key, bounds);
+        }
         if has_returned && !operation.is_write {
             let action = format!("Change {}", operation.name());
             let target = Target { node: cast(index), action, bounds: bounds.expanded(4.0) };
             self.scene.add(format!("{key}/target"), target);
+        }
+    }
+
+    /// Says what the ends of a bar are, if it's long enough.
+    fn label_ends(&mut self, key: &str, bar: Rect) {
+        /// The gap on each side of a label.
+        const PADDING: f64 = 9.0;
+
+        let request = Label::note("request", bar.left_center().offset(PADDING, 0.0));
+        let request = request.align(Align::Start);
+        let reply = Label::note("reply", bar.right_center().offset(-PADDING, 0.0));
+        if request.bounds().right + PADDING < self.layout.text_area(bar).left {
+            self.scene.add(format!("{key}/request"), request);
+            self.scene.add(format!("{key}/reply"), reply.align(Align::End));
         }
     }
 

@@ -6,6 +6,8 @@ use hb_diagram::scene::{Point, Rect};
 const SPACING: f64 = 10.0;
 /// How many positions to try for each point.
 const CANDIDATES: u32 = 16;
+/// The position to prefer, counting from the right. Leaning left leaves room for later points.
+const PREFERRED: u32 = CANDIDATES * 5 / 8;
 /// The gap between a line and a box that it passes.
 const CLEARANCE: f64 = 3.0;
 
@@ -14,38 +16,46 @@ const CLEARANCE: f64 = 3.0;
 pub(super) fn place(order: &[Rect], bars: &[Rect], plot: Rect) -> Vec<f64> {
     let spacing = spacing(order, plot);
 
-    // Each point must leave room for the ones after it.
+    let mut points = Vec::new();
+    let mut floor = plot.left + spacing;
+    for (bar, limit) in order.iter().zip(limits(order, plot, spacing)) {
+        let latest = limit.max(floor);
+        let can_be_inside = latest >= bar.left;
+        let earliest = if can_be_inside { floor.max(bar.left + spacing) } else { floor };
+
+        let point = clearest(earliest, latest, *bar, bars);
+        points.push(point);
+        floor = point + spacing;
+    }
+    points
+}
+
+/// Returns how far right each point can go and still leave room for the ones after it.
+fn limits(order: &[Rect], plot: Rect, spacing: f64) -> Vec<f64> {
     let mut limits = Vec::new();
     let mut limit = plot.right;
     for bar in order.iter().rev() {
         limit = limit.min(bar.right) - spacing;
         limits.push(limit);
     }
+    limits.reverse();
+    limits
+}
 
-    let mut points = Vec::new();
-    let mut floor = plot.left + spacing;
-    for (bar, limit) in order.iter().zip(limits.into_iter().rev()) {
-        let latest = limit.max(floor);
-        let earliest = if latest >= bar.left { floor.max(bar.left + spacing) } else { floor };
-        let width = (latest - earliest).max(0.0);
-        let candidate = |step: u32| latest - width * f64::from(step) / f64::from(CANDIDATES);
+/// Returns the x coordinate in a range at which a line down from `bar` best avoids `bars`.
+fn clearest(earliest: f64, latest: f64, bar: Rect, bars: &[Rect]) -> f64 {
+    let width = (latest - earliest).max(0.0);
+    let candidate = |step: u32| latest - width * f64::from(step) / f64::from(CANDIDATES);
+    let cost = |step: &u32| (crossings(candidate(*step), bar, bars), step.abs_diff(PREFERRED));
+    (0..=CANDIDATES).min_by_key(cost).map_or(latest, candidate)
+}
 
-        // A line along the edge of a bar looks worse than one behind it, so it counts twice.
-        let crossings = |x: f64| -> usize {
-            let below = bars.iter().filter(|other| other.top > bar.bottom);
-            let touched = below.filter(|other| spans(other.expanded(CLEARANCE), x));
-            touched
-                .map(|other| if spans(other.expanded(-2.0 * CLEARANCE), x) { 1 } else { 2 })
-                .sum()
-        };
-        // Leaning left leaves more room for the points that follow.
-        let cost = |step: &u32| (crossings(candidate(*step)), step.abs_diff(CANDIDATES * 5 / 8));
-
-        let point = (0..=CANDIDATES).min_by_key(cost).map_or(latest, candidate);
-        points.push(point);
-        floor = point + spacing;
-    }
-    points
+/// Counts the `bars` that a line down from `bar` at `x` touches. A line along an edge looks worse
+/// than one behind a bar, so it counts twice.
+fn crossings(x: f64, bar: Rect, bars: &[Rect]) -> usize {
+    let below = bars.iter().filter(|other| other.top > bar.bottom);
+    let touched = below.filter(|other| spans(other.expanded(CLEARANCE), x));
+    touched.map(|other| if spans(other.expanded(-2.0 * CLEARANCE), x) { 1 } else { 2 }).sum()
 }
 
 /// Returns the distance between points, which shrinks where several must share a short overlap.
@@ -55,7 +65,11 @@ fn spacing(order: &[Rect], plot: Rect) -> f64 {
         for (between, later) in order.iter().skip(position + 1).enumerate() {
             let overlap = later.right - earlier.left;
             if overlap >= 0.0 {
-                spacing = spacing.min(overlap / (between + 3) as f64);
+                // The overlap holds these two bars' points and those between them, with a gap
+                // before each point and one after the last.
+                let points = between + 2;
+                let gaps = points + 1;
+                spacing = spacing.min(overlap / gaps as f64);
             }
         }
     }

@@ -63,7 +63,7 @@ fn a_stale_read_is_blamed_on_what_had_already_returned() {
     assert_eq!(text(REVERSAL, "operation/2/problem"), "✗ stale");
     assert_eq!(
         text(REVERSAL, "callout"),
-        "Ben had already read x = 1, so Cleo can’t get the old 0."
+        "Ben had already read x = 1, yet Cleo then got the old 0."
     );
     assert!(text("scenario=stale-read", "callout").starts_with("Ben had already written y = 1"));
 }

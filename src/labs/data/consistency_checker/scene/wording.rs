@@ -100,7 +100,7 @@ fn violation(world: &Checker, explanation: &Explanation, index: usize) -> String
             format!("{reader} read {result} before {} wrote it.", CLIENTS[write.client])
         }
         (_, Some(newer)) if is_timed => format!(
-            "{} had already {} {},\nso {reader} can’t get the old {}.",
+            "{} had already {} {},\nyet {reader} then got the old {}.",
             CLIENTS[newer.client],
             if newer.is_write { "written" } else { "read" },
             value(newer, true),
