@@ -23,6 +23,9 @@ use super::{ClockKind, LogicalClocks, params};
 /// The color of each process, and of its counter in every vector.
 const TONES: [Tone; 6] = [Tone::Blue, Tone::Purple, Tone::Gold, Tone::Navy, Tone::Olive, Tone::Ink];
 
+/// How far above a timeline its notes are.
+const INCREMENT_RISE: f64 = 11.0;
+
 /// Draws the events up to `at`. The target of an event is its value of [`params::EVENT`].
 pub fn draw(history: &History<LogicalClocks>, at: Micros, canvas: Canvas) -> Scene {
     let at = at.min(history.end());
@@ -113,6 +116,14 @@ impl Painter<'_> {
                 || are_concurrent(self.world.events(), selected, index))
     }
 
+    /// Returns whether an event goes without its letter, to leave a phone to the two being compared.
+    fn is_background(&self, index: usize) -> bool {
+        self.layout.canvas == Canvas::Narrow
+            && self.world.names().len() == 2
+            && self.layout.is_sparse()
+            && self.is_dimmed(index)
+    }
+
     /// Draws an event as its timestamp. The numbers that the callout is about are filled.
     fn timestamp(&mut self, index: usize) {
         let events = self.world.events();
@@ -193,6 +204,12 @@ impl Painter<'_> {
             anchors.reverse();
         }
 
+        if self.is_background(index) {
+            let notes = anchors.map(|anchor| Label::note(wording::action(event), anchor));
+            self.scene.add_first_that_fits(format!("event/{}/name", event_name(index)), notes);
+            return;
+        }
+
         let long_name = self.layout.is_sparse().then(|| wording::described_name(index, event));
         let mut labels: Vec<Label> = long_name
             .into_iter()
@@ -215,9 +232,15 @@ impl Painter<'_> {
         if is_counting && self.layout.is_sparse() {
             let middle =
                 self.layout.event(previous).center().toward(self.layout.event(index).center(), 0.5);
-            let label = Label::note("+1", middle.offset(0.0, -10.0));
+            let anchor = middle.offset(0.0, -INCREMENT_RISE);
+            let gap = self.layout.event(index).left - self.layout.event(previous).right;
+            let labels = ["adds 1 to its own count", "+1"].map(|text| Label::note(text, anchor));
+            let labels: Vec<Label> = labels
+                .into_iter()
+                .filter(|label| label.bounds().width() < gap && !self.is_crossed(label.bounds()))
+                .collect();
             self.scene
-                .add_first_that_fits(format!("event/{}/increment", event_name(index)), [label]);
+                .add_first_that_fits(format!("event/{}/increment", event_name(index)), labels);
         }
     }
 
@@ -247,8 +270,9 @@ impl Painter<'_> {
         if self.focus == Focus::Latest(hop.to) {
             self.scene.add_first_that_fits(label_key, [Pill::new(contents, middle, tone).filled()]);
         } else if self.layout.is_sparse() {
-            let pill = Pill::new("message", middle, tone);
-            if self.scene.has_room_for(pill.bounds().expanded(6.0)) {
+            let pills = [contents.as_str(), "message"].map(|text| Pill::new(text, middle, tone));
+            let has_room = |pill: &Pill| self.scene.has_room_for(pill.bounds().expanded(6.0));
+            if let Some(pill) = pills.into_iter().find(has_room) {
                 self.scene.add(label_key, pill);
             }
         }

@@ -51,7 +51,7 @@ fn only_vectors_show_that_d_and_e_are_concurrent() {
     assert_eq!(text(lamport, "verdict").unwrap(), "✗ Later, yet a lower number");
     assert_eq!(
         text(lamport, "callout").unwrap(),
-        "n3 hadn’t heard about event d, so e comes later but gets a lower number."
+        "Server n3 hadn’t heard about d, so sorting by number puts the later event, e, first."
     );
 
     let vector = "scenario=three-processes;clock=vector;at=end";

@@ -39,14 +39,18 @@ pub(super) fn counter(world: &LogicalClocks, process: usize, count: u32) -> Stri
     }
 }
 
-/// Names an event, with what it does. A write stands for any local event.
-pub(super) fn described_name(index: usize, event: &ProcessEvent) -> String {
-    let name = event_name(index);
+/// Says what an event does. A write stands for any local event.
+pub(super) fn action(event: &ProcessEvent) -> &'static str {
     match event.sends {
-        _ if !event.receives.is_empty() => format!("{name}: receive"),
-        Some(_) => format!("{name}: send"),
-        None => format!("{name}: write"),
+        _ if !event.receives.is_empty() => "receive",
+        Some(_) => "send",
+        None => "write",
     }
+}
+
+/// Names an event, with what it does.
+pub(super) fn described_name(index: usize, event: &ProcessEvent) -> String {
+    format!("{}: {}", event_name(index), action(event))
 }
 
 /// What their timestamps suggest about two concurrent events.
@@ -158,7 +162,7 @@ fn comparison(world: &LogicalClocks, earlier: usize, later: usize) -> String {
         ),
         Appearance::Tied => format!("{first} and {second} tie, and neither knew of the other."),
         Appearance::Inverted => format!(
-            "{} hadn’t heard about event {first},\nso {second} comes later but gets a lower number.",
+            "Server {} hadn’t heard about {first}, so sorting\nby number puts the later event, {second}, first.",
             world.names()[events[later].process],
         ),
         Appearance::Ordered => {
