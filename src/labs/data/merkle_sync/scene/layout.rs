@@ -11,6 +11,8 @@ use crate::merkle_sync::replicas::Side;
 pub const LAST_BOXED_LEVEL: u32 = 3;
 /// The number of nodes on that level, and of cells in a row of keys.
 pub const COLUMNS: u32 = 1 << LAST_BOXED_LEVEL;
+/// Room for the root to spell out its finding.
+const WIDE_ROOT_WIDTH: f64 = 124.0;
 
 /// The positions on one canvas. Each node is centered over its keys.
 #[derive(Clone, Copy)]
@@ -77,8 +79,8 @@ impl Layout {
     /// Returns the box around a node.
     pub fn node_box(self, node: u32) -> Rect {
         let width = match node.ilog2() {
-            0 => self.canvas.pick(100.0, 124.0),
-            1 => self.canvas.pick(54.0, 72.0),
+            0 if self.canvas == Canvas::Wide => WIDE_ROOT_WIDTH,
+            0 | 1 => self.canvas.pick(54.0, 72.0),
             _ => self.canvas.pick(22.0, 56.0),
         };
         Rect::around(self.node(node), width, self.canvas.pick(20.0, 28.0))

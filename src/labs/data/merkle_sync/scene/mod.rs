@@ -22,6 +22,11 @@ use super::MerkleSync;
 use super::replicas::{ROOT, Side};
 use super::world::{format_bytes, format_keys};
 
+/// The gap between the root and each replica's hash.
+const HASH_GAP: f64 = 8.0;
+/// How far under a stale key its label is.
+const STALE_DROP: f64 = 11.0;
+
 /// Draws the comparison as of `at`. The hashes and values are those from before the repair.
 pub fn draw(history: &History<MerkleSync>, at: Micros, canvas: Canvas) -> Scene {
     let world = history.world_at(at);
@@ -117,7 +122,7 @@ impl Painter<'_> {
 
         match finding {
             Finding::Pending => self.scene.add(key, Cell::new(text, bounds, Tone::Gray)),
-            Finding::Matches => self.scene.add(key, Cell::new(text, bounds, Tone::Green).filled()),
+            Finding::Matches => self.scene.add(key, Cell::new(text, bounds, Tone::Green)),
             Finding::Differs => self.scene.add(key, Cell::new(text, bounds, Tone::Red)),
             Finding::Skipped => {
                 self.scene.add(key, Dot::new(bounds.center(), 4.5, Tone::Gray).hollow());
@@ -152,11 +157,13 @@ impl Painter<'_> {
     /// Says what each level's hashes cover, and where the search stops.
     fn notes(&mut self) {
         let layout = self.layout;
-        for level in 0..self.boxed_nodes().end.ilog2() {
+        let levels = self.boxed_nodes().end.ilog2();
+        let is_wide = layout.canvas == Canvas::Wide;
+        // A phone labels only the top and the bottom.
+        for level in (0..levels).filter(|level| is_wide || [0, levels - 1].contains(level)) {
             let anchor = Point::new(layout.canvas.pick(9.0, 20.0), layout.level(level));
             let keys = format_keys(layout.params.keys >> level);
-            let has_room = level == 0 || layout.canvas == Canvas::Wide;
-            let texts = has_room.then(|| format!("Hash of {keys}")).into_iter().chain([keys]);
+            let texts = is_wide.then(|| format!("Hash of {keys}")).into_iter().chain([keys]);
             let labels = texts.map(|text| Label::note(text, anchor).align(Align::Start));
             self.scene.add_first_that_fits(format!("level/{level}"), labels);
         }
@@ -170,16 +177,13 @@ impl Painter<'_> {
             }
         }
 
-        if layout.canvas == Canvas::Wide {
-            let root = layout.node_box(ROOT);
-            let hash = |side| wording::root_hash(self.world, side);
-            let fresh =
-                Label::new(hash(Side::Fresh), root.left_center().offset(-12.0, 0.0), Tone::Blue);
-            let stale =
-                Label::new(hash(Side::Stale), root.right_center().offset(12.0, 0.0), Tone::Purple);
-            self.scene.add("A/hash", fresh.align(Align::End));
-            self.scene.add("B/hash", stale.align(Align::Start));
-        }
+        let root = layout.node_box(ROOT);
+        let hash =
+            |side, anchor, tone| Label::new(wording::root_hash(self.world, side), anchor, tone);
+        let fresh = hash(Side::Fresh, root.left_center().offset(-HASH_GAP, 0.0), Tone::Blue);
+        let stale = hash(Side::Stale, root.right_center().offset(HASH_GAP, 0.0), Tone::Purple);
+        self.scene.add("A/hash", fresh.align(Align::End));
+        self.scene.add("B/hash", stale.align(Align::Start));
     }
 
     /// Draws a replica and its row of keys.
@@ -195,10 +199,12 @@ impl Painter<'_> {
         for (column, price) in (0..COLUMNS).zip(wording::PRICES) {
             let key = format!("{name}/{column}");
             let bounds = self.layout.cell(side, column);
-            let is_stale =
-                matches!(side, Side::Stale) && self.world.replicas().stale_keys.contains(&column);
+            let stale = &self.world.replicas().stale_keys;
+            let differs = stale.contains(&column);
+            // The keys that agree recede behind those that don't.
+            let tone = if differs || stale.is_empty() { tone } else { Tone::Gray };
 
-            if is_stale {
+            if differs && matches!(side, Side::Stale) {
                 let old_price = price - wording::PRICE_RISE;
                 self.scene.add(key, Cell::new(format!("${old_price}"), bounds, Tone::Red).filled());
             } else {
@@ -211,18 +217,19 @@ impl Painter<'_> {
     fn stale_keys(&mut self) {
         let layout = self.layout;
         let stale = &self.world.replicas().stale_keys;
-        let spans = stale.iter().map(|key| layout.span(Side::Stale, *key..key + 1));
 
         if self.shows_values() {
-            // On a phone, neighboring labels would run together.
-            let labeled = layout.canvas.pick(1, stale.len());
-            for (key, span) in stale.iter().zip(spans).take(labeled) {
-                let label = Label::new("stale", span.below(11.0), Tone::Red);
-                self.scene.add(format!("stale/{key}"), label);
+            // Neighbors share a label, because theirs would run together.
+            let columns: Vec<u32> = (0..COLUMNS).filter(|key| stale.contains(key)).collect();
+            for keys in columns.chunk_by(|left, right| left + 1 == *right) {
+                let (Some(&first), Some(&last)) = (keys.first(), keys.last()) else { continue };
+                let anchor = layout.span(Side::Stale, first..last + 1).below(STALE_DROP);
+                self.scene.add(format!("stale/{first}"), Label::new("stale", anchor, Tone::Red));
             }
         } else {
             // Many thick lines would run together.
             let width = if stale.len() > 50 { 0.4 } else { 2.5 };
+            let spans = stale.iter().map(|key| layout.span(Side::Stale, *key..key + 1));
             let ticks = spans.map(|span| [span.top_center(), span.bottom_center()]);
             self.scene.add("stale/keys", Mark::lines(ticks, Tone::Red).width(width));
 

@@ -43,7 +43,7 @@ pub fn root_hash(world: &MerkleSync, side: Side) -> String {
         Side::Stale => "B",
     };
     let hash = world.replicas().hash(side, ROOT).unwrap_or_default();
-    format!("{name}: {:04x}", hash >> (u64::BITS - 16))
+    format!("{name}’s hash {:04x}", hash >> (u64::BITS - 16))
 }
 
 /// Labels B's row, when it has too many keys to show their values.
@@ -80,7 +80,7 @@ pub fn callout(world: &MerkleSync) -> String {
     if stale == 0 {
         format!("One matching hash shows that all {} agree.", format_keys(keys))
     } else if world.hashes_compared() > keys {
-        "Most branches hold a stale key, so little is skipped.".to_owned()
+        format!("Too many stale keys: {hashes} instead of {}.", format_thousands(keys.into()))
     } else if world.keys_sent() > stale {
         let sent = format_keys(world.keys_sent());
         format!("A leaf is sent whole: {sent} to repair {}.", format_thousands(stale.into()))
