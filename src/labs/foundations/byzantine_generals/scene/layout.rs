@@ -7,11 +7,24 @@ use crate::byzantine_generals::params::{A, General, P, Params};
 /// The most generals for which every message and report is drawn. Larger armies get totals.
 const MAX_DETAILED: General = 4;
 
+/// The size of a general in the triangle.
+const TRIANGLE_GENERAL_SIZE: f64 = 48.0;
+/// The center of the commander in the triangle.
+const TRIANGLE_APEX: Point = Point::new(168.0, 46.0);
+/// How far to the side of the commander each lieutenant is in the triangle.
+const TRIANGLE_SPREAD: f64 = 102.0;
+/// How far below the commander the lieutenants are in the triangle.
+const TRIANGLE_HEIGHT: f64 = 120.0;
+/// The distance from a lieutenant to its decision in the triangle.
+const TRIANGLE_DECISION_DROP: f64 = 35.0;
+
 /// The positions for one army on one canvas.
 #[derive(Clone, Copy)]
 pub(super) struct Layout {
     pub canvas: Canvas,
     pub generals: General,
+    /// Whether three generals fill a phone, where the arrows alone show who heard what.
+    pub is_triangle: bool,
     /// Whether the loyal lieutenants' relays get arrows.
     pub shows_loyal_relays: bool,
     /// Whether two lieutenants can have arrows in both directions between them.
@@ -25,11 +38,17 @@ impl Layout {
         let traitors = params.lieutenants().filter(|general| !params.is_loyal(*general)).count();
         let has_room = canvas == Canvas::Wide && params.generals == MAX_DETAILED && traitors == 0;
         let shows_loyal_relays = params.generals < MAX_DETAILED || has_room;
+        let is_triangle = canvas == Canvas::Narrow && params.generals == 3;
         Self {
             canvas,
+            is_triangle,
             generals: params.generals,
             shows_loyal_relays,
-            has_two_lanes: shows_loyal_relays || traitors > 1,
+            has_two_lanes: if is_triangle {
+                traitors != 1
+            } else {
+                shows_loyal_relays || traitors > 1
+            },
         }
     }
 
@@ -40,7 +59,7 @@ impl Layout {
 
     /// Returns whether each report is listed. Otherwise, a lieutenant's reports are counted.
     pub fn lists_reports(self) -> bool {
-        self.generals <= self.canvas.pick(MAX_DETAILED - 1, MAX_DETAILED)
+        self.canvas == Canvas::Wide && self.is_detailed()
     }
 
     /// Returns the strip of the canvas that belongs to a lieutenant.
@@ -48,6 +67,7 @@ impl Layout {
         let bounds = self.canvas.bounds();
         let index = usize::from(lieutenant.saturating_sub(1));
         match self.generals {
+            3 if self.is_triangle => bounds.column(index, 2),
             // Two lieutenants leave the middle third to their relays.
             3 => bounds.column(2 * index, 3),
             generals => bounds.column(index, usize::from(generals.saturating_sub(1))),
@@ -56,9 +76,18 @@ impl Layout {
 
     /// Returns the bounds of a general.
     pub fn general(self, general: General) -> Rect {
+        if self.is_triangle {
+            let center = match general {
+                P => TRIANGLE_APEX,
+                A => TRIANGLE_APEX.offset(-TRIANGLE_SPREAD, TRIANGLE_HEIGHT),
+                _ => TRIANGLE_APEX.offset(TRIANGLE_SPREAD, TRIANGLE_HEIGHT),
+            };
+            return Rect::around(center, TRIANGLE_GENERAL_SIZE, TRIANGLE_GENERAL_SIZE);
+        }
+
         // Three generals need one less row of reports, which leaves room for larger figures.
         let (size, lieutenants_y) = match self.generals {
-            3 => self.canvas.pick((40.0, 128.0), (68.0, 212.0)),
+            3 => (68.0, 212.0),
             _ => self.canvas.pick((36.0, 128.0), (58.0, 196.0)),
         };
         let center = if general == P {
@@ -73,6 +102,9 @@ impl Layout {
     pub fn route(self, from: General, to: General) -> Route {
         let sender = self.general(from);
         let recipient = self.general(to);
+        if from == P && self.is_triangle {
+            return Route::between(sender, recipient);
+        }
         if from == P {
             // An order turns downward above its label, so that the labels line up.
             let start = sender.below(2.0);
@@ -100,6 +132,9 @@ impl Layout {
     /// Returns the center of the label on the commander's order to a lieutenant.
     pub fn order_label(self, to: General) -> Point {
         let route = self.route(P, to);
+        if self.is_triangle {
+            return route.point_at(0.5);
+        }
         let y = self.general(P).bottom + self.canvas.pick(22.0, 36.0);
         Point::new(route.point_at(0.72).x, y)
     }
@@ -116,6 +151,9 @@ impl Layout {
 
     /// Returns the center of a lieutenant's decision, under its reports.
     pub fn decision(self, lieutenant: General) -> Point {
+        if self.is_triangle {
+            return self.general(lieutenant).below(TRIANGLE_DECISION_DROP);
+        }
         let last_row = if self.generals == MAX_DETAILED && self.lists_reports() { 2 } else { 1 };
         self.report(lieutenant, last_row).below(self.canvas.pick(16.0, 20.0))
     }

@@ -32,6 +32,11 @@ pub(super) fn draw(scene: &mut Scene, layout: Layout, world: &Generals, at: Micr
 
     for from in (P..params.generals).filter(is_shown) {
         for to in params.lieutenants().filter(|to| *to != from) {
+            // What a loyal lieutenant tells a traitor affects no decision.
+            if layout.is_triangle && from != P && params.is_loyal(from) && !params.is_loyal(to) {
+                continue;
+            }
+
             let key = format!("{}-{}", name(from), name(to));
             let route = layout.route(from, to);
             let Some(report) = Report::sent(world, from, to) else {
@@ -83,7 +88,7 @@ fn order(
     // A loyal commander tells everyone the same. On a phone, the labels then share one place,
     // which the first of them takes.
     let center = layout.order_label(to);
-    let places = if is_loyal && layout.canvas == Canvas::Narrow {
+    let places = if is_loyal && layout.canvas == Canvas::Narrow && !layout.is_triangle {
         vec![Point::new(layout.general(P).center().x, center.y)]
     } else {
         vec![center, center.offset(0.0, 22.0)]

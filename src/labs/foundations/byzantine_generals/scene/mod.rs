@@ -122,7 +122,11 @@ fn lieutenant(scene: &mut Scene, layout: Layout, world: &Generals, general: Gene
     scene.add_first_that_fits(format!("{key}/name"), fitting);
 
     if !params.is_loyal(general) {
-        let anchor = layout.report(general, 0).center();
+        let anchor = if layout.is_triangle {
+            layout.decision(general)
+        } else {
+            layout.report(general, 0).center()
+        };
         let notes = ["can say anything", "may lie"].map(|text| Label::note(text, anchor));
         let fitting = notes.into_iter().filter(|label| label.bounds().width() <= width);
         scene.add_first_that_fits(format!("{key}/note"), fitting);
@@ -131,7 +135,7 @@ fn lieutenant(scene: &mut Scene, layout: Layout, world: &Generals, general: Gene
 
     if layout.lists_reports() {
         reports(scene, layout, world, general);
-    } else {
+    } else if !layout.is_triangle {
         tally(scene, layout, world, general);
     }
     decision(scene, layout, world, general);

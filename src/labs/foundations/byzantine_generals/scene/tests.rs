@@ -46,7 +46,7 @@ fn twins_fit_with_either_order() {
 
 #[test]
 fn one_lie_ties_three_generals_but_not_four() {
-    assert_eq!(final_text("scenario=three", "b-a"), "lie: “p said retreat”");
+    assert_eq!(final_text("scenario=three", "b-a"), "lie: “order is retreat”");
     assert_eq!(final_text("scenario=three", "a/decision"), "✗ Retreats");
     assert_eq!(final_text("scenario=three;generals=4", "a/decision"), "✓ Attacks");
 }

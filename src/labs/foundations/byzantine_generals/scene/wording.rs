@@ -28,9 +28,9 @@ pub(super) fn relay(report: Report, is_lie: bool) -> Vec<String> {
     let word = word(report);
     match report {
         Report::Nothing => vec!["stays silent".to_owned()],
-        Report::Forged(_) => vec![format!("forged: “p said {word}”"), "forged".to_owned()],
-        _ if is_lie => vec![format!("lie: “p said {word}”"), format!("lie: {word}")],
-        _ => vec![format!("“p said {word}”"), word.to_owned()],
+        Report::Forged(_) => vec![format!("forged: “order is {word}”"), "forged".to_owned()],
+        _ if is_lie => vec![format!("lie: “order is {word}”"), format!("lie: {word}")],
+        _ => vec![format!("“order is {word}”"), word.to_owned()],
     }
 }
 
@@ -69,7 +69,11 @@ pub(super) fn callout(world: &Generals) -> Option<String> {
     if let Some(decision) = world.disobedient_lieutenant() {
         let name = name(decision.general);
         return Some(if decision.attack == decision.retreat {
-            format!("Lying forces a tie, and a tie means {}.", decision.order.as_str())
+            let votes = decision.attack;
+            format!(
+                "Lying ties the vote {votes}–{votes}, and a tie means {}.",
+                decision.order.as_str()
+            )
         } else {
             format!("For lieutenant {name}, the lies outvote the truth.")
         });
