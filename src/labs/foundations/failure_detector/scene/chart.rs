@@ -18,10 +18,19 @@ const MIN_SILENCE: Micros = Micros::from_secs(3);
 const HEARTBEAT_DROP: f64 = 14.0;
 /// The distance from the baseline to the labels under the heartbeats.
 const CAUSE_DROP: f64 = 31.0;
+/// The plot on a phone, where its labels go above and below it.
+const NARROW_PLOT: Rect = Rect::new(20.0, 144.0, 296.0, 62.0);
+/// The plot on the wide canvas, where its labels go to the left.
+const WIDE_PLOT: Rect = Rect::new(104.0, 168.0, 516.0, 164.0);
+/// The least time that a phone shows, before it starts to zoom out.
+const MIN_NARROW_SPAN: Micros = Micros::from_millis(7500);
+/// The room that a phone leaves above the timeout.
+const HEADROOM: Micros = Micros::from_millis(400);
 
 /// The chart and its scales.
 pub(super) struct Chart<'a> {
     moment: &'a Moment<'a>,
+    canvas: Canvas,
     plot: Rect,
     /// The time at the right edge.
     end: Micros,
@@ -30,16 +39,30 @@ pub(super) struct Chart<'a> {
 }
 
 impl<'a> Chart<'a> {
-    /// Fits the scales to a whole run, which lasts until `end`.
+    /// Fits the scales to a whole run, which lasts until `end`. A phone zooms in on the run so far.
     pub fn new(moment: &'a Moment<'a>, end: Micros, canvas: Canvas) -> Self {
+        if canvas == Canvas::Narrow {
+            let heights = moment.gaps.iter().map(|gap| {
+                let silence = gap.until.min(moment.now).minus(gap.from);
+                silence.max(gap.timeout().plus(HEADROOM))
+            });
+            return Self {
+                moment,
+                canvas,
+                plot: NARROW_PLOT,
+                end: moment.now.max(MIN_NARROW_SPAN),
+                longest: heights.max().unwrap_or(MIN_SILENCE),
+            };
+        }
+
         let heights = moment.trace.gaps.iter().map(|gap| {
             let silence = gap.until.min(end).minus(gap.from);
             silence.max(gap.timeout())
         });
         Self {
             moment,
-            plot: canvas
-                .pick(Rect::new(90.0, 130.0, 224.0, 76.0), Rect::new(104.0, 168.0, 516.0, 164.0)),
+            canvas,
+            plot: WIDE_PLOT,
             end: end.max(moment.trace.crash_time.plus(MIN_SILENCE)),
             longest: heights.fold(MIN_SILENCE, Ord::max),
         }
@@ -51,6 +74,7 @@ impl<'a> Chart<'a> {
         self.add_heartbeats(scene);
         self.add_verdicts(scene);
         self.add_causes(scene);
+        self.add_names(scene);
     }
 
     /// Draws the silence as a sawtooth, with one tooth for each gap.
@@ -73,15 +97,43 @@ impl<'a> Chart<'a> {
         }
         line += &format!("H{:.1}", self.plot.right);
         scene.add("timeout", Mark::path(line, Tone::Ink).dashed());
+    }
 
+    /// Names the silence, the timeout, and the heartbeats.
+    fn add_names(&self, scene: &mut Scene) {
+        const TITLE_RISE: f64 = 19.0;
+        const TIMEOUT_RISE: f64 = 10.0;
+
+        let Some(first) = self.moment.trace.gaps.first() else { return };
+        let start = self.point(Micros::ZERO, first.timeout());
         let value = match self.moment.params.kind {
             DetectorKind::Fixed => format_seconds(first.timeout()),
             _ => "adaptive".to_owned(),
         };
+
+        if self.canvas == Canvas::Narrow {
+            let timeout = format!("Timeout: {value}");
+            for (key, text, y, tone) in [
+                ("timeout/name", timeout.as_str(), start.y - TIMEOUT_RISE, Tone::Ink),
+                (
+                    "silence/name",
+                    "Time since the last heartbeat",
+                    self.plot.top - TITLE_RISE,
+                    MONITOR,
+                ),
+            ] {
+                let label = Label::new(text, Point::new(self.plot.left, y), tone);
+                scene.add_first_that_fits(key, [label.align(Align::Start)]);
+            }
+            return;
+        }
+
         scene.add("timeout/name", self.row_name("Timeout", start.y - 15.0, Tone::Ink));
         scene.add("timeout/value", self.row_name(&value, start.y, Tone::Ink));
         let silence = self.row_name("Silence", self.plot.bottom - 8.0, MONITOR);
         scene.add_first_that_fits("silence/name", [silence]);
+        let name = self.row_name("Heartbeats", self.plot.bottom + HEARTBEAT_DROP, SERVER);
+        scene.add("heartbeats/name", name);
     }
 
     /// Draws each heartbeat that arrived, and a cross for each one that was lost.
@@ -107,9 +159,6 @@ impl<'a> Chart<'a> {
             [arm, -arm].map(|rise| [center.offset(-arm, rise), center.offset(arm, -rise)])
         });
         scene.add("losses", Mark::lines(crosses, Tone::Red).width(2.0));
-
-        let name = self.row_name("Heartbeats", self.plot.bottom + HEARTBEAT_DROP, SERVER);
-        scene.add("heartbeats/name", name);
     }
 
     /// Marks each time that the silence reached the timeout, and labels the latest of each kind.

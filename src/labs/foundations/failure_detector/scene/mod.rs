@@ -20,14 +20,17 @@ use super::trace::format_seconds;
 const SERVER: Tone = Tone::Purple;
 /// The color of n1 and the silence that it measures.
 const MONITOR: Tone = Tone::Blue;
+/// The centers of n2 and n1 on a phone.
+const NARROW_CENTERS: [Point; 2] = [Point::new(68.0, 36.0), Point::new(264.0, 36.0)];
+/// The centers of n2 and n1 on the wide canvas.
+const WIDE_CENTERS: [Point; 2] = [Point::new(150.0, 50.0), Point::new(510.0, 50.0)];
 
 /// Draws both nodes as of `at`, and the run so far.
 pub fn draw(history: &History<FailureDetector>, at: Micros, canvas: Canvas) -> Scene {
     let moment = Moment::new(history, at);
     let size = canvas.pick(44.0, 68.0);
-    let y = canvas.pick(30.0, 50.0);
-    let server = Rect::around(Point::new(canvas.pick(56.0, 150.0), y), size, size);
-    let monitor = Rect::around(Point::new(canvas.pick(268.0, 510.0), y), size, size);
+    let centers = canvas.pick(NARROW_CENTERS, WIDE_CENTERS);
+    let [server, monitor] = centers.map(|center| Rect::around(center, size, size));
 
     let mut scene = Scene::new(canvas, moment.description());
     add_server(&mut scene, &moment, server);
@@ -41,21 +44,26 @@ pub fn draw(history: &History<FailureDetector>, at: Micros, canvas: Canvas) -> S
     scene
 }
 
-/// Returns the false alarms so far, and the detection time.
+/// Returns the false alarms so far, and the silence or, after the crash, the detection time.
 pub fn stats(history: &History<FailureDetector>, at: Micros) -> Vec<Stat> {
     let moment = Moment::new(history, at);
     let alarms = moment.false_alarms().count();
     let alarm_tone = if alarms == 0 { Tone::Ink } else { Tone::Red };
+    let alarms = Stat::new("False alarms", alarms.to_string(), alarm_tone);
+
+    if moment.truth() != Truth::Crashed {
+        let silence = moment.gaps.last().map_or(Micros::ZERO, |gap| moment.now.minus(gap.from));
+        return vec![
+            alarms,
+            Stat::new("Since the last heartbeat", format_seconds(silence), Tone::Ink),
+        ];
+    }
 
     let detection = match moment.detection_time() {
         Some(elapsed) => format_seconds(elapsed),
-        None if moment.truth() == Truth::Crashed => "not noticed yet".to_owned(),
-        None => "no crash yet".to_owned(),
+        None => "not noticed yet".to_owned(),
     };
-    vec![
-        Stat::new("False alarms", alarms.to_string(), alarm_tone),
-        Stat::new("From crash to detection", detection, Tone::Ink),
-    ]
+    vec![alarms, Stat::new("From crash to detection", detection, Tone::Ink)]
 }
 
 /// Draws n2, with what it's really doing.
