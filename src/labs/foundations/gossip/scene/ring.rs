@@ -12,6 +12,10 @@ use crate::gossip::{Epidemic, NodeState};
 
 /// The most calls to draw in one round.
 const MAX_CALLS: usize = 32;
+/// The horizontal and vertical radii of the ring on a phone.
+const NARROW_RADII: Point = Point::new(134.0, 90.0);
+/// The horizontal and vertical radii of the ring on the wide canvas.
+const WIDE_RADII: Point = Point::new(220.0, 132.0);
 
 /// Where the nodes go: clockwise from the origin, at the top.
 struct Ring {
@@ -43,15 +47,20 @@ impl Ring {
         self.canvas.pick(Point::new(168.0, 133.0), Point::new(330.0, 194.0))
     }
 
+    fn place(&self, node: usize) -> usize {
+        self.order.iter().take_while(|other| **other != node).count()
+    }
+
     fn direction(&self, node: usize) -> Point {
-        let place = self.order.iter().take_while(|other| **other != node).count();
+        let place = self.place(node);
         Point::new(0.0, 0.0).on_circle(1.0, place as f64 / self.order.len() as f64)
     }
 
     fn node(&self, node: usize) -> Rect {
         let direction = self.direction(node);
-        let across = direction.x * self.canvas.pick(116.0, 220.0);
-        let down = direction.y * self.canvas.pick(87.0, 132.0);
+        let radii = self.canvas.pick(NARROW_RADII, WIDE_RADII);
+        let across = direction.x * radii.x;
+        let down = direction.y * radii.y;
         let size = self.canvas.pick(32.0, 54.0);
         Rect::around(self.center().offset(across, down), size, size)
     }
@@ -72,12 +81,16 @@ impl Ring {
         Label::new(text, anchor, tone)
     }
 
-    /// Returns a curve that bends toward the center, so that it clears the nodes in between.
+    /// Returns a curve that bends toward the center, if it must clear nodes in between.
     fn route(&self, from: usize, to: usize) -> Route {
         const BEND: f64 = 0.3;
+        let apart = self.place(from).abs_diff(self.place(to));
+        let are_neighbors = apart == 1 || apart + 1 == self.order.len();
+        let bend = if are_neighbors { 0.0 } else { BEND };
+
         let from = self.node(from).expanded(2.0);
         let to = self.node(to).expanded(3.0);
-        let middle = from.center().toward(to.center(), 0.5).toward(self.center(), BEND);
+        let middle = from.center().toward(to.center(), 0.5).toward(self.center(), bend);
 
         let start = from.edge_toward(middle);
         let end = to.edge_toward(middle);
@@ -124,7 +137,9 @@ fn add_labels(scene: &mut Scene, moment: &Moment<'_>, ring: &Ring) {
         scene.add_first_that_fits(format!("node/{}/synced", transfer.to), labels);
     }
 
-    scene.add_first_that_fits("origin", [ring.label(0, "v2 started here", Tone::Ink)]);
+    let origin = ["Gossip about v2 started here", "v2 started here"]
+        .map(|text| ring.label(0, text, Tone::Ink));
+    scene.add_first_that_fits("origin", origin);
     if moment.round.infective > 0 {
         for index in in_state(NodeState::Removed) {
             let label = ring.label(index, "stopped", Tone::Green);
