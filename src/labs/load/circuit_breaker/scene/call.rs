@@ -10,6 +10,9 @@ use super::state::{Service, State};
 use super::{PROTECTION, wording};
 use crate::circuit_breaker::world::PAGES_PER_SECOND;
 
+/// The distance from a call up to the middle of its label.
+const LABEL_RISE: f64 = 13.0;
+
 /// Adds the call that `caller` makes, with its protections named above it.
 pub(super) fn draw(
     scene: &mut Scene,
@@ -19,7 +22,7 @@ pub(super) fn draw(
     [from, to]: [Rect; 2],
 ) {
     let key = format!("{}/call", caller.tier.name);
-    let route = Route::between(from, to);
+    let route = layout.route(from, to);
     let middle = route.point_at(0.5);
     let mut anchor = Point::new(middle.x, from.top - layout.canvas.pick(18.0, 20.0));
 
@@ -34,7 +37,7 @@ pub(super) fn draw(
         let is_stuck = caller.is_exhausted();
         scene.add(&key, Link::arrow(route, if is_stuck { Tone::Red } else { Tone::Blue }));
 
-        let over_line = middle.offset(0.0, -15.0);
+        let over_line = middle.offset(0.0, -LABEL_RISE);
         let one_in = caller.call.as_ref().and_then(|call| call.one_in);
         let label = match one_in {
             _ if is_stuck => Some(Label::new("waits", over_line, Tone::Red)),
@@ -70,7 +73,11 @@ pub(super) fn traffic(
 ) {
     // The square root keeps a dot on delivery's call, which has only a fifth of the traffic.
     let density = 0.34 * (rate / PAGES_PER_SECOND).min(1.0).sqrt();
-    let route = Route::straight(route.point_at(0.08), route.point_at(0.85));
+    let route = if layout.has_cards {
+        route.until(0.85)
+    } else {
+        Route::straight(route.point_at(0.08), route.point_at(0.85))
+    };
     let stream = Stream { route, density, radius: layout.dot_radius(), tone: Tone::Blue };
     stream.draw(scene, key, &state.snapshot);
 }

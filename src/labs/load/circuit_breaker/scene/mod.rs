@@ -9,8 +9,8 @@ mod tests;
 mod wording;
 
 use hb_diagram::scene::{
-    Actor, Align, Callout, Canvas, Fault, Group, Icon, Label, Link, Point, Rect, Route, Scene,
-    Stat, Target, Tone,
+    Actor, Align, Callout, Canvas, Fault, Group, Icon, Label, Link, Pill, Point, Rect, Scene, Stat,
+    Target, Tone,
 };
 use hb_service_views::format;
 use hb_service_views::scene::crowd;
@@ -23,18 +23,21 @@ use super::world::{self, Store};
 
 /// The color of a bulkhead, of an open breaker, and of the fallback that they cause.
 const PROTECTION: Tone = Tone::Gold;
+/// The distance from a service down to the middle of the name of its failure.
+const FAILURE_DROP: f64 = 31.0;
 
 /// Draws the store at `at`.
 pub fn draw(history: &History<Store>, at: Micros, canvas: Canvas) -> Scene {
     let at = at.min(history.end());
     let store = history.world_at(at);
     let state = State::read(&store, at);
-    let layout = Layout::new(canvas);
+    let has_protections = state.services.iter().any(Service::has_protections);
+    let layout = Layout::new(canvas, has_protections);
     let mut scene = Scene::new(canvas, wording::description(&state));
 
     customers(&mut scene, &state, &layout);
     for (node, (service, bounds)) in (1..).zip(state.services.iter().zip(layout.services)) {
-        server(&mut scene, service, node, bounds);
+        server(&mut scene, service, &layout, node, bounds);
         workers(&mut scene, service, &layout, layout.panel(bounds));
     }
 
@@ -80,7 +83,7 @@ fn customers(scene: &mut Scene, state: &State<'_>, layout: &Layout) {
     scene.add("customers/name", Label::name("Customers", bounds));
 
     let [web, ..] = layout.services;
-    let route = Route::between(bounds, web);
+    let route = layout.route(bounds, web);
     scene.add("customers/call", Link::arrow(route, Tone::Blue));
     call::traffic(scene, state, layout, "customers/call", route, state.requests.offered());
 
@@ -88,23 +91,24 @@ fn customers(scene: &mut Scene, state: &State<'_>, layout: &Layout) {
 }
 
 /// Adds a service's icon and name, with what is wrong with it.
-fn server(scene: &mut Scene, service: &Service, node: u16, bounds: Rect) {
+fn server(scene: &mut Scene, service: &Service, layout: &Layout, node: u16, bounds: Rect) {
     let key = service.tier.name;
-    let is_unwell = service.failure.is_some() || service.is_exhausted();
-    let tone = if is_unwell { Tone::Red } else { Tone::Blue };
-    let fault = service.failure.and_then(|mode| match mode {
-        FailureMode::Hung => Some(Fault::Paused),
-        FailureMode::Down => Some(Fault::Crashed),
-        FailureMode::Slow => None,
-    });
+    let tone = if service.failure.is_some() { Tone::Red } else { Tone::Blue };
+    if layout.has_cards {
+        let tone = if service.failure.is_some() { Tone::Red } else { Tone::Gray };
+        scene.add(format!("{key}/card"), Group { bounds: Layout::card(bounds), tone });
+    }
+
+    // A hung service isn't faded, because it's the cause of everything else in the picture.
+    let fault = (service.failure == Some(FailureMode::Down)).then_some(Fault::Crashed);
     scene.add(key, Actor::new(Icon::Server, bounds, tone).fault(fault));
     scene.add(format!("{key}/name"), Label::name(capitalize(key), bounds));
 
     let action = format!("Select {}", capitalize(key));
     scene.add(format!("{key}/target"), Target { node, action, bounds: bounds.expanded(4.0) });
     if let Some(mode) = service.failure {
-        let label = Label::new(mode.id(), bounds.below(27.0), Tone::Red);
-        scene.add(format!("{key}/failure"), label);
+        let pill = Pill::new(format!("✗ {}", mode.id()), bounds.below(FAILURE_DROP), Tone::Red);
+        scene.add(format!("{key}/failure"), pill.filled());
     }
 }
 

@@ -58,6 +58,12 @@ impl Service {
         }
     }
 
+    /// Returns whether its call has a timeout, a bulkhead, or a breaker.
+    pub fn has_protections(&self) -> bool {
+        let has_limits = |call: &Call| call.timeout.is_some() || call.bulkhead.is_some();
+        self.breaker.is_some() || self.call.as_ref().is_some_and(has_limits)
+    }
+
     /// Returns whether stuck workers have left it with no free ones.
     pub fn is_exhausted(&self) -> bool {
         self.stuck > 0 && self.busy >= u64::from(self.tier.workers)

@@ -38,6 +38,9 @@ pub(super) fn explanation(state: &State<'_>) -> Option<&'static str> {
         _ if product.attempts.failed_with(Failure::BulkheadFull) > 0 && state.queued == 0 => {
             "The bulkhead keeps the other workers free."
         }
+        _ if is_hung && web.is_exhausted() && product.is_exhausted() => {
+            "Delivery hung, so every worker is stuck waiting."
+        }
         _ if product.stuck > 0 && state.queued > 0 => {
             "Calls to delivery have used up all the workers."
         }
