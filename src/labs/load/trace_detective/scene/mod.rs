@@ -4,6 +4,7 @@
 //! so the scene treats every service alike.
 
 mod close_up;
+mod gap;
 mod icons;
 mod state;
 #[cfg(test)]
@@ -17,6 +18,7 @@ use hb_service_views::format::{duration, percent};
 use hb_sim::{History, Micros};
 
 use self::close_up::CloseUp;
+use self::gap::Gap;
 use self::state::Checkout;
 use self::waterfall::Waterfall;
 use super::params::PERCENTILE;
@@ -73,7 +75,10 @@ pub(super) fn draw_trace(world: &World, trace: Option<&Trace>, canvas: Canvas) -
         return Scene::new(canvas, wording::NO_TRACE);
     };
     let mut scene = Scene::new(canvas, wording::description(&checkout));
-    Waterfall { canvas, checkout: &checkout }.draw(&mut scene);
+    match Gap::read(&checkout).filter(|_| canvas == Canvas::Narrow) {
+        Some(gap) => gap.draw(&mut scene),
+        None => Waterfall { canvas, checkout: &checkout }.draw(&mut scene),
+    }
     scene.add("callout", callout(&wording::explanation(&checkout), canvas));
     scene
 }
