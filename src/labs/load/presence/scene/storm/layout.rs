@@ -1,5 +1,5 @@
-//! Where things go. Clients move from gateway D at the top left, through the queue, to the other
-//! gateways at the bottom right.
+//! Where things go. Clients move from gateway D on the left, through the queue, to the other
+//! gateways on the right.
 
 use hb_diagram::scene::{Canvas, Point, Rect};
 
@@ -43,11 +43,11 @@ impl Layout {
             Canvas::Wide => Self {
                 canvas,
                 slots,
-                crashed: Rect::new(32.0, 42.0, 64.0, 64.0),
+                crashed: Rect::new(28.0, 152.0, 72.0, 72.0),
                 delayed: Rect::new(380.0, 42.0, 230.0, 60.0),
-                queue: Rect::new(120.0, 146.0, 420.0, 84.0),
-                survivors: Rect::new(564.0, 274.0, 64.0, 64.0),
-                online: Rect::new(130.0, 276.0, 230.0, 60.0),
+                queue: Rect::new(140.0, 146.0, 380.0, 84.0),
+                survivors: Rect::new(556.0, 152.0, 72.0, 72.0),
+                online: Rect::new(215.0, 280.0, 230.0, 60.0),
                 callout: Point::new(330.0, 394.0),
             },
         }

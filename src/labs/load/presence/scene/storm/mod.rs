@@ -6,7 +6,7 @@ mod state;
 use std::ops::Range;
 
 use hb_diagram::scene::{
-    Actor, Align, Callout, Canvas, Cell, Fault, Group, Icon, Label, Link, Pill, Point, Rect, Route,
+    Actor, Align, Callout, Canvas, Fault, Group, Icon, Label, Link, Pill, Point, Rect, Route,
     Scene, Sign, Stat, Symbol, Timer, Tone,
 };
 use hb_sim::prose::format_thousands;
@@ -20,6 +20,10 @@ use crate::presence::reconnect::CLIENTS_PER_GATEWAY;
 
 const CLIENTS_PER_PHONE: u64 = CLIENTS_PER_GATEWAY / PHONES as u64;
 const CONTACTS: Tone = Tone::Gold;
+/// The space between a server and an arrow.
+const ARROW_GAP: f64 = 4.0;
+/// The width of a check mark or a cross, as a share of its phone's.
+const SIGN_SCALE: f64 = 0.55;
 
 pub(super) fn draw(history: &History<Presence>, at: Micros, canvas: Canvas) -> Scene {
     let storm = Storm::new(history, at);
@@ -32,6 +36,10 @@ pub(super) fn draw(history: &History<Presence>, at: Micros, canvas: Canvas) -> S
     let started: usize = cast(storm.counts.first_attempts.div_ceil(CLIENTS_PER_PHONE));
 
     painter.gateways();
+    match canvas {
+        Canvas::Narrow => painter.winding_flow(),
+        Canvas::Wide => painter.straight_flow(),
+    }
     painter.online(0..online);
     if started < PHONES {
         painter.delayed(started..PHONES);
@@ -62,23 +70,50 @@ struct Painter<'a> {
 
 impl Painter<'_> {
     fn gateways(&mut self) {
-        let Layout { crashed, queue, survivors, .. } = self.layout;
+        let Layout { crashed, survivors, .. } = self.layout;
         self.scene.add("D", Actor::new(Icon::Server, crashed, GATEWAY).fault(Some(Fault::Crashed)));
+        self.scene.add("survivors", Actor::new(Icon::Server, survivors, GATEWAY));
+    }
+
+    /// Names the gateways, which are in line with the queue, and connects them to it.
+    fn straight_flow(&mut self) {
+        let Layout { crashed, queue, survivors, .. } = self.layout;
+        self.scene.add("D/name", self.label("Gateway D", self.above(crashed), Tone::Ink));
+        self.scene.add("D/state", self.label("crashed, so", self.below(crashed), Tone::Gray));
+        for (line, text) in (1..).zip(["its clients", "log in again"]) {
+            let anchor = self.below(crashed).offset(0.0, f64::from(line) * Pill::HEIGHT);
+            self.scene.add(format!("D/state/{line}"), self.label(text, anchor, Tone::Gray));
+        }
+        let name = self.label("Other gateways", self.above(survivors), Tone::Ink);
+        self.scene.add("survivors/name", name);
+
+        let is_wasted = self.storm.abandoned() > 0;
+        let tone = if is_wasted { Tone::Red } else { CLIENT };
+        self.scene.add("queue/entrance", Link::arrow(Route::between(crashed, queue), CLIENT));
+        self.scene.add("queue/exit", Link::arrow(Route::between(queue, survivors), tone));
+        if is_wasted {
+            let pill = Pill::new("✗ wasted work", self.below(survivors), tone);
+            self.scene.add("survivors/wasted", pill.filled());
+        }
+    }
+
+    /// Names the gateways, which are above and below the queue, and connects them to it.
+    fn winding_flow(&mut self) {
+        let Layout { crashed, queue, survivors, .. } = self.layout;
         let anchor = Point::new(crashed.left, self.above(crashed).y);
         let name = self.label("Gateway D crashed", anchor, Tone::Ink);
         self.scene.add("D/name", name.align(Align::Start));
 
-        self.scene.add("survivors", Actor::new(Icon::Server, survivors, GATEWAY));
         let anchor = Point::new(survivors.right, self.below(survivors).y);
         let name = self.label("Other gateways", anchor, Tone::Ink);
         self.scene.add("survivors/name", name.align(Align::End));
 
         let corner = Point::new(crashed.center().x, queue.center().y);
-        let entrance = Route([crashed.below(4.0), corner, corner, queue.left_center()]);
+        let entrance = Route([crashed.below(ARROW_GAP), corner, corner, queue.left_center()]);
         self.scene.add("queue/entrance", Link::arrow(entrance, CLIENT));
 
         let corner = Point::new(survivors.center().x, queue.center().y);
-        let exit = Route([queue.right_center(), corner, corner, survivors.above(4.0)]);
+        let exit = Route([queue.right_center(), corner, corner, survivors.above(ARROW_GAP)]);
         let tone = if self.storm.abandoned() > 0 { Tone::Red } else { CLIENT };
         self.scene.add("queue/exit", Link::arrow(exit, tone));
     }
@@ -152,11 +187,16 @@ impl Painter<'_> {
         self.retries();
     }
 
-    /// Draws the outlines that clients left at the head of the queue when they gave up.
+    /// Draws the logins that clients left at the head of the queue when they gave up.
     fn abandoned(&mut self, count: usize) {
         for position in 0..count {
-            let outline = Cell::new("", self.layout.queued_phone(position), Tone::Red);
-            self.scene.add(format!("abandoned/{position}"), outline.dashed());
+            let bounds = self.layout.queued_phone(position);
+            let size = SIGN_SCALE * bounds.width();
+            let cross =
+                Symbol { sign: Sign::Cross, center: bounds.center(), size, tone: Tone::Red };
+            self.scene
+                .add(format!("abandoned/{position}"), Actor::new(Icon::Phone, bounds, Tone::Red));
+            self.scene.add(format!("abandoned/{position}/cross"), cross);
         }
 
         let queue = self.layout.queue;
@@ -174,13 +214,13 @@ impl Painter<'_> {
         self.scene.add("retries", Link::dashed_arrow(route, Tone::Red));
 
         let timeout = self.storm.params.login_timeout.unwrap_or_default();
-        let text = format!("Give up after {timeout}, and try again");
+        let text = format!("Clients give up after {timeout}, and retry");
         let anchor = route.point_at(0.5).offset(0.0, -self.layout.text_size());
         self.scene.add_first_that_fits("retries/name", [self.label(text, anchor, Tone::Red)]);
     }
 
     fn online(&mut self, phones: Range<usize>) {
-        let Layout { online, survivors, .. } = self.layout;
+        let Layout { canvas, online, survivors, .. } = self.layout;
         let reconnected = self.storm.counts.reconnected;
         if reconnected == 0 {
             return;
@@ -188,19 +228,28 @@ impl Painter<'_> {
 
         for index in phones {
             let bounds = self.layout.online_phone(index);
-            let size = 0.55 * bounds.width();
+            let size = SIGN_SCALE * bounds.width();
             let check =
                 Symbol { sign: Sign::Check, center: bounds.center(), size, tone: Tone::Green };
             self.phone(index, bounds, Tone::Green);
             self.scene.add(format!("phone/{index}/check"), check);
         }
 
-        let route =
-            Route::straight(survivors.left_center().offset(-4.0, 0.0), online.right_center());
+        let end = online.right_center();
+        let route = match canvas {
+            Canvas::Narrow => Route::straight(survivors.left_center().offset(-ARROW_GAP, 0.0), end),
+            Canvas::Wide => {
+                let status =
+                    if self.storm.abandoned() > 0 { Pill::HEIGHT + 2.0 * ARROW_GAP } else { 0.0 };
+                let start = survivors.below(status + ARROW_GAP);
+                let corner = Point::new(start.x, end.y);
+                Route([start, corner, corner, end])
+            }
+        };
         self.scene.add("online/link", Link::arrow(route, Tone::Green));
 
         let text = format!("{} back online", format_thousands(reconnected));
-        let anchor = Point::new(online.right, self.below(survivors).y);
+        let anchor = Point::new(online.right, self.below(online).y);
         self.scene.add("online", self.label(text, anchor, Tone::Green).align(Align::End));
     }
 
