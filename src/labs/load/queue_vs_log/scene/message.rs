@@ -47,14 +47,11 @@ impl Painter<'_> {
     fn envelope(&mut self, key: &str, message: usize, bounds: Rect, look: Look) {
         let tone = match look {
             Look::Done => Tone::Green,
-            Look::Wrong | Look::Dropped | Look::Missing => Tone::Red,
+            Look::Hidden | Look::Wrong | Look::Dropped => Tone::Red,
+            Look::Missing => Tone::Gray,
             _ => self.tone_of(message),
         };
-        let fault = match look {
-            Look::Hidden => Some(Fault::Paused),
-            Look::Dropped => Some(Fault::Crashed),
-            _ => None,
-        };
+        let fault = (look == Look::Dropped).then_some(Fault::Crashed);
         if look == Look::Missing {
             self.add(key, Cell::new("not yet", bounds, tone).dashed());
         } else {

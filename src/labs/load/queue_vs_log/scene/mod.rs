@@ -170,12 +170,12 @@ impl Painter<'_> {
         let title = if is_roomy { format!("Worker {name}") } else { name.to_owned() };
         self.caption(&format!("{name}/name"), [Label::new(title, anchor, Tone::Ink).align(align)]);
 
-        // In columns, the arrows already show who is working on what.
-        let shows_activity =
-            if layout.is_alone { !is_beside && activity == Activity::Crashed } else { is_beside };
+        // In columns, a worker without a message needs no words.
+        let is_notable = matches!(activity, Activity::Crashed | Activity::Processing(_));
+        let shows_activity = if layout.is_alone { !is_beside && is_notable } else { is_beside };
         if shows_activity {
             let anchor = anchor.offset(0.0, 15.0);
-            let text = wording::activity(self.system.params, activity, is_roomy);
+            let text = wording::activity(self.system.params, activity, is_roomy || layout.is_alone);
             let label = match activity {
                 Activity::Crashed => Label::new(text, anchor, Tone::Red),
                 _ => Label::note(text, anchor),

@@ -1,6 +1,6 @@
 //! Draws the messages in the sequence in which they were processed.
 
-use hb_diagram::scene::{Align, Cell, Group, Label, Link, Meter, Pill, Point, Rect, Route, Tone};
+use hb_diagram::scene::{Align, Group, Label, Link, Meter, Pill, Point, Rect, Route, Tone};
 
 use super::layout::{NOTE_RISE, Place};
 use super::message::Look;
@@ -28,34 +28,25 @@ impl Painter<'_> {
     fn results_column(&mut self, column: Rect) {
         let system = self.system;
         let (text, tone) = wording::verdict(system);
-        self.add("results", Group { bounds: column, tone });
+        self.add("results", Group { bounds: column, tone: Tone::Gray });
         self.add("verdict", Label::new(text, column.above(NOTE_RISE), tone));
 
-        // A message that was overtaken leaves a gap at the top, until it's processed too.
+        // A message that was overtaken gets an empty place after the others, until it's processed too.
         let has_receipt =
             |message| system.receipts.iter().any(|receipt| receipt.message == message);
         let skipped = system.reordering().map(|(_, earlier)| earlier);
         let missing = skipped.filter(|&earlier| earlier == 0 && !has_receipt(earlier));
-        let gap = usize::from(missing.is_some());
 
-        let used = gap + system.receipts.len();
-        let count = system.params.messages.max(used);
+        let processed = system.receipts.len();
+        let count = system.params.messages.max(processed + usize::from(missing.is_some()));
         let layout = self.layout;
-        let place = |position| layout.place(column, gap + position, count);
+        let place = |position| layout.place(column, position, count);
         for (position, receipt) in system.receipts.iter().enumerate() {
             self.receipt(&format!("results/{position}"), receipt, place(position));
         }
 
         if let Some(message) = missing {
-            self.message("results/missing", message, layout.place(column, 0, count), Look::Missing);
-        }
-        for position in used..count {
-            if let Place::Envelope(bounds) = layout.place(column, position, count) {
-                self.add(
-                    &format!("results/free/{position}"),
-                    Cell::new("", bounds, Tone::Gray).dashed(),
-                );
-            }
+            self.message("results/missing", message, place(processed), Look::Missing);
         }
 
         // Names beside the workers would be in the arrows' way.

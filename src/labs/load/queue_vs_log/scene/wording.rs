@@ -64,7 +64,7 @@ pub(super) fn rule(model: Model) -> &'static str {
 pub(super) fn activity(params: &Params, activity: Activity, is_roomy: bool) -> String {
     match activity {
         Activity::Processing(index) if is_roomy => {
-            format!("processing {}", short_name(params, index))
+            format!("now on {}", short_name(params, index))
         }
         Activity::Processing(index) => format!("has m{}", index + 1),
         Activity::NotStarted if is_roomy => "not started".to_owned(),
