@@ -94,7 +94,7 @@ fn missed_run_card_returns_with_new_run() {
     browser().run_test(|session| async move {
         session.open("/about/").await;
         let now = session.eval("Date.now()").await.as_u64().unwrap();
-        let runs = &crate::support::site::book().drills;
+        let runs = &site::book().drills;
         let run = runs.iter().find(|run| !run.at.is_empty()).unwrap();
         let name = format!("run/{}/{}", run.lab, run.id);
         let document =
@@ -137,7 +137,7 @@ fn wrong_answer_shows_mistake_and_run() {
     browser().run_test(|session| async move {
         session.open("/about/").await;
         let now = session.eval("Date.now()").await.as_u64().unwrap();
-        let runs = &crate::support::site::book().drills;
+        let runs = &site::book().drills;
         let run = runs.iter().find(|run| run.id == "can-it-miss").unwrap();
         let name = format!("run/{}/{}", run.lab, run.id);
         let document =

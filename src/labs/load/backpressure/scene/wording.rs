@@ -89,7 +89,8 @@ pub(super) fn description(state: &State<'_>) -> String {
         sentences.push(format!("The latest responses took {}.", format::duration(latency)));
     }
     if state.totals.failed() > 0 {
-        sentences.push(format!("{} requests failed.", format::number(state.totals.failed() as f64)));
+        sentences
+            .push(format!("{} requests failed.", format::number(state.totals.failed() as f64)));
     }
     sentences.extend(explanation(state).map(|(text, _)| text.to_owned()));
     sentences.join(" ")
