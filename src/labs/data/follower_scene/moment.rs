@@ -101,9 +101,10 @@ impl Moment {
         self.writes().last().map(|(_, write)| write)
     }
 
-    /// Iterates over the topic's pages, oldest first.
+    /// Iterates over the topic's pages from the servers that are drawn, oldest first.
     pub fn pages(&self) -> impl Iterator<Item = &Page> {
-        self.store.pages.iter().filter(|page| page.request.topic == self.topic)
+        let pages = self.store.pages.iter();
+        pages.filter(|page| page.request.topic == self.topic && self.involves(page.from))
     }
 
     /// Returns who wrote last, or else who is about to.

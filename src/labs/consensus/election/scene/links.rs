@@ -125,6 +125,7 @@ impl Painter<'_> {
                 Message::Ring(token) if self.layout.canvas == Canvas::Narrow => {
                     format!("ID {}", token.id)
                 }
+                Message::RequestVote(..) => "Vote for me".to_owned(),
                 _ => label.text,
             };
             let message = scene::Message::new(text, route, progress, tone);

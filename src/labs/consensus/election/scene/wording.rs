@@ -24,8 +24,9 @@ pub(super) fn names(
     if moment.holds_office(node, member) {
         // An epoch means nothing until there is another to compare it with.
         let has_epoch = protocol.algorithm == Algorithm::Majority && moment.has_changed_leader;
-        if has_epoch && canvas == Canvas::Wide {
-            names.push(format!("Leader {name}, epoch {}", member.state.epoch));
+        if has_epoch {
+            let title = canvas.pick("", "Leader ");
+            names.push(format!("{title}{name}, epoch {}", member.state.epoch));
         }
         names.push(format!("Leader {name}"));
     }

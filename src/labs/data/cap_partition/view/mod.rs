@@ -8,7 +8,7 @@ use leptos::prelude::*;
 use super::actions::quick_actions;
 use super::{Bank, params};
 use hb_components::controls::quick_actions::QuickActions;
-use hb_components::layout::shell::Shell;
+use hb_components::layout::shell::{Shell, is_in_lesson};
 use hb_components::player::figure_config::Figure;
 use hb_components::player::playback::Player;
 use hb_components::player::snapshot::current_snapshot;
@@ -25,8 +25,9 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
     };
     provide_context(actions);
     // A figure has no action bar, so one without a script needs its own buttons.
-    let has_buttons =
-        use_context::<Figure>().is_some() && !untrack(|| player.playback.value(params::SCRIPTED));
+    // A lesson's step brings its own.
+    let is_figure = use_context::<Figure>().is_some() && !is_in_lesson();
+    let has_buttons = is_figure && !untrack(|| player.playback.value(params::SCRIPTED));
     let sites = move || {
         (sites::view(player), has_buttons.then(|| actions.view(player.playback))).into_any()
     };

@@ -50,8 +50,8 @@ pub fn stats(history: &History<ServiceWorld<LoadBalancer>>, at: Micros) -> Vec<S
         let p99 = |pool: &Pool<'_>| wording::latency(pool.results.latency.quantile(0.99));
         return vec![
             Stat::new("Requests", requests, Tone::Ink),
-            Stat::new("Left p99 latency", p99(left), Tone::Ink),
-            Stat::new("Right p99 latency", p99(right), Tone::Ink),
+            Stat::new("Slowest 1%, left", p99(left), Tone::Ink),
+            Stat::new("Slowest 1%, right", p99(right), Tone::Ink),
         ];
     }
 

@@ -103,7 +103,7 @@ fn column(time: Micros, per_window: u64) -> u64 {
 /// Adds the timeline, in `bounds`.
 pub(super) fn draw(scene: &mut Scene, bounds: Rect, state: &State<'_>) {
     let plot = Plot::new(bounds, state);
-    if !state.has_one_gateway() || state.has_bucket() {
+    if !shows_windows(state) {
         scene.add("timeline", Mark::area(bounds, 9.0, Tone::Gray));
     } else if state.algorithm == Algorithm::SlidingLog {
         sliding_window(scene, &plot, state);
@@ -114,6 +114,11 @@ pub(super) fn draw(scene: &mut Scene, bounds: Rect, state: &State<'_>) {
     axis(scene, &plot, state);
     requests(scene, &plot, state);
     peak(scene, &plot, state);
+}
+
+/// Returns whether to draw windows. Before the first request, they would give away the outcome.
+fn shows_windows(state: &State<'_>) -> bool {
+    state.has_one_gateway() && !state.has_bucket() && !state.requests.is_empty()
 }
 
 /// Adds a box for each whole second, with its count once it has begun.
@@ -159,7 +164,7 @@ fn window(scene: &mut Scene, key: &str, bounds: Rect, texts: Vec<String>) {
 fn axis(scene: &mut Scene, plot: &Plot, state: &State<'_>) {
     let Rect { left, right, top, .. } = plot.bounds;
     let y = top - 11.0;
-    let has_resets = state.has_one_gateway() && state.algorithm == Algorithm::FixedWindow;
+    let has_resets = shows_windows(state) && state.algorithm == Algorithm::FixedWindow;
 
     let Range { start, end } = plot.columns;
     for second in start / plot.columns_per_window + 1..end.div_ceil(plot.columns_per_window) {
