@@ -134,26 +134,25 @@ impl Layout {
         self.under_labels(column, width, height)
     }
 
-    /// Returns the center of a log's title, which a phone has no room for.
-    pub fn log_title(&self, column: usize) -> Option<Point> {
-        let center = self.log(column).top_center().offset(0.0, self.title_height() / 2.0);
-        (self.canvas == Canvas::Wide).then_some(center)
+    /// Returns the center of a log's title.
+    pub fn log_title(&self, column: usize) -> Point {
+        self.log(column).top_center().offset(0.0, self.title_height() / 2.0)
     }
 
     /// Returns the place for an entry, counting from 0 at the top of the log.
     pub fn entry(&self, column: usize, row: usize) -> Rect {
         let log = self.log(column);
         let top = log.top + self.title_height() + row as f64 * self.row_height();
-        let padding = self.canvas.pick(4.0, 6.0);
+        let padding = self.canvas.pick(3.0, 6.0);
         Rect::new(log.left + padding, top, log.width() - 2.0 * padding, self.row_height() - padding)
     }
 
     fn title_height(&self) -> f64 {
-        self.canvas.pick(4.0, 22.0)
+        self.canvas.pick(16.0, 22.0)
     }
 
     fn row_height(&self) -> f64 {
-        self.canvas.pick(24.0, 31.0)
+        self.canvas.pick(20.5, 31.0)
     }
 
     /// Moves the center of something that is `width` wide sideways, until it's on the canvas.

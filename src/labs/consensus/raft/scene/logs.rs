@@ -37,12 +37,7 @@ pub fn draw(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) {
             rows.retain(is_current);
         }
 
-        let title = match layout.log_title(replica.column) {
-            Some(anchor) => Some(Label::note("log", anchor)),
-            None if rows.is_empty() => Some(Label::note("log", panel.center())),
-            None => None,
-        };
-        scene.add_first_that_fits(format!("{key}/title"), title);
+        scene.add_first_that_fits(format!("{key}/title"), titles(layout, replica, &rows));
 
         if !rows.is_empty() && rows.len() < layout.rows {
             let place = layout.entry(replica.column, rows.len());
@@ -81,6 +76,26 @@ fn rows(moment: &Moment<'_>, replica: &Replica<'_>, limit: usize) -> Vec<(Index,
         overwritten.into_iter().chain(commands).chain(snapshot).take(limit).collect();
     rows.sort_by_key(|(index, _)| *index);
     rows
+}
+
+/// Returns a log's possible titles, best first. They count the commands that have scrolled out of
+/// view, which would otherwise look lost.
+fn titles(layout: &Layout, replica: &Replica<'_>, rows: &[(Index, Row)]) -> Vec<Label> {
+    let shown =
+        rows.iter().filter(|(_, row)| matches!(row, Row::Uncommitted(_) | Row::Committed(_)));
+    let hidden = replica.commands().count().saturating_sub(shown.count());
+
+    let panel = layout.log(replica.column);
+    let anchor = layout.log_title(replica.column);
+    if hidden == 0 {
+        return vec![Label::note("log", anchor)];
+    }
+
+    [format!("log · {hidden} earlier"), format!("{hidden} earlier"), format!("+{hidden}")]
+        .into_iter()
+        .filter(|text| text_width(text) <= panel.width())
+        .map(|text| Label::note(text, anchor))
+        .collect()
 }
 
 /// Notes that a server lacks the write that was just overwritten on another one.

@@ -64,6 +64,23 @@ fn an_overwritten_entry_is_flagged() {
 }
 
 #[test]
+fn an_entry_that_scrolls_out_of_view_is_counted() {
+    let run = parse_run(
+        "scenario=election;servers=3;jitter=0%;client-timeout=10s;do=10ms:timeout:n3,\
+         100ms:write:n1,205ms:partition:n2.n3,500ms:write:n5,600ms:write:n2,800ms:heal;at=900ms",
+    );
+    let history = History::simulate(&run);
+
+    for canvas in Canvas::ALL {
+        let scene = draw(&history, run.cursor, canvas);
+        for server in ["S1", "S2", "S3"] {
+            let title = scene.text_of(&format!("{server}/log/title")).unwrap();
+            assert!(title.ends_with("1 earlier"), "{title}");
+        }
+    }
+}
+
+#[test]
 fn only_the_election_restriction_gets_credit_for_a_surviving_write() {
     let callout = |link| text(link, "callout").unwrap();
     assert!(callout("scenario=after-commit;client-timeout=10s;at=end").contains("survived"));

@@ -41,7 +41,13 @@ impl Arrows<'_> {
         let below = route.point_at(0.5).offset(0.0, self.layout.canvas.pick(17.0, 22.0));
 
         let pings = self.hops(Place::Prober, Place::Target);
-        if pings.is_empty() {
+        let acks = self.hops(Place::Target, Place::Prober);
+
+        // An ack from before a crash would look like an answer from the crashed member.
+        let is_outdated = moment.world.status(moment.target) == Status::Crashed
+            && !acks.is_empty()
+            && !moment.story.has_doubt();
+        if pings.is_empty() || is_outdated {
             if moment.world.blocked_links().contains(&(moment.prober, moment.target)) {
                 self.scene.add("link", Link::cut(route));
                 self.label("ping", "bad link", above, Align::Middle, Tone::Red);
@@ -56,7 +62,6 @@ impl Arrows<'_> {
         self.label("ping", &format!("{number}Ping: “Are you alive?”"), above, Align::Middle, PING);
 
         let is_lost = pings.iter().any(|ping| ping.is_lost);
-        let acks = self.hops(Place::Target, Place::Prober);
         let (text, tone) = match acks.first() {
             Some(ack) if ack.is_lost => ("ack lost", Tone::Red),
             Some(_) => ("Ack: “Yes”", ACK),
