@@ -60,8 +60,8 @@ painted => {
     const topBefore = anchor && anchorTop();
     for (const face of loaded) document.fonts.add(face);
     for (const [attempt, spacing] of SPACINGS.entries()) {
-      // Stop early for blocks that have barely moved.
-      const shifted = visible.filter(({ minShift }) => minShift > attempt);
+      // Try every letter spacing, and then stop early for blocks that have barely moved.
+      const shifted = visible.filter(({ minShift }) => minShift > (spacing.wordSpacing ? attempt : 0));
       if (attempt) for (const { block } of shifted) Object.assign(block.style, spacing);
       for (const entry of shifted) {
         const minShift = entry.shift();
