@@ -4,8 +4,7 @@ use std::io::Write as _;
 use std::process::{Command, Stdio};
 use std::sync::OnceLock;
 
-use hb_book::search::{Document, Group, Hit, Index, Kind, SearchResponse, TextSpan, collect};
-use hb_labs::catalog::search_entry;
+use hb_book::search::{Document, Group, Hit, Index, Kind, SearchResponse, TextSpan};
 
 use crate::book::book;
 
@@ -15,7 +14,7 @@ const MAX_GZIP_BYTES_PER_CHAPTER: usize = 33_330;
 
 fn documents() -> &'static [Document] {
     static DOCUMENTS: OnceLock<Vec<Document>> = OnceLock::new();
-    DOCUMENTS.get_or_init(|| collect(&book(), &search_entry))
+    DOCUMENTS.get_or_init(|| hb_prerender::content_documents(&book()))
 }
 
 fn index() -> &'static Index {

@@ -85,8 +85,9 @@ pub fn assign_file_names(book: &mut Book, mode: BuildMode) -> Result<(), String>
     Ok(())
 }
 
-/// Returns the searchable documents: the book's content, plus the app's own pages.
-fn search_documents(book: &Book) -> Vec<Document> {
+/// Returns the searchable documents of the book's content. A lab's includes its challenges' titles.
+#[must_use]
+pub fn content_documents(book: &Book) -> Vec<Document> {
     let tasks = crate::tasks::parse(book).unwrap_or_default();
     let lab_text = |lab: &str| {
         let mut entry = catalog::search_entry(lab)?;
@@ -95,8 +96,12 @@ fn search_documents(book: &Book) -> Vec<Document> {
         }
         Some(entry)
     };
+    search::collect(book, &lab_text)
+}
 
-    let mut documents = search::collect(book, &lab_text);
+/// Returns the searchable documents: the book's content, plus the app's own pages.
+fn search_documents(book: &Book) -> Vec<Document> {
+    let mut documents = content_documents(book);
     let pages = all_pages(&book.contents, &[], &[]);
     let app_pages = pages.iter().filter(|head| {
         let slug = head.path.trim_matches('/');

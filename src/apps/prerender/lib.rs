@@ -32,7 +32,7 @@ mod site_url;
 mod stills;
 mod stopwatch;
 mod style;
-pub mod tasks;
+mod tasks;
 mod text_only;
 mod walkthroughs;
 mod web_manifest;
@@ -44,6 +44,7 @@ use hb_book::{self as book, Book, Files};
 use hb_labs::catalog::Labs;
 
 pub use check::check;
+pub use data::content_documents;
 use offline::BuildMode;
 use site::Site;
 pub use stills::write_stills;

@@ -15,7 +15,7 @@ fn path(lab: &str) -> String {
 ///
 /// # Errors
 /// Returns the first problem in each invalid file.
-pub fn parse(book: &Book) -> Result<BTreeMap<String, Tasks>, Vec<Problem>> {
+pub(crate) fn parse(book: &Book) -> Result<BTreeMap<String, Tasks>, Vec<Problem>> {
     let mut all = BTreeMap::new();
     let mut problems = Vec::new();
     for (lab, text) in &book.task_files {
