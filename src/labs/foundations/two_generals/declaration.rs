@@ -2,7 +2,7 @@
 
 use super::params;
 use super::protocol::Generals;
-use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
+use hb_sim::{Basis, Choices, Lab, Reference, Scenario, Symptom, choices};
 
 /// The lab declaration.
 pub static LAB: Lab = Lab {
@@ -11,6 +11,8 @@ pub static LAB: Lab = Lab {
     key_parameters: &[params::LENGTH.id(), params::LOST.id(), params::MESSENGERS.id()],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
+    // The last metric only grades a challenge, so it isn't listed.
+    metrics: Metric::OPTIONS.split_at(Metric::Risk as usize).0,
     references: REFERENCES,
     ..Lab::for_protocol::<Generals>(
         "two-generals",
