@@ -35,14 +35,14 @@ pub(super) fn result(bank: &Bank, request: &ClientRequest) -> (String, Tone) {
     } else if reply != Reply::Balance {
         (format!("✗ {answer}"), Tone::Red)
     } else if is_after_heal(bank, request) {
-        // The merge may have lost a payment for good.
+        // The merge may have permanently lost a payment.
         (format!("✗ {answer}, wrong"), Tone::Red)
     } else {
         (format!("✗ {answer}, stale"), Tone::Red)
     }
 }
 
-/// Explains the worst thing in the picture, or else why all is well.
+/// Explains the worst thing in the picture, or else why nothing is wrong.
 pub(super) fn callout(bank: &Bank) -> Option<String> {
     let opening = bank.params.opening_balance;
     let paid = total_paid(bank);

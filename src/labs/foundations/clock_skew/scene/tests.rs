@@ -144,7 +144,7 @@ fn the_picture_and_its_description_agree_after_a_sync() {
     let scene = draw(&history, history.end(), Canvas::Narrow);
     assert_eq!(scene.text_of("earlier/accuracy").unwrap(), "was 50 ms fast");
     assert!(scene.description().starts_with("Server A’s clock was 50 ms fast."));
-    assert!(scene.description().ends_with("old stamp stays high."));
+    assert!(scene.description().ends_with("the timestamp didn’t."));
 
     let hands = |scene: Scene| scene.into_elements().find(|(key, _)| key == "earlier/hands");
     let accurate = simulate("scenario=fast-clock;offset=0ms");

@@ -61,14 +61,12 @@ pub(super) fn callout(contest: &Contest) -> Option<String> {
             format!("{name} wrote later, but loses the tie.")
         }
         Verdict::Lost if is_logical => {
-            format!("{receiver} hadn’t seen {rival}’s stamp, so {name}’s is too low.")
+            format!("{receiver} missed {rival}’s timestamp, so {name}’s is too low.")
         }
-        Verdict::Lost if is_set_back => {
-            "The clock went back, but the old stamp stays high.".to_owned()
-        }
+        Verdict::Lost if is_set_back => "The clock went back, but the timestamp didn’t.".to_owned(),
         Verdict::Lost => format!("{name} wrote later, but got the lower timestamp."),
         Verdict::Wins if is_logical && earlier.causes(&later) => {
-            format!("{receiver} saw {rival}’s stamp, so it puts {name}’s above it.")
+            format!("{receiver} saw {rival}’s timestamp, so {name}’s is higher.")
         }
         Verdict::Wins if earlier.commit_wait() > Micros::ZERO && earlier.precedes(&later) => {
             format!("{rival} waits out the clock error, so {name} can’t lose.")

@@ -20,7 +20,7 @@ pub(super) struct Arrows<'a> {
 }
 
 impl Arrows<'_> {
-    /// Draws the probe and what came of it, until the target's comeback replaces them.
+    /// Draws the probe and its result, until the target's recovery replaces them.
     pub fn draw(mut self) {
         if let Some(claim) = self.moment.comeback() {
             return self.comeback(claim);

@@ -44,7 +44,7 @@ pub(super) struct State<'a> {
     pub instances: [usize; SHOWN],
     /// All the clients, in the order in which they drop the leaving instance.
     pub clients: Vec<Client>,
-    /// The requests that have failed for good.
+    /// The requests that have failed and won't be retried.
     pub lost: u64,
     /// The attempts that failed and were retried.
     pub retried: u64,

@@ -93,7 +93,7 @@ impl<'a> Gap<'a> {
             Tone::Red,
         );
         scene.add("gap/waiting", waiting.dashed());
-        scene.add("gap/work", Cell::new("", Rect { left: split, ..BAR }, Tone::Blue).filled());
+        scene.add("gap/service", Cell::new("", Rect { left: split, ..BAR }, Tone::Blue).filled());
 
         let y = BAR.below(TEXT_OFFSET).y;
         let before =
@@ -101,6 +101,6 @@ impl<'a> Gap<'a> {
         let work =
             Label::new(format!("{} of work", duration(span)), Point::new(BAR.right, y), Tone::Blue);
         scene.add("gap/waiting/name", before.align(Align::Start));
-        scene.add("gap/work/name", work.align(Align::End));
+        scene.add("gap/service/name", work.align(Align::End));
     }
 }
