@@ -42,7 +42,7 @@ fn extreme_settings_fit() {
 fn every_miss_sends_its_own_query() {
     let scene = during_query("protection=none");
     assert_eq!(scene.text_of("entry/age").unwrap(), "✗ Expired");
-    assert_eq!(scene.text_of("connections").unwrap(), "5 of 5 busy");
+    assert_eq!(scene.text_of("connections").unwrap(), "✗ Full: 5 running");
     assert_eq!(scene.text_of("database/queued").unwrap(), "14 queued");
 }
 
@@ -50,7 +50,7 @@ fn every_miss_sends_its_own_query() {
 fn coalescing_spares_the_database_and_a_stale_copy_spares_the_users_too() {
     for (protection, waits) in [("coalescing", "19 waiting"), ("revalidate", "✓ No waiting")] {
         let scene = during_query(&format!("protection={protection}"));
-        assert_eq!(scene.text_of("queries/count").unwrap(), "1 query sent");
+        assert_eq!(scene.text_of("query/2").unwrap(), "1 query");
         assert_eq!(scene.text_of("waits").unwrap(), waits);
     }
 }

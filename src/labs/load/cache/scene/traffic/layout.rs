@@ -1,93 +1,86 @@
-//! Where the parts go. Reads flow from left to right, and the database is on a second row.
+//! Where the parts go. Reads flow down from a row of users, through the cache, to the database.
 
 use hb_diagram::scene::{Canvas, Point, Rect, Route};
 use hb_service_views::scene::Station;
 
-/// The number of wires that stand for the database's connections.
+/// The number of people who stand for the users. Each is at the top of one lane.
 pub(super) const LANES: usize = 5;
+/// The space between an arrow and what it connects.
+pub(super) const ARROW_GAP: f64 = 3.0;
 
 /// The places of the parts.
 pub(super) struct Layout {
     pub canvas: Canvas,
-    pub users: Rect,
-    /// The cache's box, and the tube in front of it for the reads that share a query.
-    pub cache: Station,
+    /// The line of text above the users.
+    pub heading: Rect,
+    users: Rect,
+    pub cache: Rect,
+    pub cache_icon: Rect,
+    pub entry: Rect,
+    /// The height of the tags that name the queries.
+    tag_y: f64,
     pub database: Station,
+    pub callout: Point,
 }
 
 impl Layout {
     pub fn new(canvas: Canvas) -> Self {
-        let cache = Station {
-            key: "cache".to_owned(),
-            server: canvas
-                .pick(Rect::new(138.0, 30.0, 140.0, 76.0), Rect::new(270.0, 56.0, 200.0, 116.0)),
-            queue: canvas
-                .pick(Rect::new(70.0, 52.0, 60.0, 32.0), Rect::new(156.0, 90.0, 92.0, 48.0)),
-            abreast: 4,
-        };
-        let database = Station {
-            key: "database".to_owned(),
-            server: canvas
-                .pick(Rect::new(268.0, 150.0, 54.0, 62.0), Rect::new(530.0, 224.0, 84.0, 96.0)),
-            queue: canvas
-                .pick(Rect::new(172.0, 166.0, 62.0, 30.0), Rect::new(352.0, 250.0, 108.0, 44.0)),
-            abreast: 3,
-        };
-        let users =
-            canvas.pick(Rect::new(16.0, 45.0, 46.0, 46.0), Rect::new(56.0, 78.0, 72.0, 72.0));
-        Self { canvas, users, cache, database }
+        let database =
+            |server, queue| Station { key: "database".to_owned(), server, queue, abreast: 2 };
+        match canvas {
+            Canvas::Narrow => Self {
+                canvas,
+                heading: Rect::new(12.0, 8.0, 312.0, 20.0),
+                users: Rect::new(12.0, 34.0, 312.0, 28.0),
+                cache: Rect::new(12.0, 84.0, 312.0, 40.0),
+                cache_icon: Rect::new(20.0, 91.0, 26.0, 26.0),
+                entry: Rect::new(98.0, 91.0, 96.0, 26.0),
+                tag_y: 144.0,
+                database: database(
+                    Rect::new(134.0, 192.0, 68.0, 54.0),
+                    Rect::new(20.0, 198.0, 108.0, 30.0),
+                ),
+                callout: Point::new(168.0, 269.0),
+            },
+            Canvas::Wide => Self {
+                canvas,
+                heading: Rect::new(70.0, 12.0, 520.0, 24.0),
+                users: Rect::new(70.0, 44.0, 520.0, 48.0),
+                cache: Rect::new(70.0, 126.0, 520.0, 60.0),
+                cache_icon: Rect::new(86.0, 136.0, 40.0, 40.0),
+                entry: Rect::new(240.0, 136.0, 180.0, 40.0),
+                tag_y: 212.0,
+                database: database(
+                    Rect::new(282.0, 280.0, 96.0, 84.0),
+                    Rect::new(116.0, 294.0, 158.0, 44.0),
+                ),
+                callout: Point::new(330.0, 394.0),
+            },
+        }
     }
 
-    /// Returns the cell of the cache's entry.
-    pub fn entry(&self) -> Rect {
-        let inside = self.cache.server.expanded(self.canvas.pick(-7.0, -12.0));
-        Rect { top: inside.bottom - self.canvas.pick(28.0, 40.0), ..inside }
+    pub fn text_size(&self) -> f64 {
+        self.canvas.pick(13.0, 16.0)
     }
 
-    /// Returns the start of the line about the entry's age.
-    pub fn age(&self) -> Point {
-        let cache = self.cache.server;
-        Point::new(cache.left + self.canvas.pick(34.0, 52.0), cache.bottom + 14.0)
+    pub fn user(&self, lane: usize) -> Rect {
+        let size = self.users.height();
+        Rect::around(self.users.column(lane, LANES).center(), size, size)
     }
 
-    /// Returns the wire from the users to the cache.
-    pub fn reads(&self) -> Route {
-        Route::straight(self.users.right_center(), self.cache.server.left_center())
+    /// Returns the way from a user down to the cache.
+    pub fn read(&self, lane: usize) -> Route {
+        let from = self.user(lane).below(ARROW_GAP);
+        Route::straight(from, Point::new(from.x, self.cache.top - ARROW_GAP))
     }
 
-    /// Returns the way back from the cache to the users.
-    pub fn hits(&self) -> Route {
-        let cache = self.cache.server;
-        let from = Point::new(cache.left + 0.25 * cache.width(), cache.top);
-        Route::arch(from, self.users.above(3.0), self.canvas.pick(20.0, 30.0))
+    /// Returns the center of a query's tag.
+    pub fn tag(&self, lane: usize) -> Point {
+        Point::new(self.user(lane).center().x, self.tag_y)
     }
 
-    /// Returns the wire from the cache to the database's queue, or past it if it isn't drawn.
-    pub fn queries(&self, has_queue: bool) -> Route {
-        let cache = self.cache.server;
-        let to =
-            if has_queue { self.database.entrance() } else { self.database.queue.right_center() };
-        let from = Point::new(cache.left + self.canvas.pick(12.0, 20.0), cache.bottom);
-        let corner = Point::new(from.x, to.y);
-        Route([from, corner, corner, to])
-    }
-
-    /// Returns one of the wires from the queue into the database.
-    pub fn lane(&self, index: usize) -> Route {
-        // The lanes are numbered from the middle outward.
-        let side = if index.is_multiple_of(2) { 1.0 } else { -1.0 };
-        let pitch = 0.9 * self.database.server.height() / LANES as f64;
-        let door =
-            self.database.server.left_center().offset(0.0, side * pitch * index.div_ceil(2) as f64);
-        Route::horizontal(self.database.queue.right_center(), door)
-    }
-
-    /// Returns the start of one of the two pills under the users.
-    pub fn outcome(&self, row: f64) -> Point {
-        Point::new(self.canvas.pick(8.0, 48.0), self.users.bottom + 51.0 + 25.0 * row)
-    }
-
-    pub fn callout(&self) -> Point {
-        Point::new(self.canvas.bounds().center().x, self.canvas.pick(270.0, 388.0))
+    /// Returns where a query reaches the database.
+    pub fn door(&self, lane: usize) -> Point {
+        self.database.server.column(lane, LANES).above(ARROW_GAP)
     }
 }

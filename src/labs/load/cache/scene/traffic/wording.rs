@@ -52,11 +52,12 @@ pub(super) fn age(state: &State<'_>) -> Option<(String, Tone)> {
     Some((text, tone))
 }
 
-/// Says how many of the database's connections are in use.
+/// Says how busy the database's connections are.
 pub(super) fn connections(state: &State<'_>) -> String {
     match state.database.condition() {
         Some(word) => word.to_owned(),
         None if state.database.busy == 0 => "idle".to_owned(),
+        None if state.database.queued > 0 => format!("✗ Full: {} running", state.database.busy),
         None => format!("{} of {} busy", state.database.busy, state.connections()),
     }
 }
@@ -85,7 +86,7 @@ pub(super) fn explanation(state: &State<'_>) -> &'static str {
     } else if has(Counter::Coalesced) {
         "All the misses share one query."
     } else if matches!(state.contents, Contents::Expired | Contents::Empty) {
-        "With no entry, every read sends its own query."
+        "Every read misses, so each sends its own query."
     } else if has(Counter::Misses) {
         "Every read that missed sent its own query."
     } else if has(Counter::EarlyRefreshes) {
@@ -107,7 +108,8 @@ pub(super) fn description(state: &State<'_>) -> String {
         Contents::Many(ratio) => format!("Its hit ratio is {}.", format::percent(ratio)),
     };
     format!(
-        "Users send {} requests per second to a cache. {contents} The database has received {}, with {} running and {} queued. So far, {} failed. {}",
+        "Users send {} requests per second to a cache. {contents} The database has received {}, \
+         with {} running and {} queued. So far, {} failed. {}",
         state.config.get(params::RATE),
         count(state.queries, "query", "queries"),
         state.database.busy,
