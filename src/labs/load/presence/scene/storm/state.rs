@@ -69,7 +69,8 @@ impl Storm {
                 format!("Random delays spread the logins over {jitter}, and none timed out.")
             }
             None if self.abandoned() > 0 => {
-                "Abandoned logins keep the gateways busy, so nobody else gets in.".to_owned()
+                "Clients time out and retry, but the logins they abandoned are served first."
+                    .to_owned()
             }
             None if jitter == Micros::ZERO => format!(
                 "All {} of D’s clients try to log in again at the same moment.",
@@ -85,7 +86,9 @@ impl Storm {
     /// Describes the whole picture in full sentences.
     pub fn description(&self) -> String {
         format!(
-            "Gateway D has crashed. After {}, {} of its {} clients have reconnected to gateways A, B, and C. The queue holds {} logins, of which {} are abandoned. Contacts have received {} presence updates. {}",
+            "Gateway D has crashed. After {}, {} of its {} clients have reconnected to gateways A, B, and C. \
+             The queue holds {} logins, of which {} are abandoned. \
+             Contacts have received {} presence updates. {}",
             seconds(self.at),
             format_thousands(self.counts.reconnected),
             format_thousands(CLIENTS_PER_GATEWAY),
