@@ -145,6 +145,11 @@ impl<'a> Layout<'a> {
         }
     }
 
+    /// Returns where the top line of text starts.
+    pub(super) fn heading(&self) -> Point {
+        self.canvas.pick(Point::new(8.0, 17.0), Point::new(20.0, 18.0))
+    }
+
     /// Returns the area of the bars and the values, between the verdict and the callout.
     pub(super) fn plot(&self) -> Rect {
         self.canvas.pick(Rect::new(72.0, 34.0, 256.0, 202.0), Rect::new(104.0, 40.0, 540.0, 328.0))

@@ -1,9 +1,10 @@
 //! The lab's scene: each client's requests on a timeline, above a single copy of the data that
-//! tries to give the same results.
+//! tries to give the same results. The simplest stale read gets its own picture, in [`reversal`].
 
 mod explanation;
 mod layout;
 mod points;
+mod reversal;
 #[cfg(test)]
 mod tests;
 mod wording;
@@ -20,6 +21,7 @@ use hb_sim::{History, MS, Micros, cast};
 
 use self::explanation::Explanation;
 use self::layout::{BarText, Layout};
+use self::reversal::Reversal;
 use super::conflict::Conflict;
 use super::operation::{CLIENTS, OBJECTS};
 use super::{Checker, OpSet};
@@ -64,6 +66,12 @@ pub fn draw(history: &History<Checker>, at: Micros, canvas: Canvas) -> Scene {
         effects: &effects,
     };
     painter.verdict(&callout);
+    if let Some(reversal) = Reversal::of(&world, &explanation) {
+        reversal.draw(&mut painter.scene, canvas);
+        return painter.scene;
+    }
+
+    painter.time_note();
     painter.clients();
     painter.copy(now);
     for (&index, &bar) in &bars {
@@ -143,22 +151,25 @@ impl Painter<'_> {
     /// Puts the verdict at the top, and its reason at the bottom.
     fn verdict(&mut self, reason: &str) {
         let canvas = self.layout.canvas;
-        let start = canvas.pick(Point::new(8.0, 17.0), Point::new(20.0, 18.0));
+        let start = self.layout.heading();
         let tone = if self.explanation.impossible.is_empty() { Tone::Green } else { Tone::Red };
         let verdict = Pill::new(wording::verdict(self.world, canvas), start, tone);
         self.scene.add("verdict", verdict.align(Align::Start));
-
-        let total = self.world.operations().len();
-        let shown = self.layout.shown.indices().count();
-        let note =
-            if shown < total { format!("{shown} of {total} shown") } else { "time →".to_owned() };
-        let end = Point::new(self.layout.plot().right, start.y);
-        self.scene.add_first_that_fits("note", [Label::note(note, end).align(Align::End)]);
 
         let area = canvas.bounds();
         let reason = canvas.pick(reason.to_owned(), reason.replace('\n', " "));
         let center = Point::new(area.center().x, canvas.pick(261.0, 396.0));
         self.scene.add("callout", Callout::new(&reason, center, area.width()));
+    }
+
+    /// Labels the time axis, or says how much of the history is shown.
+    fn time_note(&mut self) {
+        let total = self.world.operations().len();
+        let shown = self.layout.shown.indices().count();
+        let note =
+            if shown < total { format!("{shown} of {total} shown") } else { "time →".to_owned() };
+        let end = Point::new(self.layout.plot().right, self.layout.heading().y);
+        self.scene.add_first_that_fits("note", [Label::note(note, end).align(Align::End)]);
     }
 
     /// Draws each client, with a timeline that is interrupted by its bars.
@@ -195,7 +206,7 @@ impl Painter<'_> {
         let bounds = self.layout.copy();
         let name = match self.explanation.client {
             Some(client) => format!("{} sees", CLIENTS[client]),
-            None => "One copy".to_owned(),
+            None => "Ideal copy".to_owned(),
         };
         self.scene.add("copy", Actor::new(Icon::Component(Kind::Database), bounds, Tone::Gray));
         self.scene.add("copy/name", Label::name(name, bounds));

@@ -60,7 +60,8 @@ fn a_result_is_hidden_until_its_response() {
 #[test]
 fn a_stale_read_is_blamed_on_what_had_already_returned() {
     assert_eq!(text(REVERSAL, "verdict"), "✗ Doesn’t act like one copy (not linearizable)");
-    assert_eq!(text(REVERSAL, "operation/2/problem"), "✗ stale");
+    assert_eq!(text(REVERSAL, "stale"), "✗ stale");
+    assert_eq!(text(REVERSAL, "Cleo/read"), "3. Then Cleo reads 0");
     assert_eq!(
         text(REVERSAL, "callout"),
         "Ben had already read x = 1, yet Cleo then got the old 0."
