@@ -7,6 +7,7 @@ use std::ops::Range;
 use hb_diagram::scene::{Canvas, Point, Rect, Route, text_width};
 
 use super::focus::Hop;
+use super::rivals::Rivals;
 use super::wording;
 use crate::logical_clocks::{ClockKind, LogicalClocks, ProcessEvent};
 
@@ -28,6 +29,8 @@ pub(super) struct Layout<'a> {
     pub canvas: Canvas,
     /// The events that there is room for.
     pub shown: Range<usize>,
+    /// Whether there is room under the timelines for [`Rivals::draw_orders`].
+    pub has_orders: bool,
     /// All of the run's events, so that they don't move as more of them happen.
     events: &'a [ProcessEvent],
     process_count: usize,
@@ -45,6 +48,7 @@ impl<'a> Layout<'a> {
         let mut layout = Self {
             canvas,
             shown: 0..0,
+            has_orders: Rivals::of(run).is_some_and(|rivals| rivals.are_inverted),
             events,
             process_count: run.names().len(),
             is_stacked: wording::names_counters(run),
@@ -101,6 +105,8 @@ impl<'a> Layout<'a> {
     /// Returns the area of the events, between the heading and the callout.
     fn plot(&self) -> Rect {
         match self.canvas {
+            Canvas::Narrow if self.has_orders => Rect::new(84.0, 26.0, 222.0, 156.0),
+            Canvas::Wide if self.has_orders => Rect::new(150.0, 42.0, 460.0, 232.0),
             Canvas::Narrow if self.process_count == 2 => Rect::new(86.0, 24.0, 230.0, 212.0),
             Canvas::Narrow => Rect::new(70.0, 30.0, 252.0, 196.0),
             Canvas::Wide => Rect::new(150.0, 40.0, 460.0, 312.0),

@@ -3,6 +3,7 @@
 
 mod focus;
 mod layout;
+mod rivals;
 #[cfg(test)]
 mod tests;
 mod wording;
@@ -17,6 +18,7 @@ use hb_sim::{History, Micros, cast};
 
 use self::focus::{Focus, Hop, are_concurrent};
 use self::layout::{Layout, crosses};
+use self::rivals::Rivals;
 use super::event::event_name;
 use super::{ClockKind, LogicalClocks, params};
 
@@ -44,6 +46,7 @@ pub fn draw(history: &History<LogicalClocks>, at: Micros, canvas: Canvas) -> Sce
         lines: messages.iter().map(|hop| layout.route(*hop)).collect(),
         world: &world,
         focus,
+        rivals: Rivals::of(&world),
         layout,
     };
     painter.captions();
@@ -54,7 +57,10 @@ pub fn draw(history: &History<LogicalClocks>, at: Micros, canvas: Canvas) -> Sce
     painter.comparison();
     for event in painter.events() {
         painter.name(event);
-        painter.increment(event);
+        if !painter.is_crowded() {
+            painter.increment(event);
+            painter.jump(event);
+        }
     }
     for hop in messages {
         let events = history.last().events();
@@ -70,6 +76,7 @@ struct Painter<'a> {
     lines: Vec<Route>,
     world: &'a LogicalClocks,
     focus: Focus,
+    rivals: Option<Rivals>,
     layout: Layout<'a>,
 }
 
@@ -77,6 +84,11 @@ impl Painter<'_> {
     /// Returns the events that have happened and that there is room for.
     fn events(&self) -> Range<usize> {
         self.layout.shown.start..self.layout.shown.end.min(self.world.events().len())
+    }
+
+    /// Returns whether the two orders leave a phone no room for secondary notes.
+    fn is_crowded(&self) -> bool {
+        self.layout.canvas == Canvas::Narrow && self.layout.has_orders && self.rivals.is_some()
     }
 
     /// Draws the heading and the callout.
@@ -91,8 +103,10 @@ impl Painter<'_> {
 
         let area = canvas.bounds();
         let text = wording::callout(self.world, self.focus);
-        let center = area.below(canvas.pick(-30.0, -34.0));
-        self.scene.add("callout", Callout::new(&text, center, area.width()));
+        let callout = Callout::new(&text, area.center(), area.width());
+        let margin = canvas.pick(8.0, 12.0);
+        let center = area.below(-margin - callout.bounds().height() / 2.0);
+        self.scene.add("callout", callout.centered_on(center));
     }
 
     fn processes(&mut self) {
@@ -116,12 +130,9 @@ impl Painter<'_> {
                 || are_concurrent(self.world.events(), selected, index))
     }
 
-    /// Returns whether an event goes without its letter, to leave a phone to the two being compared.
+    /// Returns whether an event goes without its letter, to leave the room to the two being compared.
     fn is_background(&self, index: usize) -> bool {
-        self.layout.canvas == Canvas::Narrow
-            && self.world.names().len() == 2
-            && self.layout.is_sparse()
-            && self.is_dimmed(index)
+        self.world.names().len() == 2 && self.layout.is_sparse() && self.is_dimmed(index)
     }
 
     /// Draws an event as its timestamp. The numbers that the callout is about are filled.
@@ -174,7 +185,14 @@ impl Painter<'_> {
     /// right angles keep it from looking like a message.
     fn comparison(&mut self) {
         let Focus::Concurrent { earlier, later } = self.focus else { return };
-        let (text, tone) = wording::verdict(self.world, self.layout.canvas, earlier, later);
+        let canvas = self.layout.canvas;
+        let (text, tone) = match self.rivals {
+            Some(rivals) if rivals.are_inverted && self.layout.has_orders => {
+                rivals.draw_orders(&mut self.scene, canvas, self.world);
+                return self.silence(earlier, later);
+            }
+            _ => wording::verdict(self.world, canvas, earlier, later),
+        };
 
         let [start, first, second, end] = self.layout.bracket(earlier, later);
         let pieces = [[start, first], [first, second], [second, end]];
@@ -193,6 +211,14 @@ impl Painter<'_> {
         self.lines.extend(pieces.map(|[from, to]| Route::straight(from, to)));
     }
 
+    /// Draws the message that would have carried one event's count to the other, but wasn't sent.
+    fn silence(&mut self, earlier: usize, later: usize) {
+        let route = Route::between(self.layout.event(earlier), self.layout.event(later));
+        self.scene.add("silence", Link::idle(route));
+        self.scene.add("silence/text", Pill::new("✗ no message", route.point_at(0.5), Tone::Red));
+        self.lines.push(route);
+    }
+
     /// Puts an event's name above or below it, wherever no line passes.
     fn name(&mut self, index: usize) {
         let event = &self.world.events()[index];
@@ -204,13 +230,20 @@ impl Painter<'_> {
             anchors.reverse();
         }
 
+        if self.is_background(index) && self.is_crowded() {
+            return;
+        }
         if self.is_background(index) {
             let notes = anchors.map(|anchor| Label::note(wording::action(event), anchor));
             self.scene.add_first_that_fits(format!("event/{}/name", event_name(index)), notes);
             return;
         }
 
-        let long_name = self.layout.is_sparse().then(|| wording::described_name(index, event));
+        let price = self.rivals.and_then(|rivals| rivals.price(index));
+        let long_name = match price {
+            Some(price) => Some(format!("{}: sets {price}", event_name(index))),
+            None => self.layout.is_sparse().then(|| wording::described_name(index, event)),
+        };
         let mut labels: Vec<Label> = long_name
             .into_iter()
             .chain([event_name(index)])
@@ -244,6 +277,26 @@ impl Painter<'_> {
         }
     }
 
+    /// Writes the arithmetic on the way to a receive that starts its line, if there is room.
+    fn jump(&mut self, index: usize) {
+        let event = &self.world.events()[index];
+        let is_first_receive = event.previous.is_none() && !event.receives.is_empty();
+        if !is_first_receive || self.world.clock_kind() != ClockKind::Lamport {
+            return;
+        }
+
+        let received = event.stamps.lamport.0.saturating_sub(1);
+        let anchor =
+            self.layout.event(index).left_center().offset(-INCREMENT_RISE, -INCREMENT_RISE);
+        let texts = [format!("gets {received}, adds 1"), format!("{received} + 1")];
+        let start = self.layout.process(event.process).right;
+        let labels = texts.into_iter().map(|text| Label::note(text, anchor).align(Align::End));
+        let labels: Vec<Label> = labels
+            .filter(|label| label.bounds().left > start && !self.is_crossed(label.bounds()))
+            .collect();
+        self.scene.add_first_that_fits(format!("event/{}/jump", event_name(index)), labels);
+    }
+
     fn is_crossed(&self, area: Rect) -> bool {
         self.lines.iter().any(|line| crosses(*line, &[area]))
     }
@@ -265,12 +318,15 @@ impl Painter<'_> {
             return;
         }
 
+        let tone = if self.is_background(hop.to) { Tone::Gray } else { tone };
         self.scene.add(key, Link::arrow(route, tone));
         let middle = route.point_at(0.5);
         if self.focus == Focus::Latest(hop.to) {
             self.scene.add_first_that_fits(label_key, [Pill::new(contents, middle, tone).filled()]);
         } else if self.layout.is_sparse() {
-            let pills = [contents.as_str(), "message"].map(|text| Pill::new(text, middle, tone));
+            // A bracketed vector would be a second notation beside the named counters.
+            let longest = if wording::names_counters(self.world) { "message" } else { &contents };
+            let pills = [longest, "message"].map(|text| Pill::new(text, middle, tone));
             let has_room = |pill: &Pill| self.scene.has_room_for(pill.bounds().expanded(6.0));
             if let Some(pill) = pills.into_iter().find(has_room) {
                 self.scene.add(label_key, pill);

@@ -6,6 +6,7 @@ use hb_diagram::scene::{Canvas, Tone};
 use hb_sim::join_names;
 
 use super::focus::Focus;
+use super::rivals::Rivals;
 use crate::logical_clocks::event::event_name;
 use crate::logical_clocks::timestamps::format_reading;
 use crate::logical_clocks::{ClockKind, LogicalClocks, ProcessEvent};
@@ -154,7 +155,17 @@ fn comparison(world: &LogicalClocks, earlier: usize, later: usize) -> String {
         format!("{} ({more} > {fewer})", world.names()[process])
     };
 
+    let are_rivals = Rivals::of(world).is_some();
     match Appearance::of(world, earlier, later) {
+        Appearance::Incomparable if are_rivals => {
+            "Each write leads on one counter,\nso neither knew of the other price.".to_owned()
+        }
+        Appearance::Inverted if are_rivals => {
+            format!(
+                "{} never heard of {first}, so {second} gets a lower number.",
+                world.names()[events[later].process]
+            )
+        }
         Appearance::Incomparable => format!(
             "{first} is ahead on {}, and {second} on {},\nso neither knew of the other.",
             lead(earlier, later),
