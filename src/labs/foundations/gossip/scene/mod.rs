@@ -2,6 +2,7 @@
 //! calls can be followed, and a large one is a field of squares.
 
 mod field;
+mod miss;
 mod moment;
 mod ring;
 #[cfg(test)]

@@ -64,7 +64,7 @@ impl<'a> Moment<'a> {
         } else if susceptible == 0 {
             self.success()
         } else if self.is_over {
-            "Senders met peers that already had v2, and quit.".to_owned()
+            "Gossip died out: senders quit after wasted calls.".to_owned()
         } else if self.round.ran_anti_entropy {
             format!("This sync still leaves {missing} on v1.")
         } else if infective == 0 {

@@ -2,13 +2,14 @@
 
 use hb_diagram::Kind;
 use hb_diagram::scene::{
-    Actor, Canvas, Icon, Label, Link, Message, Point, Rect, Route, Scene, Tone,
+    Actor, Align, Canvas, Icon, Label, Link, Message, Pill, Point, Rect, Route, Scene, Tone,
 };
 
+use super::miss::Miss;
 use super::moment::Moment;
 use super::{SPREADING, SYNC, tone_of};
 use crate::gossip::protocol::{Transfer, TransferKind};
-use crate::gossip::{Epidemic, NodeState};
+use crate::gossip::{Epidemic, GossipMode, NodeState};
 
 /// The most calls to draw in one round.
 const MAX_CALLS: usize = 32;
@@ -16,18 +17,25 @@ const MAX_CALLS: usize = 32;
 const NARROW_RADII: Point = Point::new(134.0, 90.0);
 /// The horizontal and vertical radii of the ring on the wide canvas.
 const WIDE_RADII: Point = Point::new(220.0, 132.0);
+/// How much taller the ring is when it must hold the labels that explain a miss.
+const MISS_STRETCH: f64 = 1.15;
 
-/// Where the nodes go: clockwise from the origin, at the top.
+/// Where the nodes go: clockwise from the origin at the top, or from a missed node on the right.
 struct Ring {
     canvas: Canvas,
     /// The nodes, in the order of their places.
     order: Vec<usize>,
+    miss: Option<Miss>,
 }
 
 impl Ring {
-    /// Puts each node after the one that tells it the rumor, so that the rumor's paths never cross.
-    /// A position means nothing else, since any node can call any other.
+    /// Puts each node after the one that tells it the rumor, so that the rumor's paths never cross,
+    /// unless there is a miss to explain. Any node can call any other, wherever it is.
     fn new(canvas: Canvas, epidemic: &Epidemic) -> Self {
+        if let Some(miss) = Miss::find(epidemic) {
+            return Self { canvas, order: miss.order(epidemic.nodes.len()), miss: Some(miss) };
+        }
+
         let is_told =
             |transfer: &&Transfer| transfer.is_news && transfer.kind == TransferKind::Rumor;
         let mut order = vec![0];
@@ -40,7 +48,7 @@ impl Ring {
         let missed: Vec<usize> =
             (0..epidemic.nodes.len()).filter(|node| !order.contains(node)).collect();
         order.extend(missed);
-        Self { canvas, order }
+        Self { canvas, order, miss: None }
     }
 
     fn center(&self) -> Point {
@@ -52,15 +60,18 @@ impl Ring {
     }
 
     fn direction(&self, node: usize) -> Point {
+        const RIGHT: f64 = 0.25;
         let place = self.place(node);
-        Point::new(0.0, 0.0).on_circle(1.0, place as f64 / self.order.len() as f64)
+        let first = if self.miss.is_some() { RIGHT } else { 0.0 };
+        Point::new(0.0, 0.0).on_circle(1.0, first + place as f64 / self.order.len() as f64)
     }
 
     fn node(&self, node: usize) -> Rect {
         let direction = self.direction(node);
         let radii = self.canvas.pick(NARROW_RADII, WIDE_RADII);
         let across = direction.x * radii.x;
-        let down = direction.y * radii.y;
+        let stretch = if self.miss.is_some() { MISS_STRETCH } else { 1.0 };
+        let down = direction.y * radii.y * stretch;
         let size = self.canvas.pick(32.0, 54.0);
         Rect::around(self.center().offset(across, down), size, size)
     }
@@ -100,13 +111,22 @@ impl Ring {
 
 pub(super) fn add(scene: &mut Scene, moment: &Moment<'_>, canvas: Canvas) {
     let ring = &Ring::new(canvas, moment.epidemic);
+    let miss = ring.miss.as_ref().filter(|_| moment.is_over);
     for (index, node) in moment.epidemic.nodes.iter().enumerate() {
         let state = moment.state(node);
         let version = if state == NodeState::Susceptible { "v1" } else { "v2" };
         let is_repaired = repairs(moment).any(|transfer| transfer.to == index);
-        let tone = if is_repaired { SYNC } else { tone_of(state, moment) };
+        let tone = match miss {
+            _ if is_repaired => SYNC,
+            Some(miss) if miss.sender == index || miss.peers.contains(&index) => SPREADING,
+            Some(_) if state != NodeState::Susceptible => Tone::Gray,
+            _ => tone_of(state, moment),
+        };
         let actor = Actor::new(Icon::Component(Kind::Database), ring.node(index), tone);
         scene.add(format!("node/{index}"), actor.value(version));
+    }
+    if let Some(miss) = miss {
+        return add_miss(scene, moment, ring, miss);
     }
     add_labels(scene, moment, ring);
 
@@ -115,6 +135,45 @@ pub(super) fn add(scene: &mut Scene, moment: &Moment<'_>, canvas: Canvas) {
         None if moment.is_over || moment.round.calls == 0 => add_paths(scene, moment, ring),
         None => add_calls(scene, moment, ring),
     }
+}
+
+/// Draws why a sender gave up before it reached a node, and the sync that made up for it, if any.
+fn add_miss(scene: &mut Scene, moment: &Moment<'_>, ring: &Ring, miss: &Miss) {
+    const ARROW_GAP: f64 = 4.0;
+    const LABEL_GAP: f64 = 10.0;
+    const PILL_POSITION: f64 = 0.6;
+    let route = |from, to| {
+        let from = ring.node(from).expanded(ARROW_GAP);
+        let to = ring.node(to).expanded(ARROW_GAP);
+        Route::straight(from.edge_toward(to.center()), to.edge_toward(from.center()))
+    };
+    let node = miss.node;
+
+    if let Some(repair) = repairs(moment).find(|transfer| transfer.to == node) {
+        let route = route(repair.from, node);
+        scene.add("sync", Link::arrow(route, SYNC));
+        let pill = Pill::new("✓ Sync: v1 → v2", route.point_at(0.5), SYNC).filled();
+        scene.add_first_that_fits(format!("node/{node}/synced"), [pill]);
+        let note = Label::new("missed", ring.node(node).below(LABEL_GAP), SYNC);
+        scene.add_first_that_fits("missed", [note]);
+        return;
+    }
+
+    for peer in &miss.peers {
+        let route = route(miss.sender, *peer);
+        scene.add(format!("wasted/{peer}"), Link::arrow(route, SPREADING));
+        let pill = Pill::new("Wasted call: has v2", route.point_at(PILL_POSITION), SPREADING);
+        scene.add_first_that_fits(format!("wasted/{peer}/label"), [pill]);
+    }
+    let quits = Label::new("quits", ring.node(miss.sender).below(LABEL_GAP), SPREADING);
+    scene.add_first_that_fits("quits", [quits]);
+
+    let params = moment.epidemic.params;
+    let was_never_called = params.mode == GossipMode::Push && params.loss == 0;
+    let text = if was_never_called { "✗ Never called" } else { "✗ Never told" };
+    let beside = ring.node(node).left_center().offset(-LABEL_GAP, 0.0);
+    let pill = Pill::new(text, beside, Tone::Red).filled().align(Align::End);
+    scene.add_first_that_fits(format!("node/{node}/missed"), [pill]);
 }
 
 /// Names the origin, and each node that was missed, was repaired, or has stopped before others.

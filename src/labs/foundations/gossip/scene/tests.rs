@@ -36,16 +36,13 @@ fn extreme_settings_fit() {
 fn a_node_is_missed_only_once_gossip_is_over() {
     assert_eq!(text("scenario=small;at=5s", "node/1").unwrap(), "v1");
     assert_eq!(text("scenario=small;at=5s", "node/1/missed"), None);
-    assert_eq!(text("scenario=small", "node/1/missed").unwrap(), "✗ never told");
+    assert_eq!(text("scenario=small", "node/1/missed").unwrap(), "✗ Never called");
 }
 
 #[test]
 fn a_sync_repairs_the_missed_node() {
     assert_eq!(text("scenario=small;anti-entropy=10", "node/1").unwrap(), "v2");
-    assert_eq!(
-        text("scenario=small;anti-entropy=10", "node/1/synced").unwrap(),
-        "✓ was v1, now synced"
-    );
+    assert_eq!(text("scenario=small;anti-entropy=10", "node/1/synced").unwrap(), "✓ Sync: v1 → v2");
 }
 
 #[test]
