@@ -1,16 +1,24 @@
 //! The messages that mattered, as labeled arrows.
 
-use hb_diagram::scene::{Align, Canvas, Label, Link, Point, Scene, Tone};
-use hb_sim::protocol::Status;
+use hb_diagram::scene::{Canvas, Label, Link, Route, Scene, Tone};
+use hb_sim::protocol::{NodeId, Status};
 
-use super::layout::{Layout, Place};
+use super::layout::Layout;
 use super::moment::Moment;
 use super::story::Hop;
 use super::{ACK, GOSSIP, PING};
-use crate::swim::membership::{Entry, Health};
+use crate::swim::membership::Health;
 
 /// How far along its route a lost message gets.
 const LOSS_POINT: f64 = 0.5;
+/// How far a question and its answer each keep from the middle of their route.
+const LANE: f64 = 4.5;
+/// The space between a route and its label.
+const LABEL_GAP: f64 = 8.0;
+
+/// The sides of a route, as seen by its sender.
+const LEFT: f64 = -1.0;
+const RIGHT: f64 = 1.0;
 
 /// Adds the arrows of one moment to a scene.
 pub(super) struct Arrows<'a> {
@@ -22,13 +30,21 @@ pub(super) struct Arrows<'a> {
 impl Arrows<'_> {
     /// Draws the probe and its result, until the target's recovery replaces them.
     pub fn draw(mut self) {
+        let target = self.moment.target;
         if let Some(claim) = self.moment.comeback() {
-            return self.comeback(claim);
+            let text = match claim.incarnation {
+                number @ 1.. if self.layout.canvas == Canvas::Wide => {
+                    format!("“I’m alive, incarnation {number}”")
+                }
+                _ => "“I’m alive”".to_owned(),
+            };
+            return self.gossip(target, Health::Alive, &text);
         }
 
         self.direct_probe();
         if self.moment.helpers().is_empty() {
-            self.gossip();
+            self.gossip(self.moment.prober, Health::Suspect, &format!("“Suspect n{target}”"));
+            self.gossip(self.moment.prober, Health::Dead, &format!("“n{target} is dead”"));
         } else {
             self.indirect_probe();
         }
@@ -36,160 +52,135 @@ impl Arrows<'_> {
 
     fn direct_probe(&mut self) {
         let moment = self.moment;
-        let route = self.layout.route(Place::Prober, Place::Target);
-        let above = route.point_at(0.5).offset(0.0, -self.layout.canvas.pick(17.0, 22.0));
-        let below = route.point_at(0.5).offset(0.0, self.layout.canvas.pick(17.0, 22.0));
-
-        let pings = self.hops(Place::Prober, Place::Target);
-        let acks = self.hops(Place::Target, Place::Prober);
+        let route = self.layout.route(moment.prober, moment.target);
+        let has_crashed = moment.world.status(moment.target) == Status::Crashed;
+        let is_cut = moment.world.blocked_links().contains(&(moment.prober, moment.target));
+        let ack = self.hop(moment.target, moment.prober);
 
         // An ack from before a crash would look like an answer from the crashed member.
-        let is_outdated = moment.world.status(moment.target) == Status::Crashed
-            && !acks.is_empty()
-            && !moment.story.has_doubt();
-        if pings.is_empty() || is_outdated {
-            if moment.world.blocked_links().contains(&(moment.prober, moment.target)) {
+        let is_outdated = has_crashed && ack.is_some() && !moment.story.has_doubt();
+        let Some(ping) = self.hop(moment.prober, moment.target).filter(|_| !is_outdated) else {
+            if is_cut {
                 self.scene.add("link", Link::cut(route));
-                self.label("ping", "bad link", above, Align::Middle, Tone::Red);
-            } else {
-                self.scene.add("link", Link::idle(route));
+                self.label("ping", "bad link", route, RIGHT, Tone::Red);
             }
             return;
+        };
+
+        if ping.is_lost {
+            self.scene.add("link", Link::idle(route));
+        }
+        self.exchange(moment.prober, moment.target);
+        if !moment.story.has_doubt() {
+            self.label("ping", "Ping: “Are you alive?”", route, LEFT, PING);
         }
 
-        let number = if moment.story.has_doubt() { "1. " } else { "" };
-        self.leg(Place::Prober, Place::Target, PING);
-        self.label("ping", &format!("{number}Ping: “Are you alive?”"), above, Align::Middle, PING);
-
-        let is_lost = pings.iter().any(|ping| ping.is_lost);
-        let (text, tone) = match acks.first() {
-            Some(ack) if ack.is_lost => ("ack lost", Tone::Red),
+        let (text, tone) = match ack {
+            Some(ack) if ack.is_lost => ("Ack lost", Tone::Red),
             Some(_) => ("Ack: “Yes”", ACK),
-            None if is_lost && moment.world.status(moment.target) != Status::Crashed => {
-                ("lost on the way", Tone::Red)
-            }
-            None if moment.story.has_doubt() => ("no answer", Tone::Red),
+            None if ping.is_lost && is_cut => ("Bad link drops ping", Tone::Red),
+            None if ping.is_lost && !has_crashed => ("Ping lost", Tone::Red),
+            None if moment.story.has_doubt() => ("No answer", Tone::Red),
             None => return,
         };
-        self.leg(Place::Target, Place::Prober, ACK);
-        self.label("ack", text, below, Align::Middle, tone);
+        self.label("ack", text, route, RIGHT, tone);
     }
 
-    /// Draws the way through the helpers and back.
+    /// Draws the way through the helpers and back. There is room for labels only with one helper.
     fn indirect_probe(&mut self) {
-        let request = format!("2. “Ask n{} for me”", self.moment.target);
-        let question = self.layout.canvas.pick("3. “Alive?”", "3. “Are you alive?”");
-        let sides = [
-            (Place::Prober, Place::Others, &request[..], "5. “It’s alive”"),
-            (Place::Others, Place::Target, question, "4. “Yes”"),
-        ];
+        let Moment { prober, target, .. } = *self.moment;
+        let helpers = self.moment.helpers();
+        for helper in &helpers {
+            self.exchange(prober, *helper);
+            self.exchange(*helper, target);
+        }
 
-        for (from, to, question, answer) in sides {
-            let side = if from == Place::Others { to } else { from };
-            if self.leg(from, to, PING) {
-                let (anchor, align) = self.layout.beside(side, 0.0);
-                self.label(&format!("question/{side:?}"), question, anchor, align, PING);
-            }
-            if self.leg(to, from, ACK) {
-                let (anchor, align) = self.layout.beside(side, 1.0);
-                self.label(&format!("answer/{side:?}"), answer, anchor, align, ACK);
-            }
+        let [helper] = helpers[..] else { return };
+        let request = self.layout.route(prober, helper);
+        self.label("request", &format!("“Try n{target}”"), request, RIGHT, PING);
+        if self.hop(target, helper).is_some_and(|ack| !ack.is_lost) {
+            let relay = self.layout.route(helper, target);
+            self.label("answer", &format!("n{target} answers"), relay, LEFT, ACK);
         }
     }
 
-    /// Draws the prober's verdict reaching the others, and then the target.
-    fn gossip(&mut self) {
+    /// Draws who has told whom that the target has this health, and quotes `origin` saying so.
+    fn gossip(&mut self, origin: NodeId, health: Health, text: &str) {
         let moment = self.moment;
-        let Some(verdict) = moment.gossiped_verdict() else { return };
-        let state = if verdict == Health::Dead { "is dead" } else { "may be dead" };
-        let text =
-            format!("2. {}“n{} {state}”", self.layout.canvas.pick("", "Gossip: "), moment.target);
-        self.news(Place::Prober, Place::Others, &text);
+        let mut labels = Vec::new();
+        for member in moment.members().filter(|member| *member != moment.target) {
+            let change = moment.story.change(member).filter(|change| change.entry.health == health);
+            let Some(source) = change.and_then(|change| change.source) else { continue };
 
-        if moment.was_evicted_by_others() {
-            self.news(Place::Others, Place::Target, "3. “You’re out”");
-        }
-    }
-
-    fn comeback(&mut self, claim: Entry) {
-        let text = match claim.incarnation {
-            number @ 1.. if self.layout.canvas == Canvas::Wide => {
-                format!("“I’m alive, incarnation {number}”")
+            // Secondhand news across the ring would cross the ping and its label.
+            if source != origin && source.abs_diff(member) > 1 {
+                continue;
             }
-            _ => "“I’m alive”".to_owned(),
-        };
 
-        let moment = self.moment;
-        let has_heard = |member| {
-            moment.story.change(member).filter(|change| change.entry.health == Health::Alive)
-        };
-        if moment.others().filter_map(has_heard).next().is_some() {
-            self.news(Place::Target, Place::Others, &text);
+            let route = self.layout.route(source, member);
+            self.scene.add(format!("gossip/{member}"), Link::arrow(route, GOSSIP));
+            if source == origin {
+                labels.extend(self.labels(text, route, self.outer_side(route), GOSSIP));
+            }
         }
-        let Some(change) = has_heard(moment.prober) else { return };
-        if change.source == Some(moment.target) {
-            let route = self.layout.route(Place::Target, Place::Prober);
-            self.scene.add("comeback/arrow", Link::arrow(route, GOSSIP));
-            let anchor = route.point_at(0.5).offset(0.0, -14.0);
-            self.label("comeback", &text, anchor, Align::Middle, GOSSIP);
-        } else {
-            self.news(Place::Others, Place::Prober, &format!("“n{} is alive”", moment.target));
+        self.scene.add_first_that_fits(format!("gossip/{health:?}"), labels);
+    }
+
+    /// Draws the probe's question from one member to another, and its answer.
+    fn exchange(&mut self, asker: NodeId, answerer: NodeId) {
+        let question = self.hop(asker, answerer);
+        let answer = self.hop(answerer, asker);
+        let lane = if answer.is_some() { LANE } else { 0.0 };
+
+        for (hop, tone) in [(question, PING), (answer, ACK)] {
+            let Some(hop) = hop else { continue };
+            let route = self.layout.route(hop.from, hop.to).in_lane(lane);
+            let link = if hop.is_lost {
+                Link::lost(route.until(LOSS_POINT))
+            } else if self.moment.is_in_flight(&hop) {
+                Link::dashed_arrow(route, tone)
+            } else {
+                Link::arrow(route, tone)
+            };
+            self.scene.add(format!("hop/{}/{}", hop.from, hop.to), link);
         }
     }
 
-    /// Draws gossip to or from the row, with its label toward the middle of the canvas.
-    fn news(&mut self, from: Place, to: Place, text: &str) {
-        let key = format!("news/{from:?}/{to:?}");
-        let route = self.layout.route(from, to);
-        self.scene.add(format!("{key}/arrow"), Link::arrow(route, GOSSIP));
-
-        let (anchor, align) =
-            self.layout.beside(if from == Place::Others { to } else { from }, 0.0);
-        self.label(&key, text, anchor, align, GOSSIP);
+    /// Returns the probe's message from one member to another.
+    fn hop(&self, from: NodeId, to: NodeId) -> Option<Hop> {
+        self.moment.story.hops().iter().copied().find(|hop| hop.from == from && hop.to == to)
     }
 
-    /// Draws the probe's messages from one place to another as one arrow, and returns whether there
-    /// are any.
-    fn leg(&mut self, from: Place, to: Place, tone: Tone) -> bool {
-        let hops = self.hops(from, to);
-        if hops.is_empty() {
-            return false;
-        }
-
-        // A question and its answer each get a lane. Through the helpers, the question's is outside.
-        let lane = if self.hops(to, from).is_empty() {
-            0.0
-        } else if [from, to].contains(&Place::Others) {
-            -self.layout.canvas.pick(6.5, 9.0)
-        } else {
-            self.layout.canvas.pick(4.5, 6.0)
-        };
-        let route = self.layout.route(from, to).in_lane(lane);
-
-        let link = if hops.iter().all(|hop| hop.is_lost) {
-            Link::lost(route.until(LOSS_POINT))
-        } else if hops.iter().all(|hop| hop.is_lost || self.moment.is_in_flight(hop)) {
-            Link::dashed_arrow(route, tone)
-        } else {
-            Link::arrow(route, tone)
-        };
-        self.scene.add(format!("leg/{from:?}/{to:?}"), link);
-        true
+    fn label(&mut self, key: &str, text: &str, route: Route, side: f64, tone: Tone) {
+        self.scene.add_first_that_fits(key, self.labels(text, route, side, tone));
     }
 
-    /// Returns the probe's messages from one place to another.
-    fn hops(&self, from: Place, to: Place) -> Vec<Hop> {
-        let place = |member| match member {
-            _ if member == self.moment.prober => Place::Prober,
-            _ if member == self.moment.target => Place::Target,
-            _ => Place::Others,
-        };
-        let hops = self.moment.story.hops().iter().copied();
-        hops.filter(|hop| place(hop.from) == from && place(hop.to) == to).collect()
+    /// Returns the side of a route that faces out of the ring.
+    fn outer_side(&self, Route([start, .., end]): Route) -> f64 {
+        let center = self.layout.center;
+        let turn =
+            (end.x - start.x) * (center.y - start.y) - (end.y - start.y) * (center.x - start.x);
+        if turn < 0.0 { RIGHT } else { LEFT }
     }
 
-    fn label(&mut self, key: &str, text: &str, anchor: Point, align: Align, tone: Tone) {
-        let label = Label::new(text, anchor, tone).align(align);
-        self.scene.add_first_that_fits(key, [label.size(self.layout.canvas.pick(13.0, 15.0))]);
+    /// Returns the places for a label on one side of a straight route, best first.
+    fn labels(&self, text: &str, route: Route, side: f64, tone: Tone) -> [Label; 3] {
+        let Route([start, .., end]) = route;
+        let length = start.distance_to(end).max(1.0);
+        let across = side * (start.y - end.y) / length;
+        let down = side * (end.x - start.x) / length;
+
+        let label_at = |anchor| Label::new(text, anchor, tone).size(self.layout.text_size);
+        let size = label_at(start).bounds();
+        let distance =
+            LABEL_GAP + (across.abs() * size.width()).midpoint(down.abs() * size.height());
+
+        // A label that leans toward the middle of the ring moves along, to stay off the direct ping.
+        let middle = route.point_at(0.5);
+        let leans_inward = down * (self.layout.center.y - middle.y) > LABEL_GAP;
+        let stops = if leans_inward { [0.8, 0.7, 0.5] } else { [0.5, 0.3, 0.7] };
+        stops.map(|stop| {
+            label_at(start.toward(end, stop).offset(across * distance, down * distance))
+        })
     }
 }

@@ -1,105 +1,66 @@
-//! Where the members go: the prober and its target on top, and the rest of the group in a row below.
+//! Where the members go: clockwise from n1, on the left. A member never changes places.
 
-use hb_diagram::scene::{Align, Canvas, Point, Rect, Route};
+use hb_diagram::scene::{Canvas, Point, Rect, Route};
 use hb_sim::protocol::NodeId;
 
 use super::moment::Moment;
 
-/// A place that arrows start and end at.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Place {
-    Prober,
-    Target,
-    /// The box around the helpers, or else around the whole row.
-    Others,
-}
+/// The space between a member and an arrow.
+const ARROW_GAP: f64 = 4.0;
+/// Pulls the ring's upper and lower members inward, so that the one on the right stands apart.
+const PINCH: f64 = 1.3;
 
-/// The positions of one moment on one canvas.
+/// The positions on one canvas.
 pub(super) struct Layout {
     pub canvas: Canvas,
-    /// The bounds of each member of the row.
-    pub row: Vec<(NodeId, Rect)>,
-    /// The box in the row.
-    pub others: Rect,
+    /// The box around the whole group.
+    pub area: Rect,
+    pub center: Point,
+    pub text_size: f64,
+    members: Vec<NodeId>,
 }
 
 impl Layout {
-    /// Lays out the row. Helpers move to its middle, and the others duck under their arrows.
     pub fn new(canvas: Canvas, moment: &Moment) -> Self {
-        let area =
-            canvas.pick(Rect::new(10.0, 150.0, 316.0, 92.0), Rect::new(40.0, 226.0, 580.0, 130.0));
-        let helpers = moment.helpers();
-        let rest: Vec<NodeId> = moment.others().filter(|other| !helpers.contains(other)).collect();
-        let (left, right) = rest.split_at(rest.len() / 2);
-
-        let pitch = area.width() / (helpers.len() + 2 * right.len()).max(6) as f64;
-        let middle = Rect::around(area.center(), pitch * helpers.len() as f64, area.height());
-        let size = canvas.pick(36.0_f64, 56.0).min(0.75 * pitch);
-        let y = area.top + canvas.pick(29.0, 43.0);
-
-        let mut row = Vec::new();
-        let mut line_up = |members: &[NodeId], section: Rect, y, size| {
-            for (index, member) in members.iter().enumerate() {
-                let x = section.column(index, members.len()).center().x;
-                row.push((*member, Rect::around(Point::new(x, y), size, size)));
-            }
-        };
-        if helpers.is_empty() {
-            line_up(&rest, area, y, size);
-        } else {
-            let low = y + canvas.pick(46.0, 60.0);
-            line_up(&helpers, middle, y, size);
-            line_up(left, Rect { right: middle.left, ..area }, low, 0.7 * size);
-            line_up(right, Rect { left: middle.right, ..area }, low, 0.7 * size);
+        Self {
+            canvas,
+            area: canvas
+                .pick(Rect::new(8.0, 8.0, 320.0, 238.0), Rect::new(24.0, 10.0, 612.0, 352.0)),
+            center: canvas.pick(Point::new(166.0, 118.0), Point::new(324.0, 174.0)),
+            text_size: canvas.pick(13.0, 15.0),
+            members: moment.members().collect(),
         }
-        Self { canvas, row, others: if helpers.is_empty() { area } else { middle } }
     }
 
-    pub fn bounds(&self, place: Place) -> Rect {
-        let size = self.canvas.pick(46.0, 72.0);
-        let inset = self.canvas.pick(42.0, 96.0);
-        let x = match place {
-            Place::Prober => inset,
-            Place::Target => self.canvas.bounds().right - inset,
-            Place::Others => return self.others,
-        };
-        Rect::around(Point::new(x, self.canvas.pick(58.0, 84.0)), size, size)
+    pub fn bounds(&self, member: NodeId) -> Rect {
+        const LEFT: f64 = 0.75;
+        let radii = self.canvas.pick(Point::new(124.0, 74.0), Point::new(236.0, 114.0));
+        let full_size: f64 = self.canvas.pick(38.0, 60.0);
+        let total_size = self.canvas.pick(300.0, 480.0);
+
+        let count = self.members.len() as f64;
+        let place = self.members.iter().take_while(|other| **other != member).count();
+        let direction = Point::new(0.0, 0.0).on_circle(1.0, LEFT + place as f64 / count);
+        let across = direction.x.abs().powf(PINCH).copysign(direction.x);
+
+        let size = full_size.min(total_size / count);
+        Rect::around(self.center.offset(across * radii.x, direction.y * radii.y), size, size)
     }
 
-    /// Returns the way from one place to another.
-    pub fn route(&self, from: Place, to: Place) -> Route {
-        const GAP: f64 = 8.0;
+    /// Returns the box around the group, which leaves out a member on the right that is `excluded`.
+    pub fn group(&self, excluded: Option<NodeId>) -> Rect {
+        let Some(excluded) = excluded else { return self.area };
+        let margin = self.canvas.pick(12.0, 30.0);
+        let rest = self.members.iter().filter(|member| **member != excluded);
+        let right = rest.map(|member| self.bounds(*member).right).fold(0.0, f64::max) + margin;
 
-        if from == Place::Others {
-            return self.route(to, from).reversed();
-        }
-        if to != Place::Others {
-            let padded = |place| self.bounds(place).expanded(3.0);
-            let Route(points) = Route::between(padded(from), padded(to));
-            return Route(points.map(|point| point.offset(0.0, GAP)));
-        }
-
-        // The way leads straight down, and turns into the side of a box that isn't under it.
-        let start = self.bounds(from).below(GAP);
-        let sides = self.others.expanded(GAP);
-        if (sides.left..sides.right).contains(&start.x) {
-            return Route::straight(start, Point::new(start.x, sides.top));
-        }
-        let corner = Point::new(start.x, self.others.top + self.canvas.pick(24.0, 36.0));
-        let end = Point::new(start.x.clamp(sides.left, sides.right), corner.y);
-        Route([start, corner, corner, end])
+        if right < self.bounds(excluded).left { Rect { right, ..self.area } } else { self.area }
     }
 
-    /// Returns the anchor of a label beside the way between `place` and the row, `line` lines below
-    /// its middle.
-    pub fn beside(&self, place: Place, line: f64) -> (Point, Align) {
-        let bounds = self.bounds(place);
-        let y = bounds.bottom.midpoint(self.others.top) + line * self.canvas.pick(20.0, 26.0);
-        let gap = self.canvas.pick(14.0, 20.0);
-        match place {
-            Place::Prober => (Point::new(bounds.center().x + gap, y), Align::Start),
-            _ => (Point::new(bounds.center().x - gap, y), Align::End),
-        }
+    pub fn route(&self, from: NodeId, to: NodeId) -> Route {
+        let from = self.bounds(from).expanded(ARROW_GAP);
+        let to = self.bounds(to).expanded(ARROW_GAP);
+        Route::straight(from.edge_toward(to.center()), to.edge_toward(from.center()))
     }
 
     pub fn callout(&self) -> Point {

@@ -9,14 +9,13 @@ mod tests;
 mod wording;
 
 use hb_diagram::scene::{
-    Actor, Align, Callout, Canvas, Group, Icon, Label, Pill, Point, Rect, Scene, Stat, Target,
-    Timer, Tone,
+    Actor, Callout, Canvas, Group, Icon, Label, Point, Rect, Scene, Stat, Target, Timer, Tone,
 };
 use hb_sim::protocol::{Cluster, NodeId, Status};
 use hb_sim::{History, Micros};
 
 use self::arrows::Arrows;
-use self::layout::{Layout, Place};
+use self::layout::Layout;
 use self::moment::Moment;
 use super::Swim;
 use super::membership::Health;
@@ -27,15 +26,22 @@ const ACK: Tone = Tone::Green;
 const GOSSIP: Tone = Tone::Purple;
 const SUSPICION: Tone = Tone::Gold;
 
+/// The distance from a member's name to its suspicion timer.
+const TIMER_OFFSET: f64 = 20.0;
+
 /// Draws the group as of `at`.
 pub fn draw(history: &History<Cluster<Swim>>, at: Micros, canvas: Canvas) -> Scene {
     let moment = Moment::new(history, at);
     let layout = Layout::new(canvas, &moment);
     let mut scene = Scene::new(canvas, wording::description(&moment));
 
-    principal(&mut scene, &layout, &moment, Place::Target);
-    principal(&mut scene, &layout, &moment, Place::Prober);
-    row(&mut scene, &layout, &moment);
+    for member in moment.members() {
+        server(&mut scene, &moment, member, layout.bounds(member));
+    }
+    group(&mut scene, &layout, &moment);
+    for member in moment.members() {
+        annotate(&mut scene, &layout, &moment, member);
+    }
     Arrows { scene: &mut scene, layout: &layout, moment: &moment }.draw();
 
     let text = wording::callout(&moment);
@@ -57,60 +63,47 @@ pub fn stats(history: &History<Cluster<Swim>>, at: Micros) -> Vec<Stat> {
     ]
 }
 
-/// Draws the prober or the target, with its name and condition above it.
-fn principal(scene: &mut Scene, layout: &Layout, moment: &Moment, place: Place) {
-    let (member, inward, align) = match place {
-        Place::Prober => (moment.prober, 1.0, Align::Start),
-        _ => (moment.target, -1.0, Align::End),
-    };
-    let bounds = layout.bounds(place);
-    let name = bounds.above(layout.canvas.pick(17.0, 20.0));
-    server(scene, moment, member, bounds, Tone::Blue);
-    scene.add(
+/// Draws the group's boundary, and what its members believe.
+fn group(scene: &mut Scene, layout: &Layout, moment: &Moment) {
+    let bounds = layout.group(moment.has_left(moment.target).then_some(moment.target));
+    scene.add("others", Group { bounds, tone: Tone::Gray });
+
+    let (caption, tone) = wording::caption(moment);
+    let caption = Label::new(caption, bounds.below(-layout.text_size), tone);
+    scene.add_first_that_fits("others/caption", [caption.size(layout.text_size)]);
+}
+
+/// Draws a member's name, condition, and timer, as far as there is room for them.
+fn annotate(scene: &mut Scene, layout: &Layout, moment: &Moment, member: NodeId) {
+    let bounds = layout.bounds(member);
+    let line_height = layout.text_size + 4.0;
+    let gap = layout.text_size - 2.0;
+    let label = |text: &str, anchor, tone| Label::new(text, anchor, tone).size(layout.text_size);
+
+    // A member's name faces out of the ring, and its condition takes the other side.
+    let is_low = bounds.top > layout.center.y;
+    let name = if is_low { bounds.below(gap) } else { bounds.above(gap) };
+    scene.add_first_that_fits(
         format!("n{member}/name"),
-        Label::new(format!("n{member}"), name, Tone::Ink).size(15.0),
+        [label(&format!("n{member}"), name, Tone::Ink)],
     );
 
-    if let Some((text, tone)) = wording::condition(moment, member) {
-        let pill = Pill::new(text, name.offset(18.0 * inward, 0.0), tone).align(align);
-        let pill = if tone == Tone::Green { pill } else { pill.filled() };
-        scene.add_first_that_fits(format!("n{member}/status"), [pill]);
-    }
-    suspicion_timer(scene, moment, member, name.offset(22.0, 0.0));
-}
-
-/// Draws the rest of the group, and what it's doing or believes.
-fn row(scene: &mut Scene, layout: &Layout, moment: &Moment) {
-    let helpers = moment.helpers();
-    let (caption, tone) = wording::caption(moment);
-    let anchor = layout.others.below(-layout.canvas.pick(14.0, 20.0));
-    scene.add("others", Group { bounds: layout.others, tone });
-    let caption = Label::new(caption, anchor, tone).size(layout.canvas.pick(13.0, 15.0));
-    scene.add("others/caption", caption);
-
-    for &(member, bounds) in &layout.row {
-        let tone = if moment.has_left(member) {
-            Tone::Red
-        } else if helpers.is_empty() || helpers.contains(&member) {
-            Tone::Blue
-        } else {
-            Tone::Gray
-        };
-        server(scene, moment, member, bounds, tone);
-
-        let name = Label::note(format!("n{member}"), bounds.below(11.0));
-        let is_bystander = !helpers.is_empty() && !helpers.contains(&member);
-        if !is_bystander && name.bounds().width() <= bounds.width() {
-            scene.add(format!("n{member}/name"), name);
+    if let Some((lines, tone)) = wording::condition(moment, member) {
+        let extent = line_height * (lines.len() - 1) as f64;
+        let first = if is_low { bounds.above(gap + extent) } else { bounds.below(gap) };
+        for (index, text) in lines.iter().enumerate() {
+            let anchor = first.offset(0.0, line_height * index as f64);
+            scene.add_first_that_fits(
+                format!("n{member}/status/{index}"),
+                [label(text, anchor, tone)],
+            );
         }
     }
-    // The timers come last, because a crowded row has no room for them.
-    for &(member, bounds) in &layout.row {
-        suspicion_timer(scene, moment, member, bounds.right_center().offset(10.0, 0.0));
-    }
+    suspicion_timer(scene, moment, member, name.offset(-TIMER_OFFSET, 0.0));
 }
 
-fn server(scene: &mut Scene, moment: &Moment, member: NodeId, bounds: Rect, tone: Tone) {
+fn server(scene: &mut Scene, moment: &Moment, member: NodeId, bounds: Rect) {
+    let tone = if moment.has_left(member) { Tone::Red } else { Tone::Blue };
     let name = format!("n{member}");
     let fault = moment.world.status(member).fault();
     scene.add(&name, Actor::new(Icon::Server, bounds, tone).fault(fault));

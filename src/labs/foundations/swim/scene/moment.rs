@@ -86,10 +86,8 @@ impl Moment {
             .then_some(newest)
     }
 
-    /// Iterates over the members other than the prober and the target.
-    pub fn others(&self) -> impl Iterator<Item = NodeId> {
-        let members = self.world.states().map(|node| node.own_entry().member);
-        members.filter(|member| ![self.prober, self.target].contains(member))
+    pub fn members(&self) -> impl Iterator<Item = NodeId> {
+        self.world.states().map(|node| node.own_entry().member)
     }
 
     /// Returns the members that were asked for an indirect probe, unless it has failed.
@@ -99,22 +97,9 @@ impl Moment {
         requests.filter(|_| is_relevant).map(|hop| hop.to).collect()
     }
 
-    /// Returns what the prober has told any of the others about the target.
-    pub fn gossiped_verdict(&self) -> Option<Health> {
-        let changes = self.others().filter_map(|member| self.story.change(member));
-        let told = changes.filter(|change| change.source == Some(self.prober));
-        told.map(|change| change.entry.health).find(|health| *health != Health::Alive)
-    }
-
     /// Returns whether `member` has left the group, on hearing that it was declared dead.
     pub fn has_left(&self, member: NodeId) -> bool {
         observer::survivors(&self.world)
             .any(|node| node.own_entry().member == member && node.has_left())
-    }
-
-    /// Returns whether the target has left because of what one of the others told it.
-    pub fn was_evicted_by_others(&self) -> bool {
-        let source = self.story.evictors.get(&self.target);
-        self.has_left(self.target) && source.is_some_and(|source| *source != self.prober)
     }
 }

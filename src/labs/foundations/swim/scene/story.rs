@@ -46,8 +46,6 @@ pub(super) struct Story {
     doubt: Option<Probe>,
     /// The probes that have failed on every path.
     failed: Vec<Probe>,
-    /// Who told each evicted member that it was declared dead.
-    pub evictors: BTreeMap<NodeId, NodeId>,
     /// Each member's period number.
     periods: BTreeMap<NodeId, u32>,
     /// Each member's latest probe.
@@ -171,9 +169,6 @@ impl Story {
             (Step::SuspicionExpired(member), _) => self.note_verdict(at, node, *member),
             (Step::Learned(entry), _) => {
                 self.note_change(node, Change { at, entry: *entry, source: sender(event) });
-            }
-            (Step::Left, _) => {
-                self.evictors.extend(sender(event).map(|sender| (node, sender)));
             }
             _ => {}
         }

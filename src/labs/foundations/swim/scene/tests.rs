@@ -35,11 +35,11 @@ fn extreme_settings_fit() {
 #[test]
 fn a_bad_link_evicts_a_live_member_unless_a_helper_reaches_it() {
     let alone = "scenario=bad-link";
-    assert_eq!(text(alone, "ack").unwrap(), "lost on the way");
-    assert_eq!(text(alone, "n4/status").unwrap(), "✗ Alive, but evicted");
+    assert_eq!(text(alone, "ack").unwrap(), "Bad link drops ping");
+    assert_eq!(text(alone, "n4/status/1").unwrap(), "but evicted");
 
     let helped = "scenario=bad-link;indirect-probes=1";
-    assert_eq!(text(helped, "n4/status").unwrap(), "✓ Alive");
+    assert_eq!(text(helped, "n4/status/0").unwrap(), "✓ Alive");
     assert_eq!(
         text(helped, "callout").unwrap(),
         "✓ n3 can still reach n4, so n4 stays in the group."

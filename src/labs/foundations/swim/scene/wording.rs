@@ -12,33 +12,37 @@ use crate::swim::protocol::MessageKind;
 /// The callout while no probe has gone wrong.
 const ROUTINE: &str = "Every second, each server checks on one other.";
 
-/// Returns what is really true of a member, if that's worth saying.
-pub(super) fn condition(moment: &Moment, member: NodeId) -> Option<(&'static str, Tone)> {
+/// Returns what is really true of a member, line by line, if that's worth saying.
+pub(super) fn condition(
+    moment: &Moment,
+    member: NodeId,
+) -> Option<(&'static [&'static str], Tone)> {
     let is_target = member == moment.target;
     match (moment.world.status(member), moment.has_left(member)) {
-        (Status::Crashed, _) => Some(("Crashed", Tone::Gray)),
-        (Status::Paused, _) => Some(("Paused", Tone::Gray)),
-        (Status::Up, true) if is_target => Some(("✗ Alive, but evicted", Tone::Red)),
-        (Status::Up, true) => Some(("✗ Evicted", Tone::Red)),
-        (Status::Up, false) => is_target.then_some(("✓ Alive", Tone::Green)),
+        (Status::Crashed, _) => Some((&["Crashed"], Tone::Gray)),
+        (Status::Paused, _) => Some((&["Paused"], Tone::Gray)),
+        (Status::Up, true) if is_target => Some((&["✗ Alive,", "but evicted"], Tone::Red)),
+        (Status::Up, true) => Some((&["✗ Evicted"], Tone::Red)),
+        (Status::Up, false) => is_target.then_some((&["✓ Alive"], Tone::Green)),
     }
 }
 
-/// Returns what the members in the box are doing, or what they believe about the target.
+/// Returns what the members are doing, or what they believe about the target.
 pub(super) fn caption(moment: &Moment) -> (String, Tone) {
     match moment.helpers().len() {
         0 => {}
-        1 => return ("Helper".to_owned(), PING),
-        _ => return ("Helpers".to_owned(), PING),
+        1 => return (format!("n{} asks a helper to ping for it", moment.prober), PING),
+        count => return (format!("n{} asks {count} helpers to ping for it", moment.prober), PING),
     }
 
-    let beliefs: Vec<Health> = moment.others().filter_map(|other| moment.belief(other)).collect();
     let target = moment.target;
+    let others = || moment.members().filter(|member| *member != target);
+    let beliefs: Vec<Health> = others().filter_map(|other| moment.belief(other)).collect();
     let says = |health, state| {
         let who = match beliefs.iter().filter(|belief| **belief == health).count() {
-            1 => "One of them thinks".to_owned(),
-            count if count == moment.others().count() => "Now they all think".to_owned(),
-            count => format!("{count} of them think"),
+            1 => "One member thinks".to_owned(),
+            count if count == others().count() => "Now they all think".to_owned(),
+            count => format!("{count} members think"),
         };
         format!("{who} n{target} {state}")
     };
@@ -53,7 +57,7 @@ pub(super) fn caption(moment: &Moment) -> (String, Tone) {
     } else if moment.story.subject.is_none() {
         ("The other servers do the same".to_owned(), Tone::Gray)
     } else {
-        ("The rest of the group".to_owned(), Tone::Gray)
+        ("The group".to_owned(), Tone::Gray)
     }
 }
 
