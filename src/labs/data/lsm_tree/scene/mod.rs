@@ -2,6 +2,7 @@
 
 mod layout;
 mod page;
+mod ranges;
 mod shelves;
 #[cfg(test)]
 mod tests;
@@ -17,7 +18,7 @@ use hb_sim::{History, Micros};
 use self::layout::Layout;
 use self::shelves::{Shelf, State};
 use super::LsmTree;
-use super::tree::MEMTABLE_ENTRIES;
+use super::tree::{Check, MEMTABLE_ENTRIES};
 use super::world::{Event, Step};
 
 /// The color of the user, their requests, and the memtable.
@@ -40,14 +41,12 @@ pub fn draw(history: &History<LsmTree>, at: Micros, canvas: Canvas) -> Scene {
         shelves: &shelves,
         places: &layout.pages(&shelves),
     };
-    painter.client();
-    painter.memtable();
-    painter.disk();
-    match world.last_step {
-        Some(Step::Recorded(Event::Flushed)) => painter.flush(),
-        Some(Step::Recorded(Event::Merged(_))) => painter.merge(),
-        Some(Step::Recorded(Event::LookedUp { .. })) => painter.lookup(),
-        Some(Step::Wrote(_)) | None => {}
+    if let Some(key) = ranges::missing_key(&world) {
+        let pages: Vec<_> = shelves.iter().flat_map(|shelf| &shelf.pages).copied().collect();
+        painter.disk(ranges::disk(canvas));
+        ranges::draw(&mut painter.scene, &world, &pages, key, canvas);
+    } else {
+        painter.overview();
     }
 
     let callout = Callout::new(&wording::callout(&world), layout.callout(), layout.disk().width());
@@ -55,9 +54,17 @@ pub fn draw(history: &History<LsmTree>, at: Micros, canvas: Canvas) -> Scene {
     painter.scene
 }
 
-/// Returns the costs in reads, writes, and space as of `at`.
+/// Returns the costs in reads, writes, and space as of `at`, or those of the lookup in focus.
 pub fn stats(history: &History<LsmTree>, at: Micros) -> Vec<Stat> {
     let world = history.world_at(at);
+    if let Some(key) = ranges::missing_key(&world) {
+        let reads = world.checks.iter().filter(|check| **check == Check::Missed).count();
+        return vec![
+            Stat::new("Files read", reads.to_string(), Tone::Ink),
+            Stat::new(format!("Files that have key {key}"), "0", Tone::Ink),
+        ];
+    }
+
     let times = |factor: f64| format!("{factor:.1}×");
     let files = |files: f64| format!("{files:.*} files", if files < 1.0 { 2 } else { 1 });
     let costs = [
@@ -82,6 +89,20 @@ struct Painter<'a> {
 }
 
 impl Painter<'_> {
+    /// Draws the whole database, and its latest step.
+    fn overview(&mut self) {
+        self.client();
+        self.memtable();
+        self.disk(self.layout.disk());
+        self.files();
+        match self.world.last_step {
+            Some(Step::Recorded(Event::Flushed)) => self.flush(),
+            Some(Step::Recorded(Event::Merged(_))) => self.merge(),
+            Some(Step::Recorded(Event::LookedUp { .. })) => self.lookup(),
+            Some(Step::Wrote(_)) | None => {}
+        }
+    }
+
     /// Draws the user, with their request and its result.
     fn client(&mut self) {
         let canvas = self.layout.canvas;
@@ -145,9 +166,8 @@ impl Painter<'_> {
         }
     }
 
-    fn disk(&mut self) {
+    fn disk(&mut self, panel: Rect) {
         let canvas = self.layout.canvas;
-        let panel = self.layout.disk();
         let title = Label::new(
             wording::disk(self.world),
             panel.below(canvas.pick(-14.0, -18.0)),
@@ -158,7 +178,10 @@ impl Painter<'_> {
         self.scene.add("disk", Group { bounds: panel, tone: Tone::Gray });
         self.scene.add("disk/icon", Actor::new(Icon::Component(Kind::Database), icon, Tone::Gray));
         self.scene.add("disk/title", title);
+    }
 
+    fn files(&mut self) {
+        let canvas = self.layout.canvas;
         for (index, (shelf, places)) in self.shelves.iter().zip(self.places).enumerate() {
             for (page, bounds) in shelf.pages.iter().zip(places) {
                 page::draw(&mut self.scene, *page, *bounds);

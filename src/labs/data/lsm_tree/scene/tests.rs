@@ -37,6 +37,13 @@ fn a_lookup_stops_at_the_newest_entry() {
 }
 
 #[test]
+fn a_missing_key_crosses_every_range() {
+    let scene = final_scene("scenario=no-compaction;lookups=absent;flushes=8");
+    assert_eq!(scene.text_of("range/0/status").unwrap(), "✗ Not here");
+    assert_eq!(scene.text_of("result").unwrap(), "✗ 8 files read for nothing");
+}
+
+#[test]
 fn a_merge_shows_the_files_that_it_replaced() {
     let history = simulate("compaction=size-tiered;flushes=4");
     let scene = draw(&history, Micros::from_millis(1260), Canvas::Wide);

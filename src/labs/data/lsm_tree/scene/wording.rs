@@ -96,6 +96,7 @@ pub fn callout(world: &LsmTree) -> String {
         }
     };
     let filtered = world.checks.iter().filter(|check| **check == Check::Filtered).count();
+    let is_miss = |check: &Check| *check == Check::Missed;
 
     match event {
         Event::Flushed => "A full memtable becomes a new sorted file.".to_owned(),
@@ -116,6 +117,9 @@ pub fn callout(world: &LsmTree) -> String {
         }
         Event::LookedUp { value: Some(_), .. } => {
             "A lookup tries memory, then each file in turn.".to_owned()
+        }
+        Event::LookedUp { key, files_read: 2.., .. } if world.checks.iter().all(is_miss) => {
+            format!("Every file’s range covers {key}, so all are read.")
         }
         Event::LookedUp { key, value: None, .. } => {
             format!("Any file whose range covers {key} must be read.")
