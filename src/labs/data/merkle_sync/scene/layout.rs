@@ -11,8 +11,6 @@ use crate::merkle_sync::replicas::Side;
 pub const LAST_BOXED_LEVEL: u32 = 3;
 /// The number of nodes on that level, and of cells in a row of keys.
 pub const COLUMNS: u32 = 1 << LAST_BOXED_LEVEL;
-/// Room for the root to spell out its finding.
-const WIDE_ROOT_WIDTH: f64 = 124.0;
 
 /// The positions on one canvas. Each node is centered over its keys.
 #[derive(Clone, Copy)]
@@ -25,10 +23,10 @@ impl Layout {
     /// Returns a replica's row of keys.
     pub fn row(self, side: Side) -> Rect {
         let top = match side {
-            Side::Fresh => self.canvas.pick(146.0, 226.0),
-            Side::Stale => self.canvas.pick(200.0, 304.0),
+            Side::Fresh => self.canvas.pick(150.0, 230.0),
+            Side::Stale => self.canvas.pick(204.0, 310.0),
         };
-        self.canvas.pick(Rect::new(70.0, top, 258.0, 26.0), Rect::new(112.0, top, 528.0, 38.0))
+        self.canvas.pick(Rect::new(58.0, top, 272.0, 26.0), Rect::new(112.0, top, 528.0, 38.0))
     }
 
     /// Returns the part of a row that holds `keys`.
@@ -41,21 +39,21 @@ impl Layout {
     /// Returns one of a row's cells.
     pub fn cell(self, side: Side, column: u32) -> Rect {
         let span = self.span(side, self.params.key_range(COLUMNS + column));
-        Rect::around(span.center(), span.width() - self.canvas.pick(6.0, 10.0), span.height())
+        Rect::around(span.center(), span.width() - self.canvas.pick(3.0, 10.0), span.height())
     }
 
     /// Returns a replica's cylinder, at the start of its row.
     pub fn database(self, side: Side) -> Rect {
-        let center = Point::new(self.canvas.pick(36.0, 56.0), self.row(side).center().y - 2.0);
+        let center = Point::new(self.canvas.pick(35.0, 56.0), self.row(side).center().y - 2.0);
         Rect::around(center, self.canvas.pick(32.0, 52.0), self.canvas.pick(28.0, 48.0))
     }
 
     /// Returns the y coordinate of a level's nodes.
     pub fn level(self, level: u32) -> f64 {
-        let top = self.canvas.pick(19.0, 30.0);
+        let top = self.canvas.pick(21.0, 30.0);
         let hidden_levels = self.params.levels.saturating_sub(LAST_BOXED_LEVEL);
         let step = if hidden_levels == 0 {
-            self.canvas.pick(33.0, 52.0)
+            self.canvas.pick(35.0, 54.0)
         } else {
             self.canvas.pick(28.0, 43.0)
         };
@@ -78,11 +76,6 @@ impl Layout {
 
     /// Returns the box around a node.
     pub fn node_box(self, node: u32) -> Rect {
-        let width = match node.ilog2() {
-            0 if self.canvas == Canvas::Wide => WIDE_ROOT_WIDTH,
-            0 | 1 => self.canvas.pick(54.0, 72.0),
-            _ => self.canvas.pick(22.0, 56.0),
-        };
-        Rect::around(self.node(node), width, self.canvas.pick(20.0, 28.0))
+        Rect::around(self.node(node), self.canvas.pick(24.0, 48.0), self.canvas.pick(20.0, 28.0))
     }
 }

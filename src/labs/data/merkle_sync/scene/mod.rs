@@ -11,8 +11,8 @@ use std::ops::Range;
 
 use hb_diagram::Kind;
 use hb_diagram::scene::{
-    Actor, Align, Callout, Canvas, Cell, Dot, Icon, Label, Link, Mark, Point, Rect, Route, Scene,
-    Stat, Tone,
+    Actor, Align, Callout, Canvas, Cell, Icon, Label, Link, Mark, Point, Rect, Route, Scene, Stat,
+    Tone,
 };
 use hb_sim::prose::format_thousands;
 use hb_sim::{History, Micros};
@@ -22,10 +22,10 @@ use super::MerkleSync;
 use super::replicas::{ROOT, Side};
 use super::world::{format_bytes, format_keys};
 
-/// The gap between the root and each replica's hash.
-const HASH_GAP: f64 = 8.0;
-/// How far under a stale key its label is.
-const STALE_DROP: f64 = 11.0;
+/// The gap between the root and its result.
+const ROOT_GAP: f64 = 8.0;
+/// How far above the keys a skipped subtree's label is.
+const SKIP_LABEL_RISE: f64 = 15.0;
 
 /// Draws the comparison as of `at`. The hashes and values are those from before the repair.
 pub fn draw(history: &History<MerkleSync>, at: Micros, canvas: Canvas) -> Scene {
@@ -38,6 +38,7 @@ pub fn draw(history: &History<MerkleSync>, at: Micros, canvas: Canvas) -> Scene 
 
     for node in painter.boxed_nodes() {
         painter.node(node);
+        painter.skipped_subtree(node);
     }
     painter.branches();
     painter.notes();
@@ -61,7 +62,7 @@ pub fn stats(history: &History<MerkleSync>, at: Micros) -> Vec<Stat> {
 
     let mut stats = vec![Stat::new("Hashes compared", format_thousands(hashes.into()), tone)];
     if keys == COLUMNS {
-        stats.push(Stat::new("Without a tree (one per key)", keys.to_string(), Tone::Ink));
+        stats.push(Stat::new("Needed without a tree", keys.to_string(), Tone::Ink));
     } else {
         stats.push(Stat::new("Round trips", world.rounds().to_string(), Tone::Ink));
         stats.push(Stat::new("Data sent", format_bytes(world.bytes_sent()), Tone::Ink));
@@ -113,77 +114,99 @@ impl Painter<'_> {
         self.layout.params.keys == COLUMNS
     }
 
-    /// Draws a node as the result of comparing the replicas' hashes there.
+    /// Draws a node as the result of comparing the replicas' hashes there, numbered in order.
     fn node(&mut self, node: u32) {
-        let key = format!("node/{node}");
         let bounds = self.layout.node_box(node);
-        let finding = Finding::of(node, self.world);
-        let text = wording::finding(finding, bounds.width());
+        let number = self.world.compared().partition_point(|other| *other <= node);
+        let text = |sign| self.layout.canvas.pick(number.to_string(), format!("{number} {sign}"));
 
-        match finding {
-            Finding::Pending => self.scene.add(key, Cell::new(text, bounds, Tone::Gray)),
-            Finding::Matches => self.scene.add(key, Cell::new(text, bounds, Tone::Green)),
-            Finding::Differs => self.scene.add(key, Cell::new(text, bounds, Tone::Red)),
-            Finding::Skipped => {
-                self.scene.add(key, Dot::new(bounds.center(), 4.5, Tone::Gray).hollow());
-            }
+        let cell = match Finding::of(node, self.world) {
+            Finding::Pending => Cell::new("?", bounds, Tone::Gray),
+            Finding::Matches => Cell::new(text("✓"), bounds, Tone::Green),
+            Finding::Differs => Cell::new(text("✗"), bounds, Tone::Red),
+            Finding::Skipped => return,
+        };
+        self.scene.add(format!("node/{node}"), cell);
+    }
+
+    /// Draws a triangle from a matching node down to the keys that it rules out.
+    fn skipped_subtree(&mut self, node: u32) {
+        if node >= COLUMNS || Finding::of(node, self.world) != Finding::Matches {
+            return;
         }
+
+        let keys = self.layout.params.key_range(node);
+        let count = format_keys(keys.end - keys.start);
+        let base = self.layout.span(Side::Fresh, keys).expanded(-2.0);
+        let apex = self.layout.node(node);
+        let floor = self.layout.row(Side::Fresh).above(3.0).y;
+        let outline =
+            format!("M{:.1} {:.1}L{:.1} {floor:.1}H{:.1}Z", apex.x, apex.y, base.left, base.right);
+        self.scene
+            .add(format!("node/{node}/subtree"), Mark::path(outline, Tone::Green).filled().faint());
+
+        let text = match node.ilog2() {
+            0 => format!("Same hash: skip all {count}"),
+            1 => "Same hash: skip".to_owned(),
+            _ => "Same".to_owned(),
+        };
+        let label = Label::new(text, base.above(SKIP_LABEL_RISE), Tone::Green);
+        self.scene.add(format!("node/{node}/skipped"), label);
     }
 
     /// Draws the tree's lines, with the trail of differing hashes in red.
     fn branches(&mut self) {
         let layout = self.layout;
         let differs = |node: &u32| Finding::of(*node, self.world) == Finding::Differs;
+        let is_shown = |node: &u32| Finding::of(*node, self.world) != Finding::Skipped;
         let line_to = |node: u32| [layout.node(node / 2), layout.node(node)];
 
         let boxed = self.boxed_nodes();
-        let (trail, others): (Vec<u32>, Vec<u32>) = boxed.clone().skip(1).partition(differs);
+        let trail = boxed.clone().skip(1).filter(differs);
+        let others = boxed.clone().skip(1).filter(|node| is_shown(node) && !differs(node));
         let deep_trail = self.world.compared().iter().copied().filter(|node| *node >= boxed.end);
         let deep_trail = deep_trail.filter(|node| self.world.replicas().differ_at(*node));
 
         // Each of the lowest boxes covers the cells under it.
-        let covers = (0..COLUMNS).map(|column| {
+        let covers = (0..COLUMNS).filter_map(|column| {
             let generations = LAST_BOXED_LEVEL.saturating_sub(layout.params.levels);
             let node = (COLUMNS + column) >> generations;
-            [layout.node(node), layout.cell(Side::Fresh, column).top_center()]
+            let is_in_triangle =
+                generations > 0 && Finding::of(node, self.world) == Finding::Matches;
+            let line = [layout.node(node), layout.cell(Side::Fresh, column).top_center()];
+            (is_shown(&node) && !is_in_triangle).then_some(line)
         });
 
-        let plain = others.into_iter().map(line_to).chain(covers);
+        let plain = others.map(line_to).chain(covers);
         self.scene.add("branches", Mark::lines(plain, Tone::Gray).width(0.7));
-        self.scene.add("trail", Mark::lines(trail.into_iter().map(line_to), Tone::Red).width(2.2));
+        self.scene.add("trail", Mark::lines(trail.map(line_to), Tone::Red).width(2.2));
         self.scene.add("trail/deep", Mark::lines(deep_trail.map(line_to), Tone::Red).width(1.4));
     }
 
-    /// Says what each level's hashes cover, and where the search stops.
+    /// Says what each level's hashes cover, and how the roots compare.
     fn notes(&mut self) {
         let layout = self.layout;
         let levels = self.boxed_nodes().end.ilog2();
-        let is_wide = layout.canvas == Canvas::Wide;
-        // A phone labels only the top and the bottom.
-        for level in (0..levels).filter(|level| is_wide || [0, levels - 1].contains(level)) {
+        let is_reached = |level: &u32| {
+            (1 << level..2 << level).any(|node| Finding::of(node, self.world) != Finding::Skipped)
+        };
+        for level in (0..levels).filter(is_reached) {
             let anchor = Point::new(layout.canvas.pick(9.0, 20.0), layout.level(level));
             let keys = format_keys(layout.params.keys >> level);
-            let texts = is_wide.then(|| format!("Hash of {keys}")).into_iter().chain([keys]);
+            // On a phone, the tree is too wide for the longer text below its second level.
+            let has_room = layout.canvas == Canvas::Wide || level < 2;
+            let texts = has_room.then(|| format!("Hash of {keys}")).into_iter().chain([keys]);
             let labels = texts.map(|text| Label::note(text, anchor).align(Align::Start));
             self.scene.add_first_that_fits(format!("level/{level}"), labels);
         }
 
-        for node in ROOT..self.boxed_nodes().end / 2 {
-            let [left, right] = [2 * node, 2 * node + 1].map(|child| layout.node(child));
-            let label = Label::new("skipped", left.toward(right, 0.5), Tone::Green);
-            let has_room = label.bounds().width() + 12.0 < left.distance_to(right);
-            if has_room && Finding::of(node, self.world) == Finding::Matches {
-                self.scene.add(format!("node/{node}/skipped"), label);
-            }
-        }
-
-        let root = layout.node_box(ROOT);
-        let hash =
-            |side, anchor, tone| Label::new(wording::root_hash(self.world, side), anchor, tone);
-        let fresh = hash(Side::Fresh, root.left_center().offset(-HASH_GAP, 0.0), Tone::Blue);
-        let stale = hash(Side::Stale, root.right_center().offset(HASH_GAP, 0.0), Tone::Purple);
-        self.scene.add("A/hash", fresh.align(Align::End));
-        self.scene.add("B/hash", stale.align(Align::Start));
+        let anchor = layout.node_box(ROOT).right_center().offset(ROOT_GAP, 0.0);
+        let result = match Finding::of(ROOT, self.world) {
+            Finding::Matches => Label::new("✓ A and B match", anchor, Tone::Green),
+            Finding::Differs => Label::new("✗ A and B differ", anchor, Tone::Red),
+            Finding::Pending | Finding::Skipped => Label::note("Same on A and B?", anchor),
+        };
+        self.scene.add("result", result.align(Align::Start));
     }
 
     /// Draws a replica and its row of keys.
@@ -196,53 +219,50 @@ impl Painter<'_> {
             self.scene.add(format!("{name}/keys"), Mark::area(self.layout.row(side), 4.0, tone));
             return;
         }
-        for (column, price) in (0..COLUMNS).zip(wording::PRICES) {
+        for column in 0..COLUMNS {
             let key = format!("{name}/{column}");
             let bounds = self.layout.cell(side, column);
-            let stale = &self.world.replicas().stale_keys;
-            let differs = stale.contains(&column);
-            // The keys that agree recede behind those that don't.
-            let tone = if differs || stale.is_empty() { tone } else { Tone::Gray };
-
-            if differs && matches!(side, Side::Stale) {
-                let old_price = price - wording::PRICE_RISE;
-                self.scene.add(key, Cell::new(format!("${old_price}"), bounds, Tone::Red).filled());
+            if self.world.replicas().stale_keys.contains(&column) {
+                let cell = match side {
+                    Side::Fresh => Cell::new("new", bounds, tone),
+                    Side::Stale => Cell::new("old", bounds, Tone::Red).filled(),
+                };
+                self.scene.add(key, cell);
             } else {
-                self.scene.add(key, Cell::new(format!("${price}"), bounds, tone));
+                // The keys that agree recede, with ruled lines for their values.
+                let text = bounds.expanded(-bounds.height() / 4.0);
+                let rules = (0..3).map(|index| text.row(index, 3));
+                let rules = rules.map(|rule| [rule.left_center(), rule.right_center()]);
+                self.scene.add(format!("{key}/same"), Mark::area(bounds, 4.0, tone));
+                self.scene.add(format!("{key}/rules"), Mark::lines(rules, tone).width(1.5).faint());
             }
         }
     }
 
-    /// Marks the keys that are stale on B.
+    /// Marks the keys that are stale on B, when they are too many for a cell each.
     fn stale_keys(&mut self) {
         let layout = self.layout;
         let stale = &self.world.replicas().stale_keys;
 
         if self.shows_values() {
-            // Neighbors share a label, because theirs would run together.
-            let columns: Vec<u32> = (0..COLUMNS).filter(|key| stale.contains(key)).collect();
-            for keys in columns.chunk_by(|left, right| left + 1 == *right) {
-                let (Some(&first), Some(&last)) = (keys.first(), keys.last()) else { continue };
-                let anchor = layout.span(Side::Stale, first..last + 1).below(STALE_DROP);
-                self.scene.add(format!("stale/{first}"), Label::new("stale", anchor, Tone::Red));
-            }
-        } else {
-            // Many thick lines would run together.
-            let width = if stale.len() > 50 { 0.4 } else { 2.5 };
-            let spans = stale.iter().map(|key| layout.span(Side::Stale, *key..key + 1));
-            let ticks = spans.map(|span| [span.top_center(), span.bottom_center()]);
-            self.scene.add("stale/keys", Mark::lines(ticks, Tone::Red).width(width));
-
-            let total = Label::new(
-                format_keys(layout.params.keys),
-                layout.row(Side::Fresh).center(),
-                Tone::Blue,
-            );
-            self.scene.add("total", total);
-
-            let anchor = layout.row(Side::Stale).below(12.0);
-            self.scene.add("stale", Label::note(wording::stale_keys(self.world), anchor));
+            return;
         }
+
+        // Many thick lines would run together.
+        let width = if stale.len() > 50 { 0.4 } else { 2.5 };
+        let spans = stale.iter().map(|key| layout.span(Side::Stale, *key..key + 1));
+        let ticks = spans.map(|span| [span.top_center(), span.bottom_center()]);
+        self.scene.add("stale/keys", Mark::lines(ticks, Tone::Red).width(width));
+
+        let total = Label::new(
+            format_keys(layout.params.keys),
+            layout.row(Side::Fresh).center(),
+            Tone::Blue,
+        );
+        self.scene.add("total", total);
+
+        let anchor = layout.row(Side::Stale).below(12.0);
+        self.scene.add("stale", Label::note(wording::stale_keys(self.world), anchor));
     }
 
     /// Draws an arrow from A to B in each column that has had keys copied.

@@ -30,17 +30,16 @@ fn extreme_settings_fit() {
 #[test]
 fn only_hashes_above_the_stale_key_differ() {
     let scene = final_scene("scenario=eight");
-    assert_eq!(scene.text_of("node/2").unwrap(), "match");
-    assert_eq!(scene.text_of("node/3").unwrap(), "differ");
-    assert_eq!(scene.text_of("A/4"), scene.text_of("B/4"));
-    assert_ne!(scene.text_of("A/5"), scene.text_of("B/5"));
+    assert_eq!(scene.text_of("node/2").unwrap(), "2 ✓");
+    assert_eq!(scene.text_of("node/3").unwrap(), "3 ✗");
+    assert_eq!(scene.text_of("B/5").unwrap(), "old");
     assert!(scene.text_of("copy/5").is_some());
 }
 
 #[test]
 fn nothing_is_skipped_before_it_is_compared() {
     let scene = draw(&simulate("scenario=one"), Micros::from_millis(10), Canvas::Wide);
-    assert_eq!(scene.text_of("node/1").unwrap(), "Hashes differ");
+    assert_eq!(scene.text_of("node/1").unwrap(), "1 ✗");
     assert!(scene.text_of("node/2/skipped").is_none());
 }
 

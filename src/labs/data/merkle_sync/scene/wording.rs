@@ -1,19 +1,11 @@
 //! The scene's text.
 
-use hb_diagram::scene::text_width;
 use hb_sim::World as _;
 use hb_sim::prose::format_thousands;
 
-use super::Finding;
 use super::layout::COLUMNS;
 use crate::merkle_sync::MerkleSync;
-use crate::merkle_sync::replicas::{ROOT, Side};
 use crate::merkle_sync::world::{format_hashes, format_keys};
-
-/// The values of eight keys, in dollars. The simulation itself has only version numbers.
-pub const PRICES: [u32; COLUMNS as usize] = [4, 9, 6, 3, 8, 5, 7, 6];
-/// The change that a stale key has missed.
-pub const PRICE_RISE: u32 = 2;
 
 /// Returns the scene's text equivalent.
 pub fn description(world: &MerkleSync) -> String {
@@ -24,26 +16,6 @@ pub fn description(world: &MerkleSync) -> String {
         world.outcome().unwrap_or_default(),
         callout(world)
     )
-}
-
-/// Labels a node with the longest wording that fits in its box.
-pub(super) fn finding(finding: Finding, width: f64) -> &'static str {
-    let texts = match finding {
-        Finding::Pending | Finding::Skipped => ["Same hash?", "same?", "?"],
-        Finding::Matches => ["Hashes match", "match", "✓"],
-        Finding::Differs => ["Hashes differ", "differ", "✗"],
-    };
-    texts.into_iter().find(|text| text_width(text) + 6.0 < width).unwrap_or_default()
-}
-
-/// Returns the first hexadecimal digits of a replica's root hash.
-pub fn root_hash(world: &MerkleSync, side: Side) -> String {
-    let name = match side {
-        Side::Fresh => "A",
-        Side::Stale => "B",
-    };
-    let hash = world.replicas().hash(side, ROOT).unwrap_or_default();
-    format!("{name}’s hash {:04x}", hash >> (u64::BITS - 16))
 }
 
 /// Labels B's row, when it has too many keys to show their values.
@@ -80,7 +52,7 @@ pub fn callout(world: &MerkleSync) -> String {
     if stale == 0 {
         format!("One matching hash shows that all {} agree.", format_keys(keys))
     } else if world.hashes_compared() > keys {
-        format!("Too many stale keys: {hashes} instead of {}.", format_thousands(keys.into()))
+        "Most branches have a stale key: little to skip.".to_owned()
     } else if world.keys_sent() > stale {
         let sent = format_keys(world.keys_sent());
         format!("A leaf is sent whole: {sent} to repair {}.", format_thousands(stale.into()))
