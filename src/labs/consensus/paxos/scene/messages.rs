@@ -4,8 +4,9 @@ use hb_diagram::scene::{Label, Link, Pill, Route, Tone};
 use hb_sim::protocol::NodeId;
 
 use super::layout::extending;
-use super::story::{Exchange, Transit};
+use super::story::{Exchange, Outcome, Transit};
 use super::{Painter, value_tone, wording};
+use crate::paxos::Ballot;
 use crate::paxos::protocol::Message;
 
 /// The label of a link.
@@ -16,9 +17,8 @@ struct Caption {
 }
 
 impl Painter<'_> {
-    /// Draws a proposer's links to the acceptors that it can reach. Unless it `has_news`, they
-    /// show no messages.
-    pub(super) fn links(&mut self, proposer: NodeId, has_news: bool) {
+    /// Draws a proposer's links to the acceptors that it can reach.
+    pub(super) fn links(&mut self, proposer: NodeId) {
         let params = self.layout.params;
         let network = self.world.network();
         let mut labels = Vec::new();
@@ -28,10 +28,10 @@ impl Painter<'_> {
             let route = self.layout.route(proposer, acceptor);
             match self.story.exchanges.get(&(proposer, acceptor)) {
                 None => self.scene.add(key, Link::idle(route)),
-                Some(_) if !has_news => self.scene.add(key, Link::wire(route)),
                 Some(exchange) => {
                     let (text, tone) = wording::exchange(params, exchange);
                     self.arrow(&key, route, exchange, tone);
+                    let text = self.numbered(text, &exchange.message);
                     labels.push(Caption { text, tone, route });
                 }
             }
@@ -50,6 +50,27 @@ impl Painter<'_> {
         if inner.text != outer.text {
             self.caption(format!("link/{proposer}/inner"), inner, inward);
         }
+    }
+
+    /// Numbers the requests for votes that came before and after a report, which is step 2.
+    fn numbered(&self, text: String, message: &Message) -> String {
+        let Message::Accept(_, proposal) = message else { return text };
+        match self.reported_sequence() {
+            Some([earlier, _]) if proposal.ballot == earlier => format!("1. {text}"),
+            Some([_, later]) if proposal.ballot == later => format!("3. {text}"),
+            _ => text,
+        }
+    }
+
+    /// Returns the ballot that chose a value, and a rival's later ballot that heard of that value.
+    fn reported_sequence(&self) -> Option<[Ballot; 2]> {
+        let params = self.layout.params;
+        let earlier = self.story.first(Outcome::Chosen)?;
+        let later = self.story.attempt?;
+
+        let is_rival = params.owner(earlier.ballot) != params.owner(later.ballot);
+        let has_heard = later.report?.value == earlier.value;
+        (is_rival && has_heard && !self.layout.has_logs()).then_some([earlier.ballot, later.ballot])
     }
 
     /// Draws how far a message has come. Each direction has its own key, so that an arrow doesn't
@@ -77,7 +98,8 @@ impl Painter<'_> {
 
         // The label goes above a link that slants toward it, and under one that slants away.
         let is_above = (route.point_at(1.0).x - route.point_at(0.0).x) * side > 0.0;
-        let (shares, drop) = if is_above { ([0.45, 0.3], -7.0) } else { ([0.65, 0.85], 2.0) };
+        let shares = if is_above { [0.45, 0.3] } else { [0.8, 0.65] };
+        let drop = if is_above { -7.0 } else { 2.0 };
         let labels = shares.map(|share| {
             let anchor = route.point_at(share).offset(side * GAP, drop);
             Label::new(text, anchor, *tone).size(self.layout.text_size()).align(extending(side))
@@ -99,8 +121,9 @@ impl Painter<'_> {
         let tone = value_tone(report.value);
         self.scene.add("report/arrow", Link::dashed_arrow(route, tone));
 
-        let text = format!("“I voted {}”", params.value_name(report.value));
-        let anchor = route.point_at(0.45).offset(inward * 16.0, -7.0);
+        let number = if self.reported_sequence().is_some() { "2. " } else { "" };
+        let text = format!("{number}“I voted {}”", params.value_name(report.value));
+        let anchor = route.point_at(0.55).offset(inward * 18.0, -7.0);
         let label = Label::new(text, anchor, tone).size(self.layout.text_size());
         self.scene.add_first_that_fits("report", [label.align(extending(inward))]);
     }

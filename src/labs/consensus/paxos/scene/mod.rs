@@ -17,7 +17,7 @@ use self::layout::{LINE, Layout};
 use self::story::Story;
 use super::acceptor::Acceptor;
 use super::learner::Learner;
-use super::proposer::{Phase, Proposer};
+use super::proposer::Proposer;
 use super::protocol::Node;
 use super::report::{chosen_values, node_name};
 use super::{Note, Paxos, Value};
@@ -43,24 +43,17 @@ pub fn draw(history: &History<Cluster<Paxos>>, at: Micros, canvas: Canvas) -> Sc
     }
     painter.acceptors_title();
     if let Some(text) = callout {
-        painter.scene.add("callout", layout.callout(&text));
+        let tone = if story.has_conflict() { Tone::Red } else { Tone::Ink };
+        painter.scene.add("callout", layout.callout(&text).tone(tone));
     }
     if layout.has_logs() {
         painter.logs();
     } else {
         painter.ballots();
-        if !painter.shows_rivals() {
-            painter.report();
-        }
+        painter.report();
     }
-
-    // The messages of a proposer that has finished would distract from a later ballot.
-    let latest = story.attempt.map(|attempt| layout.params.owner(attempt.ballot));
-    for (node, state) in (1..).zip(world.states()) {
-        if let Node::Proposer(proposer) = state {
-            let is_current = proposer.phase != Phase::Done || latest == Some(node);
-            painter.links(node, is_current || painter.shows_rivals());
-        }
+    for proposer in 1..=layout.params.proposers {
+        painter.links(proposer);
     }
     painter.scene
 }
@@ -112,11 +105,6 @@ struct Painter<'a> {
 }
 
 impl Painter<'_> {
-    /// Returns whether the picture is reduced to the two sides of a conflict, as it is on a phone.
-    fn shows_rivals(&self) -> bool {
-        self.layout.canvas == Canvas::Narrow && self.story.has_conflict()
-    }
-
     /// Draws a node with a target over it, and returns its name.
     fn node(&mut self, node: NodeId, actor: Actor, bounds: Rect) -> String {
         const TARGET_MARGIN: f64 = 6.0;
@@ -139,8 +127,7 @@ impl Painter<'_> {
         let title = Label::new(format!("Proposer {name}"), anchor, Tone::Ink);
         self.scene.add(format!("{name}/name"), title.size(size).align(align));
 
-        let (state, tone) =
-            wording::proposer_state(self.layout.params, node, proposer, self.world.status(node));
+        let (state, tone) = wording::proposer_state(self.world, self.story, node, proposer);
         let state = Label::new(state, anchor.offset(0.0, LINE), tone);
         self.scene.add(format!("{name}/state"), state.size(size).align(align));
     }

@@ -39,16 +39,16 @@ fn one_vote_chooses_nothing() {
 #[test]
 fn a_proposer_adopts_the_chosen_value() {
     let link = "scenario=competing-values;at=end";
-    assert_eq!(text(link, "ballot/2").unwrap(), "✓ chosen");
+    assert_eq!(text(link, "ballot/2").unwrap(), "✓ majority wins");
     assert_eq!(text(link, "ballot/3").unwrap(), "✓ agrees");
-    assert_eq!(text(link, "report").unwrap(), "“I voted blue”");
-    assert_eq!(text(link, "p1/state").unwrap(), "learned blue");
+    assert_eq!(text(link, "report").unwrap(), "2. “I voted blue”");
+    assert_eq!(text(link, "p1/state").unwrap(), "saw blue win");
 }
 
 #[test]
 fn two_chosen_values_are_blamed_on_the_broken_rule() {
     let ignored = "scenario=competing-values;value-rule=own;at=end";
-    assert_eq!(text(ignored, "ballot/3").unwrap(), "✗ conflict");
+    assert_eq!(text(ignored, "ballot/3").unwrap(), "✗ also wins");
     assert!(text(ignored, "callout").unwrap().contains("p1 ignored an earlier vote"));
 
     let forgotten = "scenario=forgotten-promise;at=end";
@@ -59,5 +59,5 @@ fn two_chosen_values_are_blamed_on_the_broken_rule() {
 fn a_new_leader_fills_a_gap_with_a_no_op() {
     let link = "scenario=new-leader;at=end";
     assert_eq!(text(link, "slot/3/4").unwrap(), "no-op");
-    assert_eq!(text(link, "slot/3").unwrap(), "✓ chosen");
+    assert_eq!(text(link, "slot/3").unwrap(), "✓ majority wins");
 }

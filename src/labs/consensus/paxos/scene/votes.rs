@@ -37,12 +37,12 @@ impl Painter<'_> {
         for (index, (ballot, tally)) in shown.into_iter().enumerate() {
             let key = format!("ballot/{ballot}");
             let row = self.layout.row(index);
-            let (_, tone) = verdict(tally.outcome);
+            let (_, tone) = self.verdict(tally.outcome);
             self.scene.add(format!("row/{index}"), Group { bounds: row, tone });
 
             // In a conflict, the order of the two ballots matters more than their numbers.
             let title = match index {
-                _ if !self.shows_rivals() => format!("Ballot {ballot}"),
+                _ if !self.story.has_conflict() => format!("Ballot {ballot}"),
                 0 => "Earlier".to_owned(),
                 _ => "Later".to_owned(),
             };
@@ -88,7 +88,7 @@ impl Painter<'_> {
         let title = Label::new(title, row.left_center().offset(PADDING, 0.0), Tone::Ink);
         self.scene.add(format!("{key}/title"), title.size(size).align(Align::Start));
 
-        let (text, tone) = verdict(outcome);
+        let (text, tone) = self.verdict(outcome);
         let label = Label::new(text, row.right_center().offset(-PADDING, 0.0), tone);
         self.scene.add(key, label.size(size).align(Align::End));
     }
@@ -100,14 +100,16 @@ impl Painter<'_> {
         let text = if text_width(name) <= bounds.width() { Some(name) } else { name.get(..1) };
         Cell::new(text.unwrap_or_default(), bounds, value.map_or(Tone::Gray, value_tone))
     }
-}
 
-fn verdict(outcome: Outcome) -> (String, Tone) {
-    match outcome {
-        Outcome::Open(1) => ("1 vote".to_owned(), Tone::Gray),
-        Outcome::Open(votes) => (format!("{votes} votes"), Tone::Gray),
-        Outcome::Chosen => ("✓ chosen".to_owned(), Tone::Green),
-        Outcome::Repeated => ("✓ agrees".to_owned(), Tone::Green),
-        Outcome::Conflict => ("✗ conflict".to_owned(), Tone::Red),
+    /// Returns what a row's votes amount to. The wide canvas has room to say more.
+    fn verdict(&self, outcome: Outcome) -> (String, Tone) {
+        let canvas = self.layout.canvas;
+        match outcome {
+            Outcome::Open(1) => ("1 vote".to_owned(), Tone::Gray),
+            Outcome::Open(votes) => (format!("{votes} votes"), Tone::Gray),
+            Outcome::Chosen => (canvas.pick("✓ chosen", "✓ majority wins").to_owned(), Tone::Green),
+            Outcome::Repeated => ("✓ agrees".to_owned(), Tone::Green),
+            Outcome::Conflict => (canvas.pick("✗ conflict", "✗ also wins").to_owned(), Tone::Red),
+        }
     }
 }

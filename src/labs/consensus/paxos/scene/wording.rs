@@ -16,12 +16,21 @@ use crate::paxos::{Params, Paxos, Proposal, Slot, Value};
 
 /// Returns what a proposer is doing, and the color to say it in.
 pub(super) fn proposer_state(
-    params: &Params,
+    world: &Cluster<Paxos>,
+    story: &Story,
     node: NodeId,
     proposer: &Proposer,
-    status: Status,
 ) -> (String, Tone) {
-    match (status, &proposer.phase) {
+    let params = world.protocol().params();
+    let ignored = story
+        .attempt
+        .filter(|attempt| params.owner(attempt.ballot) == node)
+        .and_then(|attempt| attempt.report.filter(|report| Some(report.value) != attempt.value));
+    if let Some(report) = ignored.filter(|_| story.has_conflict()) {
+        return (format!("✗ ignored {}", node_name(params, report.acceptor)), Tone::Red);
+    }
+
+    match (world.status(node), &proposer.phase) {
         (Status::Crashed, _) => ("crashed".to_owned(), Tone::Red),
         (Status::Paused, _) => ("paused".to_owned(), Tone::Gray),
         (_, Phase::Waiting) if proposer.attempts > 0 => ("backing off".to_owned(), Tone::Gray),
@@ -38,7 +47,7 @@ pub(super) fn knowledge(params: &Params, known: &BTreeMap<Slot, Value>) -> (Stri
         Some(_) if params.slots > 1 => {
             (format!("knows {} of {}", known.len(), params.slots), Tone::Gray)
         }
-        Some(value) => (format!("learned {}", params.value_name(*value)), value_tone(*value)),
+        Some(value) => (format!("saw {} win", params.value_name(*value)), value_tone(*value)),
     }
 }
 
@@ -83,7 +92,7 @@ fn explain_breach(params: &Params, breach: Breach) -> String {
         Breach::BrokenPromise(acceptor) => format!("{} broke its promise", name(acceptor)),
         Breach::LostState(acceptor) => format!("{} crashed and forgot its state", name(acceptor)),
     };
-    format!("{cause}, so two colors won.")
+    format!("✗ Only one color may win, but {cause}, so two did.")
 }
 
 /// Says why a duel goes on or how it ended, unless it ended by luck.
@@ -136,7 +145,7 @@ fn explain_attempt(params: &Params, story: &Story, attempt: Attempt) -> String {
         }
         Some(_) if value != Value::Proposer(owner) => {
             format!(
-                "{proposer} wanted {own}, but heard of a vote for {name}, so it proposed {name}."
+                "{proposer} hears that {name} may have won already, so it drops {own} and proposes {name}."
             )
         }
         _ if votes >= majority => format!("A majority accepted {name}, so it’s chosen."),
