@@ -10,7 +10,7 @@ pub const MARGIN: f64 = 8.0;
 /// The least space between the contents of two columns.
 const GAP: f64 = 6.0;
 /// The distance between two lines of text.
-const LINE_HEIGHT: f64 = 17.0;
+pub const LINE_HEIGHT: f64 = 17.0;
 
 /// The measurements of one canvas, for one run.
 #[derive(Clone, Copy, Debug)]
@@ -174,6 +174,11 @@ impl Layout {
         let span = from.abs_diff(to) as f64 / self.columns.saturating_sub(1).max(1) as f64;
         let height = (self.server_top - self.arch_top) * (0.15 + 0.7 * span);
         Route::arch(self.port(from, to), self.port(to, from), height)
+    }
+
+    /// Returns a low route between two neighbors, which leaves room for a caption over it.
+    pub fn hop(&self, from: usize, to: usize) -> Route {
+        Route::arch(self.port(from, to), self.port(to, from), self.canvas.pick(15.0, 26.0))
     }
 
     /// Returns the place for a label over an arch, clear of any heart on it.

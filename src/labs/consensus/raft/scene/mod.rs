@@ -7,6 +7,7 @@ mod links;
 mod logs;
 mod moment;
 mod servers;
+mod takeover;
 #[cfg(test)]
 mod tests;
 mod wording;
@@ -17,6 +18,7 @@ use hb_sim::{History, Micros, join_names};
 
 use self::layout::Layout;
 use self::moment::{Contents, Moment};
+use self::takeover::Takeover;
 use super::downtime::{Downtime, format_rounded};
 use super::message::ClientOp;
 use super::roster::node_name;
@@ -43,6 +45,12 @@ pub fn draw(history: &History<Cluster<Raft>>, at: Micros, canvas: Canvas) -> Sce
 
     // Parts that come later give way to the earlier ones.
     servers::draw(&mut scene, &layout, &moment);
+    if let Some(takeover) = Takeover::find(history, &moment) {
+        logs::draw(&mut scene, &layout, &moment);
+        takeover.draw(&mut scene, &layout);
+        return scene;
+    }
+
     clients::draw(&mut scene, &layout, &moment);
     if contents.has_logs {
         logs::draw(&mut scene, &layout, &moment);
