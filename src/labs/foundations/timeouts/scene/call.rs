@@ -12,6 +12,8 @@ use crate::timeouts::slow_call::{Purpose, Request, SlowCall};
 
 /// The space between a label and the line or bar that it names.
 const GAP: f64 = 6.0;
+/// The space between an arrow and the bars at its ends.
+const ARROW_GAP: f64 = 3.0;
 
 /// Draws the client and the server.
 pub(super) fn actors(scene: &mut Scene, layout: Layout, params: &Params) {
@@ -24,9 +26,8 @@ pub(super) fn actors(scene: &mut Scene, layout: Layout, params: &Params) {
     scene.add("server", Actor::new(Icon::Server, server, Tone::Purple));
     scene.add("server/name", Label::name(name, server));
 
-    let rows = [client, server]
-        .map(|actor| [Micros::ZERO, layout.limit].map(|time| layout.point(time, actor.center().y)));
-    scene.add("rows", Mark::lines(rows, Tone::Gray).faint());
+    let row = [Micros::ZERO, layout.limit].map(|time| layout.point(time, client.center().y));
+    scene.add("client/row", Mark::lines([row], Tone::Gray).faint());
 }
 
 /// Draws `call` as it is `now`, which counts from its start.
@@ -51,81 +52,85 @@ fn wait(scene: &mut Scene, layout: Layout, call: &SlowCall, first: Request, now:
     let bounds = bar(layout, Micros::ZERO, end.min(now), layout.client().center().y);
     let duration = wording::milliseconds(end.min(now));
 
-    let waiting = ([format!("waits {duration}"), "waits".to_owned()], Tone::Blue);
     let gives_up = Pill::new("✗ Gives up", bounds.right_center().offset(GAP, 0.0), Tone::Red);
-    let (texts, tone) = if now < end {
+    let waiting =
+        labeled_bar([format!("waits {duration}"), "waits".to_owned()], bounds, Tone::Blue);
+    let cell = if now < end {
         waiting
     } else if call.succeeds() {
-        ([format!("✓ done in {duration}"), "✓".to_owned()], Tone::Green)
+        labeled_bar([format!("✓ done in {duration}"), "✓".to_owned()], bounds, Tone::Green)
     } else if scene.add_first_that_fits("client/state", [gives_up.filled().align(Align::Start)]) {
         waiting
     } else {
-        ([format!("✗ gives up after {duration}"), "✗".to_owned()], Tone::Red)
+        labeled_bar([format!("✗ gives up after {duration}"), "✗".to_owned()], bounds, Tone::Red)
     };
-    scene.add("client/wait", labeled_bar(texts, bounds, tone));
+    scene.add("client/wait", cell);
 }
 
 /// Draws a request, the server's work on it, and its reply.
 fn exchange(scene: &mut Scene, layout: Layout, call: &SlowCall, request: Request, now: Micros) {
     let is_first = request.purpose == Purpose::First;
-    let (key, tone) = if is_first { ("first", Tone::Purple) } else { ("second", Tone::Gold) };
+    let key = if is_first { "first" } else { "second" };
+    let work = work(scene, layout, request, key, now);
 
-    // The server works on both requests at once, so the second one's bar sits on the first.
-    let y = layout.server().center().y - if is_first { 0.0 } else { bar_height(layout) + 2.0 };
-    let end = request.answered().min(now);
-    let work = bar(layout, request.sent, end, y);
-    let duration = wording::milliseconds(end.minus(request.sent));
-    scene.add(
-        format!("{key}/work"),
-        labeled_bar([format!("takes {duration}"), duration], work, tone),
-    );
-
-    let top = layout.client().center().y + bar_height(layout) / 2.0 + 3.0;
-    let down = |x| Route::straight(Point::new(x, top), Point::new(x, work.top - 3.0));
+    let top = layout.client().center().y + layout.bar_height() / 2.0 + ARROW_GAP;
+    let down = |x| Route::straight(Point::new(x, top), Point::new(x, work.top - ARROW_GAP));
     let beside = |text, x, tone, align| {
-        let y = layout.client().center().y.midpoint(layout.server().center().y);
+        let y = top.midpoint(work.top);
         let x = if align == Align::Start { x + GAP } else { x - GAP };
         Label::new(text, Point::new(x, y), tone).align(align).size(layout.canvas.pick(13.0, 15.0))
     };
 
-    let (text, tone, align) = match request.purpose {
-        Purpose::First => ("Request", Tone::Blue, Align::Start),
-        Purpose::Retry => ("Retry", Tone::Gold, Align::End),
-        Purpose::Hedge => ("Hedge", Tone::Gold, Align::End),
+    let text = match request.purpose {
+        Purpose::First => "Request",
+        Purpose::Retry => "Retry",
+        Purpose::Hedge => "Hedge",
     };
+    let tone = if is_first { Tone::Blue } else { Tone::Gold };
+    let align = if is_first { Align::Start } else { Align::End };
     scene.add(format!("{key}/request/arrow"), Link::arrow(down(work.left), tone));
     scene.add_first_that_fits(format!("{key}/request"), [beside(text, work.left, tone, align)]);
-    if request.answered() > now.min(layout.limit) {
+
+    // Once another request has won, this one's reply would only be clutter.
+    let has_lost = call.winner().is_some_and(|winner| winner != request);
+    if has_lost || request.answered() > now.min(layout.limit) {
         return;
     }
 
-    let (text, tone) = if call.winner() == Some(request) {
-        ("Reply", Tone::Green)
-    } else if request.is_in_time() {
-        ("Unused", Tone::Gray)
-    } else {
-        ("Late reply", Tone::Red)
-    };
+    let is_winner = call.winner().is_some();
+    let text = if is_winner { "Reply" } else { "Late reply" };
+    let tone = if is_winner { Tone::Green } else { Tone::Red };
     scene.add(format!("{key}/reply/arrow"), Link::arrow(down(work.right).reversed(), tone));
-    // The label of a second reply would run into the first one's arrow.
-    if is_first {
-        scene.add_first_that_fits("first/reply", [beside(text, work.right, tone, Align::Start)]);
-    }
+    scene.add_first_that_fits(
+        format!("{key}/reply"),
+        [beside(text, work.right, tone, Align::Start)],
+    );
 }
 
-fn bar_height(layout: Layout) -> f64 {
-    layout.canvas.pick(20.0, 26.0)
+/// Draws the server's work on a request, and returns the bar's bounds.
+fn work(scene: &mut Scene, layout: Layout, request: Request, key: &str, now: Micros) -> Rect {
+    let is_first = request.purpose == Purpose::First;
+    let tone = if is_first { Tone::Purple } else { Tone::Gold };
+
+    // The server works on both requests at once, so the second one has a lane above the first.
+    let rise = if is_first { 0.0 } else { layout.bar_height() + GAP };
+    let end = request.answered().min(now);
+    let bounds = bar(layout, request.sent, end, layout.server().center().y - rise);
+    let duration = wording::milliseconds(end.minus(request.sent));
+    let texts = [format!("this call takes {duration}"), format!("takes {duration}"), duration];
+    scene.add(format!("{key}/work"), labeled_bar(texts, bounds, tone));
+    bounds
 }
 
 /// Returns the bounds of a span of time, in the row at `y`.
 fn bar(layout: Layout, start: Micros, end: Micros, y: f64) -> Rect {
-    let reach = bar_height(layout) / 2.0;
+    let reach = layout.bar_height() / 2.0;
     let top_left = layout.point(start, y - reach);
     Rect { left: top_left.x, top: top_left.y, right: layout.point(end, y).x, bottom: y + reach }
 }
 
 /// Creates a bar with the first text that fits in it, if any does.
-fn labeled_bar(texts: [String; 2], bounds: Rect, tone: Tone) -> Cell {
+fn labeled_bar(texts: impl IntoIterator<Item = String>, bounds: Rect, tone: Tone) -> Cell {
     let fitting = texts.into_iter().find(|text| text_width(text) + GAP <= bounds.width());
     Cell::new(fitting.unwrap_or_default(), bounds, tone)
 }

@@ -1,6 +1,6 @@
-//! The lowest row of the scene: how long all calls take, and where the timeout cuts them off.
+//! The lowest row of the scene: how long other calls take, and where the timeout cuts them off.
 
-use hb_diagram::scene::{Align, Label, Mark, Point, Rect, Scene, Tone, text_width};
+use hb_diagram::scene::{Align, Canvas, Cell, Label, Mark, Point, Rect, Scene, Tone};
 use hb_sim::Micros;
 
 use super::layout::Layout;
@@ -9,13 +9,32 @@ use crate::timeouts::{Params, Stats};
 
 /// The height of a bar with very few calls, which would otherwise be invisible.
 const MIN_BAR_HEIGHT: f64 = 2.0;
+/// The space between a label and the line or bar that it names.
+const GAP: f64 = 6.0;
+/// How far above the axis the bracket over the tail is, and the length of its ends.
+const BRACKET_RISE: f64 = 20.0;
+const BRACKET_DEPTH: f64 = 6.0;
 
-/// Draws the chart, and the timeout's line through every row.
+/// Draws the timeout, and a histogram of all calls. A phone has room for only their mean.
 pub(super) fn draw(scene: &mut Scene, layout: Layout, params: &Params, stats: &Stats) {
-    axis(scene, layout);
     cutoff(scene, layout, params.timeout);
-    late_replies(scene, layout, params, stats);
-    bars(scene, layout, params.timeout, stats);
+    if layout.canvas == Canvas::Wide {
+        axis(scene, layout);
+        late_replies(scene, layout, params, stats);
+        bars(scene, layout, params.timeout, stats);
+    } else if stats.calls > 0 {
+        average_call(scene, layout, stats.mean());
+    }
+}
+
+fn average_call(scene: &mut Scene, layout: Layout, mean: Micros) {
+    let row = layout.chart();
+    let bar = Rect { right: layout.point(mean, row.top).x, ..row };
+    scene.add("average", Cell::new("", bar, Tone::Gray));
+
+    let text = format!("An average call takes {:.0} ms", mean.0 as f64 / 1_000.0);
+    let label = Label::note(text, bar.right_center().offset(GAP, 0.0)).align(Align::Start);
+    scene.add_first_that_fits("average/name", [label]);
 }
 
 fn axis(scene: &mut Scene, layout: Layout) {
@@ -26,8 +45,7 @@ fn axis(scene: &mut Scene, layout: Layout) {
     let title = Point::new(layout.server().center().x, chart.center().y);
     scene.add("chart/name", Label::new("All calls", title, Tone::Ink));
 
-    let step =
-        if layout.limit < Micros::from_millis(layout.canvas.pick(110, 200)) { 50 } else { 100 };
+    let step = if layout.limit < Micros::from_millis(200) { 50 } else { 100 };
     let ticks = (0..).map(|index| Micros::from_millis(index * step));
     for tick in ticks.take_while(|tick| *tick <= layout.limit) {
         let label = Label::note(tick.to_string(), layout.point(tick, chart.bottom + 11.0));
@@ -38,8 +56,14 @@ fn axis(scene: &mut Scene, layout: Layout) {
 
 fn cutoff(scene: &mut Scene, layout: Layout, timeout: Micros) {
     let top = layout.point(timeout, layout.canvas.pick(26.0, 36.0));
-    let foot = layout.point(timeout, layout.chart().bottom);
-    scene.add("timeout/line", Mark::lines([[top, foot]], Tone::Ink).dashed());
+    let server = layout.server().center().y;
+    let reach = layout.bar_height() / 2.0;
+    let mut lines = vec![[top, layout.point(timeout, server - reach)]];
+    if layout.canvas == Canvas::Wide {
+        // The line skips the server's bar, whose text it would cross.
+        lines.push([server + reach, layout.chart().bottom].map(|y| layout.point(timeout, y)));
+    }
+    scene.add("timeout/line", Mark::lines(lines, Tone::Ink).dashed());
 
     let label = Label::new(format!("Timeout: {timeout}"), top.offset(0.0, -10.0), Tone::Ink);
     let labels = [Align::Middle, Align::Start, Align::End]
@@ -47,35 +71,30 @@ fn cutoff(scene: &mut Scene, layout: Layout, timeout: Micros) {
     scene.add_first_that_fits("timeout/label", labels);
 }
 
-/// Shades the tail, and gives the share of first requests that are answered there.
+/// Brackets the tail, and gives the share of first requests that are answered there.
 fn late_replies(scene: &mut Scene, layout: Layout, params: &Params, stats: &Stats) {
-    let chart = layout.chart();
-    let tail = Rect { left: layout.point(params.timeout, chart.top).x, ..chart };
-    scene.add("late", Mark::area(tail, 0.0, Tone::Red));
-
     // With hedging, a late first reply says little about how its call ends.
-    if params.effective_hedge_delay().is_some() {
+    if stats.calls == 0 || params.effective_hedge_delay().is_some() {
         return;
     }
-    let share = match stats.calls {
-        0 => String::new(),
-        calls => format_percent(stats.late_responses, calls),
-    };
-    let meaning = if params.retries == 0 { "too slow" } else { "need a retry" };
 
-    let x = tail.center().x.min(chart.right - text_width(meaning) / 2.0);
-    let center = Point::new(x, chart.center().y);
-    let size = layout.canvas.pick(15.0, 20.0);
-    scene.add(
-        "late/share",
-        Label::new(share, center.offset(0.0, -0.6 * size), Tone::Red).size(size),
-    );
-    scene.add("late/meaning", Label::new(meaning, center.offset(0.0, 8.0), Tone::Red));
+    let chart = layout.chart();
+    let start = layout.point(params.timeout, chart.bottom - BRACKET_RISE);
+    let end = Point::new(chart.right, start.y);
+    let tip = |corner: Point| [corner, corner.offset(0.0, BRACKET_DEPTH)];
+    scene.add("late", Mark::lines([tip(start), [start, end], tip(end)], Tone::Red));
+
+    let share = format_percent(stats.late_responses, stats.calls);
+    let meaning = if params.retries == 0 { "are too slow" } else { "need a retry" };
+    let anchor = start.toward(end, 0.5).offset(0.0, -2.0 * GAP);
+    let label = Label::new(format!("{share} {meaning}"), anchor, Tone::Red);
+    let labels = [Align::Middle, Align::End].map(|align| label.clone().align(align));
+    scene.add_first_that_fits("late/share", labels);
 }
 
 /// Draws a bar for each bucket. The one that the timeout falls in has both colors.
 fn bars(scene: &mut Scene, layout: Layout, timeout: Micros, stats: &Stats) {
-    const GAP: f64 = 1.0;
+    const BAR_SPACING: f64 = 1.0;
 
     let chart = layout.chart();
     let x = |time| layout.point(time, chart.bottom).x;
@@ -85,7 +104,7 @@ fn bars(scene: &mut Scene, layout: Layout, timeout: Micros, stats: &Stats) {
 
     for (index, &count) in (0..).zip(buckets).filter(|(_, count)| **count > 0) {
         let left = x(Micros(BUCKET_WIDTH.0 * index));
-        let right = x(Micros(BUCKET_WIDTH.0 * (index + 1))) - GAP;
+        let right = x(Micros(BUCKET_WIDTH.0 * (index + 1))) - BAR_SPACING;
         let height = (chart.height() * count as f64 / tallest as f64).max(MIN_BAR_HEIGHT);
 
         let parts = [(left, right.min(cutoff), Tone::Green), (left.max(cutoff), right, Tone::Red)];

@@ -22,17 +22,17 @@ impl Layout {
 
     /// Returns the bounds of the client, at the start of its row.
     pub fn client(self) -> Rect {
-        self.actor(self.canvas.pick(50.0, 68.0))
+        self.actor(self.canvas.pick(58.0, 68.0))
     }
 
     /// Returns the bounds of the server, at the start of its row.
     pub fn server(self) -> Rect {
-        self.actor(self.canvas.pick(122.0, 180.0))
+        self.actor(self.canvas.pick(172.0, 184.0))
     }
 
-    /// Returns the area of the chart's bars.
+    /// Returns the area of the lowest row, which is a histogram on the wide canvas.
     pub fn chart(self) -> Rect {
-        self.canvas.pick(Rect::new(70.0, 176.0, 256.0, 48.0), Rect::new(122.0, 254.0, 510.0, 88.0))
+        self.canvas.pick(Rect::new(72.0, 204.0, 252.0, 22.0), Rect::new(122.0, 262.0, 510.0, 80.0))
     }
 
     /// Returns the position of a time, at the height `y`. Times beyond the limit are at the edge.
@@ -41,13 +41,18 @@ impl Layout {
         Point::new(chart.left + time.progress(Micros::ZERO, self.limit) * chart.width(), y)
     }
 
+    /// Returns the height of the bars of one call.
+    pub fn bar_height(self) -> f64 {
+        self.canvas.pick(28.0, 30.0)
+    }
+
     /// Returns the center of the callout.
     pub fn callout(self) -> Point {
         self.canvas.bounds().below(-self.canvas.pick(22.0, 28.0))
     }
 
     fn actor(self, y: f64) -> Rect {
-        let size = self.canvas.pick(40.0, 64.0);
-        Rect::around(Point::new(self.canvas.pick(34.0, 62.0), y), size, size)
+        let size = self.canvas.pick(48.0, 64.0);
+        Rect::around(Point::new(self.canvas.pick(36.0, 62.0), y), size, size)
     }
 }

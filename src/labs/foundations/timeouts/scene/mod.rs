@@ -57,17 +57,20 @@ pub fn stats(history: &History<Timeouts>, at: Micros) -> Vec<Stat> {
         |part, whole| if whole == 0 { "–".to_owned() } else { format_percent(part, whole) };
     let tone = |is_acceptable| if is_acceptable { Tone::Ink } else { Tone::Red };
 
+    let unit = if params.fan_out > 1 { "pages" } else { "calls" };
+    let failing = format!("{} of {unit}", share(stats.false_timeouts, stats.pages));
+    let mut shown =
+        vec![Stat::new("False timeouts", failing, tone(stats.false_timeouts_are_rare()))];
+
+    // Connections are the price of a long wait, so they appear once the wait is long enough.
     let held = params.connections_held();
-    vec![
-        Stat::new(
-            "False timeouts",
-            share(stats.false_timeouts, stats.pages),
-            tone(stats.false_timeouts_are_rare()),
-        ),
-        Stat::new(
+    if held > params.pool_size || (stats.pages > 0 && stats.false_timeouts_are_rare()) {
+        let connections = format!("{} connections", format_thousands(held));
+        shown.push(Stat::new(
             "A hung server would tie up",
-            format!("{} connections", format_thousands(held)),
+            connections,
             tone(held <= params.pool_size),
-        ),
-    ]
+        ));
+    }
+    shown
 }

@@ -50,8 +50,7 @@ fn a_retry_follows_the_timeout() {
 #[test]
 fn the_start_of_a_run_shows_no_results() {
     let scene = draw(&simulate("length=10s"), Micros::ZERO, Canvas::Wide);
-    assert_eq!(scene.text_of("late/share").unwrap(), "");
-    for key in ["first/reply", "client/state"] {
+    for key in ["late/share", "first/reply", "client/state"] {
         assert_eq!(scene.text_of(key), None, "{key}");
     }
 }
