@@ -21,7 +21,7 @@ use self::close_up::CloseUp;
 use self::gap::Gap;
 use self::state::Checkout;
 use self::waterfall::Waterfall;
-use super::params::PERCENTILE;
+use super::params::{HEATMAP, METRICS, PERCENTILE};
 use super::telemetry::latency;
 use super::world::{World, telemetry};
 
@@ -55,18 +55,16 @@ pub fn stats(history: &History<World>, _at: Micros) -> Vec<Stat> {
     let root = trace.and_then(|trace| trace.spans.first());
 
     let selected = root.map_or_else(|| "–".to_owned(), |root| duration(latency(root)));
-    vec![
-        Stat::new("This checkout", selected, Tone::Ink),
-        Stat::new(
-            "All checkouts",
-            format!(
-                "{} slow, {} fail",
-                percent(telemetry.slow_share()),
-                percent(telemetry.failed_share())
-            ),
-            Tone::Ink,
-        ),
-    ]
+    let mut shown = vec![Stat::new("This checkout", selected, Tone::Ink)];
+
+    // The chapter starts with one checkout, and only later compares it with the others.
+    let config = &world.params.config;
+    if config.get(HEATMAP) || config.get(METRICS) || !world.params.is_from_chapter() {
+        let slow = percent(telemetry.slow_share());
+        let failed = percent(telemetry.failed_share());
+        shown.push(Stat::new("All checkouts", format!("{slow} slow, {failed} fail"), Tone::Ink));
+    }
+    shown
 }
 
 /// Draws any one checkout, such as the one that is attached to the alert.

@@ -33,7 +33,10 @@ fn every_scenario_fits_at_any_percentile() {
 fn the_chapter_incident_points_out_the_gap() {
     let scene = final_scene("scenario=pager");
     assert_eq!(scene.text_of("stock/result").unwrap(), "20 ms");
-    assert_eq!(scene.text_of("callout").unwrap(), "Stock reports 20 ms, but the call took 465 ms.");
+    assert_eq!(
+        scene.text_of("callout").unwrap(),
+        "Stock is fast, but the call waits in its queue."
+    );
 }
 
 #[test]

@@ -5,6 +5,7 @@ use hb_diagram::scene::{
 };
 use hb_sim::Micros;
 
+use super::gap::{Gap, draw_queue};
 use super::icons::icon;
 use super::state::{Checkout, Phase, Row, Segment};
 use super::wording;
@@ -14,6 +15,8 @@ use crate::trace_detective::params::Suspect;
 const MIN_BAR_WIDTH: f64 = 2.5;
 /// The width of the cross that ends a failed call.
 const CROSS_SIZE: f64 = 12.0;
+/// The distance from a queue to the middle of its label.
+const QUEUE_LABEL_OFFSET: f64 = 11.0;
 
 /// Draws a checkout, with the customer in the first row.
 pub(super) struct Waterfall<'a> {
@@ -165,10 +168,18 @@ impl Waterfall<'_> {
             |text: &String| Label::note(text, bar.center()).bounds().width() + 6.0 < bar.width();
         let text = wording::segment(row, segment).into_iter().find(fits).unwrap_or_default();
         let bounds = bar.expanded(-0.7);
+        let is_delay = self.is_on_slow_path(row.service) && row.delay().is_some();
         if segment.phase == Phase::Waiting {
             scene.add(key, Cell::new(text, bounds, Tone::Blue));
+        } else if is_delay && index == 0 && Gap::read(self.checkout).is_some() {
+            draw_queue(scene, bounds);
+            let label = Label::new(
+                format!("{text}: waiting in a queue"),
+                bounds.above(QUEUE_LABEL_OFFSET),
+                Tone::Red,
+            );
+            scene.add(key, label);
         } else {
-            let is_delay = self.is_on_slow_path(row.service) && row.delay().is_some();
             let tone = if is_delay { Tone::Red } else { Tone::Gray };
             scene.add(key, Cell::new(text, bounds, tone).dashed());
         }

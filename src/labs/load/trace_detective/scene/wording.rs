@@ -41,7 +41,7 @@ pub(super) fn segment(row: &Row, segment: &Segment) -> Vec<String> {
         [call] if gaps == 1 => call.latency.minus(call.span),
         _ => segment.length(),
     });
-    vec![format!("{length} unexplained gap"), format!("{length} gap"), "gap".to_owned()]
+    vec![format!("{length} gap"), "gap".to_owned()]
 }
 
 /// Sums up a service's calls: how many there were, or else the one's error or span.
@@ -61,7 +61,7 @@ pub(super) fn explanation(checkout: &Checkout) -> String {
         let service = name(row.service);
         let span = duration(call.span);
         return if row.delay().is_some_and(|delay| delay.phase == Phase::Gap) {
-            format!("{service} reports {span}, but the call took {}.", duration(call.latency))
+            format!("{service} is fast, but the call waits in its queue.")
         } else {
             format!("{service} reports {span}, so its code looks slow.")
         };
