@@ -52,9 +52,13 @@ impl Painter<'_> {
 
         let Some(result) = wording::result(self.pool, self.layout.canvas) else { return };
         let anchor = self.layout.result();
+        let is_better = pools.iter().any(|other| other.is_worse_than(self.pool));
         let pill = if self.pool.is_doing_badly(pools) {
             Pill::new(format!("✗ {result}"), anchor, Tone::Red).filled()
-        } else if pools.iter().any(|other| other.is_worse_than(self.pool)) {
+        } else if pools.iter().any(|other| self.pool.hides_herd(other)) {
+            let herd = format!("✗ {} in one queue", self.pool.longest_queue());
+            Pill::new(herd, anchor, Tone::Red).filled()
+        } else if is_better && !self.pool.has_herded() {
             Pill::new(format!("✓ {result}"), anchor, Tone::Green).filled()
         } else {
             Pill::new(result, anchor, Tone::Gray)

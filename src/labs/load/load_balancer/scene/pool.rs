@@ -15,6 +15,8 @@ const MAX_SERVERS: usize = 10;
 const MAX_ROOMY_SERVERS: usize = 5;
 /// The period over which a server's share of the requests is measured.
 const RECENT: Micros = Micros::from_millis(500);
+/// An old report has drawn a herd if this many requests wait for one server.
+const HERD: usize = 20;
 
 /// A pool is clearly worse than the other if its latency or its failures are this much higher.
 const CLEAR_RATIO: f64 = 1.25;
@@ -58,6 +60,8 @@ pub(super) struct Pool<'a> {
     pub shared_queue: Option<Instance>,
     /// The age of the load report that the policy goes by, unless it has live counts or needs none.
     pub report_age: Option<Micros>,
+    /// Whether it compares more than two servers by an old report, so that many requests pick alike.
+    pub can_herd: bool,
     /// What the clients have seen so far.
     pub results: Stats,
 }
@@ -92,8 +96,11 @@ impl<'a> Pool<'a> {
         let since_report = at.0.saturating_sub(1).checked_rem(lab.0.get(params::REPORTS).0);
         let report_age = since_report.filter(|_| uses_load).map(|age| Micros(age + 1));
 
+        let samples_few = policy == Policy::PowerOfChoices && lab.0.get(params::CHOICES) <= 2;
+        let can_herd = report_age.is_some() && !samples_few;
+
         let results = results(recording, at);
-        Self { policy, snapshot, servers, size, shared_queue, report_age, results }
+        Self { policy, snapshot, servers, size, shared_queue, report_age, can_herd, results }
     }
 
     /// Returns the name of its policy.
@@ -109,6 +116,25 @@ impl<'a> Pool<'a> {
     /// Returns whether a queue is too long to be chance. Larger pools run busier.
     pub const fn is_backed_up(&self, instance: &Instance) -> bool {
         instance.queued >= if self.is_crowded() { 15 } else { 2 }
+    }
+
+    /// Returns the length of the longest queue at any of its servers.
+    pub fn longest_queue(&self) -> usize {
+        self.servers.iter().map(|server| server.instance.queued).max().unwrap_or(0)
+    }
+
+    /// Returns whether an old report has sent a crowd of requests to one server at any time.
+    pub fn has_herded(&self) -> bool {
+        self.can_herd && self.servers.iter().any(|server| server.longest_queue >= HERD)
+    }
+
+    /// Returns whether it has a herd that dwarfs `other`'s queues, but doesn't yet show in the
+    /// average, which counts only finished requests.
+    pub fn hides_herd(&self, other: &Self) -> bool {
+        self.can_herd
+            && self.longest_queue() >= HERD
+            && self.longest_queue() > 2 * other.longest_queue()
+            && !self.is_worse_than(other)
     }
 
     /// Returns whether a server has lately had far more than its fair share of the requests.

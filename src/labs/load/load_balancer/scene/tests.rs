@@ -65,6 +65,24 @@ fn a_herd_is_blamed_on_the_old_report() {
 }
 
 #[test]
+fn a_herd_replaces_the_average_that_hides_it() {
+    let link = "scenario=two-choices;bottom=least-connections;reports=1s;length=2s;at=1350ms";
+    assert!(scene_of(link).text_of("right/result").unwrap().ends_with("in one queue"));
+}
+
+#[test]
+fn a_smaller_herd_is_not_a_success() {
+    let result = |choices| {
+        let link = format!("scenario=stale-load;choices={choices};at=end");
+        scene_of(&link).text_of("right/result").unwrap()
+    };
+    assert!(result(2).starts_with('✓'));
+    for choices in 3..=5 {
+        assert!(result(choices).starts_with("average"), "{choices} choices");
+    }
+}
+
+#[test]
 fn a_failing_server_is_labeled_until_it_is_ejected() {
     let name = |link| scene_of(link).text_of("right/server/9/name").unwrap();
     assert_eq!(name("scenario=fast-errors;length=2s"), "Server 10: failing");
