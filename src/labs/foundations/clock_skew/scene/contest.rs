@@ -41,6 +41,14 @@ impl Lane {
     }
 }
 
+/// A sudden change of a clock's reading.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Jump {
+    pub at: Micros,
+    pub from: Reading,
+    pub to: Reading,
+}
+
 /// What happened to the later of the two writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Verdict {
@@ -117,6 +125,16 @@ impl Contest {
         let time = self.later.time;
         let change = lane.reading(time).since(lane.clock(lane.time).reading(time));
         (change.abs() >= NEGLIGIBLE_ERROR).then_some(change)
+    }
+
+    /// Returns the top clock's last adjustment between the writes, unless it only changed its speed.
+    pub(super) fn jump(&self) -> Option<Jump> {
+        let lane = &self.earlier;
+        self.adjustment(lane)?;
+        let at = lane.segments.iter().rfind(|segment| segment.at <= self.later.time)?.at;
+        let from = lane.clock(at.minus(Micros(1))).reading(at);
+        let to = lane.reading(at);
+        (to.since(from).abs() >= NEGLIGIBLE_ERROR).then_some(Jump { at, from, to })
     }
 
     /// Returns the true time between the starts of the two writes.

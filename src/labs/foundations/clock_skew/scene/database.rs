@@ -78,7 +78,7 @@ impl Painter<'_> {
         let contest = self.contest;
         let layout = self.layout;
         let Some((earlier, later)) = contest.earlier.write.zip(contest.later.write) else { return };
-        let Some(text) = wording::callout(contest) else { return };
+        let Some(text) = wording::callout(contest, layout.canvas) else { return };
         let tone = if contest.verdict() == Some(Verdict::Lost) { Tone::Red } else { Tone::Ink };
 
         let sign = match earlier.timestamp.cmp(&later.timestamp) {

@@ -4,12 +4,15 @@ use hb_diagram::scene::{Align, Canvas, Dot, Label, Link, Mark, Pill, Point, Rect
 use hb_sim::{MS, Micros};
 use hb_theory::clocks::Reading;
 
-use super::contest::NEGLIGIBLE_ERROR;
+use super::contest::{Jump, NEGLIGIBLE_ERROR};
 use super::layout::Side;
 use super::wording::{self, duration};
 use super::{Painter, tone_of};
 use crate::clock_skew::LogEntry;
 use crate::clock_skew::names::{letter, milliseconds, person, price};
+
+/// The space between the earlier write's line and the mechanism's name.
+const CAPTION_INDENT: f64 = 9.0;
 
 impl Painter<'_> {
     /// Draws a message, a commit wait, a clock's adjustment, or else the skew.
@@ -20,8 +23,10 @@ impl Painter<'_> {
             self.message(&earlier, &receipt);
         } else if earlier.commit_wait() > Micros::ZERO {
             self.commit_wait(&earlier);
+        } else if let Some(jump) = contest.jump() {
+            self.jump(jump);
         } else if let Some(change) = contest.adjustment(&contest.earlier) {
-            self.adjustment(change);
+            self.caption(&format!("clock corrected by {}", duration(change.abs())), Tone::Green);
         } else if contest.skew().abs() >= NEGLIGIBLE_ERROR {
             self.skew(&earlier);
         }
@@ -45,21 +50,37 @@ impl Painter<'_> {
         let end = Point::new(corner.x, self.layout.ruler(Side::Later).top);
         let progress = contest.now.progress(sent.started_at, receipt.started_at);
         let route = Route([start, corner, corner, end]).until(progress);
-        if progress > 0.0 {
-            self.scene.add("message", Link::arrow(route, tone_of(sent.machine)));
-        }
 
         let price = price(sent.operation.value());
         let arrival = format!("{price} reaches {}", letter(receipt.machine));
         let writer = person(receipt.machine);
-        if receipt.started_at > contest.now {
-            self.caption(&format!("{price} is on its way"), tone_of(sent.machine));
+        let (text, tone) = if receipt.started_at > contest.now {
+            (format!("{price} is on its way"), tone_of(sent.machine))
         } else if contest.later.write.is_none() {
-            self.caption(&arrival, tone_of(sent.machine));
+            (arrival, tone_of(sent.machine))
         } else if receipt.started_at > contest.later.time {
-            self.caption(&format!("{arrival} after {writer} writes"), Tone::Red);
+            (format!("{arrival} after {writer} writes"), Tone::Red)
         } else {
-            self.caption(&format!("{arrival} before {writer} writes"), Tone::Green);
+            (format!("{arrival} before {writer} writes"), Tone::Green)
+        };
+        self.caption(&text, tone);
+        if progress > 0.0 {
+            self.scene.add("message", Link::arrow(route, tone));
+            self.message_stamp(sent, route);
+        }
+    }
+
+    /// Tags a message with the timestamp that it carries, if its arrow is long enough.
+    fn message_stamp(&mut self, sent: &LogEntry, route: Route) {
+        /// The length of arrow that shows on each side of the tag.
+        const LEAD: f64 = 20.0;
+
+        let start = route.point_at(0.0);
+        let text = format!("stamped {}", wording::timestamp(sent.timestamp));
+        let tag = Pill::new(text, start.offset(LEAD, 0.0), tone_of(sent.machine));
+        let tag = tag.align(Align::Start);
+        if self.layout.canvas == Canvas::Wide && tag.bounds().right + LEAD < route.point_at(1.0).x {
+            self.scene.add_first_that_fits("message/stamp", [tag]);
         }
     }
 
@@ -89,39 +110,37 @@ impl Painter<'_> {
         }
     }
 
-    /// Draws the top clock's last adjustment between the writes, as a hop along its ruler.
-    fn adjustment(&mut self, change: i64) {
-        let layout = self.layout;
-        let lane = &self.contest.earlier;
-        let last = lane.segments.iter().rfind(|segment| segment.at <= self.contest.later.time);
-        let Some(last) = last else { return };
-        let before = lane.clock(last.at.minus(Micros(1))).reading(last.at);
-        let after = last.clock.reading(last.at);
-        let jump = after.since(before);
+    /// Marks the break in the top ruler where its clock was set, with the reading on each side.
+    fn jump(&mut self, jump: Jump) {
+        /// The distance from the break to the center of a reading.
+        const READING_OFFSET: f64 = 26.0;
 
-        // A slewed clock changes its speed instead of jumping.
-        if jump.abs() < NEGLIGIBLE_ERROR {
-            self.caption(&format!("clock corrected by {}", duration(change.abs())), Tone::Green);
-            return;
+        let layout = self.layout;
+        let ruler = layout.ruler(Side::Earlier);
+        let x = layout.x_on_ruler(jump.at, 0);
+        let top = Point::new(x, ruler.top);
+        let foot = Point::new(x, ruler.bottom + layout.canvas.pick(10.0, 18.0));
+        self.scene.add("jump", Mark::lines([[top, foot]], Tone::Green).width(2.0));
+        self.scene.add("jump/moment", Dot::new(top, 4.5, Tone::Green));
+        if layout.canvas == Canvas::Wide {
+            for (key, x, reading) in [
+                ("jump/from", x - READING_OFFSET, jump.from),
+                ("jump/to", x + READING_OFFSET, jump.to),
+            ] {
+                self.mark_reading(Side::Earlier, key, x, reading, Tone::Green);
+            }
         }
 
-        let ruler = layout.ruler(Side::Earlier);
-        let from = Point::new(layout.x_on_ruler(last.at, -jump), ruler.bottom);
-        let to = Point::new(layout.x_on_ruler(last.at, 0), ruler.bottom);
-        let hop = Route::arch(from, to, layout.canvas.pick(-19.0, -30.0));
-        self.scene.add("jump", Link::arrow(hop, Tone::Green));
-        self.mark_reading(Side::Earlier, "jump/to", to.x, after, Tone::Green);
-        self.mark_reading(Side::Earlier, "jump/from", from.x, before, Tone::Green);
+        let change = jump.to.since(jump.from);
+        let direction = if change < 0 { "back" } else { "ahead" };
+        let text = format!("clock is set {direction} {}", duration(change.abs()));
+        let y = foot.y + Pill::HEIGHT / 2.0;
+        let pill = |x| Pill::new(&text, Point::new(x, y), Tone::Green).filled();
 
-        let direction = if jump < 0 { "back" } else { "ahead" };
-        let text = format!("clock jumps {direction} {}", duration(jump.abs()));
-        let y = hop.point_at(0.5).y + 13.0;
-        let label = |x| Label::new(&text, Point::new(x, y), Tone::Green).size(layout.text_size());
-
-        // The label is under the hop, but clear of the earlier write's line and of the edge.
-        let reach = label(0.0).bounds().width() / 2.0;
-        let x = from.x.midpoint(to.x).max(layout.branch().x + 8.0 + reach).min(ruler.right - reach);
-        self.scene.add("mechanism", label(x));
+        // The pill hangs from the break, but clear of the earlier write's line and of the edge.
+        let reach = pill(0.0).bounds().width() / 2.0;
+        let x = x.max(layout.branch().x + CAPTION_INDENT + reach).min(ruler.right - reach);
+        self.scene.add("mechanism", pill(x));
     }
 
     /// Drops a guide from the end of a distance to the lower ruler, unless that is beyond it.
@@ -151,7 +170,9 @@ impl Painter<'_> {
     /// Names the mechanism, just above it. The longest names and prices need smaller text.
     fn caption(&mut self, text: &str, tone: Tone) {
         let size = self.layout.text_size();
-        let label = Label::new(text, self.layout.branch().offset(9.0, -1.1 * size), tone);
+        let may_have_tag = self.contest.receipt.is_some() && self.layout.canvas == Canvas::Wide;
+        let rise = size * if may_have_tag { 1.6 } else { 1.1 };
+        let label = Label::new(text, self.layout.branch().offset(CAPTION_INDENT, -rise), tone);
         let labels = [size, 12.0].map(|size| label.clone().align(Align::Start).size(size));
         self.scene.add_first_that_fits("mechanism", labels);
     }

@@ -103,7 +103,7 @@ fn each_fix_is_drawn() {
     let sync = "scenario=fast-clock;do=90ms:write:n2,100ms:sync:n2,130ms:write:n1";
     assert_eq!(
         ["jump/from", "jump/to", "mechanism"].map(|key| final_text(sync, key)),
-        ["160", "110", "clock jumps back 50 ms"]
+        ["160", "110", "clock is set back 50 ms"]
     );
 
     let hybrid = "scenario=fast-clock;order=hlc";
@@ -144,7 +144,7 @@ fn the_picture_and_its_description_agree_after_a_sync() {
     let scene = draw(&history, history.end(), Canvas::Narrow);
     assert_eq!(scene.text_of("earlier/accuracy").unwrap(), "was 50 ms fast");
     assert!(scene.description().starts_with("Server A’s clock was 50 ms fast."));
-    assert!(scene.description().ends_with("the timestamp didn’t."));
+    assert!(scene.description().ends_with("is from before the correction."));
 
     let hands = |scene: Scene| scene.into_elements().find(|(key, _)| key == "earlier/hands");
     let accurate = simulate("scenario=fast-clock;offset=0ms");

@@ -6,20 +6,22 @@ use hb_diagram::scene::{
 use hb_theory::clocks::Reading;
 
 use super::contest::NEGLIGIBLE_ERROR;
-use super::layout::Side;
+use super::layout::{Layout, Side};
 use super::{Painter, tone_of, wording};
 use crate::clock_skew::LogEntry;
 use crate::clock_skew::entry::Timestamp;
 use crate::clock_skew::names::{clock_time, milliseconds, person, price, server};
 
-/// The least distance between two numbers on a ruler.
-const TICK_SPACING: f64 = 48.0;
+/// The width of the break in a ruler where its clock jumps.
+const BREAK_WIDTH: f64 = 10.0;
 /// The space that ticks and text leave at the ends of a ruler.
 const RULER_INSET: f64 = 7.0;
 /// The clock error, in microseconds, that would move the long hand through a whole turn.
 const ERROR_PER_TURN: f64 = 300_000.0;
 /// The farthest that the long hand turns, so that a fast clock never looks slow.
 const MAX_TURN: f64 = 0.45;
+/// The length of the long hand, as a share of the radius.
+const LONG_HAND: f64 = 0.82;
 /// The short hand points at ten o'clock.
 const SHORT_HAND_TURN: f64 = 10.0 / 12.0;
 
@@ -48,15 +50,36 @@ impl Painter<'_> {
             self.scene.add(side.key("accuracy"), status_at(anchor.offset(overhang.ceil(), 0.0)));
         }
 
-        let adjustment = self.contest.adjustment(lane).unwrap_or(0);
-        self.clock_face(side, face, lane.error() + adjustment, tone);
+        let error = lane.error() + self.contest.adjustment(lane).unwrap_or(0);
+        self.clock_face(side, face, error, tone);
+        if error != lane.error() {
+            self.winding(side, face, [lane.error(), error].map(hand_turn));
+        }
+    }
+
+    /// Draws where a clock's long hand was, and an arrow around the rim to where it is now.
+    fn winding(&mut self, side: Side, face: Rect, [from, to]: [f64; 2]) {
+        /// The shortest arc that has room for an arrowhead, in turns.
+        const MIN_ARC: f64 = 0.08;
+
+        if (to - from).abs() < MIN_ARC {
+            return;
+        }
+        let center = face.center();
+        let old_hand = [center, center.on_circle(LONG_HAND * face.width() / 2.0, from)];
+        self.scene.add(side.key("old-hand"), Mark::lines([old_hand], Tone::Red).width(2.0));
+
+        let radius = face.width() / 2.0 + self.layout.canvas.pick(4.0, 7.0);
+        let [behind, tip] = [from.midpoint(to), to].map(|turns| center.on_circle(radius, turns));
+        let arc = Mark::arcs(center, radius, [[from.min(to), from.max(to)]], Tone::Green);
+        self.scene.add(side.key("winding"), arc.width(1.8).with_arrowhead(behind, tip));
     }
 
     /// Draws a clock whose long hand is past the hour by its error, which a wedge fills.
     fn clock_face(&mut self, side: Side, face: Rect, error: i64, tone: Tone) {
         let center = face.center();
         let radius = face.width() / 2.0;
-        let turn = (error as f64 / ERROR_PER_TURN).clamp(-MAX_TURN, MAX_TURN);
+        let turn = hand_turn(error);
 
         let wedge = Mark::arcs(center, 0.4 * radius, [[turn.min(0.0), turn.max(0.0)]], Tone::Red);
         self.scene.add(side.key("face"), Mark::area(face, radius, tone));
@@ -65,7 +88,7 @@ impl Painter<'_> {
 
         let quarters = [0.0, 0.25, 0.5, 0.75]
             .map(|turns| [0.8, 1.0].map(|share| center.on_circle(share * radius, turns)));
-        let hands = [(0.82, turn), (0.52, SHORT_HAND_TURN)]
+        let hands = [(LONG_HAND, turn), (0.52, SHORT_HAND_TURN)]
             .map(|(share, turns)| [center, center.on_circle(share * radius, turns)]);
         self.scene.add(side.key("quarters"), Mark::lines(quarters, tone));
         self.scene.add(side.key("hands"), Mark::lines(hands, Tone::Ink).width(2.0));
@@ -154,9 +177,18 @@ impl Painter<'_> {
         let lane = self.contest.lane(side);
         let tone = tone_of(lane.machine);
         let ruler = layout.ruler(side);
-        self.scene.add(side.key("ruler"), Mark::area(ruler, 6.0, tone));
+        let jump = self.contest.jump().filter(|_| side == Side::Earlier);
+        let mut band = ruler;
+        if let Some(x) = jump.map(|jump| layout.x_on_ruler(jump.at, 0)) {
+            band.right = (x - BREAK_WIDTH / 2.0).max(ruler.left);
+            let rest = Rect { left: (x + BREAK_WIDTH / 2.0).min(ruler.right), ..ruler };
+            self.scene.add(side.key("ruler/rest"), Mark::area(rest, 6.0, tone));
+        }
+        self.scene.add(side.key("ruler"), Mark::area(band, 6.0, tone));
 
-        let step = tick_step(layout.units_per_micro());
+        // After a jump, the same numbers would appear twice.
+        let has_numbers = layout.canvas == Canvas::Wide && jump.is_none();
+        let step = tick_step(layout);
         let [start, end] = layout.window();
         let ends = lane.segments.iter().skip(1).map(|segment| segment.at).chain([end]);
         let mut ticks = Vec::new();
@@ -165,7 +197,7 @@ impl Painter<'_> {
             let [first, last] = span.map(|time| segment.clock.reading(time).since(Reading::START));
             let [left, right] = span.map(|time| layout.x(time));
 
-            // Every other tick has a number, except on a phone.
+            // Every other tick is long.
             for count in first.div_euclid(step / 2) + 1..=last.div_euclid(step / 2) {
                 let reading = count * (step / 2);
                 let x = left + (right - left) * (reading - first) as f64 / (last - first) as f64;
@@ -175,7 +207,7 @@ impl Painter<'_> {
                 if ruler.contains(room) && self.scene.has_room_for(room) {
                     ticks.push([Point::new(x, ruler.top), tip]);
                 }
-                if count % 2 == 0 && layout.canvas == Canvas::Wide {
+                if count % 2 == 0 && has_numbers {
                     self.tick_number(side, &format!("tick/{index}/{reading}"), reading, x);
                 }
             }
@@ -194,8 +226,14 @@ impl Painter<'_> {
     }
 }
 
+/// Returns how far past the hour the long hand is, in turns, for an error in microseconds.
+fn hand_turn(error: i64) -> f64 {
+    (error as f64 / ERROR_PER_TURN).clamp(-MAX_TURN, MAX_TURN)
+}
+
 /// Returns the microseconds between two numbers on a ruler: 1, 2, or 5 times a power of ten.
-fn tick_step(units_per_micro: f64) -> i64 {
+fn tick_step(layout: Layout) -> i64 {
+    let spacing = layout.canvas.pick(48.0, 96.0);
     let mut steps = (2..12).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_i64.pow(power)));
-    steps.find(|step| *step as f64 * units_per_micro >= TICK_SPACING).unwrap_or(i64::MAX)
+    steps.find(|step| *step as f64 * layout.units_per_micro() >= spacing).unwrap_or(i64::MAX)
 }

@@ -1,5 +1,6 @@
 //! The scene's sentences.
 
+use hb_diagram::scene::Canvas;
 use hb_sim::Micros;
 use hb_theory::time::span;
 
@@ -44,8 +45,8 @@ pub(super) fn finished_wait(waited: i64, margin: i64) -> String {
     }
 }
 
-/// Gives the cause of the verdict.
-pub(super) fn callout(contest: &Contest) -> Option<String> {
+/// Gives the cause of the verdict. The wide canvas has room for a logical clock's rule too.
+pub(super) fn callout(contest: &Contest, canvas: Canvas) -> Option<String> {
     let earlier = contest.earlier.write?;
     let later = contest.later.write?;
     let name = person(later.machine);
@@ -60,10 +61,15 @@ pub(super) fn callout(contest: &Contest) -> Option<String> {
         Verdict::Lost if earlier.timestamp == later.timestamp => {
             format!("{name} wrote later, but loses the tie.")
         }
-        Verdict::Lost if is_logical => {
-            format!("{receiver} missed {rival}’s timestamp, so {name}’s is too low.")
+        Verdict::Lost if is_logical => canvas.pick(
+            format!("{receiver} missed {rival}’s timestamp, so {name}’s is too low."),
+            format!(
+                "{receiver} stamps above any write it has seen, but it hadn’t seen {rival}’s yet."
+            ),
+        ),
+        Verdict::Lost if is_set_back => {
+            format!("{rival}’s timestamp is from before the correction.")
         }
-        Verdict::Lost if is_set_back => "The clock went back, but the timestamp didn’t.".to_owned(),
         Verdict::Lost => format!("{name} wrote later, but got the lower timestamp."),
         Verdict::Wins if is_logical && earlier.causes(&later) => {
             format!("{receiver} saw {rival}’s timestamp, so {name}’s is higher.")
@@ -98,6 +104,6 @@ pub(super) fn description(contest: &Contest) -> String {
         Some(write) => format!("The database keeps {}.", price(write.operation.value())),
         None => "The database is empty.".to_owned(),
     });
-    sentences.extend(callout(contest));
+    sentences.extend(callout(contest, Canvas::Wide));
     sentences.join(" ")
 }
