@@ -1,6 +1,6 @@
 //! The orchestrator's link to each service: its latest command, or how a command went wrong.
 
-use hb_diagram::scene::{Align, Canvas, Label, Link, Pill, Tone};
+use hb_diagram::scene::{Align, Canvas, Label, Link, Pill, Point, Timer, Tone};
 
 use super::column::{Column, Effect};
 use super::links::request_tone;
@@ -47,10 +47,9 @@ impl Painter<'_> {
         self.world.in_flight().any(|(_, envelope)| envelope.from == node)
     }
 
-    /// Returns whether a phone plays down a finished step, because another one is in trouble.
+    /// Returns whether a finished step is played down, because another one is in trouble.
     fn is_muted(&self, column: &Column<'_>) -> bool {
-        self.layout.canvas == Canvas::Narrow
-            && matches!(column.latest_effect(), Some(Effect::Done | Effect::Rejected))
+        matches!(column.latest_effect(), Some(Effect::Done | Effect::Rejected))
             && !has_trouble(column)
             && self.columns.iter().any(has_trouble)
     }
@@ -72,9 +71,9 @@ impl Painter<'_> {
             return;
         }
 
-        // On a phone, it moves up to leave room for the labels of an unanswered request.
+        // It moves up to leave room for the labels of an unanswered request.
         let is_crowded = self.columns.iter().any(|other| self.is_spread_out(other));
-        let rise = self.layout.canvas.pick(if is_crowded { 62.0 } else { 40.0 }, 44.0);
+        let rise = if is_crowded { 62.0 } else { self.layout.canvas.pick(40.0, 44.0) };
 
         let route = self.layout.route(COORDINATOR, node);
         let (text, tone) = self.command_label(column, op);
@@ -154,16 +153,35 @@ impl Painter<'_> {
         let link = if is_lost { Link::lost(route.until(0.8)) } else { Link::arrow(route, tone) };
         self.scene.add(&key, link);
 
+        let is_wide = self.layout.canvas == Canvas::Wide;
+        let text = if is_wide && !is_first { format!("then {text}") } else { text.to_owned() };
         let id = wording::request_id(column.number());
         let has_id = column.exchange.recognized_key && !column.has(Effect::Undone);
-        let lines: &[&str] = if has_id { &[text, &id] } else { &[text] };
+        let lines: &[&str] = if has_id { &[&text, &id] } else { &[&text] };
 
-        let rise = (lines.len() - 1) as f64 * LINE_HEIGHT / 2.0;
+        let rise = if has_id && !is_wide { LINE_HEIGHT / 2.0 } else { 0.0 };
         let anchor = route.point_at(0.58).offset(side * 7.0, -rise);
+        if is_wide && !is_first && column.exchange.failure == Some(Failure::Timeout) {
+            self.expired_timer(&key, anchor);
+        }
+
         let align = if is_first { Align::End } else { Align::Start };
         for (row, line) in lines.iter().enumerate() {
             let label = Label::new(*line, anchor.offset(0.0, row as f64 * LINE_HEIGHT), tone);
             self.scene.add_first_that_fits(format!("{key}/label/{row}"), [label.align(align)]);
+        }
+    }
+
+    /// Draws the timeout that led to a request, above the label that starts at `label`.
+    fn expired_timer(&mut self, key: &str, label: Point) {
+        const RADIUS: f64 = 8.0;
+        const GAP: f64 = 4.0;
+
+        let center = label.offset(RADIUS, -LINE_HEIGHT - GAP);
+        let name = Label::new("timeout", center.offset(RADIUS + GAP, 0.0), FAILED);
+        if self.scene.add_first_that_fits(format!("{key}/timeout"), [name.align(Align::Start)]) {
+            let timer = Timer { center, radius: RADIUS, remaining: 0.0, tone: FAILED };
+            self.scene.add_first_that_fits(format!("{key}/timer"), [timer]);
         }
     }
 

@@ -138,7 +138,7 @@ impl Layout {
 
     /// Returns the point on a downward path that is `rise` above the services.
     pub fn point_above_services(self, route: Route, rise: f64) -> Point {
-        const SAMPLES: u8 = 24;
+        const SAMPLES: u8 = 64;
 
         let y = self.service(1).top - rise;
         let mut points =

@@ -22,10 +22,10 @@ use hb_diagram::scene::{
 use hb_sim::protocol::{Cluster, NodeId};
 use hb_sim::{History, Micros, capitalize};
 
-use self::column::Column;
+use self::column::{Column, Effect};
 use self::layout::Layout;
 pub(super) use self::story::FIRST_ORDER;
-use self::story::Story;
+use self::story::{Failure, Story};
 use super::invariants::sagas;
 use super::protocol::{CLIENT, COORDINATOR, service_node};
 use super::report;
@@ -135,7 +135,7 @@ impl Painter<'_> {
         };
 
         let record = |entry: &Entry| {
-            let mut line = self.world.protocol().entry_label(*entry);
+            let mut line = self.record_text(*entry);
             if self.has_several_orders {
                 line = format!("#{} {line}", entry.saga());
             }
@@ -148,6 +148,20 @@ impl Painter<'_> {
 
         let tie = [owner, Point::new(bounds.left, owner.y)];
         self.scene.add("log/tie", Mark::lines([tie], Tone::Gray).width(1.0));
+    }
+
+    /// Writes a log record. A step that was given up on for lack of a reply says so.
+    fn record_text(&self, entry: Entry) -> String {
+        let timed_out = self.columns.iter().find(|column| {
+            entry == Entry::Abandoned(FIRST_ORDER, column.number())
+                && column.exchange.failure == Some(Failure::Timeout)
+        });
+        match timed_out {
+            Some(column) if !self.has_several_orders => {
+                format!("{} timed out", column.step.service)
+            }
+            _ => self.world.protocol().entry_label(entry),
+        }
     }
 
     fn service(&mut self, column: &Column<'_>) {
@@ -214,10 +228,12 @@ impl Painter<'_> {
         let column = self.columns.iter().find(|column| Some(column.number()) == remark.step);
         let column = column.filter(|_| self.layout.canvas == Canvas::Wide);
 
-        // Pointing at a column's lowest row, right of center, keeps the pointer clear of the rest.
+        // A rejection already has an arrow leaving it.
+        let column = column.filter(|column| !column.has(Effect::Rejected));
+
         let row = column
             .and_then(|column| self.row_bounds(column, 1).or_else(|| self.row_bounds(column, 0)));
-        let subject = row.map(|bounds| bounds.below(2.5).offset(bounds.width() / 5.0, 0.0));
+        let subject = row.map(|bounds| bounds.below(2.5));
         self.scene.add("callout", self.layout.callout(&remark.text, subject));
     }
 }

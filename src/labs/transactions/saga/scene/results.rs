@@ -118,9 +118,12 @@ impl Painter<'_> {
         };
         let steps = rows_in(0, |_| true);
         let compensations = rows_in(1, Effect::is_compensation);
+        let successes = rows_in(0, |effect| effect.tone() != FAILED);
 
-        self.track("steps", &steps, DONE, 1.0);
-        self.track("compensations", &compensations, UNDONE, -1.0);
+        self.band("steps", &successes, DONE);
+        self.chevrons("steps", &steps, DONE, 1.0);
+        self.band("compensations", &compensations, UNDONE);
+        self.chevrons("compensations", &compensations, UNDONE, -1.0);
 
         if let Some((furthest, first_undone)) = steps.last().zip(compensations.last()) {
             self.turn(*furthest, *first_undone);
@@ -147,16 +150,20 @@ impl Painter<'_> {
         }
     }
 
-    /// Draws a band behind a row, with chevrons that point right if `direction` is 1, or left if
-    /// it's -1. Arrows would look like messages between the services.
-    fn track(&mut self, key: &str, rows: &[Rect], tone: Tone, direction: f64) {
-        const CHEVRON_SIZE: f64 = 4.5;
+    /// Draws a band behind a row of results.
+    fn band(&mut self, key: &str, rows: &[Rect], tone: Tone) {
         const PADDING: f64 = 5.0;
 
         let Some((first, last)) = rows.first().zip(rows.last()) else { return };
 
         let band = Rect { right: last.right, ..*first }.expanded(PADDING);
         self.scene.add(key, Mark::area(band, band.height() / 2.0, tone));
+    }
+
+    /// Draws chevrons between results, which point right if `direction` is 1, or left if it's -1.
+    /// Arrows would look like messages between the services.
+    fn chevrons(&mut self, key: &str, rows: &[Rect], tone: Tone, direction: f64) {
+        const CHEVRON_SIZE: f64 = 4.5;
 
         let gaps = rows.windows(2).filter(|pair| pair[1].left - pair[0].right > 2.0 * CHEVRON_SIZE);
         let strokes = gaps.flat_map(|pair| {

@@ -80,11 +80,11 @@ fn a_retry_charges_twice_only_without_keys() {
     let keys = ["hotel/next/label/0", "hotel/row/1", "car/row/0", "customer/money"];
     assert_eq!(
         texts(&format!("{LATE_HOTEL};keys=off;at=end"), keys),
-        ["retry", "Booked again, $300 more", "3. Rented, $100", "✗ Paid $1,100"]
+        ["then retry", "Booked again, $300 more", "3. Rented, $100", "✗ Paid $1,100"]
     );
     assert_eq!(
         texts(&format!("{LATE_HOTEL};at=end"), keys),
-        ["retry", "Repeat ignored", "3. Rented, $100", "✓ Paid $800"]
+        ["then retry", "Repeat ignored", "3. Rented, $100", "✓ Paid $800"]
     );
     assert_eq!(Effect::DoneAgain.tone(), FAILED);
 }
@@ -101,7 +101,7 @@ fn a_timeout_is_drawn_once_it_has_happened() {
     let keys = ["hotel/first/label/0", "hotel/silence", "hotel/next/label/0"];
     let link = format!("{LATE_HOTEL};retries=0");
     assert_eq!(texts(&format!("{link};at=125ms"), keys), ["book", "slow reply", ""]);
-    assert_eq!(texts(&format!("{link};at=end"), keys), ["book", "late reply", "cancel"]);
+    assert_eq!(texts(&format!("{link};at=end"), keys), ["book", "late reply", "then cancel"]);
 }
 
 #[test]
