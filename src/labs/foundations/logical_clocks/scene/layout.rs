@@ -29,8 +29,8 @@ pub(super) struct Layout<'a> {
     pub canvas: Canvas,
     /// The events that there is room for.
     pub shown: Range<usize>,
-    /// Whether there is room under the timelines for [`Rivals::draw_orders`].
-    pub has_orders: bool,
+    /// Whether there is room under the timelines for [`Rivals::draw_table`].
+    pub has_table: bool,
     /// All of the run's events, so that they don't move as more of them happen.
     events: &'a [ProcessEvent],
     process_count: usize,
@@ -48,10 +48,10 @@ impl<'a> Layout<'a> {
         let mut layout = Self {
             canvas,
             shown: 0..0,
-            has_orders: Rivals::of(run).is_some_and(|rivals| rivals.are_inverted),
+            has_table: Rivals::of(run).is_some_and(|rivals| rivals.has_table(canvas, run)),
             events,
             process_count: run.names().len(),
-            is_stacked: wording::names_counters(run),
+            is_stacked: canvas == Canvas::Narrow && wording::names_counters(run),
             event_width: event_width(canvas, run),
             centers: Vec::new(),
         };
@@ -105,8 +105,8 @@ impl<'a> Layout<'a> {
     /// Returns the area of the events, between the heading and the callout.
     fn plot(&self) -> Rect {
         match self.canvas {
-            Canvas::Narrow if self.has_orders => Rect::new(84.0, 26.0, 222.0, 156.0),
-            Canvas::Wide if self.has_orders => Rect::new(150.0, 42.0, 460.0, 232.0),
+            Canvas::Narrow if self.has_table => Rect::new(84.0, 28.0, 222.0, 148.0),
+            Canvas::Wide if self.has_table => Rect::new(150.0, 42.0, 470.0, 216.0),
             Canvas::Narrow if self.process_count == 2 => Rect::new(86.0, 24.0, 230.0, 212.0),
             Canvas::Narrow => Rect::new(70.0, 30.0, 252.0, 196.0),
             Canvas::Wide => Rect::new(150.0, 40.0, 460.0, 312.0),
@@ -146,7 +146,7 @@ impl<'a> Layout<'a> {
 
     fn event_height(&self) -> f64 {
         match self.process_count {
-            _ if self.is_stacked => self.canvas.pick(44.0, 58.0),
+            _ if self.is_stacked => 44.0,
             2 => self.canvas.pick(32.0, 42.0),
             _ => self.canvas.pick(24.0, 32.0),
         }
@@ -209,16 +209,16 @@ pub(super) fn crosses(route: Route, areas: &[Rect]) -> bool {
 /// Returns the width that the run's longest timestamp needs.
 fn event_width(canvas: Canvas, run: &LogicalClocks) -> f64 {
     if run.clock_kind() != ClockKind::Vector {
-        let widths =
-            (0..run.events().len()).map(|event| text_width(&wording::timestamp(run, event)));
+        let widths = (0..run.events().len())
+            .map(|event| text_width(&wording::event_text(run, canvas, event)));
         let widest = widths.fold(0.0, f64::max) + canvas.pick(4.0, 20.0);
         return widest.max(canvas.pick(30.0, 42.0));
     }
 
     let counters = run.events().iter().flat_map(|event| &event.stamps.vector.0);
     let widest = text_width(&wording::counter(run, 0, *counters.max().unwrap_or(&0)));
-    if wording::names_counters(run) {
-        widest + canvas.pick(16.0, 34.0)
+    if canvas == Canvas::Narrow && wording::names_counters(run) {
+        widest + 16.0
     } else {
         (widest + canvas.pick(10.0, 17.0)) * run.names().len() as f64
     }

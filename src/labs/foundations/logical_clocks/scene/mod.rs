@@ -57,8 +57,8 @@ pub fn draw(history: &History<LogicalClocks>, at: Micros, canvas: Canvas) -> Sce
     painter.comparison();
     for event in painter.events() {
         painter.name(event);
-        if !painter.is_crowded() {
-            painter.increment(event);
+        painter.increment(event);
+        if painter.rivals.is_none() {
             painter.jump(event);
         }
     }
@@ -86,9 +86,9 @@ impl Painter<'_> {
         self.layout.shown.start..self.layout.shown.end.min(self.world.events().len())
     }
 
-    /// Returns whether the two orders leave a phone no room for secondary notes.
+    /// Returns whether the table leaves a phone no room for secondary notes.
     fn is_crowded(&self) -> bool {
-        self.layout.canvas == Canvas::Narrow && self.layout.has_orders && self.rivals.is_some()
+        self.layout.canvas == Canvas::Narrow && self.layout.has_table && self.rivals.is_some()
     }
 
     /// Draws the heading and the callout.
@@ -166,7 +166,7 @@ impl Painter<'_> {
                     .add(format!("event/{name}/{process}"), cell(text, area, process, is_filled));
             }
         } else {
-            let text = wording::timestamp(self.world, index);
+            let text = wording::event_text(self.world, self.layout.canvas, index);
             let is_filled = is_subject || counterpart.is_some();
             self.scene
                 .add(format!("event/{name}"), cell(text, bounds, events[index].process, is_filled));
@@ -186,14 +186,13 @@ impl Painter<'_> {
     fn comparison(&mut self) {
         let Focus::Concurrent { earlier, later } = self.focus else { return };
         let canvas = self.layout.canvas;
-        let (text, tone) = match self.rivals {
-            Some(rivals) if rivals.are_inverted && self.layout.has_orders => {
-                rivals.draw_orders(&mut self.scene, canvas, self.world);
-                return self.silence(earlier, later);
-            }
-            _ => wording::verdict(self.world, canvas, earlier, later),
-        };
+        if self.layout.has_table
+            && let Some(rivals) = self.rivals
+        {
+            return rivals.draw_table(&mut self.scene, canvas, self.world);
+        }
 
+        let (text, tone) = wording::verdict(self.world, canvas, earlier, later);
         let [start, first, second, end] = self.layout.bracket(earlier, later);
         let pieces = [[start, first], [first, second], [second, end]];
         self.scene.add("comparison", Mark::lines(pieces, tone).width(1.2));
@@ -209,14 +208,6 @@ impl Painter<'_> {
         });
         self.scene.add_first_that_fits("verdict", pills);
         self.lines.extend(pieces.map(|[from, to]| Route::straight(from, to)));
-    }
-
-    /// Draws the message that would have carried one event's count to the other, but wasn't sent.
-    fn silence(&mut self, earlier: usize, later: usize) {
-        let route = Route::between(self.layout.event(earlier), self.layout.event(later));
-        self.scene.add("silence", Link::idle(route));
-        self.scene.add("silence/text", Pill::new("✗ no message", route.point_at(0.5), Tone::Red));
-        self.lines.push(route);
     }
 
     /// Puts an event's name above or below it, wherever no line passes.
@@ -239,11 +230,10 @@ impl Painter<'_> {
             return;
         }
 
-        let price = self.rivals.and_then(|rivals| rivals.price(index));
-        let long_name = match price {
-            Some(price) => Some(format!("{}: sets {price}", event_name(index))),
-            None => self.layout.is_sparse().then(|| wording::described_name(index, event)),
-        };
+        let long_name = self
+            .rivals
+            .and_then(|rivals| rivals.name(index))
+            .or_else(|| self.layout.is_sparse().then(|| wording::described_name(index, event)));
         let mut labels: Vec<Label> = long_name
             .into_iter()
             .chain([event_name(index)])
@@ -259,15 +249,18 @@ impl Painter<'_> {
     fn increment(&mut self, index: usize) {
         let event = &self.world.events()[index];
         let Some(previous) = event.previous else { return };
+        let follows_receive = !self.world.events()[previous].receives.is_empty();
         let is_counting =
             self.world.clock_kind() == ClockKind::Lamport && event.receives.is_empty();
 
-        if is_counting && self.layout.is_sparse() {
+        if is_counting && self.layout.is_sparse() && !(self.is_crowded() && follows_receive) {
             let middle =
                 self.layout.event(previous).center().toward(self.layout.event(index).center(), 0.5);
             let anchor = middle.offset(0.0, -INCREMENT_RISE);
             let gap = self.layout.event(index).left - self.layout.event(previous).right;
-            let labels = ["adds 1 to its own count", "+1"].map(|text| Label::note(text, anchor));
+            let reason =
+                if self.rivals.is_some() { "hears nothing, adds 1" } else { "each event adds 1" };
+            let labels = [reason, "+1"].map(|text| Label::note(text, anchor));
             let labels: Vec<Label> = labels
                 .into_iter()
                 .filter(|label| label.bounds().width() < gap && !self.is_crossed(label.bounds()))
@@ -323,7 +316,7 @@ impl Painter<'_> {
         let middle = route.point_at(0.5);
         if self.focus == Focus::Latest(hop.to) {
             self.scene.add_first_that_fits(label_key, [Pill::new(contents, middle, tone).filled()]);
-        } else if self.layout.is_sparse() {
+        } else if self.layout.is_sparse() && !self.is_crowded() {
             // A bracketed vector would be a second notation beside the named counters.
             let longest = if wording::names_counters(self.world) { "message" } else { &contents };
             let pills = [longest, "message"].map(|text| Pill::new(text, middle, tone));

@@ -1,6 +1,6 @@
 //! Two concurrent writes in a short run, told as changes to one price.
 
-use hb_diagram::scene::{Align, Canvas, Cell, Label, Pill, Point, Rect, Scene, Tone};
+use hb_diagram::scene::{Align, Canvas, Cell, Group, Label, Pill, Point, Rect, Scene, Tone};
 
 use super::TONES;
 use super::focus::Focus;
@@ -10,9 +10,10 @@ use crate::logical_clocks::{ClockKind, LogicalClocks};
 const MAX_EVENTS: usize = 4;
 const OLD_PRICE: &str = "$10";
 const NEW_PRICE: &str = "$20";
-/// The gap between the parts of a row, and the room for the arrow between its prices.
+/// The gap between the parts of the table.
 const GAP: f64 = 8.0;
-const ARROW_WIDTH: f64 = 20.0;
+/// The room for the sign between two counters.
+const SIGN_WIDTH: f64 = 26.0;
 
 /// The two writes, as indices in time order.
 #[derive(Clone, Copy, Debug)]
@@ -20,7 +21,7 @@ pub(super) struct Rivals {
     earlier: usize,
     later: usize,
     /// Whether Lamport timestamps put them in the opposite of their real order.
-    pub are_inverted: bool,
+    are_inverted: bool,
 }
 
 impl Rivals {
@@ -44,40 +45,90 @@ impl Rivals {
         are_writes.then_some(Self { earlier, later, are_inverted })
     }
 
-    /// Returns the price that an event sets, if it's one of the two.
-    pub(super) fn price(self, event: usize) -> Option<&'static str> {
-        (event == self.earlier).then_some(OLD_PRICE).or((event == self.later).then_some(NEW_PRICE))
+    /// Says which price an event sets, if it's one of the two.
+    pub(super) fn name(self, event: usize) -> Option<String> {
+        let first = (event == self.earlier).then(|| format!("Sets price {OLD_PRICE}"));
+        first.or_else(|| (event == self.later).then(|| format!("Later: {NEW_PRICE}")))
     }
 
-    /// Draws the real order of inverted writes above the order of their timestamps.
-    pub(super) fn draw_orders(self, scene: &mut Scene, canvas: Canvas, world: &LogicalClocks) {
-        let first_cell =
-            canvas.pick(Rect::new(104.0, 194.0, 38.0, 22.0), Rect::new(262.0, 294.0, 60.0, 30.0));
-        let rows = [
-            ("Real order", [self.earlier, self.later]),
-            ("By timestamp", [self.later, self.earlier]),
-        ];
+    /// Returns whether the timestamps are compared in a table. A phone has room for only one row.
+    pub(super) fn has_table(self, canvas: Canvas, world: &LogicalClocks) -> bool {
+        self.are_inverted || (canvas == Canvas::Wide && world.clock_kind() == ClockKind::Vector)
+    }
 
-        let mut end = first_cell.right_center();
-        for (row, (title, order)) in rows.into_iter().enumerate() {
-            let y = first_cell.center().y + row as f64 * (first_cell.height() + GAP);
-            let label = Label::new(title, Point::new(first_cell.left - GAP, y), Tone::Ink);
-            let arrow = Point::new(first_cell.right + ARROW_WIDTH / 2.0, y);
-            scene
-                .add(format!("order/{row}"), label.align(Align::End).size(canvas.pick(13.0, 16.0)));
-            scene.add(format!("order/{row}/arrow"), Label::note("→", arrow));
+    /// Draws the two timestamps side by side, and what a store would conclude from them.
+    pub(super) fn draw_table(self, scene: &mut Scene, canvas: Canvas, world: &LogicalClocks) {
+        let rows = self.rows(canvas, world);
+        let bounds =
+            canvas.pick(Rect::new(8.0, 192.0, 320.0, 54.0), Rect::new(60.0, 272.0, 540.0, 98.0));
+        let cell_width = canvas.pick(40.0, 64.0);
+        let left = bounds.left + canvas.pick(84.0, 180.0);
+        let columns = [left, left + cell_width + SIGN_WIDTH];
+        let inner = bounds.expanded(-canvas.pick(3.0, GAP));
+        let line = |row: usize| inner.row(row, rows.len() + 1).center().y;
+        let size = canvas.pick(13.0, 16.0);
+        scene.add("table", Group { bounds, tone: Tone::Gray });
 
-            for (column, event) in order.into_iter().enumerate() {
-                let x = first_cell.center().x + column as f64 * (first_cell.width() + ARROW_WIDTH);
-                let area = Rect::around(Point::new(x, y), first_cell.width(), first_cell.height());
-                let tone = TONES[world.events()[event].process];
-                let price = self.price(event).unwrap_or_default();
-                scene.add(format!("order/{row}/{column}"), Cell::new(price, area, tone));
-                end = area.right_center();
+        let headings = [format!("Old {OLD_PRICE}"), format!("New {NEW_PRICE}")];
+        for (column, (heading, x)) in headings.into_iter().zip(columns).enumerate() {
+            let label = Label::new(heading, Point::new(x, line(0)), Tone::Ink);
+            scene.add(format!("table/heading/{column}"), label.size(size));
+        }
+
+        for (index, row) in rows.iter().enumerate() {
+            let y = line(index + 1);
+            let anchor = Point::new(left - cell_width / 2.0 - GAP, y);
+            let title = Label::new(&row.title, anchor, Tone::Ink);
+            scene.add(format!("table/{index}"), title.align(Align::End));
+
+            let [old, new] = row.counts;
+            let between = Point::new(f64::midpoint(columns[0], columns[1]), y);
+            let sign = Label::new(if old > new { ">" } else { "<" }, between, Tone::Ink);
+            scene.add(format!("table/{index}/sign"), sign.size(size));
+
+            for (column, count) in row.counts.into_iter().enumerate() {
+                let center = Point::new(columns[column], y);
+                let area = Rect::around(center, cell_width, canvas.pick(20.0, 22.0));
+                let cell = Cell::new(count.to_string(), area, row.tones[column]);
+                let cell = if count == old.max(new) { cell.filled() } else { cell };
+                scene.add(format!("table/{index}/{column}"), cell);
             }
         }
 
-        let verdict = Pill::new("✗ Old price wins", end.offset(GAP, 0.0), Tone::Red);
+        let y = f64::midpoint(line(1), line(rows.len()));
+        let anchor = Point::new(columns[1] + cell_width / 2.0 + canvas.pick(GAP, SIGN_WIDTH), y);
+        let verdict = if self.are_inverted {
+            let text = canvas.pick("✗ Old price wins", "✗ Higher clock: old price wins");
+            Pill::new(text, anchor, Tone::Red)
+        } else {
+            Pill::new("✓ No winner: conflict found", anchor, Tone::Green)
+        };
         scene.add("verdict", verdict.filled().align(Align::Start));
     }
+
+    /// Returns a row for each counter in the timestamps.
+    fn rows(self, canvas: Canvas, world: &LogicalClocks) -> Vec<Row> {
+        let writes = [self.earlier, self.later].map(|event| &world.events()[event]);
+        if self.are_inverted {
+            return vec![Row {
+                title: canvas.pick("Clock", "Lamport clock").to_owned(),
+                counts: writes.map(|write| write.stamps.lamport.0),
+                tones: writes.map(|write| TONES[write.process]),
+            }];
+        }
+
+        let row = |(process, name)| Row {
+            title: format!("Events seen from {name}"),
+            counts: writes.map(|write| u64::from(write.stamps.vector.0[process])),
+            tones: [TONES[process]; 2],
+        };
+        world.names().iter().enumerate().map(row).collect()
+    }
+}
+
+/// One counter, in the earlier write and in the later one.
+struct Row {
+    title: String,
+    counts: [u64; 2],
+    tones: [Tone; 2],
 }

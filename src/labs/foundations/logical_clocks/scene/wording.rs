@@ -26,6 +26,17 @@ pub(super) fn timestamp(world: &LogicalClocks, event: usize) -> String {
     world.events()[event].stamps.display(world.clock_kind(), world.names())
 }
 
+/// Returns the text in an event's box, which says what the number is if there is room.
+pub(super) fn event_text(world: &LogicalClocks, canvas: Canvas, event: usize) -> String {
+    let text = timestamp(world, event);
+    let has_room = canvas == Canvas::Wide && world.names().len() == 2;
+    if has_room && world.clock_kind() == ClockKind::Lamport {
+        format!("clock {text}")
+    } else {
+        text
+    }
+}
+
 /// Returns whether the timestamps are vectors that are short enough to name each counter.
 pub(super) fn names_counters(world: &LogicalClocks) -> bool {
     world.clock_kind() == ClockKind::Vector && world.names().len() == 2
@@ -158,11 +169,11 @@ fn comparison(world: &LogicalClocks, earlier: usize, later: usize) -> String {
     let are_rivals = Rivals::of(world).is_some();
     match Appearance::of(world, earlier, later) {
         Appearance::Incomparable if are_rivals => {
-            "Each write leads on one counter,\nso neither knew of the other price.".to_owned()
+            "Each write saw an event that the other missed.".to_owned()
         }
         Appearance::Inverted if are_rivals => {
             format!(
-                "{} never heard of {first}, so {second} gets a lower number.",
+                "{} missed the first write, so its clock is behind.",
                 world.names()[events[later].process]
             )
         }
