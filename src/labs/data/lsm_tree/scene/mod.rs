@@ -1,8 +1,9 @@
 //! The lab's scene: a user, the memtable, and the files on disk, with a lookup's way through them.
 
+mod first_merge;
 mod layout;
+mod missing;
 mod page;
-mod ranges;
 mod shelves;
 #[cfg(test)]
 mod tests;
@@ -41,10 +42,11 @@ pub fn draw(history: &History<LsmTree>, at: Micros, canvas: Canvas) -> Scene {
         shelves: &shelves,
         places: &layout.pages(&shelves),
     };
-    if let Some(key) = ranges::missing_key(&world) {
+    if let Some(key) = missing::key(&world) {
         let pages: Vec<_> = shelves.iter().flat_map(|shelf| &shelf.pages).copied().collect();
-        painter.disk(ranges::disk(canvas));
-        ranges::draw(&mut painter.scene, &world, &pages, key, canvas);
+        missing::draw(&mut painter.scene, &world, &pages, key, canvas);
+    } else if let Some(output) = first_merge::output(&world) {
+        first_merge::draw(&mut painter.scene, &world.tree.merged_files, output, canvas);
     } else {
         painter.overview();
     }
@@ -54,14 +56,24 @@ pub fn draw(history: &History<LsmTree>, at: Micros, canvas: Canvas) -> Scene {
     painter.scene
 }
 
-/// Returns the costs in reads, writes, and space as of `at`, or those of the lookup in focus.
+/// Returns the costs in reads, writes, and space as of `at`, or those of the step in close-up.
 pub fn stats(history: &History<LsmTree>, at: Micros) -> Vec<Stat> {
     let world = history.world_at(at);
-    if let Some(key) = ranges::missing_key(&world) {
+    if let Some(key) = missing::key(&world) {
         let reads = world.checks.iter().filter(|check| **check == Check::Missed).count();
         return vec![
             Stat::new("Files read", reads.to_string(), Tone::Ink),
             Stat::new(format!("Files that have key {key}"), "0", Tone::Ink),
+        ];
+    }
+    if first_merge::output(&world).is_some() {
+        return vec![
+            Stat::new(
+                "Files to search before",
+                world.tree.merged_files.len().to_string(),
+                Tone::Ink,
+            ),
+            Stat::new("Files to search now", "1", Tone::Green),
         ];
     }
 
@@ -93,7 +105,7 @@ impl Painter<'_> {
     fn overview(&mut self) {
         self.client();
         self.memtable();
-        self.disk(self.layout.disk());
+        self.disk();
         self.files();
         match self.world.last_step {
             Some(Step::Recorded(Event::Flushed)) => self.flush(),
@@ -166,7 +178,8 @@ impl Painter<'_> {
         }
     }
 
-    fn disk(&mut self, panel: Rect) {
+    fn disk(&mut self) {
+        let panel = self.layout.disk();
         let canvas = self.layout.canvas;
         let title = Label::new(
             wording::disk(self.world),

@@ -22,30 +22,45 @@ pub fn draw(scene: &mut Scene, page: Page<'_>, bounds: Rect) {
         _ => Tone::Gray,
     };
 
-    let Rect { left, top, right, bottom } = bounds;
-    let fold = 0.22 * bounds.width();
-    let sheet = format!(
-        "M{left:.1} {top:.1}H{:.1}l{fold:.1} {fold:.1}V{bottom:.1}H{left:.1}Z",
-        right - fold
-    );
-    let outline =
-        Mark::path(format!("{sheet}M{:.1} {top:.1}v{fold:.1}h{fold:.1}", right - fold), tone);
     if page.state == State::Deleted {
-        scene.add(&key, outline.dashed());
+        scene.add(&key, Mark::path(outline(bounds), tone).dashed());
     } else {
-        scene.add(&key, outline);
-        scene.add(format!("{key}/tint"), Mark::path(sheet, tone).filled().faint());
+        sheet(scene, &key, bounds, tone);
     }
 
     if bounds.width() >= WORDS_WIDTH {
         words(scene, &key, page, bounds, tone);
     } else if let Some(sign) = sign(page.state) {
-        let center = bounds.center().offset(0.0, fold / 3.0);
+        let center = bounds.center().offset(0.0, fold(bounds) / 3.0);
         scene
             .add(format!("{key}/sign"), Symbol { sign, center, size: 0.55 * bounds.width(), tone });
     } else {
         scene.add(format!("{key}/rules"), rules(bounds, [0.45, 0.6, 0.75], tone));
     }
+}
+
+/// Adds a blank page.
+pub fn sheet(scene: &mut Scene, key: &str, bounds: Rect, tone: Tone) {
+    scene.add(key, Mark::path(outline(bounds), tone));
+    scene.add(format!("{key}/tint"), Mark::path(edge(bounds), tone).filled().faint());
+}
+
+/// Returns the size of the folded corner.
+fn fold(page: Rect) -> f64 {
+    0.22 * page.width().min(page.height())
+}
+
+/// Returns the path around a page.
+fn edge(page: Rect) -> String {
+    let Rect { left, top, right, bottom } = page;
+    let fold = fold(page);
+    format!("M{left:.1} {top:.1}H{:.1}l{fold:.1} {fold:.1}V{bottom:.1}H{left:.1}Z", right - fold)
+}
+
+/// Returns the path around a page and its folded corner.
+fn outline(page: Rect) -> String {
+    let fold = fold(page);
+    format!("{}M{:.1} {:.1}v{fold:.1}h{fold:.1}", edge(page), page.right - fold, page.top)
 }
 
 /// Adds the page's key range and its status.

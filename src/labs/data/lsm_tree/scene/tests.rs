@@ -37,9 +37,9 @@ fn a_lookup_stops_at_the_newest_entry() {
 }
 
 #[test]
-fn a_missing_key_crosses_every_range() {
+fn a_missing_key_is_sought_in_every_file() {
     let scene = final_scene("scenario=no-compaction;lookups=absent;flushes=8");
-    assert_eq!(scene.text_of("range/0/status").unwrap(), "✗ Not here");
+    assert_eq!(scene.text_of("file/0/slot").unwrap(), "No 219");
     assert_eq!(scene.text_of("result").unwrap(), "✗ 8 files read for nothing");
 }
 
@@ -47,7 +47,7 @@ fn a_missing_key_crosses_every_range() {
 fn a_merge_shows_the_files_that_it_replaced() {
     let history = simulate("compaction=size-tiered;flushes=4");
     let scene = draw(&history, Micros::from_millis(1260), Canvas::Wide);
-    assert_eq!(scene.text_of("file/0/status").unwrap(), "10 keys");
-    assert_eq!(scene.text_of("file/4/status").unwrap(), "37 keys");
-    assert_eq!(scene.text_of("disk/title").unwrap(), "Disk: 1 file");
+    assert_eq!(scene.text_of("file/0/key/28").unwrap(), "28");
+    assert_eq!(scene.text_of("file/4/key/28").unwrap(), "28");
+    assert_eq!(scene.text_of("after").unwrap(), "After: 1 sorted file, with no duplicates");
 }
