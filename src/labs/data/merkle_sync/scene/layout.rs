@@ -23,10 +23,12 @@ impl Layout {
     /// Returns a replica's row of keys.
     pub fn row(self, side: Side) -> Rect {
         let top = match side {
-            Side::Fresh => self.canvas.pick(150.0, 230.0),
-            Side::Stale => self.canvas.pick(204.0, 310.0),
+            Side::Fresh => self.canvas.pick(164.0, 234.0),
+            Side::Stale => self.canvas.pick(213.0, 314.0),
         };
-        self.canvas.pick(Rect::new(58.0, top, 272.0, 26.0), Rect::new(112.0, top, 528.0, 38.0))
+        // A row of many keys is thinner, to leave room for the note under it.
+        let height = if self.params.keys == COLUMNS { 26.0 } else { 16.0 };
+        self.canvas.pick(Rect::new(48.0, top, 282.0, height), Rect::new(112.0, top, 528.0, 38.0))
     }
 
     /// Returns the part of a row that holds `keys`.
@@ -39,13 +41,13 @@ impl Layout {
     /// Returns one of a row's cells.
     pub fn cell(self, side: Side, column: u32) -> Rect {
         let span = self.span(side, self.params.key_range(COLUMNS + column));
-        Rect::around(span.center(), span.width() - self.canvas.pick(3.0, 10.0), span.height())
+        Rect::around(span.center(), span.width() - self.canvas.pick(5.0, 10.0), span.height())
     }
 
     /// Returns a replica's cylinder, at the start of its row.
     pub fn database(self, side: Side) -> Rect {
-        let center = Point::new(self.canvas.pick(35.0, 56.0), self.row(side).center().y - 2.0);
-        Rect::around(center, self.canvas.pick(32.0, 52.0), self.canvas.pick(28.0, 48.0))
+        let center = Point::new(self.canvas.pick(25.0, 56.0), self.row(side).center().y - 2.0);
+        Rect::around(center, self.canvas.pick(32.0, 52.0), self.canvas.pick(36.0, 48.0))
     }
 
     /// Returns the y coordinate of a level's nodes.
@@ -53,9 +55,9 @@ impl Layout {
         let top = self.canvas.pick(21.0, 30.0);
         let hidden_levels = self.params.levels.saturating_sub(LAST_BOXED_LEVEL);
         let step = if hidden_levels == 0 {
-            self.canvas.pick(35.0, 54.0)
+            self.canvas.pick(39.0, 55.0)
         } else {
-            self.canvas.pick(28.0, 43.0)
+            self.canvas.pick(33.0, 43.0)
         };
         let y = top + step * f64::from(level.min(LAST_BOXED_LEVEL));
         if level <= LAST_BOXED_LEVEL {
@@ -74,8 +76,13 @@ impl Layout {
         Point::new(span.center().x, self.level(node.ilog2()))
     }
 
-    /// Returns the box around a node.
+    /// Returns the box around a node. The two levels under the root have room for words.
     pub fn node_box(self, node: u32) -> Rect {
-        Rect::around(self.node(node), self.canvas.pick(24.0, 48.0), self.canvas.pick(20.0, 28.0))
+        let width = match node.ilog2() {
+            1 => self.canvas.pick(96.0, 124.0),
+            2 => self.canvas.pick(50.0, 68.0),
+            _ => self.canvas.pick(22.0, 36.0),
+        };
+        Rect::around(self.node(node), width, self.canvas.pick(22.0, 28.0))
     }
 }

@@ -11,8 +11,8 @@ use std::ops::Range;
 
 use hb_diagram::Kind;
 use hb_diagram::scene::{
-    Actor, Align, Callout, Canvas, Cell, Icon, Label, Link, Mark, Point, Rect, Route, Scene, Stat,
-    Tone,
+    Actor, Align, Callout, Canvas, Cell, Icon, Label, Link, Mark, Pill, Point, Rect, Route, Scene,
+    Sign, Stat, Symbol, Tone,
 };
 use hb_sim::prose::format_thousands;
 use hb_sim::{History, Micros};
@@ -22,8 +22,10 @@ use super::MerkleSync;
 use super::replicas::{ROOT, Side};
 use super::world::{format_bytes, format_keys};
 
-/// The gap between the root and its result.
+/// The gap between the root and the hashes beside it.
 const ROOT_GAP: f64 = 8.0;
+/// The size of the check mark or cross in a node that is too small for words.
+const SIGN_SIZE: f64 = 13.0;
 /// How far above the keys a skipped subtree's label is.
 const SKIP_LABEL_RISE: f64 = 15.0;
 
@@ -41,9 +43,9 @@ pub fn draw(history: &History<MerkleSync>, at: Micros, canvas: Canvas) -> Scene 
         painter.skipped_subtree(node);
     }
     painter.branches();
-    painter.notes();
     painter.replica(Side::Fresh, "A", Tone::Blue);
     painter.replica(Side::Stale, "B", Tone::Purple);
+    painter.notes();
     painter.stale_keys();
     painter.copies();
 
@@ -77,6 +79,8 @@ enum Finding {
     Pending,
     /// They won't reach it, because an ancestor matches.
     Skipped,
+    /// The roots match. It stays as an outline, so that there is still a tree to see.
+    Unneeded,
     Matches,
     Differs,
 }
@@ -89,6 +93,8 @@ impl Finding {
 
         if is_compared(node) {
             if differs(node) { Self::Differs } else { Self::Matches }
+        } else if is_compared(ROOT) && !differs(ROOT) {
+            Self::Unneeded
         } else if ancestors.any(|ancestor| is_compared(ancestor) && !differs(ancestor)) {
             Self::Skipped
         } else {
@@ -114,42 +120,53 @@ impl Painter<'_> {
         self.layout.params.keys == COLUMNS
     }
 
-    /// Draws a node as the result of comparing the replicas' hashes there, numbered in order.
+    /// Draws a node as the result of comparing the replicas' hashes there.
     fn node(&mut self, node: u32) {
+        let key = format!("node/{node}");
         let bounds = self.layout.node_box(node);
-        let number = self.world.compared().partition_point(|other| *other <= node);
-        let text = |sign| self.layout.canvas.pick(number.to_string(), format!("{number} {sign}"));
+        let words = |long, short| match node.ilog2() {
+            1 => long,
+            2 => short,
+            _ => "",
+        };
 
-        let cell = match Finding::of(node, self.world) {
+        let finding = Finding::of(node, self.world);
+        let cell = match finding {
             Finding::Pending => Cell::new("?", bounds, Tone::Gray),
-            Finding::Matches => Cell::new(text("✓"), bounds, Tone::Green),
-            Finding::Differs => Cell::new(text("✗"), bounds, Tone::Red),
+            Finding::Unneeded => Cell::new(words("Skipped", ""), bounds, Tone::Gray).dashed(),
+            Finding::Matches => Cell::new(words("Hashes match", "Match"), bounds, Tone::Green),
+            Finding::Differs => Cell::new(words("Hashes differ", "Differ"), bounds, Tone::Red),
             Finding::Skipped => return,
         };
-        self.scene.add(format!("node/{node}"), cell);
+        self.scene.add(&key, cell);
+
+        let has_words = matches!(node.ilog2(), 1 | 2);
+        let symbol = |sign, tone| Symbol { sign, center: bounds.center(), size: SIGN_SIZE, tone };
+        let symbol = match finding {
+            Finding::Matches if !has_words => symbol(Sign::Check, Tone::Green),
+            Finding::Differs if !has_words => symbol(Sign::Cross, Tone::Red),
+            _ => return,
+        };
+        self.scene.add(format!("{key}/sign"), symbol);
     }
 
     /// Draws a triangle from a matching node down to the keys that it rules out.
     fn skipped_subtree(&mut self, node: u32) {
-        if node >= COLUMNS || Finding::of(node, self.world) != Finding::Matches {
+        if node == ROOT || node >= COLUMNS || Finding::of(node, self.world) != Finding::Matches {
             return;
         }
 
         let keys = self.layout.params.key_range(node);
         let count = format_keys(keys.end - keys.start);
         let base = self.layout.span(Side::Fresh, keys).expanded(-2.0);
-        let apex = self.layout.node(node);
+        let apex = self.layout.node_box(node).bottom_center();
         let floor = self.layout.row(Side::Fresh).above(3.0).y;
         let outline =
             format!("M{:.1} {:.1}L{:.1} {floor:.1}H{:.1}Z", apex.x, apex.y, base.left, base.right);
         self.scene
             .add(format!("node/{node}/subtree"), Mark::path(outline, Tone::Green).filled().faint());
 
-        let text = match node.ilog2() {
-            0 => format!("Same hash: skip all {count}"),
-            1 => "Same hash: skip".to_owned(),
-            _ => "Same".to_owned(),
-        };
+        let text = if node.ilog2() == 1 { format!("Skip {count}") } else { "Skip".to_owned() };
         let label = Label::new(text, base.above(SKIP_LABEL_RISE), Tone::Green);
         self.scene.add(format!("node/{node}/skipped"), label);
     }
@@ -159,7 +176,12 @@ impl Painter<'_> {
         let layout = self.layout;
         let differs = |node: &u32| Finding::of(*node, self.world) == Finding::Differs;
         let is_shown = |node: &u32| Finding::of(*node, self.world) != Finding::Skipped;
-        let line_to = |node: u32| [layout.node(node / 2), layout.node(node)];
+        let line_to = |node: u32| {
+            if node.ilog2() > LAST_BOXED_LEVEL {
+                return [layout.node(node / 2), layout.node(node)];
+            }
+            [layout.node_box(node / 2).bottom_center(), layout.node_box(node).top_center()]
+        };
 
         let boxed = self.boxed_nodes();
         let trail = boxed.clone().skip(1).filter(differs);
@@ -173,7 +195,10 @@ impl Painter<'_> {
             let node = (COLUMNS + column) >> generations;
             let is_in_triangle =
                 generations > 0 && Finding::of(node, self.world) == Finding::Matches;
-            let line = [layout.node(node), layout.cell(Side::Fresh, column).top_center()];
+            let line = [
+                layout.node_box(node).bottom_center(),
+                layout.cell(Side::Fresh, column).top_center(),
+            ];
             (is_shown(&node) && !is_in_triangle).then_some(line)
         });
 
@@ -183,37 +208,43 @@ impl Painter<'_> {
         self.scene.add("trail/deep", Mark::lines(deep_trail.map(line_to), Tone::Red).width(1.4));
     }
 
-    /// Says what each level's hashes cover, and how the roots compare.
+    /// Says what each level's hashes cover. A phone has room for that only beside the root.
     fn notes(&mut self) {
         let layout = self.layout;
-        let levels = self.boxed_nodes().end.ilog2();
-        let is_reached = |level: &u32| {
-            (1 << level..2 << level).any(|node| Finding::of(node, self.world) != Finding::Skipped)
-        };
-        for level in (0..levels).filter(is_reached) {
+        let levels = layout.canvas.pick(1, self.boxed_nodes().end.ilog2());
+        for level in 0..levels {
             let anchor = Point::new(layout.canvas.pick(9.0, 20.0), layout.level(level));
             let keys = format_keys(layout.params.keys >> level);
-            // On a phone, the tree is too wide for the longer text below its second level.
-            let has_room = layout.canvas == Canvas::Wide || level < 2;
-            let texts = has_room.then(|| format!("Hash of {keys}")).into_iter().chain([keys]);
-            let labels = texts.map(|text| Label::note(text, anchor).align(Align::Start));
+            let labels = [format!("Hash of {keys}"), keys];
+            let labels = labels.map(|text| Label::note(text, anchor).align(Align::Start));
             self.scene.add_first_that_fits(format!("level/{level}"), labels);
         }
-
-        let anchor = layout.node_box(ROOT).right_center().offset(ROOT_GAP, 0.0);
-        let result = match Finding::of(ROOT, self.world) {
-            Finding::Matches => Label::new("✓ A and B match", anchor, Tone::Green),
-            Finding::Differs => Label::new("✗ A and B differ", anchor, Tone::Red),
-            Finding::Pending | Finding::Skipped => Label::note("Same on A and B?", anchor),
-        };
-        self.scene.add("result", result.align(Align::Start));
     }
 
-    /// Draws a replica and its row of keys.
+    /// Draws the last digits of a replica's root hash beside the root, once they are compared.
+    fn root_hash(&mut self, side: Side, name: &str, tone: Tone) {
+        let is_compared = self.world.rounds() > 0;
+        let hash = self.world.replicas().hash(side, ROOT).filter(|_| is_compared);
+        let digits = hash.map_or_else(|| "?".to_owned(), |hash| format!("{:04x}", hash & 0xffff));
+
+        let root = self.layout.node_box(ROOT).expanded(ROOT_GAP);
+        let pill = |anchor| Pill::new(format!("{name}: {digits}"), anchor, tone);
+        let pill = match side {
+            Side::Fresh => pill(root.left_center()).align(Align::End),
+            Side::Stale => pill(root.right_center()).align(Align::Start),
+        };
+        self.scene.add(format!("{name}/hash"), pill);
+    }
+
+    /// Draws a replica, its root hash, and its row of keys.
     fn replica(&mut self, side: Side, name: &str, tone: Tone) {
         let bounds = self.layout.database(side);
-        self.scene.add(name, Actor::new(Icon::Component(Kind::Database), bounds, tone));
-        self.scene.add(format!("{name}/name"), Label::name(format!("Replica {name}"), bounds));
+        let database = Actor::new(Icon::Component(Kind::Database), bounds, tone);
+        self.scene.add(name, database.value(name));
+        if self.layout.canvas == Canvas::Wide {
+            self.scene.add(format!("{name}/name"), Label::name(format!("Replica {name}"), bounds));
+        }
+        self.root_hash(side, name, tone);
 
         if !self.shows_values() {
             self.scene.add(format!("{name}/keys"), Mark::area(self.layout.row(side), 4.0, tone));
@@ -234,7 +265,7 @@ impl Painter<'_> {
                 let rules = (0..3).map(|index| text.row(index, 3));
                 let rules = rules.map(|rule| [rule.left_center(), rule.right_center()]);
                 self.scene.add(format!("{key}/same"), Mark::area(bounds, 4.0, tone));
-                self.scene.add(format!("{key}/rules"), Mark::lines(rules, tone).width(1.5).faint());
+                self.scene.add(format!("{key}/rules"), Mark::lines(rules, tone).width(1.0));
             }
         }
     }

@@ -50,9 +50,9 @@ pub fn callout(world: &MerkleSync) -> String {
     let stale = world.params().differences;
     let hashes = format_hashes(world.hashes_compared());
     if stale == 0 {
-        format!("One matching hash shows that all {} agree.", format_keys(keys))
+        format!("Same top hash: the replicas agree on all {}.", format_keys(keys))
     } else if world.hashes_compared() > keys {
-        "Most branches have a stale key: little to skip.".to_owned()
+        "Stale keys all over: the tree only adds work.".to_owned()
     } else if world.keys_sent() > stale {
         let sent = format_keys(world.keys_sent());
         format!("A leaf is sent whole: {sent} to repair {}.", format_thousands(stale.into()))
