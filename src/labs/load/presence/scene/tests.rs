@@ -35,9 +35,10 @@ fn extreme_settings_fit() {
 #[test]
 fn abandoned_logins_keep_clients_out() {
     let scene = final_scene("scenario=reconnect-storm");
-    assert_eq!(scene.text_of("online").unwrap(), "5,000 of D’s 25,000 clients got back in");
+    assert_eq!(scene.text_of("online").unwrap(), "Got in earlier");
     assert_eq!(scene.text_of("queue/waiting").unwrap(), "20,000 waiting");
-    assert_eq!(scene.text_of("queue/abandoned").unwrap(), "165,000 abandoned");
+    assert_eq!(scene.text_of("queue/abandoned").unwrap(), "Abandoned logins");
+    assert!(scene.description().contains("165,000 are abandoned"));
 }
 
 #[test]

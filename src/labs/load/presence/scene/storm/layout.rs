@@ -1,30 +1,30 @@
-//! Where things go. Logins flow down from a row of clients, through the queue, to the gateways.
+//! Where things go. Clients drop from the crashed gateway into the login queue, move right to the
+//! other gateways, and come out below them.
 
 use hb_diagram::scene::{Canvas, Point, Rect};
 
 /// The number of phones that stand for gateway D's clients.
 pub(super) const PHONES: usize = 5;
-/// The number of gateways that keep running.
-pub(super) const SURVIVORS: usize = 3;
-const QUEUE_COLUMNS: usize = 5;
-const QUEUE_ROWS: usize = 4;
-/// The number of marks that the queue can show.
-pub(super) const SLOTS: usize = QUEUE_COLUMNS * QUEUE_ROWS;
-const QUEUE_PADDING: f64 = 5.0;
 /// A phone's width, as a share of its height.
 const PHONE_ASPECT: f64 = 0.57;
+/// The distance between the phones in a row, as a share of their height.
+const PHONE_PITCH: f64 = 0.75;
 
 /// The places of the storm's parts.
 #[derive(Clone, Copy)]
 pub(super) struct Layout {
     pub canvas: Canvas,
     pub crashed: Rect,
-    /// The row of gateway D's clients.
-    pub clients: Rect,
-    /// The login queue, whose head is at the bottom.
+    /// The leftmost of the clients that are waiting out their jitter.
+    first_delayed: Rect,
+    /// The login queue, whose head is on the right.
     pub queue: Rect,
-    /// The row of gateways that keep running.
+    /// The row of logins in the queue, above their labels.
+    pub logins: Rect,
+    /// The gateways that keep running.
     pub survivors: Rect,
+    /// The rightmost of the clients that are back online.
+    first_online: Rect,
     pub callout: Point,
 }
 
@@ -33,53 +33,64 @@ impl Layout {
         match canvas {
             Canvas::Narrow => Self {
                 canvas,
-                crashed: Rect::new(24.0, 32.0, 34.0, 34.0),
-                clients: Rect::new(82.0, 31.0, 220.0, 36.0),
-                queue: Rect::new(110.0, 104.0, 84.0, 72.0),
-                survivors: Rect::new(104.0, 198.0, 96.0, 28.0),
+                crashed: Rect::new(14.0, 12.0, 36.0, 36.0),
+                first_delayed: phone(Point::new(66.0, 76.0), 32.0),
+                queue: Rect::new(12.0, 108.0, 232.0, 66.0),
+                logins: Rect::new(18.0, 116.0, 220.0, 36.0),
+                survivors: Rect::new(270.0, 119.0, 44.0, 44.0),
+                first_online: phone(Point::new(292.0, 213.0), 28.0),
                 callout: Point::new(168.0, 260.0),
             },
             Canvas::Wide => Self {
                 canvas,
-                crashed: Rect::new(52.0, 44.0, 60.0, 60.0),
-                clients: Rect::new(150.0, 44.0, 360.0, 60.0),
-                queue: Rect::new(260.0, 164.0, 140.0, 112.0),
-                survivors: Rect::new(222.0, 308.0, 216.0, 54.0),
-                callout: Point::new(330.0, 394.0),
+                crashed: Rect::new(36.0, 20.0, 60.0, 60.0),
+                first_delayed: phone(Point::new(126.0, 122.0), 50.0),
+                queue: Rect::new(30.0, 168.0, 460.0, 102.0),
+                logins: Rect::new(42.0, 180.0, 436.0, 60.0),
+                survivors: Rect::new(546.0, 183.0, 72.0, 72.0),
+                first_online: phone(Point::new(582.0, 334.0), 50.0),
+                callout: Point::new(330.0, 392.0),
             },
         }
     }
 
-    /// Returns the place of a client. The rightmost is the first to log in.
-    pub fn phone(self, index: usize) -> Rect {
-        let column = self.clients.column(PHONES - 1 - index, PHONES);
-        Rect::around(column.center(), PHONE_ASPECT * column.height(), column.height())
+    /// Returns the place of a client that hasn't tried yet. The rightmost is the first to go.
+    pub fn delayed(self, index: usize) -> Rect {
+        shifted(self.first_delayed, (PHONES - 1 - index) as f64)
     }
 
-    /// Returns the top of the queue, where a client's login joins it.
-    pub fn entrance(self, index: usize) -> Point {
-        self.queue.column(PHONES - 1 - index, PHONES).top_center()
+    /// Returns the place of a login in a queue with room for `slots`. The head is position 0.
+    pub fn queued(self, position: usize, slots: usize) -> Rect {
+        let column = self.logins.column(slots.saturating_sub(position + 1), slots);
+        phone(column.center(), column.height())
     }
 
-    /// Returns the place of a mark in the queue. The head is position 0.
-    pub fn slot(self, position: usize) -> Point {
-        let inside = self.queue.expanded(-QUEUE_PADDING);
-        let row = inside.row(QUEUE_ROWS - 1 - position / QUEUE_COLUMNS, QUEUE_ROWS);
-        row.column(position % QUEUE_COLUMNS, QUEUE_COLUMNS).center()
-    }
-
-    pub fn survivor(self, index: usize) -> Rect {
-        let size = self.survivors.height();
-        Rect::around(self.survivors.column(index, SURVIVORS).center(), size, size)
+    /// Returns the place of a client that is back online.
+    pub fn online(self, index: usize) -> Rect {
+        shifted(self.first_online, -(index as f64))
     }
 
     /// Returns the space between a part and the text beside it.
     pub fn text_gap(self) -> f64 {
-        self.canvas.pick(7.0, 14.0)
+        self.canvas.pick(9.0, 14.0)
     }
 
     /// Returns the font size of the labels.
     pub fn text_size(self) -> f64 {
         self.canvas.pick(13.0, 16.0)
     }
+
+    /// Returns the distance between two lines of text.
+    pub fn line_height(self) -> f64 {
+        self.canvas.pick(16.0, 20.0)
+    }
+}
+
+fn phone(center: Point, height: f64) -> Rect {
+    Rect::around(center, PHONE_ASPECT * height, height)
+}
+
+/// Returns the phone that is `places` to the right of `first`.
+fn shifted(first: Rect, places: f64) -> Rect {
+    phone(first.center().offset(places * PHONE_PITCH * first.height(), 0.0), first.height())
 }

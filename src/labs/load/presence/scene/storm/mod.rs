@@ -4,26 +4,26 @@ mod layout;
 mod state;
 
 use hb_diagram::scene::{
-    Actor, Align, Callout, Canvas, Dot, Fault, Group, Icon, Label, Link, Pill, Point, Route, Scene,
-    Sign, Stat, Symbol, Timer, Tone,
+    Actor, Align, Callout, Canvas, Cell, Fault, Group, Icon, Label, Link, Pill, Point, Rect, Route,
+    Scene, Sign, Stat, Symbol, Timer, Tone,
 };
 use hb_sim::prose::format_thousands;
 use hb_sim::{History, Micros, cast};
 
-use self::layout::{Layout, PHONES, SLOTS, SURVIVORS};
+use self::layout::{Layout, PHONES};
 use self::state::Storm;
 use super::{CLIENT, GATEWAY, seconds};
 use crate::presence::Presence;
 use crate::presence::reconnect::CLIENTS_PER_GATEWAY;
 
 const CLIENTS_PER_PHONE: u64 = CLIENTS_PER_GATEWAY / PHONES as u64;
-/// The number of logins that one mark in the queue stands for.
-const LOGINS_PER_MARK: u64 = 2_000;
+/// The number of places in a queue that may also hold abandoned logins.
+const SLOTS_WITH_RETRIES: usize = 8;
 const CONTACTS: Tone = Tone::Gold;
 /// The space between an arrow and what it connects.
 const ARROW_GAP: f64 = 3.0;
-/// The width of a check mark, as a share of its phone's.
-const SIGN_SCALE: f64 = 0.55;
+/// The width of a sign, as a share of its phone's.
+const SIGN_SCALE: f64 = 0.66;
 
 pub(super) fn draw(history: &History<Presence>, at: Micros, canvas: Canvas) -> Scene {
     let storm = Storm::new(history, at);
@@ -32,11 +32,13 @@ pub(super) fn draw(history: &History<Presence>, at: Micros, canvas: Canvas) -> S
     let mut painter = Painter { scene: &mut scene, layout, storm: &storm };
 
     painter.crashed_gateway();
-    painter.clients();
+    painter.delayed_clients();
     painter.queue();
     painter.survivors();
+    painter.online_clients();
     if storm.abandoned() > 0 {
-        painter.retries();
+        painter.abandoned_logins();
+        painter.retry();
     } else if storm.params.grace_period > Micros::ZERO {
         painter.contacts();
     }
@@ -47,10 +49,11 @@ pub(super) fn draw(history: &History<Presence>, at: Micros, canvas: Canvas) -> S
 
 pub(super) fn stats(history: &History<Presence>, at: Micros) -> Vec<Stat> {
     let storm = Storm::new(history, at);
-    let offline = CLIENTS_PER_GATEWAY - storm.counts.reconnected;
+    let online = format_thousands(storm.counts.reconnected);
+    let total = format_thousands(CLIENTS_PER_GATEWAY);
     vec![
         Stat::new("Since the crash", seconds(storm.at), Tone::Ink),
-        Stat::new("Clients still offline", format_thousands(offline), Tone::Ink),
+        Stat::new("Clients back online", format!("{online} of {total}"), Tone::Ink),
     ]
 }
 
@@ -63,112 +66,133 @@ struct Painter<'a> {
 
 impl Painter<'_> {
     fn crashed_gateway(&mut self) {
-        let bounds = self.layout.crashed;
-        self.scene.add("D", Actor::new(Icon::Server, bounds, GATEWAY).fault(Some(Fault::Crashed)));
+        let Layout { crashed, queue, .. } = self.layout;
+        self.scene.add("D", Actor::new(Icon::Server, crashed, GATEWAY).fault(Some(Fault::Crashed)));
 
-        let name = bounds.below(self.layout.text_size());
-        self.scene.add("D/name", self.label("Gateway D", name, Tone::Ink));
-        self.scene.add("D/state", self.label("crashed", self.next_line(name), Tone::Red));
+        let anchor = self.beside(crashed).offset(0.0, -self.layout.line_height() / 2.0);
+        self.label("D/name", "Gateway D crashed", anchor, Align::Start, Tone::Ink);
+        let effect = "Its clients must log in again";
+        self.label("D/effect", effect, self.next_line(anchor), Align::Start, CLIENT);
 
-        let link = Route::between(bounds, self.layout.phone(PHONES - 1));
-        self.scene.add("D/link", Link::idle(link));
+        let entrance = Point::new(crashed.center().x, queue.top - ARROW_GAP);
+        let route = Route::straight(crashed.below(ARROW_GAP), entrance);
+        self.scene.add("D/logins", Link::arrow(route, CLIENT));
     }
 
-    /// Draws each phone as back online, logging in, or waiting out its jitter.
-    fn clients(&mut self) {
-        // A phone is logging in from its first client's attempt until its last client is back.
-        let counts = &self.storm.counts;
-        let online: usize = cast(counts.reconnected / CLIENTS_PER_PHONE);
-        let started: usize = cast(counts.first_attempts.div_ceil(CLIENTS_PER_PHONE));
-
-        let text = format!(
-            "{} of D’s {} clients got back in",
-            format_thousands(counts.reconnected),
-            format_thousands(CLIENTS_PER_GATEWAY)
-        );
-        let anchor = self.layout.clients.above(self.layout.text_size());
-        self.scene.add("online", self.label(text, anchor, Tone::Ink));
-
-        for index in 0..PHONES {
-            let key = format!("phone/{index}");
-            let bounds = self.layout.phone(index);
-            let tone = if index < online { Tone::Green } else { CLIENT };
-            self.scene.add(&key, Actor::new(Icon::Phone, bounds, tone));
-
-            if index < online {
-                let size = SIGN_SCALE * bounds.width();
-                let check = Symbol { sign: Sign::Check, center: bounds.center(), size, tone };
-                self.scene.add(format!("{key}/check"), check);
-            } else if index < started {
-                let entrance = self.layout.entrance(index).offset(0.0, -ARROW_GAP);
-                let route = Route::vertical(bounds.below(ARROW_GAP), entrance);
-                self.scene.add(format!("{key}/login"), Link::arrow(route, tone));
-            } else if self.storm.params.jitter > Micros::ZERO {
-                let delay = Micros(self.storm.params.jitter.0 * (index as u64 + 1) / PHONES as u64);
-                let remaining = 1.0 - self.storm.at.progress(Micros::ZERO, delay);
-                let radius = bounds.height() / 5.0;
-                let timer = Timer { center: bounds.below(2.0 * radius), radius, remaining, tone };
-                self.scene.add(format!("{key}/delay"), timer);
-            }
+    /// Draws the clients that are waiting out their jitter.
+    fn delayed_clients(&mut self) {
+        let jitter = self.storm.params.jitter;
+        if jitter == Micros::ZERO || self.started() == PHONES {
+            return;
         }
+
+        for index in self.started()..PHONES {
+            self.phone(index, self.layout.delayed(index), CLIENT);
+        }
+
+        let next = self.layout.delayed(self.started());
+        let radius = next.width() / 2.0;
+        let center = self.beside(next).offset(radius, 0.0);
+        let remaining = 1.0 - self.storm.at.progress(Micros::ZERO, jitter);
+        self.scene.add("delayed/timer", Timer { center, radius, remaining, tone: CLIENT });
+
+        let anchor = center.offset(radius + self.layout.text_gap(), 0.0);
+        self.label("delayed", "Random delay", anchor, Align::Start, CLIENT);
     }
 
-    /// Draws a cross for the abandoned logins, which are the oldest, and a dot for the others.
+    /// Draws the queue, and the clients in it behind any abandoned logins.
     fn queue(&mut self) {
-        let Layout { canvas, queue, .. } = self.layout;
+        let Layout { queue, logins, .. } = self.layout;
         self.scene.add("queue", Group { bounds: queue, tone: Tone::Gray });
-        self.left_label("queue/name", "Login queue", queue.left_center());
+        let name = queue.below(self.layout.text_size());
+        self.label("queue/name", "Login queue", name, Align::Middle, Tone::Ink);
 
-        let has_abandoned = self.storm.abandoned() > 0;
-        let anchor = if has_abandoned { queue.row(0, 2) } else { queue }.right_center();
         if self.storm.recovered_at.is_some() {
-            let text = format!("peaked at {}", format_thousands(self.storm.peak_queue));
-            self.scene.add("queue/empty", self.label("empty", queue.center(), Tone::Gray));
-            return self.right_label("queue/peak", text, anchor, Tone::Gray);
+            let text = format!("Empty (peaked at {})", format_thousands(self.storm.peak_queue));
+            return self.label("queue/peak", text, queue.center(), Align::Middle, Tone::Gray);
         }
-        let text = format!("{} waiting", format_thousands(self.storm.waiting()));
-        self.right_label("queue/waiting", text, anchor, CLIENT);
 
-        let marks = |logins: u64| cast::<usize>(logins.div_ceil(LOGINS_PER_MARK));
-        let waiting = marks(self.storm.waiting());
-        let abandoned = marks(self.storm.abandoned()).min(SLOTS - waiting);
-        let radius = canvas.pick(5.0, 8.0);
-        for position in 0..abandoned + waiting {
-            let center = self.layout.slot(position);
-            if position < abandoned {
-                let cross =
-                    Symbol { sign: Sign::Cross, center, size: 2.2 * radius, tone: Tone::Red };
-                self.scene.add(format!("abandoned/{position}"), cross);
-            } else {
-                self.scene.add(format!("login/{position}"), Dot::new(center, radius, CLIENT));
-            }
+        for (place, index) in (self.online()..self.started()).enumerate() {
+            self.phone(index, self.slot(self.abandoned() + place), CLIENT);
         }
+
+        let text = format!("{} waiting", format_thousands(self.storm.waiting()));
+        let (x, align) = if self.abandoned() > 0 {
+            (logins.left, Align::Start)
+        } else {
+            (logins.right, Align::End)
+        };
+        self.label("queue/waiting", text, self.under_logins(x), align, CLIENT);
     }
 
     fn survivors(&mut self) {
         let Layout { queue, survivors, .. } = self.layout;
-        self.left_label("survivors/name", "Other gateways", survivors.left_center());
+        self.scene.add("survivors", Actor::new(Icon::Server, survivors, GATEWAY));
 
-        let tone = if self.storm.abandoned() > 0 { Tone::Red } else { CLIENT };
-        for index in 0..SURVIVORS {
-            let key = format!("survivor/{index}");
-            let bounds = self.layout.survivor(index);
-            let exit = queue.column(index, SURVIVORS).bottom_center();
-            let route = Route::straight(exit, bounds.above(ARROW_GAP));
-            self.scene.add(format!("{key}/logins"), Link::arrow(route, tone));
-            self.scene.add(key, Actor::new(Icon::Server, bounds, GATEWAY));
+        let name = survivors.above(self.layout.text_gap() + self.layout.line_height());
+        self.label("survivors/name/0", "Other", name, Align::Middle, Tone::Ink);
+        self.label("survivors/name/1", "gateways", self.next_line(name), Align::Middle, Tone::Ink);
+
+        let tone = if self.abandoned() > 0 { Tone::Red } else { CLIENT };
+        self.scene.add("survivors/logins", Link::arrow(Route::between(queue, survivors), tone));
+    }
+
+    fn online_clients(&mut self) {
+        let Some(last) = self.online().checked_sub(1) else { return };
+        for index in 0..=last {
+            let bounds = self.layout.online(index);
+            self.phone(index, bounds, Tone::Green);
+            self.scene.add(format!("phone/{index}/check"), sign(Sign::Check, bounds, Tone::Green));
+        }
+
+        let anchor = self.layout.online(last).left_center().offset(-self.layout.text_gap(), 0.0);
+        if self.abandoned() > 0 {
+            self.label("online", "Got in earlier", anchor, Align::End, Tone::Green);
+        } else {
+            self.label("online", "Back online", anchor, Align::End, Tone::Green);
+            let route = Route::between(self.layout.survivors, self.layout.online(0));
+            self.scene.add("online/arrow", Link::arrow(route, Tone::Green));
         }
     }
 
-    /// Names the abandoned logins, and what they cost.
-    fn retries(&mut self) {
-        let Layout { queue, survivors, .. } = self.layout;
-        let text = format!("{} abandoned", format_thousands(self.storm.abandoned()));
-        self.right_label("queue/abandoned", text, queue.row(1, 2).right_center(), Tone::Red);
+    /// Draws the logins that nobody is waiting for. They are the oldest, so they are served first.
+    fn abandoned_logins(&mut self) {
+        for position in 0..self.abandoned() {
+            let key = format!("abandoned/{position}");
+            let bounds = self.slot(position);
+            self.scene.add(&key, Cell::new("", bounds, Tone::Red).dashed());
+            self.scene.add(format!("{key}/cross"), sign(Sign::Cross, bounds, Tone::Red));
+        }
 
-        let anchor = survivors.right_center().offset(self.layout.text_gap(), 0.0);
-        let pill = Pill::new("✗ wasted work", anchor, Tone::Red).filled();
-        self.scene.add("survivors/wasted", pill.align(Align::Start));
+        let Layout { logins, survivors, .. } = self.layout;
+        let anchor = self.under_logins(logins.right);
+        self.label("queue/abandoned", "Abandoned logins", anchor, Align::End, Tone::Red);
+
+        let pill = Pill::new("✗ Wasted", survivors.below(self.layout.line_height()), Tone::Red);
+        self.scene.add("survivors/wasted", pill.filled());
+    }
+
+    /// Draws a client's way from the login that it abandoned to the back of the queue.
+    fn retry(&mut self) {
+        // Clients that are still waiting out their jitter need the same space.
+        let Some(timeout) = self.storm.params.login_timeout else { return };
+        if self.started() < PHONES {
+            return;
+        }
+
+        let newest_abandoned = self.abandoned() - 1;
+        let from = self.slot(newest_abandoned / 2).above(ARROW_GAP);
+        let to = self.slot(newest_abandoned + self.waiting()).above(ARROW_GAP);
+        let height = self.layout.canvas.pick(26.0, 42.0);
+        let inset = self.layout.text_gap();
+        // The arrowhead must stay clear of the arrow from gateway D.
+        let to = Point::new(to.x.max(self.layout.crashed.right + inset), to.y);
+        self.scene.add("retry", Link::arrow(Route::arch(from, to, height), Tone::Red));
+
+        let text = format!("Give up after {timeout}, start over");
+        let anchor =
+            Point::new(self.layout.crashed.right, from.y - height - self.layout.text_size());
+        self.label("retry/name", text, anchor, Align::Start, Tone::Red);
     }
 
     /// Draws what the crash looks like to the clients' contacts.
@@ -178,26 +202,60 @@ impl Painter<'_> {
             (0, None) => return,
             (updates, _) => (format!("{} updates", format_thousands(updates)), Tone::Red),
         };
-        let anchor = self.layout.survivors.row(0, 2).right_center();
-        self.right_label("contacts/name", "Contacts get", anchor, CONTACTS);
-        self.right_label("contacts/updates", text, self.next_line(anchor), tone);
+        let y = self.layout.online(0).center().y - self.layout.line_height() / 2.0;
+        let anchor = Point::new(self.layout.queue.left, y);
+        self.label("contacts/name", "Contacts get", anchor, Align::Start, CONTACTS);
+        self.label("contacts/updates", text, self.next_line(anchor), Align::Start, tone);
     }
 
-    fn left_label(&mut self, key: &str, text: &str, edge: Point) {
-        let label = self.label(text, edge.offset(-self.layout.text_gap(), 0.0), Tone::Ink);
-        self.scene.add(key, label.align(Align::End));
+    /// Counts the phones whose clients are all back.
+    fn online(&self) -> usize {
+        cast(self.storm.counts.reconnected / CLIENTS_PER_PHONE)
     }
 
-    fn right_label(&mut self, key: &str, text: impl Into<String>, edge: Point, tone: Tone) {
-        let label = self.label(text, edge.offset(self.layout.text_gap(), 0.0), tone);
-        self.scene.add(key, label.align(Align::Start));
+    /// Counts the phones with a client that has tried to log in.
+    fn started(&self) -> usize {
+        cast(self.storm.counts.first_attempts.div_ceil(CLIENTS_PER_PHONE))
     }
 
-    fn label(&self, text: impl Into<String>, anchor: Point, tone: Tone) -> Label {
-        Label::new(text, anchor, tone).size(self.layout.text_size())
+    /// Counts the phones in the queue.
+    fn waiting(&self) -> usize {
+        self.started() - self.online()
+    }
+
+    /// Counts the places in the queue that show abandoned logins.
+    fn abandoned(&self) -> usize {
+        let places: usize = cast(self.storm.abandoned().div_ceil(CLIENTS_PER_PHONE));
+        places.min(SLOTS_WITH_RETRIES - self.waiting())
+    }
+
+    fn slot(&self, position: usize) -> Rect {
+        let can_retry = self.storm.params.login_timeout.is_some();
+        self.layout.queued(position, if can_retry { SLOTS_WITH_RETRIES } else { PHONES })
+    }
+
+    fn phone(&mut self, index: usize, bounds: Rect, tone: Tone) {
+        self.scene.add(format!("phone/{index}"), Actor::new(Icon::Phone, bounds, tone));
+    }
+
+    fn label(&mut self, key: &str, text: impl Into<String>, at: Point, align: Align, tone: Tone) {
+        self.scene.add(key, Label::new(text, at, tone).size(self.layout.text_size()).align(align));
+    }
+
+    fn beside(&self, bounds: Rect) -> Point {
+        bounds.right_center().offset(self.layout.text_gap(), 0.0)
+    }
+
+    fn under_logins(&self, x: f64) -> Point {
+        Point::new(x, self.layout.logins.bottom.midpoint(self.layout.queue.bottom))
     }
 
     fn next_line(&self, anchor: Point) -> Point {
-        anchor.offset(0.0, 1.25 * self.layout.text_size())
+        anchor.offset(0.0, self.layout.line_height())
     }
+}
+
+/// Creates a sign on a phone's screen.
+fn sign(sign: Sign, phone: Rect, tone: Tone) -> Symbol {
+    Symbol { sign, center: phone.center(), size: SIGN_SCALE * phone.width(), tone }
 }

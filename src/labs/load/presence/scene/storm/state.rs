@@ -69,8 +69,7 @@ impl Storm {
                 format!("Random delays spread the logins over {jitter}, and none timed out.")
             }
             None if self.abandoned() > 0 => {
-                "Clients time out and retry, but the logins they abandoned are served first."
-                    .to_owned()
+                "Gateways serve the abandoned logins first, while real clients wait.".to_owned()
             }
             None if jitter == Micros::ZERO => format!(
                 "All {} of D’s clients try to log in again at the same moment.",
