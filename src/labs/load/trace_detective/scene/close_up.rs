@@ -82,7 +82,7 @@ impl CloseUp {
         self.item(scene, canvas, item);
 
         let row =
-            canvas.pick(Rect::new(8.0, 180.0, 320.0, 28.0), Rect::new(20.0, 272.0, 620.0, 52.0));
+            canvas.pick(Rect::new(8.0, 174.0, 320.0, 28.0), Rect::new(20.0, 272.0, 620.0, 52.0));
         let mut position = 0;
         for (zone, zone_name) in ZONES.iter().enumerate() {
             let left = row.column(position, INSTANCES).left;
@@ -105,7 +105,7 @@ impl CloseUp {
             }
         }
         if self.is_split {
-            bracket(scene, canvas, "Eight Stock servers", row);
+            bracket(scene, canvas, "Each Stock server holds part of the item’s stock", row);
         }
     }
 
@@ -136,7 +136,13 @@ impl CloseUp {
         };
 
         let tone = if load.is_overloaded { Tone::Red } else { Tone::Green };
-        let name = if load.is_overloaded { Self::name(index) } else { "✓".to_owned() };
+        let name = if load.is_overloaded {
+            Self::name(index)
+        } else if self.is_split {
+            format!("1/{INSTANCES}")
+        } else {
+            "✓".to_owned()
+        };
         scene.add(&key, Actor::new(Icon::Server, server, tone));
         scene.add(format!("{key}/name"), Label::new(name, server.below(11.0), tone));
 
@@ -198,7 +204,7 @@ impl CloseUp {
         if self.loads.is_empty() {
             None
         } else if self.is_split {
-            Some("Split eight ways, its calls no longer pile up.")
+            Some("Eight servers share the load that swamped one.")
         } else if self.is_dashboard {
             Some("The average hides one overloaded instance.")
         } else {

@@ -16,8 +16,8 @@ const CUSTOMER: Rect = Rect::new(16.0, 10.0, 44.0, 44.0);
 const CALLER: Rect = Rect::new(16.0, 88.0, 44.0, 44.0);
 const QUEUE: Rect = Rect::new(90.0, 97.0, 156.0, 26.0);
 const CALLEE: Rect = Rect::new(276.0, 88.0, 44.0, 44.0);
-/// The same call as its trace reports it.
-const BAR: Rect = Rect::new(90.0, 178.0, 214.0, 28.0);
+/// The customer's whole wait, split by where it went.
+const BAR: Rect = Rect::new(16.0, 182.0, 304.0, 28.0);
 /// The distance from a shape to the middle of the text above or below it.
 const TEXT_OFFSET: f64 = 13.0;
 const CELL_SPACING: f64 = 3.0;
@@ -40,7 +40,7 @@ impl<'a> Gap<'a> {
         is_before_span.then_some(Self { checkout, service: row.service, call })
     }
 
-    /// Draws the call's way to the service, above what the trace reports of it.
+    /// Draws the call's way to the service, above a breakdown of the customer's wait.
     pub fn draw(&self, scene: &mut Scene) {
         let waited = format!("✗ Customer waits {}", duration(self.checkout.latency));
         let outcome =
@@ -63,30 +63,37 @@ impl<'a> Gap<'a> {
         }
 
         let last = draw_queue(scene, QUEUE);
-        let ours = Point::new(last.x, QUEUE.below(TEXT_OFFSET).y);
-        scene.add(
-            "gap/queue/name",
-            Label::new("Queue of calls", QUEUE.above(TEXT_OFFSET), Tone::Ink),
-        );
-        scene.add("gap/call", Label::new("this call", ours, Tone::Red));
-        self.time_line(scene);
+        let y = QUEUE.above(TEXT_OFFSET).y;
+        let others = Label::new("Calls ahead", Point::new(QUEUE.right, y), Tone::Gray);
+        scene.add("gap/call", Label::new("This call", Point::new(last.x, y), Tone::Red));
+        scene.add("gap/others", others.align(Align::End));
+        self.breakdown(scene, Point::new(last.x, QUEUE.bottom));
     }
 
-    /// Splits the caller's wait into the gap and the span.
-    fn time_line(&self, scene: &mut Scene) {
+    /// Splits the customer's wait into the gap, the span, and the rest, and ties the gap to `call`.
+    fn breakdown(&self, scene: &mut Scene, call: Point) {
         let Call { latency, span, .. } = *self.call;
-        let title = Point::new(CALLER.center().x, BAR.center().y);
-        scene.add("gap/title", Label::new("Its trace", title, Tone::Ink));
+        let total = self.checkout.latency;
+        let rest = total.minus(latency);
+        let x = |time: Micros| BAR.left + BAR.width() * time.progress(Micros::ZERO, total);
+        let waiting = Rect { left: x(rest), right: x(total.minus(span)), ..BAR };
 
-        let gap = latency.minus(span);
-        let split = BAR.left + BAR.width() * gap.progress(Micros::ZERO, latency);
-        let waiting = Rect { right: split - CELL_SPACING, ..BAR };
-        let text = format!("{} gap, in the queue", duration(gap));
-        scene.add("gap/waiting", Cell::new(text, waiting, Tone::Red).dashed());
-        scene.add("gap/service", Cell::new("", Rect { left: split, ..BAR }, Tone::Blue).filled());
+        let before = Rect { right: waiting.left - CELL_SPACING, ..BAR };
+        let after = Rect { left: waiting.right + CELL_SPACING, ..BAR };
+        let text = format!("{} gap, in the queue", duration(latency.minus(span)));
+        scene.add("gap/rest", Cell::new("", before, Tone::Gray));
+        scene.add("gap/waiting", Cell::new(text, waiting, Tone::Red).filled());
+        scene.add("gap/service", Cell::new("", after, Tone::Blue).filled());
 
-        let anchor = Point::new(CALLEE.right, BAR.below(TEXT_OFFSET).y);
-        let work = Label::new(format!("{} of work", duration(span)), anchor, Tone::Blue);
+        let route = Route::vertical(call, waiting.above(CELL_SPACING));
+        scene.add("gap/link", Link::dashed_arrow(route, Tone::Red));
+
+        let y = BAR.below(TEXT_OFFSET).y;
+        let others = format!("{} in other steps", duration(rest));
+        let others = Label::new(others, Point::new(BAR.left, y), Tone::Gray);
+        let work = format!("{} in {}", duration(span), wording::name(self.service));
+        let work = Label::new(work, Point::new(BAR.right, y), Tone::Blue);
+        scene.add("gap/rest/name", others.align(Align::Start));
         scene.add("gap/service/name", work.align(Align::End));
     }
 }
