@@ -12,6 +12,9 @@ use crate::book::book;
 /// Raise it only in proportion to chapter length.
 const MAX_GZIP_BYTES_PER_CHAPTER: usize = 33_330;
 
+/// How many of the forty questions in `common_questions.txt` may miss their answer.
+const MAX_MISSED_QUESTIONS: usize = 4;
+
 fn documents() -> &'static [Document] {
     static DOCUMENTS: OnceLock<Vec<Document>> = OnceLock::new();
     DOCUMENTS.get_or_init(|| hb_prerender::content_documents(&book()))
@@ -524,6 +527,26 @@ fn interview_queries_rank_in_top_three() {
     }
     eprintln!("{} misses: {misses:#?}", misses.len());
     assert!(misses.len() * 10 <= INTERVIEW_QUERIES.len());
+}
+
+#[test]
+fn a_question_finds_its_core_answer_near_the_top() {
+    let mut misses = Vec::new();
+    for line in include_str!("common_questions.txt").lines().filter(|line| !line.starts_with('#')) {
+        let (query, ids) = line.split_once(" | ").expect("a line should have a query and IDs");
+        let top = top_three(query);
+        if !ids.split(' ').any(|id| top.contains(&format!("question/{id}/"))) {
+            misses.push(format!("{query}: {top:?}"));
+        }
+    }
+    assert!(misses.len() <= MAX_MISSED_QUESTIONS, "{misses:#?}");
+}
+
+#[test]
+fn every_core_question_finds_itself_first() {
+    let core = documents().iter().filter(|document| document.kind == Kind::CoreQuestion);
+    let misses = core.filter(|document| find(&document.title).first().url != document.url);
+    assert_eq!(misses.map(|document| &document.title).collect::<Vec<_>>(), [""; 0]);
 }
 
 #[test]

@@ -6,7 +6,8 @@ use std::iter::once;
 use super::plain_text::{self, Section};
 use super::{Document, Kind, LabText, RunText};
 use crate::{
-    Book, Chapter, GlossaryEntry, Heading, Markup, Page, Question, Segment, Source, Walkthrough,
+    Book, Chapter, GlossaryEntry, Heading, Markup, Page, Question, QuestionKind, Segment, Source,
+    Walkthrough,
 };
 
 /// The class attribute that identifies the concept map.
@@ -195,7 +196,7 @@ fn question_document(question: &Question, chapter: &str) -> Document {
     // Omit follow-up answers to keep the download small on mobile networks.
     parts.extend(question.follow_ups.iter().map(|follow_up| plain_text(&follow_up.prompt)));
     Document {
-        kind: Kind::Question,
+        kind: if question.kind == QuestionKind::Core { Kind::CoreQuestion } else { Kind::Scenario },
         url: format!("question/{}/", question.id),
         title: question.title.clone(),
         parent: chapter.to_owned(),

@@ -4,16 +4,10 @@ use std::collections::BTreeMap;
 
 use fst::{IntoStreamer, Map, Streamer};
 
+use super::grouping::Matches;
 use super::typo::TypoMatcher;
 use super::words::{Word, words};
-use super::{Document, Group, Kind, SearchResponse, rank, snippet};
-
-/// The maximum number of hits shown for sections and for each other kind.
-const MAX_SECTION_HITS: usize = 6;
-const MAX_OTHER_HITS: usize = 4;
-/// The maximum number of hits shown above a requested lab, so that it appears on a phone's first
-/// screen.
-const MAX_HITS_BEFORE_LABS: usize = 3;
+use super::{Document, Kind, SearchResponse, answers, rank};
 
 /// A word with fewer exact or prefix matches than this may be a typo.
 const TYPO_MATCH_THRESHOLD: usize = 3;
@@ -110,60 +104,27 @@ impl Index {
             terms.iter().map(|(word, is_prefix)| self.expand(word, *is_prefix)).collect();
         let found = rank::rank(self, &expansions);
         let term_masks = rank::build_term_masks(&expansions);
-        let documents =
-            found.documents.iter().filter_map(|document_id| self.documents.get(*document_id));
-        let documents: Vec<&Document> = documents.collect();
-        let mut groups: Vec<Group> = Vec::new();
-        for document in &documents {
-            let group_index = match groups.iter().position(|group| group.kind == document.kind) {
-                Some(at) => at,
-                None => {
-                    groups.push(Group { kind: document.kind, total: 0, hits: Vec::new() });
-                    groups.len() - 1
-                }
-            };
-            if let Some(group) = groups.get_mut(group_index) {
-                group.total += 1;
-                let max_hits = match group.kind {
-                    Kind::Section => MAX_SECTION_HITS,
-                    _ => MAX_OTHER_HITS,
-                };
-                if group.hits.len() < max_hits {
-                    group.hits.push(snippet::hit(document, &term_masks));
-                }
-            }
-        }
-        // Rank questions and sources below the book's own text, unless the top hit's title is
-        // exactly the query.
-        let is_secondary = |kind| matches!(kind, Kind::Question | Kind::Source);
-        let is_named = documents.first().is_some_and(|first| {
-            is_secondary(first.kind) && rank::is_exact(first, &term_masks, expansions.len())
-        });
-        if !is_named && documents.iter().any(|document| document.is_primary()) {
-            groups.sort_by_key(|group| is_secondary(group.kind));
-        }
-        // A query that describes a failure should surface the lab that shows it. A query for a name
-        // should surface the exact match.
-        let first = |kind| documents.iter().find(|document| document.kind == kind);
-        let first_satisfies = |kind, predicate: fn(&Document, &rank::TermMasks, usize) -> bool| {
-            first(kind).is_some_and(|document| predicate(document, &term_masks, expansions.len()))
+        let answers = if answers::is_question(query) {
+            answers::find(self, &expansions, &term_masks)
+        } else {
+            Vec::new()
         };
-        let matches_lab_name = first(Kind::Lab).is_some_and(|lab| {
-            let name = lab.url.split('/').nth(1);
-            name.is_some_and(|name| name.split('-').all(|word| term_masks.contains_key(word)))
-        });
-        let promote_labs = matches_lab_name
-            || (expansions.len() > 1 && first_satisfies(Kind::Lab, rank::is_in_title));
-        groups.sort_by_key(|group| match group.kind {
-            Kind::Lab if promote_labs => 1,
-            Kind::Section | Kind::Term if first_satisfies(group.kind, rank::is_exact) => 0,
-            kind if is_named && is_secondary(kind) => 0,
-            _ => 2,
-        });
-        if promote_labs {
-            move_labs_forward(&mut groups);
+
+        let others = found.documents.iter().filter(|id| !answers.contains(id));
+        let documents = answers.iter().chain(others).filter_map(|id| self.documents.get(*id));
+        let matches =
+            Matches { documents: documents.collect(), term_masks, term_count: expansions.len() };
+
+        let mut groups = matches.groups();
+        matches.order(&mut groups);
+        if !answers.is_empty() {
+            groups.sort_by_key(|group| group.kind != Kind::CoreQuestion);
+            // The core questions that merely contain the words would push the other results down.
+            groups.iter_mut().take(1).for_each(|group| group.hits.truncate(answers.len()));
         }
-        SearchResponse::Found { id, is_partial: found.is_partial, groups }
+
+        let is_partial = found.is_partial && answers.is_empty();
+        SearchResponse::Found { id, is_partial, groups }
     }
 
     /// Returns the number of distinct words, the dictionary's size in bytes, and the number of
@@ -251,17 +212,6 @@ impl Expansion {
 fn is_likely_typo(typed: &str, found: &str) -> bool {
     let is_swap = typed.len() == found.len() && typed.chars().all(|c| found.contains(c));
     typed.chars().next() == found.chars().next() && (typed.len() > SHORT_WORD_LEN || is_swap)
-}
-
-/// Moves the labs up so that at most one truncated group precedes them.
-fn move_labs_forward(groups: &mut [Group]) {
-    let labs = groups.iter().position(|group| group.kind == Kind::Lab);
-    if let Some([first, others @ ..]) = labs.and_then(|labs| groups.get_mut(..=labs))
-        && !others.is_empty()
-    {
-        first.hits.truncate(MAX_HITS_BEFORE_LABS);
-        others.rotate_right(1);
-    }
 }
 
 /// Numbers in names that can be typed as digits or words, as in `2 phase commit`.

@@ -23,8 +23,10 @@
 //! index from it. A prebuilt index would add 50% to the download, which takes longer than building
 //! it.
 
+mod answers;
 #[cfg(not(target_arch = "wasm32"))]
 mod collect;
+mod grouping;
 mod index;
 mod message;
 #[cfg(not(target_arch = "wasm32"))]
@@ -38,7 +40,7 @@ mod words;
 pub use collect::collect;
 pub use index::Index;
 pub use message::{Group, Hit, SearchRequest, SearchResponse, TextSpan};
-pub use words::{Word, words};
+pub use words::{Word, keywords, words};
 
 use serde::{Deserialize, Serialize};
 
@@ -51,15 +53,18 @@ pub enum Kind {
     Lab,
     /// A glossary term.
     Term,
-    /// An interview question with its answer.
-    Question,
+    /// A core question with its answer.
+    CoreQuestion,
+    /// A scenario with its answer.
+    Scenario,
     /// A cited source.
     Source,
 }
 
 impl Kind {
     /// All kinds.
-    pub const ALL: [Self; 5] = [Self::Section, Self::Lab, Self::Term, Self::Question, Self::Source];
+    pub const ALL: [Self; 6] =
+        [Self::Section, Self::Lab, Self::Term, Self::CoreQuestion, Self::Scenario, Self::Source];
 }
 
 /// The searchable text of a lab.
@@ -119,7 +124,7 @@ impl Document {
         match self.kind {
             Kind::Term => true,
             Kind::Section => self.url.starts_with(CHAPTER_URL_PREFIX),
-            Kind::Lab | Kind::Question | Kind::Source => false,
+            Kind::Lab | Kind::CoreQuestion | Kind::Scenario | Kind::Source => false,
         }
     }
 

@@ -14,7 +14,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::index::{Expansion, Index};
-use super::words::{Word, words};
+use super::words::{Word, is_stop_word, words};
 use super::{Document, Kind};
 
 /// The score for a word in the title. It doubles if the word is the whole title.
@@ -46,43 +46,6 @@ const MIN_SHARE_IF_NAMED: f32 = 0.5;
 const MAX_QUERY_TERMS: usize = 12;
 /// The number of top documents that are reranked by word order.
 const RERANK_DEPTH: usize = 80;
-
-/// Words that are ignored unless the query has no others.
-const STOP_WORDS: [&str; 33] = [
-    "a",
-    "an",
-    "and",
-    "are",
-    "as",
-    "at",
-    "be",
-    "by",
-    "can",
-    "do",
-    "does",
-    "for",
-    "from",
-    "how",
-    "i",
-    "in",
-    "is",
-    "it",
-    "of",
-    "on",
-    "or",
-    "the",
-    "to",
-    "what",
-    "when",
-    "which",
-    "why",
-    "with",
-    "between",
-    "difference",
-    "explain",
-    "versus",
-    "vs",
-];
 
 /// The ranked results of a query.
 #[derive(Debug, Default)]
@@ -117,10 +80,6 @@ pub(super) fn parse_query(query: &str, is_name: &dyn Fn(&[Word]) -> bool) -> Vec
     }
     terms.truncate(MAX_QUERY_TERMS);
     terms
-}
-
-fn is_stop_word(word: &str) -> bool {
-    STOP_WORDS.contains(&word)
 }
 
 /// Builds the [`TermMasks`] for the expanded query terms.
@@ -191,7 +150,7 @@ fn score_term(index: &Index, expansion: &Expansion) -> BTreeMap<usize, f32> {
             let mut score = 0.0;
             if posting.title > 0 {
                 let title = match document.kind {
-                    Kind::Question => QUESTION_TITLE_WEIGHT,
+                    Kind::CoreQuestion | Kind::Scenario => QUESTION_TITLE_WEIGHT,
                     _ => TITLE_WEIGHT,
                 };
                 score += title * (1.0 + share_of_title(document, text));
@@ -221,7 +180,7 @@ fn share_of_title(document: &Document, word: &str) -> f32 {
 }
 
 /// BM25's inverse document frequency.
-fn idf(total: usize, matching: usize) -> f32 {
+pub(super) fn idf(total: usize, matching: usize) -> f32 {
     let (total, matching) = (to_f32(total), to_f32(matching));
     libm::logf(1.0 + (total - matching + 0.5) / (matching + 0.5))
 }
@@ -276,7 +235,7 @@ fn has_all_terms(masks: &[u32], term_count: usize) -> bool {
 }
 
 /// Returns, for each word of a text, the bitmask of the query terms that it matches.
-fn masks(text: &str, term_masks: &TermMasks, skip_stop_words: bool) -> Vec<u32> {
+pub(super) fn masks(text: &str, term_masks: &TermMasks, skip_stop_words: bool) -> Vec<u32> {
     words(text)
         .iter()
         .filter(|word| !skip_stop_words || !is_stop_word(&word.folded))
@@ -297,6 +256,6 @@ pub(super) fn count_adjacent_pairs(masks: &[u32]) -> usize {
 }
 
 /// Converts a count to `f32`. Exact up to 65,535, which no count here exceeds.
-fn to_f32(count: usize) -> f32 {
+pub(super) fn to_f32(count: usize) -> f32 {
     u16::try_from(count).unwrap_or(u16::MAX).into()
 }

@@ -53,6 +53,53 @@ const TRANSLITERATIONS: [(&str, &str); 33] = [
     ),
 ];
 
+/// Words that are ignored unless the query has no others.
+const STOP_WORDS: [&str; 33] = [
+    "a",
+    "an",
+    "and",
+    "are",
+    "as",
+    "at",
+    "be",
+    "by",
+    "can",
+    "do",
+    "does",
+    "for",
+    "from",
+    "how",
+    "i",
+    "in",
+    "is",
+    "it",
+    "of",
+    "on",
+    "or",
+    "the",
+    "to",
+    "what",
+    "when",
+    "which",
+    "why",
+    "with",
+    "between",
+    "difference",
+    "explain",
+    "versus",
+    "vs",
+];
+
+pub(super) fn is_stop_word(word: &str) -> bool {
+    STOP_WORDS.contains(&word)
+}
+
+/// Returns the normalized words of a text, without those that carry no meaning, such as “the” and “vs.”
+#[must_use]
+pub fn keywords(text: &str) -> Vec<String> {
+    words(text).into_iter().map(|word| word.folded).filter(|word| !is_stop_word(word)).collect()
+}
+
 /// Splits a text into words. A word is a run of letters and digits. The `s` of a possessive is
 /// dropped.
 #[must_use]

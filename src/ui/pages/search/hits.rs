@@ -119,7 +119,8 @@ fn group_label(kind: Kind) -> &'static str {
         Kind::Section => "Chapters and sections",
         Kind::Lab => "Labs",
         Kind::Term => "Terms",
-        Kind::Question => "Questions",
+        Kind::CoreQuestion => "Core questions",
+        Kind::Scenario => "Scenarios",
         Kind::Source => "Sources",
     }
 }

@@ -193,7 +193,7 @@ fn SearchPanel(
                     autocapitalize="off"
                     spellcheck="false"
                     enterkeyhint="go"
-                    placeholder="Term, name, or keywords"
+                    placeholder="A term or a question"
                     node_ref=input
                     maxlength=MAX_QUERY_LEN.to_string()
                     on:input=move |event| {
