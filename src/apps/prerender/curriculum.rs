@@ -54,9 +54,7 @@ fn topic(chapter: &Chapter, lessons: &[Script]) -> Topic {
         })
     };
     let ids = |level| {
-        let questions = chapter.questions.iter().filter(|question| {
-            question.level == level && question.kind != hb_book::QuestionKind::Specialist
-        });
+        let questions = chapter.questions.iter().filter(|question| question.suits(level));
         questions.map(|question| question.id.clone()).collect()
     };
     Topic {

@@ -7,7 +7,6 @@ use hb_book::{Book, GlossaryEntry, Markup, Page, PageCard, cards};
 use hb_labs::catalog;
 use hb_pages::head::{BOOK_TITLE, PageMeta, all_pages};
 use hb_pages::library::{PageContent, PageData};
-use hb_pages::text::all_answers;
 use serde::Serialize;
 
 use crate::digest;
@@ -16,8 +15,9 @@ use crate::site::write_atomic;
 
 /// Writes the data files that the app fetches.
 pub fn write_data(book: &Book, dir: &Path) -> Result<(), String> {
-    for chapter in &book.chapters {
+    for (chapter, answers) in book.chapters.iter().zip(&book.answers) {
         write_atomic(dir, &chapter.card.data, json(chapter)?)?;
+        write_atomic(dir, &chapter.card.answers, json(answers)?)?;
     }
     for page in book.all_pages() {
         write_atomic(dir, &page.card.data, json(page)?)?;
@@ -28,7 +28,6 @@ pub fn write_data(book: &Book, dir: &Path) -> Result<(), String> {
     write_atomic(dir, &book.contents.curriculum, json(&book.curriculum)?)?;
     write_atomic(dir, &book.contents.glossary, json(&book.glossary)?)?;
     write_atomic(dir, &book.contents.questions, json(&book.bank)?)?;
-    write_atomic(dir, &book.contents.answers, json(&all_answers(&book.chapters))?)?;
     write_atomic(dir, &book.contents.search, json(&search_documents(book))?)?;
     write_atomic(dir, &book.contents.cards, json(&cards(book))?)?;
     write_atomic(dir, "data/contents.json", json(&book.contents)?)
@@ -44,7 +43,9 @@ pub fn assign_file_names(book: &mut Book, mode: BuildMode) -> Result<(), String>
             BuildMode::Dev => format!("data/{name}.json"),
         })
     };
-    for chapter in &mut book.chapters {
+    for (chapter, answers) in book.chapters.iter_mut().zip(&book.answers) {
+        let name = format!("answers-{}", chapter.card.slug);
+        chapter.card.answers = file_name(&name, &|| json(answers))?;
         chapter.card.data = file_name(&chapter.card.slug, &|| json(&*chapter))?;
     }
     for page in book.pages.iter_mut().chain([&mut book.home]) {
@@ -79,7 +80,6 @@ pub fn assign_file_names(book: &mut Book, mode: BuildMode) -> Result<(), String>
     book.contents.pages = book.pages.iter().map(|page| page.card.clone()).collect();
     book.contents.glossary = file_name("glossary", &|| json(&book.glossary))?;
     book.contents.questions = file_name("questions", &|| json(&book.bank))?;
-    book.contents.answers = file_name("answers", &|| json(&all_answers(&book.chapters)))?;
     book.contents.search = file_name("search", &|| json(&search_documents(book)))?;
     book.contents.cards = file_name("cards", &|| json(&cards(book)))?;
     Ok(())
@@ -129,10 +129,7 @@ fn search_documents(book: &Book) -> Vec<Document> {
 /// Returns the data files that client-side navigation to `path` fetches in place of its HTML.
 pub fn files_for<'a>(book: &'a Book, path: &str) -> Vec<&'a str> {
     let contents = &book.contents;
-    let chapter = |slug: &str| {
-        let card = contents.chapters.iter().find(|card| card.slug == slug);
-        card.map(|card| card.data.as_str())
-    };
+    let chapter = |slug: &str| contents.chapters.iter().find(|card| card.slug == slug);
     let page = |cards: &'a [PageCard], slug: &str| {
         let card = cards.iter().find(|card| card.slug == slug);
         card.map(|card| card.data.as_str())
@@ -141,13 +138,13 @@ pub fn files_for<'a>(book: &'a Book, path: &str) -> Vec<&'a str> {
     match path.split_once('/').unwrap_or((path, "")) {
         ("", _) => vec![&contents.home],
         ("glossary", _) => vec![&contents.glossary],
-        ("questions", _) => vec![&contents.questions, &contents.answers],
+        ("questions", _) => vec![&contents.questions],
         ("question", id) => {
             let card = book.bank.questions.iter().find(|card| card.id == id);
-            let chapter = card.and_then(|card| chapter(&card.chapter));
-            chapter.into_iter().chain([contents.questions.as_str()]).collect()
+            let answers = card.and_then(|card| chapter(&card.chapter)).map(|card| &*card.answers);
+            answers.into_iter().chain([contents.questions.as_str()]).collect()
         }
-        ("chapter", slug) => Vec::from_iter(chapter(slug)),
+        ("chapter", slug) => Vec::from_iter(chapter(slug).map(|card| card.data.as_str())),
         ("design", id) if !id.is_empty() => Vec::from_iter(page(&contents.designs, id)),
         ("code", id) if !id.is_empty() => Vec::from_iter(page(&contents.exercises, id)),
         ("walkthrough", slug) => Vec::from_iter(page(&contents.walkthroughs, slug)),

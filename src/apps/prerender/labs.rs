@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 
-use hb_book::{Book, Chapter, ChapterCard, LiveFigure, Markup, Page, PageCard, Segment};
+use hb_book::{Book, Chapter, ChapterCard, LiveFigure, Markup, Page, PageCard, Segment, html};
 use hb_components::site::run_url::lab_url;
 use hb_labs::{LABS, render};
 use hb_pages::layout::chapter_url;
@@ -56,6 +56,7 @@ impl RenderCache {
         let figures = figures.chain([(&mut opening, String::new())]);
         par_try_for_each(figures, |(figure, page)| self.render_figure(figure, &page))?;
         book.home = page("home", "", "", text::live_figure(&opening).into_string());
+        self.render_answers(book)?;
         let tasks = tasks::parse(book).unwrap_or_default();
         self.render_workbenches(book, &tasks)?;
         let scripts = lessons::parse(book).unwrap_or_default();
@@ -64,7 +65,7 @@ impl RenderCache {
         let cards = LABS.iter().map(|lab| lab_index::LabCard {
             lab,
             thumbnail: self
-                .get_or_render(lab.id.to_owned(), || Ok(render::thumbnail(lab.id)))
+                .get_or_render(lab.id.to_owned(), || Ok(render::still(lab.id, "")))
                 .unwrap_or_default(),
             part: part_title(lab.id, book),
             challenges: tasks.get(lab.id).map_or(&[], |tasks| &tasks.challenges),
@@ -74,6 +75,19 @@ impl RenderCache {
         let index = page(lab_index::SLUG, lab_index::TITLE, lab_index::DESCRIPTION, index);
         book.pages.insert(0, index);
         Ok(())
+    }
+
+    /// Copies each chapter's questions into [`Book::answers`], and draws their scenes.
+    fn render_answers(&self, book: &mut Book) -> Result<(), String> {
+        book.answers = book.chapters.iter().map(|chapter| chapter.questions.clone()).collect();
+
+        par_try_for_each(book.answers.iter_mut().flatten(), |question| {
+            if let Some(link) = &question.scene {
+                let html = self.get_or_render(format!("answer {link}"), || Ok(answer_scene(link)));
+                question.figure = Markup(Some(html?));
+            }
+            Ok(())
+        })
     }
 
     /// Renders the lessons' pages. The workbenches must have been rendered.
@@ -174,6 +188,15 @@ impl RenderCache {
     }
 }
 
+/// Draws a moment of a run, such as `raft;scenario=election;at=900ms`, as a picture that needs no code.
+fn answer_scene(link: &str) -> String {
+    let (lab, run) = link.split_once(';').unwrap_or((link, ""));
+    // An answer has room only for the narrow canvas, and nothing would handle the controls.
+    let unused = "[data-canvas=wide], .scene-target, .needs-wasm, button";
+    let scene = html::strip_ids(&html::remove(&render::still(lab, run), unused));
+    format!("<div class=\"lab answer-scene\">{scene}</div>")
+}
+
 /// Creates a page from prerendered HTML.
 pub fn page(slug: &str, title: &str, description: &str, html: String) -> Page {
     Page {
@@ -240,6 +263,14 @@ mod tests {
         }));
         let caption = caption(lab, &[chapter]);
         assert!(caption.contains("<a href=\"chapter/replication/\">Chapter 7</a>"), "{caption}");
+    }
+
+    #[test]
+    fn an_answer_scene_shows_its_moment_without_controls() {
+        let scene = answer_scene("two-phase-commit;scenario=in-doubt;at=end");
+        assert_eq!(html::attributes(&scene, ".scene-canvas", "data-canvas"), ["narrow"]);
+        assert!(!scene.contains("tabindex"), "{scene}");
+        assert_ne!(scene, answer_scene("two-phase-commit;scenario=in-doubt;at=0ms"));
     }
 
     #[test]

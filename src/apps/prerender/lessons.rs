@@ -1,6 +1,6 @@
 //! Parses, checks, and renders `content/lessons/`.
 
-use hb_book::{Book, Markup, Page, Problem};
+use hb_book::{Book, Markup, Page, Problem, QuestionKind};
 use hb_components::layout::lesson::InitialStep;
 use hb_components::site::run_url::lesson_url;
 use hb_labs::{LABS, render};
@@ -58,9 +58,11 @@ fn validate(slug: &str, lesson: &Lesson, book: &Book) -> Result<(), Error> {
         "name a lab's first lesson after the lab, and give its others an `order` from 1 up",
     )?;
     Field::new("description").range("length", lesson.description.chars().count(), 50..=160)?;
+
+    let question = book.bank.questions.iter().find(|question| question.id == lesson.question);
     Field::new("question").ensure(
-        book.bank.questions.iter().any(|question| question.id == lesson.question),
-        "use the ID of a question in content/questions/",
+        question.is_some_and(|question| question.kind == QuestionKind::Core),
+        "use the ID of a core question in content/questions/",
     )
 }
 

@@ -57,7 +57,7 @@ pub struct Topic {
     pub chapter: String,
     /// The first lesson of each lab that the chapter links to, in order.
     pub lessons: Vec<LessonCard>,
-    /// The IDs of its questions at each [`Level`](crate::Level).
+    /// The IDs of the questions that suit each [`Level`](crate::Level), core questions first.
     pub questions: [Vec<String>; 3],
 }
 

@@ -35,8 +35,6 @@ pub struct Contents {
     pub glossary: String,
     /// The name of the question bank's data file. Empty until the prerenderer sets it.
     pub questions: String,
-    /// The name of the data file with the bank's answers. Empty until the prerenderer sets it.
-    pub answers: String,
     /// The name of the search data file. Empty until the prerenderer sets it.
     pub search: String,
     /// The name of the curriculum's data file. Empty until the prerenderer sets it.
@@ -112,6 +110,9 @@ pub struct ChapterCard {
     pub practice_minutes: u16,
     /// The name of the chapter's data file. Empty until the prerenderer sets it.
     pub data: String,
+    /// The name of the data file with its questions and their answers. Empty until the prerenderer
+    /// sets it.
+    pub answers: String,
 }
 
 /// A complete chapter.
@@ -398,7 +399,7 @@ pub struct Question {
     pub kind: QuestionKind,
     /// A core question itself, or a few words that name a scenario, as plain text.
     pub title: String,
-    /// Other wordings of a core question, as plain text. Only the search index needs them.
+    /// Other wordings of a core question, as plain text. Pages get them from its [`QuestionCard`].
     #[serde(skip)]
     pub also_asked: Vec<String>,
     /// The concepts covered. Never empty.
@@ -418,8 +419,12 @@ pub struct Question {
     pub demo: Option<String>,
     /// A table that goes with the short answer (block), or empty.
     pub table: Markup,
-    /// One of the chapter's static figures, or a link to a live one (block), or empty.
+    /// One of the chapter's static figures (block), or empty. In the chapter's file of answers, the
+    /// prerenderer puts the [`scene`](Self::scene) here.
     pub figure: Markup,
+    /// A moment of a lab to draw beside the answer, as in `raft;scenario=election;at=900ms`.
+    #[serde(skip)]
+    pub scene: Option<String>,
     /// The URL of the section that teaches a core question.
     pub section_url: Option<String>,
     /// The IDs and titles of the scenarios that apply a core question.
@@ -427,6 +432,11 @@ pub struct Question {
 }
 
 impl Question {
+    /// Returns whether a reader at this level should practice it.
+    pub fn suits(&self, reader: Level) -> bool {
+        self.kind.suits(self.level, reader)
+    }
+
     /// Returns the heading and the text of each part that it has after the short answer.
     pub fn details(&self) -> impl Iterator<Item = (&'static str, &Markup)> {
         let parts = [("Full answer", &self.full), ("Common mistakes", &self.mistakes)];
@@ -434,8 +444,8 @@ impl Question {
     }
 }
 
-/// What an interview question asks for.
-#[derive(Serialize, Deserialize, Clone, Copy, Debug, Default, PartialEq, Eq)]
+/// What an interview question asks for. The kinds sort in the order to learn them.
+#[derive(Serialize, Deserialize, Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum QuestionKind {
     /// A plain explanation, as in "How does Raft work?"
     Core,
@@ -444,6 +454,17 @@ pub enum QuestionKind {
     Scenario,
     /// A scenario that depends on the details of a product. Study plans leave these out.
     Specialist,
+}
+
+impl QuestionKind {
+    fn suits(self, question: Level, reader: Level) -> bool {
+        match self {
+            // Senior candidates are asked the basics too.
+            Self::Core => question <= reader,
+            Self::Scenario => question == reader,
+            Self::Specialist => false,
+        }
+    }
 }
 
 /// A follow-up to an interview question.
@@ -519,7 +540,7 @@ pub struct QuestionBank {
 }
 
 /// A question's entry in the question bank.
-#[derive(Serialize, Deserialize, Clone, Debug, PartialEq)]
+#[derive(Serialize, Deserialize, Clone, Debug, Default, PartialEq)]
 pub struct QuestionCard {
     /// The ID. The question's page is at `question/<id>/`.
     pub id: String,
@@ -529,10 +550,22 @@ pub struct QuestionCard {
     pub chapter: String,
     /// The difficulty level.
     pub level: Level,
+    /// Whether it's a core question or a scenario.
+    pub kind: QuestionKind,
+    /// Other wordings of a core question, as plain text.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub also_asked: Vec<String>,
     /// The concepts covered.
     pub concepts: Vec<String>,
     /// The question (block).
     pub prompt: Markup,
+}
+
+impl QuestionCard {
+    /// Returns whether a reader at this level should practice it.
+    pub fn suits(&self, reader: Level) -> bool {
+        self.kind.suits(self.level, reader)
+    }
 }
 
 /// The difficulty level of an interview question.

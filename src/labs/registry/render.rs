@@ -99,14 +99,14 @@ pub fn to_print_html(lab: &str, run: &str, figure: Figure, page: &str, caption: 
     })
 }
 
-/// Prerenders only the first visualization of a lab's default run, as a thumbnail.
+/// Prerenders only a lab's first visualization, at the cursor of `run`. An empty run is the default one.
 #[cfg(feature = "ssr")]
 #[must_use]
-pub fn thumbnail(lab: &str) -> String {
+pub fn still(lab: &str, run: &str) -> String {
     render_to_string("", || {
         provide_context(VisualizationOnly);
         let workbench = Presentation::Workbench(WORKBENCH, EmbeddedTasks::default());
-        view_by_id(lab, "", workbench, ().into_any())
+        view_by_id(lab, run, workbench, ().into_any())
     })
 }
 

@@ -58,6 +58,7 @@ fn answer(question: &Question, has_site_url: bool) -> String {
 
 fn tags(question: &Question) -> String {
     let mut tags = format!("happens-before::level::{:?}", question.level).to_lowercase();
+    tags += &format!(" happens-before::kind::{:?}", question.kind).to_lowercase();
     for concept in &question.concepts {
         tags += &format!(" happens-before::concept::{concept}");
     }
@@ -110,7 +111,10 @@ mod tests {
         assert_eq!(&note[1], "Happens Before::02 Time");
         assert!(note[2].contains("\"Why,\"\n# and how?"));
         assert!(note[3].contains("Clocks drift."));
-        assert_eq!(&note[4], "happens-before::level::senior happens-before::concept::skew");
+        assert_eq!(
+            &note[4],
+            "happens-before::level::senior happens-before::kind::scenario happens-before::concept::skew"
+        );
     }
 
     #[test]

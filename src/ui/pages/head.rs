@@ -68,7 +68,7 @@ pub fn all_pages(
         page(
             "/questions/",
             page_title(super::bank::TITLE),
-            "Distributed systems interview questions at three levels, each with a short answer and a full answer.",
+            "What interviewers ask about distributed systems, with answers that you can say in a minute, and scenarios to practice on.",
         ),
         page(
             "/review/",

@@ -13,8 +13,8 @@ use super::layout::chapter_url;
 #[cfg(feature = "ssr")]
 use hb_book::Book;
 use hb_book::{
-    Card, Chapter, ChapterCard, Contents, Curriculum, GlossaryEntry, Markup, MockInterview, Page,
-    PageCard, Question, QuestionBank, QuestionCard,
+    Card, Chapter, ChapterCard, Contents, Curriculum, GlossaryEntry, MockInterview, Page, PageCard,
+    Question, QuestionBank, QuestionCard,
 };
 use hb_components::dom::browser;
 use hb_components::site::release::diagnose_failure;
@@ -109,7 +109,7 @@ pub struct SharedBook {
     pages: FileMap<Page>,
     glossary: FileMap<Vec<GlossaryEntry>>,
     bank: FileMap<QuestionBank>,
-    answers: FileMap<Vec<Markup>>,
+    answers: FileMap<Vec<Arc<Question>>>,
 }
 
 #[cfg(feature = "ssr")]
@@ -126,17 +126,18 @@ impl SharedBook {
             book.all_pages().map(|page| (page.card.data.clone(), LoadState::ready(page.clone())));
         let glossary = (contents.glossary.clone(), LoadState::ready(book.glossary.clone()));
         let bank = (contents.questions.clone(), LoadState::ready(book.bank.clone()));
+        let answers = contents.chapters.iter().zip(&book.answers);
+        let answers = answers.map(|(card, questions)| {
+            let questions = questions.iter().cloned().map(Arc::new).collect();
+            (card.answers.clone(), LoadState::ready(questions))
+        });
         Self {
             contents: Arc::new(contents.clone()),
             chapters: chapters.collect(),
             pages: pages.collect(),
             glossary: [glossary].into(),
             bank: [bank].into(),
-            answers: [(
-                contents.answers.clone(),
-                LoadState::ready(crate::text::all_answers(&book.chapters)),
-            )]
-            .into(),
+            answers: answers.collect(),
         }
     }
 }
@@ -152,7 +153,7 @@ pub struct Library {
     pages: FileCache<Page>,
     glossary: FileCache<Vec<GlossaryEntry>>,
     bank: FileCache<QuestionBank>,
-    answers: FileCache<Vec<Markup>>,
+    answers: FileCache<Vec<Arc<Question>>>,
     cards: FileCache<Vec<Card>>,
     curriculum: FileCache<Curriculum>,
     interviews: FileCache<MockInterview>,
@@ -302,10 +303,25 @@ impl Library {
         get_or_load(self.bank, &self.contents.questions)
     }
 
-    /// Returns the answer to each of the bank's questions, fetching them if needed.
+    /// Returns a question with its answer, fetching its chapter's answers if needed. The result is
+    /// `None` if there is no such question.
     #[must_use]
-    pub fn answers(&self) -> LoadState<Vec<Markup>> {
-        get_or_load(self.answers, &self.contents.answers)
+    pub fn question(&self, chapter: &str, id: &str) -> Option<LoadState<Question>> {
+        Some(match get_or_load(self.answers, &self.card(chapter)?.answers) {
+            LoadState::Loading => LoadState::Loading,
+            LoadState::Failed(error) => LoadState::Failed(error),
+            LoadState::Ready(questions) => {
+                LoadState::Ready(questions.iter().find(|question| question.id == id)?.clone())
+            }
+        })
+    }
+
+    /// Fetches a chapter's answers again if they failed to load.
+    pub fn retry_answers(&self, chapter: &str) {
+        let Some(ChapterCard { answers, .. }) = self.card(chapter) else { return };
+        if matches!(self.answers.read_untracked().get(answers), Some(LoadState::Failed(_))) {
+            start_load(self.answers, answers);
+        }
     }
 
     /// Returns the review cards, fetching them if needed. Browser only.

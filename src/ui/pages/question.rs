@@ -5,6 +5,7 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use leptos_router::hooks::use_params_map;
 
+use super::bank;
 use super::chapter::chapter_link;
 use super::head::page_title;
 use super::library::{Library, LoadState, PageContent, take_initial};
@@ -12,7 +13,7 @@ use super::markup::HtmlBlock;
 use super::not_found::NotFoundPage;
 use super::questions::level_label;
 use super::text;
-use hb_book::{Question, QuestionCard};
+use hb_book::{Question, QuestionCard, QuestionKind};
 use hb_components::site::navigation::notify_when_ready;
 
 /// A question and its entry in the question bank.
@@ -53,7 +54,7 @@ pub fn QuestionPage() -> impl IntoView {
     }
 }
 
-/// Looks up a question in the bank, then loads it from its chapter.
+/// Looks up a question in the bank, then loads its answer.
 fn find(library: &Library, id: &str) -> Option<LoadState<QuestionData>> {
     let bank = match library.bank() {
         LoadState::Ready(bank) => bank,
@@ -61,12 +62,11 @@ fn find(library: &Library, id: &str) -> Option<LoadState<QuestionData>> {
         LoadState::Failed(error) => return Some(LoadState::Failed(error)),
     };
     let card = bank.questions.iter().find(|card| card.id == id)?;
-    Some(match library.chapter(&card.chapter)? {
+    Some(match library.question(&card.chapter, id)? {
         LoadState::Loading => LoadState::Loading,
         LoadState::Failed(error) => LoadState::Failed(error),
-        LoadState::Ready(chapter) => {
-            let question = chapter.questions.iter().find(|question| question.id == id)?;
-            LoadState::Ready(Arc::new((card.clone(), question.clone())))
+        LoadState::Ready(question) => {
+            LoadState::Ready(Arc::new((card.clone(), Question::clone(&question))))
         }
     })
 }
@@ -74,20 +74,33 @@ fn find(library: &Library, id: &str) -> Option<LoadState<QuestionData>> {
 #[component]
 fn QuestionView(data: Arc<QuestionData>) -> impl IntoView {
     let (card, question) = (*data).clone();
-    let prompt = question.prompt.clone();
-    view! {
-        <article class="page question-alone">
-            <h1 tabindex="-1">"Interview question"</h1>
-            <p class="muted">
-                {format!("{} · from the chapter ", level_label(card.level))} {chapter_link(&card.chapter)}
-            </p>
-            <HtmlBlock markup=prompt class="lead question-text" />
+    let answer = view! { <HtmlBlock markup=text::answer(&question) /> };
+
+    // A reader who looks up a core question wants its answer, but a scenario is there to be tried first.
+    let body = match card.kind {
+        QuestionKind::Core => {
+            view! { <h2 class="visually-hidden">"Answer"</h2> {answer} }.into_any()
+        }
+        QuestionKind::Scenario | QuestionKind::Specialist => view! {
+            <HtmlBlock markup=question.prompt class="lead question-text" />
             <details class="question-answer">
                 <summary>"Answer out loud, then expand to check"</summary>
                 <h2 class="visually-hidden">"Answer"</h2>
-                <HtmlBlock markup=text::answer(&question) />
+                {answer}
             </details>
-            <p><a href="questions/">"All questions"</a></p>
+        }
+        .into_any(),
+    };
+
+    view! {
+        <article class="page question-alone">
+            <h1 tabindex="-1">{card.title}</h1>
+            <p class="muted">
+                {format!("A {} question from the chapter ", level_label(card.level))}
+                {chapter_link(&card.chapter)}
+            </p>
+            {body}
+            <p><a href=bank::topic_url(&card.chapter)>"More questions on this topic"</a></p>
         </article>
     }
 }

@@ -2,7 +2,7 @@
 
 use hb_book::Level;
 use hb_components::site::study_store;
-use hb_study::Grade;
+use hb_study::{Document, Grade};
 
 /// The grades for an answer and their button labels, worst first.
 pub const GRADES: [(Grade, &str); 3] =
@@ -11,6 +11,12 @@ pub const GRADES: [(Grade, &str); 3] =
 /// Records the reader's grade for a question, which schedules it for review.
 pub fn record_grade(id: &str, grade: Grade) {
     study_store::update(|doc, now| doc.record_review(&card_key(id), grade, now));
+}
+
+/// Returns the grade of the reader's latest answer to a question.
+#[must_use]
+pub fn last_grade(doc: &Document, id: &str) -> Option<Grade> {
+    Some(doc.review_history(&card_key(id))?.last()?.grade)
 }
 
 /// Undoes the latest answer to the review card with this key.

@@ -104,10 +104,10 @@ impl CheckedStyles {
     /// Returns the axe violations within `selector`. Contrast is checked in both themes, but only
     /// for new styles.
     pub async fn violations(&mut self, session: &Session, selector: &str) -> Vec<String> {
-        // The question bank repeats one template hundreds of times, which axe takes a minute to traverse.
+        // A list of questions repeats one template many times, which axe is slow to traverse.
         session
             .execute(
-                "[...document.querySelectorAll('.question')].slice(30).forEach(it => it.remove())",
+                "[...document.querySelectorAll('.question, .bank-question')].slice(30).forEach(it => it.remove())",
             )
             .await;
         let mut found =

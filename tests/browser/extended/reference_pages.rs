@@ -1,9 +1,8 @@
-//! Tests for the question bank, question pages, concept map, and glossary terms.
+//! Tests for question pages, concept map, and glossary terms.
 
 use serde_json::json;
 
 use crate::support::session::{Session, browser};
-use crate::support::site;
 
 /// Returns an expression that counts the visible elements matching `selector`.
 fn visible_count(selector: &str) -> String {
@@ -13,71 +12,17 @@ fn visible_count(selector: &str) -> String {
     )
 }
 
-/// Selects `option` in the question bank filter labeled `menu`.
-async fn select_filter(session: &Session, menu: &str, option: &str) {
-    let script = format!(
-        "const label = [...document.querySelectorAll('.filters label')]
-            .find(label => label.querySelector('span').textContent === {});
-        const select = label.querySelector('select');
-        select.value = {};
-        select.dispatchEvent(new Event('change', {{ bubbles: true }}));",
-        json!(menu),
-        json!(option)
-    );
-    session.execute(&script).await;
-}
-
-#[test]
-fn question_bank_applies_all_filters() {
-    browser().run_test(|session| async move {
-        let questions = &site::book().bank.questions;
-        let first = &questions[0];
-        session.open("/questions/").await;
-        let all = format!("{} === {}", visible_count(".bank .question"), questions.len());
-        session.expect("all questions are shown", &all).await;
-        select_filter(&session, "Level", "staff").await;
-        select_filter(&session, "Chapter", &first.chapter).await;
-        let matching = questions.iter().filter(|question| {
-            question.chapter == first.chapter && question.level == hb_book::Level::Staff
-        });
-        let count_matches =
-            format!("{} === {}", visible_count(".bank .question"), matching.count());
-        session.wait_until("only matching questions remain", &count_matches).await;
-        select_filter(&session, "Level", "").await;
-        select_filter(&session, "Concept", &first.concepts[0]).await;
-        let with_concept = questions.iter().filter(|question| {
-            question.chapter == first.chapter && question.concepts.contains(&first.concepts[0])
-        });
-        let count_matches =
-            format!("{} === {}", visible_count(".bank .question"), with_concept.count());
-        session.wait_until("only questions about the concept remain", &count_matches).await;
-        session.reload().await;
-        session.wait_until("the filters are restored after reload", &count_matches).await;
-    });
-}
-
-#[test]
-fn expanding_question_loads_answer() {
-    browser().run_test(|session| async move {
-        session.open("/questions/").await;
-        session.click(".bank .question summary").await;
-        session
-            .wait_until("the answer appears", &format!("{} === 1", visible_count(".bank .answer")))
-            .await;
-    });
-}
-
 #[test]
 fn back_button_restores_expanded_answer() {
     browser().run_test(|session| async move {
-        let question = ".bank .question:nth-child(40)";
+        let question = ".bank-question#how-raft-works";
         session.open("/questions/").await;
         session.click(&format!("{question} summary")).await;
         session.find(&format!("{question} .answer")).await;
         // Hold back the next page's data, so that going back interrupts its loading.
         session.execute("const real = fetch; window.fetch = (...request) => location.pathname.includes('/question/') ? new Promise(go => addEventListener('popstate', go)).then(() => real(...request)) : real(...request)").await;
-        session.click(&format!("{question} a[href^='question/']")).await;
-        session.wait_until("the question bank is no longer shown", "!document.querySelector('.bank')").await;
+        session.click(&format!("{question} .bank-own-page")).await;
+        session.wait_until("the list is no longer shown", "!document.querySelector('.bank')").await;
         session.back().await;
         let in_view = format!(
             "(r => r && r.height > 0 && r.bottom > 0 && r.top < innerHeight)(document.querySelector('{question}[open] .answer')?.getBoundingClientRect())"
@@ -87,32 +32,18 @@ fn back_button_restores_expanded_answer() {
 }
 
 #[test]
-fn question_page_starts_with_answer_collapsed() {
+fn only_a_scenario_starts_with_its_answer_collapsed() {
     browser().run_test(|session| async move {
-        let question = &site::book().bank.questions[0];
-        session.open("/questions/").await;
-        session.click(".bank .question summary").await;
-        session.click(".bank .question[open] a[href^='question/']").await;
-        session
-            .wait_until(
-                "the question's page is shown",
-                &format!(
-                    "location.pathname.endsWith({})",
-                    json!(format!("/question/{}/", question.id))
-                ),
-            )
-            .await;
-        session
-            .wait_until(
-                "the page title matches the question",
-                &format!("document.title.startsWith({})", json!(question.title)),
-            )
-            .await;
-        let is_collapsed = format!("{} === 0", visible_count(".question-alone .answer"));
-        session.expect("the answer is collapsed", &is_collapsed).await;
+        let answer_count =
+            |count| format!("{} === {count}", visible_count(".question-alone .answer"));
+        session.open("/question/how-raft-works/").await;
+        session.expect("the answer is shown", &answer_count(1)).await;
+
+        session.click(".answer-related a").await;
+        session.find(".question-answer").await;
+        session.expect("the answer is collapsed", &answer_count(0)).await;
         session.click(".question-answer summary").await;
-        let is_expanded = format!("{} === 1", visible_count(".question-alone .answer"));
-        session.wait_until("the answer is shown", &is_expanded).await;
+        session.wait_until("the answer is shown", &answer_count(1)).await;
     });
 }
 

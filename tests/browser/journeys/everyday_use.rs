@@ -2,8 +2,8 @@
 
 use serde_json::json;
 
+use crate::support::lab;
 use crate::support::session::{Session, browser};
-use crate::support::{lab, site};
 
 const REMAINING: &str = "document.querySelector('.review-remaining span').textContent";
 
@@ -67,16 +67,6 @@ fn a_copied_formula_keeps_its_exponent_and_its_line() {
         })()";
         let text = session.eval_string(copy).await;
         assert!(text.contains('^') && !text.trim().contains('\n'), "{text}");
-    });
-}
-
-#[test]
-fn find_in_page_can_reach_every_closed_answer() {
-    browser().run_test(|session| async move {
-        session.open("/questions/").await;
-        let count =
-            "document.querySelectorAll('.bank details:not([open]):has(.self-grade)').length";
-        assert_eq!(session.eval(count).await, site::book().bank.questions.len());
     });
 }
 

@@ -26,6 +26,7 @@ mod mock_interview;
 mod navigation;
 mod no_javascript;
 mod practice;
+mod question_list;
 mod questions;
 mod search;
 mod self_test;

@@ -65,7 +65,7 @@ fn three_senior_replication_questions_reach_the_review_in_12_actions() {
 fn chapter_grades_feed_the_review_and_its_questions_can_be_practiced() {
     browser().run_test(|session| async move {
         session.open("/chapter/replication/#questions").await;
-        session.click(".self-grade [value=Missed]").await;
+        session.click(".self-grade [value=missed]").await;
         session.wait_for_text(".self-grade", "Added to your review").await;
         session.click(".questions a[href^='drill/']").await;
         let is_selected = "document.querySelector('.setup select')?.value === 'replication'";
@@ -76,20 +76,18 @@ fn chapter_grades_feed_the_review_and_its_questions_can_be_practiced() {
 }
 
 #[test]
-fn filtered_list_can_be_practiced_and_its_level_is_remembered() {
+fn the_level_of_a_drill_is_remembered() {
     let browser = browser().with_script(RECORD_LAYOUT_SHIFTS);
     browser.run_test(|session| async move {
-        session.open("/questions/").await;
-        session.set(".filters select", "staff").await;
-        session.click("[data-command=practice]").await;
-        session.wait_for_text(".interview-question", "staff · ").await;
+        session.open("/drill/").await;
+        session.click("[name=Level][value=Staff]").await;
+        session.click("[data-command=begin]").await;
         wait_until_stored(&session, "staff").await;
-        for page in ["/practice/", "/drill/", "/interview/"] {
+
+        for page in ["/drill/", "/interview/", "/practice/"] {
             session.open(page).await;
             session.wait_for_text("label:has([name=Level]:checked)", "Staff").await;
         }
-        session.open("/questions/").await;
-        session.wait_for_text(".question:not([hidden]) .level", "staff").await;
         session.wait_for_paint().await;
         let shifts = session.eval_strings("shifts").await;
         assert!(shifts.is_empty(), "{shifts:?}");

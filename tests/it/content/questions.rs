@@ -168,6 +168,11 @@ fn checks_what_a_core_question_refers_to() {
     );
     check_edit(
         TITLE,
+        &core("section = 'counters'\nfigure = 'figures/two-clocks.svg'\nscene = '‸clock-skew'"),
+        &[("the question has a figure and a scene", "remove one of them")],
+    );
+    check_edit(
+        TITLE,
         &core("section = 'counters'\nrelated = ['‸gone-comments']"),
         &[("the chapter has no question `gone-comments`", "did you mean `gone-comment`?")],
     );

@@ -53,7 +53,7 @@ pub use walkthrough::{Difficulty, Walkthrough};
 
 use super::{
     Chapter, ChapterCard, Contents, Curriculum, GlossaryEntry, MockInterview, Page, Prerequisite,
-    QuestionBank, QuestionCard, Segment, Source,
+    Question, QuestionBank, QuestionCard, Segment, Source,
 };
 use context::BuildContext;
 use formulas::Formula;
@@ -103,6 +103,8 @@ pub struct Book {
     pub interviews: Vec<MockInterview>,
     /// The questions of all chapters.
     pub bank: QuestionBank,
+    /// Each chapter's questions with their scenes drawn. Filled in by the prerenderer.
+    pub answers: Vec<Vec<Question>>,
 }
 
 impl Book {
@@ -216,11 +218,13 @@ fn question_bank(chapters: &[Chapter], glossary: &[GlossaryEntry]) -> QuestionBa
 
 /// Returns the question bank entries for a chapter's questions.
 fn question_cards(chapter: &Chapter) -> Vec<QuestionCard> {
-    let card = |question: &super::Question| QuestionCard {
+    let card = |question: &Question| QuestionCard {
         id: question.id.clone(),
         title: question.title.clone(),
         chapter: chapter.card.slug.clone(),
         level: question.level,
+        kind: question.kind,
+        also_asked: question.also_asked.clone(),
         concepts: question.concepts.clone(),
         prompt: question.prompt.clone(),
     };
@@ -254,6 +258,7 @@ fn render_chapter<'a>(
         essential_minutes: reading_minutes(writer.essential_word_count),
         practice_minutes: saturating_u16(practice_minutes(&segments) + 3 * questions.len()),
         data: String::new(),
+        answers: String::new(),
     };
     let chapter = Chapter {
         card,

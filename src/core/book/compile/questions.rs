@@ -1,7 +1,6 @@
 //! Parses a chapter's question bank.
 
 use super::{
-    html::escape,
     record::Link,
     source_text::{SourceFile, SourceText},
     suggest::hint,
@@ -32,7 +31,11 @@ pub(super) fn parse<'a>(writer: &mut Writer<'a>, file: &'a SourceFile) -> Vec<Qu
         let related = draft.related.iter().filter_map(|id| find_related(writer, &drafts, id));
         Question { related: related.collect(), ..draft.question.clone() }
     };
-    drafts.iter().map(finish).collect()
+    let mut questions: Vec<Question> = drafts.iter().map(finish).collect();
+
+    // Whatever lists a chapter's questions relies on the core ones being first.
+    questions.sort_by_key(|question| question.kind != QuestionKind::Core);
+    questions
 }
 
 /// A question whose related scenarios, which come later in the file, haven't been looked up.
@@ -107,12 +110,18 @@ fn core_keys<'a>(writer: &mut Writer<'a>, table: &mut Table<'_, 'a>) -> Draft<'a
     let also_asked = table.optional_strings("also_asked", problems);
     let section = table.string("section", problems);
     let figure = table.optional_string("figure", problems);
+    let scene = table.optional_string("scene", problems);
+    if let (Some(_), Some(scene)) = (&figure, &scene) {
+        writer.report(scene.start(), "the question has a figure and a scene", "remove one of them");
+    }
+    let scene = scene.filter(|run| writer.run_url(run).is_some());
 
     let question = Question {
         kind: QuestionKind::Core,
         also_asked: also_asked.iter().map(|wording| wording.text().to_owned()).collect(),
         table: writer.block_or_empty(table.optional_string("table", problems)),
         figure: Markup(figure.and_then(|name| figure_html(writer, &name))),
+        scene: scene.map(|run| run.text().to_owned()),
         section_url: section.map(|anchor| anchor_url(writer, &anchor)),
         ..Question::default()
     };
@@ -129,14 +138,9 @@ fn anchor_url<'a>(writer: &mut Writer<'a>, anchor: &SourceText<'a>) -> String {
     format!("{}#{}", writer.url, anchor.text())
 }
 
-/// Repeats one of the chapter's static figures, or links to one of its live figures.
-fn figure_html<'a>(writer: &mut Writer<'a>, name: &SourceText<'a>) -> Option<String> {
+/// Repeats one of the chapter's static figures.
+fn figure_html<'a>(writer: &Writer<'a>, name: &SourceText<'a>) -> Option<String> {
     let path = name.text();
-    if !path.starts_with("figures/") {
-        let url = anchor_url(writer, name);
-        return Some(format!("<p><a href=\"{}\">Try the interactive figure</a></p>", escape(&url)));
-    }
-
     let figure = writer.figures.get(path).cloned();
     if figure.is_none() {
         let known: Vec<&String> = writer.figures.keys().collect();

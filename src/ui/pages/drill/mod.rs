@@ -16,11 +16,11 @@ use crate::form;
 use crate::head::page_title;
 use crate::library::Library;
 use crate::practice::{PracticeNav, level};
-use crate::questions::{card_key, level_label};
+use crate::questions::{last_grade, level_label};
 use hb_book::{Level, QuestionCard};
 use hb_components::site::navigation::notify_when_ready;
 use hb_components::site::study_store;
-use hb_study::{Answers, Document, Grade};
+use hb_study::{Document, Grade};
 
 /// The page title.
 pub const TITLE: &str = "Question drill";
@@ -64,14 +64,13 @@ struct Request {
 
 impl Request {
     fn matches(&self, card: &QuestionCard, doc: &Document) -> bool {
-        let last = doc.review_history(&card_key(&card.id)).and_then(Answers::last);
         let is_in_chapter = match &*self.chapter {
             "" => true,
             READ => doc.is_read(&card.chapter),
             slug => slug == card.chapter,
         };
-        let was_missed = last.is_some_and(|last| last.grade != Grade::Known);
-        card.level == self.level && is_in_chapter && (was_missed || !self.only_missed)
+        let was_missed = last_grade(doc, &card.id).is_some_and(|grade| grade != Grade::Known);
+        card.suits(self.level) && is_in_chapter && (was_missed || !self.only_missed)
     }
 }
 
@@ -141,7 +140,7 @@ pub fn DrillPage() -> impl IntoView {
             <h1 tabindex="-1">{TITLE}</h1>
             <p class="wasm-fallback">
                 "The drill requires JavaScript and WebAssembly. Without them, pick any question from the "
-                <a href=super::bank::URL>"question bank"</a>", answer out loud, and expand it to check."
+                <a href=super::bank::URL>"list of questions"</a>", answer out loud, and expand it to check."
             </p>
             {session}
             <div hidden=move || request.read().is_some()>

@@ -9,13 +9,9 @@ use crate::markup::HtmlBlock;
 use crate::questions::{GRADES, level_label};
 use crate::review::grade_buttons;
 use crate::text;
-use hb_book::{Chapter, Question, QuestionCard};
+use hb_book::QuestionCard;
 use hb_components::dom::{browser, storage};
 use hb_study::Grade;
-
-fn find<'a>(chapter: &'a Chapter, id: &str) -> Option<&'a Question> {
-    chapter.questions.iter().find(|question| question.id == id)
-}
 
 /// Renders a question. `on_grade` gets the grade and what the reader wrote.
 pub fn view(
@@ -34,10 +30,8 @@ pub fn view(
     });
     let follow_ups = Memo::new({
         let (library, id, chapter) = (expect_context::<Library>(), id.clone(), chapter.clone());
-        move |_| match library.chapter(&chapter) {
-            Some(LoadState::Ready(chapter)) => {
-                find(&chapter, &id).map(|it| it.follow_ups.clone()).unwrap_or_default()
-            }
+        move |_| match library.question(&chapter, &id) {
+            Some(LoadState::Ready(question)) => question.follow_ups.clone(),
             _ => Vec::new(),
         }
     });
@@ -94,9 +88,8 @@ pub fn ModelAnswer(
         }
     });
     let answer = move || {
-        Some(library.chapter(&chapter)?.view(|chapter| {
-            let markup = find(&chapter, &question).map(text::practice_answer).unwrap_or_default();
-            view! { <HtmlBlock markup /> }.into_any()
+        Some(library.question(&chapter, &question)?.view(|question| {
+            view! { <HtmlBlock markup=text::practice_answer(&question) /> }.into_any()
         }))
     };
     view! {

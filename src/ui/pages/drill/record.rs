@@ -90,7 +90,7 @@ pub fn to_markdown(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use hb_book::{Level, Markup, QuestionCard};
+    use hb_book::{Level, QuestionCard};
 
     fn bank() -> QuestionBank {
         let card = |id: &str, concept: &str| QuestionCard {
@@ -99,7 +99,7 @@ mod tests {
             chapter: "replication".to_owned(),
             level: Level::Senior,
             concepts: vec![concept.to_owned(), "quorum".to_owned()],
-            prompt: Markup::default(),
+            ..QuestionCard::default()
         };
         let term = |id: &str| (id.to_owned(), id.to_uppercase());
         QuestionBank {

@@ -2,41 +2,37 @@
 
 use std::collections::BTreeMap;
 
+use crate::questions::last_grade;
 use hb_book::QuestionCard;
 use hb_sim::cast;
-use hb_study::{Answers, Document, Grade};
+use hb_study::{Document, Grade};
 
 /// Takes questions with their indices in the bank, and returns the indices in the order to ask them.
 ///
-/// New questions come first and those last answered correctly come last. Within those groups, no
-/// chapter gets a second question until every chapter has had one. `seed` determines the shuffle.
+/// New questions come first and those last answered correctly come last. Each of those groups starts
+/// with its core questions, and no chapter gets a second question until every chapter has had one.
+/// `seed` determines the shuffle.
 pub fn question_order(
     questions: &[(usize, &QuestionCard)],
     doc: &Document,
     seed: u64,
 ) -> Vec<usize> {
-    let mut candidates: Vec<_> = questions
-        .iter()
-        .map(|&(index, card)| {
-            let last =
-                doc.review_history(&crate::questions::card_key(&card.id)).and_then(Answers::last);
-            let is_known = last.map(|last| last.grade == Grade::Known);
-            (is_known, splitmix64(seed, index), index, card.chapter.as_str())
-        })
-        .collect();
-    candidates.sort_unstable();
-    let mut count_by_chapter: BTreeMap<&str, usize> = BTreeMap::new();
-    let mut rounds: Vec<_> = candidates
-        .into_iter()
-        .map(|(is_known, _, index, chapter)| {
-            let round = count_by_chapter.entry(chapter).or_default();
-            *round += 1;
-            (is_known, *round, index)
-        })
-        .collect();
+    let mut shuffled = questions.to_vec();
+    shuffled.sort_by_key(|(index, _)| splitmix64(seed, *index));
+
+    let mut counts = BTreeMap::new();
+    let mut ranked = Vec::new();
+    for (index, card) in shuffled {
+        let is_known = last_grade(doc, &card.id).map(|grade| grade == Grade::Known);
+        let group = (is_known, card.kind);
+        let round: &mut usize = counts.entry((group, &card.chapter)).or_default();
+        *round += 1;
+        ranked.push(((group, *round), index));
+    }
+
     // The sort is stable, so each round keeps its shuffled order.
-    rounds.sort_by_key(|(is_known, round, _)| (*is_known, *round));
-    rounds.into_iter().map(|(_, _, index)| index).collect()
+    ranked.sort_by_key(|(rank, _)| *rank);
+    ranked.into_iter().map(|(_, index)| index).collect()
 }
 
 /// Returns a pseudorandom number, using the SplitMix64 finalizer.
@@ -51,16 +47,15 @@ fn splitmix64(seed: u64, index: usize) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use hb_book::{Level, Markup};
+    use hb_book::QuestionKind;
 
+    /// Orders twelve questions from two chapters. Each chapter's last is a core question.
     fn select(doc: &Document, seed: u64) -> Vec<usize> {
         let card = |number: usize| QuestionCard {
             id: number.to_string(),
-            title: String::new(),
             chapter: if number < 6 { "clocks" } else { "quorums" }.to_owned(),
-            level: Level::Senior,
-            concepts: Vec::new(),
-            prompt: Markup::default(),
+            kind: if number % 6 == 5 { QuestionKind::Core } else { QuestionKind::Scenario },
+            ..QuestionCard::default()
         };
         let bank: Vec<_> = (0..12).map(card).collect();
         question_order(&bank.iter().enumerate().collect::<Vec<_>>(), doc, seed)
@@ -73,6 +68,14 @@ mod tests {
             for pair in order.chunks(2) {
                 assert_ne!(pair[0] < 6, pair[1] < 6, "{order:?}");
             }
+        }
+    }
+
+    #[test]
+    fn core_questions_come_first() {
+        for seed in 0..20 {
+            let order = select(&Document::default(), seed);
+            assert!(order.starts_with(&[5, 11]) || order.starts_with(&[11, 5]), "{order:?}");
         }
     }
 

@@ -90,7 +90,7 @@ pub fn GroupPage() -> impl IntoView {
             <h1 tabindex="-1">{TITLE}</h1>
             <p class="wasm-fallback">
                 "Planning a meeting or opening a meeting link requires JavaScript and WebAssembly. Without them, "
-                "agree on some chapters and pick questions from the "<a href=super::bank::URL>"question bank"</a>"."
+                "agree on some chapters and pick questions from the "<a href=super::bank::URL>"list of questions"</a>"."
             </p>
             <div class="needs-wasm">
                 {move || match route.get() {

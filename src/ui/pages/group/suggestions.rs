@@ -51,7 +51,7 @@ fn add(meeting: &mut Meeting, chapter: &Chapter, level: Level) {
     if chapter.questions.iter().any(|question| meeting.questions.contains(&question.id)) {
         return;
     }
-    let questions = chapter.questions.iter().filter(|question| question.level == level);
+    let questions = chapter.questions.iter().filter(|question| question.suits(level));
     let ids = questions.map(|question| question.id.clone());
     extend(&mut meeting.questions, ids.take(QUESTIONS_PER_CHAPTER));
     extend(&mut meeting.runs, lessons(chapter).into_iter().take(1));

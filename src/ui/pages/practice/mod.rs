@@ -40,7 +40,7 @@ const TOOLS: [(&str, &str, &str); 6] = [
     ),
     (drill::URL, drill::TITLE, "Rapid questions with follow-ups, with or without a clock."),
     (review::URL, review::TITLE, "Five minutes a day on what you’ve read and missed."),
-    (bank::URL, bank::TITLE, "Browse by level, chapter, and concept."),
+    (bank::URL, bank::TITLE, "What interviewers ask, with one-minute answers."),
     (CHEAT_SHEETS_URL, "Cheat sheets", "The key trade-offs, for the last ten minutes."),
     (group::URL, group::TITLE, "Plan a meeting and share it as one link."),
 ];

@@ -1,22 +1,29 @@
-//! Self-grading for answers in static HTML: in a chapter, in the question bank, and on a question's
-//! own page.
+//! Self-grading for answers in static HTML: in a chapter, in the list of questions, and on a
+//! question's own page.
 
 use leptos::prelude::*;
 use maud::{Markup as Html, html};
 use wasm_bindgen::JsCast;
 
-use crate::questions::{GRADES, card_key, record_grade, undo_answer};
+use crate::questions::{card_key, record_grade, undo_answer};
 use hb_components::dom::browser::{self, closest, query_all_in};
+use hb_study::Grade;
+
+/// The buttons under an answer: each one's grade, value, label, and confirmation.
+const BUTTONS: [(Grade, &str, &str, &str); 2] = [
+    (Grade::Known, "known", "I knew this", "Marked as known."),
+    (Grade::Missed, "missed", "Review it later", "Added to your review."),
+];
 
 /// Renders the grading buttons for the question with the given ID.
 #[must_use]
 pub fn buttons(question: &str) -> Html {
     html! {
         div.self-grade role="group" aria-label="Grade your answer" data-question=(question) {
-            @for (_, label) in GRADES {
-                button type="button" value=(label) aria-pressed="false" { (label) }
+            @for (_, value, label, _) in BUTTONS {
+                button type="button" value=(value) aria-pressed="false" { (label) }
             }
-            span role="status" { "Grade your answer to add it to your review." }
+            span role="status" {}
         }
     }
 }
@@ -42,21 +49,24 @@ fn on_grade(event: &web_sys::Event) -> Option<()> {
     // The second click of a double click would undo the first.
     event.dyn_ref::<web_sys::MouseEvent>().filter(|click| click.detail() < 2)?;
     let clicked = closest(&browser::target(event)?, ".self-grade [aria-pressed]")?;
-    let (group, value) = (clicked.parent_element()?, clicked.get_attribute("value")?);
-    let (grade, _) = GRADES.into_iter().find(|(_, label)| *label == value)?;
-    let (question, previous) =
-        (group.get_attribute("data-question")?, query_all_in(&group, "[aria-pressed=true]").pop());
+    let value = clicked.get_attribute("value")?;
+    let (grade, _, _, confirmation) = BUTTONS.into_iter().find(|button| button.1 == value)?;
+    let group = clicked.parent_element()?;
+    let question = group.get_attribute("data-question")?;
+
+    let previous = query_all_in(&group, "[aria-pressed=true]").pop();
     if let Some(previous) = &previous {
         undo_answer(&card_key(&question));
         previous.set_attribute("aria-pressed", "false").ok()?;
     }
-    let mut status = "Removed from your review.";
+
+    let mut status = "Undone.".to_owned();
     if previous.as_ref() != Some(&clicked) {
         record_grade(&question, grade);
         clicked.set_attribute("aria-pressed", "true").ok()?;
-        status = "Added to your review. Select it again to undo.";
+        status = format!("{confirmation} Select it again to undo.");
     }
-    group.last_element_child()?.set_text_content(Some(status));
+    group.last_element_child()?.set_text_content(Some(&status));
     Some(())
 }
 

@@ -68,7 +68,7 @@ pub fn ReviewPage() -> impl IntoView {
             <p class="lead">"Spaced repetition brings back what you’ve read just before you’d forget it."</p>
             <p class="wasm-fallback">
                 "Tracking your reading and scheduling reviews requires JavaScript and "
-                "WebAssembly. Without them, practice with the "<a href=super::bank::URL>"question bank"</a>"."
+                "WebAssembly. Without them, practice with the "<a href=super::bank::URL>"list of questions"</a>"."
             </p>
             <div class="needs-wasm">
                 {move || match state.get() {

@@ -13,8 +13,6 @@ mod tasks;
 use maud::{Markup as Html, PreEscaped, html};
 
 pub use lists::{check_mark, contents, outline, tools_and_reference};
-#[cfg(feature = "ssr")]
-pub use questions::all_answers;
 pub use questions::{answer, practice_answer};
 pub use sources::sources;
 

@@ -6,7 +6,7 @@ use super::raw_html;
 use crate::drill;
 use crate::practice::self_grade;
 use crate::questions::{level_label, question_url};
-use hb_book::{Markup, Question};
+use hb_book::{Markup, Question, QuestionKind};
 use hb_components::site::run_url::WatchMode;
 
 /// Renders all of a chapter's questions, or nothing if there are none. `page` is the chapter's URL.
@@ -42,21 +42,10 @@ fn collapsed_question(question: &Question) -> Html {
     }
 }
 
-/// Renders the complete answer for a question's own page, as block-level HTML.
+/// Renders the complete answer, with its figure, as block-level HTML.
 #[must_use]
 pub fn answer(question: &Question) -> Markup {
-    Markup(Some(full_answer(question, Placement::OwnPage).into_string()))
-}
-
-/// Renders every question's [`answer`], in the order of the question bank. They have no IDs, because
-/// those are unique only within a chapter.
-#[cfg(feature = "ssr")]
-#[must_use]
-pub fn all_answers(chapters: &[hb_book::Chapter]) -> Vec<Markup> {
-    let render =
-        |question| hb_book::html::strip_ids(&full_answer(question, Placement::List).into_string());
-    let questions = chapters.iter().flat_map(|chapter| &chapter.questions);
-    questions.map(|question| Markup(Some(render(question)))).collect()
+    Markup(Some(full_answer(question, Placement::Alone).into_string()))
 }
 
 /// Like [`answer`], for a reader who has just answered.
@@ -69,6 +58,7 @@ pub fn practice_answer(question: &Question) -> Markup {
         div.answer {
             h3 { "Short answer" }
             (raw_html(&question.short))
+            (raw_html(&question.figure))
             (raw_html(&question.table))
             @if !question.mistakes.is_empty() {
                 h3 { "Common mistakes" }
@@ -98,45 +88,58 @@ fn follow_ups(question: &Question) -> Html {
     }
 }
 
-/// Where an answer appears. Pages with many answers leave parts out to stay small.
+/// Where an answer appears.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Placement {
-    /// Without the figure or the answers to the follow-ups.
+    /// Among all of a chapter's questions. To keep the page small, it has no figure, and its
+    /// follow-ups have no answers.
     Chapter,
-    /// Without the figure.
-    #[cfg(feature = "ssr")]
-    List,
-    OwnPage,
+    /// Where the reader has asked for this one answer.
+    Alone,
 }
 
 fn full_answer(question: &Question, placement: Placement) -> Html {
+    let has_figure = placement == Placement::Alone && !question.figure.is_empty();
+
     html! {
         div.answer {
-            h3 { "Short answer" }
-            (raw_html(&question.short))
-            (raw_html(&question.table))
-            @if placement == Placement::OwnPage { (raw_html(&question.figure)) }
+            @if question.kind != QuestionKind::Core { h3 { "Short answer" } }
+            div.answer-summary {
+                div { (raw_html(&question.short)) }
+                @if has_figure { div.answer-figure { (raw_html(&question.figure)) } }
+                (raw_html(&question.table))
+            }
             @for (heading, text) in question.details() {
                 h3 { (heading) }
                 (raw_html(text))
             }
             h3 { "Follow-up questions" }
-            @if placement != Placement::Chapter {
-                (follow_ups(question))
-            } @else {
-                ul { @for follow_up in &question.follow_ups { li { (raw_html(&follow_up.prompt)) } } }
+            @match placement {
+                Placement::Alone => (follow_ups(question)),
+                Placement::Chapter => ul {
+                    @for follow_up in &question.follow_ups { li { (raw_html(&follow_up.prompt)) } }
+                },
             }
-            @if let Some(url) = &question.demo {
-                p { a.run-link href=(WatchMode::Until.append_to(url)) { "See it in the lab" } }
-            }
-            @if let Some(url) = &question.section_url {
-                p { a href=(url) { "Read the section" } }
-            }
-            @if !question.related.is_empty() {
-                h3 { "Related scenarios" }
-                ul { @for (id, title) in &question.related { li { a href=(question_url(id)) { (title) } } } }
-            }
+            (links(question))
             (self_grade::buttons(&question.id))
+        }
+    }
+}
+
+/// Renders the links from an answer to more on its topic.
+fn links(question: &Question) -> Html {
+    html! {
+        @if !question.related.is_empty() {
+            h3 { "Related scenarios" }
+            ul.answer-related {
+                @for (id, title) in &question.related { li { a href=(question_url(id)) { (title) } } }
+            }
+        }
+        p.answer-links {
+            @if let Some(url) = &question.demo {
+                a.run-link href=(WatchMode::Until.append_to(url)) { "See it in the lab" }
+            }
+            @if let Some(url) = &question.section_url { a href=(url) { "Read the section" } }
         }
     }
 }

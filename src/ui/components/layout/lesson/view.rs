@@ -267,7 +267,7 @@ fn further_reading(place: &Place) -> AnyView {
         |url: String, label: &'static str| html! { <a class="lesson-button" href=url>{label}</a> };
     html! {
         <div class="lesson-onward">
-            {link(format!("question/{}/", lesson.question), "Try an interview question")}
+            {link(format!("question/{}/", lesson.question), "See the interview question")}
             {place.script.chapter_url.clone().map(|url| link(url, "Read the chapter"))}
             {link(lab_url(&lesson.lab), "Open the full lab")}
         </div>

@@ -1,0 +1,141 @@
+//! The controls that choose which questions to list.
+
+use leptos::prelude::*;
+
+use super::filter::{Filter, List};
+use super::{Selection, matching};
+use crate::form;
+use crate::library::Library;
+use crate::practice::level::{self, LEVELS};
+use crate::questions::{last_grade, level_label};
+use hb_components::site::study_store;
+use hb_sim::capitalize;
+use hb_study::{Grade, pluralize};
+
+const ALL_TOPICS: &str = "All topics";
+
+/// Renders the list of topics beside the questions. A narrow screen has a menu in the toolbar instead.
+pub(super) fn topics(selection: Selection) -> AnyView {
+    let Selection { bank, filter, .. } = selection;
+    let in_any_topic =
+        Memo::new(move |_| matching(&bank.read_value(), &Filter { topic: None, ..filter.get() }));
+
+    let item = move |topic: Option<String>, title: String| {
+        let topic = StoredValue::new(topic);
+        let url = move || Filter { topic: topic.get_value(), ..filter.get() }.url();
+        let is_current = move || (filter.read().topic == topic.get_value()).then_some("true");
+        let count = move || match topic.get_value() {
+            Some(slug) => in_any_topic.read().iter().filter(|card| card.chapter == slug).count(),
+            None => in_any_topic.read().len(),
+        };
+        view! { <a href=url aria-current=is_current>{title} " " <span>{count}</span></a> }
+    };
+
+    let contents = expect_context::<Library>().contents;
+    let chapters = contents.chapters.iter();
+    let chapters = chapters.map(|card| item(Some(card.slug.clone()), card.title.clone()));
+    view! {
+        <nav class="bank-topics needs-wasm" aria-label="Topics">
+            {item(None, ALL_TOPICS.to_owned())}
+            {chapters.collect_view()}
+        </nav>
+    }
+    .into_any()
+}
+
+/// Renders the filters above the questions, the reader's progress, and the button that starts a drill.
+pub(super) fn toolbar(selection: Selection, is_practicing: RwSignal<bool>) -> AnyView {
+    let Selection { filter, matches, .. } = selection;
+    let editor = StoredValue::new_local(selection.editor());
+    let edit = Callback::new(move |filter| editor.update_value(|edit| edit(filter)));
+
+    let set_text =
+        move |event| edit.run(Filter { text: event_target_value(&event), ..filter.get() });
+    view! {
+        <div class="bank-toolbar needs-wasm">
+            <div class="bank-lists" role="group" aria-label="Kind of question">
+                {list_button(selection, edit, List::Core, "Core questions")}
+                {list_button(selection, edit, List::Scenarios, "Scenarios")}
+            </div>
+            <label class="field bank-text">
+                <span>"Filter"</span>
+                <input
+                    type="search"
+                    placeholder="Filter, such as Paxos vs. Raft"
+                    autocomplete="off"
+                    prop:value=move || filter.read().text.clone()
+                    on:input=set_text
+                />
+            </label>
+            <div class="bank-topic-menu">{topic_menu(filter, edit)}</div>
+            <div>{level_menu(filter, edit)}</div>
+        </div>
+        <div class="bank-summary">
+            <p role="status" class="muted">{move || progress(selection)}</p>
+            <button
+                type="button"
+                class="needs-wasm"
+                data-command="practice"
+                disabled=move || matches.read().is_empty()
+                on:click=move |_| is_practicing.set(true)
+            >
+                "Practice these"
+            </button>
+        </div>
+    }
+    .into_any()
+}
+
+/// Renders the button that switches to a list, with the number of matches in that list.
+fn list_button(
+    Selection { bank, filter, .. }: Selection,
+    edit: Callback<Filter>,
+    list: List,
+    label: &'static str,
+) -> impl IntoView {
+    let switched = move || Filter { list, ..filter.get() };
+    view! {
+        <button
+            type="button"
+            aria-pressed=move || (filter.read().list == list).to_string()
+            on:click=move |_| edit.run(switched())
+        >
+            {label} " " <span>{move || matching(&bank.read_value(), &switched()).len()}</span>
+        </button>
+    }
+}
+
+fn topic_menu(filter: RwSignal<Filter>, edit: Callback<Filter>) -> AnyView {
+    let contents = expect_context::<Library>().contents;
+    let mut options = vec![(String::new(), ALL_TOPICS.to_owned())];
+    options.extend(contents.chapters.iter().map(|card| (card.slug.clone(), card.title.clone())));
+
+    let selected = Signal::derive(move || filter.get().topic.unwrap_or_default());
+    let select = move |slug: String| {
+        edit.run(Filter { topic: (!slug.is_empty()).then_some(slug), ..filter.get() });
+    };
+    form::select("Topic", options, selected, Callback::new(select))
+}
+
+fn level_menu(filter: RwSignal<Filter>, edit: Callback<Filter>) -> AnyView {
+    let mut options = vec![(String::new(), "Any level".to_owned())];
+    options.extend(LEVELS.map(level_label).map(|label| (label.to_owned(), capitalize(label))));
+
+    let selected = Signal::derive(move || filter.read().level.map_or("", level_label).to_owned());
+    let select =
+        move |label: String| edit.run(Filter { level: level::parse(&label), ..filter.get() });
+    form::select("Level", options, selected, Callback::new(select))
+}
+
+/// Says how many questions are listed, and how many of those the reader knows.
+fn progress(selection: Selection) -> String {
+    let cards = selection.matches.read();
+    if cards.is_empty() {
+        return "No questions match. Try fewer words, or the other list.".to_owned();
+    }
+
+    let known = study_store::with(|doc| {
+        cards.iter().filter(|card| last_grade(doc, &card.id) == Some(Grade::Known)).count()
+    });
+    format!("{} · {known} known", pluralize(cards.len(), "question"))
+}

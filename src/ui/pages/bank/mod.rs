@@ -1,0 +1,130 @@
+//! The Questions page: the core questions and the scenarios, by topic, with answers that open in place.
+
+mod controls;
+mod filter;
+mod list;
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use leptos::prelude::*;
+use leptos_router::NavigateOptions;
+use leptos_router::hooks::{use_navigate, use_query_map};
+
+use self::filter::{Filter, List};
+use super::drill::Session;
+use super::head::page_title;
+use super::library::{Library, LoadState, PageContent};
+use hb_book::{QuestionBank, QuestionCard};
+use hb_components::site::navigation::notify_when_ready;
+use hb_components::site::study_store;
+
+/// The page title.
+pub const TITLE: &str = "Questions";
+/// The page URL, relative to the site root.
+pub const URL: &str = "questions/";
+
+/// How long typing must pause before the URL follows it. Safari limits how often a page can change its URL.
+const URL_DELAY: Duration = Duration::from_millis(400);
+
+/// Returns the URL of a chapter's core questions, relative to the site root.
+#[must_use]
+pub fn topic_url(chapter: &str) -> String {
+    Filter { topic: Some(chapter.to_owned()), ..Filter::default() }.url()
+}
+
+/// Returns the URL of a chapter's scenarios, relative to the site root.
+#[must_use]
+pub fn scenarios_url(chapter: &str) -> String {
+    Filter { list: List::Scenarios, topic: Some(chapter.to_owned()), ..Filter::default() }.url()
+}
+
+/// The page at `/questions/`.
+#[component]
+pub fn BankPage() -> impl IntoView {
+    let library = expect_context::<Library>();
+    let embedded = library.take_embedded(|content| match content {
+        PageContent::Questions(bank) => Some(Arc::new(bank.clone())),
+        _ => None,
+    });
+    let bank =
+        Memo::new(move |_| embedded.clone().map_or_else(|| library.bank(), LoadState::Ready));
+    notify_when_ready(move || matches!(bank.get(), LoadState::Ready(_)).then(|| page_title(TITLE)));
+
+    view! {
+        <div class="page wide-page bank">
+            <h1 tabindex="-1">{TITLE}</h1>
+            {move || bank.get().view(|bank| Selection::new(bank).view())}
+        </div>
+    }
+}
+
+/// The bank, and the part of it that the reader has selected.
+#[derive(Clone, Copy)]
+struct Selection {
+    bank: StoredValue<Arc<QuestionBank>>,
+    filter: RwSignal<Filter>,
+    /// The questions that match the filter, in book order.
+    matches: Memo<Vec<QuestionCard>>,
+}
+
+impl Selection {
+    fn new(bank: Arc<QuestionBank>) -> Self {
+        let bank = StoredValue::new(bank);
+        let filter = RwSignal::new(Filter::default());
+        let matches = Memo::new(move |_| matching(&bank.read_value(), &filter.read()));
+
+        let library = expect_context::<Library>();
+        let query = use_query_map();
+        // The prerendered page has no query, so this has to wait for hydration.
+        Effect::new(move |_| {
+            study_store::open();
+            filter.set(Filter::from_query(&query.read(), |slug| library.card(slug).is_some()));
+        });
+
+        Self { bank, filter, matches }
+    }
+
+    /// Returns a function that changes the filter, and then the URL.
+    fn editor(self) -> impl FnMut(Filter) {
+        let navigate = use_navigate();
+        let mut update_url = debounce(URL_DELAY, move |()| {
+            let options = NavigateOptions { replace: true, scroll: false, ..Default::default() };
+            if let Some(url) = self.filter.try_with_untracked(Filter::url) {
+                navigate(&format!("/{url}"), options);
+            }
+        });
+
+        move |filter| {
+            self.filter.set(filter);
+            update_url(());
+        }
+    }
+
+    fn view(self) -> AnyView {
+        let library = expect_context::<Library>();
+        let is_practicing = RwSignal::new(false);
+        let drill = move || {
+            // The bank that is embedded in the page lacks the text of its questions.
+            let bank = is_practicing.get().then(|| library.bank())?;
+            Some(bank.view(|bank| {
+                let filter = self.filter.get_untracked();
+                let session = Session::new(bank, |card| filter.matches(card), None);
+                session.view(move || is_practicing.set(false))
+            }))
+        };
+
+        view! {
+            {drill}
+            <div class="bank-columns" hidden=is_practicing>
+                {controls::topics(self)}
+                <div>{controls::toolbar(self, is_practicing)} {list::view(self)}</div>
+            </div>
+        }
+        .into_any()
+    }
+}
+
+fn matching(bank: &QuestionBank, filter: &Filter) -> Vec<QuestionCard> {
+    bank.questions.iter().filter(|card| filter.matches(card)).cloned().collect()
+}
