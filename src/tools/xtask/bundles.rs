@@ -136,11 +136,13 @@ impl Bundle {
         files::build_if_stale(&out, &key.to_string(), || {
             files::empty_dir(&out)?;
             let sh = wasm::shell()?;
-            self.generate_bindings(&sh, &module, &out)?;
+            self.generate_bindings(&sh, profile, &module, &out)?;
             if profile == Profile::Release {
                 let level = self.release.1;
                 for file in files::wasm_files(&out)? {
-                    run_silently(cmd!(sh, "wasm-opt {level} {file} -o {file}"))?;
+                    // This puts the copies of a generic function side by side, where they compress better.
+                    let order = "--reorder-functions-by-name";
+                    run_silently(cmd!(sh, "wasm-opt {level} {order} {file} -o {file}"))?;
                 }
             }
             Ok(())
@@ -148,11 +150,13 @@ impl Bundle {
         files::copy_dir(&out, &assets.join(format!("{}.parts", self.name)))
     }
 
-    fn generate_bindings(self, sh: &Shell, module: &Path, out: &Path) -> Result<()> {
+    fn generate_bindings(self, sh: &Shell, profile: Profile, module: &Path, out: &Path) -> Result<()> {
         let name = self.name;
+        // In a release, `wasm-opt` removes the functions' names, after it has sorted by them.
+        let remove_names = (profile != Profile::Release).then_some("--remove-name-section");
         let bindgen = cmd!(
             sh,
-            "wasm-bindgen --no-typescript --no-demangle --remove-name-section --remove-producers-section --out-name {name} --out-dir {out}"
+            "wasm-bindgen --no-typescript --no-demangle {remove_names...} --remove-producers-section --out-name {name} --out-dir {out}"
         );
         if !self.split {
             return run_silently(bindgen.args(["--target", "no-modules"]).arg(module));
