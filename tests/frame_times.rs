@@ -15,7 +15,8 @@ use serde_json::{Value, json};
 
 type BoxError = Box<dyn Error>;
 
-/// The workbenches and figures to play, each with a long enough run.
+/// The workbenches and figures to play, each with a long enough run. Unless its URL names a view, a
+/// workbench shows its lab's scene.
 const PLAYBACK_CASES: &[(&str, &str)] = &[
     ("clock-skew, lost update", "lab/clock-skew/#run=clock-skew;scenario=lost-update"),
     ("clock-skew, drift", "lab/clock-skew/#run=clock-skew;scenario=drift"),
@@ -25,6 +26,10 @@ const PLAYBACK_CASES: &[(&str, &str)] = &[
     ("raft, nodes", "lab/raft/#run=raft;view=nodes"),
     ("hash-ring", "lab/hash-ring/#run=hash-ring"),
     ("saga", "lab/saga/#run=saga"),
+    ("two-phase-commit", "lab/two-phase-commit/#run=two-phase-commit"),
+    ("gossip", "lab/gossip/#run=gossip"),
+    ("load-balancer", "lab/load-balancer/#run=load-balancer"),
+    ("retry-storm", "lab/retry-storm/#run=retry-storm"),
     ("a figure of logs", "chapter/consensus/#three-of-five"),
     ("a figure of an election", "chapter/leader-election/#crash-the-winner"),
 ];
