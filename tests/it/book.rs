@@ -191,17 +191,6 @@ fn interview_plan_lists_each_chapter_once() {
 }
 
 #[test]
-fn concept_map_covers_glossary() {
-    let book = book();
-    let map = book.pages.iter().find(|page| page.card.slug == "concepts");
-    let map = map.and_then(|page| page.text.0.as_deref()).expect("the concept map should exist");
-    for entry in &book.glossary {
-        let url = format!("chapter/{}/#{}", entry.chapter, entry.id);
-        assert!(map.contains(&url), "{} is not on the concept map", entry.id);
-    }
-}
-
-#[test]
 fn pages_have_valid_unique_metadata() {
     let book = book();
     let pages = all_pages(&book.contents, &book.chapters, &book.bank.questions);

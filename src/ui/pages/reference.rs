@@ -1,4 +1,4 @@
-//! Reference pages: learning paths, the concept map, the formula sheet, and the reading list. Their
+//! Reference pages: learning paths, the cheat sheets, the formula sheet, and the reading list. Their
 //! content comes entirely from the book's build.
 
 use std::sync::Arc;

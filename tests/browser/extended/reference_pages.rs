@@ -1,4 +1,4 @@
-//! Tests for question pages, concept map, and glossary terms.
+//! Tests for question pages and glossary terms.
 
 use serde_json::json;
 
@@ -47,28 +47,11 @@ fn only_a_scenario_starts_with_its_answer_collapsed() {
     });
 }
 
-#[test]
-fn concept_map_links_to_definition() {
-    browser().run_test(|session| async move {
-        session.open("/concepts/").await;
-        session
-            .execute("document.querySelector('.concept-map a[href^=\"chapter/\"]').dispatchEvent(new MouseEvent('click', { bubbles: true, cancelable: true }))")
-            .await;
-        session
-            .wait_until(
-                "the definition is on the page",
-                "document.querySelector('.define:target') !== null || \
-                 document.getElementById(location.hash.slice(1))?.matches('.define') === true",
-            )
-            .await;
-    });
-}
-
 /// An expression for the first term link that is visible without expanding anything.
 const FIRST_TERM: &str = "[...document.querySelectorAll('a.term')].find(a => a.checkVisibility())";
 
 async fn scroll_to_first_term(session: &Session) {
-    session.open("/concepts/").await;
+    session.open("/paths/").await;
     session.execute(&format!("{FIRST_TERM}.scrollIntoView({{ block: 'center' }})")).await;
 }
 
@@ -84,7 +67,7 @@ fn term_card_opens_on_focus_and_closes_on_escape() {
             .expect(
                 "the card shows the term's entry",
                 &format!(
-                    "document.querySelector('.term-card dfn').textContent.toLowerCase() === {FIRST_TERM}.textContent.toLowerCase()"
+                    "{FIRST_TERM}.textContent.startsWith(document.querySelector('.term-card dfn').textContent.toLowerCase())"
                 ),
             )
             .await;
@@ -117,7 +100,7 @@ fn first_tap_opens_term_card_and_second_follows_link() {
         session
             .wait_until("the card is shown", &format!("{} === 1", visible_count(".term-card")))
             .await;
-        session.expect("no navigation occurred", "location.pathname.endsWith('/concepts/')").await;
+        session.expect("no navigation occurred", "location.pathname.endsWith('/paths/')").await;
         session.execute(&tap).await;
         session
             .wait_until("the chapter is shown", "location.pathname.includes('/chapter/')")

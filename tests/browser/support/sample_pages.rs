@@ -16,7 +16,7 @@ const SINGLETON_PAGES: [&str; 22] = [
     "/interview/",
     "/drill/",
     "/group/",
-    "/concepts/",
+    "/paths/",
     "/cheat-sheets/",
     "/labs/",
     "/lesson/quorum/",

@@ -54,37 +54,6 @@ fn path_requires_written_or_planned_chapters() {
 }
 
 #[test]
-fn concept_map_shows_prerequisites() {
-    let book = build_ok(&[
-        (
-            "chapters/words.md",
-            "concepts = [\"cause\"]",
-            "concepts = [\"cause\"]\n[builds_on]\ncause = [\"clock-skew\"]",
-        ),
-        (PAGE, "", &page("```concept-map\n```\n")),
-    ]);
-    let html = book.pages[0].text.0.as_deref().unwrap();
-    for expected in [
-        "<a href=\"chapter/clocks/#clock-skew\"><rect",
-        "builds on <a class=\"term\" href=\"chapter/clocks/#clock-skew\">",
-        // Concepts from other chapters have a dashed border.
-        "stroke-dasharray",
-    ] {
-        assert!(html.contains(expected), "{expected} is not in {html}");
-    }
-}
-
-#[test]
-fn design_rejects_unknown_concept() {
-    let design = "```designs\n[[design]]\nname = \"A shop\"\n\
-                  needs = [\"clock-skew\", \"‸clock-skw\"]\nbecause = \"Of clocks.\"\n```\n";
-    check(
-        &[(PAGE, "", &page(design))],
-        &[("unknown concept `clock-skw`", "did you mean `clock-skew`?")],
-    );
-}
-
-#[test]
 fn reading_list_counts_as_citation() {
     let source = "[book2020]\nauthors = \"A. Author\"\ntitle = \"A Book\"\nyear = 2020\n\
                   where = \"A press\"\nurl = \"https://example.org/\"\nread_for = \"Its end.\"\n";

@@ -11,7 +11,6 @@ mod fuzz;
 mod generated;
 mod links;
 mod markdown;
-mod prerequisites;
 mod questions;
 mod rendering;
 mod sources;

@@ -18,8 +18,7 @@ const INTERACTIVE_BLOCKS: [&str; 5] = ["exercise", "lab", "live", "predict", "qu
 const WALKTHROUGH_BLOCKS: [&str; 3] = ["lab", "live", "simulation"];
 
 /// The generated block types, allowed on standalone pages.
-const GENERATED_BLOCKS: [&str; 6] =
-    ["cheat-sheets", "concept-map", "designs", "formulas", "path", "sources"];
+const GENERATED_BLOCKS: [&str; 4] = ["cheat-sheets", "formulas", "path", "sources"];
 
 /// An unparsed interactive or generated block.
 #[derive(Debug)]

@@ -33,8 +33,6 @@ pub(super) struct FrontMatter<'a> {
     pub(super) insight: Option<SourceText<'a>>,
     pub(super) prerequisites: Vec<SourceText<'a>>,
     pub(super) concepts: Vec<SourceText<'a>>,
-    /// The prerequisites of each concept.
-    pub(super) builds_on: Vec<(SourceText<'a>, Vec<SourceText<'a>>)>,
 }
 
 /// Parses a chapter file into front matter and body.
@@ -104,8 +102,6 @@ fn parse_front_matter<'a>(
     let part = table.integer("part", 1..=99, problems);
     let prerequisites = table.strings("needs", problems);
     let concepts = table.strings("concepts", problems);
-    let builds_on = table.table("builds_on", problems);
-    let builds_on = builds_on.map(|builds_on| builds_on.lists(problems));
     table.finish(problems);
 
     check_description(description.as_ref(), problems);
@@ -128,7 +124,6 @@ fn parse_front_matter<'a>(
         insight,
         prerequisites,
         concepts,
-        builds_on: builds_on.unwrap_or_default(),
     })
 }
 

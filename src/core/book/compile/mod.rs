@@ -30,7 +30,6 @@ mod markdown;
 mod markdown_table;
 mod math;
 mod pages;
-mod prerequisites;
 mod problem;
 mod questions;
 mod quote;
@@ -157,13 +156,7 @@ fn build_book(
     if let Some(file) = content.aliases {
         aliases::apply(file, &ctx, &mut glossary);
     }
-    let prerequisites = prerequisites::collect(&ctx, &drafts);
-    let book_data = BookData {
-        chapters: &chapters,
-        glossary: &glossary,
-        formulas: &formulas,
-        prerequisites: &prerequisites,
-    };
+    let book_data = BookData { chapters: &chapters, formulas: &formulas };
     let mut pages = Vec::new();
     let page_drafts = pages::parse_drafts(&content.pages, problems);
     for draft in &page_drafts {

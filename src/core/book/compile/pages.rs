@@ -4,23 +4,20 @@ use super::{
     context::BuildContext,
     formulas::Formula,
     front_matter,
-    prerequisites::Prerequisites,
     problem::Problems,
     record::ChapterRecord,
     source_text::{SourceFile, SourceText},
     toml_table::TomlDocument,
     writer::Writer,
 };
-use crate::{Chapter, GlossaryEntry, Markup, Page, PageCard, Segment};
+use crate::{Chapter, Markup, Page, PageCard, Segment};
 use std::collections::BTreeMap;
 
 /// The data collected from the chapters, used by the generated blocks on pages.
 #[derive(Debug)]
 pub(super) struct BookData<'a> {
     pub(super) chapters: &'a [Chapter],
-    pub(super) glossary: &'a [GlossaryEntry],
     pub(super) formulas: &'a [Formula],
-    pub(super) prerequisites: &'a Prerequisites,
 }
 
 /// A page with its front matter parsed and its body not yet rendered.

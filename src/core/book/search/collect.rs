@@ -10,9 +10,6 @@ use crate::{
     Walkthrough,
 };
 
-/// The class attribute that identifies the concept map.
-const CONCEPT_MAP: &str = "class=\"concept-map\"";
-
 /// The class attribute that identifies the lab index.
 const LAB_INDEX: &str = "class=\"lab-index-section\"";
 
@@ -146,10 +143,9 @@ fn add_page(page: &Page, documents: &mut Vec<Document>) {
     let card = &page.card;
     let mut sections =
         vec![Section { text: format!("{}\n", card.description), ..Section::default() }];
-    // Skip the concept map, which mentions every concept but defines none, and the indexes, whose
-    // entries are indexed separately.
+    // Skip the indexes, whose entries are indexed separately.
     let html = page.text.0.as_deref().unwrap_or_default();
-    if ![CONCEPT_MAP, LAB_INDEX, DESIGN_INDEX].iter().any(|class| html.contains(class)) {
+    if ![LAB_INDEX, DESIGN_INDEX].iter().any(|class| html.contains(class)) {
         plain_text::append_sections(html, &mut sections);
     }
     let title_and_parent = (card.title.as_str(), String::new());

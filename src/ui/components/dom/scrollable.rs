@@ -7,8 +7,8 @@ use super::browser;
 
 /// Selects the elements that may scroll horizontally. Collapsed and not yet laid-out content is
 /// excluded, because measuring it would force layout.
-const CANDIDATE_SELECTOR: &str = "main :is(figure [role=img], math, p.math, pre, .formula-math, \
-    .concept-map):not(details:not([open]) *, .chapter-body > :not([data-laid]) *)";
+const CANDIDATE_SELECTOR: &str = "main :is(figure [role=img], math, p.math, pre, .formula-math)\
+    :not(details:not([open]) *, .chapter-body > :not([data-laid]) *)";
 /// Marks a `tabindex` as added by this module.
 const MARKER_ATTRIBUTE: &str = "data-scrolls";
 

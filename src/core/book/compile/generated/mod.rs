@@ -1,13 +1,10 @@
-//! Generated content for standalone pages: formulas, sources, learning paths, and the concept map.
+//! Generated content for standalone pages: cheat sheets, formulas, sources, and learning paths.
 //!
 //! Each has its own fenced block type and is rendered to static HTML here, so these pages can grow
 //! without increasing the bundle size.
 
 mod cheat_sheets;
-mod concept_map;
-mod designs;
 mod formulas;
-mod graph;
 mod learning_path;
 mod sources;
 
@@ -34,7 +31,6 @@ pub(super) fn render<'a>(
     match fence.kind.as_str() {
         "cheat-sheets" => return cheat_sheets::render(writer, book, fence),
         "formulas" => return formulas::render(writer, book, fence),
-        "concept-map" => return concept_map::render(writer, book, fence),
         _ => {}
     }
     let name = format!("the `{}` block", fence.kind);
@@ -43,7 +39,6 @@ pub(super) fn render<'a>(
     };
     let table = document.table(&name, fence.location);
     match fence.kind.as_str() {
-        "designs" => designs::render(writer, book, table),
         "path" => learning_path::render(writer, book, fence, table),
         _ => sources::render(writer, table),
     }
