@@ -20,7 +20,7 @@ const STYLES: [&str; 4] =
 /// Each is at most about 5% over the size that docs/bench-pages.md reports.
 const BUDGETS: [Budget; 4] = [
     Budget {
-        name: "Chapter 2, before any lab",
+        name: "The clocks chapter, before any lab",
         page: "chapter/time-and-clocks",
         files: &["page.js", "page.wasm"],
         kilobytes: 675,

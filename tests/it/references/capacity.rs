@@ -1,4 +1,4 @@
-//! Validates `capacity` against the estimates in chapter 24.
+//! Validates `capacity` against the estimates in the design interview chapter.
 
 use hb_labs::capacity::{Capacity, LAB};
 use hb_sim::{History, link};

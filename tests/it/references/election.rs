@@ -60,7 +60,7 @@ fn ring_messages() -> String {
     format!("{} on average; {worst} at worst for n = 16", means.join(", "))
 }
 
-/// Chapter 11 derives `above`² + n − 2, where `above` is the number of nodes that outrank the
+/// The leader election chapter derives `above`² + n − 2, where `above` is the number of nodes that outrank the
 /// lowest one to detect the crash.
 fn bully_messages() -> String {
     let mut counts = BTreeMap::<i64, Vec<i64>>::new();

@@ -46,7 +46,7 @@ fn secret_threshold_risk() -> String {
     format!("{} of {ROUNDS} thresholds at the worst cutoff", failures.max().unwrap())
 }
 
-/// The probabilities in chapter 1, for 30% message loss.
+/// The probabilities in the first chapter, for 30% message loss.
 #[test]
 fn lone_attack_rate_matches_the_formula() {
     const RUNS: u32 = 4_000;

@@ -55,7 +55,7 @@ const REFERENCES: &[Reference] = &[
         .expected("n(1 + 1/2 + … + 1/n) on average; n(n + 1)/2 at worst")
         .measured("5.50, 8.33, 11.42, 14.70 on average; 136 at worst for n = 16"),
     Reference::new(Basis::Internal, "Messages in a bully election among 2 to 16 nodes after the highest crashes, for each node that could detect the crash")
-        .source("Garcia-Molina 1982 for the algorithm; counts derived in chapter 11")
+        .source("Garcia-Molina 1982 for the algorithm; counts derived in the leader election chapter")
         .expected("n − 1 at best, when the second-highest node detects the crash; n² − n − 1 at worst, when the lowest does")
         .measured("15 at best and 239 at worst for n = 16"),
     Reference::new(Basis::Published, "State count and search depth for a 3-node ring election with any set of initiators, in a port of the specification that is separate from the lab’s code")

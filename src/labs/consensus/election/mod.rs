@@ -1,4 +1,4 @@
-//! Leader election (chapter 11): who becomes leader, how many messages that takes, and what happens
+//! Leader election: who becomes leader, how many messages that takes, and what happens
 //! in a partition.
 //!
 //! Three algorithms run on the same nodes: `bully` (the textbook form of Garcia-Molina 1982),

@@ -59,7 +59,7 @@ pub struct MessageComplexity {
 
 /// Returns the message count of a bully election, including the announcement, when the highest of
 /// `n` nodes is down. This is `above`² + `n` − 2, where `above` nodes outrank the lowest node that
-/// detected the failure (chapter 11).
+/// detected the failure.
 pub fn bully_messages(n: u32, above: u32) -> u32 {
     match n {
         0 | 1 => 0,

@@ -1,4 +1,4 @@
-//! Expiring locks and late writes (chapter 12).
+//! Expiring locks and late writes.
 //!
 //! Two clients read, modify, and write a balance under a lock. The lock has a TTL, so a paused
 //! client can lose it without noticing. Its write then reaches three `account`s that differ only

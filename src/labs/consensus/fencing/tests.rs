@@ -23,7 +23,7 @@ fn paused_holder_loses_deposit_in_unfenced_account() {
     assert_eq!(violations("scenario=paused-holder"), ["trusting-late", "trusting-lost"]);
 }
 
-/// Matches chapter 12, "The paused holder, second by second", to a tenth of a second.
+/// Matches the locks chapter, "The paused holder, second by second", to a tenth of a second.
 #[test]
 fn paused_holder_timing_matches_chapter() {
     let history = simulate("scenario=paused-holder");

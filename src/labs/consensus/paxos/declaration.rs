@@ -59,7 +59,7 @@ const REFERENCES: &[Reference] = &[
 
 /// All scenarios. The first is the default.
 const SCENARIOS: &[Scenario] = &[
-    // The worked example from chapter 10. p1 reaches a1 and a2, and p2 reaches a2 and a3. p1 stops
+    // The worked example from the consensus chapter. p1 reaches a1 and a2, and p2 reaches a2 and a3. p1 stops
     // when only a1 has its accept request (message 7 is the one to a2) and returns after p2
     // finishes.
     Scenario::new("competing-values", "Competing values")

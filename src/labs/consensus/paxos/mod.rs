@@ -1,5 +1,4 @@
-//! Paxos: proposers, acceptors, and learners choose a single value, or one value per log slot
-//! (chapter 10).
+//! Paxos: proposers, acceptors, and learners choose a single value, or one value per log slot.
 //!
 //! The implementation follows Lamport, *Paxos Made Simple* (2001). `acceptor` and `proposer`
 //! implement section 2.2, `learner` implements section 2.3, and `proposer::plan` implements a

@@ -324,7 +324,7 @@ mod tests {
         check(&[&[(1, 2, 2)], &[]], ValueRule::HighestBallot, 2);
     }
 
-    /// The example from chapter 10, where 1 gold and 2 blue are reported.
+    /// The example from the consensus chapter, where 1 gold and 2 blue are reported.
     #[test]
     fn only_correct_rule_adopts_highest_ballot() {
         let reports: [&[(Slot, Ballot, NodeId)]; 2] = [&[(1, 1, 1)], &[(1, 2, 2)]];

@@ -21,7 +21,7 @@ fn each_broken_rule_allows_two_values() {
     assert_eq!(metric("scenario=forgotten-promise;durable=on", Metric::Chosen), 2);
 }
 
-/// The duel in chapter 10, where each accept request arrives 5 ms too late.
+/// The duel in the consensus chapter, where each accept request arrives 5 ms too late.
 #[test]
 fn duel_timing_matches_chapter() {
     let history = simulate("scenario=duel");

@@ -1,4 +1,4 @@
-//! Raft: a replicated log managed by an elected leader (chapter 10).
+//! Raft: a replicated log managed by an elected leader.
 //!
 //! The implementation follows Ongaro and Ousterhout, *In Search of an Understandable Consensus
 //! Algorithm* (extended version, 2014). A bare § refers to a section of that paper, and Figure 2 is

@@ -1,5 +1,4 @@
-//! One account replicated across three sites, with a client at each and links that can be cut
-//! (chapter 6).
+//! One account replicated across three sites, with a client at each and links that can be cut.
 //!
 //! `params` defines the parameters, `account` a replica and its merge, `bank` the protocol,
 //! and `actions` what the user can do mid-run. Clients take turns, so requests never overlap, and a

@@ -1,4 +1,4 @@
-//! Checks histories against consistency models and session guarantees (chapter 5).
+//! Checks histories against consistency models and session guarantees.
 //!
 //! The user `edit`s a list of `operation`s. `order` searches for an order that explains it,
 //! and `session` for anomalies. If a check fails, `conflict` finds a minimal set of operations

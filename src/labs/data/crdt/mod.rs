@@ -1,4 +1,4 @@
-//! CRDTs (chapter 9): phones accept edits during a network partition and then merge them.
+//! CRDTs: phones accept edits during a network partition and then merge them.
 //!
 //! `counter`, `cart`, and `text` implement the data types, both correct and broken, and
 //! `state` wraps any of them. `replicas` simulates the phones, and `invariants` checks each

@@ -1,4 +1,4 @@
-//! Tests of the runs in chapter 9 and of properties that hold for every run.
+//! Tests of the runs in the CRDT chapter and of properties that hold for every run.
 #![cfg(test)]
 
 mod merge_laws;

@@ -1,4 +1,4 @@
-//! Consistent hashing (chapter 8): how keys move as nodes join, leave, fail, and change weight.
+//! Consistent hashing: how keys move as nodes join, leave, fail, and change weight.
 //!
 //! `world` holds the ring and applies user actions, `movement` measures the keys moved by a
 //! change, `scene` draws them, `key_counter` incrementally places up to a

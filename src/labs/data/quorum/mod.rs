@@ -1,4 +1,4 @@
-//! Leaderless replication with N replicas, write quorum W, and read quorum R (chapter 7).
+//! Leaderless replication with N replicas, write quorum W, and read quorum R.
 //!
 //! The protocol and terminology follow Dynamo (DeCandia et al., SOSP 2007, sections 4.5 to 4.7).
 //! The latency models and the Monte Carlo experiment follow Bailis et al. (VLDB 2012); see

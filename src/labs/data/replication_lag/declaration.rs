@@ -74,7 +74,7 @@ const REFERENCES: &[Reference] = &[
         .expected("local; remote_write; on; remote_apply")
         .measured("local; remote_write; on; remote_apply"),
     Reference::new(Basis::Internal, "The new leader’s log position and the data lost when r1 is promoted, and when r2 is")
-        .source("Worked example in chapter 7")
+        .source("Worked example in the replication chapter")
         .expected("0/5001400 and order 103, 2,560 bytes; 0/5000A00 and orders 102 and 103")
         .measured("0/5001400 and “Order 103”, 2,560 bytes; 0/5000A00 and “Order 102” and “Order 103”, 5,120 bytes"),
 ];

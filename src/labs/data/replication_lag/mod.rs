@@ -1,4 +1,4 @@
-//! A leader and two followers (chapter 7): which servers have a write when it is acknowledged.
+//! A leader and two followers: which servers have a write when it is acknowledged.
 //!
 //! Ann writes three times. Some time after the last acknowledgment, either she reloads or the
 //! leader fails. [`leader_follower`](hb_sim::leader_follower) implements the replication model, and `narration`

@@ -74,7 +74,7 @@ const REFERENCES: &[Reference] = &[
         .expected("none of the four")
         .measured("0 violations in 2,499 runs"),
     Reference::new(Basis::Internal, "Wait for a read with token 120 on followers at positions 97 and 118 that apply 500 entries per second")
-        .source("Worked example in chapter 5")
+        .source("Worked example in the consistency chapter")
         .expected("46 ms; 4 ms")
         .measured("46 ms; 4 ms"),
 ];

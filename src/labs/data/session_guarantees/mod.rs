@@ -1,4 +1,4 @@
-//! The four session guarantees (chapter 5): four pages that each miss a write, and the mitigations
+//! The four session guarantees: four pages that each miss a write, and the mitigations
 //! that fix them.
 //!
 //! A run plays one short example per guarantee. [`leader_follower`](hb_sim::leader_follower) implements the

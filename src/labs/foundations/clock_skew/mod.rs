@@ -1,4 +1,4 @@
-//! The effect of clock skew on a last-write-wins database (chapter 2).
+//! The effect of clock skew on a last-write-wins database.
 //!
 //! Each machine holds a replica of one price, and timestamps its log with its own clock. `world`
 //! runs the simulation, `analysis` finds what was misordered or lost, `entry` pairs each timestamp

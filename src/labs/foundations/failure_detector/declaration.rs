@@ -85,7 +85,7 @@ const REFERENCES: &[Reference] = &[
         .measured("59.4 s; 99.6 s; 276 s")
         .tolerance("10%, over 200,000 heartbeats"),
     Reference::new(Basis::Analytic, "Mean time between false alarms for a fixed timeout: 1.5 s with 1% loss, and 2.5 and 3.5 s with 20% loss")
-        .source("Formula for consecutive independent losses, chapter 4")
+        .source("Formula for consecutive independent losses, from the failure detection chapter")
         .expected("101 s; 31.3 s; 156 s")
         .measured("99.6 s; 31.5 s; 158 s")
         .tolerance("10%, over 200,000 heartbeats"),

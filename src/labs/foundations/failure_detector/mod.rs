@@ -1,4 +1,4 @@
-//! Failure detectors (chapter 4): one node monitors another's heartbeats, trading false alarms
+//! Failure detectors: one node monitors another's heartbeats, trading false alarms
 //! against detection time.
 //!
 //! Each run is computed up front. `heartbeats` simulates heartbeat delivery, `detector` decides how

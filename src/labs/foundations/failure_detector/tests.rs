@@ -1,4 +1,4 @@
-//! Tests of the runs in chapter 4 and of properties that hold for every run.
+//! Tests of the runs in the failure detection chapter and of properties that hold for every run.
 
 use super::trace::format_seconds;
 use super::{FailureDetector, LAB, Metric};

@@ -1,4 +1,4 @@
-//! Gossip (chapter 4): one node has an update, and nodes call random peers. The lab shows how many
+//! Gossip: one node has an update, and nodes call random peers. The lab shows how many
 //! rounds the update takes to spread and which nodes it misses.
 //!
 //! Each run is computed up front. `protocol` implements the protocol, and `world` replays the

@@ -1,4 +1,4 @@
-//! Tests of the runs in chapter 4 and of properties that hold for every run.
+//! Tests of the runs in the failure detection chapter and of properties that hold for every run.
 
 use super::{Epidemic, LAB, NodeState, Params};
 use hb_sim::{Random, Run, link};

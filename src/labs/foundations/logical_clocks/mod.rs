@@ -1,5 +1,5 @@
 //! An editable space-time diagram of two to six processes, timestamped by Lamport, vector, and
-//! hybrid logical clocks (chapter 2).
+//! hybrid logical clocks.
 //!
 //! Every event and message in the diagram is an action in the run, so each edit produces a new run.
 //! `world` executes and timestamps the actions, `edit` modifies them, and `analysis`

@@ -1,4 +1,4 @@
-//! SWIM (chapter 4): members probe each other to detect failures, and gossip what they find.
+//! SWIM: members probe each other to detect failures, and gossip what they find.
 //!
 //! The protocol is from Das, Gupta, and Motivala, “SWIM: Scalable Weakly-consistent
 //! Infection-style Process Group Membership Protocol” (2002), and section numbers refer to that

@@ -1,4 +1,4 @@
-//! The server's baseline latency distribution, from the synthetic histogram in chapter 3.
+//! The server's baseline latency distribution, from the synthetic histogram in the failure models chapter.
 
 use hb_sim::cast;
 use hb_sim::{Micros, Random};

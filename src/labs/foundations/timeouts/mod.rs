@@ -1,4 +1,4 @@
-//! How long to wait for a response (chapter 3): timeouts, retries, and hedging on one latency
+//! How long to wait for a response: timeouts, retries, and hedging on one latency
 //! distribution.
 //!
 //! All calls are simulated at the start of a run. `latency` models the server, `calls`

@@ -1,4 +1,4 @@
-//! The Two Generals problem (chapter 1): both generals must attack or neither, but their messengers
+//! The Two Generals problem: both generals must attack or neither, but their messengers
 //! can be captured.
 //!
 //! The lab has two protocols. An acknowledgment chain only shifts the uncertainty from one general

@@ -1,4 +1,4 @@
-//! Queueing and overload (chapter 14): latency as utilization rises, and what queue limits,
+//! Queueing and overload: latency as utilization rises, and what queue limits,
 //! disciplines, and flow control do once load exceeds capacity.
 
 mod declaration;

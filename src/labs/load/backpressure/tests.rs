@@ -1,4 +1,4 @@
-//! The runs in chapter 14.
+//! The runs in the retries chapter.
 
 use hb_service_sim::Scope;
 

@@ -1,4 +1,4 @@
-//! Caching (chapter 20): stampedes, stale reads, and eviction policies.
+//! Caching: stampedes, stale reads, and eviction policies.
 
 mod declaration;
 mod params;

@@ -70,26 +70,26 @@ choices! {
 
 const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Internal, "URL shortener: peak redirects and new links per second, storage, and shards")
-        .source("Chapter 24, based on Bitly’s 2023 figures")
+        .source("The design interview chapter, based on Bitly’s 2023 figures")
         .expected("20,800; 405; 20 TB; 12")
         .measured("20,833/s; 405/s; 20 TB; 12")
         .tolerance("2%, because the chapter rounds"),
     Reference::new(Basis::Internal, "Instagram: operations per second for fan-out on write and on read, feed memory, and monthly bill after a year")
-        .source("Chapter 24")
+        .source("The design interview chapter")
         .expected("231,000; 11.6 million; 2 TB; $1.7 million")
         .measured("231,481/s; 11.6 million/s; 2 TB; $1.68 million/month")
         .tolerance("2%"),
     Reference::new(Basis::Internal, "WhatsApp: messages per second, storage until delivery and for a year, and connection servers")
-        .source("Chapter 24, based on WhatsApp’s 2012 and 2020 figures")
+        .source("The design interview chapter, based on WhatsApp’s 2012 and 2020 figures")
         .expected("1.16 million; 3.3 TB; 36.5 PB; 880")
         .measured("1.16 million/s; 3.33 TB; 36.5 PB; 879")
         .tolerance("2%"),
     Reference::new(Basis::Internal, "Uber: trips and location updates per second, and memory for all locations")
-        .source("Chapter 24, based on Uber’s 2025 report")
+        .source("The design interview chapter, based on Uber’s 2025 report")
         .expected("463; 500,000; 200 MB")
         .measured("463/s; 500,000/s; 200 MB"),
     Reference::new(Basis::Internal, "Netflix: streams, bandwidth, progress saves per second, and six months of egress at list price")
-        .source("Chapter 24, based on Netflix’s 2025 report")
+        .source("The design interview chapter, based on Netflix’s 2025 report")
         .expected("21.7 million; 109 Tb/s; 725,000; $19.4 billion")
         .measured("21.7 million streams; 109 Tb/s; 724,638/s; $19.4 billion in six months")
         .tolerance("2%"),

@@ -1,4 +1,4 @@
-//! Estimates for the five designs in chapter 24. Each design has at most four that size machines,
+//! Estimates for the five designs in the design interview chapter. Each design has at most four that size machines,
 //! and a provisioned fleet serves the first of those.
 
 use std::fmt;

@@ -1,4 +1,4 @@
-//! Back-of-the-envelope estimation (chapter 24): from user activity to machine counts for the
+//! Back-of-the-envelope estimation: from user activity to machine counts for the
 //! chapter's five designs.
 //!
 //! `estimate` is a calculation that records its own steps, `designs` defines the estimates for each

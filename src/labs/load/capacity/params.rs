@@ -1,4 +1,4 @@
-//! The assumptions behind the five designs. The defaults come from chapter 24, which cites their
+//! The assumptions behind the five designs. The defaults come from the design interview chapter, which cites their
 //! sources.
 
 use hb_sim::{Parameter, Unit, choices, parameters};

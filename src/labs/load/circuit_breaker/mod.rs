@@ -1,4 +1,4 @@
-//! Cascading failure (chapter 15): the last of three services hangs, and timeouts, bulkheads, and
+//! Cascading failure: the last of three services hangs, and timeouts, bulkheads, and
 //! circuit breakers on either call try to contain it.
 
 mod declaration;

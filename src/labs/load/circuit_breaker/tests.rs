@@ -1,4 +1,4 @@
-//! Checks the runs that chapter 15 describes.
+//! Checks the runs that the resilience chapter describes.
 
 use hb_service_sim::policy::breaker::Breaker;
 use hb_service_sim::{BreakerConfig, BreakerState};

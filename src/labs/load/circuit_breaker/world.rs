@@ -1,4 +1,4 @@
-//! The online store from chapter 15, and what happens to its pages.
+//! The online store from the resilience chapter, and what happens to its pages.
 
 use hb_service_sim::policy::breaker::Window;
 use hb_service_sim::{

@@ -1,4 +1,4 @@
-//! Stale endpoint lists (chapter 18): clients keep calling an instance after it shuts down, until
+//! Stale endpoint lists: clients keep calling an instance after it shuts down, until
 //! the registry drops it and each of them refreshes.
 
 mod declaration;

@@ -1,4 +1,4 @@
-//! The runs in chapter 18.
+//! The runs in the service discovery chapter.
 
 use super::{Discovery, Metric};
 

@@ -1,4 +1,4 @@
-//! Load balancing (chapter 19): two identical server pools get the same arrivals under different
+//! Load balancing: two identical server pools get the same arrivals under different
 //! policies. Every request is followed to its response, even past the end of the run.
 
 mod declaration;

@@ -1,4 +1,4 @@
-//! Checks the runs that chapter 19 describes.
+//! Checks the runs that the load balancing chapter describes.
 
 use super::{LoadBalancer, Metric};
 use hb_service_views::ServiceWorld;

@@ -1,4 +1,4 @@
-//! Tests the runs from chapter 17, and properties of every run.
+//! Tests the runs from the real-time chapter, and properties of every run.
 
 use super::params::RUN_DURATION;
 use super::reconnect::CLIENTS_PER_GATEWAY;

@@ -107,7 +107,7 @@ const REFERENCES: &[Reference] = &[
         Basis::Internal,
         "Completion times of m1 to m6 after Ana’s crash, in seconds",
     )
-    .source("Chapter 16, worked by hand")
+    .source("The queues chapter, worked by hand")
     .expected("queue 45, 15, 25, 35, 55, 65; log 58, 15, 68, 25, 78, 35")
     .measured("queue 45, 15, 25, 35, 55, 65; log 58, 15, 68, 25, 78, 35"),
 ];

@@ -1,4 +1,4 @@
-//! The same messages through a queue, a log, and a plain topic (chapter 16): what each one delays,
+//! The same messages through a queue, a log, and a plain topic: what each one delays,
 //! reorders, duplicates, or loses.
 
 mod declaration;

@@ -1,4 +1,4 @@
-//! The runs in chapter 16, and guarantees that hold for any settings.
+//! The runs in the queues chapter, and guarantees that hold for any settings.
 
 use hb_service_sim::Ack;
 use hb_sim::{Random, Run, World};

@@ -1,4 +1,4 @@
-//! Rate limiting (chapter 14): five algorithms limit the same client, on one gateway or several.
+//! Rate limiting: five algorithms limit the same client, on one gateway or several.
 
 mod declaration;
 mod params;

@@ -1,4 +1,4 @@
-//! Checks the runs that chapter 14 describes.
+//! Checks the runs that the retries chapter describes.
 
 use hb_service_sim::Scope;
 use hb_sim::Micros;

@@ -1,4 +1,4 @@
-//! Retry storms (chapter 14): a service stalls briefly, and retries keep it overloaded.
+//! Retry storms: a service stalls briefly, and retries keep it overloaded.
 
 mod declaration;
 mod params;

@@ -1,4 +1,4 @@
-//! Checks the numbers and claims in chapter 14.
+//! Checks the numbers and claims in the retries chapter.
 
 use hb_sim::Micros;
 

@@ -1,4 +1,4 @@
-//! Distributed tracing (chapter 22): find which service has which fault, against the clock.
+//! Distributed tracing: find which service has which fault, against the clock.
 //!
 //! An `Incident` becomes a design for the service simulator. The reader sees only its
 //! `Telemetry` until they submit a diagnosis.

@@ -1,4 +1,4 @@
-//! Sums over event-time windows (chapter 16): when is a window complete, and what happens if it
+//! Sums over event-time windows: when is a window complete, and what happens if it
 //! wasn't?
 //!
 //! `scores` is the input, `operator` aggregates it according to the Dataflow model, and

@@ -1,4 +1,4 @@
-//! Tests the runs from chapter 16, and properties of every run.
+//! Tests the runs from the queues chapter, and properties of every run.
 
 use super::params::{AccumulationMode, WatermarkSource, WindowKind};
 use super::{LAB, Windows, params, scores};

@@ -1,4 +1,4 @@
-//! A payment whose response is lost (chapter 14): how a retry affects the customer's balance, with
+//! A payment whose response is lost: how a retry affects the customer's balance, with
 //! and without an idempotency key.
 //!
 //! `protocol` defines the phone and the messages, `bank` processes payments and stores keys, and

@@ -1,4 +1,4 @@
-//! Simulation tests that use the runs and timings from chapter 14.
+//! Simulation tests that use the runs and timings from the retries chapter.
 
 use super::report;
 use super::{LAB, Metric, Payments};

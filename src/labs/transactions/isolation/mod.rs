@@ -1,4 +1,4 @@
-//! Transaction isolation (chapter 13): which interleavings does each level allow?
+//! Transaction isolation: which interleavings does each level allow?
 //!
 //! `sql` parses a schedule, `database` executes its statements, and `world` plays the clients
 //! that send them. Anomalies are found in the dependency graph, so no outcome is scripted.

@@ -1,5 +1,5 @@
 //! The dual-write problem: no transaction covers both an order and the message about it. The lab
-//! shows the problem and its solutions (chapter 13).
+//! shows the problem and its solutions.
 //!
 //! `program` holds the code shown on the page, which the protocol runs line by line and can crash
 //! after any line. `process` implements the order service, the relay, and the consumer, and

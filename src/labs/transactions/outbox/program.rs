@@ -74,7 +74,7 @@ pub enum LineKind {
 
 impl LineKind {
     /// Returns the line's duration, or `None` if it waits for another node. Together with the
-    /// network delays, these give the timings in chapter 13: a commit at 5 ms, and an
+    /// network delays, these give the timings in the transactions chapter: a commit at 5 ms, and an
     /// acknowledgment 10 ms after sending.
     pub const fn duration(self) -> Option<Micros> {
         match self {

@@ -1,4 +1,4 @@
-//! Simulation tests that use the timings from chapter 13.
+//! Simulation tests that use the timings from the transactions chapter.
 
 use super::*;
 use hb_sim::protocol::Cluster;

@@ -1,4 +1,4 @@
-//! Sagas: changes that span several services and are compensated on failure (chapter 13).
+//! Sagas: changes that span several services and are compensated on failure.
 //!
 //! A saga is a sequence of local transactions T1 … Tn, each committed independently by one service,
 //! with compensations C1 … Cn−1 that undo them (Garcia-Molina and Salem 1987). `Log` and

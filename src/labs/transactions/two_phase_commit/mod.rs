@@ -1,4 +1,4 @@
-//! Two-phase commit: one order that commits atomically across several databases (chapter 13).
+//! Two-phase commit: one order that commits atomically across several databases.
 //!
 //! The coordinator collects votes and decides, and the participants vote and follow its decision. A
 //! participant that votes yes and hears nothing is in doubt. Three-phase commit adds a round, plus

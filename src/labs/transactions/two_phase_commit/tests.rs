@@ -1,4 +1,4 @@
-//! Simulation tests that use the timings from chapter 13.
+//! Simulation tests that use the timings from the transactions chapter.
 
 use super::locks::timelines;
 use super::report::round_to_millis;
@@ -70,7 +70,7 @@ fn rows_stay_locked_until_coordinator_restarts() {
     }
 }
 
-/// The chapter 13 exercise: five crash times, each with a restart at 305 ms.
+/// The transactions chapter's exercise: five crash times, each with a restart at 305 ms.
 #[test]
 fn crash_outcomes_match_exercise() {
     // (a) There is no record, so any inquiry after 305 ms gets “abort”.
@@ -114,7 +114,7 @@ fn message_delays_split_three_phase_commit() {
     assert_eq!(outcomes, [COMMIT, COMMIT, ABORT, ABORT], "{}", history.transcript());
 }
 
-/// The chapter 13 exercise on moving the partition.
+/// The transactions chapter's exercise on moving the partition.
 #[test]
 fn partition_outcomes_match_exercise() {
     let base = "scenario=three-phase-partition;do=";

@@ -17,13 +17,13 @@ const tools = { home, chromium, runs: Number(runs) };
 const served = readFileSync(join(work, "served"), "utf8").trim().split("\n").map((line) => line.split(" "));
 const chapters = JSON.parse(readFileSync(join(work, "book.json"), "utf8"));
 
-// Measure chapter 2 and the longest chapter, which may be the same.
+// Measure the clocks chapter and the longest chapter, which may be the same.
 const file = (chapter) => join(work, "site/book/chapter", chapter.slug, "index.html");
 const size = (chapter) => statSync(file(chapter)).size;
 const longest = chapters.reduce((a, b) => (size(b) > size(a) ? b : a));
-const second = chapters.find((chapter) => chapter.number === 2);
-const pages = { home: null, "chapter 2": second };
-if (longest !== second) pages[`longest (chapter ${longest.number})`] = longest;
+const clocks = chapters.find((chapter) => chapter.slug === "time-and-clocks");
+const pages = { home: null, "clocks chapter": clocks };
+if (longest !== clocks) pages[`longest (chapter ${longest.number})`] = longest;
 
 const chapterPath = (site, { slug }) => (site === "book" ? `chapter/${slug}/` : `${slug}.html`);
 const say = (words) => process.stderr.write(`${words}\n`);
@@ -48,10 +48,10 @@ for (const [site, encoding, address] of served) {
     report.pages.push({ site, encoding, page, url, readable, ...(await lighthouse(tools, url)) });
   }
   say(`${site}, ${encoding}: next-chapter navigation (${tools.runs} runs)`);
-  const next = chapters[chapters.indexOf(second) + 1];
-  report.next.push({ site, encoding, ...(await nextChapter(tools, address + chapterPath(site, second), next.title)) });
+  const next = chapters[chapters.indexOf(clocks) + 1];
+  report.next.push({ site, encoding, ...(await nextChapter(tools, address + chapterPath(site, clocks), next.title)) });
   if (site !== "book") continue;
-  report.figure.push({ encoding, ...(await firstFigure(tools, address + chapterPath(site, second))) });
+  report.figure.push({ encoding, ...(await firstFigure(tools, address + chapterPath(site, clocks))) });
   for (const [page, path] of Object.entries({ home: "", "quorum lab": "lab/quorum/" })) {
     report.slider.push({ page, encoding, ...(await firstSlider(tools, address + path)) });
   }

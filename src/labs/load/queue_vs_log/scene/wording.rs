@@ -7,7 +7,7 @@ use crate::queue_vs_log::deliveries::Status;
 use crate::queue_vs_log::params::WORKER_NAMES;
 use crate::queue_vs_log::{Model, Params};
 
-/// The IDs of the two orders in chapter 16.
+/// The IDs of the two orders in the queues chapter.
 const ORDER_NAMES: [&str; 2] = ["Order 74", "Order 71"];
 /// What each of its six messages does to its order.
 const PURPOSES: [&str; 6] = ["place", "place", "change", "pay", "cancel", "ship"];
