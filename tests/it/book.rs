@@ -33,6 +33,23 @@ fn build_is_deterministic() {
 }
 
 #[test]
+fn chapters_are_in_reading_order() {
+    let book = book();
+    assert!(book.chapters.is_sorted_by_key(|chapter| chapter.card.part), "a part is split");
+
+    for (index, chapter) in book.chapters.iter().enumerate() {
+        let slug = &chapter.card.slug;
+        assert_eq!(usize::from(chapter.card.number), index + 1, "{slug}");
+
+        for need in &chapter.prerequisites {
+            let is_earlier =
+                book.chapters[..index].iter().any(|other| other.card.slug == need.slug);
+            assert!(is_earlier, "{slug} needs {}, which doesn't come before it", need.slug);
+        }
+    }
+}
+
+#[test]
 fn chapters_have_questions_at_every_level() {
     for chapter in book().chapters {
         for level in [Level::Mid, Level::Senior, Level::Staff] {
