@@ -60,6 +60,31 @@ fn every_file_has_a_module_comment() {
     }
 }
 
+/// Returns whether a line of code gives the number of one of this book's chapters.
+fn has_chapter_number(line: &str) -> bool {
+    const OTHER_BOOKS: [&str; 2] = ["Ongaro 2014", "Site Reliability Engineering"];
+    if line.trim_start().starts_with("//") || OTHER_BOOKS.iter().any(|book| line.contains(book)) {
+        return false;
+    }
+
+    let line = line.to_lowercase();
+    line.split("chapter ").skip(1).any(|rest| rest.starts_with(|c: char| c.is_ascii_digit()))
+}
+
+/// The build checks the chapter numbers in `content/`, but it can't see those in code.
+#[test]
+fn no_string_has_a_chapter_number() {
+    for (path, text) in sources(&hb_tests::repo_root().join("src")) {
+        if path.ends_with("tests.rs") {
+            continue;
+        }
+
+        let mut code = text.lines().take_while(|line| *line != "mod tests {");
+        let line = code.find(|line| has_chapter_number(line));
+        assert_eq!(line, None, "{}: name the chapter, or use its card's number", path.display());
+    }
+}
+
 #[test]
 fn every_lab_has_the_standard_layout() {
     for lab in LABS {

@@ -2,6 +2,7 @@
 
 mod aliases;
 mod blocks;
+mod chapter_numbers;
 mod concepts;
 mod figures;
 mod files;

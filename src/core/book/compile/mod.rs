@@ -10,6 +10,7 @@ mod aliases;
 mod architecture;
 mod blocks;
 mod catalog;
+mod chapter_numbers;
 mod checks;
 mod config;
 mod content_index;
@@ -173,6 +174,7 @@ fn build_book(
     }
     walkthroughs.sort_by_key(|walkthrough| walkthrough.order);
     checks::run(&ctx, &drafts, &records, files);
+    chapter_numbers::check(&ctx, &drafts, files);
     contents.chapters = chapters.iter().map(|c| c.card.clone()).collect();
     contents.pages = pages.iter().map(|page| page.card.clone()).collect();
     let drills =
