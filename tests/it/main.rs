@@ -15,6 +15,7 @@ mod content;
 mod design_pages;
 mod drills;
 mod fuzz;
+mod hub;
 mod labs;
 mod learning_pages;
 mod lessons;

@@ -18,6 +18,7 @@ mod embed;
 mod exercises;
 mod head_script;
 mod headers;
+mod hub;
 pub mod lab_index;
 mod labs;
 pub mod lessons;
@@ -103,6 +104,7 @@ pub fn build(files: &Files) -> Result<Book, String> {
     if problems.is_empty() {
         challenges::add_pages(&mut book, &challenges, files)?;
         exercises::add_pages(&mut book, files)?;
+        hub::add(&mut book);
         return Ok(book);
     }
     let lines: Vec<String> = problems.iter().map(ToString::to_string).collect();

@@ -124,6 +124,9 @@ pub struct Chapter {
     pub insight: Markup,
     /// The chapters to read first.
     pub prerequisites: Vec<Prerequisite>,
+    /// The links to its labs, questions, designs, coding exercises, and cheat sheet (block). Filled in
+    /// by the prerenderer.
+    pub hub: Markup,
     /// The word count, excluding quizzes, exercises, and questions.
     pub words: usize,
     /// The part of `words` that is in essential sections.

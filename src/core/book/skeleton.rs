@@ -13,6 +13,7 @@ impl Chapter {
         Self {
             card: self.card.skeleton(),
             insight: PRERENDERED,
+            hub: PRERENDERED,
             notes: PRERENDERED,
             outline: Vec::new(),
             segments: Vec::new(),

@@ -4,6 +4,7 @@ pub mod coding;
 mod design_editor;
 mod essentials;
 mod everyday_use;
+mod hub;
 mod lab_cache;
 mod lab_consistency;
 mod lab_crdt;

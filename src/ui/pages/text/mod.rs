@@ -31,13 +31,7 @@ use hb_components::site::run_url::{FRAGMENT_PREFIX, lab_url, lesson_url};
 pub fn chapter(chapter: &Chapter) -> String {
     let page = chapter_url(&chapter.card.slug);
     html! {
-        @if chapter.summary().is_some() {
-            p.summary-link {
-                a href={ (page) "#" (Chapter::SUMMARY_ID) } { "At a glance" }
-                " · "
-                a href="cheat-sheets/" { "All cheat sheets" }
-            }
-        }
+        (raw_html(&chapter.hub))
         (body(chapter))
         aside.callout.callout-insight {
             p.callout-title { "Key takeaway" }

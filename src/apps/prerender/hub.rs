@@ -1,0 +1,112 @@
+//! A chapter's hub: the links near its top to everything else that the book has on its topic.
+
+use hb_book::{Book, Chapter, METHOD_CHAPTER, Markup, QuestionKind, Walkthrough};
+use hb_components::site::design_url::exercise_url;
+use hb_components::site::run_url::lesson_url;
+use hb_pages::bank;
+use hb_pages::layout::chapter_url;
+use hb_pages::questions::question_url;
+use hb_study::pluralize;
+use maud::{Markup as Html, html};
+
+/// The most worked designs that a hub lists. More than half of them rely on some chapters.
+const MAX_DESIGNS: usize = 4;
+
+/// Fills in each chapter's hub. The coding exercises must have been added.
+pub fn add(book: &mut Book) {
+    let hubs: Vec<Html> = book.chapters.iter().map(|chapter| render(chapter, book)).collect();
+    for (chapter, hub) in book.chapters.iter_mut().zip(hubs) {
+        chapter.hub = Markup(Some(hub.into_string()));
+    }
+}
+
+fn render(chapter: &Chapter, book: &Book) -> Html {
+    let slug = &chapter.card.slug;
+    html! {
+        nav.chapter-hub aria-label="More on this topic" {
+            dl {
+                (row("Labs", &labs(chapter)))
+                (row("Questions", &questions(chapter)))
+                (row("Designs", &designs(slug, book)))
+                (row("Coding", &exercises(slug, book)))
+                (row("Cheat sheet", &cheat_sheet(chapter)))
+            }
+        }
+    }
+}
+
+/// Renders a label and its list items, or nothing if there are none.
+fn row(label: &str, items: &[Html]) -> Html {
+    html! {
+        @if !items.is_empty() {
+            dt { (label) }
+            dd { ul { @for item in items { (item) } } }
+        }
+    }
+}
+
+fn link_item(text: &str, url: &str) -> Html {
+    html! { li { a href=(url) { (text) } } }
+}
+
+fn labs(chapter: &Chapter) -> Vec<Html> {
+    let labs = chapter.labs().into_iter().filter_map(hb_labs::lab);
+    labs.map(|lab| link_item(lab.title, &lesson_url(lab.id))).collect()
+}
+
+/// Links to the core questions and to the scenarios. The stylesheet shows either each core question
+/// or their count, depending on the room.
+fn questions(chapter: &Chapter) -> Vec<Html> {
+    let slug = &chapter.card.slug;
+    let (core, scenarios): (Vec<_>, Vec<_>) =
+        chapter.questions.iter().partition(|question| question.kind == QuestionKind::Core);
+
+    let mut items = Vec::new();
+    for question in &core {
+        let url = question_url(&question.id);
+        items.push(html! { li.hub-question { a href=(url) { (question.title) } } });
+    }
+    if !core.is_empty() {
+        let count = pluralize(core.len(), "core question");
+        items.push(html! { li.hub-question-count { a href=(bank::topic_url(slug)) { (count) } } });
+    }
+    if !scenarios.is_empty() {
+        items.push(link_item(&pluralize(scenarios.len(), "scenario"), &bank::scenarios_url(slug)));
+    }
+    items
+}
+
+/// Links to the worked designs that rely most on a chapter.
+fn designs(chapter: &str, book: &Book) -> Vec<Html> {
+    let ranked = book.walkthroughs.iter();
+    let mut ranked: Vec<_> =
+        ranked.filter_map(|design| Some((rank(chapter, design)?, design))).collect();
+    // The sort is stable, so ties stay in the order in which to study them.
+    ranked.sort_by_key(|(rank, _)| *rank);
+
+    let most_relevant = ranked.into_iter().take(MAX_DESIGNS);
+    most_relevant.map(|(_, design)| link_item(&design.name, &design.url())).collect()
+}
+
+/// Returns a chapter's position among those that a design needs, where 0 is the most important.
+fn rank(chapter: &str, design: &Walkthrough) -> Option<usize> {
+    // Every design follows the method, so none of them lists it.
+    if chapter == METHOD_CHAPTER {
+        return Some(0);
+    }
+    design.prerequisites.iter().position(|need| need.slug == chapter)
+}
+
+fn exercises(chapter: &str, book: &Book) -> Vec<Html> {
+    let exercises = book.curriculum.exercises.iter().filter(|card| card.chapter == chapter);
+    exercises.map(|card| link_item(&card.title, &exercise_url(&card.slug))).collect()
+}
+
+fn cheat_sheet(chapter: &Chapter) -> Vec<Html> {
+    if chapter.summary().is_none() {
+        return Vec::new();
+    }
+
+    let summary_url = format!("{}#{}", chapter_url(&chapter.card.slug), Chapter::SUMMARY_ID);
+    vec![link_item("At a glance", &summary_url), link_item("All cheat sheets", "cheat-sheets/")]
+}
