@@ -236,6 +236,17 @@ fn wraps_table_in_labeled_container() {
 }
 
 #[test]
+fn stacks_only_tables_that_are_too_wide_for_a_phone() {
+    let table = |cell: &str| format!("| | a | b & c |\n|---|---|---|\n| n1 | 0 | {cell} |");
+    assert!(!html(&table("a few words that can wrap")).contains("data-stacks"));
+
+    for cell in ["word ".repeat(30), "w".repeat(40)] {
+        check(&table(&cell), "<div class=\"table\" data-stacks ");
+        check(&table(&cell), "n1</th><td data-label=\"a\">0</td><td data-label=\"b &amp; c\">");
+    }
+}
+
+#[test]
 fn allows_empty_corner_cell() {
     check("| | a |\n|---|---|\n| n1 | 0 |", "<tr><td></td><th scope=\"col\">a</th></tr>");
 }

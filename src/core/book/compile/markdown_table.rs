@@ -1,33 +1,88 @@
-//! Renders tables in a container that scrolls horizontally on narrow screens.
+//! Renders tables, and decides which are too wide for a phone.
+//!
+//! On a narrow screen, a table's cells wrap. If that isn't enough, it is *stacked*: each row becomes
+//! a list of labeled cells (style/prose.css).
 
 use super::{html::escape, markdown::Renderer};
-use pulldown_cmark::{Alignment, Event, TagEnd};
+use pulldown_cmark::{Alignment, Event, Tag, TagEnd};
 
-/// Tables with these columns are shown as a list of cards on narrow screens (style/prose.css).
+/// The columns of a table that compares options, as in "At a glance."
 const OPTION_COLUMNS: &str = "Option, Use when, Trade-off";
+
+/// The number of columns that always fit.
+const MAX_NARROW_COLUMNS: usize = 2;
+/// The number of columns from which the stylesheet uses smaller text.
+const MIN_SMALL_TEXT_COLUMNS: usize = 4;
+/// How many characters fit across a table at 360 px, in normal and in smaller text.
+const LINE_CHARS: usize = 38;
+const SMALL_TEXT_LINE_CHARS: usize = 43;
+/// The most characters in a row that wraps. A longer one takes five or more lines of a few words.
+const MAX_ROW_CHARS: usize = 130;
 
 /// The state of the table being rendered.
 #[derive(Debug, Default)]
 pub(super) struct TableState {
     alignments: Vec<Alignment>,
+    /// The label of each column's cells. Empty unless the table is stacked.
+    labels: Vec<String>,
     column: usize,
     in_head: bool,
     /// Whether the first header cell is empty, which makes the first column's cells row headers.
     has_row_headers: bool,
 }
 
+/// A column's header, and the room that its text needs, in characters.
+#[derive(Clone, Debug, Default)]
+struct Column {
+    header: String,
+    /// The longest word or formula, which can't wrap.
+    longest_word: usize,
+    /// The longest cell below the header.
+    longest_cell: usize,
+}
+
+/// Returns whether a table fits on a phone once its cells wrap.
+fn fits_phone(columns: &[Column]) -> bool {
+    let has_small_text = columns.len() >= MIN_SMALL_TEXT_COLUMNS;
+    let line_chars = if has_small_text { SMALL_TEXT_LINE_CHARS } else { LINE_CHARS };
+    let min_width: usize = columns.iter().map(|column| column.longest_word).sum();
+    let row_chars: usize = columns.iter().map(|column| column.longest_cell).sum();
+
+    columns.len() <= MAX_NARROW_COLUMNS || (min_width <= line_chars && row_chars <= MAX_ROW_CHARS)
+}
+
+/// Returns the length of the longest text in `event` that has to stay on one line.
+fn longest_word(event: &Event<'_>) -> usize {
+    match event {
+        Event::Text(text) | Event::Code(text) => {
+            text.split_whitespace().map(|word| word.chars().count()).max().unwrap_or(0)
+        }
+        Event::InlineMath(tex) => tex.chars().filter(|c| !c.is_whitespace()).count(),
+        _ => 0,
+    }
+}
+
 impl Renderer<'_, '_, '_> {
     pub(super) fn table(&mut self, alignments: Vec<Alignment>) {
-        let label = escape(&self.table_label()).into_owned();
-        let class = match label.as_str() {
-            OPTION_COLUMNS => "table options",
-            _ => "table",
-        };
+        let columns = self.measure_columns(alignments.len());
+        let headers = columns.iter().map(|column| column.header.as_str());
+        let label = Vec::from_iter(headers.filter(|header| !header.is_empty())).join(", ");
+        let label = escape(&label);
+
+        let lists_options = label == OPTION_COLUMNS;
+        let is_stacked = lists_options || !fits_phone(&columns);
+        let class = if lists_options { "table options" } else { "table" };
+        let stacks = if is_stacked { " data-stacks" } else { "" };
+
         self.columns = TableState { alignments, ..TableState::default() };
+        if is_stacked {
+            self.columns.labels = columns.into_iter().map(|column| column.header).collect();
+        }
+
         // Not a region: landmarks need unique names, and two tables may have the same columns.
         let start = format!(
-            "<div class=\"{class}\" tabindex=\"0\" role=\"group\" aria-label=\"Table: {label}\">\
-             <table>\n"
+            "<div class=\"{class}\"{stacks} tabindex=\"0\" role=\"group\" \
+             aria-label=\"Table: {label}\"><table>\n"
         );
         self.element(&start, "</tbody>\n</table></div>\n");
     }
@@ -45,42 +100,58 @@ impl Renderer<'_, '_, '_> {
     }
 
     pub(super) fn table_cell(&mut self) {
-        let alignment = self.columns.alignments.get(self.columns.column);
-        let class = match alignment {
+        let class = match self.columns.alignments.get(self.columns.column) {
             Some(Alignment::Right) => " class=\"align-right\"",
             Some(Alignment::Center) => " class=\"align-center\"",
             _ => "",
         };
+        let label = match self.columns.labels.get(self.columns.column) {
+            Some(label) if !label.is_empty() && !self.columns.in_head => {
+                format!(" data-label=\"{}\"", escape(label))
+            }
+            _ => String::new(),
+        };
+
         self.columns.column += 1;
         let is_empty = self.end_of_element() == self.position;
         let is_first = self.columns.column == 1;
         if self.columns.in_head && is_first {
             self.columns.has_row_headers = is_empty;
         }
+
         if self.columns.in_head && !is_empty {
             self.element(&format!("<th scope=\"col\"{class}>"), "</th>");
         } else if self.columns.has_row_headers && is_first && !is_empty {
             self.element(&format!("<th scope=\"row\"{class}>"), "</th>");
         } else {
-            self.element(&format!("<td{class}>"), "</td>");
+            self.element(&format!("<td{class}{label}>"), "</td>");
         }
     }
 
-    /// Returns the column headers, joined with commas.
-    fn table_label(&self) -> String {
-        let mut headers = Vec::new();
-        let mut start = self.position;
-        for (index, (event, _)) in self.events.iter().enumerate().skip(self.position) {
+    /// Measures the `count` columns of the table that just started.
+    fn measure_columns(&self, count: usize) -> Vec<Column> {
+        let mut columns = vec![Column::default(); count];
+        let mut cells_seen = 0;
+        let mut cell_start = self.position;
+
+        let events = self.events.iter().enumerate().take(self.end_of_element());
+        for (index, (event, _)) in events.skip(self.position) {
+            // The parser gives every row exactly `count` cells, and there is at least one column.
+            let column = &mut columns[cells_seen % count];
             match event {
+                Event::Start(Tag::TableCell) => cell_start = index,
                 Event::End(TagEnd::TableCell) => {
-                    headers.push(self.plain_text(start..index));
-                    start = index;
+                    let text = self.plain_text(cell_start..index);
+                    if cells_seen < count {
+                        column.header = text;
+                    } else {
+                        column.longest_cell = column.longest_cell.max(text.chars().count());
+                    }
+                    cells_seen += 1;
                 }
-                Event::End(TagEnd::TableHead) => break,
-                _ => {}
+                _ => column.longest_word = column.longest_word.max(longest_word(event)),
             }
         }
-        headers.retain(|header| !header.is_empty());
-        headers.join(", ")
+        columns
     }
 }
