@@ -137,6 +137,16 @@ fn about_a_third_of_each_chapter_is_essential() {
 }
 
 #[test]
+fn citations_give_their_year_once() {
+    for source in book().chapters.iter().flat_map(|chapter| &chapter.sources) {
+        let publication = source.publication();
+        let year = source.year;
+        assert!(publication.contains(&year.to_string()), "{publication}");
+        assert!(!publication.contains(&format!("{year}, {year}")), "{publication}");
+    }
+}
+
+#[test]
 fn listings_are_short_and_tested() {
     let root = hb_tests::repo_root();
     let files = Files::read(&root.join("content/listings")).unwrap();

@@ -606,6 +606,20 @@ pub struct Source {
     pub read_for: String,
 }
 
+impl Source {
+    /// Returns where and when it was published: the venue, followed by the year unless the venue
+    /// includes it, as "OSDI 2004" does.
+    pub fn publication(&self) -> String {
+        let year = self.year.to_string();
+        let mut numbers = self.venue.split(|c: char| !c.is_ascii_digit());
+        if numbers.any(|number| number == year) {
+            self.venue.clone()
+        } else {
+            format!("{}, {year}", self.venue)
+        }
+    }
+}
+
 /// A glossary entry.
 #[derive(Serialize, Deserialize, Clone, Debug, PartialEq)]
 pub struct GlossaryEntry {

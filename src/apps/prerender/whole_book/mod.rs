@@ -183,13 +183,12 @@ fn source_list(sources: &[Source]) -> String {
         .zip(sources)
         .map(|(number, source)| {
             format!(
-                "<li id=\"{}\" value=\"{number}\">{}: <a href=\"{}\" rel=\"noopener\"><cite>{}</cite></a>. {}, {}.</li>",
+                "<li id=\"{}\" value=\"{number}\">{}: <a href=\"{}\" rel=\"noopener\"><cite>{}</cite></a>. {}.</li>",
                 id("source", &source.key),
                 escape(&source.authors),
                 escape(&source.url),
                 escape(&source.title),
-                escape(&source.venue),
-                source.year
+                escape(&source.publication())
             )
         })
         .collect();

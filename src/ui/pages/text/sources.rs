@@ -23,7 +23,7 @@ fn entry(source: &Source, page: &str) -> Html {
         li id={ "source-" (source.key) } value=(source.number) {
             (source.authors) ": "
             a href=(source.url) rel="noopener" { cite { (source.title) } }
-            ". " (source.venue) ", " (source.year) ". "
+            ". " (source.publication()) ". "
             span.muted { (source.read_for) }
             " " a href=(citation_url) aria-label=(label) { "↩" }
         }

@@ -30,13 +30,12 @@ pub(super) fn render(writer: &mut Writer<'_>, mut table: Table<'_, '_>) -> Strin
 
 fn render_entry(source: &Source) -> String {
     format!(
-        "{}: <a href=\"{}\" rel=\"noopener\"><cite>{}</cite></a>. {}, {}. \
+        "{}: <a href=\"{}\" rel=\"noopener\"><cite>{}</cite></a>. {}. \
          <span class=\"muted\">{}</span>",
         escape(&source.authors),
         escape_url(&source.url),
         escape(&source.title),
-        escape(&source.venue),
-        source.year,
+        escape(&source.publication()),
         escape(&source.read_for),
     )
 }
