@@ -55,7 +55,7 @@ pub fn App(
     prefetch_on_intent();
     practice::self_grade::listen();
     crate::copy_math::listen();
-    print::expose_site_url();
+    print::listen();
     provide_context(LabsBundle::new());
     #[cfg(not(feature = "hydrate"))]
     provide_context(StudyPages::LINKED);

@@ -23,20 +23,25 @@ const PRINT_OPTIONS: [(&str, &str, &str); 3] = [
 /// Marks a `<details>` element that is open only for printing.
 const EXPANDED_ATTR: &str = "data-expanded";
 
-/// Exposes the site URL to the stylesheet before printing, since relative URLs are useless on
-/// paper.
-pub fn expose_site_url() {
+/// Matches a collapsed source list, which is always printed.
+const COLLAPSED_SOURCES: &str = ".sources > details:not([open])";
+
+/// Prepares any page for printing: expands its sources, and exposes the site URL to the stylesheet,
+/// since relative URLs are useless on paper.
+pub fn listen() {
     Effect::new(|_| {
         browser::on_window(leptos::ev::beforeprint, |_| {
+            expand(COLLAPSED_SOURCES);
             if let Some(site) = browser::site_url() {
                 // Browsers never return URLs with literal quotes, so no escaping is needed.
                 set_css_property("--site", &format!("\"{site}\""));
             }
         });
+        browser::on_window(leptos::ev::afterprint, |_| collapse_after_print());
     });
 }
 
-/// The print form at the end of a chapter.
+/// The collapsed print options at the end of a chapter.
 #[component]
 pub fn PrintOptions(
     /// The running head on each printed page.
@@ -47,7 +52,6 @@ pub fn PrintOptions(
         browser::on_window(leptos::ev::beforeprint, move |_| {
             expand_for_print(&running_head);
         });
-        browser::on_window(leptos::ev::afterprint, |_| collapse_after_print());
         on_cleanup(move || {
             for (attribute, ..) in PRINT_OPTIONS {
                 browser::set_root_flag(attribute, false);
@@ -67,16 +71,16 @@ pub fn PrintOptions(
         }
     });
     view! {
-        <form class="print-options needs-wasm" on:submit=|event| event.prevent_default()>
-            <fieldset>
-                <legend>"Print options"</legend>
+        <details class="print-options needs-wasm">
+            <summary>"Print options"</summary>
+            <div>
                 {checkboxes}
                 <button type="button" data-command="print" on:click=|_| drop(window().print())>
                     "Print this chapter"
                 </button>
                 <p>"Labs print in their current state, with a link to the run."</p>
-            </fieldset>
-        </form>
+            </div>
+        </details>
     }
 }
 
@@ -88,11 +92,16 @@ fn expand_for_print(running_head: &str) {
     set_css_property("--chapter", running_head);
     for (attribute, _, selector) in PRINT_OPTIONS {
         if !selector.is_empty() && root.has_attribute(attribute) {
-            for_each_match(selector, |details| {
-                let _ = details.set_attribute(EXPANDED_ATTR, "");
-                let _ = details.set_attribute("open", "");
-            });
+            expand(selector);
         }
+    }
+}
+
+/// Opens the `<details>` elements that match `selector` until printing ends.
+fn expand(selector: &str) {
+    for details in browser::query_all(selector) {
+        let _ = details.set_attribute(EXPANDED_ATTR, "");
+        let _ = details.set_attribute("open", "");
     }
 }
 
@@ -105,12 +114,8 @@ fn set_css_property(property: &str, value: &str) {
 }
 
 fn collapse_after_print() {
-    for_each_match(&format!("[{EXPANDED_ATTR}]"), |details| {
+    for details in browser::query_all(&format!("[{EXPANDED_ATTR}]")) {
         let _ = details.remove_attribute("open");
         let _ = details.remove_attribute(EXPANDED_ATTR);
-    });
-}
-
-fn for_each_match(selector: &str, f: impl Fn(&web_sys::Element)) {
-    browser::query_all(selector).iter().for_each(f);
+    }
 }

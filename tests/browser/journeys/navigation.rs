@@ -151,6 +151,24 @@ fn outline_links_scroll_and_update_history() {
 }
 
 #[test]
+fn collapsed_sources_open_for_printing_and_for_a_citation() {
+    // Chromium logs a note when the router scrolls to a source that is still collapsed.
+    browser().allow_console_messages().run_test(|session| async move {
+        let is_open = "document.querySelector('.sources > details').open";
+        session.open(&site::chapter_path()).await;
+        session.execute("dispatchEvent(new Event('beforeprint'))").await;
+        session.expect("printing opens the sources", is_open).await;
+        session.execute("dispatchEvent(new Event('afterprint'))").await;
+        session.expect("they are collapsed on screen", &format!("!{is_open}")).await;
+
+        session.click(".chapter-body .cite a").await;
+        session.wait_until("a citation opens them", is_open).await;
+        let source = session.eval_string("location.hash.slice(1)").await;
+        session.wait_until("its source is at the top", &is_at_top(&source)).await;
+    });
+}
+
+#[test]
 fn cross_page_link_scrolls_to_anchor() {
     browser().run_test(|session| async move {
         session.open("/glossary/").await;

@@ -199,10 +199,25 @@ pub fn now_ms() -> f64 {
     window().performance().map_or(0.0, |clock| clock.now())
 }
 
-/// Scrolls the element with the given ID to the top of the viewport.
+/// Scrolls the element with the given ID to the top of the viewport, expanding whatever hides it.
 pub fn scroll_to_id(id: &str) {
     if let Some(element) = document().get_element_by_id(id) {
+        expand_ancestors(&element);
         element.scroll_into_view();
+    }
+}
+
+/// Returns the nearest closed `<details>` that hides `element`. Content in a `<summary>` isn't hidden.
+pub fn collapsed_ancestor(element: &web_sys::Element) -> Option<web_sys::Element> {
+    closest(element, "details:not([open]) > :not(summary)")?.parent_element()
+}
+
+/// Opens every `<details>` that hides `element`, as the browser does when it follows a link itself.
+pub fn expand_ancestors(element: &web_sys::Element) {
+    while let Some(details) = collapsed_ancestor(element) {
+        if details.set_attribute("open", "").is_err() {
+            return;
+        }
     }
 }
 

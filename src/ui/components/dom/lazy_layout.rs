@@ -48,14 +48,16 @@ pub fn watch(track_page: impl Fn() + 'static, on_layout: fn()) {
     });
 }
 
-/// Scrolls precisely to the URL fragment whenever it points into a section that isn't laid out yet.
-/// `fragment` starts with `#`.
+/// Scrolls precisely to the URL fragment whenever it points into a section that isn't laid out yet,
+/// or into collapsed content. `fragment` starts with `#`.
 pub fn follow_anchors(fragment: Memo<String>) {
     Effect::new(move |_| {
         let fragment = fragment.get();
         let id = fragment.trim_start_matches('#');
-        let target = document().get_element_by_id(id);
-        if target.is_some_and(|target| browser::closest(&target, PENDING_SELECTOR).is_some()) {
+        let Some(target) = document().get_element_by_id(id) else { return };
+
+        let is_pending = browser::closest(&target, PENDING_SELECTOR).is_some();
+        if is_pending || browser::collapsed_ancestor(&target).is_some() {
             lay_out_all();
             browser::scroll_to_id(id);
         }

@@ -88,6 +88,7 @@ fn reveal(target: &SearchTarget) -> Option<()> {
         "" => document().query_selector("main h1").ok()??,
         anchor => document().get_element_by_id(&decode_fragment(anchor))?,
     };
+    browser::expand_ancestors(&element);
     let (ranges, blocks) = find_matches(&element, &target.words);
     let _ = set_highlight(&ranges);
     // Move focus so that screen readers continue from here.
@@ -98,7 +99,7 @@ fn reveal(target: &SearchTarget) -> Option<()> {
         false => element.scroll_into_view(),
     }
     let block = best_block(&blocks)?;
-    expand_ancestors(block);
+    browser::expand_ancestors(block);
     let rect = block.get_bounding_client_rect();
     if rect.top() < 0.0 || rect.bottom() > browser::window_size().1 {
         let options = ScrollIntoViewOptions::new();
@@ -159,27 +160,10 @@ fn find_matches(start: &Element, query_words: &[String]) -> (Array, Vec<BlockMat
 
 /// Returns the first block that matches the most words, preferring blocks that aren't collapsed.
 fn best_block(blocks: &[BlockMatch]) -> Option<&Element> {
-    let score = |(block, words): &BlockMatch| (closed_details(block).is_none(), words.len());
+    let score = |(block, words): &BlockMatch| (browser::collapsed_ancestor(block).is_none(), words.len());
     let max_score = blocks.iter().map(score).max()?;
     let best = blocks.iter().find(|block| score(block) == max_score)?;
     Some(&best.0)
-}
-
-/// Returns the nearest closed `<details>` that hides `block`. Content in a `<summary>` isn't
-/// hidden.
-fn closed_details(block: &Element) -> Option<Element> {
-    if block.closest("summary").ok().flatten().is_some() {
-        return None;
-    }
-    block.closest("details:not([open])").ok().flatten()
-}
-
-fn expand_ancestors(block: &Element) {
-    while let Some(details) = closed_details(block) {
-        if details.set_attribute("open", "").is_err() {
-            return;
-        }
-    }
 }
 
 /// Converts a byte range of `text` to a DOM range, which uses UTF-16 offsets.

@@ -4,14 +4,17 @@ use maud::{Markup as Html, html};
 
 use hb_book::Source;
 
-/// Renders the source list, with a link back to each source's first citation. `page` is the URL of
-/// the citing page.
+/// Renders the collapsed source list, with a link back to each source's first citation. `page` is
+/// the URL of the citing page.
 #[must_use]
 pub fn sources(sources: &[Source], page: &str) -> Html {
     html! {
-        section.sources style={ "--items:" (sources.len()) } {
+        section.sources {
             h2 id="sources" { a.anchor href={ (page) "#sources" } { "Sources" } }
-            ol { @for source in sources { (entry(source, page)) } }
+            details {
+                summary { (sources.len()) @if sources.len() == 1 { " source" } @else { " sources" } }
+                ol { @for source in sources { (entry(source, page)) } }
+            }
         }
     }
 }
