@@ -4,6 +4,7 @@ use std::io::Write as _;
 use std::process::{Command, Stdio};
 use std::sync::OnceLock;
 
+use hb_book::Files;
 use hb_book::search::{Document, Group, Hit, Index, Kind, SearchResponse, TextSpan};
 
 use crate::book::book;
@@ -11,13 +12,18 @@ use crate::book::book;
 /// The size budget for the search data, in gzipped bytes per chapter, since most servers use gzip.
 /// Raise it only in proportion to chapter length.
 const MAX_GZIP_BYTES_PER_CHAPTER: usize = 33_330;
+/// The same for each coding exercise and design challenge.
+const MAX_GZIP_BYTES_PER_ACTIVITY: usize = 600;
 
 /// How many of the forty questions in `common_questions.txt` may miss their answer.
 const MAX_MISSED_QUESTIONS: usize = 4;
 
 fn documents() -> &'static [Document] {
     static DOCUMENTS: OnceLock<Vec<Document>> = OnceLock::new();
-    DOCUMENTS.get_or_init(|| hb_prerender::content_documents(&book()))
+    DOCUMENTS.get_or_init(|| {
+        let files = Files::read(&hb_tests::repo_root().join("content")).unwrap();
+        hb_prerender::search_documents(&hb_prerender::build(&files).unwrap())
+    })
 }
 
 fn index() -> &'static Index {
@@ -31,7 +37,11 @@ struct Results {
 }
 
 fn find(query: &str) -> Results {
-    match index().search(7, query) {
+    find_expanded(query, &[])
+}
+
+fn find_expanded(query: &str, expanded: &[Kind]) -> Results {
+    match index().search(7, query, expanded) {
         SearchResponse::Found { id: 7, is_partial, groups } => Results { is_partial, groups },
         other => panic!("unexpected response to {query}: {other:?}"),
     }
@@ -184,6 +194,51 @@ fn lab_name_query_ranks_lab_near_top() {
 }
 
 #[test]
+fn a_lab_is_one_result() {
+    for (query, lab) in [("raft", "raft"), ("quorum", "quorum"), ("idempotency", "idempotency")] {
+        let results = find_expanded(query, &Kind::ALL);
+        let hits = results.groups.iter().flat_map(|group| &group.hits);
+        let urls: Vec<&str> = hits.map(|hit| hit.url.as_str()).collect();
+
+        let page = format!("lab/{lab}/");
+        let of_lab = urls.iter().filter(|url| url.starts_with(&page) || url.starts_with("lesson/"));
+        assert_eq!(Vec::from_iter(of_lab.copied()), [page.as_str()], "{query}");
+    }
+}
+
+#[test]
+fn finds_the_related_exercise_or_challenge() {
+    for (query, kind, url) in [
+        ("raft", Kind::Exercise, "code/raft/"),
+        ("broadcast", Kind::Exercise, "code/broadcast/"),
+        ("idempotency", Kind::Exercise, "code/payment/"),
+        ("crdt", Kind::Exercise, "code/crdts/"),
+        ("replication", Kind::Exercise, "code/register/"),
+        ("ticket sale", Kind::Challenge, "design/ticket-sale/"),
+    ] {
+        assert_top_hit_of_kind(query, kind, url);
+    }
+}
+
+#[test]
+fn expanding_a_group_adds_its_other_hits_and_moves_nothing() {
+    for query in ["raft", "how does raft work"] {
+        let before = find(query).groups;
+        assert!(before.iter().any(Group::is_truncated), "{query}");
+
+        for kind in Kind::ALL {
+            let after = find_expanded(query, &[kind]).groups;
+            assert_eq!(after.len(), before.len(), "{query}");
+            for (before, after) in before.iter().zip(&after) {
+                let expected = if before.kind == kind { before.total } else { before.hits.len() };
+                assert_eq!(after.hits.len(), expected, "{query}: {kind:?}");
+                assert!(after.hits.starts_with(&before.hits), "{query}: {kind:?}");
+            }
+        }
+    }
+}
+
+#[test]
 fn surname_finds_section_and_sources() {
     assert_top_hit_of_kind("lamport", Kind::Section, "chapter/time-and-clocks/#lamport");
     let sources = find("lamport");
@@ -237,14 +292,14 @@ fn ranks_exact_then_prefix_then_fuzzy() {
     };
     // Fuzzy matching applies only when there are few other matches.
     let index = Index::new(["Quorums", "Quarum", "Quorumness", "Quorum"].map(document).to_vec());
-    let SearchResponse::Found { groups, .. } = index.search(1, "quorum") else {
+    let SearchResponse::Found { groups, .. } = index.search(1, "quorum", &[]) else {
         panic!("expected search results")
     };
     let hits = groups.iter().flat_map(|group| &group.hits);
     let order: Vec<&str> = hits.map(|hit| hit.url.as_str()).collect();
     assert_eq!(order, ["Quorum", "Quorums", "Quorumness"]);
     let index = Index::new(["Quarum", "Quorumness"].map(document).to_vec());
-    let SearchResponse::Found { groups, .. } = index.search(1, "quorum") else {
+    let SearchResponse::Found { groups, .. } = index.search(1, "quorum", &[]) else {
         panic!("expected search results")
     };
     let hits = groups.iter().flat_map(|group| &group.hits);
@@ -266,7 +321,7 @@ fn heading_match_outranks_body_matches() {
         document("text", "Something else", &"lease ".repeat(50)),
         document("heading", "What a lease is for", "Nothing of the kind."),
     ]);
-    let SearchResponse::Found { groups, .. } = index.search(1, "lease") else {
+    let SearchResponse::Found { groups, .. } = index.search(1, "lease", &[]) else {
         panic!("expected search results")
     };
     let first = groups.first().and_then(|group| group.hits.first());
@@ -319,7 +374,8 @@ fn chapter_outranks_matching_list_headings() {
 fn content_outranks_questions_and_sources() {
     for query in ["idempotency", "idempotent", "exactly once", "two phase commit"] {
         let kinds: Vec<Kind> = find(query).groups.iter().map(|group| group.kind).collect();
-        let is_primary = |kind: &Kind| matches!(kind, Kind::Section | Kind::Lab | Kind::Term);
+        let is_primary =
+            |kind: &Kind| !matches!(kind, Kind::CoreQuestion | Kind::Scenario | Kind::Source);
         assert!(kinds.iter().any(is_primary), "{query}: {kinds:?}");
         assert!(kinds.is_sorted_by_key(|kind| !is_primary(kind)), "{query}: {kinds:?}");
     }
@@ -379,7 +435,8 @@ fn documents_have_titles_and_unique_urls() {
         assert!(!document.url.starts_with('/'), "{}", document.url);
     }
     for kind in Kind::ALL {
-        assert!(index().count(kind) > 50, "{kind:?}");
+        let min = if matches!(kind, Kind::Exercise | Kind::Challenge) { 5 } else { 50 };
+        assert!(index().count(kind) > min, "{kind:?}");
     }
 }
 
@@ -431,12 +488,15 @@ fn search_data_fits_size_budget() {
     );
     // A walkthrough has less than a quarter of the text of a chapter with its questions.
     let book = book();
-    let limit = MAX_GZIP_BYTES_PER_CHAPTER * (book.chapters.len() + book.walkthroughs.len() / 4);
+    let chapters = book.chapters.len() + book.walkthroughs.len() / 4;
+    let activities = index().count(Kind::Exercise) + index().count(Kind::Challenge);
+    let limit = MAX_GZIP_BYTES_PER_CHAPTER * chapters + MAX_GZIP_BYTES_PER_ACTIVITY * activities;
     assert!(compressed > 0 && compressed < limit, "{compressed} of {limit} bytes");
 }
 
-/// What interview candidates type, and what answers it: sections (`chapter-slug/#anchor`) and
-/// their glossary entries (`concept-id`). Fix a miss with a general change, not a special case.
+/// What interview candidates type, and what answers it: sections (`chapter-slug/#anchor`), their
+/// glossary entries (`concept-id`), and for a question, the core question (`question/id/`). Fix a miss
+/// with a general change, not a special case.
 #[rustfmt::skip]
 const INTERVIEW_QUERIES: [(&str, &[&str]); 60] = [
     ("back pressure", &["retries-and-idempotency/#pace", "backpressure"]),
@@ -460,7 +520,7 @@ const INTERVIEW_QUERIES: [(&str, &[&str]); 60] = [
     ("design a chat app", &["design-interviews/#whatsapp", "design-whatsapp"]),
     ("ride sharing", &["design-interviews/#uber", "design-uber"]),
     ("capacity estimation", &["design-interviews/#envelope", "estimation"]),
-    ("SQL vs NoSQL", &["partitioning/#denormalization-section", "denormalization"]),
+    ("SQL vs NoSQL", &["question/sql-vs-nosql/", "partitioning/#denormalization-section", "denormalization"]),
     ("strong consistency", &["consistency-models/#one-copy", "linearizability"]),
     ("eventual consistency", &["consistency-models/#in-the-end", "eventual-consistency"]),
     ("read after write consistency", &["consistency-models/#one-client", "read-your-writes"]),
@@ -474,27 +534,27 @@ const INTERVIEW_QUERIES: [(&str, &[&str]); 60] = [
     ("cache penetration", &["caching/#not-there", "caching/#bloom-filter-section", "bloom-filter"]),
     ("CDN", &["caching/#cdn-section", "cdn"]),
     ("celebrity problem", &["partitioning/#hot-key", "design-interviews/#instagram", "hotspot", "design-instagram"]),
-    ("L4 vs L7", &["load-balancing/#layers", "layer-4", "layer-7"]),
+    ("L4 vs L7", &["question/layer-4-vs-layer-7/", "load-balancing/#layers", "layer-4", "layer-7"]),
     ("sticky sessions", &["load-balancing/#hashing"]),
     ("p99", &["load-balancing/#slow-disk", "debugging/#percentiles", "tail-latency"]),
-    ("long polling vs websockets", &["real-time-systems/#being-told", "websocket"]),
+    ("long polling vs websockets", &["question/websockets-polling-or-sse/", "real-time-systems/#being-told", "websocket"]),
     ("SSE", &["real-time-systems/#being-told", "websocket"]),
     ("pubsub", &["queues-logs-streams/#said-once", "pub-sub"]),
-    ("kafka vs rabbitmq", &["queues-logs-streams/#three-questions", "queues-logs-streams/#choosing", "choosing-messaging"]),
+    ("kafka vs rabbitmq", &["question/queue-pub-sub-or-log/", "queues-logs-streams/#three-questions", "queues-logs-streams/#choosing", "choosing-messaging"]),
     ("CQRS", &["queues-logs-streams/#log-is-the-data", "event-sourcing"]),
     ("saga pattern", &["distributed-transactions/#one-by-one", "saga"]),
     ("outbox pattern", &["distributed-transactions/#relay", "outbox"]),
     ("circuit breaker pattern", &["resilience-patterns/#how-often", "circuit-breaker"]),
     ("multi-master", &["replication/#multi-leader-section", "multi-leader"]),
     ("read replica", &["replication/#scaling", "scaling-journey"]),
-    ("how does raft work", &["consensus/#raft-section", "raft"]),
+    ("how does raft work", &["question/how-raft-works/", "consensus/#raft-section", "raft"]),
     ("split-brain", &["leader-election/#split-brain-section", "split-brain"]),
     ("snowflake id", &["time-and-clocks/#distributed-ids", "distributed-id"]),
     ("lamport timestamps", &["time-and-clocks/#lamport", "lamport-clock"]),
-    ("scale up vs scale out", &["what-is-a-distributed-system/#scale-up-or-out", "horizontal-scaling"]),
+    ("scale up vs scale out", &["question/horizontal-vs-vertical-scaling/", "what-is-a-distributed-system/#scale-up-or-out", "horizontal-scaling"]),
     ("five nines", &["what-is-a-distributed-system/#error-budgets", "slo"]),
     ("sidecar", &["service-discovery/#mesh", "service-mesh"]),
-    ("monolith vs microservices", &["architecture-principles/#where-to-cut", "boundaries"]),
+    ("monolith vs microservices", &["question/monolith-or-microservices/", "architecture-principles/#where-to-cut", "boundaries"]),
     ("zero downtime migration", &["architecture-principles/#old-and-new", "partitioning/#moving-data", "evolution"]),
     ("chaos monkey", &["resilience-patterns/#on-purpose", "chaos-engineering"]),
     ("byzantine fault tolerance", &["failure-models/#byzantine", "byzantine-failure"]),
@@ -509,9 +569,10 @@ fn top_three(query: &str) -> Vec<String> {
 
 #[test]
 fn interview_queries_rank_in_top_three() {
-    let url = |answer: &&str| match answer.contains('/') {
-        true => format!("chapter/{answer}"),
-        false => format!("glossary/#{answer}"),
+    let url = |answer: &&str| match answer.split_once('/') {
+        Some(("question", _)) => (*answer).to_owned(),
+        Some(_) => format!("chapter/{answer}"),
+        None => format!("glossary/#{answer}"),
     };
     let mut misses = Vec::new();
     for (query, answers) in INTERVIEW_QUERIES {

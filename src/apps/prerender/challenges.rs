@@ -1,5 +1,6 @@
 //! Validates `content/challenges/`, and renders the challenges, the sandbox, and their index.
 
+use hb_book::search::{Document, Kind};
 use hb_book::{Book, Files, Markup, Page, Problem, Walkthrough};
 use hb_components::site::design_url::{SANDBOX, design_url};
 use hb_design::{Challenge, link};
@@ -61,6 +62,7 @@ pub fn add_pages(book: &mut Book, challenges: &[Challenge], files: &Files) -> Re
             &challenge.summary,
             &start,
         )?);
+        book.activity_documents.push(search_document(challenge));
         let is_built_here = |it: &&mut Walkthrough| it.challenge.as_ref() == Some(&challenge.id);
         for walkthrough in book.walkthroughs.iter_mut().filter(is_built_here) {
             walkthrough.stages = challenge.stages.iter().map(|it| it.title.clone()).collect();
@@ -72,6 +74,14 @@ pub fn add_pages(book: &mut Book, challenges: &[Challenge], files: &Files) -> Re
         .map_err(|error| format!("content/{SANDBOX_FILE}: {error}"))?;
     let start = Start::Sandbox(Box::new(sandbox));
     book.designs.push(editor_page(SANDBOX, SANDBOX_TITLE, SANDBOX_DESCRIPTION, &start)?);
+    book.activity_documents.push(Document {
+        kind: Kind::Section,
+        url: design_url(SANDBOX),
+        title: SANDBOX_TITLE.to_owned(),
+        parent: String::new(),
+        text: SANDBOX_DESCRIPTION.to_owned(),
+        aliases: Vec::new(),
+    });
     book.pages.insert(
         0,
         page(
@@ -82,6 +92,21 @@ pub fn add_pages(book: &mut Book, challenges: &[Challenge], files: &Files) -> Re
         ),
     );
     Ok(())
+}
+
+/// Returns what search indexes of a challenge. Its hints and debrief would give away the solution.
+fn search_document(challenge: &Challenge) -> Document {
+    let mut lines = vec![challenge.summary.as_str(), challenge.brief.as_str()];
+    lines.extend(challenge.stages.iter().map(|stage| stage.title.as_str()));
+
+    Document {
+        kind: Kind::Challenge,
+        url: design_url(&challenge.id),
+        title: challenge.title.clone(),
+        parent: String::new(),
+        text: lines.join("\n"),
+        aliases: Vec::new(),
+    }
 }
 
 fn editor_page(id: &str, title: &str, description: &str, start: &Start) -> Result<Page, String> {

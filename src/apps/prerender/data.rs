@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use hb_book::search::{self, Document, Kind};
-use hb_book::{Book, GlossaryEntry, Markup, Page, PageCard, cards};
+use hb_book::{Book, Contents, GlossaryEntry, Markup, Page, PageCard, cards};
 use hb_labs::catalog;
 use hb_pages::head::{BOOK_TITLE, PageMeta, all_pages};
 use hb_pages::library::{PageContent, PageData};
@@ -85,45 +85,39 @@ pub fn assign_file_names(book: &mut Book, mode: BuildMode) -> Result<(), String>
     Ok(())
 }
 
-/// Returns the searchable documents of the book's content. A lab's includes its challenges' titles.
+/// Returns the searchable documents: the book's content, plus the app's own pages.
 #[must_use]
-pub fn content_documents(book: &Book) -> Vec<Document> {
+pub fn search_documents(book: &Book) -> Vec<Document> {
     let tasks = crate::tasks::parse(book).unwrap_or_default();
+    let scripts = crate::lessons::parse(book).unwrap_or_default();
+    // A lab's lessons and challenges are found through the lab, so that it is one result.
     let lab_text = |lab: &str| {
         let mut entry = catalog::search_entry(lab)?;
+        for script in scripts.iter().filter(|script| script.lesson.lab == lab) {
+            entry.text.extend(["\n", &script.lesson.title, "\n", &script.lesson.description]);
+        }
         for challenge in tasks.get(lab).into_iter().flat_map(|tasks| &tasks.challenges) {
             entry.text.extend(["\n", &challenge.title]);
         }
         Some(entry)
     };
-    search::collect(book, &lab_text)
+
+    let mut documents = search::collect(book, &lab_text);
+    documents.extend(app_page_documents());
+    documents
 }
 
-/// Returns the searchable documents: the book's content, plus the app's own pages.
-fn search_documents(book: &Book) -> Vec<Document> {
-    let mut documents = content_documents(book);
-    let pages = all_pages(&book.contents, &[], &[]);
-    let app_pages = pages.iter().filter(|head| {
-        let slug = head.path.trim_matches('/');
-        let mut content_pages = book.pages.iter();
-        // Labs are indexed through the chapters that describe them.
-        !slug.is_empty()
-            && !slug.starts_with("lab/")
-            && !slug.starts_with("walkthrough/")
-            && content_pages.all(|page| page.card.slug != slug)
-    });
-    documents.extend(app_pages.map(|head| Document {
+/// Returns a document for each page that the app has whatever the content is, except the home page.
+fn app_page_documents() -> impl Iterator<Item = Document> {
+    let pages = all_pages(&Contents::default(), &[], &[]);
+    pages.into_iter().filter(|head| head.path != "/").map(|head| Document {
         kind: Kind::Section,
         url: head.path.trim_start_matches('/').to_owned(),
         title: head.title.replace(&format!(" · {BOOK_TITLE}"), ""),
-        parent: match head.path.starts_with("/design/") {
-            true => "Design challenge".to_owned(),
-            false => String::new(),
-        },
-        text: head.description.clone(),
+        parent: String::new(),
+        text: head.description,
         aliases: Vec::new(),
-    }));
-    documents
+    })
 }
 
 /// Returns the data files that client-side navigation to `path` fetches in place of its HTML.

@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::Path;
 
+use hb_book::search::{Document, Kind, plain_text};
 use hb_book::{Book, ExerciseCard, Files, Markup};
 use hb_code_editor::{EDITOR_HASH_META, EDITOR_META, Start, WORKER_META};
 use hb_components::site::design_url::exercise_url;
@@ -78,6 +79,7 @@ pub fn add_pages(book: &mut Book, files: &Files) -> Result<(), String> {
             &exercise.summary,
             text::exercise_page(&json, &Markup(Some(html))),
         ));
+        book.activity_documents.push(search_document(start));
         book.curriculum.exercises.push(ExerciseCard {
             slug: id.clone(),
             title: exercise.title.clone(),
@@ -87,6 +89,23 @@ pub fn add_pages(book: &mut Book, files: &Files) -> Result<(), String> {
     }
     book.pages.insert(1, page("code", TITLE, DESCRIPTION, index(&all)));
     Ok(())
+}
+
+/// Returns what search indexes of an exercise. Its hints and lessons would give away the solution.
+fn search_document(Start { id, exercise, chapter_title, .. }: &Start) -> Document {
+    let mut lines = vec![exercise.summary.clone()];
+    for stage in &exercise.stages {
+        lines.extend([stage.title.clone(), plain_text::extract(&stage.task)]);
+    }
+
+    Document {
+        kind: Kind::Exercise,
+        url: exercise_url(id),
+        title: exercise.title.clone(),
+        parent: chapter_title.clone(),
+        text: lines.join("\n"),
+        aliases: Vec::new(),
+    }
 }
 
 /// Renders a card for each exercise. `hb_pages::read_marks` fills in the reader's progress.

@@ -45,7 +45,7 @@ use hb_book::{self as book, Book, Files};
 use hb_labs::catalog::Labs;
 
 pub use check::check;
-pub use data::content_documents;
+pub use data::search_documents;
 use offline::BuildMode;
 use site::Site;
 pub use stills::write_stills;

@@ -40,11 +40,11 @@ impl Worker {
                 let worker = Rc::clone(self);
                 spawn_local(async move { worker.load(&path).await });
             }
-            SearchRequest::Find { id, query } => {
+            SearchRequest::Find { id, query, expanded } => {
                 // The borrow is never held across an event loop turn, so it can't conflict.
                 let index = self.index.borrow();
                 if let Some(index) = index.as_ref() {
-                    self.post(&index.search(id, &query));
+                    self.post(&index.search(id, &query, &expanded));
                 }
             }
         }

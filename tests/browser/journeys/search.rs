@@ -129,7 +129,7 @@ fn results_are_grouped_and_highlighted() {
         let groups = session
             .eval_strings("[...document.querySelectorAll('.search-hits [role=group]')].map(g => g.getAttribute('aria-label'))")
             .await;
-        for group in ["Chapters and sections", "Terms", "Questions", "Sources"] {
+        for group in ["Chapters and sections", "Terms", "Scenarios", "Sources"] {
             assert!(groups.iter().any(|found| found == group), "{groups:?}");
         }
         let first = session.eval_string("document.querySelector('.search-title').textContent").await;
@@ -141,7 +141,7 @@ fn results_are_grouped_and_highlighted() {
         assert!(marks.iter().any(|mark| mark == "clock"), "{marks:?}");
         let options = "[...document.querySelectorAll('[role=listbox] [role=option]')]";
         session
-            .expect("every result has the option role", &format!("{options}.length === document.querySelectorAll('.search-hit').length"))
+            .expect("every result has the option role", &format!("{options}.length === document.querySelectorAll('.search-hit, .search-show-all').length"))
             .await;
     });
 }
@@ -162,7 +162,7 @@ fn keyboard_opens_result_with_highlights() {
             )
             .await;
         // Move down to the first section result, wherever its group is.
-        let section_index = "[...document.querySelectorAll('.search-hit')].findIndex(hit => hit.getAttribute('href').startsWith('chapter/partitioning/#'))";
+        let section_index = "[...document.querySelectorAll('.search-hits [role=option]')].findIndex(hit => hit.getAttribute('href')?.startsWith('chapter/partitioning/#'))";
         let steps = session.eval(section_index).await.as_u64().expect("the index should be a number");
         for _ in 0..steps {
             session.press_key(Key::Down).await;
@@ -186,6 +186,36 @@ fn keyboard_opens_result_with_highlights() {
         session.expect("no full page load occurred", "window.sameDocument === true").await;
         session.press_key(Key::Escape).await;
         session.wait_until("Escape clears the highlights", &format!("{HIGHLIGHTS}.length === 0")).await;
+    });
+}
+
+#[test]
+fn show_all_continues_from_the_first_new_hit() {
+    browser().run_test(|session| async move {
+        let options = "[...document.querySelectorAll('.search-hits [role=option]')]";
+        let first_show_all = format!("{options}.findIndex(option => !option.href)");
+        session.open("/about/").await;
+        search_for(&session, "replication").await;
+        // The status is announced once typing has paused, so the results are final by then.
+        session
+            .wait_until("the results are announced", &format!("{STATUS}.includes('Showing')"))
+            .await;
+
+        let index = session.eval(&first_show_all).await.as_u64().expect("a group is truncated");
+        for _ in 0..=index {
+            session.press_key(Key::Down).await;
+        }
+        session.press_key(Key::Enter).await;
+        let active = "document.activeElement.getAttribute('aria-activedescendant')";
+        let is_active = format!("{active} === 'search-hit-{index}'");
+        session.wait_until("Enter selects the first new hit", &is_active).await;
+
+        let index = session.eval(&first_show_all).await;
+        session.click(".search-show-all").await;
+        let has_focus = format!("document.activeElement.id === 'search-hit-{index}'");
+        session.wait_until("a click focuses the first new hit", &has_focus).await;
+        session.press_key(Key::Down).await;
+        session.wait_until("an arrow key returns to the field", FIELD_HAS_FOCUS).await;
     });
 }
 

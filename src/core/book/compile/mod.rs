@@ -95,6 +95,8 @@ pub struct Book {
     pub designs: Vec<Page>,
     /// The page of each coding exercise. Filled in by the prerenderer.
     pub exercises: Vec<Page>,
+    /// What search indexes of `designs` and `exercises`. Filled in by the prerenderer.
+    pub activity_documents: Vec<crate::search::Document>,
     /// The home page's content other than the table of contents. Filled in by the prerenderer.
     pub home: Page,
     /// What a study plan can schedule. Filled in by the prerenderer.

@@ -53,6 +53,7 @@ pub fn collect(book: &Book, lab_text: &dyn Fn(&str) -> Option<LabText>) -> Vec<D
             aliases: entry.aliases.clone(),
         }
     }));
+    documents.extend_from_slice(&book.activity_documents);
     documents
 }
 

@@ -1,5 +1,7 @@
 //! Groups ranked documents by kind, and decides which group comes first.
 
+use std::collections::BTreeSet;
+
 use super::rank::{self, TermMasks};
 use super::{Document, Group, Kind, snippet};
 
@@ -13,9 +15,9 @@ const MAX_HITS_BEFORE_LABS: usize = 3;
 /// The documents that match a query.
 pub(super) struct Matches<'a> {
     /// The best comes first.
-    pub(super) documents: Vec<&'a Document>,
-    pub(super) term_masks: TermMasks,
-    pub(super) term_count: usize,
+    documents: Vec<&'a Document>,
+    term_masks: TermMasks,
+    term_count: usize,
 }
 
 /// Why a group comes where it does, from first to last.
@@ -24,10 +26,24 @@ enum Precedence {
     /// The query is the name of its best hit.
     Named,
     RequestedLab,
+    /// An exercise or challenge that the query names. The book explains a topic before it tests it.
+    NamedPractice,
     Other,
 }
 
-impl Matches<'_> {
+impl<'a> Matches<'a> {
+    /// Collects the `ranked` documents. Of a lab and its runs, only the best is kept.
+    pub(super) fn new(
+        ranked: impl Iterator<Item = &'a Document>,
+        term_masks: TermMasks,
+        term_count: usize,
+    ) -> Self {
+        let mut labs = BTreeSet::new();
+        let distinct =
+            ranked.filter(|&document| document.kind != Kind::Lab || labs.insert(document.slug()));
+        Self { documents: distinct.collect(), term_masks, term_count }
+    }
+
     /// Returns a group for each kind, in the order of their best hits.
     pub(super) fn groups(&self) -> Vec<Group> {
         let mut kinds = Vec::new();
@@ -36,11 +52,13 @@ impl Matches<'_> {
                 kinds.push(document.kind);
             }
         }
-        kinds.into_iter().map(|kind| self.group(kind)).collect()
+
+        let limit = |kind| if kind == Kind::Section { MAX_SECTION_HITS } else { MAX_OTHER_HITS };
+        kinds.into_iter().map(|kind| self.group(kind, limit(kind))).collect()
     }
 
-    fn group(&self, kind: Kind) -> Group {
-        let limit = if kind == Kind::Section { MAX_SECTION_HITS } else { MAX_OTHER_HITS };
+    /// Returns the group of one kind, with at most `limit` hits.
+    pub(super) fn group(&self, kind: Kind, limit: usize) -> Group {
         let hits = self.of_kind(kind).take(limit);
         Group {
             kind,
@@ -63,6 +81,7 @@ impl Matches<'_> {
         groups.sort_by_key(|group| match group.kind {
             Kind::Lab if requests_lab => Precedence::RequestedLab,
             Kind::Section | Kind::Term if names_best(group.kind) => Precedence::Named,
+            Kind::Exercise | Kind::Challenge if names_best(group.kind) => Precedence::NamedPractice,
             kind if names_secondary && is_secondary(kind) => Precedence::Named,
             _ => Precedence::Other,
         });
@@ -74,8 +93,7 @@ impl Matches<'_> {
     /// Returns whether the query names the best lab, or describes the failure that it shows.
     fn requests_lab(&self) -> bool {
         let Some(lab) = self.of_kind(Kind::Lab).next() else { return false };
-        let id = lab.url.split('/').nth(1).unwrap_or_default();
-        let has_id = id.split('-').all(|word| self.term_masks.contains_key(word));
+        let has_id = lab.slug().split('-').all(|word| self.term_masks.contains_key(word));
         has_id || (self.term_count > 1 && rank::is_in_title(lab, &self.term_masks, self.term_count))
     }
 

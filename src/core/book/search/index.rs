@@ -96,9 +96,10 @@ impl Index {
         Self { documents, lengths, dictionary, postings: lists.into_values().collect() }
     }
 
-    /// Runs a query and returns the results, tagged with the request's `id`.
+    /// Runs a query and returns the results, tagged with the request's `id`. The groups of the
+    /// `expanded` kinds have all their hits, and the others only their best.
     #[must_use]
-    pub fn search(&self, id: u32, query: &str) -> SearchResponse {
+    pub fn search(&self, id: u32, query: &str, expanded: &[Kind]) -> SearchResponse {
         let terms = rank::parse_query(query, &|words| self.is_name(words));
         let expansions: Vec<Expansion> =
             terms.iter().map(|(word, is_prefix)| self.expand(word, *is_prefix)).collect();
@@ -112,8 +113,7 @@ impl Index {
 
         let others = found.documents.iter().filter(|id| !answers.contains(id));
         let documents = answers.iter().chain(others).filter_map(|id| self.documents.get(*id));
-        let matches =
-            Matches { documents: documents.collect(), term_masks, term_count: expansions.len() };
+        let matches = Matches::new(documents, term_masks, expansions.len());
 
         let mut groups = matches.groups();
         matches.order(&mut groups);
@@ -121,6 +121,9 @@ impl Index {
             groups.sort_by_key(|group| group.kind != Kind::CoreQuestion);
             // The core questions that merely contain the words would push the other results down.
             groups.iter_mut().take(1).for_each(|group| group.hits.truncate(answers.len()));
+        }
+        for group in groups.iter_mut().filter(|group| expanded.contains(&group.kind)) {
+            *group = matches.group(group.kind, group.total);
         }
 
         let is_partial = found.is_partial && answers.is_empty();

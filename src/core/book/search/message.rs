@@ -15,6 +15,8 @@ pub enum SearchRequest {
         id: u32,
         /// The text that the reader typed.
         query: String,
+        /// The kinds for which the reader asked to see all hits.
+        expanded: Vec<Kind>,
     },
 }
 
@@ -47,6 +49,14 @@ pub struct Group {
     pub total: usize,
     /// The top hits.
     pub hits: Vec<Hit>,
+}
+
+impl Group {
+    /// Returns whether there are more matches than hits.
+    #[must_use]
+    pub fn is_truncated(&self) -> bool {
+        self.hits.len() < self.total
+    }
 }
 
 /// A matching document.

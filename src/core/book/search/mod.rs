@@ -30,7 +30,7 @@ mod grouping;
 mod index;
 mod message;
 #[cfg(not(target_arch = "wasm32"))]
-mod plain_text;
+pub mod plain_text;
 mod rank;
 mod snippet;
 mod typo;
@@ -51,6 +51,10 @@ pub enum Kind {
     Section,
     /// A lab or one of its runs.
     Lab,
+    /// A coding exercise.
+    Exercise,
+    /// A design challenge.
+    Challenge,
     /// A glossary term.
     Term,
     /// A core question with its answer.
@@ -63,8 +67,16 @@ pub enum Kind {
 
 impl Kind {
     /// All kinds.
-    pub const ALL: [Self; 6] =
-        [Self::Section, Self::Lab, Self::Term, Self::CoreQuestion, Self::Scenario, Self::Source];
+    pub const ALL: [Self; 8] = [
+        Self::Section,
+        Self::Lab,
+        Self::Exercise,
+        Self::Challenge,
+        Self::Term,
+        Self::CoreQuestion,
+        Self::Scenario,
+        Self::Source,
+    ];
 }
 
 /// The searchable text of a lab.
@@ -90,8 +102,8 @@ pub struct RunText {
 }
 
 impl Document {
-    /// Returns the name in the URL: a term's ID or a chapter's slug. Readers who know it search for
-    /// it (`or-set`, `crdts`), and the title may be worded differently.
+    /// Returns the name in the URL: a term's ID, or the slug of a chapter, lab, or exercise.
+    /// Readers who know it search for it (`or-set`, `crdts`), and the title may be worded differently.
     fn name(&self) -> &str {
         let (page, anchor) = self.url.split_once('#').unwrap_or((&self.url, ""));
         match self.kind {
@@ -99,8 +111,14 @@ impl Document {
             Kind::Section if anchor.is_empty() => {
                 page.strip_prefix(CHAPTER_URL_PREFIX).map_or("", |slug| slug.trim_end_matches('/'))
             }
+            Kind::Lab | Kind::Exercise if anchor.is_empty() => self.slug(),
             _ => "",
         }
+    }
+
+    /// Returns the second part of the URL, such as `raft` in `lab/raft/`.
+    fn slug(&self) -> &str {
+        self.url.split('/').nth(1).unwrap_or_default()
     }
 
     /// Returns everything that matches as a title: the title itself, the name in the URL, and the
@@ -124,7 +142,7 @@ impl Document {
         match self.kind {
             Kind::Term => true,
             Kind::Section => self.url.starts_with(CHAPTER_URL_PREFIX),
-            Kind::Lab | Kind::CoreQuestion | Kind::Scenario | Kind::Source => false,
+            _ => false,
         }
     }
 

@@ -99,7 +99,7 @@ impl Extractor {
 }
 
 /// Returns the plain text of an HTML fragment, ignoring section boundaries.
-pub(super) fn extract(html: &str) -> String {
+pub fn extract(html: &str) -> String {
     let mut sections = vec![Section::default()];
     append_sections(html, &mut sections);
     let texts: Vec<String> = sections.into_iter().map(|section| section.text).collect();

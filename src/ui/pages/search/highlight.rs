@@ -160,7 +160,8 @@ fn find_matches(start: &Element, query_words: &[String]) -> (Array, Vec<BlockMat
 
 /// Returns the first block that matches the most words, preferring blocks that aren't collapsed.
 fn best_block(blocks: &[BlockMatch]) -> Option<&Element> {
-    let score = |(block, words): &BlockMatch| (browser::collapsed_ancestor(block).is_none(), words.len());
+    let score =
+        |(block, words): &BlockMatch| (browser::collapsed_ancestor(block).is_none(), words.len());
     let max_score = blocks.iter().map(score).max()?;
     let best = blocks.iter().find(|block| score(block) == max_score)?;
     Some(&best.0)

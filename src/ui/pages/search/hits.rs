@@ -5,24 +5,24 @@ use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 
 use super::highlight::SearchTarget;
-use super::state::SearchResults;
-use super::{LIST_ID, option_id};
+use super::state::SearchState;
+use super::{LIST_ID, hit_id, show_all_id};
 use hb_book::search::{Group, Hit, Kind, TextSpan};
 
 /// The results list. It is rendered even when empty, because the input refers to it.
 #[component]
 pub(super) fn HitList(
-    results: RwSignal<Option<SearchResults>>,
+    state: SearchState,
     active: RwSignal<Option<usize>>,
     on_select: Callback<SearchTarget>,
 ) -> impl IntoView {
     let groups = move || {
-        let results = results.get()?;
+        let results = state.results.get()?;
         let mut next_index = 0;
         let group = |group: &Group| {
             let first_index = next_index;
-            next_index += group.hits.len();
-            view! { <GroupView group=group.clone() first_index active on_select /> }
+            next_index += group.hits.len() + usize::from(group.is_truncated());
+            view! { <GroupView state group=group.clone() first_index active on_select /> }
         };
         Some(results.groups.iter().map(group).collect_view())
     };
@@ -33,20 +33,22 @@ pub(super) fn HitList(
     }
 }
 
-/// The hits of one kind, numbered starting at `first_index`.
+/// The options of one kind, numbered starting at `first_index`.
 #[component]
 fn GroupView(
+    state: SearchState,
     group: Group,
     first_index: usize,
     active: RwSignal<Option<usize>>,
     on_select: Callback<SearchTarget>,
 ) -> impl IntoView {
+    let is_truncated = group.is_truncated();
     let Group { kind, total, hits } = group;
     let name = group_label(kind);
-    let count = match hits.len() {
-        shown if shown < total => format!("{shown} of {total}"),
-        shown => shown.to_string(),
-    };
+    let count = if is_truncated { format!("{} of {total}", hits.len()) } else { total.to_string() };
+
+    let index = first_index + hits.len();
+    let show_all = is_truncated.then(|| view! { <ShowAll state kind total index active /> });
     let hits = hits
         .into_iter()
         .zip(first_index..)
@@ -56,6 +58,37 @@ fn GroupView(
         <div role="group" aria-label=name>
             <p class="search-kind" aria-hidden="true">{name} " · " {count}</p>
             {hits}
+            {show_all}
+        </div>
+    }
+}
+
+/// The option that ends a truncated group. The first hit that it adds gets its `index`.
+#[component]
+fn ShowAll(
+    state: SearchState,
+    kind: Kind,
+    total: usize,
+    index: usize,
+    active: RwSignal<Option<usize>>,
+) -> impl IntoView {
+    let is_active = move || active.get() == Some(index);
+    let on_click = move |_| {
+        active.set(Some(index));
+        state.show_all(kind);
+    };
+    let label = format!("Show all {total} {}", group_label(kind).to_ascii_lowercase());
+
+    view! {
+        <div
+            class="search-show-all"
+            role="option"
+            tabindex="-1"
+            id=show_all_id(index)
+            aria-selected=move || is_active().to_string()
+            on:click=on_click
+        >
+            <span class="search-title">{label}</span>
         </div>
     }
 }
@@ -91,7 +124,7 @@ fn HitView(
             class="search-hit"
             role="option"
             tabindex="-1"
-            id=option_id(index)
+            id=hit_id(index)
             aria-selected=move || is_active().to_string()
             href=hit.url
             on:click=on_click
@@ -118,6 +151,8 @@ fn group_label(kind: Kind) -> &'static str {
     match kind {
         Kind::Section => "Chapters and sections",
         Kind::Lab => "Labs",
+        Kind::Exercise => "Coding exercises",
+        Kind::Challenge => "Design challenges",
         Kind::Term => "Terms",
         Kind::CoreQuestion => "Core questions",
         Kind::Scenario => "Scenarios",

@@ -2,7 +2,8 @@
 //!
 //! The dialog is a native `<dialog>`, which traps focus, closes on Escape, and restores focus. It
 //! contains a combobox with grouped options. Focus stays in the input, and `aria-activedescendant`
-//! identifies the active option (WAI-ARIA Authoring Practices, *Combobox*).
+//! identifies the active option (WAI-ARIA Authoring Practices, *Combobox*). A group that shows
+//! only its best hits ends with a "Show all" option.
 
 mod highlight;
 mod hits;
@@ -17,7 +18,7 @@ use wasm_bindgen::JsCast;
 
 use self::highlight::{PendingTarget, SearchTarget, clear};
 use self::hits::HitList;
-use self::state::{SearchPhase, SearchState};
+use self::state::{SearchPhase, SearchResults, SearchState};
 use super::library::Library;
 use hb_components::dom::{browser, storage};
 use hb_components::player::shortcuts::DISABLE_CHAR_SHORTCUTS_KEY as KEY;
@@ -29,8 +30,18 @@ pub const SEARCH_WORKER: &str = "search";
 
 /// The element ID of the results list.
 const LIST_ID: &str = "search-hits";
-fn option_id(index: usize) -> String {
+/// Matches the query's input.
+const INPUT_SELECTOR: &str = ".search-bar input";
+
+/// Returns the element ID of the hit at `index` among the options.
+fn hit_id(index: usize) -> String {
     format!("search-hit-{index}")
+}
+
+/// Like [`hit_id`], for a "Show all." Its ID differs so that screen readers announce the hit that
+/// replaces it.
+fn show_all_id(index: usize) -> String {
+    format!("search-show-all-{index}")
 }
 
 /// The maximum query length, in characters.
@@ -133,18 +144,33 @@ fn SearchPanel(
     shortcut_enabled: RwSignal<bool>,
     close: Callback<()>,
 ) -> impl IntoView {
-    // The option selected with the arrow keys.
+    // The index of the option selected with the arrow keys.
     let active = RwSignal::new(None::<usize>);
+    let option_ids = Memo::new(move |_| {
+        state.results.read().as_ref().map(SearchResults::option_ids).unwrap_or_default()
+    });
+    let active_id = move || option_ids.read().get(active.get()?).cloned();
+
+    // The frame callbacks wait for the list to render.
     Effect::new(move |_| {
-        state.results.track();
+        if state.results.read().as_ref().is_some_and(|results| results.is_expanded) {
+            request_animation_frame(move || {
+                if let Some(id) = untrack(active_id) {
+                    continue_from(&id);
+                }
+            });
+            return;
+        }
+
         active.set(None);
+        if let Some(list) = element(LIST_ID) {
+            list.scroll_to_with_x_and_y(0.0, 0.0);
+        }
         if state.is_current() && state.take_open_first() {
-            // Wait for the list to render.
-            request_animation_frame(|| click_option(0));
+            request_animation_frame(|| click_option(&hit_id(0)));
         }
     });
-    let hit_count =
-        move || state.results.with(|results| results.as_ref().map_or(0, |results| results.shown()));
+
     let on_keydown = move |event: ev::KeyboardEvent| {
         if is_ime_event(&event) {
             return;
@@ -155,23 +181,30 @@ fn SearchPanel(
             event.prevent_default();
             return;
         }
-        let Some(last) = untrack(hit_count).checked_sub(1) else {
+
+        let Some(last) = option_ids.read_untracked().len().checked_sub(1) else {
             return;
         };
         let current = active.get_untracked();
+        let next = current.filter(|index| *index < last).map_or(0, |index| index + 1);
+        let previous = current.and_then(|index| index.checked_sub(1)).unwrap_or(last);
         match event.key().as_str() {
-            "ArrowDown" => active
-                .set(Some(current.map_or(0, |index| if index < last { index + 1 } else { 0 }))),
-            "ArrowUp" => {
-                active
-                    .set(Some(current.map_or(last, |index| index.checked_sub(1).unwrap_or(last))));
-            }
-            "Enter" => click_option(current.unwrap_or_default()),
+            "ArrowDown" => active.set(Some(next)),
+            "ArrowUp" => active.set(Some(previous)),
+            "Enter" => click_option(&untrack(active_id).unwrap_or_else(|| hit_id(0))),
             _ => return,
         }
         event.prevent_default();
-        if let Some(option) = active.get_untracked().and_then(option_element) {
+
+        if let Some(option) = untrack(active_id).and_then(|id| element(&id)) {
             scroll_into_view(&option);
+        }
+    };
+    // After a click on "Show all," a hit has the focus. The arrow keys return it to the input.
+    let on_list_keydown = move |event: ev::KeyboardEvent| {
+        if matches!(event.key().as_str(), "ArrowDown" | "ArrowUp") {
+            browser::focus_selector(INPUT_SELECTOR);
+            on_keydown(event);
         }
     };
     let on_select = Callback::new(move |target: SearchTarget| {
@@ -187,8 +220,8 @@ fn SearchPanel(
                     aria-label="Search the book"
                     aria-autocomplete="list"
                     aria-controls=LIST_ID
-                    aria-expanded=move || (hit_count() > 0).to_string()
-                    aria-activedescendant=move || active.get().map(option_id)
+                    aria-expanded=move || (!option_ids.read().is_empty()).to_string()
+                    aria-activedescendant=active_id
                     autocomplete="off"
                     autocapitalize="off"
                     spellcheck="false"
@@ -205,7 +238,7 @@ fn SearchPanel(
                 <button type="button" on:click=move |_| close.run(())>"Close"</button>
             </div>
             <SearchStatus state input />
-            <HitList results=state.results active on_select />
+            <HitList state active on_select on:keydown=on_list_keydown />
             <KeyboardHelp shortcut_enabled />
         </div>
     }
@@ -219,7 +252,7 @@ fn SearchStatus(state: SearchState, input: NodeRef<Input>) -> impl IntoView {
         SearchPhase::Idle | SearchPhase::Loading => "Loading the search index…".to_owned(),
         SearchPhase::Ready => state.results.with(|results| match results {
             Some(results) => results.summary(),
-            None => "Search chapters, labs, terms, questions, and sources.".to_owned(),
+            None => "Search chapters, questions, labs, designs, exercises, and terms.".to_owned(),
         }),
     };
     let announcement = RwSignal::new(String::new());
@@ -324,15 +357,26 @@ fn is_typing(event: &ev::KeyboardEvent) -> bool {
     })
 }
 
-fn option_element(index: usize) -> Option<web_sys::HtmlElement> {
-    let option = document().get_element_by_id(&option_id(index))?;
-    option.dyn_into().ok()
+fn element(id: &str) -> Option<web_sys::HtmlElement> {
+    document().get_element_by_id(id)?.dyn_into().ok()
 }
 
 /// Activates an option by simulating a click.
-fn click_option(index: usize) {
-    if let Some(option) = option_element(index) {
+fn click_option(id: &str) {
+    if let Some(option) = element(id) {
         option.click();
+    }
+}
+
+/// Keeps the reader's place at the hit that has replaced a "Show all."
+fn continue_from(id: &str) {
+    let Some(hit) = element(id) else { return };
+    scroll_into_view(&hit);
+
+    // A click or tap moved the focus to "Show all," which is gone now.
+    let focused = document().active_element();
+    if focused.is_none_or(|focused| focused.matches(INPUT_SELECTOR) != Ok(true)) {
+        browser::focus(&hit);
     }
 }
 

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
-use super::SEARCH_WORKER;
-use hb_book::search::{Group, SearchRequest, SearchResponse};
+use super::{SEARCH_WORKER, hit_id, show_all_id};
+use hb_book::search::{Group, Kind, SearchRequest, SearchResponse};
 use hb_components::dom::worker_handle::WorkerHandle;
 use hb_components::site::release::{LoadFailure, diagnose_failure};
 
@@ -32,6 +32,8 @@ pub(super) struct SearchResults {
     pub(super) is_partial: bool,
     /// The hits, grouped by kind.
     pub(super) groups: Arc<Vec<Group>>,
+    /// Whether these extend the previous results, because the reader chose "Show all."
+    pub(super) is_expanded: bool,
 }
 
 impl SearchResults {
@@ -43,6 +45,19 @@ impl SearchResults {
     /// Returns the number of hits shown.
     pub(super) fn shown(&self) -> usize {
         self.groups.iter().map(|group| group.hits.len()).sum()
+    }
+
+    /// Returns the element ID of each option in the list: a group's hits, and then its "Show all."
+    pub(super) fn option_ids(&self) -> Vec<String> {
+        let mut ids = Vec::new();
+        for group in self.groups.iter() {
+            let first = ids.len();
+            ids.extend((first..first + group.hits.len()).map(hit_id));
+            if group.is_truncated() {
+                ids.push(show_all_id(ids.len()));
+            }
+        }
+        ids
     }
 
     /// Returns a status message summarizing the results.
@@ -57,7 +72,7 @@ impl SearchResults {
             }
             1 => "1 result.".to_owned(),
             total if total == self.shown() => format!("{total} results."),
-            total => format!("{total} results. Showing the top {}.", self.shown()),
+            total => format!("{total} results. Showing {}.", self.shown()),
         }
     }
 }
@@ -84,6 +99,20 @@ struct Connection {
     /// The ID of the latest query.
     last_id: u32,
     query: String,
+    /// The groups that show all their hits for this query.
+    expanded: Vec<Kind>,
+}
+
+impl Connection {
+    /// Returns a request for the current query, which outdates all earlier ones.
+    fn next_request(&mut self) -> SearchRequest {
+        self.last_id = self.last_id.wrapping_add(1);
+        SearchRequest::Find {
+            id: self.last_id,
+            query: self.query.clone(),
+            expanded: self.expanded.clone(),
+        }
+    }
 }
 
 impl SearchState {
@@ -152,15 +181,30 @@ impl SearchState {
     pub(super) fn search(self, query: &str) {
         let query = query.trim();
         let request = self.connection.try_update_value(|connection| {
-            connection.last_id = connection.last_id.wrapping_add(1);
             query.clone_into(&mut connection.query);
-            SearchRequest::Find { id: connection.last_id, query: query.to_owned() }
+            connection.expanded.clear();
+            connection.next_request()
         });
         if query.is_empty() {
             self.results.set(None);
         } else if let Some(request) = request
             && self.phase.with_untracked(|phase| *phase == SearchPhase::Ready)
         {
+            self.send(&request);
+        }
+    }
+
+    /// Requests all the hits of one kind, unless the list still shows an earlier query's results.
+    pub(super) fn show_all(self, kind: Kind) {
+        if !self.is_current() {
+            return;
+        }
+
+        let request = self.connection.try_update_value(|connection| {
+            connection.expanded.push(kind);
+            connection.next_request()
+        });
+        if let Some(request) = request {
             self.send(&request);
         }
     }
@@ -179,16 +223,17 @@ impl SearchState {
             }
             Some(SearchResponse::Failed(_)) => self.fail(),
             Some(SearchResponse::Found { id, is_partial, groups }) => {
-                let latest = self
-                    .connection
-                    .try_with_value(|connection| (connection.last_id, connection.query.clone()));
-                // Drop late results for an outdated query.
-                if let Some((_, query)) = latest.filter(|(last_id, _)| *last_id == id) {
-                    self.results.set(Some(SearchResults {
-                        query,
+                let results = self.connection.try_with_value(|connection| {
+                    // Drop late results for an outdated request.
+                    (connection.last_id == id).then(|| SearchResults {
+                        query: connection.query.clone(),
                         is_partial,
                         groups: Arc::new(groups),
-                    }));
+                        is_expanded: !connection.expanded.is_empty(),
+                    })
+                });
+                if let Some(results) = results.flatten() {
+                    self.results.set(Some(results));
                 }
             }
             None => {}
@@ -229,7 +274,7 @@ impl SearchState {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use hb_book::search::{Hit, Kind};
+    use hb_book::search::Hit;
 
     fn sample_results(total: usize, shown: usize, is_partial: bool) -> SearchResults {
         let hit = |number: usize| Hit {
@@ -244,6 +289,7 @@ mod tests {
             query: "quorum".to_owned(),
             is_partial,
             groups: Arc::new(if total > 0 { vec![group] } else { Vec::new() }),
+            is_expanded: false,
         }
     }
 
@@ -253,11 +299,20 @@ mod tests {
     }
 
     #[test]
+    fn the_first_new_hit_takes_the_place_of_show_all() {
+        let truncated = sample_results(3, 2, false).option_ids();
+        assert_eq!(truncated, [hit_id(0), hit_id(1), show_all_id(2)]);
+
+        let expanded = sample_results(3, 3, false).option_ids();
+        assert_eq!(expanded, [hit_id(0), hit_id(1), hit_id(2)]);
+    }
+
+    #[test]
     fn summarizes_result_count() {
         check(0, 0, false, "No results for “quorum”. Try");
         check(1, 1, false, "1 result.");
         check(4, 4, false, "4 results.");
-        check(40, 4, false, "40 results. Showing the top 4");
+        check(40, 4, false, "40 results. Showing 4.");
         check(40, 4, true, "No results match all");
     }
 }
