@@ -92,7 +92,7 @@ fn a_weak_topic_comes_back_the_next_day() {
     let retry = |doc: &Document, day| {
         let plan = plan(doc, day);
         plan.on(plan.today)
-            .find(|task| task.title == "Consensus: 2 questions you missed")
+            .find(|task| task.title == "Consensus (2 questions you missed)")
             .map(|task| task.is_done)
     };
     let doc = answer(goal(21, "senior", 60), Grade::Missed, 0);

@@ -46,7 +46,7 @@ pub use group::{MAX_NAME_CHARS, MAX_RESPONSE_CHARS, Participant, QuestionRespons
 pub use interview::{Attempt, Field};
 pub use meeting::{Demo, MAX_ITEMS as MAX_MEETING_ITEMS, Meeting, is_valid_run, next_thursday};
 pub use memory::{LocalTime, MemoryState, TARGET_RETENTION};
-pub use plan::{Goal, Priority, REVIEW_MINUTES, Task};
+pub use plan::{FLASHCARD_MINUTES, Goal, Priority, Task};
 pub use reading::{ReadingProgress, ReadingTracker, SectionSample, ViewportSample, parse_position};
 pub use register::{
     LwwMap, MAX_CODE_BYTES, MAX_KEY_LEN, MAX_NOTE_LEN, MAX_TEXT_LEN, MAX_TIMESTAMP, Register,

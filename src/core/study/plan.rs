@@ -12,8 +12,8 @@ const MINUTES_KEY: &str = "minutes";
 const PRACTICE_LEVEL_KEY: &str = "practice-level";
 const TASK_PREFIX: &str = "task";
 
-/// The part of each day that is kept for the review.
-pub const REVIEW_MINUTES: u16 = 5;
+/// The part of each day that is kept for flashcards.
+pub const FLASHCARD_MINUTES: u16 = 5;
 
 /// What the reader is preparing for.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -67,7 +67,7 @@ impl Goal {
             pending().filter(|it| include(it.priority)).map(|it| i64::from(it.minutes)).sum()
         };
         let days = self.day.map(|day| (day - today).max(1));
-        let budget = i64::from(self.minutes.saturating_sub(REVIEW_MINUTES).max(1));
+        let budget = i64::from(self.minutes.saturating_sub(FLASHCARD_MINUTES).max(1));
         let required = minutes_of(|priority| priority != Priority::Optional);
         let per_day = days.map_or(budget, |days| budget.max((required + days - 1) / days));
         let mut spare = days.map_or(i64::MAX, |days| days * budget - required);
@@ -164,7 +164,7 @@ mod tests {
     use super::Priority::{LastDay, Optional, Required, Today};
     use super::*;
 
-    /// Returns a goal with 30 minutes a day besides the review.
+    /// Returns a goal with 30 minutes a day besides the flashcards.
     fn goal(day: Option<i64>) -> Goal {
         Goal { day, level: String::new(), minutes: 35 }
     }

@@ -25,13 +25,7 @@ pub fn to_ics(plan: &Plan, site: &str) -> String {
         event.push(start);
         event.push(Summary::new(escape_text(format!("Interview prep: {}", plan.focus(day)))));
         let lines = tasks.iter().map(|task| {
-            format!(
-                "{}: {} ({} min)\n{site}{}",
-                task.kind.label(),
-                task.title,
-                task.minutes,
-                task.url
-            )
+            format!("{} ({} min)\n{site}{}", task.full_title(), task.minutes, task.url)
         });
         event.push(Description::new(escape_text(lines.collect::<Vec<_>>().join("\n\n"))));
         calendar.add_event(event);

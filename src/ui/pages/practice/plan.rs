@@ -1,46 +1,57 @@
 //! Chooses the tasks of a study plan, which is built around the worked designs.
 //!
 //! Each problem brings in the chapters, lessons, and questions that it needs. Every third one is met
-//! as a mock interview before its walkthrough. `hb_study::Goal::schedule` assigns the days.
+//! as a mock interview before its worked design. `hb_study::Goal::schedule` assigns the days.
 
-use std::collections::BTreeSet;
+use std::cmp::Reverse;
 
-use super::level;
+use super::{CHEAT_SHEETS_URL, level};
 use crate::design::walkthrough_url;
 use crate::layout::chapter_url;
 use crate::questions::card_key;
 use crate::{drill, interview, review};
-use hb_book::{Contents, Curriculum, DesignProblem, Level, METHOD_CHAPTER, Topic};
+use hb_book::{ChapterCard, Contents, Curriculum, DesignProblem, Level, METHOD_CHAPTER, Topic};
 use hb_components::site::design_url::design_url;
 use hb_components::site::run_url::lesson_url;
-use hb_study::{Document, Goal, Grade, LocalTime, Priority, REVIEW_MINUTES, pluralize};
+use hb_study::{
+    Answer, Answers, Document, FLASHCARD_MINUTES, Goal, Grade, LocalTime, Priority, pluralize,
+};
 
 /// The chapters that every plan covers, because almost every design uses them.
 pub const CORE: [&str; 5] =
     ["caching", "replication", "partitioning", "queues-logs-streams", "load-balancing"];
-/// The number of questions on each topic.
-const QUESTIONS: usize = 3;
-const MINUTES_PER_QUESTION: u16 = 3;
-/// The time for a challenge's first stage.
-const BUILD_MINUTES: u16 = 15;
-const DEBRIEF_MINUTES: u16 = 10;
-const CHEAT_SHEET_MINUTES: u16 = 10;
+
+/// The number of questions in each topic's drill.
+const DRILL_QUESTIONS: usize = 3;
 /// The number of missed questions that makes a topic weak.
 const WEAK_MISSES: usize = 2;
+/// The number of problems from one mock interview to the next.
+const MOCK_INTERVAL: usize = 3;
+
+const MINUTES_PER_QUESTION: u16 = 3;
+/// The time for a design challenge's first stage.
+const CHALLENGE_MINUTES: u16 = 15;
+const DEBRIEF_MINUTES: u16 = 10;
+const CHEAT_SHEET_MINUTES: u16 = 10;
+
+/// Progress is timed in milliseconds, except for answers, which are timed in seconds.
+const SECOND_MS: u64 = 1_000;
 
 /// What a task asks for, from least to most prominent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Kind {
-    /// The review, or the cheat sheets.
-    Review,
-    /// Interview questions.
-    Answer,
+    /// The flashcards that are due.
+    Flashcards,
+    /// The cheat sheets.
+    CheatSheets,
+    /// A question drill.
+    Drill,
     /// A lab's lesson.
     Lesson,
     /// A chapter's essentials.
     Read,
-    /// A design challenge.
-    Build,
+    /// A design challenge's first stage.
+    Challenge,
     /// A worked design.
     Design,
     /// A mock interview.
@@ -52,11 +63,12 @@ impl Kind {
     #[must_use]
     pub const fn label(self) -> &'static str {
         match self {
-            Self::Review => "Review",
-            Self::Answer => "Answer",
+            Self::Flashcards => "Flashcards",
+            Self::CheatSheets => "Cheat sheets",
+            Self::Drill => "Question drill",
             Self::Lesson => "Lesson",
             Self::Read => "Read the essentials",
-            Self::Build => "Build",
+            Self::Challenge => "Design challenge",
             Self::Design => "Worked design",
             Self::Mock => "Mock interview",
         }
@@ -80,6 +92,14 @@ pub struct Task {
     pub is_done: bool,
     /// The key under which the reader can check it off, unless they have really done it.
     pub key: Option<String>,
+}
+
+impl Task {
+    /// Returns its kind and its title, as in `Lesson: Quorums`.
+    #[must_use]
+    pub fn full_title(&self) -> String {
+        format!("{}: {}", self.kind.label(), self.title)
+    }
 }
 
 /// A study plan as of one day.
@@ -109,52 +129,46 @@ impl Plan {
         let today = time.date();
         let goal = doc.goal().filter(|goal| goal.day.is_none_or(|day| day >= today))?;
         let level = level::parse(&goal.level).unwrap_or(level::DEFAULT);
-        let mut builder = Builder {
-            contents,
-            curriculum,
-            doc,
-            time,
-            level,
-            seen: BTreeSet::new(),
-            tasks: Vec::new(),
-        };
-        builder.all(&goal);
-        let (tasks, properties): (Vec<_>, Vec<_>) = builder.tasks.into_iter().unzip();
-        let scheduled = tasks.into_iter().zip(goal.schedule(&properties, today));
-        let mut tasks: Vec<_> =
-            scheduled.filter_map(|(task, day)| Some(Task { day: day?, ..task })).collect();
-        let designs = tasks.iter().filter(|task| task.kind == Kind::Design).count();
-        // The review has its own time each day, so it doesn't move the other tasks.
-        let is_done = doc
-            .task_checked_at(review::TASK)
-            .is_some_and(|at| time.day_of(at / 1_000) == time.today());
-        if is_done || doc.cards_due(time) > 0 {
-            let (title, url, key) = (
-                "Cards that are due".to_owned(),
-                review::URL.to_owned(),
-                Some(review::TASK.to_owned()),
-            );
-            tasks.insert(
-                0,
-                Task {
-                    kind: Kind::Review,
-                    title,
-                    url,
-                    minutes: REVIEW_MINUTES,
-                    day: today,
-                    is_done,
-                    key,
-                },
-            );
+
+        let builder = Builder { contents, curriculum, doc, time, level, candidates: Vec::new() };
+        let candidates = builder.build(&goal);
+        let to_schedule: Vec<_> =
+            candidates.iter().map(|candidate| candidate.to_schedule(doc, time)).collect();
+        let days = goal.schedule(&to_schedule, today);
+
+        let mut plan = Self { goal, level, today, tasks: Vec::new(), omitted_designs: 0 };
+        for (candidate, day) in candidates.into_iter().zip(days) {
+            let done_at = candidate.done_or_checked_at(doc);
+            if let Some(day) = day {
+                plan.tasks.push(candidate.into_task(day, done_at.is_some()));
+            } else if candidate.kind == Kind::Design && done_at.is_none() {
+                plan.omitted_designs += 1;
+            }
         }
-        tasks.sort_by_key(|task| task.day);
-        Some(Self {
-            goal,
-            level,
-            today,
-            tasks,
-            omitted_designs: curriculum.problems.len() - designs,
-        })
+
+        plan.add_flashcards(doc, time);
+        plan.tasks.sort_by_key(|task| task.day);
+        Some(plan)
+    }
+
+    /// Starts today with the flashcards, if any are due. The schedule has kept time for them.
+    fn add_flashcards(&mut self, doc: &Document, time: LocalTime) {
+        let checked_at = doc.task_checked_at(review::TASK);
+        let is_done = checked_at.is_some_and(|at| time.day_of(at / SECOND_MS) == time.today());
+        if !is_done && doc.cards_due(time) == 0 {
+            return;
+        }
+
+        let flashcards = Task {
+            kind: Kind::Flashcards,
+            title: "Cards that are due".to_owned(),
+            url: review::URL.to_owned(),
+            minutes: FLASHCARD_MINUTES,
+            day: self.today,
+            is_done,
+            key: Some(review::TASK.to_owned()),
+        };
+        self.tasks.insert(0, flashcards);
     }
 
     /// Iterates over a day's tasks.
@@ -165,11 +179,17 @@ impl Plan {
     /// Names a day after its most prominent task.
     #[must_use]
     pub fn focus(&self, day: i64) -> &str {
-        match self.on(day).min_by_key(|task| std::cmp::Reverse(task.kind)) {
-            _ if self.goal.day == Some(day) => "Interview",
-            Some(Task { kind: kind @ (Kind::Mock | Kind::Review), .. }) => kind.label(),
-            Some(task) => &task.title,
-            None => "Rest",
+        if self.goal.day == Some(day) {
+            return "Interview";
+        }
+
+        // Among equals, `min_by_key` returns the first, and `max_by_key` the last.
+        let Some(task) = self.on(day).min_by_key(|task| Reverse(task.kind)) else {
+            return "Rest";
+        };
+        match task.kind {
+            Kind::Flashcards | Kind::CheatSheets | Kind::Mock => task.kind.label(),
+            _ => &task.title,
         }
     }
 }
@@ -192,235 +212,260 @@ pub fn questions(topic: &Topic, level: Level) -> &[String] {
     &topic.questions[level as usize]
 }
 
+/// A task that is on the plan if the schedule has a day for it.
+struct Candidate {
+    kind: Kind,
+    /// The key under which it is checked off. Keys are saved, so they must not change.
+    key: String,
+    title: String,
+    url: String,
+    minutes: u16,
+    priority: Priority,
+    /// When the reader really did it, in milliseconds since the Unix epoch.
+    done_at: Option<u64>,
+}
+
+impl Candidate {
+    /// Returns when the reader did it or checked it off, whichever came first.
+    fn done_or_checked_at(&self, doc: &Document) -> Option<u64> {
+        self.done_at.into_iter().chain(doc.task_checked_at(&self.key)).min()
+    }
+
+    fn to_schedule(&self, doc: &Document, time: LocalTime) -> hb_study::Task {
+        let done_on = self.done_or_checked_at(doc).map(|at| time.date_of(at / SECOND_MS));
+        hb_study::Task { minutes: self.minutes, priority: self.priority, done_on }
+    }
+
+    fn into_task(self, day: i64, is_done: bool) -> Task {
+        Task {
+            kind: self.kind,
+            title: self.title,
+            url: self.url,
+            minutes: self.minutes,
+            day,
+            is_done,
+            key: self.done_at.is_none().then_some(self.key),
+        }
+    }
+}
+
+/// Lists a plan's candidates in the order to do them.
 struct Builder<'a> {
     contents: &'a Contents,
     curriculum: &'a Curriculum,
     doc: &'a Document,
     time: LocalTime,
     level: Level,
-    /// The keys of the tasks so far.
-    seen: BTreeSet<String>,
-    tasks: Vec<(Task, hb_study::Task)>,
+    candidates: Vec<Candidate>,
 }
 
-/// A task before it has a priority and a day.
-struct Entry<'a> {
-    kind: Kind,
-    key: String,
-    title: &'a str,
-    url: String,
-    minutes: u16,
-    /// When the reader did it, in milliseconds since the Unix epoch.
-    done_at: Option<u64>,
-}
+impl<'a> Builder<'a> {
+    fn build(mut self, goal: &Goal) -> Vec<Candidate> {
+        self.add_weakest_topic();
+        self.add_reading(METHOD_CHAPTER, Priority::Today);
 
-impl Builder<'_> {
-    fn all(&mut self, goal: &Goal) {
+        // A mid-level reader meets the hardest problems last.
         let mut problems: Vec<_> = self.curriculum.problems.iter().collect();
         problems.sort_by_key(|problem| problem.is_hard && self.level == Level::Mid);
+
+        // The first design shows what the topics are for, so it comes before them.
+        if let Some(first) = problems.first() {
+            self.add_design(first, Priority::Today);
+        }
+        for chapter in CORE {
+            self.add_topic(chapter, Priority::Required);
+        }
+
+        for (index, problem) in problems.into_iter().enumerate() {
+            for chapter in &problem.needs {
+                self.add_topic(chapter, Priority::Optional);
+            }
+            if index == MOCK_INTERVAL {
+                self.add_mock(problem, goal, Priority::Required);
+            } else if index > 0 && index % MOCK_INTERVAL == 0 {
+                self.add_mock(problem, goal, Priority::Optional);
+            }
+            self.add_design(problem, Priority::Optional);
+            self.add_challenge(problem);
+        }
+
+        // Each level's reading list adds to those of the levels below it.
+        for chapter in self.contents.interview.iter().take(self.level as usize + 1).flatten() {
+            self.add_topic(chapter, Priority::Optional);
+        }
+
+        self.add_cheat_sheets(goal);
+        self.candidates
+    }
+
+    /// Adds a candidate unless it's already listed.
+    fn add(&mut self, candidate: Candidate) {
+        if self.candidates.iter().all(|listed| listed.key != candidate.key) {
+            self.candidates.push(candidate);
+        }
+    }
+
+    /// Adds a chapter's essentials with this priority, and its lesson and drill if there is time.
+    fn add_topic(&mut self, chapter: &str, priority: Priority) {
+        self.add_reading(chapter, priority);
+
+        if let Some(topic) = self.curriculum.topics.iter().find(|topic| topic.chapter == chapter) {
+            self.add_lesson(topic);
+            self.add_drill(topic);
+        }
+    }
+
+    fn add_reading(&mut self, chapter: &str, priority: Priority) {
+        let Some(card) = self.card(chapter) else { return };
+
+        self.add(Candidate {
+            kind: Kind::Read,
+            key: format!("read/{chapter}"),
+            title: card.title.clone(),
+            url: chapter_url(chapter),
+            minutes: card.essential_minutes,
+            priority,
+            done_at: self.doc.chapters.set_at(chapter),
+        });
+    }
+
+    fn add_lesson(&mut self, topic: &Topic) {
+        let Some(lesson) = topic.lessons.first() else { return };
+
+        self.add(Candidate {
+            kind: Kind::Lesson,
+            key: format!("lesson/{}", lesson.slug),
+            title: lesson.title.clone(),
+            url: lesson_url(&lesson.slug),
+            minutes: lesson.minutes,
+            priority: Priority::Optional,
+            done_at: self.doc.lesson_finished_at(&lesson.slug),
+        });
+    }
+
+    /// Adds a drill, which is done once the reader has answered that many of the topic's questions anywhere.
+    fn add_drill(&mut self, topic: &Topic) {
+        let Some(card) = self.card(&topic.chapter) else { return };
+
+        let first_answers = self.histories(topic).filter_map(|history| history.iter().next());
+        let mut answered_at: Vec<_> = first_answers.map(|answer| answer.at * SECOND_MS).collect();
+        answered_at.sort_unstable();
+
+        self.add(Candidate {
+            kind: Kind::Drill,
+            key: format!("answer/{}", topic.chapter),
+            title: format!("{} ({})", card.title, pluralize(DRILL_QUESTIONS, "question")),
+            url: drill::url(&topic.chapter, self.level, Some(DRILL_QUESTIONS)),
+            minutes: drill_minutes(DRILL_QUESTIONS),
+            priority: Priority::Optional,
+            done_at: answered_at.get(DRILL_QUESTIONS - 1).copied(),
+        });
+    }
+
+    /// Adds a drill on the missed questions of the topic that had the most at the start of the day.
+    fn add_weakest_topic(&mut self) {
+        let topics = self.curriculum.topics.iter().map(|topic| (topic, self.missed(topic)));
+        let weak_topics = topics.filter(|(_, missed)| missed.len() >= WEAK_MISSES);
+        let Some((topic, missed)) = weak_topics.max_by_key(|(_, missed)| missed.len()) else {
+            return;
+        };
+        let Some(card) = self.card(&topic.chapter) else { return };
+
+        // It's done once each of them has been answered again today.
+        let today = self.time.date();
+        let oldest = missed.iter().map(|answer| answer.at).min();
+        let done_at = oldest.filter(|&at| self.time.date_of(at) == today).map(|at| at * SECOND_MS);
+
+        self.add(Candidate {
+            kind: Kind::Drill,
+            key: format!("retry/{today}"),
+            title: format!("{} ({} you missed)", card.title, pluralize(missed.len(), "question")),
+            url: drill::missed_url(&topic.chapter, self.level),
+            minutes: drill_minutes(missed.len()),
+            priority: Priority::Today,
+            done_at,
+        });
+    }
+
+    fn add_design(&mut self, problem: &DesignProblem, priority: Priority) {
+        self.add(Candidate {
+            kind: Kind::Design,
+            key: design_key(&problem.slug),
+            title: problem.name.clone(),
+            url: walkthrough_url(&problem.slug),
+            minutes: problem.minutes,
+            priority,
+            done_at: None,
+        });
+    }
+
+    fn add_challenge(&mut self, problem: &DesignProblem) {
+        let Some(id) = &problem.challenge else { return };
+
+        self.add(Candidate {
+            kind: Kind::Challenge,
+            key: format!("build/{id}"),
+            title: problem.name.clone(),
+            url: design_url(id),
+            minutes: CHALLENGE_MINUTES,
+            priority: Priority::Optional,
+            done_at: self.doc.first_stage_passed_at(id),
+        });
+    }
+
+    fn add_mock(&mut self, problem: &DesignProblem, goal: &Goal, priority: Priority) {
         let length = if goal.minutes < interview::FULL_MINUTES {
             interview::SHORT_MINUTES
         } else {
             interview::FULL_MINUTES
         };
-        self.weakest_topic();
-        self.read(METHOD_CHAPTER, Priority::Today);
-        for (index, problem) in problems.into_iter().enumerate() {
-            if index == 0 {
-                // The first design shows what the topics are for.
-                self.design(problem, Priority::Today);
-                CORE.into_iter().for_each(|chapter| self.topic(chapter, Priority::Required));
-            }
-            problem.needs.iter().for_each(|chapter| self.topic(chapter, Priority::Optional));
-            if index > 0 && index % 3 == 0 {
-                self.mock(
-                    problem,
-                    length,
-                    if index == 3 { Priority::Required } else { Priority::Optional },
-                );
-            }
-            self.design(problem, Priority::Optional);
-            self.build(problem);
-        }
-        for chapter in self.contents.interview.iter().take(self.level as usize + 1).flatten() {
-            self.topic(chapter, Priority::Optional);
-        }
-        let (key, url) =
-            (format!("cheat-sheets/{}", goal.day.unwrap_or(0)), super::CHEAT_SHEETS_URL.to_owned());
-        let entry = Entry {
-            kind: Kind::Review,
-            key,
-            title: "Cheat sheets",
-            url,
+
+        self.add(Candidate {
+            kind: Kind::Mock,
+            key: mock_key(&problem.slug),
+            title: problem.name.clone(),
+            url: interview::url(&problem.slug, length),
+            minutes: length + DEBRIEF_MINUTES,
+            priority,
+            done_at: self.doc.interview_finished_at(&problem.slug),
+        });
+    }
+
+    fn add_cheat_sheets(&mut self, goal: &Goal) {
+        self.add(Candidate {
+            kind: Kind::CheatSheets,
+            // Each interview has its own key, so that the task returns for the next one.
+            key: format!("cheat-sheets/{}", goal.day.unwrap_or(0)),
+            title: "The key trade-offs".to_owned(),
+            url: CHEAT_SHEETS_URL.to_owned(),
             minutes: CHEAT_SHEET_MINUTES,
+            priority: Priority::LastDay,
             done_at: None,
+        });
+    }
+
+    fn card(&self, chapter: &str) -> Option<&'a ChapterCard> {
+        self.contents.chapters.iter().find(|card| card.slug == chapter)
+    }
+
+    /// Iterates over the reader's answers to each of a topic's questions that they have tried.
+    fn histories(&self, topic: &Topic) -> impl Iterator<Item = &'a Answers> {
+        let ids = questions(topic, self.level).iter();
+        ids.filter_map(|id| self.doc.review_history(&card_key(id)))
+    }
+
+    /// Returns the latest answer to each of a topic's questions that stood as missed at the start of the day.
+    fn missed(&self, topic: &Topic) -> Vec<Answer> {
+        let today = self.time.date();
+        let was_missed = |history: &&Answers| {
+            let before_today = history.iter().rfind(|answer| self.time.date_of(answer.at) < today);
+            before_today.is_some_and(|answer| answer.grade != Grade::Known)
         };
-        self.add(entry, Priority::LastDay);
-    }
 
-    /// Adds a task unless it's already on the plan.
-    fn add(
-        &mut self,
-        Entry { kind, key, title, url, minutes, done_at }: Entry<'_>,
-        priority: Priority,
-    ) {
-        if self.seen.insert(key.clone()) {
-            let at = done_at.into_iter().chain(self.doc.task_checked_at(&key)).min();
-            let done_on = at.map(|at| self.time.date_of(at / 1_000));
-            let (title, key) = (title.to_owned(), done_at.is_none().then_some(key));
-            let task = Task { kind, title, url, minutes, day: 0, is_done: at.is_some(), key };
-            self.tasks.push((task, hb_study::Task { minutes, priority, done_on }));
-        }
-    }
-
-    fn read(&mut self, chapter: &str, priority: Priority) {
-        let Some(card) = self.contents.chapters.iter().find(|card| card.slug == chapter) else {
-            return;
-        };
-        let (key, url, done_at) =
-            (format!("read/{chapter}"), chapter_url(chapter), self.doc.chapters.set_at(chapter));
-        self.add(
-            Entry {
-                kind: Kind::Read,
-                key,
-                title: &card.title,
-                url,
-                minutes: card.essential_minutes,
-                done_at,
-            },
-            priority,
-        );
-    }
-
-    /// Adds a chapter's essentials with this priority, and its lesson and questions if there is time.
-    fn topic(&mut self, chapter: &str, priority: Priority) {
-        self.read(chapter, priority);
-        let Some(topic) = self.curriculum.topics.iter().find(|it| it.chapter == chapter) else {
-            return;
-        };
-        if let Some(lesson) = topic.lessons.first() {
-            let (slug, minutes) = (&lesson.slug, lesson.minutes);
-            let (key, url, done_at) =
-                (format!("lesson/{slug}"), lesson_url(slug), self.doc.lesson_finished_at(slug));
-            self.add(
-                Entry { kind: Kind::Lesson, key, title: &lesson.title, url, minutes, done_at },
-                Priority::Optional,
-            );
-        }
-        let histories = questions(topic, self.level)
-            .iter()
-            .filter_map(|id| self.doc.review_history(&card_key(id)));
-        let mut times: Vec<_> =
-            histories.filter_map(|it| Some(it.iter().next()?.at * 1_000)).collect();
-        times.sort_unstable();
-        let title = format!("{}: {}", self.title(chapter), pluralize(QUESTIONS, "question"));
-        let (key, url) =
-            (format!("answer/{chapter}"), drill::url(chapter, self.level, Some(QUESTIONS)));
-        let (minutes, done_at) = (question_minutes(QUESTIONS), times.get(QUESTIONS - 1).copied());
-        self.add(
-            Entry { kind: Kind::Answer, key, title: &title, url, minutes, done_at },
-            Priority::Optional,
-        );
-    }
-
-    /// Adds the missed questions of the topic that had the most at the start of the day.
-    fn weakest_topic(&mut self) {
-        let (doc, time, today) = (self.doc, self.time, self.time.date());
-        let missed = |topic: &Topic| -> Vec<_> {
-            let histories = questions(topic, self.level)
-                .iter()
-                .filter_map(|id| doc.review_history(&card_key(id)));
-            let was_missed = |history: &&hb_study::Answers| {
-                history
-                    .iter()
-                    .rfind(|it| time.date_of(it.at) < today)
-                    .is_some_and(|it| it.grade != Grade::Known)
-            };
-            histories.filter(was_missed).filter_map(|history| history.last()).collect()
-        };
-        let topics = self.curriculum.topics.iter().map(|topic| (&topic.chapter, missed(topic)));
-        let weakest = topics.max_by_key(|(_, missed)| missed.len());
-        let Some((chapter, missed)) = weakest.filter(|(_, missed)| missed.len() >= WEAK_MISSES)
-        else {
-            return;
-        };
-        let title =
-            format!("{}: {} you missed", self.title(chapter), pluralize(missed.len(), "question"));
-        let oldest = missed.iter().map(|answer| answer.at).min();
-        let done_at = oldest.filter(|&at| time.date_of(at) == today).map(|at| at * 1_000);
-        let (key, url) = (format!("retry/{today}"), drill::missed_url(chapter, self.level));
-        self.add(
-            Entry {
-                kind: Kind::Answer,
-                key,
-                title: &title,
-                url,
-                minutes: question_minutes(missed.len()),
-                done_at,
-            },
-            Priority::Today,
-        );
-    }
-
-    fn design(
-        &mut self,
-        DesignProblem { slug, name, minutes, .. }: &DesignProblem,
-        priority: Priority,
-    ) {
-        let (key, url) = (design_key(slug), walkthrough_url(slug));
-        self.add(
-            Entry { kind: Kind::Design, key, title: name, url, minutes: *minutes, done_at: None },
-            priority,
-        );
-    }
-
-    fn build(&mut self, problem: &DesignProblem) {
-        let Some(id) = &problem.challenge else { return };
-        let (key, url, done_at) =
-            (format!("build/{id}"), design_url(id), self.doc.first_stage_passed_at(id));
-        self.add(
-            Entry {
-                kind: Kind::Build,
-                key,
-                title: &problem.name,
-                url,
-                minutes: BUILD_MINUTES,
-                done_at,
-            },
-            Priority::Optional,
-        );
-    }
-
-    fn mock(
-        &mut self,
-        DesignProblem { slug, name, .. }: &DesignProblem,
-        length: u16,
-        priority: Priority,
-    ) {
-        let (key, url, done_at) =
-            (mock_key(slug), interview::url(slug, length), self.doc.interview_finished_at(slug));
-        self.add(
-            Entry {
-                kind: Kind::Mock,
-                key,
-                title: name,
-                url,
-                minutes: length + DEBRIEF_MINUTES,
-                done_at,
-            },
-            priority,
-        );
-    }
-
-    fn title(&self, chapter: &str) -> &str {
-        self.contents
-            .chapters
-            .iter()
-            .find(|card| card.slug == chapter)
-            .map_or("", |card| &card.title)
+        self.histories(topic).filter(was_missed).filter_map(Answers::last).collect()
     }
 }
 
-fn question_minutes(count: usize) -> u16 {
-    hb_sim::cast::<u16>(count) * MINUTES_PER_QUESTION
+fn drill_minutes(question_count: usize) -> u16 {
+    hb_sim::cast::<u16>(question_count) * MINUTES_PER_QUESTION
 }
