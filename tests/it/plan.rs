@@ -56,6 +56,33 @@ fn every_plan_of_a_week_or_more_starts_with_design_and_covers_the_core() {
     }
 }
 
+/// Returns the progress after checking off everything on one day of the plan.
+fn finish_day(mut doc: Document, day: u64) -> Document {
+    let plan = plan(&doc, day);
+    for key in plan.on(plan.today).filter_map(|task| task.key.as_ref()) {
+        doc = doc.merged(&doc.check_task(key, true, START + day * DAY_MS));
+    }
+    doc
+}
+
+#[test]
+fn no_day_is_longer_than_the_reader_chose_counting_the_flashcards() {
+    for (days, minutes) in [1, 2, 7, 21].into_iter().flat_map(|days| [(days, 30), (days, 60)]) {
+        // A card that was missed long ago is due every day.
+        let mut doc = goal(days, "senior", minutes);
+        doc = doc.merged(&doc.record_review("term/quorum", Grade::Missed, START - 9 * DAY_MS));
+        assert_eq!(plan(&doc, 0).tasks[0].kind, Kind::Flashcards);
+
+        for day in 0..days {
+            let plan = plan(&doc, day);
+            let total: u16 = plan.on(plan.today).map(|task| task.minutes).sum();
+            assert!(total <= minutes, "day {day} of {days} takes {total} of {minutes} minutes");
+
+            doc = finish_day(doc, day);
+        }
+    }
+}
+
 #[test]
 fn a_later_problem_follows_what_it_needs_and_its_mock_interview() {
     let plan = plan(&Document::default().set_goal("", "foundation", 60, START), 0);

@@ -3,6 +3,8 @@
 //! Only the goal and what has been done are stored. The schedule is derived from them every day, so
 //! a missed day moves the remaining tasks and drops the least important ones.
 
+use std::collections::BTreeSet;
+
 use super::{Document, RegisterValue, child_key, parse_iso_date};
 
 const DAY_KEY: &str = "day";
@@ -26,17 +28,15 @@ pub struct Goal {
     pub minutes: u16,
 }
 
-/// When a task has to be done.
+/// Which tasks stay on a plan that has no time for all of them, from first to last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Priority {
-    /// Today, however long that makes the day.
-    Today,
-    /// Before the interview, however long that makes each day.
-    Required,
-    /// Only if there is time for it and for the optional tasks before it.
-    Optional,
-    /// On the day before the interview. Without a date, it's left out.
+    /// The final task, on the day before the interview. Without a date, it's left out.
     LastDay,
+    /// Left out only if the required tasks before it leave no time for it.
+    Required,
+    /// Included only if there is time for it and for the optional tasks before it.
+    Optional,
 }
 
 /// The properties of a task that affect scheduling.
@@ -44,57 +44,103 @@ pub enum Priority {
 pub struct Task {
     /// The estimated time.
     pub minutes: u16,
-    /// When it has to be done.
+    /// How much it matters.
     pub priority: Priority,
     /// The day on which it was done, in days since the Unix epoch.
     pub done_on: Option<i64>,
+}
+
+impl Task {
+    /// Returns the day on which it was done, if that was before `today`.
+    fn done_before(self, today: i64) -> Option<i64> {
+        self.done_on.filter(|&day| day < today)
+    }
 }
 
 impl Goal {
     /// The time per day for a plan that doesn't say.
     pub const DEFAULT_MINUTES: u16 = 60;
 
-    /// Returns each task's day, or `None` if there is no time for it. Tasks stay in order, except for
-    /// those of [`Priority::Today`] and [`Priority::LastDay`].
+    /// Returns each task's day, or `None` if there is no time for it. Tasks stay in order.
+    ///
+    /// A day's tasks leave time for its flashcards, except that a task too long for that gets a day
+    /// to itself.
     ///
     /// A task that was done earlier is on that day. One that was done today keeps its place, so that
     /// the schedule doesn't change until tomorrow.
     #[must_use]
     pub fn schedule(&self, tasks: &[Task], today: i64) -> Vec<Option<i64>> {
-        let done_earlier = |task: &Task| task.done_on.filter(|&day| day < today);
-        let pending = || tasks.iter().filter(|task| done_earlier(task).is_none());
-        let minutes_of = |include: fn(Priority) -> bool| -> i64 {
-            pending().filter(|it| include(it.priority)).map(|it| i64::from(it.minutes)).sum()
-        };
-        let days = self.day.map(|day| (day - today).max(1));
-        let budget = i64::from(self.minutes.saturating_sub(FLASHCARD_MINUTES).max(1));
-        let required = minutes_of(|priority| priority != Priority::Optional);
-        let per_day = days.map_or(budget, |days| budget.max((required + days - 1) / days));
-        let mut spare = days.map_or(i64::MAX, |days| days * budget - required);
-        let mut elapsed = minutes_of(|priority| priority == Priority::Today);
+        let chosen = self.choose(tasks, today);
+        let mut days: Vec<_> = tasks.iter().map(|task| task.done_before(today)).collect();
 
-        let assign = |task: &Task| {
-            let minutes = i64::from(task.minutes);
-            let offset = match task.priority {
-                _ if done_earlier(task).is_some() => return task.done_on,
-                Priority::LastDay => days? - 1,
-                // It's too late to study on the day itself.
-                _ if self.day == Some(today) => return task.done_on,
-                Priority::Today => 0,
-                Priority::Optional if spare < minutes => {
-                    spare = 0;
-                    return task.done_on;
-                }
-                priority => {
-                    spare -= if priority == Priority::Optional { minutes } else { 0 };
-                    elapsed += minutes;
-                    // A task belongs to the day that has most of it.
-                    ((elapsed - minutes / 2 - 1) / per_day).min(days.unwrap_or(i64::MAX) - 1)
-                }
-            };
-            Some(today + offset)
+        for (index, day) in self.pack(tasks, &chosen, today) {
+            days[index] = Some(day);
+        }
+        days
+    }
+
+    /// Returns the indices of the remaining tasks that there is time for.
+    fn choose(&self, tasks: &[Task], today: i64) -> BTreeSet<usize> {
+        let priorities: &[Priority] = match self.day {
+            None => &[Priority::Required, Priority::Optional],
+            // It's too late to study on the day itself.
+            Some(day) if day == today => &[Priority::LastDay],
+            Some(_) => &[Priority::LastDay, Priority::Required, Priority::Optional],
         };
-        tasks.iter().map(assign).collect()
+        let fits = |chosen: &BTreeSet<usize>| {
+            self.last_day(today).is_none_or(|last_day| {
+                self.pack(tasks, chosen, today).iter().all(|&(_, day)| day <= last_day)
+            })
+        };
+
+        let mut chosen = BTreeSet::new();
+        for &priority in priorities {
+            for (index, task) in tasks.iter().enumerate() {
+                if task.priority != priority || task.done_before(today).is_some() {
+                    continue;
+                }
+
+                chosen.insert(index);
+                if !fits(&chosen) {
+                    chosen.remove(&index);
+                    // Later optional tasks build on this one.
+                    if priority == Priority::Optional {
+                        break;
+                    }
+                }
+            }
+        }
+        chosen
+    }
+
+    /// Fills one day after another with the chosen tasks, and returns the index and the day of each.
+    fn pack(&self, tasks: &[Task], chosen: &BTreeSet<usize>, today: i64) -> Vec<(usize, i64)> {
+        let budget = self.minutes.saturating_sub(FLASHCARD_MINUTES);
+        let mut day = today;
+        let mut spent: u16 = 0;
+
+        let mut days = Vec::new();
+        for &index in chosen {
+            let task = tasks[index];
+            let earliest = self.last_day(today).filter(|_| task.priority == Priority::LastDay);
+
+            if let Some(earliest) = earliest.filter(|&earliest| earliest > day) {
+                day = earliest;
+                spent = 0;
+            } else if spent > 0 && spent.saturating_add(task.minutes) > budget {
+                day += 1;
+                spent = 0;
+            }
+
+            spent += task.minutes;
+            days.push((index, day));
+        }
+        days
+    }
+
+    /// Returns the last day to study on, if the interview has a date.
+    fn last_day(&self, today: i64) -> Option<i64> {
+        self.day.map(|day| (day - 1).max(today))
     }
 }
 
@@ -161,7 +207,7 @@ impl Document {
 mod tests {
     use proptest::prelude::*;
 
-    use super::Priority::{LastDay, Optional, Required, Today};
+    use super::Priority::{LastDay, Optional, Required};
     use super::*;
 
     /// Returns a goal with 30 minutes a day besides the flashcards.
@@ -181,12 +227,19 @@ mod tests {
 
     #[test]
     fn missed_days_drop_the_last_optional_tasks() {
-        let tasks = tasks([Today, Optional, Optional, Optional, Required, LastDay]);
+        let tasks = tasks([Required, Optional, Optional, Optional, Required, LastDay]);
         assert_eq!(days(&goal(Some(3)), &tasks, 0), "001122");
         assert_eq!(days(&goal(Some(3)), &tasks, 1), "11--22");
-        assert_eq!(days(&goal(Some(3)), &tasks, 2), "2---22");
+        assert_eq!(days(&goal(Some(3)), &tasks, 2), "2----2");
         assert_eq!(days(&goal(Some(3)), &tasks, 3), "-----3");
         assert_eq!(days(&goal(None), &tasks, 2), "22334-");
+    }
+
+    #[test]
+    fn a_task_that_is_longer_than_a_day_stands_alone() {
+        let mut tasks = tasks([Required; 4]);
+        tasks[1].minutes = 50;
+        assert_eq!(days(&goal(None), &tasks, 0), "0122");
     }
 
     #[test]
@@ -211,18 +264,25 @@ mod tests {
 
     proptest! {
         #[test]
-        fn required_tasks_always_come_before_the_interview(
-            day in 1..30_i64,
+        fn tasks_stay_in_order_and_fit_the_days_before_the_interview(
+            interview in 1..30_i64,
             tasks in prop::collection::vec((1..50_u16, any::<bool>()), 0..60),
         ) {
             let task = |&(minutes, is_required): &(u16, bool)| {
                 Task { minutes, priority: if is_required { Required } else { Optional }, done_on: None }
             };
             let tasks: Vec<_> = tasks.iter().map(task).collect();
-            let days = goal(Some(day)).schedule(&tasks, 0);
+            let goal = goal(Some(interview));
+            let days = goal.schedule(&tasks, 0);
+
             prop_assert!(days.iter().flatten().is_sorted());
-            prop_assert!(days.iter().flatten().all(|it| (0..day).contains(it)));
-            prop_assert!(tasks.iter().zip(&days).all(|(it, day)| it.priority == Optional || day.is_some()));
+            prop_assert!(days.iter().flatten().all(|day| (0..interview).contains(day)));
+            for day in 0..interview {
+                let on_day = tasks.iter().zip(&days).filter(|(_, other)| **other == Some(day));
+                let minutes: Vec<_> = on_day.map(|(task, _)| task.minutes).collect();
+                let total = minutes.iter().sum::<u16>() + FLASHCARD_MINUTES;
+                prop_assert!(minutes.len() == 1 || total <= goal.minutes);
+            }
         }
     }
 }

@@ -151,8 +151,14 @@ impl Plan {
         Some(plan)
     }
 
-    /// Starts today with the flashcards, if any are due. The schedule has kept time for them.
+    /// Starts today with the flashcards, if any are due.
     fn add_flashcards(&mut self, doc: &Document, time: LocalTime) {
+        // The schedule keeps time for them, unless one task takes the whole day.
+        let planned_minutes: u16 = self.on(self.today).map(|task| task.minutes).sum();
+        if planned_minutes + FLASHCARD_MINUTES > self.goal.minutes {
+            return;
+        }
+
         let checked_at = doc.task_checked_at(review::TASK);
         let is_done = checked_at.is_some_and(|at| time.day_of(at / SECOND_MS) == time.today());
         if !is_done && doc.cards_due(time) == 0 {
@@ -262,7 +268,7 @@ struct Builder<'a> {
 impl<'a> Builder<'a> {
     fn build(mut self, goal: &Goal) -> Vec<Candidate> {
         self.add_weakest_topic();
-        self.add_reading(METHOD_CHAPTER, Priority::Today);
+        self.add_reading(METHOD_CHAPTER, Priority::Required);
 
         // A mid-level reader meets the hardest problems last.
         let mut problems: Vec<_> = self.curriculum.problems.iter().collect();
@@ -270,7 +276,7 @@ impl<'a> Builder<'a> {
 
         // The first design shows what the topics are for, so it comes before them.
         if let Some(first) = problems.first() {
-            self.add_design(first, Priority::Today);
+            self.add_design(first, Priority::Required);
         }
         for chapter in CORE {
             self.add_topic(chapter, Priority::Required);
@@ -382,7 +388,7 @@ impl<'a> Builder<'a> {
             title: format!("{} ({} you missed)", card.title, pluralize(missed.len(), "question")),
             url: drill::missed_url(&topic.chapter, self.level),
             minutes: drill_minutes(missed.len()),
-            priority: Priority::Today,
+            priority: Priority::Required,
             done_at,
         });
     }
