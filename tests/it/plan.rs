@@ -109,6 +109,17 @@ fn missed_days_drop_designs_but_keep_the_core() {
 }
 
 #[test]
+fn only_work_done_after_making_the_plan_begins_it() {
+    let doc = goal(21, "senior", 60);
+    let doc = doc.merged(&doc.mark_chapter("caching", true, START - 1));
+    assert!(plan(&doc, 0).tasks.iter().any(|task| task.is_done));
+    assert!(!plan(&doc, 0).has_begun);
+
+    let doc = doc.merged(&doc.mark_chapter(METHOD_CHAPTER, true, START + 1));
+    assert!(plan(&doc, 0).has_begun);
+}
+
+#[test]
 fn a_weak_topic_comes_back_the_next_day() {
     let topic = BOOK.curriculum.topics.iter().find(|topic| topic.chapter == "consensus").unwrap();
     let answer = |doc: Document, grade, day| {

@@ -166,11 +166,17 @@ impl Document {
         })
     }
 
+    /// Returns when the goal was set, in milliseconds since the Unix epoch.
+    #[must_use]
+    pub fn goal_set_at(&self) -> Option<u64> {
+        self.plan.get(LEVEL_KEY).map(|level| level.at)
+    }
+
     /// Returns a delta that remembers the level to practice at. It doesn't change the goal, so
     /// trying harder questions never reschedules the plan.
     #[must_use]
     pub fn set_level(&self, level: &str, now: u64) -> Self {
-        let after_goal = self.plan.get(LEVEL_KEY).map_or(0, |goal| goal.at + 1);
+        let after_goal = self.goal_set_at().map_or(0, |at| at + 1);
         let level = RegisterValue::Text(level.to_owned());
         Self {
             plan: self.plan.set_not_before(PRACTICE_LEVEL_KEY, level, now, after_goal),

@@ -115,6 +115,8 @@ pub struct Plan {
     pub tasks: Vec<Task>,
     /// The number of worked designs that there is no time for.
     pub omitted_designs: usize,
+    /// Whether the reader has finished a task since making the plan. What they did earlier doesn't count.
+    pub has_begun: bool,
 }
 
 impl Plan {
@@ -136,7 +138,13 @@ impl Plan {
             candidates.iter().map(|candidate| candidate.to_schedule(doc, time)).collect();
         let days = goal.schedule(&to_schedule, today);
 
-        let mut plan = Self { goal, level, today, tasks: Vec::new(), omitted_designs: 0 };
+        let made_at = doc.goal_set_at()?;
+        let done_times =
+            candidates.iter().filter_map(|candidate| candidate.done_or_checked_at(doc));
+        let has_begun = done_times.chain(doc.task_checked_at(review::TASK)).any(|at| at > made_at);
+
+        let mut plan =
+            Self { goal, level, today, tasks: Vec::new(), omitted_designs: 0, has_begun };
         for (candidate, day) in candidates.into_iter().zip(days) {
             let done_at = candidate.done_or_checked_at(doc);
             if let Some(day) = day {

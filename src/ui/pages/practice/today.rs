@@ -114,8 +114,7 @@ fn task_row(plan: Memo<Option<Plan>>, task: &Task, next: Signal<Option<Task>>) -
 
     let button = move || {
         let task = next.get().filter(is_this_task)?;
-        let has_begun = plan.read().as_ref()?.tasks.iter().any(|task| task.is_done);
-        let label = if has_begun { "Continue" } else { "Start" };
+        let label = if plan.read().as_ref()?.has_begun { "Continue" } else { "Start" };
         Some(task_link(&task, "button primary", label.into_any()))
     };
     let title = view! { <span class="eyebrow">{task.kind.label()}</span>" "<strong>{task.title.clone()}</strong> };
