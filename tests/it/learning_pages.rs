@@ -41,3 +41,17 @@ fn prerenders_new_reader_state() {
         assert!(html.contains(expected), "{path} does not contain “{expected}”: {html}");
     }
 }
+
+#[test]
+fn a_chapter_offers_the_next_one_between_its_text_and_its_questions() {
+    let _ = any_spawner::Executor::init_futures_executor();
+    let book = crate::book::book();
+    let chapters = &book.contents.chapters;
+    let html = render_main(&SharedBook::new(&book), &format!("/chapter/{}/", chapters[0].slug));
+
+    let (text, rest) = html.split_once("class=\"next-activity\"").unwrap();
+    let (link, rest) = rest.split_once("</a>").unwrap();
+    assert!(text.contains("Key takeaway"));
+    assert!(link.contains(&format!("href=\"chapter/{}/\"", chapters[1].slug)), "{link}");
+    assert!(rest.contains("id=\"questions\""));
+}

@@ -4,8 +4,9 @@ use std::sync::LazyLock;
 
 use hb_book::{Assessed, Book, Files, Level, METHOD_CHAPTER};
 use hb_pages::practice::calendar::to_ics;
+use hb_pages::practice::next::{describe, plan_activities};
 use hb_pages::practice::plan::{CORE, Kind, Plan, questions};
-use hb_study::{Document, Grade, LocalTime, format_iso_date};
+use hb_study::{Document, Grade, LocalTime, Next, format_iso_date};
 
 /// Monday, January 4, 2027, at 9 a.m.
 const START: u64 = 1_799_053_200_000;
@@ -137,6 +138,32 @@ fn a_weak_topic_comes_back_the_next_day() {
     assert_eq!((retry(&doc, 0), retry(&doc, 1)), (None, Some(false)));
     let doc = answer(doc, Grade::Known, 1);
     assert_eq!((retry(&doc, 1), retry(&doc, 2)), (Some(true), None));
+}
+
+#[test]
+fn following_the_next_link_does_every_task_in_order() {
+    let mut doc = goal(7, "senior", 60);
+    let first = plan(&doc, 0);
+
+    for (index, task) in first.tasks.iter().enumerate() {
+        let next = Next::after(&task.url, &plan_activities(&plan(&doc, 0)), &[]).unwrap();
+        let link = describe(&next);
+
+        let (label, url) = match first.tasks.get(index + 1) {
+            Some(task) if task.day == first.today => ("Next in your plan", task.url.as_str()),
+            Some(task) => ("That’s all for today. Next in your plan", task.url.as_str()),
+            None => ("That’s all in your plan", "practice/"),
+        };
+        assert_eq!(link.label, format!("{label} (marks this as done)"));
+        assert_eq!(link.url, url);
+
+        for completion in &next.completions {
+            doc = doc.merged(&doc.complete(completion, START));
+        }
+    }
+
+    assert!(plan(&doc, 0).tasks.iter().all(|task| task.is_done));
+    assert!(doc.is_read(METHOD_CHAPTER));
 }
 
 #[test]

@@ -7,6 +7,7 @@ use hb_book::search::{Document, Kind, plain_text};
 use hb_book::{Book, ExerciseCard, Files, Markup};
 use hb_code_editor::{EDITOR_HASH_META, EDITOR_META, Start, WORKER_META};
 use hb_components::site::design_url::exercise_url;
+use hb_components::site::next_activity::NextActivity;
 use hb_exercises::{Exercise, javascript};
 use hb_labs::render::render_to_string;
 use hb_pages::text;
@@ -67,9 +68,17 @@ pub fn add_pages(book: &mut Book, files: &Files) -> Result<(), String> {
             exercise,
             api,
             chapter_title: chapter.card.title.clone(),
+            next: NextActivity::new("Next", "All coding exercises", "code/"),
         });
     }
+
     all.sort_by_key(|start| start.exercise.order);
+    for index in 1..all.len() {
+        let Start { id, exercise, .. } = &all[index];
+        let next = NextActivity::new("Next coding exercise", &exercise.title, &exercise_url(id));
+        all[index - 1].next = next;
+    }
+
     for start @ Start { id, exercise, .. } in &all {
         let json = crate::data::json(start)?;
         let html = render_to_string(&exercise_url(id), || hb_code_editor::view(&json));

@@ -123,10 +123,8 @@ impl RenderCache {
             }
             Ok(())
         })?;
-        for index in 0..book.walkthroughs.len() {
-            let html =
-                walkthroughs::text(&book.walkthroughs[index], book.walkthroughs.get(index + 1));
-            book.walkthroughs[index].page.text = Markup(Some(html));
+        for walkthrough in &mut book.walkthroughs {
+            walkthrough.page.text = Markup(Some(walkthroughs::text(walkthrough)));
         }
         Ok(())
     }

@@ -6,7 +6,7 @@ use hb_design::comparison::Simulations;
 use hb_design::{SEEDS, link};
 use hb_design_editor::mount::{self, Start};
 use hb_labs::render::render_to_string;
-use hb_pages::design::{self, walkthrough_url};
+use hb_pages::design::walkthrough_url;
 use hb_pages::layout::chapter_url;
 use hb_pages::{interview, text};
 use maud::html;
@@ -65,8 +65,8 @@ pub fn starter(walkthrough: &Walkthrough) -> Option<String> {
     link::encode(&Simulations::from_toml(file).ok()?.starting_point()?, 0).ok()
 }
 
-/// Renders everything below the page's header.
-pub fn text(walkthrough: &Walkthrough, next: Option<&Walkthrough>) -> String {
+/// Renders everything between the page's header and its link to the next activity.
+pub fn text(walkthrough: &Walkthrough) -> String {
     let url = walkthrough.url();
     let html = html! {
         div.walkthrough-facts {
@@ -97,13 +97,6 @@ pub fn text(walkthrough: &Walkthrough, next: Option<&Walkthrough>) -> String {
             }
         }
         p { "To try it against the clock, " a href=(interview::url(&walkthrough.page.card.slug, interview::FULL_MINUTES)) { "take it as a mock interview" } "." }
-        (text::sources(&walkthrough.page.sources, &url))
-        nav.chapter-nav aria-label="More designs" {
-            @if let Some(next) = next {
-                p.after { span.muted { "Next" } a href=(next.url()) { (next.page.card.title) } }
-            }
-            p.up { a href=(design::URL) { "All design problems" } }
-        }
     };
     html.into_string()
 }

@@ -27,6 +27,7 @@ mod interview;
 mod json;
 mod meeting;
 mod memory;
+mod next;
 mod plan;
 mod reading;
 mod register;
@@ -46,6 +47,7 @@ pub use group::{MAX_NAME_CHARS, MAX_RESPONSE_CHARS, Participant, QuestionRespons
 pub use interview::{Attempt, Field};
 pub use meeting::{Demo, MAX_ITEMS as MAX_MEETING_ITEMS, Meeting, is_valid_run, next_thursday};
 pub use memory::{LocalTime, MemoryState, TARGET_RETENTION};
+pub use next::{Activity, Completion, Next, Source};
 pub use plan::{FLASHCARD_MINUTES, Goal, Priority, Task};
 pub use reading::{ReadingProgress, ReadingTracker, SectionSample, ViewportSample, parse_position};
 pub use register::{

@@ -8,6 +8,7 @@ mod results;
 mod shell;
 mod workspace;
 
+use hb_components::site::next_activity::NextActivity;
 use hb_exercises::Exercise;
 use leptos::prelude::*;
 use serde::{Deserialize, Serialize};
@@ -30,6 +31,8 @@ pub struct Start {
     pub api: String,
     /// The title of the chapter that explains it.
     pub chapter_title: String,
+    /// What follows its last stage, for a reader without a plan or a course.
+    pub next: NextActivity,
 }
 
 /// Renders an exercise from a serialized [`Start`].

@@ -1,5 +1,6 @@
 //! The verdict of the tests, and the list of checks.
 
+use hb_components::site::next_activity::NextLink;
 use hb_exercises::{Check, Counterexample, Report};
 use leptos::prelude::*;
 
@@ -36,10 +37,15 @@ pub fn view(workspace: Workspace) -> impl IntoView {
 
 fn pass(workspace: Workspace, report: &Report) -> AnyView {
     let next = workspace.stage.get() + 1;
-    let onward = match next < workspace.stage_count() {
-        true => view! { <button type="button" class="lab-primary" data-command="next" on:click=move |_| shell::open_stage(workspace, next)>"Next stage"</button> }.into_any(),
-        false => view! { <p>"That was the last stage. "<a href="code/">"Choose another exercise."</a></p> }.into_any(),
+    let onward = if next < workspace.stage_count() {
+        let open = move |_| shell::open_stage(workspace, next);
+        view! { <button type="button" class="lab-primary" data-command="next" on:click=open>"Next stage"</button> }
+            .into_any()
+    } else {
+        let fallback = workspace.start.read_value().next.clone();
+        view! { <p>"That was the last stage."</p> <NextLink fallback /> }.into_any()
     };
+
     view! {
         <h2 data-passed="true">{report.summary()}</h2>
         <div inner_html=workspace.with_stage(|stage| stage.lesson.clone())></div>

@@ -63,6 +63,7 @@ pub fn App(
     view! {
         <Router base=base>
             {lazy_layout::follow_anchors(use_location().hash)}
+            {study::offer_next_task()}
             <HydrationBoundary><Header /><StorageNotice /></HydrationBoundary>
             <main id="main" tabindex="-1">
                 <HydrationBoundary>
@@ -114,8 +115,8 @@ pub async fn hydrate(load: study::Loader) {
     let mut study = StudyPages { loaded: None, load };
     if StudyRoute::ALL.iter().any(|route| route.segment() == path.trim_matches('/')) {
         // The bundle's script reports a failure.
-        let Some(render) = load().await else { return };
-        study.loaded = Some(render);
+        let Some(chunk) = load().await else { return };
+        study.loaded = Some(chunk);
     }
     yield_to_browser().await;
     let data = document().get_element_by_id(PAGE_DATA).and_then(|element| element.text_content());

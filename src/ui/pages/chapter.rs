@@ -22,6 +22,7 @@ use hb_book::{Chapter, ChapterCard, Prerequisite};
 use hb_components::dom::{browser, viewport};
 use hb_components::hydrate::hydration_boundary::HydrationBoundary;
 use hb_components::site::navigation::notify_when_ready;
+use hb_components::site::next_activity::{NextActivity, NextLink};
 
 /// The anchors and titles of the sections that follow a chapter's text.
 const TRAILING_SECTIONS: [(&str, &str); 2] =
@@ -119,6 +120,12 @@ fn ChapterView(chapter: Arc<Chapter>) -> impl IntoView {
                         on:change=move |event| tasks.on_change(&event)
                         on:focusin=move |event| tasks.on_focus(&event)
                     ></div>
+                    <NextLink fallback=next_chapter(&slug) />
+                    <div
+                        class="chapter-body"
+                        inner_html=text::questions_and_sources(&chapter)
+                        on:click=|event| copy_listing(&event)
+                    ></div>
                     <MarkAsRead chapter=slug.clone() />
                     <HtmlBlock markup=chapter.notes.clone() class="notes" />
                     <PrintOptions title=format!("{}. {}", chapter.card.number, chapter.card.title) />
@@ -126,6 +133,14 @@ fn ChapterView(chapter: Arc<Chapter>) -> impl IntoView {
                 </HydrationBoundary>
             </article>
         </div>
+    }
+}
+
+/// Returns the chapter after this one or, at the end of the book, the designs.
+fn next_chapter(slug: &str) -> NextActivity {
+    match expect_context::<Library>().neighbors(slug) {
+        (_, Some(next)) => NextActivity::new("Next chapter", &next.title, &chapter_url(&next.slug)),
+        (_, None) => NextActivity::new("Next", super::design::TITLE, super::design::URL),
     }
 }
 
@@ -197,8 +212,8 @@ fn ChapterNav(slug: String) -> impl IntoView {
     };
     view! {
         <nav class="chapter-nav" node_ref=nav aria-label="Previous and next chapters">
-            {prev.map(|card| link(card, "before", "Previous"))}
-            {next.map(|card| link(card, "after", "Next"))}
+            {prev.map(|card| link(card, "before", "Previous chapter"))}
+            {next.map(|card| link(card, "after", "Next chapter"))}
             <p class="up"><a href="./">"All chapters"</a> <BackToMeeting label="Back to the meeting" /></p>
         </nav>
     }

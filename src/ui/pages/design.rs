@@ -6,9 +6,10 @@ use crate::chapter::Outline;
 use crate::lab::{LabContainer, routed_page, workbench};
 use crate::library::Library;
 use crate::practice::plan::design_key;
-use crate::text;
+use crate::{interview, text};
 use hb_book::{Contents, PageCard};
 use hb_components::dom::browser;
+use hb_components::site::next_activity::{NextActivity, NextLink};
 use hb_components::site::{design_url::SANDBOX, study_store};
 
 /// The title of the index page.
@@ -29,7 +30,10 @@ pub fn WalkthroughPage() -> impl IntoView {
         let url = walkthrough_url(&page.card.slug);
         check_off_at_end(design_key(&page.card.slug));
         let outline = text::outline(&url, &page.outline, &[("sources", "Sources")], "");
+        let sources = text::sources(&page.sources, &url);
+        let next = next_design(&expect_context::<Library>().contents, &page.card.slug);
         let PageCard { title, description, .. } = page.card.clone();
+
         view! {
             <div class="chapter">
                 <Outline items=outline.into_string() />
@@ -40,11 +44,27 @@ pub fn WalkthroughPage() -> impl IntoView {
                         <p class="lead">{description}</p>
                     </header>
                     <LabContainer page class="chapter-body" />
+                    <NextLink fallback=next />
+                    <div class="chapter-body" inner_html=sources.into_string()></div>
+                    <nav class="chapter-nav" aria-label="More designs">
+                        <p class="up"><a href=URL>"All designs"</a></p>
+                    </nav>
                 </article>
             </div>
         }
         .into_any()
     })
+}
+
+/// Returns the worked design after this one or, after the last, the mock interviews.
+fn next_design(contents: &Contents, slug: &str) -> NextActivity {
+    let next = contents.walkthroughs.iter().skip_while(|card| card.slug != slug).nth(1);
+    match next {
+        Some(card) => {
+            NextActivity::new("Next worked design", &card.title, &walkthrough_url(&card.slug))
+        }
+        None => NextActivity::new("Next", interview::TITLE, interview::URL),
+    }
 }
 
 /// Checks a walkthrough off the study plan once the reader scrolls to its last section.

@@ -15,6 +15,7 @@ use super::questions::level_label;
 use super::text;
 use hb_book::{Question, QuestionCard, QuestionKind};
 use hb_components::site::navigation::notify_when_ready;
+use hb_components::site::next_activity::{NextActivity, NextLink};
 
 /// A question and its entry in the question bank.
 type QuestionData = (QuestionCard, Question);
@@ -92,6 +93,9 @@ fn QuestionView(data: Arc<QuestionData>) -> impl IntoView {
         .into_any(),
     };
 
+    let topic_url = bank::topic_url(&card.chapter);
+    let more_questions = NextActivity::new("Next", "More questions on this topic", &topic_url);
+
     view! {
         <article class="page question-alone">
             <h1 tabindex="-1">{card.title}</h1>
@@ -100,7 +104,7 @@ fn QuestionView(data: Arc<QuestionData>) -> impl IntoView {
                 {chapter_link(&card.chapter)}
             </p>
             {body}
-            <p><a href=bank::topic_url(&card.chapter)>"More questions on this topic"</a></p>
+            <NextLink fallback=more_questions />
         </article>
     }
 }

@@ -9,8 +9,9 @@ use super::chapter::Outline;
 use super::lab::routed_page;
 use super::library::Library;
 use super::markup::HtmlBlock;
-use super::text;
+use super::{practice, text};
 use hb_book::Page;
+use hb_components::site::next_activity::NextLink;
 
 /// The page at `/<id>/`.
 #[component]
@@ -28,6 +29,10 @@ fn ReferenceView(page: Arc<Page>) -> impl IntoView {
         [] => String::new(),
         sources => text::sources(sources, &url).into_string(),
     };
+    // Of these pages, only the cheat sheets are a task of the study plan.
+    let next = (url == practice::CHEAT_SHEETS_URL)
+        .then(|| view! { <NextLink fallback=practice::more_practice() /> });
+
     view! {
         <div class="chapter">
             {(!page.outline.is_empty()).then(|| view! { <Outline items=outline /> })}
@@ -37,6 +42,7 @@ fn ReferenceView(page: Arc<Page>) -> impl IntoView {
                     <p class="lead">{page.card.description.clone()}</p>
                 </header>
                 <HtmlBlock markup=page.text.clone() class="prose" />
+                {next}
                 <div inner_html=sources></div>
             </article>
         </div>

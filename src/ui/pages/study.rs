@@ -1,5 +1,6 @@
 //! The pages for practice and study groups. Their code is more than half of the app's, and reading needs
-//! none of it, so it is a chunk that loads with the first of them. See `src/apps/web/page.rs`.
+//! none of it, so it is a chunk that loads with the first of them, or for a reader who has a plan or a
+//! course. See `src/apps/web/page.rs`.
 
 use std::pin::Pin;
 use std::sync::Arc;
@@ -12,9 +13,10 @@ use crate::drill::DrillPage;
 use crate::group::GroupPage;
 use crate::interview::InterviewPage;
 use crate::library::LoadState;
-use crate::practice::{PlanPage, PracticePage};
+use crate::practice::{self, PlanPage, PracticePage};
 use crate::review::ReviewPage;
 use crate::your_data::YourDataPage;
+use hb_components::site::navigation::Navigation;
 use hb_components::site::release::diagnose_failure;
 
 /// A page in the chunk.
@@ -67,10 +69,8 @@ impl StudyRoute {
     }
 }
 
-/// Renders a page. Anything that names this function links all of the pages, so the app calls it
-/// only through [`StudyPages`].
-#[must_use]
-pub fn render(route: StudyRoute) -> AnyView {
+/// Renders a page.
+fn render(route: StudyRoute) -> AnyView {
     match route {
         StudyRoute::Practice => PracticePage().into_any(),
         StudyRoute::Plan => PlanPage().into_any(),
@@ -83,36 +83,42 @@ pub fn render(route: StudyRoute) -> AnyView {
     }
 }
 
-/// The type of [`render`].
-pub type Renderer = fn(StudyRoute) -> AnyView;
+/// The chunk's entry points.
+#[derive(Clone, Copy, Debug)]
+pub struct Chunk {
+    render: fn(StudyRoute) -> AnyView,
+    publish_next_activity: fn(),
+}
+
+/// Anything that names this links the whole chunk, so the app reaches it only through [`StudyPages`].
+pub const CHUNK: Chunk = Chunk { render, publish_next_activity: practice::next::publish };
 
 /// Loads the chunk, unless it is loaded already. The result is `None` if that fails.
-pub type Loader = fn() -> Pin<Box<dyn Future<Output = Option<Renderer>>>>;
+pub type Loader = fn() -> Pin<Box<dyn Future<Output = Option<Chunk>>>>;
 
 /// The app's access to the chunk, provided as context.
 #[derive(Clone, Copy, Debug)]
 pub struct StudyPages {
     /// Set if the chunk was loaded before the app started.
-    pub loaded: Option<Renderer>,
+    pub loaded: Option<Chunk>,
     /// Loads it otherwise.
     pub load: Loader,
 }
 
 impl StudyPages {
     /// The pages of a build that isn't split.
-    pub const LINKED: Self =
-        Self { loaded: Some(render), load: || Box::pin(async { Some(render as Renderer) }) };
+    pub const LINKED: Self = Self { loaded: Some(CHUNK), load: || Box::pin(async { Some(CHUNK) }) };
 }
 
 /// Renders a page once the chunk has loaded. After a failure, opening one of the pages again retries.
 pub(crate) fn view(route: StudyRoute) -> impl IntoView {
     let StudyPages { loaded, load } = expect_context();
-    let ready = |render| LoadState::Ready(Arc::new(render));
+    let ready = |chunk: Chunk| LoadState::Ready(Arc::new(chunk));
     let state = RwSignal::new(loaded.map_or(LoadState::Loading, ready));
     if loaded.is_none() {
         spawn_local(async move {
             let result = match load().await {
-                Some(render) => ready(render),
+                Some(chunk) => ready(chunk),
                 None => LoadState::Failed(diagnose_failure().await.message().to_owned()),
             };
             // The reader may have left the page by now.
@@ -120,7 +126,32 @@ pub(crate) fn view(route: StudyRoute) -> impl IntoView {
         });
     }
     move || match state.get() {
-        LoadState::Ready(render) => render(route),
+        LoadState::Ready(chunk) => (chunk.render)(route),
         state => view! { <div class="page">{state.view(|_| ().into_any())}</div> }.into_any(),
     }
+}
+
+/// Offers the next task on every page, once the reader has a plan or a course. Call it inside the router.
+pub(crate) fn offer_next_task() {
+    let StudyPages { loaded, load } = expect_context();
+    let navigation = expect_context::<Navigation>();
+    let chunk = RwSignal::new(loaded);
+    let has_tasks = Memo::new(|_| practice::current_goal().is_some());
+
+    Effect::new(move |_| {
+        if !has_tasks.get() {
+            return;
+        }
+        if let Some(chunk) = chunk.get() {
+            return untrack(chunk.publish_next_activity);
+        }
+
+        // After a failure, links keep their fallbacks, and the next page retries.
+        navigation.page_count.track();
+        spawn_local(async move {
+            if let Some(loaded) = load().await {
+                chunk.try_set(Some(loaded));
+            }
+        });
+    });
 }

@@ -40,6 +40,45 @@ fn first_task_of_a_three_week_plan_starts_within_five_actions() {
     });
 }
 
+/// Follows the link that ends an activity, once the plan has pointed it at a URL that starts with `url`.
+async fn follow_plan(session: &Session, url: &str) {
+    let link = format!(".next-activity > a[href^='{url}']");
+    session.reveal(&link).await;
+    session.wait_for_paint().await;
+    session.wait_for_text(&link, "Next in your plan").await;
+    session.click(&link).await;
+}
+
+#[test]
+fn tasks_of_a_plan_follow_each_other_without_going_back_to_it() {
+    browser().run_test(|session| async move {
+        session.set_viewport(360, 740).await;
+        session.open("/practice/").await;
+        session.click("[data-command=make-plan]").await;
+        session.wait_for_text(".plan-tasks .primary", "Start").await;
+        session.click(".plan-tasks .primary").await;
+
+        // After a reload, the chapter has to load the plan by itself.
+        session.find(".chapter-body").await;
+        session.reload().await;
+        session.wait_for_text(".next-activity", "marks this as done").await;
+        follow_plan(&session, "walkthrough/url-shortener/").await;
+        follow_plan(&session, "chapter/caching/").await;
+        follow_plan(&session, "lesson/").await;
+
+        // A lesson is in the other bundle. A number past its end opens its last step.
+        session.find(".lab-mount[data-ready] .lesson").await;
+        session.execute("location.hash = 'step=99'").await;
+        follow_plan(&session, "drill/?chapter=caching").await;
+        session.wait_for_text(".drill .session-bar", "1 of 3").await;
+
+        session.open("/practice/").await;
+        session.wait_for_text(".plan-tasks .primary", "Continue").await;
+        let done = "document.querySelectorAll('.plan-tasks :checked').length";
+        session.wait_until("four tasks are done", &format!("{done} === 4")).await;
+    });
+}
+
 #[test]
 fn three_senior_replication_questions_reach_the_review_in_12_actions() {
     browser().run_test(|session| async move {

@@ -8,6 +8,7 @@ pub mod history_handoff;
 pub mod lab_loader;
 pub mod load_status;
 pub mod navigation;
+pub mod next_activity;
 pub mod qr_code;
 pub mod release;
 pub mod run_url;

@@ -93,6 +93,12 @@ fn takeaways(results: Results, challenge: &Challenge) -> Shape {
     let questions = (0..)
         .zip(&challenge.self_check)
         .map(|(index, item)| self_check(&challenge.id, index, item));
+    let next_stage = results.next_stage_button();
+    let is_last_stage = next_stage.is_none();
+    let next_link = move |is_offered: bool| {
+        live(move || (is_offered && results.is_passing()).then(super::next_link))
+    };
+
     let debrief = html! {
         <div class="takeaways">
             <h2 tabindex="-1">"How to say it in an interview"</h2>
@@ -102,16 +108,19 @@ fn takeaways(results: Results, challenge: &Challenge) -> Shape {
             <h3>"Self-check"</h3>
             <p class="muted">"A simulation can’t grade these. Answer each one aloud before you open it."</p>
             {questions.collect_view()}
+            {next_link(is_last_stage)}
         </div>
     };
-    match results.next_stage_button() {
-        None => debrief,
-        next => html! {
-            <section>
-                {next}
-                <details><summary>"Full debrief (spoils later stages)"</summary>{debrief}</details>
-            </section>
-        },
+    if is_last_stage {
+        return debrief;
+    }
+
+    html! {
+        <section>
+            {next_link(results.has_next_task.get())}
+            {next_stage}
+            <details><summary>"Full debrief (spoils later stages)"</summary>{debrief}</details>
+        </section>
     }
 }
 

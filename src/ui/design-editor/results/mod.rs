@@ -10,6 +10,8 @@ mod verdicts;
 pub mod widgets;
 
 use hb_components::reactive::shared::Shared;
+use hb_components::site::design_url::Draft;
+use hb_components::site::next_activity::{self, NextActivity, NextLink};
 use hb_design::{Evidence, Stage};
 use leptos::prelude::*;
 
@@ -36,6 +38,8 @@ pub struct Results {
     is_stale: Memo<bool>,
     /// The index of the failed requirement that is being explained.
     selected: RwSignal<Option<usize>>,
+    /// Whether a passed stage leads to a task of the reader's plan or course.
+    has_next_task: Memo<bool>,
 }
 
 impl Results {
@@ -43,6 +47,7 @@ impl Results {
     pub fn new(editor: Editor) -> Self {
         let attempt = RwSignal::new(None::<Shared<Attempt>>);
         let is_edited = move |attempt: Shared<Attempt>| attempt.input != *editor.experiment.read();
+        let next_task = next_activity::published();
         let results = Self {
             passed: RwSignal::new(0),
             editor,
@@ -52,6 +57,10 @@ impl Results {
             last_failure: RwSignal::new(None),
             is_stale: Memo::new(move |_| attempt.get().is_some_and(is_edited)),
             selected: RwSignal::new(None),
+            // A mock interview goes on after its design.
+            has_next_task: Memo::new(move |_| {
+                next_task.read().is_some() && Draft::on_page().is_none()
+            }),
         };
         Effect::new(move |_| {
             results.stage.track();
@@ -147,10 +156,30 @@ impl Results {
     fn next_stage_button(self) -> Option<AnyView> {
         let next = self.stage.get() + 1;
         (next < self.stage_count()).then(|| {
-            widgets::primary_button("next-stage", "Next stage", move || {
+            self.onward_button("next-stage", "Next stage", move || {
                 self.editor.stage.set(next);
                 self.go_to(Tab::Brief, ".brief h2");
             })
         })
     }
+
+    /// Returns a button that goes on within the challenge. It's primary unless a planned task is.
+    fn onward_button(
+        self,
+        command: &'static str,
+        label: &'static str,
+        action: impl Fn() + 'static,
+    ) -> AnyView {
+        if self.has_next_task.get() {
+            widgets::button(command, label, action)
+        } else {
+            widgets::primary_button(command, label, action)
+        }
+    }
+}
+
+/// Renders the link that leaves the challenge for the next activity.
+fn next_link() -> AnyView {
+    let fallback = NextActivity::new("Next", "Choose another design", "design/");
+    view! { <NextLink fallback /> }.into_any()
 }

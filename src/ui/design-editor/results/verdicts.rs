@@ -48,12 +48,13 @@ fn success(results: Results) -> Shape {
         ),
         None => (
             "Final stage passed".to_owned(),
-            widgets::primary_button("debrief", "Read the debrief", open),
+            results.onward_button("debrief", "Read the debrief", open),
         ),
     };
     html! {
         <div class="result-card stage-passed">
             <h2>{title}</h2>
+            {results.has_next_task.get().then(super::next_link)}
             <div class="result-actions">{next}{compare}</div>
             {improvement(results)}
         </div>

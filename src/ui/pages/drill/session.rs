@@ -14,6 +14,7 @@ use crate::questions::{card_key, question_url, record_grade, undo_answer};
 use crate::{practice, review};
 use hb_book::{QuestionBank, QuestionCard};
 use hb_components::dom::browser;
+use hb_components::site::next_activity::NextLink;
 use hb_components::site::{clock, study_store};
 use hb_study::{Grade, pluralize};
 
@@ -179,8 +180,8 @@ impl Session {
                 <ol>{items}</ol>
                 {reading}
                 <p>"Your "<a href=review::URL>"review"</a>" brings each question back, sooner if you missed it."</p>
+                <NextLink fallback=practice::more_practice() />
                 <p class="buttons">
-                    <a class="button primary" href=practice::URL>"Back to today"</a>
                     <button type="button" data-command="again" on:click=move |_| close.run(())>"More questions"</button>
                     {self.undo_button()}
                     <button type="button" data-command="save" on:click=save>"Save as a file"</button>

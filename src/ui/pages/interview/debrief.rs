@@ -8,9 +8,10 @@ use crate::design::walkthrough_url;
 use crate::drill::format_duration;
 use crate::markup::HtmlBlock;
 use crate::questions::{level_label, undo_answer};
-use crate::{form, practice, review};
+use crate::{form, review};
 use hb_book::{Assessed, FollowUp, Heading, Markup};
 use hb_components::dom::browser;
+use hb_components::site::next_activity::{NextActivity, NextLink};
 use hb_components::site::study_store;
 use hb_sim::capitalize;
 use hb_study::{Field, Grade, pluralize};
@@ -61,6 +62,9 @@ pub fn view(mock: Mock) -> AnyView {
         view! { <fieldset><legend class="eyebrow">{level_label(level)}</legend>{boxes}</fieldset> }
     });
     let rubric = rubric.collect_view();
+    let worked_design =
+        NextActivity::new("Next", "Read the worked design", &walkthrough_url(&problem.slug));
+
     view! {
         <div class="page wide-page practice mock-debrief">
             <h1 tabindex="-1">{format!("Debrief: {}", problem.name)}</h1>
@@ -80,11 +84,10 @@ pub fn view(mock: Mock) -> AnyView {
                 {rubric}
             </section>
             {improvements(mock)}
+            <NextLink fallback=worked_design />
             <p class="buttons">
-                <a class="button" href=walkthrough_url(&problem.slug)>"Read the walkthrough"</a>
                 <a class="button" href=setup_url(&problem.slug, mock.minutes)>"Try again"</a>
                 <button type="button" data-command="resume" on:click=move |_| resume(mock)>"I wasn’t finished"</button>
-                <a class="button" href=practice::URL>"Back to today"</a>
             </p>
         </div>
     }

@@ -3,6 +3,7 @@
 pub mod calendar;
 mod goal_form;
 pub mod level;
+pub mod next;
 pub mod plan;
 pub mod self_grade;
 mod today;
@@ -18,6 +19,7 @@ use crate::{bank, drill, form, group, interview, review};
 use hb_book::Curriculum;
 use hb_components::site::backup::BackupAdvice;
 use hb_components::site::navigation::notify_when_ready;
+use hb_components::site::next_activity::NextActivity;
 use hb_components::site::{clock, study_store};
 use hb_sim::capitalize;
 use hb_study::{Document, Goal};
@@ -29,7 +31,8 @@ pub const URL: &str = "practice/";
 /// The title of the page with the whole plan.
 pub const PLAN_TITLE: &str = "Study plan";
 const PLAN_URL: &str = "plan/";
-const CHEAT_SHEETS_URL: &str = "cheat-sheets/";
+/// The URL of the cheat sheets, relative to the site root.
+pub const CHEAT_SHEETS_URL: &str = "cheat-sheets/";
 
 /// The URL, name, and description of each study tool.
 const TOOLS: [(&str, &str, &str); 6] = [
@@ -46,7 +49,7 @@ const TOOLS: [(&str, &str, &str); 6] = [
 ];
 
 /// Returns the reader's goal unless its date has passed, and subscribes to it.
-fn current_goal() -> Option<Goal> {
+pub(crate) fn current_goal() -> Option<Goal> {
     // SSR has no goal, and so never reads the clock.
     let goal = study_store::with(Document::goal)?;
     goal.day.is_none_or(|day| day >= clock::local_time().date()).then_some(goal)
@@ -60,6 +63,11 @@ pub fn countdown() -> Option<String> {
         1 => "Interview tomorrow".to_owned(),
         days => format!("Interview in {days} days"),
     })
+}
+
+/// Returns what follows a way to practice, for a reader without a plan or a course.
+pub(crate) fn more_practice() -> NextActivity {
+    NextActivity::new("Next", "More ways to practice", URL)
 }
 
 /// The page at `/practice/`.

@@ -13,12 +13,13 @@ pub use card::grade_buttons;
 
 use super::head::page_title;
 use super::library::{Library, LoadState};
-use super::practice::PracticeNav;
+use super::practice::{self, PracticeNav};
 use super::questions::undo_answer;
 use hb_book::{self as book, CardFace};
 use hb_components::dom::browser;
 use hb_components::site::backup::BackupAdvice;
 use hb_components::site::navigation::notify_when_ready;
+use hb_components::site::next_activity::NextLink;
 use hb_components::site::{clock, study_store};
 use hb_sim::cast;
 use hb_study::{Candidate, CardStatus, Document, Grade, ReviewQueue};
@@ -239,13 +240,15 @@ fn ReviewPrompt(
         (false, 0) => format!("Today: {}.", format_length(batch.len(), seconds)),
         (false, _) => format!("Left today: {}.", format_length(batch.len(), seconds)),
     };
+    let has_ended = is_done || answered > 0;
+    let next = has_ended.then(|| view! { <NextLink fallback=practice::more_practice() /> });
     let button = (!batch.is_empty()).then(|| {
         let label =
             if is_done { format!("Review {} more", batch.len()) } else { "Start".to_owned() };
         let start = move |_| session.start(batch.clone());
-        view! { <button type="button" class="primary" data-command="begin" on:click=start>{label}</button> }
+        view! { <button type="button" class:primary=!has_ended data-command="begin" on:click=start>{label}</button> }
     });
-    view! { <p class="review-start"><span>{message}</span> {button}{session.undo_button()}</p> }
+    view! { <p class="review-start"><span>{message}</span> {button}{session.undo_button()}</p> {next} }
 }
 
 /// Formats a session length such as `14 cards, about 5 minutes`.

@@ -26,7 +26,7 @@ use hb_components::player::figure_config::Figure;
 use hb_components::site::lab_loader::{EDITOR, EXERCISE};
 use hb_components::site::run_url::{FRAGMENT_PREFIX, lab_url, lesson_url};
 
-/// Renders everything between the chapter header and the "Mark as read" button.
+/// Renders a chapter's text, up to the link to the next activity.
 #[must_use]
 pub fn chapter(chapter: &Chapter) -> String {
     let page = chapter_url(&chapter.card.slug);
@@ -37,6 +37,15 @@ pub fn chapter(chapter: &Chapter) -> String {
             p.callout-title { "Key takeaway" }
             p { (raw_html(&chapter.insight)) }
         }
+    }
+    .into_string()
+}
+
+/// Renders the questions and the sources that follow a chapter's text.
+#[must_use]
+pub fn questions_and_sources(chapter: &Chapter) -> String {
+    let page = chapter_url(&chapter.card.slug);
+    html! {
         (questions::section(&chapter.questions, &chapter.card.slug, &page))
         (sources(&chapter.sources, &page))
     }
@@ -304,7 +313,7 @@ mod tests {
             sources: vec![source],
             ..Chapter::default()
         };
-        let html = super::chapter(&chapter);
+        let html = super::chapter(&chapter) + &questions_and_sources(&chapter);
         assert!(html.contains("<p>One <b>two</b></p>"), "{html}");
         assert!(html.contains("<span><em>A</em></span>"), "{html}");
         assert!(html.contains("A &amp; B") && html.contains("&lt;script&gt;"), "{html}");
@@ -314,7 +323,7 @@ mod tests {
 
     #[test]
     fn omits_empty_questions_section() {
-        assert!(!chapter(&Chapter::default()).contains("questions"));
+        assert!(!questions_and_sources(&Chapter::default()).contains("questions"));
     }
 
     /// A chapter whose three sections have two words each. The second is not essential.

@@ -15,6 +15,7 @@ use crate::player::announcer::Announcer;
 use crate::player::playback::Playback;
 use crate::player::playback_driver;
 use crate::site::full_screen::FullScreenButton;
+use crate::site::next_activity::{NextActivity, NextLink};
 use crate::site::run_url::{lab_url, lesson_url, workbench_url};
 use crate::widgets::outcome::with_nbsp;
 use crate::widgets::visualizations::{Visualization, find_or_first};
@@ -210,7 +211,7 @@ fn navigation(place: &Place, index: usize, has_goal: bool, progress: Progress) -
         view! { <button type="button" data-command="previous-step" on:click=move |_| place.open(previous)>"Back"</button> }
     });
     let rest = if index == place.last() {
-        next_lesson_link(place)
+        next_link(place)
     } else {
         step_buttons(place.clone(), index, has_goal, progress)
     };
@@ -252,12 +253,12 @@ fn step_buttons(place: Place, index: usize, has_goal: bool, progress: Progress) 
     .into_any()
 }
 
-fn next_lesson_link(place: &Place) -> AnyView {
-    let (url, label) = match &place.script.next {
-        Some((slug, title)) => (lesson_url(slug), format!("Next: {title}")),
-        None => ("labs/".to_owned(), "All labs".to_owned()),
+fn next_link(place: &Place) -> AnyView {
+    let fallback = match &place.script.next {
+        Some((slug, title)) => NextActivity::new("Next lesson", title, &lesson_url(slug)),
+        None => NextActivity::new("Next", "All labs", "labs/"),
     };
-    html! { <a class="lesson-button lab-primary" href=url>{label}</a> }.into_any()
+    view! { <NextLink fallback /> }.into_any()
 }
 
 /// Renders the last step's links to more on the same topic.

@@ -1,0 +1,85 @@
+//! The link that ends every activity and leads to the next one.
+//!
+//! Each activity knows what naturally follows it. If the reader has a study plan or a course, the
+//! page [publishes](publish) that one's next task instead. It goes through an attribute of the root
+//! element, because lessons and editors are in the labs bundle, which shares no memory with the page.
+
+use leptos::prelude::*;
+use serde::{Deserialize, Serialize};
+
+use crate::dom::observer;
+
+/// Matches the link of every [`NextLink`].
+pub const LINK_SELECTOR: &str = ".next-activity > a";
+
+/// The root element's attribute that holds the published activity, as JSON.
+const ATTRIBUTE: &str = "data-next-activity";
+
+/// Something to do next.
+#[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
+pub struct NextActivity {
+    /// Why it's next, such as “Next chapter” or “Next in your plan.”
+    pub label: String,
+    /// Its name, as plain text.
+    pub title: String,
+    /// Where to do it, relative to the site root.
+    pub url: String,
+}
+
+impl NextActivity {
+    /// Creates an activity from its label, its title, and its URL.
+    #[must_use]
+    pub fn new(label: &str, title: &str, url: &str) -> Self {
+        Self { label: label.to_owned(), title: title.to_owned(), url: url.to_owned() }
+    }
+}
+
+/// Makes every [`NextLink`] on the page lead to `activity`, or to its own fallback if that is `None`.
+pub fn publish(activity: Option<&NextActivity>) {
+    let Some(root) = document().document_element() else { return };
+
+    let _ = match activity.and_then(|activity| serde_json::to_string(activity).ok()) {
+        Some(json) => root.set_attribute(ATTRIBUTE, &json),
+        None => root.remove_attribute(ATTRIBUTE),
+    };
+}
+
+/// Returns a signal with the published activity. It's `None` until hydration, as it is during SSR.
+#[must_use]
+pub fn published() -> ReadSignal<Option<NextActivity>> {
+    let (activity, set_activity) = signal(None);
+
+    Effect::new(move |_| {
+        let Some(root) = document().document_element() else { return };
+        let update = move || set_activity.set(read_attribute());
+
+        update();
+        observer::on_attribute_change(&root, ATTRIBUTE, update);
+    });
+    activity
+}
+
+fn read_attribute() -> Option<NextActivity> {
+    let json = document().document_element()?.get_attribute(ATTRIBUTE)?;
+    serde_json::from_str(&json).ok()
+}
+
+/// The link to the next activity. Only its text and its URL change, so it never moves the page.
+#[component]
+pub fn NextLink(
+    /// Where it leads for a reader without a plan or a course.
+    fallback: NextActivity,
+) -> impl IntoView {
+    let published = published();
+    let next = Memo::new(move |_| published.get().unwrap_or_else(|| fallback.clone()));
+
+    view! {
+        <div class="next-activity">
+            <a class="button primary" href=move || next.read().url.clone()>
+                <span>{move || next.read().label.clone()}</span>
+                " "
+                <strong>{move || next.read().title.clone()}</strong>
+            </a>
+        </div>
+    }
+}

@@ -1,0 +1,149 @@
+//! Publishes the next task of the reader's plan or course, for the link that ends every activity.
+//!
+//! `hb_study::Next` chooses the task, and `hb_components::site::next_activity` shows it.
+
+use leptos::prelude::*;
+use leptos_router::hooks::use_location;
+
+use super::plan::{Plan, design_key};
+use crate::library::{Library, LoadState};
+use crate::{essentials, group};
+use hb_components::dom::browser;
+use hb_components::site::next_activity::{self, LINK_SELECTOR, NextActivity};
+use hb_components::site::{clock, study_store};
+use hb_study::{Activity, Completion, Next, Source};
+
+/// Keeps the published activity up to date, and acts when the reader follows the link to it. Call
+/// it from an effect inside the router. It stops when that effect is cleaned up.
+pub(crate) fn publish() {
+    let library = StoredValue::new(expect_context::<Library>());
+    let plan = Memo::new(move |_| library.with_value(current_plan));
+    let course = Memo::new(move |_| Vec::<Activity>::new());
+
+    let location = use_location();
+    let next = Memo::new(move |_| {
+        let page =
+            page_url(&browser::site_path(), &location.pathname.get(), &location.search.get());
+        let plan = plan.read().as_ref().map(plan_activities).unwrap_or_default();
+        Next::after(&page, &plan, &course.read())
+    });
+
+    Effect::new(move |_| next_activity::publish(next.read().as_ref().map(describe).as_ref()));
+    on_cleanup(|| next_activity::publish(None));
+
+    // The capture phase comes before the router, which changes what is next.
+    browser::on_capture("click", move |event| {
+        let link =
+            browser::target(event).and_then(|target| browser::closest(&target, LINK_SELECTOR));
+        if let Some(next) = link.and_then(|_| next.get_untracked()) {
+            move_on(&next);
+        }
+    });
+}
+
+/// Returns the reader's plan once its curriculum has loaded, and subscribes to it.
+fn current_plan(library: &Library) -> Option<Plan> {
+    // A reader who only follows a course doesn't need the curriculum.
+    super::current_goal()?;
+    let LoadState::Ready(curriculum) = library.curriculum() else { return None };
+
+    study_store::with(|doc| Plan::new(&library.contents, &curriculum, doc, clock::local_time()))
+}
+
+/// Returns a page's path and query, relative to the site root.
+fn page_url(site_path: &str, path: &str, query: &str) -> String {
+    let path = path.strip_prefix(site_path).unwrap_or(path).trim_start_matches('/');
+    if query.is_empty() { path.to_owned() } else { format!("{path}?{query}") }
+}
+
+/// Marks the page's own activity as done, and prepares the page of the next one.
+fn move_on(next: &Next) {
+    for completion in &next.completions {
+        study_store::update(|doc, now| doc.complete(completion, now));
+    }
+
+    // A plan asks for a chapter's essentials only.
+    let completion = next.activity.as_ref().and_then(|activity| activity.completion.as_ref());
+    if next.source == Source::Plan && matches!(completion, Some(Completion::Chapter(_))) {
+        essentials::set(true);
+    }
+}
+
+/// Returns a plan's tasks as activities.
+#[must_use]
+pub fn plan_activities(plan: &Plan) -> Vec<Activity> {
+    let activities = plan.tasks.iter().map(|task| Activity {
+        is_ahead: task.day > plan.today,
+        ..activity(task.full_title(), task.url.clone(), task.is_done, task.key.clone())
+    });
+    activities.collect()
+}
+
+/// Returns a task as an activity. `key` is the key under which it can be checked off, if any.
+fn activity(title: String, url: String, is_done: bool, key: Option<String>) -> Activity {
+    // Otherwise, a task that the reader ended early would be offered again after the next one.
+    let completion = reading_completion(&url).or(key.map(Completion::Task));
+    Activity { title, url, is_done, is_ahead: false, completion }
+}
+
+/// Returns how to mark the chapter, the section, or the worked design at `url` as read.
+fn reading_completion(url: &str) -> Option<Completion> {
+    let (folder, rest) = url.split_once('/')?;
+    let (slug, fragment) = rest.split_once('/')?;
+
+    match (folder, fragment.strip_prefix('#')) {
+        ("chapter", None) => Some(Completion::Chapter(slug.to_owned())),
+        ("chapter", Some(section)) => {
+            Some(Completion::Section { chapter: slug.to_owned(), section: section.to_owned() })
+        }
+        ("walkthrough", _) => Some(Completion::Task(design_key(slug))),
+        _ => None,
+    }
+}
+
+/// Returns the link's text and its URL.
+#[must_use]
+pub fn describe(next: &Next) -> NextActivity {
+    let mut link = match (&next.activity, next.source) {
+        (Some(Activity { title, url, is_ahead: true, .. }), Source::Plan) => {
+            NextActivity::new("That’s all for today. Next in your plan", title, url)
+        }
+        (Some(Activity { title, url, .. }), Source::Plan) => {
+            NextActivity::new("Next in your plan", title, url)
+        }
+        (Some(Activity { title, url, .. }), Source::Course) => {
+            NextActivity::new("Next in your course", title, url)
+        }
+        (None, Source::Plan) => {
+            NextActivity::new("That’s all in your plan", "Back to Practice", super::URL)
+        }
+        (None, Source::Course) => {
+            NextActivity::new("That’s all for the next meeting", "Back to your course", group::URL)
+        }
+    };
+
+    if !next.completions.is_empty() {
+        link.label.push_str(" (marks this as done)");
+    }
+    link
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_page_is_named_without_the_site_path() {
+        assert_eq!(page_url("", "/chapter/caching/", ""), "chapter/caching/");
+        assert_eq!(page_url("/a/b", "/a/b/drill/", "count=3"), "drill/?count=3");
+    }
+
+    #[test]
+    fn a_link_to_a_section_completes_only_that_section() {
+        let section = Completion::Section { chapter: "crdts".into(), section: "sets".into() };
+
+        assert_eq!(reading_completion("chapter/crdts/#sets"), Some(section));
+        assert_eq!(reading_completion("chapter/crdts/"), Some(Completion::Chapter("crdts".into())));
+        assert_eq!(reading_completion("lesson/crdt/"), None);
+    }
+}
