@@ -18,7 +18,7 @@ const DESCRIPTION: &str =
 /// The chapter that teaches how to approach a problem.
 const METHOD: &str = "design-interviews";
 const SANDBOX_FILE: &str = "designs/sandbox.toml";
-const SANDBOX_TITLE: &str = "Sandbox";
+const SANDBOX_TITLE: &str = "Design sandbox";
 const SANDBOX_DESCRIPTION: &str = "Build any system from services, caches, databases, and queues. You choose the traffic and the faults.";
 const FORMAT_HELP: &str = "docs/challenges.md describes the format";
 
@@ -121,13 +121,16 @@ fn index(walkthroughs: &[Walkthrough], challenges: &[Challenge]) -> String {
         |it: &&Challenge| walkthroughs.iter().any(|other| other.challenge.as_ref() == Some(&it.id));
     let build = |challenge: &Challenge| {
         html! {
-            a href=(design_url(&challenge.id)) data-challenge=(challenge.id) data-stages=(challenge.stages.len()) { "Build it" }
+            a href=(design_url(&challenge.id)) data-challenge=(challenge.id) data-stages=(challenge.stages.len()) {
+                (design::CHALLENGE_LABEL)
+            }
         }
     };
     let html = html! {
         p {
             "New to design interviews? Read " a href=(chapter_url(METHOD)) { "the method" } " first. "
-            "To try an idea of your own, open the " a href=(design_url(SANDBOX)) { "sandbox" } "."
+            "A worked design explains an answer, and a design challenge grades yours. "
+            "To try an idea without a grade, open the " a href=(design_url(SANDBOX)) { "design sandbox" } "."
         }
         ul.design-index {
             @for it in walkthroughs {
@@ -141,11 +144,11 @@ fn index(walkthroughs: &[Walkthrough], challenges: &[Challenge]) -> String {
                     div.design-thumbnail translate="no" { (PreEscaped(&it.thumbnail)) }
                     p { (it.page.card.description) }
                     p.design-links {
-                        a href=(it.url()) aria-label={ "Read it: " (it.page.card.title) } { "Read it" }
+                        a href=(it.url()) aria-label={ "Worked design: " (it.page.card.title) } { "Worked design" }
                         @if let Some(challenge) = challenge {
                             (build(challenge))
                         } @else if let Some(url) = walkthroughs::build_url(it) {
-                            a href=(url) { "Open in sandbox" }
+                            a href=(url) { (SANDBOX_TITLE) }
                         }
                     }
                 }
@@ -159,7 +162,7 @@ fn index(walkthroughs: &[Walkthrough], challenges: &[Challenge]) -> String {
             }
         }
         p {
-            "“Build it” opens a challenge, in which a simulation grades your design on latency, availability, cost, and what happens to the data. "
+            "A design challenge runs your design, and grades it on latency, availability, cost, and what happens to the data. "
             "Any design that meets the requirements passes. Your work is saved in this browser, and a "
             a href=(group::URL) { "study group" } " can compare everyone’s designs on the same traffic."
         }

@@ -12,7 +12,7 @@ pub const SLUG: &str = "labs";
 /// The page title.
 pub const TITLE: &str = "Labs";
 /// The description for search engines and link previews.
-pub const DESCRIPTION: &str = "Distributed systems simulations that run in your browser. Drag a slider, crash a node, or partition the network.";
+pub const DESCRIPTION: &str = "Distributed systems labs that run in your browser. Drag a slider, crash a node, or partition the network.";
 
 /// The labs for the symptoms mentioned in the `<summary>`. They come first so that they are easy to
 /// find.
@@ -93,7 +93,7 @@ fn challenge_ids(challenges: &[Challenge]) -> String {
     ids.join(" ")
 }
 
-/// Links to a lab's first lesson, or to its workbench for a reader who prefers that.
+/// Links to a lab's first lesson.
 fn title_link(lab: &Lab) -> Markup {
     html! { a href=(lesson_url(lab.id)) { (lab.title) } }
 }
@@ -111,7 +111,7 @@ fn card(LabCard { lab, thumbnail, challenges, lessons, .. }: &LabCard<'_>) -> Ma
                         (text::check_mark(&format!("lesson/{slug}")))
                     }
                 }
-                a href=(lab_url(lab.id)) { "Explore" }
+                a href=(lab_url(lab.id)) { "Open the lab" }
             }
             p.shelf-met.muted data-lab=(lab.id) data-challenges=(challenge_ids(challenges)) {}
         }

@@ -90,9 +90,9 @@ pub fn text(walkthrough: &Walkthrough) -> String {
             aside.callout.callout-try {
                 p.callout-title { "Now build it" }
                 @if walkthrough.challenge.is_some() {
-                    p { a href=(build) { "Take the challenge" } ". You start from the simplest design, and a simulation grades your changes." }
+                    p { a href=(build) { "Take the design challenge" } ". You start from the simplest design, and a simulation grades your changes." }
                 } @else {
-                    p { a href=(build) { "Open the simplest design in the sandbox" } ", and fix it without looking back." }
+                    p { a href=(build) { "Open the design sandbox" } ", and fix the simplest design without looking back." }
                 }
             }
         }

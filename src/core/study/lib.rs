@@ -372,7 +372,7 @@ impl Document {
             (self.designs.count_changed(&base.designs), "design"),
             (self.challenges.count_changed(&base.challenges), "finished task"),
             (self.answers.count_changed(&base.answers), "answer"),
-            (self.cards.count_changed(&base.cards), "review card"),
+            (self.cards.count_changed(&base.cards), "flashcard"),
             (self.plan.count_changed(&base.plan), "plan setting"),
             (self.group.count_changed(&base.group), "study group note"),
             (self.interviews.count_changed(&base.interviews), "mock interview note"),

@@ -95,7 +95,8 @@ fn controls(class: &'static str, label: &'static str, content: AnyView) -> AnyVi
 }
 
 fn heading(editor: Editor) -> AnyView {
-    let title = editor.challenge().map_or_else(|| "Sandbox".to_owned(), |it| it.title.clone());
+    let title =
+        editor.challenge().map_or_else(|| "Design sandbox".to_owned(), |it| it.title.clone());
     let subtitle = move || {
         let Some(challenge) = editor.challenge() else {
             return "Any design, traffic, and faults".to_owned();

@@ -12,7 +12,7 @@ pub fn AboutPage() -> impl IntoView {
     view! {
         <div class="page prose">
             <h1 tabindex="-1">"About this book"</h1>
-            <h2>"Tested simulations"</h2>
+            <h2>"Tested labs"</h2>
             <p>
                 "Each lab is a deterministic, seeded simulation. The code that runs on the page also runs in "
                 "the project’s tests, which check each lab against a published result: a formula, a "

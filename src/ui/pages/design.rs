@@ -13,9 +13,11 @@ use hb_components::site::next_activity::{NextActivity, NextLink};
 use hb_components::site::{design_url::SANDBOX, study_store};
 
 /// The title of the index page.
-pub const TITLE: &str = "Design problems";
+pub const TITLE: &str = "Designs";
 /// The URL of the index page, relative to the site root.
 pub const URL: &str = "design/";
+/// The text of the index page's link to a challenge that the reader hasn't started.
+pub const CHALLENGE_LABEL: &str = "Design challenge";
 
 /// The page at `/design/<id>/`.
 #[component]

@@ -43,7 +43,7 @@ pub fn all_pages(
         page(
             "/about/",
             format!("About · {BOOK_TITLE}"),
-            "How the simulations are tested, how to share a run, and how to host the book.",
+            "How the labs are tested, how to share a run, and how to host the book.",
         ),
         page(
             "/your-data/",
@@ -58,12 +58,12 @@ pub fn all_pages(
         page(
             "/practice/",
             page_title(super::practice::TITLE),
-            "Prepare for a system design interview: today’s tasks, mock interviews, questions, cheat sheets, and review.",
+            "Prepare for a system design interview: a study plan, mock interviews, a question drill, and flashcards.",
         ),
         page(
             "/plan/",
             page_title(super::practice::PLAN_TITLE),
-            "Enter your interview date and level to get a day-by-day schedule of design problems, lessons, and mock interviews.",
+            "Enter your interview date and level to get a day-by-day schedule of worked designs, lessons, and mock interviews.",
         ),
         page(
             "/questions/",

@@ -2,6 +2,7 @@
 
 use leptos::prelude::*;
 
+use crate::design;
 use hb_components::dom::browser;
 use hb_components::site::study_store;
 use hb_study::Document;
@@ -119,7 +120,7 @@ fn update_challenge(doc: &Document, link: &web_sys::Element) {
     let attribute = |name: &str| link.get_attribute(name).unwrap_or_default();
     let (id, stages) = (attribute("data-challenge"), attribute("data-stages").parse());
     let label = match doc.passed_stages(&id) {
-        0 if doc.designs.get(&id).is_none() => "Build it".to_owned(),
+        0 if doc.designs.get(&id).is_none() => design::CHALLENGE_LABEL.to_owned(),
         passed if stages.is_ok_and(|stages| passed >= stages) => "All stages passed".to_owned(),
         passed => format!("Continue with stage {}", passed + 1),
     };

@@ -55,7 +55,7 @@ fn a_reader_predicts_watches_fixes_and_finishes() {
         wait_for_step(&session, 4).await;
         session.set(".lesson [data-parameter=w]", "1").await;
         session.wait_for_text(PASSAGE, "Not yet.").await;
-        session.click("[data-command=explore]").await;
+        session.click("[data-command=open-lab]").await;
         let is_kept = "document.querySelector('.lab-mount[data-ready] .workbench [data-parameter=w]')?.value === '1'";
         session.wait_until("the workbench has the same run", is_kept).await;
         session.back().await;

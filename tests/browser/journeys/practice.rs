@@ -105,7 +105,7 @@ fn chapter_grades_feed_the_review_and_its_questions_can_be_practiced() {
     browser().run_test(|session| async move {
         session.open("/chapter/replication/#questions").await;
         session.click(".self-grade [value=missed]").await;
-        session.wait_for_text(".self-grade", "Added to your review").await;
+        session.wait_for_text(".self-grade", "Added to your flashcards").await;
         session.click(".questions a[href^='drill/']").await;
         let is_selected = "document.querySelector('.setup select')?.value === 'replication'";
         session.wait_until("the chapter is selected", is_selected).await;

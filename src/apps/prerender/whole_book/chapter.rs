@@ -60,7 +60,7 @@ pub fn walkthrough(page: &SinglePage, walkthrough: &Walkthrough, preamble: &str)
 fn lab_html(block: &LabBlock) -> String {
     let url = lab_url(&block.lab);
     format!(
-        "<p id=\"lab-{}\" class=\"print-summary-link\">Full lab: <a href=\"{url}\"><span class=\"address\">{url}</span></a></p>",
+        "<p id=\"lab-{}\" class=\"print-summary-link\">Lab: <a href=\"{url}\"><span class=\"address\">{url}</span></a></p>",
         block.lab
     )
 }

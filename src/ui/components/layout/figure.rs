@@ -41,7 +41,7 @@ pub fn view(
     };
     // Don't update the link on every tick. Nobody follows it during playback.
     let run = Memo::new(move |_| playback.whole_run());
-    let full_lab_url = move || {
+    let lab_url = move || {
         let url = run.with(workbench_url);
         link::with_field(&url, "view", name.unwrap_or_default())
     };
@@ -62,7 +62,7 @@ pub fn view(
             <HydrationBoundary>
                 <div class="inline-lab-links">
                     {can_reseed.then(|| view! { <button type="button" class="needs-wasm" data-command="reseed" on:click=reseed>"Run again"</button> })}
-                    <a href=full_lab_url>"Open the full lab"</a>
+                    <a href=lab_url>"Open the lab"</a>
                 </div>
                 <figcaption class="inline-lab-caption">{caption}</figcaption>
             </HydrationBoundary>

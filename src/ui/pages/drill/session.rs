@@ -105,7 +105,7 @@ impl Session {
                 <p class="session-bar">
                     <span>{position}</span>
                     <span role="timer">{time}</span>
-                    <a href=review::URL hidden=move || answered() == 0>{move || format!("{} in your review", answered())}</a>
+                    <a href=review::URL hidden=move || answered() == 0>{move || format!("{} in your flashcards", answered())}</a>
                     <button type="button" data-command="end" on:click=end>"Done"</button>
                 </p>
                 // Each question gets fresh elements, so typed text doesn't carry over to the next.
@@ -179,7 +179,7 @@ impl Session {
                 <h2 tabindex="-1">{heading}</h2>
                 <ol>{items}</ol>
                 {reading}
-                <p>"Your "<a href=review::URL>"review"</a>" brings each question back, sooner if you missed it."</p>
+                <p>"Your "<a href=review::URL>"flashcards"</a>" bring each question back, sooner if you missed it."</p>
                 <NextLink fallback=practice::more_practice() />
                 <p class="buttons">
                     <button type="button" data-command="again" on:click=move |_| close.run(())>"More questions"</button>

@@ -69,7 +69,7 @@ pub fn view(mock: Mock) -> AnyView {
         <div class="page wide-page practice mock-debrief">
             <h1 tabindex="-1">{format!("Debrief: {}", problem.name)}</h1>
             <p class="plan-settings">{facts}</p>
-            <p class="lead">"Compare your work with the walkthrough, and then check off what you covered. Only the design is tested. You assess the rest yourself."</p>
+            <p class="lead">"Compare your work with the worked design, and then check off what you covered. Only the design is tested. You assess the rest yourself."</p>
             <p><button type="button" on:click=|_| jump_to("rubric")>"Skip to the rubric"</button></p>
             {written}
             {design}
@@ -158,7 +158,7 @@ fn side_by_side(title: AnyView, yours: AnyView, model: Markup, check: Option<Any
         <section class="mock-compare">
             <h2>{title}</h2>
             <div class="card"><h3 class="eyebrow">"You"</h3>{yours}</div>
-            <div class="card"><h3 class="eyebrow">"The walkthrough"</h3><HtmlBlock markup=model class="prose" />{check}</div>
+            <div class="card"><h3 class="eyebrow">"The worked design"</h3><HtmlBlock markup=model class="prose" />{check}</div>
         </section>
     }
     .into_any()
@@ -249,8 +249,8 @@ fn improvements(mock: Mock) -> AnyView {
             <p role="status">{score}</p>
             <ul>{failed}{items}{unasked}</ul>
             <p class="buttons" hidden=move || missed.read().is_empty() && !is_saved()>
-                <button type="button" class:primary=move || !is_saved() data-command="add-to-review" on:click=save>{move || if is_saved() { "Undo" } else { "Add the missed points to my review" }}</button>
-                <span role="status">{move || is_saved().then(|| view! { "Added to your "<a href=review::URL>"review"</a>"." })}</span>
+                <button type="button" class:primary=move || !is_saved() data-command="add-to-review" on:click=save>{move || if is_saved() { "Undo" } else { "Add the missed points to my flashcards" }}</button>
+                <span role="status">{move || is_saved().then(|| view! { "Added to your "<a href=review::URL>"flashcards"</a>"." })}</span>
             </p>
         </section>
     }

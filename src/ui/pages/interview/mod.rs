@@ -185,7 +185,7 @@ impl Mock {
                 <details class="mock-reason">
                     <summary>{heading.text}</summary>
                     <HtmlBlock markup=text class="prose" />
-                    <p><a href=format!("{url}#{}", heading.id)>"Open it in the walkthrough"</a></p>
+                    <p><a href=format!("{url}#{}", heading.id)>"Open it in the worked design"</a></p>
                 </details>
             }
         });

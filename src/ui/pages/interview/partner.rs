@@ -56,7 +56,7 @@ pub fn view(mock: Mock) -> AnyView {
                 <p>"Check what they covered, on their own or in answer to your questions. They meet a level if they cover most of its points and those before it, not counting any that you had no time to ask about. Tell them one thing that went well, and the two most important points that they missed."</p>
                 {rubric}
                 <p hidden=move || checked.read().is_empty()><button type="button" on:click=move |_| checked.set(String::new())>"Clear for the next candidate"</button></p>
-                <p>"Then send them "<a href=walkthrough_url(&problem.slug)>"the walkthrough"</a>"."</p>
+                <p>"Then send them "<a href=walkthrough_url(&problem.slug)>"the worked design"</a>"."</p>
             </section>
         </div>
     }

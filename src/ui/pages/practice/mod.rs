@@ -137,7 +137,7 @@ fn with_plan(render: fn(Memo<Option<Plan>>, &Curriculum) -> AnyView) -> impl Int
     }
 }
 
-/// The links between the study tools.
+/// The links between Practice's own tools.
 #[component]
 pub fn PracticeNav(
     /// The URL of the current page.
@@ -145,11 +145,9 @@ pub fn PracticeNav(
 ) -> impl IntoView {
     let pages = [
         (URL, "Today"),
-        (interview::URL, "Mock"),
-        (drill::URL, "Drill"),
-        (review::URL, "Review"),
-        (bank::URL, "Questions"),
-        (group::URL, "Group"),
+        (interview::URL, interview::TITLE),
+        (drill::URL, drill::TITLE),
+        (review::URL, review::TITLE),
     ];
     let links = pages.map(|(url, name)| {
         view! { <a href=url aria-current={(url == current).then_some("page")}>{name}</a> }

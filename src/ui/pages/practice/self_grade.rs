@@ -12,7 +12,7 @@ use hb_study::Grade;
 /// The buttons under an answer: each one's grade, value, label, and confirmation.
 const BUTTONS: [(Grade, &str, &str, &str); 2] = [
     (Grade::Known, "known", "I knew this", "Marked as known."),
-    (Grade::Missed, "missed", "Review it later", "Added to your review."),
+    (Grade::Missed, "missed", "Add to flashcards", "Added to your flashcards."),
 ];
 
 /// Renders the grading buttons for the question with the given ID.
@@ -31,7 +31,7 @@ pub fn buttons(question: &str) -> Html {
 /// Renders a notice that a card was added to the review, with a button that undoes it.
 #[must_use]
 pub fn undo_notice(card: &str) -> Html {
-    html! { p.self-grade { "Added to your review." button type="button" data-undo-card=(card) { "Undo" } } }
+    html! { p.self-grade { "Added to your flashcards." button type="button" data-undo-card=(card) { "Undo" } } }
 }
 
 /// Handles the grading buttons on every page. Call once.
@@ -74,7 +74,7 @@ fn on_undo(event: &web_sys::Event) -> Option<()> {
     let button = closest(&browser::target(event)?, "[data-undo-card]")?;
     undo_answer(&button.get_attribute("data-undo-card")?);
     let notice = button.parent_element()?;
-    notice.set_text_content(Some("Removed from your review."));
+    notice.set_text_content(Some("Removed from your flashcards."));
     browser::focus(&notice);
     Some(())
 }

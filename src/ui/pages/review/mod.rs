@@ -25,7 +25,7 @@ use hb_sim::cast;
 use hb_study::{Candidate, CardStatus, Document, Grade, ReviewQueue};
 
 /// The page title.
-pub const TITLE: &str = "Review";
+pub const TITLE: &str = "Flashcards";
 /// The page URL, relative to the site root.
 pub const URL: &str = "review/";
 
@@ -68,7 +68,7 @@ pub fn ReviewPage() -> impl IntoView {
             <h1 tabindex="-1">{TITLE}</h1>
             <p class="lead">"Spaced repetition brings back what you’ve read just before you’d forget it."</p>
             <p class="wasm-fallback">
-                "Tracking your reading and scheduling reviews requires JavaScript and "
+                "Tracking your reading and scheduling flashcards requires JavaScript and "
                 "WebAssembly. Without them, practice with the "<a href=super::bank::URL>"list of questions"</a>"."
             </p>
             <div class="needs-wasm">
@@ -144,7 +144,7 @@ fn ActiveReview(cards: Cards, session: ReviewSession) -> impl IntoView {
         <p class="review-remaining">
             <span>{move || format!("{} to go", queue.with(Vec::len))}</span>
             {session.undo_button()}
-            <button type="button" data-command="end" on:click=move |_| queue.set(Vec::new())>"End review"</button>
+            <button type="button" data-command="end" on:click=move |_| queue.set(Vec::new())>"End session"</button>
         </p>
         {move || next().map(|card| {
             let name = card.name.clone();

@@ -147,7 +147,7 @@ fn lab_link(block: &LabBlock) -> Html {
     };
     html! {
         p.lab-page-link id={ "lab-" (block.lab) } {
-            a.run-link href={ (lab_url(&block.lab)) "#" (FRAGMENT_PREFIX) (run) } { "Open the full lab" }
+            a.run-link href={ (lab_url(&block.lab)) "#" (FRAGMENT_PREFIX) (run) } { "Open the lab" }
             " or " a href=(lesson_url(&block.lab)) { "take its lesson" } ". "
             span { (raw_html(&block.caption)) }
         }

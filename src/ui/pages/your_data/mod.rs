@@ -34,8 +34,8 @@ pub fn YourDataPage() -> impl IntoView {
         <div class="page your-data">
             <h1 tabindex="-1">{TITLE}</h1>
             <p class="lead">
-                "Where you left off, what you’ve read, your last run of each lab, your designs, your code, your notes from mock interviews, and your review "
-                "answers. A chapter’s quiz is saved only if you miss it, so that it comes up for review. "
+                "Where you left off, what you’ve read, your last run of each lab, your designs, your code, your notes from mock interviews, and your flashcard "
+                "answers. A chapter’s quiz is saved only if you miss it, so that it becomes a flashcard. "
                 "All of it stays in this browser and is never sent anywhere."
             </p>
             <div class="needs-wasm">
@@ -48,7 +48,7 @@ pub fn YourDataPage() -> impl IntoView {
                 <h2>"Export and import"</h2>
                 <p>
                     "The file and the link each contain all your data. Importing either in another browser merges it with the data "
-                    "there: the latest reading positions and read marks win, and all review answers are kept. "
+                    "there: the latest reading positions and read marks win, and all flashcard answers are kept. "
                     "You can import in any order, any number of times."
                 </p>
                 <FileControls />

@@ -24,7 +24,7 @@ fn controls(source: Source, linker: Option<SandboxLinker>) -> AnyView {
     let open = move |_| {
         let Some(linker) = linker else { return };
         let url = linker.run(source.with_recording(|recording| recording.setup.experiment()));
-        status.set("Loading the sandbox…".to_owned());
+        status.set("Loading the design sandbox…".to_owned());
         spawn_local(async move {
             let url = url.await;
             // The reader may have left the page in the meantime.
@@ -46,7 +46,7 @@ fn controls(source: Source, linker: Option<SandboxLinker>) -> AnyView {
     view! {
         <ControlGroup class="lab-sandbox" label="Design sandbox">
             {menu}
-            <button type="button" data-command="open-sandbox" on:click=open>"Open in sandbox"</button>
+            <button type="button" data-command="open-sandbox" on:click=open>"Open in the design sandbox"</button>
             <span role="status">{status}</span>
         </ControlGroup>
     }

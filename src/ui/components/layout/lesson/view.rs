@@ -106,7 +106,7 @@ fn header(place: &Place, index: usize, playback: Playback, view_id: &'static str
     view! {
         <header class="lesson-head">
             <h1 class="lab-title" id="lesson-title" tabindex="-1">{title}</h1>
-            <a data-command="explore" href=workbench_url>"All controls"</a>
+            <a data-command="open-lab" href=workbench_url>"Open the lab"</a>
             <ControlGroup class="lesson-present" label="Presentation">
                 <FullScreenButton full_screen />
             </ControlGroup>
@@ -270,7 +270,7 @@ fn further_reading(place: &Place) -> AnyView {
         <div class="lesson-onward">
             {link(format!("question/{}/", lesson.question), "See the interview question")}
             {place.script.chapter_url.clone().map(|url| link(url, "Read the chapter"))}
-            {link(lab_url(&lesson.lab), "Open the full lab")}
+            {link(lab_url(&lesson.lab), "Open the lab")}
         </div>
     }
     .into_any()
