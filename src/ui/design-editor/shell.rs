@@ -3,6 +3,7 @@
 use hb_components::dom::{browser, menus};
 use hb_components::draw::shape::html;
 use hb_components::hydrate::control_group::ControlGroup;
+use hb_components::widgets::tabs::index_after;
 use leptos::ev::KeyboardEvent;
 use leptos::prelude::*;
 
@@ -149,17 +150,11 @@ fn side_panel(editor: Editor, panels: Vec<(Tab, AnyView)>) -> AnyView {
     let tabs: Vec<Tab> = panels.iter().map(|&(tab, _)| tab).collect();
     let buttons = tabs.iter().map(|&tab| tab_button(editor, tab)).collect_view();
     let on_key = move |event: KeyboardEvent| {
-        let (current, last) = (editor.tab.get() as usize, tabs.len() - 1);
-        let index = match event.key().as_str() {
-            _ if event.alt_key() => return,
-            "ArrowRight" => current + 1,
-            "ArrowLeft" => current + last,
-            "Home" => 0,
-            "End" => last,
-            _ => return,
+        let Some(index) = index_after(&event, editor.tab.get() as usize, tabs.len()) else {
+            return;
         };
         event.prevent_default();
-        let next = tabs[index % tabs.len()];
+        let next = tabs[index];
         editor.tab.set(next);
         browser::focus_selector(&format!("#{}", next.id("tab")));
     };

@@ -20,6 +20,7 @@ use crate::panels::invariant_list::InvariantList;
 use crate::panels::last_run::LastRunButton;
 use crate::panels::model_check_panel::ModelCheckPanel;
 use crate::panels::validation::ValidationTable;
+use crate::widgets::tabs;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Tab {
@@ -44,19 +45,6 @@ impl Tab {
     /// Returns the element ID of one of the tab's parts, such as `guide-panel`.
     fn id(self, part: &str) -> String {
         format!("{}-{part}", self.label().to_ascii_lowercase())
-    }
-
-    /// Returns the tab that `key` moves to from this one.
-    fn after_key(self, key: &str) -> Option<Self> {
-        let last = Self::ALL.len() - 1;
-        let index = match key {
-            "ArrowRight" => self as usize + 1,
-            "ArrowLeft" => self as usize + last,
-            "Home" => 0,
-            "End" => last,
-            _ => return None,
-        };
-        Self::ALL.into_iter().cycle().nth(index)
     }
 }
 
@@ -110,7 +98,8 @@ pub(super) fn SidePanel(guide: Guide, targets: Targets, caption: AnyView) -> imp
 #[component]
 fn TabButton(tab: Tab, selected: RwSignal<Tab>) -> impl IntoView {
     let on_key = move |event: KeyboardEvent| {
-        if let Some(next) = tab.after_key(&event.key()).filter(|_| !event.alt_key()) {
+        if let Some(index) = tabs::index_after(&event, tab as usize, Tab::ALL.len()) {
+            let next = Tab::ALL[index];
             event.prevent_default();
             // The player uses the same keys.
             event.stop_propagation();

@@ -4,4 +4,5 @@ pub mod collapsible;
 pub mod data_table;
 pub mod inspector;
 pub mod outcome;
+pub mod tabs;
 pub mod visualizations;
