@@ -3,14 +3,17 @@
 
 use std::sync::Arc;
 
+use hb_book::html;
 use hb_pages::app::App;
 use hb_pages::library::{Library, SharedBook};
 use hydration_context::SsrSharedContext;
 use leptos::prelude::*;
 use leptos_router::location::RequestUrl;
 
-/// Renders the page at `path` and returns the contents of `<main>`.
-fn render_main(shared_book: &SharedBook, path: &str) -> String {
+/// Renders the page at `path`.
+fn render(shared_book: &SharedBook, path: &str) -> String {
+    // Fails only if the executor is already initialized.
+    let _ = any_spawner::Executor::init_futures_executor();
     let owner = Owner::new_root(Some(Arc::new(SsrSharedContext::new())));
     let html = owner.with(|| {
         provide_context(RequestUrl::new(path));
@@ -18,14 +21,18 @@ fn render_main(shared_book: &SharedBook, path: &str) -> String {
         view! { <App library base="" /> }.to_html()
     });
     owner.cleanup();
+    html
+}
+
+/// Renders the page at `path` and returns the contents of `<main>`.
+fn render_main(shared_book: &SharedBook, path: &str) -> String {
+    let html = render(shared_book, path);
     let main = html.split("<main").nth(1).expect("the page should have a main element");
     main.split("</main>").next().unwrap_or_default().to_owned()
 }
 
 #[test]
 fn prerenders_new_reader_state() {
-    // Fails only if the executor is already initialized.
-    let _ = any_spawner::Executor::init_futures_executor();
     let shared_book = SharedBook::new(&crate::book::book());
     for (path, expected) in [
         ("/review/", "No cards yet"),
@@ -54,4 +61,19 @@ fn a_chapter_offers_the_next_one_between_its_text_and_its_questions() {
     assert!(text.contains("Key takeaway"));
     assert!(link.contains(&format!("href=\"chapter/{}/\"", chapters[1].slug)), "{link}");
     assert!(rest.contains("id=\"questions\""));
+}
+
+#[test]
+fn the_header_marks_the_current_section() {
+    let shared_book = SharedBook::new(&crate::book::book());
+    for (path, expected) in [
+        ("/lesson/quorum/", Some("labs/")),
+        ("/walkthrough/chat/", Some("design/")),
+        ("/review/", Some("practice/")),
+        ("/about/", None),
+    ] {
+        let page = render(&shared_book, path);
+        let marked = html::attributes(&page, ".site-nav > a[aria-current]", "href");
+        assert_eq!(marked, Vec::from_iter(expected), "{path}");
+    }
 }

@@ -3,7 +3,9 @@
 
 use hb_components::hydrate::hydration_guard::{ELEMENT_COUNT_ATTR, count_elements};
 use hb_pages::app::{PAGE_DATA, ROOT};
-use hb_pages::head::PageMeta;
+use hb_pages::head::{BOOK_TITLE, PageMeta};
+use hb_pages::site_section::SiteSection;
+use maud::html;
 
 /// The placeholder comments in index.html for a page's head and body.
 const HEAD_MARKER: &str = "<!-- head:";
@@ -88,6 +90,21 @@ pub fn static_document(
         _ => page,
     };
     replace_comment(&page, BODY_MARKER, html)
+}
+
+/// Returns the header of a page that doesn't run the app. It has no menu and no search.
+pub fn static_header() -> String {
+    let header = html! {
+        header.site-header {
+            a.site-title href="./" { (BOOK_TITLE) }
+            nav.site-nav aria-label="Book" {
+                @for section in SiteSection::ALL {
+                    a.wide-only[section.is_wide_only()] href=(section.url()) { (section.name()) }
+                }
+            }
+        }
+    };
+    header.into_string()
 }
 
 /// Adds a `<meta>` tag to the shell's head. The page looks it up by `name` when it needs to load a

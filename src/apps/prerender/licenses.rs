@@ -3,11 +3,11 @@
 
 use std::collections::BTreeMap;
 
-use hb_pages::head::{BOOK_TITLE, PageMeta, page_title};
+use hb_pages::head::{PageMeta, page_title};
 use spdx::{Expression, Licensee, ParseMode};
 
 use crate::dependencies::Dependency;
-use crate::document::escape;
+use crate::document::{escape, static_header};
 
 /// A supported license. [`KNOWN_LICENSES`] lists the best-known first, and the first match is used when a
 /// library offers a choice.
@@ -56,11 +56,10 @@ pub fn page(libraries: &[Dependency]) -> Result<String, String> {
         rows += &row(library, &mut texts)?;
     }
     let texts: String = texts.entries.iter().enumerate().map(text_section).collect();
+    let header = static_header();
     Ok(format!(
         "<a class=\"skip\" href=\"licenses/#main\">Skip to content</a>\n\
-         <header class=\"site-header\"><a class=\"site-title\" href=\"./\">{BOOK_TITLE}</a>\
-         <nav class=\"site-nav\" aria-label=\"Book\"><a href=\"questions/\">Questions</a>\
-         <a href=\"glossary/\">Glossary</a><a href=\"about/\">About</a></nav></header>\n\
+         {header}\n\
          <main id=\"main\" tabindex=\"-1\"><div class=\"page prose\">\n\
          <h1>Licenses</h1>\n\
          <p>The text and figures of this book are licensed under the \

@@ -60,11 +60,12 @@ pub fn App(
     #[cfg(not(feature = "hydrate"))]
     provide_context(StudyPages::LINKED);
     let at = |route: StudyRoute| StaticSegment(route.segment());
+    let router_base = base.clone();
     view! {
-        <Router base=base>
+        <Router base=router_base>
             {lazy_layout::follow_anchors(use_location().hash)}
             {study::offer_next_task()}
-            <HydrationBoundary><Header /><StorageNotice /></HydrationBoundary>
+            <HydrationBoundary><Header base /><StorageNotice /></HydrationBoundary>
             <main id="main" tabindex="-1">
                 <HydrationBoundary>
                     <StrayRunRedirect />

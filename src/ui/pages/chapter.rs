@@ -214,7 +214,7 @@ fn ChapterNav(slug: String) -> impl IntoView {
         <nav class="chapter-nav" node_ref=nav aria-label="Previous and next chapters">
             {prev.map(|card| link(card, "before", "Previous chapter"))}
             {next.map(|card| link(card, "after", "Next chapter"))}
-            <p class="up"><a href="./">"All chapters"</a> <BackToMeeting label="Back to the meeting" /></p>
+            <p class="up"><a href="./#chapters">"All chapters"</a> <BackToMeeting label="Back to the meeting" /></p>
         </nav>
     }
 }

@@ -40,8 +40,7 @@ pub fn HomePage() -> impl IntoView {
     let figure = opening_figure(&library);
     // The scroll position can only be restored once the figure has taken up its space.
     notify_when_ready(move || (!matches!(figure.get(), LoadState::Loading)).then(|| title.clone()));
-    let contents_html = text::contents(&contents).into_string()
-        + &text::tools_and_reference(&contents).into_string();
+    let contents_html = text::contents_and_reference(&contents).into_string();
     let first_chapter = contents.chapters.first().map(|first| chapter_url(&first.slug));
     let plan = || practice::countdown().unwrap_or_else(|| "Interview plan".to_owned());
     view! {
@@ -77,7 +76,7 @@ pub fn HomePage() -> impl IntoView {
                 "New to system design? Start with "{chapter_link(FIRST_STEPS)}"."<br />
                 <a href="code/">"Coding exercises"</a>" let you write the protocols yourself."
             </p>
-            <nav class="contents" aria-label="Contents" inner_html=contents_html></nav>
+            <nav id="chapters" class="contents" aria-label="Contents" inner_html=contents_html></nav>
             <p class="home-end"><a href=WHOLE_BOOK_URL rel="external">"The whole book on one printable page"</a></p>
         </div>
     }

@@ -1,14 +1,16 @@
 //! The layout shared by all pages: the header with the table of contents, and the footer.
 
+use leptos::html::Details;
 use leptos::prelude::*;
 use leptos_router::hooks::use_location;
 use wasm_bindgen::JsCast;
 
-use super::group::{self, BackToMeeting};
+use super::group;
 use super::interactive::labs_in;
 use super::library::Library;
 use super::search::Search;
-use super::text;
+use super::site_section::SiteSection;
+use super::{offline, text, your_data};
 use hb_components::dom::{browser, lazy_layout, url_codec};
 use hb_components::hydrate::hydration_boundary::HydrationBoundary;
 use hb_components::layout::lesson::STEP_PREFIX;
@@ -24,28 +26,80 @@ pub fn chapter_url(slug: &str) -> String {
     format!("chapter/{slug}/")
 }
 
-/// The site header, with the skip link and the contents menu.
+/// The site header: the skip link, the site's sections, and search.
+///
+/// The menu lists the chapters. On a narrow screen, it starts with the sections that have no room
+/// in the header.
 #[component]
-pub fn Header() -> impl IntoView {
-    let library = expect_context::<Library>();
-    let contents = library.contents.clone();
+pub fn Header(
+    /// The path that the site is served under, without a trailing slash.
+    base: String,
+) -> impl IntoView {
+    let contents = expect_context::<Library>().contents;
     let title = contents.title.clone();
-    let contents_html = move || {
-        text::contents(&contents).into_string()
-            + &text::tools_and_reference(&contents).into_string()
-    };
+    let contents_html = move || text::contents_and_reference(&contents).into_string();
+
     let path = use_location().pathname;
-    let menu = NodeRef::<leptos::html::Details>::new();
+    let current = Memo::new(move |_| SiteSection::of_path(path.read().strip_prefix(&base)?));
+    let aria_current = move |section| (current.get() == Some(section)).then_some("true");
+    let link = move |section: SiteSection, class: Option<&'static str>| {
+        view! { <a href=section.url() class=class aria-current=move || aria_current(section)>{section.name()}</a> }
+    };
+    let sections = || SiteSection::ALL.into_iter();
+    let row_links = move || {
+        sections()
+            .filter(|section| *section != SiteSection::Chapters)
+            .map(|section| link(section, section.is_wide_only().then_some("wide-only")))
+            .collect_view()
+    };
+    let menu_links = move || {
+        sections()
+            .filter(|section| section.is_wide_only())
+            .map(|section| link(section, None))
+            .collect_view()
+    };
+
+    let menu = NodeRef::<Details>::new();
+    dismiss_on_request(menu);
     let close = move |_| {
         if let Some(menu) = menu.get_untracked() {
             menu.set_open(false);
         }
     };
-    // Close the menu on an outside click or Escape, as users expect.
+
+    view! {
+        <a class="skip" href=move || skip_link_url(&path.get()) on:click=skip_to_content>
+            "Skip to content"
+        </a>
+        <header class="site-header">
+            <a class="site-title" href="./">{title}</a>
+            <HydrationBoundary>
+                <nav class="site-nav" aria-label="Book">
+                    <details class="menu" node_ref=menu>
+                        <summary aria-current=move || aria_current(SiteSection::Chapters)>
+                            <span class="wide-only">{SiteSection::Chapters.name()}</span>
+                            <span class="narrow-only">"Menu"</span>
+                        </summary>
+                        <div class="menu-panel" on:click=close>
+                            <div class="menu-sections narrow-only">{menu_links()}</div>
+                            <div inner_html=contents_html()></div>
+                        </div>
+                    </details>
+                    {row_links()}
+                    <ThemeButton />
+                </nav>
+                <Search />
+            </HydrationBoundary>
+        </header>
+    }
+}
+
+/// Closes the header's menu when the reader clicks outside it or presses Escape.
+fn dismiss_on_request(menu: NodeRef<Details>) {
     Effect::new(move |_| {
         browser::on_window(leptos::ev::pointerdown, move |event| {
             let target = browser::target(&event);
-            // On phones, the theme button appears as the menu's last row.
+            // On a narrow screen, the theme button appears as the menu's last row.
             let inside =
                 target.and_then(|target| browser::closest(&target, ".menu, .theme-button"));
             if let Some(menu) = menu.get_untracked().filter(|_| inside.is_none()) {
@@ -60,31 +114,6 @@ pub fn Header() -> impl IntoView {
             }
         });
     });
-    view! {
-        <a class="skip" href=move || skip_link_url(&path.get()) on:click=skip_to_content>
-            "Skip to content"
-        </a>
-        <header class="site-header">
-            <a class="site-title" href="./">{title}</a>
-            <HydrationBoundary>
-                <Search />
-                <nav class="site-nav" aria-label="Book">
-                    <details class="menu" node_ref=menu>
-                        <summary>"Chapters"</summary>
-                        <div class="menu-panel" on:click=close inner_html=contents_html()></div>
-                    </details>
-                    // Links that don't fit on a narrow screen are also in the menu.
-                    <a class="wider-only" href="labs/">"Labs"</a>
-                    <a class="wider-only" href=super::design::URL>"Design"</a>
-                    <a class="wide-only" href="code/">"Code"</a>
-                    <a class="practice-link" href=super::practice::URL>{super::practice::TITLE}</a>
-                    <a class="wide-only" href="cheat-sheets/">"Cheat sheets"</a>
-                    <BackToMeeting label="Meeting" />
-                    <ThemeButton />
-                </nav>
-            </HydrationBoundary>
-        </header>
-    }
 }
 
 /// Returns the URL of the page's main content.
@@ -194,22 +223,19 @@ fn intended_anchor(fragment: &str) -> Option<String> {
     (!is_data && id != "top" && id.starts_with(char::is_alphanumeric)).then(|| id.to_owned())
 }
 
-/// The site footer.
+/// The site footer: the reference pages, and then the pages about the site itself.
 #[component]
 pub fn Footer() -> impl IntoView {
+    let reference = text::reference_links(&expect_context::<Library>().contents).into_string();
     view! {
         <footer class="site-footer">
-            <p>
-                "Text under CC BY 4.0, code under MIT or Apache 2.0. "
-                "Nothing you do here leaves this browser. "
-                <a href="glossary/">"Glossary"</a>
-                " · "
-                <a href=super::offline::URL>{super::offline::TITLE}</a>
-                " · "
-                <a href=super::your_data::URL>{super::your_data::TITLE}</a>
-                " · "
-                <a href="about/">"About this book"</a>
-            </p>
+            <nav class="footer-reference" aria-label="Reference" inner_html=reference></nav>
+            <ul class="link-row">
+                <li><a href=offline::URL>{offline::TITLE}</a></li>
+                <li><a href=your_data::URL>{your_data::TITLE}</a></li>
+                <li><a href="about/">"About this book"</a></li>
+            </ul>
+            <p>"Text under CC BY 4.0, code under MIT or Apache 2.0. Nothing you do here leaves this browser."</p>
         </footer>
     }
 }

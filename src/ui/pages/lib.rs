@@ -33,6 +33,7 @@ pub mod reading_position;
 pub mod reference;
 pub mod review;
 pub mod search;
+pub mod site_section;
 pub mod study;
 pub mod term_card;
 pub mod text;

@@ -11,8 +11,7 @@ use hb_components::site::navigation::notify_when_ready;
 pub fn NotFoundPage() -> impl IntoView {
     notify_when_ready(|| Some(format!("Not found · {}", super::head::BOOK_TITLE)));
     let contents = &expect_context::<Library>().contents;
-    let contents_html =
-        text::contents(contents).into_string() + &text::tools_and_reference(contents).into_string();
+    let contents_html = text::contents_and_reference(contents).into_string();
     view! {
         <div class="page not-found">
             <h1 tabindex="-1">"Page not found"</h1>

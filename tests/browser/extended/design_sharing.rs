@@ -78,7 +78,7 @@ fn editor_loads_on_demand_under_a_subpath_and_then_works_offline() {
     offline_browser(server.url).run_test(|session| async move {
         session.set_viewport_width(360).await;
         session.open("/").await;
-        session.click(".site-nav > a[href='design/']").await;
+        session.click(".menu-sections a[href='design/']").await;
         session.find(".design-index").await;
         assert_eq!(session.eval(HAS_EDITOR_CHUNK).await, false);
         session.click("[data-challenge=ticket-sale]").await;

@@ -348,7 +348,7 @@ fn mobile_header_shows_full_title_and_labs_link() {
         session.open("/").await;
         let is_unclipped = "(title => title.scrollWidth <= title.clientWidth)(document.querySelector('.site-title'))";
         session.expect("the title is not clipped", is_unclipped).await;
-        session.click(".site-nav > a[href='labs/']").await;
+        session.click(".menu-sections a[href='labs/']").await;
         session.wait_until("the lab index appears", "document.querySelector('.lab-index')").await;
     });
 }

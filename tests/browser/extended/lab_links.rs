@@ -190,7 +190,7 @@ fn unknown_lab_notice_clears_on_navigation() {
         let is_visible = "document.querySelector('.run-link-notice').checkVisibility()";
         session.open("/glossary/#run=no-such-lab;seed=1").await;
         session.wait_until("the unknown-lab notice appears", is_visible).await;
-        session.click(".menu-panel a[href*='questions']").await;
+        session.click(".site-nav > a[href='questions/']").await;
         let gone = format!("location.hash === '' && !{is_visible}");
         session.wait_until("the notice clears after navigation", &gone).await;
     });

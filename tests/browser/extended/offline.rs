@@ -90,7 +90,7 @@ fn visited_pages_work_offline_by_url_and_by_link() {
         session.click(".menu-panel a[href='glossary/']").await;
         session.find("main dt").await;
 
-        session.click(".menu-panel a[href='questions/']").await;
+        session.click(".site-nav > a[href='questions/']").await;
         let is_explained = "document.querySelector('main').textContent.includes('isn’t saved for offline reading')";
         session.wait_until("the error appears", is_explained).await;
     });

@@ -37,27 +37,17 @@ fn theme_cycles_and_persists() {
 }
 
 #[test]
-fn header_fits_one_row_on_mobile() {
+fn header_fits_one_row_at_every_width() {
     browser().run_test(|session| async move {
-        // A 360 px phone screen, minus the scrollbar.
-        session.set_viewport_width(345).await;
         session.open("/").await;
-        let fits = "document.querySelector('.site-nav > .practice-link').getBoundingClientRect().top
-            < document.querySelector('.site-title').getBoundingClientRect().bottom";
-        session.expect("the last link is beside the title", fits).await;
-
-        // The narrowest header that has room for the theme button.
-        session.set_viewport_width(481).await;
-        let button_position = format!(
-            "(b => `${{b.left}} ${{b.width}} ${{b.top < document.querySelector('.site-title').getBoundingClientRect().bottom}}`)
-                (document.querySelector('{BUTTON}').getBoundingClientRect())"
-        );
-        let first = session.eval_string(&button_position).await;
-        assert!(first.ends_with("true"), "the button wrapped to a new row");
-        for theme in ["dark", "light", "system"] {
-            session.click(BUTTON).await;
-            wait_for_theme(&session, theme).await;
-            assert_eq!(session.eval_string(&button_position).await, first, "the button shifted for theme {theme}");
+        let fits = "[...document.querySelectorAll('.site-nav > *, .search-button')]
+            .filter(item => item.checkVisibility())
+            .map(item => item.getBoundingClientRect())
+            .every(box => box.top < 20 && box.left >= 0 && box.right <= innerWidth)";
+        // The narrowest width of each layout.
+        for width in [320, 481, 641, 960, 1152] {
+            session.set_viewport_width(width).await;
+            session.expect(&format!("the header is one row at {width} px"), fits).await;
         }
     });
 }

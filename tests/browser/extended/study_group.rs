@@ -135,15 +135,9 @@ fn chapter_links_back_to_meeting() {
         session.click(".group-list a").await;
         let chapter = format!("location.pathname.endsWith('/chapter/{}/')", chapter_slug());
         session.wait_until("the chapter is shown", &chapter).await;
-        session.click(".site-nav .meeting-link").await;
+        session.click(".chapter-nav .meeting-link").await;
         let day = includes(".group h2", "Thursday, January 14, 2027");
         session.wait_until("the meeting page reopens", &day).await;
-        session
-            .wait_until(
-                "the link to the meeting is hidden",
-                "document.querySelector('.site-nav .meeting-link').hidden",
-            )
-            .await;
     });
 }
 

@@ -9,7 +9,8 @@ fn isolated_leader_loses_a_write_in_10_actions() {
     browser().run_test(|session| async move {
         session.set_viewport(360, 740).await;
         let mut task = Task::start(&session, 10).await;
-        task.click(".site-nav > a[href='labs/']").await;
+        task.click(".menu > summary").await;
+        task.click(".menu-sections a[href='labs/']").await;
         task.click("main a[href='lab/raft/']:not(details a)").await;
         session.find(".lab-mount[data-ready] #lab-raft").await;
         task.click("[data-quick-action=heal]").await;

@@ -207,7 +207,7 @@ fn url_fragment_scrolls_to_section() {
 
 #[test]
 fn contents_menu_navigates_and_closes() {
-    browser().run_test(|session| async move {
+    browser().with_base_path().run_test(|session| async move {
         session.set_viewport_width(360).await;
         session.open("/about/").await;
         mark_document(&session).await;
@@ -216,6 +216,7 @@ fn contents_menu_navigates_and_closes() {
         session.click(&link).await;
         wait_for_page(&session, &site::chapter_title()).await;
         session.expect("the menu is closed", "!document.querySelector('.menu').open").await;
+        session.find(".menu > summary[aria-current]").await;
         expect_same_document(&session).await;
     });
 }

@@ -84,7 +84,7 @@ fn three_senior_replication_questions_reach_the_review_in_12_actions() {
     browser().run_test(|session| async move {
         session.set_viewport(360, 740).await;
         let mut task = Task::start(&session, 12).await;
-        task.click(".site-nav > a[href='practice/']").await;
+        task.click(".home-actions [href='practice/']").await;
         task.click(".link-cards [href='drill/']").await;
         task.select(".setup select", "replication").await;
         task.click("[data-command=begin]").await;

@@ -9,7 +9,7 @@ fn a_reader_on_a_phone_watches_a_design_fail_and_opens_its_fix() {
     browser().run_test(|session| async move {
         session.set_viewport_width(360).await;
         session.open("/").await;
-        session.click(".site-nav > a[href='design/']").await;
+        session.click(".menu-sections a[href='design/']").await;
         session.click(".design-index a[href='walkthrough/ticket-sale/']").await;
         session.find("#race").await;
         session.execute("document.querySelector('#race').scrollIntoView({ behavior: 'instant' })").await;

@@ -11,7 +11,7 @@ use hb_book::{Book, Source};
 use hb_pages::head::{BOOK_TITLE, PageMeta};
 use hb_pages::layout::roman_numeral;
 
-use crate::document::escape;
+use crate::document::{escape, static_header};
 use crate::site_url::SiteUrl;
 use single_page::{PATH, SinglePage, id, link};
 
@@ -58,10 +58,10 @@ pub fn html(book: &Book, site_url: Option<&SiteUrl>) -> String {
     }
     html.push_str(&glossary(&page, book));
     html.push_str(&source_list(&sources));
+    let header = static_header();
     format!(
         "<a class=\"skip\" href=\"{PATH}#main\">Skip to content</a>\
-         <header class=\"site-header\"><a class=\"site-title\" href=\"./\">{BOOK_TITLE}</a>\
-         <nav class=\"site-nav\" aria-label=\"Book\"><a href=\"./\">Interactive version</a></nav></header>\
+         {header}\
          <main id=\"main\" class=\"whole-book\" tabindex=\"-1\">{html}</main>\
          <footer class=\"site-footer\"><p>Text under CC BY 4.0, code under MIT or Apache 2.0. \
          <a href=\"about/\">About this book</a></p></footer>"

@@ -1,11 +1,12 @@
-//! Link lists: the table of contents, the study tools and reference pages, and page outlines.
+//! Link lists: the table of contents, the reference pages, and page outlines.
 //!
 //! Links to chapters and sections have a hidden check mark, which `pages::read_marks` reveals.
 
 use maud::{Markup as Html, html};
 
 use crate::layout::{chapter_url, roman_numeral};
-use crate::{bank, drill, group, interview, offline, practice, read_marks, review};
+use crate::read_marks;
+use crate::site_section::SiteSection;
 use hb_book::{ChapterCard, Contents, Heading, Part};
 
 /// Renders the table of contents. Parts with no written chapters are omitted.
@@ -39,23 +40,23 @@ fn chapter_item(card: &ChapterCard) -> Html {
     }
 }
 
-/// Renders the list of study tools and reference pages.
+/// Renders the table of contents, followed by the reference pages.
 #[must_use]
-pub fn tools_and_reference(contents: &Contents) -> Html {
+pub fn contents_and_reference(book: &Contents) -> Html {
     html! {
-        section.contents-part {
-            h2 { "Study tools and reference" }
-            ul.contents-pages {
-                @for card in &contents.pages { li { a href={ (card.slug) "/" } { (card.title) } } }
-                li { a href="glossary/" { "Glossary" } }
-                li { a href=(practice::URL) { (practice::TITLE) } }
-                li { a href=(bank::URL) { (bank::TITLE) } }
-                li { a href=(review::URL) { (review::TITLE) } }
-                li { a href=(interview::URL) { (interview::TITLE) } }
-                li { a href=(drill::URL) { (drill::TITLE) } }
-                li { a href=(group::URL) { (group::TITLE) } }
-                li { a href=(offline::URL) { (offline::TITLE) } }
-            }
+        (contents(book))
+        section.contents-part { h2 { "Reference" } (reference_links(book)) }
+    }
+}
+
+/// Renders a row of links to the reference pages, which are the pages outside the header's sections.
+#[must_use]
+pub fn reference_links(contents: &Contents) -> Html {
+    let pages = contents.pages.iter().filter(|card| SiteSection::of_path(&card.slug).is_none());
+    html! {
+        ul.link-row {
+            @for card in pages { li { a href={ (card.slug) "/" } { (card.title) } } }
+            li { a href="glossary/" { "Glossary" } }
         }
     }
 }

@@ -12,7 +12,7 @@ mod tasks;
 
 use maud::{Markup as Html, PreEscaped, html};
 
-pub use lists::{check_mark, contents, outline, tools_and_reference};
+pub use lists::{check_mark, contents, contents_and_reference, outline, reference_links};
 pub use questions::{answer, practice_answer};
 pub use sources::sources;
 
