@@ -42,7 +42,7 @@ fn prerenders_new_reader_state() {
         ("/practice/", "Make my plan"),
         ("/group/", "Meeting date"),
         ("/group/", "Read: nothing yet"),
-        ("/", "Interview plan"),
+        ("/", "Prepare for an interview"),
     ] {
         let html = render_main(&shared_book, path);
         assert!(html.contains(expected), "{path} does not contain “{expected}”: {html}");
@@ -76,4 +76,13 @@ fn the_header_marks_the_current_section() {
         let marked = html::attributes(&page, ".site-nav > a[aria-current]", "href");
         assert_eq!(marked, Vec::from_iter(expected), "{path}");
     }
+}
+
+#[test]
+fn the_home_page_starts_with_the_first_chapter() {
+    let book = crate::book::book();
+    let page = render_main(&SharedBook::new(&book), "/");
+
+    let first = format!("chapter/{}/", book.chapters[0].card.slug);
+    assert_eq!(html::attributes(&page, "a.primary", "href"), [first]);
 }

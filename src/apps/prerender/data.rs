@@ -48,8 +48,12 @@ pub fn assign_file_names(book: &mut Book, mode: BuildMode) -> Result<(), String>
         chapter.card.answers = file_name(&name, &|| json(answers))?;
         chapter.card.data = file_name(&chapter.card.slug, &|| json(&*chapter))?;
     }
-    for page in book.pages.iter_mut().chain([&mut book.home]) {
+    for page in &mut book.pages {
         page.card.data = file_name(&page.card.slug, &|| json(&*page))?;
+    }
+    for page in &mut book.home_figures {
+        page.card.data = file_name(&format!("home-{}", page.card.slug), &|| json(&*page))?;
+        book.contents.home_figures.push(page.card.clone());
     }
     for page in &mut book.labs {
         page.card.data = file_name(&format!("lab-{}", page.card.slug), &|| json(&*page))?;
@@ -75,7 +79,6 @@ pub fn assign_file_names(book: &mut Book, mode: BuildMode) -> Result<(), String>
     book.contents.curriculum = file_name("curriculum", &|| json(&book.curriculum))?;
     book.contents.designs = book.designs.iter().map(|page| page.card.clone()).collect();
     book.contents.labs = book.labs.iter().map(|page| page.card.clone()).collect();
-    book.contents.home.clone_from(&book.home.card.data);
     book.contents.chapters = book.chapters.iter().map(|c| c.card.clone()).collect();
     book.contents.pages = book.pages.iter().map(|page| page.card.clone()).collect();
     book.contents.glossary = file_name("glossary", &|| json(&book.glossary))?;
@@ -130,7 +133,7 @@ pub fn files_for<'a>(book: &'a Book, path: &str) -> Vec<&'a str> {
     };
     let path = path.trim_matches('/');
     match path.split_once('/').unwrap_or((path, "")) {
-        ("", _) => vec![&contents.home],
+        ("", _) => Vec::from_iter(contents.home_figures.first().map(|card| card.data.as_str())),
         ("glossary", _) => vec![&contents.glossary],
         ("questions", _) => vec![&contents.questions],
         ("question", id) => {
@@ -170,7 +173,11 @@ fn page_content(book: &Book, path: &str) -> PageContent {
         None => match path.trim_matches('/') {
             "glossary" => PageContent::Glossary(book.glossary.iter().map(without_text).collect()),
             "questions" => PageContent::Questions(book.bank.skeleton()),
-            "" => PageContent::Page(book.home.skeleton()),
+            "" => book
+                .home_figures
+                .first()
+                .map(Page::skeleton)
+                .map_or(PageContent::Nothing, PageContent::Page),
             slug => find_page(&book.pages, slug),
         },
     }

@@ -1,5 +1,5 @@
 //! Renders the content that needs lab views, which the book crate can't access: inline figures,
-//! workbenches, the lab index, and the home page figure.
+//! workbenches, the lab index, and the home page's figures.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
@@ -14,23 +14,7 @@ use hb_sim::lesson::{Script, Tasks};
 
 use crate::document::escape;
 use crate::parallel::par_try_for_each;
-use crate::{lab_index, lessons, tasks, walkthroughs};
-
-/// Returns the home page figure: two skewed clocks and a lost write.
-fn opening_figure() -> LiveFigure {
-    LiveFigure {
-        id: "opening".to_owned(),
-        lab: "clock-skew".to_owned(),
-        run: "scenario=two-writes".to_owned(),
-        visualization: "scene".to_owned(),
-        controls: vec!["offset".to_owned()],
-        has_playback: false,
-        can_reseed: false,
-        click_action: String::new(),
-        caption: Markup(Some(String::new())),
-        html: Markup(None),
-    }
-}
+use crate::{home, lab_index, lessons, tasks, walkthroughs};
 
 /// Rendered lab HTML, keyed by its inputs so that watch mode never renders the same lab twice.
 #[derive(Debug, Default)]
@@ -44,7 +28,6 @@ impl RenderCache {
     /// run contradicts its lesson, task, or walkthrough.
     pub fn render_labs(&self, book: &mut Book) -> Result<(), String> {
         self.render_walkthroughs(book)?;
-        let mut opening = opening_figure();
         let figures = book.chapters.iter_mut().flat_map(|chapter| {
             let page = chapter_url(&chapter.card.slug);
             let segments = chapter.segments.iter_mut();
@@ -53,9 +36,8 @@ impl RenderCache {
                 _ => None,
             })
         });
-        let figures = figures.chain([(&mut opening, String::new())]);
         par_try_for_each(figures, |(figure, page)| self.render_figure(figure, &page))?;
-        book.home = page("home", "", "", text::live_figure(&opening).into_string());
+        self.render_home_figures(book)?;
         self.render_answers(book)?;
         let tasks = tasks::parse(book).unwrap_or_default();
         self.render_workbenches(book, &tasks)?;
@@ -74,6 +56,17 @@ impl RenderCache {
         let index = lab_index::html(&cards.collect::<Vec<_>>());
         let index = page(lab_index::SLUG, lab_index::TITLE, lab_index::DESCRIPTION, index);
         book.pages.insert(0, index);
+        Ok(())
+    }
+
+    /// Renders each of the home page's figures as a page of its own, so that it can load separately.
+    fn render_home_figures(&self, book: &mut Book) -> Result<(), String> {
+        for tab in &home::TABS {
+            let mut figure = tab.figure();
+            self.render_figure(&mut figure, "")?;
+            let html = text::live_figure(&figure).into_string();
+            book.home_figures.push(page(tab.lab, tab.title, "", html));
+        }
         Ok(())
     }
 
@@ -275,7 +268,7 @@ mod tests {
     fn rerenders_changed_figure() {
         let cache = RenderCache::default();
         let render = |run: &str| {
-            let mut figure = LiveFigure { run: run.to_owned(), ..opening_figure() };
+            let mut figure = LiveFigure { run: run.to_owned(), ..home::TABS[0].figure() };
             cache.render_figure(&mut figure, "").unwrap();
             figure.html
         };
@@ -286,7 +279,7 @@ mod tests {
 
     #[test]
     fn rejects_unknown_visualization() {
-        let mut figure = LiveFigure { visualization: "nothing".into(), ..opening_figure() };
+        let mut figure = LiveFigure { visualization: "nothing".into(), ..home::TABS[0].figure() };
         let error = RenderCache::default().render_figure(&mut figure, "chapter/x/").unwrap_err();
         assert!(error.contains("no view `nothing`"), "{error}");
     }

@@ -18,6 +18,7 @@ mod embed;
 mod exercises;
 mod head_script;
 mod headers;
+mod home;
 mod hub;
 pub mod lab_index;
 mod labs;

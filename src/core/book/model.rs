@@ -29,8 +29,9 @@ pub struct Contents {
     pub exercises: Vec<PageCard>,
     /// The worked designs, each at `walkthrough/<slug>/`. Filled in by the prerenderer.
     pub walkthroughs: Vec<PageCard>,
-    /// The name of the home page's data file. Empty until the prerenderer sets it.
-    pub home: String,
+    /// The figures in the home page's tabs, each with its lab's ID as its slug. Filled in by the
+    /// prerenderer.
+    pub home_figures: Vec<PageCard>,
     /// The name of the glossary's data file. Empty until the prerenderer sets it.
     pub glossary: String,
     /// The name of the question bank's data file. Empty until the prerenderer sets it.

@@ -150,7 +150,13 @@ impl Bundle {
         files::copy_dir(&out, &assets.join(format!("{}.parts", self.name)))
     }
 
-    fn generate_bindings(self, sh: &Shell, profile: Profile, module: &Path, out: &Path) -> Result<()> {
+    fn generate_bindings(
+        self,
+        sh: &Shell,
+        profile: Profile,
+        module: &Path,
+        out: &Path,
+    ) -> Result<()> {
         let name = self.name;
         // In a release, `wasm-opt` removes the functions' names, after it has sorted by them.
         let remove_names = (profile != Profile::Release).then_some("--remove-name-section");

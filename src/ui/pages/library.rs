@@ -285,10 +285,18 @@ impl Library {
         Some(get_or_load(self.pages, &card.data))
     }
 
-    /// Returns the home page's content, other than the table of contents.
+    /// Like [`Library::chapter`], for the figure in one of the home page's tabs.
     #[must_use]
-    pub fn home(&self) -> LoadState<Page> {
-        get_or_load(self.pages, &self.contents.home)
+    pub fn home_figure(&self, index: usize) -> Option<LoadState<Page>> {
+        let card = self.contents.home_figures.get(index)?;
+        Some(get_or_load(self.pages, &card.data))
+    }
+
+    /// Fetches a figure of the home page again if it failed to load.
+    pub fn retry_home_figure(&self, index: usize) {
+        if let Some(card) = self.contents.home_figures.get(index) {
+            reload_if_failed(self.pages, &card.data);
+        }
     }
 
     /// Returns the glossary, fetching it if needed.
@@ -318,9 +326,8 @@ impl Library {
 
     /// Fetches a chapter's answers again if they failed to load.
     pub fn retry_answers(&self, chapter: &str) {
-        let Some(ChapterCard { answers, .. }) = self.card(chapter) else { return };
-        if matches!(self.answers.read_untracked().get(answers), Some(LoadState::Failed(_))) {
-            start_load(self.answers, answers);
+        if let Some(card) = self.card(chapter) {
+            reload_if_failed(self.answers, &card.answers);
         }
     }
 
@@ -397,6 +404,15 @@ where
             start_load(cache, path);
             LoadState::Loading
         }
+    }
+}
+
+fn reload_if_failed<T>(cache: FileCache<T>, path: &str)
+where
+    T: for<'a> Deserialize<'a> + Send + Sync + 'static,
+{
+    if matches!(cache.read_untracked().get(path), Some(LoadState::Failed(_))) {
+        start_load(cache, path);
     }
 }
 

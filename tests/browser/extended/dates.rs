@@ -45,9 +45,9 @@ fn home_page_updates_when_restored_from_cache() {
         session.set(".setup input[type=date]", "2027-01-23").await;
         session.click("[data-command=make-plan]").await;
         session.open("/").await;
-        session.wait_for_text(".home-actions", "in 10 days").await;
+        session.wait_for_text(".home-reminders", "in 10 days").await;
         return_after(&session, 3, "pageshow").await;
-        session.wait_for_text(".home-actions", "in 7 days").await;
+        session.wait_for_text(".home-reminders", "in 7 days").await;
         session.wait_for_text(".resume-age", "3 days ago").await;
     });
 }

@@ -354,16 +354,17 @@ fn mobile_header_shows_full_title_and_labs_link() {
 }
 
 #[test]
-fn home_slider_is_above_fold_on_mobile() {
+fn home_start_button_and_slider_are_above_fold_on_mobile() {
     browser().run_test(|session| async move {
         let phone = json!({ "width": 360, "height": 740, "deviceScaleFactor": 2, "mobile": true });
         session.devtools("Emulation.setDeviceMetricsOverride", phone).await;
         let touch = json!({ "enabled": true });
         session.devtools("Emulation.setTouchEmulationEnabled", touch).await;
         session.open("/").await;
-        let in_view = "(box => box.height > 0 && box.bottom <= 740)
-            (document.querySelector('.hero [type=range]').getBoundingClientRect())";
-        session.expect("the slider is above the fold", in_view).await;
+        let in_view = "['.home-actions .primary', '.demo [type=range]']
+            .map(selector => document.querySelector(selector).getBoundingClientRect())
+            .every(box => box.height > 0 && box.bottom <= 740)";
+        session.expect("both are above the fold", in_view).await;
     });
 }
 

@@ -77,7 +77,7 @@ fn card_missed_three_times_links_to_source() {
         });
         store_progress(&session, &document.to_text()).await;
         session.open("/").await;
-        let due = "document.querySelector('.due').textContent.trim() === '1 due'";
+        let due = "document.querySelector('.home-reminders').textContent === '1 flashcard due'";
         session.wait_until("the home page shows the card as due", due).await;
         session.open(REVIEW).await;
         session.click("[data-command=begin]").await;

@@ -4,6 +4,7 @@ pub mod coding;
 mod design_editor;
 mod essentials;
 mod everyday_use;
+mod home;
 mod hub;
 mod lab_cache;
 mod lab_consistency;

@@ -46,7 +46,9 @@ fn check_navigation(builder: SessionBuilder) {
         session.back().await;
         wait_for_page(&session, &chapter).await;
         session.back().await;
-        wait_for_page(&session, "Happens Before").await;
+        let is_home =
+            "document.title === 'Happens Before' && document.activeElement.matches('.home h1')";
+        session.wait_until("the home page is shown", is_home).await;
         assert_eq!(session.current_url().await, session.base_url);
         expect_same_document(&session).await;
     });

@@ -97,8 +97,8 @@ pub struct Book {
     pub exercises: Vec<Page>,
     /// What search indexes of `designs` and `exercises`. Filled in by the prerenderer.
     pub activity_documents: Vec<crate::search::Document>,
-    /// The home page's content other than the table of contents. Filled in by the prerenderer.
-    pub home: Page,
+    /// The figure of each of the home page's tabs. Filled in by the prerenderer.
+    pub home_figures: Vec<Page>,
     /// What a study plan can schedule. Filled in by the prerenderer.
     pub curriculum: Curriculum,
     /// The mock interview for each of the curriculum's problems. Filled in by the prerenderer.
@@ -120,7 +120,7 @@ impl Book {
             .chain(&self.designs)
             .chain(&self.exercises)
             .chain(walkthroughs)
-            .chain([&self.home])
+            .chain(&self.home_figures)
     }
 }
 

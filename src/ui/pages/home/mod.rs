@@ -1,111 +1,119 @@
-//! The home page: an introduction with an interactive figure, entry points, and the table of
+//! The home page: where to start, the main labs, the site's other sections, and the table of
 //! contents.
 
-use std::sync::Arc;
+mod demo;
 
 use leptos::prelude::*;
+use maud::html;
 
-use super::chapter::chapter_link;
-use super::design;
-use super::lab::LabContainer;
-use super::layout::chapter_url;
-use super::library::{Library, LoadState, PageContent, take_initial};
-use super::practice;
-use super::print::WHOLE_BOOK_URL;
-use super::reading_position::ContinueReading;
-use super::text;
-use hb_book::Page;
+use self::demo::Demo;
+use crate::layout::chapter_url;
+use crate::library::Library;
+use crate::print::WHOLE_BOOK_URL;
+use crate::reading_position::ContinueReading;
+use crate::site_section::SiteSection;
+use crate::{practice, review, text};
 use hb_components::hydrate::hydration_boundary::HydrationBoundary;
 use hb_components::site::navigation::notify_when_ready;
-use hb_components::site::run_url::lesson_url;
-use hb_components::site::{clock, study_store};
 
-/// The labs that the page links to: each one's ID, its title, and something to try.
-const FEATURED_LABS: [(&str, &str, &str); 4] = [
-    ("hash-ring", "Consistent hashing", "Add a server and see which keys move."),
-    ("saga", "Sagas", "Fail a step and watch the compensations."),
-    ("quorum", "Quorums", "Fix a stale read by resizing the quorums."),
-    ("raft", "Raft", "Isolate the leader and force an election."),
+/// A card that introduces a section of the site with one example.
+struct SectionCard {
+    section: SiteSection,
+    about: &'static str,
+    example: &'static str,
+    example_url: &'static str,
+}
+
+const SECTION_CARDS: [SectionCard; 4] = [
+    SectionCard {
+        section: SiteSection::Questions,
+        about: "What interviewers ask, with answers that you can say in a minute.",
+        example: "How does Raft work?",
+        example_url: "question/how-raft-works/",
+    },
+    SectionCard {
+        section: SiteSection::Designs,
+        about: "Watch each design fail under load, and then fix it.",
+        example: "Design Dropbox",
+        example_url: "walkthrough/file-sync/",
+    },
+    SectionCard {
+        section: SiteSection::Coding,
+        about: "Write a node, and replay the run that breaks it.",
+        example: "Implement broadcast",
+        example_url: "code/broadcast/",
+    },
+    SectionCard {
+        section: SiteSection::StudyGroup,
+        about: "Eight meetings, ready for the projector. No accounts.",
+        example: "See the course",
+        example_url: SiteSection::StudyGroup.url(),
+    },
 ];
-
-/// The chapter that assumes no background.
-const FIRST_STEPS: &str = "one-server-to-many-regions";
 
 /// The page at `/`.
 #[component]
 pub fn HomePage() -> impl IntoView {
-    let library = expect_context::<Library>();
-    let contents = library.contents.clone();
+    let contents = expect_context::<Library>().contents;
     let title = contents.title.clone();
-    let figure = opening_figure(&library);
-    // The scroll position can only be restored once the figure has taken up its space.
-    notify_when_ready(move || (!matches!(figure.get(), LoadState::Loading)).then(|| title.clone()));
-    let contents_html = text::contents_and_reference(&contents).into_string();
+    notify_when_ready(move || Some(title.clone()));
+
     let first_chapter = contents.chapters.first().map(|first| chapter_url(&first.slug));
-    let plan = || practice::countdown().unwrap_or_else(|| "Interview plan".to_owned());
+    let chapters = text::contents(&contents).into_string();
+    let reference = text::reference_links(&contents).into_string();
+
     view! {
         <div class="home">
-            <section class="hero">
-                <div class="cover-words">
-                    <h1 tabindex="-1">{contents.title.clone()}</h1>
-                    <p class="lead">{contents.subtitle.clone()}</p>
-                    <HydrationBoundary><ContinueReading /></HydrationBoundary>
-                    <nav class="home-actions link-cards" aria-label="Get started">
-                        <a href=first_chapter><strong>"Read"</strong>" "{format!("{} chapters", contents.chapters.len())}<span>", from clocks to consensus"</span></a>
-                        <a href="labs/"><strong>"Run"</strong>" "{format!("{} simulations", contents.labs.len())}<span>", each with a short lesson"</span></a>
-                        <a href=design::URL><strong>"Design"</strong>" "{format!("{} problems", contents.walkthroughs.len())}<span>", from Dropbox to Uber"</span></a>
-                        <HydrationBoundary><a href=practice::URL><strong>"Practice"<DueCount /></strong>" "{plan}<span>", with mock interviews"</span></a></HydrationBoundary>
-                    </nav>
-                </div>
-                <div class="hero-demo">
-                    <p>
-                        "Ben writes last, so his price should win. "
-                        "Now set Server A’s clock ahead."
+            <div class="hero">
+                <div>
+                    <h1 tabindex="-1">"Learn distributed systems by breaking them"</h1>
+                    <p class="lead">
+                        "A free textbook where you skew the clocks, crash the leader, and see what happens."
                     </p>
-                    // Omit the figure if it fails to load.
-                    {move || match figure.get() {
-                        LoadState::Ready(page) => view! { <LabContainer page class="cover-figure" /> }.into_any(),
-                        _ => ().into_any(),
-                    }}
+                    <HydrationBoundary><ContinueReading /></HydrationBoundary>
+                    <p class="home-actions">
+                        <a class="button primary" href=first_chapter>"Start reading"</a>
+                        <a class="button" href=practice::URL>"Prepare for an interview"</a>
+                    </p>
+                    <HydrationBoundary><Reminders /></HydrationBoundary>
                 </div>
-                <nav class="home-labs link-cards" aria-label="Featured labs">
-                    {FEATURED_LABS.map(|(id, title, task)| view! { <a href=lesson_url(id)><strong>{title}</strong>" "{task}</a> })}
-                </nav>
-            </section>
-            <p class="home-beginners">
-                "New to system design? Start with "{chapter_link(FIRST_STEPS)}"."<br />
-                <a href="code/">"Coding exercises"</a>" let you write the protocols yourself."
-            </p>
-            <nav id="chapters" class="contents" aria-label="Contents" inner_html=contents_html></nav>
-            <p class="home-end"><a href=WHOLE_BOOK_URL rel="external">"The whole book on one printable page"</a></p>
+                <Demo />
+            </div>
+            <div class="home-cards" inner_html=section_cards()></div>
+            <nav id="chapters" class="contents" aria-label="Chapters" inner_html=chapters></nav>
+            <nav class="home-reference" aria-label="Reference">
+                <div inner_html=reference></div>
+                <a href=WHOLE_BOOK_URL rel="external">"The whole book on one printable page"</a>
+            </nav>
         </div>
     }
 }
 
-/// The number of cards due for review. Its space is reserved from the start.
+/// The days until the reader's interview, and the flashcards that are due. Its space is reserved
+/// from the start.
 #[component]
-pub fn DueCount() -> impl IntoView {
-    // SSR has no clock and no cards.
-    let due =
-        || {
-            study_store::with(|doc| {
-                if doc.cards.is_empty() { 0 } else { doc.cards_due(clock::local_time()) }
-            })
+fn Reminders() -> impl IntoView {
+    let countdown = || practice::countdown().map(|text| view! { <a href=practice::URL>{text}</a> });
+    let flashcards = || {
+        let text = match practice::flashcards_due() {
+            0 => return None,
+            1 => "1 flashcard due".to_owned(),
+            count => format!("{count} flashcards due"),
         };
-    view! {
-        <span class="due">{move || match due() {
-            0 => String::new(),
-            due => format!(" {due} due"),
-        }}</span>
-    }
+        Some(view! { <a href=review::URL>{text}</a> })
+    };
+    view! { <p class="home-reminders">{countdown}{flashcards}</p> }
 }
 
-/// Loads the book's opening figure.
-fn opening_figure(library: &Library) -> Memo<LoadState<Page>> {
-    let embedded = StoredValue::new(library.take_embedded(|content| match content {
-        PageContent::Page(page) => Some(Arc::new(page.clone())),
-        _ => None,
-    }));
-    let library = library.clone();
-    Memo::new(move |_| take_initial(embedded, |_: &Page| true).unwrap_or_else(|| library.home()))
+fn section_cards() -> String {
+    let cards = html! {
+        @for card in &SECTION_CARDS {
+            section.card {
+                h2 { a href=(card.section.url()) { (card.section.name()) } }
+                p { (card.about) }
+                a href=(card.example_url) { (card.example) }
+            }
+        }
+    };
+    cards.into_string()
 }

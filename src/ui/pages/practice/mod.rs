@@ -12,7 +12,6 @@ use leptos::prelude::*;
 
 use self::plan::Plan;
 use crate::head::page_title;
-use crate::home::DueCount;
 use crate::library::{Library, LoadState};
 use crate::questions::level_label;
 use crate::{bank, drill, form, group, interview, review};
@@ -68,6 +67,25 @@ pub fn countdown() -> Option<String> {
 /// Returns what follows a way to practice, for a reader without a plan or a course.
 pub(crate) fn more_practice() -> NextActivity {
     NextActivity::new("Next", "More ways to practice", URL)
+}
+
+/// Returns the number of flashcards that are due, and subscribes to it.
+#[must_use]
+pub fn flashcards_due() -> usize {
+    // SSR has no cards, and so never reads the clock.
+    study_store::with(
+        |doc| if doc.cards.is_empty() { 0 } else { doc.cards_due(clock::local_time()) },
+    )
+}
+
+/// The number of flashcards that are due, if any.
+#[component]
+fn DueCount() -> impl IntoView {
+    let text = || match flashcards_due() {
+        0 => String::new(),
+        count => format!(" {count} due"),
+    };
+    view! { <span class="due">{text}</span> }
 }
 
 /// The page at `/practice/`.

@@ -1,0 +1,103 @@
+//! The home page's card of live figures, one per tab.
+//!
+//! Only the first figure is prerendered. Each of the others is a data file that is fetched when its
+//! tab is selected. Until the page hydrates, a tab is a link to its lab's lesson.
+
+use std::sync::Arc;
+
+use leptos::ev::{KeyboardEvent, MouseEvent};
+use leptos::prelude::*;
+
+use crate::form;
+use crate::lab::LabContainer;
+use crate::library::{Library, LoadState, PageContent, take_initial};
+use hb_book::{Page, PageCard};
+use hb_components::dom::browser;
+use hb_components::site::run_url::lesson_url;
+use hb_components::widgets::tabs;
+
+const PANEL_ID: &str = "demo-panel";
+
+fn tab_id(index: usize) -> String {
+    format!("demo-tab-{index}")
+}
+
+/// The tabs, and the selected one's figure.
+#[component]
+pub fn Demo() -> impl IntoView {
+    let library = expect_context::<Library>();
+    let contents = library.contents.clone();
+    let selected = RwSignal::new(0);
+    let figure = selected_figure(library.clone(), selected);
+
+    let select = Callback::new(move |index| {
+        library.retry_home_figure(index);
+        // Setting the same value again would restart the first figure.
+        if selected.get_untracked() != index {
+            selected.set(index);
+        }
+    });
+    let count = contents.home_figures.len();
+    let on_key = move |event: KeyboardEvent| {
+        if let Some(index) = tabs::index_after(&event, selected.get_untracked(), count) {
+            event.prevent_default();
+            select.run(index);
+            browser::focus_selector(&format!("#{}", tab_id(index)));
+        }
+    };
+
+    let cards = contents.home_figures.iter().enumerate();
+    let links = cards.map(|(index, card)| tab(card, index, selected, select)).collect_view();
+    let show = |page| view! { <LabContainer page class="demo-figure" /> }.into_any();
+    view! {
+        <div class="demo">
+            <div role="tablist" aria-label="Labs" on:keydown=on_key>{links}</div>
+            <div id=PANEL_ID class="demo-panel" role="tabpanel" aria-labelledby=move || tab_id(selected.get())>
+                {move || figure.get().map(|figure| figure.view(show))}
+            </div>
+        </div>
+    }
+}
+
+fn tab(
+    card: &PageCard,
+    index: usize,
+    selected: RwSignal<usize>,
+    select: Callback<usize>,
+) -> AnyView {
+    let is_selected = move || selected.get() == index;
+    // Before hydration, the arrow keys do nothing, so the Tab key has to reach every link.
+    let is_hydrated = form::hydrated();
+    let tab_index = move || (is_hydrated.get() && !is_selected()).then_some("-1");
+    let on_click = move |event: MouseEvent| {
+        event.prevent_default();
+        select.run(index);
+    };
+
+    view! {
+        <a
+            href=lesson_url(&card.slug)
+            id=tab_id(index)
+            role="tab"
+            aria-controls=PANEL_ID
+            aria-selected=move || is_selected().to_string()
+            tabindex=tab_index
+            on:click=on_click
+        >
+            {card.title.clone()}
+        </a>
+    }
+    .into_any()
+}
+
+/// Loads the figure of the selected tab. The first one starts out embedded in the page.
+fn selected_figure(library: Library, selected: RwSignal<usize>) -> Memo<Option<LoadState<Page>>> {
+    let embedded = StoredValue::new(library.take_embedded(|content| match content {
+        PageContent::Page(page) => Some(Arc::new(page.clone())),
+        _ => None,
+    }));
+    Memo::new(move |_| {
+        let index = selected.get();
+        take_initial(embedded, |_: &Page| index == 0).or_else(|| library.home_figure(index))
+    })
+}

@@ -1,0 +1,40 @@
+//! Tests for the home page's tabs.
+
+use fantoccini::key::Key;
+
+use crate::support::lab;
+use crate::support::session::{Session, browser};
+
+const CARD_HEIGHT: &str = "document.querySelector('.demo').offsetHeight";
+
+async fn wait_for_figure(session: &Session, id: &str) {
+    session.find(&format!(".demo .lab-mount[data-lab={id}][data-ready]")).await;
+}
+
+#[test]
+fn each_tab_loads_its_lab_on_request_without_moving_the_page() {
+    browser().run_test(|session| async move {
+        for width in [360, 1280] {
+            session.set_viewport_width(width).await;
+            session.open("/").await;
+            let height = session.eval(CARD_HEIGHT).await;
+            session.click(".demo [role=tab]").await;
+
+            for id in ["quorum", "hash-ring", "saga"] {
+                let is_unrequested = format!(
+                    "!performance.getEntriesByType('resource').some(file => /(labs|home)-{id}/.test(file.name))"
+                );
+                session.expect("the next tab's files weren't requested", &is_unrequested).await;
+                session.press_key(Key::Right).await;
+                wait_for_figure(&session, id).await;
+                assert_eq!(session.eval(CARD_HEIGHT).await, height, "{id} at {width} px");
+            }
+
+            // The first figure was part of the page, so it has to be fetched now.
+            session.click(".demo [role=tab]").await;
+            wait_for_figure(&session, "clock-skew").await;
+            session.set(".demo [data-parameter=offset]", &lab::offset_position(0)).await;
+            session.find(".demo .lab-outcome[data-state=held]").await;
+        }
+    });
+}
