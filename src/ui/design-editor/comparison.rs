@@ -111,7 +111,9 @@ pub fn view(comparison: Comparison) -> AnyView {
                 <p>{live(move || playhead::describe(&playhead.window()))}</p>
             </details>
             <p class="comparison-sandbox">
-                <a href=move || tab.get().map(|tab| tab.sandbox.clone()) target="_blank">"Open in the design sandbox"</a>
+                <a href=move || tab.get().map(|tab| tab.sandbox.clone()) target="_blank">
+                    "Open in the design sandbox"
+                </a>
                 " (new tab). Its checks are general, so it also flags trade-offs that we accept here."
             </p>
         </div>

@@ -44,7 +44,7 @@ const TOOLS: [(&str, &str, &str); 6] = [
     (review::URL, review::TITLE, "Five minutes a day on what you’ve read and missed."),
     (bank::URL, bank::TITLE, "What interviewers ask, with one-minute answers."),
     (CHEAT_SHEETS_URL, "Cheat sheets", "The key trade-offs, for the last ten minutes."),
-    (group::URL, group::TITLE, "Plan a meeting and share it as one link."),
+    (group::URL, group::TITLE, "A course of weekly meetings, shared as one link."),
 ];
 
 /// Returns the reader's goal unless its date has passed, and subscribes to it.
