@@ -32,6 +32,7 @@ pub mod read_marks;
 pub mod reading_position;
 pub mod reference;
 pub mod review;
+mod run_mount;
 pub mod search;
 pub mod site_section;
 pub mod study;

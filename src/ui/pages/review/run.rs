@@ -6,12 +6,10 @@
 use leptos::html::Div;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use web_sys::Element;
 
+use crate::run_mount::{find_mount_point, mount_lab};
 use crate::{interactive, text};
 use hb_book::{DrillInstance, DrillTemplate};
-use hb_components::dom::browser::query_all_in;
-use hb_components::dom::viewport;
 use hb_components::player::figure_config::Figure;
 use hb_components::site::lab_loader::{
     self, BundleState, LabsBundle, MetricResult, evaluate_metric,
@@ -142,16 +140,6 @@ fn RunFigure(lab: String, params: String, visualization: String) -> impl IntoVie
     view! { <div class="lab-frame inline-lab-frame" node_ref=element inner_html=html></div> }
 }
 
-/// Has the labs bundle render the run inside `body`.
-fn mount_lab(body: NodeRef<Div>, lab: String) {
-    Effect::new(move |_| {
-        body.track();
-        if let Some(element) = find_mount_point(body) {
-            viewport::mark_near(lab_loader::hydrate_when_near(element, &lab));
-        }
-    });
-}
-
 /// Queries the simulator once the reader answers. After a failure, answering again retries.
 fn query_engine(
     body: NodeRef<Div>,
@@ -194,11 +182,6 @@ fn correct_answer(drill: &DrillInstance, outcome: MetricResult) -> MetricResult 
             .map_or(MetricResult::None, |correct| MetricResult::Number(correct.number)),
         MetricResult::None => MetricResult::None,
     }
-}
-
-fn find_mount_point(body: NodeRef<Div>) -> Option<Element> {
-    let body = body.get_untracked()?;
-    query_all_in(&body, "[data-metric]").into_iter().next()
 }
 
 #[cfg(test)]
