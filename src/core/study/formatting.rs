@@ -57,6 +57,12 @@ pub fn format_iso_date(at: u64, utc_offset: i32) -> String {
     format!("{year:04}-{month:02}-{day:02}")
 }
 
+/// Formats a day number as in `2026-11-21`. A day before 1970 becomes the first of that year.
+#[must_use]
+pub fn format_iso_day(number: i64) -> String {
+    format_iso_date(u64::try_from(number).unwrap_or(0).saturating_mul(DAY_MS), 0)
+}
+
 /// Parses a date such as `2026-11-21` into days since the Unix epoch. Returns `None` if the date is
 /// invalid.
 #[must_use]

@@ -41,7 +41,8 @@ pub use agenda::{MEETING_MINUTES, Topic, agenda, rank_by_weakness};
 pub use answers::{Answer, Answers, Grade};
 pub use codec::{BOOK_ID, Corruption, MAX_DOCUMENT_BYTES, ParsedDocument, VERSION, parse_document};
 pub use formatting::{
-    format_age, format_datetime, format_day, format_iso_date, parse_iso_date, pluralize, weekday,
+    format_age, format_datetime, format_day, format_iso_date, format_iso_day, parse_iso_date,
+    pluralize, weekday,
 };
 pub use group::{MAX_NAME_CHARS, MAX_RESPONSE_CHARS, Participant, QuestionResponse};
 pub use interview::{Attempt, Field};

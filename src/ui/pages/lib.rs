@@ -6,6 +6,7 @@
 pub mod about;
 pub mod app;
 pub mod bank;
+pub mod calendar;
 pub mod chapter;
 mod copy_math;
 pub mod design;

@@ -247,16 +247,11 @@ fn day_card(plan: Memo<Option<Plan>>, day: i64) -> AnyView {
 }
 
 fn calendar_button(plan: Memo<Option<Plan>>) -> AnyView {
-    let status = RwSignal::new("");
+    let status = RwSignal::new(String::new());
     let export = move |_| {
         let Some(plan) = plan.get() else { return };
         let text = calendar::to_ics(&plan, &browser::site_url().unwrap_or_default());
-
-        if browser::download("study-plan.ics", "text/calendar", &text) {
-            status.set("Saved as study-plan.ics. Open it with your calendar.");
-        } else {
-            status.set("The browser blocked the download.");
-        }
+        status.set(crate::calendar::download("study-plan.ics", &text));
     };
 
     view! {
