@@ -40,8 +40,8 @@ fn prerenders_new_reader_state() {
         ("/interview/", "45 minutes"),
         ("/drill/", "Resilience patterns"),
         ("/practice/", "Make my plan"),
-        ("/group/", "Meeting date"),
-        ("/group/", "Read: nothing yet"),
+        ("/group/", "First meeting"),
+        ("/group/", "Week 6: Transactions and sagas"),
         ("/", "Prepare for an interview"),
     ] {
         let html = render_main(&shared_book, path);

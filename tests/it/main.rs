@@ -12,6 +12,7 @@ mod book;
 mod causality;
 mod components;
 mod content;
+mod course;
 mod design_pages;
 mod drills;
 mod fuzz;

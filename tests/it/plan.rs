@@ -12,7 +12,8 @@ use hb_study::{Document, Grade, LocalTime, Next, format_iso_date};
 const START: u64 = 1_799_053_200_000;
 const DAY_MS: u64 = 86_400_000;
 
-static BOOK: LazyLock<Book> = LazyLock::new(|| {
+/// The book with its curriculum, and everything that a course can assign.
+pub static BOOK: LazyLock<Book> = LazyLock::new(|| {
     let files = Files::read(&hb_tests::repo_root().join("content")).unwrap();
     let mut book = hb_prerender::build(&files).unwrap();
     let lessons = hb_prerender::lessons::parse(&book).unwrap();

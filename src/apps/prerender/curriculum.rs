@@ -6,13 +6,15 @@ use hb_book::{
 use hb_pages::practice::level::LEVELS;
 use hb_sim::lesson::Script;
 
-use crate::walkthroughs;
+use crate::{activities, walkthroughs};
 
-/// Fills in the book's curriculum and mock interviews. `lessons` are those of every lab.
+/// Fills in the book's curriculum, its mock interviews, and what a study group can assign. `lessons` are
+/// those of every lab.
 pub fn add(book: &mut Book, lessons: &[Script]) {
     book.interviews = book.walkthroughs.iter().map(interview).collect();
     book.curriculum.problems = book.walkthroughs.iter().map(problem).collect();
     book.curriculum.topics = book.chapters.iter().map(|chapter| topic(chapter, lessons)).collect();
+    book.courses.activities = activities::all(book, lessons);
 }
 
 fn problem(walkthrough: &Walkthrough) -> DesignProblem {

@@ -26,6 +26,7 @@ pub fn write_data(book: &Book, dir: &Path) -> Result<(), String> {
         write_atomic(dir, &problem.data, json(interview)?)?;
     }
     write_atomic(dir, &book.contents.curriculum, json(&book.curriculum)?)?;
+    write_atomic(dir, &book.contents.courses, json(&book.courses)?)?;
     write_atomic(dir, &book.contents.glossary, json(&book.glossary)?)?;
     write_atomic(dir, &book.contents.questions, json(&book.bank)?)?;
     write_atomic(dir, &book.contents.search, json(&search_documents(book))?)?;
@@ -77,6 +78,7 @@ pub fn assign_file_names(book: &mut Book, mode: BuildMode) -> Result<(), String>
         problem.data = file_name(&format!("interview-{}", problem.slug), &|| json(interview))?;
     }
     book.contents.curriculum = file_name("curriculum", &|| json(&book.curriculum))?;
+    book.contents.courses = file_name("courses", &|| json(&book.courses))?;
     book.contents.designs = book.designs.iter().map(|page| page.card.clone()).collect();
     book.contents.labs = book.labs.iter().map(|page| page.card.clone()).collect();
     book.contents.chapters = book.chapters.iter().map(|c| c.card.clone()).collect();
@@ -136,6 +138,7 @@ pub fn files_for<'a>(book: &'a Book, path: &str) -> Vec<&'a str> {
         ("", _) => Vec::from_iter(contents.home_figures.first().map(|card| card.data.as_str())),
         ("glossary", _) => vec![&contents.glossary],
         ("questions", _) => vec![&contents.questions],
+        ("group", _) => vec![&contents.courses, &contents.questions],
         ("question", id) => {
             let card = book.bank.questions.iter().find(|card| card.id == id);
             let answers = card.and_then(|card| chapter(&card.chapter)).map(|card| &*card.answers);
@@ -178,6 +181,7 @@ fn page_content(book: &Book, path: &str) -> PageContent {
                 .first()
                 .map(Page::skeleton)
                 .map_or(PageContent::Nothing, PageContent::Page),
+            "group" => PageContent::Courses(book.courses.skeleton()),
             slug => find_page(&book.pages, slug),
         },
     }

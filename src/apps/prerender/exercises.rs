@@ -94,6 +94,7 @@ pub fn add_pages(book: &mut Book, files: &Files) -> Result<(), String> {
             title: exercise.title.clone(),
             minutes: exercise.minutes,
             chapter: exercise.chapter.clone(),
+            last_stage: exercise.stages.last().map(|stage| format!("{id}/{}", stage.id)),
         });
     }
     book.pages.insert(1, page("code", TITLE, DESCRIPTION, index(&all)));

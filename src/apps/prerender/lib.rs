@@ -3,6 +3,7 @@
 //! The input is `content/` and a directory with the bundles and `index.html`.
 //! Invalid content stops the build, with the location of every problem and how to fix it.
 
+mod activities;
 mod bootstrap;
 mod bundles;
 mod challenges;

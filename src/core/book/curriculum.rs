@@ -29,6 +29,8 @@ pub struct ExerciseCard {
     pub minutes: u16,
     /// The slug of the chapter that explains it.
     pub chapter: String,
+    /// The key of its last stage in the reader's progress.
+    pub last_stage: Option<String>,
 }
 
 /// A worked design's entry in the curriculum.

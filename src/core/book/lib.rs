@@ -6,6 +6,7 @@
 
 #[cfg(not(target_arch = "wasm32"))]
 mod compile;
+mod course;
 mod curriculum;
 mod drill;
 #[cfg(not(target_arch = "wasm32"))]
@@ -16,12 +17,15 @@ mod model;
 #[cfg(not(target_arch = "wasm32"))]
 mod review_cards;
 pub mod search;
+mod session;
 mod skeleton;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use compile::{
     Book, Catalog, CatalogError, Difficulty, Files, LabInfo, Problem, Walkthrough, build,
+    section_minutes,
 };
+pub use course::{Activity, Course, Courses, ItemKind, LiveScene, Script, Week, WeekItem};
 pub use curriculum::{
     Assessed, Curriculum, DesignProblem, ExerciseCard, Interview, LessonCard, METHOD_CHAPTER,
     MockInterview, RubricPoint, Topic,
@@ -37,3 +41,4 @@ pub use model::{
 };
 #[cfg(not(target_arch = "wasm32"))]
 pub use review_cards::cards;
+pub use session::{AgendaItem, Prompt, Session, Slide, Subject, describe_missing};

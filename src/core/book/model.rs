@@ -40,6 +40,8 @@ pub struct Contents {
     pub search: String,
     /// The name of the curriculum's data file. Empty until the prerenderer sets it.
     pub curriculum: String,
+    /// The name of the courses' data file. Empty until the prerenderer sets it.
+    pub courses: String,
     /// The name of the review cards' data file. Empty until the prerenderer sets it.
     pub cards: String,
     /// The interview reading lists, as chapter slugs with the most important first. Each [`Level`]

@@ -1,71 +1,59 @@
-//! Builds a one-hour study group agenda that gives the most time to the weakest questions.
+//! The agenda of a meeting that isn't part of a course, and the order of its questions.
 
 use super::{Grade, Meeting, Participant};
 
-/// The length of a meeting, in minutes.
-pub const MEETING_MINUTES: u16 = 60;
-/// The minutes for the opening check-in, and again for planning the next meeting.
-const CHECK_IN_MINUTES: u16 = 5;
-/// The minutes spent on each run.
-const RUN_MINUTES: u16 = 5;
+/// The usual length of a meeting, in minutes.
+const MEETING_MINUTES: u16 = 60;
+/// The minutes to predict a run, watch it, and try the fixes.
+const DEMO_MINUTES: u16 = 10;
 /// The minutes spent comparing designs.
 const DESIGN_MINUTES: u16 = 15;
 /// The minutes for a short mock interview and its feedback.
 const MOCK_MINUTES: u16 = 25;
-/// The maximum number of runs discussed together. Participants try the rest on their own.
-const MAX_RUNS: usize = 3;
-/// The minimum and maximum minutes per question.
-const QUESTION_MINUTES: (u16, u16) = (5, 12);
+/// The least time worth giving to a discussion.
+const MIN_DISCUSSION_MINUTES: u16 = 10;
 
-/// An agenda item.
+/// An agenda item that follows from what a meeting lists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Topic {
-    /// Everyone reports their progress.
-    CheckIn,
-    /// A question, by index into the meeting's questions.
-    Question(usize),
-    /// A run, by index into the meeting's runs.
-    Run(usize),
+    /// A demo, by index into the meeting's runs.
+    Demo(usize),
+    /// The meeting's questions, or else its reading.
+    Discussion,
     /// Comparing everyone's designs for the meeting's challenge.
     Designs,
     /// Mock interviews in pairs.
     Mock,
-    /// Open questions from the reading.
-    Reading,
-    /// Planning what to prepare for the next meeting.
-    NextMeeting,
 }
 
-/// Returns the topics with their durations in minutes, which sum to [`MEETING_MINUTES`]. Questions that
-/// everyone answered correctly are omitted.
+impl Topic {
+    /// Returns the ID by which a link reorders it.
+    #[must_use]
+    pub fn id(self) -> String {
+        match self {
+            Self::Demo(index) => format!("demo.{}", index + 1),
+            Self::Discussion => "discussion".to_owned(),
+            Self::Designs => "designs".to_owned(),
+            Self::Mock => "mock".to_owned(),
+        }
+    }
+}
+
+/// Returns the topics with their lengths in minutes. Demos come first, and the discussion gets what is left
+/// of an hour. Nothing is dropped to save time, since the leader can do that.
 #[must_use]
-pub fn agenda(meeting: &Meeting, participants: &[Participant]) -> Vec<(u16, Topic)> {
-    let mut remaining = MEETING_MINUTES - 2 * CHECK_IN_MINUTES;
+pub fn agenda(meeting: &Meeting) -> Vec<(u16, Topic)> {
+    let demos = (0..meeting.runs.len()).map(|index| (DEMO_MINUTES, Topic::Demo(index)));
     let designs = meeting.challenge.is_some().then_some((DESIGN_MINUTES, Topic::Designs));
     let mock = meeting.mock.is_some().then_some((MOCK_MINUTES, Topic::Mock));
-    let reserved: u16 = designs.iter().chain(&mock).map(|(minutes, _)| minutes).sum();
-    let runs = meeting.runs.len().min(MAX_RUNS).min(((remaining - reserved) / RUN_MINUTES).into());
-    let activities: Vec<_> =
-        (0..runs).map(|run| (RUN_MINUTES, Topic::Run(run))).chain(designs).chain(mock).collect();
-    remaining -= activities.iter().map(|(minutes, _)| minutes).sum::<u16>();
-    let questions: Vec<_> = rank_by_weakness(meeting, participants)
-        .into_iter()
-        .filter(|(_, weakness)| participants.is_empty() || *weakness > 0)
-        .take(usize::from(remaining / QUESTION_MINUTES.0))
-        .collect();
-    let count = u16::try_from(questions.len()).unwrap_or(u16::MAX);
-    let mut items = vec![(CHECK_IN_MINUTES, Topic::CheckIn)];
-    for (index, (question, _)) in (0..count).zip(questions) {
-        // Rounding up gives the remainder to the earliest questions.
-        let minutes = remaining.div_ceil(count - index).min(QUESTION_MINUTES.1);
-        remaining -= minutes;
-        items.push((minutes, Topic::Question(question)));
+    let mut items: Vec<_> = demos.chain(designs).chain(mock).collect();
+
+    let planned: u16 = items.iter().map(|(minutes, _)| minutes).sum();
+    let remaining = MEETING_MINUTES.saturating_sub(planned);
+    if remaining >= MIN_DISCUSSION_MINUTES || !meeting.questions.is_empty() {
+        let minutes = remaining.max(MIN_DISCUSSION_MINUTES);
+        items.insert(meeting.runs.len(), (minutes, Topic::Discussion));
     }
-    items.extend(activities);
-    if remaining > 0 {
-        items.push((remaining, Topic::Reading));
-    }
-    items.push((CHECK_IN_MINUTES, Topic::NextMeeting));
     items
 }
 
@@ -92,8 +80,6 @@ pub fn rank_by_weakness(meeting: &Meeting, participants: &[Participant]) -> Vec<
 
 #[cfg(test)]
 mod tests {
-    use proptest::prelude::*;
-
     use super::*;
     use crate::QuestionResponse;
 
@@ -114,51 +100,27 @@ mod tests {
         }
     }
 
-    fn grade() -> impl Strategy<Value = Option<Grade>> {
-        prop::sample::select(vec![None, Some(Grade::Missed), Some(Grade::Hard), Some(Grade::Known)])
-    }
-
-    proptest! {
-        #[test]
-        fn agenda_always_fills_the_hour(
-            questions in 0..13_usize, runs in 0..13_usize, challenge in prop::option::of("chat"),
-            mock in prop::option::of("chat"),
-            grades in prop::collection::vec(prop::collection::vec(grade(), 12), 0..7),
-        ) {
-            let participants: Vec<_> = grades.iter().map(|grades| participant(grades)).collect();
-            let meeting = Meeting { challenge, mock, ..meeting(questions, runs) };
-            let items = agenda(&meeting, &participants);
-            prop_assert_eq!(items.contains(&(DESIGN_MINUTES, Topic::Designs)), meeting.challenge.is_some());
-            prop_assert_eq!(items.iter().map(|(minutes, _)| minutes).sum::<u16>(), MEETING_MINUTES);
-            prop_assert!(items.iter().all(|(minutes, _)| *minutes > 0));
-        }
+    #[test]
+    fn starts_with_the_demo_and_fills_the_hour() {
+        let meeting = Meeting { challenge: Some("chat".to_owned()), ..meeting(3, 1) };
+        let expected = [(10, Topic::Demo(0)), (35, Topic::Discussion), (15, Topic::Designs)];
+        assert_eq!(agenda(&meeting), expected);
     }
 
     #[test]
-    fn orders_by_weakness_and_skips_known_questions() {
+    fn keeps_every_demo_and_the_questions_when_the_hour_is_full() {
+        assert_eq!(agenda(&meeting(0, 7)).len(), 7);
+        assert_eq!(agenda(&meeting(1, 7)).last(), Some(&(10, Topic::Discussion)));
+    }
+
+    #[test]
+    fn ranks_the_weakest_questions_first() {
         let known = Some(Grade::Known);
         let participants = [
             participant(&[known, Some(Grade::Hard), Some(Grade::Missed), known]),
             participant(&[known, known, Some(Grade::Missed), None]),
         ];
-        let items = agenda(&meeting(4, 1), &participants);
-        let topics: Vec<_> = items.iter().map(|(_, topic)| *topic).collect();
-        let expected = [
-            Topic::CheckIn,
-            Topic::Question(2),
-            Topic::Question(3),
-            Topic::Question(1),
-            Topic::Run(0),
-            Topic::Reading,
-            Topic::NextMeeting,
-        ];
-        assert_eq!(topics, expected);
-    }
-
-    #[test]
-    fn includes_all_questions_without_responses() {
-        let items = agenda(&meeting(3, 0), &[]);
-        let question_items = items.iter().filter(|(_, topic)| matches!(topic, Topic::Question(_)));
-        assert_eq!(question_items.count(), 3);
+        let ranked = rank_by_weakness(&meeting(4, 0), &participants);
+        assert_eq!(ranked, [(2, 6), (3, 2), (1, 1), (0, 0)]);
     }
 }

@@ -5,11 +5,12 @@
 //!
 //! ```text
 //! 2027-01-14                        the meeting on that day
-//! 2027-01-14/5f3a9c1b               a participant: name, chapters read, and labs tried
+//! 2027-01-14/5f3a9c1b               a participant: their name, and what they have prepared
 //! 2027-01-14/5f3a9c1b/gone-comment  their response to a question: grade and text
 //! 2027-01-14/5f3a9c1b/design/chat   their design for a challenge
 //! mine                              the reader's own name
 //! mine/gone-comment                 the reader's own written answer to a question
+//! shared/2027-01-14                 the revision whose link was last copied or received
 //! ```
 
 use std::collections::BTreeMap;
@@ -17,8 +18,8 @@ use std::collections::BTreeMap;
 use super::answers::Grade;
 use super::codec::checksum;
 use super::formatting::parse_iso_date;
-use super::meeting::{Demo, Meeting, next_thursday};
-use super::{Answers, Document, Register, RegisterValue};
+use super::meeting::{Meeting, next_thursday};
+use super::{Answers, Assignment, Document, Register, RegisterValue};
 
 const MY_KEY: &str = "mine";
 const DESIGN_PREFIX: &str = "design/";
@@ -33,12 +34,8 @@ pub const MAX_NAME_CHARS: usize = 40;
 pub struct Participant {
     /// The name they chose.
     pub name: String,
-    /// The chapters they have read.
-    pub read: Vec<String>,
-    /// The chapters they have started.
-    pub started: Vec<String>,
-    /// The labs they have tried.
-    pub tried: Vec<String>,
+    /// The assignments that they have done.
+    pub done: Vec<Assignment>,
     /// Their responses, keyed by question ID.
     pub answers: BTreeMap<String, QuestionResponse>,
     /// Their encoded designs, keyed by challenge ID.
@@ -81,21 +78,12 @@ impl Document {
         meetings
     }
 
-    /// Returns the first meeting on or after `today`, in days since the Unix epoch. If there is none,
-    /// returns an empty one on the default date.
+    /// Returns the default date for a new meeting: the first Thursday that leaves time to read and has no
+    /// meeting yet. `today` is in days since the Unix epoch.
     #[must_use]
-    pub fn next_meeting(&self, today: i64) -> Meeting {
-        let is_upcoming = |meeting: &Meeting| parse_iso_date(&meeting.day) >= Some(today);
-        self.meetings()
-            .into_iter()
-            .rfind(is_upcoming)
-            .unwrap_or_else(|| Meeting { day: next_thursday(today), ..Meeting::default() })
-    }
-
-    /// Returns whether the reader has changed a run of a lab, or finished its first lesson.
-    #[must_use]
-    pub fn has_tried(&self, lab: &str) -> bool {
-        self.runs.get(lab).is_some() || self.is_lesson_finished(lab)
+    pub fn free_thursday(&self, today: i64) -> String {
+        let mut thursdays = (today..).step_by(7).map(next_thursday);
+        thursdays.find(|day| self.group_plan_on(day).is_none()).unwrap_or_default()
     }
 
     /// Returns a delta that sets the reader's name. An empty name clears it.
@@ -133,16 +121,9 @@ impl Document {
             return Self::default();
         }
         let prefix = format!("{}/{}", meeting.day, participant_key(&name));
-        let (read, rest): (Vec<_>, Vec<_>) =
-            meeting.chapters.iter().cloned().partition(|chapter| self.is_read(chapter));
-        let is_started = |chapter: &String| {
-            self.positions.get(chapter).is_some() || self.sections_read(chapter) > 0
-        };
-        let started: Vec<_> = rest.into_iter().filter(is_started).collect();
-        let labs = meeting.runs.iter().map(|run| Demo::parse(run).lab());
-        let tried: Vec<_> = labs.filter(|lab| self.has_tried(lab)).collect();
-        let fields =
-            [url_encode(&name, MAX_NAME_CHARS), read.join(","), started.join(","), tried.join(",")];
+        let done = meeting.preparation().into_iter().filter(|assignment| self.has_done(assignment));
+        let done: Vec<_> = done.map(|assignment| assignment.to_string()).collect();
+        let fields = [url_encode(&name, MAX_NAME_CHARS), done.join(",")];
         // Use timestamp 0 so that the recipient's copy of the meeting, which may be newer, wins.
         let list = self.group.text(&meeting.day).map(str::to_owned);
         let list = list.unwrap_or_else(|| meeting.to_text());
@@ -208,24 +189,19 @@ impl Document {
         participants
     }
 
-    fn group_delta(&self, key: &str, text: String, now: u64) -> Self {
+    pub(super) fn group_delta(&self, key: &str, text: String, now: u64) -> Self {
         Self { group: self.group.set(key, RegisterValue::Text(text), now), ..Self::default() }
     }
 }
 
 impl Participant {
-    /// Parses `Ada/replication,caching/raft/quorum`: name, chapters read, chapters started, and
-    /// labs tried.
+    /// Parses `Ada/replication,lesson:raft`: the name and the assignments that are done. An older profile
+    /// has more fields, which are ignored.
     fn parse_profile(&mut self, text: &str) {
         let mut parts = text.split('/');
         self.name = url_decode(parts.next().unwrap_or_default());
-        let mut list = || {
-            let items = parts.next().unwrap_or_default().split(',');
-            items.filter(|item| !item.is_empty()).map(str::to_owned).collect()
-        };
-        self.read = list();
-        self.started = list();
-        self.tried = list();
+        let done = parts.next().unwrap_or_default().split(',');
+        self.done = done.filter_map(Assignment::parse).collect();
     }
 
     fn add_response(&mut self, item: &str, text: &str) {
@@ -260,7 +236,7 @@ fn participant_key(name: &str) -> String {
 ///
 /// Spaces become `+`, and everything except ASCII letters, digits, and `-._` is percent-encoded
 /// (`%C3%A4`).
-fn url_encode(text: &str, max_chars: usize) -> String {
+pub(super) fn url_encode(text: &str, max_chars: usize) -> String {
     let mut encoded = String::new();
     for c in text.chars().take(max_chars) {
         match c {
@@ -340,9 +316,8 @@ mod tests {
             participants.iter().map(|participant| participant.name.as_str()).collect();
         assert_eq!(names, ["Ada", "ben L."]);
         let ada = &participants[0];
-        assert_eq!(ada.read, ["replication"]);
-        assert_eq!(ada.started, ["raft"]);
-        assert_eq!(ada.tried, ["quorum"]);
+        let done: Vec<_> = ada.done.iter().map(Assignment::to_string).collect();
+        assert_eq!(done, ["replication", "question:late"]);
         assert_eq!(ada.grade("late"), Some(Grade::Hard));
         assert_eq!(ada.answers["late"].text, text);
         assert_eq!(ada.grade("lost"), None);
@@ -351,11 +326,22 @@ mod tests {
     }
 
     #[test]
-    fn next_meeting_skips_past_meetings() {
+    fn a_new_meeting_avoids_the_date_of_a_saved_one() {
+        let monday = parse_iso_date("2027-01-11").unwrap();
+        assert_eq!(Document::default().free_thursday(monday), "2027-01-14");
+
         let doc = Document::default().save_meeting(&meeting(), NOW);
-        let day = parse_iso_date(&meeting().day).unwrap();
-        assert_eq!(doc.next_meeting(day), meeting());
-        assert_eq!(doc.next_meeting(day + 1).to_text(), "1/2027-01-21/end");
+        assert_eq!(doc.free_thursday(monday), "2027-01-21");
+    }
+
+    #[test]
+    fn reads_an_older_profile() {
+        let profile = "Ada/replication/raft/quorum".to_owned();
+        let doc = Document::default().group_delta("2027-01-14/5f3a9c1b", profile, NOW);
+        assert_eq!(
+            doc.participants("2027-01-14")[0].done,
+            [Assignment::parse("replication").unwrap()]
+        );
     }
 
     #[test]

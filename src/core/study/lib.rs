@@ -18,13 +18,18 @@
 
 mod agenda;
 mod answers;
+mod arrangement;
+mod assignment;
 mod code;
 mod codec;
+mod demo;
 mod design;
 mod formatting;
 mod group;
+mod group_plan;
 mod interview;
 mod json;
+mod link_text;
 mod meeting;
 mod memory;
 mod next;
@@ -32,21 +37,26 @@ mod plan;
 mod reading;
 mod register;
 mod review;
+mod schedule;
 mod store;
 
 #[cfg(test)]
 mod tests;
 
-pub use agenda::{MEETING_MINUTES, Topic, agenda, rank_by_weakness};
+pub use agenda::{Topic, agenda, rank_by_weakness};
 pub use answers::{Answer, Answers, Grade};
+pub use arrangement::{Arrangement, Rearrange};
+pub use assignment::{Assignment, AssignmentKind};
 pub use codec::{BOOK_ID, Corruption, MAX_DOCUMENT_BYTES, ParsedDocument, VERSION, parse_document};
+pub use demo::{Demo, is_valid_run};
 pub use formatting::{
     format_age, format_datetime, format_day, format_iso_date, format_iso_day, parse_iso_date,
     pluralize, weekday,
 };
 pub use group::{MAX_NAME_CHARS, MAX_RESPONSE_CHARS, Participant, QuestionResponse};
+pub use group_plan::{COURSE_PREFIX, GroupPlan, MEETING_PREFIX};
 pub use interview::{Attempt, Field};
-pub use meeting::{Demo, MAX_ITEMS as MAX_MEETING_ITEMS, Meeting, is_valid_run, next_thursday};
+pub use meeting::{ITEM_MINUTES, MAX_ITEMS as MAX_MEETING_ITEMS, Meeting, next_thursday};
 pub use memory::{LocalTime, MemoryState, TARGET_RETENTION};
 pub use next::{Activity, Completion, Next, Source};
 pub use plan::{FLASHCARD_MINUTES, Goal, Priority, Task};
@@ -56,6 +66,7 @@ pub use register::{
     RegisterValue, ValueKind,
 };
 pub use review::{Candidate, CardStatus, ReviewQueue, SEED_COUNT};
+pub use schedule::Schedule;
 pub use store::{Storage, StorageHealth, Store};
 
 use serde_json::{Map, Value};
@@ -104,6 +115,7 @@ pub struct Document {
     /// `question/…`.
     pub cards: LwwMap,
     /// The reader's interview goal, under the keys `day`, `level`, and `minutes`, and their `practice-level`.
+    /// The course that they follow is here too (see the `group_plan` module).
     pub plan: LwwMap,
     /// Study group meetings and participants' responses (see the `group` module).
     pub group: LwwMap,

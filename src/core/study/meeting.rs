@@ -7,23 +7,23 @@
 //! 1/2027-01-14/read=replication,caching/answer=gone-comment/try=quorum;scenario=stale/end
 //! ```
 //!
-//! A demo (`try`) is a run, or a lab's ID alone for its lesson. In the zone, the title, the note, and names, a
-//! space is `.` and anything else but a lowercase letter or a digit is `_` and two hex digits per byte, since
-//! reading a link undoes percent escapes and capitals.
-//!
-//! The first number is the format version. The trailing `end` distinguishes a complete link from a
-//! truncated one.
+//! A demo (`try`) is a run, or a lab's ID alone for its lesson. The `link_text` module has the syntax.
 
-use super::formatting::{DAY_MS, format_iso_date, parse_iso_date};
-use super::group::url_decode;
-use super::register::{MAX_TEXT_LEN, is_valid_key, is_valid_text};
+use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 
-/// The link format version. Increment it when an older release would misread new links.
-const VERSION: u64 = 1;
+use super::demo::parse_run;
+use super::formatting::{format_iso_day, parse_iso_date};
+use super::link_text::{
+    self, Fields, MAX_LISTED, append, escape, parse_id, parse_time, store, unescape,
+};
+use super::register::MAX_TEXT_LEN;
+use super::{Arrangement, Assignment, AssignmentKind, Demo};
+
 /// The maximum number of chapters, of questions, and of runs in a meeting.
 pub const MAX_ITEMS: usize = 12;
-/// The maximum number of characters of invalid input quoted in a warning.
-const MAX_QUOTED_CHARS: usize = 40;
+/// The minutes that an agenda item can take.
+pub const ITEM_MINUTES: RangeInclusive<u16> = 1..=180;
 
 /// Meetings default to a Thursday at least two days away.
 const THURSDAY: i64 = 0;
@@ -36,7 +36,8 @@ pub struct Meeting {
     pub day: String,
     /// The local time, as in `18:30`, or empty.
     pub time: String,
-    /// The name of the leader's time zone, as in `Eastern Standard Time`, or empty.
+    /// The leader's time zone, as in `America/New_York`, or empty. An older meeting has a name such as
+    /// `Eastern Standard Time`.
     pub zone: String,
     /// The leader's title, or empty.
     pub title: String,
@@ -54,30 +55,14 @@ pub struct Meeting {
     pub mock: Option<String>,
     /// The names of the members to pair.
     pub members: Vec<String>,
-}
-
-/// Something to try before a meeting, and to show at it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Demo<'a> {
-    /// The first lesson of the lab with this ID.
-    Lesson(&'a str),
-    /// A run, in link format: `quorum;scenario=stale`.
-    Run(&'a str),
-}
-
-impl<'a> Demo<'a> {
-    /// Reads a run link, or else a lab's ID.
-    #[must_use]
-    pub fn parse(text: &'a str) -> Self {
-        if text.contains(';') { Self::Run(text) } else { Self::Lesson(text) }
-    }
-
-    /// Returns its lab's ID.
-    #[must_use]
-    pub fn lab(self) -> &'a str {
-        let (Self::Lesson(text) | Self::Run(text)) = self;
-        text.split(';').next().unwrap_or_default()
-    }
+    /// The other things to prepare. Questions are always in [`Self::questions`].
+    pub assignments: Vec<Assignment>,
+    /// The order of the agenda, and the items that are left out.
+    pub agenda: Arrangement,
+    /// The minutes for each agenda item whose length has been changed, by its ID.
+    pub minutes: BTreeMap<String, u16>,
+    /// The number of times that it has been edited.
+    pub revision: u32,
 }
 
 impl Meeting {
@@ -103,35 +88,87 @@ impl Meeting {
         pairs
     }
 
+    /// Returns what has been assigned directly, which [`Self::unassign`] can remove.
+    #[must_use]
+    pub fn assigned(&self) -> Vec<Assignment> {
+        let chapters = self.chapters.iter().map(|id| Assignment::new(AssignmentKind::Chapter, id));
+        let questions =
+            self.questions.iter().map(|id| Assignment::new(AssignmentKind::Question, id));
+        chapters.chain(self.assignments.iter().cloned()).chain(questions).collect()
+    }
+
+    /// Returns everything to prepare, in the order to do it.
+    #[must_use]
+    pub fn preparation(&self) -> Vec<Assignment> {
+        let lessons = self.runs.iter().filter_map(|run| match Demo::parse(run) {
+            Demo::Lesson(lab) => Some(Assignment::new(AssignmentKind::Lesson, lab)),
+            Demo::Run(_) => None,
+        });
+        let challenge =
+            self.challenge.iter().map(|id| Assignment::new(AssignmentKind::Challenge, id));
+
+        let mut all = self.assigned();
+        append(&mut all, lessons.chain(challenge).map(Some), usize::MAX);
+
+        // The questions test what comes before them, and a coding exercise can take hours.
+        all.sort_by_key(|assignment| match assignment.kind {
+            AssignmentKind::Exercise => 2,
+            AssignmentKind::Question => 1,
+            _ => 0,
+        });
+        all
+    }
+
+    /// Adds something to prepare, unless it's already assigned.
+    pub fn assign(&mut self, assignment: Assignment) {
+        if self.assigned().contains(&assignment) {
+            return;
+        }
+        match assignment.kind {
+            AssignmentKind::Question => self.questions.push(assignment.id),
+            _ => self.assignments.push(assignment),
+        }
+    }
+
+    /// Removes something that was assigned.
+    pub fn unassign(&mut self, assignment: &Assignment) {
+        self.assignments.retain(|other| other != assignment);
+        match assignment.kind {
+            AssignmentKind::Chapter => self.chapters.retain(|id| *id != assignment.id),
+            AssignmentKind::Question => self.questions.retain(|id| *id != assignment.id),
+            _ => {}
+        }
+    }
+
     /// Serializes the meeting in the format accepted by [`Meeting::parse`].
     #[must_use]
     pub fn to_text(&self) -> String {
-        let mut text = format!("{VERSION}/{}", self.day);
-        let members: Vec<_> = self.members.iter().map(|name| escape(name)).collect();
-        for (name, value) in [
-            ("time", self.time.replace(':', "")),
-            ("zone", escape(&self.zone)),
-            ("title", escape(&self.title)),
-            ("note", escape(&self.note)),
-        ] {
-            if !value.is_empty() {
-                text += &format!("/{name}={value}");
-            }
-        }
-        for (name, items) in
-            [("read", &self.chapters), ("answer", &self.questions), ("members", &members)]
-        {
-            if !items.is_empty() {
-                text += &format!("/{name}={}", items.join(","));
-            }
-        }
+        self.fields().finish(&self.day)
+    }
+
+    /// Returns the fields of its link, which are everything but the date.
+    pub(super) fn fields(&self) -> Fields {
+        let mut fields = Fields::default();
+        fields.add("time", &self.time.replace(':', ""));
+        fields.add("zone", &escape(&self.zone));
+        fields.add("title", &escape(&self.title));
+        fields.add("note", &escape(&self.note));
+
+        fields.add_list("read", &self.chapters);
+        fields.add_list("answer", &self.questions);
+        fields.add_list("assign", &self.assignments);
+        fields.add_list("members", self.members.iter().map(|name| escape(name)));
         for run in &self.runs {
-            text += &format!("/try={run}");
+            fields.add("try", run);
         }
-        for (name, id) in [("design", &self.challenge), ("mock", &self.mock)] {
-            text.extend(id.iter().map(|id| format!("/{name}={id}")));
-        }
-        text + "/end"
+        fields.add_list("design", &self.challenge);
+        fields.add_list("mock", &self.mock);
+
+        self.agenda.write(&mut fields);
+        let minutes = self.minutes.iter().map(|(id, minutes)| format!("{id}:{minutes}"));
+        fields.add_list("minutes", minutes);
+        fields.add_revision(self.revision);
+        fields
     }
 
     /// Returns whether there is nothing to prepare.
@@ -139,6 +176,7 @@ impl Meeting {
     pub fn is_empty(&self) -> bool {
         self.chapters.is_empty()
             && self.questions.is_empty()
+            && self.assignments.is_empty()
             && self.runs.is_empty()
             && self.challenge.is_none()
             && self.mock.is_none()
@@ -150,11 +188,18 @@ impl Meeting {
         self.to_text().len() > MAX_TEXT_LEN
     }
 
-    /// Adds a run unless it is already listed. Returns `None` if it is invalid or doesn't fit.
+    /// Adds a run unless it is already listed. Returns `false` if it is invalid or doesn't fit.
+    pub fn add_run(&mut self, run: &str) -> bool {
+        append(&mut self.runs, [parse_run(run)], MAX_ITEMS)
+    }
+
+    /// Returns it as the next revision of `saved`, with the runs that were added to that from labs.
     #[must_use]
-    pub fn with_run(mut self, run: &str) -> Option<Self> {
-        let is_listed = add_items(&mut self.runs, [run].into_iter(), is_valid_run);
-        (is_listed && !self.is_too_long()).then_some(self)
+    pub fn replacing(mut self, saved: &Self) -> Self {
+        for run in saved.runs.iter().filter(|run| matches!(Demo::parse(run), Demo::Run(_))) {
+            self.add_run(run);
+        }
+        Self { revision: saved.revision.saturating_add(1), ..self }
     }
 
     /// Parses a meeting, returning it with a warning for each problem in the text.
@@ -162,87 +207,55 @@ impl Meeting {
     /// # Errors
     /// If the text is unusable, returns a user-facing message that explains why and what to do.
     pub fn parse(text: &str) -> Result<(Self, Vec<String>), String> {
-        let mut parts = text.split('/');
-        let version = parts.next().and_then(|version| version.parse::<u64>().ok());
-        if version.is_some_and(|version| version > VERSION) {
-            return Err(
-                "This link was created by a newer version of the book. Reload the page and open it again."
-                    .to_owned(),
-            );
-        }
-        let day = parts.next().filter(|day| parse_iso_date(day).is_some());
-        let (Some(_), Some(day)) = (version, day) else {
-            return Err(
-                "This link has no meeting date and may be truncated. Ask the sender to resend it."
-                    .to_owned(),
-            );
+        let mut parts = link_text::parts(text)?;
+        let Some(day) = parts.next().filter(|day| parse_iso_date(day).is_some()) else {
+            let advice = "Ask the sender to resend it.";
+            return Err(format!("This link has no meeting date and may be truncated. {advice}"));
         };
+
         let mut meeting = Self { day: day.to_owned(), ..Self::default() };
-        let mut warnings = Vec::new();
-        let mut is_valid = true;
-        for part in parts {
-            // Ignore any parameters that an app has appended.
-            if part.split(';').next() == Some("end") {
-                return Ok((meeting, warnings));
-            }
-            is_valid = meeting.parse_segment(part);
-            if !is_valid {
-                let part: String = part.chars().take(MAX_QUOTED_CHARS).collect();
-                warnings.push(format!("Ignored “{part}” because it isn’t valid here."));
-            }
+        let damage = link_text::read_fields(parts, |name, value| meeting.read(name, value));
+
+        let mut warnings = damage.warnings;
+        if damage.is_truncated {
+            let advice = "Ask the sender to resend it.";
+            warnings.push(format!("This link is truncated, so something may be missing. {advice}"));
         }
-        // The segment that was cut off doesn't need its own warning.
-        if !is_valid {
-            warnings.pop();
-        }
-        warnings.push(
-            "This link is truncated, so something may be missing. Ask the sender to resend it."
-                .to_owned(),
-        );
         Ok((meeting, warnings))
     }
 
-    /// Adds the items in one link segment. Returns `false` if any of it is invalid.
-    fn parse_segment(&mut self, part: &str) -> bool {
-        let Some((name, value)) = part.split_once('=') else {
-            return false;
-        };
+    /// Reads one field of a link. Returns `false` if any of it is invalid.
+    pub(super) fn read(&mut self, name: &str, value: &str) -> bool {
+        let items = value.split(',');
         match name {
-            "read" => add_items(&mut self.chapters, value.split(','), is_valid_key),
-            "answer" => add_items(&mut self.questions, value.split(','), is_valid_key),
-            "try" => add_items(&mut self.runs, [value].into_iter(), is_valid_run),
-            "design" => is_valid_key(value) && self.challenge.replace(value.to_owned()).is_none(),
-            "mock" => is_valid_key(value) && self.mock.replace(value.to_owned()).is_none(),
-            "time" => parse_time(value).map(|time| self.time = time).is_some(),
-            "zone" => unescape(value).map(|zone| self.zone = zone).is_some(),
-            "title" => unescape(value).map(|title| self.title = title).is_some(),
-            "note" => unescape(value).map(|note| self.note = note).is_some(),
-            "members" => {
-                let names = value.split(',').map(unescape).collect::<Option<_>>();
-                names.map(|names| self.members = names).is_some()
-            }
-            _ => false,
+            "time" => store(&mut self.time, parse_time(value)),
+            "zone" => store(&mut self.zone, unescape(value)),
+            "title" => store(&mut self.title, unescape(value)),
+            "note" => store(&mut self.note, unescape(value)),
+            "read" => append(&mut self.chapters, items.map(parse_id), MAX_ITEMS),
+            "answer" => append(&mut self.questions, items.map(parse_id), MAX_ITEMS),
+            "assign" => append(&mut self.assignments, items.map(parse_assignment), MAX_LISTED),
+            "members" => store(&mut self.members, items.map(unescape).collect()),
+            "try" => self.add_run(value),
+            "design" => parse_id(value).is_some_and(|id| self.challenge.replace(id).is_none()),
+            "mock" => parse_id(value).is_some_and(|id| self.mock.replace(id).is_none()),
+            "minutes" => store(&mut self.minutes, items.map(parse_minutes).collect()),
+            "edit" => store(&mut self.revision, value.parse().ok()),
+            _ => self.agenda.read(name, value),
         }
     }
 }
 
-fn escape(text: &str) -> String {
-    let escape = |byte: u8| match byte {
-        b' ' => ".".to_owned(),
-        b'a'..=b'z' | b'0'..=b'9' => char::from(byte).to_string(),
-        _ => format!("_{byte:02x}"),
-    };
-    text.bytes().map(escape).collect()
+/// Parses an entry of [`Meeting::assignments`].
+fn parse_assignment(text: &str) -> Option<Assignment> {
+    Assignment::parse(text).filter(|assignment| assignment.kind != AssignmentKind::Question)
 }
 
-fn unescape(text: &str) -> Option<String> {
-    is_valid_text(text).then(|| url_decode(&text.replace('_', "%").replace('.', "+")))
-}
-
-/// Turns `1830` into `18:30`.
-fn parse_time(digits: &str) -> Option<String> {
-    let time = digits.parse::<u16>().ok().filter(|it| it / 100 < 24 && it % 100 < 60)?;
-    Some(format!("{:02}:{:02}", time / 100, time % 100))
+/// Parses an agenda item's ID and length, as in `demo-1:15`.
+fn parse_minutes(text: &str) -> Option<(String, u16)> {
+    let (id, minutes) = text.split_once(':')?;
+    let minutes = minutes.parse().ok().filter(|minutes| ITEM_MINUTES.contains(minutes))?;
+    Some((parse_id(id)?, minutes))
 }
 
 /// Returns the first Thursday that leaves time to read. `today` is in days since the Unix epoch,
@@ -251,37 +264,13 @@ fn parse_time(digits: &str) -> Option<String> {
 pub fn next_thursday(today: i64) -> String {
     let earliest = today + MIN_LEAD_DAYS;
     let thursday = earliest + (THURSDAY - earliest).rem_euclid(7);
-    format_iso_date(u64::try_from(thursday).unwrap_or_default() * DAY_MS, 0)
-}
-
-/// Returns whether `run` names a lab and can be used as a slash-delimited link segment.
-#[must_use]
-pub fn is_valid_run(run: &str) -> bool {
-    let lab = run.split(';').next().unwrap_or_default();
-    is_valid_key(lab) && is_valid_text(run) && !run.contains('/')
-}
-
-/// Appends the valid items, skipping duplicates. Returns `false` if any item is invalid or exceeds
-/// the limit.
-fn add_items<'a>(
-    list: &mut Vec<String>,
-    items: impl Iterator<Item = &'a str>,
-    is_valid: fn(&str) -> bool,
-) -> bool {
-    let mut all_added = true;
-    for item in items {
-        if !is_valid(item) || list.len() >= MAX_ITEMS {
-            all_added = false;
-        } else if !list.iter().any(|existing| existing == item) {
-            list.push(item.to_owned());
-        }
-    }
-    all_added
+    format_iso_day(thursday)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::register::is_valid_text;
 
     const LINK: &str = "1/2027-01-14/read=replication,caching/answer=gone-comment/try=quorum;v=1;do=90ms:write:n2,130ms:crash:n1;at=end/try=saga/end";
 
@@ -296,10 +285,24 @@ mod tests {
 
     #[test]
     fn adds_each_run_once_until_full() {
-        let add = |meeting: Meeting, seed| meeting.with_run(&format!("saga;seed={seed}"));
-        let meeting = [1, 1].into_iter().try_fold(Meeting::default(), add);
-        assert_eq!(meeting.unwrap().runs, ["saga;seed=1"]);
-        assert_eq!((0..=MAX_ITEMS).try_fold(Meeting::default(), add), None);
+        let mut meeting = Meeting::default();
+        assert!(meeting.add_run("saga;seed=1") && meeting.add_run("saga;seed=1"));
+        assert_eq!(meeting.runs, ["saga;seed=1"]);
+        assert!(!(0..=MAX_ITEMS).all(|seed| meeting.add_run(&format!("saga;seed={seed}"))));
+    }
+
+    #[test]
+    fn prepares_a_lesson_but_not_a_run_and_ends_with_code() {
+        let (mut meeting, _) = Meeting::parse(LINK).unwrap();
+        for text in ["code:echo", "replication", "crdts.sets", "lesson:saga"] {
+            meeting.assign(Assignment::parse(text).unwrap());
+        }
+        meeting.unassign(&Assignment::new(AssignmentKind::Chapter, "caching"));
+
+        let all: Vec<_> = meeting.preparation().iter().map(Assignment::to_string).collect();
+        let expected =
+            ["replication", "crdts.sets", "lesson:saga", "question:gone-comment", "code:echo"];
+        assert_eq!(all, expected);
     }
 
     #[test]

@@ -7,7 +7,6 @@ use leptos::prelude::*;
 use leptos_router::hooks::use_params_map;
 
 use super::essentials::{self, ReadingTime};
-use super::group::BackToMeeting;
 use super::head;
 use super::interactive::{InteractiveBlocks, copy_listing};
 use super::layout::chapter_url;
@@ -214,7 +213,7 @@ fn ChapterNav(slug: String) -> impl IntoView {
         <nav class="chapter-nav" node_ref=nav aria-label="Previous and next chapters">
             {prev.map(|card| link(card, "before", "Previous chapter"))}
             {next.map(|card| link(card, "after", "Next chapter"))}
-            <p class="up"><a href="./#chapters">"All chapters"</a> <BackToMeeting label="Back to the meeting" /></p>
+            <p class="up"><a href="./#chapters">"All chapters"</a></p>
         </nav>
     }
 }

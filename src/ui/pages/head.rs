@@ -88,7 +88,7 @@ pub fn all_pages(
         page(
             "/group/",
             page_title(super::group::TITLE),
-            "Run a study group: one link lists what to read, try, and answer before you meet, and the answers become the agenda.",
+            "A ready-made course for a study group, with one link for the reading and slides for each meeting.",
         ),
     ];
     pages.extend(chapters.iter().map(|chapter| {

@@ -215,8 +215,13 @@ pub fn UnknownFragmentNotice() -> impl IntoView {
 /// Returns the element ID that a fragment refers to, or `None` if it isn't an anchor.
 fn intended_anchor(fragment: &str) -> Option<String> {
     let fragment = normalize(fragment);
-    let prefixes =
-        [FRAGMENT_PREFIX, group::FRAGMENT_PREFIX, url_codec::FRAGMENT_PREFIX, STEP_PREFIX];
+    let prefixes = [
+        FRAGMENT_PREFIX,
+        group::MEETING_PREFIX,
+        group::COURSE_PREFIX,
+        url_codec::FRAGMENT_PREFIX,
+        STEP_PREFIX,
+    ];
     let is_data = prefixes.iter().any(|prefix| fragment.starts_with(prefix));
     let id = fragment.split([';', '…']).next()?;
     // Browsers handle `#top`, and some sites append markers such as `#_=_`.

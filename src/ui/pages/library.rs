@@ -13,8 +13,8 @@ use super::layout::chapter_url;
 #[cfg(feature = "ssr")]
 use hb_book::Book;
 use hb_book::{
-    Card, Chapter, ChapterCard, Contents, Curriculum, GlossaryEntry, MockInterview, Page, PageCard,
-    Question, QuestionBank, QuestionCard,
+    Card, Chapter, ChapterCard, Contents, Courses, Curriculum, GlossaryEntry, MockInterview, Page,
+    PageCard, Question, QuestionBank, QuestionCard,
 };
 use hb_components::dom::browser;
 use hb_components::site::release::diagnose_failure;
@@ -47,6 +47,8 @@ pub enum PageContent {
     Questions(QuestionBank),
     /// A single question, with its entry in the question bank.
     Question(QuestionCard, Question),
+    /// The outlines of the study groups' courses.
+    Courses(Courses),
 }
 
 /// The state of a value that is loaded asynchronously.
@@ -110,6 +112,7 @@ pub struct SharedBook {
     glossary: FileMap<Vec<GlossaryEntry>>,
     bank: FileMap<QuestionBank>,
     answers: FileMap<Vec<Arc<Question>>>,
+    courses: FileMap<Courses>,
 }
 
 #[cfg(feature = "ssr")]
@@ -138,6 +141,7 @@ impl SharedBook {
             glossary: [glossary].into(),
             bank: [bank].into(),
             answers: answers.collect(),
+            courses: [(contents.courses.clone(), LoadState::ready(book.courses.clone()))].into(),
         }
     }
 }
@@ -154,6 +158,7 @@ pub struct Library {
     glossary: FileCache<Vec<GlossaryEntry>>,
     bank: FileCache<QuestionBank>,
     answers: FileCache<Vec<Arc<Question>>>,
+    courses: FileCache<Courses>,
     cards: FileCache<Vec<Card>>,
     curriculum: FileCache<Curriculum>,
     interviews: FileCache<MockInterview>,
@@ -172,6 +177,7 @@ impl Library {
             glossary: RwSignal::default(),
             bank: RwSignal::default(),
             answers: RwSignal::default(),
+            courses: RwSignal::default(),
             cards: RwSignal::default(),
             curriculum: RwSignal::default(),
             interviews: RwSignal::default(),
@@ -190,6 +196,7 @@ impl Library {
             glossary: RwSignal::new(book.glossary.clone()),
             bank: RwSignal::new(book.bank.clone()),
             answers: RwSignal::new(book.answers.clone()),
+            courses: RwSignal::new(book.courses.clone()),
             // No prerendered page includes these.
             cards: RwSignal::default(),
             curriculum: RwSignal::default(),
@@ -329,6 +336,12 @@ impl Library {
         if let Some(card) = self.card(chapter) {
             reload_if_failed(self.answers, &card.answers);
         }
+    }
+
+    /// Returns the study groups' courses, fetching them if needed.
+    #[must_use]
+    pub fn courses(&self) -> LoadState<Courses> {
+        get_or_load(self.courses, &self.contents.courses)
     }
 
     /// Returns the review cards, fetching them if needed. Browser only.

@@ -208,9 +208,10 @@ fn lab_opens_in_the_sandbox_with_its_settings_and_faults() {
 fn meeting_compares_members_designs() {
     browser().run_test(|session| async move {
         session.open("/group/").await;
+        session.click("[data-part=own] > summary").await;
         session.set("[data-set=day]", "2027-01-14").await;
         session.set("[data-set=challenge]", ID).await;
-        session.click(".buttons a[href*=design]").await;
+        session.click("[data-command=create-meeting]").await;
         session.find(".group-list a[href='design/ticket-sale/']").await;
 
         let (meeting, _) = Meeting::parse("1/2027-01-14/design=ticket-sale/end").unwrap();

@@ -9,6 +9,8 @@ use crate::support::session::{MOCK_CLIPBOARD, Session, browser};
 use crate::support::site;
 
 const PAGE: &str = "/group/";
+/// The control that opens the form for a single meeting.
+const PLAN_OWN: &str = "[data-part=own] > summary";
 
 /// Clears local storage. This runs on a page without a bundle, because other pages may write to
 /// storage until they unload.
@@ -60,10 +62,11 @@ async fn wait_for_copy(session: &Session, count: usize) -> String {
 fn meeting_link_opens_for_another_user() {
     browser().with_script(MOCK_CLIPBOARD).run_test(|session| async move {
         session.open(PAGE).await;
+        session.click(PLAN_OWN).await;
         session
             .wait_until(
                 "a default date is filled in",
-                "document.querySelector('[data-set=day]').value !== ''",
+                "document.querySelector('[data-set=day]')?.value",
             )
             .await;
         session.set("[data-set=day]", "2027-01-14").await;
@@ -76,10 +79,12 @@ fn meeting_link_opens_for_another_user() {
             session.click(&format!("[data-{kind}]:checked")).await;
         }
         session.click(&format!("[data-question='{}']", question_id())).await;
-        session.click("[data-command=copy-meeting]").await;
+        session.click("[data-command=create-meeting]").await;
         let link = wait_for_copy(&session, 1).await;
         assert!(link.ends_with(&meeting().to_text()), "{link}");
         wait_until_stored(&session, "\"group\":{\"2027-01-14\"").await;
+        session.click(PLAN_OWN).await;
+        session.wait_for_text(".group-editor", "Read: nothing yet").await;
         switch_user(&session).await;
         session.goto(&link).await;
         session.wait_until_ready().await;
@@ -98,8 +103,9 @@ fn meeting_link_opens_for_another_user() {
 
 #[test]
 fn a_member_sees_the_details_the_agenda_and_their_partner() {
-    browser().run_test(|session| async move {
+    browser().with_script(MOCK_CLIPBOARD).run_test(|session| async move {
         session.open(PAGE).await;
+        session.click(PLAN_OWN).await;
         for (field, value) in [
             ("day", "2027-01-14"),
             ("time", "18:30"),
@@ -109,10 +115,11 @@ fn a_member_sees_the_details_the_agenda_and_their_partner() {
         ] {
             session.set(&format!("[data-set={field}]"), value).await;
         }
-        session.set(".group-step:last-child select", "chat").await;
+        session.set(".group-editor > :last-child select", "chat").await;
         session.click(&format!("[data-chapter='{}']", chapter_slug())).await;
         session.find("[data-run]:checked").await;
-        let link = session.eval_string("document.querySelector('.group .button').href").await;
+        session.click("[data-command=create-meeting]").await;
+        let link = wait_for_copy(&session, 1).await;
         switch_user(&session).await;
         session.goto(&link).await;
         session.wait_for_text(".group h2", "Clocks <b>& 100%").await;
@@ -121,23 +128,27 @@ fn a_member_sees_the_details_the_agenda_and_their_partner() {
         }
         let links = "[...document.querySelectorAll('.group .written a')].map(it => it.href).join()";
         assert_eq!(session.eval_string(links).await, "https://example.org/call");
-        let zone = "new Date('2027-01-14T18:30').toLocaleString('en-US', { timeZoneName: 'long' }).split(/PM\\s/)[1]";
-        session.wait_for_text(".group", &format!("p.m. {}", session.eval_string(zone).await)).await;
+        let zone = "Intl.DateTimeFormat().resolvedOptions().timeZone.split('/').at(-1).replaceAll('_', ' ')";
+        session.wait_for_text(".group-when", &session.eval_string(zone).await).await;
         session.click(".group-agenda a[href^='lesson/']").await;
         session.find(".lesson[data-step='1']").await;
     });
 }
 
 #[test]
-fn chapter_links_back_to_meeting() {
+fn an_older_link_keeps_the_changes_to_a_meeting() {
     browser().run_test(|session| async move {
+        session.open("/about/").await;
+        let document = Document::default().save_meeting(&meeting(), 1);
+        let today = hb_study::parse_iso_date(&meeting().day).unwrap();
+        let (edited, _) = document.with_demo("saga;at=1ms", today).unwrap();
+        store_progress(&session, &document.save_group_plan(&edited, 2).to_text()).await;
+
         session.open(&meeting_url()).await;
-        session.click(".group-list a").await;
-        let chapter = format!("location.pathname.endsWith('/chapter/{}/')", chapter_slug());
-        session.wait_until("the chapter is shown", &chapter).await;
-        session.click(".chapter-nav .meeting-link").await;
-        let day = includes(".group h2", "Thursday, January 14, 2027");
-        session.wait_until("the meeting page reopens", &day).await;
+        session.find(".group-agenda li:first-child a[href^='lab/saga/']").await;
+        session.click("[data-command=use-link]").await;
+        let is_replaced = "!document.querySelector('.group-agenda a')";
+        session.wait_until("the link’s version is shown", is_replaced).await;
     });
 }
 
@@ -188,7 +199,8 @@ fn imported_answer_files_produce_agenda() {
             json!([answers_file("Ada"), answers_file("Ben"), "{\"cut".to_owned()])
         );
         session.execute(&script).await;
-        let has_import_status = includes(".group-status", "Imported: Ada, Ben. One couldn’t be read");
+        let has_import_status =
+            includes(".group-status", "Imported: Ada, Ben. One couldn’t be read");
         session.wait_until("the import status lists the names", &has_import_status).await;
         let rows = "document.querySelectorAll('[data-part=lead] tbody tr').length === 2";
         session.wait_until("both people have a row", rows).await;
@@ -196,13 +208,8 @@ fn imported_answer_files_produce_agenda() {
         session.wait_until("the question shows two misses", &has_miss_count).await;
         let is_escaped = includes("[data-part=lead] .written", "It <b>depends</b>.");
         session.expect("HTML in answers is escaped", &is_escaped).await;
-        let first = format!(
-            "document.querySelector('.group-agenda a')?.getAttribute('href') === 'question/{}/'",
-            question_id()
-        );
-        session.wait_until("the question is on the agenda", &first).await;
-        let end = "document.querySelector('.group-agenda ol > li:last-child .group-minutes').textContent === '55–60'";
-        session.expect("the agenda lasts 60 minutes", end).await;
+        session.wait_for_text(".group-agenda", "The questions, hardest first").await;
+        session.wait_for_text(".group-agenda .group-minutes", "0–60").await;
     });
 }
 
@@ -212,6 +219,8 @@ fn corrupt_links_show_recovery_advice() {
         let full_url = meeting_url();
         for (link, message) in [
             (full_url.trim_end_matches("/end"), "Ask the sender to resend it"),
+            ("/group/#course=1/eight-weeks/2027-0", "no start date"),
+            ("/group/#course=1/eight-weeks/2027-01-14/ti", "the meeting time"),
             ("/group/#meeting=1", "Ask the sender to resend it"),
             ("/group/#meeting=9/2027-01-14/end", "Reload the page"),
             ("/group/#with=eJwrSS0u", "resend it as a file"),

@@ -1,6 +1,7 @@
 //! A reader's main journeys, and one page of each template. `make test` runs these.
 
 pub mod coding;
+mod course;
 mod design_editor;
 mod essentials;
 mod everyday_use;

@@ -25,7 +25,7 @@ fn presents_failing_saga_and_asks_before_outcome_in_three_actions() {
 
         session.click("[data-command=add-to-meeting]").await;
         session.click(".meeting-status a").await;
-        session.click(".group-list a[href*='lab/saga']").await;
+        session.click(".group-agenda a[href*='lab/saga']").await;
         session.wait_for_text(".lab-mount[data-ready] .is-presenting .lab-note", &question).await;
         session.wait_for_text(".lab-outcome", &before).await;
         session.click("[data-command=end]").await;

@@ -88,11 +88,11 @@ fn rejects_unexpected_files() {
         &[
             (
                 "unexpected file",
-                "content/ may contain book.toml, syllabus.toml, aliases.toml, sources.toml, chapters/*.md, questions/*.toml, formulas/*.toml, sources/*.toml, pages/*.md, lessons/*.toml, tasks/*.toml, drills/*.toml, walkthroughs/*.md, simulations/*.toml, challenges/*.toml, exercises/*, designs/*, listings/*.py, figures/*.svg, and figures/*.toml",
+                "content/ may contain book.toml, syllabus.toml, aliases.toml, sources.toml, chapters/*.md, questions/*.toml, formulas/*.toml, sources/*.toml, pages/*.md, lessons/*.toml, tasks/*.toml, drills/*.toml, courses/*.toml, walkthroughs/*.md, simulations/*.toml, challenges/*.toml, exercises/*, designs/*, listings/*.py, figures/*.svg, and figures/*.toml",
             ),
             (
                 "unexpected file",
-                "content/ may contain book.toml, syllabus.toml, aliases.toml, sources.toml, chapters/*.md, questions/*.toml, formulas/*.toml, sources/*.toml, pages/*.md, lessons/*.toml, tasks/*.toml, drills/*.toml, walkthroughs/*.md, simulations/*.toml, challenges/*.toml, exercises/*, designs/*, listings/*.py, figures/*.svg, and figures/*.toml",
+                "content/ may contain book.toml, syllabus.toml, aliases.toml, sources.toml, chapters/*.md, questions/*.toml, formulas/*.toml, sources/*.toml, pages/*.md, lessons/*.toml, tasks/*.toml, drills/*.toml, courses/*.toml, walkthroughs/*.md, simulations/*.toml, challenges/*.toml, exercises/*, designs/*, listings/*.py, figures/*.svg, and figures/*.toml",
             ),
         ],
     );

@@ -4,6 +4,7 @@ mod aliases;
 mod blocks;
 mod chapter_numbers;
 mod concepts;
+mod courses;
 mod figures;
 mod files;
 mod formulas;

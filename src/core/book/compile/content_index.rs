@@ -78,6 +78,8 @@ pub(super) struct ContentIndex<'a> {
     pub(super) tasks: BTreeMap<&'a str, &'a SourceFile>,
     /// The review drills, by lab.
     pub(super) drills: BTreeMap<&'a str, &'a SourceFile>,
+    /// The study groups' courses, by ID.
+    pub(super) courses: BTreeMap<&'a str, &'a SourceFile>,
     /// The walkthroughs, by slug.
     pub(super) walkthroughs: BTreeMap<&'a str, &'a SourceFile>,
     /// The simulations files, by walkthrough. Like the challenges, they are parsed by the prerenderer.
@@ -110,6 +112,7 @@ pub(super) fn classify<'a>(
             ("lessons", Some((slug, "toml"))) => index.add(|s| &mut s.lessons, slug, file),
             ("tasks", Some((lab, "toml"))) => index.add(|s| &mut s.tasks, lab, file),
             ("drills", Some((lab, "toml"))) => index.add(|s| &mut s.drills, lab, file),
+            ("courses", Some((id, "toml"))) => index.add(|s| &mut s.courses, id, file),
             ("questions", Some((slug, "toml"))) => index.add(|s| &mut s.question_banks, slug, file),
             ("formulas", Some((slug, "toml"))) => index.add(|s| &mut s.formulas, slug, file),
             ("figures", Some((_, "svg" | "toml"))) => index.add(|s| &mut s.figures, name, file),
@@ -121,7 +124,7 @@ pub(super) fn classify<'a>(
             ("designs", _) => {}
             ("challenges", Some((id, "toml"))) => index.add(|s| &mut s.challenges, id, file),
             _ => {
-                let help = "content/ may contain book.toml, syllabus.toml, aliases.toml, sources.toml, chapters/*.md, questions/*.toml, formulas/*.toml, sources/*.toml, pages/*.md, lessons/*.toml, tasks/*.toml, drills/*.toml, walkthroughs/*.md, simulations/*.toml, challenges/*.toml, exercises/*, designs/*, listings/*.py, figures/*.svg, and figures/*.toml";
+                let help = "content/ may contain book.toml, syllabus.toml, aliases.toml, sources.toml, chapters/*.md, questions/*.toml, formulas/*.toml, sources/*.toml, pages/*.md, lessons/*.toml, tasks/*.toml, drills/*.toml, courses/*.toml, walkthroughs/*.md, simulations/*.toml, challenges/*.toml, exercises/*, designs/*, listings/*.py, figures/*.svg, and figures/*.toml";
                 problems.report(start(file), "unexpected file", help);
             }
         }
@@ -167,6 +170,7 @@ impl<'a> ContentIndex<'a> {
             .chain(&self.exercises)
             .chain(&self.walkthroughs)
             .chain(&self.lessons)
+            .chain(&self.courses)
         {
             let name = name.split_once('.').map_or(*name, |(stem, _)| stem);
             if !is_kebab_case(name) {

@@ -15,6 +15,7 @@ mod checks;
 mod config;
 mod content_index;
 mod context;
+mod courses;
 mod drills;
 mod fence;
 mod figure;
@@ -52,8 +53,8 @@ pub use problem::Problem;
 pub use walkthrough::{Difficulty, Walkthrough};
 
 use super::{
-    Chapter, ChapterCard, Contents, Curriculum, GlossaryEntry, MockInterview, Page, Prerequisite,
-    Question, QuestionBank, QuestionCard, Segment, Source,
+    Chapter, ChapterCard, Contents, Courses, Curriculum, GlossaryEntry, Markup, MockInterview,
+    Page, Prerequisite, Question, QuestionBank, QuestionCard, Segment, Source, word_count,
 };
 use context::BuildContext;
 use formulas::Formula;
@@ -103,6 +104,8 @@ pub struct Book {
     pub curriculum: Curriculum,
     /// The mock interview for each of the curriculum's problems. Filled in by the prerenderer.
     pub interviews: Vec<MockInterview>,
+    /// The study groups' courses.
+    pub courses: Courses,
     /// The questions of all chapters.
     pub bank: QuestionBank,
     /// Each chapter's questions with their scenes drawn. Filled in by the prerenderer.
@@ -175,6 +178,14 @@ fn build_book(
         records.push(record);
     }
     walkthroughs.sort_by_key(|walkthrough| walkthrough.order);
+    let lessons = content.lessons.keys().copied().collect();
+    let assignable = courses::Assignable { chapters: &chapters, lessons };
+    let mut courses = Courses::default();
+    for (id, file) in &content.courses {
+        let (course, record) = courses::parse(&ctx, id, file, &assignable);
+        courses.courses.extend(course);
+        records.push(record);
+    }
     checks::run(&ctx, &drafts, &records, files);
     chapter_numbers::check(&ctx, &drafts, files);
     contents.chapters = chapters.iter().map(|c| c.card.clone()).collect();
@@ -191,6 +202,7 @@ fn build_book(
         lesson_files: texts(&content.lessons),
         task_files: texts(&content.tasks),
         drills: drills.collect(),
+        courses,
         bank,
         ..Book::default()
     }
@@ -268,7 +280,7 @@ fn render_chapter<'a>(
         segments,
         questions,
         sources: cited_sources(ctx, &writer.record),
-        notes: super::Markup::default(),
+        notes: Markup::default(),
     };
     (chapter, formulas.unwrap_or_default(), writer.record)
 }
@@ -283,6 +295,21 @@ fn prerequisite_titles(ctx: &BuildContext<'_>, slugs: &[SourceText<'_>]) -> Vec<
 
 fn reading_minutes(words: usize) -> u16 {
     saturating_u16(words.div_ceil(WORDS_PER_MINUTE).max(1))
+}
+
+/// Returns the reading time of the section with this anchor, including its subsections.
+pub fn section_minutes(chapter: &Chapter, anchor: &str) -> u16 {
+    let mut is_inside = false;
+    let mut words = 0;
+    for (heading, segment) in chapter.segments_by_heading() {
+        if let Some(section) = heading.filter(|heading| heading.level == 2) {
+            is_inside = section.id == anchor;
+        }
+        if is_inside && let Segment::Html(Markup(Some(html))) = segment {
+            words += word_count(html);
+        }
+    }
+    reading_minutes(words)
 }
 
 fn practice_minutes(segments: &[Segment]) -> usize {

@@ -8,6 +8,9 @@ use super::{
     suggest::hint,
 };
 
+/// The keys of a run that aren't parameters of its lab.
+pub(super) const COMMON_KEYS: [&str; 5] = ["v", "seed", "input", "do", "at"];
+
 /// Looks up a lab, reporting a problem if it doesn't exist.
 pub(super) fn find_lab(
     ctx: &BuildContext<'_>,

@@ -72,7 +72,8 @@ pub fn write_session(key: &str, text: &str) {
 /// Returns text that the reader is typing, which is kept for as long as the tab is open. It's empty
 /// until the first effect runs.
 pub fn draft(name: &str) -> RwSignal<String> {
-    let (text, key) = (RwSignal::new(String::new()), format!("draft/{name}"));
+    let text = RwSignal::new(String::new());
+    let key = draft_key(name);
     Effect::new(move |previous: Option<()>| {
         if previous.is_none()
             && let Some(saved) = read_session(&key)
@@ -82,4 +83,13 @@ pub fn draft(name: &str) -> RwSignal<String> {
         write_session(&key, &text.read());
     });
     text
+}
+
+/// Forgets a [`draft`] at once, for a form that is about to be removed.
+pub fn discard_draft(name: &str) {
+    write_session(&draft_key(name), "");
+}
+
+fn draft_key(name: &str) -> String {
+    format!("draft/{name}")
 }

@@ -7,7 +7,10 @@ use super::share::group_url;
 use crate::site::full_screen::FullScreen;
 use crate::site::run_url::extract_run;
 use crate::site::{clock, study_store};
-use hb_study::{Meeting, format_day, parse_iso_date};
+use hb_study::{GroupPlan, format_day, parse_iso_date};
+
+const DOES_NOT_FIT: &str =
+    "This run doesn’t fit in your next meeting. Copy its group link from the Share menu instead.";
 
 /// The buttons shown while presenting. Also rewinds the run when a presentation starts.
 #[component]
@@ -31,28 +34,31 @@ pub(crate) fn PresenterTools(guide: Guide, full_screen: FullScreen) -> impl Into
 #[component]
 fn AddToMeeting(guide: Guide) -> impl IntoView {
     let playback = guide.playback;
-    let added_to = RwSignal::new(None::<Meeting>);
+    let added_to = RwSignal::new(None::<(GroupPlan, String)>);
+
     let add = move |_| {
         let run = extract_run(&group_url(playback, guide.question)).unwrap_or_default();
-        let meeting =
-            study_store::with_untracked(|saved| saved.next_meeting(clock::local_time().date()))
-                .with_run(&run);
-        match &meeting {
-            Some(meeting) => study_store::update(|saved, now| saved.save_meeting(meeting, now)),
-            None => playback.reject("This run doesn’t fit in your next meeting. Copy its group link from the Share menu instead."),
+        let today = clock::local_time_untracked().date();
+        let added = study_store::with_untracked(|doc| doc.with_demo(&run, today));
+        match &added {
+            Some((plan, _)) => study_store::update(|doc, now| doc.save_group_plan(plan, now)),
+            None => playback.reject(DOES_NOT_FIT),
         }
-        added_to.set(meeting);
+        added_to.set(added);
     };
+
     let confirmation = move || {
-        let meeting = added_to.get()?;
-        let day = format_day(parse_iso_date(&meeting.day)?);
+        let (plan, day) = added_to.get()?;
+        let url = format!("group/#{}", plan.fragment());
+        let day = format_day(parse_iso_date(&day)?);
         Some(view! {
             <span class="lab-toast">
-                <span>"Added to your " <a href=format!("group/#meeting={}", meeting.to_text())>"meeting on " {day}</a> "."</span>
+                <span>"Added to your " <a href=url>"meeting on " {day}</a> "."</span>
                 <button type="button" on:click=move |_| added_to.set(None)>"Dismiss"</button>
             </span>
         })
     };
+
     view! {
         <button type="button" data-command="add-to-meeting" on:click=add>"Add to meeting"</button>
         <span class="meeting-status" role="status">{confirmation}</span>

@@ -68,12 +68,11 @@ pub fn iso_date() -> String {
     format_iso_date(time.now, time.utc_offset)
 }
 
-/// Returns the name of the reader's time zone at a local date (`2027-01-14`) and time (`18:30`), as
-/// in `Eastern Standard Time`. It's `None` if either is invalid, or if the browser has no name for it.
+/// Returns the reader's time zone, as in `America/New_York`, if the browser has a name for it.
 #[must_use]
-pub fn zone_name(day: &str, time: &str) -> Option<String> {
-    let text = String::from(js_sys::Date::new(&format!("{day}T{time}").into()).to_time_string());
-    Some(text.split_once('(')?.1.strip_suffix(')')?.to_owned())
+pub fn time_zone() -> Option<String> {
+    let options = js_sys::Intl::DateTimeFormat::default().resolved_options();
+    js_sys::Reflect::get(&options, &"timeZone".into()).ok()?.as_string()
 }
 
 /// Describes a timestamp as in `3 hours ago`, and subscribes to every tick.

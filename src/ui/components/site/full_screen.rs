@@ -8,8 +8,8 @@ use wasm_bindgen::JsCast;
 
 use crate::dom::browser;
 
-/// Set on the root element while a lab covers the page, to disable scrolling.
-const COVERED_ATTR: &str = "data-covered";
+/// Set on the root element while a lab or a slide covers the page, to disable scrolling.
+pub const COVERED_ATTR: &str = "data-covered";
 
 /// A lab's full-screen state. CSS makes the lab cover the window, and the Fullscreen API, where
 /// available, extends that to the screen.

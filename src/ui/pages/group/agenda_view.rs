@@ -1,90 +1,276 @@
-//! The one-hour meeting agenda, sized to be legible on a projector and to print on one sheet.
+//! A meeting's agenda, and the notes for its leader.
 
 use leptos::prelude::*;
 
-use super::meeting_view::demo_link;
-use super::responses::{comparison_link, question_prompt};
-use crate::chapter::chapter_link;
+use super::edit::{List, RowControls};
+use super::responses::comparison_link;
+use super::state::OpenPlan;
 use crate::interview::{self, SHORT_MINUTES};
 use crate::library::Library;
+use crate::markup::HtmlBlock;
 use crate::practice::level;
-use crate::questions::question_url;
-use hb_components::site::study_store;
-use hb_study::{Meeting, Topic, agenda};
+use hb_book::{AgendaItem, PageCard, Session, Subject, describe_missing};
+use hb_components::site::run_url::{FRAGMENT_PREFIX, WatchMode, lab_url, lesson_url};
+use hb_study::{Demo, ITEM_MINUTES, Meeting, Topic};
 
-/// The minute-by-minute agenda. Once there are responses, the hardest questions come first.
+/// The agenda of the meeting on screen. While it's being edited, it also lists the removed items.
 #[component]
-pub fn AgendaView(meeting: Meeting) -> impl IntoView {
-    let day = meeting.day.clone();
-    let participants = Memo::new(move |_| study_store::with(|doc| doc.participants(&day)));
-    let items = move || {
-        let mut elapsed = 0;
-        let items = agenda(&meeting, &participants.read()).into_iter().map(|(minutes, topic)| {
-            let start = elapsed;
-            elapsed += minutes;
-            view! {
-                <li>
-                    <span class="group-minutes">{format!("{start}–{elapsed}")}</span>
-                    <div>{render_topic(&meeting, topic)}</div>
-                </li>
-            }
-        });
-        items.collect_view()
-    };
+pub fn Agenda(open: OpenPlan) -> impl IntoView {
+    let kept = Memo::new(move |_| open.session.read().agenda());
+    let total = move || format!("{} minutes", total_minutes(&kept.read()));
+    let ids = move || List::Agenda.shown_ids(open);
+    let row = move |id: String| view! { <AgendaRow open kept id /> };
+
     view! {
         <section class="card group-agenda">
-            <h2>"Agenda "<span class="eyebrow">"In minutes"</span></h2>
-            <ol>{items}</ol>
-            <p class="buttons"><button type="button" data-command="print" on:click=|_| { let _ = window().print(); }>"Print"</button></p>
+            <h3>"Agenda "<span class="eyebrow">{total}</span></h3>
+            <ol class="group-rows"><For each=ids key=|id| id.clone() children=row /></ol>
         </section>
     }
 }
 
-fn render_topic(meeting: &Meeting, topic: Topic) -> AnyView {
-    match topic {
-        Topic::CheckIn => "Check-in: one sentence from each person.".into_any(),
-        Topic::Question(index) => {
-            let id = meeting.questions.get(index).cloned().unwrap_or_default();
-            view! { {question_prompt(&id)}<a href=question_url(&id)>"Open the question"</a> }
-                .into_any()
-        }
-        Topic::Run(index) => {
-            view! { "Demo: "{meeting.runs.get(index).map(|demo| demo_link(demo))} }.into_any()
-        }
-        Topic::Designs => comparison_link(meeting).unwrap_or_else(|| "Compare designs.".into_any()),
-        Topic::Mock => mock(meeting).unwrap_or_else(|| "Mock interviews in pairs.".into_any()),
-        Topic::Reading => {
-            let chapters =
-                meeting.chapters.iter().map(|slug| view! { <li>{chapter_link(slug)}</li> });
-            view! { "Open discussion" <ul>{chapters.collect_view()}</ul> }.into_any()
-        }
-        Topic::NextMeeting => "Next meeting: what to prepare, by when, and who leads.".into_any(),
+fn total_minutes(items: &[AgendaItem]) -> u32 {
+    items.iter().map(|item| u32::from(item.minutes)).sum()
+}
+
+/// One item. Its controls stay in place through a change, so that they keep the focus.
+#[component]
+fn AgendaRow(open: OpenPlan, kept: Memo<Vec<AgendaItem>>, id: String) -> impl IntoView {
+    let id = StoredValue::new(id);
+    let item = Memo::new(move |_| open.session.read().item(&id.read_value()));
+    let name = Signal::derive(move || {
+        let meeting = &open.session.read().meeting;
+        item.get().map(|item| item_title(&item.subject, meeting)).unwrap_or_default()
+    });
+
+    // The minutes from the start of the meeting, unless the item has been removed.
+    let span = Memo::new(move |_| {
+        let kept = kept.read();
+        let index = kept.iter().position(|item| item.id == *id.read_value())?;
+        Some(format!("{}–{}", total_minutes(&kept[..index]), total_minutes(&kept[..=index])))
+    });
+    let kind = move || item.get().map(|item| item.subject.kind().label());
+    let details = move || match item.get()?.subject {
+        Subject::Chosen(topic) => Some(topic_details(&open.session.read().meeting, topic)),
+        Subject::Written(_) => None,
+    };
+    let controls = move || {
+        open.is_editing.get().then(|| {
+            view! {
+                <div class="group-row-controls">
+                    <MinutesField open item name />
+                    <RowControls open list=List::Agenda id=id.get_value() name />
+                </div>
+            }
+        })
+    };
+
+    view! {
+        <li class:is-removed=move || span.read().is_none()>
+            <span class="group-minutes">{span}</span>
+            <div><span class="eyebrow">{kind}</span>" "<strong>{name}</strong>{details}</div>
+            {controls}
+        </li>
     }
 }
 
-/// Renders the pairs and each role's link, if this book has the problem.
-fn mock(meeting: &Meeting) -> Option<AnyView> {
+#[component]
+fn MinutesField(
+    open: OpenPlan,
+    item: Memo<Option<AgendaItem>>,
+    name: Signal<String>,
+) -> impl IntoView {
+    let minutes = move || item.get().map(|item| item.minutes.to_string()).unwrap_or_default();
+    let label = move || format!("Minutes for {}", name.get());
+    let min = *ITEM_MINUTES.start();
+    let max = *ITEM_MINUTES.end();
+
+    let change = move |event| {
+        let typed = event_target_value(&event).parse::<u16>().ok();
+        if let Some((item, typed)) = item.get_untracked().zip(typed) {
+            set_minutes(open, item.id, typed.clamp(min, max));
+        }
+        // What was typed may have been out of range, or not a number.
+        event_target::<web_sys::HtmlInputElement>(&event).set_value(&untrack(minutes));
+    };
+
+    view! {
+        <label>
+            <input
+                type="number"
+                data-set="minutes"
+                min=min
+                max=max
+                aria-label=label
+                prop:value=minutes
+                on:change=change
+            />
+            " min"
+        </label>
+    }
+}
+
+fn set_minutes(open: OpenPlan, id: String, minutes: u16) {
+    let original = open.session.read_untracked().original_agenda();
+    let is_original = original.iter().any(|item| item.id == id && item.minutes == minutes);
+
+    open.edit_meeting(|meeting| {
+        if is_original {
+            meeting.minutes.remove(&id);
+        } else {
+            meeting.minutes.insert(id, minutes);
+        }
+    });
+}
+
+/// Returns an agenda item's title, as plain text.
+pub fn item_title(subject: &Subject, meeting: &Meeting) -> String {
+    let title = match subject {
+        Subject::Written(item) => return item.title.clone(),
+        Subject::Chosen(Topic::Demo(index)) => {
+            let card = demo_at(meeting, *index).and_then(lab_card);
+            return card.map_or_else(|| "Unknown lab".to_owned(), |card| card.title);
+        }
+        Subject::Chosen(Topic::Discussion) if meeting.questions.is_empty() => "Open discussion",
+        Subject::Chosen(Topic::Discussion) => "The questions, hardest first",
+        Subject::Chosen(Topic::Designs) => "Everyone’s designs",
+        Subject::Chosen(Topic::Mock) => "Mock interviews in pairs",
+    };
+    title.to_owned()
+}
+
+/// Returns one of a meeting's demos.
+pub fn demo_at(meeting: &Meeting, index: usize) -> Option<Demo<'_>> {
+    meeting.runs.get(index).map(|run| Demo::parse(run))
+}
+
+/// Returns a demo's lab, if this book has it.
+pub fn lab_card(demo: Demo<'_>) -> Option<PageCard> {
+    let contents = expect_context::<Library>().contents;
+    contents.labs.iter().find(|card| card.slug == demo.lab()).cloned()
+}
+
+/// Returns a demo's URL, relative to the site root. A run plays from its start, unless it says how to.
+pub fn demo_url(demo: Demo<'_>) -> String {
+    if let Demo::Lesson(lab) = demo {
+        return lesson_url(lab);
+    }
+    let run = demo.link();
+    let url = format!("{}#{FRAGMENT_PREFIX}{run}", lab_url(demo.lab()));
+    if WatchMode::parse(&run).is_some() { url } else { WatchMode::Until.append_to(&url) }
+}
+
+/// Renders the links that an item needs, and a mock interview's pairs.
+pub fn topic_details(meeting: &Meeting, topic: Topic) -> AnyView {
+    match topic {
+        Topic::Demo(index) => demo_at(meeting, index).map(demo_details).into_any(),
+        Topic::Discussion => ().into_any(),
+        Topic::Designs => view! { <p>{comparison_link(meeting)}</p> }.into_any(),
+        Topic::Mock => mock_details(meeting).into_any(),
+    }
+}
+
+fn demo_details(demo: Demo<'_>) -> AnyView {
+    if lab_card(demo).is_none() {
+        return view! { <p class="muted">{describe_missing("lab", demo.lab())}</p> }.into_any();
+    }
+    let label = match demo {
+        Demo::Lesson(_) => "Open the lesson",
+        Demo::Run(_) => "Open the lab",
+    };
+    let url = demo_url(demo);
+    view! { <p><a href=url>{label}</a></p> }.into_any()
+}
+
+/// Renders the problem, the pairs, and each role's link, if this book has the problem.
+fn mock_details(meeting: &Meeting) -> Option<AnyView> {
     let contents = expect_context::<Library>().contents;
     let card =
         contents.walkthroughs.iter().find(|card| Some(&card.slug) == meeting.mock.as_ref())?;
+
     let pairs = meeting.pairs().into_iter().filter_map(|group| {
         let (candidate, interviewers) = group.split_last()?;
         let verb = if interviewers.len() == 1 { "interviews" } else { "interview" };
         Some(view! { <li>{format!("{} {verb} {candidate}", interviewers.join(" and "))}</li> })
     });
     let pairs = pairs.collect_view();
-    let script = interview::partner_url(
-        &card.slug,
-        SHORT_MINUTES,
-        untrack(level::get).unwrap_or(level::DEFAULT),
-    );
-    Some(
-        view! {
-            {format!("Mock interviews in pairs: {}", card.title)}
-            <ul>{pairs}</ul>
-            <p class="muted" hidden={meeting.members.len() < 2}>"The partners and their roles change each week."</p>
-            <a href=interview::setup_url(&card.slug, SHORT_MINUTES)>"For the candidate"</a>" · "<a href=script>"For the interviewer"</a>
+
+    let level = untrack(level::get).unwrap_or(level::DEFAULT);
+    let setup = interview::setup_url(&card.slug, SHORT_MINUTES);
+    let script = interview::partner_url(&card.slug, SHORT_MINUTES, level);
+    let view = view! {
+        <p>{card.title.clone()}</p>
+        <ul>{pairs}</ul>
+        <p><a href=setup>"For the candidate"</a>" · "<a href=script>"For the interviewer"</a></p>
+    };
+    Some(view.into_any())
+}
+
+/// Renders the leader's advice for one item.
+pub fn item_notes(subject: &Subject) -> AnyView {
+    let advice = match subject {
+        Subject::Written(item) => {
+            return view! { <HtmlBlock markup=item.script.notes.clone() /> }.into_any();
         }
-        .into_any(),
-    )
+        Subject::Chosen(Topic::Demo(_)) => {
+            "Take a vote before you press Play. Then change one setting at a time, and ask again."
+        }
+        Subject::Chosen(Topic::Discussion) => {
+            "Give pairs two minutes, and have one pair answer aloud. Ask the others what they would add."
+        }
+        Subject::Chosen(Topic::Designs) => {
+            "Import everyone’s answers before the meeting. Ask each author which failure they designed for."
+        }
+        Subject::Chosen(Topic::Mock) => {
+            "Keep the last five minutes for feedback. The partners and their roles change each week."
+        }
+    };
+    view! { <p>{advice}</p> }.into_any()
+}
+
+/// Renders everything that the leader needs. It's collapsed, because it has the answers.
+pub fn leader_notes(session: &Session) -> AnyView {
+    let overview =
+        session.week.as_ref().map(|week| view! { <HtmlBlock markup=week.notes.clone() /> });
+
+    let items = session.agenda().into_iter().map(|item| {
+        let title =
+            format!("{} ({} min)", item_title(&item.subject, &session.meeting), item.minutes);
+        let script = match &item.subject {
+            Subject::Written(written) => Some(view! {
+                <HtmlBlock markup=written.script.ask.clone() class="group-quote" />
+                <HtmlBlock markup=written.script.answer.clone() class="group-quote" />
+            }),
+            Subject::Chosen(_) => None,
+        };
+        view! { <section><h3>{title}</h3>{script}{item_notes(&item.subject)}</section> }
+    });
+    let items = items.collect_view();
+    let print = |_| drop(window().print());
+
+    view! {
+        <details class="card group-step group-notes">
+            <summary>"Notes for the leader, with the answers"</summary>
+            <p><button type="button" data-command="print" on:click=print>"Print"</button></p>
+            {overview}
+            {items}
+        </details>
+    }
+    .into_any()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_demo_never_opens_on_its_outcome() {
+        for (demo, url) in [
+            ("quorum", "lesson/quorum/"),
+            ("quorum;at=end", "lab/quorum/#run=quorum;watch=until;at=end"),
+            ("quorum;watch=together;at=1ms", "lab/quorum/#run=quorum;watch=together;at=1ms"),
+        ] {
+            assert_eq!(demo_url(Demo::parse(demo)), url);
+        }
+    }
 }

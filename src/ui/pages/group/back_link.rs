@@ -3,17 +3,11 @@
 use leptos::prelude::*;
 use leptos_router::hooks::use_location;
 
-use super::{URL, meeting_url};
+use super::URL;
 use hb_components::dom::storage;
-use hb_study::Meeting;
 
 /// The session storage key for the URL of the most recently shown meeting.
 const STORAGE_KEY: &str = "meeting";
-
-/// Saves the meeting's URL for as long as the tab is open.
-pub fn remember(meeting: &Meeting) {
-    storage::write_session(STORAGE_KEY, &meeting_url(meeting));
-}
 
 /// A link to the meeting most recently shown in this tab. Hidden if there is none, and on the study
 /// group page itself.

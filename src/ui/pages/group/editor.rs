@@ -1,30 +1,31 @@
-//! The meeting editor, which turns a date, chapters, questions, and runs into a link.
+//! The form for a single meeting of the leader's own: its date, chapters, questions, and runs.
 
 use std::collections::BTreeSet;
 
 use leptos::prelude::*;
 
-use super::meeting_view::demo_link;
-use super::{absolute_meeting_url, suggestions};
+use super::agenda_view::{demo_url, lab_card};
+use super::suggestions;
 use crate::library::{Library, LoadState};
 use crate::markup::HtmlBlock;
 use crate::questions::level_label;
 use crate::{design, form};
 use hb_book::{Contents, QuestionCard};
 use hb_components::dom::{browser, storage};
-use hb_components::panels::share::{CopyState, CopyStatus};
 use hb_components::site::run_url::{extract_run, lab_id};
 use hb_components::site::{clock, study_store};
-use hb_study::{Demo, MAX_MEETING_ITEMS, Meeting, is_valid_run, next_thursday, pluralize};
+use hb_study::{Demo, MAX_MEETING_ITEMS, Meeting, is_valid_run, parse_iso_date, pluralize};
 
 /// The most characters in a title or a note.
-const MAX_TEXT_CHARS: usize = 200;
+pub const MAX_TEXT_CHARS: usize = 200;
+/// The name under which the unfinished form is kept while the tab is open.
+const DRAFT: &str = "meeting";
 
-/// The meeting form and the resulting link.
+/// The meeting form, which starts empty unless the last one wasn't finished.
 #[component]
-pub fn MeetingEditor() -> impl IntoView {
+pub fn MeetingEditor(on_create: Callback<Meeting>) -> impl IntoView {
     let meeting = RwSignal::new(Meeting::default());
-    let draft = storage::draft("meeting");
+    let draft = storage::draft(DRAFT);
     Effect::new(move |previous: Option<()>| {
         let text = meeting.read().to_text();
         match (previous, Meeting::parse(&draft.get_untracked())) {
@@ -37,25 +38,22 @@ pub fn MeetingEditor() -> impl IntoView {
     });
     // Keep the suggested date current until the reader picks another.
     Effect::new(move |previous: Option<String>| {
-        let suggested = next_thursday(clock::local_time().date());
+        let today = clock::local_time().date();
+        let suggested = study_store::with_untracked(|doc| doc.free_thursday(today));
         if meeting.read_untracked().day == previous.unwrap_or_default() {
             meeting.update(|meeting| meeting.day.clone_from(&suggested));
         }
         suggested
     });
-    // The zone's name depends on the date, because of daylight saving time.
-    let set_zone = move |_| {
-        meeting.update(|it| it.zone = clock::zone_name(&it.day, &it.time).unwrap_or_default());
-    };
     view! {
         <form class="group-editor" autocomplete="off" on:submit=|event| event.prevent_default()>
-            <div class="card setup">
-                {input(meeting, ("Title", "title", "text"), |it| &mut it.title)}
-                <div class="field-row" on:input=set_zone>
-                    {input(meeting, ("Meeting date", "day", "date"), |it| &mut it.day)}
-                    {input(meeting, ("Time", "time", "time"), |it| &mut it.time)}
+            <div>
+                {input(meeting, ("Title", "title", "text"), |meeting| &mut meeting.title)}
+                <div class="field-row">
+                    {input(meeting, ("Meeting date", "day", "date"), |meeting| &mut meeting.day)}
+                    {input(meeting, ("Time", "time", "time"), |meeting| &mut meeting.time)}
                 </div>
-                {input(meeting, ("Note, such as where to meet", "note", "text"), |it| &mut it.note)}
+                {input(meeting, ("Note, such as where to meet", "note", "text"), |meeting| &mut meeting.note)}
             </div>
             <ChapterPicker meeting />
             <QuestionPicker meeting />
@@ -63,7 +61,7 @@ pub fn MeetingEditor() -> impl IntoView {
             <ChallengePicker meeting />
             <MockPicker meeting />
         </form>
-        <MeetingLink meeting />
+        <CreateButton meeting on_create />
     }
 }
 
@@ -193,7 +191,14 @@ fn question_checkbox(card: &QuestionCard, meeting: RwSignal<Meeting>) -> impl In
 }
 
 fn run_checkbox(run: String, meeting: RwSignal<Meeting>) -> impl IntoView {
-    let link = demo_link(&run);
+    let demo = Demo::parse(&run);
+    let lab = lab_card(demo).map_or_else(|| demo.lab().to_owned(), |card| card.title);
+    let text = match demo {
+        Demo::Lesson(_) => format!("{lab}: the lesson"),
+        Demo::Run(_) => format!("{lab}: your run"),
+    };
+    let url = demo_url(demo);
+
     let run = StoredValue::new(run);
     view! {
         <label>
@@ -204,7 +209,7 @@ fn run_checkbox(run: String, meeting: RwSignal<Meeting>) -> impl IntoView {
                 disabled=move || meeting.with(|m| is_full(&m.runs, &run.read_value()))
                 on:change=move |_| meeting.update(|m| toggle(&mut m.runs, &run.read_value()))
             />
-            <span>{link}</span>
+            <a href=url>{text}</a>
         </label>
     }
 }
@@ -214,16 +219,6 @@ fn run_checkbox(run: String, meeting: RwSignal<Meeting>) -> impl IntoView {
 fn RunPicker(meeting: RwSignal<Meeting>) -> impl IntoView {
     let contents = expect_context::<Library>().contents;
     let suggested = suggestions::follow_chapters(meeting);
-    let day = Memo::new(move |_| meeting.read().day.clone());
-    // Saving replaces the meeting on the same day, so keep the runs added to it from labs.
-    let saved = Memo::new(move |_| {
-        let saved = study_store::with(|doc| doc.meeting_on(&day.get()));
-        saved.unwrap_or_default().runs
-    });
-    Effect::new(move |_| {
-        let runs = saved.get();
-        meeting.update(|meeting| suggestions::extend(&mut meeting.runs, runs));
-    });
     let pasted = RwSignal::new(Vec::<String>::new());
     // A run that was restored with a draft stays listed after it's unchecked.
     let offered = Memo::new(move |previous: Option<&BTreeSet<String>>| {
@@ -233,7 +228,6 @@ fn RunPicker(meeting: RwSignal<Meeting>) -> impl IntoView {
     });
     let checkboxes = move || {
         let mut runs = suggested.get();
-        runs.extend(saved.get());
         runs.extend(offered.get());
         runs.into_iter().map(|run| run_checkbox(run, meeting)).collect_view()
     };
@@ -358,33 +352,51 @@ fn parse_runs(text: &str, contents: &Contents) -> (Vec<String>, usize) {
     (runs, invalid)
 }
 
-/// The controls for copying and opening the meeting link.
+/// The button that creates the meeting, with the reason if it can't yet.
 #[component]
-fn MeetingLink(meeting: RwSignal<Meeting>) -> impl IntoView {
-    let copied = CopyState::new();
-    let validation_error = move || {
-        meeting.with(|meeting| match () {
-            () if meeting.is_empty() => "Choose something to read, answer, or try.",
-            () if meeting.day.is_empty() => "Choose a date.",
-            () if meeting.is_too_long() => "That’s too much for one meeting. Remove something.",
-            () => "",
-        })
+fn CreateButton(meeting: RwSignal<Meeting>, on_create: Callback<Meeting>) -> impl IntoView {
+    let saved = Memo::new(move |_| study_store::with(|doc| doc.meeting_on(&meeting.read().day)));
+    let finished = Memo::new(move |_| finish(meeting.get(), saved.get().as_ref()));
+    let message = move || match finished.get() {
+        Err(problem) => Some(problem),
+        Ok(_) => saved.read().is_some().then_some("This replaces your saved meeting on that day."),
     };
-    let is_invalid = move || !validation_error().is_empty();
-    let copy = move |_| {
-        let meeting = meeting.get_untracked();
-        study_store::update(|doc, now| doc.save_meeting(&meeting, now));
-        copied.copy(absolute_meeting_url(&meeting));
+
+    let create = move |_| {
+        if let Ok(meeting) = finished.get_untracked() {
+            storage::discard_draft(DRAFT);
+            on_create.run(meeting);
+        }
     };
-    let url = move || (!is_invalid()).then(|| meeting.with(super::meeting_url));
+    let is_invalid = move || finished.read().is_err();
+
     view! {
         <p class="buttons">
-            <button type="button" class="primary" data-command="copy-meeting" disabled=is_invalid on:click=copy>"Copy link"</button>
-            <a class="button" href=url hidden=is_invalid>"Open the meeting"</a>
-            <span class="muted" hidden=move || !is_invalid()>{validation_error}</span>
-            <CopyStatus copied />
+            <button type="button" class="primary" data-command="create-meeting" disabled=is_invalid on:click=create>
+                "Create the meeting and copy its link"
+            </button>
+            <span class="muted">{message}</span>
         </p>
     }
+}
+
+/// Returns the meeting to save in place of `saved`, or else what the leader has to fix.
+fn finish(mut meeting: Meeting, saved: Option<&Meeting>) -> Result<Meeting, &'static str> {
+    if meeting.is_empty() {
+        return Err("Choose something to read, answer, or try.");
+    }
+    if parse_iso_date(&meeting.day).is_none() {
+        return Err("Choose a date.");
+    }
+
+    meeting.zone = clock::time_zone().filter(|_| !meeting.time.is_empty()).unwrap_or_default();
+    if let Some(saved) = saved {
+        meeting = meeting.replacing(saved);
+    }
+    if meeting.is_too_long() {
+        return Err("That’s too much for one meeting. Remove something.");
+    }
+    Ok(meeting)
 }
 
 #[cfg(test)]

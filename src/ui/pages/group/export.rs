@@ -23,7 +23,8 @@ pub fn ExportResponses(meeting: Meeting) -> impl IntoView {
         <details class="card group-step" data-part="send">
             <summary>"Send your answers"</summary>
             <p>
-                "This includes your name, what you’ve read and tried from this list, your grades, your written answers, and your design if the list has a challenge. "
+                "This includes your name, what you’ve done from this list, your grades, your written answers, "
+                "and your design if the list has a challenge. "
                 "Send it to the meeting leader."
             </p>
             <label class="field">

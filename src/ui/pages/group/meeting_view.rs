@@ -1,178 +1,170 @@
-//! The view for a meeting link: the agenda and what to prepare, followed by controls for
-//! sending and importing responses.
+//! A course or a single meeting: what to prepare, the agenda, the other weeks, and the members' responses.
+
+use std::sync::Arc;
 
 use leptos::prelude::*;
 
-use super::agenda_view::AgendaView;
+use super::agenda_view::{Agenda, leader_notes};
+use super::dates::{format_countdown, format_meeting_time};
+use super::edit::EditPanel;
 use super::export::ExportResponses;
-use super::question::GroupQuestion;
+use super::preparation::preparation;
+use super::present::Presenter;
 use super::responses::GroupResponses;
-use super::{URL, format_meeting_time};
-use crate::design;
-use crate::layout::chapter_url;
-use crate::library::{Library, LoadState};
-use hb_components::site::design_url::design_url;
-use hb_components::site::run_url::{FRAGMENT_PREFIX, WatchMode, lab_url, lesson_url};
+use super::state::{Group, OpenPlan};
+use super::weeks::Weeks;
+use super::{absolute_url, calendar};
+use hb_book::Courses;
+use hb_components::dom::browser;
+use hb_components::panels::share::CopyStatus;
 use hb_components::site::{clock, study_store};
-use hb_study::{Demo, Meeting, parse_iso_date};
 
-/// A meeting's details and agenda, and then what to prepare.
+/// The plan that the page shows, at one of its meetings.
 #[component]
-pub fn MeetingView(meeting: Meeting, warnings: Vec<String>) -> impl IntoView {
-    let day = meeting.day.clone();
-    let countdown = move || format_countdown(&day, clock::local_time().date());
-    let items = warnings.into_iter().map(|warning| view! { <p>{warning}</p> });
-    let items: Vec<_> = items.collect();
-    let warnings = (!items.is_empty())
-        .then(|| view! { <div class="storage-status" role="alert">{items}</div> });
-    let date = format_meeting_time(&meeting);
-    let (heading, when) = match meeting.title.trim() {
-        "" => (date, String::new()),
-        title => (title.to_owned(), date + " · "),
+pub fn PlanView(group: Group, courses: Arc<Courses>) -> impl IntoView {
+    let open = OpenPlan::new(group, courses)?;
+    let is_course = open.plan.read_untracked().schedule().is_some();
+
+    // A course in the reader's progress can come from a book with other courses.
+    let content = match open.courses.read_value().check(&open.plan.read_untracked()) {
+        Ok(_) => meeting(open, is_course),
+        Err(error) => view! { <p class="storage-status" role="alert">{error}</p> }.into_any(),
     };
-    let has_no_preparation = Meeting { mock: None, ..meeting.clone() }.is_empty();
-    view! {
-        <h2 tabindex="-1">{heading}</h2>
-        <p class="plan-settings">{when}{countdown}</p>
-        {(!meeting.note.is_empty()).then(|| view! { <p class="written">{with_links(&meeting.note)}</p> })}
-        {warnings}
-        <AgendaView meeting=meeting.clone() />
-        <section class="card group-prepare" hidden=has_no_preparation>
-            <h2>"Before the meeting"</h2>
-            {chapter_list(&meeting)}
-            {run_list(&meeting)}
-            {challenge_list(&meeting)}
-            {question_list(&meeting)}
-        </section>
-        <ExportResponses meeting=meeting.clone() />
-        <GroupResponses meeting />
-        <p><a href=URL>"Plan another meeting"</a></p>
-    }
+    let leave = (is_course && open.is_saved).then(|| leave_course(group));
+    Some((content, leave))
 }
 
-/// Describes how far `day` is from `today`.
-fn format_countdown(day: &str, today: i64) -> String {
-    match parse_iso_date(day).unwrap_or(today) - today {
-        ..0 => "This meeting has passed.".to_owned(),
-        0 => "Today.".to_owned(),
-        1 => "Tomorrow.".to_owned(),
-        days => format!("In {days} days."),
-    }
-}
-
-fn chapter_list(meeting: &Meeting) -> Option<AnyView> {
-    let library = expect_context::<Library>();
-    let item = |slug: &String| {
-        let Some(card) = library.card(slug) else {
-            return missing_item("chapter", slug);
-        };
-        let slug = slug.clone();
-        let is_done = move || study_store::with(|doc| doc.is_read(&slug)).to_string();
-        let time = format!(" {} min", crate::essentials::reading_minutes(card));
-        view! {
-            <li data-done=is_done>
-                <a href=chapter_url(&card.slug)>{card.title.clone()}</a> <span class="muted">{time}</span>
-            </li>
+fn meeting(open: OpenPlan, is_course: bool) -> AnyView {
+    let first_column = move || {
+        if open.is_editing.get() {
+            view! { <EditPanel open /> }.into_any()
+        } else {
+            preparation(&open.courses.read_value(), &open.session.read().meeting)
         }
-        .into_any()
     };
-    let items: Vec<_> = meeting.chapters.iter().map(item).collect();
-    (!items.is_empty())
-        .then(|| view! { <h3>"Read"</h3> <ul class="group-list">{items}</ul> }.into_any())
+    let responses = move || {
+        let meeting = open.session.read().meeting.clone();
+        view! { <ExportResponses meeting=meeting.clone() /> <GroupResponses meeting /> }
+    };
+
+    view! {
+        {header(open)}
+        <Tools open />
+        <div class="group-columns">
+            <div>{first_column}</div>
+            <div>
+                <Agenda open />
+                {is_course.then(|| view! { <Weeks open /> })}
+            </div>
+        </div>
+        {move || leader_notes(&open.session.read())}
+        {responses}
+    }
+    .into_any()
 }
 
-fn run_list(meeting: &Meeting) -> Option<AnyView> {
-    let items: Vec<_> = meeting.runs.iter().map(|run| run_item(run)).collect();
-    (!items.is_empty())
-        .then(|| view! { <h3>"Try"</h3> <ul class="group-list">{items}</ul> }.into_any())
-}
-
-fn run_item(run: &str) -> AnyView {
-    let lab = Demo::parse(run).lab().to_owned();
-    let is_done = move || study_store::with(|doc| doc.has_tried(&lab)).to_string();
-    view! { <li data-done=is_done>{demo_link(run)}</li> }.into_any()
-}
-
-/// Links to a demo, and says what it shows.
-pub fn demo_link(demo: &str) -> AnyView {
-    let demo = Demo::parse(demo);
-    let library = expect_context::<Library>();
-    let Some(card) = library.contents.labs.iter().find(|card| card.slug == demo.lab()).cloned()
-    else {
-        return missing("lab", demo.lab()).into_any();
-    };
-    let is_lesson = matches!(demo, Demo::Lesson(_));
-    let description = move || {
-        let LoadState::Ready(curriculum) = is_lesson.then(|| library.curriculum())? else {
-            return None;
-        };
-        let mut lessons = curriculum.topics.iter().flat_map(|topic| &topic.lessons);
-        lessons.find(|lesson| lesson.slug == card.slug).map(|lesson| lesson.description.clone())
-    };
-    let description = move || {
-        description().unwrap_or_else(|| {
-            if is_lesson { "A short lesson." } else { "A run that the leader chose." }.to_owned()
+/// Renders the meeting's title, date, goal, and note.
+fn header(open: OpenPlan) -> AnyView {
+    let week = move || open.week_label().map(|label| view! { <p class="eyebrow">{label}</p> });
+    let title = move || {
+        open.session.with(|session| match session.meeting.title.trim() {
+            "" => format_meeting_time(&session.meeting),
+            title => title.to_owned(),
         })
     };
-    view! { <a href=demo_url(demo)>{card.title}</a>". "<span class="muted">{description}</span> }
-        .into_any()
+    let when = move || {
+        let meeting = &open.session.read().meeting;
+        let countdown = format_countdown(&meeting.day, clock::local_time().date());
+        if meeting.title.trim().is_empty() {
+            countdown
+        } else {
+            format!("{} · {countdown}", format_meeting_time(meeting))
+        }
+    };
+    let about = move || {
+        let about = open.session.read().week.as_ref().map(|week| week.about.clone());
+        about.map(|about| view! { <p>{about}</p> })
+    };
+    let note = move || {
+        let note = open.session.read().meeting.note.clone();
+        (!note.is_empty()).then(|| view! { <p class="written">{with_links(&note)}</p> })
+    };
+
+    view! {
+        <header class="group-head">
+            {week}
+            <h2 tabindex="-1">{title}</h2>
+            <p class="group-when">{when}</p>
+            {about}
+            {note}
+        </header>
+    }
+    .into_any()
 }
 
-/// Returns a demo's URL, relative to the site root. A run plays from its start, unless it says how to.
-pub fn demo_url(demo: Demo<'_>) -> String {
-    match demo {
-        Demo::Lesson(lab) => lesson_url(lab),
-        Demo::Run(run) => {
-            let url = format!("{}#{FRAGMENT_PREFIX}{run}", lab_url(demo.lab()));
-            if WatchMode::parse(run).is_some() { url } else { WatchMode::Until.append_to(&url) }
-        }
+/// The buttons that present, export, edit, and share the plan.
+#[component]
+fn Tools(open: OpenPlan) -> impl IntoView {
+    let is_editing = open.is_editing;
+
+    let is_presenting = RwSignal::new(false);
+    let present = move |_| is_presenting.set(true);
+    let on_exit = Callback::new(move |()| {
+        is_presenting.try_set(false);
+        request_animation_frame(|| browser::focus_selector("[data-command=present]"));
+    });
+
+    let export = move |_| {
+        let link = absolute_url(&open.plan.read_untracked());
+        let today = clock::local_time_untracked().date();
+        let ics = calendar::to_ics(
+            &open.courses.read_value(),
+            &open.sessions.read_untracked(),
+            &link,
+            today,
+        );
+        open.status.set(crate::calendar::download("study-group.ics", &ics));
+    };
+
+    let toggle_editing = move |_| is_editing.update(|is_editing| *is_editing = !*is_editing);
+    let edit_label = move || if is_editing.get() { "Done" } else { "Edit" };
+    let copy = move |_| open.group.copy_link(&open.plan.get_untracked());
+    let reminder = move || {
+        let plan = open.plan.get();
+        let is_needed = open.is_saved && study_store::with(|doc| doc.needs_new_link(&plan));
+        is_needed.then_some("Members need the new link to see your changes.")
+    };
+
+    // A damaged link must not be passed on as a complete one.
+    let is_damaged = !open.is_saved;
+    let hides_calendar = move || is_damaged || is_editing.get();
+
+    view! {
+        <div class="buttons group-tools" class:is-editing=move || is_editing.get()>
+            <button type="button" data-command="present" hidden=is_editing on:click=present>"Present"</button>
+            <button type="button" data-command="calendar" hidden=hides_calendar on:click=export>
+                "Add to calendar"
+            </button>
+            <button type="button" data-command="edit" hidden=is_damaged on:click=toggle_editing>{edit_label}</button>
+            <button type="button" data-command="copy-link" hidden=is_damaged on:click=copy>"Copy link"</button>
+            <strong class="group-reminder" role="status">{reminder}</strong>
+            <CopyStatus copied=open.group.copied />
+            <span role="status">{open.status}</span>
+        </div>
+        {move || is_presenting.get().then(|| view! { <Presenter open on_exit /> })}
     }
 }
 
-fn challenge_list(meeting: &Meeting) -> Option<AnyView> {
-    let id = meeting.challenge.clone()?;
-    let item = match design::title(&expect_context::<Library>().contents, &id) {
-        Some(title) => {
-            let url = design_url(&id);
-            let is_done =
-                move || study_store::with(|doc| doc.designs.get(&id).is_some()).to_string();
-            view! { <li data-done=is_done><a href=url>{title}</a></li> }.into_any()
-        }
-        None => missing_item("design challenge", &id),
-    };
-    Some(view! { <h3>"Design"</h3> <ul class="group-list">{item}</ul> }.into_any())
-}
-
-fn question_list(meeting: &Meeting) -> Option<AnyView> {
-    if meeting.questions.is_empty() {
-        return None;
+fn leave_course(group: Group) -> AnyView {
+    let leave = move |_| group.leave_course();
+    view! {
+        <details class="card group-step">
+            <summary>"Leave this course, or start another"</summary>
+            <p>"Your progress stays. To come back to these dates and changes, you’ll need the latest link."</p>
+            <button type="button" data-command="leave-course" on:click=leave>"Leave this course"</button>
+        </details>
     }
-    let library = expect_context::<Library>();
-    let ids = StoredValue::new(meeting.questions.clone());
-    let list = move || match library.bank() {
-        LoadState::Ready(bank) => {
-            let item = |id: String| match bank.questions.iter().find(|card| card.id == id) {
-                Some(card) => view! { <li><GroupQuestion card=card.clone() /></li> }.into_any(),
-                None => missing_item("question", &id),
-            };
-            let items = ids.get_value().into_iter().map(item).collect_view();
-            view! { <ul class="group-list">{items}</ul> }.into_any()
-        }
-        LoadState::Loading => view! { <p class="muted">"Loading questions…"</p> }.into_any(),
-        LoadState::Failed(error) => view! { <p role="alert">{error}</p> }.into_any(),
-    };
-    Some(view! { <h3>"Answer"</h3> {list} }.into_any())
-}
-
-/// A placeholder for a linked item that this release lacks. A newer one may have it.
-fn missing_item(kind: &str, name: &str) -> AnyView {
-    view! { <li class="muted">{missing(kind, name)}</li> }.into_any()
-}
-
-fn missing(kind: &str, name: &str) -> String {
-    format!(
-        "This version of the book has no {kind} “{name}”. The link may be mistyped or from a newer version."
-    )
+    .into_any()
 }
 
 /// Renders plain text, with each `https://` address as a link that shows where it leads.
@@ -186,33 +178,4 @@ fn with_links(text: &str) -> AnyView {
         (link, rest.to_owned())
     };
     text.split_inclusive(char::is_whitespace).map(word).collect_view().into_any()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn formats_days_until_meeting() {
-        let today = parse_iso_date("2027-01-12").unwrap();
-        for (day, expected) in [
-            ("2027-01-11", "This meeting has passed."),
-            ("2027-01-12", "Today."),
-            ("2027-01-13", "Tomorrow."),
-            ("2027-01-14", "In 2 days."),
-        ] {
-            assert_eq!(format_countdown(day, today), expected);
-        }
-    }
-
-    #[test]
-    fn a_demo_never_opens_on_its_outcome() {
-        for (demo, url) in [
-            ("quorum", "lesson/quorum/"),
-            ("quorum;at=end", "lab/quorum/#run=quorum;watch=until;at=end"),
-            ("quorum;watch=together;at=1ms", "lab/quorum/#run=quorum;watch=together;at=1ms"),
-        ] {
-            assert_eq!(demo_url(Demo::parse(demo)), url);
-        }
-    }
 }

@@ -12,9 +12,9 @@ use hb_components::dom::browser;
 use hb_components::site::study_store;
 use hb_study::{Answers, Grade, MAX_RESPONSE_CHARS};
 
-/// A collapsible question whose summary shows the reader's grade.
+/// A collapsible question whose summary shows the reader's grade, or else how many `minutes` it takes.
 #[component]
-pub fn GroupQuestion(card: QuestionCard) -> impl IntoView {
+pub fn GroupQuestion(card: QuestionCard, minutes: u16) -> impl IntoView {
     let details = NodeRef::<Details>::new();
     let is_revealed = RwSignal::new(false);
     let id = StoredValue::new(card.id.clone());
@@ -39,12 +39,17 @@ pub fn GroupQuestion(card: QuestionCard) -> impl IntoView {
         let text = event_target_value(&event);
         id.with_value(|id| study_store::update(|doc, now| doc.set_my_answer(id, &text, now)));
     };
-    let (chapter, question) = (card.chapter, card.id);
+    let status = move || match grade() {
+        Some(grade) => format!(" ✓ {}", grade_label(grade)),
+        None => format!(" {minutes}\u{a0}min"),
+    };
+    let chapter = card.chapter;
+    let question = card.id;
     view! {
         <details class="group-question" node_ref=details>
             <summary>
                 <HtmlBlock markup=card.prompt class="group-prompt" />
-                <span class="muted">{move || grade().map(|grade| format!(" {}", grade_label(grade)))}</span>
+                <span class="muted">{status}</span>
             </summary>
             <label class="field">
                 <span>"A short answer to share with the group"</span>

@@ -5,8 +5,9 @@ use leptos::html::Input;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
-use super::meeting_view::MeetingView;
-use super::{InvalidLink, format_meeting_date};
+use super::URL;
+use super::dates::format_meeting_date;
+use super::state::Group;
 use crate::design;
 use crate::drill::grade_label;
 use crate::library::{Library, LoadState};
@@ -16,11 +17,11 @@ use hb_components::site::design_url::comparison_url;
 use hb_components::site::study_store;
 use hb_components::widgets::data_table::DataTable;
 use hb_study::{
-    Corruption, Document, Grade, MAX_DOCUMENT_BYTES, Meeting, Participant, parse_document,
-    rank_by_weakness,
+    AssignmentKind, Corruption, Document, Grade, MAX_DOCUMENT_BYTES, Meeting, Participant,
+    parse_document, rank_by_weakness,
 };
 
-/// The meeting leader's panel, collapsed by default.
+/// The form for the members' responses and the tables of them, collapsed by default.
 #[component]
 pub fn GroupResponses(meeting: Meeting) -> impl IntoView {
     let meeting = StoredValue::new(meeting);
@@ -28,8 +29,8 @@ pub fn GroupResponses(meeting: Meeting) -> impl IntoView {
         study_store::with(|doc| meeting.with_value(|meeting| doc.participants(&meeting.day)))
     });
     let heading = move || match participants.with(Vec::len) {
-        0 => "Lead the meeting".to_owned(),
-        count => format!("Lead the meeting: answers from {}", format_people_count(count)),
+        0 => "Collect the members’ answers".to_owned(),
+        count => format!("Compare the answers from {}", format_people_count(count)),
     };
     let tables = move || {
         let participants = participants.get();
@@ -178,9 +179,8 @@ fn import_summary(names: &[String], invalid: usize) -> String {
 
 /// The view for a response link. Shows whose responses it contains before importing them.
 #[component]
-pub fn ImportPrompt(link: String) -> impl IntoView {
+pub fn ImportPrompt(group: Group, link: String) -> impl IntoView {
     let decoded = RwSignal::new(None::<Option<Document>>);
-    let meeting = RwSignal::new(None::<Meeting>);
     spawn_local(async move {
         let texts = decode_links(&link).await;
         let text = texts.into_iter().next().flatten();
@@ -193,22 +193,18 @@ pub fn ImportPrompt(link: String) -> impl IntoView {
         let day = responses.meetings().first().map(|meeting| meeting.day.clone());
         study_store::update(|_, _| responses);
         let day = day.unwrap_or_default();
-        let saved = study_store::with_untracked(|doc| doc.meeting_on(&day));
-        if let Some(saved) = &saved {
-            super::back_link::remember(saved);
+        if let Some(plan) = study_store::with_untracked(|doc| doc.group_plan_on(&day)) {
+            group.show(&plan, Some(day));
         }
-        meeting.set(saved);
-        // The focused button was just removed.
-        request_animation_frame(|| browser::focus_selector(".group h2"));
     };
-    move || match (meeting.get(), decoded.get()) {
-        (Some(meeting), _) => view! { <MeetingView meeting warnings=Vec::new() /> }.into_any(),
-        (None, None) => view! { <p class="muted">"Loading answers…"</p> }.into_any(),
-        (None, Some(None)) => {
-            let error = import_summary(&[], 1);
-            view! { <InvalidLink error /> }.into_any()
+    move || match decoded.get() {
+        None => view! { <p class="muted">"Loading answers…"</p> }.into_any(),
+        Some(None) => view! {
+            <p class="storage-status" role="alert">{import_summary(&[], 1)}</p>
+            <p><a href=URL>"Continue without them"</a></p>
         }
-        (None, Some(Some(responses))) => {
+        .into_any(),
+        Some(Some(responses)) => {
             let day = responses.meetings().first().map(|m| format_meeting_date(&m.day));
             let message = format!(
                 "This link contains answers from {} for {}.",
@@ -226,22 +222,23 @@ pub fn ImportPrompt(link: String) -> impl IntoView {
 
 /// Renders a table of each participant's progress.
 fn progress_table(meeting: &Meeting, participants: &[Participant]) -> impl IntoView + use<> {
-    let fraction = |done: usize, total: usize| format!("{done} of {total}");
-    let (chapters, runs) = (meeting.chapters.len(), meeting.runs.len());
+    // The other columns count the questions, and responses don't say how far an exercise got.
+    let mut assignments = meeting.preparation();
+    assignments.retain(|assignment| {
+        !matches!(assignment.kind, AssignmentKind::Question | AssignmentKind::Exercise)
+    });
+
     let rows = participants.iter().map(|participant| {
         let count = |expected: Grade| {
             let grades = meeting.questions.iter().map(|question| participant.grade(question));
             grades.filter(|grade| *grade == Some(expected)).count()
         };
-        let labs = meeting.runs.iter().filter_map(|run| run.split(';').next());
-        let tried = labs.filter(|lab| participant.tried.iter().any(|tried| tried == lab)).count();
-        let read_count =
-            meeting.chapters.iter().filter(|slug| participant.read.contains(slug)).count();
+        let done = assignments.iter().filter(|assignment| participant.done.contains(assignment));
+        let prepared = format!("{} of {}", done.count(), assignments.len());
         view! {
             <tr>
                 <th scope="row">{participant.name.clone()}</th>
-                <td>{fraction(read_count, chapters)}</td>
-                <td>{fraction(tried, runs)}</td>
+                <td>{prepared}</td>
                 <td>{count(Grade::Known)}</td>
                 <td>{count(Grade::Hard)}</td>
                 <td>{count(Grade::Missed)}</td>
@@ -249,9 +246,10 @@ fn progress_table(meeting: &Meeting, participants: &[Participant]) -> impl IntoV
         }
     });
     let rows = rows.collect_view();
+    let columns = &["Name", "Prepared", "Correct", "Partly correct", "Missed"];
     view! {
         <h3>"Group progress"</h3>
-        <DataTable label="Group progress" columns=&["Name", "Read", "Tried", "Correct", "Partly correct", "Missed"]>{rows}</DataTable>
+        <DataTable label="Group progress" columns=columns>{rows}</DataTable>
     }
 }
 
@@ -324,7 +322,7 @@ fn grade_summary(question: &str, participants: &[Participant]) -> String {
 }
 
 /// Renders a question in full, or its ID until the question bank loads.
-pub fn question_prompt(id: &str) -> AnyView {
+fn question_prompt(id: &str) -> AnyView {
     let (library, id) = (expect_context::<Library>(), id.to_owned());
     let prompt = move || {
         let card = match library.bank() {

@@ -1,0 +1,207 @@
+//! Combines a study group's plan with the book's courses, to give each meeting an agenda and slides.
+
+use crate::{Activity, Courses, ItemKind, Week, WeekItem};
+use hb_study::{GroupPlan, Meeting, Participant, Topic, agenda, parse_iso_date, rank_by_weakness};
+
+/// One meeting of a group, whether it's a week of a course or the leader's own.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Session {
+    /// Its date and everything that it assigns, including the course's own preparation.
+    pub meeting: Meeting,
+    /// The week of the course that it covers.
+    pub week: Option<Week>,
+}
+
+/// An item on a [`Session`]'s agenda.
+#[derive(Clone, Debug, PartialEq)]
+pub struct AgendaItem {
+    /// Its ID in links.
+    pub id: String,
+    /// How long it takes.
+    pub minutes: u16,
+    /// What it's about.
+    pub subject: Subject,
+}
+
+/// Where an [`AgendaItem`] comes from.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Subject {
+    /// The course's file.
+    Written(Box<WeekItem>),
+    /// Something that the leader chose.
+    Chosen(Topic),
+}
+
+impl Subject {
+    /// Returns what the group does.
+    pub fn kind(&self) -> ItemKind {
+        match self {
+            Self::Written(item) => item.kind,
+            Self::Chosen(Topic::Demo(_)) => ItemKind::Demo,
+            Self::Chosen(Topic::Discussion | Topic::Designs) => ItemKind::Discussion,
+            Self::Chosen(Topic::Mock) => ItemKind::Exercise,
+        }
+    }
+}
+
+/// One screen of a presented meeting.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Slide {
+    /// The title and the agenda.
+    Title,
+    /// An item's question, or its instructions.
+    Ask(Prompt),
+    /// An item's answer.
+    Answer(Prompt),
+    /// What to prepare for the next meeting.
+    Closing,
+}
+
+/// What a [`Slide`] asks or answers.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Prompt {
+    /// The agenda item that it's part of.
+    pub item: AgendaItem,
+    /// The ID of the interview question, in a discussion of the meeting's questions.
+    pub question: Option<String>,
+}
+
+impl Session {
+    /// Returns whether it's on or after `today`, in days since the Unix epoch.
+    pub fn is_upcoming(&self, today: i64) -> bool {
+        parse_iso_date(&self.meeting.day) >= Some(today)
+    }
+
+    /// Returns the agenda before the leader reorders it, removes items, or changes their minutes.
+    pub fn original_agenda(&self) -> Vec<AgendaItem> {
+        let written = self.week.iter().flat_map(|week| &week.items).map(|item| AgendaItem {
+            id: item.id.clone(),
+            minutes: item.minutes,
+            subject: Subject::Written(Box::new(item.clone())),
+        });
+
+        // A course has its own discussions, so its weeks gain only the demos that the leader added.
+        let chosen = agenda(&self.meeting)
+            .into_iter()
+            .filter(|(_, topic)| self.week.is_none() || matches!(topic, Topic::Demo(_)))
+            .map(|(minutes, topic)| AgendaItem {
+                id: topic.id(),
+                minutes,
+                subject: Subject::Chosen(topic),
+            });
+        written.chain(chosen).collect()
+    }
+
+    /// Returns the IDs of [`Self::original_agenda`].
+    pub fn item_ids(&self) -> Vec<String> {
+        self.original_agenda().into_iter().map(|item| item.id).collect()
+    }
+
+    /// Returns an agenda item with the leader's minutes, even if it has been removed.
+    pub fn item(&self, id: &str) -> Option<AgendaItem> {
+        let item = self.original_agenda().into_iter().find(|item| item.id == id)?;
+        let minutes = self.meeting.minutes.get(id).copied().unwrap_or(item.minutes);
+        Some(AgendaItem { minutes, ..item })
+    }
+
+    /// Returns the agenda with the leader's changes.
+    pub fn agenda(&self) -> Vec<AgendaItem> {
+        let ids = self.meeting.agenda.kept(&self.item_ids());
+        ids.iter().filter_map(|id| self.item(id)).collect()
+    }
+
+    /// Returns the slides for the whole meeting. Its questions come weakest first.
+    pub fn slides(&self, participants: &[Participant]) -> Vec<Slide> {
+        let ask_and_answer = |prompt: Prompt| [Slide::Ask(prompt.clone()), Slide::Answer(prompt)];
+        let mut slides = vec![Slide::Title];
+
+        for item in self.agenda() {
+            let prompt = |question| Prompt { item: item.clone(), question };
+            match item.subject {
+                Subject::Chosen(Topic::Discussion) if !self.meeting.questions.is_empty() => {
+                    for (index, _) in rank_by_weakness(&self.meeting, participants) {
+                        let question = self.meeting.questions.get(index).cloned();
+                        slides.extend(ask_and_answer(prompt(question)));
+                    }
+                }
+                Subject::Written(_) | Subject::Chosen(Topic::Demo(_)) => {
+                    slides.extend(ask_and_answer(prompt(None)));
+                }
+                Subject::Chosen(_) => slides.push(Slide::Ask(prompt(None))),
+            }
+        }
+
+        slides.push(Slide::Closing);
+        slides
+    }
+}
+
+impl Courses {
+    /// Returns a plan with its course's weeks as this book has them, since a link leaves them out.
+    pub fn complete(&self, mut plan: GroupPlan) -> GroupPlan {
+        if let GroupPlan::Course(schedule) = &mut plan {
+            let course = self.course(&schedule.course);
+            schedule.course_weeks = course.map(|course| course.week_ids()).unwrap_or_default();
+        }
+        plan
+    }
+
+    /// Returns a warning for each week that a link names and this book lacks.
+    ///
+    /// # Errors
+    /// Returns a message for the reader if it lacks the whole course.
+    pub fn check(&self, plan: &GroupPlan) -> Result<Vec<String>, String> {
+        let Some(schedule) = plan.schedule() else {
+            return Ok(Vec::new());
+        };
+        let course = self.course(&schedule.course);
+        let course = course.ok_or_else(|| describe_missing("course", &schedule.course))?;
+
+        let named = schedule.weeks.ids().chain(schedule.changes.keys());
+        let unknown = named.filter(|id| course.week(id).is_none());
+        Ok(unknown.map(|id| describe_missing("week", id)).collect())
+    }
+
+    /// Returns the meetings of a [complete](Self::complete) plan, in order.
+    pub fn sessions(&self, plan: &GroupPlan) -> Vec<Session> {
+        let schedule = match plan {
+            GroupPlan::Course(schedule) => schedule,
+            GroupPlan::Meeting(meeting) => {
+                return vec![Session { meeting: (**meeting).clone(), week: None }];
+            }
+        };
+
+        let session = |(id, changes): (String, Meeting)| {
+            Some(week_session(self.course(&schedule.course)?.week(&id)?, changes))
+        };
+        schedule.meetings().into_iter().filter_map(session).collect()
+    }
+
+    /// Returns what to prepare for a meeting, in order, without anything that this book lacks.
+    pub fn preparation(&self, meeting: &Meeting) -> Vec<&Activity> {
+        meeting.preparation().iter().filter_map(|assignment| self.activity(assignment)).collect()
+    }
+}
+
+/// Puts a week's own preparation ahead of what the leader added.
+fn week_session(week: &Week, changes: Meeting) -> Session {
+    let added = changes.assigned();
+    let mut meeting = Meeting {
+        title: week.title.clone(),
+        chapters: Vec::new(),
+        questions: Vec::new(),
+        assignments: Vec::new(),
+        ..changes
+    };
+
+    for assignment in week.prepare.iter().cloned().chain(added) {
+        meeting.assign(assignment);
+    }
+    Session { meeting, week: Some(week.clone()) }
+}
+
+/// Tells the reader that a link names something that this release lacks. A newer one may have it.
+pub fn describe_missing(kind: &str, id: &str) -> String {
+    let causes = "The link may be truncated, mistyped, or from a newer version.";
+    format!("This version of the book has no {kind} “{id}”. {causes}")
+}

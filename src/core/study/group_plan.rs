@@ -1,0 +1,339 @@
+//! What a study group's link describes, which is a course or a single meeting, and how it's saved.
+//!
+//! Old links stay in chats, calendars, and the browser's history. So every edit increments a revision,
+//! and a link replaces an edited plan only if it's a later revision of that plan.
+
+use super::formatting::parse_iso_date;
+use super::register::MAX_TEXT_LEN;
+use super::{Document, Meeting, RegisterValue, Schedule};
+
+/// The prefix of a URL fragment that encodes a meeting.
+pub const MEETING_PREFIX: &str = "meeting=";
+/// The prefix of a URL fragment that encodes a course's schedule.
+pub const COURSE_PREFIX: &str = "course=";
+
+/// The key of the reader's course. It's in [`Document::plan`], where responses can't crowd it out.
+const COURSE_KEY: &str = "course";
+/// The key of its [`Schedule::course_weeks`]. A lab needs them to find the next meeting.
+const COURSE_WEEKS_KEY: &str = "course-weeks";
+
+/// A course or a single meeting.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum GroupPlan {
+    /// A course of weekly meetings.
+    Course(Box<Schedule>),
+    /// A meeting of the leader's own.
+    Meeting(Box<Meeting>),
+}
+
+impl From<Schedule> for GroupPlan {
+    fn from(schedule: Schedule) -> Self {
+        Self::Course(Box::new(schedule))
+    }
+}
+
+impl From<Meeting> for GroupPlan {
+    fn from(meeting: Meeting) -> Self {
+        Self::Meeting(Box::new(meeting))
+    }
+}
+
+impl GroupPlan {
+    /// Parses a normalized URL fragment as [`Meeting::parse`] or [`Schedule::parse`] does. Returns `None` if
+    /// it's neither kind of link.
+    #[must_use]
+    pub fn parse(fragment: &str) -> Option<Result<(Self, Vec<String>), String>> {
+        if let Some(text) = fragment.strip_prefix(COURSE_PREFIX) {
+            return Some(Schedule::parse(text).map(|(plan, warnings)| (plan.into(), warnings)));
+        }
+        let text = fragment.strip_prefix(MEETING_PREFIX)?;
+        Some(Meeting::parse(text).map(|(plan, warnings)| (plan.into(), warnings)))
+    }
+
+    /// Returns the URL fragment of its link, without the `#`.
+    #[must_use]
+    pub fn fragment(&self) -> String {
+        match self {
+            Self::Course(schedule) => format!("{COURSE_PREFIX}{}", schedule.to_text()),
+            Self::Meeting(meeting) => format!("{MEETING_PREFIX}{}", meeting.to_text()),
+        }
+    }
+
+    /// Returns its schedule, if it's a course.
+    #[must_use]
+    pub fn schedule(&self) -> Option<&Schedule> {
+        match self {
+            Self::Course(schedule) => Some(schedule),
+            Self::Meeting(_) => None,
+        }
+    }
+
+    /// Returns what the leader has chosen for the meeting on `day`, if there is one.
+    pub fn meeting_mut(&mut self, day: &str) -> Option<&mut Meeting> {
+        match self {
+            Self::Course(schedule) => {
+                let mut meetings = schedule.meetings().into_iter();
+                let (week, _) = meetings.find(|(_, meeting)| meeting.day == day)?;
+                Some(schedule.changes.entry(week).or_default())
+            }
+            Self::Meeting(meeting) => (meeting.day == day).then_some(&mut **meeting),
+        }
+    }
+
+    /// Sets the [`Meeting::time`] and the [`Meeting::zone`] of every meeting.
+    pub fn set_time(&mut self, time: String, zone: String) {
+        let (own_time, own_zone) = match self {
+            Self::Course(schedule) => (&mut schedule.time, &mut schedule.zone),
+            Self::Meeting(meeting) => (&mut meeting.time, &mut meeting.zone),
+        };
+        *own_time = time;
+        *own_zone = zone;
+    }
+
+    /// Sets the [`Meeting::note`] of every meeting.
+    pub fn set_note(&mut self, note: String) {
+        match self {
+            Self::Course(schedule) => schedule.note = note,
+            Self::Meeting(meeting) => meeting.note = note,
+        }
+    }
+
+    /// Returns the next revision, or `None` if a link couldn't hold it.
+    #[must_use]
+    pub fn edited(&self, edit: impl FnOnce(&mut Self)) -> Option<Self> {
+        let mut plan = self.clone();
+        edit(&mut plan);
+        if plan.fragment() == self.fragment() {
+            return Some(plan);
+        }
+
+        let revision = self.revision().saturating_add(1);
+        match &mut plan {
+            Self::Course(schedule) => schedule.revision = revision,
+            Self::Meeting(meeting) => meeting.revision = revision,
+        }
+
+        let fragment = plan.fragment();
+        let (_, warnings) = Self::parse(&fragment)?.ok()?;
+        (warnings.is_empty() && fragment.len() <= MAX_TEXT_LEN).then_some(plan)
+    }
+
+    fn revision(&self) -> u32 {
+        match self {
+            Self::Course(schedule) => schedule.revision,
+            Self::Meeting(meeting) => meeting.revision,
+        }
+    }
+
+    /// Returns whether it can replace `saved` without losing anyone's work.
+    fn supersedes(&self, saved: &Self) -> bool {
+        let is_same_group = match (self, saved) {
+            (Self::Course(new), Self::Course(old)) => {
+                new.course == old.course && new.start == old.start
+            }
+            _ => true,
+        };
+        saved.revision() == 0 || (is_same_group && self.revision() > saved.revision())
+    }
+
+    /// Returns the key of the revision that the group is known to have.
+    fn shared_key(&self) -> String {
+        match self {
+            Self::Course(_) => format!("shared/{COURSE_KEY}"),
+            Self::Meeting(meeting) => format!("shared/{}", meeting.day),
+        }
+    }
+}
+
+impl Document {
+    /// Returns whether the reader follows a course.
+    #[must_use]
+    pub fn has_course(&self) -> bool {
+        self.plan.text(COURSE_KEY).is_some_and(|text| !text.is_empty())
+    }
+
+    /// Returns the schedule of the course that the reader follows.
+    #[must_use]
+    pub fn course(&self) -> Option<Schedule> {
+        let (schedule, _) = Schedule::parse(self.plan.text(COURSE_KEY)?).ok()?;
+        let weeks = self.plan.text(COURSE_WEEKS_KEY).unwrap_or_default().split_terminator(',');
+        Some(Schedule { course_weeks: weeks.map(str::to_owned).collect(), ..schedule })
+    }
+
+    /// Returns a delta that stops following the course.
+    #[must_use]
+    pub fn leave_course(&self, now: u64) -> Self {
+        self.plan_delta(COURSE_KEY, String::new(), now)
+    }
+
+    /// Returns a delta that saves a plan, in place of the reader's course or of the meeting on that day.
+    #[must_use]
+    pub fn save_group_plan(&self, plan: &GroupPlan, now: u64) -> Self {
+        match plan {
+            GroupPlan::Course(schedule) => {
+                let weeks = self.plan_delta(COURSE_WEEKS_KEY, schedule.course_weeks.join(","), now);
+                weeks.merged(&self.plan_delta(COURSE_KEY, schedule.to_text(), now))
+            }
+            GroupPlan::Meeting(meeting) => self.save_meeting(meeting, now),
+        }
+    }
+
+    /// Returns a delta that saves the plan in a link, unless it's the saved one already.
+    #[must_use]
+    pub fn adopt_link(&self, link: &GroupPlan, now: u64) -> Self {
+        if self.saved_version(link).is_some_and(|saved| saved.fragment() == link.fragment()) {
+            return Self::default();
+        }
+        self.save_group_plan(link, now).merged(&self.mark_shared(link, now))
+    }
+
+    /// Returns whether adopting a link could lose edits, so that the reader has to ask for it.
+    #[must_use]
+    pub fn conflicts_with(&self, link: &GroupPlan) -> bool {
+        self.saved_version(link)
+            .is_some_and(|saved| saved.fragment() != link.fragment() && !link.supersedes(&saved))
+    }
+
+    /// Returns a delta that records that the group has this revision's link.
+    #[must_use]
+    pub fn mark_shared(&self, plan: &GroupPlan, now: u64) -> Self {
+        self.group_delta(&plan.shared_key(), plan.revision().to_string(), now)
+    }
+
+    /// Returns whether a plan has been edited since its link was last copied or received.
+    #[must_use]
+    pub fn needs_new_link(&self, plan: &GroupPlan) -> bool {
+        let shared = self.group.text(&plan.shared_key()).and_then(|text| text.parse::<u32>().ok());
+        plan.revision() > shared.unwrap_or(0)
+    }
+
+    /// Returns the plan that has a meeting on `day`. The course comes first, because responses to one of
+    /// its weeks bring a copy of that meeting with them.
+    #[must_use]
+    pub fn group_plan_on(&self, day: &str) -> Option<GroupPlan> {
+        let meets_on_day =
+            |schedule: &Schedule| schedule.meetings().iter().any(|(_, meeting)| meeting.day == day);
+        let course = self.course().filter(meets_on_day).map(GroupPlan::from);
+        course.or_else(|| self.meeting_on(day).map(GroupPlan::from))
+    }
+
+    /// Adds a run to the first meeting on or after `today`, in days since the Unix epoch, or else to a new
+    /// one. Returns the plan to save and the meeting's date, or `None` if the run doesn't fit.
+    #[must_use]
+    pub fn with_demo(&self, run: &str, today: i64) -> Option<(GroupPlan, String)> {
+        let weeks = self.course().map(|schedule| schedule.meetings()).unwrap_or_default();
+        let meetings = weeks.into_iter().map(|(_, meeting)| meeting).chain(self.meetings());
+        let days = meetings.map(|meeting| meeting.day);
+        let next = days.filter(|day| parse_iso_date(day) >= Some(today)).min();
+
+        let day = next.unwrap_or_else(|| self.free_thursday(today));
+        let empty = || Meeting { day: day.clone(), ..Meeting::default() }.into();
+        let plan = self.group_plan_on(&day).unwrap_or_else(empty);
+
+        let mut is_added = false;
+        let plan = plan.edited(|plan| {
+            is_added = plan.meeting_mut(&day).is_some_and(|meeting| meeting.add_run(run));
+        })?;
+        is_added.then_some((plan, day))
+    }
+
+    /// Returns the saved plan that `plan` would replace.
+    fn saved_version(&self, plan: &GroupPlan) -> Option<GroupPlan> {
+        match plan {
+            GroupPlan::Course(_) => self.course().map(GroupPlan::from),
+            GroupPlan::Meeting(meeting) => self.meeting_on(&meeting.day).map(GroupPlan::from),
+        }
+    }
+
+    fn plan_delta(&self, key: &str, text: String, now: u64) -> Self {
+        Self { plan: self.plan.set(key, RegisterValue::Text(text), now), ..Self::default() }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{MAX_MEETING_ITEMS, parse_document};
+
+    const COURSE: &str = "course=1/basics/2027-01-14/end";
+    const MEETING: &str = "meeting=1/2027-01-21/read=caching/end";
+    /// Friday, January 15, 2027, the day after the course's first meeting.
+    const TODAY: i64 = 20_833;
+
+    fn plan(fragment: &str) -> GroupPlan {
+        let (mut plan, _) = GroupPlan::parse(fragment).unwrap().unwrap();
+        if let GroupPlan::Course(schedule) = &mut plan {
+            schedule.course_weeks = ["clocks", "sagas"].map(String::from).to_vec();
+        }
+        plan
+    }
+
+    fn opened(fragment: &str) -> Document {
+        Document::default().adopt_link(&plan(fragment), 1)
+    }
+
+    #[test]
+    fn an_older_link_does_not_replace_an_added_demo() {
+        for link in [COURSE, MEETING] {
+            let doc = opened(link);
+            let (edited, day) = doc.with_demo("saga;seed=1", TODAY).unwrap();
+            let doc = doc.merged(&doc.save_group_plan(&edited, 2));
+
+            assert_eq!(day, "2027-01-21");
+            assert!(doc.conflicts_with(&plan(link)), "{link}");
+            assert!(!doc.conflicts_with(&edited), "{link}");
+            assert!(!opened(link).conflicts_with(&edited), "{link}");
+        }
+    }
+
+    #[test]
+    fn a_demo_goes_to_the_next_week_of_the_course() {
+        let (edited, _) = opened(COURSE).with_demo("saga;seed=1", TODAY).unwrap();
+        let expected = "course=1/basics/2027-01-14/edit=1/week=sagas/try=saga;seed=1/end";
+        assert_eq!(edited.fragment(), expected);
+    }
+
+    #[test]
+    fn a_demo_starts_a_meeting_if_the_course_is_over() {
+        let (edited, _) = opened(COURSE).with_demo("saga;seed=1", TODAY + 7).unwrap();
+        assert_eq!(edited.fragment(), "meeting=1/2027-01-28/try=saga;seed=1/edit=1/end");
+    }
+
+    #[test]
+    fn another_groups_link_does_not_replace_an_edited_course() {
+        let doc = opened("course=1/basics/2027-01-14/edit=1/end");
+        assert!(doc.conflicts_with(&plan("course=1/basics/2027-03-04/edit=5/end")));
+        assert!(!doc.conflicts_with(&plan("course=1/basics/2027-01-14/edit=5/end")));
+    }
+
+    #[test]
+    fn members_need_a_new_link_until_it_is_copied() {
+        let doc = opened(COURSE);
+        let (edited, _) = doc.with_demo("saga;seed=1", TODAY).unwrap();
+        let doc = doc.merged(&doc.save_group_plan(&edited, 2));
+
+        // The leader's own address bar has the new link, and reloading it tells no one.
+        assert!(doc.merged(&doc.adopt_link(&edited, 3)).needs_new_link(&edited));
+        assert!(!doc.merged(&doc.mark_shared(&edited, 3)).needs_new_link(&edited));
+    }
+
+    #[test]
+    fn refuses_an_edit_that_a_link_cannot_hold() {
+        let add_too_many = |plan: &mut GroupPlan| {
+            let questions = (0..=MAX_MEETING_ITEMS).map(|number| format!("q{number}"));
+            plan.meeting_mut("2027-01-21").unwrap().questions.extend(questions);
+        };
+        assert_eq!(plan(COURSE).edited(add_too_many), None);
+    }
+
+    #[test]
+    fn a_course_survives_an_export_until_the_reader_leaves() {
+        let doc = parse_document(&opened(COURSE).to_text()).document;
+        assert_eq!(doc.course().map(GroupPlan::from), Some(plan(COURSE)));
+        assert!(doc.has_course() && doc.meetings().is_empty());
+        assert!(doc.only_responses().is_empty());
+
+        let left = doc.merged(&doc.leave_course(2));
+        assert!(!left.has_course() && left.course().is_none());
+    }
+}

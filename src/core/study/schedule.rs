@@ -1,0 +1,177 @@
+//! A group's schedule for one of the book's courses: when it meets, and what its leader has changed.
+//!
+//! Its link has only the differences from the course. The fields after a `week` are those of a
+//! [`Meeting`], and apply to that week:
+//!
+//! ```text
+//! 1/eight-weeks/2027-01-14/time=1830/edit=2/skip=clocks/week=sagas/assign=code:echo/end
+//! ```
+
+use std::collections::BTreeMap;
+
+use super::formatting::{format_iso_day, parse_iso_date};
+use super::link_text::{self, Fields, escape, parse_id, parse_time, store, unescape};
+use super::{Arrangement, Meeting};
+
+const DAYS_PER_WEEK: i64 = 7;
+
+/// A course with a start date. It has one meeting a week.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Schedule {
+    /// The course's ID.
+    pub course: String,
+    /// The IDs of the course's weeks, in their original order. They come from the book, not from a link.
+    pub course_weeks: Vec<String>,
+    /// The date of the first meeting, as in `2027-01-14`.
+    pub start: String,
+    /// The [`Meeting::time`] of every meeting.
+    pub time: String,
+    /// The [`Meeting::zone`] of every meeting.
+    pub zone: String,
+    /// The [`Meeting::note`] of every meeting.
+    pub note: String,
+    /// The number of times that it has been edited.
+    pub revision: u32,
+    /// The order of the weeks, and the ones that the group skips.
+    pub weeks: Arrangement,
+    /// What the leader has added to each week, and changed in its agenda, by the week's ID.
+    pub changes: BTreeMap<String, Meeting>,
+}
+
+impl Schedule {
+    /// Returns the ID and the meeting of each week, in order. A meeting has its date and the leader's
+    /// changes, but none of the course's own content.
+    #[must_use]
+    pub fn meetings(&self) -> Vec<(String, Meeting)> {
+        let start = parse_iso_date(&self.start).unwrap_or_default();
+        let meeting = |(index, week): (i64, String)| {
+            let meeting = Meeting {
+                day: format_iso_day(start + index * DAYS_PER_WEEK),
+                time: self.time.clone(),
+                zone: self.zone.clone(),
+                note: self.note.clone(),
+                ..self.changes.get(&week).cloned().unwrap_or_default()
+            };
+            (week, meeting)
+        };
+        (0..).zip(self.weeks.kept(&self.course_weeks)).map(meeting).collect()
+    }
+
+    /// Serializes the schedule in the format accepted by [`Schedule::parse`].
+    #[must_use]
+    pub fn to_text(&self) -> String {
+        let mut fields = Fields::default();
+        fields.add("time", &self.time.replace(':', ""));
+        fields.add("zone", &escape(&self.zone));
+        fields.add("note", &escape(&self.note));
+        fields.add_revision(self.revision);
+        self.weeks.write(&mut fields);
+
+        for (week, changes) in &self.changes {
+            fields.add_group("week", week, &changes.fields());
+        }
+        fields.finish(&format!("{}/{}", self.course, self.start))
+    }
+
+    /// Parses a schedule, returning it with a warning for each problem in the text.
+    ///
+    /// # Errors
+    /// If the text is unusable, returns a user-facing message that explains why and what to do.
+    pub fn parse(text: &str) -> Result<(Self, Vec<String>), String> {
+        let unusable = |missing: &str| {
+            format!("This link has no {missing} and may be truncated. Ask the sender to resend it.")
+        };
+        let mut parts = link_text::parts(text)?;
+        let course = parts.next().and_then(parse_id).ok_or_else(|| unusable("course"))?;
+        let start = parts.next().filter(|day| parse_iso_date(day).is_some());
+        let start = start.ok_or_else(|| unusable("start date"))?.to_owned();
+
+        let mut schedule = Self { course, start, ..Self::default() };
+        let mut week: Option<String> = None;
+        let damage = link_text::read_fields(parts, |name, value| {
+            if name == "week" {
+                week = Some(value.to_owned());
+                return parse_id(value).is_some();
+            }
+            match &week {
+                Some(week) => schedule.changes.entry(week.clone()).or_default().read(name, value),
+                None => schedule.read(name, value),
+            }
+        });
+
+        let mut warnings = damage.warnings;
+        warnings.extend(damage.is_truncated.then(|| schedule.describe_truncation()));
+        Ok((schedule, warnings))
+    }
+
+    /// Reads a field that applies to the whole course. Returns `false` if any of it is invalid.
+    fn read(&mut self, name: &str, value: &str) -> bool {
+        match name {
+            "time" => store(&mut self.time, parse_time(value)),
+            "zone" => store(&mut self.zone, unescape(value)),
+            "note" => store(&mut self.note, unescape(value)),
+            "edit" => store(&mut self.revision, value.parse().ok()),
+            _ => self.weeks.read(name, value),
+        }
+    }
+
+    /// Says what could have followed the fields that were read.
+    fn describe_truncation(&self) -> String {
+        let missing = if self.revision > 0 {
+            "some of the leader’s changes to the weeks"
+        } else if self.time.is_empty() {
+            "the meeting time, the leader’s note, and any changes to the weeks"
+        } else {
+            "the time zone, the leader’s note, and any changes to the weeks"
+        };
+        format!("This link is truncated, so {missing} may be missing. Ask the sender to resend it.")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const LINK: &str = "1/basics/2027-01-28/time=1830/note=room.4/edit=4/order=c,a,b/skip=a\
+                        /week=b/assign=code:echo/skip=quiz/minutes=intro:15/end";
+
+    #[test]
+    fn round_trips() {
+        let (schedule, warnings) = Schedule::parse(LINK).unwrap();
+        assert_eq!(warnings, [""; 0]);
+        assert_eq!(schedule.to_text(), LINK);
+    }
+
+    #[test]
+    fn the_remaining_weeks_meet_on_consecutive_weeks() {
+        let (mut schedule, _) = Schedule::parse(LINK).unwrap();
+        schedule.course_weeks = ["a", "b", "c"].map(String::from).to_vec();
+
+        let meetings = schedule.meetings();
+        let days: Vec<_> =
+            meetings.iter().map(|(week, meeting)| (&**week, &*meeting.day)).collect();
+        assert_eq!(days, [("c", "2027-01-28"), ("b", "2027-02-04")]);
+        assert!(meetings[0].1.assignments.is_empty());
+        assert_eq!(meetings[1].1.assignments.len(), 1);
+    }
+
+    #[test]
+    fn every_truncation_is_reported() {
+        for length in 0..LINK.len() {
+            let message = match Schedule::parse(&LINK[..length]) {
+                Ok((_, warnings)) => warnings.concat(),
+                Err(error) => error,
+            };
+            assert!(message.contains("truncated"), "{}", &LINK[..length]);
+        }
+    }
+
+    #[test]
+    fn says_what_is_missing() {
+        assert!(Schedule::parse("1/basics/2027-0").unwrap_err().contains("no start date"));
+
+        let (schedule, warnings) = Schedule::parse("1/basics/2027-01-28/time=18").unwrap();
+        assert_eq!(schedule.time, "");
+        assert!(warnings[0].contains("the meeting time"), "{warnings:?}");
+    }
+}

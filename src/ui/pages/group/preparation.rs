@@ -1,0 +1,164 @@
+//! What to prepare for a meeting, with the reader's progress.
+
+use leptos::prelude::*;
+
+use super::question::GroupQuestion;
+use crate::essentials;
+use crate::library::{Library, LoadState};
+use hb_book::{Activity, Courses, describe_missing};
+use hb_components::site::study_store;
+use hb_study::{AssignmentKind, Meeting, pluralize};
+
+/// Renders the list, under a button that opens the first thing that isn't done.
+pub fn preparation(courses: &Courses, meeting: &Meeting) -> AnyView {
+    let activities = courses.preparation(meeting);
+    let time = describe_time(&activities);
+    let groups = activities.chunk_by(|a, b| heading(a) == heading(b)).map(group).collect_view();
+    let next = next_button(activities.into_iter().cloned().collect());
+
+    let assignments = meeting.preparation().into_iter();
+    let missing = assignments.filter(|assignment| courses.activity(assignment).is_none());
+    let missing = missing.map(|assignment| {
+        let text = describe_missing(&assignment.kind.label().to_lowercase(), &assignment.id);
+        view! { <p class="muted">{text}</p> }
+    });
+    let missing = missing.collect_view();
+
+    view! {
+        <section class="card group-prepare">
+            <h3>"Before the meeting"</h3>
+            <p class="muted">{time}</p>
+            {next}
+            {groups}
+            {missing}
+        </section>
+    }
+    .into_any()
+}
+
+/// Returns what an activity is listed under: a section's chapter, or else its kind.
+pub fn heading(activity: &Activity) -> &str {
+    match (activity.assignment.kind, &activity.chapter) {
+        (AssignmentKind::Section, Some(chapter)) => chapter,
+        (AssignmentKind::Question, _) => "Questions",
+        (kind, _) => kind.label(),
+    }
+}
+
+/// Says how long the activities take. Coding is counted apart, because one exercise can take hours.
+pub fn describe_time(activities: &[&Activity]) -> String {
+    let mut studying = 0;
+    let mut coding = 0;
+    for activity in activities {
+        match activity.assignment.kind {
+            AssignmentKind::Exercise => coding += usize::from(activity.minutes),
+            _ => studying += usize::from(activity.minutes),
+        }
+    }
+
+    match (studying, coding) {
+        (0, 0) => "There is nothing to prepare.".to_owned(),
+        (minutes, 0) | (0, minutes) => format!("About {}.", pluralize(minutes, "minute")),
+        _ => format!("About {}, plus {coding} for coding.", pluralize(studying, "minute")),
+    }
+}
+
+/// Describes the activities in a few lines, for a slide or a calendar event.
+pub fn summarize(activities: &[&Activity]) -> Vec<String> {
+    let mut groups: Vec<(&Activity, Vec<&str>)> = Vec::new();
+    for &activity in activities {
+        match groups.iter_mut().find(|(first, _)| heading(first) == heading(activity)) {
+            Some((_, titles)) => titles.push(&activity.title),
+            None => groups.push((activity, vec![&activity.title])),
+        }
+    }
+
+    let line = |(first, titles): (&Activity, Vec<&str>)| match first.assignment.kind {
+        AssignmentKind::Section => {
+            format!("Read {} of “{}”", pluralize(titles.len(), "section"), heading(first))
+        }
+        AssignmentKind::Question => format!("Answer {}", pluralize(titles.len(), "question")),
+        kind => format!("{}: {}", kind.label(), titles.join(" · ")),
+    };
+    groups.into_iter().map(line).collect()
+}
+
+/// Renders the link to the first activity that isn't done.
+fn next_button(activities: Vec<Activity>) -> AnyView {
+    let is_empty = activities.is_empty();
+    let progress = Memo::new(move |_| {
+        study_store::with(|doc| {
+            let has_begun = activities.iter().any(|activity| activity.is_done(doc));
+            let next = activities.iter().find(|activity| !activity.is_done(doc))?;
+            Some((if has_begun { "Continue" } else { "Start" }, next.clone()))
+        })
+    });
+
+    let content = move || match progress.get() {
+        Some((verb, next)) => link(&next, "button primary", format!("{verb}: {}", next.title)),
+        None => view! { <strong>"✓ You’re ready for this meeting."</strong> }.into_any(),
+    };
+    (!is_empty).then(|| view! { <p class="group-next">{content}</p> }).into_any()
+}
+
+/// Renders activities that have the same heading.
+fn group(activities: &[&Activity]) -> AnyView {
+    let title = activities.first().map(|first| heading(first).to_owned());
+    let rows = activities.iter().map(|&activity| match activity.assignment.kind {
+        AssignmentKind::Question => question_row(activity),
+        _ => row(activity),
+    });
+    let rows = rows.collect_view();
+    view! { <h4 class="eyebrow">{title}</h4> <ul class="group-list">{rows}</ul> }.into_any()
+}
+
+/// Renders a link, and a box that the reader can check if their progress doesn't.
+fn row(activity: &Activity) -> AnyView {
+    let label = format!("Done: {}", activity.title);
+    let link = link(activity, "", activity.title.clone());
+    let minutes = format!("{}\u{a0}min", activity.minutes);
+
+    let activity = StoredValue::new(activity.clone());
+    let is_done = move || study_store::with(|doc| activity.read_value().is_done(doc));
+    let is_recorded = move || study_store::with(|doc| activity.read_value().shows_done(doc));
+    let check = move |event| {
+        let key = activity.read_value().assignment.task_key();
+        study_store::update(|doc, now| doc.check_task(&key, event_target_checked(&event), now));
+    };
+
+    view! {
+        <li class="group-task">
+            <input type="checkbox" aria-label=label prop:checked=is_done disabled=is_recorded on:change=check />
+            {link}
+            <span class="muted">{minutes}</span>
+        </li>
+    }
+    .into_any()
+}
+
+/// Renders a question that the reader answers in place. It's a link until the questions have loaded.
+fn question_row(activity: &Activity) -> AnyView {
+    let library = expect_context::<Library>();
+    let activity = activity.clone();
+    let id = activity.assignment.id.clone();
+    let card = Memo::new(move |_| match library.bank() {
+        LoadState::Ready(bank) => bank.questions.iter().find(|card| card.id == id).cloned(),
+        _ => None,
+    });
+
+    let content = move || match card.get() {
+        Some(card) => view! { <li><GroupQuestion card minutes=activity.minutes /></li> }.into_any(),
+        None => row(&activity),
+    };
+    content.into_any()
+}
+
+fn link(activity: &Activity, class: &'static str, text: String) -> AnyView {
+    let is_chapter = activity.assignment.kind == AssignmentKind::Chapter;
+    let fold = move |_| {
+        if is_chapter {
+            essentials::set(true);
+        }
+    };
+    view! { <a class=class href=activity.url.clone() on:click=fold>{text}</a> }.into_any()
+}

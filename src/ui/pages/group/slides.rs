@@ -1,0 +1,238 @@
+//! What each slide of a presented meeting shows.
+
+use std::sync::Arc;
+
+use leptos::html::Div;
+use leptos::prelude::*;
+
+use super::agenda_view::{demo_at, item_notes, item_title, lab_card, topic_details};
+use super::dates::format_meeting_time;
+use super::preparation::{describe_time, summarize};
+use super::state::OpenPlan;
+use crate::library::Library;
+use crate::markup::HtmlBlock;
+use crate::run_mount::mount_lab;
+use crate::text;
+use hb_book::{
+    Courses, LiveScene, Markup, Prompt, Session, Slide, Subject, describe_missing, word_count,
+};
+use hb_components::player::figure_config::Figure;
+use hb_components::site::study_store;
+use hb_study::{Demo, Meeting, Topic};
+
+/// The most words that fit on a slide in its usual type.
+const MAX_LARGE_WORDS: usize = 80;
+
+/// A meeting's slides, and what they draw on.
+pub struct Deck {
+    pub slides: Vec<Slide>,
+    session: Session,
+    /// The meeting's place in its course, as in `Week 2 of 8`.
+    week_label: Option<String>,
+    /// The meeting after it.
+    next: Option<Session>,
+    courses: Arc<Courses>,
+}
+
+impl Deck {
+    /// Returns the slides of the meeting on screen.
+    pub fn new(open: OpenPlan) -> Self {
+        let session = open.session.get();
+        let participants = study_store::with(|doc| doc.participants(&session.meeting.day));
+        let next_index = open.position() + 1;
+        Self {
+            slides: session.slides(&participants),
+            session,
+            week_label: open.week_label(),
+            next: open.sessions.with(|sessions| sessions.get(next_index).cloned()),
+            courses: open.courses.get_value(),
+        }
+    }
+}
+
+/// The parts of a slide.
+struct Content {
+    /// The small line above the title.
+    label: String,
+    title: String,
+    body: AnyView,
+    notes: Option<AnyView>,
+    scene: Option<LiveScene>,
+}
+
+/// Whether a slide is before or after the room has answered.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Side {
+    Ask,
+    Answer,
+}
+
+/// Renders one of a deck's slides.
+pub fn view(deck: &Deck, index: usize) -> Option<AnyView> {
+    let meeting = &deck.session.meeting;
+    let Content { label, title, body, notes, scene } = match deck.slides.get(index)? {
+        Slide::Title => opening(deck),
+        Slide::Ask(prompt) => item(meeting, prompt, Side::Ask),
+        Slide::Answer(prompt) => item(meeting, prompt, Side::Answer),
+        Slide::Closing => closing(deck),
+    };
+    let notes = notes.map(|notes| view! { <div class="slide-notes" role="note">{notes}</div> });
+    let has_scene = scene.is_some();
+    let scene = scene.map(|scene| view! { <SceneFigure scene /> });
+
+    let slide = view! {
+        <div class="slide" class:has-scene=has_scene>
+            <div class="slide-text">
+                <p class="eyebrow">{label}</p>
+                <h2 tabindex="-1">{title}</h2>
+                <div class="slide-body">{body}</div>
+                {notes}
+            </div>
+            {scene}
+        </div>
+    };
+    Some(slide.into_any())
+}
+
+fn opening(deck: &Deck) -> Content {
+    let Session { meeting, week } = &deck.session;
+    let date = format_meeting_time(meeting);
+    let label = deck.week_label.iter().chain([&date]).cloned().collect::<Vec<_>>().join(" · ");
+    let title = if meeting.title.trim().is_empty() { super::TITLE } else { &meeting.title };
+
+    let about = week.as_ref().map(|week| view! { <p>{week.about.clone()}</p> });
+    let items = deck.session.agenda().into_iter().map(|item| {
+        let details = format!(" {}, {}\u{a0}min", item.subject.kind().label(), item.minutes);
+        view! { <li>{item_title(&item.subject, meeting)}<span class="muted">{details}</span></li> }
+    });
+    let items = items.collect_view();
+
+    Content {
+        label,
+        title: title.to_owned(),
+        body: view! { {about} <ol class="slide-list">{items}</ol> }.into_any(),
+        notes: week.as_ref().map(|week| block(&week.notes)),
+        scene: None,
+    }
+}
+
+fn closing(deck: &Deck) -> Content {
+    let Some(Session { meeting, .. }) = &deck.next else {
+        let text = "Agree on what to study next, when to meet, and who will lead.";
+        return Content {
+            label: "Before you go".to_owned(),
+            title: "What’s next?".to_owned(),
+            body: paragraph(text),
+            notes: None,
+            scene: None,
+        };
+    };
+
+    let activities = deck.courses.preparation(meeting);
+    let lines =
+        summarize(&activities).into_iter().map(|line| view! { <li>{line}</li> }).collect_view();
+    let time = format!("{} The group’s link has the full list.", describe_time(&activities));
+
+    Content {
+        label: format!("For {}", format_meeting_time(meeting)),
+        title: format!("Next: {}", meeting.title),
+        body: view! { <ul class="slide-list">{lines}</ul> <p class="muted">{time}</p> }.into_any(),
+        notes: None,
+        scene: None,
+    }
+}
+
+fn item(meeting: &Meeting, Prompt { item, question }: &Prompt, side: Side) -> Content {
+    let (body, scene) = match (&item.subject, question) {
+        (_, Some(id)) => (interview_question(id, side), None),
+        (Subject::Written(written), None) => match side {
+            Side::Ask => (block(&written.script.ask), written.script.scene.clone()),
+            Side::Answer => (block(&written.script.answer), written.script.answer_scene.clone()),
+        },
+        (Subject::Chosen(topic), None) => chosen(meeting, *topic, side),
+    };
+    let label = match side {
+        Side::Ask => format!("{} · {} min", item.subject.kind().label(), item.minutes),
+        Side::Answer => "Answer".to_owned(),
+    };
+
+    let notes = Some(item_notes(&item.subject));
+    Content { label, title: item_title(&item.subject, meeting), body, notes, scene }
+}
+
+/// Returns the text and the scene for something that the leader chose.
+fn chosen(meeting: &Meeting, topic: Topic, side: Side) -> (AnyView, Option<LiveScene>) {
+    let demo = match topic {
+        Topic::Demo(index) => demo_at(meeting, index).filter(|demo| lab_card(*demo).is_some()),
+        Topic::Discussion => {
+            return (paragraph("What surprised you, and what is still unclear?"), None);
+        }
+        Topic::Designs | Topic::Mock => None,
+    };
+    let Some(demo) = demo else {
+        return (topic_details(meeting, topic), None);
+    };
+
+    let text = match (side, demo) {
+        (Side::Ask, Demo::Lesson(_)) => "Play the run. What does each step show?".to_owned(),
+        (Side::Ask, Demo::Run(_)) => {
+            demo.question().unwrap_or_else(|| "What will happen next?".to_owned())
+        }
+        (Side::Answer, _) => {
+            "This is how the run ends. Which setting would change that?".to_owned()
+        }
+    };
+    let scene = LiveScene {
+        lab: demo.lab().to_owned(),
+        run: if side == Side::Ask { demo.link() } else { demo.outcome_link() },
+        visualization: demo.visualization().map(str::to_owned),
+        controls: Vec::new(),
+    };
+    ((paragraph(&text), topic_details(meeting, topic)).into_any(), Some(scene))
+}
+
+/// Renders an interview question, or its short answer, once it has loaded.
+fn interview_question(id: &str, side: Side) -> AnyView {
+    let library = expect_context::<Library>();
+    let id = id.to_owned();
+
+    let content = move || {
+        library.bank().view(|bank| {
+            let card = bank.questions.iter().find(|card| card.id == id);
+            let Some(question) = card.and_then(|card| library.question(&card.chapter, &id)) else {
+                return paragraph(&describe_missing("question", &id));
+            };
+            question.view(|question| match side {
+                Side::Ask => block(&question.prompt),
+                Side::Answer => block(&question.short),
+            })
+        })
+    };
+    content.into_any()
+}
+
+fn block(markup: &Markup) -> AnyView {
+    let is_long = markup.0.as_deref().is_some_and(|html| word_count(html) > MAX_LARGE_WORDS);
+    let class = if is_long { "is-long" } else { "" };
+    view! { <HtmlBlock markup=markup.clone() class /> }.into_any()
+}
+
+fn paragraph(text: &str) -> AnyView {
+    view! { <p>{text.to_owned()}</p> }.into_any()
+}
+
+/// A lab's live scene, with its controls and its player.
+#[component]
+fn SceneFigure(scene: LiveScene) -> impl IntoView {
+    let figure = Figure {
+        visualization: scene.visualization.unwrap_or_default(),
+        controls: scene.controls,
+        has_playback: true,
+        ..Figure::default()
+    };
+    let html = text::run_placeholder(&scene.lab, &scene.run, "", &figure);
+
+    let element = NodeRef::<Div>::new();
+    mount_lab(element, scene.lab);
+    view! { <div class="lab-frame slide-scene" node_ref=element inner_html=html></div> }
+}

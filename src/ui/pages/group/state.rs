@@ -1,0 +1,287 @@
+//! The state of the study group page: what its link opens, and the changes that the leader makes.
+//!
+//! The page shows a plan as it's saved, so every tab shows the same one. Only a damaged link is shown
+//! without being saved.
+
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use leptos_router::NavigateOptions;
+use leptos_router::hooks::{use_location, use_navigate};
+
+use super::{URL, absolute_url, plan_url};
+use crate::form;
+use crate::library::{Library, LoadState};
+use hb_book::{Courses, Session};
+use hb_components::dom::{browser, url_codec};
+use hb_components::panels::share::CopyState;
+use hb_components::site::run_url::normalize;
+use hb_components::site::{clock, study_store};
+use hb_study::{GroupPlan, Meeting};
+
+/// What the page shows.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Screen {
+    /// The book's courses, for a reader who follows none.
+    Offer,
+    /// A course or a meeting.
+    Plan(Source),
+    /// Nothing yet, because a link can't be checked until the courses have loaded.
+    Waiting,
+    /// The responses in this URL fragment.
+    Responses(String),
+}
+
+/// Where the plan on screen comes from.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Source {
+    /// The course that the reader follows.
+    Course,
+    /// The saved meeting on this date.
+    Meeting(String),
+    /// What could be read of a damaged link.
+    Damaged(GroupPlan),
+}
+
+impl Source {
+    fn saved(plan: &GroupPlan) -> Self {
+        match plan {
+            GroupPlan::Course(_) => Self::Course,
+            GroupPlan::Meeting(meeting) => Self::Meeting(meeting.day.clone()),
+        }
+    }
+
+    /// Returns the plan, and subscribes to it.
+    fn plan(&self) -> Option<GroupPlan> {
+        study_store::with(|doc| match self {
+            Self::Course => doc.course().map(GroupPlan::from),
+            Self::Meeting(day) => doc.meeting_on(day).map(GroupPlan::from),
+            Self::Damaged(plan) => Some(plan.clone()),
+        })
+    }
+}
+
+/// Why a link wasn't saved.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Notice {
+    /// It's damaged, as these messages explain.
+    Problems(Vec<String>),
+    /// It has this plan, which could undo the edits to the saved one.
+    Conflict(GroupPlan),
+}
+
+/// The whole page's state.
+#[derive(Clone, Copy, Debug)]
+pub struct Group {
+    /// Whether saved progress can be shown yet.
+    pub is_hydrated: RwSignal<bool>,
+    pub courses: Memo<LoadState<Courses>>,
+    pub screen: Memo<Screen>,
+    pub notice: RwSignal<Option<Notice>>,
+    /// The date of the meeting that the reader has chosen instead of the next one.
+    pub chosen_day: RwSignal<Option<String>>,
+    /// It outlives the screens, because starting a course copies its link and replaces the form.
+    pub copied: CopyState,
+    /// Replaces the page's URL with another that is relative to the site root.
+    replace_url: Callback<String>,
+}
+
+impl Group {
+    /// Creates the state. Once the page has hydrated, it follows the URL's fragment.
+    pub fn new() -> Self {
+        let library = expect_context::<Library>();
+        let courses = Memo::new(move |_| library.courses());
+        let is_hydrated = form::hydrated();
+        let notice = RwSignal::new(None);
+
+        let requested = RwSignal::new(Screen::Offer);
+        let fragment = use_location().hash;
+        Effect::new(move |_| {
+            study_store::open();
+            let (screen, problem) = open_link(&normalize(&fragment.get()), &courses.get());
+            requested.set(screen);
+            notice.set(problem);
+        });
+        let screen = Memo::new(move |_| match requested.get() {
+            Screen::Plan(source) if source.plan().is_none() => Screen::Offer,
+            screen => screen,
+        });
+
+        let navigate = use_navigate();
+        let replace_url = Callback::new(move |url: String| {
+            let options = NavigateOptions { replace: true, scroll: false, ..Default::default() };
+            navigate(&format!("/{url}"), options);
+        });
+
+        let chosen_day = RwSignal::new(None);
+        Self {
+            is_hydrated,
+            courses,
+            screen,
+            notice,
+            chosen_day,
+            copied: CopyState::new(),
+            replace_url,
+        }
+    }
+
+    /// Saves a new plan, copies its link, and shows it.
+    pub fn start(self, plan: &GroupPlan) {
+        study_store::update(|doc, now| doc.save_group_plan(plan, now));
+        self.copy_link(plan);
+        self.show(plan, None);
+    }
+
+    /// Saves a link's plan in place of the one that conflicts with it.
+    pub fn adopt(self, link: &GroupPlan) {
+        study_store::update(|doc, now| doc.adopt_link(link, now));
+        self.notice.set(None);
+        self.choose_day(None);
+    }
+
+    /// Shows a saved plan, at the meeting on `day` or else at the next one.
+    pub fn show(self, plan: &GroupPlan, day: Option<String>) {
+        self.replace_url.run(plan_url(plan));
+        self.choose_day(day);
+    }
+
+    /// Shows the meeting on `day`, or else the next one, and moves the focus to its heading.
+    pub fn choose_day(self, day: Option<String>) {
+        self.chosen_day.set(day);
+        request_animation_frame(|| {
+            window().scroll_to_with_x_and_y(0.0, 0.0);
+            browser::focus_selector(".group-screen h2");
+        });
+    }
+
+    /// Copies a plan's link.
+    pub fn copy_link(self, plan: &GroupPlan) {
+        self.copied.copy(absolute_url(plan));
+        study_store::update(|doc, now| doc.mark_shared(plan, now));
+    }
+
+    /// Stops following the course, and offers the book's courses again.
+    pub fn leave_course(self) {
+        // The course's link would save it again on the next reload.
+        self.replace_url.run(URL.to_owned());
+        study_store::update(|doc, now| doc.leave_course(now));
+        self.choose_day(None);
+    }
+}
+
+/// Saves the plan in a URL fragment if that's safe, and returns what to show.
+fn open_link(fragment: &str, courses: &LoadState<Courses>) -> (Screen, Option<Notice>) {
+    let home = Screen::Plan(Source::Course);
+    let (link, mut warnings) = match GroupPlan::parse(fragment) {
+        Some(Ok(parsed)) => parsed,
+        Some(Err(error)) => return (home, Some(Notice::Problems(vec![error]))),
+        None if fragment.starts_with(url_codec::FRAGMENT_PREFIX) => {
+            return (Screen::Responses(fragment.to_owned()), None);
+        }
+        None => return (home, None),
+    };
+
+    let LoadState::Ready(courses) = courses else {
+        return (Screen::Waiting, None);
+    };
+    match courses.check(&link) {
+        Ok(unknown_weeks) => warnings.extend(unknown_weeks),
+        Err(error) => return (home, Some(Notice::Problems(vec![error]))),
+    }
+
+    // A damaged link must not replace the saved plan, or pass for a complete one later.
+    let link = courses.complete(link);
+    if !warnings.is_empty() {
+        return (Screen::Plan(Source::Damaged(link)), Some(Notice::Problems(warnings)));
+    }
+
+    let screen = Screen::Plan(Source::saved(&link));
+    if study_store::with_untracked(|doc| doc.conflicts_with(&link)) {
+        return (screen, Some(Notice::Conflict(link)));
+    }
+    study_store::update(|doc, now| doc.adopt_link(&link, now));
+    (screen, None)
+}
+
+/// The plan on screen.
+#[derive(Clone, Copy, Debug)]
+pub struct OpenPlan {
+    pub group: Group,
+    pub courses: StoredValue<Arc<Courses>>,
+    pub plan: Memo<GroupPlan>,
+    /// Whether the plan is saved. One from a damaged link can't be edited or passed on.
+    pub is_saved: bool,
+    /// Every meeting, in order.
+    pub sessions: Memo<Vec<Session>>,
+    /// The meeting on screen.
+    pub session: Memo<Session>,
+    /// Whether the leader's controls are shown.
+    pub is_editing: RwSignal<bool>,
+    /// A message about the last thing that the reader did, or empty.
+    pub status: RwSignal<String>,
+}
+
+impl OpenPlan {
+    /// Returns the state for the plan that the page shows now, if it shows one.
+    pub fn new(group: Group, courses: Arc<Courses>) -> Option<Self> {
+        let Screen::Plan(source) = group.screen.get_untracked() else {
+            return None;
+        };
+        let initial = untrack(|| source.plan())?;
+        let is_saved = !matches!(source, Source::Damaged(_));
+        let courses = StoredValue::new(courses);
+
+        // The views can run once more after the plan is deleted, before they are removed.
+        let plan = Memo::new(move |_| {
+            courses.read_value().complete(source.plan().unwrap_or_else(|| initial.clone()))
+        });
+        let sessions = Memo::new(move |_| courses.read_value().sessions(&plan.read()));
+        let session = Memo::new(move |_| {
+            let sessions = sessions.read();
+            let chosen_day = group.chosen_day.get();
+            let today = clock::local_time().date();
+
+            let chosen =
+                sessions.iter().find(|session| Some(&session.meeting.day) == chosen_day.as_ref());
+            let next = sessions.iter().find(|session| session.is_upcoming(today));
+            chosen.or(next).or(sessions.last()).cloned().unwrap_or_default()
+        });
+
+        let is_editing = RwSignal::new(false);
+        let status = RwSignal::new(String::new());
+        Some(Self { group, courses, plan, is_saved, sessions, session, is_editing, status })
+    }
+
+    /// Returns the index in [`Self::sessions`] of the meeting on screen.
+    pub fn position(self) -> usize {
+        let day = self.session.read().meeting.day.clone();
+        self.sessions.read().iter().position(|session| session.meeting.day == day).unwrap_or(0)
+    }
+
+    /// Returns the meeting's place in its course, as in `Week 2 of 8`.
+    pub fn week_label(self) -> Option<String> {
+        let is_course = self.session.read().week.is_some();
+        is_course.then(|| format!("Week {} of {}", self.position() + 1, self.sessions.read().len()))
+    }
+
+    /// Changes the plan, and saves it.
+    pub fn edit(self, change: impl FnOnce(&mut GroupPlan)) {
+        let Some(plan) = self.plan.get_untracked().edited(change) else {
+            self.status.set("That’s too much for one link. Remove something first.".to_owned());
+            return;
+        };
+        self.status.set(String::new());
+        study_store::update(|doc, now| doc.save_group_plan(&plan, now));
+        self.group.replace_url.run(plan_url(&plan));
+    }
+
+    /// Changes the meeting on screen, and saves the plan.
+    pub fn edit_meeting(self, change: impl FnOnce(&mut Meeting)) {
+        let day = self.session.read_untracked().meeting.day.clone();
+        self.edit(|plan| {
+            if let Some(meeting) = plan.meeting_mut(&day) {
+                change(meeting);
+            }
+        });
+    }
+}

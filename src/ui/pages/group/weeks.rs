@@ -1,0 +1,71 @@
+//! The list of a course's weeks.
+
+use leptos::prelude::*;
+
+use super::edit::{List, RowControls};
+use super::state::OpenPlan;
+use hb_study::{format_day, parse_iso_date};
+
+/// Every week, as a button that shows it. While the course is being edited, the removed weeks are listed too.
+#[component]
+pub fn Weeks(open: OpenPlan) -> impl IntoView {
+    let course = open.plan.with_untracked(|plan| {
+        open.courses.read_value().course(&plan.schedule()?.course).cloned()
+    })?;
+    let title = course.title.clone();
+
+    let ids = move || List::Weeks.shown_ids(open);
+    let row = move |id: String| {
+        let name = course.week(&id).map(|week| week.title.clone()).unwrap_or_default();
+        view! { <WeekRow open id name /> }
+    };
+
+    Some(view! {
+        <section class="card course-weeks">
+            <h3>{title}</h3>
+            <ol class="group-rows"><For each=ids key=|id| id.clone() children=row /></ol>
+        </section>
+    })
+}
+
+#[component]
+fn WeekRow(open: OpenPlan, id: String, name: String) -> impl IntoView {
+    let id = StoredValue::new(id);
+    let name = Signal::stored(name);
+
+    // The week's number and date, unless it has been removed.
+    let slot = Memo::new(move |_| {
+        let sessions = open.sessions.read();
+        let (number, session) = (1_usize..).zip(sessions.iter()).find(|(_, session)| {
+            session.week.as_ref().is_some_and(|week| week.id == *id.read_value())
+        })?;
+        Some((number, session.meeting.day.clone()))
+    });
+    let day = move || slot.get().map(|(_, day)| day);
+    let number = move || slot.get().map(|(number, _)| format!("Week {number}"));
+    let date = move || Some(format_day(parse_iso_date(&day()?)?));
+
+    let is_removed = move || slot.read().is_none();
+    let current =
+        move || day().is_some_and(|day| day == open.session.read().meeting.day).then_some("true");
+    let show = move |_| open.group.choose_day(untrack(day));
+    let controls = move || {
+        open.is_editing.get().then(|| {
+            view! {
+                <div class="group-row-controls">
+                    <RowControls open list=List::Weeks id=id.get_value() name />
+                </div>
+            }
+        })
+    };
+
+    view! {
+        <li class:is-removed=is_removed>
+            <span class="group-minutes">{number}</span>
+            <button type="button" data-week=id.get_value() aria-current=current disabled=is_removed on:click=show>
+                <strong>{name}</strong>" "<span class="muted">{date}</span>
+            </button>
+            {controls}
+        </li>
+    }
+}

@@ -1,0 +1,71 @@
+//! Tests for a study group's course: starting it, changing it, and presenting a meeting.
+
+use fantoccini::key::Key;
+
+use crate::support::session::{MOCK_CLIPBOARD, browser};
+use crate::support::task::Task;
+
+#[test]
+fn a_member_follows_the_link_of_a_course_that_the_leader_changed() {
+    browser().with_script(MOCK_CLIPBOARD).run_test(|session| async move {
+        let mut leader = Task::start_at(&session, "/group/", 1).await;
+        leader.click("[data-command=start-course]").await;
+        session.wait_for_text(".group-head", "Week 1 of 8").await;
+        session.wait_until("the link is copied", "copied.length === 1").await;
+
+        session.click("[data-command=edit]").await;
+        session.click(".course-weeks [data-command=remove]").await;
+        session.wait_for_text(".group-reminder", "Members need the new link").await;
+        session.click("[data-command=copy-link]").await;
+        session.wait_until("the new link is copied", "copied.length === 2").await;
+        let links = session.eval_strings("copied").await;
+
+        // This page has no bundle, so nothing writes to storage after it's cleared.
+        session.goto(&session.url("licenses/")).await;
+        session.execute("localStorage.clear()").await;
+        session.goto(&links[1]).await;
+        session.wait_until_ready().await;
+        session.click(".group-next .primary").await;
+        session.wait_until("the reading opens", "location.hash === '#later-write-lost'").await;
+
+        session.goto(&links[0]).await;
+        session.wait_for_text(".group-notice", "differs").await;
+        session.open("/group/").await;
+        session.wait_for_text(".group-head", "Week 1 of 7").await;
+    });
+}
+
+#[test]
+fn every_slide_on_sagas_fits_a_projector() {
+    browser().run_test(|session| async move {
+        session.set_viewport(1366, 768).await;
+        session.open("/group/#course=1/eight-weeks/2099-01-01/edit=1/order=sagas/end").await;
+        session.click("[data-command=present]").await;
+        session.click("[data-command=notes]").await;
+
+        let is_loaded = "!document.querySelector('.slide .lab-mount:not([data-ready])')";
+        let fits = "[...document.querySelectorAll('.slide, .slide-text')]
+            .every(part => part.scrollHeight <= part.clientHeight + 1)";
+        for number in 1..=14 {
+            let position = format!("{number} of 14");
+            session.wait_for_text(".presenter-position", &position).await;
+            session.wait_until("the lab has loaded", is_loaded).await;
+            session.expect(&format!("slide {position} fits"), fits).await;
+
+            if number == 2 {
+                session.execute("document.querySelector('[data-parameter=retries]').focus()").await;
+                session.press_key(Key::Right).await;
+                session
+                    .wait_until("the slider moves", "document.activeElement.value === '1'")
+                    .await;
+                session.press_key(Key::PageDown).await;
+            } else {
+                session.press_key(Key::Right).await;
+            }
+        }
+
+        session.wait_for_text(".slide h2", "Next: Scaling").await;
+        session.press_key(Key::Escape).await;
+        session.wait_until("the slides close", "!document.querySelector('.presenter')").await;
+    });
+}

@@ -1,0 +1,118 @@
+//! Tests the book's own course, as a study group's link changes it.
+
+use hb_book::{Courses, Session, Slide};
+use hb_pages::group::calendar::to_ics;
+use hb_sim::link;
+use hb_study::{AssignmentKind, Demo, Document, GroupPlan};
+
+use crate::plan::BOOK;
+
+const START: &str = "course=1/eight-weeks/2027-01-14";
+/// Monday, January 11, 2027.
+const TODAY: i64 = 20_829;
+
+fn courses() -> &'static Courses {
+    &BOOK.courses
+}
+
+/// Returns the plan in a link that has these fields.
+fn plan(fields: &str) -> GroupPlan {
+    let (plan, warnings) = GroupPlan::parse(&format!("{START}{fields}/end")).unwrap().unwrap();
+    assert_eq!(warnings, [""; 0]);
+    courses().complete(plan)
+}
+
+fn sessions(fields: &str) -> Vec<Session> {
+    courses().sessions(&plan(fields))
+}
+
+#[test]
+fn every_week_is_an_hour_with_about_an_hour_of_preparation() {
+    for session in sessions("") {
+        let week = session.week.as_ref().unwrap();
+        assert_eq!(
+            session.agenda().iter().map(|item| item.minutes).sum::<u16>(),
+            60,
+            "{}",
+            week.id
+        );
+
+        let mut activities = courses().preparation(&session.meeting);
+        assert_eq!(activities.len(), week.prepare.len(), "{}", week.id);
+
+        activities.retain(|activity| activity.assignment.kind != AssignmentKind::Exercise);
+        let minutes: u16 = activities.iter().map(|activity| activity.minutes).sum();
+        assert!((30..=120).contains(&minutes), "{} takes {minutes} minutes", week.id);
+    }
+}
+
+#[test]
+fn a_link_changes_the_weeks_the_agenda_and_the_preparation() {
+    let sessions = sessions(
+        "/edit=5/order=sagas/skip=scaling/week=sagas/assign=crdts/try=quorum;at=1ms\
+         /order=checkout-saga/skip=relay-crashes/minutes=checkout-saga:30",
+    );
+    assert_eq!(sessions.len(), 7);
+    assert_eq!(sessions[1].meeting.title, "Clocks, order, and timeouts");
+
+    let sagas = &sessions[0];
+    let agenda = sagas.agenda();
+    assert_eq!((agenda[0].id.as_str(), agenda[0].minutes), ("checkout-saga", 30));
+    assert!(agenda.iter().all(|item| item.id != "relay-crashes"));
+    assert_eq!(agenda.last().unwrap().id, "demo.1");
+
+    let preparation = courses().preparation(&sagas.meeting);
+    assert_eq!(preparation[0].url, "chapter/distributed-transactions/#charged-not-shipped");
+    assert!(preparation.iter().any(|activity| activity.url == "chapter/crdts/"));
+}
+
+#[test]
+fn the_slides_ask_each_question_before_answering_it() {
+    let slides = sessions("/order=sagas")[0].slides(&[]);
+    let [Slide::Title, items @ .., Slide::Closing] = slides.as_slice() else {
+        panic!("the slides should open with the title and end with the next meeting");
+    };
+
+    assert_eq!(items.len(), 12);
+    for pair in items.chunks(2) {
+        assert!(matches!(pair, [Slide::Ask(asked), Slide::Answer(answered)] if asked == answered));
+    }
+}
+
+#[test]
+fn says_which_course_or_week_the_book_lacks() {
+    assert!(courses().check(&plan("/skip=sag")).unwrap()[0].contains("no week “sag”"));
+
+    let (other, _) = GroupPlan::parse("course=1/other/2027-01-14/end").unwrap().unwrap();
+    assert!(courses().check(&other).unwrap_err().contains("no course “other”"));
+}
+
+#[test]
+fn a_link_keeps_the_question_of_every_added_demo() {
+    let mut doc = Document::default().adopt_link(&plan(""), 1);
+    for run in ["saga;note=Who%20pays%3F;at=1ms", "quorum;note=Is%20it%20stale%3F;at=1ms"] {
+        let (edited, _) = doc.with_demo(run, TODAY).unwrap();
+        doc = doc.merged(&doc.save_group_plan(&edited, 2));
+    }
+
+    let fragment = link::normalize(&GroupPlan::from(doc.course().unwrap()).fragment());
+    let (received, _) = GroupPlan::parse(&fragment).unwrap().unwrap();
+    let runs = &courses().sessions(&courses().complete(received))[0].meeting.runs;
+    let questions: Vec<_> = runs.iter().filter_map(|run| Demo::parse(run).question()).collect();
+    assert_eq!(questions, ["Who pays?", "Is it stale?"]);
+}
+
+#[test]
+fn the_calendar_has_every_meeting_in_the_leaders_time_zone() {
+    let export = |fields| to_ics(courses(), &sessions(fields), "https://a.org/", TODAY);
+
+    let timed = export("/time=1830/zone=_45urope_2f_4fslo");
+    assert_eq!(timed.matches("BEGIN:VEVENT").count(), 8);
+    assert!(
+        timed.contains("DTSTART;TZID=Europe/Oslo:20270304T183000\r\nDURATION:PT60M"),
+        "{timed}"
+    );
+
+    assert!(export("").contains("DTSTART;VALUE=DATE:20270114\r\n"));
+    assert!(export("/time=1830/zone=a_0d_0ab").contains("DTSTART:20270114T183000\r\n"));
+}
