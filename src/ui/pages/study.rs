@@ -18,6 +18,8 @@ use crate::review::ReviewPage;
 use crate::your_data::YourDataPage;
 use hb_components::site::navigation::Navigation;
 use hb_components::site::release::diagnose_failure;
+use hb_components::site::study_store;
+use hb_study::Document;
 
 /// A page in the chunk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -136,7 +138,9 @@ pub(crate) fn offer_next_task() {
     let StudyPages { loaded, load } = expect_context();
     let navigation = expect_context::<Navigation>();
     let chunk = RwSignal::new(loaded);
-    let has_tasks = Memo::new(|_| practice::current_goal().is_some());
+    let has_tasks = Memo::new(|_| {
+        practice::current_goal().is_some() || study_store::with(Document::has_course)
+    });
 
     Effect::new(move |_| {
         if !has_tasks.get() {

@@ -4,7 +4,6 @@
 //! accounts and no server: group data is part of the reader's progress and merges the same way.
 
 mod agenda_view;
-mod back_link;
 pub mod calendar;
 mod dates;
 mod edit;
@@ -24,7 +23,6 @@ mod weeks;
 
 use leptos::prelude::*;
 
-pub use back_link::BackToMeeting;
 pub use hb_study::{COURSE_PREFIX, MEETING_PREFIX};
 pub use tasks::{CourseTask, course_tasks};
 

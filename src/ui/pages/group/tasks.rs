@@ -14,6 +14,8 @@ pub struct CourseTask {
     pub url: String,
     /// Whether the reader has done it, or checked it off.
     pub is_done: bool,
+    /// The key under which the reader can check it off.
+    pub key: String,
 }
 
 /// Returns the preparation for the reader's next meeting, in order, and subscribes to it. It's empty if they
@@ -38,6 +40,7 @@ pub fn course_tasks(library: &Library) -> Vec<CourseTask> {
         title: activity.title.clone(),
         url: activity.url.clone(),
         is_done: study_store::with(|doc| activity.is_done(doc)),
+        key: activity.assignment.task_key(),
     };
     courses.preparation(&next.meeting).into_iter().map(task).collect()
 }

@@ -18,7 +18,7 @@ use hb_study::{Activity, Completion, Next, Source};
 pub(crate) fn publish() {
     let library = StoredValue::new(expect_context::<Library>());
     let plan = Memo::new(move |_| library.with_value(current_plan));
-    let course = Memo::new(move |_| Vec::<Activity>::new());
+    let course = Memo::new(move |_| library.with_value(course_activities));
 
     let location = use_location();
     let next = Memo::new(move |_| {
@@ -77,6 +77,12 @@ pub fn plan_activities(plan: &Plan) -> Vec<Activity> {
         ..activity(task.full_title(), task.url.clone(), task.is_done, task.key.clone())
     });
     activities.collect()
+}
+
+/// Returns the preparation for the reader's next meeting as activities, and subscribes to it.
+fn course_activities(library: &Library) -> Vec<Activity> {
+    let tasks = group::course_tasks(library).into_iter();
+    tasks.map(|task| activity(task.title, task.url, task.is_done, Some(task.key))).collect()
 }
 
 /// Returns a task as an activity. `key` is the key under which it can be checked off, if any.
