@@ -273,7 +273,7 @@ fn render_chapter<'a>(
         card,
         insight,
         prerequisites: prerequisite_titles(ctx, &front.prerequisites),
-        hub: super::Markup::default(),
+        hub: Markup::default(),
         words: writer.word_count,
         essential_words: writer.essential_word_count,
         outline: writer.outline,

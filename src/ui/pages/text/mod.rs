@@ -29,7 +29,6 @@ use hb_components::site::run_url::{FRAGMENT_PREFIX, lab_url, lesson_url};
 /// Renders a chapter's text, up to the link to the next activity.
 #[must_use]
 pub fn chapter(chapter: &Chapter) -> String {
-    let page = chapter_url(&chapter.card.slug);
     html! {
         (raw_html(&chapter.hub))
         (body(chapter))
