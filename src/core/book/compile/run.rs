@@ -32,18 +32,23 @@ pub(super) fn check(
     lab_info: &LabInfo,
     run: &SourceText<'_>,
 ) -> bool {
+    let result = ctx.catalog.check_run(lab, run.text());
+    // A value can be valid only together with the others, so values are tried alone just to locate an error.
+    let needs_check = |pair: &str| {
+        let key = pair.split_once('=').map(|(key, _)| key);
+        result.is_err() || !lab_info.keys.iter().any(|known| Some(known.as_str()) == key)
+    };
+
     let mut is_valid = true;
     let mut offset = 0;
     for pair in run.text().split(';').filter(|_| !run.text().is_empty()) {
         let end = offset + pair.len();
-        is_valid &= check_pair(ctx, lab, lab_info, &run.slice(offset..end));
+        if pair.starts_with("scenario=") || needs_check(pair) {
+            is_valid &= check_pair(ctx, lab, lab_info, &run.slice(offset..end));
+        }
         offset = end + 1;
     }
-    if !is_valid {
-        return false;
-    }
-    let result = ctx.catalog.check_run(lab, run.text());
-    report_if_err(ctx, result, run.start())
+    is_valid && report_if_err(ctx, result, run.start())
 }
 
 fn check_pair(
