@@ -43,9 +43,14 @@ pub struct Activity {
 }
 
 impl Activity {
+    /// Returns whether it's only one section of its page.
+    fn is_section(&self) -> bool {
+        self.url.contains('#')
+    }
+
     /// Returns whether it's done on `page`, which is a path and a query relative to the site root.
     fn is_on(&self, page: &str) -> bool {
-        let url = self.url.split_once('#').map_or(self.url.as_str(), |(url, _)| url);
+        let url = without_anchor(&self.url);
         // A query tells one drill from another, but other pages ignore any that an app has added.
         let path = page.split_once('?').map_or(page, |(path, _)| path);
         url == page || url == path
@@ -64,33 +69,69 @@ pub struct Next {
 }
 
 impl Next {
-    /// Chooses the first unfinished activity that isn't on `page`, which is a path and a query
-    /// relative to the site root. It prefers the list that contains the page, and then the plan.
+    /// Chooses the first unfinished activity other than those that the reader came to `url` for.
+    /// `url` is relative to the site root. It prefers the list that they came from, and then the plan.
     ///
     /// Returns `None` if nothing is left and the page is in neither list.
     #[must_use]
-    pub fn after(page: &str, plan: &[Activity], course: &[Activity]) -> Option<Self> {
+    pub fn after(url: &str, plan: &[Activity], course: &[Activity]) -> Option<Self> {
+        let page = without_anchor(url);
         let has_page = |list: &[Activity]| list.iter().any(|activity| activity.is_on(page));
-        let mut lists = [(Source::Plan, plan), (Source::Course, course)];
-        if has_page(course) && !has_page(plan) {
-            lists.reverse();
-        }
 
-        let completions = (plan.iter().chain(course))
-            .filter(|activity| !activity.is_done && activity.is_on(page))
+        let mut current = visited_sections(url, course, has_page(plan));
+        let lists: &[(Source, &[Activity])] = if has_page(course) && !has_page(plan) {
+            &[(Source::Course, course), (Source::Plan, plan)]
+        } else if current.is_empty() {
+            &[(Source::Plan, plan), (Source::Course, course)]
+        } else {
+            &[(Source::Course, course)]
+        };
+
+        if current.is_empty() {
+            let whole_pages = course.iter().filter(|activity| !activity.is_section());
+            current.extend(plan.iter().chain(whole_pages).filter(|activity| activity.is_on(page)));
+        }
+        let completions = (current.iter())
+            .filter(|activity| !activity.is_done)
             .filter_map(|activity| activity.completion.clone())
             .collect();
 
-        for (source, list) in lists {
-            let next = list.iter().find(|activity| !activity.is_done && !activity.is_on(page));
+        for &(source, list) in lists {
+            let next =
+                list.iter().find(|activity| !activity.is_done && !current.contains(activity));
             if let Some(next) = next {
                 return Some(Self { source, activity: Some(next.clone()), completions });
             }
         }
 
-        let [(source, preferred), _] = lists;
+        let &(source, preferred) = lists.first()?;
         has_page(preferred).then_some(Self { source, activity: None, completions })
     }
+}
+
+/// Returns the course's consecutive sections that the reader came to `url` for. They start at its anchor,
+/// or else at the first unfinished one, unless the plan could have led to the page.
+fn visited_sections<'a>(url: &str, course: &'a [Activity], is_in_plan: bool) -> Vec<&'a Activity> {
+    let page = without_anchor(url);
+    let is_section_here = |activity: &Activity| activity.is_section() && activity.is_on(page);
+
+    let anchored = course
+        .iter()
+        .position(|activity| is_section_here(activity) && anchor(&activity.url) == anchor(url));
+    let unfinished = course.iter().position(|activity| !activity.is_done && activity.is_on(page));
+
+    let Some(start) = anchored.or(unfinished.filter(|_| !is_in_plan)) else {
+        return Vec::new();
+    };
+    course.iter().skip(start).take_while(|activity| is_section_here(activity)).collect()
+}
+
+fn anchor(url: &str) -> Option<&str> {
+    url.split_once('#').map(|(_, anchor)| anchor)
+}
+
+fn without_anchor(url: &str) -> &str {
+    url.split_once('#').map_or(url, |(page, _)| page)
 }
 
 impl Document {
@@ -171,11 +212,32 @@ mod tests {
     }
 
     #[test]
-    fn moving_on_completes_what_is_unfinished_on_the_page_in_both_lists() {
-        let plan = [pending("a/"), pending("b/")];
-        let course = [done("a/#one"), pending("a/#two")];
+    fn moving_on_completes_only_the_sections_that_the_reader_came_for() {
+        let course = ["a/#one", "a/#two", "lesson/", "a/#three"].map(pending);
 
-        let completions = Next::after("a/", &plan, &course).unwrap().completions;
-        assert_eq!(completions, ["a/", "a/#two"].map(|key| Completion::Task(key.to_owned())));
+        for url in ["a/", "a/#one"] {
+            let next = Next::after(url, &[], &course);
+            assert_completes(next.as_ref(), &["a/#one", "a/#two"]);
+            assert_next(next, Course, Some("lesson/"));
+        }
+        assert_completes(Next::after("a/#three", &[], &course).as_ref(), &["a/#three"]);
+    }
+
+    #[test]
+    fn a_courses_section_and_a_plans_chapter_are_completed_apart() {
+        let plan = [pending("a/"), pending("b/")];
+        let course = [pending("a/#one"), pending("lesson/")];
+
+        let next = Next::after("a/#one", &plan, &course);
+        assert_completes(next.as_ref(), &["a/#one"]);
+        assert_next(next, Course, Some("lesson/"));
+
+        assert_next(Next::after("a/#one", &plan, &course[..1]), Course, None);
+        assert_completes(Next::after("a/", &plan, &course).as_ref(), &["a/"]);
+    }
+
+    fn assert_completes(next: Option<&Next>, keys: &[&str]) {
+        let expected: Vec<_> = keys.iter().map(|&key| Completion::Task(key.to_owned())).collect();
+        assert_eq!(next.unwrap().completions, expected);
     }
 }

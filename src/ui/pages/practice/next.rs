@@ -25,7 +25,8 @@ pub(crate) fn publish() {
         let page =
             page_url(&browser::site_path(), &location.pathname.get(), &location.search.get());
         let plan = plan.read().as_ref().map(plan_activities).unwrap_or_default();
-        Next::after(&page, &plan, &course.read())
+        let url = format!("{page}#{}", location.hash.get().trim_start_matches('#'));
+        Next::after(&url, &plan, &course.read())
     });
 
     Effect::new(move |_| next_activity::publish(next.read().as_ref().map(describe).as_ref()));
