@@ -10,7 +10,7 @@ use crate::questions::{card_key, record_grade, undo_answer};
 use hb_book::QuestionCard;
 use hb_components::dom::browser;
 use hb_components::site::study_store;
-use hb_study::{Answers, Grade, MAX_RESPONSE_CHARS};
+use hb_study::{Answers, Assignment, AssignmentKind, Grade, MAX_RESPONSE_CHARS};
 
 /// A collapsible question whose summary shows the reader's grade, or else how many `minutes` it takes.
 #[component]
@@ -39,10 +39,24 @@ pub fn GroupQuestion(card: QuestionCard, minutes: u16) -> impl IntoView {
         let text = event_target_value(&event);
         id.with_value(|id| study_store::update(|doc, now| doc.set_my_answer(id, &text, now)));
     };
-    let status = move || match grade() {
-        Some(grade) => format!(" ✓ {}", grade_label(grade)),
-        None => format!(" {minutes}\u{a0}min"),
+
+    // The link to the next activity checks a question off without a grade.
+    let task = StoredValue::new(Assignment::new(AssignmentKind::Question, &card.id).task_key());
+    let is_checked =
+        move || study_store::with(|doc| doc.task_checked_at(&task.read_value()).is_some());
+    let status = move || describe_status(grade(), is_checked(), minutes);
+
+    let is_only_checked = move || grade().is_none() && is_checked();
+    let undo_label = move || if is_only_checked() { "Mark as not done" } else { "Undo grade" };
+    let cannot_undo = move || (grade().is_none() && !is_checked()).then_some("true");
+    let undo = move |_| {
+        if untrack(is_only_checked) {
+            study_store::update(|doc, now| doc.check_task(&task.read_value(), false, now));
+        } else {
+            undo_answer(&card_key(&id.read_value()));
+        }
     };
+
     let chapter = card.chapter;
     let question = card.id;
     view! {
@@ -58,10 +72,30 @@ pub fn GroupQuestion(card: QuestionCard, minutes: u16) -> impl IntoView {
             {move || match is_revealed.get() {
                 false => view! {
                     <p class="buttons"><button type="button" data-command="show" on:click=move |_| is_revealed.set(true)>"Show answer and grade yourself"</button>
-                    <button type="button" data-command="undo" aria-disabled=move || grade().is_none().then_some("true") on:click=move |_| undo_answer(&card_key(&id.read_value()))>"Undo grade"</button></p>
+                    <button type="button" data-command="undo" aria-disabled=cannot_undo on:click=undo>{undo_label}</button></p>
                 }.into_any(),
                 true => view! { <ModelAnswer chapter=chapter.clone() question=question.clone() on_grade /> }.into_any(),
             }}
         </details>
+    }
+}
+
+/// Returns the text that follows a question's prompt.
+fn describe_status(grade: Option<Grade>, is_checked: bool, minutes: u16) -> String {
+    match grade {
+        Some(grade) => format!(" ✓ {}", grade_label(grade)),
+        None if is_checked => " ✓ done".to_owned(),
+        None => format!(" {minutes}\u{a0}min"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_checked_question_is_done_without_a_grade() {
+        assert_eq!(describe_status(None, true, 3), " ✓ done");
+        assert_eq!(describe_status(None, false, 3), " 3\u{a0}min");
     }
 }
