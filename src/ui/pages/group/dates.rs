@@ -2,6 +2,8 @@
 
 use hb_study::{Meeting, format_day, parse_iso_date, weekday};
 
+const NOON: u8 = 12;
+
 /// Formats a date as in `Thursday, January 14, 2027`.
 pub fn format_meeting_date(day: &str) -> String {
     parse_iso_date(day)
@@ -12,12 +14,20 @@ pub fn format_meeting_date(day: &str) -> String {
 pub fn format_meeting_time(meeting: &Meeting) -> String {
     let time = meeting.time.split_once(':').and_then(|(hour, minute)| {
         let hour: u8 = hour.parse().ok()?;
-        let half = if hour < 12 { "a.m." } else { "p.m." };
+        let half = if hour < NOON { "a.m." } else { "p.m." };
         let zone = format_zone(&meeting.zone);
-        let text = format!(", {}:{minute} {half} {zone}", (hour + 11) % 12 + 1);
+        let text = format!(", {}:{minute} {half} {zone}", twelve_hour(hour));
         Some(text.trim_end().to_owned())
     });
     format_meeting_date(&meeting.day) + &time.unwrap_or_default()
+}
+
+/// Converts an hour to the 12-hour clock, on which midnight and noon are both 12.
+fn twelve_hour(hour: u8) -> u8 {
+    match hour % NOON {
+        0 => NOON,
+        hour => hour,
+    }
 }
 
 /// Names a zone such as `America/New_York` after its city.
@@ -28,14 +38,15 @@ fn format_zone(zone: &str) -> String {
     }
 }
 
-/// Describes how far `day` is from `today`.
-pub fn format_countdown(day: &str, today: i64) -> String {
-    match parse_iso_date(day).unwrap_or(today) - today {
+/// Describes how far `day` is from `today`, if it's a valid date.
+pub fn format_countdown(day: &str, today: i64) -> Option<String> {
+    let text = match parse_iso_date(day)? - today {
         ..0 => "This meeting has passed.".to_owned(),
         0 => "Today.".to_owned(),
         1 => "Tomorrow.".to_owned(),
         days => format!("In {days} days."),
-    }
+    };
+    Some(text)
 }
 
 #[cfg(test)]
@@ -46,6 +57,7 @@ mod tests {
     fn meeting_date_includes_weekday() {
         for (time, zone, expected) in [
             ("", "UTC", ""),
+            ("12:00", "", ", 12:00 p.m."),
             ("00:05", "", ", 12:05 a.m."),
             ("18:30", "America/New_York", ", 6:30 p.m. New York time"),
             ("18:30", "Eastern Standard Time", ", 6:30 p.m. Eastern Standard Time"),
@@ -72,7 +84,8 @@ mod tests {
             ("2027-01-13", "Tomorrow."),
             ("2027-01-14", "In 2 days."),
         ] {
-            assert_eq!(format_countdown(day, today), expected);
+            assert_eq!(format_countdown(day, today).as_deref(), Some(expected));
         }
+        assert_eq!(format_countdown("2027-02-30", today), None);
     }
 }

@@ -74,11 +74,11 @@ fn header(open: OpenPlan) -> AnyView {
     };
     let when = move || {
         let meeting = &open.session.read().meeting;
-        let countdown = format_countdown(&meeting.day, clock::local_time().date());
+        let countdown = format_countdown(&meeting.day, clock::local_time().date())?;
         if meeting.title.trim().is_empty() {
-            countdown
+            Some(countdown)
         } else {
-            format!("{} · {countdown}", format_meeting_time(meeting))
+            Some(format!("{} · {countdown}", format_meeting_time(meeting)))
         }
     };
     let about = move || {
