@@ -7,7 +7,7 @@ use hb_study::{AssignmentKind, Demo, Document, GroupPlan};
 
 use crate::plan::BOOK;
 
-const START: &str = "course=1/eight-weeks/2027-01-14";
+const START: &str = "course=1/eight-weeks/5f3a9c/2027-01-14";
 /// Monday, January 11, 2027.
 const TODAY: i64 = 20_829;
 
@@ -83,7 +83,7 @@ fn the_slides_ask_each_question_before_answering_it() {
 fn says_which_course_or_week_the_book_lacks() {
     assert!(courses().check(&plan("/skip=sag")).unwrap()[0].contains("no week “sag”"));
 
-    let (other, _) = GroupPlan::parse("course=1/other/2027-01-14/end").unwrap().unwrap();
+    let (other, _) = GroupPlan::parse("course=1/other/5f3a9c/2027-01-14/end").unwrap().unwrap();
     assert!(courses().check(&other).unwrap_err().contains("no course “other”"));
 }
 
@@ -115,4 +115,15 @@ fn the_calendar_has_every_meeting_in_the_leaders_time_zone() {
 
     assert!(export("").contains("DTSTART;VALUE=DATE:20270114\r\n"));
     assert!(export("/time=1830/zone=a_0d_0ab").contains("DTSTART:20270114T183000\r\n"));
+}
+
+#[test]
+fn a_moved_week_replaces_its_calendar_event() {
+    let export = |fields| to_ics(courses(), &sessions(fields), "https://a.org/", TODAY);
+    let id = "UID:meeting-5f3a9c.sagas@happens-before";
+    assert!(export("").contains(id));
+
+    let moved = export("/edit=2/order=sagas");
+    let event = moved.split("BEGIN:VEVENT").find(|event| event.contains(id)).unwrap();
+    assert!(event.contains("SEQUENCE:2\r\nDTSTART;VALUE=DATE:20270114"), "{event}");
 }

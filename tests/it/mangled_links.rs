@@ -93,7 +93,7 @@ fn run_links_survive_changed_case_and_separators() {
 #[test]
 fn meetings_anchors_and_payloads_survive() {
     let meeting = "meeting=1/2027-01-14/read=crdts,caching/try=quorum;seed=7;do=;at=end/end";
-    let course = "course=1/eight-weeks/2027-01-14/note=_52oom._20.4/edit=2/week=sagas\
+    let course = "course=1/eight-weeks/5f3a9c/2027-01-14/note=_52oom._20.4/edit=2/week=sagas\
                   /assign=crdts.sets,code:echo/minutes=demo.1:5/end";
     for fragment in [meeting, course, "read-repair"] {
         for variant in variants(fragment) {

@@ -8,17 +8,19 @@
 //! 2027-01-14/5f3a9c1b               a participant: their name, and what they have prepared
 //! 2027-01-14/5f3a9c1b/gone-comment  their response to a question: grade and text
 //! 2027-01-14/5f3a9c1b/design/chat   their design for a challenge
+//! 5f3a9c.sagas/5f3a9c1b             the same for a course, whose group and week replace the date
 //! mine                              the reader's own name
 //! mine/gone-comment                 the reader's own written answer to a question
 //! shared/2027-01-14                 the revision whose link was last copied or received
 //! ```
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::answers::Grade;
 use super::codec::checksum;
 use super::formatting::parse_iso_date;
 use super::meeting::{Meeting, next_thursday};
+use super::schedule::WEEK_SEPARATOR;
 use super::{Answers, Assignment, Document, Register, RegisterValue};
 
 const MY_KEY: &str = "mine";
@@ -120,15 +122,19 @@ impl Document {
         if name.is_empty() {
             return Self::default();
         }
-        let prefix = format!("{}/{}", meeting.day, participant_key(&name));
+        let prefix = format!("{}/{}", meeting.key(), participant_key(&name));
         let done = meeting.preparation().into_iter().filter(|assignment| self.has_done(assignment));
         let done: Vec<_> = done.map(|assignment| assignment.to_string()).collect();
         let fields = [url_encode(&name, MAX_NAME_CHARS), done.join(",")];
-        // Use timestamp 0 so that the recipient's copy of the meeting, which may be newer, wins.
-        let list = self.group.text(&meeting.day).map(str::to_owned);
-        let list = list.unwrap_or_else(|| meeting.to_text());
-        let mut responses = Self::default().group_delta(&meeting.day, list, 0);
-        responses = responses.merged(&self.group_delta(&prefix, fields.join("/"), now));
+        let mut responses = self.group_delta(&prefix, fields.join("/"), now);
+
+        // A single meeting goes with its responses. With timestamp 0, the recipient's own copy wins.
+        if meeting.week_key.is_none() {
+            let list = self.group.text(&meeting.day).map(str::to_owned);
+            let list = list.unwrap_or_else(|| meeting.to_text());
+            responses = responses.merged(&Self::default().group_delta(&meeting.day, list, 0));
+        }
+
         for question in &meeting.questions {
             let grade = self.review_history(&format!("question/{question}"));
             let grade = grade.and_then(Answers::last).map(|last| last.grade);
@@ -153,10 +159,7 @@ impl Document {
     /// change the reader's own progress or meetings.
     #[must_use]
     pub fn only_responses(&self) -> Self {
-        let is_response = |key: &str, _: &Register| {
-            let day = key.split_once('/').and_then(|(day, _)| parse_iso_date(day));
-            day.is_some()
-        };
+        let is_response = |key: &str, _: &Register| meeting_key(key).is_some();
         let answers = Self { group: self.group.filter(is_response), ..Self::default() };
         let lists = self.meetings().into_iter();
         lists.fold(answers, |all, meeting| {
@@ -164,16 +167,22 @@ impl Document {
         })
     }
 
-    /// Returns the participants with responses for `day`, sorted by name.
+    /// Returns the [`Meeting::key`] of every meeting that has responses.
     #[must_use]
-    pub fn participants(&self, day: &str) -> Vec<Participant> {
+    pub fn answered_meetings(&self) -> BTreeSet<&str> {
+        self.group.iter().filter_map(|(key, _)| meeting_key(key)).collect()
+    }
+
+    /// Returns the participants with responses for the meeting with this [`Meeting::key`], sorted by name.
+    #[must_use]
+    pub fn participants(&self, meeting: &str) -> Vec<Participant> {
         let mut participants: BTreeMap<&str, Participant> = BTreeMap::new();
         for (entry_key, register) in self.group.iter() {
             let mut parts = entry_key.splitn(3, '/');
-            let (Some(entry_day), Some(key)) = (parts.next(), parts.next()) else {
+            let (Some(entry_meeting), Some(key)) = (parts.next(), parts.next()) else {
                 continue;
             };
-            if entry_day != day {
+            if entry_meeting != meeting {
                 continue;
             }
             let participant = participants.entry(key).or_default();
@@ -225,6 +234,12 @@ impl QuestionResponse {
         let (digit, words) = text.split_at_checked(1).unwrap_or_default();
         Self { grade: Grade::from_digit(digit), text: url_decode(words) }
     }
+}
+
+/// Returns the [`Meeting::key`] that an entry is a response to, if it's a response.
+fn meeting_key(entry_key: &str) -> Option<&str> {
+    let (key, _) = entry_key.split_once('/')?;
+    (parse_iso_date(key).is_some() || key.contains(WEEK_SEPARATOR)).then_some(key)
 }
 
 /// Returns the case-insensitive hash of a name that identifies a participant in keys.

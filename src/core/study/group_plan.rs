@@ -1,7 +1,8 @@
 //! What a study group's link describes, which is a course or a single meeting, and how it's saved.
 //!
 //! Old links stay in chats, calendars, and the browser's history. So every edit increments a revision,
-//! and a link replaces an edited plan only if it's a later revision of that plan.
+//! and a link replaces a course or an edited meeting only if it's a later revision of it, and the reader has
+//! no edits that they haven't shared.
 
 use super::formatting::parse_iso_date;
 use super::register::MAX_TEXT_LEN;
@@ -125,15 +126,13 @@ impl GroupPlan {
         }
     }
 
-    /// Returns whether it can replace `saved` without losing anyone's work.
+    /// Returns whether it's a later version of `saved`.
     fn supersedes(&self, saved: &Self) -> bool {
-        let is_same_group = match (self, saved) {
-            (Self::Course(new), Self::Course(old)) => {
-                new.course == old.course && new.start == old.start
-            }
-            _ => true,
-        };
-        saved.revision() == 0 || (is_same_group && self.revision() > saved.revision())
+        let is_later = self.revision() > saved.revision();
+        match (self, saved) {
+            (Self::Course(new), Self::Course(old)) => new.group == old.group && is_later,
+            _ => saved.revision() == 0 || is_later,
+        }
     }
 
     /// Returns the key of the revision that the group is known to have.
@@ -187,11 +186,13 @@ impl Document {
         self.save_group_plan(link, now).merged(&self.mark_shared(link, now))
     }
 
-    /// Returns whether adopting a link could lose edits, so that the reader has to ask for it.
+    /// Returns whether adopting a link could lose edits or another group's course, so that the reader has to ask for it.
     #[must_use]
     pub fn conflicts_with(&self, link: &GroupPlan) -> bool {
-        self.saved_version(link)
-            .is_some_and(|saved| saved.fragment() != link.fragment() && !link.supersedes(&saved))
+        self.saved_version(link).is_some_and(|saved| {
+            let is_safe = link.supersedes(&saved) && !self.needs_new_link(&saved);
+            saved.fragment() != link.fragment() && !is_safe
+        })
     }
 
     /// Returns a delta that records that the group has this revision's link.
@@ -207,8 +208,20 @@ impl Document {
         plan.revision() > shared.unwrap_or(0)
     }
 
-    /// Returns the plan that has a meeting on `day`. The course comes first, because responses to one of
-    /// its weeks bring a copy of that meeting with them.
+    /// Returns the plan that has the meeting with this [`Meeting::key`], and that meeting's date.
+    #[must_use]
+    pub fn find_meeting(&self, key: &str) -> Option<(GroupPlan, String)> {
+        if let Some(meeting) = self.meeting_on(key) {
+            return Some((meeting.into(), key.to_owned()));
+        }
+
+        let schedule = self.course()?;
+        let (_, meeting) =
+            schedule.meetings().into_iter().find(|(_, meeting)| meeting.key() == key)?;
+        Some((schedule.into(), meeting.day))
+    }
+
+    /// Returns the plan that has a meeting on `day`, preferring the course.
     #[must_use]
     pub fn group_plan_on(&self, day: &str) -> Option<GroupPlan> {
         let meets_on_day =
@@ -255,7 +268,7 @@ mod tests {
     use super::*;
     use crate::{MAX_MEETING_ITEMS, parse_document};
 
-    const COURSE: &str = "course=1/basics/2027-01-14/end";
+    const COURSE: &str = "course=1/basics/5f3a9c/2027-01-14/end";
     const MEETING: &str = "meeting=1/2027-01-21/read=caching/end";
     /// Friday, January 15, 2027, the day after the course's first meeting.
     const TODAY: i64 = 20_833;
@@ -289,7 +302,7 @@ mod tests {
     #[test]
     fn a_demo_goes_to_the_next_week_of_the_course() {
         let (edited, _) = opened(COURSE).with_demo("saga;seed=1", TODAY).unwrap();
-        let expected = "course=1/basics/2027-01-14/edit=1/week=sagas/try=saga;seed=1/end";
+        let expected = "course=1/basics/5f3a9c/2027-01-14/edit=1/week=sagas/try=saga;seed=1/end";
         assert_eq!(edited.fragment(), expected);
     }
 
@@ -300,10 +313,50 @@ mod tests {
     }
 
     #[test]
-    fn another_groups_link_does_not_replace_an_edited_course() {
-        let doc = opened("course=1/basics/2027-01-14/edit=1/end");
-        assert!(doc.conflicts_with(&plan("course=1/basics/2027-03-04/edit=5/end")));
-        assert!(!doc.conflicts_with(&plan("course=1/basics/2027-01-14/edit=5/end")));
+    fn another_groups_link_does_not_replace_a_course() {
+        assert!(
+            opened(COURSE).conflicts_with(&plan("course=1/basics/other/2027-01-14/edit=5/end"))
+        );
+    }
+
+    #[test]
+    fn a_postponed_course_is_the_same_group() {
+        let doc = opened("course=1/basics/5f3a9c/2027-01-14/edit=1/end");
+        assert!(!doc.conflicts_with(&plan("course=1/basics/5f3a9c/2027-03-04/edit=2/end")));
+    }
+
+    #[test]
+    fn a_later_revision_does_not_replace_a_members_own_demo() {
+        let doc = opened(COURSE);
+        let (edited, _) = doc.with_demo("saga;seed=1", TODAY).unwrap();
+        let doc = doc.merged(&doc.save_group_plan(&edited, 2));
+
+        assert!(doc.conflicts_with(&plan("course=1/basics/5f3a9c/2027-01-14/edit=5/end")));
+    }
+
+    fn responses_to_first_week() -> Document {
+        let (_, week) = opened(COURSE).course().unwrap().meetings().remove(0);
+        Document::default().set_my_name("Ada", 1).export_responses(&week, 1)
+    }
+
+    #[test]
+    fn responses_follow_a_week_that_moves() {
+        let doc = opened("course=1/basics/5f3a9c/2027-01-28/order=sagas,clocks/end");
+        let doc = doc.merged(&responses_to_first_week().only_responses());
+
+        let weeks = doc.course().unwrap().meetings();
+        let counts: Vec<_> =
+            weeks.iter().map(|(_, week)| doc.participants(week.key()).len()).collect();
+        assert_eq!(counts, [0, 1]);
+        assert_eq!(doc.find_meeting("5f3a9c.clocks").unwrap().1, "2027-02-04");
+    }
+
+    #[test]
+    fn responses_to_a_week_save_no_meeting() {
+        let responses = responses_to_first_week();
+
+        assert!(responses.meetings().is_empty());
+        assert_eq!(Vec::from_iter(responses.answered_meetings()), ["5f3a9c.clocks"]);
     }
 
     #[test]

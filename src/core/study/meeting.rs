@@ -34,6 +34,8 @@ const MIN_LEAD_DAYS: i64 = 2;
 pub struct Meeting {
     /// The date, as in `2027-01-14`.
     pub day: String,
+    /// Its group and week, as in `5f3a9c.sagas`, if it's part of a course. It isn't in a meeting's link.
+    pub week_key: Option<String>,
     /// The local time, as in `18:30`, or empty.
     pub time: String,
     /// The leader's time zone, as in `America/New_York`, or empty. An older meeting has a name such as
@@ -66,6 +68,12 @@ pub struct Meeting {
 }
 
 impl Meeting {
+    /// Returns what identifies it in responses and calendars. Only a single meeting has a fixed date.
+    #[must_use]
+    pub fn key(&self) -> &str {
+        self.week_key.as_deref().unwrap_or(&self.day)
+    }
+
     /// Returns the members in groups of two, except that the last has three if one is left over.
     /// The groups, and the order within them, change from week to week.
     #[must_use]

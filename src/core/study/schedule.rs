@@ -4,22 +4,29 @@
 //! [`Meeting`], and apply to that week:
 //!
 //! ```text
-//! 1/eight-weeks/2027-01-14/time=1830/edit=2/skip=clocks/week=sagas/assign=code:echo/end
+//! 1/eight-weeks/5f3a9c/2027-01-14/time=1830/edit=2/skip=clocks/week=sagas/assign=code:echo/end
 //! ```
 
 use std::collections::BTreeMap;
 
+use super::codec::checksum;
 use super::formatting::{format_iso_day, parse_iso_date};
 use super::link_text::{self, Fields, escape, parse_id, parse_time, store, unescape};
 use super::{Arrangement, Meeting};
 
 const DAYS_PER_WEEK: i64 = 7;
+/// Separates the group from the week in a [`Meeting::week_key`].
+pub(super) const WEEK_SEPARATOR: char = '.';
+/// Keeps six hex digits for a group's ID.
+const GROUP_ID_MASK: u64 = 0xff_ffff;
 
 /// A course with a start date. It has one meeting a week.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Schedule {
     /// The course's ID.
     pub course: String,
+    /// The group's ID, which no edit changes.
+    pub group: String,
     /// The IDs of the course's weeks, in their original order. They come from the book, not from a link.
     pub course_weeks: Vec<String>,
     /// The date of the first meeting, as in `2027-01-14`.
@@ -39,6 +46,12 @@ pub struct Schedule {
 }
 
 impl Schedule {
+    /// Returns an ID for a group that is created at `now`, in milliseconds since the Unix epoch.
+    #[must_use]
+    pub fn new_group_id(now: u64) -> String {
+        format!("{:06x}", checksum(now.to_le_bytes().into_iter()) & GROUP_ID_MASK)
+    }
+
     /// Returns the ID and the meeting of each week, in order. A meeting has its date and the leader's
     /// changes, but none of the course's own content.
     #[must_use]
@@ -47,6 +60,8 @@ impl Schedule {
         let meeting = |(index, week): (i64, String)| {
             let meeting = Meeting {
                 day: format_iso_day(start + index * DAYS_PER_WEEK),
+                week_key: Some(format!("{}{WEEK_SEPARATOR}{week}", self.group)),
+                revision: self.revision,
                 time: self.time.clone(),
                 zone: self.zone.clone(),
                 note: self.note.clone(),
@@ -70,7 +85,7 @@ impl Schedule {
         for (week, changes) in &self.changes {
             fields.add_group("week", week, &changes.fields());
         }
-        fields.finish(&format!("{}/{}", self.course, self.start))
+        fields.finish(&format!("{}/{}/{}", self.course, self.group, self.start))
     }
 
     /// Parses a schedule, returning it with a warning for each problem in the text.
@@ -83,10 +98,11 @@ impl Schedule {
         };
         let mut parts = link_text::parts(text)?;
         let course = parts.next().and_then(parse_id).ok_or_else(|| unusable("course"))?;
+        let group = parts.next().and_then(parse_id).ok_or_else(|| unusable("group ID"))?;
         let start = parts.next().filter(|day| parse_iso_date(day).is_some());
         let start = start.ok_or_else(|| unusable("start date"))?.to_owned();
 
-        let mut schedule = Self { course, start, ..Self::default() };
+        let mut schedule = Self { course, group, start, ..Self::default() };
         let mut week: Option<String> = None;
         let damage = link_text::read_fields(parts, |name, value| {
             if name == "week" {
@@ -132,7 +148,7 @@ impl Schedule {
 mod tests {
     use super::*;
 
-    const LINK: &str = "1/basics/2027-01-28/time=1830/note=room.4/edit=4/order=c,a,b/skip=a\
+    const LINK: &str = "1/basics/5f3a9c/2027-01-28/time=1830/note=room.4/edit=4/order=c,a,b/skip=a\
                         /week=b/assign=code:echo/skip=quiz/minutes=intro:15/end";
 
     #[test]
@@ -168,10 +184,15 @@ mod tests {
 
     #[test]
     fn says_what_is_missing() {
-        assert!(Schedule::parse("1/basics/2027-0").unwrap_err().contains("no start date"));
+        assert!(Schedule::parse("1/basics/5f3a9c/2027-0").unwrap_err().contains("no start date"));
 
-        let (schedule, warnings) = Schedule::parse("1/basics/2027-01-28/time=18").unwrap();
+        let (schedule, warnings) = Schedule::parse("1/basics/5f3a9c/2027-01-28/time=18").unwrap();
         assert_eq!(schedule.time, "");
         assert!(warnings[0].contains("the meeting time"), "{warnings:?}");
+    }
+
+    #[test]
+    fn groups_created_at_different_times_have_different_ids() {
+        assert_ne!(Schedule::new_group_id(1), Schedule::new_group_id(2));
     }
 }

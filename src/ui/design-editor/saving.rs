@@ -186,14 +186,14 @@ impl Saving {
     /// Compares the designs that were sent for the meeting in the URL, if it names one.
     fn open_meeting(self) {
         let query = window().location().search().unwrap_or_default();
-        let day = query
+        let meeting = query
             .split(['?', '&'])
             .find_map(|pair| pair.strip_prefix(MEETING_PARAM)?.strip_prefix('='));
-        let (Some(day), Some(challenge)) = (day, self.editor.challenge()) else {
+        let (Some(meeting), Some(challenge)) = (meeting, self.editor.challenge()) else {
             return;
         };
         let (mut peers, mut errors) = (Vec::new(), Vec::new());
-        for member in study_store::with_untracked(|doc| doc.participants(day)) {
+        for member in study_store::with_untracked(|doc| doc.participants(meeting)) {
             match member.designs.get(&challenge.id).map(|payload| self.decode(payload)) {
                 Some(Ok((experiment, _))) => peers.push((member.name, experiment.design)),
                 Some(Err(error)) => {

@@ -12,6 +12,8 @@ use hb_study::format_iso_day;
 pub struct Event {
     /// What lets a calendar replace the event when it's exported again.
     pub id: String,
+    /// The number of edits. A calendar keeps the version of the event with the highest.
+    pub revision: u32,
     /// The date, in days since the Unix epoch.
     pub day: i64,
     /// When it starts and ends, unless it lasts all day.
@@ -41,6 +43,9 @@ pub fn to_ics(name: &str, events: impl IntoIterator<Item = Event>, today: i64) -
 
     for event in events {
         let mut entry = ics::Event::new(format!("{}@happens-before", event.id), created.clone());
+        if event.revision > 0 {
+            entry.push(Property::new("SEQUENCE", event.revision.to_string()));
+        }
         entry.push(start(&event));
         if let Some(time) = &event.time {
             entry.push(Property::new("DURATION", format!("PT{}M", time.minutes)));

@@ -219,8 +219,8 @@ fn corrupt_links_show_recovery_advice() {
         let full_url = meeting_url();
         for (link, message) in [
             (full_url.trim_end_matches("/end"), "Ask the sender to resend it"),
-            ("/group/#course=1/eight-weeks/2027-0", "no start date"),
-            ("/group/#course=1/eight-weeks/2027-01-14/ti", "the meeting time"),
+            ("/group/#course=1/eight-weeks/5f3a9c/2027-0", "no start date"),
+            ("/group/#course=1/eight-weeks/5f3a9c/2027-01-14/ti", "the meeting time"),
             ("/group/#meeting=1", "Ask the sender to resend it"),
             ("/group/#meeting=9/2027-01-14/end", "Reload the page"),
             ("/group/#with=eJwrSS0u", "resend it as a file"),

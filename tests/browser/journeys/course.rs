@@ -39,7 +39,7 @@ fn a_member_follows_the_link_of_a_course_that_the_leader_changed() {
 fn every_slide_on_sagas_fits_a_projector() {
     browser().run_test(|session| async move {
         session.set_viewport(1366, 768).await;
-        session.open("/group/#course=1/eight-weeks/2099-01-01/edit=1/order=sagas/end").await;
+        session.open("/group/#course=1/eight-weeks/5f3a9c/2099-01-01/edit=1/order=sagas/end").await;
         session.click("[data-command=present]").await;
         session.click("[data-command=notes]").await;
 

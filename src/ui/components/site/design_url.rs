@@ -4,7 +4,7 @@ use crate::dom::{browser, url_codec};
 
 /// The ID of the sandbox, which shares a namespace with the challenges.
 pub const SANDBOX: &str = "sandbox";
-/// The query parameter that holds the date of a meeting whose designs are to be compared.
+/// The query parameter that holds the key of a meeting whose designs are to be compared.
 pub const MEETING_PARAM: &str = "meeting";
 
 /// A design that a mock interview keeps apart from the reader's own. The page passes it to the editor,
@@ -50,8 +50,8 @@ pub fn sandbox_url(payload: &str) -> String {
     url_codec::path_with_payload(&design_url(SANDBOX), payload)
 }
 
-/// Returns the URL that compares the designs sent for the meeting on `day`.
+/// Returns the URL that compares the designs sent for the meeting with this key.
 #[must_use]
-pub fn comparison_url(id: &str, day: &str) -> String {
-    format!("{}?{MEETING_PARAM}={day}", design_url(id))
+pub fn comparison_url(id: &str, meeting: &str) -> String {
+    format!("{}?{MEETING_PARAM}={meeting}", design_url(id))
 }

@@ -30,7 +30,8 @@ fn event(courses: &Courses, session: &Session, link: &str) -> Option<Event> {
     let paragraphs: Vec<_> = paragraphs.into_iter().filter(|text| !text.is_empty()).collect();
 
     Some(Event {
-        id: format!("meeting-{}", meeting.day),
+        id: format!("meeting-{}", meeting.key()),
+        revision: meeting.revision,
         day: parse_iso_date(&meeting.day)?,
         time,
         title,

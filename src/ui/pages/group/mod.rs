@@ -80,7 +80,7 @@ fn notice_view(group: Group, notice: Notice) -> AnyView {
         Notice::Conflict(link) => {
             let adopt = move |_| group.adopt(&link);
             view! {
-                <p>"This link differs from the edited version that is saved in this browser and shown here."</p>
+                <p>"This link differs from the course or meeting that is saved in this browser and shown here."</p>
                 <button type="button" data-command="use-link" on:click=adopt>"Replace it with the link’s"</button>
             }
             .into_any()
@@ -93,7 +93,7 @@ fn notice_view(group: Group, notice: Notice) -> AnyView {
 #[component]
 fn OwnMeetings(group: Group) -> impl IntoView {
     let meetings = Memo::new(move |_| {
-        if group.is_hydrated.get() { study_store::with(own_meetings) } else { Vec::new() }
+        if group.is_hydrated.get() { study_store::with(Document::meetings) } else { Vec::new() }
     });
     let list = move || {
         let items: Vec<_> = meetings.get().into_iter().map(meeting_card).collect();
@@ -125,18 +125,6 @@ fn OwnMeetings(group: Group) -> impl IntoView {
             </details>
         </section>
     }
-}
-
-/// Returns the saved meetings, without the copies of a course's weeks that responses bring.
-fn own_meetings(doc: &Document) -> Vec<Meeting> {
-    let weeks = doc.course().map(|schedule| schedule.meetings()).unwrap_or_default();
-    // A leader's own meeting gets assignments only from an edit, and a copy has no revision.
-    let is_copy = |meeting: &Meeting| {
-        meeting.revision == 0
-            && !meeting.assignments.is_empty()
-            && weeks.iter().any(|(_, week)| week.day == meeting.day)
-    };
-    doc.meetings().into_iter().filter(|meeting| !is_copy(meeting)).collect()
 }
 
 fn meeting_card(meeting: Meeting) -> AnyView {

@@ -107,7 +107,8 @@ fn StartForm(group: Group, schedule: Schedule) -> impl IntoView {
         let time = time.get_untracked();
         if parse_iso_date(&start).is_some() {
             let zone = clock::time_zone().filter(|_| !time.is_empty()).unwrap_or_default();
-            group.start(&Schedule { start, time, zone, ..schedule.clone() }.into());
+            let id = Schedule::new_group_id(clock::now());
+            group.start(&Schedule { group: id, start, time, zone, ..schedule.clone() }.into());
         }
     };
     let set_day = move |event| day.set(event_target_value(&event));

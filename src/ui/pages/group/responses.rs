@@ -17,8 +17,8 @@ use hb_components::site::design_url::comparison_url;
 use hb_components::site::study_store;
 use hb_components::widgets::data_table::DataTable;
 use hb_study::{
-    AssignmentKind, Corruption, Document, Grade, MAX_DOCUMENT_BYTES, Meeting, Participant,
-    parse_document, rank_by_weakness,
+    AssignmentKind, Corruption, Document, Grade, GroupPlan, MAX_DOCUMENT_BYTES, Meeting,
+    Participant, parse_document, rank_by_weakness,
 };
 
 /// The form for the members' responses and the tables of them, collapsed by default.
@@ -26,7 +26,7 @@ use hb_study::{
 pub fn GroupResponses(meeting: Meeting) -> impl IntoView {
     let meeting = StoredValue::new(meeting);
     let participants = Memo::new(move |_| {
-        study_store::with(|doc| meeting.with_value(|meeting| doc.participants(&meeting.day)))
+        study_store::with(|doc| meeting.with_value(|meeting| doc.participants(meeting.key())))
     });
     let heading = move || match participants.with(Vec::len) {
         0 => "Collect the members’ answers".to_owned(),
@@ -154,9 +154,15 @@ fn parse_responses(text: Option<&str>) -> Option<Document> {
 }
 
 fn participant_names(responses: &Document) -> Vec<String> {
-    let meetings = responses.meetings().into_iter();
-    let participants = meetings.flat_map(|meeting| responses.participants(&meeting.day));
+    let meetings = responses.answered_meetings().into_iter();
+    let participants = meetings.flat_map(|key| responses.participants(key));
     participants.map(|participant| participant.name).collect()
+}
+
+/// Returns the plan and the date of the meeting that `responses` are for, once they are imported.
+fn answered_meeting(responses: &Document) -> Option<(GroupPlan, String)> {
+    let key = responses.answered_meetings().pop_last()?;
+    study_store::with_untracked(|doc| doc.merged(responses).find_meeting(key))
 }
 
 /// Describes the result of an import.
@@ -190,11 +196,11 @@ pub fn ImportPrompt(group: Group, link: String) -> impl IntoView {
         let Some(Some(responses)) = decoded.get_untracked() else {
             return;
         };
-        let day = responses.meetings().first().map(|meeting| meeting.day.clone());
+        let meeting = answered_meeting(&responses);
         study_store::update(|_, _| responses);
-        let day = day.unwrap_or_default();
-        if let Some(plan) = study_store::with_untracked(|doc| doc.group_plan_on(&day)) {
-            group.show(&plan, Some(day));
+        match meeting {
+            Some((plan, day)) => group.show(&plan, Some(day)),
+            None => group.show_home(),
         }
     };
     move || match decoded.get() {
@@ -205,12 +211,12 @@ pub fn ImportPrompt(group: Group, link: String) -> impl IntoView {
         }
         .into_any(),
         Some(Some(responses)) => {
-            let day = responses.meetings().first().map(|m| format_meeting_date(&m.day));
-            let message = format!(
-                "This link contains answers from {} for {}.",
-                participant_names(&responses).join(", "),
-                day.unwrap_or_default()
+            let meeting = answered_meeting(&responses).map_or_else(
+                || "a week that isn’t saved here. To see them, import them and open the group’s link".to_owned(),
+                |(_, day)| format_meeting_date(&day),
             );
+            let names = participant_names(&responses).join(", ");
+            let message = format!("This link contains answers from {names} for {meeting}.");
             view! {
                 <p class="lead">{message}</p>
                 <p class="buttons"><button type="button" data-command="take" on:click=on_import>"Import answers"</button></p>
@@ -269,7 +275,7 @@ fn designs(meeting: &Meeting, participants: &[Participant]) -> Option<AnyView> {
 pub fn comparison_link(meeting: &Meeting) -> Option<AnyView> {
     let id = meeting.challenge.as_ref()?;
     let title = design::title(&expect_context::<Library>().contents, id)?;
-    let url = comparison_url(id, &meeting.day);
+    let url = comparison_url(id, meeting.key());
     Some(view! { <a href=url>"Compare designs: "{title}</a> }.into_any())
 }
 

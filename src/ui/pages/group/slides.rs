@@ -38,7 +38,7 @@ impl Deck {
     /// Returns the slides of the meeting on screen.
     pub fn new(open: OpenPlan) -> Self {
         let session = open.session.get();
-        let participants = study_store::with(|doc| doc.participants(&session.meeting.day));
+        let participants = study_store::with(|doc| doc.participants(session.meeting.key()));
         let next_index = open.position() + 1;
         Self {
             slides: session.slides(&participants),

@@ -66,7 +66,7 @@ impl Source {
 pub enum Notice {
     /// It's damaged, as these messages explain.
     Problems(Vec<String>),
-    /// It has this plan, which could undo the edits to the saved one.
+    /// It has this plan, which is another group's or could undo the edits to the saved one.
     Conflict(GroupPlan),
 }
 
@@ -143,6 +143,12 @@ impl Group {
     pub fn show(self, plan: &GroupPlan, day: Option<String>) {
         self.replace_url.run(plan_url(plan));
         self.choose_day(day);
+    }
+
+    /// Shows the reader's course, or else the book's courses.
+    pub fn show_home(self) {
+        self.replace_url.run(URL.to_owned());
+        self.choose_day(None);
     }
 
     /// Shows the meeting on `day`, or else the next one, and moves the focus to its heading.

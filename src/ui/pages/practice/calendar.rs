@@ -14,6 +14,7 @@ pub fn to_ics(plan: &Plan, site: &str) -> String {
         });
         Event {
             id: calendar::date(day),
+            revision: 0,
             day,
             time: None,
             title: format!("Interview prep: {}", plan.focus(day)),
