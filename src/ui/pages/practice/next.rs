@@ -13,6 +13,9 @@ use hb_components::site::next_activity::{self, LINK_SELECTOR, NextActivity};
 use hb_components::site::{clock, study_store};
 use hb_study::{Activity, Completion, Next, Source};
 
+/// The attribute on the root element while the page has an unfinished task of the plan or the course.
+const ON_TASK_ATTR: &str = "data-on-task";
+
 /// Keeps the published activity up to date, and acts when the reader follows the link to it. Call
 /// it from an effect inside the router. It stops when that effect is cleaned up.
 pub(crate) fn publish() {
@@ -29,8 +32,8 @@ pub(crate) fn publish() {
         Next::after(&url, &plan, &course.read())
     });
 
-    Effect::new(move |_| next_activity::publish(next.read().as_ref().map(describe).as_ref()));
-    on_cleanup(|| next_activity::publish(None));
+    Effect::new(move |_| announce(next.read().as_ref()));
+    on_cleanup(|| announce(None));
 
     // The capture phase comes before the router, which changes what is next.
     browser::on_capture("click", move |event| {
@@ -40,6 +43,12 @@ pub(crate) fn publish() {
             move_on(&next);
         }
     });
+}
+
+/// Tells the links and the stylesheet what is next.
+fn announce(next: Option<&Next>) {
+    next_activity::publish(next.map(describe).as_ref());
+    browser::set_root_flag(ON_TASK_ATTR, next.is_some_and(|next| !next.completions.is_empty()));
 }
 
 /// Returns the reader's plan once its curriculum has loaded, and subscribes to it.
