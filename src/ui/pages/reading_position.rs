@@ -10,6 +10,7 @@ use super::library::Library;
 use hb_book::ChapterCard;
 use hb_components::dom::{browser, lazy_layout};
 use hb_components::site::navigation::Navigation;
+use hb_components::site::next_activity::{self, NextActivity};
 use hb_components::site::run_url::extract_run;
 use hb_components::site::{clock, study_store};
 use hb_study::{ReadingTracker, Register, SectionSample, ViewportSample, parse_position};
@@ -40,8 +41,8 @@ struct ResumeTarget {
     title: String,
     /// When the reader was last there, or `None` for an upcoming chapter.
     visited_at: Option<u64>,
-    /// The reading time of an upcoming chapter.
-    minutes: u16,
+    /// What to say about something upcoming, such as its reading time.
+    detail: String,
     /// The number of blocks past the heading in the URL.
     block_index: usize,
 }
@@ -64,15 +65,20 @@ impl ResumeTarget {
         Self {
             url: chapter_url(&card.slug),
             title: card.title.clone(),
-            minutes: essentials::reading_minutes(card),
+            detail: format!("{} min", essentials::reading_minutes(card)),
             ..Self::default()
         }
     }
+
+    /// Creates a target at the next task of a plan or a course.
+    fn from_task(NextActivity { label, title, url }: NextActivity) -> Self {
+        Self { url, title, detail: label, ..Self::default() }
+    }
 }
 
-/// Describes how long ago the reader visited a chapter, or else how long it takes to read.
-fn time_label(visited_at: Option<u64>, minutes: u16) -> String {
-    visited_at.map_or_else(|| format!("{minutes} min"), clock::age)
+/// Describes how long ago the reader visited a chapter, or else returns the target's `detail`.
+fn time_label(visited_at: Option<u64>, detail: &str) -> String {
+    visited_at.map_or_else(|| detail.to_owned(), clock::age)
 }
 
 /// Shows where the reader left off, below the chapter header. Its space is reserved from the start.
@@ -102,7 +108,7 @@ pub fn ResumeBanner(
         };
         view! {
             <span class="resume-section">"You left off at "<em>{target.title}</em></span>
-            <span class="resume-age">{move || time_label(target.visited_at, target.minutes)}</span>
+            <span class="resume-age">{move || time_label(target.visited_at, &target.detail)}</span>
             <a href=target.url aria-label=label on:click=on_click>"Continue"</a>
         }
     };
@@ -111,12 +117,17 @@ pub fn ResumeBanner(
 
 /// The link at the top of the home page for continuing to read.
 ///
-/// It points to the most recent chapter or, if that is finished, to the next one. Its space is reserved from the start.
+/// It points to the next task of the reader's plan or course. Without one, it points to the most recent chapter
+/// or, if that is finished, to the next one. Its space is reserved from the start.
 #[component]
 pub fn ContinueReading() -> impl IntoView {
     let library = expect_context::<Library>();
     let navigation = expect_context::<Navigation>();
+    let task = next_activity::published();
     let target = move || {
+        if let Some(task) = task.get() {
+            return Some(ResumeTarget::from_task(task));
+        }
         study_store::with(|doc| {
             // Progress from a newer release may refer to chapters that this one lacks.
             let last = doc.last_position(|chapter| library.card(chapter).is_some());
@@ -132,6 +143,7 @@ pub fn ContinueReading() -> impl IntoView {
     let current_target = target.clone();
     Effect::new(move |_| {
         study_store::open();
+        task.track();
         browser::set_root_flag(RETURNING_ATTR, untrack(&current_target).is_some());
     });
     let render = move |target: ResumeTarget| {
@@ -141,7 +153,7 @@ pub fn ContinueReading() -> impl IntoView {
         let on_click = move |_| navigation.after_navigation(move || scroll_to_block(block));
         view! {
             <a class="resume-link" href=target.url aria-label=label on:click=on_click>{action}</a>
-            <span class="resume-section"><em>{target.title}</em>" "<span class="resume-age">{move || time_label(target.visited_at, target.minutes)}</span></span>
+            <span class="resume-section"><em>{target.title}</em>" "<span class="resume-age">{move || time_label(target.visited_at, &target.detail)}</span></span>
         }
     };
     view! { <p class="resume">{move || target().map(render)}</p> }
