@@ -22,7 +22,7 @@ async fn choose_essentials(session: &Session) {
 
 /// Chromium notes each time that the page measures folded text, which it does to give wide tables
 /// and formulas their tab stops in advance. Nothing else may be logged.
-async fn expect_no_errors(session: &Session) {
+pub(super) async fn expect_no_errors(session: &Session) {
     let mut messages = session.console().await;
     messages.retain(|message| !message.contains("subtree hidden by content-visibility"));
     assert!(messages.is_empty(), "{messages:#?}");

@@ -51,7 +51,8 @@ async fn follow_plan(session: &Session, url: &str) {
 
 #[test]
 fn tasks_of_a_plan_follow_each_other_without_going_back_to_it() {
-    browser().run_test(|session| async move {
+    // A plan turns on “Essentials only,” and Chromium logs each measurement of a folded section.
+    browser().allow_console_messages().run_test(|session| async move {
         session.set_viewport(360, 740).await;
         session.open("/practice/").await;
         session.click("[data-command=make-plan]").await;
@@ -76,11 +77,12 @@ fn tasks_of_a_plan_follow_each_other_without_going_back_to_it() {
         session.wait_for_text(".plan-tasks .primary", "Continue").await;
         let done = "document.querySelectorAll('.plan-tasks :checked').length";
         session.wait_until("four tasks are done", &format!("{done} === 4")).await;
+        super::essentials::expect_no_errors(&session).await;
     });
 }
 
 #[test]
-fn three_senior_replication_questions_reach_the_review_in_12_actions() {
+fn three_core_replication_questions_reach_the_flashcards_in_12_actions() {
     browser().run_test(|session| async move {
         session.set_viewport(360, 740).await;
         let mut task = Task::start(&session, 12).await;
@@ -90,8 +92,11 @@ fn three_senior_replication_questions_reach_the_review_in_12_actions() {
         task.click("[data-command=begin]").await;
         for grade in ["known", "hard", "missed"] {
             task.click("[data-command=show]").await;
-            session.wait_for_text(".interview-question", "senior · Replication").await;
+            session.wait_for_text(".interview-question", " · Replication").await;
+            // Every scenario has a full answer, and these core questions have none.
             session.find(".answer").await;
+            let is_core = "!document.querySelector('.answer').textContent.includes('Full answer')";
+            session.expect("it's a core question", is_core).await;
             task.click(&format!("[data-command={grade}]")).await;
         }
         task.click(".drill a[href='review/']").await;
