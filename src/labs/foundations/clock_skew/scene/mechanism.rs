@@ -80,7 +80,7 @@ impl Painter<'_> {
         let tag = Pill::new(text, start.offset(LEAD, 0.0), tone_of(sent.machine));
         let tag = tag.align(Align::Start);
         if self.layout.canvas == Canvas::Wide && tag.bounds().right + LEAD < route.point_at(1.0).x {
-            self.scene.add_first_that_fits("message/stamp", [tag]);
+            self.scene.add_first_that_fits("message/timestamp", [tag]);
         }
     }
 

@@ -59,7 +59,7 @@ impl Painter<'_> {
 
     /// Draws where a clock's long hand was, and an arrow around the rim to where it is now.
     fn winding(&mut self, side: Side, face: Rect, [from, to]: [f64; 2]) {
-        /// The shortest arc that has room for an arrowhead, in turns.
+        /// The shortest arc that has room for an arrowhead, in revolutions.
         const MIN_ARC: f64 = 0.08;
 
         if (to - from).abs() < MIN_ARC {
@@ -226,7 +226,7 @@ impl Painter<'_> {
     }
 }
 
-/// Returns how far past the hour the long hand is, in turns, for an error in microseconds.
+/// Returns how far past the hour the long hand is, in revolutions, for an error in microseconds.
 fn hand_turn(error: i64) -> f64 {
     (error as f64 / ERROR_PER_TURN).clamp(-MAX_TURN, MAX_TURN)
 }

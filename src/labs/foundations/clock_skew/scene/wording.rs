@@ -64,7 +64,7 @@ pub(super) fn callout(contest: &Contest, canvas: Canvas) -> Option<String> {
         Verdict::Lost if is_logical => canvas.pick(
             format!("{receiver} missed {rival}’s timestamp, so {name}’s is too low."),
             format!(
-                "{receiver} stamps above any write it has seen, but it hadn’t seen {rival}’s yet."
+                "{receiver} stays ahead of writes it has seen, but it hadn’t seen {rival}’s yet."
             ),
         ),
         Verdict::Lost if is_set_back => {
