@@ -105,6 +105,11 @@ impl Auditor {
         visited
     }
 
+    /// Records that an attempt to call `callee` was duplicated by a hedge.
+    pub fn hedge(&mut self, id: RequestId, callee: ComponentId) {
+        self.update(id, |audit| audit.hedges.push(callee));
+    }
+
     /// Records a failed attempt to call `callee`.
     pub fn fail(&mut self, id: RequestId, callee: ComponentId) {
         self.update(id, |audit| {

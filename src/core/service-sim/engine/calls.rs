@@ -208,6 +208,10 @@ impl Context {
         }
         self.report_breaker(from, edge);
 
+        if hedge && let Some(auditor) = &mut self.auditor {
+            auditor.hedge(self.calls[id].request.id, self.routes[edge.0].edge.to);
+        }
+
         let instance = self.choose_instance(id, hedge, components);
         self.send(Attempt { call: id, hedge, started: now, instance, span });
     }

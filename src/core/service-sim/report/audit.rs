@@ -42,6 +42,8 @@ pub struct Audit {
     pub computed: Vec<(Micros, Distribution, Option<EdgeId>)>,
     /// How many of its attempts failed, for each callee that had any failures.
     pub failed_calls: Vec<(ComponentId, u32)>,
+    /// The callee of each hedge that was sent for it.
+    pub hedges: Vec<ComponentId>,
     /// Whether it left work to a broker's consumers or to a periodic job.
     pub deferred: bool,
     /// How many of those messages and rows are still waiting to be processed.
