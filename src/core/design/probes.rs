@@ -7,8 +7,8 @@
 use std::collections::BTreeSet;
 
 use hb_service_sim::{
-    Arrivals, BrokerKind, Design, Experiment, Fault, FaultKind, Keys, Replication, Traffic,
-    Workload,
+    Arrivals, BrokerKind, Condition, Design, Experiment, Fault, FaultKind, Keys, Replication, Step,
+    Traffic, Workload,
 };
 use hb_theory::Micros;
 
@@ -16,7 +16,8 @@ use crate::{
     Challenge, Check, Requirement, Tier,
     grade::run::Conditions,
     hazard::{self, HazardRun},
-    text, timers,
+    text,
+    timers::{self, LONGEST_TIMER},
     walk::{self, Component, component_of},
 };
 
@@ -25,13 +26,20 @@ const SECOND: Micros = Micros::from_secs(1);
 const ONSET: Micros = Micros::from_secs(2);
 /// Requests per second to each endpoint.
 const RATE: u32 = 20;
-/// The most failed calls to a component for one request, in an outage of one second. This allows
-/// five immediate attempts for each of a job's ten scans.
-const MOST_FAILED_CALLS: u32 = 60;
-/// The most calls to an external service for a request that needs one. This allows a hedge.
-const MOST_EXTERNAL_CALLS: usize = 2;
-/// The percentage of requests that may exceed [`MOST_EXTERNAL_CALLS`].
-const UNLUCKY_PERCENT: f64 = 10.0;
+/// The outages in which failed calls are counted.
+const FLOOD_LIMITS: [FloodLimit; 2] = [
+    // A few immediate attempts, at no more than two layers.
+    FloodLimit { outage: Micros::from_millis(100), failed_calls: 20 },
+    // Five immediate attempts for each of a job's ten scans.
+    FloodLimit { outage: SECOND, failed_calls: 60 },
+];
+/// The percentage of requests that may call an external service more than once when nothing
+/// fails. This allows a hedge for the slowest calls.
+const HEDGED_PERCENT: f64 = 25.0;
+/// The highest `stop-unless` limit in the probe of a busy key, which therefore reaches every limit.
+const HIGHEST_LIMIT: u32 = 3;
+/// Requests per second for a busy key. Each request finishes before the next one starts.
+const BUSY_KEY_RATE: f64 = 1.0;
 /// The outage that accepted work must survive. A broker may dead-letter a message after that.
 const LONG_OUTAGE: Micros = Micros::from_secs(60);
 /// The time between requests for most of a long outage.
@@ -46,6 +54,15 @@ const LOG_PACE: Micros = Micros::from_millis(100);
 /// How long before a failure requests start or are held up, so that it hits them between two
 /// steps.
 const LEAD: Micros = Micros::from_millis(300);
+/// When a probe interrupts the requests that started at [`ONSET`].
+const INTERRUPTION: Micros = Micros(ONSET.0 + SECOND.0 / 2);
+
+/// The most failed calls to a component for one request, in an outage of some length.
+#[derive(Clone, Copy)]
+struct FloodLimit {
+    outage: Micros,
+    failed_calls: u32,
+}
 
 /// A run, and what must hold in it.
 type ProbeRun = (HazardRun, Vec<Requirement>);
@@ -64,10 +81,12 @@ pub(crate) fn probes(challenge: &Challenge, design: &Design) -> Vec<Probe> {
     let probe = |label: &str, runs| Probe { label: label.to_owned(), runs };
     vec![
         probe("Makes no stray writes or calls", planner.side_effects()),
+        probe("Keeps working as data grows", planner.busy_key()),
         probe("Doesn’t flood a failing component", planner.storms()),
         probe("Accepted work survives a long outage", planner.long_outages()),
         probe("Accepted writes survive a failover", planner.failovers()),
-        probe("Caches catch up after a restart", planner.lost_invalidations()),
+        probe("An abandoned request leaves nothing locked", planner.abandoned_claims()),
+        probe("Caches catch up with the data", planner.outdated_caches()),
     ]
 }
 
@@ -242,12 +261,12 @@ impl<'a> Planner<'a> {
             }
             _ => check.store().is_some_and(|store| service.uses(store)),
         });
-        let at_most = if is_needed { MOST_EXTERNAL_CALLS } else { 0 };
-        let tolerance = if is_needed { UNLUCKY_PERCENT } else { 0.0 };
+        let at_most = usize::from(is_needed);
+        let tolerance = if is_needed { HEDGED_PERCENT } else { 0.0 };
 
         let callee = service.phrase();
         let requirement = entry.require(
-            format!("At most {at_most} calls to {callee} for each of these requests"),
+            format!("At most {} to {callee} per request", text::count(at_most, "call")),
             Check::Repeats { work: service.name.to_owned(), at_most },
             format!("{{value}} made needless calls to {callee}"),
         );
@@ -273,7 +292,35 @@ impl<'a> Planner<'a> {
         vec![(hazard_run, requirements)]
     }
 
-    /// Fails each component for a second, and counts the calls that it gets in that time.
+    /// Sends each endpoint enough requests for one key to pass every `stop-unless` limit.
+    fn busy_key(&self) -> Vec<ProbeRun> {
+        let mut design = self.design.clone();
+        for step in walk::programs_of_design_mut(&mut design).flatten() {
+            if let Step::StopUnless(Condition::AtMost(limit) | Condition::AtLeast(limit)) = step {
+                *limit = HIGHEST_LIMIT.min(*limit);
+            }
+        }
+        // The stage's own traffic reaches a limit that is this low.
+        if design == *self.design {
+            return Vec::new();
+        }
+
+        let stop = Micros::from_secs(2 * u64::from(HIGHEST_LIMIT));
+        let traffic = self.entries.iter().map(|entry| Traffic {
+            keys: Keys::Uniform(1),
+            ..entry.traffic(BUSY_KEY_RATE, Micros::ZERO, stop)
+        });
+
+        let key = &self.challenge.key;
+        let hazard_run = HazardRun {
+            situation: format!("one {key} passed a stop-unless limit (lowered to {HIGHEST_LIMIT})"),
+            experiment: timers::wait_for_all(experiment(design, traffic.collect(), Vec::new())),
+            conditions: Conditions::AcceptedOnly,
+        };
+        vec![(hazard_run, self.promises().collect())]
+    }
+
+    /// Fails each component briefly, and counts the calls that it gets in that time.
     fn storms(&self) -> Vec<ProbeRun> {
         // Without fan-outs, every call after a request's first is a retry.
         let mut design = pace_logs(self.design.clone());
@@ -281,40 +328,56 @@ impl<'a> Planner<'a> {
             call.fan_out = None;
         }
 
+        let mut runs = Vec::new();
+        for target in self.targets() {
+            for limit in FLOOD_LIMITS {
+                runs.extend(self.flood_runs(&design, &target, limit));
+            }
+        }
+        runs
+    }
+
+    /// Returns one run for each way that a target can fail, because a call can retry one kind of
+    /// failure and not the other.
+    fn flood_runs(
+        &self,
+        design: &Design,
+        target: &Component<'_>,
+        limit: FloodLimit,
+    ) -> [ProbeRun; 2] {
+        let FloodLimit { outage, failed_calls } = limit;
+
         // Endpoints use different keys, so that none fills a cache for another.
-        let mut traffic = self.steady_traffic(ONSET, ONSET.plus(SECOND));
+        let mut traffic = self.steady_traffic(ONSET, ONSET.plus(outage));
         for (source, first) in traffic.iter_mut().zip((0..).step_by(RATE as usize)) {
             source.keys = Keys::Trace((first..first + u64::from(RATE)).collect());
         }
 
-        let mut runs = Vec::new();
-        for target in self.targets() {
-            let callee = target.phrase();
-            let limit = require(
-                format!("At most {MOST_FAILED_CALLS} failed calls to {callee} per request"),
-                Check::FailedCalls { to: target.name.to_owned(), at_most: MOST_FAILED_CALLS },
-                "{value} kept calling it with too little backoff".to_owned(),
-            );
-            // A call can retry one kind of failure and not the other.
-            for (kind, event) in
-                [(FaultKind::ErrorRate(1.0), "returned errors"), (FaultKind::Crash, "was down")]
-            {
-                let outage = Fault::new(ONSET, kind, target.name).lasting(SECOND);
-                let hazard_run = HazardRun {
-                    situation: format!("{callee} {event} for {SECOND}"),
-                    experiment: experiment(design.clone(), traffic.clone(), vec![outage]),
-                    conditions: Conditions::DataOnly,
-                };
-                runs.push((hazard_run, vec![limit.clone()]));
-            }
-        }
-        runs
+        let callee = target.phrase();
+        let requirement = require(
+            format!("At most {failed_calls} failed calls to {callee} per request"),
+            Check::FailedCalls { to: target.name.to_owned(), at_most: failed_calls },
+            "{value} kept calling it with too little backoff".to_owned(),
+        );
+
+        let failures =
+            [(FaultKind::ErrorRate(1.0), "returned errors"), (FaultKind::Crash, "was down")];
+        failures.map(|(kind, event)| {
+            let fault = Fault::new(ONSET, kind, target.name).lasting(outage);
+            let hazard_run = HazardRun {
+                situation: format!("{callee} {event} for {outage}"),
+                experiment: experiment(design.clone(), traffic.clone(), vec![fault]),
+                conditions: Conditions::DataOnly,
+            };
+            (hazard_run, vec![requirement.clone()])
+        })
     }
 
     /// Fails each component for [`LONG_OUTAGE`], and then for just longer than each table's timers.
     fn long_outages(&self) -> Vec<ProbeRun> {
         let mut design = pace_logs(self.design.clone());
         timers::shorten(&mut design);
+        self.shrink_lossy_brokers(&mut design);
         let mut runs = self.outages(&design, LONG_OUTAGE);
 
         // A timer that refunds or releases something can race with retries that outlast it.
@@ -337,6 +400,31 @@ impl<'a> Planner<'a> {
             runs.extend(self.outages(&design, length));
         }
         runs
+    }
+
+    /// Makes a probe's light traffic fill each broker that the stage's traffic would fill in a
+    /// [`LONG_OUTAGE`], if its publishers ignore failures.
+    fn shrink_lossy_brokers(&self, design: &mut Design) {
+        let stage = self.challenge.stages.last();
+        let sources = stage.iter().flat_map(|stage| &stage.workload.traffic);
+        let rates = sources.filter_map(|source| match source.arrivals {
+            Arrivals::Constant(rate) | Arrivals::Poisson(rate) if source.start == Micros::ZERO => {
+                Some(rate)
+            }
+            _ => None,
+        });
+        let backlog = rates.sum::<f64>() * (LONG_OUTAGE.0 / SECOND.0) as f64;
+
+        let calls = walk::all_steps(self.design).flat_map(Step::calls);
+        let lossy: BTreeSet<_> =
+            calls.filter(|call| call.fallback).map(|call| component_of(&call.to)).collect();
+
+        for broker in &mut design.brokers {
+            let would_fill = broker.capacity.is_some_and(|capacity| (capacity as f64) < backlog);
+            if would_fill && lossy.contains(broker.name.as_str()) {
+                broker.capacity = Some(1);
+            }
+        }
     }
 
     /// Returns one run for each target, in which every call to it fails for `length`.
@@ -400,14 +488,88 @@ impl<'a> Planner<'a> {
         self.targets().filter(can_lose_writes).map(run).collect()
     }
 
-    /// Fills the caches, restarts the services in the middle of some writes, and reads again
-    /// much later.
-    fn lost_invalidations(&self) -> Vec<ProbeRun> {
+    /// Restarts the services at [`INTERRUPTION`]. Late responses from the databases keep requests
+    /// in progress until then.
+    fn interruption(&self) -> Vec<Fault> {
+        let late = FaultKind::LateResponses { share: 1.0, delay: LEAD };
+        let databases = self.design.databases.iter();
+        let delays = databases.map(|database| {
+            Fault::new(INTERRUPTION.minus(LEAD), late, &database.name).lasting(LEAD)
+        });
+
+        let restarts = hazard::restart_services(self.challenge, self.design, INTERRUPTION);
+        delays.chain(restarts).collect()
+    }
+
+    /// Interrupts requests that compete for keys, and asks for the same keys after every timer.
+    fn abandoned_claims(&self) -> Vec<ProbeRun> {
+        // These users give up instead of retrying.
+        let mut design = pace_logs(self.design.clone());
+        for (call, _) in walk::all_calls_mut(&mut design).filter(|&(_, is_client)| is_client) {
+            call.retry = None;
+        }
+        let later = ONSET.plus(SECOND).plus(timers::shorten(&mut design));
+
+        let mut runs = Vec::new();
+        for &entry in &self.entries {
+            let is_claim =
+                |check: &&Check| matches!(check, Check::Stored { unless_taken: true, .. });
+            let Some(claim) = self.checks_of(entry).find(is_claim) else { continue };
+
+            let key = &self.challenge.key;
+            let requirement = entry.require(
+                format!("Each {key} that nobody got is still available"),
+                claim.without_deadline(),
+                "{value} {were} {outcome}".to_owned(),
+            );
+
+            let rounds = [ONSET, later];
+            let traffic = rounds.map(|start| entry.traffic(RATE.into(), start, start.plus(SECOND)));
+            let experiment = experiment(design.clone(), traffic.into(), self.interruption());
+            let hazard_run = HazardRun {
+                situation: "users gave up after a restart, and others came much later".to_owned(),
+                experiment: timers::wait_for_all(experiment),
+                conditions: Conditions::Calm,
+            };
+            runs.push((hazard_run, vec![requirement]));
+        }
+        runs
+    }
+
+    /// Checks that caches notice writes: soon if nothing fails, and in the end after a restart.
+    fn outdated_caches(&self) -> Vec<ProbeRun> {
+        if self.design.caches.is_empty() {
+            return Vec::new();
+        }
+
+        let calm = self.reread(
+            self.design.clone(),
+            LONGEST_TIMER,
+            Vec::new(),
+            &format!("data was read again {LONGEST_TIMER} after it changed"),
+        );
+
         let mut design = self.design.clone();
         let timer_wait = timers::shorten(&mut design);
         let ttl_wait = timers::shorten_ttls(&mut design);
-        let wait = timer_wait.plus(ttl_wait);
-        let restart = ONSET.plus(Micros(SECOND.0 / 2));
+        let restart = self.reread(
+            design,
+            timer_wait.plus(ttl_wait),
+            self.interruption(),
+            "services restarted in the middle of some writes, and every TTL had passed",
+        );
+        calm.into_iter().chain(restart).collect()
+    }
+
+    /// Fills the caches, writes to the same keys, and reads them again after `wait`. Returns `None`
+    /// if no endpoint has to read anything.
+    fn reread(
+        &self,
+        design: Design,
+        wait: Micros,
+        faults: Vec<Fault>,
+        situation: &str,
+    ) -> Option<ProbeRun> {
         let later = ONSET.plus(SECOND).plus(wait);
 
         let mut traffic = Vec::new();
@@ -425,30 +587,18 @@ impl<'a> Planner<'a> {
                 ..entry.traffic(RATE.into(), start, start.plus(SECOND))
             }));
             let requirement = entry.require(
-                "Every saved change is visible in the end".to_owned(),
+                "Every saved change becomes visible".to_owned(),
                 Check::Converges(store.to_owned()),
-                "{value} still got an old value after every TTL had passed".to_owned(),
+                "{value} still got an old value".to_owned(),
             );
             requirements.push(Requirement { source: Some(traffic.len() - 1), ..requirement });
         }
-        if requirements.is_empty() || design.caches.is_empty() {
-            return Vec::new();
-        }
-
-        // Late responses from the databases keep writes in progress until the restart.
-        let late = FaultKind::LateResponses { share: 1.0, delay: LEAD };
-        let delays = design
-            .databases
-            .iter()
-            .map(|database| Fault::new(restart.minus(LEAD), late, &database.name).lasting(LEAD));
-        let restarts = hazard::restart_services(self.challenge, &design, restart);
-        let faults = delays.chain(restarts).collect();
 
         let hazard_run = HazardRun {
-            situation: "services restarted in the middle of some writes".to_owned(),
+            situation: situation.to_owned(),
             experiment: experiment(design, traffic, faults),
             conditions: Conditions::DataOnly,
         };
-        vec![(hazard_run, requirements)]
+        (!requirements.is_empty()).then_some((hazard_run, requirements))
     }
 }

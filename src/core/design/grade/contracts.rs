@@ -39,17 +39,17 @@ struct Completion {
 }
 
 impl<'a> FinishedRun<'a> {
-    /// Finds the requests that violate a data check. If the design lacks a database that the check
+    /// Finds the requests that violate a data check. If the design lacks a component that the check
     /// names, they all do.
     pub fn violations(&self, check: &Check, requests: &[&'a Audit]) -> Vec<Problem<'a>> {
         self.apply_check(check, requests).unwrap_or_else(|| {
-            let clause = "the design lacks a database that this requirement checks";
+            let clause = "the design lacks a component that this requirement checks";
             let cause = Cause::new(Topic::Incomplete, None, clause.to_owned());
             check_each(requests, |request| Some(Problem::new(&[request], cause.clone())))
         })
     }
 
-    /// Returns a check's violations, or `None` if it names an unknown database.
+    /// Returns a check's violations, or `None` if it names an unknown component.
     fn apply_check(&self, check: &Check, requests: &[&'a Audit]) -> Option<Vec<Problem<'a>>> {
         Some(match check {
             Check::Reads { store, keys, staleness, own_writes, read_only, .. } => {
@@ -118,7 +118,8 @@ impl<'a> FinishedRun<'a> {
                 check_each_success(requests, |request| self.missing_work(request, work, *within))
             }
             Check::FailedCalls { to, at_most } => {
-                check_each(requests, |request| self.excess_calls(request, to, *at_most))
+                let callee = self.scene.report.topology.component(to)?;
+                check_each(requests, |request| self.excess_calls(request, callee, *at_most))
             }
             Check::Repeats { work, at_most } => {
                 check_each(requests, |request| self.repeated_work(request, work, *at_most))
@@ -138,7 +139,9 @@ impl<'a> FinishedRun<'a> {
             }
             Check::FanOut(_) => {
                 let copies = request.writes.iter().filter(|write| write.key != request.key);
-                self.ignored_call(request, copies.map(|write| write.best_effort))
+                let table = TableId::of_write(copies.clone().next()?);
+                let paths = copies.map(|write| write.best_effort);
+                self.buffered_write(request, table).or_else(|| self.ignored_call(request, paths))
             }
             Check::Runs { work, .. } => {
                 let completions = self.completions(request, work).into_iter();
@@ -231,8 +234,8 @@ impl<'a> FinishedRun<'a> {
         let cache = self.scene.name(read.via);
         let clause = format!(
             "request A changed {key}, but nothing removed the old value from {cache}, so B \
-             still got it. An invalidation can be lost, so it needs a TTL as a backstop, or a \
-             broker that repeats it"
+             still got it. Every write must invalidate it. An invalidation can also be lost, so it \
+             needs a TTL as a backstop, or a broker that repeats it"
         );
         let cause = Cause::new(Topic::Invalidation, read.via, clause);
         Some(Problem::new(&[missed.request, request], cause))
@@ -463,8 +466,12 @@ impl<'a> FinishedRun<'a> {
     }
 
     /// Finds more than `limit` failed calls to a service on behalf of one request.
-    fn excess_calls(&self, request: &'a Audit, service: &str, limit: u32) -> Option<Problem<'a>> {
-        let callee = self.scene.report.topology.component(service)?;
+    fn excess_calls(
+        &self,
+        request: &'a Audit,
+        callee: ComponentId,
+        limit: u32,
+    ) -> Option<Problem<'a>> {
         let &(_, calls) =
             request.failed_calls.iter().find(|&&(id, calls)| id == callee && calls > limit)?;
 
@@ -476,15 +483,26 @@ impl<'a> FinishedRun<'a> {
 
     /// Finds work that ran more than `limit` times for one request.
     fn repeated_work(&self, request: &'a Audit, work: &str, limit: usize) -> Option<Problem<'a>> {
-        let times = self.completions(request, work).len();
+        // The slower of two hedged attempts is canceled, but the service has already started it.
+        let service = self.scene.report.topology.component(component_of(work));
+        let hedges = request.hedges.iter().filter(|&&callee| Some(callee) == service).count();
+
+        let times = self.completions(request, work).len() + hedges;
         if times <= limit {
             return None;
         }
 
-        let service = self.scene.report.topology.component(component_of(work));
         let subject =
             service.map_or_else(|| format!("the “{work}” step"), |id| self.scene.name(id));
         let clause = format!("{subject} ran {} for this one request", count(times, "time"));
+        if hedges > 0 {
+            let clause = format!(
+                "a hedge was sent while the first call was still running, so {clause}. Hedge \
+                 only the slowest few percent of calls"
+            );
+            return Some(Problem::new(&[request], Cause::new(Topic::Retries, service, clause)));
+        }
+
         let problem = Problem::new(&[request], Cause::new(Topic::Retries, service, clause));
         Some(problem.then(service.map_or(Inquiry::Closed, Inquiry::Rerun)))
     }

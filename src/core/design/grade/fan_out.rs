@@ -82,7 +82,8 @@ impl<'a> FinishedRun<'a> {
         stale_reads: &StaleReads<'a>,
         rule: &FanOut,
     ) -> Option<Problem<'a>> {
-        let keys = u32::try_from(copies(post, table)).ok();
+        // A copy beyond the last follower's key is in a stranger's timeline.
+        let keys = u32::try_from(copies(post, table).min(rule.followers)).ok();
         let missed_by_feed = || {
             let &(feed, read) = stale_reads.get(&(table, post.id))?;
             self.stale_read(feed, read, post.id, Some(rule.within))
