@@ -36,6 +36,13 @@ const FLOOD_LIMITS: [FloodLimit; 2] = [
 /// The percentage of requests that may call an external service more than once when nothing
 /// fails. This allows a hedge for the slowest calls.
 const HEDGED_PERCENT: f64 = 25.0;
+/// The most calls to an external service for any request when nothing fails.
+const MOST_EXTERNAL_CALLS: usize = 3;
+/// How late a slow component's responses are.
+const SLOWNESS: Micros = Micros::from_millis(300);
+/// The longest that users will wait for a hold to expire or a cache to catch up. A longer TTL
+/// counts as none.
+const LONGEST_USEFUL_TTL: Micros = Micros::from_secs(15 * 60);
 /// The highest `stop-unless` limit in the probe of a busy key, which therefore reaches every limit.
 const HIGHEST_LIMIT: u32 = 3;
 /// Requests per second for a busy key. Each request finishes before the next one starts.
@@ -83,9 +90,11 @@ pub(crate) fn probes(challenge: &Challenge, design: &Design) -> Vec<Probe> {
         probe("Makes no stray writes or calls", planner.side_effects()),
         probe("Keeps working as data grows", planner.busy_key()),
         probe("Doesn’t flood a failing component", planner.storms()),
+        probe("Data survives a slow component", planner.slow_components()),
         probe("Accepted work survives a long outage", planner.long_outages()),
         probe("Accepted writes survive a failover", planner.failovers()),
         probe("An abandoned request leaves nothing locked", planner.abandoned_claims()),
+        probe("Undo steps survive an outage", planner.failed_undos()),
         probe("Caches catch up with the data", planner.outdated_caches()),
     ]
 }
@@ -254,23 +263,28 @@ impl<'a> Planner<'a> {
     }
 
     /// Limits the calls to an external service, to none unless a requirement needs them.
-    fn no_stray_calls(&self, service: &Component<'_>, entry: Entry<'a>) -> Requirement {
+    fn no_stray_calls(&self, service: &Component<'_>, entry: Entry<'a>) -> Vec<Requirement> {
         let is_needed = self.checks_of(entry).any(|check| match check {
             Check::Runs { work, .. } | Check::WrittenAfter { work, .. } => {
                 component_of(work) == service.name
             }
             _ => check.store().is_some_and(|store| service.uses(store)),
         });
-        let at_most = usize::from(is_needed);
-        let tolerance = if is_needed { HEDGED_PERCENT } else { 0.0 };
 
         let callee = service.phrase();
-        let requirement = entry.require(
-            format!("At most {} to {callee} per request", text::count(at_most, "call")),
-            Check::Repeats { work: service.name.to_owned(), at_most },
-            format!("{{value}} made needless calls to {callee}"),
-        );
-        Requirement { tolerance, ..requirement }
+        let limit = |at_most| {
+            entry.require(
+                format!("At most {} to {callee} per request", text::count(at_most, "call")),
+                Check::Repeats { work: service.name.to_owned(), at_most },
+                format!("{{value}} made needless calls to {callee}"),
+            )
+        };
+
+        if is_needed {
+            vec![Requirement { tolerance: HEDGED_PERCENT, ..limit(1) }, limit(MOST_EXTERNAL_CALLS)]
+        } else {
+            vec![limit(0)]
+        }
     }
 
     /// Sends light traffic without faults, and looks for writes and calls that nothing requires.
@@ -279,7 +293,8 @@ impl<'a> Planner<'a> {
         for service in self.targets() {
             if service.tier == Tier::Service && self.challenge.is_external(service.name) {
                 let entries = self.entries.iter();
-                requirements.extend(entries.map(|&entry| self.no_stray_calls(&service, entry)));
+                requirements
+                    .extend(entries.flat_map(|&entry| self.no_stray_calls(&service, entry)));
             }
         }
 
@@ -371,6 +386,35 @@ impl<'a> Planner<'a> {
             };
             (hazard_run, vec![requirement.clone()])
         })
+    }
+
+    /// Delays every response from each component, for longer than any client retries. A timeout
+    /// that leaves no margin then hides the outcome of every attempt.
+    fn slow_components(&self) -> Vec<ProbeRun> {
+        // Nothing is lost or restarted, so even approximate totals must add up.
+        let is_total = |requirement: &&Requirement| matches!(requirement.check, Check::AddsUp(_));
+        let totals = self.requirements.iter().copied().filter(is_total).cloned();
+
+        let mut requirements: Vec<_> = self.promises().chain(totals).collect();
+        for requirement in &mut requirements {
+            requirement.check = requirement.check.without_deadline();
+        }
+
+        let run = |target: Component<'_>| {
+            let traffic = self.steady_traffic(ONSET, ONSET.plus(LEAD));
+            let late = FaultKind::LateResponses { share: 1.0, delay: SLOWNESS };
+            let fault = Fault::new(ONSET, late, target.name).lasting(LONG_OUTAGE);
+
+            let mut experiment = experiment(pace_logs(self.design.clone()), traffic, vec![fault]);
+            experiment.workload.duration = ONSET.plus(LONG_OUTAGE);
+            let hazard_run = HazardRun {
+                situation: format!("{} took {SLOWNESS} longer to respond", target.phrase()),
+                experiment: timers::wait_for_all(experiment),
+                conditions: Conditions::Calm,
+            };
+            (hazard_run, requirements.clone())
+        };
+        self.targets().map(run).collect()
     }
 
     /// Fails each component for [`LONG_OUTAGE`], and then for just longer than each table's timers.
@@ -488,25 +532,71 @@ impl<'a> Planner<'a> {
         self.targets().filter(can_lose_writes).map(run).collect()
     }
 
-    /// Restarts the services at [`INTERRUPTION`]. Late responses from the databases keep requests
-    /// in progress until then.
-    fn interruption(&self) -> Vec<Fault> {
+    /// Restarts the services at [`INTERRUPTION`]. Late responses from the `delayed` components
+    /// keep requests in progress until then.
+    fn interrupt_calls_to<'n>(&self, delayed: impl IntoIterator<Item = &'n str>) -> Vec<Fault> {
         let late = FaultKind::LateResponses { share: 1.0, delay: LEAD };
-        let databases = self.design.databases.iter();
-        let delays = databases.map(|database| {
-            Fault::new(INTERRUPTION.minus(LEAD), late, &database.name).lasting(LEAD)
-        });
+        let delay = |name| Fault::new(INTERRUPTION.minus(LEAD), late, name).lasting(LEAD);
 
         let restarts = hazard::restart_services(self.challenge, self.design, INTERRUPTION);
-        delays.chain(restarts).collect()
+        delayed.into_iter().map(delay).chain(restarts).collect()
+    }
+
+    /// Restarts the services in the middle of their calls to the databases.
+    fn interruption(&self) -> Vec<Fault> {
+        self.interrupt_calls_to(self.design.databases.iter().map(|database| database.name.as_str()))
+    }
+
+    /// Returns the design as it behaves when its users give up after one failure.
+    fn without_client_retries(&self) -> Design {
+        let mut design = pace_logs(self.design.clone());
+        for (call, _) in walk::all_calls_mut(&mut design).filter(|&(_, is_client)| is_client) {
+            call.retry = None;
+        }
+        design
+    }
+
+    /// Interrupts requests, and then fails each component that a job has to undo work in.
+    fn failed_undos(&self) -> Vec<ProbeRun> {
+        let mut design = self.without_client_retries();
+        let first_attempts = timers::shorten(&mut design);
+
+        let mut tables = design.databases.iter().flat_map(|database| &database.tables);
+        if tables.all(|table| table.job.is_none()) {
+            return Vec::new();
+        }
+        let is_undone = |target: &Component<'_>| {
+            walk::all_steps(self.design).any(
+                |step| matches!(step, Step::Undo(call) if component_of(&call.to) == target.name),
+            )
+        };
+
+        let run = |target: Component<'_>| {
+            let outage = Fault::new(INTERRUPTION, FaultKind::ErrorRate(1.0), target.name);
+            let mut faults = self.interrupt_calls_to([target.name]);
+            faults.push(outage.lasting(first_attempts));
+
+            let traffic = self.steady_traffic(ONSET, INTERRUPTION);
+            let mut experiment = experiment(design.clone(), traffic, faults);
+            experiment.workload.duration = INTERRUPTION.plus(first_attempts);
+
+            let callee = target.phrase();
+            let hazard_run = HazardRun {
+                situation: format!("services restarted, and then {callee} had an outage"),
+                experiment: timers::wait_for_all(experiment),
+                conditions: Conditions::DataOnly,
+            };
+            (hazard_run, self.promises().collect())
+        };
+        self.targets().filter(is_undone).map(run).collect()
     }
 
     /// Interrupts requests that compete for keys, and asks for the same keys after every timer.
     fn abandoned_claims(&self) -> Vec<ProbeRun> {
-        // These users give up instead of retrying.
-        let mut design = pace_logs(self.design.clone());
-        for (call, _) in walk::all_calls_mut(&mut design).filter(|&(_, is_client)| is_client) {
-            call.retry = None;
+        let mut design = self.without_client_retries();
+        let tables = design.databases.iter_mut().flat_map(|database| &mut database.tables);
+        for table in tables {
+            table.ttl = table.ttl.filter(|&ttl| ttl <= LONGEST_USEFUL_TTL);
         }
         let later = ONSET.plus(SECOND).plus(timers::shorten(&mut design));
 
@@ -542,23 +632,35 @@ impl<'a> Planner<'a> {
             return Vec::new();
         }
 
-        let calm = self.reread(
-            self.design.clone(),
-            LONGEST_TIMER,
-            Vec::new(),
-            &format!("data was read again {LONGEST_TIMER} after it changed"),
-        );
+        let staleness = self.staleness_limit();
+        let wait = staleness.map_or(LONGEST_TIMER, |limit| limit.plus(SECOND));
+        let situation = format!("data was read again {wait} after it changed");
+        let calm = self.reread(self.design.clone(), wait, Vec::new(), &situation);
 
         let mut design = self.design.clone();
+        if staleness.is_some() {
+            for cache in &mut design.caches {
+                cache.ttl = cache.ttl.filter(|&ttl| ttl <= LONGEST_USEFUL_TTL);
+            }
+        }
         let timer_wait = timers::shorten(&mut design);
         let ttl_wait = timers::shorten_ttls(&mut design);
         let restart = self.reread(
             design,
             timer_wait.plus(ttl_wait),
             self.interruption(),
-            "services restarted in the middle of some writes, and every TTL had passed",
+            "data was read long after a restart had interrupted some writes",
         );
         calm.into_iter().chain(restart).collect()
+    }
+
+    /// Returns the most staleness that any requirement allows, if one limits it.
+    fn staleness_limit(&self) -> Option<Micros> {
+        let limits = self.requirements.iter().filter_map(|requirement| match requirement.check {
+            Check::Reads { staleness, .. } => staleness,
+            _ => None,
+        });
+        limits.max()
     }
 
     /// Fills the caches, writes to the same keys, and reads them again after `wait`. Returns `None`

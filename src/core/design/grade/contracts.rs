@@ -234,8 +234,8 @@ impl<'a> FinishedRun<'a> {
         let cache = self.scene.name(read.via);
         let clause = format!(
             "request A changed {key}, but nothing removed the old value from {cache}, so B \
-             still got it. Every write must invalidate it. An invalidation can also be lost, so it \
-             needs a TTL as a backstop, or a broker that repeats it"
+             still got it. Unless a write’s invalidation arrives, a cache serves an entry \
+             until it expires"
         );
         let cause = Cause::new(Topic::Invalidation, read.via, clause);
         Some(Problem::new(&[missed.request, request], cause))
