@@ -94,6 +94,7 @@ pub(crate) fn probes(challenge: &Challenge, design: &Design) -> Vec<Probe> {
         probe("Accepted work survives a long outage", planner.long_outages()),
         probe("Accepted writes survive a failover", planner.failovers()),
         probe("An abandoned request leaves nothing locked", planner.abandoned_claims()),
+        probe("A failed request claims nothing", planner.failed_claims()),
         probe("Undo steps survive an outage", planner.failed_undos()),
         probe("Caches catch up with the data", planner.outdated_caches()),
     ]
@@ -624,6 +625,41 @@ impl<'a> Planner<'a> {
             runs.push((hazard_run, vec![requirement]));
         }
         runs
+    }
+
+    /// Sends requests that compete for keys during an outage of each component. One that fails
+    /// must not keep its key from others.
+    fn failed_claims(&self) -> Vec<ProbeRun> {
+        let mut traffic = Vec::new();
+        let mut requirements = Vec::new();
+        for &entry in &self.entries {
+            let claim = self.checks_of(entry).find(|check| matches!(check, Check::ClaimedOnce(_)));
+            let Some(store) = claim.and_then(Check::store) else { continue };
+
+            let key = &self.challenge.key;
+            traffic.push(entry.traffic(RATE.into(), ONSET, ONSET.plus(LEAD)));
+            requirements.push(entry.require(
+                format!("No {key} is taken by a request that failed"),
+                Check::AllOrNothing(store.to_owned()),
+                format!("{{value}} failed after taking a {key}"),
+            ));
+        }
+        if requirements.is_empty() {
+            return Vec::new();
+        }
+
+        let run = |target: Component<'_>| {
+            let outage = Fault::new(ONSET, FaultKind::ErrorRate(1.0), target.name);
+            let faults = vec![outage.lasting(SECOND)];
+            let experiment = experiment(self.without_client_retries(), traffic.clone(), faults);
+            let hazard_run = HazardRun {
+                situation: format!("{} had an outage, and users gave up", target.phrase()),
+                experiment: timers::wait_for_all(experiment),
+                conditions: Conditions::DataOnly,
+            };
+            (hazard_run, requirements.clone())
+        };
+        self.targets().map(run).collect()
     }
 
     /// Checks that caches notice writes: soon if nothing fails, and in the end after a restart.

@@ -113,6 +113,8 @@ pub enum Check {
     SavedIfCopied(String),
     /// No request writes to this store.
     LeavesAlone(String),
+    /// No request that failed has changed this store.
+    AllOrNothing(String),
     /// No read of this store lacks a write that reached it before the request started, whatever the
     /// writer was told.
     Converges(String),
@@ -229,6 +231,7 @@ impl Check {
             | Self::FanOut(FanOut { store, .. })
             | Self::SavedIfCopied(store)
             | Self::LeavesAlone(store)
+            | Self::AllOrNothing(store)
             | Self::Converges(store)
             | Self::ClaimedOnce(store)
             | Self::AppliedOnce(store)

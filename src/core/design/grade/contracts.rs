@@ -92,6 +92,10 @@ impl<'a> FinishedRun<'a> {
                 let table = self.main_table(store)?;
                 check_each(requests, |request| self.unwanted_write(request, table))
             }
+            Check::AllOrNothing(store) => {
+                let table = self.main_table(store)?;
+                check_each(requests, |request| self.stranded_write(request, table))
+            }
             Check::Converges(store) => self.outdated_reads(requests, self.main_table(store)?),
             Check::ClaimedOnce(store) => self.double_claims(requests, self.main_table(store)?),
             Check::AppliedOnce(store) => duplicates(requests, self.main_table(store)?),
@@ -135,7 +139,9 @@ impl<'a> FinishedRun<'a> {
                 // An unknown database has already been reported as a violation.
                 let table = self.main_table(store)?;
                 let paths = writes(request, table).map(|write| write.best_effort);
-                self.buffered_write(request, table).or_else(|| self.ignored_call(request, paths))
+                self.buffered_write(request, table)
+                    .or_else(|| self.buffered_job(request))
+                    .or_else(|| self.ignored_call(request, paths))
             }
             Check::FanOut(_) => {
                 let copies = request.writes.iter().filter(|write| write.key != request.key);
@@ -145,7 +151,8 @@ impl<'a> FinishedRun<'a> {
             }
             Check::Runs { work, .. } => {
                 let completions = self.completions(request, work).into_iter();
-                self.ignored_call(request, completions.map(|done| done.best_effort))
+                let paths = completions.map(|done| done.best_effort);
+                self.buffered_job(request).or_else(|| self.ignored_call(request, paths))
             }
             _ => None,
         })
@@ -202,6 +209,20 @@ impl<'a> FinishedRun<'a> {
 
         let problem = Problem::new(&[request], Cause::new(Topic::Incomplete, table.store, clause));
         Some(problem.then(Inquiry::WriterOf(table.store)).with_outcome("not read-only"))
+    }
+
+    /// Finds a change that remains although its request failed.
+    fn stranded_write(&self, request: &'a Audit, table: TableId) -> Option<Problem<'a>> {
+        request.failure?;
+        let key = self.scene.key(durable_writes(request, table).next()?.key);
+        let store = self.scene.name(table.store);
+        let clause = format!(
+            "this request changed {key} in {store}, but a later step failed, so its client got \
+             an error. Move the later steps to an outbox, or undo the change"
+        );
+
+        let problem = Problem::new(&[request], Cause::new(Topic::DualWrite, None, clause));
+        Some(problem.then(Inquiry::Writer))
     }
 
     /// Collects a table's updates from every request in the run.
@@ -374,10 +395,19 @@ impl<'a> FinishedRun<'a> {
     /// Finds a row of any table that a request added to twice.
     fn duplicate_in_any_table(&self, request: &'a Audit) -> Option<Problem<'a>> {
         // A second row for a job only repeats the job's call, whose own writes are checked here.
-        let has_job =
-            |write: &AuditedWrite| self.scene.table(write).is_some_and(|table| table.job.is_some());
-        let kept = request.writes.iter().filter(|write| write.is_kept() && !has_job(write));
+        let kept = request.writes.iter().filter(|write| write.is_kept() && !self.is_for_job(write));
         duplicate(request, kept)
+    }
+
+    /// Returns whether a write added a row for a job to process, as in an outbox.
+    fn is_for_job(&self, write: &AuditedWrite) -> bool {
+        self.scene.table(write).is_some_and(|table| table.job.is_some())
+    }
+
+    /// Finds a row for a job that was only in a write-behind cache after the response.
+    fn buffered_job(&self, request: &'a Audit) -> Option<Problem<'a>> {
+        let row = request.writes.iter().find(|write| self.is_for_job(write))?;
+        self.buffered_write(request, TableId::of_write(row))
     }
 
     /// Finds a write that was only in a write-behind cache for a while after the response.
