@@ -191,7 +191,7 @@ fn check_linearizability(run: &Execution<'_>) -> Result {
     for operation in &run.operations {
         calls.push(store_call(run, operation)?);
     }
-    let Some((get, expected)) = find_violation(run, calls) else { return Ok(()) };
+    let Some((get, expected)) = find_violation(run, calls)? else { return Ok(()) };
 
     let reply = run.reply(get).map(|(reply, _)| reply);
     let value = reply.and_then(|reply| reply["value"].as_str()).unwrap_or_default();

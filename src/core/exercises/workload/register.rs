@@ -6,10 +6,10 @@ use hb_theory::Micros;
 use hb_theory::histories::{self, History, Kv, OperationResult, SearchLimits, Verdict, kv};
 use serde_json::{Value, json};
 
-use crate::Check;
 use crate::failure::Result;
 use crate::recording::millis;
 use crate::run::{Execution, Operation};
+use crate::{Check, Failure};
 
 /// How long a node that can reach a majority may take to reply.
 const TIMEOUT: Micros = Micros::from_secs(1);
@@ -79,7 +79,7 @@ fn check_operation(run: &Execution<'_>, operation: &Operation) -> Result<StoreCa
 }
 
 fn check_linearizability(run: &Execution<'_>, calls: Vec<StoreCall>) -> Result {
-    let Some((read, expected)) = find_violation(run, calls) else { return Ok(()) };
+    let Some((read, expected)) = find_violation(run, calls)? else { return Ok(()) };
 
     let value = run.reply(read).and_then(|(reply, _)| reply["value"].as_u64());
     let headline = format!(
@@ -182,10 +182,14 @@ fn check_fresh(run: &Execution<'_>, read: &Operation, value: Option<u64>) -> Res
 
 /// Checks the linearizability of the run's operations, given one call for each. Returns the first
 /// that can't be ordered, and the value that its key had.
+///
+/// # Errors
+///
+/// Fails if the history can't be checked, so that such a run never counts as a pass.
 pub fn find_violation<'a>(
     run: &'a Execution<'_>,
     calls: Vec<StoreCall>,
-) -> Option<(&'a Operation, String)> {
+) -> Result<Option<(&'a Operation, String)>> {
     // Each operation is its own process, whose number leads back to it.
     let numbered = (0..).zip(&run.operations).zip(calls);
     let operations = numbered.map(|((process, operation), StoreCall { input, output })| {
@@ -194,12 +198,22 @@ pub fn find_violation<'a>(
         let key = operation.body["command"]["key"].as_str().map(str::to_owned);
         histories::Operation { process, key, call: operation.sent, input, returned }
     });
-    let history = History::new(operations.collect()).ok()?;
+    let unchecked = |detail: String| {
+        Failure::new(Check::Linearizability, "This run could not be checked.", detail)
+    };
+    let history =
+        History::new(operations.collect()).map_err(|error| unchecked(error.to_string()))?;
 
-    let verdict = histories::check(&Kv, &history, SearchLimits::default()).verdict;
-    let Verdict::NotLinearizable(found) = verdict else { return None };
+    let found = match histories::check(&Kv, &history, SearchLimits::default()).verdict {
+        Verdict::Linearizable(_) => return Ok(None),
+        Verdict::NotLinearizable(found) => found,
+        Verdict::Unknown(_) => {
+            let advice = "Too many requests were unanswered at once. Reply to each one sooner.";
+            return Err(unchecked(advice.to_owned()));
+        }
+    };
 
     let culprit = &run.operations[history.operations()[found.operation].process as usize];
     let value = found.attempts.into_iter().next().map(|attempt| attempt.state);
-    Some((culprit, value.unwrap_or_default()))
+    Ok(Some((culprit, value.unwrap_or_default())))
 }
