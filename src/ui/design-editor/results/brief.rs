@@ -95,6 +95,10 @@ fn stage(stage: &Stage, challenge: &Challenge, is_first: bool) -> Shape {
     );
     let earlier =
         (!is_first).then(|| "Still passes the earlier stages, with this budget".to_owned());
+    let is_last = challenge.stages.last().is_some_and(|last| last.id == stage.id);
+    let probes = is_last.then(|| {
+        "Loses no data and floods nothing when any one component is slow or fails".to_owned()
+    });
     let requirements = stage.requirements.iter().map(|requirement| requirement.label.clone());
 
     html! {
@@ -103,7 +107,7 @@ fn stage(stage: &Stage, challenge: &Challenge, is_first: bool) -> Shape {
             {is_first.then(|| paragraphs(system))}
             {paragraphs(&stage.brief)}
             <h3>"Requirements"</h3>
-            {bullets(requirements.chain(earlier))}
+            {bullets(requirements.chain(earlier).chain(probes))}
             <h3>{if stage.faults.is_empty() { "Traffic" } else { "Traffic and faults" }}</h3>
             {tally(conditions)}
             <p class="muted">{method}</p>
