@@ -27,7 +27,7 @@
 //!
 //! - A `Challenge` (`challenge.rs`) is parsed from one file in `content/challenges/`, and
 //!   `rules.rs` defines what the reader can't change.
-//! - `hazard.rs` derives faults from the reader's design, `probes.rs` derives the small tests that
+//! - `hazard.rs` derives faults from the reader's design, `probes/` derives the small tests that
 //!   every last stage gets, and `timers.rs` says how long to wait for leftover work.
 //! - `grade/` runs a stage's tests until one fails, and `grade/diagnosis/` explains that failure.
 //!   `topic.rs` lists the kinds of causes, and `remedy.rs` lists the changes to recommend.
