@@ -107,7 +107,7 @@ fn a_failed_hazard_is_named_and_the_rest_is_not_checked() {
 
     let (before, after) = grade.verdicts.split_at(grade.worst.unwrap());
     assert!(before.iter().all(|verdict| verdict.status() == Status::Passed));
-    assert!(after[1..].iter().map(|verdict| verdict.status()).eq([Status::NotChecked; 9]));
+    assert!(after[1..].iter().map(|verdict| verdict.status()).eq([Status::NotChecked; 14]));
 
     // The grade has what it takes to repeat the run that failed.
     assert_eq!(grade.experiment.start(grade.seed).unwrap().run(), &grade.report);
