@@ -1,7 +1,5 @@
 //! The output and error types of commands.
 
-use std::fmt;
-
 use hb_sim::parameter::quote;
 use serde::Serialize;
 
@@ -21,6 +19,9 @@ impl CommandOutput {
     }
 
     /// Creates a successful JSON output.
+    ///
+    /// # Errors
+    /// Returns an error if the value can't be serialized.
     pub fn json(value: &impl Serialize) -> Result<Self, CliError> {
         serde_json::to_string_pretty(value)
             .map(|text| Self::text(text + "\n"))
@@ -34,7 +35,8 @@ impl CommandOutput {
 }
 
 /// An error in the arguments or input, with advice on fixing it.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{0}")]
 pub struct CliError(pub String);
 
 impl CliError {
@@ -45,12 +47,6 @@ impl CliError {
             [] => format!("unknown {kind} {}; none are available", quote(name)),
             known => format!("unknown {kind} {}; choose from: {}", quote(name), known.join(", ")),
         })
-    }
-}
-
-impl fmt::Display for CliError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
     }
 }
 

@@ -1,7 +1,5 @@
 //! The key estimates of a mock interview: reading a candidate's number and unit, and judging them.
 
-use std::fmt;
-
 use serde::{Deserialize, Serialize};
 
 use crate::Markup;
@@ -132,23 +130,14 @@ pub enum Verdict {
 }
 
 /// Why a candidate's estimate can't be judged. It displays as what to do.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum EstimateError {
     /// The amount isn't a positive number.
+    #[error("Enter a positive number without its unit, such as 2,500, 2.5k, or 40 million.")]
     InvalidAmount,
     /// No unit was chosen.
+    #[error("Choose a unit.")]
     MissingUnit,
-}
-
-impl fmt::Display for EstimateError {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter.write_str(match self {
-            Self::InvalidAmount => {
-                "Enter a positive number without its unit, such as 2,500, 2.5k, or 40 million."
-            }
-            Self::MissingUnit => "Choose a unit.",
-        })
-    }
 }
 
 impl Estimate {

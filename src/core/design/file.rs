@@ -341,11 +341,13 @@ fn validate_setting<T: DeserializeOwned>(field: &Field, name: &str) -> Result<()
 }
 
 /// A deserialization error that distinguishes an unknown setting from other problems.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
 enum SettingError {
     /// There is no such setting. The message lists the valid names.
+    #[error("{0}")]
     UnknownName(String),
     /// Any other problem, such as a value of the wrong type.
+    #[error("{0}")]
     Other(String),
 }
 
@@ -359,13 +361,3 @@ impl de::Error for SettingError {
         Self::UnknownName(standard.to_string())
     }
 }
-
-impl fmt::Display for SettingError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::UnknownName(message) | Self::Other(message) => f.write_str(message),
-        }
-    }
-}
-
-impl std::error::Error for SettingError {}

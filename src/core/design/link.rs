@@ -3,8 +3,6 @@
 //! A payload is a version byte, a stage byte, and a design file, compressed with zlib (RFC 1950)
 //! and encoded as base64url. The zlib checksum detects truncation and other damage.
 
-use std::fmt;
-
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
 use hb_service_sim::{Design, Experiment};
 use miniz_oxide::{
@@ -26,40 +24,32 @@ pub const MAX_FILE_BYTES: usize = 512 * 1024;
 const MAX_DETAIL_CHARS: usize = 300;
 
 /// Why a design can't be read or written. It displays as advice for the reader.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Error {
     /// The payload is truncated or altered.
+    #[error(
+        "It’s truncated or was altered. \
+         Get a new copy of the link, or import the design as a file."
+    )]
     Damaged,
     /// The design exceeds [`MAX_PAYLOAD_LEN`] or [`MAX_FILE_BYTES`].
+    #[error(
+        "It’s too large. \
+         Make the design smaller, or run its file with the “lab simulate” command."
+    )]
     TooLarge,
     /// The payload's format is unknown to this release.
+    #[error("It may be from a newer version of the book. Reload the page and try again.")]
     UnknownVersion,
     /// The simulator or the challenge rejects the design.
+    #[error("It isn’t valid here: {}.", shortened_message(.0))]
     Invalid(hb_service_sim::Error),
 }
 
-impl fmt::Display for Error {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Damaged => f.write_str(
-                "It’s truncated or was altered. \
-                 Get a new copy of the link, or import the design as a file.",
-            ),
-            Self::TooLarge => f.write_str(
-                "It’s too large. \
-                 Make the design smaller, or run its file with the “lab simulate” command.",
-            ),
-            Self::UnknownVersion => f.write_str(
-                "It may be from a newer version of the book. Reload the page and try again.",
-            ),
-            Self::Invalid(error) => {
-                write!(f, "It isn’t valid here: {:.MAX_DETAIL_CHARS$}.", error.to_string())
-            }
-        }
-    }
+/// Returns the first [`MAX_DETAIL_CHARS`] characters of an error's message.
+fn shortened_message(error: &hb_service_sim::Error) -> String {
+    error.to_string().chars().take(MAX_DETAIL_CHARS).collect()
 }
-
-impl std::error::Error for Error {}
 
 impl From<hb_service_sim::Error> for Error {
     fn from(error: hb_service_sim::Error) -> Self {

@@ -5,7 +5,7 @@ use std::{fmt, ops::RangeInclusive};
 use hb_theory::Micros;
 
 /// A problem with a design, workload, or fault.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub struct Error {
     /// The line, counting from 1, if the input was a file.
     pub line: Option<usize>,
@@ -26,8 +26,6 @@ impl fmt::Display for Error {
         f.write_str(&self.message)
     }
 }
-
-impl std::error::Error for Error {}
 
 /// The path of a field that is being validated.
 #[derive(Clone, Debug, Default)]

@@ -5,7 +5,6 @@
 //! are numbered from 0 in order of first appearance.
 
 use std::collections::BTreeMap;
-use std::fmt;
 
 /// The maximum number of requests in a trace.
 pub const MAX_REQUESTS: usize = 2_000_000;
@@ -13,43 +12,30 @@ pub const MAX_REQUESTS: usize = 2_000_000;
 /// What some editors put at the start of a UTF-8 file.
 const BYTE_ORDER_MARK: char = '\u{feff}';
 
+/// The separators of a table. Semicolons come before commas, which such a table uses in numbers.
+const TABLE_SEPARATORS: &[char] = &['\t', ';', ','];
+/// The separators that reveal a second column in a list of keys. A URL can have semicolons.
+const LIST_SEPARATORS: &[char] = &['\t', ','];
+
 /// Why a trace can't be read. Lines are numbered from 1.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum TraceError {
     /// The trace has no keys.
+    #[error("the trace has no keys; put one key on each line")]
     Empty,
     /// This line has control characters or invalid UTF-8.
+    #[error("line {0}: the key isn’t UTF-8 text; if the file is compressed, decompress it first")]
     Binary(usize),
     /// This line has more than one field.
+    #[error("line {0} has several columns; choose the one with the key")]
     ExtraField(usize),
     /// This line has too few fields.
+    #[error("line {0} doesn’t have the key’s column")]
     MissingField(usize),
     /// This line exceeds [`MAX_REQUESTS`].
+    #[error("line {0}: a trace can have at most {MAX_REQUESTS} requests; shorten the file")]
     TooLong(usize),
 }
-
-impl fmt::Display for TraceError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Empty => write!(f, "the trace has no keys; put one key on each line"),
-            Self::Binary(line) => write!(
-                f,
-                "line {line}: the key isn’t UTF-8 text; \
-                 if the file is compressed, decompress it first"
-            ),
-            Self::ExtraField(line) => {
-                write!(f, "line {line} has several columns; choose the one with the key")
-            }
-            Self::MissingField(line) => write!(f, "line {line} doesn’t have the key’s column"),
-            Self::TooLong(line) => write!(
-                f,
-                "line {line}: a trace can have at most {MAX_REQUESTS} requests; shorten the file"
-            ),
-        }
-    }
-}
-
-impl std::error::Error for TraceError {}
 
 /// Where the keys are in a file with several columns.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -80,10 +66,8 @@ enum Separator {
 }
 
 impl Separator {
-    /// Finds a line's separator. Semicolons count only in a table, since a URL can have them. They
-    /// come before commas, which such a table uses in its numbers.
-    fn detect(line: &str, is_table: bool) -> Self {
-        let candidates: &[char] = if is_table { &['\t', ';', ','] } else { &['\t', ','] };
+    /// Finds the first of `candidates` that a line contains, or else falls back to whitespace.
+    fn detect(line: &str, candidates: &[char]) -> Self {
         let found = candidates.iter().copied().find(|&candidate| line.contains(candidate));
         found.map_or(Self::Whitespace, Self::Character)
     }
@@ -112,7 +96,7 @@ fn fields(line: &str, separator: Separator) -> impl Iterator<Item = &str> {
 #[must_use]
 pub fn first_row(text: &str) -> Vec<&str> {
     let Some(line) = text.lines().find_map(content) else { return Vec::new() };
-    fields(line, Separator::detect(line, true)).collect()
+    fields(line, Separator::detect(line, TABLE_SEPARATORS)).collect()
 }
 
 /// An incremental parser, for callers that need to yield between lines.
@@ -148,8 +132,10 @@ impl<'a> Parser<'a> {
         }
 
         let separator = match self.layout.column {
-            Some(_) => *self.separator.get_or_insert_with(|| Separator::detect(row, true)),
-            None => Separator::detect(row, false),
+            Some(_) => {
+                *self.separator.get_or_insert_with(|| Separator::detect(row, TABLE_SEPARATORS))
+            }
+            None => Separator::detect(row, LIST_SEPARATORS),
         };
         if self.layout.has_header {
             self.layout.has_header = false;

@@ -1,7 +1,5 @@
 //! Parameter declarations, from which sliders, link encoding, and validation are derived.
 
-use std::fmt;
-
 use super::typed::{Param, ParamValue};
 use super::unit::Parsed;
 pub use super::unit::Unit;
@@ -26,7 +24,7 @@ pub const fn millis<const N: usize>(mut times: [i64; N]) -> [i64; N] {
 pub const fn inherit_groups<const N: usize>(mut parameters: [Parameter; N]) -> [Parameter; N] {
     let mut index = 1;
     while index < N {
-        if parameters[index].group.is_empty() {
+        if parameters[index].group.is_none() {
             parameters[index].group = parameters[index - 1].group;
             if parameters[index].only_with.is_none() {
                 parameters[index].only_with = parameters[index - 1].only_with;
@@ -44,17 +42,26 @@ pub struct Parameter {
     pub id: &'static str,
     /// The display name.
     pub label: &'static str,
-    /// One line explaining its meaning and effect.
+    /// One line explaining its meaning and effect. Every lab's parameters must set it with
+    /// [`Parameter::help()`], which a test checks.
     pub help: &'static str,
-    /// The group it is displayed in.
-    pub group: &'static str,
+    /// The group it is displayed in, or `None` for the general group.
+    pub group: Option<&'static str>,
     /// The values it accepts.
     pub kind: Kind,
     /// A parameter whose value caps this one's slider or menu.
     pub capped_by: Option<&'static Self>,
-    /// A choice parameter and the options for which this parameter has an effect. It is hidden for
-    /// other options.
-    pub only_with: Option<(&'static Self, &'static [&'static str])>,
+    /// The condition under which it has an effect and is shown, or `None` if it always is.
+    pub only_with: Option<OnlyWith>,
+}
+
+/// The options of a choice parameter for which another parameter has an effect.
+#[derive(Clone, Copy, Debug)]
+pub struct OnlyWith {
+    /// The choice parameter.
+    pub menu: &'static Parameter,
+    /// The IDs of the options.
+    pub choices: &'static [&'static str],
 }
 
 /// Parameters are compared by ID, which is unique within a lab.
@@ -135,18 +142,13 @@ pub enum Scale {
 }
 
 /// The error for text or a number that is not a valid parameter value.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{reason}")]
 pub struct InvalidValue {
     /// One sentence, without a final period, saying what was wrong and what is allowed.
     pub reason: String,
     /// The nearest valid value, if the input was a number out of range.
     pub nearest: Option<i64>,
-}
-
-impl fmt::Display for InvalidValue {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.reason)
-    }
 }
 
 impl Parameter {
@@ -183,8 +185,8 @@ impl Parameter {
         default: i64,
         step: i64,
     ) -> Self {
-        let range = (range.0 * MS, range.1 * MS);
-        Self::number(id, label, Unit::Time, range, default * MS, step * MS)
+        let (min, max) = range;
+        Self::number(id, label, Unit::Time, (min * MS, max * MS), default * MS, step * MS)
     }
 
     /// Creates a numeric parameter with explicit slider stops, to be set with
@@ -194,6 +196,7 @@ impl Parameter {
     }
 
     /// Sets the slider stops, in ascending order. The first and last become the parameter's range.
+    /// Has no effect unless the parameter is numeric.
     #[must_use]
     pub const fn with_stops(self, stops: &'static [i64]) -> Self {
         let Kind::Number { unit, default, zero_label, .. } = self.kind else {
@@ -226,7 +229,7 @@ impl Parameter {
     }
 
     const fn new(id: &'static str, label: &'static str, kind: Kind) -> Self {
-        Self { id, label, help: "", group: "", kind, capped_by: None, only_with: None }
+        Self { id, label, help: "", group: None, kind, capped_by: None, only_with: None }
     }
 
     /// Sets the help text.
@@ -242,7 +245,7 @@ impl Parameter {
         key: Param<impl ParamValue>,
         choices: &'static [&'static str],
     ) -> Self {
-        Self { only_with: Some((key.untyped(), choices)), ..self }
+        Self { only_with: Some(OnlyWith { menu: key.untyped(), choices }), ..self }
     }
 
     /// Caps this parameter at another parameter's value.
@@ -254,10 +257,10 @@ impl Parameter {
     /// Sets the display group.
     #[must_use]
     pub const fn group(self, group: &'static str) -> Self {
-        Self { group, ..self }
+        Self { group: Some(group), ..self }
     }
 
-    /// Makes a switch default to off.
+    /// Makes a switch default to off. Has no effect on other kinds of parameter.
     #[must_use]
     pub const fn initially_off(self) -> Self {
         match self.kind {
@@ -266,7 +269,7 @@ impl Parameter {
         }
     }
 
-    /// Sets the text shown for 0, such as "never".
+    /// Sets the text shown for 0, such as "never". Has no effect unless the parameter is numeric.
     #[must_use]
     pub const fn zero_label(self, label: &'static str) -> Self {
         match self.kind {
@@ -307,7 +310,7 @@ impl Parameter {
     }
 
     /// Formats a value for display: "+50 ms", "1.5 s", "200 ppm", "never", "on", or an option's
-    /// label.
+    /// label. A value that isn't one of the options has no text; see [`Parameter::check_range`].
     pub fn display(&self, value: i64) -> String {
         match self.kind {
             Kind::Number { zero_label: Some(label), .. } if value == 0 => label.to_owned(),
@@ -316,7 +319,7 @@ impl Parameter {
                 format!("+{}", unit.display(value))
             }
             Kind::Number { unit, .. } => unit.display(value),
-            Kind::Switch { .. } => if value == 0 { "off" } else { "on" }.to_owned(),
+            Kind::Switch { .. } => switch_text(value).to_owned(),
             Kind::Choice { options, .. } => {
                 option_at(options, value).map_or_else(String::new, |choice| choice.label.to_owned())
             }
@@ -324,10 +327,11 @@ impl Parameter {
     }
 
     /// Formats a value for a link: "50ms", "1500us", "64s", "200ppm", "30pct", "on", or "wall".
+    /// As in [`Parameter::display`], a value that isn't one of the options has no text.
     pub fn encode(&self, value: i64) -> String {
         match self.kind {
             Kind::Number { unit, .. } => unit.encode(value),
-            Kind::Switch { .. } => if value == 0 { "off" } else { "on" }.to_owned(),
+            Kind::Switch { .. } => switch_text(value).to_owned(),
             Kind::Choice { options, .. } => {
                 option_at(options, value).map_or_else(String::new, |choice| choice.id.to_owned())
             }
@@ -385,6 +389,7 @@ impl Parameter {
         Err(InvalidValue { reason, nearest: Some(value.clamp(min, max)) })
     }
 
+    /// Finds an option by its ID or its label.
     fn parse_choice(&self, options: &[Choice], text: &str) -> Result<i64, InvalidValue> {
         let name = text.trim();
         let found = options.iter().position(|choice| choice.id == name || choice.label == name);
@@ -396,6 +401,7 @@ impl Parameter {
         Err(self.reject(text, "is not one of them", &ids.join(", ")))
     }
 
+    /// Creates the error for text that can't be parsed.
     fn reject(&self, text: &str, problem: &str, allowed: &str) -> InvalidValue {
         let reason =
             format!("{} ({}) expects {allowed}; {} {problem}", self.label, self.id, quote(text));
@@ -403,6 +409,12 @@ impl Parameter {
     }
 }
 
+/// Returns a switch's state as it is both displayed and written in links.
+const fn switch_text(value: i64) -> &'static str {
+    if value == 0 { "off" } else { "on" }
+}
+
+/// Returns the option that a choice parameter's value selects, if it is in range.
 fn option_at(options: &'static [Choice], value: i64) -> Option<&'static Choice> {
     options.get(usize::try_from(value).ok()?)
 }
@@ -426,7 +438,7 @@ mod tests {
         id: "offset",
         label: "Clock offset",
         help: "",
-        group: "",
+        group: None,
         capped_by: None,
         only_with: None,
         kind: Kind::Number {

@@ -1,10 +1,11 @@
 //! Content errors, each with a location, a message, and a suggested fix.
 
 use super::{files::CONTENT_DIR, source_text::Location};
-use std::{cell::RefCell, fmt};
+use std::cell::RefCell;
 
 /// An error in the content.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, thiserror::Error)]
+#[error("{file}:{line}:{column}: {message}\n    help: {help}")]
 pub struct Problem {
     /// The path relative to the package root, such as `content/chapters/time-and-clocks.md`.
     pub file: String,
@@ -16,13 +17,6 @@ pub struct Problem {
     pub message: String,
     /// A one-sentence suggested fix.
     pub help: String,
-}
-
-impl fmt::Display for Problem {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { file, line, column, message, help } = self;
-        write!(f, "{file}:{line}:{column}: {message}\n    help: {help}")
-    }
 }
 
 /// Collects problems during the build so that they can be reported together.

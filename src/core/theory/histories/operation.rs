@@ -1,7 +1,6 @@
 //! Operations as observed by clients, and histories of them.
 
 use std::collections::BTreeMap;
-use std::fmt;
 
 use serde::Serialize;
 
@@ -107,39 +106,27 @@ pub enum HistoryEvent {
 }
 
 /// The reason that a list of operations is not a valid history.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum HistoryError {
     /// The number of operations exceeds [`MAX_OPERATIONS`].
+    #[error(
+        "too many operations ({0}); the limit is {limit}, so check a smaller part of the history",
+        limit = MAX_OPERATIONS
+    )]
     TooManyOperations(usize),
     /// The operation that this process called at this time returns before its call.
+    #[error(
+        "the operation that process {0} invokes at {1} returns before it is invoked; a response \
+         cannot precede its invocation"
+    )]
     ReturnBeforeCall(u32, Micros),
     /// This process makes a call at this time, before its previous operation has returned.
+    #[error(
+        "process {0} invokes an operation at {1} before its previous one has returned; assign \
+         concurrent operations to different processes"
+    )]
     Overlap(u32, Micros),
 }
-
-impl fmt::Display for HistoryError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::TooManyOperations(count) => write!(
-                f,
-                "too many operations ({count}); the limit is {MAX_OPERATIONS}, \
-                 so check a smaller part of the history"
-            ),
-            Self::ReturnBeforeCall(process, call) => write!(
-                f,
-                "the operation that process {process} invokes at {call} returns before it is \
-                 invoked; a response cannot precede its invocation"
-            ),
-            Self::Overlap(process, call) => write!(
-                f,
-                "process {process} invokes an operation at {call} before its previous one has \
-                 returned; assign concurrent operations to different processes"
-            ),
-        }
-    }
-}
-
-impl std::error::Error for HistoryError {}
 
 #[cfg(test)]
 mod tests {

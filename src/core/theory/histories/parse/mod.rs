@@ -162,7 +162,8 @@ fn is_edn(text: &str) -> bool {
 }
 
 /// An error from parsing a history.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("line {line}: {message}; expected {expected}")]
 pub struct ParseError {
     /// The one-based line number.
     pub line: usize,
@@ -180,15 +181,6 @@ impl ParseError {
         Self { line, message: message.into(), expected: expected.into(), function: None }
     }
 }
-
-impl fmt::Display for ParseError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { line, message, expected, function: _ } = self;
-        write!(f, "line {line}: {message}; expected {expected}")
-    }
-}
-
-impl std::error::Error for ParseError {}
 
 /// Checks the size limit and decodes the bytes as text.
 fn decode_history(bytes: &[u8]) -> Result<Cow<'_, str>, ParseError> {
