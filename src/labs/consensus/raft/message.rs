@@ -8,6 +8,10 @@ use super::state_machine::Snapshot;
 use hb_sim::cast;
 use hb_sim::protocol::{Label, NodeId};
 
+/// The `next` of a rejection caused by a stale term. Log indices start at 1, so a log mismatch
+/// never suggests it.
+pub(super) const STALE_TERM: Index = 0;
+
 /// A message between nodes. The first five variants correspond to the RPCs in Figure 2.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum Message {
@@ -62,7 +66,7 @@ pub enum Message {
         round: u32,
         /// The prevLogIndex of the rejected request.
         at: Index,
-        /// The index that the leader should try next.
+        /// The index that the leader should try next, or 0 if the request's term was stale.
         next: Index,
     },
     /// An InstallSnapshot request.
@@ -167,7 +171,7 @@ pub(super) fn label(message: &Message) -> Label {
             Label::reply(format!("ok up to {match_index}"))
         }
         // There is no index to try next, so the rejection is due to the term.
-        Message::AppendRejected { term, next: 0, .. } => {
+        Message::AppendRejected { term, next: STALE_TERM, .. } => {
             Label::reply(format!("rejection (term {term})"))
         }
         Message::AppendRejected { at, .. } => Label::reply(format!("mismatch at {at}")),
@@ -215,7 +219,7 @@ pub(super) fn short_label(message: &Message) -> String {
             }
         }
         Message::AppendAccepted { match_index, .. } => format!("ok {match_index}"),
-        Message::AppendRejected { term, next: 0, .. } => format!("no: t{term}"),
+        Message::AppendRejected { term, next: STALE_TERM, .. } => format!("no: t{term}"),
         Message::AppendRejected { at, .. } => format!("no: {at}"),
         Message::InstallSnapshot { .. } => "snapshot".to_owned(),
         Message::TimeoutNow { .. } => "take over".to_owned(),

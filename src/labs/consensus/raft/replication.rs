@@ -2,7 +2,7 @@
 
 use super::Raft;
 use super::log::{Command, Entries, Entry, EntryId, Index, Term};
-use super::message::{ClientResponse, Message, Timer};
+use super::message::{ClientResponse, Message, STALE_TERM, Timer};
 use super::note::Decision;
 use super::params::ReadMode;
 use super::quorum::Voters;
@@ -145,8 +145,12 @@ impl Raft {
         // Step 1: reject a stale leader.
         let current_term = server.current_term;
         if term < current_term {
-            let rejection =
-                Message::AppendRejected { term: current_term, round, at: prev.index, next: 0 };
+            let rejection = Message::AppendRejected {
+                term: current_term,
+                round,
+                at: prev.index,
+                next: STALE_TERM,
+            };
             step.ctx.send(from, rejection);
             return Decision::StaleLeaderRejected(term, current_term);
         }
@@ -198,8 +202,12 @@ impl Raft {
         let current_term = server.current_term;
         let match_index = snapshot.last.index;
         if term < current_term {
-            let rejection =
-                Message::AppendRejected { term: current_term, round, at: match_index, next: 0 };
+            let rejection = Message::AppendRejected {
+                term: current_term,
+                round,
+                at: match_index,
+                next: STALE_TERM,
+            };
             step.ctx.send(from, rejection);
             return Decision::StaleLeaderRejected(term, current_term);
         }
@@ -274,7 +282,12 @@ impl Raft {
 
         // Even a rejection shows that the follower accepts this leader.
         peer.recent_active = true;
-        peer.acked_round = peer.acked_round.max(round);
+
+        // A stale-term rejection answers a request from one of this server's earlier terms. Rounds
+        // restart in each term, so its round could confirm reads that the follower hasn't seen.
+        if next != STALE_TERM {
+            peer.acked_round = peer.acked_round.max(round);
+        }
 
         let is_stale = if peer.is_replicating {
             at <= peer.match_index
@@ -404,4 +417,50 @@ impl Raft {
 fn last_index_of(prev_index: Index, entries: &Entries) -> Index {
     let count = cast::<Index>(entries.len());
     prev_index.saturating_add(count)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::raft::LAB;
+    use crate::raft::message::ClientOp;
+    use crate::raft::note::SideEffects;
+    use crate::raft::quorum::Membership;
+    use crate::raft::roster::{READER, S1};
+    use crate::raft::server::LeaderState;
+    use hb_sim::Run;
+    use hb_sim::protocol::{Context, Effects, Protocol as _};
+    use hb_theory::clocks::Reading;
+    use hb_theory::random::Random;
+
+    #[test]
+    fn stale_term_rejection_does_not_confirm_later_read() {
+        let raft = Raft::new(&Run::new(&LAB).config);
+        let mut random = Random::from_seed(0);
+        let mut effects = Effects::default();
+        let mut note = None;
+        let mut ctx =
+            Context::new(S1, S1 + 2, Reading::START, &mut random, &mut effects, &mut note);
+        let mut step = Step { ctx: &mut ctx, effects: SideEffects::default() };
+
+        // S1 leads three servers in term 3, and has committed its no-op entry.
+        let mut leader = Server {
+            current_term: 3,
+            role: Role::Leader(Box::new(LeaderState::new(3, 1))),
+            members: Membership::non_joint((S1..).take(3).collect()),
+            commit_index: 1,
+            ..Server::default()
+        };
+        leader.push(Entry { term: 3, command: Command::Noop });
+
+        // S2 rejects round 5 of an earlier term. Then a read starts round 1 of this term.
+        let old_round = Header { from: S1 + 1, term: 3, round: 5 };
+        raft.handle_append_rejection(&mut leader, old_round, 0, STALE_TERM, &mut step);
+        raft.handle_client_request(&mut leader, READER, 1, ClientOp::Read(0), &mut step);
+        assert_eq!(step.effects.reads_served, 0);
+
+        let new_round = Header { round: 1, ..old_round };
+        raft.handle_append_success(&mut leader, new_round, 1, &mut step);
+        assert_eq!(step.effects.reads_served, 1);
+    }
 }
