@@ -47,8 +47,8 @@ pub enum Phase {
         value: u32,
         /// Bitset of the instances that granted the lock. Bit 0 is A.
         grants: u8,
-        /// The number of responses so far.
-        responses: u8,
+        /// Bitset of the instances that have responded.
+        responders: u8,
     },
     /// Holds the lock and is about to read.
     Acquired(u32),
@@ -192,7 +192,7 @@ impl Fencing {
         }
 
         let value = redlock_value(ctx.me(), client.attempts);
-        client.phase = Phase::AcquiringRedlock { value, grants: 0, responses: 0 };
+        client.phase = Phase::AcquiringRedlock { value, grants: 0, responders: 0 };
         for instance in INSTANCES {
             ctx.send(instance, Message::Set(value));
         }
@@ -243,7 +243,7 @@ impl Fencing {
         is_granted: bool,
         ctx: &mut Context<'_, Self>,
     ) {
-        let Phase::AcquiringRedlock { value, grants, responses } = &mut client.phase else {
+        let Phase::AcquiringRedlock { value, grants, responders } = &mut client.phase else {
             return;
         };
         if *value != requested_value {
@@ -253,8 +253,10 @@ impl Fencing {
         if is_granted {
             *grants |= instance_bit(from);
         }
-        *responses = responses.saturating_add(1);
-        if usize::from(*responses) == INSTANCES.len() {
+
+        // The network may duplicate a response, so count instances rather than messages.
+        *responders |= instance_bit(from);
+        if instances(*responders).count() == INSTANCES.len() {
             self.finish_redlock(client, ctx);
         } else {
             ctx.note(Note::GrantCounted(grants.count_ones()));
@@ -400,4 +402,38 @@ pub(super) fn instances(bits: u8) -> impl Iterator<Item = NodeId> {
 /// Returns the amount that `client` deposits, in euros.
 pub(super) const fn deposit_amount(client: NodeId) -> i64 {
     if client == C1 { 20 } else { 30 }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::fencing::LAB;
+    use hb_sim::link;
+    use hb_sim::protocol::{Effects, Protocol as _};
+    use hb_theory::random::Random;
+
+    #[test]
+    fn redlock_counts_each_instance_once() {
+        let run = link::decode_strict(&LAB, "scenario=paused-holder;lock=redlock").unwrap();
+        let fencing = Fencing::new(&run.config);
+        let mut random = Random::from_seed(0);
+        let mut effects = Effects::default();
+        let mut note = None;
+        let [first, .., last] = INSTANCES;
+        let mut ctx = Context::new(C1, last, Reading::START, &mut random, &mut effects, &mut note);
+
+        let mut client = Client::new();
+        fencing.request_lock(&mut client, &mut ctx);
+        let value = redlock_value(C1, client.attempts);
+
+        for _ in INSTANCES {
+            fencing.on_redis_reply(&mut client, first, value, true, &mut ctx);
+        }
+        assert!(matches!(client.phase, Phase::AcquiringRedlock { .. }), "{client:?}");
+
+        for instance in INSTANCES {
+            fencing.on_redis_reply(&mut client, instance, value, true, &mut ctx);
+        }
+        assert_eq!(client.phase, Phase::Acquired(value));
+    }
 }
