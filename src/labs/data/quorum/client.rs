@@ -1,6 +1,6 @@
 //! Client logic. Each client coordinates its own operations (Dynamo 2007, section 4.5).
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use super::Quorum;
 use super::message::{Message, Note, Timer};
@@ -13,6 +13,15 @@ use hb_theory::clocks::Reading;
 
 /// The start time of the first scripted write.
 pub(super) const START: Micros = Micros::from_millis(1);
+
+/// What started a write.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Origin {
+    /// The run's script, which notifies the readers once the write completes.
+    Script,
+    /// A user action.
+    User,
+}
 
 impl Quorum {
     /// Schedules the next scripted write, which fires immediately if its start time has passed.
@@ -28,13 +37,13 @@ impl Quorum {
     }
 
     /// Starts a write of the next version.
-    pub(super) fn write(&self, client: &mut Client, scripted: bool, ctx: &mut Context<'_, Self>) {
+    pub(super) fn write(&self, client: &mut Client, origin: Origin, ctx: &mut Context<'_, Self>) {
         client.version = client.version.saturating_add(1);
         let version = client.version;
-        let abandoned = begin_operation(client, true, version, ctx);
+        let abandoned = begin_operation(client, Some(version), ctx);
         client.pending = Some(PendingOperation {
             phase: Phase::Acks(version),
-            is_scripted: scripted,
+            is_scripted: origin == Origin::Script,
             responses: Vec::new(),
         });
 
@@ -48,7 +57,7 @@ impl Quorum {
 
     /// Starts a read.
     pub(super) fn read(&self, client: &mut Client, ctx: &mut Context<'_, Self>) {
-        let abandoned = begin_operation(client, false, 0, ctx);
+        let abandoned = begin_operation(client, None, ctx);
         client.pending = Some(PendingOperation {
             phase: Phase::Responses,
             is_scripted: false,
@@ -148,8 +157,10 @@ impl Quorum {
                 self.complete_read(client, ctx);
             }
             Some(PendingOperation { phase: Phase::WriteBack(version, up_to_date), .. }) => {
-                if response.version >= *version {
-                    up_to_date.insert(response.replica);
+                // As in `record_response`, a spare counts for only one replica.
+                let is_counted = up_to_date.values().any(|node| *node == response.from);
+                if response.version >= *version && !is_counted {
+                    up_to_date.entry(response.replica).or_insert(response.from);
                 }
                 self.try_complete_write_back(client, ctx);
             }
@@ -171,11 +182,11 @@ impl Quorum {
         // With write-back, a read returns a version only once W replicas have it, so that no later
         // read quorum that overlaps them can miss it.
         if self.params.write_back && newest > 0 {
-            let up_to_date: BTreeSet<u8> =
-                up_to_date.into_iter().map(|response| response.replica).collect();
+            let up_to_date: BTreeMap<u8, NodeId> =
+                up_to_date.into_iter().map(|response| (response.replica, response.from)).collect();
             if up_to_date.len() < usize::from(self.params.w) {
                 for (replica, node) in self.replicas() {
-                    if !up_to_date.contains(&replica) {
+                    if !up_to_date.contains_key(&replica) {
                         ctx.send(node, Message::WriteBack { op, version: newest });
                     }
                 }
@@ -209,7 +220,7 @@ impl Quorum {
         let current_op = client.op();
         match client.pending.as_mut().filter(|_| op == current_op) {
             Some(PendingOperation { phase: Phase::WriteBack(_, up_to_date), .. }) => {
-                up_to_date.insert(replica);
+                up_to_date.entry(replica).or_insert_with(|| self.replica_node(replica));
                 self.try_complete_write_back(client, ctx);
             }
             _ => ctx.note(Note::Late),
@@ -284,6 +295,8 @@ impl Quorum {
             Phase::Responses => Some(Message::FallbackRead { op, replica }),
             Phase::WriteBack(..) => None,
         };
+
+        // A spare may hold hints for several replicas, but it counts toward a quorum only once.
         for (replica, spare) in missing.iter().zip(spares.iter().cycle()) {
             if let Some(message) = fallback_request(*replica) {
                 ctx.send(*spare, message);
@@ -309,18 +322,22 @@ impl Quorum {
     }
 }
 
-/// Records a response, ignoring duplicates for the same replica.
+/// Records a response, unless its replica or its sender is already counted. A quorum consists of
+/// distinct nodes, and one spare can respond for several replicas.
 fn record_response(responses: &mut Vec<Response>, response: Response) {
-    if responses.iter().all(|existing| existing.replica != response.replica) {
+    let is_counted = responses
+        .iter()
+        .any(|counted| counted.replica == response.replica || counted.from == response.from);
+    if !is_counted {
         responses.push(response);
     }
 }
 
-/// Appends an operation to the client's log. Returns `true` if this abandons a pending operation.
+/// Appends an operation to the client's log: a write of the version `written`, or else a read.
+/// Returns `true` if this abandons a pending operation.
 fn begin_operation(
     client: &mut Client,
-    is_write: bool,
-    version: u32,
+    written: Option<u32>,
     ctx: &mut Context<'_, Quorum>,
 ) -> bool {
     let abandoned = client.pending.take().is_some();
@@ -328,8 +345,9 @@ fn begin_operation(
     ctx.cancel_timer(Timer::Timeout);
 
     client.log.push(Operation {
-        is_write,
-        version,
+        is_write: written.is_some(),
+        // A read gets its version when it completes.
+        version: written.unwrap_or(0),
         invoked_at: ctx.now(),
         returned_at: None,
         timed_out: false,

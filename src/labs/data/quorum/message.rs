@@ -170,6 +170,8 @@ pub enum Note {
     HandoffAbandoned,
     /// A spare deleted its hint for this replica after a successful handoff.
     HintDeleted(u8),
+    /// A spare kept its hint for this replica, because it is newer than the version handed off.
+    HintKept(u8),
     /// A replica sent its digest to this peer.
     DigestSent(u8),
     /// A replica was ahead of its peer and sent it this version.
@@ -290,6 +292,9 @@ impl Quorum {
             }
             Note::HintDeleted(replica) => {
                 format!("{} has the write, so the hint is deleted", replica_name(*replica))
+            }
+            Note::HintKept(replica) => {
+                format!("{} has an older write, so the hint is kept", replica_name(*replica))
             }
             Note::DigestSent(replica) => {
                 format!("sends its version digest to {}", replica_name(*replica))

@@ -1,7 +1,7 @@
 //! Node state and numbering. Clients come first, then replicas, then spares, so client and replica
 //! IDs stay the same when N changes.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use super::Quorum;
 use super::params::Params;
@@ -97,7 +97,7 @@ pub struct PendingOperation {
     pub phase: Phase,
     /// Whether the script started the operation.
     pub is_scripted: bool,
-    /// The responses so far in arrival order, at most one per replica.
+    /// The responses so far in arrival order, at most one per replica and one per sender.
     pub responses: Vec<Response>,
 }
 
@@ -109,8 +109,8 @@ pub enum Phase {
     /// Waiting for read responses.
     Responses,
     /// Writing this version back to W replicas before the read returns it. Holds the replicas known
-    /// to have it.
-    WriteBack(u32, BTreeSet<u8>),
+    /// to have it, each with the node that confirmed it: the replica itself or a spare.
+    WriteBack(u32, BTreeMap<u8, NodeId>),
 }
 
 /// The state of a fallback node.

@@ -117,6 +117,7 @@ impl Quorum {
                 ctx.note(Note::HintStored(version, replica));
             }
             Message::FallbackRead { op, replica } => {
+                // A spare without hints responds with the initial version.
                 let version = spare.hints.values().copied().max().unwrap_or(0);
                 ctx.send(from, Message::ReadResponse { op, replica, version });
                 ctx.note(Note::ReadServed(version));
@@ -126,9 +127,12 @@ impl Quorum {
                     return;
                 };
 
-                if spare.hints.get(&replica).is_some_and(|hinted| *hinted <= version) {
-                    spare.hints.remove(&replica);
+                // A newer write may have replaced the hint while the handoff was in flight.
+                if spare.hints.get(&replica).is_some_and(|hinted| *hinted > version) {
+                    return ctx.note(Note::HintKept(replica));
                 }
+
+                spare.hints.remove(&replica);
                 if spare.hints.is_empty() {
                     ctx.cancel_timer(Timer::Handoff);
                 }

@@ -77,6 +77,46 @@ fn sloppy_quorum_reads_are_stale_until_handoff() {
     assert_eq!(metric("scenario=sloppy;sloppy=off;do=", Metric::Hints), 0);
 }
 
+/// Returns a sloppy run in which all three replicas are down, so S1 stands in for both A and C.
+fn with_only_spares(settings: &str) -> String {
+    format!("scenario=sloppy;{settings};do=0ms:crash:n4,0ms:crash:n5,0ms:crash:n6,50ms:read:n2")
+}
+
+fn read_returns(link: &str) -> bool {
+    let history = simulate(link);
+    let mut notes = history.entries().iter().map(|entry| &entry.event.note);
+    notes.any(|note| matches!(note, Some(Note::ReadCompleted(..))))
+}
+
+#[test]
+fn spare_counts_once_toward_write_quorum() {
+    assert_eq!(metric(&with_only_spares("w=2"), Metric::AcknowledgedWrites), 1);
+    assert_eq!(metric(&with_only_spares("w=3"), Metric::AcknowledgedWrites), 0);
+}
+
+#[test]
+fn spare_counts_once_toward_read_quorum() {
+    assert!(read_returns(&with_only_spares("r=2")));
+    assert!(!read_returns(&with_only_spares("r=3")));
+}
+
+#[test]
+fn spare_counts_once_toward_write_back() {
+    assert!(read_returns(&with_only_spares("write-back=on;r=1;w=2")));
+    assert!(!read_returns(&with_only_spares("write-back=on;r=1;w=3")));
+}
+
+#[test]
+fn hint_replaced_during_handoff_is_kept() {
+    // The second hint reaches S1 at 100 ms, between the first handoff (91 ms) and its ack (111 ms).
+    let link = "scenario=sloppy;w=3;do=0ms:cut:n1-n6,60ms:write:n1";
+    let transcript = LAB.engine.transcript(&parse_run(link));
+
+    assert_eq!(transcript.matches("the hint is kept").count(), 1);
+    assert_eq!(transcript.matches("the hint is deleted").count(), 1);
+    assert_eq!(metric(link, Metric::StaleReplicas), 0);
+}
+
 #[test]
 fn handoff_stops_at_retry_limit() {
     let dead = "scenario=sloppy;w=3;do=0ms:crash:n6";
