@@ -292,6 +292,11 @@ fn renders_formulas_as_mathml() {
 }
 
 #[test]
+fn keeps_punctuation_after_display_formula() {
+    check("By $$\\theta$$. Then", "</math>. Then</p>");
+}
+
+#[test]
 fn keeps_punctuation_with_formula() {
     check("By $\\theta$. Then", "</math>.</span> Then</p>");
     check("By $\\theta$ then", "</math> then</p>");

@@ -1,5 +1,7 @@
 //! Parses a chapter's entries for the formula sheet.
 
+use pulldown_latex::config::DisplayMode;
+
 use super::{
     source_text::{SourceFile, SourceText},
     suggest::hint,
@@ -67,11 +69,11 @@ fn parse_formula<'a>(writer: &mut Writer<'a>, mut table: Table<'_, 'a>) -> Optio
         check_source(writer, source);
     }
 
-    let math = writer.math(tex.text(), true, tex.start());
+    let math = writer.math(tex.text(), DisplayMode::Block, tex.start());
     let description = description.map_or_else(String::new, |text| writer.inline_html(&text));
     let mut rendered_variables = Vec::new();
     for (symbol, meaning) in &variables {
-        let symbol = writer.math(symbol.text(), false, symbol.start());
+        let symbol = writer.math(symbol.text(), DisplayMode::Inline, symbol.start());
         rendered_variables.push((symbol, writer.inline_html(meaning)));
     }
     let example = example.map_or_else(String::new, |text| writer.inline_html(&text));

@@ -12,6 +12,7 @@ use super::{
 };
 use crate::{Markup, Priority, Segment};
 use pulldown_cmark::{CowStr, Event, LinkType, Options, Parser, Tag, TagEnd};
+use pulldown_latex::config::DisplayMode;
 use std::{borrow::Cow, collections::BTreeMap, fmt::Write as _, ops::Range};
 
 /// The subset of Markdown allowed in a given context.
@@ -223,8 +224,8 @@ impl<'w, 'a> Renderer<'w, 'a, '_> {
                 let code = inline_code(&code);
                 self.html.push_str(&code);
             }
-            Event::InlineMath(tex) => self.math(&tex, false, &range),
-            Event::DisplayMath(tex) => self.math(&tex, true, &range),
+            Event::InlineMath(tex) => self.inline_math(&tex, &range),
+            Event::DisplayMath(tex) => self.display_math(&tex, &range),
             Event::Html(_) | Event::InlineHtml(_) => self.reject_html(&range),
             Event::FootnoteReference(key) => self.cite(&key, &range),
             Event::SoftBreak => {
@@ -346,10 +347,14 @@ impl<'w, 'a> Renderer<'w, 'a, '_> {
         }
     }
 
-    fn math(&mut self, tex: &CowStr<'_>, is_block: bool, range: &Range<usize>) {
-        let mathml = self.writer.math(tex, is_block, self.location(range));
-        let punctuation = self.take_trailing_punctuation();
-        match punctuation.filter(|_| !is_block) {
+    fn display_math(&mut self, tex: &CowStr<'_>, range: &Range<usize>) {
+        let mathml = self.writer.math(tex, DisplayMode::Block, self.location(range));
+        self.html.push_str(&mathml);
+    }
+
+    fn inline_math(&mut self, tex: &CowStr<'_>, range: &Range<usize>) {
+        let mathml = self.writer.math(tex, DisplayMode::Inline, self.location(range));
+        match self.take_trailing_punctuation() {
             Some(punctuation) => {
                 let _ = write!(self.html, "<span class=\"nowrap\">{mathml}{punctuation}</span>");
                 self.words.push(punctuation);

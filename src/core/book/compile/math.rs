@@ -15,14 +15,14 @@ const MAX_UNBROKEN_CHARS: usize = 24;
 /// # Errors
 ///
 /// Returns the reason if the formula is empty, is invalid TeX, or sets a color or size.
-pub(super) fn render(tex: &str, is_block: bool) -> Result<String, String> {
+pub(super) fn render(tex: &str, mode: DisplayMode) -> Result<String, String> {
     if tex.trim().is_empty() {
         return Err("it is empty".to_owned());
     }
 
     let tex = &protect_thousands_separators(tex);
-    let unsplit = to_mathml(tex, is_block)?;
-    if is_block {
+    let unsplit = to_mathml(tex, mode)?;
+    if mode == DisplayMode::Block {
         return Ok(render_row(tex).unwrap_or(unsplit));
     }
     if !is_long(tex) {
@@ -30,7 +30,7 @@ pub(super) fn render(tex: &str, is_block: bool) -> Result<String, String> {
     }
 
     let pieces: Result<Vec<_>, _> =
-        split_for_wrapping(tex).iter().map(|tex| to_mathml(tex, false)).collect();
+        split_for_wrapping(tex).iter().map(|tex| to_mathml(tex, DisplayMode::Inline)).collect();
     let pieces = pieces.map_or(unsplit, |pieces| pieces.join("<wbr>"));
     Ok(format!("<span class=\"math-long\">{pieces}</span>"))
 }
@@ -43,7 +43,7 @@ fn render_row(tex: &str) -> Option<String> {
         return None;
     }
 
-    let parts = tex.split(GAP).map(|tex| to_mathml(tex, true).ok());
+    let parts = tex.split(GAP).map(|tex| to_mathml(tex, DisplayMode::Block).ok());
     let row: String = parts.collect::<Option<_>>()?;
     Some(format!("<span class=\"math-row\">{row}</span>"))
 }
@@ -86,7 +86,7 @@ fn split_after(tex: &str, operator: char) -> Vec<&str> {
 }
 
 /// Converts TeX to a single `<math>` element.
-fn to_mathml(tex: &str, is_block: bool) -> Result<String, String> {
+fn to_mathml(tex: &str, mode: DisplayMode) -> Result<String, String> {
     // The renderer writes parse errors into its output instead of failing, so look for them first.
     let storage = Storage::new();
     if let Some(error) = Parser::new(tex, &storage).find_map(Result::err) {
@@ -94,10 +94,7 @@ fn to_mathml(tex: &str, is_block: bool) -> Result<String, String> {
     }
 
     let storage = Storage::new();
-    let config = RenderConfig {
-        display_mode: if is_block { DisplayMode::Block } else { DisplayMode::Inline },
-        ..RenderConfig::default()
-    };
+    let config = RenderConfig { display_mode: mode, ..RenderConfig::default() };
     let mut out = String::new();
     push_mathml(&mut out, Parser::new(tex, &storage), config).map_err(|error| error.to_string())?;
 
@@ -154,26 +151,26 @@ mod tests {
 
     #[test]
     fn renders_mathml() {
-        let mathml = render(r"\delta/2", false).unwrap();
+        let mathml = render(r"\delta/2", DisplayMode::Inline).unwrap();
         assert!(mathml.starts_with("<math translate=\"no\" display=\"inline\">"), "{mathml}");
         assert!(mathml.contains("<mi>δ</mi>"), "{mathml}");
     }
 
     #[test]
     fn moves_space_out_of_script_element() {
-        let mathml = render(r"4 \log_{10} n", false).unwrap();
+        let mathml = render(r"4 \log_{10} n", DisplayMode::Inline).unwrap();
         assert!(mathml.contains("<msub><mi>log</mi>"), "{mathml}");
     }
 
     #[test]
     fn does_not_double_escape_nbsp() {
-        let mathml = render(r"a~b", false).unwrap();
+        let mathml = render(r"a~b", DisplayMode::Inline).unwrap();
         assert!(!mathml.contains("&amp;"), "{mathml}");
     }
 
     #[test]
     fn splits_long_inline_formula() {
-        let long = render(r"((62 - 10) + (64 - 36))/2 = 40", false).unwrap();
+        let long = render(r"((62 - 10) + (64 - 36))/2 = 40", DisplayMode::Inline).unwrap();
         assert!(
             long.starts_with("<span class=\"math-long\"><math")
                 && long.contains("</math><wbr><math"),
@@ -183,7 +180,7 @@ mod tests {
 
     #[test]
     fn splits_only_at_top_level_qquad() {
-        let count = |tex| render(tex, true).unwrap().matches("<math").count();
+        let count = |tex| render(tex, DisplayMode::Block).unwrap().matches("<math").count();
         assert_eq!(count(r"a = 1, \qquad b = 2"), 2);
         assert_eq!(count(r"\frac{a \qquad b}{2}"), 1);
         assert_eq!(count(r"\begin{cases} a \qquad b \end{cases}"), 1);
@@ -204,7 +201,7 @@ mod tests {
     #[test]
     fn protects_thousands_separators() {
         assert_eq!(protect_thousands_separators("10,000 - 65"), "10{,}000 - 65");
-        assert!(render("1,234,567", false).unwrap().contains("<mn>1,234,567</mn>"));
+        assert!(render("1,234,567", DisplayMode::Inline).unwrap().contains("<mn>1,234,567</mn>"));
         assert_eq!(protect_thousands_separators("1,234,567"), "1{,}234{,}567");
         assert_eq!(protect_thousands_separators("[1,0,0]"), "[1,0,0]");
         assert_eq!(protect_thousands_separators("10{,}000"), "10{,}000");
@@ -212,8 +209,8 @@ mod tests {
 
     #[test]
     fn reports_parse_errors() {
-        let message = render(r"\nope", true).unwrap_err();
+        let message = render(r"\nope", DisplayMode::Block).unwrap_err();
         assert_eq!(message, "unknown primitive command found");
-        assert_eq!(render("  ", true).unwrap_err(), "it is empty");
+        assert_eq!(render("  ", DisplayMode::Block).unwrap_err(), "it is empty");
     }
 }

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use pulldown_latex::config::DisplayMode;
+
 use super::{
     context::BuildContext,
     html::{escape, is_kebab_case},
@@ -167,8 +169,8 @@ impl<'a> Writer<'a> {
     }
 
     /// Renders a formula. Reports an invalid one and returns an empty string.
-    pub(super) fn math(&self, tex: &str, is_block: bool, location: Location<'a>) -> String {
-        match math::render(tex, is_block) {
+    pub(super) fn math(&self, tex: &str, mode: DisplayMode, location: Location<'a>) -> String {
+        match math::render(tex, mode) {
             Ok(mathml) => mathml,
             Err(error) => {
                 let message = format!("invalid formula: {error}");
