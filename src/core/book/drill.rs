@@ -102,8 +102,7 @@ impl DrillTemplate {
         // same position.
         let has_placeholders = self.answers.iter().any(|option| option.number.contains('{'));
         if has_placeholders && !answers.is_empty() {
-            let rotation =
-                usize::try_from(seed / SEEDS_PER_ROTATION).unwrap_or_default() % answers.len();
+            let rotation = wrap_index(seed / SEEDS_PER_ROTATION, answers.len());
             answers.rotate_left(rotation);
         }
 
@@ -121,12 +120,12 @@ impl DrillTemplate {
     /// often.
     fn bind_variables(&self, seed: u64) -> Vec<(String, String)> {
         let mut bindings = Vec::new();
-        let mut remaining = usize::try_from(seed).unwrap_or_default();
+        let mut remaining = seed;
 
         for VariableTable { names, rows } in &self.draws {
             let count = rows.len().max(1);
-            let row = rows.get(remaining % count).into_iter().flatten();
-            remaining /= count;
+            let row = rows.get(wrap_index(remaining, count)).into_iter().flatten();
+            remaining /= count as u64;
 
             for (name, value) in names.iter().zip(row) {
                 let value = interpolate(value, &bindings);
@@ -145,11 +144,18 @@ impl DrillInstance {
     }
 }
 
+/// Returns `number` modulo `len`. It divides in 64 bits, so that wasm32 agrees with other targets.
+#[expect(clippy::cast_possible_truncation, reason = "the remainder is less than `len`")]
+fn wrap_index(number: u64, len: usize) -> usize {
+    let remainder = number % len as u64;
+    remainder as usize
+}
+
 /// Replaces placeholders with their values, leaving unknown ones unchanged.
 fn interpolate(text: &str, bindings: &[(String, String)]) -> String {
     let mut filled = String::new();
     let mut rest = text;
-    while let Some((before, name, after)) = next_placeholder(rest) {
+    while let Some(Placeholder { before, name, after }) = next_placeholder(rest) {
         filled += before;
         match evaluate(name, bindings) {
             Some(value) => filled += &value,
@@ -160,11 +166,18 @@ fn interpolate(text: &str, bindings: &[(String, String)]) -> String {
     filled + rest
 }
 
-/// Splits the text into the parts before, inside, and after the next pair of braces.
-fn next_placeholder(text: &str) -> Option<(&str, &str, &str)> {
+/// The text inside a pair of braces, and on each side of them.
+struct Placeholder<'a> {
+    before: &'a str,
+    name: &'a str,
+    after: &'a str,
+}
+
+/// Splits the text at its first pair of braces.
+fn next_placeholder(text: &str) -> Option<Placeholder<'_>> {
     let (before, rest) = text.split_once('{')?;
     let (name, after) = rest.split_once('}')?;
-    Some((before, name, after))
+    Some(Placeholder { before, name, after })
 }
 
 /// Evaluates a placeholder: a variable, or a sum of variables and integers such as `n-w+1`.
@@ -222,6 +235,15 @@ mod tests {
         let drill = template().instantiate(3);
         assert_eq!(drill.run, "n=5;w=2;seed=3");
         assert_eq!(drill.prompt, "5 and 2: 4 or {x}?");
+    }
+
+    #[test]
+    fn uses_all_64_bits_of_the_seed() {
+        let drill = template().instantiate((1 << 40) + 7);
+
+        assert_eq!(drill.run, "n=5;w=2;seed=1099511627783");
+        let numbers: Vec<_> = drill.answers.iter().map(|answer| answer.number).collect();
+        assert_eq!(numbers, [5, 2, 7]);
     }
 
     #[test]
