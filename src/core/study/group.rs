@@ -89,6 +89,7 @@ impl Document {
     /// has no meeting yet. `today` is in days since the Unix epoch.
     #[must_use]
     pub fn free_thursday(&self, today: i64) -> String {
+        // The search ends, since only a finite number of days have a meeting.
         let mut thursdays = (today..).step_by(7).map(next_thursday);
         thursdays.find(|day| self.group_plan_on(day).is_none()).unwrap_or_default()
     }
@@ -302,7 +303,7 @@ pub(super) fn url_decode(text: &str) -> String {
     let mut rest = text;
     while let Some(first) = rest.chars().next() {
         let byte = match first {
-            '%' => rest.get(1..3).and_then(|digits| u8::from_str_radix(digits, 16).ok()),
+            '%' => rest.get(1..3).and_then(parse_hex_byte),
             _ => None,
         };
 
@@ -317,6 +318,14 @@ pub(super) fn url_decode(text: &str) -> String {
     }
 
     String::from_utf8_lossy(&bytes).into_owned()
+}
+
+/// Parses the digits of a percent escape. `from_str_radix` alone would also accept a plus sign.
+fn parse_hex_byte(digits: &str) -> Option<u8> {
+    if !digits.bytes().all(|digit| digit.is_ascii_hexdigit()) {
+        return None;
+    }
+    u8::from_str_radix(digits, 16).ok()
 }
 
 #[cfg(test)]
@@ -381,6 +390,13 @@ mod tests {
 
         let doc = Document::default().save_meeting(&meeting(), NOW);
         assert_eq!(doc.free_thursday(monday), "2027-01-21");
+    }
+
+    #[test]
+    fn a_percent_escape_needs_two_hex_digits() {
+        assert_eq!(url_decode("%2b%2B"), "++");
+        assert_eq!(url_decode("%+5"), "% 5");
+        assert_eq!(url_decode("%-5%5"), "%-5%5");
     }
 
     #[test]

@@ -104,9 +104,14 @@ pub fn read_fields<'a>(
     Damage { warnings, is_truncated: true }
 }
 
-/// Stores a value if it could be parsed, and returns whether it could.
-pub fn store<T>(field: &mut T, parsed: Option<T>) -> bool {
+/// Stores the value of a field that a link can have only once. Returns `false`, and changes
+/// nothing, if the value couldn't be parsed or the field is already set.
+pub fn store<T: Default + PartialEq>(field: &mut T, parsed: Option<T>) -> bool {
     let Some(value) = parsed else { return false };
+    if *field != T::default() {
+        return false;
+    }
+
     *field = value;
     true
 }

@@ -19,6 +19,7 @@ use super::link_text::{
     self, Fields, MAX_LISTED, append, escape, parse_id, parse_time, store, unescape,
 };
 use super::register::MAX_TEXT_LEN;
+use super::schedule::DAYS_PER_WEEK;
 use super::{Arrangement, Assignment, AssignmentKind, Demo};
 
 /// The maximum number of chapters, of questions, and of runs in a meeting.
@@ -83,7 +84,10 @@ impl Meeting {
     #[must_use]
     pub fn pairs(&self) -> Vec<Vec<&str>> {
         let mut names: Vec<&str> = self.members.iter().map(String::as_str).collect();
-        let week = usize::try_from(parse_iso_date(&self.day).unwrap_or(0) / 7).unwrap_or(0);
+
+        // Without a valid date, the names aren't rotated.
+        let week = parse_iso_date(&self.day).map(|day| day / DAYS_PER_WEEK);
+        let week = week.and_then(|week| usize::try_from(week).ok()).unwrap_or(0);
 
         // As in a round-robin tournament, the first stays in place and the others rotate.
         if let Some(others) = names.get_mut(1..).filter(|others| !others.is_empty()) {
@@ -254,21 +258,13 @@ impl Meeting {
             "assign" => append(&mut self.assignments, items.map(parse_assignment), MAX_LISTED),
             "members" => store(&mut self.members, items.map(unescape).collect()),
             "try" => self.add_run(value),
-            "design" => store_single_id(&mut self.challenge, value),
-            "mock" => store_single_id(&mut self.mock, value),
+            "design" => store(&mut self.challenge, parse_id(value).map(Some)),
+            "mock" => store(&mut self.mock, parse_id(value).map(Some)),
             "minutes" => store(&mut self.minutes, items.map(parse_minutes).collect()),
             "edit" => store(&mut self.revision, value.parse().ok()),
             _ => self.agenda.read(name, value),
         }
     }
-}
-
-/// Stores the ID in a field that a link should have only once. Returns `false` if the ID is invalid
-/// or replaces an earlier one.
-fn store_single_id(field: &mut Option<String>, text: &str) -> bool {
-    let Some(id) = parse_id(text) else { return false };
-    let earlier = field.replace(id);
-    earlier.is_none()
 }
 
 /// Parses an entry of [`Meeting::assignments`].
@@ -287,7 +283,7 @@ fn parse_minutes(text: &str) -> Option<(String, u16)> {
 #[must_use]
 pub fn next_thursday(today: i64) -> String {
     let earliest = today + MIN_LEAD_DAYS;
-    let thursday = earliest + (THURSDAY - earliest).rem_euclid(7);
+    let thursday = earliest + (THURSDAY - earliest).rem_euclid(DAYS_PER_WEEK);
     format_iso_day(thursday)
 }
 
@@ -378,6 +374,22 @@ mod tests {
         let sizes: Vec<_> = pairs("2027-01-07", "abcde").iter().map(String::len).collect();
         assert_eq!(sizes, [2, 3]);
         assert!(pairs("2027-01-07", "a").is_empty());
+    }
+
+    #[test]
+    fn ignores_a_repeated_field_with_a_warning() {
+        for (first, second) in [
+            ("design=chat", "design=feed"),
+            ("mock=chat", "mock=feed"),
+            ("time=1830", "time=0900"),
+            ("members=ana,ben", "members=cy"),
+        ] {
+            let link = format!("1/2027-01-14/{first}/{second}/end");
+            let (meeting, warnings) = Meeting::parse(&link).unwrap();
+
+            assert_eq!(meeting.to_text(), format!("1/2027-01-14/{first}/end"));
+            assert_eq!(warnings, [format!("Ignored “{second}” because it isn’t valid here.")]);
+        }
     }
 
     #[test]

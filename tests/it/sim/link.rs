@@ -70,6 +70,15 @@ fn link_for_another_version_opens_with_a_notice() {
 }
 
 #[test]
+fn counts_one_omitted_notice_in_the_singular() {
+    let link: String = (0..=MAX_NOTICES).map(|number| format!("k{number}=1;")).collect();
+    assert_eq!(
+        notices(&link).last().map(String::as_str),
+        Some("Another part of the link was ignored or changed.")
+    );
+}
+
+#[test]
 fn limits_notice_count_and_length() {
     let many: String = (0..30).map(|number| format!("k{number}{}=1;", "x".repeat(200))).collect();
     let messages = notices(&many);

@@ -4,6 +4,7 @@
 //! [`normalize`]. It drops only text that can't be ours. Anything else reaches the fragment's
 //! parser, which reports it.
 
+use super::note::is_bidi_control;
 use super::unescape;
 
 /// The maximum number of layers of escaping to remove.
@@ -132,7 +133,7 @@ fn normalize_fields(text: &str) -> String {
 
 /// Returns whether `c` is a zero-width joiner or non-joiner, or controls the direction of text.
 fn is_invisible_formatting(c: char) -> bool {
-    matches!(c, '\u{200c}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
+    matches!(c, '\u{200c}' | '\u{200d}') || is_bidi_control(c)
 }
 
 /// Removes the whitespace left by line wrapping. A number after the last value may not belong to

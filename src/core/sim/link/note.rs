@@ -22,9 +22,13 @@ pub fn sanitize_note(text: &str) -> String {
     cleaned.trim_end().to_owned()
 }
 
-/// Returns whether `c` is an invisible character that controls the direction of text.
-fn is_bidi_control(c: char) -> bool {
-    matches!(c, '\u{200e}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
+/// Returns whether `c` is an invisible character that controls the direction of text. These are
+/// the characters with Unicode's `Bidi_Control` property (UAX #9, section 2).
+pub(super) fn is_bidi_control(c: char) -> bool {
+    matches!(
+        c,
+        '\u{61c}' | '\u{200e}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}'
+    )
 }
 
 /// Percent-encodes every byte except letters, digits, and `-._~` (RFC 3986, section 2.3), so a note
@@ -39,7 +43,7 @@ pub(super) fn escape(note: &str) -> String {
     format!("{}{marker}", utf8_percent_encode(note, RESERVED))
 }
 
-/// Splits a link into its unescaped remainder and its note.
+/// Splits a link into its unescaped remainder and its note, which is empty if it has none.
 ///
 /// The note is extracted before unescaping because it may contain an escaped `;`. If an application
 /// has escaped the whole link, that layer is removed first.
@@ -66,4 +70,25 @@ pub(super) fn split(text: &str, notices: &mut Notices) -> (String, String) {
     let rest = rest.join(";");
     let rest = if fully_escaped { rest } else { unescape(&rest) };
     (rest, sanitize_note(&note))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn removes_every_bidi_control() {
+        let marks = "\u{61c}\u{200e}\u{200f}";
+        let embeddings_and_overrides = "\u{202a}\u{202b}\u{202c}\u{202d}\u{202e}";
+        let isolates = "\u{2066}\u{2067}\u{2068}\u{2069}";
+
+        for controls in [marks, embeddings_and_overrides, isolates] {
+            assert_eq!(sanitize_note(&format!("a{controls}b")), "ab");
+        }
+    }
+
+    #[test]
+    fn keeps_right_to_left_text() {
+        assert_eq!(sanitize_note("مرحبا"), "مرحبا");
+    }
 }

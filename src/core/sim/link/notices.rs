@@ -43,12 +43,12 @@ impl Notices {
 
     /// Returns the notices, followed by one that counts any that were omitted.
     pub(super) fn finish(mut self) -> Vec<Notice> {
-        if self.omitted > 0 {
-            self.notices.push(Notice(format!(
-                "Another {} parts of the link were ignored or changed.",
-                self.omitted
-            )));
-        }
+        let summary = match self.omitted {
+            0 => return self.notices,
+            1 => "Another part of the link was ignored or changed.".to_owned(),
+            count => format!("Another {count} parts of the link were ignored or changed."),
+        };
+        self.notices.push(Notice(summary));
         self.notices
     }
 }

@@ -180,7 +180,9 @@ impl<'a> EdnReader<'a> {
     /// character.
     fn unicode_escape(&mut self, line: usize) -> Result<char, ParseError> {
         let digits = self.rest.get(..4).unwrap_or_default();
-        let Ok(number) = u32::from_str_radix(digits, 16) else {
+        // `from_str_radix` would accept a sign.
+        let number = u32::from_str_radix(digits, 16).ok().filter(|_| !digits.starts_with('+'));
+        let Some(number) = number else {
             return Err(ParseError::new(
                 line,
                 format!("\\u{digits} in a string"),
