@@ -13,6 +13,10 @@ use hb_sim::link;
 use hb_sim::model_check::Limits;
 use hb_sim::protocol::faults;
 
+/// The status of a job that ended before its search reached a result.
+const UNFINISHED_MESSAGE: &str =
+    "The search stopped before it finished. No violation found so far.";
+
 /// The model checker panel. Renders nothing if the lab does not support model checking.
 #[component]
 pub fn ModelCheckPanel(
@@ -23,7 +27,7 @@ pub fn ModelCheckPanel(
         let check = ModelCheck {
             playback,
             jobs: Jobs::new(playback.lab),
-            property: RwSignal::new(String::new()),
+            property: RwSignal::new(None),
             limits: RwSignal::new(playback.lab.limits),
         };
 
@@ -67,19 +71,18 @@ fn has_faults(playback: Playback) -> bool {
 struct ModelCheck {
     playback: Playback,
     jobs: Jobs,
-    /// The ID of the invariant to violate, or empty for any.
-    property: RwSignal<String>,
+    /// The ID of the invariant to violate, or `None` for any.
+    property: RwSignal<Option<String>>,
     limits: RwSignal<Limits>,
 }
 
 impl ModelCheck {
     /// Starts a search based on the run in the player.
     fn start(self) {
-        let property = self.property.get_untracked();
         self.jobs.start(
             link::encode(&untrack(|| self.playback.run())),
             JobKind::ModelCheck {
-                property: (!property.is_empty()).then_some(property),
+                property: self.property.get_untracked(),
                 limits: self.limits.get_untracked(),
             },
         );
@@ -187,8 +190,10 @@ fn SearchForm(check: ModelCheck) -> impl IntoView {
             }
         })
         .collect_view();
-    let set_property =
-        move |event: leptos::ev::Event| check.property.set(event_target_value(&event));
+    let set_property = move |event: leptos::ev::Event| {
+        let id = event_target_value(&event);
+        check.property.set((!id.is_empty()).then_some(id));
+    };
 
     let limits = LIMITS
         .into_iter()
@@ -264,9 +269,10 @@ fn SearchStatus(check: ModelCheck) -> impl IntoView {
         JobPhase::Failed(reason) => reason,
         JobPhase::Finished => {
             let steps = check.limits.with(|limits| limits.depth);
-            check.report().map_or_else(String::new, |report| {
-                describe_report(*report, steps, |id| check.invariant_name(id))
-            })
+            match check.report() {
+                Some(report) => describe_report(*report, steps, |id| check.invariant_name(id)),
+                None => UNFINISHED_MESSAGE.to_owned(),
+            }
         }
     };
 
@@ -313,7 +319,8 @@ fn status_id(check: ModelCheck) -> &'static str {
         JobPhase::Finished => match check.report().map(|report| report.outcome) {
             Some(ModelCheckOutcome::Violated { .. }) => "violated",
             Some(ModelCheckOutcome::Inconclusive) => "inconclusive",
-            _ => "holds",
+            Some(ModelCheckOutcome::Holds) => "holds",
+            Some(ModelCheckOutcome::Searching) | None => "unfinished",
         },
     }
 }
@@ -335,13 +342,14 @@ fn describe_report(
         ModelCheckOutcome::Inconclusive => {
             let covered = report.covered;
             format!(
-                "No invariant can be violated within {covered} steps: every state up to that \
+                "There is no counterexample within {covered} steps: every state up to that \
                  depth was checked. Beyond it, there are too many states to check here."
             )
         }
-        ModelCheckOutcome::Holds | ModelCheckOutcome::Searching => {
+        ModelCheckOutcome::Searching => UNFINISHED_MESSAGE.to_owned(),
+        ModelCheckOutcome::Holds => {
             format!(
-                "No invariant can be violated: every state within these limits and {max_depth} \
+                "There is no counterexample: every state within these limits and {max_depth} \
                  steps was checked."
             )
         }
@@ -370,5 +378,13 @@ mod tests {
 
         assert!(text.starts_with("“Reads never go back” is violated in 6 steps"));
         assert!(text.ends_with(": reader 2 read x = 1."));
+    }
+
+    #[test]
+    fn unfinished_search_does_not_claim_that_invariants_hold() {
+        let outcome = ModelCheckOutcome::Searching;
+        let report = ModelCheckProgress { states: 40, depth: 6, covered: 5, outcome };
+
+        assert_eq!(describe_report(report, 20, |_| "Reads never go back"), UNFINISHED_MESSAGE);
     }
 }
