@@ -16,9 +16,22 @@ const LANE: f64 = 4.5;
 /// The space between a route and its label.
 const LABEL_GAP: f64 = 8.0;
 
-/// The sides of a route, as seen by its sender.
-const LEFT: f64 = -1.0;
-const RIGHT: f64 = 1.0;
+/// A side of a route, as seen by its sender.
+#[derive(Clone, Copy)]
+enum Side {
+    Left,
+    Right,
+}
+
+impl Side {
+    /// Returns the factor that turns an offset to the right into an offset to this side.
+    const fn sign(self) -> f64 {
+        match self {
+            Self::Left => -1.0,
+            Self::Right => 1.0,
+        }
+    }
+}
 
 /// Adds the arrows of one moment to a scene.
 pub(super) struct Arrows<'a> {
@@ -63,7 +76,7 @@ impl Arrows<'_> {
         let Some(ping) = self.hop(moment.prober, moment.target).filter(|_| !is_outdated) else {
             if is_cut {
                 self.scene.add("link", Link::cut(route));
-                self.label("ping", "bad link", route, RIGHT, Tone::Red);
+                self.label("ping", "bad link", route, Side::Right, Tone::Red);
             }
             return;
         };
@@ -73,7 +86,7 @@ impl Arrows<'_> {
         }
         self.exchange(moment.prober, moment.target);
         if !moment.story.has_doubt() {
-            self.label("ping", "Ping: “Are you alive?”", route, LEFT, PING);
+            self.label("ping", "Ping: “Are you alive?”", route, Side::Left, PING);
         }
 
         let (text, tone) = match ack {
@@ -84,7 +97,7 @@ impl Arrows<'_> {
             None if moment.story.has_doubt() => ("No answer", Tone::Red),
             None => return,
         };
-        self.label("ack", text, route, RIGHT, tone);
+        self.label("ack", text, route, Side::Right, tone);
     }
 
     /// Draws the way through the helpers and back. There is room for labels only with one helper.
@@ -98,10 +111,10 @@ impl Arrows<'_> {
 
         let [helper] = helpers[..] else { return };
         let request = self.layout.route(prober, helper);
-        self.label("request", &format!("“Try n{target}”"), request, RIGHT, PING);
+        self.label("request", &format!("“Try n{target}”"), request, Side::Right, PING);
         if self.hop(target, helper).is_some_and(|ack| !ack.is_lost) {
             let relay = self.layout.route(helper, target);
-            self.label("answer", &format!("n{target} answers"), relay, LEFT, ACK);
+            self.label("answer", &format!("n{target} answers"), relay, Side::Left, ACK);
         }
     }
 
@@ -114,7 +127,7 @@ impl Arrows<'_> {
             let Some(source) = change.and_then(|change| change.source) else { continue };
 
             // Secondhand news across the ring would cross the ping and its label.
-            if source != origin && source.abs_diff(member) > 1 {
+            if source != origin && !self.layout.are_neighbors(source, member) {
                 continue;
             }
 
@@ -152,24 +165,29 @@ impl Arrows<'_> {
         self.moment.story.hops().iter().copied().find(|hop| hop.from == from && hop.to == to)
     }
 
-    fn label(&mut self, key: &str, text: &str, route: Route, side: f64, tone: Tone) {
+    /// Labels one side of a route, if there is room.
+    fn label(&mut self, key: &str, text: &str, route: Route, side: Side, tone: Tone) {
         self.scene.add_first_that_fits(key, self.labels(text, route, side, tone));
     }
 
     /// Returns the side of a route that faces out of the ring.
-    fn outer_side(&self, Route([start, .., end]): Route) -> f64 {
+    fn outer_side(&self, Route([start, .., end]): Route) -> Side {
         let center = self.layout.center;
+
+        // The cross product is negative if the center is on the left, since y grows downward.
         let turn =
             (end.x - start.x) * (center.y - start.y) - (end.y - start.y) * (center.x - start.x);
-        if turn < 0.0 { RIGHT } else { LEFT }
+        if turn < 0.0 { Side::Right } else { Side::Left }
     }
 
     /// Returns the places for a label on one side of a straight route, best first.
-    fn labels(&self, text: &str, route: Route, side: f64, tone: Tone) -> [Label; 3] {
+    fn labels(&self, text: &str, route: Route, side: Side, tone: Tone) -> [Label; 3] {
         let Route([start, .., end]) = route;
+
+        // The unit vector that points from the route to that side.
         let length = start.distance_to(end).max(1.0);
-        let across = side * (start.y - end.y) / length;
-        let down = side * (end.x - start.x) / length;
+        let across = side.sign() * (start.y - end.y) / length;
+        let down = side.sign() * (end.x - start.x) / length;
 
         let label_at = |anchor| Label::new(text, anchor, tone).size(self.layout.text_size);
         let size = label_at(start).bounds();

@@ -43,12 +43,23 @@ impl Layout {
         let total_size = self.canvas.pick(300.0, 480.0);
 
         let count = self.members.len() as f64;
-        let place = self.members.iter().take_while(|other| **other != member).count();
+        let place = self.place(member);
         let direction = Point::new(0.0, 0.0).on_circle(1.0, LEFT + place as f64 / count);
         let across = direction.x.abs().powf(PINCH).copysign(direction.x);
 
         let size = full_size.min(total_size / count);
         Rect::around(self.center.offset(across * radii.x, direction.y * radii.y), size, size)
+    }
+
+    /// Returns whether two members are next to each other on the ring, as the last and first are.
+    pub fn are_neighbors(&self, member: NodeId, other: NodeId) -> bool {
+        let distance = self.place(member).abs_diff(self.place(other));
+        distance == 1 || distance + 1 == self.members.len()
+    }
+
+    /// Returns a member's 0-based place on the ring, clockwise from n1.
+    fn place(&self, member: NodeId) -> usize {
+        self.members.iter().take_while(|other| **other != member).count()
     }
 
     /// Returns the box around the group, which leaves out a member on the right that is `excluded`.

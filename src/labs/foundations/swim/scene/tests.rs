@@ -47,6 +47,17 @@ fn a_bad_link_evicts_a_live_member_unless_a_helper_reaches_it() {
 }
 
 #[test]
+fn the_ring_wraps_around() {
+    let moment = Moment::new(&simulate("members=5"), Micros::ZERO);
+    let ring = Layout::new(Canvas::Wide, &moment);
+
+    assert!(ring.are_neighbors(1, 2));
+    assert!(ring.are_neighbors(1, 5));
+    assert!(ring.are_neighbors(5, 1));
+    assert!(!ring.are_neighbors(1, 4));
+}
+
+#[test]
 fn a_refutation_ends_the_suspicion() {
     assert_eq!(
         text("scenario=pause", "others/caption").unwrap(),
