@@ -9,7 +9,7 @@ use proptest::test_runner::RngSeed;
 
 use hb_theory::causality::{
     CausalEdge, Computation, Event, EventId, HybridRule, LamportRule, MessageId, Relation,
-    VectorRule, compare, stamps,
+    VectorRule, compare, timestamps,
 };
 use hb_theory::clocks::Reading;
 
@@ -110,7 +110,7 @@ proptest! {
             prop_assert_eq!(computation.future(a), reachable.into_iter().collect::<Vec<_>>());
         }
         prop_assert_eq!(computation.pair_counts().ordered, ordered);
-        let counts = compare(&computation, &stamps(&computation, &VectorRule));
+        let counts = compare(&computation, &timestamps(&computation, &VectorRule));
         let exact = (counts.agreeing, counts.recognized);
         let pairs = computation.pair_counts();
         prop_assert_eq!(exact, (pairs.ordered, pairs.concurrent));
@@ -142,9 +142,9 @@ proptest! {
         let readings: Vec<Reading> = readings.into_iter().map(Reading).collect();
         let hybrid = HybridRule { readings: &readings, format_reading: |reading| reading.to_string() };
         let ordered = computation.pair_counts().ordered;
-        let lamport = compare(&computation, &stamps(&computation, &LamportRule));
+        let lamport = compare(&computation, &timestamps(&computation, &LamportRule));
         prop_assert_eq!(lamport.agreeing, ordered);
-        let hybrid = compare(&computation, &stamps(&computation, &hybrid));
+        let hybrid = compare(&computation, &timestamps(&computation, &hybrid));
         prop_assert_eq!(hybrid.agreeing, ordered);
     }
 

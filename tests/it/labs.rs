@@ -1,7 +1,7 @@
 //! Checks that every lab's declaration is complete and valid, and that its references resolve.
 
 use hb_labs::{LABS, raft};
-use hb_sim::{Action, ActionTarget, Kind, Lab, Micros, Run, RunSummary, Scale, link};
+use hb_sim::{Action, ActionTarget, Kind, Lab, Micros, OnlyWith, Run, RunSummary, Scale, link};
 
 /// Asserts that none of a declared item's text fields is empty.
 fn assert_non_empty(lab: &Lab, id: &str, fields: &[&str]) {
@@ -143,7 +143,7 @@ fn knobs_and_overrides_are_valid() {
 fn conditional_parameters_reference_valid_choices() {
     for lab in LABS {
         for parameter in lab.parameters {
-            let Some((menu, choices)) = parameter.only_with else {
+            let Some(OnlyWith { menu, choices }) = parameter.only_with else {
                 continue;
             };
             let (menu, Kind::Choice { options, .. }) = (menu.id, menu.kind) else {

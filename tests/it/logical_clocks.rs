@@ -71,10 +71,10 @@ proptest! {
         let world = final_world(&run);
         let computation = computation(&world).unwrap();
         for (a, event) in world.events().iter().enumerate() {
-            prop_assert_eq!(&event.stamps.vector.0, computation.vector(EventId(a)));
+            prop_assert_eq!(&event.timestamps.vector.0, computation.vector(EventId(a)));
             for (b, other) in world.events().iter().enumerate() {
                 let path = computation.path(EventId(a), EventId(b)).is_some();
-                prop_assert_eq!(event.stamps.vector < other.stamps.vector, path);
+                prop_assert_eq!(event.timestamps.vector < other.timestamps.vector, path);
             }
         }
     }
@@ -86,8 +86,8 @@ proptest! {
         for (a, event) in world.events().iter().enumerate() {
             for b in computation.future(EventId(a)) {
                 let other = &world.events()[b.0];
-                prop_assert!(event.stamps.lamport < other.stamps.lamport);
-                prop_assert!(event.stamps.hybrid < other.stamps.hybrid);
+                prop_assert!(event.timestamps.lamport < other.timestamps.lamport);
+                prop_assert!(event.timestamps.hybrid < other.timestamps.hybrid);
                 prop_assert!(event.at < other.at);
             }
         }

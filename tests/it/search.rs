@@ -484,10 +484,10 @@ fn search_data_fits_size_budget() {
     let compressed = gzip.wait_with_output().expect("failed to wait for gzip").stdout.len();
     writer.join().expect("the writer thread panicked").expect("failed to write to gzip");
 
-    let (words, dictionary, pairs) = index().size();
+    let hb_book::search::IndexSize { words, dictionary_bytes, postings } = index().size();
     eprintln!(
         "search data: {} documents, {} bytes, {compressed} gzipped; {words} words in \
-            {dictionary} bytes, {pairs} entries",
+            {dictionary_bytes} bytes, {postings} entries",
         documents().len(),
         json.len()
     );

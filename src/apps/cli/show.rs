@@ -263,7 +263,7 @@ fn parameter_json(parameter: &Parameter) -> Value {
         "id": parameter.id,
         "label": parameter.label,
         "help": parameter.help,
-        "group": parameter.group,
+        "group": parameter.group.unwrap_or_default(),
         "kind": kind,
         "unit": unit(parameter),
         "min": parameter.encode(min),

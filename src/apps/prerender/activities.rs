@@ -44,7 +44,7 @@ pub fn all(book: &Book, lessons: &[Script]) -> Vec<Activity> {
 
 fn sections(chapter: &Chapter) -> impl Iterator<Item = Activity> {
     let card = &chapter.card;
-    chapter.outline.iter().filter(|heading| heading.level == 2).map(move |heading| {
+    chapter.outline.iter().filter(|heading| heading.is_section()).map(move |heading| {
         let assignment = Assignment::section(&card.slug, &heading.id);
         let url = format!("{}#{}", chapter_url(&card.slug), heading.id);
         let minutes = hb_book::section_minutes(chapter, &heading.id);

@@ -1,7 +1,7 @@
 //! Validates `content/challenges/`, and renders the challenges, the sandbox, and their index.
 
 use hb_book::search::{Document, Kind};
-use hb_book::{Book, Files, Markup, Page, Problem, Walkthrough};
+use hb_book::{Book, Files, METHOD_CHAPTER, Markup, Page, Problem, Walkthrough};
 use hb_components::site::design_url::{SANDBOX, design_url};
 use hb_design::{Challenge, link};
 use hb_design_editor::mount::{self, Start};
@@ -15,8 +15,6 @@ use crate::walkthroughs;
 
 const DESCRIPTION: &str =
     "Read a complete interview answer, watch it run, and then build it yourself.";
-/// The chapter that teaches how to approach a problem.
-const METHOD: &str = "design-interviews";
 const SANDBOX_FILE: &str = "designs/sandbox.toml";
 const SANDBOX_TITLE: &str = "Design sandbox";
 const SANDBOX_DESCRIPTION: &str = "Build any system from services, caches, databases, \
@@ -124,7 +122,7 @@ fn index(walkthroughs: &[Walkthrough], challenges: &[Challenge]) -> String {
     let html = html! {
         p {
             "New to design interviews? Read "
-            a href=(chapter_url(METHOD)) { "the method" } " first. "
+            a href=(chapter_url(METHOD_CHAPTER)) { "the method" } " first. "
             "A worked design explains an answer, and a design challenge grades yours. "
             "To try an idea without a grade, open the "
             a href=(design_url(SANDBOX)) { "design sandbox" } "."

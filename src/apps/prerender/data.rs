@@ -106,6 +106,7 @@ pub fn assign_file_names(book: &mut Book, mode: BuildMode) -> Result<(), String>
 /// Returns the searchable documents: the book's content, plus the app's own pages.
 #[must_use]
 pub fn search_documents(book: &Book) -> Vec<Document> {
+    // `crate::build` has already reported any file that doesn't parse.
     let tasks = crate::tasks::parse(book).unwrap_or_default();
     let scripts = crate::lessons::parse(book).unwrap_or_default();
 

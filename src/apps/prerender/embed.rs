@@ -19,24 +19,27 @@ pub fn head(lab: &Page) -> PageMeta {
 
 /// Returns the page body: the workbench and a link back to the book. `script` starts the labs
 /// bundle.
-pub fn html(lab: &Page, script: &Script) -> String {
+///
+/// # Errors
+/// Returns an error if the page has no rendered workbench.
+pub fn html(lab: &Page, script: &Script) -> Result<String, String> {
     let name = escape(&lab.card.slug);
-    let workbench_html = lab.text.0.as_deref().unwrap_or_default();
-    // The bundle finds the standalone lab by this attribute.
-    let workbench_html = workbench_html.replacen(
-        &format!("{LAB_ATTR}=\"{name}\""),
-        &format!("{LAB_ATTR}=\"{name}\" {STANDALONE_ATTR}"),
-        1,
-    );
 
-    format!(
-        "<main class=\"embed lab-page\">{workbench_html}\
-         <p class=\"embed-from\">From <a target=\"_top\" href=\"{}\">{BOOK_TITLE}</a></p>\
-         </main>\n<script src=\"{}\" integrity=\"{}\" defer></script>",
-        lab_url(&name),
-        escape(&script.file),
-        escape(&script.integrity)
-    )
+    // The bundle starts only the mount point that is marked as standalone.
+    let mount_attribute = format!("{LAB_ATTR}=\"{name}\"");
+    let Some((before, after)) = lab.text.as_str().split_once(&mount_attribute) else {
+        return Err(format!("lab `{name}` has no workbench to embed"));
+    };
+    let workbench = format!("{before}{mount_attribute} {STANDALONE_ATTR}{after}");
+
+    let book_url = lab_url(&name);
+    let script_url = escape(&script.file);
+    let integrity = escape(&script.integrity);
+    Ok(format!(
+        "<main class=\"embed lab-page\">{workbench}\
+         <p class=\"embed-from\">From <a target=\"_top\" href=\"{book_url}\">{BOOK_TITLE}</a></p>\
+         </main>\n<script src=\"{script_url}\" integrity=\"{integrity}\" defer></script>"
+    ))
 }
 
 #[cfg(test)]
@@ -45,6 +48,20 @@ mod tests {
     use hb_pages::text;
 
     use super::*;
+
+    fn script() -> Script {
+        Script {
+            file: "labs-1.js".into(),
+            integrity: "sha256-1".into(),
+            wasm_integrity: "sha256-2".into(),
+        }
+    }
+
+    #[test]
+    fn rejects_page_without_workbench() {
+        let error = html(&Page::default(), &script()).unwrap_err();
+        assert!(error.contains("no workbench"), "{error}");
+    }
 
     #[test]
     fn links_to_book_and_loads_only_labs_bundle() {
@@ -58,13 +75,8 @@ mod tests {
             text: Markup(Some(text::workbench("quorum", "{}", &markup))),
             ..Page::default()
         };
-        let script = Script {
-            file: "labs-1.js".into(),
-            integrity: "sha256-1".into(),
-            wasm_integrity: "sha256-2".into(),
-        };
 
-        let html = html(&lab, &script);
+        let html = html(&lab, &script()).unwrap();
 
         assert!(html.contains("src=\"labs-1.js\" integrity=\"sha256-1\""));
         assert!(html.contains("data-lab=\"quorum\" data-standalone"), "{html}");

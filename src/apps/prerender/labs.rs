@@ -41,7 +41,7 @@ impl RenderCache {
         self.render_lessons(book, &scripts)?;
 
         crate::curriculum::add(book, &scripts);
-        let index = self.render_index(book, &tasks, &scripts);
+        let index = self.render_index(book, &tasks, &scripts)?;
         book.pages.insert(0, index);
         Ok(())
     }
@@ -64,19 +64,22 @@ impl RenderCache {
         book: &Book,
         tasks: &BTreeMap<String, Tasks>,
         scripts: &[Script],
-    ) -> Page {
-        let cards = LABS.iter().map(|lab| lab_index::LabCard {
-            lab,
-            thumbnail: self
-                .get_or_render(lab.id.to_owned(), || Ok(render::still(lab.id, "")))
-                .unwrap_or_default(),
-            part: part_title(lab.id, book),
-            challenges: tasks.get(lab.id).map_or(&[], |tasks| &tasks.challenges),
-            lessons: scripts.iter().filter(|script| script.lesson.lab == lab.id).collect(),
-        });
+    ) -> Result<Page, String> {
+        let mut cards = Vec::new();
+        for lab in LABS {
+            let thumbnail =
+                self.get_or_render(lab.id.to_owned(), || Ok(render::still(lab.id, "")))?;
+            cards.push(lab_index::LabCard {
+                lab,
+                thumbnail,
+                part: part_title(lab.id, book),
+                challenges: tasks.get(lab.id).map_or(&[], |tasks| &tasks.challenges),
+                lessons: scripts.iter().filter(|script| script.lesson.lab == lab.id).collect(),
+            });
+        }
 
-        let html = lab_index::html(&cards.collect::<Vec<_>>());
-        page(lab_index::SLUG, lab_index::TITLE, lab_index::DESCRIPTION, html)
+        let html = lab_index::html(&cards);
+        Ok(page(lab_index::SLUG, lab_index::TITLE, lab_index::DESCRIPTION, html))
     }
 
     /// Renders each of the home page's figures as its own page, so that it can load separately.
@@ -107,11 +110,13 @@ impl RenderCache {
     fn render_lessons(&self, book: &mut Book, scripts: &[Script]) -> Result<(), String> {
         book.lessons = scripts.iter().map(lessons::blank_page).collect();
         par_try_for_each(book.lessons.iter_mut().zip(scripts), |(page, script)| {
-            let workbench = book.labs.iter().find(|lab| lab.card.slug == script.lesson.lab);
-            let workbench = workbench.and_then(|lab| lab.text.0.as_deref()).unwrap_or_default();
+            let lab = &script.lesson.lab;
+            let Some(workbench) = book.labs.iter().find(|page| page.card.slug == *lab) else {
+                return Err(format!("a lesson is about the unknown lab `{lab}`"));
+            };
 
             let html = self.get_or_render(format!("{script:?}"), || {
-                lessons::page(script.clone(), workbench)
+                lessons::page(script.clone(), workbench.text.as_str())
             })?;
             page.text = Markup(Some(html));
             Ok(())
@@ -147,7 +152,7 @@ impl RenderCache {
     }
 
     fn render_figure(&self, figure: &mut LiveFigure, page: &str) -> Result<(), String> {
-        let caption = figure.caption.0.as_deref().unwrap_or_default();
+        let caption = figure.caption.as_str();
         let html = self.get_or_render(format!("{page} {figure:?}"), || {
             let config = text::figure_config(figure);
             Ok(render::figure_html(&figure.lab, &figure.run, config, page, caption))

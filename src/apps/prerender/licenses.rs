@@ -163,6 +163,7 @@ fn default_copyright(library: &Dependency) -> Vec<String> {
 /// Splits an MIT license into its copyright lines and its body, dropping the title, so that
 /// identical bodies can be deduplicated.
 fn split_copyright(text: &str) -> (Vec<String>, String) {
+    // Any other license is all body.
     let start = text.to_lowercase().find("permission is hereby granted").unwrap_or_default();
     let (before, body) = text.split_at(start);
     let copyright = before

@@ -215,9 +215,10 @@ impl Pages<'_> {
         let Some(LinkedBundles { labs, .. }) = &self.site.bundles else {
             return Ok(());
         };
-        let write_embed =
-            |page| self.write_static_page(&embed::head(page), "/", &embed::html(page, labs), "");
-        self.book.labs.iter().try_for_each(write_embed)
+        for page in &self.book.labs {
+            self.write_static_page(&embed::head(page), "/", &embed::html(page, labs)?, "")?;
+        }
+        Ok(())
     }
 
     /// Writes a page that doesn't run the app. It uses the preview image of the page at

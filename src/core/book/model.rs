@@ -153,7 +153,8 @@ impl Chapter {
 
     /// Iterates over the segments, each with the heading of level 2 or 3 that it is under.
     pub fn segments_by_heading(&self) -> impl Iterator<Item = (Option<&Heading>, &Segment)> {
-        let mut headings = self.outline.iter().filter(|heading| heading.level <= 3);
+        let mut headings =
+            self.outline.iter().filter(|heading| heading.level <= Heading::SUBSECTION_LEVEL);
         let mut current = None;
         self.segments.iter().map(move |segment| {
             if segment.starts_with_heading() {
@@ -219,9 +220,20 @@ pub struct Heading {
 }
 
 impl Heading {
-    /// Creates a heading of level 2 and standard priority.
+    /// The level of a `##` heading, the highest below a page's title.
+    pub const SECTION_LEVEL: u8 = 2;
+    /// The level of a `###` heading, the deepest that starts a segment and can have a priority.
+    pub const SUBSECTION_LEVEL: u8 = 3;
+
+    /// Returns whether it starts a top-level section.
+    #[must_use]
+    pub fn is_section(&self) -> bool {
+        self.level == Self::SECTION_LEVEL
+    }
+
+    /// Creates the heading of a top-level section with standard priority.
     pub fn section(id: String, text: String) -> Self {
-        Self { level: 2, id, text, priority: Priority::Standard }
+        Self { level: Self::SECTION_LEVEL, id, text, priority: Priority::Standard }
     }
 }
 
@@ -275,6 +287,12 @@ impl Segment {
 pub struct Markup(pub Option<String>);
 
 impl Markup {
+    /// Returns the HTML, which is empty in a skeleton.
+    #[must_use]
+    pub fn as_str(&self) -> &str {
+        self.0.as_deref().unwrap_or_default()
+    }
+
     /// Returns whether it holds no HTML.
     pub fn is_empty(&self) -> bool {
         self.0.as_ref().is_none_or(String::is_empty)

@@ -39,7 +39,7 @@ pub fn cards(book: &Book) -> Vec<Card> {
 fn walkthrough_cards(walkthrough: &Walkthrough) -> Vec<Card> {
     let script = &walkthrough.interview;
     let slug = &walkthrough.page.card.slug;
-    let problem = html_of(&script.prompt);
+    let problem = script.prompt.as_str();
 
     let card = |part: Assessed, anchor: &str, question: &str, answer: String| Card {
         name: part.card_key(slug),
@@ -54,14 +54,14 @@ fn walkthrough_cards(walkthrough: &Walkthrough) -> Vec<Card> {
         },
     };
     let exchange_card = |part: Assessed, exchange: &FollowUp| {
-        let answer = format!("<p>{}</p>\n", html_of(&exchange.answer));
-        card(part, "follow-ups", html_of(&exchange.prompt), answer)
+        let answer = format!("<p>{}</p>\n", exchange.answer.as_str());
+        card(part, "follow-ups", exchange.prompt.as_str(), answer)
     };
 
     let mut cards = Vec::new();
     for (level, (points, question)) in script.levels.iter().zip(LEVEL_QUESTIONS).enumerate() {
         let items: Vec<_> =
-            points.iter().map(|point| format!("<li>{}</li>", html_of(&point.text))).collect();
+            points.iter().map(|point| format!("<li>{}</li>", point.text.as_str())).collect();
         let answer = format!("<ul>{}</ul>\n", items.concat());
         cards.push(card(Assessed::Level(level), "levels", question, answer));
     }
@@ -93,7 +93,7 @@ impl<'a> ChapterDeck<'a> {
         let defined = glossary.iter().filter(|entry| entry.chapter == chapter.card.slug);
         Self {
             chapter,
-            headings: chapter.outline.iter().filter(|heading| heading.level == 2).collect(),
+            headings: chapter.outline.iter().filter(|heading| heading.is_section()).collect(),
             terms: defined.map(|entry| (entry.id.as_str(), entry)).collect(),
             term_sections: BTreeMap::new(),
             cards: BTreeMap::new(),
@@ -109,7 +109,7 @@ impl<'a> ChapterDeck<'a> {
         for segment in &chapter.segments {
             match segment {
                 Segment::Html(markup) => {
-                    for id in html::attributes(html_of(markup), "[id]", "id") {
+                    for id in html::attributes(markup.as_str(), "[id]", "id") {
                         if let Some(number) = self.section_with_anchor(&id) {
                             section = number;
                         } else if let Some(&entry) = self.terms.get(id.as_str()) {
@@ -184,8 +184,4 @@ impl<'a> ChapterDeck<'a> {
     fn into_cards(self) -> Vec<Card> {
         self.cards.into_values().flatten().collect()
     }
-}
-
-fn html_of(markup: &Markup) -> &str {
-    markup.0.as_deref().unwrap_or_default()
 }

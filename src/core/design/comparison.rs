@@ -321,7 +321,8 @@ impl Simulations {
         figure: &Figure,
         trial: &Trial,
     ) -> Result<Experiment, Error> {
-        let design = self.design(&field.key("variant"), trial.variant.as_deref(), usize::MAX)?;
+        let variant = trial.variant.as_deref();
+        let design = self.design(&field.key("variant"), variant, self.variants.len())?;
         let faults = [&figure.faults[..], &trial.faults].concat();
         Ok(Experiment { design: design.clone(), workload: figure.workload.clone(), faults })
     }

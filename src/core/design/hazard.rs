@@ -15,7 +15,7 @@ use crate::{
 /// How long after a hazard starts its percentage targets apply again.
 pub const RECOVERY: Micros = Micros::from_secs(4);
 /// The longest that a request can take from then on, and still count as available.
-pub const PATIENCE: Micros = Micros::from_secs(3);
+pub const HAZARD_LATENCY_LIMIT: Micros = Micros::from_secs(3);
 /// How long a hazard that ends by itself lasts, and how long it takes to notice a crash.
 const DURATION: Micros = Micros::from_secs(2);
 /// How long an outage or a stall in replication lasts.

@@ -6,7 +6,7 @@ use std::fmt::Write;
 use crate::{
     Activity, Component, Contents, Element, Flow, Health, InstanceState, Kind, Layout, Load, Note,
     Role,
-    glyph::{self, BALANCER, DOT, Grid, Point},
+    glyph::{self, BALANCER, DOT, Glyph, Grid, Point},
     layout::{Edge, Node, PADDING},
     text::{self, LINE},
 };
@@ -126,7 +126,7 @@ impl Painter<'_> {
         let node = &self.layout.nodes[index];
         let load = self.activity.and_then(|activity| activity.components.get(index));
 
-        let fixed_notes: Vec<_> = component.note.lines().map(Note::plain).collect();
+        let fixed_notes: Vec<_> = component.note_and_price().lines().map(Note::plain).collect();
         let notes = load.map_or(&fixed_notes, |load| &load.notes);
         let description = describe_component(component, node, notes);
 
@@ -431,7 +431,7 @@ fn instance_shape(
         (Health::Healthy, _) => (glyph::color(kind), 0.13),
     };
 
-    let (outline, detail) = glyph::outline(kind, size);
+    let Glyph { outline, detail } = glyph::outline(kind, size);
     let is_dashed = matches!(state.health, Health::Idle | Health::Impaired(_));
     let body = tinted(outline, color, tint)
         .with("stroke-width", if state.role == Some(Role::Promoted) { 3.0 } else { 1.5 })

@@ -24,6 +24,14 @@ const MIN_GLOBE_PITCH: f64 = 28.0;
 /// The most rows of waiting requests above an instance, if the instances take several rows.
 const MAX_WRAPPED_PILE_ROWS: usize = 2;
 
+/// The path data of an icon.
+pub struct Glyph {
+    /// Its outer shape.
+    pub outline: String,
+    /// What is drawn inside the outline.
+    pub detail: String,
+}
+
 /// Where a component's instances go, relative to the center of their rows.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Grid {
@@ -172,14 +180,14 @@ pub const fn color(kind: Kind) -> &'static str {
 
 /// Returns path data for a shape's outline and for the lines inside it. They are drawn in a square
 /// from −1 to 1, which is then stretched to `size`, except where corners must stay round.
-pub fn outline(kind: Kind, size: Point) -> (String, String) {
+pub fn outline(kind: Kind, size: Point) -> Glyph {
     let (width, height) = size;
     let half_width = width / 2.0;
     let half_height = height / 2.0;
     let stretched = |data| stretch(data, size);
     let rounded_box = |radius| rounded((0.0, 0.0), size, radius);
 
-    match kind {
+    let (outline, detail) = match kind {
         Kind::Client => (
             rounded(
                 (0.45 * half_width, 0.2 * half_height),
@@ -222,24 +230,25 @@ pub fn outline(kind: Kind, size: Point) -> (String, String) {
             ),
             String::new(),
         ),
-    }
+    };
+    Glyph { outline, detail }
 }
 
 /// Returns path data for a circle, and for the head and shoulders inside it.
-pub fn person(size: Point) -> (String, String) {
-    let diameter = size.0;
+pub fn person(size: Point) -> Glyph {
+    let (diameter, _) = size;
     let head = rounded((0.0, -0.13 * diameter), (0.3 * diameter, 0.3 * diameter), 0.15 * diameter);
     let shoulders = stretch("M -.54 .56 C -.5 -.02 .5 -.02 .54 .56 Z", size);
-    (rounded((0.0, 0.0), size, diameter / 2.0), head + &shoulders)
+    Glyph { outline: rounded((0.0, 0.0), size, diameter / 2.0), detail: head + &shoulders }
 }
 
 /// Returns path data for two rack units, and for the light and the slot on each.
-pub fn server(size: Point) -> (String, String) {
+pub fn server(size: Point) -> Glyph {
     let (width, height) = size;
     let unit = |y: f64| rounded((0.0, y * height), (width, 0.44 * height), 0.08 * width);
     let front =
         "M -.62 -.56 L -.56 -.56 M 0 -.56 L .62 -.56 M -.62 .56 L -.56 .56 M 0 .56 L .62 .56";
-    (unit(-0.28) + &unit(0.28), stretch(front, size))
+    Glyph { outline: unit(-0.28) + &unit(0.28), detail: stretch(front, size) }
 }
 
 /// Returns path data for a cache's lightning bolt.

@@ -283,7 +283,7 @@ impl Graph {
 
         let last = rows.len() - 1;
         let mut best_rows: Vec<Vec<usize>> = Vec::new();
-        let mut fewest_crossings = usize::MAX;
+        let mut fewest_crossings: Option<usize> = None;
         for sweep in 0..2 * SWEEPS {
             let is_forward = sweep % 2 == 0;
             for step in 0..=last {
@@ -296,8 +296,8 @@ impl Graph {
             }
 
             let crossings: usize = rows.iter().map(|row| self.crossings(row)).sum();
-            if crossings < fewest_crossings {
-                fewest_crossings = crossings;
+            if fewest_crossings.is_none_or(|fewest| crossings < fewest) {
+                fewest_crossings = Some(crossings);
                 best_rows.clone_from(&rows);
             }
         }

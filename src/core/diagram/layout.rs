@@ -230,7 +230,8 @@ impl Node {
         };
         let mut title = text::wrap(component.title(), text_limit);
         title.truncate(TITLE_LINES);
-        let note = text::wrap(&component.note, text_limit);
+        let note_text = component.note_and_price();
+        let note = text::wrap(&note_text, text_limit);
 
         // A live diagram reserves room for a run's notes.
         let is_live = detail != Detail::Plain;

@@ -38,6 +38,9 @@ pub struct Component {
     /// A few words to show under its name. A newline starts another line.
     #[serde(default)]
     pub note: String,
+    /// What it costs, shown below the note. Only the design editor sets it.
+    #[serde(skip)]
+    pub price: Option<String>,
 }
 
 const fn one() -> usize {
@@ -121,12 +124,22 @@ impl Component {
             balanced: false,
             new: false,
             note: String::new(),
+            price: None,
         }
     }
 
     /// Returns what the diagram calls it.
     pub fn title(&self) -> &str {
         self.title.as_deref().unwrap_or(&self.name)
+    }
+
+    /// Returns the lines under its name: the note, then any price.
+    pub fn note_and_price(&self) -> String {
+        match &self.price {
+            Some(price) if self.note.is_empty() => price.clone(),
+            Some(price) => format!("{}\n{price}", self.note),
+            None => self.note.clone(),
+        }
     }
 }
 

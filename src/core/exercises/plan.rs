@@ -45,7 +45,7 @@ pub struct Plan {
     pub(crate) faults: Vec<NodeFault>,
     /// The chance of each kind of message fault, in percent.
     pub(crate) rates: Vec<(MessageFaultKind, i64)>,
-    /// The message faults to cause, besides any by chance. Saved recordings use the other name.
+    /// The message faults to cause, besides the random ones. Saved recordings use the other name.
     #[serde(rename = "incidents")]
     pub(crate) message_faults: Vec<MessageFault>,
 }

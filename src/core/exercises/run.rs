@@ -206,7 +206,7 @@ impl<'a> Execution<'a> {
     }
 
     fn ring_next_alarm(&mut self) -> Result {
-        let Some((_, alarm, _)) = self.alarms.pop() else { return Ok(()) };
+        let Some(alarm) = self.alarms.pop().map(|entry| entry.event) else { return Ok(()) };
         match alarm {
             Alarm::Request(index) => {
                 let request = self.plan.requests[index].clone();

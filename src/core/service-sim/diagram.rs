@@ -7,9 +7,6 @@ use crate::{
     display_name,
 };
 
-/// What the diagram calls the path around a cache that fails open. No step makes this call.
-pub const BYPASS: &str = "bypass";
-
 /// The verb of a call that changes a value.
 const WRITE: &str = "write";
 
@@ -23,9 +20,20 @@ struct Use<'a> {
     /// What it does, in one word.
     verb: &'a str,
     call: &'a Call,
+    /// Whether it's the path around a cache that fails open, which no step takes by itself.
+    is_bypass: bool,
 }
 
 impl<'a> Use<'a> {
+    const fn new(caller: &'a str, verb: &'a str, call: &'a Call) -> Self {
+        Self { caller, verb, call, is_bypass: false }
+    }
+
+    /// Returns the call that `caller` makes to a cache's origin while the cache is down.
+    const fn bypass(caller: &'a str, cache: &'a Cache) -> Self {
+        Self { caller, verb: "bypass", call: &cache.origin, is_bypass: true }
+    }
+
     /// Returns the name of the component that is called, without the endpoint.
     fn callee(self) -> &'a str {
         let address = self.call.to.as_str();
@@ -39,6 +47,18 @@ impl Design {
     pub fn diagram(&self) -> Diagram {
         let connections = self.connections();
         Diagram { components: self.components(&connections), connections }
+    }
+
+    /// Returns the caller and the callee of each connection in the [diagram](Self::diagram) that is
+    /// only a path around a cache that fails open.
+    pub fn bypasses(&self) -> Vec<(String, String)> {
+        let mut bypasses = Vec::new();
+        let mut direct = Vec::new();
+        for usage in self.uses() {
+            let pairs = if usage.is_bypass { &mut bypasses } else { &mut direct };
+            pairs.push((usage.caller.to_owned(), usage.callee().to_owned()));
+        }
+        unique(bypasses.into_iter().filter(|pair| !direct.contains(pair)))
     }
 
     fn connections(&self) -> Vec<Connection> {
@@ -93,13 +113,13 @@ impl Design {
         for database in &self.databases {
             for table in &database.tables {
                 if let Some(job) = &table.job {
-                    uses.push(Use { caller: &database.name, verb: &table.name, call: &job.run });
+                    uses.push(Use::new(&database.name, &table.name, &job.run));
                 }
             }
         }
         for broker in &self.brokers {
             for group in &broker.groups {
-                uses.push(Use { caller: &broker.name, verb: "deliver", call: &group.consumer });
+                uses.push(Use::new(&broker.name, "deliver", &group.consumer));
             }
         }
         uses
@@ -117,7 +137,7 @@ impl Design {
             let endpoint_steps = endpoints.iter().flat_map(|endpoint| &endpoint.steps);
             for step in steps.iter().chain(endpoint_steps) {
                 for call in step.calls() {
-                    uses.push(Use { caller, verb: verb(step, call), call });
+                    uses.push(Use::new(caller, verb(step, call), call));
                 }
             }
         }
@@ -127,7 +147,7 @@ impl Design {
     /// Adds the misses, writes, and bypasses that reach each cache's origin.
     fn add_cache_uses<'a>(&'a self, uses: &mut Vec<Use<'a>>) {
         for cache in &self.caches {
-            uses.push(Use { caller: &cache.name, verb: "miss", call: &cache.origin });
+            uses.push(Use::new(&cache.name, "miss", &cache.origin));
         }
 
         // Each round follows writes through one more cache.
@@ -135,7 +155,7 @@ impl Design {
             for cache in &self.caches {
                 let is_written =
                     uses.iter().any(|usage| usage.verb == WRITE && usage.callee() == cache.name);
-                let write = Use { caller: &cache.name, verb: WRITE, call: &cache.origin };
+                let write = Use::new(&cache.name, WRITE, &cache.origin);
                 if is_written && !uses.contains(&write) {
                     uses.push(write);
                 }
@@ -146,7 +166,7 @@ impl Design {
             let bypasses: Vec<_> = uses
                 .iter()
                 .filter(|usage| usage.callee() == cache.name)
-                .map(|usage| Use { caller: usage.caller, verb: BYPASS, call: &cache.origin })
+                .map(|usage| Use::bypass(usage.caller, cache))
                 .collect();
             uses.extend(bypasses);
         }

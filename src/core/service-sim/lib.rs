@@ -84,7 +84,6 @@ pub use self::{
     database::{
         Database, DatabaseKind, PeriodicJob, Placement, ReadRouting, Replication, Sharding, Table,
     },
-    diagram::BYPASS,
     engine::{Simulation, zipf},
     error::{Error, Field},
     file::parse_toml,

@@ -6,8 +6,8 @@ use hb_theory::hashing::splitmix;
 use slotmap::Key;
 
 use crate::{
-    AuditedWork, Call, ComponentId, ComponentKind, Condition, Counter, Distribution, EdgeId,
-    Endpoint, Error, Step,
+    AuditedCompute, AuditedWork, Call, ComponentId, ComponentKind, Condition, Counter,
+    Distribution, EdgeId, Endpoint, Error, Step,
     data::{Operation, Record, TableId},
     engine::{Builder, Component, Context, JobId, Reply, Request, Response},
     error::Field,
@@ -343,7 +343,8 @@ impl Component for Program {
             && let Some(job) = cx.jobs.get(id)
             && let Instruction::Compute(time) = self.0[job.endpoint][job.frame.next_step - 1]
         {
-            let step = (now, time, job.request.best_effort());
+            let best_effort = job.request.best_effort();
+            let step = AuditedCompute { at: now, duration: time, best_effort };
             auditor.update(job.request.id, |audit| audit.computed.push(step));
         }
         self.serve(cx, id);

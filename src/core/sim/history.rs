@@ -395,8 +395,8 @@ impl<W: World> Stepper<W> {
         self.steps += 1;
         let event = match next_step {
             NextStep::Scheduled(_) => {
-                let (_, scheduled, class) = self.world.queue_mut().pop()?;
-                self.world.handle(scheduled, class)
+                let due = self.world.queue_mut().pop()?;
+                self.world.handle(due.event, due.class)
             }
             NextStep::Action(action) => {
                 self.actions_applied += 1;
@@ -433,6 +433,7 @@ impl<W> Clone for SeekCache<W> {
 impl<W: World> SeekCache<W> {
     /// Takes the cached state if it is no later than `at` and more than `steps` steps into the run.
     fn take(&self, at: Micros, steps: usize) -> Option<Stepper<W>> {
+        // The cache only saves time, so a busy lock counts as a miss.
         let mut cached = self.0.try_lock().ok()?;
         cached.take_if(|stepper| stepper.steps > steps && stepper.world.queue().now() <= at)
     }

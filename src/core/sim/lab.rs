@@ -10,7 +10,7 @@ use super::declaration::{ParameterOverride, Reference, Scenario, Symptom};
 use super::export::{self, Format};
 use super::history::{DynHistory, History};
 use super::model_check::{DynModelChecker, Limits, ModelChecker};
-use super::parameter::{Choice, Parameter};
+use super::parameter::{Choice, OnlyWith, Parameter};
 use super::protocol::{Cluster, NodeId, Protocol, faults};
 use super::run::Run;
 use super::typed::{Choices, ParamKey, ParamValue};
@@ -208,6 +208,7 @@ impl Engine {
 
     /// Returns the run as one line per event. See [`History::transcript`].
     pub fn transcript(&self, run: &Run) -> String {
+        // Every lab supports this format.
         (self.export)(run, Format::Text).unwrap_or_default()
     }
 
@@ -277,7 +278,7 @@ impl Lab {
     /// Returns whether a parameter has any effect in this configuration. See
     /// [`Parameter::only_with`].
     pub fn is_parameter_active(&self, config: &Config, parameter: &Parameter) -> bool {
-        let Some((menu, choices)) = parameter.only_with else { return true };
+        let Some(OnlyWith { menu, choices }) = parameter.only_with else { return true };
         let selected = menu.encode(config.get(menu));
         choices.contains(&selected.as_str())
     }

@@ -93,7 +93,7 @@ pub use history::{DynHistory, Entry, History, Verdict};
 pub use lab::{Engine, ForcedValue, Lab, PropertyInfo};
 pub use link::{Decoded, Notice};
 pub use parameter::{
-    Choice, InvalidValue, Kind, MS, Parameter, Scale, Unit, inherit_groups, millis,
+    Choice, InvalidValue, Kind, MS, OnlyWith, Parameter, Scale, Unit, inherit_groups, millis,
 };
 pub use prose::{capitalize, join_names};
 pub use queue::{EventClass, Queue};

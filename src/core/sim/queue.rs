@@ -31,10 +31,13 @@ pub struct Queue<E> {
 
 /// A scheduled event.
 #[derive(Clone, Copy, Debug)]
-struct Entry<E> {
-    at: Micros,
-    event: E,
-    class: EventClass,
+pub struct Entry<E> {
+    /// The time it is due.
+    pub at: Micros,
+    /// What happens.
+    pub event: E,
+    /// Whether it keeps the run alive.
+    pub class: EventClass,
 }
 
 /// Whether an event keeps the run alive.
@@ -204,10 +207,10 @@ impl<E> Queue<E> {
     }
 
     /// Removes the next event and advances the current time to it.
-    pub fn pop(&mut self) -> Option<(Micros, E, EventClass)> {
-        let Entry { at, event, class } = self.entries.pop_back()?;
-        self.advance_to(at);
-        Some((at, event, class))
+    pub fn pop(&mut self) -> Option<Entry<E>> {
+        let entry = self.entries.pop_back()?;
+        self.advance_to(entry.at);
+        Some(entry)
     }
 
     /// Advances the current time to `at` for an event that didn't come from the queue. Anything
@@ -251,7 +254,7 @@ mod tests {
         assert_eq!(queue.schedule(Micros(5), 'c'), Micros(7));
 
         let entries: Vec<char> =
-            std::iter::from_fn(|| queue.pop()).map(|(_, event, _)| event).collect();
+            std::iter::from_fn(|| queue.pop()).map(|entry| entry.event).collect();
         assert_eq!(entries, ['a', 'b', 'c']);
     }
 

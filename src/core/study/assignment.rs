@@ -96,6 +96,12 @@ impl Assignment {
         Some(Self { kind, id: parse_id(id)? })
     }
 
+    /// Returns the chapter and the anchor, if this assigns a section.
+    #[must_use]
+    pub fn as_section(&self) -> Option<(&str, &str)> {
+        self.id.split_once(SECTION_SEPARATOR).filter(|_| self.kind == AssignmentKind::Section)
+    }
+
     /// Returns the key under which the reader can check it off. The study plan uses the same keys.
     #[must_use]
     pub fn task_key(&self) -> String {

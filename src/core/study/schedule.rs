@@ -15,7 +15,8 @@ use super::formatting::{format_iso_day, parse_iso_date};
 use super::link_text::{self, Fields, escape, parse_id, parse_time, store, unescape};
 use super::{Arrangement, Meeting};
 
-const DAYS_PER_WEEK: i64 = 7;
+/// The days from one weekly meeting to the next.
+pub(super) const DAYS_PER_WEEK: i64 = 7;
 /// Separates the group from the week in a [`Meeting::week_key`].
 pub(super) const WEEK_SEPARATOR: char = '.';
 /// Keeps six hex digits for a group's ID.

@@ -81,7 +81,8 @@ impl Random {
 
     /// Returns a number in [0, 1) with 53 random bits.
     pub fn unit(&mut self) -> f64 {
-        (self.next_u64() >> 11) as f64 / (1_u64 << 53) as f64
+        let bits = self.next_u64() >> (u64::BITS - f64::MANTISSA_DIGITS);
+        bits as f64 / (1_u64 << f64::MANTISSA_DIGITS) as f64
     }
 
     /// Returns an exponentially distributed duration, rounded to the microsecond.

@@ -288,7 +288,7 @@ impl Runtime {
             self.set_view(mount, Some(view));
             match hydrated.await {
                 Ok(()) => {
-                    let _ = mount.set_attribute(READY_ATTR, "");
+                    set_attribute(mount, READY_ATTR, "");
                     return;
                 }
                 Err(DomChanged) => self.set_view(mount, None),
@@ -357,7 +357,7 @@ impl Runtime {
                 let run = link::decode(lab, &attribute(&mount, INITIAL_RUN_ATTR)).run;
                 let value = lab.engine.metric(&run, &attribute(&mount, METRIC_ATTR));
                 let text = value.map_or_else(String::new, |value| value.to_string());
-                let _ = mount.set_attribute(ANSWER_ATTR, &text);
+                set_attribute(&mount, ANSWER_ATTR, &text);
             }
             lab_loader::notify_answered(&mount);
         });
@@ -369,12 +369,17 @@ fn attribute(mount: &HtmlElement, name: &str) -> String {
     mount.get_attribute(name).unwrap_or_default()
 }
 
+/// Sets an attribute. That fails only if the name is invalid, and every name here is a constant.
+fn set_attribute(mount: &HtmlElement, name: &'static str, value: &str) {
+    let _ = mount.set_attribute(name, value);
+}
+
 /// Copies the run in the URL's fragment, if there is one, to the mount point.
 fn request_run_from_url(mount: &HtmlElement) {
     let fragment = format!("#{}", browser::fragment());
     // Accept a run for any lab. No other lab here could show it, and this one reports the mismatch.
     if let Some(run) = link::from_url(&fragment) {
-        let _ = mount.set_attribute(REQUESTED_RUN_ATTR, &run);
+        set_attribute(mount, REQUESTED_RUN_ATTR, &run);
     }
 }
 

@@ -61,6 +61,7 @@ impl World for Replay {
     }
 
     fn start(config: &Config, _seed: u64) -> Self {
+        // The player opens with an empty input, before `view` loads the steps.
         let steps: Vec<Step> = serde_json::from_str(config.input()).unwrap_or_default();
         let mut world = Self { steps: steps.into(), queue: Queue::new() };
         world.schedule(0);

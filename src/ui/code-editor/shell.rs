@@ -12,6 +12,9 @@ use web_sys::{HtmlInputElement, ScrollIntoViewOptions, ScrollLogicalPosition};
 use crate::workspace::{Origin, Workspace};
 use crate::{editor, results};
 
+/// The selector of the heading of a stage's task.
+const TASK_HEADING: &str = ".code-work > h2";
+
 /// Renders the whole exercise: the task and the editor, and the results beside them.
 pub fn view(workspace: Workspace) -> AnyView {
     let start = workspace.start.read_value();
@@ -79,7 +82,7 @@ pub fn focus_and_reveal(selector: &str) {
 /// Opens a stage, and moves the focus to its task.
 pub fn open_stage(workspace: Workspace, stage: usize) {
     workspace.select_stage(stage);
-    focus_and_reveal(".code-work > h2");
+    focus_and_reveal(TASK_HEADING);
 }
 
 /// Renders a button for each stage.
@@ -115,7 +118,7 @@ fn stages(workspace: Workspace) -> impl IntoView {
 fn notices(workspace: Workspace) -> impl IntoView {
     let button = move |command: &'static str, label: &'static str, action: fn(Workspace)| {
         let on_click = move |_| {
-            focus_and_reveal(".code-work > h2");
+            focus_and_reveal(TASK_HEADING);
             action(workspace);
         };
         view! {
@@ -221,7 +224,7 @@ fn menu(workspace: Workspace) -> impl IntoView {
     let choose = move |action: fn(Workspace)| {
         action(workspace);
         close();
-        focus_and_reveal(".code-work > h2");
+        focus_and_reveal(TASK_HEADING);
     };
     let show_solution = move |_| choose(Workspace::show_solution);
     let start_over = move |_| choose(Workspace::start_over);

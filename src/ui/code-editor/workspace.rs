@@ -38,6 +38,15 @@ pub enum Origin {
     Solution,
 }
 
+/// Where a report came from.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ReportSource {
+    /// A run of the tests in this page.
+    Tests,
+    /// A recording that the reader opened.
+    File,
+}
+
 /// A handle to the state of an exercise's page.
 #[derive(Clone, Copy)]
 pub struct Workspace {
@@ -190,7 +199,7 @@ impl Workspace {
                     doc.pass_code(&self.key(self.stage.get_untracked()), now)
                 });
             }
-            self.show_report(report, false);
+            self.show_report(report, ReportSource::Tests);
         });
     }
 
@@ -217,7 +226,7 @@ impl Workspace {
         }
 
         self.error.set(None);
-        self.show_report(Report { counterexample, ..Report::default() }, true);
+        self.show_report(Report { counterexample, ..Report::default() }, ReportSource::File);
     }
 
     fn show_copy(self, origin: Origin, code: String) {
@@ -231,7 +240,8 @@ impl Workspace {
         self.task.cancel();
         self.report.set(None);
 
-        // Otherwise a reload would open the link's code again.
+        // Otherwise a reload would open the link's code again. If the browser refuses, the link
+        // stays in the address bar, which does no other harm.
         if self.origin.get_untracked() == Some(Origin::Link) {
             let page = exercise_url(&self.start.read_value().id);
             let url = browser::site_url().unwrap_or_default() + &page;
@@ -324,8 +334,8 @@ impl Workspace {
         Some((stage, code))
     }
 
-    fn show_report(self, report: Report, is_imported: bool) {
-        self.is_imported.set(is_imported);
+    fn show_report(self, report: Report, source: ReportSource) {
+        self.is_imported.set(source == ReportSource::File);
         self.report.set(Some(Shared::new(report)));
 
         // Someone who ran the tests from the keyboard is about to go on typing.
@@ -345,7 +355,7 @@ impl Workspace {
             TaskState::Running(done) if done > 0.0 => {
                 let stop = move || {
                     self.task.cancel();
-                    self.show_report(Report::unloadable(timed_out()), false);
+                    self.show_report(Report::unloadable(timed_out()), ReportSource::Tests);
                 };
                 if let Ok(timer) = set_timeout_with_handle(stop, RUN_TIMEOUT) {
                     on_cleanup(move || timer.clear());

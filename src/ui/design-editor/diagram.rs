@@ -2,7 +2,6 @@
 
 use hb_design::edit::Selection;
 use hb_diagram::{Activity, Connection, Detail, Diagram, Format, Health, Load, Note, Part};
-use hb_service_sim::BYPASS;
 use hb_service_views::activity::{Moment, Peaks};
 use hb_service_views::view::architecture::Architecture;
 use leptos::prelude::*;
@@ -44,11 +43,14 @@ pub fn view(editor: Editor) -> AnyView {
     let activity =
         Memo::new(move |_| Some(activity(&overlay.get()?, &diagram.read(), &peaks.get()?)));
 
+    // A change to the bypasses also changes the diagram, so the buttons don't track them.
+    let bypasses =
+        Memo::new(move |_| editor.with_draft(|draft| draft.experiment.design.bypasses()));
     let buttons = move |diagram: &Diagram, part| {
         if is_previewing() {
             return Vec::new();
         }
-        button_attributes(diagram, part, &selection.read())
+        button_attributes(diagram, part, &selection.read(), &bypasses.read_untracked())
     };
     let on_press = Callback::new(move |button: Option<web_sys::Element>| {
         if let Some(pressed) = button.as_ref().and_then(button_selection) {
@@ -113,6 +115,7 @@ fn button_attributes(
     diagram: &Diagram,
     part: Part,
     selection: &Selection,
+    bypasses: &[(String, String)],
 ) -> Vec<(&'static str, String)> {
     let (mut attributes, is_selected) = match part {
         Part::Instance(..) => return Vec::new(),
@@ -121,12 +124,13 @@ fn button_attributes(
             (vec![(COMPONENT_ATTR, name.clone())], selection.component() == Some(name))
         }
         Part::Connection(index) => {
-            let connection = &diagram.connections[index];
-            if is_bypass(connection) {
+            let Connection { from, to, .. } = &diagram.connections[index];
+
+            // No step makes the call around a cache that fails open, so it has no settings.
+            if bypasses.iter().any(|(caller, callee)| caller == from && callee == to) {
                 return Vec::new();
             }
 
-            let Connection { from, to, .. } = connection;
             let is_selected = *selection == Selection::Connection(from.clone(), to.clone());
             (vec![(FROM_ATTR, from.clone()), (TO_ATTR, to.clone())], is_selected)
         }
@@ -147,12 +151,4 @@ fn button_selection(button: &web_sys::Element) -> Option<Selection> {
     let from = button.get_attribute(FROM_ATTR)?;
     let to = button.get_attribute(TO_ATTR)?;
     Some(Selection::Connection(from, to))
-}
-
-/// Returns whether a connection is only the path around a cache that fails open. No step makes
-/// that call, so it has no settings.
-///
-/// A label lists the verbs of steps first, so it starts with [`BYPASS`] only if there are none.
-fn is_bypass(connection: &Connection) -> bool {
-    connection.label.starts_with(BYPASS)
 }

@@ -90,7 +90,8 @@ impl Saving {
         self.editor.is_shared.set(false);
         self.show_own();
 
-        // Otherwise, reloading would open the shared design again.
+        // Otherwise, reloading would open the shared design again. If the browser refuses, the
+        // link stays in the address bar, which does no other harm.
         if let Ok(history) = window().history() {
             let state = history.state().unwrap_or(JsValue::NULL);
             let _ = history.replace_state_with_url(&state, "", Some(&design_url(&self.id())));

@@ -26,16 +26,16 @@ pub fn OfflinePage() -> impl IntoView {
     notify_when_ready(|| Some(page_title(TITLE)));
     let download = expect_context::<BookDownload>();
     let BookDownload { state, progress } = download;
-    Effect::new(move |_| download.send("status"));
+    Effect::new(move |_| download.send(Command::Status));
 
     // A memo, so that screen readers don't repeat the message after every batch.
     let message = Memo::new(move |_| state.read().message());
     let toggle = move |_| match state.get() {
         State::Complete => {}
-        State::Downloading => download.run("cancel", State::Canceled),
-        _ => download.run("download", State::Downloading),
+        State::Downloading => download.run(Command::Cancel, State::Canceled),
+        _ => download.run(Command::Download, State::Downloading),
     };
-    let remove = move |_| download.run("remove", State::Idle);
+    let remove = move |_| download.run(Command::Remove, State::Idle);
 
     let label = move || match state.get() {
         State::Complete => "Downloaded".to_owned(),
@@ -114,12 +114,12 @@ impl BookDownload {
     }
 
     /// Sends a command, and shows `state` until the reply.
-    fn run(self, command: &'static str, state: State) {
+    fn run(self, command: Command, state: State) {
         self.state.set(state);
         self.send(command);
     }
 
-    fn send(self, command: &'static str) {
+    fn send(self, command: Command) {
         spawn_local(async move {
             if post_to_worker(command).await.is_none() {
                 self.state.set(State::Unavailable);
@@ -133,8 +133,10 @@ impl BookDownload {
         let state = match (self.state.get_untracked(), reply.error) {
             (_, Some(error)) => State::Failed(error),
             _ if reply.progress.remaining() == 0 => State::Complete,
-            (State::Downloading, _) if reply.command == "download" => return self.send("download"),
-            (State::Idle, _) if reply.command == "remove" => State::Removed,
+            (State::Downloading, _) if reply.command == Command::Download => {
+                return self.send(Command::Download);
+            }
+            (State::Idle, _) if reply.command == Command::Remove => State::Removed,
             (State::Checking | State::Unavailable | State::Complete | State::Removed, _) => {
                 State::Idle
             }
@@ -145,7 +147,7 @@ impl BookDownload {
 }
 
 /// Sends a command to the newest service worker. Returns `None` if the page can't have one.
-async fn post_to_worker(command: &str) -> Option<()> {
+async fn post_to_worker(command: Command) -> Option<()> {
     // Dev builds don't have this tag.
     browser::meta("offline")?;
     let workers = browser::service_workers()?;
@@ -153,19 +155,41 @@ async fn post_to_worker(command: &str) -> Option<()> {
     // `register` waits for any update in progress, so it can't deliver the command that stops one.
     // `status` comes first and always registers, in case only a parent path has a worker.
     let mut registration = JsFuture::from(workers.get_registration()).await.ok()?;
-    if registration.is_undefined() || command == "status" {
+    if registration.is_undefined() || command == Command::Status {
         registration = JsFuture::from(workers.register("sw.js")).await.ok()?;
     }
 
     let registration: ServiceWorkerRegistration = registration.dyn_into().ok()?;
     let worker = registration.installing().or(registration.waiting()).or(registration.active())?;
-    worker.post_message(&command.into()).ok()
+    worker.post_message(&command.name().into()).ok()
+}
+
+/// A request to the service worker, which repeats it in its reply.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum Command {
+    Status,
+    Download,
+    Cancel,
+    Remove,
+}
+
+impl Command {
+    /// Returns its name in `service_worker.js`.
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Status => "status",
+            Self::Download => "download",
+            Self::Cancel => "cancel",
+            Self::Remove => "remove",
+        }
+    }
 }
 
 /// The service worker's status after a command.
 #[derive(Debug, Deserialize)]
 struct Reply {
-    command: String,
+    command: Command,
     progress: Progress,
     error: Option<DownloadError>,
 }
@@ -240,6 +264,8 @@ impl State {
 
 /// Formats bytes as megabytes, rounded up to one decimal place.
 fn megabytes(bytes: u32) -> String {
-    let tenths = bytes.div_ceil(100_000);
+    const BYTES_PER_TENTH: u32 = 100_000;
+
+    let tenths = bytes.div_ceil(BYTES_PER_TENTH);
     format!("{}.{}", tenths / 10, tenths % 10)
 }

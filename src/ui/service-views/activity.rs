@@ -101,10 +101,7 @@ impl Moment<'_> {
     /// Returns the state of every part of the diagram of the recording's design.
     pub fn activity(&self, diagram: &Diagram, peaks: &Peaks) -> Activity {
         let count = diagram.components.len().min(self.recording.report.topology.components.len());
-        let load = |index| Load {
-            peak_waiting: peaks.waiting.get(index).copied().unwrap_or(0),
-            ..self.load(diagram, ComponentId(index))
-        };
+        let load = |index| self.load(diagram, ComponentId(index), peaks);
         let flows = diagram.connections.iter().map(|call| self.flow(&call.from, &call.to));
 
         Activity {
@@ -142,8 +139,8 @@ impl Moment<'_> {
         Flow { rate, failing, notes: notes.into_iter().flatten().collect() }
     }
 
-    /// Measures one component. The caller fills in [`Load::peak_waiting`].
-    fn load(&self, diagram: &Diagram, id: ComponentId) -> Load {
+    /// Measures one component.
+    fn load(&self, diagram: &Diagram, id: ComponentId, peaks: &Peaks) -> Load {
         let component = &diagram.components[id.0];
         let info = &self.recording.report.topology.components[id.0];
         let total = self.stats(Scope::Component(id));
@@ -153,8 +150,7 @@ impl Moment<'_> {
         let dropped = dropped_note(&total).filter(|_| !calls_others);
         let is_client = info.kind == ComponentKind::Client;
         let errors = share_note(failing_share(&total, 0), "fail").filter(|_| is_client);
-        // In the editor, a note can be just the component's price, which a run doesn't show.
-        let caption = component.note.lines().next().filter(|line| !line.starts_with('$'));
+        let caption = component.note.lines().next();
         let notes = [
             condition_note(&instances).or(expiry_note(&total)),
             Some(measurement_note(info, &total, &instances)),
@@ -169,7 +165,7 @@ impl Moment<'_> {
         };
         Load {
             instances: shapes,
-            peak_waiting: 0,
+            peak_waiting: peaks.waiting.get(id.0).copied().unwrap_or(0),
             contents: if mostly_misses(&total) { Contents::Missing } else { Contents::Present },
             notes: notes.into_iter().flatten().collect(),
         }
@@ -183,8 +179,7 @@ impl Moment<'_> {
         let membership = self.membership(id, shard_size);
 
         let last_interval = self.recording.completed(self.window.end).checked_sub(1);
-        let long_queue =
-            info.workers.map_or(u64::MAX, |workers| LONG_QUEUE.max(u64::from(workers) / 2));
+        let long_queue = info.workers.map(|workers| LONG_QUEUE.max(u64::from(workers) / 2));
 
         let state = |(instance, status): (usize, &Status)| {
             let scope = Scope::Instance(id, instance);
@@ -193,7 +188,7 @@ impl Moment<'_> {
             let waiting = stats.map_or(0, |stats| stats.queued.last);
 
             InstanceState {
-                health: status.health(waiting >= long_queue),
+                health: status.health(long_queue.is_some_and(|length| waiting >= length)),
                 role: (shard_size > 1).then(|| membership.role(instance, shard_size)),
                 workers: info.workers.map(|workers| (busy, workers)),
                 waiting,

@@ -1,7 +1,13 @@
 //! Formats the simulator's names and measurements for readers.
 
+use std::ops::Range;
+
 use hb_sim::prose::format_thousands;
 use hb_sim::{Micros, capitalize};
+
+/// The distances from 0% or 100% at which a percentage needs a decimal place: those that round to
+/// 0.1 through 0.9 percentage points.
+const NEAR_LIMIT: Range<f64> = 0.0005..0.0095;
 
 /// Rounds a nonnegative number to an integer with thousands separators: `2,100`.
 #[expect(clippy::cast_possible_truncation, reason = "the value is rounded, and the cast saturates")]
@@ -11,13 +17,14 @@ pub fn number(value: f64) -> String {
 
 /// Formats a fraction as a percentage, with a decimal place near 0% and 100%.
 pub fn percent(fraction: f64) -> String {
-    let is_near_limit = (0.0005..0.0095).contains(&fraction.min(1.0 - fraction));
+    let is_near_limit = NEAR_LIMIT.contains(&fraction.min(1.0 - fraction));
     format!("{:.*}%", usize::from(is_near_limit), fraction * 100.0)
 }
 
 /// Formats a duration with two or three significant digits: `8.5 ms`, `140 ms`, or `1.2 s`.
 pub fn duration(duration: Micros) -> String {
-    let millis = duration.0 as f64 / 1e3;
+    let millis = crate::to_millis(duration);
+    // From 999.5 ms, the milliseconds would round up to four digits.
     let text = match duration.0 {
         ..10_000 => format!("{millis:.1} ms"),
         10_000..999_500 => format!("{millis:.0} ms"),

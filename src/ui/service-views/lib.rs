@@ -78,6 +78,11 @@ pub trait ServiceLab: Clone + Debug + Send + Sync + 'static {
     fn metric(world: &ServiceWorld<Self>, metric: Self::Metric) -> Option<f64>;
 }
 
+/// Converts a duration to milliseconds, the unit of latency in metrics and charts.
+pub fn to_millis(Micros(micros): Micros) -> f64 {
+    micros as f64 / 1e3
+}
+
 /// Like [`Lab::new`], but with real-time playback and the standard actions on instances.
 pub const fn declare<L: ServiceLab>(
     id: &'static str,

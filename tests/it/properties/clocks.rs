@@ -215,7 +215,7 @@ fn step_until(world: &mut ClockSkew, actions: &[Action], until: Micros) {
         let action_at = next.map(|action| action.at.max(earliest)).filter(|at| *at <= until);
         match (next_event_at, action_at) {
             (Some(at), action_at) if action_at.is_none_or(|action_at| at <= action_at) => {
-                let (_, event, class) = world.queue_mut().pop().unwrap();
+                let hb_sim::queue::Entry { event, class, .. } = world.queue_mut().pop().unwrap();
                 world.handle(event, class);
                 earliest = at.next();
             }

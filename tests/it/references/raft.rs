@@ -41,7 +41,7 @@ impl Driver {
 
     /// Runs the next scheduled event.
     pub(super) fn step(&mut self) -> Option<Event<Raft>> {
-        let (_, event, class) = self.world.queue_mut().pop().unwrap();
+        let hb_sim::queue::Entry { event, class, .. } = self.world.queue_mut().pop().unwrap();
         self.world.handle(event, class)
     }
 

@@ -1,10 +1,15 @@
 //! Formats an experiment's plots and tables as text.
 
 use std::fmt::Write as _;
+use std::ops::Range;
 
 use hb_sim::batch::{BatchResults, Curve, Plot, Table};
 
 use crate::table;
+
+/// The magnitudes written without an exponent. Four decimals would hide the digits of smaller
+/// numbers, and larger ones are too wide for a column.
+const PLAIN_MAGNITUDES: Range<f64> = 1e-3..1e12;
 
 /// Appends all plots and tables to `text`.
 pub fn write(text: &mut String, results: &BatchResults) {
@@ -26,7 +31,7 @@ pub fn format_number(value: f64) -> String {
     }
 
     let magnitude = value.abs();
-    if magnitude != 0.0 && !(1e-3..1e12).contains(&magnitude) {
+    if magnitude != 0.0 && !PLAIN_MAGNITUDES.contains(&magnitude) {
         return format!("{value:.3e}");
     }
 

@@ -2,7 +2,7 @@
 
 use hb_book::Catalog as _;
 use hb_book::{
-    Chapter, Exercise, LabBlock, LiveFigure, Markup, Predict, Question, Quiz, Segment, Walkthrough,
+    Chapter, Exercise, LabBlock, LiveFigure, Predict, Question, Quiz, Segment, Walkthrough,
 };
 use hb_components::site::run_url::lab_url;
 use hb_labs::catalog::Labs;
@@ -18,7 +18,7 @@ use super::single_page::{SinglePage, id, link, without_controls};
 pub fn html(page: &SinglePage, chapter: &Chapter, preamble: &str) -> String {
     let card = &chapter.card;
     let url = chapter_url(&card.slug);
-    let mut tasks = Tasks { number: card.number, slug: &card.slug, url, answers: Vec::new() };
+    let mut tasks = Tasks { number: Some(card.number), slug: &card.slug, url, answers: Vec::new() };
     let text: String = chapter.segments.iter().map(|segment| tasks.segment(segment)).collect();
     let questions: String = chapter.questions.iter().map(question_html).collect();
 
@@ -28,9 +28,9 @@ pub fn html(page: &SinglePage, chapter: &Chapter, preamble: &str) -> String {
          {}<section class=\"questions\"><h3 id=\"questions\">Interview questions</h3>\
          {questions}</section>\
          <div class=\"notes\">{}</div>",
-        html_of(&chapter.insight),
+        chapter.insight.as_str(),
         tasks.answers(),
-        html_of(&chapter.notes).replace("<h2>", "<h3>").replace("</h2>", "</h3>"),
+        chapter.notes.as_str().replace("<h2>", "<h3>").replace("</h2>", "</h3>"),
     );
 
     format!(
@@ -49,7 +49,7 @@ pub fn html(page: &SinglePage, chapter: &Chapter, preamble: &str) -> String {
 pub fn walkthrough(page: &SinglePage, walkthrough: &Walkthrough, preamble: &str) -> String {
     let card = &walkthrough.page.card;
     let mut tasks =
-        Tasks { number: 0, slug: &card.slug, url: walkthrough.url(), answers: Vec::new() };
+        Tasks { number: None, slug: &card.slug, url: walkthrough.url(), answers: Vec::new() };
     let text: String = walkthrough.segments.iter().map(|segment| tasks.segment(segment)).collect();
 
     format!(
@@ -72,15 +72,11 @@ fn lab_html(block: &LabBlock) -> String {
     )
 }
 
-fn html_of(markup: &Markup) -> &str {
-    markup.0.as_deref().unwrap_or_default()
-}
-
 /// Numbers a chapter's quizzes and predictions, and collects their answers for the end of the
 /// chapter.
 struct Tasks<'a> {
-    /// The chapter number.
-    number: u8,
+    /// The chapter number. A walkthrough has none.
+    number: Option<u8>,
     slug: &'a str,
     /// The URL of the interactive page.
     url: String,
@@ -91,14 +87,14 @@ struct Tasks<'a> {
 impl Tasks<'_> {
     fn segment(&mut self, segment: &Segment) -> String {
         match segment {
-            Segment::Html(text) => format!("<div class=\"prose\">{}</div>", html_of(text)),
+            Segment::Html(text) => format!("<div class=\"prose\">{}</div>", text.as_str()),
             Segment::Lab(lab) => lab_html(lab),
             Segment::Live(figure) => self.live(figure),
             Segment::Simulation(figure) => format!(
                 "<figure class=\"simulation\" id=\"{}\"><figcaption>{}</figcaption>{}</figure>",
                 figure.id,
-                html_of(&figure.caption),
-                without_controls(html_of(&figure.html))
+                figure.caption.as_str(),
+                without_controls(figure.html.as_str())
             ),
             Segment::Quiz(quiz) => self.quiz(quiz),
             Segment::Predict(predict) => self.predict(predict),
@@ -108,14 +104,19 @@ impl Tasks<'_> {
 
     fn live(&self, figure: &LiveFigure) -> String {
         let config = text::figure_config(figure);
-        let caption = html_of(&figure.caption);
+        let caption = figure.caption.as_str();
         let html = render::to_print_html(&figure.lab, &figure.run, config, &self.url, caption);
         format!("<div id=\"{}\">{}</div>", figure.id, without_controls(&html))
     }
 
     /// Records an answer and returns the task's number, such as `2.3`.
     fn add_answer(&mut self, task: &str, answer: &str) -> String {
-        let name = format!("{}.{}", self.number, self.answers.len() + 1);
+        let position = self.answers.len() + 1;
+        let name = match self.number {
+            Some(chapter) => format!("{chapter}.{position}"),
+            None => position.to_string(),
+        };
+
         let back = link(&id(self.slug, task));
         self.answers.push(format!(
             "<div class=\"book-answer\" id=\"{task}-answer\">\
@@ -128,7 +129,7 @@ impl Tasks<'_> {
         let explanations = quiz.options.iter().zip('a'..).map(|(option, letter)| {
             let verdict = if option.is_correct { "Correct." } else { "Not quite." };
             let class = if option.is_correct { " class=\"is-right\"" } else { "" };
-            let explanation = html_of(&option.explanation);
+            let explanation = option.explanation.as_str();
             format!("<li{class}><p><strong>{letter}) {verdict}</strong></p> {explanation}</li>")
         });
         let answer = format!("<ul>{}</ul>", explanations.collect::<String>());
@@ -137,8 +138,8 @@ impl Tasks<'_> {
             class: "quiz",
             title: "Check your understanding",
             id: &quiz.id,
-            prompt: html_of(&quiz.prompt),
-            options: quiz.options.iter().map(|option| html_of(&option.text)).collect(),
+            prompt: quiz.prompt.as_str(),
+            options: quiz.options.iter().map(|option| option.text.as_str()).collect(),
         };
         let name = self.add_answer(task.id, &answer);
         task.html(self.slug, &name)
@@ -157,14 +158,14 @@ impl Tasks<'_> {
             "" => String::new(),
             url => run_link("Watch the run", url),
         };
-        let answer = format!("{correct}{}{run}", html_of(&predict.explanation));
+        let answer = format!("{correct}{}{run}", predict.explanation.as_str());
 
         let task = Task {
             class: "predict",
             title: "Predict, then run",
             id: &predict.id,
-            prompt: html_of(&predict.prompt),
-            options: predict.options.iter().map(|option| html_of(&option.text)).collect(),
+            prompt: predict.prompt.as_str(),
+            options: predict.options.iter().map(|option| option.text.as_str()).collect(),
         };
         let name = self.add_answer(task.id, &answer);
         task.html(self.slug, &name)
@@ -223,8 +224,8 @@ fn exercise_html(exercise: &Exercise) -> String {
          <div class=\"prose book-solution\"><p class=\"block-title\">Solution</p>{}</div>\
          </section>",
         exercise.id,
-        html_of(&exercise.task),
-        html_of(&exercise.solution)
+        exercise.task.as_str(),
+        exercise.solution.as_str()
     )
 }
 
@@ -235,14 +236,14 @@ fn question_html(question: &Question) -> String {
         .map(|follow_up| {
             format!(
                 "<li><p><em>{}</em></p><p>{}</p></li>",
-                html_of(&follow_up.prompt),
-                html_of(&follow_up.answer)
+                follow_up.prompt.as_str(),
+                follow_up.answer.as_str()
             )
         })
         .collect();
     let details: String = question
         .details()
-        .map(|(heading, text)| format!("<h4>{heading}</h4>{}", html_of(text)))
+        .map(|(heading, text)| format!("<h4>{heading}</h4>{}", text.as_str()))
         .collect();
     let demo = question.demo.as_ref().map(|url| run_link("See it in the lab", url));
 
@@ -253,9 +254,9 @@ fn question_html(question: &Question) -> String {
          <h4>Follow-up questions</h4><ul>{follow_ups}</ul>{}</div></div>",
         question.id,
         level_label(question.level),
-        html_of(&question.prompt),
-        html_of(&question.short),
-        html_of(&question.table),
+        question.prompt.as_str(),
+        question.short.as_str(),
+        question.table.as_str(),
         demo.unwrap_or_default()
     )
 }

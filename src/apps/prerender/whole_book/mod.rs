@@ -175,7 +175,7 @@ fn table_of_contents(book: &Book) -> String {
 /// Renders a chapter's entry in the table of contents, with a link to each of its sections.
 fn contents_entry(chapter: &Chapter) -> String {
     let card = &chapter.card;
-    let headings = chapter.outline.iter().filter(|heading| heading.level == 2);
+    let headings = chapter.outline.iter().filter(|heading| heading.is_section());
     let sections: Vec<_> = headings
         .map(|heading| {
             let href = link(&id(&card.slug, &heading.id));
@@ -205,7 +205,7 @@ fn glossary(page: &SinglePage, book: &Book) -> String {
                 escape(&entry.term),
                 // The entry's content also appears in its chapter, so its IDs need their own
                 // prefix.
-                page.rewrite("glossary", entry.text.0.as_deref().unwrap_or_default())
+                page.rewrite("glossary", entry.text.as_str())
             )
         })
         .collect();

@@ -258,6 +258,7 @@ fn parse_prediction<'a>(
         check_answer(writer, fence, &lab, &run, &metric, &values);
     }
 
+    // A missing value has been reported, so its zero is never published.
     let options = options.into_iter().map(|(text, value)| PredictOption {
         text: writer.inline_or_empty(text),
         value: value.map_or(0, |(value, _)| value),

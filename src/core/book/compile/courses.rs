@@ -255,7 +255,7 @@ impl<'a> Parser<'a, '_> {
         }
 
         // The reader's progress has only whole sections.
-        let sections = chapter.outline.iter().filter(|heading| heading.level == 2);
+        let sections = chapter.outline.iter().filter(|heading| heading.is_section());
         let anchors: Vec<&str> = sections.map(|heading| heading.id.as_str()).collect();
         let anchor = target.slice(slug_end + 1..text.len());
         self.find("section", &anchor, &anchors)?;

@@ -8,8 +8,8 @@ use crate::{Heading, Priority};
 use pulldown_cmark::HeadingLevel;
 use std::ops::Range;
 
-/// The deepest heading level that starts a new segment and can have a priority.
-const MAX_SECTION_LEVEL: u8 = 3;
+/// The level of a `####` heading, the deepest allowed.
+const MAX_LEVEL: u8 = 4;
 
 impl Renderer<'_, '_, '_> {
     /// Starts a heading. `marks` holds the classes and attributes that follow its ID.
@@ -29,7 +29,7 @@ impl Renderer<'_, '_, '_> {
 
         let level = self.heading_level(level, range);
         let priority = self.priority(level, marks, range);
-        if level <= MAX_SECTION_LEVEL {
+        if level <= Heading::SUBSECTION_LEVEL {
             self.flush();
             self.priority = priority;
         }
@@ -59,11 +59,11 @@ impl Renderer<'_, '_, '_> {
 
     /// Reads a heading's priority from what follows its ID: `.essential`, `.optional`, or nothing.
     fn priority(&self, level: u8, marks: &[String], range: &Range<usize>) -> Priority {
-        let is_section = level <= MAX_SECTION_LEVEL;
+        let can_have_priority = level <= Heading::SUBSECTION_LEVEL;
         let priority = match marks {
             [] => Priority::Standard,
-            [mark] if mark == ".essential" && is_section => Priority::Essential,
-            [mark] if mark == ".optional" && is_section => Priority::Optional,
+            [mark] if mark == ".essential" && can_have_priority => Priority::Essential,
+            [mark] if mark == ".optional" && can_have_priority => Priority::Optional,
             _ => {
                 let help =
                     "use `{#id}`; a `##` or `###` heading can add `.essential` or `.optional`";
@@ -72,8 +72,8 @@ impl Renderer<'_, '_, '_> {
             }
         };
 
-        let parent = self.writer.outline.iter().rfind(|heading| heading.level == 2);
-        if level == 3
+        let parent = self.writer.outline.iter().rfind(|heading| heading.is_section());
+        if level == Heading::SUBSECTION_LEVEL
             && priority == Priority::Essential
             && parent.is_some_and(|parent| parent.priority != Priority::Essential)
         {
@@ -83,13 +83,13 @@ impl Renderer<'_, '_, '_> {
         priority
     }
 
-    /// Validates a heading's level and clamps it to the range 2 to 4.
+    /// Validates a heading's level and clamps it to the allowed range.
     fn heading_level(&mut self, level: HeadingLevel, range: &Range<usize>) -> u8 {
         let level = level as u8;
-        if level == 1 {
+        if level < Heading::SECTION_LEVEL {
             let message = "the `#` heading is reserved for the chapter title";
             self.report(range, message, "start with `##`");
-        } else if level > 4 {
+        } else if level > MAX_LEVEL {
             let message = "headings cannot be deeper than `####`";
             self.report(range, message, "use a bold line instead");
         } else if level > self.level + 1 {
@@ -98,7 +98,7 @@ impl Renderer<'_, '_, '_> {
             self.report(range, message, &format!("use `{expected}`"));
         }
 
-        self.level = level.clamp(2, 4);
+        self.level = level.clamp(Heading::SECTION_LEVEL, MAX_LEVEL);
         self.level
     }
 }

@@ -281,6 +281,7 @@ fn render_chapter<'a>(
     let formulas = formula_file.map(|formula_file| formulas::parse(&mut writer, formula_file));
 
     let practice = practice_minutes(&segments) + MINUTES_PER_QUESTION * questions.len();
+    // A missing number or part has been reported, so these zeros are never published.
     let card = ChapterCard {
         number: front.number.map_or(0, |(number, _)| number),
         part: front.part.map_or(0, |(part, _)| part),
@@ -330,7 +331,7 @@ pub fn section_minutes(chapter: &Chapter, anchor: &str) -> u16 {
     let mut is_inside = false;
     let mut words = 0;
     for (heading, segment) in chapter.segments_by_heading() {
-        if let Some(section) = heading.filter(|heading| heading.level == 2) {
+        if let Some(section) = heading.filter(|heading| heading.is_section()) {
             is_inside = section.id == anchor;
         }
         if is_inside && let Segment::Html(Markup(Some(html))) = segment {

@@ -341,7 +341,7 @@ fn check_references<'a>(
 /// Checks that the text has the standard sections, in order, and the complete design.
 fn check_sections<'a>(writer: &Writer<'a>, start: Location<'a>) {
     // The first heading is the prompt's, which isn't part of the text.
-    let sections = writer.outline.iter().skip(1).filter(|heading| heading.level == 2);
+    let sections = writer.outline.iter().skip(1).filter(|heading| heading.is_section());
     let mut ids: Vec<&str> = sections
         .map(|heading| heading.id.as_str())
         .map(|id| if id.starts_with(DEEP_DIVE) { DEEP_DIVE } else { id })
@@ -363,15 +363,17 @@ fn check_sections<'a>(writer: &Writer<'a>, start: Location<'a>) {
 
 /// Reports each deep dive that has no figure, at its heading.
 fn check_deep_dives(writer: &Writer<'_>, segments: &[Segment]) {
-    let starts_section =
-        |segment: &Segment| matches!(segment, Segment::Html(text) if html(text).starts_with("<h2"));
+    let starts_section = |segment: &Segment| match segment {
+        Segment::Html(text) => text.as_str().starts_with("<h2"),
+        _ => false,
+    };
     let has_figure = |segment: &Segment| match segment {
-        Segment::Html(text) => html(text).contains(figure::START_TAG),
+        Segment::Html(text) => text.as_str().contains(figure::START_TAG),
         _ => is_running_figure(segment),
     };
 
     let sections = segments.chunk_by(|_, next| !starts_section(next));
-    let headings = writer.outline.iter().filter(|heading| heading.level == 2);
+    let headings = writer.outline.iter().filter(|heading| heading.is_section());
     for (heading, section) in headings.zip(sections) {
         if heading.id.starts_with(DEEP_DIVE)
             && !section.iter().any(has_figure)
@@ -558,11 +560,11 @@ fn section<'a>(
 fn opening_html(prompt: &Markup, clarifications: &[ScriptQuestion]) -> String {
     let entry = |question: &ScriptQuestion| {
         let FollowUp { prompt, answer } = &question.exchange;
-        format!("<dt>{}</dt>\n<dd>{}</dd>\n", html(prompt), html(answer))
+        format!("<dt>{}</dt>\n<dd>{}</dd>\n", prompt.as_str(), answer.as_str())
     };
     let entries: String = clarifications.iter().map(entry).collect();
 
-    let prompt = html(prompt);
+    let prompt = prompt.as_str();
     format!(
         "<blockquote class=\"interview-prompt\"><p>{prompt}</p></blockquote>\n\
          <dl class=\"interview-dialog\">{entries}</dl>\n"
@@ -578,8 +580,8 @@ fn closing_html(follow_ups: &[ScriptQuestion], change: &FollowUp) -> String {
 
 /// Renders a question whose answer is hidden until the reader expands it.
 fn folded(exchange: &FollowUp) -> String {
-    let prompt = html(&exchange.prompt);
-    let answer = html(&exchange.answer);
+    let prompt = exchange.prompt.as_str();
+    let answer = exchange.answer.as_str();
     format!(
         "<details class=\"question\"><summary><div>{prompt}</div></summary>\n\
          <p>{answer}</p></details>\n"
@@ -590,7 +592,7 @@ fn folded(exchange: &FollowUp) -> String {
 fn level_cards(levels: &[Vec<RubricPoint>; 3]) -> String {
     let cards = LEVELS.iter().zip(levels).map(|((_, name), points)| {
         let points: String =
-            points.iter().map(|point| format!("<li>{}</li>\n", html(&point.text))).collect();
+            points.iter().map(|point| format!("<li>{}</li>\n", point.text.as_str())).collect();
         format!("<div><p class=\"block-title\">{name}</p>\n<ul>{points}</ul></div>")
     });
     let cards: String = cards.collect();
@@ -599,8 +601,4 @@ fn level_cards(levels: &[Vec<RubricPoint>; 3]) -> String {
         "<p>Each level also covers what the one before it does.</p>\n\
          <div class=\"interview-levels\">{cards}</div>\n"
     )
-}
-
-fn html(markup: &Markup) -> &str {
-    markup.0.as_deref().unwrap_or_default()
 }

@@ -5,7 +5,7 @@
 //! each term by how rare it is, and how much of that question's wording the query covers.
 
 use super::index::{Expansion, Index};
-use super::rank::{TermMasks, idf, masks, to_f32, union};
+use super::rank::{StopWords, TermMasks, idf, masks, to_f32, union};
 use super::words::words;
 use super::{Document, Kind};
 
@@ -81,12 +81,13 @@ fn weigh(index: &Index, expansions: &[Expansion]) -> Vec<Term> {
 
 /// Scores a core question from 0 to 1.
 fn score(document: &Document, terms: &[Term], term_masks: &TermMasks) -> f32 {
-    let wordings: Vec<_> = document.titles().map(|title| masks(title, term_masks, true)).collect();
+    let wordings: Vec<_> =
+        document.titles().map(|title| masks(title, term_masks, StopWords::Skip)).collect();
     let in_any_wording = union(&wordings.concat());
     if in_any_wording == 0 {
         return 0.0;
     }
-    let in_answer = union(&masks(&document.text, term_masks, true));
+    let in_answer = union(&masks(&document.text, term_masks, StopWords::Skip));
 
     let score_wording = |wording: &Vec<u32>| {
         let places = [

@@ -164,7 +164,7 @@ fn add_page(page: &Page, documents: &mut Vec<Document>) {
     let mut sections = vec![Section { text, ..Section::default() }];
 
     // Skip the indexes, whose entries are indexed separately.
-    let html = page.text.0.as_deref().unwrap_or_default();
+    let html = page.text.as_str();
     if ![LAB_INDEX, DESIGN_INDEX].iter().any(|class| html.contains(class)) {
         plain_text::append_sections(html, &mut sections);
     }
@@ -260,9 +260,9 @@ fn add_sources(
 }
 
 fn append_markup(markup: &Markup, sections: &mut Vec<Section>) {
-    plain_text::append_sections(markup.0.as_deref().unwrap_or_default(), sections);
+    plain_text::append_sections(markup.as_str(), sections);
 }
 
 fn plain_text(markup: &Markup) -> String {
-    plain_text::extract(markup.0.as_deref().unwrap_or_default())
+    plain_text::extract(markup.as_str())
 }

@@ -70,6 +70,17 @@ pub(super) struct WordMatch {
     pub(super) weight: f32,
 }
 
+/// The size of an [`Index`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct IndexSize {
+    /// The number of distinct words.
+    pub words: usize,
+    /// The size of the dictionary of those words.
+    pub dictionary_bytes: usize,
+    /// The number of pairs of a word and a document that contains it.
+    pub postings: usize,
+}
+
 impl Index {
     /// Builds an index from the JSON data file.
     ///
@@ -152,13 +163,14 @@ impl Index {
         SearchResponse::Found { id, is_partial, groups }
     }
 
-    /// Returns the number of distinct words, the dictionary's size in bytes, and the number of
-    /// postings.
+    /// Returns how large the index is.
     #[must_use]
-    pub fn size(&self) -> (usize, usize, usize) {
-        let posting_count = self.postings.iter().map(Vec::len).sum();
-        let bytes = self.dictionary.as_fst().as_bytes().len();
-        (self.postings.len(), bytes, posting_count)
+    pub fn size(&self) -> IndexSize {
+        IndexSize {
+            words: self.postings.len(),
+            dictionary_bytes: self.dictionary.as_fst().as_bytes().len(),
+            postings: self.postings.iter().map(Vec::len).sum(),
+        }
     }
 
     /// Returns the number of documents of the given kind.

@@ -39,7 +39,7 @@ mod words;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use collect::collect;
-pub use index::Index;
+pub use index::{Index, IndexSize};
 pub use message::{Group, Hit, SearchRequest, SearchResponse, TextSpan};
 pub use words::{Word, keywords, words};
 

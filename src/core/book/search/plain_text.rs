@@ -77,7 +77,7 @@ impl Extractor {
         if role == Role::Heading {
             self.sections.push(Section { anchor: id.unwrap_or_default(), ..Section::default() });
         } else if matches!(role, Role::Block | Role::Code) {
-            push_text(&mut self.sections, "\n", true);
+            push_text(&mut self.sections, "\n", Newlines::Keep);
             if element.get_attribute("class").as_deref() == Some("define")
                 && let Some(section) = self.sections.last_mut()
             {
@@ -93,13 +93,14 @@ impl Extractor {
             Some(Role::Space) => " ",
             _ => "",
         };
-        push_text(&mut self.sections, separator, true);
+        push_text(&mut self.sections, separator, Newlines::Keep);
     }
 
     fn text(&mut self, text: &str) {
         if !self.is_skipping() {
             let is_code = self.open.contains(&Role::Code);
-            push_text(&mut self.sections, &decode_html_entities(text), is_code);
+            let newlines = if is_code { Newlines::Keep } else { Newlines::Collapse };
+            push_text(&mut self.sections, &decode_html_entities(text), newlines);
         }
     }
 }
@@ -151,17 +152,24 @@ pub(super) fn append_sections(html: &str, sections: &mut Vec<Section>) {
     html::rewrite(html, settings);
 
     *sections = extractor.take().sections;
-    push_text(sections, "\n", true);
+    push_text(sections, "\n", Newlines::Keep);
 }
 
-/// Appends text with whitespace collapsed. Newlines are preserved only if `keep_newlines` is set.
-fn push_text(sections: &mut [Section], fragment: &str, keep_newlines: bool) {
+/// Whether a newline is a line break or just whitespace.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Newlines {
+    Keep,
+    Collapse,
+}
+
+/// Appends text with whitespace collapsed.
+fn push_text(sections: &mut [Section], fragment: &str, newlines: Newlines) {
     let Some(Section { text, .. }) = sections.last_mut() else {
         return;
     };
 
     for c in fragment.chars() {
-        let is_break = c == '\n' && keep_newlines;
+        let is_break = c == '\n' && newlines == Newlines::Keep;
         if is_break {
             let trimmed_len = text.trim_end_matches([' ', '·']).len();
             text.truncate(trimmed_len);

@@ -231,7 +231,7 @@ pub(super) fn idf(total: usize, matching: usize) -> f32 {
 /// Returns a document's score multiplier for word order and title matches.
 fn rerank_boost(document: &Document, term_masks: &TermMasks, term_count: usize) -> f32 {
     let titles: Vec<Vec<u32>> = title_masks(document, term_masks).collect();
-    let text = masks(&document.text, term_masks, false);
+    let text = masks(&document.text, term_masks, StopWords::Keep);
 
     let pairs = term_count.saturating_sub(1).max(1);
     let share = |masks: &[u32]| to_f32(count_adjacent_pairs(masks)) / to_f32(pairs);
@@ -263,12 +263,15 @@ fn is_named(document: &Document, term_masks: &TermMasks) -> bool {
 /// Returns the [`masks`] of each of a document's titles. Stop words count only in the name from its
 /// URL.
 fn title_masks(document: &Document, term_masks: &TermMasks) -> impl Iterator<Item = Vec<u32>> {
-    document.titles().map(|title| masks(title, term_masks, Some(title) != document.name()))
+    document.titles().map(|title| {
+        let is_name = Some(title) == document.name();
+        masks(title, term_masks, if is_name { StopWords::Keep } else { StopWords::Skip })
+    })
 }
 
 /// Returns whether a document's title contains every query term.
 pub(super) fn is_in_title(document: &Document, term_masks: &TermMasks, term_count: usize) -> bool {
-    has_all_terms(&masks(&document.title, term_masks, true), term_count)
+    has_all_terms(&masks(&document.title, term_masks, StopWords::Skip), term_count)
 }
 
 /// Returns whether the words match all query terms and nothing else.
@@ -285,11 +288,18 @@ pub(super) fn union(masks: &[u32]) -> u32 {
     masks.iter().fold(0, |all, mask| all | mask)
 }
 
+/// Whether words such as "the" count as words of a text.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum StopWords {
+    Keep,
+    Skip,
+}
+
 /// Returns, for each word of a text, the bitmask of the query terms that it matches.
-pub(super) fn masks(text: &str, term_masks: &TermMasks, skip_stop_words: bool) -> Vec<u32> {
+pub(super) fn masks(text: &str, term_masks: &TermMasks, stop_words: StopWords) -> Vec<u32> {
     words(text)
         .iter()
-        .filter(|word| !skip_stop_words || !is_stop_word(&word.folded))
+        .filter(|word| stop_words == StopWords::Keep || !is_stop_word(&word.folded))
         .map(|word| term_masks.get(&word.folded).copied().unwrap_or_default())
         .collect()
 }

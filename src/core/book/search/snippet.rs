@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use super::rank::{TermMasks, count_adjacent_pairs, masks, union};
+use super::rank::{StopWords, TermMasks, count_adjacent_pairs, masks, union};
 use super::words::{Word, words};
 use super::{Document, Hit, Kind, TextSpan};
 
@@ -39,7 +39,7 @@ pub(super) fn hit(document: &Document, term_masks: &TermMasks) -> Hit {
 fn best_sentence(text: &str, term_masks: &TermMasks) -> Vec<TextSpan> {
     let mut best: Option<(usize, Range<usize>)> = None;
     for range in sentences(text) {
-        let word_masks = masks(&text[range.clone()], term_masks, false);
+        let word_masks = masks(&text[range.clone()], term_masks, StopWords::Keep);
         let distinct_terms = union(&word_masks).count_ones() as usize;
         let score = TERM_SCORE * distinct_terms + count_adjacent_pairs(&word_masks);
         if best.as_ref().is_none_or(|(best_score, _)| score > *best_score) {

@@ -50,8 +50,8 @@ impl Draft<'_> {
 
             let summary = self.summary(component);
             let line = bill.lines.iter().find(|line| line.component == component.name.as_str());
-            let cost = line.map(|line| format!("{}/month", crate::dollars(line.cost)));
-            component.note = format!("{summary}\n{}", cost.unwrap_or_default()).trim().to_owned();
+            component.price = line.map(|line| format!("{}/month", crate::dollars(line.cost)));
+            component.note = summary;
         }
         diagram
     }

@@ -229,7 +229,7 @@ impl Draft<'_> {
 
     fn overview(self) -> Panel {
         let components = self.diagram().components.into_iter().map(|component| {
-            let detail = describe::list(component.note.lines().map(str::to_owned));
+            let detail = describe::list(component.note_and_price().lines().map(str::to_owned));
             link(component.title(), &detail, Selection::Component(component.name.clone()))
         });
 

@@ -132,7 +132,7 @@ impl<'a> FinishedRun<'a> {
         let read_as_free = second_read.filter(|read| read.value == 0);
         let wrote_elsewhere =
             |request: &Audit| request.writes.iter().any(|write| TableId::of_write(write) != table);
-        let held_in_turn =
+        let held_one_after_another =
             wrote_elsewhere(first) && wrote_elsewhere(second) && first.end < Some(second.start);
 
         match read_as_free {
@@ -160,7 +160,7 @@ impl<'a> FinishedRun<'a> {
                      before both were confirmed{note}"
                 )
             }
-            None if held_in_turn => format!(
+            None if held_one_after_another => format!(
                 "request A got {key}, but its hold in another table was gone by the time B took \
                  one, and no step checked whether the {} itself was taken",
                 self.scene.key

@@ -478,8 +478,10 @@ impl<'a> FinishedRun<'a> {
     /// Lists each time that a task, `service`, or `service.endpoint` finished for a request.
     fn completions(&self, request: &Audit, work: &str) -> Vec<Completion> {
         if let Some(task) = self.tasks.get(work) {
-            let done = request.computed.iter().filter(|(_, duration, _)| duration == task);
-            return done.map(|&(at, _, best_effort)| Completion { at, best_effort }).collect();
+            let done = request.computed.iter().filter(|step| step.duration == *task);
+            return done
+                .map(|step| Completion { at: step.at, best_effort: step.best_effort })
+                .collect();
         }
 
         let endpoint = work.split_once('.').map(|(_, endpoint)| endpoint);

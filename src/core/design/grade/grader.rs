@@ -91,7 +91,7 @@ impl Challenge {
         let requirements = self.stages.get(stage).into_iter().flat_map(|stage| &stage.requirements);
         let labels = requirements.map(|requirement| requirement.label.clone());
 
-        // The suites' labels don't depend on the design or the seed.
+        // The suites' labels don't depend on the design or the seed. An unknown stage has none.
         let suites = self.suites(stage, &self.design, 0).unwrap_or_default();
         labels.chain(suites.into_iter().map(|suite| suite.label)).collect()
     }

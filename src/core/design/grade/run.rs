@@ -7,7 +7,7 @@ use hb_theory::Micros;
 
 use super::diagnosis::{Cause, Inquiry, Problem, Scene};
 use crate::{
-    Bill, Check, PATIENCE, Requirement, Topic, dollars,
+    Bill, Check, HAZARD_LATENCY_LIMIT, Requirement, Topic, dollars,
     text::{count, list, percent, time},
 };
 
@@ -133,8 +133,8 @@ impl<'a> FinishedRun<'a> {
 
         // Without a limit, enough retries would hide an outage of any length.
         let is_hazard = matches!(self.conditions, Conditions::Hazard { .. });
-        let limit = if is_hazard { PATIENCE } else { Micros::END };
-        let is_in_time = request.latency().is_some_and(|latency| latency <= limit);
+        let is_in_time =
+            request.latency().is_some_and(|latency| !is_hazard || latency <= HAZARD_LATENCY_LIMIT);
         is_in_time && (allow_degraded || !request.degraded)
     }
 

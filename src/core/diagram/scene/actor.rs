@@ -3,7 +3,8 @@
 use super::label::FONT_SIZE;
 use super::link::cross;
 use super::{Layer, Part, Point, Rect, Tone, path, placed, rectangle, text_line};
-use crate::{Element, Kind, glyph, text};
+use crate::glyph::{self, Glyph};
+use crate::{Element, Kind, text};
 
 const BADGE_RADIUS: f64 = 8.0;
 /// How much of its box a pictogram fills.
@@ -63,22 +64,26 @@ impl Actor {
     }
 
     fn shape(&self) -> [Element; 2] {
-        let size = (self.bounds.width(), self.bounds.height());
-        let (outline, detail) = match self.icon {
+        let width = self.bounds.width();
+        let height = self.bounds.height();
+        let size = (width, height);
+
+        let Glyph { outline, detail } = match self.icon {
             Icon::Person => glyph::person(size),
             Icon::Server => glyph::server(size),
             Icon::Phone => {
-                let outline = glyph::rounded((0.0, 0.0), size, size.0 / 6.0);
-                (outline, glyph::stretch("M -.25 -.86 L .25 -.86 M -.3 .87 L .3 .87", size))
+                let outline = glyph::rounded((0.0, 0.0), size, width / 6.0);
+                let detail = glyph::stretch("M -.25 -.86 L .25 -.86 M -.3 .87 L .3 .87", size);
+                Glyph { outline, detail }
             }
             Icon::Component(Kind::Cache) if self.value.is_empty() => {
-                (glyph::outline(Kind::Cache, size).0, glyph::bolt(size))
+                Glyph { detail: glyph::bolt(size), ..glyph::outline(Kind::Cache, size) }
             }
             Icon::Pictogram(drawing) => {
-                let side = size.0.min(size.1);
+                let side = width.min(height);
                 let drawing_size = PICTOGRAM_SHARE * side;
                 let outline = glyph::rounded((0.0, 0.0), size, side / 5.0);
-                (outline, glyph::stretch(drawing, (drawing_size, drawing_size)))
+                Glyph { outline, detail: glyph::stretch(drawing, (drawing_size, drawing_size)) }
             }
             Icon::Component(kind) => glyph::outline(kind, size),
         };

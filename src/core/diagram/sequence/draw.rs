@@ -9,7 +9,7 @@ use super::{
 use crate::{
     Element, Kind,
     draw::{BACKGROUND, ERROR, INK, MUTED, WIRE, group, line, path, svg, text, tinted},
-    glyph,
+    glyph::{self, Glyph},
     scene::{Point, Sign},
     text::LINE,
 };
@@ -64,11 +64,11 @@ fn icon(kind: Kind) -> [Element; 2] {
         Kind::Cache | Kind::External => (1.35 * ICON_SIZE, 0.95 * ICON_SIZE),
         _ => (ICON_SIZE, ICON_SIZE),
     };
-    let (outline, detail) = match kind {
+    let Glyph { outline, detail } = match kind {
         Kind::Client => glyph::person(size),
         Kind::Service => glyph::server(size),
-        Kind::Cache => (glyph::outline(kind, size).0, glyph::bolt(size)),
-        Kind::Queue => (glyph::outline(kind, size).0, glyph::stretch(QUEUED, size)),
+        Kind::Cache => Glyph { detail: glyph::bolt(size), ..glyph::outline(kind, size) },
+        Kind::Queue => Glyph { detail: glyph::stretch(QUEUED, size), ..glyph::outline(kind, size) },
         _ => glyph::outline(kind, size),
     };
 

@@ -33,6 +33,18 @@ pub const CURRENT_LEADER_RULE: &str = "A follower accepts heartbeats from the le
 
 /// How many milliseconds are enough for two heartbeats, but not for an election timeout.
 const TWO_HEARTBEATS: u64 = 140;
+/// The milliseconds between requests that would prevent an election if they reset n1's timer.
+pub const REPEAT_INTERVAL: u64 = 80;
+/// The difference between a peer's terms, so that an election of n1's own can't get ahead of them.
+pub const TERM_GAP: u64 = 10;
+/// How many milliseconds a reply gets to reach n1.
+const DELIVERY_TIME: u64 = 20;
+/// How many milliseconds n1 gets to count a vote, and to report a win if it believes that it won.
+const COUNTING_TIME: u64 = 30;
+/// How many milliseconds the heartbeats that are in flight get to arrive.
+const DRAIN_TIME: u64 = 15;
+/// How many milliseconds a former leader is watched, in which it would have sent two heartbeats.
+const SILENCE_TIME: u64 = 110;
 
 fn one_vote_per_term(peers: &mut Peers<'_>) -> Result {
     let rule = "n1 hasn’t voted in term 1, and n2’s log is as up to date as its own.";
@@ -85,6 +97,7 @@ fn candidate_tries_again(peers: &mut Peers<'_>) -> Result {
 fn leader_sends_heartbeats(peers: &mut Peers<'_>) -> Result {
     let term = peers.elect()?;
 
+    // n1 leads for longer than any election timeout.
     for _ in 0..5 {
         // A peer that doesn't answer mustn't hold up the other.
         peers.calls.clear();
@@ -120,7 +133,8 @@ fn heartbeats_prevent_elections(peers: &mut Peers<'_>) -> Result {
     // Then only a former leader is left, whose heartbeats are frequent enough to reset the timer.
     for _ in 0..12 {
         peers.expect_refuse(3, &heartbeat(1), "A request from an old term is refused.")?;
-        let has_started_election = peers.run_until(80, NONE, |peers| !peers.calls.is_empty())?;
+        let has_started_election =
+            peers.run_until(REPEAT_INTERVAL, NONE, |peers| !peers.calls.is_empty())?;
         if has_started_election {
             return Ok(());
         }
@@ -132,9 +146,9 @@ fn heartbeats_prevent_elections(peers: &mut Peers<'_>) -> Result {
 }
 
 fn vote_postpones_election(peers: &mut Peers<'_>) -> Result {
+    // n2 keeps asking for votes for longer than any election timeout.
     for round in 1..8 {
-        // The terms are far apart, so that an election of n1's own can't get ahead of them.
-        let term = 10 * round;
+        let term = TERM_GAP * round;
         peers.expect_accept(2, &vote(term, LOG_START), "A new term starts without a vote.")?;
         peers.run(ONE_HEARTBEAT, NONE)?;
 
@@ -160,7 +174,7 @@ fn two_of_five(peers: &mut Peers<'_>) -> Result {
                 peers.simulator.reply(call.id, reply);
             }
         }
-        peers.run(20, NONE)?;
+        peers.run(DELIVERY_TIME, NONE)?;
         peers.expect_no_leader(rule)?;
     }
     Ok(())
@@ -171,7 +185,7 @@ fn late_vote(peers: &mut Peers<'_>) -> Result {
     peers.await_election(first.term(), TIMEOUT_RULE)?;
 
     peers.answer(&first);
-    peers.run(30, NONE)?;
+    peers.run(COUNTING_TIME, NONE)?;
 
     peers.expect_no_leader(
         "n2’s vote was for the election before. When a reply arrives, check that the term is still \
@@ -194,7 +208,7 @@ fn candidate_loses(peers: &mut Peers<'_>) -> Result {
             peers.answer(&call);
         }
     }
-    peers.run(30, NONE)?;
+    peers.run(COUNTING_TIME, NONE)?;
 
     forbid(
         peers.first_win(),
@@ -208,7 +222,7 @@ fn reply_with_higher_term(peers: &mut Peers<'_>) -> Result {
     // First, n1 gets such a reply as a candidate.
     let request = peers.await_election(0, TIMEOUT_RULE)?;
     peers.simulator.reply(request.id, json!({ "term": 9, "vote_granted": false }));
-    peers.run(20, NONE)?;
+    peers.run(DELIVERY_TIME, NONE)?;
     let rule = format!("n2’s reply had told it of term 9. {HIGHER_TERM_RULE}");
     peers.expect_refuse(3, &heartbeat(5), &rule)?;
 
@@ -233,10 +247,10 @@ fn leader_is_replaced(peers: &mut Peers<'_>) -> Result {
 /// Checks that n1 stops sending heartbeats, and later starts an election as a follower would.
 fn expect_step_down(peers: &mut Peers<'_>) -> Result {
     // The heartbeats that are already in flight don't count.
-    peers.run(15, NONE)?;
+    peers.run(DRAIN_TIME, NONE)?;
     peers.calls.clear();
 
-    peers.run(110, NONE)?;
+    peers.run(SILENCE_TIME, NONE)?;
     forbid(
         peers.first_call(&|call| !call.is_vote()),
         "n1 still sends heartbeats after it saw a higher term.",

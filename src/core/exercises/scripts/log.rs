@@ -3,10 +3,12 @@
 use serde_json::json;
 
 use super::Script;
-use super::election::{CURRENT_LEADER_RULE, HIGHER_TERM_RULE, TIMEOUT_RULE};
+use super::election::{
+    CURRENT_LEADER_RULE, HIGHER_TERM_RULE, REPEAT_INTERVAL, TERM_GAP, TIMEOUT_RULE,
+};
 use super::peers::{
-    ALL, Call, Entry, Filter, LOG_START, NONE, ONE_HEARTBEAT, PATIENCE, Peers, REPLY_TIMEOUT,
-    ROUND_TRIP, Rpc, append, ensure, forbid, heartbeat, violation, vote,
+    ALL, Call, Entry, Filter, LOG_START, NONE, ONE_HEARTBEAT, PROGRESS_TIMEOUT, Peers,
+    REPLY_TIMEOUT, ROUND_TRIP, Rpc, append, ensure, forbid, heartbeat, violation, vote,
 };
 use crate::failure::Result;
 use crate::workload::command;
@@ -40,6 +42,17 @@ const NO_ENTRY_RULE: &str = "It has no entry at prev_log_index.";
 pub const STEP_DOWN_RULE: &str =
     "A leader that hears from the leader of a higher term becomes its follower.";
 pub const EMPTY_LOG_RULE: &str = "n3’s log is empty, and its own isn’t.";
+
+/// How many milliseconds a leader gets to send its entries to a peer that answers.
+const SEND_TIME: u64 = 120;
+/// How many milliseconds a leader gets to replicate an entry, and to commit it too early.
+const COMMIT_TIME: u64 = 200;
+/// The same for an entry from an old term, for which it may first have to find where logs match.
+const OLD_ENTRY_COMMIT_TIME: u64 = 250;
+/// How many milliseconds it takes for several unanswered heartbeats to pile up.
+const PILE_UP_TIME: u64 = 180;
+/// How many milliseconds to wait for a second request while the first is unanswered.
+const PIPELINE_TIME: u64 = 80;
 
 fn follower_applies(peers: &mut Peers<'_>) -> Result {
     peers.fill(1, &[(1, 1), (1, 2), (1, 3)])?;
@@ -161,8 +174,9 @@ fn hopeless_candidate(peers: &mut Peers<'_>) -> Result {
 
     // n3 asks again in a much higher term, always before n1's election timeout can have passed.
     for round in 2..14 {
-        peers.expect_refuse(3, &vote(10 * round, LOG_START), EMPTY_LOG_RULE)?;
-        let has_started_election = peers.run_until(80, NONE, |peers| !peers.calls.is_empty())?;
+        peers.expect_refuse(3, &vote(TERM_GAP * round, LOG_START), EMPTY_LOG_RULE)?;
+        let has_started_election =
+            peers.run_until(REPEAT_INTERVAL, NONE, |peers| !peers.calls.is_empty())?;
         if has_started_election {
             return Ok(());
         }
@@ -178,7 +192,7 @@ fn commit_needs_majority(peers: &mut Peers<'_>) -> Result {
     peers.elect()?;
     peers.propose(1);
 
-    peers.run(200, &|call| call.to == 2)?;
+    peers.run(COMMIT_TIME, &|call| call.to == 2)?;
     let rule = format!("Only n1 and n2 have the entry, which is two of five. {COMMIT_RULE}");
     peers.expect_applied(&[], NONE, &rule)?;
 
@@ -188,7 +202,7 @@ fn commit_needs_majority(peers: &mut Peers<'_>) -> Result {
     let is_announced =
         |call: &Call| matches!(call.rpc, Rpc::AppendEntries { leader_commit: 1.., .. });
     let has_announced =
-        peers.run_until(PATIENCE, ALL, |peers| peers.calls.iter().any(is_announced))?;
+        peers.run_until(PROGRESS_TIMEOUT, ALL, |peers| peers.calls.iter().any(is_announced))?;
     ensure(
         has_announced,
         "n1 never told its followers of the commit.",
@@ -208,8 +222,9 @@ fn follower_catches_up(peers: &mut Peers<'_>) -> Result {
     let rule = "When a follower refuses append_entries, the leader lowers that follower’s next \
         index and sends again. Only a success changes the match index.";
     for peer in [2, 3] {
-        let has_caught_up = peers
-            .run_until(PATIENCE, ALL, |peers| command_ids(&peers.logs[peer]) == [1, 2, 3, 4])?;
+        let has_caught_up = peers.run_until(PROGRESS_TIMEOUT, ALL, |peers| {
+            command_ids(&peers.logs[peer]) == [1, 2, 3, 4]
+        })?;
         ensure(has_caught_up, format!("n{peer}’s log never came to match n1’s."), rule)?;
     }
     peers.expect_applied(&[1, 2, 3, 4], ALL, COMMIT_RULE)
@@ -225,7 +240,7 @@ fn several_refusals(peers: &mut Peers<'_>) -> Result {
     peers.elect()?;
 
     // The followers' logs are empty, so they refuse every heartbeat that has piled up.
-    peers.run(180, NONE)?;
+    peers.run(PILE_UP_TIME, NONE)?;
     for call in peers.calls.clone() {
         peers.answer(&call);
     }
@@ -256,7 +271,7 @@ fn intercept(
 fn reply_to_earlier_request(peers: &mut Peers<'_>) -> Result {
     peers.elect()?;
     peers.propose(1);
-    let Some(held) = intercept(peers, 1, &|call| !carries(call, 1), PATIENCE)? else {
+    let Some(held) = intercept(peers, 1, &|call| !carries(call, 1), PROGRESS_TIMEOUT)? else {
         return Err(violation(
             "n1 never sent its new entry to n2.",
             "A leader sends each follower the entries from its next index on. A reply moves that \
@@ -280,7 +295,7 @@ fn reply_from_earlier_term(peers: &mut Peers<'_>) -> Result {
     peers.propose(2);
 
     // A leader with one request in flight at a time has nothing to intercept.
-    let Some(held) = intercept(peers, 2, NONE, 80)? else { return Ok(()) };
+    let Some(held) = intercept(peers, 2, NONE, PIPELINE_TIME)? else { return Ok(()) };
 
     // n3 overwrites both entries, and n1 leads again before n2 answers.
     peers.expect_accept(3, &append(term + 1, LOG_START, &[(term + 1, 3)], 0), STEP_DOWN_RULE)?;
@@ -300,7 +315,8 @@ fn entry_from_old_term(peers: &mut Peers<'_>) -> Result {
     let term = peers.elect()?;
 
     // A majority has the old entry, but no entry of the new term gets through.
-    peers.run(250, &|call| call.entries().iter().all(|entry| entry.term < term))?;
+    peers
+        .run(OLD_ENTRY_COMMIT_TIME, &|call| call.entries().iter().all(|entry| entry.term < term))?;
     let rule = "A leader counts replicas only for an entry of its own term. An older entry can \
         still be overwritten (figure 8), and is committed only along with a newer one.";
     peers.expect_applied(&[], NONE, rule)?;
@@ -315,13 +331,13 @@ fn second_term_as_leader(peers: &mut Peers<'_>) -> Result {
     for id in [1, 2, 3] {
         peers.propose(id);
     }
-    peers.run(120, &|call| call.to == 2)?;
+    peers.run(SEND_TIME, &|call| call.to == 2)?;
 
     // n3 overwrites them. In n1's second term, only n4 gets its entries.
     peers.expect_accept(3, &append(term + 1, LOG_START, &[(term + 1, 4)], 0), STEP_DOWN_RULE)?;
     peers.elect()?;
     peers.propose(5);
-    peers.run(200, &|call| call.to == 4)?;
+    peers.run(COMMIT_TIME, &|call| call.to == 4)?;
 
     let rule = "Only n1 and n4 have the new entries. What n2 had in the earlier term doesn’t \
         count, so a new leader resets every match index to 0.";
@@ -355,6 +371,7 @@ fn former_leader_gets_refusal(peers: &mut Peers<'_>) -> Result {
         }
     }
 
+    // n3 leads for long enough that any retry of n1's would show.
     for _ in 0..10 {
         peers.run(ONE_HEARTBEAT, NONE)?;
         forbid(

@@ -25,7 +25,7 @@ pub const ONE_HEARTBEAT: u64 = 60;
 /// How many milliseconds n1 gets for a reply that doesn't have to wait for anything.
 pub const REPLY_TIMEOUT: u64 = 100;
 /// How many milliseconds n1 gets for something that can take several timeouts.
-pub const PATIENCE: u64 = 1_500;
+pub const PROGRESS_TIMEOUT: u64 = 1_500;
 
 /// A position in a log, as its index and its term.
 pub type Position = (usize, u64);
@@ -308,10 +308,10 @@ impl<'a> Peers<'a> {
     /// Waits for n1 to ask n2 for a vote in a term above `term`, and returns that call.
     ///
     /// # Errors
-    /// Returns a failure if it doesn't within [`PATIENCE`].
+    /// Returns a failure if it doesn't within [`PROGRESS_TIMEOUT`].
     pub fn await_election(&mut self, term: u64, rule: &str) -> Result<Call> {
         let is_wanted = |call: &Call| call.is_vote() && call.to == 2 && call.term() > term;
-        self.run_until(PATIENCE, NONE, |peers| peers.calls.iter().any(is_wanted))?;
+        self.run_until(PROGRESS_TIMEOUT, NONE, |peers| peers.calls.iter().any(is_wanted))?;
 
         let call = self.calls.iter().find(|call| is_wanted(call)).cloned();
         call.ok_or_else(|| violation("n1 didn’t start a new election.", rule))
@@ -320,10 +320,10 @@ impl<'a> Peers<'a> {
     /// Votes for n1 until it leads a new term, and returns that term.
     ///
     /// # Errors
-    /// Returns a failure if it doesn't win within [`PATIENCE`].
+    /// Returns a failure if it doesn't win within [`PROGRESS_TIMEOUT`].
     pub fn elect(&mut self) -> Result<u64> {
         let earlier_wins = self.simulator.reports.leaders.len();
-        let has_won = self.run_until(PATIENCE, &Call::is_vote, |peers| {
+        let has_won = self.run_until(PROGRESS_TIMEOUT, &Call::is_vote, |peers| {
             peers.simulator.reports.leaders.len() > earlier_wins
         })?;
 
@@ -373,7 +373,9 @@ impl<'a> Peers<'a> {
     pub fn expect_applied(&mut self, expected: &[u64], answers: Filter<'_>, rule: &str) -> Result {
         // Wait for the expected commands, and then a little longer for one too many.
         let start = self.simulator.now();
-        self.run_until(PATIENCE, answers, |peers| peers.applied_ids().len() >= expected.len())?;
+        self.run_until(PROGRESS_TIMEOUT, answers, |peers| {
+            peers.applied_ids().len() >= expected.len()
+        })?;
         self.run_until(ONE_HEARTBEAT, answers, |peers| peers.applied_ids().len() > expected.len())?;
         self.simulator.waiting_since = start;
 

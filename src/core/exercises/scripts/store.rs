@@ -6,8 +6,8 @@ use super::Script;
 use super::election::{NEW_LEADER_RULE, TIMEOUT_RULE};
 use super::log::{EMPTY_LOG_RULE, STEP_DOWN_RULE};
 use super::peers::{
-    ALL, LOG_START, NONE, ONE_HEARTBEAT, PATIENCE, Peers, ROUND_TRIP, append, ensure, heartbeat,
-    violation, vote,
+    ALL, LOG_START, NONE, ONE_HEARTBEAT, PROGRESS_TIMEOUT, Peers, ROUND_TRIP, append, ensure,
+    heartbeat, violation, vote,
 };
 use crate::MessageId;
 use crate::failure::{Result, excerpt};
@@ -138,7 +138,7 @@ fn result<'a>(peers: &'a Peers<'_>, request: MessageId) -> Option<&'a Value> {
 /// Sends a command until it has a result, as a client would, and returns the result's value.
 fn execute(peers: &mut Peers<'_>, command: &Value) -> Result<Value> {
     let start = peers.simulator.now();
-    for _ in 0..PATIENCE / RETRY_TIMEOUT {
+    for _ in 0..PROGRESS_TIMEOUT / RETRY_TIMEOUT {
         let request = peers.submit("execute", command);
         let is_in_time =
             peers.run_until(RETRY_TIMEOUT, ALL, |peers| result(peers, request).is_some())?;

@@ -216,7 +216,7 @@ impl<'a> Simulator<'a> {
     pub fn step(&mut self, limit: Micros) -> Result<Option<Range<usize>>> {
         let is_due = self.queue.next_at().is_some_and(|at| at <= limit);
         let next = if is_due { self.queue.pop() } else { None };
-        let Some((_, scheduled, _)) = next else {
+        let Some(scheduled) = next.map(|entry| entry.event) else {
             self.queue.advance_to(limit);
             return Ok(None);
         };

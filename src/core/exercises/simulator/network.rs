@@ -72,7 +72,7 @@ pub struct Network {
     pub latency: Micros,
     /// The chance of each kind of fault, in percent.
     pub rates: Vec<(MessageFaultKind, i64)>,
-    /// The faults to cause, besides any by chance.
+    /// The faults to cause, besides the random ones.
     pub planned: Vec<MessageFault>,
     /// The faults that have happened so far.
     pub faults: Vec<MessageFault>,

@@ -17,6 +17,8 @@ const MAX_AMOUNT: i64 = 9;
 const ELEMENTS: [&str; 3] = ["milk", "eggs", "tea"];
 /// The chance that a request to the set is an add, in percent.
 const ADD_PERCENT: i64 = 55;
+/// The chance that a request to a counter that can go down is a decrement, in percent.
+const DECREMENT_PERCENT: i64 = 50;
 /// Advice for two nodes whose reads differ, although each could be right.
 const DIVERGED: &str = "Either a node stopped sending its state, or the result of a merge depends \
     on the order of the messages.";
@@ -28,7 +30,7 @@ type OperationSet = u128;
 /// Returns a random `add` for a counter.
 pub fn counter_request(random: &mut Random, can_decrement: bool) -> Value {
     let size = random.between(1, MAX_AMOUNT);
-    let is_decrement = can_decrement && random.chance(50);
+    let is_decrement = can_decrement && random.chance(DECREMENT_PERCENT);
     let amount = if is_decrement { -size } else { size };
     json!({ "type": "add", "amount": amount })
 }

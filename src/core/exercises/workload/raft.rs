@@ -34,11 +34,15 @@ pub fn proposal(id: u64) -> Value {
 /// Returns a request to get or append to a random key.
 pub fn random_store_request(random: &mut Random, id: u64, is_read: bool) -> Value {
     let key = if random.chance(FIRST_KEY_PERCENT) { "x" } else { "y" };
-    store_request(id, is_read, key)
+    if is_read { get_request(id, key) } else { append_request(id, key) }
 }
 
-fn store_request(id: u64, is_read: bool, key: &str) -> Value {
-    let mut command = if is_read { json!({ "id": id, "op": "get" }) } else { command(id) };
+fn get_request(id: u64, key: &str) -> Value {
+    json!({ "type": "execute", "command": { "id": id, "op": "get", "key": key } })
+}
+
+fn append_request(id: u64, key: &str) -> Value {
+    let mut command = command(id);
     command["key"] = key.into();
     json!({ "type": "execute", "command": command })
 }
@@ -161,8 +165,8 @@ pub fn check_store(run: &mut Execution<'_>) -> Result {
 
     // A last get of each key shows any append that was lost or repeated.
     let leader = likely_leader(run);
-    run.request(leader, store_request(FINAL_ID, true, "x"));
-    run.request(leader, store_request(FINAL_ID + 1, true, "y"));
+    run.request(leader, get_request(FINAL_ID, "x"));
+    run.request(leader, get_request(FINAL_ID + 1, "y"));
     await_results(run)?;
 
     check_commands(run)?;

@@ -140,7 +140,10 @@ impl Auditor {
         let mut write = None;
         self.update(request.id, |audit| {
             if request.operation == Operation::Undo {
-                return set_undone(audit, request.key, new, true);
+                for reversed in reversed_writes(audit, request.key, new) {
+                    reversed.undone = true;
+                }
+                return;
             }
 
             // A delayed write can replace one that was issued after it had been acknowledged.
@@ -183,7 +186,11 @@ impl Auditor {
             write.lost = Some((write.store, now));
         });
         if request.operation == Operation::Undo {
-            self.update(request.id, |audit| set_undone(audit, request.key, record, false));
+            self.update(request.id, |audit| {
+                for reversed in reversed_writes(audit, request.key, record) {
+                    reversed.undone = false;
+                }
+            });
         }
     }
 
@@ -245,14 +252,14 @@ fn size(audit: &Audit) -> usize {
     1 + audit.reads.len() + audit.writes.len() + audit.work.len() + audit.computed.len()
 }
 
-/// Marks the writes that the undo with the result `record` reversed.
-fn set_undone(audit: &mut Audit, key: u64, record: Record, undone: bool) {
+/// Returns the writes that the undo with the result `record` reversed.
+fn reversed_writes(
+    audit: &mut Audit,
+    key: u64,
+    record: Record,
+) -> impl Iterator<Item = &mut AuditedWrite> {
     let row = (record.table.store(), record.table.index, key);
-    for write in &mut audit.writes {
-        if (write.store, write.table, write.key) == row {
-            write.undone = undone;
-        }
-    }
+    audit.writes.iter_mut().filter(move |write| (write.store, write.table, write.key) == row)
 }
 
 impl Context {
@@ -262,16 +269,24 @@ impl Context {
         let Some(auditor) = &self.auditor else { return };
         if auditor.size.max(auditor.versions.len()) > limits::AUDIT {
             let count = auditor.requests.len().div_ceil(2);
-            self.check_audit(count);
+            self.check_oldest(count);
             self.audit(|auditor, _| auditor.forget(count));
         }
     }
 
-    /// Adds the anomalies of the oldest `count` requests, or of all of them, to the report.
-    pub fn check_audit(&mut self, count: usize) {
+    /// Adds the anomalies of all of the audit's requests to the report.
+    pub fn check_audit(&mut self) {
+        if let Some(auditor) = &self.auditor {
+            let count = auditor.requests.len();
+            self.check_oldest(count);
+        }
+    }
+
+    /// Adds the anomalies of the oldest `count` requests to the report.
+    fn check_oldest(&mut self, count: usize) {
         if let Some(auditor) = &mut self.auditor {
             let active = self.jobs.values().map(|job| job.request.id).collect();
-            auditor.check(count.min(auditor.requests.len()), &active, &mut self.report.anomalies);
+            auditor.check(count, &active, &mut self.report.anomalies);
         }
     }
 }

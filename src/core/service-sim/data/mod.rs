@@ -5,6 +5,8 @@ mod auditor;
 mod lineage;
 mod staleness;
 
+use std::num::NonZeroU32;
+
 use hb_theory::hashing::splitmix;
 
 pub(crate) use self::{auditor::Auditor, lineage::Lineage};
@@ -53,25 +55,28 @@ pub(crate) struct Record {
     pub value: u32,
     /// Increases with every write in the run, so it's never reused after a failover.
     pub version: u32,
-    /// A digest of the idempotency key of its write, or 0 if that had none.
-    owner: u32,
+    /// A digest of the idempotency key of its write, if that had one.
+    owner: Option<NonZeroU32>,
 }
 
 impl Record {
     /// Returns the state of a key that was never written.
     pub fn initial(table: TableId) -> Self {
-        Self { table, value: 0, version: 0, owner: 0 }
+        Self { table, value: 0, version: 0, owner: None }
     }
 
     /// Returns whether an attempt with the request's idempotency key wrote this version.
     pub fn is_owned_by(self, request: &Request) -> bool {
-        self.owner != 0 && self.owner == owner(request)
+        self.owner.is_some() && self.owner == owner(request)
     }
 }
 
-/// Returns a nonzero digest of a request's idempotency key, or 0 if it has none.
-fn owner(request: &Request) -> u32 {
-    request.idempotency_key.map_or(0, |key| (splitmix::mix(key) >> 32) as u32 | 1)
+/// Returns a digest of a request's idempotency key, if it has one.
+fn owner(request: &Request) -> Option<NonZeroU32> {
+    let key = request.idempotency_key?;
+
+    // Setting the lowest bit makes every digest nonzero.
+    NonZeroU32::new((splitmix::mix(key) >> 32) as u32 | 1)
 }
 
 impl From<Record> for Response {
@@ -165,7 +170,7 @@ impl Writer {
         };
 
         cx.last_version = cx.last_version.saturating_add(1);
-        let mut record = Record { value, version: cx.last_version, owner: 0, ..current };
+        let mut record = Record { value, version: cx.last_version, owner: None, ..current };
         if request.operation == Operation::Undo {
             self.added.remove(added_key);
         } else {

@@ -215,7 +215,7 @@ impl Simulation {
     pub fn halt(&mut self, reason: String) {
         if !self.is_finished() {
             self.cx.halt(reason);
-            self.cx.check_audit(usize::MAX);
+            self.cx.check_audit();
         }
     }
 
@@ -260,7 +260,7 @@ impl Simulation {
                 if self.cx.report.halt.is_some() {
                     // An interval excludes its end, and the last one must include this instant.
                     self.cx.agenda.now = self.now().next();
-                    self.cx.check_audit(usize::MAX);
+                    self.cx.check_audit();
                     return self.cx.close_interval();
                 }
                 self.cx.agenda.now = self.cx.agenda.next_time().min(stop);
@@ -270,7 +270,7 @@ impl Simulation {
                 self.cx.close_interval();
             }
             if self.is_finished() {
-                self.cx.check_audit(usize::MAX);
+                self.cx.check_audit();
             }
         }
     }

@@ -37,9 +37,8 @@ pub struct Audit {
     pub writes: Vec<AuditedWrite>,
     /// Every service endpoint that ran all of its steps for it before the caller gave up, in order.
     pub work: Vec<AuditedWork>,
-    /// Every `compute` step that finished for it: when, its duration setting, and any call on the
-    /// way that ignores failures.
-    pub computed: Vec<(Micros, Distribution, Option<EdgeId>)>,
+    /// Every `compute` step that finished for it, in order.
+    pub computed: Vec<AuditedCompute>,
     /// How many of its attempts failed, for each callee that had any failures.
     pub failed_calls: Vec<(ComponentId, u32)>,
     /// The callee of each hedge that was sent for it.
@@ -135,6 +134,17 @@ impl AuditedWrite {
     pub const fn is_kept(&self) -> bool {
         self.lost.is_none() && !self.undone
     }
+}
+
+/// A `compute` step that finished.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct AuditedCompute {
+    /// When it finished.
+    pub at: Micros,
+    /// The step's duration setting, which identifies the task that it performs.
+    pub duration: Distribution,
+    /// As for [`AuditedWrite::best_effort`].
+    pub best_effort: Option<EdgeId>,
 }
 
 /// A complete run of a service's endpoint.

@@ -13,6 +13,18 @@ const MAX_MEGABYTES: u32 = 100_000;
 const MAX_RATE_LIMIT: u32 = 1_000_000;
 /// The longest time window of a circuit breaker, which keeps every result in its window.
 const MAX_BREAKER_WINDOW: Micros = Micros::from_secs(600);
+/// The lowest share of failed calls that can open a circuit breaker. At 0, it would always be open.
+const MIN_BREAKER_THRESHOLD: f64 = 0.001;
+/// The most attempts that adaptive throttling can allow for each success.
+const MAX_THROTTLE: f64 = 100.0;
+/// The largest retry budget, in retries per call.
+const MAX_RETRY_BUDGET: f64 = 100.0;
+/// The most that one request can add to service times, as a multiple of them.
+const MAX_SLOWDOWN_PER_REQUEST: f64 = 100.0;
+/// How many times slower an instance can be right after it starts.
+const MAX_WARMUP_FACTOR: f64 = 1_000.0;
+/// The largest Zipf exponent, at which one key already gets 99.9% of the requests.
+const MAX_ZIPF_EXPONENT: f64 = 10.0;
 
 impl Distribution {
     pub(crate) fn validate(&self, field: &Field) -> Result<(), Error> {
@@ -40,15 +52,15 @@ impl Call {
         field.positive("timeout", self.timeout)?;
         field.positive("deadline", self.deadline)?;
         field.range("bulkhead", self.bulkhead, 1..=limits::CONCURRENCY)?;
-        field.range("throttle", self.throttle, 1.0..=100.0)?;
+        field.range("throttle", self.throttle, 1.0..=MAX_THROTTLE)?;
 
         if let Some(retry) = self.retry {
             field.range("retry.attempts", retry.attempts, 1..=MAX_COUNT)?;
-            field.range("retry.budget", retry.budget, 0.0..=100.0)?;
+            field.range("retry.budget", retry.budget, 0.0..=MAX_RETRY_BUDGET)?;
         }
 
         if let Some(breaker) = self.breaker {
-            field.range("breaker.threshold", breaker.threshold, 0.001..=1.0)?;
+            field.range("breaker.threshold", breaker.threshold, MIN_BREAKER_THRESHOLD..=1.0)?;
             field.range("breaker.trial_calls", breaker.trial_calls, 1..=limits::CONCURRENCY)?;
             match breaker.window {
                 Window::Calls(calls) => {
@@ -89,10 +101,14 @@ impl Service {
         }
 
         if let Some(slowdown) = self.slowdown {
-            field.range("slowdown.per_request", slowdown.per_request, 0.0..=100.0)?;
+            field.range(
+                "slowdown.per_request",
+                slowdown.per_request,
+                0.0..=MAX_SLOWDOWN_PER_REQUEST,
+            )?;
         }
         if let Some(warmup) = self.warmup {
-            field.range("warmup.factor", warmup.factor, 1.0..=1_000.0)?;
+            field.range("warmup.factor", warmup.factor, 1.0..=MAX_WARMUP_FACTOR)?;
             field.positive("warmup.duration", warmup.duration)?;
         }
         Ok(())
@@ -115,7 +131,7 @@ impl Traffic {
         self.keys.validate(&field.key("keys"))?;
 
         let field = field.key("arrivals");
-        let rate = self.arrivals.validate(&field)?;
+        let Some(rate) = self.arrivals.validate(&field)? else { return Ok(()) };
         let stop = self.stop.unwrap_or(end).min(end);
         let expected = rate * seconds(stop.minus(self.start));
         let requests = expected.min(self.limit.unwrap_or(u64::MAX) as f64);
@@ -130,26 +146,27 @@ impl Traffic {
 }
 
 impl Arrivals {
-    /// Checks the settings, and returns the mean rate, or 0 if it isn't known in advance.
-    fn validate(&self, field: &Field) -> Result<f64, Error> {
-        let check = |key, rate: f64| field.range(key, rate, 0.0..=limits::RATE).map(|()| rate);
+    /// Checks the settings, and returns the mean rate if it's known in advance.
+    fn validate(&self, field: &Field) -> Result<Option<f64>, Error> {
+        let check =
+            |key, rate: f64| field.range(key, rate, 0.0..=limits::RATE).map(|()| Some(rate));
         match *self {
             Self::Constant(rate) => check("constant", rate),
             Self::Poisson(rate) => check("poisson", rate),
             Self::Ramp { from, to } => {
                 check("ramp.from", from)?;
                 check("ramp.to", to)?;
-                Ok(from.midpoint(to))
+                Ok(Some(from.midpoint(to)))
             }
             Self::Burst { size, every } => {
                 field.range("burst.size", size, 1..=limits::CONCURRENCY)?;
                 field.positive("burst.every", every)?;
-                Ok(every.map_or(0.0, |every| f64::from(size) / seconds(every)))
+                Ok(every.map(|every| f64::from(size) / seconds(every)))
             }
             Self::Closed { users, think } => {
                 field.range("closed.users", users, 1..=limits::CONCURRENCY)?;
                 think.validate(&field.key("closed.think"))?;
-                Ok(0.0)
+                Ok(None)
             }
         }
     }
@@ -162,7 +179,7 @@ impl Keys {
             Self::Uniform(keys) => field.range("uniform", keys, 1..=u32::MAX),
             Self::Zipf { keys, exponent } => {
                 field.range("zipf.keys", keys, 1..=u32::MAX)?;
-                field.range("zipf.exponent", exponent, 0.0..=10.0)
+                field.range("zipf.exponent", exponent, 0.0..=MAX_ZIPF_EXPONENT)
             }
             Self::Hot { keys, share } => {
                 field.range("hot.keys", keys, 2..=u32::MAX)?;

@@ -95,6 +95,7 @@ pub enum Report {
 impl Request {
     /// Serializes the request.
     pub fn to_json(&self) -> String {
+        // Serializing plain data with string keys can't fail.
         serde_json::to_string(self).unwrap_or_default()
     }
 
@@ -113,6 +114,7 @@ impl Request {
 impl Report {
     /// Serializes the report.
     pub fn to_json(&self) -> String {
+        // Serializing plain data with string keys can't fail.
         serde_json::to_string(self).unwrap_or_default()
     }
 

@@ -150,9 +150,9 @@ struct SliceSizer {
 }
 
 impl SliceSizer {
-    /// The maximum growth factor between slices, in case one was fast by chance.
+    /// The maximum growth factor between slices, in case one was unusually fast.
     const MAX_GROWTH: f64 = 8.0;
-    /// The minimum growth factor between slices, in case one was slow by chance.
+    /// The minimum growth factor between slices, in case one was unusually slow.
     const MIN_GROWTH: f64 = 0.1;
     /// The finest resolution of a browser's clock.
     const CLOCK_RESOLUTION_MS: f64 = 0.1;

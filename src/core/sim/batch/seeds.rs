@@ -14,6 +14,9 @@ use crate::run::Run;
 /// The maximum number of bins in a histogram.
 const MAX_BINS: f64 = 40.0;
 
+/// The index of the only variant in a batch that has no sweep.
+const BASE_VARIANT: usize = 0;
+
 /// The quantiles marked on histograms, as (label, fraction) pairs.
 const QUANTILES: [(&str, f64); 2] = [("median", 0.5), ("95th percentile", 0.95)];
 
@@ -103,7 +106,7 @@ impl SeedBatch {
             y: "runs".to_owned(),
             ..Plot::default()
         };
-        let Some(sample) = self.sample(0, index) else {
+        let Some(sample) = self.sample(BASE_VARIANT, index) else {
             return empty;
         };
 
@@ -113,7 +116,7 @@ impl SeedBatch {
                 name: name.to_owned(),
                 x: quantile.value,
                 interval: quantile.interval(),
-                run: self.nearest_run(0, index, quantile.value),
+                run: self.nearest_run(BASE_VARIANT, index, quantile.value),
             }
         });
         let integer_x = sample.values().iter().all(|value| value.fract() == 0.0);
@@ -139,7 +142,7 @@ impl SeedBatch {
                 from: start(values[0]),
                 to: start(values[0]) + width,
                 count: values.len() as u64,
-                run: self.nearest_run(0, metric, values[0]),
+                run: self.nearest_run(BASE_VARIANT, metric, values[0]),
             })
             .collect()
     }
@@ -172,7 +175,7 @@ impl SeedBatch {
     fn table(&self) -> Table {
         let names = ["metric", "runs", "mean", "min", "median", "95th percentile", "max"];
         let rows = (0..).zip(self.base.lab.metrics).map(|(index, metric)| {
-            let sample = self.sample(0, index);
+            let sample = self.sample(BASE_VARIANT, index);
             let quantile_cell = |fraction| {
                 sample.as_ref().map_or_else(placeholder, |sample| {
                     with_minus_sign(&format_metric(sample.quantile(fraction).value))
@@ -180,8 +183,8 @@ impl SeedBatch {
             };
             vec![
                 metric.label.to_owned(),
-                self.observations[0][index].len().to_string(),
-                self.format_mean(0, index),
+                self.observations[BASE_VARIANT][index].len().to_string(),
+                self.format_mean(BASE_VARIANT, index),
                 quantile_cell(0.0),
                 quantile_cell(0.5),
                 quantile_cell(0.95),

@@ -24,7 +24,8 @@ pub enum Message<T> {
 }
 
 impl<T: Serialize> Message<T> {
-    /// Serializes the message.
+    /// Serializes the message. If `T` can't be represented in JSON, the result is empty, which the
+    /// recipient can't parse.
     pub fn to_json(&self) -> String {
         serde_json::to_string(self).unwrap_or_default()
     }

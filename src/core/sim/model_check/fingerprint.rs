@@ -59,11 +59,13 @@ impl StableHasher {
     /// The initial state. The seeds are arbitrary.
     const SEEDED: Self = Self { h1: 0x9E37_79B9_7F4A_7C15, h2: 0xC2B2_AE3D_27D4_EB4F };
 
+    /// Mixes a word into `h1`, as in the first half of a MurmurHash3 round, and swaps the halves.
     fn mix(&mut self, word: u64) {
-        let word = word
-            .wrapping_mul(0x87C3_7B91_1142_53D5)
-            .rotate_left(31)
-            .wrapping_mul(0x4CF5_AD43_2745_937F);
+        // The multipliers, as named in the reference implementation.
+        const C1: u64 = 0x87C3_7B91_1142_53D5;
+        const C2: u64 = 0x4CF5_AD43_2745_937F;
+
+        let word = word.wrapping_mul(C1).rotate_left(31).wrapping_mul(C2);
         let mixed = (self.h1 ^ word)
             .rotate_left(27)
             .wrapping_add(self.h2)
@@ -82,7 +84,7 @@ impl StableHasher {
     }
 }
 
-/// The finalizer, which makes every output bit depend on every input bit.
+/// MurmurHash3's finalizer, which makes every output bit depend on every input bit.
 const fn fmix64(word: u64) -> u64 {
     let word = (word ^ word >> 33).wrapping_mul(0xFF51_AFD7_ED55_8CCD);
     let word = (word ^ word >> 33).wrapping_mul(0xC4CE_B9FE_1A85_EC53);

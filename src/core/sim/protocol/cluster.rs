@@ -16,7 +16,7 @@ use crate::config::Config;
 use crate::export::Format;
 use crate::history::History;
 use crate::lab::Lab;
-use crate::queue::{EventClass, Queue};
+use crate::queue::{Entry, EventClass, Queue};
 use crate::world::{Importance, Property, World};
 use hb_theory::cast;
 use hb_theory::random::Random;
@@ -166,7 +166,7 @@ impl<P: Protocol> Cluster<P> {
     /// Handles the next scheduled event without recording a history. Returns its time, or `None` if
     /// the queue is empty.
     pub fn step(&mut self) -> Option<Micros> {
-        let (at, scheduled, class) = self.scheduler.queue.pop()?;
+        let Entry { at, event: scheduled, class } = self.scheduler.queue.pop()?;
 
         // No history refers to the previous event's envelope, so its allocation can be reused.
         let previous = self.last.take();

@@ -159,8 +159,6 @@ impl<P: Protocol> Event<P> {
 
         Some(match &self.kind {
             EventKind::Started | EventKind::Action(_) => return None,
-            // An unnamed timer is internal work, so the note says it all.
-            EventKind::Timer(timer) if protocol.timer_label(*timer).is_empty() => return None,
             EventKind::Received(envelope) => {
                 let copy = if envelope.is_duplicate { "a duplicate of " } else { "" };
                 format!("{me} receives {copy}{} from {}", text(envelope), name(envelope.from))
@@ -170,7 +168,11 @@ impl<P: Protocol> Event<P> {
                 let cause = describe_loss(*reason, &me);
                 format!("{} from {sender} to {me} is lost: {cause}", text(envelope))
             }
-            EventKind::Timer(timer) => format!("{me}: {} expires", protocol.timer_label(*timer)),
+            EventKind::Timer(timer) => {
+                // An unnamed timer is internal work, which only the note describes.
+                let label = protocol.timer_label(*timer)?;
+                format!("{me}: {label} expires")
+            }
             EventKind::Crashed { kept_memory: false } => {
                 format!("{me} crashes and loses its in-memory state")
             }

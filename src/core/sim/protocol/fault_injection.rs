@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use super::cluster::{Cluster, Envelope, Scheduled};
 use super::event::{DropReason, Event, EventKind, rejected};
+use super::network::Direction;
 use super::node::Status;
 use super::scheduler::{HeldEvent, HeldEvents, WaitingEvent};
 use super::{NodeId, Protocol};
@@ -12,6 +13,13 @@ use crate::action::{Action, ActionTarget};
 use crate::queue::EventClass;
 use hb_theory::cast;
 use hb_theory::time::Micros;
+
+/// What happens to a node's volatile state when it crashes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Memory {
+    Lost,
+    Kept,
+}
 
 /// An in-flight message that has been removed from the scheduler.
 struct TakenMessage<P: Protocol> {
@@ -55,8 +63,8 @@ impl<P: Protocol> Cluster<P> {
             ("crash" | "crash-keep", Status::Crashed) => {
                 return Some(rejected(node, "the node is already down"));
             }
-            ("crash", _) => self.crash(node, false),
-            ("crash-keep", _) => self.crash(node, true),
+            ("crash", _) => self.crash(node, Memory::Lost),
+            ("crash-keep", _) => self.crash(node, Memory::Kept),
             ("restart", Status::Crashed) => return self.restart(node),
             ("restart", _) => return Some(rejected(node, "the node is already up")),
             ("pause", Status::Up) => {
@@ -78,7 +86,7 @@ impl<P: Protocol> Cluster<P> {
         Some(Event { node, kind: event_kind, note: None })
     }
 
-    fn crash(&mut self, node: NodeId, keep_memory: bool) -> EventKind<P> {
+    fn crash(&mut self, node: NodeId, memory: Memory) -> EventKind<P> {
         let timers: Vec<P::Timer> = self
             .member(node)
             .map(|member| member.timers.iter().map(|(timer, _)| *timer).collect())
@@ -95,13 +103,13 @@ impl<P: Protocol> Cluster<P> {
             }
         }
 
-        if !keep_memory {
+        if memory == Memory::Lost {
             self.clear_volatile_state(node);
         }
         if let Some(member) = self.member_mut(node) {
             member.status = Status::Crashed;
         }
-        EventKind::Crashed { kept_memory: keep_memory }
+        EventKind::Crashed { kept_memory: memory == Memory::Kept }
     }
 
     fn restart(&mut self, node: NodeId) -> Option<Event<P>> {
@@ -257,11 +265,11 @@ impl<P: Protocol> Cluster<P> {
     fn inject_at_network(&mut self, target: ActionTarget, kind: &str) -> Option<Event<P>> {
         let event_kind = match (kind, target) {
             ("partition", ActionTarget::Nodes(side)) => {
-                self.network.partition(side, false);
+                self.network.partition(side, Direction::Both);
                 EventKind::Partitioned { side, one_way: false }
             }
             ("partition-out", ActionTarget::Nodes(side)) => {
-                self.network.partition(side, true);
+                self.network.partition(side, Direction::Outbound);
                 EventKind::Partitioned { side, one_way: true }
             }
             ("cut", ActionTarget::Link(from, to)) => {

@@ -122,15 +122,15 @@ pub trait Protocol: Clone + Debug + PartialEq + Send + Sync + 'static {
         format!("n{node}")
     }
 
-    /// Describes a timer, as in "its retry timer". Return an empty string for a timer that models
-    /// internal work, so that only the note is shown.
-    fn timer_label(&self, _timer: Self::Timer) -> String {
-        "its timer".to_owned()
+    /// Describes a timer, as in "its retry timer". Return `None` for a timer that models internal
+    /// work, so that only the note is shown.
+    fn timer_label(&self, _timer: Self::Timer) -> Option<String> {
+        Some("its timer".to_owned())
     }
 
-    /// Summarizes a node's state in one line.
-    fn state_label(&self, _node: &Self::Node) -> String {
-        String::new()
+    /// Summarizes a node's state in one line, or returns `None` if there is nothing to show.
+    fn state_label(&self, _node: &Self::Node) -> Option<String> {
+        None
     }
 
     /// Returns the node's role if it is currently a leader or coordinator.

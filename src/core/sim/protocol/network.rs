@@ -97,6 +97,15 @@ fn midpoint(sent: Micros, arrives_at: Micros) -> Micros {
     sent.plus(Micros((arrives_at.minus(sent).0 / 2).max(1)))
 }
 
+/// The messages that a partition blocks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Direction {
+    /// Messages to and from the partitioned nodes.
+    Both,
+    /// Only messages from the partitioned nodes.
+    Outbound,
+}
+
 impl Network {
     /// Creates a network from this module's parameters in `config`. Any parameter the lab omits has
     /// no effect.
@@ -208,22 +217,21 @@ impl Network {
         }
     }
 
-    /// Blocks messages from a set of nodes to the rest and, unless `one_way` is set, in the other
-    /// direction.
-    pub fn partition(&mut self, side: u64, one_way: bool) {
-        if side.count_ones() == 1 && !one_way {
+    /// Blocks messages between a set of nodes and the rest.
+    pub fn partition(&mut self, side: u64, direction: Direction) {
+        if side.count_ones() == 1 && direction == Direction::Both {
             self.isolated |= side;
         } else {
-            self.block(side, one_way);
+            self.block(side, direction);
         }
     }
 
-    fn block(&mut self, side: u64, one_way: bool) {
+    fn block(&mut self, side: u64, direction: Direction) {
         self.blocked.resize(self.nodes, 0);
         for (node, blocked) in (1..).zip(&mut self.blocked) {
             if side & bit(node) != 0 {
                 *blocked |= !side;
-            } else if !one_way {
+            } else if direction == Direction::Both {
                 *blocked |= side;
             }
         }
@@ -251,7 +259,7 @@ impl Network {
             let side = self.isolated & bit(node);
             if side != 0 {
                 self.isolated &= !side;
-                self.block(side, false);
+                self.block(side, Direction::Both);
             }
         }
 
@@ -329,7 +337,7 @@ mod tests {
         assert_eq!(network.blocked_links(), [(3, 4)]);
 
         // An isolated node regains only the restored link.
-        network.partition(0b0001, false);
+        network.partition(0b0001, Direction::Both);
         network.restore_link(1, 3);
         assert_eq!(network.blocked_links(), [(1, 2), (1, 4), (2, 1), (3, 4), (4, 1)]);
     }
@@ -338,7 +346,7 @@ mod tests {
     fn isolated_nodes_rejoin_independently() {
         let mut network = network();
         for side in [0b0001, 0b0010, 0b0100, 0b1000] {
-            network.partition(side, false);
+            network.partition(side, Direction::Both);
         }
 
         network.rejoin(0b0001);
@@ -351,7 +359,7 @@ mod tests {
 
         // A node that rejoins the other side of a partition stays connected to its own side.
         network.heal();
-        network.partition(0b0011, false);
+        network.partition(0b0011, Direction::Both);
         network.rejoin(0b0001);
         assert_eq!(network.blocked_links(), [(2, 3), (2, 4), (3, 2), (4, 2)]);
     }

@@ -11,6 +11,8 @@ use crate::lab::Lab;
 use hb_theory::random::Random;
 use hb_theory::time::Micros;
 
+const NODE_COUNT: NodeId = 3;
+
 const GREET: ActionKind =
     ActionKind::new("greet", "Greet", TargetKind::Node).help("Greets all others.");
 
@@ -19,7 +21,7 @@ static ACTIONS: [ActionKind; 21] = faults::with::<21>(&[GREET]);
 /// The declaration: three nodes, the `greet` action, and every standard fault.
 pub static LAB: Lab = Lab {
     actions: &ACTIONS,
-    nodes: |_| 3,
+    nodes: |_| NODE_COUNT,
     node_name: |_, node| format!("node {node}"),
     ..Lab::new::<Cluster<Greeting>>("greeting", "Greeting", "One greets, the others hear it.")
 };
@@ -44,7 +46,7 @@ impl Protocol for Greeting {
     }
 
     fn nodes(&self) -> Vec<u32> {
-        vec![0; 3]
+        vec![0; usize::from(NODE_COUNT)]
     }
 
     fn on_message(

@@ -73,7 +73,7 @@ pub struct NodeView {
     pub node: NodeId,
     /// The display name.
     pub name: String,
-    /// A one-line summary of its state.
+    /// The line of text drawn for its state, which may be blank.
     pub state: String,
     /// Its role, if it is a leader or coordinator.
     pub role: Option<&'static str>,
@@ -115,7 +115,7 @@ impl<P: Protocol> Cluster<P> {
             .map(|(node, member)| NodeView {
                 node,
                 name: self.protocol().name(node),
-                state: self.protocol().state_label(&member.state),
+                state: self.protocol().state_label(&member.state).unwrap_or_default(),
                 role: self.protocol().role(&member.state),
                 status: member.status,
                 clock: clocks_differ.then(|| member.clock.reading(self.now()).to_string()),

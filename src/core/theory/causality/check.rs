@@ -2,7 +2,7 @@
 
 use super::computation::Computation;
 use super::event::EventId;
-use super::rules::{ClockRule, StampInput, stamps};
+use super::rules::{ClockRule, TimestampInput, timestamps};
 
 /// The grade of a user's timestamp.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,7 +19,7 @@ pub enum Grade {
 
 /// The result of grading the user's timestamp for one event.
 #[derive(Clone, Debug, PartialEq)]
-pub struct GradedStamp<S> {
+pub struct GradedTimestamp<S> {
     /// The graded event.
     pub event: EventId,
     /// The grade of the answer.
@@ -37,40 +37,40 @@ pub struct GradedStamp<S> {
 pub fn check<R: ClockRule>(
     computation: &Computation,
     rule: &R,
-    answers: &[Option<R::Stamp>],
-) -> Vec<GradedStamp<R::Stamp>> {
-    let expected_stamps = stamps(computation, rule);
+    answers: &[Option<R::Timestamp>],
+) -> Vec<GradedTimestamp<R::Timestamp>> {
+    let expected_timestamps = timestamps(computation, rule);
     let answer = |id: EventId| answers.get(id.0).cloned().flatten();
-    let expected_for = |id: EventId| expected_stamps.get(id.0).cloned();
+    let expected_for = |id: EventId| expected_timestamps.get(id.0).cloned();
 
-    let grade_event = |(event, expected): (EventId, &R::Stamp)| {
-        let input = StampInput::new(computation, event, expected_for);
+    let grade_event = |(event, expected): (EventId, &R::Timestamp)| {
+        let input = TimestampInput::new(computation, event, expected_for);
         // Detect carried errors by starting from the user's own timestamps, falling back to the
         // correct ones where there is no answer.
         let user_input =
-            StampInput::new(computation, event, |id| answer(id).or_else(|| expected_for(id)));
+            TimestampInput::new(computation, event, |id| answer(id).or_else(|| expected_for(id)));
 
         let (grade, explanation) = match answer(event) {
             None => (Grade::Missing, "No timestamp yet.".to_owned()),
             Some(given) if given == *expected => {
                 (Grade::Correct, format!("Correct: {}.", rule.explain(&input)))
             }
-            Some(given) if given == rule.stamp(&user_input) => {
+            Some(given) if given == rule.timestamp(&user_input) => {
                 let explanation = format!(
                     "You applied the rule correctly, but an earlier timestamp is wrong: {}; \
                      the correct value is {}.",
                     rule.explain(&user_input),
-                    rule.format_stamp(expected)
+                    rule.format_timestamp(expected)
                 );
                 (Grade::CarriedError, explanation)
             }
             Some(given) => {
-                let given = rule.format_stamp(&given);
+                let given = rule.format_timestamp(&given);
                 (Grade::Incorrect, format!("Not {given}: {}.", rule.explain(&input)))
             }
         };
-        GradedStamp { event, grade, expected: expected.clone(), explanation }
+        GradedTimestamp { event, grade, expected: expected.clone(), explanation }
     };
 
-    computation.ids().zip(&expected_stamps).map(grade_event).collect()
+    computation.ids().zip(&expected_timestamps).map(grade_event).collect()
 }

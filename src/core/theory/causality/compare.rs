@@ -18,7 +18,7 @@ pub struct EventPair {
     pub concurrent: bool,
     /// How the first timestamp compares to the second, or `None` if they are incomparable.
     #[serde(skip)]
-    pub stamps: Option<Ordering>,
+    pub timestamps: Option<Ordering>,
 }
 
 /// Counts of event pairs, by causal order and timestamp order.
@@ -41,14 +41,14 @@ pub struct Comparison {
     pub recognized: u64,
 }
 
-/// Returns an iterator over all unordered pairs of events. `stamps` is indexed by event; pairs with
-/// a missing timestamp are skipped.
+/// Returns an iterator over all unordered pairs of events. `timestamps` is indexed by event; pairs
+/// with a missing timestamp are skipped.
 ///
 /// Any comparable timestamp works: Lamport (with or without the process index as a tiebreaker),
 /// hybrid, vector, or physical.
 pub fn pairs<'a, S: PartialOrd>(
     computation: &'a Computation,
-    stamps: &'a [S],
+    timestamps: &'a [S],
 ) -> impl Iterator<Item = EventPair> + use<'a, S> {
     let count = computation.events().len();
     let id_pairs = computation.ids().flat_map(move |first| {
@@ -61,16 +61,16 @@ pub fn pairs<'a, S: PartialOrd>(
             first,
             second,
             concurrent: !computation.happens_before(first, second),
-            stamps: stamps.get(first.0)?.partial_cmp(stamps.get(second.0)?),
+            timestamps: timestamps.get(first.0)?.partial_cmp(timestamps.get(second.0)?),
         })
     })
 }
 
-/// Counts the pairs in each category. See [`pairs`] for the meaning of `stamps`.
-pub fn compare<S: PartialOrd>(computation: &Computation, stamps: &[S]) -> Comparison {
+/// Counts the pairs in each category. See [`pairs`] for the meaning of `timestamps`.
+pub fn compare<S: PartialOrd>(computation: &Computation, timestamps: &[S]) -> Comparison {
     let mut counts = Comparison::default();
-    for pair in pairs(computation, stamps) {
-        let count = match (pair.concurrent, pair.stamps) {
+    for pair in pairs(computation, timestamps) {
+        let count = match (pair.concurrent, pair.timestamps) {
             (false, Some(Ordering::Less)) => &mut counts.agreeing,
             (false, Some(Ordering::Greater)) => &mut counts.contradicting,
             (false, Some(Ordering::Equal)) => &mut counts.tied,

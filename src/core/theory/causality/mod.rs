@@ -14,9 +14,11 @@ pub mod rules;
 #[cfg(test)]
 mod tests;
 
-pub use check::{Grade, GradedStamp, check};
+pub use check::{Grade, GradedTimestamp, check};
 pub use compare::{Comparison, EventPair, compare, pairs};
 pub use computation::Computation;
 pub use event::{Event, EventId, MessageId};
 pub use order::{CausalEdge, Hop, PairCounts, Relation};
-pub use rules::{ClockRule, HybridRule, LamportRule, StampInput, VectorRule, VectorStamp, stamps};
+pub use rules::{
+    ClockRule, HybridRule, LamportRule, TimestampInput, VectorRule, VectorTimestamp, timestamps,
+};

@@ -12,21 +12,21 @@ use crate::clocks::{Hybrid, Lamport, Reading, vector};
 /// A logical clock: computes, explains, and formats timestamps.
 pub trait ClockRule {
     /// The clock's timestamp type.
-    type Stamp: Clone + fmt::Debug + PartialEq;
+    type Timestamp: Clone + fmt::Debug + PartialEq;
 
     /// Computes the timestamp of an event.
-    fn stamp(&self, input: &StampInput<'_, Self::Stamp>) -> Self::Stamp;
+    fn timestamp(&self, input: &TimestampInput<'_, Self::Timestamp>) -> Self::Timestamp;
 
     /// Explains how the event's timestamp is computed, as a clause without a final period.
-    fn explain(&self, input: &StampInput<'_, Self::Stamp>) -> String;
+    fn explain(&self, input: &TimestampInput<'_, Self::Timestamp>) -> String;
 
     /// Formats a timestamp for display.
-    fn format_stamp(&self, stamp: &Self::Stamp) -> String;
+    fn format_timestamp(&self, timestamp: &Self::Timestamp) -> String;
 }
 
 /// The information available to a process when it timestamps an event.
 #[derive(Clone, Debug)]
-pub struct StampInput<'a, S> {
+pub struct TimestampInput<'a, S> {
     /// The event to timestamp.
     pub event: EventId,
     /// The zero-based index of its process.
@@ -39,32 +39,32 @@ pub struct StampInput<'a, S> {
     pub messages: Vec<S>,
 }
 
-impl<'a, S: Clone> StampInput<'a, S> {
+impl<'a, S: Clone> TimestampInput<'a, S> {
     /// Collects the timestamps of the direct causes of `event`, which must be in `computation`.
     pub(super) fn new(
         computation: &'a Computation,
         event: EventId,
-        stamp: impl Fn(EventId) -> Option<S>,
+        timestamp: impl Fn(EventId) -> Option<S>,
     ) -> Self {
         let sources = computation.sources(event);
         Self {
             event,
             process: computation.events()[event.0].process,
             names: computation.names(),
-            previous: computation.previous(event).and_then(&stamp),
-            messages: sources.filter_map(|(_, from)| stamp(from)).collect(),
+            previous: computation.previous(event).and_then(&timestamp),
+            messages: sources.filter_map(|(_, from)| timestamp(from)).collect(),
         }
     }
 }
 
 /// Computes the timestamps of all events under `rule`, in list order.
-pub fn stamps<R: ClockRule>(computation: &Computation, rule: &R) -> Vec<R::Stamp> {
-    let mut stamps: Vec<R::Stamp> = Vec::new();
+pub fn timestamps<R: ClockRule>(computation: &Computation, rule: &R) -> Vec<R::Timestamp> {
+    let mut timestamps: Vec<R::Timestamp> = Vec::new();
     for id in computation.ids() {
-        let input = StampInput::new(computation, id, |cause| stamps.get(cause.0).cloned());
-        stamps.push(rule.stamp(&input));
+        let input = TimestampInput::new(computation, id, |cause| timestamps.get(cause.0).cloned());
+        timestamps.push(rule.timestamp(&input));
     }
-    stamps
+    timestamps
 }
 
 /// The rule for [`Lamport`] clocks.
@@ -72,9 +72,9 @@ pub fn stamps<R: ClockRule>(computation: &Computation, rule: &R) -> Vec<R::Stamp
 pub struct LamportRule;
 
 impl ClockRule for LamportRule {
-    type Stamp = Lamport;
+    type Timestamp = Lamport;
 
-    fn stamp(&self, input: &StampInput<'_, Lamport>) -> Lamport {
+    fn timestamp(&self, input: &TimestampInput<'_, Lamport>) -> Lamport {
         let mut clock = input.previous.unwrap_or_default();
         match input.messages.iter().max() {
             None => clock.local(),
@@ -82,9 +82,9 @@ impl ClockRule for LamportRule {
         }
     }
 
-    fn explain(&self, input: &StampInput<'_, Lamport>) -> String {
+    fn explain(&self, input: &TimestampInput<'_, Lamport>) -> String {
         let previous = input.previous.unwrap_or_default();
-        let stamp = self.stamp(input).0;
+        let timestamp = self.timestamp(input).0;
 
         if input.messages.is_empty() {
             let rule_text = if input.previous.is_some() {
@@ -92,27 +92,27 @@ impl ClockRule for LamportRule {
             } else {
                 "a process's first event gets 1 unless it is a receive"
             };
-            return format!("{rule_text}: {} + 1 = {stamp}", previous.0);
+            return format!("{rule_text}: {} + 1 = {timestamp}", previous.0);
         }
 
         let received = comma_separated(&input.messages, |message| message.0.to_string());
         format!(
             "a receive takes the max of the local and message timestamps, plus one: \
-             max({}, {received}) + 1 = {stamp}",
+             max({}, {received}) + 1 = {timestamp}",
             previous.0
         )
     }
 
-    fn format_stamp(&self, stamp: &Lamport) -> String {
-        stamp.0.to_string()
+    fn format_timestamp(&self, timestamp: &Lamport) -> String {
+        timestamp.0.to_string()
     }
 }
 
 /// A vector timestamp: the number of known events of each process, including the event itself.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct VectorStamp(pub Vec<u32>);
+pub struct VectorTimestamp(pub Vec<u32>);
 
-impl PartialOrd for VectorStamp {
+impl PartialOrd for VectorTimestamp {
     /// `Less` means happened before. `None` means concurrent or of different lengths.
     fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
         (self.0.len() == other.0.len()).then(|| vector::compare(&self.0, &other.0)).flatten()
@@ -126,7 +126,7 @@ pub struct VectorRule;
 impl VectorRule {
     /// Merges the previous and received timestamps without counting the event itself. Tolerates
     /// timestamps of the wrong length, which a user may enter.
-    fn merged(input: &StampInput<'_, VectorStamp>) -> Vec<u32> {
+    fn merged(input: &TimestampInput<'_, VectorTimestamp>) -> Vec<u32> {
         let mut counts = vec![0; input.names.len()];
         for clock in input.previous.iter().chain(&input.messages) {
             vector::merge(&mut counts, &clock.0);
@@ -136,38 +136,38 @@ impl VectorRule {
 }
 
 impl ClockRule for VectorRule {
-    type Stamp = VectorStamp;
+    type Timestamp = VectorTimestamp;
 
-    fn stamp(&self, input: &StampInput<'_, VectorStamp>) -> VectorStamp {
+    fn timestamp(&self, input: &TimestampInput<'_, VectorTimestamp>) -> VectorTimestamp {
         let mut counts = Self::merged(input);
         vector::tick(&mut counts, input.process);
-        VectorStamp(counts)
+        VectorTimestamp(counts)
     }
 
-    fn explain(&self, input: &StampInput<'_, VectorStamp>) -> String {
-        let zero = VectorStamp(vec![0; input.names.len()]);
-        let previous = self.format_stamp(input.previous.as_ref().unwrap_or(&zero));
+    fn explain(&self, input: &TimestampInput<'_, VectorTimestamp>) -> String {
+        let zero = VectorTimestamp(vec![0; input.names.len()]);
+        let previous = self.format_timestamp(input.previous.as_ref().unwrap_or(&zero));
         let name = input.names.get(input.process).map_or("", String::as_str);
-        let stamp = self.format_stamp(&self.stamp(input));
+        let timestamp = self.format_timestamp(&self.timestamp(input));
 
         if input.messages.is_empty() {
             return format!(
                 "a local or send event increments the process's own entry ({name}): \
-                 {previous} becomes {stamp}"
+                 {previous} becomes {timestamp}"
             );
         }
 
-        let received = comma_separated(&input.messages, |message| self.format_stamp(message));
-        let merged = self.format_stamp(&VectorStamp(Self::merged(input)));
+        let received = comma_separated(&input.messages, |message| self.format_timestamp(message));
+        let merged = self.format_timestamp(&VectorTimestamp(Self::merged(input)));
         format!(
             "a receive takes the element-wise max of the local and message vectors, then \
              increments its own entry ({name}): {previous} and {received} give {merged}, \
-             then {stamp}"
+             then {timestamp}"
         )
     }
 
-    fn format_stamp(&self, stamp: &VectorStamp) -> String {
-        let entries = comma_separated(&stamp.0, u32::to_string);
+    fn format_timestamp(&self, timestamp: &VectorTimestamp) -> String {
+        let entries = comma_separated(&timestamp.0, u32::to_string);
         format!("[{entries}]")
     }
 }
@@ -188,9 +188,9 @@ impl HybridRule<'_> {
 }
 
 impl ClockRule for HybridRule<'_> {
-    type Stamp = Hybrid;
+    type Timestamp = Hybrid;
 
-    fn stamp(&self, input: &StampInput<'_, Hybrid>) -> Hybrid {
+    fn timestamp(&self, input: &TimestampInput<'_, Hybrid>) -> Hybrid {
         let mut clock = input.previous.unwrap_or_default();
         let physical = self.reading(input.event);
         // Only the latest message matters: the largest l, then the largest c.
@@ -200,26 +200,26 @@ impl ClockRule for HybridRule<'_> {
         }
     }
 
-    fn explain(&self, input: &StampInput<'_, Hybrid>) -> String {
+    fn explain(&self, input: &TimestampInput<'_, Hybrid>) -> String {
         let previous = input.previous.unwrap_or_default();
         let physical = self.reading(input.event);
-        let stamp = self.stamp(input);
+        let timestamp = self.timestamp(input);
         let latest = input.messages.iter().max();
 
         // The counter continues from whichever timestamps already have the new l.
         let tied_counters: Vec<String> = [Some(&previous), latest]
             .into_iter()
             .flatten()
-            .filter(|clock| clock.l == stamp.l)
+            .filter(|clock| clock.l == timestamp.l)
             .map(|clock| clock.c.to_string())
             .collect();
         let counter_text = match tied_counters.as_slice() {
             [] => "only the physical clock has that value, so c resets to 0".to_owned(),
-            [c] => format!("c increments from {c}: {c} + 1 = {}", stamp.c),
+            [c] => format!("c increments from {c}: {c} + 1 = {}", timestamp.c),
             counters => format!(
                 "the local and message values tie, so c = max({}) + 1 = {}",
                 counters.join(", "),
-                stamp.c
+                timestamp.c
             ),
         };
 
@@ -230,12 +230,12 @@ impl ClockRule for HybridRule<'_> {
             "l = max(local {}{received}, physical {}) = {}; {counter_text}",
             (self.format_reading)(previous.l),
             (self.format_reading)(physical),
-            (self.format_reading)(stamp.l)
+            (self.format_reading)(timestamp.l)
         )
     }
 
-    fn format_stamp(&self, stamp: &Hybrid) -> String {
-        format!("({}, {})", (self.format_reading)(stamp.l), stamp.c)
+    fn format_timestamp(&self, timestamp: &Hybrid) -> String {
+        format!("({}, {})", (self.format_reading)(timestamp.l), timestamp.c)
     }
 }
 

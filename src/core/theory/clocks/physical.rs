@@ -6,6 +6,12 @@ use serde::Serialize;
 
 use crate::time::Micros;
 
+/// The number of microseconds in a second.
+const SECOND: i64 = 1_000_000;
+
+/// The denominator of a rate in parts per million.
+const MILLION: i64 = 1_000_000;
+
 /// A clock reading, in microseconds since midnight on the day of the run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Reading(pub i64);
@@ -13,7 +19,7 @@ pub struct Reading(pub i64);
 impl Reading {
     /// The reading of a perfect clock at the start of a run: 13:59:59.900, so that the hour rolls
     /// over 100 ms into the run.
-    pub const START: Self = Self(((14 * 60 * 60) * 1_000 - 100) * 1_000);
+    pub const START: Self = Self(14 * 60 * 60 * SECOND - SECOND / 10);
 
     /// Returns the reading of a perfect clock at simulated time `at`.
     pub const fn perfect(at: Micros) -> Self {
@@ -35,9 +41,9 @@ impl Reading {
 impl fmt::Display for Reading {
     /// Formats as `14:00:00.040`, with six fractional digits if three are not exact.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let time_of_day = self.0.rem_euclid(24 * 60 * 60 * 1_000_000);
-        let seconds = time_of_day / 1_000_000;
-        let micros = time_of_day % 1_000_000;
+        let time_of_day = self.0.rem_euclid(24 * 60 * 60 * SECOND);
+        let seconds = time_of_day / SECOND;
+        let micros = time_of_day % SECOND;
 
         write!(f, "{:02}:{:02}:{:02}.", seconds / 3_600, seconds / 60 % 60, seconds % 60)?;
         if micros % 1_000 == 0 {
@@ -92,8 +98,8 @@ impl Clock {
         if self.drift == 0 {
             return duration;
         }
-        let rate = i128::from(1_000_000_i64.saturating_add(self.drift).max(1));
-        let true_micros = i128::from(duration.0) * 1_000_000 / rate;
+        let rate = i128::from(MILLION.saturating_add(self.drift).max(1));
+        let true_micros = i128::from(duration.0) * i128::from(MILLION) / rate;
         Micros(u64::try_from(true_micros).unwrap_or(u64::MAX))
     }
 
@@ -112,7 +118,7 @@ impl Clock {
     /// Returns the time at which the correction completes, or `None` if there is no correction.
     pub fn corrected_at(&self) -> Option<Micros> {
         let magnitude = self.correction.saturating_abs();
-        let slew_time = magnitude.saturating_mul(1_000_000 / Self::SLEW_PPM);
+        let slew_time = magnitude.saturating_mul(MILLION / Self::SLEW_PPM);
         (magnitude > 0).then(|| self.set_at.plus(Micros::from_signed(slew_time)))
     }
 
@@ -141,7 +147,7 @@ impl Clock {
 
 /// Returns `ppm` millionths of a duration, rounded toward zero.
 fn scale_ppm(micros: i64, ppm: i64) -> i64 {
-    micros.saturating_mul(ppm) / 1_000_000
+    micros.saturating_mul(ppm) / MILLION
 }
 
 #[cfg(test)]

@@ -78,13 +78,13 @@ impl ErrorBound {
         Interval { earliest: reading.plus(-error), latest: reading.plus(error) }
     }
 
-    /// Returns the end of the commit wait: the earliest time at or after `from` at which `stamp`
-    /// has definitely passed, assuming that the clock is not adjusted in the meantime.
-    pub fn commit_wait_end(&self, clock: &Clock, stamp: Reading, from: Micros) -> Micros {
+    /// Returns the end of the commit wait: the earliest time at or after `from` at which
+    /// `timestamp` has definitely passed, assuming that the clock is not adjusted in the meantime.
+    pub fn commit_wait_end(&self, clock: &Clock, timestamp: Reading, from: Micros) -> Micros {
         /// The first step of the search, in microseconds. Commit waits take a few milliseconds.
         const FIRST_STRIDE: u64 = 1_000;
 
-        let has_passed = |at| self.interval(clock, at).after(stamp);
+        let has_passed = |at| self.interval(clock, at).after(timestamp);
 
         // Double the stride until the end of the wait is between `low` and `high`, then bisect.
         let mut low = from;
@@ -126,12 +126,12 @@ mod tests {
     fn commit_wait_is_twice_epsilon() {
         let clock = Clock::new(0, 0);
         let bound = ErrorBound::new(Micros::ZERO, 4_000);
-        let stamp = bound.interval(&clock, Micros::ZERO).latest;
+        let timestamp = bound.interval(&clock, Micros::ZERO).latest;
 
-        let wait_end = bound.commit_wait_end(&clock, stamp, Micros::ZERO);
+        let wait_end = bound.commit_wait_end(&clock, timestamp, Micros::ZERO);
 
         assert_eq!(wait_end, Micros(8_003), "8 ms, and what the bound grows meanwhile");
-        assert!(bound.interval(&clock, wait_end).after(stamp));
-        assert!(!bound.interval(&clock, Micros(wait_end.0 - 1)).after(stamp));
+        assert!(bound.interval(&clock, wait_end).after(timestamp));
+        assert!(!bound.interval(&clock, Micros(wait_end.0 - 1)).after(timestamp));
     }
 }

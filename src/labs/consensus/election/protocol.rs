@@ -380,8 +380,8 @@ impl Protocol for Election {
         }
     }
 
-    fn timer_label(&self, timer: Timer) -> String {
-        match timer {
+    fn timer_label(&self, timer: Timer) -> Option<String> {
+        let label = match timer {
             Timer::Answer => "its response timer",
             Timer::Coordinator => "its COORDINATOR timer",
             Timer::Election => "its election timer",
@@ -389,12 +389,12 @@ impl Protocol for Election {
             Timer::Heartbeat => "its heartbeat timer",
             Timer::TokenAck(..) => "its ack timer",
             Timer::Lease(_) => "its lease",
-        }
-        .to_owned()
+        };
+        Some(label.to_owned())
     }
 
-    fn state_label(&self, node: &Node) -> String {
-        report::state(self, node)
+    fn state_label(&self, node: &Node) -> Option<String> {
+        Some(report::state(self, node))
     }
 
     fn role(&self, node: &Node) -> Option<&'static str> {

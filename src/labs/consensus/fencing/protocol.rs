@@ -220,19 +220,19 @@ impl Protocol for Fencing {
         }
     }
 
-    fn timer_label(&self, timer: Timer) -> String {
-        match timer {
+    fn timer_label(&self, timer: Timer) -> Option<String> {
+        let label = match timer {
             Timer::Wait => "its wait timer",
             Timer::Step => "its step timer",
             Timer::Pause => "its pause",
             Timer::Timeout => "its response timer",
             Timer::Expiry => "the lock’s TTL",
-        }
-        .to_owned()
+        };
+        Some(label.to_owned())
     }
 
-    fn state_label(&self, node: &Node) -> String {
-        report::state(self.params(), node)
+    fn state_label(&self, node: &Node) -> Option<String> {
+        Some(report::state(self.params(), node))
     }
 
     fn role(&self, node: &Node) -> Option<&'static str> {

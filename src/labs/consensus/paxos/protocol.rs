@@ -170,16 +170,16 @@ impl Protocol for Paxos {
         report::node_name(self.params(), node)
     }
 
-    fn timer_label(&self, timer: Timer) -> String {
-        match timer {
+    fn timer_label(&self, timer: Timer) -> Option<String> {
+        let label = match timer {
             Timer::Backoff => "its wait timer",
             Timer::Timeout => "its ballot timer",
-        }
-        .to_owned()
+        };
+        Some(label.to_owned())
     }
 
-    fn state_label(&self, node: &Node) -> String {
-        report::describe_node(self.params(), node)
+    fn state_label(&self, node: &Node) -> Option<String> {
+        Some(report::describe_node(self.params(), node))
     }
 
     fn role(&self, node: &Node) -> Option<&'static str> {

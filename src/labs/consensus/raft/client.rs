@@ -62,6 +62,15 @@ impl Client {
     }
 }
 
+/// The kind of operation to start. The client picks the key and the value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum OperationKind {
+    /// Writes the client's next value.
+    Write,
+    /// Reads a key.
+    Read,
+}
+
 impl Raft {
     /// Schedules the next scripted operation, if the client has a script.
     pub(super) fn schedule_script(&self, ctx: &mut Context<'_, Self>) {
@@ -82,7 +91,9 @@ impl Raft {
         ctx: &mut Context<'_, Self>,
     ) -> Decision {
         self.schedule_script(ctx);
-        self.start_operation(client, ctx.me() == WRITER, None, ctx)
+
+        let kind = if ctx.me() == WRITER { OperationKind::Write } else { OperationKind::Read };
+        self.start_operation(client, kind, None, ctx)
     }
 
     /// Starts a write or read unless a request is already outstanding. `server`, if given,
@@ -90,7 +101,7 @@ impl Raft {
     pub(super) fn start_operation(
         &self,
         client: &mut Client,
-        is_write: bool,
+        kind: OperationKind,
         server: Option<NodeId>,
         ctx: &mut Context<'_, Self>,
     ) -> Decision {
@@ -100,11 +111,12 @@ impl Raft {
 
         let key = cast::<u8>(client.serial % self.params().keys);
         client.serial = client.serial.saturating_add(1);
-        let op = if is_write {
-            client.last_value = client.last_value.saturating_add(1);
-            ClientOp::Write(key, client.last_value)
-        } else {
-            ClientOp::Read(key)
+        let op = match kind {
+            OperationKind::Write => {
+                client.last_value = client.last_value.saturating_add(1);
+                ClientOp::Write(key, client.last_value)
+            }
+            OperationKind::Read => ClientOp::Read(key),
         };
         client.operations.push(Operation { op, invoked_at: ctx.now(), outcome: None });
 

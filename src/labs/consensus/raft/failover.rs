@@ -10,27 +10,28 @@ use super::roster::{format_key_value, node_name};
 use hb_sim::Micros;
 use hb_sim::protocol::{Cluster, NodeId};
 
-/// Returns a leading sentence, or an empty string if no write was pending when the last downtime
+/// Returns a sentence, or `None` if no write was pending when the last downtime
 /// began. Writes sent before the first election just wait, so they are not reported.
-pub(super) fn describe_in_flight_write(world: &Cluster<Raft>, downtime: &Downtime) -> String {
+pub(super) fn describe_in_flight_write(
+    world: &Cluster<Raft>,
+    downtime: &Downtime,
+) -> Option<String> {
     let is_failover = downtime.had_leader && downtime.duration > Micros::ZERO;
-    let write = in_flight_write(world, downtime.start).filter(|_| is_failover);
-    let (Some((client, write)), Some((_, leader))) = (write, leader(world)) else {
-        return String::new();
-    };
+    let (client, write) = in_flight_write(world, downtime.start).filter(|_| is_failover)?;
+    let (_, leader) = leader(world)?;
     let ClientOp::Write(key, value) = write.op else {
-        return String::new();
+        return None;
     };
 
     let assignment = format_key_value(key, value);
     if write.outcome.is_none() {
-        return format!("{assignment} is still pending for {}. ", node_name(client));
+        return Some(format!("{assignment} is still pending for {}.", node_name(client)));
     }
 
     if term_of_first_copy(&leader.log, client, key, value) == Some(leader.current_term) {
-        format!("{assignment} was lost with the old leader and then retried. ")
+        Some(format!("{assignment} was lost with the old leader and then retried."))
     } else {
-        format!("{assignment} survived the failover and is committed. ")
+        Some(format!("{assignment} survived the failover and is committed."))
     }
 }
 

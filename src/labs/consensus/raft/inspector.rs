@@ -2,7 +2,7 @@
 //! Figure 6.1 of the dissertation for client messages.
 
 use super::log::{Entry, EntryId, Index, Log, Term};
-use super::message::{ClientOp, ClientResponse, Message, Timer};
+use super::message::{ClientOp, ClientResponse, Message, STALE_TERM, Timer};
 use super::quorum::{Membership, Voters};
 use super::report::{find_server, leader, servers};
 use super::roster::{describe_command, format_key_value, key_name, node_name};
@@ -190,7 +190,7 @@ fn append_response_fields(
     (label, index): (&'static str, Index),
 ) -> TitledFields {
     let mut fields = vec![("term", term.to_string()), ("success", success.to_string())];
-    if success || index > 0 {
+    if success || index != STALE_TERM {
         fields.push((label, index.to_string()));
     }
     ("AppendEntries response", fields)

@@ -46,11 +46,21 @@ pub(super) const ALL: &[Property<Cluster<Raft>>] = &[
         .check(at_most_once),
 ];
 
-/// Returns the server that handled the last event and its note.
-fn last_step(world: &Cluster<Raft>) -> Option<(NodeId, &Server, &Note)> {
+/// An event that a server handled.
+struct ServerStep<'a> {
+    /// The server's ID.
+    me: NodeId,
+    /// Its state after the event.
+    server: &'a Server,
+    /// What it decided.
+    note: &'a Note,
+}
+
+/// Returns the last event, if a server handled it.
+fn last_step(world: &Cluster<Raft>) -> Option<ServerStep<'_>> {
     let event = world.last_event()?;
     let server = find_server(world, event.node)?;
-    Some((event.node, server, event.note.as_ref()?))
+    Some(ServerStep { me: event.node, server, note: event.note.as_ref()? })
 }
 
 fn other_servers(
@@ -73,7 +83,7 @@ fn describe_entry(log: &Log, index: Index) -> String {
 
 /// Checks that a new leader is the first in its term (§5.2).
 fn election_safety(world: &Cluster<Raft>) -> Result<(), Violation> {
-    let Some((me, _, note)) = last_step(world) else {
+    let Some(ServerStep { me, note, .. }) = last_step(world) else {
         return Ok(());
     };
     let Decision::BecameLeader(term, ..) = note.decision else {
@@ -95,7 +105,7 @@ fn election_safety(world: &Cluster<Raft>) -> Result<(), Violation> {
 
 /// Checks that a leader didn't remove entries from its own log (§5.3).
 fn append_only(world: &Cluster<Raft>) -> Result<(), Violation> {
-    let Some((me, server, note)) = last_step(world) else {
+    let Some(ServerStep { me, server, note }) = last_step(world) else {
         return Ok(());
     };
     let Decision::EntriesAppended(_, last_index, dropped, is_leader) = note.decision else {
@@ -128,7 +138,7 @@ fn first_changed_index(world: &Cluster<Raft>, server: &Server) -> Index {
 
 /// Checks the changed part of a log against every other log (§5.3).
 fn log_matching(world: &Cluster<Raft>) -> Result<(), Violation> {
-    let Some((me, server, _)) = last_step(world) else {
+    let Some(ServerStep { me, server, .. }) = last_step(world) else {
         return Ok(());
     };
     let own_log = &server.log;
@@ -167,7 +177,7 @@ fn log_matching(world: &Cluster<Raft>) -> Result<(), Violation> {
 
 /// Checks that no leader lacks an entry that was committed in an earlier term (§5.4).
 fn leader_completeness(world: &Cluster<Raft>) -> Result<(), Violation> {
-    let Some((me, server, note)) = last_step(world) else {
+    let Some(ServerStep { me, server, note }) = last_step(world) else {
         return Ok(());
     };
     let just_won = note.became_leader();
@@ -218,7 +228,7 @@ fn missing_committed_entry(
 
 /// Checks that every server applies the same entry at each index (§5.4.3).
 fn state_machine_safety(world: &Cluster<Raft>) -> Result<(), Violation> {
-    let Some((me, server, note)) = last_step(world) else {
+    let Some(ServerStep { me, server, note }) = last_step(world) else {
         return Ok(());
     };
 
@@ -344,7 +354,7 @@ pub(super) fn client_clocks_in_sync(world: &Cluster<Raft>) -> bool {
 
 /// Checks that no command has been applied twice (dissertation, section 6.3).
 fn at_most_once(world: &Cluster<Raft>) -> Result<(), Violation> {
-    let Some((me, server, note)) = last_step(world) else {
+    let Some(ServerStep { me, server, note }) = last_step(world) else {
         return Ok(());
     };
     if server.state_machine.duplicates == 0 || note.effects.committed.is_none() {

@@ -1,5 +1,7 @@
 //! The [`Protocol`] implementation, which routes each event to its handler.
 
+use super::client::OperationKind;
+use super::declaration::WRITE;
 use super::election::{VoteRequest, VoteResponse};
 use super::quorum::{Membership, Voters};
 use super::replication::Header;
@@ -204,7 +206,12 @@ impl Protocol for Raft {
         match (node, action.kind) {
             (Node::Client(client), "write" | "read") => {
                 let server = Some(action.on.node()).filter(|node| *node >= S1);
-                let decision = self.start_operation(client, action.kind == "write", server, ctx);
+                let kind = if action.kind == WRITE.id {
+                    OperationKind::Write
+                } else {
+                    OperationKind::Read
+                };
+                let decision = self.start_operation(client, kind, server, ctx);
                 record_decision(ctx, decision);
             }
             (Node::Server(server), "timeout") => {
@@ -255,12 +262,12 @@ impl Protocol for Raft {
         roster::node_name(node)
     }
 
-    fn timer_label(&self, timer: Timer) -> String {
-        message::timer_name(timer).to_owned()
+    fn timer_label(&self, timer: Timer) -> Option<String> {
+        Some(message::timer_name(timer).to_owned())
     }
 
-    fn state_label(&self, node: &Node) -> String {
-        report::describe_node(node)
+    fn state_label(&self, node: &Node) -> Option<String> {
+        Some(report::describe_node(node))
     }
 
     fn role(&self, node: &Node) -> Option<&'static str> {

@@ -15,9 +15,8 @@ pub fn is_isolated(world: &Cluster<Raft>, (node, server): (NodeId, &Server)) -> 
     !server.members.is_quorum(reachable)
 }
 
-/// Describes the most recent client request that a partition is blocking. Returns a sentence with a
-/// leading space, or an empty string if there is none.
-pub(super) fn describe_blocked_client(world: &Cluster<Raft>) -> String {
+/// Describes the most recent client request that a partition is blocking, if there is one.
+pub(super) fn describe_blocked_client(world: &Cluster<Raft>) -> Option<String> {
     let blocked = clients(world).filter_map(|(node, client)| {
         let is_waiting = client.attempt.is_some() && is_up(world, node);
         let operation = client.operations.last().filter(|_| is_waiting)?;
@@ -26,8 +25,8 @@ pub(super) fn describe_blocked_client(world: &Cluster<Raft>) -> String {
     });
 
     let last = blocked.max_by_key(|(operation, ..)| operation.invoked_at);
-    last.map_or_else(String::new, |(operation, node, reason)| {
-        format!(" No response to “{}”: {} {reason}.", operation.op.describe(), node_name(node))
+    last.map(|(operation, node, reason)| {
+        format!("No response to “{}”: {} {reason}.", operation.op.describe(), node_name(node))
     })
 }
 

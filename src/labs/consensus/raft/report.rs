@@ -234,7 +234,8 @@ pub fn operations(
     histories::History::new(preloaded.chain(observed).collect()).ok()
 }
 
-/// Returns the value of the named metric at the end of a run.
+/// Returns the value of the named metric at the end of a run. A metric is 0 if what it measures,
+/// such as a leader or a read, doesn't exist.
 pub(super) fn metric(history: &History<Cluster<Raft>>, metric: Metric) -> Option<f64> {
     let world = history.last();
     let completed = || {
@@ -255,7 +256,7 @@ pub(super) fn metric(history: &History<Cluster<Raft>>, metric: Metric) -> Option
         Metric::Writes => completed()
             .filter(|operation| matches!(operation.op, ClientOp::Write(..)))
             .count() as f64,
-        Metric::MaxLatencyUs => completed().map(latency).max().unwrap_or(0) as f64,
+        Metric::MaxLatencyUs => completed().filter_map(latency).max().unwrap_or(0) as f64,
         Metric::LastRead => {
             let last = reads().max_by_key(|read| read.outcome.map(|outcome| outcome.at));
             last.and_then(|read| read.outcome?.value).unwrap_or(0).into()
@@ -277,9 +278,9 @@ pub(super) fn metric(history: &History<Cluster<Raft>>, metric: Metric) -> Option
     })
 }
 
-/// Returns an operation's latency in microseconds, or 0 if it hasn't completed.
-fn latency(operation: &Operation) -> i64 {
-    operation.outcome.map_or(0, |outcome| outcome.at.since(operation.invoked_at))
+/// Returns an operation's latency in microseconds, or `None` if it hasn't completed.
+fn latency(operation: &Operation) -> Option<i64> {
+    operation.outcome.map(|outcome| outcome.at.since(operation.invoked_at))
 }
 
 /// Counts the delivered messages that match a predicate.

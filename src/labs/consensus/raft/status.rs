@@ -23,12 +23,23 @@ use hb_sim::protocol::{Cluster, NodeId};
 /// Describes the leader plus one more fact, since only three lines fit on a phone. In order of
 /// priority, that is a blocked client, the fate of an in-flight write, or the commit status.
 pub(super) fn describe_status(world: &Cluster<Raft>, downtime: &Downtime) -> String {
-    let blocked = describe_blocked_client(world);
-    describe_leader(world, downtime, !blocked.is_empty()) + &blocked
+    match describe_blocked_client(world) {
+        Some(blocked) => format!("{} {blocked}", describe_leader(world, downtime, Detail::Brief)),
+        None => describe_leader(world, downtime, Detail::Full),
+    }
 }
 
-/// Describes who leads. If `is_brief` is set, a sole leader gets no further details.
-fn describe_leader(world: &Cluster<Raft>, downtime: &Downtime, is_brief: bool) -> String {
+/// How much to say about a sole leader.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Detail {
+    /// Only its name and term.
+    Brief,
+    /// Also the last downtime, and either the in-flight write or the commit status.
+    Full,
+}
+
+/// Describes who leads.
+fn describe_leader(world: &Cluster<Raft>, downtime: &Downtime, detail: Detail) -> String {
     let mut claimants: Vec<_> = leaders(world).collect();
     claimants.sort_by_key(|(_, server)| server.current_term);
 
@@ -46,17 +57,16 @@ fn describe_leader(world: &Cluster<Raft>, downtime: &Downtime, is_brief: bool) -
         [(node, server)] => {
             let headline =
                 format!("{} is leader in term {}", node_name(*node), server.current_term);
-            if is_brief {
+            if detail == Detail::Brief {
                 return format!("{headline}.");
             }
 
             let downtime_text = downtime.describe(world);
-            let write_text = failover::describe_in_flight_write(world, downtime);
-            if write_text.is_empty() {
+            if let Some(write_text) = failover::describe_in_flight_write(world, downtime) {
+                format!("{write_text} {headline}.{downtime_text}")
+            } else {
                 let commit_text = describe_commit_status(world, (*node, *server));
                 format!("{headline}: {commit_text}.{downtime_text}")
-            } else {
-                format!("{write_text}{headline}.{downtime_text}")
             }
         }
         [(old, old_leader), .., (node, server)] => format!(

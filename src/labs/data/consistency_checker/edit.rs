@@ -58,6 +58,7 @@ impl Edit {
             Self::CycleResult(index) => {
                 let read = edited.get_mut(index).filter(|op| !op.is_write)?;
                 let next = values(ops, read.object).filter(|value| *value > read.value).min();
+                // After the highest value, wrap around to the initial one.
                 read.value = next.unwrap_or(0);
             }
             Self::SetResult(index, value) => {

@@ -9,10 +9,14 @@ use super::share::{Share, format_thousands};
 use hb_sim::capitalize;
 use hb_theory::hashing::{Node, Scheme};
 
-/// An event in a run.
+/// The node ID of an event that isn't about any node. Real IDs start at 1. Exported runs contain
+/// this value, which is why [`Event::node`] isn't an `Option`.
+pub(super) const NO_NODE: u16 = 0;
+
+/// The start of a run or the result of a user action, with the state of the ring afterward.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Event {
-    /// The ID of the affected node, or 0 for the initial event.
+    /// The ID of the affected node, or `NO_NODE` for the start of the run and a rejected join.
     pub node: u16,
     /// What happened to the node.
     pub kind: EventKind,
@@ -20,11 +24,32 @@ pub struct Event {
     pub effect: Option<Effect>,
     /// The share of keys with no live replica. Applies to the ring scheme.
     pub unavailable: Share,
-    /// The largest and smallest share of keys among serving nodes.
-    pub extremes: Option<(Share, Share)>,
+    /// How evenly the keys are spread, or `None` if no node serves keys.
+    pub extremes: Option<Extremes>,
     /// The nodes after the event, used by the visualizations.
     #[serde(skip)]
     pub nodes: Vec<Node>,
+}
+
+/// The largest and smallest share of keys among serving nodes. It is exported as a pair.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(into = "(Share, Share)")]
+pub struct Extremes {
+    /// The share of the most loaded node.
+    pub largest: Share,
+    /// The share of the least loaded node.
+    pub smallest: Share,
+}
+
+impl Extremes {
+    /// The shares to report when no node serves keys.
+    pub const NO_LOAD: Self = Self { largest: Share::NONE, smallest: Share::NONE };
+}
+
+impl From<Extremes> for (Share, Share) {
+    fn from(extremes: Extremes) -> Self {
+        (extremes.largest, extremes.smallest)
+    }
 }
 
 /// What happened to a node, or to the whole run.
@@ -65,7 +90,7 @@ impl EventKind {
         match self {
             Self::Joined { .. } | Self::Recovered => true,
             Self::Reweighted { from, to } => to > from,
-            _ => false,
+            Self::Started { .. } | Self::Left | Self::Failed | Self::Rejected(_) => false,
         }
     }
 }
@@ -95,7 +120,7 @@ impl Event {
     pub fn describe(&self, params: &Params) -> String {
         match self.kind {
             EventKind::Started { nodes, points } => self.describe_start(params, nodes, points),
-            EventKind::Rejected(reason) => describe_rejection(&server_name(self.node), reason),
+            EventKind::Rejected(reason) => describe_rejection(self.node, reason),
             _ => self.describe_change_and_effect(params.scheme),
         }
     }
@@ -106,7 +131,7 @@ impl Event {
         let Some(effect) = &self.effect else {
             return format!("{change}.");
         };
-        let Some((largest, _)) = self.extremes else {
+        let Some(Extremes { largest, .. }) = self.extremes else {
             return format!("{change}: no servers are left to serve keys.");
         };
 
@@ -165,8 +190,7 @@ impl Event {
     fn describe_direction(&self, effect: &Effect) -> String {
         let name = server_name(self.node);
         if effect.has_collateral() {
-            let collateral =
-                Share::from_ratio(u128::from(effect.collateral.0), u128::from(effect.moved.0));
+            let collateral = effect.collateral.relative_to(effect.moved);
             return format!("{collateral} of that between servers other than {name}");
         }
 
@@ -199,7 +223,7 @@ impl Event {
             }
         };
 
-        let (largest, smallest) = self.extremes.unwrap_or_default();
+        let Extremes { largest, smallest } = self.extremes.unwrap_or(Extremes::NO_LOAD);
         format!(
             "{owners} {method}. The most loaded server owns {largest} of the {}; \
              the least loaded owns {smallest}.",
@@ -216,17 +240,18 @@ fn share_basis(scheme: Scheme) -> &'static str {
     }
 }
 
-fn describe_rejection(name: &str, rejection: Rejection) -> String {
-    let reason = match rejection {
-        Rejection::Full => {
-            return "Can’t add a server: this run is out of server names. \
-                    Start with more servers instead."
-                .to_owned();
-        }
-        Rejection::Absent => "doesn’t exist",
-        Rejection::Down => "is already down",
-        Rejection::Up => "is already up",
-        Rejection::SameWeight => "already has that weight",
-    };
-    format!("Server {name} {reason}, so nothing changes.")
+/// Says why an action on `node` changed nothing.
+fn describe_rejection(node: u16, rejection: Rejection) -> String {
+    let unchanged =
+        |reason: &str| format!("Server {} {reason}, so nothing changes.", server_name(node));
+
+    match rejection {
+        Rejection::Full => "Can’t add a server: this run is out of server names. \
+                            Start with more servers instead."
+            .to_owned(),
+        Rejection::Absent => unchanged("doesn’t exist"),
+        Rejection::Down => unchanged("is already down"),
+        Rejection::Up => unchanged("is already up"),
+        Rejection::SameWeight => unchanged("already has that weight"),
+    }
 }

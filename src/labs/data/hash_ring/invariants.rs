@@ -33,7 +33,7 @@ fn minimal_movement(world: &HashRing) -> Result<(), Violation> {
         return Ok(());
     };
     match event.effect {
-        Some(effect) if effect.collateral > Share::NONE => violated(format!(
+        Some(effect) if effect.has_collateral() => violated(format!(
             "Server {} changed, but {} of keys moved between other servers.",
             server_name(event.node),
             effect.collateral

@@ -30,6 +30,11 @@ impl Share {
         Self::from_ratio(length, RING_LENGTH)
     }
 
+    /// Returns this share as a proportion of `whole`, or zero if `whole` is zero.
+    pub fn relative_to(self, whole: Self) -> Self {
+        Self::from_ratio(u128::from(self.0), u128::from(whole.0))
+    }
+
     /// Returns the share in thousandths, rounded, for use as a metric.
     pub fn permille(self) -> i64 {
         i64::from((self.0 + 500) / 1_000)

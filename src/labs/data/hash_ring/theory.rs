@@ -76,7 +76,7 @@ fn modulo_movement(from: u64, to: u64) -> Fraction {
 ///
 /// Let N be the length of the longer node list and p the node's zero-based index in it. Keys in the
 /// last bucket, 1/N of the total, change bucket, though one in N − 1 of them lands on its old node
-/// by chance. Keys in buckets p to N − 2 keep their bucket, but it now belongs to a different node.
+/// anyway. Keys in buckets p to N − 2 keep their bucket, but it now belongs to a different node.
 fn jump_movement(old_ids: &[u16], new_ids: &[u16], node: u16) -> Fraction {
     let longer = if old_ids.len() > new_ids.len() { old_ids } else { new_ids };
     let n = longer.len() as u64;

@@ -3,16 +3,13 @@
 use std::sync::Arc;
 
 use super::declaration::LAB;
-use super::event::{Event, EventKind, Rejection};
+use super::event::{Event, EventKind, Extremes, NO_NODE, Rejection};
 use super::movement::{self, Effect, SampledRing};
 use super::params::{Params, max_node_id};
 use super::share::Share;
 use super::{Metric, invariants, outcome};
 use hb_sim::{Action, Config, EventClass, History, Lab, Micros, Property, Queue, World, cast};
 use hb_theory::hashing::{Node, NodeFilter, Placement, Ring, Scheme};
-
-/// The node ID of an event that isn't about any node. Real IDs start at 1.
-const NO_NODE: u16 = 0;
 
 /// The lab's world. Large data is shared, so cloning is cheap.
 #[derive(Clone, Debug)]
@@ -176,11 +173,11 @@ impl HashRing {
 
     /// Returns the largest and smallest share among serving nodes: of the circle for the ring
     /// scheme, and of the sample otherwise.
-    pub(super) fn extremes(&self) -> Option<(Share, Share)> {
+    pub(super) fn extremes(&self) -> Option<Extremes> {
         let shares = self.shares();
         let largest = *shares.iter().max()?;
         let smallest = *shares.iter().min()?;
-        Some((largest, smallest))
+        Some(Extremes { largest, smallest })
     }
 
     /// Returns each serving node's share of the keys.
@@ -307,8 +304,7 @@ impl World for HashRing {
             Metric::Points => world.ring().points().len() as f64,
             Metric::OtherServers => f64::from(effect.map_or(0, |effect| effect.others)),
             Metric::LargestSharePermille => {
-                let (largest, _) = world.extremes().unwrap_or_default();
-                largest.permille() as f64
+                world.extremes().unwrap_or(Extremes::NO_LOAD).largest.permille() as f64
             }
             Metric::VariationPermille => permille(world.variation()) as f64,
             Metric::UnavailablePermille => {

@@ -1,5 +1,6 @@
 //! The [`Protocol`] implementation, which routes each event to its handler.
 
+use super::client::Origin;
 use super::nodes::replica_name;
 use super::report::{self, Freshness};
 use super::{
@@ -82,8 +83,9 @@ impl Protocol for Quorum {
         match node {
             Node::Client(client) => self.on_client_message(client, from, message, ctx),
             Node::Replica(stored) => {
-                let replica = self.replica_number(ctx.me()).unwrap_or(0);
-                self.on_replica_message(stored, replica, from, message, ctx);
+                if let Some(replica) = self.replica_number(ctx.me()) {
+                    self.on_replica_message(stored, replica, from, message, ctx);
+                }
             }
             Node::Spare(spare) => self.on_spare_message(spare, from, message, ctx),
         }
@@ -93,14 +95,15 @@ impl Protocol for Quorum {
         match (node, timer) {
             (Node::Client(client), Timer::Script) => {
                 client.scripted_writes += 1;
-                self.write(client, true, ctx);
+                self.write(client, Origin::Script, ctx);
                 self.schedule_next_write(client, ctx);
             }
             (Node::Client(client), Timer::Fallback) => self.on_fallback_timeout(client, ctx),
             (Node::Client(client), _) => self.on_timeout(client, ctx),
             (Node::Replica(stored), _) => {
-                let replica = self.replica_number(ctx.me()).unwrap_or(0);
-                self.run_anti_entropy(*stored, replica, ctx);
+                if let Some(replica) = self.replica_number(ctx.me()) {
+                    self.run_anti_entropy(*stored, replica, ctx);
+                }
             }
             (Node::Spare(spare), _) => self.attempt_handoff(spare, ctx),
         }
@@ -109,7 +112,7 @@ impl Protocol for Quorum {
     fn on_action(&self, node: &mut Node, action: &Action, ctx: &mut Context<'_, Self>) {
         match (node, action.kind) {
             (Node::Client(client), "write") if ctx.me() == WRITER => {
-                self.write(client, false, ctx);
+                self.write(client, Origin::User, ctx);
             }
             (Node::Client(_), "write") => ctx.note(Note::NotWriter),
             (Node::Client(client), "read") => self.read(client, ctx),
@@ -137,19 +140,19 @@ impl Protocol for Quorum {
         self.node_name(node)
     }
 
-    fn timer_label(&self, timer: Timer) -> String {
-        match timer {
+    fn timer_label(&self, timer: Timer) -> Option<String> {
+        let label = match timer {
             Timer::Script => "next-write timer",
             Timer::Fallback => "fallback timer",
             Timer::Timeout => "operation timer",
             Timer::Handoff => "handoff timer",
             Timer::AntiEntropy => "anti-entropy timer",
-        }
-        .to_owned()
+        };
+        Some(label.to_owned())
     }
 
-    fn state_label(&self, node: &Node) -> String {
-        match node {
+    fn state_label(&self, node: &Node) -> Option<String> {
+        let label = match node {
             Node::Client(client) => report::describe_client(client, &self.params),
             Node::Replica(stored) => price(*stored),
             Node::Spare(spare) if spare.hints.is_empty() => "no hints".to_owned(),
@@ -159,7 +162,8 @@ impl Protocol for Quorum {
                 });
                 format!("hints: {}", hints.collect::<Vec<_>>().join(", "))
             }
-        }
+        };
+        Some(label)
     }
 
     fn role(&self, node: &Node) -> Option<&'static str> {

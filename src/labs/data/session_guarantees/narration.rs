@@ -46,8 +46,10 @@ impl LeaderFollowerLab for SessionGuarantees {
                 Micros::ZERO => "All four hold in this run, and no read blocks.".to_owned(),
                 wait => format!("All four hold, but reads block for up to {wait}."),
             },
-            4 => "Each of the four pages is missing a write and violates a different guarantee."
-                .to_owned(),
+            count if count == GUARANTEES.len() => {
+                "Each of the four pages is missing a write and violates a different guarantee."
+                    .to_owned()
+            }
             _ if store.pages.first().is_some_and(misses_write_from_other_device) => {
                 format!(
                     "Violated: {}. Ann’s other device is a new session, so no guarantee applies.",

@@ -2,7 +2,7 @@
 
 use super::event::{Correction, Event, NtpResponse};
 use super::machine::NtpRequest;
-use super::params::NTP_PROCESSING_TIME;
+use super::params::{Direction, NTP_PROCESSING_TIME};
 use super::scheduled::Scheduled;
 use super::world::ClockSkew;
 
@@ -17,9 +17,11 @@ impl ClockSkew {
         }
 
         // The time server has no state, so the whole round trip can be sampled now.
-        let server_receives_at = now.plus(params.sample_delay(true, &mut machine.ntp_rng));
+        let request_delay = params.sample_delay(Direction::Outbound, &mut machine.ntp_rng);
+        let response_delay = params.sample_delay(Direction::Return, &mut machine.ntp_rng);
+        let server_receives_at = now.plus(request_delay);
         let server_replies_at = server_receives_at.plus(NTP_PROCESSING_TIME);
-        let received_at = server_replies_at.plus(params.sample_delay(false, &mut machine.ntp_rng));
+        let received_at = server_replies_at.plus(response_delay);
 
         let reading = machine.clock.reading(now);
         machine.ntp_request =

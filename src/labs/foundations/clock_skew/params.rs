@@ -23,6 +23,15 @@ pub const OFFSET_STOPS: [i64; 53] = millis([
     55, 60, 65, 70, 75, 80, 85, 90, 95, 100, 200, 500, 1_000, 2_000, 5_000,
 ]);
 
+/// The direction of a message on a route whose two directions can differ in latency.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Direction {
+    /// To the time server, or to a machine with a higher number.
+    Outbound,
+    /// The opposite way.
+    Return,
+}
+
 /// Parameters parsed once from the configuration.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Params {
@@ -59,8 +68,11 @@ impl Params {
 
     /// Samples a one-way latency: the mean adjusted for route asymmetry and jitter, and at least
     /// 1 µs.
-    pub(super) fn sample_delay(&self, outbound: bool, random: &mut Random) -> Micros {
-        let asymmetry = if outbound { self.asymmetry } else { -self.asymmetry };
+    pub(super) fn sample_delay(&self, direction: Direction, random: &mut Random) -> Micros {
+        let asymmetry = match direction {
+            Direction::Outbound => self.asymmetry,
+            Direction::Return => -self.asymmetry,
+        };
         let mean = self.delay.saturating_mul(100 + asymmetry) / 100;
 
         let max_steps = self.jitter * JITTER_STEPS_PER_PERCENT;

@@ -6,7 +6,7 @@ use super::declaration::{LAB, machine_count};
 use super::entry::{ClockKind, LogEntry, Operation};
 use super::event::Event;
 use super::machine::{Machine, PendingEntry};
-use super::params::{self, FOLLOW_UP_DELAY, MIN_DURATION, Params, machine_bit};
+use super::params::{self, Direction, FOLLOW_UP_DELAY, MIN_DURATION, Params, machine_bit};
 use super::scheduled::Scheduled;
 use super::{Metric, analysis, invariants, ranking};
 use hb_sim::{
@@ -189,7 +189,8 @@ impl ClockSkew {
             let Some(machine) = self.machine(from) else {
                 return;
             };
-            let delay = params.sample_delay(to > from, &mut machine.network_rng);
+            let direction = if to > from { Direction::Outbound } else { Direction::Return };
+            let delay = params.sample_delay(direction, &mut machine.network_rng);
             let delivery = Scheduled::Deliver { to, write: Arc::clone(write) };
             self.queue.schedule(now.plus(delay), delivery);
         }

@@ -15,8 +15,8 @@ pub struct Gap {
     pub from: Micros,
     /// The time at which n1 suspects n2 if the gap is still open.
     pub deadline: Micros,
-    /// The arrival time of the next heartbeat, or [`Micros::END`] if there is none.
-    pub until: Micros,
+    /// The arrival time of the next heartbeat, if there is one.
+    pub until: Option<Micros>,
 }
 
 impl Gap {
@@ -27,7 +27,17 @@ impl Gap {
 
     /// Returns `true` if the gap outlasts the deadline.
     pub fn exceeds_deadline(&self) -> bool {
-        self.deadline < self.until
+        self.until.is_none_or(|until| self.deadline < until)
+    }
+
+    /// Returns when the gap ends, or `now` if it's still open then.
+    pub fn end_as_of(&self, now: Micros) -> Micros {
+        self.until.map_or(now, |until| until.min(now))
+    }
+
+    /// Returns `true` if `time` is within the gap.
+    pub fn contains(&self, time: Micros) -> bool {
+        self.from <= time && self.until.is_none_or(|until| time < until)
     }
 }
 
@@ -62,9 +72,9 @@ impl DetectorTrace {
             }
 
             if let Some(previous) = gaps.last_mut() {
-                previous.until = arrival.at;
+                previous.until = Some(arrival.at);
             }
-            gaps.push(Gap { seq: arrival.seq, from: arrival.at, deadline, until: Micros::END });
+            gaps.push(Gap { seq: arrival.seq, from: arrival.at, deadline, until: None });
         }
 
         Self { gaps, crash_time: params.crash_time() }

@@ -260,7 +260,8 @@ fn schedule_heartbeats(
 
         let wait = gap.timeout();
         queue.schedule(arrival.at, Event::Heartbeat { number, wait, suspected });
-        suspected = gap.exceeds_deadline().then(|| gap.until.minus(gap.deadline));
+        suspected =
+            gap.until.filter(|_| gap.exceeds_deadline()).map(|until| until.minus(gap.deadline));
     }
 
     for number in &heartbeats.lost {
@@ -278,7 +279,7 @@ fn schedule_suspicions(queue: &mut Queue<Event>, trace: &DetectorTrace) {
     for gap in &trace.gaps {
         if trace.is_false_alarm(gap) {
             queue.schedule(gap.deadline, Event::FalseAlarm(gap.timeout()));
-        } else if gap.exceeds_deadline() && gap.until != Micros::END {
+        } else if gap.exceeds_deadline() && gap.until.is_some() {
             queue.schedule(gap.deadline, Event::Suspected(gap.timeout()));
         }
     }

@@ -8,8 +8,6 @@ use serde::Serialize;
 use super::params::{GossipMode, Params};
 use hb_sim::Random;
 
-/// The round number of something that never happens.
-const NEVER: u32 = u32::MAX;
 /// The largest cluster whose transfers are recorded one by one.
 pub const MAX_RECORDED_NODES: u32 = 12;
 /// The random stream that picks the peer of each call.
@@ -31,12 +29,12 @@ pub enum NodeState {
 /// A node's history over the whole run.
 #[derive(Clone, Copy, Debug)]
 pub struct Node {
-    /// The round in which it receives the update, or 0 for the origin.
-    pub informed_round: u32,
-    /// The index of the node it receives the update from.
-    pub informed_by: usize,
-    /// The last round in which it spreads the update.
-    stopped_round: u32,
+    /// The round in which it receives the update, if it ever does. The origin's is round 0.
+    pub informed_round: Option<u32>,
+    /// The index of the node it receives the update from, if any.
+    pub informed_by: Option<usize>,
+    /// The last round in which it spreads the update, if it ever stops.
+    stopped_round: Option<u32>,
     /// The number of consecutive rounds in which it reached only informed nodes.
     redundant_rounds: u32,
     /// Whether it reached an uninformed node this round, or `None` if it sent nothing.
@@ -46,12 +44,10 @@ pub struct Node {
 impl Node {
     /// Returns the node's state after `round`.
     pub const fn state_after(&self, round: u32) -> NodeState {
-        if self.informed_round > round {
-            NodeState::Susceptible
-        } else if self.stopped_round > round {
-            NodeState::Infective
-        } else {
-            NodeState::Removed
+        match (self.informed_round, self.stopped_round) {
+            (_, Some(stopped)) if stopped <= round => NodeState::Removed,
+            (Some(informed), _) if informed <= round => NodeState::Infective,
+            _ => NodeState::Susceptible,
         }
     }
 }
@@ -138,7 +134,7 @@ impl Epidemic {
 
     /// Returns the last round.
     pub fn last_round(&self) -> Round {
-        self.round(NEVER)
+        self.round(u32::MAX)
     }
 
     /// Returns the number of the last round in which any node was newly informed.
@@ -168,9 +164,9 @@ struct Simulator {
 impl Simulator {
     fn new(params: Params, seed: u64) -> Self {
         let node = |index| Node {
-            informed_round: if index == 0 { 0 } else { NEVER },
-            informed_by: 0,
-            stopped_round: NEVER,
+            informed_round: (index == 0).then_some(0),
+            informed_by: None,
+            stopped_round: None,
             redundant_rounds: 0,
             was_useful: None,
         };
@@ -232,12 +228,12 @@ impl Simulator {
 
     /// Returns `true` if `node` had the update before the current round.
     fn was_informed(&self, node: usize) -> bool {
-        self.nodes[node].informed_round < self.round.number
+        self.nodes[node].informed_round.is_some_and(|round| round < self.round.number)
     }
 
     /// Returns `true` if `node` spreads the update in the current round.
     fn is_infective(&self, node: usize) -> bool {
-        self.was_informed(node) && self.nodes[node].stopped_round == NEVER
+        self.was_informed(node) && self.nodes[node].stopped_round.is_none()
     }
 
     /// Calls a uniformly random peer. Returns `None` if the call is lost.
@@ -299,10 +295,10 @@ impl Simulator {
         self.round.deliveries += 1;
 
         let node = &mut self.nodes[to];
-        let is_news = node.informed_round == NEVER;
+        let is_news = node.informed_round.is_none();
         if is_news {
-            node.informed_round = self.round.number;
-            node.informed_by = from;
+            node.informed_round = Some(self.round.number);
+            node.informed_by = Some(from);
             self.round.newly_informed += 1;
         }
 
@@ -326,7 +322,7 @@ impl Simulator {
                 Some(false) => {
                     node.redundant_rounds += 1;
                     if node.redundant_rounds == self.params.stop_after {
-                        node.stopped_round = self.round.number;
+                        node.stopped_round = Some(self.round.number);
                         self.round.stopped += 1;
                     }
                 }

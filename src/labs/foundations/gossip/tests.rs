@@ -51,7 +51,9 @@ fn node_histories_are_causal_and_match_round_counts() {
             Epidemic::simulate(Params::from_config(&run.config), seed);
 
         for node in &nodes[1..] {
-            assert!(nodes[node.informed_by].informed_round < node.informed_round);
+            let Some(round) = node.informed_round else { continue };
+            let sender = nodes[node.informed_by.unwrap()];
+            assert!(sender.informed_round.unwrap() < round);
         }
         for round in rounds {
             let count = |state| {

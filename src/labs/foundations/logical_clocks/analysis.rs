@@ -48,7 +48,7 @@ pub fn clock_accuracies(world: &LogicalClocks) -> Vec<ClockAccuracy> {
         })
         .collect();
 
-    let readings: Vec<_> = world.events().iter().map(|event| event.stamps.reading).collect();
+    let readings: Vec<_> = world.events().iter().map(|event| event.timestamps.reading).collect();
     accuracies.push(ClockAccuracy {
         name: "physical clock only",
         clock_kind: None,
@@ -67,7 +67,7 @@ fn compare_pairs(
     let timestamps: Vec<ByClock<'_>> = world
         .events()
         .iter()
-        .map(|event| ByClock { timestamps: &event.stamps, clock_kind })
+        .map(|event| ByClock { timestamps: &event.timestamps, clock_kind })
         .collect();
     compare(computation, &timestamps)
 }
@@ -159,7 +159,7 @@ fn describe_timestamps(
     let names = world.names();
     let clock_kind = world.clock_kind();
 
-    let (sign, order) = match event_a.stamps.compare(&event_b.stamps, clock_kind) {
+    let (sign, order) = match event_a.timestamps.compare(&event_b.timestamps, clock_kind) {
         Some(Ordering::Less) => ("<", Some(Relation::Before)),
         Some(Ordering::Greater) => (">", Some(Relation::After)),
         Some(Ordering::Equal) => ("=", Some(Relation::Same)),
@@ -180,8 +180,8 @@ fn describe_timestamps(
 
     let name_a = event_name(a);
     let name_b = event_name(b);
-    let timestamp_a = event_a.stamps.display(clock_kind, names);
-    let timestamp_b = event_b.stamps.display(clock_kind, names);
+    let timestamp_a = event_a.timestamps.display(clock_kind, names);
+    let timestamp_b = event_b.timestamps.display(clock_kind, names);
     format!(
         "Timestamps ({}): {name_a} {timestamp_a} {sign} {name_b} {timestamp_b}; {verdict}.",
         clock_kind.name(),
@@ -212,21 +212,21 @@ pub(super) fn metric(world: &LogicalClocks, metric: Metric) -> Option<f64> {
         }
         Metric::LamportInversions => {
             let timestamps: Vec<_> =
-                world.events().iter().map(|event| event.stamps.lamport).collect();
+                world.events().iter().map(|event| event.timestamps.lamport).collect();
             // In a concurrent pair, the first event is the earlier one in true time.
             let inversions = pairs(&computation, &timestamps)
-                .filter(|pair| pair.concurrent && pair.stamps == Some(Ordering::Greater));
+                .filter(|pair| pair.concurrent && pair.timestamps == Some(Ordering::Greater));
             inversions.count() as f64
         }
         Metric::LongestPath => {
             // A Lamport timestamp counts the events on the longest path that ends at its event.
-            let lengths = world.events().iter().map(|event| event.stamps.lamport.0);
+            let lengths = world.events().iter().map(|event| event.timestamps.lamport.0);
             lengths.max().unwrap_or(0) as f64
         }
         // Drills need a single number, so [2,3,1] is encoded as 231.
         Metric::Vector => {
             let event = world.events().get(world.selected_event()?)?;
-            concat_digits(event.stamps.vector.0.iter().copied())? as f64
+            concat_digits(event.timestamps.vector.0.iter().copied())? as f64
         }
     })
 }

@@ -5,7 +5,7 @@ use super::timestamps::{ClockKind, format_reading};
 use super::world::LogicalClocks;
 use hb_sim::MS;
 use hb_theory::causality::{
-    ClockRule, Computation, Grade, HybridRule, LamportRule, VectorRule, VectorStamp, check,
+    ClockRule, Computation, Grade, HybridRule, LamportRule, VectorRule, VectorTimestamp, check,
 };
 use hb_theory::clocks::{Hybrid, Lamport, Reading};
 
@@ -24,7 +24,8 @@ pub fn grade(world: &LogicalClocks, texts: &[String]) -> Vec<GradedAnswer> {
     let Some(computation) = computation(world) else {
         return Vec::new();
     };
-    let readings: Vec<Reading> = world.events().iter().map(|event| event.stamps.reading).collect();
+    let readings: Vec<Reading> =
+        world.events().iter().map(|event| event.timestamps.reading).collect();
     let process_count = world.names().len();
 
     match world.clock_kind() {
@@ -47,9 +48,9 @@ fn grade_with<R: ClockRule>(
     computation: &Computation,
     rule: &R,
     texts: &[String],
-    parse: impl Fn(&str) -> Result<R::Stamp, String>,
+    parse: impl Fn(&str) -> Result<R::Timestamp, String>,
 ) -> Vec<GradedAnswer> {
-    let parsed: Vec<Option<Result<R::Stamp, String>>> = computation
+    let parsed: Vec<Option<Result<R::Timestamp, String>>> = computation
         .ids()
         .map(|id| {
             let text = texts.get(id.0).map_or("", |text| text.trim());
@@ -57,7 +58,7 @@ fn grade_with<R: ClockRule>(
         })
         .collect();
 
-    let answers: Vec<Option<R::Stamp>> =
+    let answers: Vec<Option<R::Timestamp>> =
         parsed.iter().map(|answer| answer.as_ref()?.as_ref().ok().cloned()).collect();
     let results = check(computation, rule, &answers);
 
@@ -76,12 +77,12 @@ fn parse_lamport(text: &str) -> Result<Lamport, String> {
 }
 
 /// Parses a vector timestamp, which must have one count per process.
-fn parse_vector(text: &str, process_count: usize) -> Result<VectorStamp, String> {
+fn parse_vector(text: &str, process_count: usize) -> Result<VectorTimestamp, String> {
     let counts: Result<Vec<u32>, _> = tokens(text).map(str::parse).collect();
     if let Ok(counts) = counts
         && counts.len() == process_count
     {
-        return Ok(VectorStamp(counts));
+        return Ok(VectorTimestamp(counts));
     }
 
     let example: Vec<String> = (0..process_count).map(|entry| entry.to_string()).collect();

@@ -19,7 +19,8 @@ pub struct Event {
     /// Whether this step merged into an event that started earlier in the same millisecond.
     pub is_merged: bool,
     /// The event's timestamps after this step.
-    pub stamps: Timestamps,
+    #[serde(rename = "stamps")]
+    pub timestamps: Timestamps,
     /// The timestamps of the previous event on the same process.
     pub previous: Option<Timestamps>,
     /// The timestamps of the messages received.
@@ -62,20 +63,20 @@ impl EventKind {
 impl Event {
     /// Describes the event and explains its timestamp in one sentence.
     pub fn describe(&self, names: &[String], clock_kind: ClockKind) -> String {
-        let process = names.get(self.stamps.process).map_or("", String::as_str);
+        let process = names.get(self.timestamps.process).map_or("", String::as_str);
         let name = event_name(self.index);
         let action = self.kind.describe(names);
 
         if self.is_merged && matches!(self.kind, EventKind::Sent { .. }) {
             return format!(
                 "{name}: {process} also {action} in the same step; the timestamp is still {}",
-                self.stamps.display(clock_kind, names)
+                self.timestamps.display(clock_kind, names)
             );
         }
 
         let also = if self.is_merged { "also " } else { "" };
         let explanation =
-            explain(clock_kind, &self.stamps, names, self.previous.as_ref(), &self.received);
+            explain(clock_kind, &self.timestamps, names, self.previous.as_ref(), &self.received);
         format!("{name}: {process} {also}{action}: {explanation}")
     }
 }

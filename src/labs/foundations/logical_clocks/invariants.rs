@@ -38,19 +38,19 @@ impl IndexedEvent<'_> {
     /// Returns whether this event happened before `other`. Always uses vector clocks, whichever
     /// clock is displayed. Tests validate these against causal paths.
     fn happened_before(self, other: Self) -> bool {
-        self.event.stamps.vector < other.event.stamps.vector
+        self.event.timestamps.vector < other.event.timestamps.vector
     }
 
     /// Returns whether this event's timestamp of the given kind is lower than that of `other`.
     fn is_lower(self, other: Self, clock_kind: ClockKind) -> bool {
-        self.event.stamps.compare(&other.event.stamps, clock_kind) == Some(Ordering::Less)
+        self.event.timestamps.compare(&other.event.timestamps, clock_kind) == Some(Ordering::Less)
     }
 
     /// Names the event, its process, and its displayed timestamp.
     fn describe(self, world: &LogicalClocks) -> String {
         let names = world.names();
         let process = names.get(self.event.process).map_or("", String::as_str);
-        let timestamp = self.event.stamps.display(world.clock_kind(), names);
+        let timestamp = self.event.timestamps.display(world.clock_kind(), names);
         format!("{} on {process} (timestamp {timestamp})", event_name(self.index))
     }
 }
@@ -116,7 +116,7 @@ fn hybrid_near_clock(world: &LogicalClocks) -> Result<(), Violation> {
     // clocks start at 0, which is the initial reading of n1's accurate clock.
     let allowed = max_skew.saturating_add(MS);
 
-    let ahead = last.stamps.hybrid.l.since(last.stamps.reading);
+    let ahead = last.timestamps.hybrid.l.since(last.timestamps.reading);
     if (0..=allowed).contains(&ahead) {
         return Ok(());
     }
@@ -125,8 +125,8 @@ fn hybrid_near_clock(world: &LogicalClocks) -> Result<(), Violation> {
         sentence: format!(
             "{} has l = {}, but its physical clock reads {}",
             event_name(index),
-            format_reading(last.stamps.hybrid.l),
-            format_reading(last.stamps.reading)
+            format_reading(last.timestamps.hybrid.l),
+            format_reading(last.timestamps.reading)
         ),
         entries: vec![cast::<u32>(index)],
     })

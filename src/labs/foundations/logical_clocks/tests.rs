@@ -15,7 +15,7 @@ fn world(text: &str) -> LogicalClocks {
 }
 
 fn timestamp_texts(world: &LogicalClocks, clock_kind: ClockKind) -> Vec<String> {
-    world.events().iter().map(|event| event.stamps.display(clock_kind, world.names())).collect()
+    world.events().iter().map(|event| event.timestamps.display(clock_kind, world.names())).collect()
 }
 
 /// Asserts the timestamps of a scenario's events, in time order.
@@ -57,8 +57,8 @@ fn matches_exercise_solution() {
         .iter()
         .map(|event| {
             let names = world.names();
-            let lamport = event.stamps.display(ClockKind::Lamport, names);
-            format!("{lamport} {}", event.stamps.display(ClockKind::Vector, names))
+            let lamport = event.timestamps.display(ClockKind::Lamport, names);
+            format!("{lamport} {}", event.timestamps.display(ClockKind::Vector, names))
         })
         .collect();
     actual.sort();
@@ -91,7 +91,7 @@ fn hlc_follows_fast_clock_until_local_catches_up() {
 fn vector_covers_overtaken_message_before_arrival() {
     let world = world("scenario=slow-message");
     let names = world.names();
-    let vector = |index: usize| world.events()[index].stamps.display(ClockKind::Vector, names);
+    let vector = |index: usize| world.events()[index].timestamps.display(ClockKind::Vector, names);
 
     assert_eq!(vector(4), "[2,2,1]");
     assert_eq!(vector(5), "[2,2,2]");
@@ -120,7 +120,7 @@ fn merges_receives_and_sends_in_same_millisecond() {
 
     let middle = &world.events()[2];
     assert_eq!((middle.receives.len(), middle.parts.len()), (2, 4));
-    assert_eq!(middle.stamps.vector.0, [1, 1, 1]);
+    assert_eq!(middle.timestamps.vector.0, [1, 1, 1]);
     assert_eq!(world.events().len(), 5);
 }
 
@@ -135,7 +135,7 @@ fn receive_after_send_is_separate_event() {
         .events()
         .iter()
         .filter(|event| event.process == 1)
-        .map(|event| event.stamps.vector.0[1])
+        .map(|event| event.timestamps.vector.0[1])
         .collect();
     assert_eq!(on_n2, [1, 2, 3]);
 }

@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use hb_sim::choices;
 use hb_theory::causality::{
-    ClockRule, EventId, HybridRule, LamportRule, StampInput, VectorRule, VectorStamp,
+    ClockRule, EventId, HybridRule, LamportRule, TimestampInput, VectorRule, VectorTimestamp,
 };
 use hb_theory::clocks::{Hybrid, Lamport, Reading};
 
@@ -47,7 +47,7 @@ pub struct Timestamps {
     /// The Lamport timestamp.
     pub lamport: Lamport,
     /// The vector timestamp.
-    pub vector: VectorStamp,
+    pub vector: VectorTimestamp,
     /// The hybrid logical clock timestamp.
     pub hybrid: Hybrid,
 }
@@ -70,9 +70,9 @@ impl Timestamps {
         Self {
             process,
             reading,
-            lamport: LamportRule.stamp(&lamport_input),
-            vector: VectorRule.stamp(&vector_input),
-            hybrid: hybrid_rule.stamp(&hybrid_input),
+            lamport: LamportRule.timestamp(&lamport_input),
+            vector: VectorRule.timestamp(&vector_input),
+            hybrid: hybrid_rule.timestamp(&hybrid_input),
         }
     }
 
@@ -112,8 +112,8 @@ fn rule_input<'a, S>(
     previous: Option<&Timestamps>,
     received: &[&Timestamps],
     project: impl Fn(&Timestamps) -> S,
-) -> StampInput<'a, S> {
-    StampInput {
+) -> TimestampInput<'a, S> {
+    TimestampInput {
         // The hybrid rule looks up the event's reading by this ID, and is given only that reading.
         event: EventId(0),
         process,

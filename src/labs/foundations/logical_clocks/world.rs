@@ -110,7 +110,7 @@ pub struct ProcessEvent {
     /// The index of the previous event on the same process.
     pub previous: Option<usize>,
     /// The event's timestamps, which reflect all of its parts.
-    pub stamps: Timestamps,
+    pub timestamps: Timestamps,
 }
 
 impl LogicalClocks {
@@ -162,7 +162,7 @@ impl LogicalClocks {
         let events = self.events.iter().enumerate().filter_map(|(index, event)| {
             let description = analysis::describe_event(&self.names, index, event);
             let host = self.names.get(event.process)?;
-            Some(shiviz_event(&description, host, &self.names, &event.stamps.vector.0))
+            Some(shiviz_event(&description, host, &self.names, &event.timestamps.vector.0))
         });
         events.collect()
     }
@@ -251,7 +251,7 @@ impl LogicalClocks {
             receives: Vec::new(),
             sends: None,
             previous,
-            stamps: Timestamps::new(&self.names, process, reading, None, &[]),
+            timestamps: Timestamps::new(&self.names, process, reading, None, &[]),
         });
         Some(index)
     }
@@ -259,7 +259,7 @@ impl LogicalClocks {
     /// Adds a part to an event and recomputes its timestamps.
     fn add_part(&mut self, index: usize, part: EventPart, is_merged: bool) -> Option<Event> {
         let process_event = self.events.get(index)?;
-        let timestamps_of = |index: usize| self.events.get(index).map(|other| &other.stamps);
+        let timestamps_of = |index: usize| self.events.get(index).map(|other| &other.timestamps);
         let previous = process_event.previous.and_then(timestamps_of);
         let received: Vec<&Timestamps> = process_event
             .receives
@@ -268,20 +268,20 @@ impl LogicalClocks {
             .collect();
 
         let process = process_event.process;
-        let reading = process_event.stamps.reading;
+        let reading = process_event.timestamps.reading;
         let timestamps = Timestamps::new(&self.names, process, reading, previous, &received);
         let event = Event {
             index,
             kind: part.kind,
             is_merged,
-            stamps: timestamps.clone(),
+            timestamps: timestamps.clone(),
             previous: previous.cloned(),
             received: received.into_iter().cloned().collect(),
         };
 
         let process_event = self.events.get_mut(index)?;
         process_event.parts.push(part);
-        process_event.stamps = timestamps;
+        process_event.timestamps = timestamps;
         self.last_changed_index = Some(index);
         Some(event)
     }

@@ -372,12 +372,12 @@ impl Protocol for Swim {
         narration::describe(steps)
     }
 
-    fn timer_label(&self, _: Timer) -> String {
-        String::new()
+    fn timer_label(&self, _: Timer) -> Option<String> {
+        None
     }
 
-    fn state_label(&self, node: &Node) -> String {
-        narration::state_label(node)
+    fn state_label(&self, node: &Node) -> Option<String> {
+        Some(narration::state_label(node))
     }
 
     fn is_background_timer(&self, _: Timer) -> bool {

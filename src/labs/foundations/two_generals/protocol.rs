@@ -233,16 +233,17 @@ impl Protocol for Generals {
         if node == A { "A" } else { "B" }.to_owned()
     }
 
-    fn timer_label(&self, (): ()) -> String {
-        "the round timer".to_owned()
+    fn timer_label(&self, (): ()) -> Option<String> {
+        Some("the round timer".to_owned())
     }
 
-    fn state_label(&self, general: &General) -> String {
-        match (general.level, self.threshold) {
-            (0, None) => String::new(),
+    fn state_label(&self, general: &General) -> Option<String> {
+        let label = match (general.level, self.threshold) {
+            (0, None) => return None,
             (number, None) => format!("has message {number}"),
             (level, Some(_)) => format!("level {level}"),
-        }
+        };
+        Some(label)
     }
 
     fn role(&self, general: &General) -> Option<&'static str> {

@@ -9,7 +9,7 @@ use hb_sim::{Config, Lab, Micros, Property, Violation, violated};
 
 use super::params::{self, QueueOrder, ServiceTime};
 use super::{LAB, Metric, Params};
-use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, format, scene};
+use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, format, scene, to_millis};
 
 /// A simulated run of the backpressure lab.
 pub type Backpressure = ServiceWorld<Params>;
@@ -162,15 +162,14 @@ impl ServiceLab for Params {
 
     fn metric(world: &Backpressure, metric: Metric) -> Option<f64> {
         let stats = world.recording().report.total(Scope::Overall);
-        let millis = |time: Micros| time.0 as f64 / 1e3;
         let percent = |count| hb_theory::stats::percent(count, stats.started);
 
         match metric {
-            Metric::MeanLatency => stats.latency.mean().map(millis),
-            Metric::P50 => stats.latency.quantile(0.5).map(millis),
-            Metric::P99 => stats.latency.quantile(0.99).map(millis),
+            Metric::MeanLatency => stats.latency.mean().map(to_millis),
+            Metric::P50 => stats.latency.quantile(0.5).map(to_millis),
+            Metric::P99 => stats.latency.quantile(0.99).map(to_millis),
             Metric::LatencyRatio => {
-                Some(millis(stats.latency.mean()?) / millis(world.params.mean_service_time()))
+                Some(to_millis(stats.latency.mean()?) / to_millis(world.params.mean_service_time()))
             }
             Metric::Throughput => Some(stats.goodput()),
             Metric::InTime => percent(served_in_time(&stats)),

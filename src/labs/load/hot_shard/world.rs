@@ -8,7 +8,7 @@ use super::loads::{Loads, window};
 use super::params::{self, Pattern, Strategy};
 use super::setup::SHARD;
 use hb_service_views::actions::Targets;
-use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, format};
+use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, format, to_millis};
 
 /// The settings of a run of the hot shard lab.
 #[derive(Clone, Copy, Debug)]
@@ -186,7 +186,7 @@ impl ServiceLab for HotShard {
             Metric::Total => loads.total(),
             Metric::Failed => users.failed() as f64,
             Metric::Goodput => users.goodput(),
-            Metric::P99 => users.latency.quantile(0.99)?.0 as f64 / 1e3,
+            Metric::P99 => to_millis(users.latency.quantile(0.99)?),
             Metric::Scanned => params.scanned(params.measured_strategy()) as f64,
         })
     }

@@ -9,7 +9,7 @@ use hb_sim::{Config, Lab, Micros, Property, Violation, cast, violated};
 
 use super::params::{self, Condition, Pattern, Policy};
 use super::{LAB, Metric};
-use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, format, scene};
+use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, format, scene, to_millis};
 
 const CLIENTS: &str = "clients";
 pub(super) const QUEUE: &str = "load balancer";
@@ -226,7 +226,7 @@ impl ServiceLab for LoadBalancer {
 
     fn metric(world: &ServiceWorld<Self>, metric: Metric) -> Option<f64> {
         let [left, right] = [0, 1].map(|index| results(&world.recordings()[index], Micros::END));
-        let millis = |time: Option<Micros>| Some(time?.0 as f64 / 1e3);
+        let millis = |time: Option<Micros>| time.map(to_millis);
 
         match metric {
             Metric::LeftP99 => millis(left.latency.quantile(0.99)),

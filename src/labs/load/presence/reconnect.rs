@@ -55,7 +55,7 @@ impl ReconnectStorm {
         Self { snapshots }
     }
 
-    /// Returns the counts at time `at`.
+    /// Returns the counts at time `at`, which are all zero if no gateway crashes.
     pub fn at(&self, at: Micros) -> ReconnectStats {
         let stats = self.snapshots.get(ticks(at.min(RUN_DURATION)));
         stats.copied().unwrap_or_default()
@@ -101,7 +101,7 @@ fn first_attempts(window: Micros, seed: u64) -> Vec<u64> {
 /// Processes the login queue, which holds the number of attempts made in each tick. Returns the
 /// counts at the start and after each tick.
 fn simulate_queue(params: &Params, mut queue: Vec<u64>) -> Vec<ReconnectStats> {
-    let timeout_ticks = params.login_timeout.map_or(usize::MAX, |time| ticks(time).max(1));
+    let timeout_ticks = params.login_timeout.map(|time| ticks(time).max(1));
     let mut stats = ReconnectStats::default();
     let mut snapshots = vec![stats];
     // The earliest tick whose attempts may still be queued.
@@ -109,7 +109,7 @@ fn simulate_queue(params: &Params, mut queue: Vec<u64>) -> Vec<ReconnectStats> {
 
     for (now, tick) in (0..queue.len()).zip(0..) {
         // Clients whose attempts time out now retry, and their abandoned logins stay queued.
-        let expired = now.checked_sub(timeout_ticks);
+        let expired = timeout_ticks.and_then(|timeout| now.checked_sub(timeout));
         let retries = expired.and_then(|tick| queue.get(tick)).copied().unwrap_or(0);
         if let Some(attempts) = queue.get_mut(now) {
             stats.first_attempts += *attempts;

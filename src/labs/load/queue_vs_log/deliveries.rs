@@ -146,12 +146,15 @@ impl Progress {
 
     /// Says how far processing has come, and what went wrong.
     pub(super) fn summary(&self) -> String {
-        match self.problems().join(", ").as_str() {
-            "" if self.processed() > 1 => {
-                format!("{}, in order", self.status())
-            }
-            "" => self.status(),
-            problems => format!("{}, {problems}", self.status()),
+        let status = self.status();
+        let problems = self.problems();
+
+        if !problems.is_empty() {
+            format!("{status}, {}", problems.join(", "))
+        } else if self.processed() > 1 {
+            format!("{status}, in order")
+        } else {
+            status
         }
     }
 }

@@ -8,7 +8,7 @@ use hb_sim::{Config, Lab, Micros, Property, Violation, violated};
 
 use super::params::{self, Algorithm, Counting, Pattern};
 use super::{LAB, Metric};
-use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup};
+use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, to_millis};
 
 const CLIENT: &str = "client";
 const GATEWAY: &str = "gateway";
@@ -243,7 +243,7 @@ impl ServiceLab for RateLimiter {
             Metric::TokenBucketPeak => peak(token),
             Metric::LeakyBucketPeak => peak(leaky),
             Metric::TokenBucketAllowed => total(token).succeeded as f64,
-            Metric::LeakyBucketDelay => total(leaky).latency.max()?.0 as f64 / 1e3,
+            Metric::LeakyBucketDelay => to_millis(total(leaky).latency.max()?),
             Metric::Peak => peak(selected(world)),
             Metric::Rejected => total(selected(world)).failed() as f64,
         })

@@ -7,7 +7,7 @@ use super::params::Mode;
 use super::setup::{self, FAULT_START, INSTANCES, INVENTORY};
 use super::{LAB, Metric, params};
 use hb_service_views::format::{duration, number};
-use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup};
+use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, to_millis};
 
 /// How long the service has to recover after the fault ends.
 const GRACE_PERIOD: Micros = Micros::from_secs(3);
@@ -107,7 +107,7 @@ impl ServiceLab for RetryStorm {
         Some(match metric {
             Metric::ArrivalRate => last_second(world, backend).offered(),
             Metric::Goodput => last_second(world, Scope::Overall).goodput(),
-            Metric::Outage => outage(world).0 as f64 / 1e3,
+            Metric::Outage => to_millis(outage(world)),
             Metric::Failed => report.total(Scope::Overall).failed() as f64,
             Metric::PeakRetries => peak_retries(world),
             Metric::Amplification => {

@@ -1,13 +1,13 @@
 //! Grades the reader's diagnosis.
 
 use hb_service_sim::BalancerPolicy;
-use hb_sim::{Choices, Config, Lab, Micros, Property, violated};
+use hb_sim::{Choices, Config, Lab, Property, violated};
 
 use super::params::{self, Cause, Evidence, IncidentSource, Suspect};
 use super::telemetry::{SLOW_CHECKOUT, latency};
 use super::{Incident, LAB, Metric, Telemetry};
 use hb_service_views::format::percent;
-use hb_service_views::{ServiceLab, ServiceWorld, Setup};
+use hb_service_views::{ServiceLab, ServiceWorld, Setup, to_millis};
 
 /// The longest that an investigation may take, in minutes.
 const TIME_LIMIT: u32 = 5;
@@ -18,6 +18,15 @@ pub struct Investigation {
     pub(super) incident: Incident,
     pub(super) config: Config,
     seed: u64,
+}
+
+/// The grade of a submitted diagnosis.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Verdict {
+    /// Both the service and the fault match the root cause.
+    Correct,
+    /// The service or the fault doesn't match.
+    Wrong,
 }
 
 /// The simulation state of the `trace-detective` lab.
@@ -40,8 +49,8 @@ impl Investigation {
         opened.map(Evidence::minutes).sum()
     }
 
-    /// Returns whether the diagnosis is correct, or `None` until a complete one is submitted.
-    pub(super) fn verdict(&self) -> Option<bool> {
+    /// Grades the diagnosis, or returns `None` until a complete one is submitted.
+    pub(super) fn verdict(&self) -> Option<Verdict> {
         let service = self.config.get(params::SERVICE);
         let cause = self.config.get(params::CAUSE);
 
@@ -49,7 +58,7 @@ impl Investigation {
             && service != Suspect::Unknown
             && cause != Cause::Unknown;
         let is_correct = service == self.incident.service && cause == self.incident.cause;
-        is_submitted.then_some(is_correct)
+        is_submitted.then_some(if is_correct { Verdict::Correct } else { Verdict::Wrong })
     }
 
     /// Names the root cause, such as “a hot key in the stock service.”
@@ -75,7 +84,7 @@ impl ServiceLab for Investigation {
                 is_pending.then_some("You haven’t submitted a diagnosis yet.")
             })
             .check(|world: &World| match world.params.verdict() {
-                Some(false) if world.is_finished() => {
+                Some(Verdict::Wrong) if world.is_finished() => {
                     violated(format!("the root cause was {}", world.params.root_cause()))
                 }
                 _ => Ok(()),
@@ -126,11 +135,11 @@ impl ServiceLab for Investigation {
         let cause = investigation.root_cause();
 
         let prompt = match investigation.verdict() {
-            Some(false) => return format!("No, it was {cause}."),
-            Some(true) if config.get(params::REVEALED) => {
+            Some(Verdict::Wrong) => return format!("No, it was {cause}."),
+            Some(Verdict::Correct) if config.get(params::REVEALED) => {
                 return format!("As already revealed, it was {cause}.");
             }
-            Some(true) => return format!("Correct, in {minutes} min: {cause}."),
+            Some(Verdict::Correct) => return format!("Correct, in {minutes} min: {cause}."),
             None if config.get(params::SUBMIT) => "Select both a service and a fault.",
             None if minutes == 0 => "Which service is at fault, and why?",
             None => &format!("Investigation time: {minutes} min."),
@@ -153,21 +162,17 @@ impl ServiceLab for Investigation {
             Metric::StockSpan => {
                 let trace = telemetry.checkout(config.get(params::PERCENTILE))?;
                 let calls = telemetry.calls(trace, Suspect::Stock);
-                milliseconds(calls.first()?.span)
+                to_millis(calls.first()?.span)
             }
             Metric::Latency => {
                 let trace = telemetry.checkout(config.get(params::PERCENTILE))?;
-                milliseconds(latency(trace.spans.first()?))
+                to_millis(latency(trace.spans.first()?))
             }
             Metric::Seed => world.params.seed as f64,
             Metric::Minutes => world.params.minutes().into(),
-            Metric::Solved => {
-                (world.params.verdict() == Some(true) && !config.get(params::REVEALED)).into()
-            }
+            Metric::Solved => (world.params.verdict() == Some(Verdict::Correct)
+                && !config.get(params::REVEALED))
+            .into(),
         })
     }
-}
-
-fn milliseconds(Micros(micros): Micros) -> f64 {
-    micros as f64 / 1e3
 }

@@ -20,9 +20,15 @@ pub const MAX_EVENT_TIME: i64 = 530;
 pub const MAX_SCORES: usize = BOOK_SCORES + EXTRA_SCORES.len();
 /// The number of scores in *Streaming Systems*.
 const BOOK_SCORES: usize = 9;
-/// Where added scores first appear, as `(points, event time, processing time)`.
-const EXTRA_SCORES: [(i64, i64, i64); 6] =
-    [(2, 60, 380), (6, 320, 410), (2, 180, 520), (6, 300, 490), (2, 200, 300), (6, 40, 440)];
+/// Where added scores first appear.
+const EXTRA_SCORES: [Score; 6] = [
+    Score { index: 9, points: 2, event_time: 60, processing_time: 380 },
+    Score { index: 10, points: 6, event_time: 320, processing_time: 410 },
+    Score { index: 11, points: 2, event_time: 180, processing_time: 520 },
+    Score { index: 12, points: 6, event_time: 300, processing_time: 490 },
+    Score { index: 13, points: 2, event_time: 200, processing_time: 300 },
+    Score { index: 14, points: 6, event_time: 40, processing_time: 440 },
+];
 /// The arrival delay of the 9 in *Streaming Systems*.
 pub const DEFAULT_OFFLINE_DELAY: i64 = 413;
 /// The heuristic watermark from *Streaming Systems*, as `(processing time, event time)` steps.
@@ -43,10 +49,6 @@ pub struct Score {
 }
 
 impl Score {
-    fn new(index: usize, (points, event_time, processing_time): (i64, i64, i64)) -> Self {
-        Self { index, points, event_time, processing_time }
-    }
-
     /// Moves the score as close to the given times as it can be. It can't happen after it arrives.
     #[must_use]
     pub fn moved_to(self, event_time: i64, processing_time: i64) -> Self {
@@ -63,7 +65,7 @@ impl Score {
         };
 
         let index = usize::try_from(number - 1).ok()?;
-        let score = Self::new(index, (points, event_time, processing_time));
+        let score = Self { index, points, event_time, processing_time };
         let is_in_range = score == score.moved_to(event_time, processing_time);
         is_in_range.then_some(score)
     }
@@ -107,21 +109,7 @@ impl Span {
 /// # Errors
 /// Returns a message about the first edit that is malformed or out of range.
 pub fn all(offline: i64, edits: &str) -> Result<Vec<Score>, String> {
-    // Each is `(points, event time, processing time)`.
-    let book: [_; BOOK_SCORES] = [
-        (5, 26, 299),
-        (7, 146, 339),
-        (3, 219, 373),
-        (4, 259, 399),
-        (8, 186, 426),
-        (3, 399, 439),
-        (9, 86, 86 + offline),
-        (8, 446, 519),
-        (1, 466, 540),
-    ];
-    let mut scores: Vec<_> =
-        (0..).zip(book).map(|(index, fields)| Score::new(index, fields)).collect();
-
+    let mut scores = book_scores(offline).to_vec();
     for (line, edit) in split_edits(edits) {
         let max_number = MAX_SCORES.min(scores.len() + 1);
         let score = Score::parse(edit)
@@ -133,6 +121,21 @@ pub fn all(offline: i64, edits: &str) -> Result<Vec<Score>, String> {
         }
     }
     Ok(scores)
+}
+
+/// Returns the scores in *Streaming Systems*, with the 9 delayed by `offline` seconds.
+const fn book_scores(offline: i64) -> [Score; BOOK_SCORES] {
+    [
+        Score { index: 0, points: 5, event_time: 26, processing_time: 299 },
+        Score { index: 1, points: 7, event_time: 146, processing_time: 339 },
+        Score { index: 2, points: 3, event_time: 219, processing_time: 373 },
+        Score { index: 3, points: 4, event_time: 259, processing_time: 399 },
+        Score { index: 4, points: 8, event_time: 186, processing_time: 426 },
+        Score { index: 5, points: 3, event_time: 399, processing_time: 439 },
+        Score { index: 6, points: 9, event_time: 86, processing_time: 86 + offline },
+        Score { index: 7, points: 8, event_time: 446, processing_time: 519 },
+        Score { index: 8, points: 1, event_time: 466, processing_time: 540 },
+    ]
 }
 
 /// Tells the reader what a valid edit looks like.
@@ -149,8 +152,7 @@ fn invalid_edit_message(line: usize, edit: &str, max_number: usize) -> String {
 
 /// Returns the score to add to a run that has `count`, or `None` if the run is full.
 pub fn extra(count: usize) -> Option<Score> {
-    let fields = EXTRA_SCORES.get(count.checked_sub(BOOK_SCORES)?)?;
-    Some(Score::new(count, *fields))
+    EXTRA_SCORES.into_iter().find(|score| score.index == count)
 }
 
 /// Adds `score` to valid `edits`, replacing any earlier edit to it.

@@ -236,16 +236,16 @@ impl Protocol for Payments {
         }
     }
 
-    fn timer_label(&self, timer: Timer) -> String {
-        match timer {
+    fn timer_label(&self, timer: Timer) -> Option<String> {
+        let label = match timer {
             Timer::Timeout => "its retry timer",
-            Timer::Step(_) => "",
-        }
-        .to_owned()
+            Timer::Step(_) => return None,
+        };
+        Some(label.to_owned())
     }
 
-    fn state_label(&self, node: &Node) -> String {
-        report::state(node)
+    fn state_label(&self, node: &Node) -> Option<String> {
+        Some(report::state(node))
     }
 
     fn is_milestone(&self, note: &Note) -> bool {

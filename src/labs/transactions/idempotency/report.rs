@@ -4,8 +4,9 @@ use super::Metric;
 use super::bank::{Bank, Payment};
 use super::params::OPENING_BALANCE;
 use super::protocol::{BANK, Message, Node, Payments, Phone, Response};
+use crate::prose::times;
 use hb_sim::protocol::Cluster;
-use hb_sim::{Property, violated};
+use hb_sim::{Property, cast, violated};
 
 /// What must hold for the payment, whatever fails.
 pub(super) const INVARIANTS: &[Property<Cluster<Payments>>] = &[
@@ -15,7 +16,7 @@ pub(super) const INVARIANTS: &[Property<Cluster<Payments>>] = &[
             [] | [_] => Ok(()),
             all => violated(format!(
                 "the bank paid Ben {} for one payment, €{} in total",
-                times(all.len()),
+                times(cast(all.len())),
                 sum(all)
             )),
         }),
@@ -54,14 +55,6 @@ pub fn payments(world: &Cluster<Payments>) -> &[Payment] {
 
 fn sum(payments: &[Payment]) -> i64 {
     payments.iter().map(|payment| payment.amount).sum()
-}
-
-/// Formats a count as `twice` or `3 times`.
-fn times(count: usize) -> String {
-    match count {
-        2 => "twice".to_owned(),
-        count => format!("{count} times"),
-    }
 }
 
 /// Returns Ada's balance in euros, which is negative if she is overdrawn.
@@ -114,7 +107,7 @@ pub fn outcome(world: &Cluster<Payments>) -> String {
             "Ada has {} instead of €{}: the bank paid Ben {}.",
             euros(balance(bank)),
             OPENING_BALANCE - payment.amount,
-            times(paid.len())
+            times(cast(paid.len()))
         );
     }
 

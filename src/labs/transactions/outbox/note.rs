@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use super::params::{Params, order_number};
 use super::program::LineKind;
-use super::state::OrderId;
+use super::state::{NO_ORDER, OrderId};
 use hb_sim::protocol::NodeId;
 
 /// A record of what a node did.
@@ -30,13 +30,13 @@ pub enum Note {
     AlreadyCommitted(OrderId),
     /// The database rejected an order.
     Rejected(OrderId),
-    /// The database returned the next order to publish, or 0 if there is none.
+    /// The database returned the next order to publish, or [`NO_ORDER`] if there is none.
     RowReturned(OrderId),
     /// The database marked a row as sent.
     MarkedSent(OrderId),
     /// The broker stored a message and now has this many for the order.
     Stored(OrderId, u8),
-    /// The broker delivered the next message. The order is 0 if none remain.
+    /// The broker delivered the next message. The order is [`NO_ORDER`] if none remain.
     Delivered(OrderId),
     /// The broker redelivered a message.
     Redelivered(OrderId, u8),
@@ -89,7 +89,7 @@ impl Note {
             Self::Rejected(order) => {
                 format!("rejects order {}: constraint violation", order_number(order))
             }
-            Self::RowReturned(0) => "has nothing new".to_owned(),
+            Self::RowReturned(NO_ORDER) => "has nothing new".to_owned(),
             Self::RowReturned(order) => format!("order {} is next", order_number(order)),
             Self::MarkedSent(order) => {
                 format!("marks the row for order {} as sent", order_number(order))
@@ -102,7 +102,7 @@ impl Note {
                  order {}",
                 order_number(order)
             ),
-            Self::Delivered(0) => "has nothing left to deliver".to_owned(),
+            Self::Delivered(NO_ORDER) => "has nothing left to deliver".to_owned(),
             Self::Delivered(order) => {
                 format!("delivers the message for order {}", order_number(order))
             }

@@ -4,7 +4,7 @@ use super::note::{LineResult, Note};
 use super::program::LineKind;
 use super::protocol::{Ctx, Outbox};
 use super::state::{
-    BROKER, DATABASE, Message, Node, ORDERS, OrderId, Process, RELAY, Timer, backoff,
+    BROKER, DATABASE, Message, NO_ORDER, Node, ORDERS, OrderId, Process, RELAY, Timer, backoff,
 };
 use hb_sim::Micros;
 use hb_sim::protocol::faults;
@@ -19,19 +19,18 @@ const ORDER_INTERVAL: Micros = Micros::from_millis(20);
 impl Outbox {
     /// Returns the kind of the process's current line.
     fn line_kind(&self, process: &Process, ctx: Ctx<'_, '_>) -> Option<LineKind> {
-        let line = self.params.line(ctx.me(), process.line);
+        let line = self.params.line(ctx.me(), process.line()?);
         line.map(|line| line.kind)
     }
 
     /// Starts a line, which either takes a fixed time or sends a request.
     pub(super) fn start_line(&self, node: &mut Node, line: u8, ctx: Ctx<'_, '_>) {
         let position = log_position(node);
-        let Some(process) = process_mut(node) else {
+        let Some(process) = node.process_mut() else {
             return;
         };
 
-        process.line = line;
-        process.attempt = 0;
+        process.go_to(line);
         match self.line_kind(process, ctx).and_then(LineKind::duration) {
             Some(time) => ctx.set_timer(Timer::Line, time),
             None => self.send_request(process, position, ctx),
@@ -60,7 +59,7 @@ impl Outbox {
     /// Retries a request that timed out.
     pub(super) fn retry_request(&self, node: &mut Node, ctx: Ctx<'_, '_>) -> Note {
         let position = log_position(node);
-        let Some(process) = process_mut(node) else {
+        let Some(process) = node.process_mut() else {
             return Note::Ignored;
         };
 
@@ -74,7 +73,10 @@ impl Outbox {
     /// and its transaction with it.
     fn retry_note(&self, process: &Process, ctx: Ctx<'_, '_>) -> Note {
         let me = ctx.me();
-        let line = process.line;
+        let Some(line) = process.line() else {
+            return Note::Ignored;
+        };
+
         match self.line_kind(process, ctx) {
             Some(LineKind::Commit) => Note::CommitTimedOut(me, line, process.order),
             Some(LineKind::Confirm) if process.attempt > 0 => Note::Retried(me, line - 1),
@@ -90,7 +92,7 @@ impl Outbox {
         order: OrderId,
         ctx: Ctx<'_, '_>,
     ) -> Note {
-        let Some(process) = process_mut(node) else {
+        let Some(process) = node.process_mut() else {
             return Note::Ignored;
         };
 
@@ -104,8 +106,8 @@ impl Outbox {
         }
         ctx.cancel_timer(Timer::Timeout(process.attempt));
 
-        if is_fetch && order == 0 {
-            *process = idle(process);
+        if is_fetch && order == NO_ORDER {
+            process.reset();
             ctx.set_timer(Timer::Poll, POLL_INTERVAL);
             return Note::NothingToSend;
         }
@@ -116,12 +118,12 @@ impl Outbox {
 
     /// Abandons an order that the database rejected.
     pub(super) fn on_rejected(&self, node: &mut Node, order: OrderId, ctx: Ctx<'_, '_>) -> Note {
-        let Some(process) = process_mut(node).filter(|process| process.order == order) else {
+        let Some(process) = node.process_mut().filter(|process| process.order == order) else {
             return Note::Ignored;
         };
 
         ctx.cancel_timer(Timer::Timeout(process.attempt));
-        *process = idle(process);
+        process.reset();
         self.schedule_next_order(node, ORDER_INTERVAL, ctx);
         Note::GaveUp(order)
     }
@@ -130,26 +132,29 @@ impl Outbox {
     /// here.
     pub(super) fn finish_line(&self, node: &mut Node, ctx: Ctx<'_, '_>) -> Note {
         let me = ctx.me();
-        let Some(process) = process_mut(node).cloned() else {
+        let Some(process) = node.process().cloned() else {
+            return Note::Ignored;
+        };
+        let Some(line) = process.line() else {
             return Note::Ignored;
         };
         let result = self.apply_line(node, &process, ctx);
 
-        if self.params.crash_line(me) == Some(process.line) && process.crashed_after == 0 {
+        if self.params.crash_line(me) == Some(line) && process.crashed_after().is_none() {
             self.crash(node, ctx);
-        } else if process.line < self.params.last_line(me) {
-            let next = self.next_line(process.line, result, ctx);
+        } else if line < self.params.last_line(me) {
+            let next = self.next_line(line, result, ctx);
             self.start_line(node, next, ctx);
         } else {
             self.finish_order(node, ctx);
         }
-        Note::LineFinished(me, process.line, process.order, result)
+        Note::LineFinished(me, line, process.order, result)
     }
 
     /// Crashes the process after its current line, and schedules its restart.
     fn crash(&self, node: &mut Node, ctx: Ctx<'_, '_>) {
-        if let Some(process) = process_mut(node) {
-            process.crashed_after = process.line;
+        if let Some(process) = node.process_mut() {
+            process.record_crash();
         }
         ctx.schedule_fault(&faults::CRASH, Micros::ZERO);
         ctx.schedule_fault(&faults::RESTART, self.params.downtime);
@@ -157,8 +162,8 @@ impl Outbox {
 
     /// Moves on to the next order. The consumer instead waits for the broker's next delivery.
     fn finish_order(&self, node: &mut Node, ctx: Ctx<'_, '_>) {
-        if let Some(process) = process_mut(node) {
-            *process = idle(process);
+        if let Some(process) = node.process_mut() {
+            process.reset();
         }
 
         match ctx.me() {
@@ -208,10 +213,10 @@ impl Outbox {
     /// Starts a node, or resumes it from its current state.
     pub(super) fn start_node(&self, node: &mut Node, ctx: Ctx<'_, '_>) -> Option<Note> {
         let me = ctx.me();
-        if let Some(mut process) = process_mut(node).cloned()
-            && process.line > 0
+        if let Some(mut process) = node.process().cloned()
+            && let Some(line) = process.line()
         {
-            self.start_line(node, process.line, ctx);
+            self.start_line(node, line, ctx);
             process.attempt = 0;
             return Some(self.retry_note(&process, ctx));
         }
@@ -261,7 +266,7 @@ impl Outbox {
         let Node::Shipping { process, offset, is_duplicate, .. } = node else {
             return Note::Ignored;
         };
-        if process.line > 0 {
+        if process.is_busy() {
             return Note::ConsumerBusy;
         }
 
@@ -269,7 +274,7 @@ impl Outbox {
         *offset = delivered_offset;
         *is_duplicate = false;
         process.order = order;
-        process.line = 1;
+        process.go_to(1);
         self.finish_line(node, ctx)
     }
 }
@@ -280,19 +285,4 @@ fn log_position(node: &Node) -> u8 {
         Node::Relay { position, .. } => *position,
         _ => 0,
     }
-}
-
-/// Returns the node's process, if it has one.
-pub(super) fn process_mut(node: &mut Node) -> Option<&mut Process> {
-    match node {
-        Node::Orders { process, .. }
-        | Node::Shipping { process, .. }
-        | Node::Relay { process, .. } => Some(process),
-        Node::Database { .. } | Node::Broker { .. } => None,
-    }
-}
-
-/// Returns the process reset to its idle state.
-pub(super) fn idle(process: &Process) -> Process {
-    Process { crashed_after: process.crashed_after, ..Process::default() }
 }

@@ -5,10 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::declaration::LAB;
 use super::note::Note;
 use super::params::{Params, order_number};
-use super::process::{idle, process_mut};
 use super::program::LineKind;
 use super::state::{
-    BROKER, DATABASE, Message, Node, ORDERS, OrderId, Process, RELAY, SHIPPING, Timer,
+    BROKER, DATABASE, Message, NO_ORDER, Node, ORDERS, OrderId, Process, RELAY, SHIPPING, Timer,
 };
 use super::{Metric, invariants, report};
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
@@ -57,7 +56,7 @@ impl Outbox {
 
     /// Polls for messages to publish, unless the relay is busy and will poll next anyway.
     fn poll(&self, node: &mut Node, ctx: Ctx<'_, '_>) -> Note {
-        if process_mut(node).is_some_and(|process| process.line > 0) {
+        if node.process().is_some_and(Process::is_busy) {
             return Note::Ignored;
         }
 
@@ -139,8 +138,8 @@ impl Protocol for Outbox {
     /// A crashed process loses its current order, and its open transaction rolls back. The
     /// database, the broker, and the consumer's database are durable.
     fn on_crash(&self, node: &mut Node) {
-        if let Some(process) = process_mut(node) {
-            *process = idle(process);
+        if let Some(process) = node.process_mut() {
+            process.reset();
         }
     }
 
@@ -157,7 +156,7 @@ impl Protocol for Outbox {
             Message::Committed(order, false) => Label::reply(with_order("rejected", order)),
             Message::Wake => Label::request("new row"),
             Message::Next(_) => Label::request("next?"),
-            Message::Row(0) => Label::reply("nothing"),
+            Message::Row(NO_ORDER) => Label::reply("nothing"),
             Message::Row(order) => Label::reply(with_order("order", order)),
             Message::Mark(order) => Label::request(with_order("mark", order)),
             Message::Marked(order) => Label::reply(with_order("marked", order)),
@@ -176,17 +175,17 @@ impl Protocol for Outbox {
         self.params.name(node)
     }
 
-    fn timer_label(&self, timer: Timer) -> String {
-        match timer {
-            Timer::Request | Timer::Line => "",
+    fn timer_label(&self, timer: Timer) -> Option<String> {
+        let label = match timer {
+            Timer::Request | Timer::Line => return None,
             Timer::Timeout(_) => "its timer",
             Timer::Poll => "its poll timer",
-        }
-        .to_owned()
+        };
+        Some(label.to_owned())
     }
 
-    fn state_label(&self, node: &Node) -> String {
-        report::state(node)
+    fn state_label(&self, node: &Node) -> Option<String> {
+        Some(report::state(node))
     }
 
     fn layout(&self) -> Layout {

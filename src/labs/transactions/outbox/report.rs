@@ -108,7 +108,7 @@ fn is_in_progress(world: &Cluster<Outbox>, order: OrderId) -> bool {
     let is_processing = service.is_some_and(|member| {
         let process = member.state.process();
         member.status != Status::Crashed
-            && process.is_some_and(|process| process.line > 0 && process.order == order)
+            && process.is_some_and(|process| process.is_busy() && process.order == order)
     });
 
     let is_in_flight = world.in_flight().any(|(_, envelope)| {
@@ -154,11 +154,11 @@ pub fn line_statuses(world: &Cluster<Outbox>, node: NodeId) -> Vec<LineStatus> {
 
 /// Returns the status of one of a process's own lines.
 fn line_status(process: &Process, line: u8) -> LineStatus {
-    if process.crashed_after == line {
+    if process.crashed_after() == Some(line) {
         LineStatus::Crashed
-    } else if process.line == line {
+    } else if process.line() == Some(line) {
         LineStatus::Running
-    } else if process.line > line {
+    } else if process.line().is_some_and(|current| current > line) {
         LineStatus::Done
     } else {
         LineStatus::Pending
@@ -178,9 +178,9 @@ pub fn state(node: &Node) -> String {
         Node::Shipping { shipments, .. } => {
             count(shipments.values().copied().map(usize::from).sum(), "shipment")
         }
-        Node::Orders { process, .. } | Node::Relay { process, .. } => match process.line {
-            0 => "idle".to_owned(),
-            line => format!("line {line}"),
+        Node::Orders { process, .. } | Node::Relay { process, .. } => match process.line() {
+            None => "idle".to_owned(),
+            Some(line) => format!("line {line}"),
         },
     }
 }

@@ -3,7 +3,7 @@
 use super::note::Note;
 use super::program::PublishStrategy;
 use super::protocol::{Ctx, Outbox};
-use super::state::{Message, Node, OrderId, RELAY, SHIPPING, Timer, backoff};
+use super::state::{Message, NO_ORDER, Node, OrderId, RELAY, SHIPPING, Timer, backoff};
 use hb_sim::Micros;
 use hb_sim::protocol::NodeId;
 
@@ -46,7 +46,7 @@ impl Outbox {
                     PublishStrategy::ChangeDataCapture => committed.get(usize::from(position)),
                     _ => committed.iter().find(|order| !sent.contains(order)),
                 };
-                let order = next.copied().unwrap_or_default();
+                let order = next.copied().unwrap_or(NO_ORDER);
                 ctx.send(from, Message::Row(order));
                 Note::RowReturned(order)
             }
@@ -91,7 +91,7 @@ impl Outbox {
                 *attempt = 0;
 
                 let order = deliver(topic, *acknowledged, *attempt, ctx);
-                Note::Delivered(order)
+                Note::Delivered(order.unwrap_or(NO_ORDER))
             }
             _ => Note::Ignored,
         }
@@ -113,19 +113,17 @@ impl Outbox {
 
         *attempt = Timer::next_attempt(*attempt);
         match deliver(topic, *acknowledged, *attempt, ctx) {
-            0 => Note::Delivered(0),
-            order => Note::Redelivered(order, attempt.saturating_add(1)),
+            None => Note::Delivered(NO_ORDER),
+            Some(order) => Note::Redelivered(order, attempt.saturating_add(1)),
         }
     }
 }
 
-/// Sends the message at `offset` to the consumer and returns its order, or 0 if there is none.
-fn deliver(topic: &[OrderId], offset: u16, attempt: u8, ctx: Ctx<'_, '_>) -> OrderId {
-    let Some(order) = topic.get(usize::from(offset)).copied() else {
-        return 0;
-    };
+/// Sends the message at `offset` to the consumer and returns its order, if there is one.
+fn deliver(topic: &[OrderId], offset: u16, attempt: u8, ctx: Ctx<'_, '_>) -> Option<OrderId> {
+    let order = *topic.get(usize::from(offset))?;
 
     ctx.send(SHIPPING, Message::Deliver(offset, order));
     ctx.set_timer(Timer::Timeout(attempt), backoff(VISIBILITY_TIMEOUT, attempt));
-    order
+    Some(order)
 }

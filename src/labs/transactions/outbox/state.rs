@@ -1,4 +1,7 @@
 //! Node state, messages, and timers.
+//!
+//! States are hashed and messages are serialized, so both keep plain numbers, in which a reserved
+//! value stands for "none." [`NO_ORDER`] and the methods of [`Process`] interpret those values.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,20 +21,59 @@ pub const SHIPPING: NodeId = 4;
 /// The node ID of the relay or the change data capture connector, if there is one.
 pub const RELAY: NodeId = 5;
 
-/// A 1-based order ID. 0 means no order.
+/// A 1-based order ID.
 pub type OrderId = u8;
 
-/// A process that runs code line by line.
+/// The ID that no order has. It stands for "none" in a hashed or serialized field.
+pub const NO_ORDER: OrderId = 0;
+
+/// A process that runs code line by line. The default is an idle process that has never crashed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Process {
-    /// The order being processed.
+    /// The order being processed, or [`NO_ORDER`] if the process is idle or still fetching one.
     pub order: OrderId,
-    /// The current 1-based line, or 0 when idle.
-    pub line: u8,
+    /// The current 1-based line, or [`Self::NO_LINE`] when idle.
+    line: u8,
     /// The number of times the current request has timed out.
     pub attempt: u8,
-    /// The line after which the configured crash happened, or 0. It happens at most once.
-    pub crashed_after: u8,
+    /// The line after which the configured crash happened, or [`Self::NO_LINE`] until it does.
+    crashed_after: u8,
+}
+
+impl Process {
+    /// The number that no line has, because lines count from 1.
+    const NO_LINE: u8 = 0;
+
+    /// Returns the 1-based line that is running, or `None` if the process is idle.
+    pub fn line(&self) -> Option<u8> {
+        (self.line != Self::NO_LINE).then_some(self.line)
+    }
+
+    /// Returns whether the process is running a line.
+    pub fn is_busy(&self) -> bool {
+        self.line().is_some()
+    }
+
+    /// Returns the line after which the configured crash happened, if it has. It happens only once.
+    pub fn crashed_after(&self) -> Option<u8> {
+        (self.crashed_after != Self::NO_LINE).then_some(self.crashed_after)
+    }
+
+    /// Moves to the first attempt at a 1-based line.
+    pub fn go_to(&mut self, line: u8) {
+        self.line = line;
+        self.attempt = 0;
+    }
+
+    /// Records that the configured crash happens after the current line.
+    pub fn record_crash(&mut self) {
+        self.crashed_after = self.line;
+    }
+
+    /// Drops the current order and becomes idle. The record of a crash remains.
+    pub fn reset(&mut self) {
+        *self = Self { crashed_after: self.crashed_after, ..Self::default() };
+    }
 }
 
 /// A node's state.
@@ -92,6 +134,16 @@ impl Node {
             Self::Database { .. } | Self::Broker { .. } => None,
         }
     }
+
+    /// Returns the node's process for updating, if it has one.
+    pub fn process_mut(&mut self) -> Option<&mut Process> {
+        match self {
+            Self::Orders { process, .. }
+            | Self::Shipping { process, .. }
+            | Self::Relay { process, .. } => Some(process),
+            Self::Database { .. } | Self::Broker { .. } => None,
+        }
+    }
 }
 
 /// A message between nodes. `Publish` and `Deliver` carry the order messages that the lab is about.
@@ -106,7 +158,7 @@ pub enum Message {
     /// The relay's query for the next message: the first unsent row, or the commit at this log
     /// position.
     Next(u8),
-    /// The next order to publish, or 0 if there is none.
+    /// The next order to publish, or [`NO_ORDER`] if there is none.
     Row(OrderId),
     /// The relay's request to mark a row as sent.
     Mark(OrderId),
@@ -138,7 +190,7 @@ pub enum Timer {
 impl Timer {
     /// The first attempt whose timeout no longer keeps the run alive.
     const BACKGROUND_ATTEMPT: u8 = 4;
-    /// The value at which the attempt counter saturates.
+    /// The value at which the attempt counter saturates, so that [`backoff`] can't overflow.
     const MAX_ATTEMPT: u8 = 16;
 
     /// Returns whether this is a background timer, which may repeat indefinitely.

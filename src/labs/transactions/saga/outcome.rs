@@ -5,6 +5,7 @@ use super::protocol::{COORDINATOR, Saga};
 use super::report::{
     SagaReport, SagaStatus, StepReport, StepStatus, bill, dollars, ledger, saga_reports,
 };
+use crate::prose::times;
 use hb_sim::protocol::{Cluster, Status};
 use hb_sim::{World, capitalize};
 
@@ -90,11 +91,11 @@ fn transaction_labels(order: &SagaReport, status: StepStatus) -> Vec<String> {
 
 /// Describes an operation that took effect more than once, and any resulting balance error.
 fn duplicate_effect(world: &Cluster<Saga>, order: &SagaReport) -> Option<String> {
-    let duplicated = order.steps.iter().find_map(|step| {
+    let (operation, effects) = order.steps.iter().find_map(|step| {
         if step.backward.effects > 1 {
-            Some(step.compensation_label())
+            Some((step.compensation_label(), step.backward.effects))
         } else if step.forward.effects > 1 {
-            Some(step.transaction_label())
+            Some((step.transaction_label(), step.forward.effects))
         } else {
             None
         }
@@ -110,7 +111,7 @@ fn duplicate_effect(world: &Cluster<Saga>, order: &SagaReport) -> Option<String>
             dollars(account.expected_balance)
         )
     });
-    Some(format!("{duplicated} took effect twice{money}."))
+    Some(format!("{operation} took effect {}{money}.", times(effects)))
 }
 
 /// Describes a committed order and what it cost.
@@ -161,5 +162,29 @@ fn stuck(world: &Cluster<Saga>, order: &SagaReport) -> String {
             dollars(account.balance)
         ),
         None => format!("{compensation} keeps failing and needs an operator."),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use hb_sim::{History, Run};
+
+    use super::*;
+    use crate::saga::LAB;
+
+    #[test]
+    fn a_repeated_effect_is_counted() {
+        let run = Run::scenario(&LAB, "double-refund").unwrap();
+        let history = History::<Cluster<Saga>>::simulate(&run);
+        let world = history.last();
+        let mut order = saga_reports(world).remove(0);
+        let refund = order.steps.iter().position(|step| step.backward.effects == 2).unwrap();
+
+        for (effects, expected) in [(2, "took effect twice:"), (3, "took effect 3 times:")] {
+            order.steps[refund].backward.effects = effects;
+
+            let summary = duplicate_effect(world, &order).unwrap();
+            assert!(summary.contains(expected), "{summary}");
+        }
     }
 }

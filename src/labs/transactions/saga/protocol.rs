@@ -254,8 +254,8 @@ impl Protocol for Saga {
         node_name(self.params(), node)
     }
 
-    fn timer_label(&self, timer: Timer) -> String {
-        match timer {
+    fn timer_label(&self, timer: Timer) -> Option<String> {
+        let label = match timer {
             Timer::Order(saga) => format!("its timer for order {saga}"),
             Timer::Reply(saga) => format!("its response timer for order {saga}"),
             Timer::Late(saga) => format!("its processing delay for order {saga}"),
@@ -264,11 +264,12 @@ impl Protocol for Saga {
             }
             Timer::Retry(saga, _) => format!("its retry delay for order {saga}"),
             Timer::Deadline(saga) => format!("its deadline for order {saga}"),
-        }
+        };
+        Some(label)
     }
 
-    fn state_label(&self, node: &Node) -> String {
-        report::state(self, node)
+    fn state_label(&self, node: &Node) -> Option<String> {
+        Some(report::state(self, node))
     }
 
     fn role(&self, node: &Node) -> Option<&'static str> {

@@ -12,7 +12,7 @@ impl TwoPhaseCommit {
     pub(super) fn begin(&self, node: &mut Node, ctx: Ctx<'_, '_>) -> NoteKind {
         match self.0.variant {
             Variant::PresumedCommit => {
-                self.write_record(node, TxnState::Collecting, true, Reason::Requested, ctx)
+                self.force_record(node, TxnState::Collecting, Reason::Requested, ctx)
             }
             _ => self.request_votes(ctx),
         }

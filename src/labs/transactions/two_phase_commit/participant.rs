@@ -38,7 +38,7 @@ impl TwoPhaseCommit {
 
         // A yes vote must survive a crash, so it's sent only after this record is flushed.
         node.locked = true;
-        self.write_record(node, TxnState::Prepared, true, Reason::Requested, ctx)
+        self.force_record(node, TxnState::Prepared, Reason::Requested, ctx)
     }
 
     /// Continues once the log record is flushed, or immediately if it is not forced.

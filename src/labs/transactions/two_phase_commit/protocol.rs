@@ -53,6 +53,18 @@ impl TwoPhaseCommit {
         self.after_write(node, reason, ctx)
     }
 
+    /// Writes a log record that every variant forces, and acts on it once it is flushed.
+    pub(super) fn force_record(
+        &self,
+        node: &mut Node,
+        record: TxnState,
+        reason: Reason,
+        ctx: Ctx<'_, '_>,
+    ) -> NoteKind {
+        let forced = true;
+        self.write_record(node, record, forced, reason, ctx)
+    }
+
     /// Acts on the record that has just become the node's state.
     fn after_write(&self, node: &mut Node, reason: Reason, ctx: Ctx<'_, '_>) -> NoteKind {
         match node.id {
@@ -220,18 +232,18 @@ impl Protocol for TwoPhaseCommit {
         self.0.name(node)
     }
 
-    fn timer_label(&self, timer: Timer) -> String {
-        match timer {
-            Timer::Disk => "",
+    fn timer_label(&self, timer: Timer) -> Option<String> {
+        let label = match timer {
+            Timer::Disk => return None,
             Timer::Timeout => "its timer",
             Timer::ResponseDeadline => "its response timer",
             Timer::Retry => "its retry delay",
-        }
-        .to_owned()
+        };
+        Some(label.to_owned())
     }
 
-    fn state_label(&self, node: &Node) -> String {
-        report::state(node)
+    fn state_label(&self, node: &Node) -> Option<String> {
+        Some(report::state(node))
     }
 
     fn role(&self, node: &Node) -> Option<&'static str> {

@@ -71,7 +71,7 @@ impl TwoPhaseCommit {
         }
 
         node.coordinator = from;
-        self.write_record(node, TxnState::PreCommitted, true, Reason::Requested, ctx)
+        self.force_record(node, TxnState::PreCommitted, Reason::Requested, ctx)
     }
 
     /// Records that a participant has flushed its pre-commit.
@@ -121,7 +121,7 @@ impl TwoPhaseCommit {
         }
 
         let reason = Reason::SomePreCommitted(unresponsive);
-        self.write_record(node, TxnState::Committed, true, reason, ctx)
+        self.force_record(node, TxnState::Committed, reason, ctx)
     }
 
     /// Sends a pre-commit to the live nodes that lack it. Otherwise, if this node committed and

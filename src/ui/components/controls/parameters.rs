@@ -84,7 +84,7 @@ pub fn Parameters(
 #[component]
 fn Group(
     playback: Playback,
-    name: &'static str,
+    name: Option<&'static str>,
     parameters: Vec<&'static Parameter>,
     open: bool,
 ) -> impl IntoView {
@@ -108,7 +108,7 @@ fn Group(
 
     let is_unused =
         move || !parameters.iter().any(|parameter| playback.is_parameter_active(parameter));
-    let name = if name.is_empty() { "General" } else { name };
+    let name = name.unwrap_or("General");
     view! {
         <details class="lab-group lab-collapsible" open=open hidden=is_unused>
             <summary>{name} " " <span class="muted">{summary}</span></summary>
@@ -120,8 +120,8 @@ fn Group(
 /// Groups parameters in declaration order.
 fn group_parameters(
     parameters: impl Iterator<Item = &'static Parameter>,
-) -> Vec<(&'static str, Vec<&'static Parameter>)> {
-    let mut groups: Vec<(&str, Vec<&Parameter>)> = Vec::new();
+) -> Vec<(Option<&'static str>, Vec<&'static Parameter>)> {
+    let mut groups: Vec<(Option<&str>, Vec<&Parameter>)> = Vec::new();
     for parameter in parameters {
         match groups.iter_mut().find(|(name, _)| *name == parameter.group) {
             Some((_, members)) => members.push(parameter),

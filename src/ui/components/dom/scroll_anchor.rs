@@ -68,7 +68,7 @@ fn listen(lab: &Element) {
                 .filter(|target| target.matches("[type=range]") == Ok(true));
             held.set_value(pressed_slider.as_ref().and_then(Anchor::around));
             if pressed_slider.as_ref().is_some_and(is_in_continuous_control) {
-                hold_min_height(&lab, true);
+                set_min_height(&lab, MinHeight::Hold);
             }
         });
     }
@@ -90,16 +90,17 @@ fn listen(lab: &Element) {
 /// being dragged, if any.
 fn keep_in_place(lab: &Element, target: &Element, held: Option<Anchor>) {
     let dragged = held.filter(|anchor| anchor.control.contains(Some(target)));
-    let is_continuous = is_in_continuous_control(target);
+    let min_height =
+        if is_in_continuous_control(target) { MinHeight::Hold } else { MinHeight::Release };
     if dragged.is_none() {
-        hold_min_height(lab, is_continuous);
+        set_min_height(lab, min_height);
     }
 
     if let Some(anchor) = dragged.or_else(|| Anchor::around(target)) {
         let lab = lab.clone();
         request_animation_frame(move || {
             anchor.restore();
-            hold_min_height(&lab, is_continuous);
+            set_min_height(&lab, min_height);
         });
     }
 }
@@ -118,16 +119,26 @@ fn reset_on_width_change(lab: Element) {
     });
     browser::on_window(leptos::ev::resize, move |_| {
         if width.get_value() != Some(current_width()) {
-            hold_min_height(&lab, false);
+            set_min_height(&lab, MinHeight::Release);
         }
     });
 }
 
-/// Keeps a visualization from shrinking during playback or a drag, so the page doesn't jump up and
-/// down. Any other interaction releases the height.
-fn hold_min_height(lab: &Element, is_continuous: bool) {
+/// What an interaction does to a visualization's minimum height.
+#[derive(Clone, Copy)]
+enum MinHeight {
+    /// Keeps it from shrinking during playback or a drag, so the page doesn't jump up and down.
+    Hold,
+    /// Lets it shrink, as after any other interaction.
+    Release,
+}
+
+fn set_min_height(lab: &Element, min_height: MinHeight) {
     for stage in browser::query_all_in(lab, ".lab-stage") {
-        let height = if is_continuous { stage.get_bounding_client_rect().height() } else { 0.0 };
+        let height = match min_height {
+            MinHeight::Hold => stage.get_bounding_client_rect().height(),
+            MinHeight::Release => 0.0,
+        };
         let style = stage.unchecked_into::<web_sys::HtmlElement>().style();
         let _ = style.set_property("--reserved-height", &format!("{height}px"));
     }

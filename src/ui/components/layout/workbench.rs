@@ -20,7 +20,7 @@ use crate::player::announcer::Announcer;
 use crate::player::playback::Playback;
 use crate::player::playback_driver;
 use crate::player::player_bar::{PlayerBar, ShowResultButton};
-use crate::player::shortcuts::{KeyboardShortcuts, handle_key};
+use crate::player::shortcuts::{Focus, KeyboardShortcuts, handle_key};
 use crate::site::full_screen::{FullScreen, FullScreenButton, PresentationButtons};
 use crate::widgets::inspector::Inspector;
 use crate::widgets::outcome::OutcomeLine;
@@ -64,7 +64,7 @@ pub(super) fn Workbench(
             id=format!("lab-{}", lab.id)
             data-lab=lab.id
             aria-labelledby=title_id(playback)
-            on:keydown=move |event| handle_key(playback, full_screen, &event, true)
+            on:keydown=move |event| handle_key(playback, full_screen, &event, Focus::Lab)
             on:focusout=move |event| full_screen.trap_focus(&event)
         >
             <HydrationBoundary>

@@ -157,11 +157,18 @@ struct LogEntry {
     importance: Importance,
 }
 
+/// An entry's key in the list. It includes the text, since another run may have a different event
+/// at the same index.
+#[derive(Clone, PartialEq, Eq, Hash)]
+struct EntryKey {
+    index: usize,
+    at_micros: u64,
+    sentence: String,
+}
+
 impl LogEntry {
-    /// Returns the entry's key in the list. It includes the text, since another run may have a
-    /// different event at the same index.
-    fn key(&self) -> (usize, u64, String) {
-        (self.index, self.at.0, self.sentence.clone())
+    fn key(&self) -> EntryKey {
+        EntryKey { index: self.index, at_micros: self.at.0, sentence: self.sentence.clone() }
     }
 }
 

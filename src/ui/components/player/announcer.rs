@@ -17,12 +17,12 @@ pub struct Announcement {
 impl Playback {
     /// Announces to screen readers a change that is already visible on the page.
     pub fn announce(&self, message: &str) {
-        self.set_announcement(message, false);
+        self.announcement.set(Announcement { message: message.to_owned(), is_rejection: false });
     }
 
     /// Announces and displays why the user's action had no effect.
     pub fn reject(&self, reason: &str) {
-        self.set_announcement(reason, true);
+        self.announcement.set(Announcement { message: reason.to_owned(), is_rejection: true });
     }
 
     /// Announces the last event at or before the cursor.
@@ -33,10 +33,6 @@ impl Playback {
             Some(format!("{}: {}", history.event_time(last)?, history.describe(last)?))
         });
         self.announce(&message.unwrap_or_default());
-    }
-
-    fn set_announcement(&self, message: &str, is_rejection: bool) {
-        self.announcement.set(Announcement { message: message.to_owned(), is_rejection });
     }
 }
 

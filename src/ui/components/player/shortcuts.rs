@@ -40,7 +40,7 @@ pub fn KeyboardShortcuts(
     Effect::new(move |_| {
         browser::on_window(leptos::ev::keydown, move |event| {
             if !event.default_prevented() && is_unclaimed(full_screen, &event) {
-                handle_key(playback, full_screen, &event, false);
+                handle_key(playback, full_screen, &event, Focus::Page);
             }
         });
     });
@@ -87,13 +87,21 @@ fn is_unclaimed(full_screen: FullScreen, event: &leptos::ev::KeyboardEvent) -> b
     !is_in_lab && browser::closest(&target, CONTROLS).is_none()
 }
 
-/// Handles a shortcut, unless the focused control uses the key. If `lab_has_focus` is false, keys
-/// that scroll the page are left to the browser.
+/// Where the keyboard focus is when a key is pressed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Focus {
+    /// Inside the lab.
+    Lab,
+    /// Elsewhere on the page, where keys that scroll are left to the browser.
+    Page,
+}
+
+/// Handles a shortcut, unless the focused control uses the key.
 pub fn handle_key(
     playback: Playback,
     full_screen: FullScreen,
     event: &leptos::ev::KeyboardEvent,
-    lab_has_focus: bool,
+    focus: Focus,
 ) {
     let is_in_dialog = |target: &web_sys::Element| browser::closest(target, "dialog").is_some();
     let Some(target) = browser::target(event).filter(|target| !is_in_dialog(target)) else {
@@ -110,6 +118,7 @@ pub fn handle_key(
         return;
     }
     let key = crate::dom::shortcuts::key(event);
+    let lab_has_focus = focus == Focus::Lab;
     let page_owns_keys =
         !lab_has_focus && !full_screen.covers_page() && browser::is_page_scrollable();
     let scrolls_page = matches!(key.as_str(), " " | "Home" | "End");

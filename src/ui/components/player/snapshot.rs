@@ -14,28 +14,28 @@ pub struct WorldSnapshot<W: World> {
     pub world: W,
     /// The time of the previous event.
     pub from: Micros,
-    /// The time of the next event.
-    until: Micros,
+    /// The time of the next event, if there is one.
+    until: Option<Micros>,
     history: Shared<History<W>>,
 }
 
 impl<W: World> WorldSnapshot<W> {
     fn at(history: Shared<History<W>>, at: Micros) -> Self {
         let world = history.world_at(at);
-        let next_scheduled = world.queue().next_at().unwrap_or(Micros::END);
-        let next = history.next_after(at).unwrap_or(Micros::END);
+        let next_scheduled = world.queue().next_at();
+        let next = history.next_after(at);
         Self {
             // Steps that produced no event count too, because they may change the in-flight
             // messages.
             from: world.queue().now().min(at),
-            until: next_scheduled.min(next),
+            until: next_scheduled.into_iter().chain(next).min(),
             world,
             history,
         }
     }
 
     fn is_valid_at(&self, history: &Shared<History<W>>, at: Micros) -> bool {
-        self.history == *history && self.from <= at && at < self.until
+        self.history == *history && self.from <= at && self.until.is_none_or(|until| at < until)
     }
 }
 

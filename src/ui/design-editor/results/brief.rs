@@ -3,7 +3,8 @@
 use hb_components::draw::shape::{Shape, html};
 use hb_components::hydrate::control_group::ControlGroup;
 use hb_design::{
-    Bill, Challenge, Hazard, PATIENCE, Prices, RECOVERY, SEEDS, Stage, Status, describe, dollars,
+    Bill, Challenge, HAZARD_LATENCY_LIMIT, Hazard, Prices, RECOVERY, SEEDS, Stage, Status,
+    describe, dollars,
 };
 use hb_service_sim::display_name;
 use hb_sim::capitalize;
@@ -122,7 +123,7 @@ fn hazards(hazards: &[Hazard]) -> Option<Shape> {
     let terms = format!(
         "Each gets its own runs, with the same traffic. Latency isn’t measured there, and \
          percentage targets apply from {RECOVERY} after the failure starts, when requests must \
-         succeed within {PATIENCE}. Every other requirement always applies."
+         succeed within {HAZARD_LATENCY_LIMIT}. Every other requirement always applies."
     );
     (!hazards.is_empty()).then(|| {
         html! {
@@ -155,7 +156,7 @@ fn sandbox(results: Results) -> Shape {
 /// Lists lines, with a count instead of repetitions.
 fn tally(lines: impl Iterator<Item = String>) -> Shape {
     let lines: Vec<_> = lines.collect();
-    bullets(lines.chunk_by(|a, b| a == b).map(|same| match same.len() {
+    bullets(lines.chunk_by(|line, next| line == next).map(|same| match same.len() {
         1 => same[0].clone(),
         count => format!("{count} × {}", same[0]),
     }))

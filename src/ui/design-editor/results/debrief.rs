@@ -22,12 +22,10 @@ pub fn view(results: Results, comparison: Comparison) -> AnyView {
     let cards = live(move || {
         // Listing the differences is wasted work while the reader edits.
         let entries = (editor.tab.get() == Tab::Debrief).then(|| comparison.entries.get());
-        entries
-            .into_iter()
-            .flatten()
-            .skip(1)
-            .map(|entry| card(results, comparison, entry))
-            .collect_view()
+
+        // The first entry is the design that the others are compared with.
+        let others = entries.into_iter().flatten().skip(1);
+        others.map(|entry| card(results, comparison, entry)).collect_view()
     });
 
     let takeaways = live(move || {

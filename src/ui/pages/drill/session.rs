@@ -62,7 +62,9 @@ impl Session {
     /// Keeps only the first `count` questions, if there is a limit.
     #[must_use]
     pub fn take(self, count: Option<usize>) -> Self {
-        self.order.write_value().truncate(count.unwrap_or(usize::MAX));
+        if let Some(count) = count {
+            self.order.write_value().truncate(count);
+        }
         self
     }
 

@@ -1,5 +1,6 @@
 //! How the study group page writes a meeting's date and time.
 
+use hb_components::site::clock;
 use hb_study::{Meeting, format_day, parse_iso_date, weekday};
 
 const NOON: u8 = 12;
@@ -29,6 +30,12 @@ fn twelve_hour(hour: u8) -> u8 {
         0 => NOON,
         hour => hour,
     }
+}
+
+/// Returns the zone to save with a time that the reader entered. It's empty, as in a saved meeting,
+/// if there is no time or the browser doesn't name its zone.
+pub fn zone_for(time: &str) -> String {
+    clock::time_zone().filter(|_| !time.is_empty()).unwrap_or_default()
 }
 
 /// Names a zone such as `America/New_York` after its city.

@@ -4,12 +4,12 @@ use leptos::ev::{Event, SubmitEvent};
 use leptos::html::Select;
 use leptos::prelude::*;
 
+use super::dates::zone_for;
 use super::editor::MAX_TEXT_CHARS;
 use super::state::OpenPlan;
 use crate::form;
 use hb_book::{Activity, Courses};
 use hb_components::dom::browser;
-use hb_components::site::clock;
 use hb_study::{Arrangement, Assignment, AssignmentKind, GroupPlan, Rearrange, parse_iso_date};
 
 /// What the leader can add to a meeting's preparation.
@@ -244,7 +244,7 @@ fn DetailsForm(open: OpenPlan) -> impl IntoView {
     };
     let set_time = move |event: Event| {
         let time = event_target_value(&event);
-        let zone = clock::time_zone().filter(|_| !time.is_empty()).unwrap_or_default();
+        let zone = zone_for(&time);
         open.edit(|plan| plan.set_time(time, zone));
     };
     let set_note = move |event: Event| open.edit(|plan| plan.set_note(event_target_value(&event)));

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use leptos::prelude::*;
 
 use super::agenda_view::{demo_url, lab_card};
+use super::dates::zone_for;
 use super::suggestions;
 use crate::library::{Library, LoadState};
 use crate::markup::HtmlBlock;
@@ -470,7 +471,7 @@ fn finish(mut meeting: Meeting, saved: Option<&Meeting>) -> Result<Meeting, &'st
         return Err("Choose a date.");
     }
 
-    meeting.zone = clock::time_zone().filter(|_| !meeting.time.is_empty()).unwrap_or_default();
+    meeting.zone = zone_for(&meeting.time);
     if let Some(saved) = saved {
         meeting = meeting.replacing(saved);
     }

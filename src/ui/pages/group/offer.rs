@@ -5,6 +5,7 @@ use std::sync::Arc;
 use leptos::ev::SubmitEvent;
 use leptos::prelude::*;
 
+use super::dates::zone_for;
 use super::preparation::{describe_time, heading};
 use super::state::Group;
 use crate::library::{Library, LoadState, PageContent};
@@ -114,7 +115,7 @@ fn StartForm(group: Group, schedule: Schedule) -> impl IntoView {
         let start = day.get_untracked();
         let time = time.get_untracked();
         if parse_iso_date(&start).is_some() {
-            let zone = clock::time_zone().filter(|_| !time.is_empty()).unwrap_or_default();
+            let zone = zone_for(&time);
             let id = Schedule::new_group_id(clock::now());
             group.start(&Schedule { group: id, start, time, zone, ..schedule.clone() }.into());
         }

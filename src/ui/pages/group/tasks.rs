@@ -3,7 +3,7 @@
 use crate::library::{Library, LoadState};
 use hb_book::Activity;
 use hb_components::site::{clock, study_store};
-use hb_study::Document;
+use hb_study::{Assignment, AssignmentKind, Completion, Document};
 
 /// Something to prepare for a course's next meeting.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -14,8 +14,8 @@ pub struct CourseTask {
     pub url: String,
     /// Whether the reader has done it, or checked it off.
     pub is_done: bool,
-    /// The key under which the reader can check it off.
-    pub key: String,
+    /// How to mark it as done.
+    pub completion: Completion,
 }
 
 /// Returns the preparation for the reader's next meeting, in order, and subscribes to it. It's
@@ -40,7 +40,35 @@ pub fn course_tasks(library: &Library) -> Vec<CourseTask> {
         title: activity.title.clone(),
         url: activity.url.clone(),
         is_done: study_store::with(|doc| activity.is_done(doc)),
-        key: activity.assignment.task_key(),
+        completion: completion(&activity.assignment),
     };
     courses.preparation(&next.meeting).into_iter().map(task).collect()
+}
+
+/// Returns how to mark an assignment as done. Reading is marked as read, and the rest is checked
+/// off.
+fn completion(assignment: &Assignment) -> Completion {
+    if let Some((chapter, section)) = assignment.as_section() {
+        Completion::Section { chapter: chapter.to_owned(), section: section.to_owned() }
+    } else if assignment.kind == AssignmentKind::Chapter {
+        Completion::Chapter(assignment.id.clone())
+    } else {
+        Completion::Task(assignment.task_key())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_section_completes_only_that_section() {
+        let section = Completion::Section { chapter: "crdts".into(), section: "sets".into() };
+        let chapter = Assignment::new(AssignmentKind::Chapter, "crdts");
+        let lesson = Assignment::new(AssignmentKind::Lesson, "crdt");
+
+        assert_eq!(completion(&Assignment::section("crdts", "sets")), section);
+        assert_eq!(completion(&chapter), Completion::Chapter("crdts".into()));
+        assert_eq!(completion(&lesson), Completion::Task("lesson/crdt".into()));
+    }
 }

@@ -1,5 +1,7 @@
 //! The reader's work beside the walkthrough, with a self-assessed rubric.
 
+use std::time::Duration;
+
 use leptos::prelude::*;
 
 use super::phase::Phase;
@@ -45,7 +47,9 @@ pub fn view(mock: Mock) -> AnyView {
     });
 
     let problem = mock.problem.get_value();
-    let spent_secs = study_store::with(|doc| doc.interview_elapsed(&problem.slug, 0)) / 1_000;
+    // The clock has stopped, so the current time doesn't matter.
+    let spent_ms = study_store::with(|doc| doc.interview_elapsed(&problem.slug, 0));
+    let spent_secs = Duration::from_millis(spent_ms).as_secs();
     let facts = format!(
         "{} · {} of {} minutes",
         capitalize(level_label(mock.level)),

@@ -19,6 +19,7 @@ const LONG_ANSWER: u8 = 12;
 /// Renders the current phase, under a bar with the clock and the buttons that change the phase.
 pub fn view(mock: Mock) -> AnyView {
     let last = Phase::ALL.len() - 1;
+    // The field is empty until the reader leaves the first phase.
     let index = Memo::new(move |_| mock.get(Field::Phase).parse().unwrap_or(0).min(last));
     let phase = move || Phase::ALL[index.get()];
     let has_board = Memo::new(move |_| phase().has_whiteboard());

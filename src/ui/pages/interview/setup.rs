@@ -39,6 +39,7 @@ pub fn view() -> AnyView {
     let set_problem = Callback::new(move |slug: String| problem.set(slug));
 
     let is_repeat = move || is_hydrated.get() && has_attempt(&problem.read());
+    let is_first_attempt = move || !is_repeat();
     let target = move || url(&problem.read(), minutes.get());
     let start = move |_| {
         let problem = problem.get();
@@ -80,16 +81,16 @@ pub fn view() -> AnyView {
             <div class="card setup needs-wasm">
                 {form::select("Problem", options, problem.into(), set_problem)}
                 {level::choices(level)} {form::choices("Length", LENGTHS, minutes)}
-                <p hidden=move || {
-                    !is_repeat()
-                }>"You have an interview on this problem already. Starting again replaces it."</p>
+                <p hidden=is_first_attempt>
+                    "You have an interview on this problem already. Starting again replaces it."
+                </p>
                 <p class="buttons">
-                    <a class="button primary" hidden=move || !is_repeat() href=target>
+                    <a class="button primary" hidden=is_first_attempt href=target>
                         "Open that interview"
                     </a>
                     <a
                         class="button"
-                        class:primary=move || !is_repeat()
+                        class:primary=is_first_attempt
                         data-command="begin"
                         href=target
                         on:click=start

@@ -5,7 +5,7 @@
 use leptos::prelude::*;
 use leptos_router::hooks::use_location;
 
-use super::plan::{Plan, design_key};
+use super::plan::Plan;
 use crate::library::{Library, LoadState};
 use crate::{essentials, group};
 use hb_components::dom::browser;
@@ -84,38 +84,25 @@ fn move_on(next: &Next) {
 #[must_use]
 pub fn plan_activities(plan: &Plan) -> Vec<Activity> {
     let activities = plan.tasks.iter().map(|task| Activity {
+        title: task.full_title(),
+        url: task.url.clone(),
+        is_done: task.is_done,
         is_ahead: task.day > plan.today,
-        ..activity(task.full_title(), task.url.clone(), task.is_done, task.key.clone())
+        completion: task.completion(),
     });
     activities.collect()
 }
 
 /// Returns the preparation for the reader's next meeting as activities, and subscribes to it.
 fn course_activities(library: &Library) -> Vec<Activity> {
-    let tasks = group::course_tasks(library).into_iter();
-    tasks.map(|task| activity(task.title, task.url, task.is_done, Some(task.key))).collect()
-}
-
-/// Returns a task as an activity. `key` is the key under which it can be checked off, if any.
-fn activity(title: String, url: String, is_done: bool, key: Option<String>) -> Activity {
-    // Otherwise, a task that the reader ended early would be offered again after the next one.
-    let completion = reading_completion(&url).or(key.map(Completion::Task));
-    Activity { title, url, is_done, is_ahead: false, completion }
-}
-
-/// Returns how to mark the chapter, the section, or the worked design at `url` as read.
-fn reading_completion(url: &str) -> Option<Completion> {
-    let (folder, rest) = url.split_once('/')?;
-    let (slug, fragment) = rest.split_once('/')?;
-
-    match (folder, fragment.strip_prefix('#')) {
-        ("chapter", None) => Some(Completion::Chapter(slug.to_owned())),
-        ("chapter", Some(section)) => {
-            Some(Completion::Section { chapter: slug.to_owned(), section: section.to_owned() })
-        }
-        ("walkthrough", _) => Some(Completion::Task(design_key(slug))),
-        _ => None,
-    }
+    let activities = group::course_tasks(library).into_iter().map(|task| Activity {
+        title: task.title,
+        url: task.url,
+        is_done: task.is_done,
+        is_ahead: false,
+        completion: Some(task.completion),
+    });
+    activities.collect()
 }
 
 /// Returns the link's text and its URL.
@@ -153,14 +140,5 @@ mod tests {
     fn a_page_is_named_without_the_site_path() {
         assert_eq!(page_url("", "/chapter/caching/", ""), "chapter/caching/");
         assert_eq!(page_url("/a/b", "/a/b/drill/", "count=3"), "drill/?count=3");
-    }
-
-    #[test]
-    fn a_link_to_a_section_completes_only_that_section() {
-        let section = Completion::Section { chapter: "crdts".into(), section: "sets".into() };
-
-        assert_eq!(reading_completion("chapter/crdts/#sets"), Some(section));
-        assert_eq!(reading_completion("chapter/crdts/"), Some(Completion::Chapter("crdts".into())));
-        assert_eq!(reading_completion("lesson/crdt/"), None);
     }
 }

@@ -14,7 +14,8 @@ use hb_book::{ChapterCard, Contents, Curriculum, DesignProblem, Level, METHOD_CH
 use hb_components::site::design_url::design_url;
 use hb_components::site::run_url::lesson_url;
 use hb_study::{
-    Answer, Answers, Document, FLASHCARD_MINUTES, Goal, Grade, LocalTime, Priority, pluralize,
+    Answer, Answers, Completion, Document, FLASHCARD_MINUTES, Goal, Grade, LocalTime, Priority,
+    pluralize,
 };
 
 /// The chapters that every plan covers, because almost every design uses them.
@@ -92,6 +93,8 @@ pub struct Task {
     pub is_done: bool,
     /// The key under which the reader can check it off, unless they have really done it.
     pub key: Option<String>,
+    /// The slug of the chapter to read, if it's a reading task.
+    pub chapter: Option<String>,
 }
 
 impl Task {
@@ -99,6 +102,16 @@ impl Task {
     #[must_use]
     pub fn full_title(&self) -> String {
         format!("{}: {}", self.kind.label(), self.title)
+    }
+
+    /// Returns how to mark it as done when the reader moves on. Otherwise, a task that they ended
+    /// early would be offered again after the next one.
+    #[must_use]
+    pub fn completion(&self) -> Option<Completion> {
+        match &self.chapter {
+            Some(chapter) => Some(Completion::Chapter(chapter.clone())),
+            None => self.key.clone().map(Completion::Task),
+        }
     }
 }
 
@@ -182,6 +195,7 @@ impl Plan {
             day: self.today,
             is_done,
             key: Some(review::TASK.to_owned()),
+            chapter: None,
         };
         self.tasks.insert(0, flashcards);
     }
@@ -233,6 +247,8 @@ struct Candidate {
     kind: Kind,
     /// The key under which it is checked off. Keys are saved, so they must not change.
     key: String,
+    /// The slug of the chapter to read, if it's a reading task.
+    chapter: Option<String>,
     title: String,
     url: String,
     minutes: u16,
@@ -261,6 +277,7 @@ impl Candidate {
             day,
             is_done,
             key: self.done_at.is_none().then_some(self.key),
+            chapter: self.chapter,
         }
     }
 }
@@ -337,6 +354,7 @@ impl<'a> Builder<'a> {
         self.add(Candidate {
             kind: Kind::Read,
             key: format!("read/{chapter}"),
+            chapter: Some(chapter.to_owned()),
             title: card.title.clone(),
             url: chapter_url(chapter),
             minutes: card.essential_minutes,
@@ -351,6 +369,7 @@ impl<'a> Builder<'a> {
         self.add(Candidate {
             kind: Kind::Lesson,
             key: format!("lesson/{}", lesson.slug),
+            chapter: None,
             title: lesson.title.clone(),
             url: lesson_url(&lesson.slug),
             minutes: lesson.minutes,
@@ -371,6 +390,7 @@ impl<'a> Builder<'a> {
         self.add(Candidate {
             kind: Kind::Drill,
             key: format!("answer/{}", topic.chapter),
+            chapter: None,
             title: format!("{} ({})", card.title, pluralize(DRILL_QUESTIONS, "question")),
             url: drill::url(&topic.chapter, self.level, Some(DRILL_QUESTIONS)),
             minutes: drill_minutes(DRILL_QUESTIONS),
@@ -396,6 +416,7 @@ impl<'a> Builder<'a> {
         self.add(Candidate {
             kind: Kind::Drill,
             key: format!("retry/{today}"),
+            chapter: None,
             title: format!("{} ({} you missed)", card.title, pluralize(missed.len(), "question")),
             url: drill::missed_url(&topic.chapter, self.level),
             minutes: drill_minutes(missed.len()),
@@ -408,6 +429,7 @@ impl<'a> Builder<'a> {
         self.add(Candidate {
             kind: Kind::Design,
             key: design_key(&problem.slug),
+            chapter: None,
             title: problem.name.clone(),
             url: walkthrough_url(&problem.slug),
             minutes: problem.minutes,
@@ -422,6 +444,7 @@ impl<'a> Builder<'a> {
         self.add(Candidate {
             kind: Kind::Challenge,
             key: format!("build/{id}"),
+            chapter: None,
             title: problem.name.clone(),
             url: design_url(id),
             minutes: CHALLENGE_MINUTES,
@@ -440,6 +463,7 @@ impl<'a> Builder<'a> {
         self.add(Candidate {
             kind: Kind::Mock,
             key: mock_key(&problem.slug),
+            chapter: None,
             title: problem.name.clone(),
             url: interview::url(&problem.slug, length),
             minutes: length + DEBRIEF_MINUTES,
@@ -451,8 +475,10 @@ impl<'a> Builder<'a> {
     fn add_cheat_sheets(&mut self, goal: &Goal) {
         self.add(Candidate {
             kind: Kind::CheatSheets,
-            // Each interview has its own key, so that the task returns for the next one.
+            // Each interview has its own key, so that the task returns for the next one. A goal
+            // without a date uses day 0.
             key: format!("cheat-sheets/{}", goal.day.unwrap_or(0)),
+            chapter: None,
             title: "The key trade-offs".to_owned(),
             url: CHEAT_SHEETS_URL.to_owned(),
             minutes: CHEAT_SHEET_MINUTES,

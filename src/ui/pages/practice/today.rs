@@ -273,7 +273,8 @@ fn remaining_days(plan: &Plan) -> BTreeSet<i64> {
 
 fn day_card(plan: Memo<Option<Plan>>, day: i64) -> AnyView {
     let date = format_day(day);
-    let without_year = date.rsplit_once(',').map_or("", |(month_and_day, _)| month_and_day);
+    let without_year =
+        date.rsplit_once(',').map_or(date.as_str(), |(month_and_day, _)| month_and_day);
     let heading = format!("{}, {without_year}", weekday(day));
     let tasks = task_list(plan, day.into(), None.into());
 

@@ -12,7 +12,7 @@ use leptos::html::Div;
 use leptos::prelude::*;
 
 use super::{Source, percent_of};
-use crate::{Recording, format};
+use crate::{Recording, format, to_millis};
 
 /// The most round steps that a new y axis takes to reach the peak.
 const AXIS_STEPS: f64 = 5.0;
@@ -20,6 +20,8 @@ const AXIS_STEPS: f64 = 5.0;
 const MAX_HEADROOM: f64 = 4.0;
 /// How many reporting intervals Page Up and Page Down move the cursor by.
 const PAGE_INTERVALS: isize = 10;
+/// The `buttons` of a pointer event while only a finger or the left mouse button is down.
+const PRIMARY_BUTTON: u16 = 1;
 
 /// Goodput, offered load, and errors, as clients see them.
 pub const THROUGHPUT: ChartSpec =
@@ -67,7 +69,7 @@ fn overall(recording: &Recording, index: usize) -> Option<&Stats> {
 
 /// Returns a quantile of the latency of successes in one interval, in milliseconds.
 fn latency(recording: &Recording, index: usize, quantile: f64) -> Option<f64> {
-    Some(overall(recording, index)?.latency.quantile(quantile)?.0 as f64 / 1e3)
+    overall(recording, index)?.latency.quantile(quantile).map(to_millis)
 }
 
 /// What a chart's values measure.
@@ -387,7 +389,8 @@ fn scrubber(
 
     let on_drag = move |event: PointerEvent| {
         // A mostly vertical move is the start of a scroll.
-        if event.buttons() == 1 && event.movement_x().abs() > event.movement_y().abs() {
+        if event.buttons() == PRIMARY_BUTTON && event.movement_x().abs() > event.movement_y().abs()
+        {
             seek_to(f64::from(event.client_x()));
         }
     };

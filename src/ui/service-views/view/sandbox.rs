@@ -68,7 +68,11 @@ fn design_menu(labels: Vec<String>, design: RwSignal<usize>) -> Option<impl Into
             </option>
         }
     });
-    let select = move |event| design.set(event_target_value(&event).parse().unwrap_or_default());
+    let select = move |event| {
+        if let Ok(index) = event_target_value(&event).parse() {
+            design.set(index);
+        }
+    };
 
     (options.len() > 1).then(|| {
         view! {
@@ -82,5 +86,6 @@ fn design_menu(labels: Vec<String>, design: RwSignal<usize>) -> Option<impl Into
 fn navigate(url: &str) {
     // Other sites can embed a lab, but not the sandbox.
     let is_embedded = window().top().ok().flatten() != Some(window());
+    // This fails only if the browser forbids the navigation, and there is no other way to open it.
     let _ = window().open_with_url_and_target(url, if is_embedded { "_blank" } else { "_self" });
 }

@@ -175,6 +175,7 @@ impl Axis {
     fn new(traces: &[Trace], recording: &Recording) -> Self {
         let run_end = recording.setup.workload.duration;
         let spans = traces.iter().flat_map(|trace| &trace.spans);
+        // A span that never ended lasts until the end of the run.
         let ends = spans.clone().flat_map(|span| [span.end.or(Some(run_end)), span.finished]);
         Self {
             start: spans.map(|span| span.start).min().unwrap_or_default(),

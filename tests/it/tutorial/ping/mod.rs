@@ -106,8 +106,8 @@ impl Protocol for Ping {
     fn describe(&self, note: &String) -> String {
         note.clone()
     }
-    fn state_label(&self, node: &Node) -> String {
-        format!("{} ×{}", node.0, if node.1 { ", answered" } else { "" })
+    fn state_label(&self, node: &Node) -> Option<String> {
+        Some(format!("{} ×{}", node.0, if node.1 { ", answered" } else { "" }))
     }
     fn properties() -> &'static [Property<Cluster<Self>>] {
         INVARIANTS

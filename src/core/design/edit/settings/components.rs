@@ -27,6 +27,8 @@ const INITIAL_SLOWDOWN: Slowdown = Slowdown { above: 20, per_request: 0.01 };
 const XFETCH_BETA: f64 = 1.0;
 /// The number of keys that range sharding divides among the shards.
 const SHARDED_KEYS: u64 = 10_000;
+/// The log that a broker becomes when its type changes.
+const INITIAL_LOG: BrokerKind = BrokerKind::Log { partitions: 16 };
 
 /// Declares the settings of the component with this name.
 pub(super) fn visit_component(
@@ -533,7 +535,7 @@ fn visit_database(form: &mut Form<'_>, database: &mut Database) {
 fn visit_broker(form: &mut Form<'_>, broker: &mut Broker) {
     let kinds = [
         (BrokerKind::Queue, "Work queue"),
-        (BrokerKind::Log { partitions: 16 }, "Partitioned log"),
+        (INITIAL_LOG, "Partitioned log"),
         (BrokerKind::PubSub, "Pub/sub"),
     ];
     form.variant(

@@ -20,6 +20,17 @@ const START_TIMES: u64 = 20;
 const INITIAL_RATE: f64 = 100.0;
 /// The number of keys after a change from a pattern that has no fixed number.
 const INITIAL_KEYS: u32 = 10_000;
+/// The share of requests for the hot key, after a change to that pattern.
+const INITIAL_HOT_SHARE: f64 = 0.3;
+/// The bursts after a change to that pattern.
+const INITIAL_BURSTS: Arrivals = Arrivals::Burst { size: 100, every: Some(SECOND) };
+/// The closed loop after a change to that pattern.
+const INITIAL_CLOSED_LOOP: Arrivals =
+    Arrivals::Closed { users: 100, think: Distribution::Exponential(SECOND) };
+/// The run's duration divided by the earliest time at which traffic can stop.
+const EARLIEST_STOP_DIVISOR: u64 = 100;
+/// The run's duration divided by the shortest duration of a fault.
+const SHORTEST_FAULT_DIVISOR: u64 = 300;
 
 /// Each kind of fault with its initial strength, and its name.
 const FAULTS: [(FaultKind, &str); 20] = [
@@ -93,7 +104,7 @@ pub(super) fn visit_traffic(
         "Stop",
         "Stop sending before the run ends.",
         &mut traffic.stop,
-        Micros(end.0 / 100)..=end,
+        Micros(end.0 / EARLIEST_STOP_DIVISOR)..=end,
     );
     form.optional(
         "Sessions",
@@ -159,8 +170,8 @@ fn visit_arrivals(form: &mut Form<'_>, arrivals: &mut Arrivals) {
         (Arrivals::Poisson(rate), "Random"),
         (Arrivals::Constant(rate), "Evenly spaced"),
         (Arrivals::Ramp { from: 0.0, to: rate }, "Ramp"),
-        (Arrivals::Burst { size: 100, every: Some(SECOND) }, "Bursts"),
-        (Arrivals::Closed { users: 100, think: Distribution::Exponential(SECOND) }, "Closed loop"),
+        (INITIAL_BURSTS, "Bursts"),
+        (INITIAL_CLOSED_LOOP, "Closed loop"),
     ];
     form.variant(
         "Arrivals",
@@ -203,7 +214,7 @@ fn visit_keys(form: &mut Form<'_>, pattern: &mut Keys) {
         (Keys::Session, "One per session"),
         (Keys::Uniform(keys), "Uniform"),
         (Keys::Zipf { keys, exponent: 1.0 }, "Zipf"),
-        (Keys::Hot { keys, share: 0.3 }, "One hot key"),
+        (Keys::Hot { keys, share: INITIAL_HOT_SHARE }, "One hot key"),
     ];
     form.variant("Keys", "Popular keys help caches and hurt shards.", pattern, &patterns);
 
@@ -239,7 +250,7 @@ pub(super) fn visit_fault(form: &mut Form<'_>, design: &Design, end: Micros, fau
             "Recover after",
             "Otherwise, it lasts until the run ends.",
             &mut fault.duration,
-            Micros(end.0 / 300)..=end,
+            Micros(end.0 / SHORTEST_FAULT_DIVISOR)..=end,
         );
     }
 }
@@ -288,6 +299,7 @@ fn visit_fault_target(form: &mut Form<'_>, design: &Design, fault: &mut Fault) {
         fault.instance = fault.component.is_some().then_some(0);
     }
 
+    // A fault that hits all components has no instances to choose from.
     let component =
         walk::components(design).find(|other| Some(other.name) == fault.component.as_deref());
     let instances = component.map_or(0, |component| component.instances().min(MAX_INSTANCES));

@@ -3,7 +3,7 @@
 use super::relay;
 use crate::causality::{
     ClockRule, Comparison, Computation, Event, EventId, Grade, HybridRule, LamportRule, MessageId,
-    VectorRule, VectorStamp, check, compare, pairs, stamps,
+    VectorRule, VectorTimestamp, check, compare, pairs, timestamps,
 };
 use crate::clocks::{Hybrid, Lamport, Reading};
 
@@ -15,7 +15,7 @@ fn format_number(reading: Reading) -> String {
 fn check_answer<R: ClockRule>(
     computation: &Computation,
     rule: &R,
-    (event, answer): (usize, R::Stamp),
+    (event, answer): (usize, R::Timestamp),
     (grade, explanation): (Grade, &str),
 ) {
     let mut answers = vec![None; event];
@@ -39,18 +39,19 @@ fn late_receive() -> Computation {
 }
 
 #[test]
-fn lamport_stamps_count_longest_path() {
-    let stamps: Vec<u64> = stamps(&relay(), &LamportRule).iter().map(|stamp| stamp.0).collect();
-    assert_eq!(stamps, [1, 2, 3, 4, 1, 3, 5]);
+fn lamport_timestamps_count_longest_path() {
+    let timestamps: Vec<u64> =
+        timestamps(&relay(), &LamportRule).iter().map(|timestamp| timestamp.0).collect();
+    assert_eq!(timestamps, [1, 2, 3, 4, 1, 3, 5]);
 }
 
 #[test]
 fn vector_rule_matches_computation() {
     let relay = relay();
-    let found = stamps(&relay, &VectorRule);
+    let found = timestamps(&relay, &VectorRule);
     assert_eq!(found[6].0, [2, 2, 2]);
-    for (id, stamp) in relay.ids().zip(&found) {
-        assert_eq!(stamp.0, relay.vector(id));
+    for (id, timestamp) in relay.ids().zip(&found) {
+        assert_eq!(timestamp.0, relay.vector(id));
     }
 }
 
@@ -58,7 +59,7 @@ fn vector_rule_matches_computation() {
 /// receives the timestamps (10,5), (10,4), (10,99), and (10,31). The sender's physical clock is
 /// fixed at 10, so its events get (10,0), (10,1), and so on.
 #[test]
-fn hybrid_stamps_match_paper() {
+fn hybrid_timestamps_match_paper() {
     let mut readings = Vec::new();
     let mut events = Vec::new();
     for count in 0..100 {
@@ -90,15 +91,17 @@ fn hybrid_stamps_match_paper() {
 
     let computation = Computation::from_events(["p", "q"], events).unwrap();
     let rule = HybridRule { readings: &readings, format_reading: format_number };
-    let found: Vec<(i64, u32)> =
-        stamps(&computation, &rule)[100..].iter().map(|stamp| (stamp.l.0, stamp.c)).collect();
+    let found: Vec<(i64, u32)> = timestamps(&computation, &rule)[100..]
+        .iter()
+        .map(|timestamp| (timestamp.l.0, timestamp.c))
+        .collect();
 
     let published = [(5, 0), (6, 0), (10, 6), (10, 7), (10, 8), (10, 100), (11, 0), (11, 1)];
     assert_eq!(found, published);
 }
 
 #[test]
-fn multiple_receives_use_latest_stamp() {
+fn multiple_receives_use_latest_timestamp() {
     let m1 = MessageId(1);
     let m2 = MessageId(2);
     let events = [
@@ -109,34 +112,34 @@ fn multiple_receives_use_latest_stamp() {
     ];
     let computation = Computation::from_events(["a", "b", "c"], events).unwrap();
 
-    assert_eq!(stamps(&computation, &LamportRule)[3], Lamport(3));
-    assert_eq!(stamps(&computation, &VectorRule)[3].0, [1, 2, 1]);
+    assert_eq!(timestamps(&computation, &LamportRule)[3], Lamport(3));
+    assert_eq!(timestamps(&computation, &VectorRule)[3].0, [1, 2, 1]);
 
     let readings = [7, 9, 9, 8].map(Reading);
     let rule = HybridRule { readings: &readings, format_reading: format_number };
     let expected = Hybrid { l: Reading(9), c: 2 };
-    assert_eq!(stamps(&computation, &rule)[3], expected);
+    assert_eq!(timestamps(&computation, &rule)[3], expected);
 }
 
 #[test]
-fn lamport_stamps_order_concurrent_events() {
+fn lamport_timestamps_order_concurrent_events() {
     let relay = relay();
     let expected =
         Comparison { agreeing: 13, invented: 6, concurrent_tied: 2, ..Comparison::default() };
-    let lamport = stamps(&relay, &LamportRule);
+    let lamport = timestamps(&relay, &LamportRule);
     assert_eq!(compare(&relay, &lamport), expected);
 
     let invented = pairs(&relay, &lamport)
-        .find(|pair| pair.concurrent && pair.stamps.is_some_and(std::cmp::Ordering::is_ne));
+        .find(|pair| pair.concurrent && pair.timestamps.is_some_and(std::cmp::Ordering::is_ne));
     let invented = invented.map(|pair| (pair.first, pair.second));
     assert_eq!(invented, Some((EventId(1), EventId(4))));
 }
 
 #[test]
-fn vector_stamps_match_causal_order() {
+fn vector_timestamps_match_causal_order() {
     let relay = relay();
     let expected = Comparison { agreeing: 13, recognized: 8, ..Comparison::default() };
-    assert_eq!(compare(&relay, &stamps(&relay, &VectorRule)), expected);
+    assert_eq!(compare(&relay, &timestamps(&relay, &VectorRule)), expected);
 }
 
 #[test]
@@ -152,7 +155,7 @@ fn physical_clock_may_contradict_causality() {
     assert_eq!(compare(&computation, &readings), expected);
 
     let hybrid = HybridRule { readings: &readings, format_reading: format_number };
-    let hybrid = compare(&computation, &stamps(&computation, &hybrid));
+    let hybrid = compare(&computation, &timestamps(&computation, &hybrid));
     assert_eq!(hybrid.agreeing, 3);
 }
 
@@ -194,7 +197,7 @@ fn explains_incorrect_answer() {
     check_answer(
         &late_receive(),
         &VectorRule,
-        (8, VectorStamp(vec![5, 3])),
+        (8, VectorTimestamp(vec![5, 3])),
         (
             Grade::Incorrect,
             "Not [5, 3]: a receive takes the element-wise max of the local and message vectors, \
@@ -204,7 +207,7 @@ fn explains_incorrect_answer() {
     check_answer(
         &late_receive(),
         &VectorRule,
-        (1, VectorStamp(vec![2])),
+        (1, VectorTimestamp(vec![2])),
         (
             Grade::Incorrect,
             "Not [2]: a local or send event increments the process's own entry (a): \

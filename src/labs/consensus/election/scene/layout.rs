@@ -50,6 +50,13 @@ impl Place {
     }
 }
 
+/// The top corner in which a client is drawn.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Corner {
+    Left,
+    Right,
+}
+
 /// The places of all nodes at one moment.
 #[derive(Clone, Debug)]
 pub(super) struct Layout {
@@ -98,11 +105,14 @@ impl Layout {
         })
     }
 
-    /// Returns the icon of the client in the top left or the top right corner.
-    pub fn client(&self, is_left: bool) -> Rect {
+    /// Returns the icon of the client in a corner.
+    pub fn client(&self, corner: Corner) -> Rect {
         let size = self.canvas.pick(26.0, 44.0);
         let margin = self.canvas.pick(8.0, 12.0);
-        let left = if is_left { margin } else { self.canvas.bounds().right - margin - size };
+        let left = match corner {
+            Corner::Left => margin,
+            Corner::Right => self.canvas.bounds().right - margin - size,
+        };
         Rect::new(left, margin, size, size)
     }
 

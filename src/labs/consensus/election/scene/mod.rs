@@ -14,7 +14,7 @@ use hb_diagram::scene::{
 use hb_sim::protocol::{Cluster, Member, NodeId, Protocol as _, Status};
 use hb_sim::{History, Micros};
 
-use self::layout::{Layout, Place, Tier};
+use self::layout::{Corner, Layout, Place, Tier};
 use self::moment::Moment;
 use super::Election;
 use super::protocol::{Role, Timer};
@@ -224,23 +224,23 @@ impl Painter<'_> {
         let is_alone = clients.len() == 1;
         for (index, (write, place)) in clients.into_iter().enumerate() {
             let is_left = if is_alone { self.is_on_left(place) } else { index == 0 };
-            self.client(write, place, is_left);
+            let corner = if is_left { Corner::Left } else { Corner::Right };
+            self.client(write, place, corner);
         }
     }
 
-    fn client(&mut self, write: AcceptedWrite, target: Place, is_left: bool) {
+    fn client(&mut self, write: AcceptedWrite, target: Place, corner: Corner) {
         const GAP: f64 = 5.0;
 
         let key = format!("client/{}", write.node);
-        let bounds = self.layout.client(is_left);
+        let bounds = self.layout.client(corner);
         let tone = self.leader_tone(write.node);
         self.scene.add(&key, Actor::new(Icon::Person, bounds, tone));
 
         let (text, result_tone) = wording::write_result(self.moment, write);
-        let (anchor, align) = if is_left {
-            (bounds.right_center().offset(GAP, 0.0), Align::Start)
-        } else {
-            (bounds.left_center().offset(-GAP, 0.0), Align::End)
+        let (anchor, align) = match corner {
+            Corner::Left => (bounds.right_center().offset(GAP, 0.0), Align::Start),
+            Corner::Right => (bounds.left_center().offset(-GAP, 0.0), Align::End),
         };
         let pill = Pill::new(text, anchor, result_tone).align(align);
         let pill = if result_tone == Tone::Red { pill.filled() } else { pill };
@@ -250,9 +250,12 @@ impl Painter<'_> {
         let reach = target.icon.expanded(GAP);
         let route = match target.tier {
             Tier::Top => {
-                let end = if is_left { reach.left_center() } else { reach.right_center() };
-                let corner = Point::new(start.x, end.y);
-                Route([start, start.toward(corner, 0.8), end.toward(corner, 0.8), end])
+                let end = match corner {
+                    Corner::Left => reach.left_center(),
+                    Corner::Right => reach.right_center(),
+                };
+                let bend = Point::new(start.x, end.y);
+                Route([start, start.toward(bend, 0.8), end.toward(bend, 0.8), end])
             }
             Tier::Bottom => Route::vertical(start, reach.top_center().offset(-10.0, 0.0)),
             // A line would cross the ring. The client has the color of its leader instead.

@@ -77,8 +77,11 @@ fn leader_state(moment: &Moment, node: NodeId, member: &Member<Election>) -> (St
 
 /// Formats the time left on a timer.
 pub(super) fn countdown(left: Micros) -> String {
+    /// The shortest time, in milliseconds, that shows in seconds with one decimal place.
+    const TENTH_OF_A_SECOND: u64 = 100;
+
     match left.0 / 1_000 {
-        millis @ ..100 => format!("{millis} ms"),
+        millis @ ..TENTH_OF_A_SECOND => format!("{millis} ms"),
         millis => format!("{:.1} s", millis as f64 / 1_000.0),
     }
 }

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use hb_diagram::scene::Tone;
-use hb_sim::capitalize;
 use hb_sim::protocol::{Cluster, NodeId, Status};
+use hb_sim::{Micros, capitalize};
 
 use super::story::{Attempt, Breach, Duel, Exchange, Outcome, Story, Transit};
 use super::{proposer_tone, value_tone};
@@ -113,7 +113,7 @@ fn explain_duel(params: &Params, story: &Story, duel: Duel) -> Option<String> {
             story.ballot_count,
             node_name(params, quitter)
         )),
-        None if params.max_backoff.0 > 0 && has_rival_won => {
+        None if params.max_backoff > Micros::ZERO && has_rival_won => {
             Some(format!("{loser} backed off, so {rival} had time to finish."))
         }
         None => None,

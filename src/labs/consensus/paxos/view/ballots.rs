@@ -91,7 +91,8 @@ fn title(params: &Params, summary: &BallotSummary) -> String {
     }
 }
 
-/// Returns the CSS class for the color of the proposer that originated the value.
+/// Returns the CSS class for the color of the proposer that originated the value. Class 0 is for
+/// no value, or one that no proposer originated.
 fn color_class(value: Option<Value>) -> String {
     let proposer = value.and_then(Value::proposer).unwrap_or_default();
     format!("paxos-value-{proposer}")

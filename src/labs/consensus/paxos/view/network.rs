@@ -8,7 +8,7 @@ use crate::paxos::Params;
 use hb_components::dom::browser;
 use hb_components::player::figure_config::Figure;
 use hb_sim::ActionTarget;
-use hb_sim::protocol::MessageView;
+use hb_sim::protocol::{MessageView, faults};
 
 /// The ballot table, with a button for each in-flight message. A message that is never clicked is
 /// lost.
@@ -45,7 +45,7 @@ pub fn ManualDelivery(player: PaxosPlayer) -> impl IntoView {
     // An inline figure always keeps its own run.
     let can_switch_scenario = use_context::<Figure>().is_none();
     let is_idle = Memo::new(move |_| {
-        let is_held = playback.actions().iter().any(|action| action.kind == "hold");
+        let is_held = playback.actions().iter().any(|action| action.kind == faults::HOLD.id);
         !is_held && pending.with(|columns| columns.iter().all(Vec::is_empty))
     });
 

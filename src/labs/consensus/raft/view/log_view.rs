@@ -4,6 +4,7 @@ use leptos::ev::{MouseEvent, PointerEvent};
 use leptos::prelude::*;
 
 use super::layout::{Cell, CellContent, Columns, LogsLayout, ProgressMarkers, Row};
+use super::legend::compact_legend;
 use super::scroll::{LogEndLink, LogScroll, ScrollButtons};
 use crate::raft::Raft;
 use crate::raft::inspector::election_timer;
@@ -20,8 +21,8 @@ use hb_components::player::playback::{Playback, Player};
 use hb_components::player::snapshot::{WorldSnapshot, distinct_snapshot};
 use hb_components::reactive::memo::scoped_memo;
 use hb_components::reactive::shared::Shared;
+use hb_sim::ActionTarget;
 use hb_sim::protocol::{Cluster, NodeId};
-use hb_sim::{ActionTarget, Micros};
 
 /// An entry's offset from the top of its row.
 const CELL_OFFSET: f64 = 4.0;
@@ -105,7 +106,7 @@ pub fn LogsView(
                     </FullLabOnly>
                     <ColumnHeaders columns />
                     <For each=move || nodes.get() key=|node| *node let:node>
-                        <ServerRow playback snapshot logs scroll node />
+                        <ServerRow playback snapshot logs columns scroll node />
                     </For>
                     <ScrollButtons columns scroll />
                 </svg>
@@ -115,65 +116,21 @@ pub fn LogsView(
     }
 }
 
-/// Renders a short form of [`full_legend`] for inline figures.
-fn compact_legend() -> impl IntoView {
-    view! {
-        <ul class="raft-legend" aria-label="Legend">
-            <li>
-                <svg class="legend-icon" viewBox="0 0 16 16" aria-hidden="true">
-                    <rect class="legend-hollow" x="1" y="1" width="14" height="14" rx="3" />
-                </svg>
-                " entry and its term"
-            </li>
-            <li>
-                <svg class="legend-icon" viewBox="0 0 16 16" aria-hidden="true">
-                    <rect
-                        class="legend-hollow is-dashed"
-                        x="1"
-                        y="1"
-                        width="14"
-                        height="14"
-                        rx="3"
-                    />
-                </svg>
-                " in flight"
-            </li>
-            <li>
-                <svg class="legend-icon" viewBox="0 0 16 16" aria-hidden="true">
-                    <rect class="raft-common" x="1" y="1" width="14" height="14" rx="3" />
-                </svg>
-                " on a majority"
-            </li>
-            <li>
-                <svg class="legend-icon" viewBox="0 0 16 16" aria-hidden="true">
-                    <rect class="legend-filled" x="1" y="1" width="14" height="14" rx="3" />
-                </svg>
-                " committed"
-            </li>
-            <li>
-                <svg class="legend-icon" viewBox="0 0 16 16" aria-hidden="true">
-                    <rect class="raft-timer" y="6" width="16" height="4" />
-                </svg>
-                " election timer"
-            </li>
-        </ul>
-    }
-}
-
 /// A legend for committed entries, in the colors currently on screen.
 #[component]
 fn CommittedLegend(logs: Memo<Shared<LogsLayout>>) -> impl IntoView {
     let terms = Memo::new(move |_| logs.with(|logs| logs.committed_terms.clone()));
     let content = move || {
         let terms = terms.get();
-        let offsets = || (0_u32..).map(|index| 4.0 + 12.0 * f64::from(index));
-        let squares = terms.iter().zip(offsets()).map(|(term, x)| {
+        let offset = |position: usize| 4.0 + 12.0 * position as f64;
+        let squares = terms.iter().enumerate().map(|(position, term)| {
+            let x = offset(position);
             let class = format!("raft-key {}", term_class(*term));
             svg! { <rect class=class x={format_coord(x)} y="5" width="10" height="10" rx="2" /> }
         });
         let squares = squares.collect_view();
 
-        let label_x = offsets().nth(terms.len()).unwrap_or_default() + 1.0;
+        let label_x = offset(terms.len()) + 1.0;
         (!terms.is_empty()).then(|| {
             svg! {
                 {squares}
@@ -182,68 +139,6 @@ fn CommittedLegend(logs: Memo<Shared<LogsLayout>>) -> impl IntoView {
         })
     };
     svg! { <g>{content}</g> }
-}
-
-/// Renders the legend that explains every symbol.
-pub fn full_legend() -> AnyView {
-    view! {
-        <ul>
-            <li>
-                <svg class="legend-icon lane-2" viewBox="0 0 16 16" aria-hidden="true">
-                    <rect class="legend-filled" x="1" y="1" width="14" height="14" rx="3" />
-                </svg>
-                " Filled: the server knows the entry is committed. Each term has its own color; t2 \
-                 means term 2."
-            </li>
-            <li>
-                <svg class="legend-icon lane-2" viewBox="0 0 16 16" aria-hidden="true">
-                    <rect class="legend-hollow" x="1" y="1" width="14" height="14" rx="3" />
-                </svg>
-                " Outlined: the server has the entry but doesn’t know whether it is committed."
-            </li>
-            <li>
-                <svg class="legend-icon lane-2" viewBox="0 0 16 16" aria-hidden="true">
-                    <rect
-                        class="legend-hollow is-dashed"
-                        x="1"
-                        y="1"
-                        width="14"
-                        height="14"
-                        rx="3"
-                    />
-                </svg>
-                " Dashed: the entry is in flight to the server."
-            </li>
-            <li>
-                <svg class="legend-icon" viewBox="0 0 16 16" aria-hidden="true">
-                    <rect class="raft-common" width="16" height="16" rx="3" />
-                </svg>
-                " Shaded: the entry is stored on a majority."
-            </li>
-            <li>
-                <s class="legend-lost">"x=1"</s>
-                " Struck out: an entry that a newer leader overwrote."
-            </li>
-            <li>
-                <b>"↻"</b>
-                " A duplicate command, retried because the client got no response. It is applied \
-                 only once."
-            </li>
-            <li>
-                <b>"▲"</b>
-                " matchIndex: the last entry the leader knows is replicated on this server. "
-                <b>"△"</b>
-                " nextIndex: the next entry the leader will send."
-            </li>
-            <li>
-                <svg class="legend-icon" viewBox="0 0 16 16" aria-hidden="true">
-                    <rect class="raft-timer" y="6" width="16" height="4" />
-                </svg>
-                " Bar under a server’s name: time left before it starts an election."
-            </li>
-        </ul>
-    }
-    .into_any()
 }
 
 /// The index labels above the columns.
@@ -268,6 +163,7 @@ fn ServerRow(
     playback: Playback,
     snapshot: SnapshotMemo,
     logs: Memo<Shared<LogsLayout>>,
+    columns: Memo<Columns>,
     scroll: LogScroll,
     node: NodeId,
 ) -> impl IntoView {
@@ -275,7 +171,6 @@ fn ServerRow(
     let row = Memo::new(move |_| {
         logs.with(|logs| logs.rows.iter().find(|row| row.node == node).cloned())
     });
-    let columns = Memo::new(move |_| logs.with(|logs| logs.columns));
     let markers = Memo::new(move |_| row.with(|row| row.as_ref()?.markers));
     let end = Memo::new(move |_| row.with(|row| row.as_ref()?.offscreen_end.clone()));
 
@@ -338,9 +233,11 @@ fn ServerRow(
 fn ElectionTimerBar(playback: Playback, snapshot: SnapshotMemo, node: NodeId) -> impl IntoView {
     let timer = Memo::new(move |_| snapshot.with(|snapshot| election_timer(&snapshot.world, node)));
     let bar_transform = move || {
-        let (at, max_timeout) = timer.get().unwrap_or((Micros::ZERO, Micros(1)));
-        let remaining = at.minus(playback.at()).signed();
-        let fraction = ratio(remaining, max_timeout.signed().max(1)).clamp(0.0, 1.0);
+        // The bar is empty while the timer isn't running.
+        let fraction = timer.get().map_or(0.0, |(expires_at, max_timeout)| {
+            let remaining = expires_at.minus(playback.at()).signed();
+            ratio(remaining, max_timeout.signed().max(1)).clamp(0.0, 1.0)
+        });
         format!("translate(4 39) scale({fraction:.3} 1)")
     };
 

@@ -2,6 +2,7 @@
 //! term, and those shared by all protocols.
 
 mod layout;
+mod legend;
 mod log_view;
 mod scroll;
 
@@ -15,7 +16,8 @@ use hb_components::player::snapshot::current_snapshot;
 use hb_components::widgets::visualizations::Visualization;
 use hb_sim::protocol::Cluster;
 use hb_sim::{ActionTarget, Micros};
-use log_view::{LogsView, full_legend};
+use legend::full_legend;
+use log_view::LogsView;
 
 /// Renders the lab with the given run.
 #[must_use]

@@ -42,9 +42,14 @@ impl Editor {
         self.selection.set(Some(index));
     }
 
+    /// Applies an edit as its own undo step.
+    pub fn apply(self, edit: Edit) {
+        self.try_apply(edit, false);
+    }
+
     /// Applies an edit and returns whether it changed anything. With `coalesce`, it shares the
     /// previous edit's undo step.
-    pub fn apply(self, edit: Edit, coalesce: bool) -> bool {
+    pub fn try_apply(self, edit: Edit, coalesce: bool) -> bool {
         let playback = self.player.playback;
         let before = untrack(|| self.operations());
         let Some(after) = edit.apply(&before).filter(|after| *after != before) else {
@@ -137,16 +142,17 @@ pub fn Toolbar(editor: Editor) -> impl IntoView {
     let client = RwSignal::new(0);
     let object = RwSignal::new(0);
 
-    let apply = move |edit| _ = editor.apply(edit, false);
     let add = move |is_write| {
-        apply(Edit::Add {
+        editor.apply(Edit::Add {
             client: client.get_untracked(),
             object: object.get_untracked(),
             is_write,
         });
     };
     let remove = move |_| {
-        apply(Edit::Remove(untrack(|| editor.selected()).unwrap_or_default()));
+        if let Some(index) = untrack(|| editor.selected()) {
+            editor.apply(Edit::Remove(index));
+        }
     };
 
     let remove_label = move || {
@@ -182,7 +188,7 @@ pub fn Toolbar(editor: Editor) -> impl IntoView {
                 type="button"
                 data-command="clear"
                 aria-disabled=is_empty
-                on:click=move |_| apply(Edit::Clear)
+                on:click=move |_| editor.apply(Edit::Clear)
             >
                 "Clear"
             </button>
@@ -216,7 +222,7 @@ fn result_menu(editor: Editor) -> impl IntoView {
         if let Some(index) = untrack(|| editor.selected())
             && let Ok(value) = event_target_value(&event).parse()
         {
-            editor.apply(Edit::SetResult(index, value), false);
+            editor.apply(Edit::SetResult(index, value));
         }
     };
 
@@ -234,7 +240,9 @@ fn menu(label: &'static str, names: Vec<String>, selected: RwSignal<usize>) -> i
         .enumerate()
         .map(|(index, name)| view! { <option value=index.to_string()>{name}</option> });
     let on_change = move |event: leptos::ev::Event| {
-        selected.set(event_target_value(&event).parse().unwrap_or_default());
+        if let Ok(index) = event_target_value(&event).parse::<usize>() {
+            selected.set(index);
+        }
     };
 
     view! {

@@ -128,7 +128,7 @@ fn result_buttons(editor: Editor) -> AnyView {
 }
 
 fn change_result(editor: Editor, read: usize) {
-    editor.apply(Edit::CycleResult(read), false);
+    editor.apply(Edit::CycleResult(read));
 }
 
 fn timeline_legend() -> AnyView {

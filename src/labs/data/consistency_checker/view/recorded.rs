@@ -35,7 +35,7 @@ pub struct Importer {
     playback: Playback,
     task: Task<Result<Report, String>>,
     checked: RwSignal<Option<Checked>>,
-    error: RwSignal<String>,
+    error: RwSignal<Option<String>>,
 }
 
 impl Importer {
@@ -85,7 +85,7 @@ impl Importer {
     }
 
     fn check(self, name: String, request: Request) {
-        self.error.set(String::new());
+        self.error.set(None);
         self.task.start(&request.clone(), move |result| match result {
             Ok(report) => {
                 self.checked.set(Some(Checked { name, request, report }));
@@ -97,7 +97,7 @@ impl Importer {
 
     fn fail(self, name: &str, reason: &str) {
         self.task.cancel();
-        self.error.set(format!("Couldn’t open {name}: {reason}. Nothing was changed."));
+        self.error.set(Some(format!("Couldn’t open {name}: {reason}. Nothing was changed.")));
     }
 
     /// Switches visualizations, which hides the focused control.
@@ -176,7 +176,7 @@ pub fn OpenHistory(importer: Importer) -> impl IntoView {
     };
     let error = move || match task.state.get() {
         TaskState::Failed => Some(WORKER_FAILED.to_owned()),
-        _ => Some(importer.error.get()).filter(|error| !error.is_empty()),
+        _ => importer.error.get(),
     };
     let alert = move || {
         error().map(|error| {

@@ -142,7 +142,7 @@ fn button(editor: Editor, state: Signal<ButtonState>) -> AnyView {
         }
         Some(Press::Operation(index)) => {
             editor.select(index);
-            editor.apply(Edit::CycleResult(index), false);
+            editor.apply(Edit::CycleResult(index));
         }
         None => {}
     };
@@ -221,7 +221,7 @@ fn operation_controls(
         let value = Signal::derive(move || time(op()));
         let value_text = Signal::derive(move || format!("{} ms", value.get()));
         let on_change = Callback::new(move |(to, coalesce): (i64, bool)| {
-            editor.apply(edit(index, to), coalesce)
+            editor.try_apply(edit(index, to), coalesce)
         });
         view! {
             <DragSlider id label value value_text on_change drag_range at>

@@ -51,7 +51,6 @@ pub fn attempts(data: DataKind, attempt: &Attempt) -> [String; 2] {
         return [format!("✗ Rejected: {short}"), "✗ Rejected".to_owned()];
     }
 
-    let item = |index: usize| ITEMS.get(index).copied().unwrap_or_default();
     let long = match attempt.edit {
         Edit::Increment(delta @ ..=0) if data == DataKind::Account => {
             format!("Withdraw €{}", -delta)
@@ -59,8 +58,8 @@ pub fn attempts(data: DataKind, attempt: &Attempt) -> [String; 2] {
         Edit::Increment(delta) if data == DataKind::Account => format!("Deposit €{delta}"),
         Edit::Increment(-1 | 1) => format!("{short} like"),
         Edit::Increment(_) => format!("{short} likes"),
-        Edit::Add(index) => format!("Add {}", item(index)),
-        Edit::Remove(index) => format!("Remove {}", item(index)),
+        Edit::Add(index) => format!("Add {}", ITEMS[index]),
+        Edit::Remove(index) => format!("Remove {}", ITEMS[index]),
         Edit::Transfer { to, amount } => format!("Give {amount} to {}", name(to)),
         Edit::Splice(ref splice) if splice.insert.is_empty() => "Delete".to_owned(),
         Edit::Splice(ref splice) => format!("Type “{}”", splice.insert.trim()),

@@ -205,7 +205,8 @@ pub(super) fn busiest_load(moment: &Moment<'_>) -> String {
         return format!("{} of {}", percent(share), counted(sample.owners.len() as u64, "key"));
     }
 
-    let (_, share) = moment.busiest().unwrap_or_default();
+    // With no servers left, the load is zero.
+    let share = moment.busiest().map_or(0.0, |(_, share)| share);
     let load = if moment.is_skewed() { "requests" } else { "keys" };
     format!("{} of {load}", percent(share))
 }

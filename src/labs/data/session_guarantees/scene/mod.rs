@@ -104,10 +104,18 @@ fn token_entry(moment: &Moment) -> Option<u64> {
     entry_number(&moment.store, written.map(|(index, _)| index).chain(seen).max()?)
 }
 
-/// Returns the guarantee that the example is about, its name, and the page that tests it.
-fn tested(moment: &Moment) -> Option<(Guarantee, &'static str, &Page)> {
-    let (guarantee, name) = GUARANTEES.get(moment.topic)?;
-    Some((*guarantee, name, last_page(&moment.store, moment.topic)?))
+/// The guarantee that an example is about, and the page that tests it.
+struct Tested<'a> {
+    guarantee: Guarantee,
+    name: &'static str,
+    page: &'a Page,
+}
+
+/// Returns what the current example tests, once its last page has been served.
+fn tested(moment: &Moment) -> Option<Tested<'_>> {
+    let &(guarantee, name) = GUARANTEES.get(moment.topic)?;
+    let page = last_page(&moment.store, moment.topic)?;
+    Some(Tested { guarantee, name, page })
 }
 
 fn description(moment: &Moment) -> String {
@@ -125,7 +133,7 @@ fn description(moment: &Moment) -> String {
 }
 
 fn verdict(moment: &Moment) -> Option<(String, Tone)> {
-    let (guarantee, name, page) = tested(moment)?;
+    let Tested { guarantee, name, page } = tested(moment)?;
     Some(if page.missing_for(guarantee).is_empty() {
         (format!("✓ Keeps “{name}”"), Tone::Green)
     } else {
@@ -138,7 +146,7 @@ fn callout(moment: &Moment) -> Option<String> {
         return Some(format!("The read waits until {} has the post.", NAMES[request.routed_to]));
     }
 
-    let (guarantee, _, page) = tested(moment)?;
+    let Tested { guarantee, page, .. } = tested(moment)?;
     Some(if page.missing().is_empty() {
         explain_success(moment, page)
     } else {

@@ -43,7 +43,7 @@ impl<'a> Chart<'a> {
     pub fn new(moment: &'a Moment<'a>, end: Micros, canvas: Canvas) -> Self {
         if canvas == Canvas::Narrow {
             let heights = moment.gaps.iter().map(|gap| {
-                let silence = gap.until.min(moment.now).minus(gap.from);
+                let silence = gap.end_as_of(moment.now).minus(gap.from);
                 silence.max(gap.timeout().plus(HEADROOM))
             });
             return Self {
@@ -56,7 +56,7 @@ impl<'a> Chart<'a> {
         }
 
         let heights = moment.trace.gaps.iter().map(|gap| {
-            let silence = gap.until.min(end).minus(gap.from);
+            let silence = gap.end_as_of(end).minus(gap.from);
             silence.max(gap.timeout())
         });
         Self {
@@ -81,7 +81,7 @@ impl<'a> Chart<'a> {
     /// Draws the silence as a sawtooth, with one tooth for each gap.
     fn add_silence(&self, scene: &mut Scene) {
         let teeth = self.moment.gaps.iter().flat_map(|gap| {
-            let end = gap.until.min(self.moment.now);
+            let end = gap.end_as_of(self.moment.now);
             [self.shares(gap.from, Micros::ZERO), self.shares(end, end.minus(gap.from))]
         });
         scene.add("silence", Trend { bounds: self.plot, points: teeth.collect(), tone: MONITOR });
@@ -233,7 +233,7 @@ impl<'a> Chart<'a> {
 
     /// Returns the top of a gap's tooth, so far.
     fn peak(&self, gap: &Gap) -> Point {
-        let end = gap.until.min(self.moment.now);
+        let end = gap.end_as_of(self.moment.now);
         self.point(end, end.minus(gap.from))
     }
 

@@ -63,7 +63,7 @@ impl<'a> Moment<'a> {
 
     /// Returns how many heartbeats have been lost during `gap`, so far.
     pub fn losses_in(&self, gap: &Gap) -> usize {
-        self.losses.iter().filter(|sent| (gap.from..gap.until).contains(sent)).count()
+        self.losses.iter().filter(|sent| gap.contains(**sent)).count()
     }
 
     /// Iterates over the gaps that have raised a false alarm so far.

@@ -114,9 +114,11 @@ fn add_first_calls(scene: &mut Scene, moment: &Moment<'_>, grid: Grid) {
     if moment.informed() > MAX_FOLLOWED {
         return;
     }
-    for (index, node) in moment.epidemic.nodes.iter().enumerate().skip(1) {
-        if node.informed_round == moment.round.number {
-            let route = Route::straight(grid.center(node.informed_by), grid.center(index));
+    for (index, node) in moment.epidemic.nodes.iter().enumerate() {
+        if let Some(sender) = node.informed_by
+            && node.informed_round == Some(moment.round.number)
+        {
+            let route = Route::straight(grid.center(sender), grid.center(index));
             scene.add(format!("call/{index}"), Link::arrow(route, SPREADING));
         }
     }

@@ -47,7 +47,7 @@ impl Focus {
 
 /// Returns whether no path connects two events, which vector timestamps capture exactly.
 pub(super) fn are_concurrent(events: &[ProcessEvent], first: usize, second: usize) -> bool {
-    events[first].stamps.vector.partial_cmp(&events[second].stamps.vector).is_none()
+    events[first].timestamps.vector.partial_cmp(&events[second].timestamps.vector).is_none()
 }
 
 /// The two ends of a message.

@@ -219,7 +219,7 @@ fn event_width(canvas: Canvas, run: &LogicalClocks) -> f64 {
         return widest.max(canvas.pick(30.0, 42.0));
     }
 
-    let counters = run.events().iter().flat_map(|event| &event.stamps.vector.0);
+    let counters = run.events().iter().flat_map(|event| &event.timestamps.vector.0);
     let widest = text_width(&wording::counter(run, 0, *counters.max().unwrap_or(&0)));
     if canvas == Canvas::Narrow && wording::names_counters(run) {
         widest + 16.0

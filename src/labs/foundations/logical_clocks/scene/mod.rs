@@ -32,7 +32,9 @@ const INCREMENT_RISE: f64 = 11.0;
 pub fn draw(history: &History<LogicalClocks>, at: Micros, canvas: Canvas) -> Scene {
     let at = at.min(history.end());
     let world = history.world_at(at);
-    let layout = Layout::new(canvas, history.last(), world.selected_event().unwrap_or(0));
+    // With nothing selected, the scene starts at the first event.
+    let anchor = world.selected_event().unwrap_or(0);
+    let layout = Layout::new(canvas, history.last(), anchor);
     let focus = Focus::of(&world, layout.shown.clone());
 
     let is_shown = |hop: &Hop| {
@@ -154,8 +156,8 @@ impl Painter<'_> {
         };
 
         if self.world.clock_kind() == ClockKind::Vector {
-            for (process, &counter) in events[index].stamps.vector.0.iter().enumerate() {
-                let counter_of = |event: usize| events[event].stamps.vector.0[process];
+            for (process, &counter) in events[index].timestamps.vector.0.iter().enumerate() {
+                let counter_of = |event: usize| events[event].timestamps.vector.0[process];
                 let is_filled = match counterpart {
                     Some(other) => counter > counter_of(other),
                     None if self.focus == Focus::Latest(index) => {
@@ -283,7 +285,7 @@ impl Painter<'_> {
             return;
         }
 
-        let received = event.stamps.lamport.0.saturating_sub(1);
+        let received = event.timestamps.lamport.0.saturating_sub(1);
         let anchor =
             self.layout.event(index).left_center().offset(-INCREMENT_RISE, -INCREMENT_RISE);
         let texts = [format!("gets {received}, adds 1"), format!("{received} + 1")];

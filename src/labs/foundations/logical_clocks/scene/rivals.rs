@@ -43,7 +43,7 @@ impl Rivals {
             [first, second].iter().all(|event| event.sends.is_none() && event.receives.is_empty());
         let are_inverted = world.clock_kind() == ClockKind::Lamport
             && first.at < second.at
-            && second.stamps.lamport.0 < first.stamps.lamport.0;
+            && second.timestamps.lamport.0 < first.timestamps.lamport.0;
         are_writes.then_some(Self { earlier, later, are_inverted })
     }
 
@@ -119,14 +119,14 @@ impl Rivals {
         if self.are_inverted {
             return vec![Row {
                 title: canvas.pick("Clock", "Lamport clock").to_owned(),
-                counts: writes.map(|write| write.stamps.lamport.0),
+                counts: writes.map(|write| write.timestamps.lamport.0),
                 tones: writes.map(|write| TONES[write.process]),
             }];
         }
 
         let row = |(process, name)| Row {
             title: format!("Events seen from {name}"),
-            counts: writes.map(|write| u64::from(write.stamps.vector.0[process])),
+            counts: writes.map(|write| u64::from(write.timestamps.vector.0[process])),
             tones: [TONES[process]; 2],
         };
         world.names().iter().enumerate().map(row).collect()

@@ -23,7 +23,7 @@ pub(super) fn heading(world: &LogicalClocks) -> &'static str {
 
 /// Returns an event's timestamp as the event log writes it.
 pub(super) fn timestamp(world: &LogicalClocks, event: usize) -> String {
-    world.events()[event].stamps.display(world.clock_kind(), world.names())
+    world.events()[event].timestamps.display(world.clock_kind(), world.names())
 }
 
 /// Returns the text in an event's box, which says what the number is if there is room.
@@ -81,7 +81,7 @@ impl Appearance {
     fn of(world: &LogicalClocks, earlier: usize, later: usize) -> Self {
         let earlier = &world.events()[earlier];
         let later = &world.events()[later];
-        match later.stamps.compare(&earlier.stamps, world.clock_kind()) {
+        match later.timestamps.compare(&earlier.timestamps, world.clock_kind()) {
             None => Self::Incomparable,
             Some(Ordering::Equal) => Self::Tied,
             Some(Ordering::Less) if earlier.at < later.at => Self::Inverted,
@@ -124,8 +124,8 @@ pub(super) fn callout(world: &LogicalClocks, focus: Focus) -> String {
 /// Explains how an event got its timestamp.
 fn rule(world: &LogicalClocks, event: &ProcessEvent) -> String {
     let process = &world.names()[event.process];
-    let timestamps = &event.stamps;
-    let counter_of = |index: usize| world.events()[index].stamps.lamport.0;
+    let timestamps = &event.timestamps;
+    let counter_of = |index: usize| world.events()[index].timestamps.lamport.0;
     let senders = event.receives.iter().filter_map(|message| world.sender(*message));
     let received = senders.map(counter_of).max();
     let own = event.previous.map_or(0, counter_of);
@@ -166,7 +166,7 @@ fn comparison(world: &LogicalClocks, earlier: usize, later: usize) -> String {
     // An event always knows more of its own process than a concurrent one does.
     let lead = |event: usize, other: usize| {
         let process = events[event].process;
-        let [more, fewer] = [event, other].map(|index| events[index].stamps.vector.0[process]);
+        let [more, fewer] = [event, other].map(|index| events[index].timestamps.vector.0[process]);
         format!("{} ({more} > {fewer})", world.names()[process])
     };
 

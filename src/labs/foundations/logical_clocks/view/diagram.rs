@@ -35,7 +35,7 @@ pub fn max_timestamp_width(world: &LogicalClocks) -> f64 {
     let longest = world
         .events()
         .iter()
-        .map(|event| event.stamps.display(world.clock_kind(), world.names()))
+        .map(|event| event.timestamps.display(world.clock_kind(), world.names()))
         .map(|text| text.chars().count())
         .max();
     let longest = cast::<u32>(longest.unwrap_or(0));
@@ -324,7 +324,7 @@ pub fn marks(state: EditorState, plot: &Plot, world: &LogicalClocks) -> impl Int
         counts[event.process] += 1;
         let is_above = counts[event.process].is_multiple_of(2);
 
-        let timestamp = event.stamps.display(world.clock_kind(), world.names());
+        let timestamp = event.timestamps.display(world.clock_kind(), world.names());
         marks.push(mark(state, plot, index, event, timestamp, is_above));
     }
     marks

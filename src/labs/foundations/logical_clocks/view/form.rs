@@ -41,6 +41,7 @@ pub fn AddForm(
     };
     let on_kind_change =
         move |event: leptos::ev::Event| is_message.set(event_target_value(&event) == "message");
+    let is_local = move || !is_message.get();
 
     view! {
         <form class="clock-form needs-wasm" aria-label="Add to the diagram" on:submit=submit>
@@ -58,15 +59,11 @@ pub fn AddForm(
             <label>
                 "at " <VisuallyHidden text="time " /> <MillisInput value=at name="add-at" /> " ms"
             </label>
-            <label hidden=move || {
-                !is_message.get()
-            }>
+            <label hidden=is_local>
                 "to " <VisuallyHidden text="process " />
                 <ProcessSelect state value=to name="add-to" />
             </label>
-            <label hidden=move || {
-                !is_message.get()
-            }>
+            <label hidden=is_local>
                 "taking " <VisuallyHidden text="a total of " />
                 <MillisInput value=latency name="add-takes" /> " ms"
             </label>
@@ -158,13 +155,14 @@ pub fn SelectionControls(
     let description =
         move || last().and_then(|position| state.describe_event(state.index_of(position)?));
 
-    let step = move |later: bool| {
+    let step = move |shift: fn(Micros, Micros) -> Micros| {
         let Some(position) = untrack(last) else {
             return;
         };
-        let at = if later { position.at.plus(SNAP) } else { position.at.minus(SNAP) };
-        state.move_to(position, at);
+        state.move_to(position, shift(position.at, SNAP));
     };
+    let move_earlier = move |_| step(Micros::minus);
+    let move_later = move |_| step(Micros::plus);
     let remove = move |_| {
         if let Some(position) = untrack(last) {
             state.remove(position);
@@ -180,10 +178,10 @@ pub fn SelectionControls(
             hidden=move || description().is_none()
         >
             <p>{description}</p>
-            <button type="button" data-command="earlier" on:click=move |_| step(false)>
+            <button type="button" data-command="earlier" on:click=move_earlier>
                 "5 ms earlier"
             </button>
-            <button type="button" data-command="later" on:click=move |_| step(true)>
+            <button type="button" data-command="later" on:click=move_later>
                 "5 ms later"
             </button>
             <button type="button" data-command="remove" on:click=remove>

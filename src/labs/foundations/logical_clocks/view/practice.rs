@@ -132,7 +132,7 @@ fn AnswerRow(state: EditorState, row: Row, grades: Memo<Vec<GradedAnswer>>) -> i
         (clock_kind == ClockKind::Hybrid).then(|| {
             state.world.with(|world| {
                 let event = world.events().get(index)?;
-                let value = format_reading(event.stamps.reading);
+                let value = format_reading(event.timestamps.reading);
                 Some(format!("; its clock reads {value}"))
             })
         })

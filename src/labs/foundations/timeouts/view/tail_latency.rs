@@ -27,6 +27,7 @@ fn draw(bounds: Bounds, params: &Params, stats: &Stats) -> Vec<AnyView> {
         x: latency_scale(bounds),
         y: Scale::log_with_zero((1e-5, 1.0), (bounds.height - 22.0, 54.0), 14.0),
     };
+    // Each tick is one call in this many.
     let y_ticks = [1, 10, 100, 1_000, 10_000, 100_000]
         .map(|total: u64| (1.0 / total.to_f64(), format_percent(1, total)));
 

@@ -38,6 +38,7 @@ impl Layout {
             abreast: if is_crowd { 4 } else { 1 },
         };
 
+        // An unbounded queue is still limited by its room on the canvas.
         let limit = state.params.limit.map_or(usize::MAX, cast);
         Self { canvas, producer, station: station.limited_to(limit), has_credits }
     }

@@ -11,6 +11,8 @@ use crate::capacity::world::is_overloaded;
 
 /// The zones' names. The last one fails.
 pub(super) const ZONES: [&str; 3] = ["Zone A", "Zone B", "Zone C"];
+/// From this utilization, the percentage has four digits and is too long for a zone.
+const UTILIZATION_LIMIT: f64 = 10.0;
 
 /// Adds the users, the zones that share their traffic, and what becomes of that traffic.
 pub(super) fn draw(scene: &mut Scene, canvas: Canvas, world: &Capacity) {
@@ -119,8 +121,9 @@ impl Zone {
         rack.draw(scene, &format!("{name}/servers"), floor.center(), machines);
 
         let status = match self.utilization {
-            // Far beyond capacity, the number is too long for the zone.
-            Some(Quantity(10.0.., _)) => "overloaded".to_owned(),
+            Some(utilization) if utilization.value() >= UTILIZATION_LIMIT => {
+                "overloaded".to_owned()
+            }
             Some(utilization) => format!("{utilization} busy"),
             None if self.is_up => return,
             None => "✗ down".to_owned(),

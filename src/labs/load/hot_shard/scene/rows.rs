@@ -18,6 +18,15 @@ const SIMILAR_LOAD_RATIO: f64 = 1.5;
 /// The distance from a row's bar up to the middle of the text above it.
 const HEADING_RISE: f64 = 9.0;
 
+/// What a row stands for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum RowKind {
+    /// One shard.
+    Single,
+    /// All the shards that have no row of their own.
+    Group,
+}
+
 /// Adds the users, the cache if there is one, and the shards.
 pub(super) fn draw(scene: &mut Scene, state: &State<'_>, canvas: Canvas) {
     // Even on a phone, a few subkeys need a row each.
@@ -177,7 +186,7 @@ impl Painter<'_> {
             Some(condition) => format!("{}: {condition}", shard.number()),
             None => format!("Shard {}", shard.number()),
         };
-        self.load(&key, row, shard, name, false);
+        self.load(&key, row, shard, name, RowKind::Single);
     }
 
     /// Adds one row for all the shards that don't have their own, with the busiest one's load.
@@ -191,11 +200,11 @@ impl Painter<'_> {
             let icon = Actor::new(Icon::Component(Kind::Database), bounds, shard_tone(shard));
             self.scene.add(format!("rest/{index}"), icon);
         }
-        self.load("rest", row, shard, format!("{} others", shards.len()), true);
+        self.load("rest", row, shard, format!("{} others", shards.len()), RowKind::Group);
     }
 
     /// Adds a row's name, its requests, and its bar. A group shows its busiest `shard`.
-    fn load(&mut self, key: &str, row: usize, shard: &Shard, name: String, is_group: bool) {
+    fn load(&mut self, key: &str, row: usize, shard: &Shard, name: String, kind: RowKind) {
         let track = self.layout.bar(row, 0.0, 1.0);
         let heading = Point::new(track.left, track.top - HEADING_RISE);
         let name = Label::new(name, heading, Tone::Ink).align(Align::Start);
@@ -205,13 +214,14 @@ impl Painter<'_> {
         self.requests(key, row, shard);
         if self.state.requests.started > 0 {
             self.bar(key, row, shard);
-            self.percentage(key, track, shard, is_group);
+            self.percentage(key, track, shard, kind);
         }
     }
 
     /// Adds a row's load as a percentage, at the end of its `track`.
-    fn percentage(&mut self, key: &str, track: Rect, shard: &Shard, is_group: bool) {
+    fn percentage(&mut self, key: &str, track: Rect, shard: &Shard, kind: RowKind) {
         let percent = wording::percent(shard.load);
+        let is_group = kind == RowKind::Group;
         let is_all_well = !self.state.shards.iter().any(Shard::is_overloaded);
         let anchor = track.right_center().offset(6.0, 0.0);
         let above_bar = Point::new(anchor.x, track.top - HEADING_RISE);

@@ -30,7 +30,10 @@ impl Shard {
 
     /// Returns whether its load is over 100% once rounded, as it's shown.
     pub fn is_overloaded(&self) -> bool {
-        self.load >= 1.005
+        /// The lowest load that rounds to 101%.
+        const OVERLOAD: f64 = 1.005;
+
+        self.load >= OVERLOAD
     }
 
     /// Returns whether the hottest key is a large part of its load.

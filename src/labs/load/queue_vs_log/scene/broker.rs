@@ -9,6 +9,7 @@ use super::{Painter, wording};
 use crate::queue_vs_log::Model;
 
 impl Painter<'_> {
+    /// Adds the broker of the system's model.
     pub(super) fn broker(&mut self) {
         match self.system.model() {
             Model::Queue => self.queue(),
@@ -21,6 +22,7 @@ impl Painter<'_> {
         }
     }
 
+    /// Adds a queue's messages, and a link to each worker from the message that it holds.
     fn queue(&mut self) {
         let system = self.system;
         let outline = self.layout.broker;
@@ -30,7 +32,9 @@ impl Painter<'_> {
         let layout = self.layout;
         let place = |position| layout.place(outline, position, system.params.messages);
         for (position, &message) in queued.iter().enumerate() {
-            let look = self.unprocessed(message, system.hiding(message).is_some());
+            let idle_look =
+                if system.hiding(message).is_some() { Look::Hidden } else { Look::Plain };
+            let look = self.unprocessed(message, idle_look);
             self.message(&format!("message/{message}"), message, place(position), look);
         }
 
@@ -68,6 +72,7 @@ impl Painter<'_> {
         }
     }
 
+    /// Adds one partition of a log, and a link from its offset to the worker that owns it.
     fn partition(&mut self, index: usize, partition: &Partition) {
         let system = self.system;
         let outline = self.layout.partition(index, system.partitions.len());
@@ -91,7 +96,7 @@ impl Painter<'_> {
         let place = |position| layout.place(outline, position, partition.final_length);
         for (position, &message) in partition.messages.iter().enumerate() {
             let is_read = position < partition.offset;
-            let look = if is_read { Look::Read } else { self.unprocessed(message, false) };
+            let look = if is_read { Look::Read } else { self.unprocessed(message, Look::Plain) };
             self.message(&format!("message/{message}"), message, place(position), look);
         }
 
@@ -104,6 +109,7 @@ impl Painter<'_> {
         self.link(&format!("link/{index}"), Some(source), owner, activity);
     }
 
+    /// Adds a topic, which is always empty, and a link to each subscriber.
     fn topic(&mut self) {
         self.add("outline", Group { bounds: self.layout.broker, tone: Tone::Gray });
         self.note_inside("Passes messages on, and stores nothing");
@@ -113,16 +119,15 @@ impl Painter<'_> {
         }
     }
 
-    /// Returns the look of a message that the broker still has to get processed.
-    fn unprocessed(&self, message: usize, is_hidden: bool) -> Look {
+    /// Returns the look of a message that awaits processing: `idle_look`, unless it is poison or
+    /// a worker has it.
+    fn unprocessed(&self, message: usize, idle_look: Look) -> Look {
         if self.system.has_failed_as_poison(message) {
             Look::Wrong
         } else if self.system.in_progress().any(|delivery| delivery.message == message) {
             Look::InProgress
-        } else if is_hidden {
-            Look::Hidden
         } else {
-            Look::Plain
+            idle_look
         }
     }
 

@@ -169,6 +169,7 @@ impl<'a> System<'a> {
         (0..self.params.messages).take_while(|&message| self.params.sent_at(message) <= self.at)
     }
 
+    /// Returns when a worker joins. Only the last one can join after the start.
     fn joined_at(&self, worker: usize) -> Micros {
         self.params.join.filter(|_| worker + 1 == self.params.workers).unwrap_or_default()
     }

@@ -8,6 +8,9 @@ use hb_sim::Micros;
 use super::state::State;
 use crate::retry_storm::params::{self, Jitter};
 
+/// From this many requests per second, the last digit would only flicker, so it is rounded off.
+const HIGH_RATE: f64 = 25.0;
+
 /// Formats a count of attempts and what they are: `700 new/s`, or `700 new` in a burst.
 pub(super) fn flow(state: &State<'_>, count: u64, noun: &str) -> String {
     let unit = if state.is_burst { "" } else { "/s" };
@@ -23,9 +26,9 @@ fn figure(state: &State<'_>, count: u64) -> String {
     if state.is_burst {
         return format::number(count as f64);
     }
-    // The last digit of a high rate would only flicker.
+
     let rate = state.requests.rate(count);
-    format::number(if rate < 25.0 { rate } else { 10.0 * (rate / 10.0).round() })
+    format::number(if rate < HIGH_RATE { rate } else { 10.0 * (rate / 10.0).round() })
 }
 
 /// Says how attempts fail, if any do.

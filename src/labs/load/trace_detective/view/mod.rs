@@ -12,7 +12,7 @@ use leptos::prelude::*;
 
 use super::params::{self, Evidence};
 use super::scene;
-use super::world::World;
+use super::world::{Verdict, World};
 use hb_service_views::view::{offer_sandbox, panel};
 
 /// Renders the lab with `run` loaded.
@@ -54,9 +54,9 @@ fn restarted(run: &Run) -> Run {
 }
 
 /// Records that the answer is known, since the debrief of a wrong diagnosis gives it away.
-fn reveal_after_wrong_diagnosis(playback: Playback, verdict: Memo<Option<bool>>) {
+fn reveal_after_wrong_diagnosis(playback: Playback, verdict: Memo<Option<Verdict>>) {
     Effect::new(move |_| {
-        if verdict.get() == Some(false)
+        if verdict.get() == Some(Verdict::Wrong)
             && untrack(|| playback.can_undo() && !playback.value(params::REVEALED))
         {
             untrack(|| playback.set(params::REVEALED, true));
@@ -79,7 +79,7 @@ fn reset_when_incident_changes(playback: Playback) {
 }
 
 /// Renders a tab for the alert and for each kind of evidence, above the selected one.
-fn investigation(player: Player<World>, verdict: Memo<Option<bool>>) -> AnyView {
+fn investigation(player: Player<World>, verdict: Memo<Option<Verdict>>) -> AnyView {
     let Player { playback, history } = player;
 
     // `None` is the alert or, after a diagnosis, the debrief.

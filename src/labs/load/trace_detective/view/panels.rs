@@ -39,9 +39,7 @@ fn selected_checkout(world: &World) -> Option<&Trace> {
 /// Compares the two measurements of the selected checkout's slowest call.
 pub fn slowest_call(world: &World) -> String {
     let telemetry = telemetry(world);
-    let slowest = telemetry
-        .checkout(world.params.config.get(PERCENTILE))
-        .and_then(|trace| telemetry.slowest_call(trace));
+    let slowest = selected_checkout(world).and_then(|trace| telemetry.slowest_call(trace));
 
     slowest.map_or_else(String::new, |(service, call)| {
         format!(

@@ -15,7 +15,7 @@ use self::layout::Layout;
 use self::story::Story;
 use super::Outbox;
 use super::report::{OrderStatus, order_statuses};
-use super::state::{BROKER, DATABASE, Message, ORDERS, RELAY, SHIPPING};
+use super::state::{BROKER, DATABASE, Message, NO_ORDER, ORDERS, RELAY, SHIPPING};
 
 /// The color of the order service, its database, and the orders in it.
 const SERVICE: Tone = Tone::Blue;
@@ -192,7 +192,8 @@ impl Painter<'_> {
         for (due, envelope) in self.story.world.in_flight().take(MAX_DOTS) {
             let tone = match envelope.message {
                 Message::Commit(_) => SERVICE,
-                Message::Row(1..) | Message::Publish(_) | Message::Deliver(..) => MESSAGE,
+                Message::Row(order) if order != NO_ORDER => MESSAGE,
+                Message::Publish(_) | Message::Deliver(..) => MESSAGE,
                 _ => continue,
             };
             let route = self.layout.route(envelope.from, envelope.to);

@@ -5,7 +5,8 @@ use hb_sim::capitalize;
 use hb_sim::protocol::Cluster;
 
 use super::story::{Exchange, FIRST_ORDER, Story};
-use super::{DONE, FAILED, TROUBLE, UNDONE, wording};
+use super::{DONE, FAILED, TROUBLE, UNDONE};
+use crate::prose;
 use crate::saga::Saga;
 use crate::saga::invariants::services;
 use crate::saga::message::{Operation, SagaId};
@@ -88,7 +89,7 @@ impl Effect {
             Self::NothingToUndo => Some("Never ran".to_owned()),
             _ if step.price == 0 => None,
             Self::Done => Some(format!("{} {price}", capitalize(step.done))),
-            Self::DoneRepeatedly(count) => Some(format!("✗ {price} {}", wording::times(count))),
+            Self::DoneRepeatedly(count) => Some(format!("✗ {price} {}", prose::times(count))),
             Self::Ignored => Some(format!("✓ {price} once")),
             Self::Undone => self.payment(step),
             Self::UndoFailed => Some(format!("✗ {price} stuck")),

@@ -6,6 +6,7 @@ use super::column::{Column, Effect};
 use super::links::request_tone;
 use super::story::{FIRST_ORDER, Failure, TimeoutCause};
 use super::{FAILED, OPERATOR, Painter, REQUEST, TROUBLE, UNDONE, wording};
+use crate::prose::times;
 use crate::saga::message::Operation;
 use crate::saga::protocol::{COORDINATOR, service_node};
 
@@ -93,7 +94,7 @@ impl Painter<'_> {
             let failed = format!("{} failed", wording::verb(column.step.compensation));
             match column.service.records.get(&FIRST_ORDER) {
                 Some(record) if record.undo_attempts > 1 && canvas == Canvas::Wide => {
-                    (format!("{failed} {}", wording::times(record.undo_attempts)), FAILED)
+                    (format!("{failed} {}", times(record.undo_attempts)), FAILED)
                 }
                 _ => (failed, FAILED),
             }

@@ -7,6 +7,7 @@ use hb_sim::{World, capitalize};
 use super::column::{Column, Effect};
 use super::story::{Exchange, FIRST_ORDER, Failure, TimeoutCause};
 use super::{DONE, FAILED, UNDONE};
+use crate::prose::times;
 use crate::saga::Saga;
 use crate::saga::invariants::dirty_reads;
 use crate::saga::message::Operation;
@@ -71,10 +72,6 @@ pub(super) fn request_id(step: u8) -> String {
 
 pub(super) fn retries(count: u32) -> String {
     if count == 1 { "retry".to_owned() } else { format!("{count} retries") }
-}
-
-pub(super) fn times(count: u32) -> String {
-    if count == 2 { "twice".to_owned() } else { format!("{count} times") }
 }
 
 /// Writes the place of one of a saga's few steps, counting from 1.

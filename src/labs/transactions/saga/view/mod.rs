@@ -97,7 +97,7 @@ mod tests {
     fn undone_after_selecting(steps: &[u8]) -> i64 {
         let start = Run::scenario(&LAB, "no-car").unwrap();
         let run = steps.iter().fold(start, |run, step| toggle_failure(run, service_node(*step)));
-        LAB.engine.metric(&run, "undone").unwrap_or(0)
+        LAB.engine.metric(&run, "undone").unwrap()
     }
 
     #[test]

@@ -49,7 +49,12 @@ pub fn NodeButton(
     let target = ActionTarget::Node(node);
     let is_selected = move || playback.selection.get() == target;
     let class = move || {
-        view.with(|view| node_class(view, is_active.get(), just_restarted.get(), is_selected()))
+        let highlights = Highlights {
+            is_active: is_active.get(),
+            just_restarted: just_restarted.get(),
+            is_selected: is_selected(),
+        };
+        view.with(|view| node_class(view, highlights))
     };
     let name = move || view.with(|view| view.name.clone());
 
@@ -191,15 +196,24 @@ fn node_view(scene: &ClusterView, node: NodeId) -> NodeView {
     })
 }
 
-fn node_class(view: &NodeView, active: bool, restarted: bool, selected: bool) -> String {
+/// The reasons to draw attention to a node, apart from its own state.
+#[derive(Clone, Copy, Default)]
+struct Highlights {
+    /// Whether it handled the latest event.
+    is_active: bool,
+    just_restarted: bool,
+    is_selected: bool,
+}
+
+fn node_class(view: &NodeView, highlights: Highlights) -> String {
     let mut class = format!("node lane-{}", color_index(view.node));
     let modifiers = [
         (view.status == Status::Paused, " is-paused"),
         (view.status == Status::Crashed, " is-down"),
         (view.role.is_some(), " is-leading"),
-        (active, " is-active"),
-        (restarted, " is-fresh"),
-        (selected, " is-selected"),
+        (highlights.is_active, " is-active"),
+        (highlights.just_restarted, " is-fresh"),
+        (highlights.is_selected, " is-selected"),
     ];
     for (_, name) in modifiers.iter().filter(|(applies, _)| *applies) {
         class.push_str(name);
@@ -273,7 +287,7 @@ mod tests {
             NodeView { status: Status::Crashed, role: Some("leader"), ..node_view(&empty, 2) };
 
         assert_eq!(
-            node_class(&view, true, false, false),
+            node_class(&view, Highlights { is_active: true, ..Highlights::default() }),
             "node lane-2 is-down is-leading is-active"
         );
     }

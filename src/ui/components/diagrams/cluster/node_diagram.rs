@@ -141,10 +141,24 @@ fn names(nodes: &[NodeView]) -> Vec<String> {
     nodes.iter().map(|node| node.name.clone()).collect()
 }
 
-/// Returns a stable key for a message. The ID alone is not enough, since another run may reuse it.
-fn message_key(message: &MessageView) -> (u32, NodeId, NodeId, String, u32) {
-    let label = &message.label;
-    (message.id, message.from, message.to, label.text.clone(), label.attempt)
+/// A stable key for a message. The ID alone is not enough, since another run may reuse it.
+#[derive(Clone, PartialEq, Eq, Hash)]
+struct MessageKey {
+    id: u32,
+    from: NodeId,
+    to: NodeId,
+    text: String,
+    attempt: u32,
+}
+
+fn message_key(message: &MessageView) -> MessageKey {
+    MessageKey {
+        id: message.id,
+        from: message.from,
+        to: message.to,
+        text: message.label.text.clone(),
+        attempt: message.label.attempt,
+    }
 }
 
 /// Returns the path of the faint lines along which messages travel.

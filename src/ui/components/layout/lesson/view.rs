@@ -155,11 +155,29 @@ fn rich(lesson: &Lesson, text: &str) -> AnyView {
         .into_any()
 }
 
+/// Whether a text or an answer is colored as right or as wrong.
+#[derive(Clone, Copy)]
+enum Tone {
+    Neutral,
+    Right,
+    Wrong,
+}
+
+impl Tone {
+    /// Returns the value of the `data-tone` attribute.
+    const fn id(self) -> &'static str {
+        match self {
+            Self::Neutral => "",
+            Self::Right => "right",
+            Self::Wrong => "wrong",
+        }
+    }
+}
+
 /// One of the texts that a step can show.
 struct PassageText {
     passage: Passage,
-    /// The `data-tone` attribute, which colors the text: `right`, `wrong`, or empty.
-    tone: &'static str,
+    tone: Tone,
     /// The text, in the format of [`rich`].
     text: String,
 }
@@ -167,35 +185,35 @@ struct PassageText {
 /// Returns every text that a step can show.
 fn passage_texts(step: &Step) -> Vec<PassageText> {
     let mut texts = Vec::new();
-    let mut add = |passage: Passage, tone: &'static str, text: String| {
+    let mut add = |passage: Passage, tone: Tone, text: String| {
         texts.push(PassageText { passage, tone, text });
     };
 
     if let Some(prediction) = &step.predict {
-        add(Passage::Opening, "", format!("{} **{}**", step.text, prediction.ask));
+        add(Passage::Opening, Tone::Neutral, format!("{} **{}**", step.text, prediction.ask));
         for (index, answer) in prediction.options.iter().enumerate() {
             if answer.right_if.is_some() {
-                add(Passage::Answer(index), "right", format!("**Right.** {}", answer.why));
+                add(Passage::Answer(index), Tone::Right, format!("**Right.** {}", answer.why));
             } else {
-                add(Passage::Answer(index), "wrong", format!("**Not quite.** {}", answer.why));
+                add(Passage::Answer(index), Tone::Wrong, format!("**Not quite.** {}", answer.why));
             }
         }
     } else {
-        add(Passage::Opening, "", step.text.clone());
+        add(Passage::Opening, Tone::Neutral, step.text.clone());
     }
 
     for (index, pause) in step.pauses.iter().enumerate() {
-        add(Passage::Pause(index), "", pause.say.clone());
+        add(Passage::Pause(index), Tone::Neutral, pause.say.clone());
     }
 
     if let Some(goal) = &step.goal {
-        add(Passage::Solved, "right", format!("**Done.** {}", goal.say));
+        add(Passage::Solved, Tone::Right, format!("**Done.** {}", goal.say));
         for (index, hint) in goal.hints.iter().enumerate() {
-            add(Passage::Hint(index), "wrong", format!("**Not yet.** {}", hint.say));
+            add(Passage::Hint(index), Tone::Wrong, format!("**Not yet.** {}", hint.say));
         }
     }
 
-    add(Passage::Changed, "", "You changed the run. Start over to go on.".to_owned());
+    add(Passage::Changed, Tone::Neutral, "You changed the run. Start over to go on.".to_owned());
     texts
 }
 
@@ -208,7 +226,7 @@ fn passages(lesson: &Lesson, step: &Step, progress: Progress) -> AnyView {
         let text = rich(lesson, text);
         let is_hidden = move || (current.get() != passage).to_string();
         view! {
-            <p data-tone=tone aria-hidden=is_hidden>
+            <p data-tone=tone.id() aria-hidden=is_hidden>
                 {text}
             </p>
         }
@@ -280,7 +298,11 @@ fn answer_button(index: usize, answer: &Answer, progress: Progress) -> AnyView {
     let text = with_nbsp(answer.text.clone());
     let tone = move || {
         let chosen = progress.answer.get()?;
-        if is_right { Some("right") } else { (chosen == index).then_some("wrong") }
+        if is_right {
+            Some(Tone::Right.id())
+        } else {
+            (chosen == index).then_some(Tone::Wrong.id())
+        }
     };
     let is_pressed = move || (progress.answer.get() == Some(index)).to_string();
 

@@ -10,6 +10,9 @@ use super::state::{Contents, State};
 use crate::cache::params::{self, OnWrite, Protection};
 use crate::cache::world::{count, waited};
 
+/// Below this hit ratio, most reads miss, so the label is red.
+const LOW_HIT_RATIO: f64 = 0.5;
+
 /// Says whether the users are waiting, or have had to.
 pub(super) fn waits(state: &State<'_>) -> (String, Tone) {
     match waited(&state.cache_totals) {
@@ -45,7 +48,7 @@ pub(super) fn age(state: &State<'_>) -> Option<(String, Tone)> {
         Contents::Expired => ("✗ Expired".to_owned(), Tone::Red),
         Contents::Empty => ("✗ Missing".to_owned(), Tone::Red),
         Contents::Many(ratio) => {
-            let tone = if ratio < 0.5 { Tone::Red } else { Tone::Green };
+            let tone = if ratio < LOW_HIT_RATIO { Tone::Red } else { Tone::Green };
             (format!("{} hits", format::percent(ratio)), tone)
         }
     };

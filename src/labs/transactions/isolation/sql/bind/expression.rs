@@ -65,9 +65,26 @@ pub(super) fn unify(values: Vec<Typed>) -> Result<(Vec<Expression>, Type)> {
     Ok((converted.collect::<Result<_>>()?, kind))
 }
 
+/// Gives a condition its type.
+fn boolean(condition: Expression) -> Typed {
+    Typed::new(condition, Type::Bool)
+}
+
+/// Wraps a condition in `NOT`.
+fn negation(condition: Expression) -> Typed {
+    boolean(Expression::Not(Box::new(condition)))
+}
+
 /// Gives a condition its type, and wraps it in `NOT` if it's negated.
-fn boolean(value: Expression, is_negated: bool) -> Typed {
-    Typed::new(if is_negated { Expression::Not(Box::new(value)) } else { value }, Type::Bool)
+fn negated_if(is_negated: bool, condition: Expression) -> Typed {
+    if is_negated { negation(condition) } else { boolean(condition) }
+}
+
+/// How many of a list of comparisons have to hold.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Quantifier {
+    All,
+    Any,
 }
 
 /// Translates a literal or a client's variable. A number gets the narrowest type that holds it.
@@ -77,7 +94,7 @@ fn literal(value: ast::Value) -> Result<Typed> {
         ast::Value::SingleQuotedString(text) => {
             Typed { value: Expression::Literal(Value::Text(text.into())), kind: None }
         }
-        ast::Value::Boolean(truth) => boolean(Expression::Literal(Value::Bool(truth)), false),
+        ast::Value::Boolean(truth) => boolean(Expression::Literal(Value::Bool(truth))),
         ast::Value::Number(digits, false) => {
             let parse =
                 |kind: Type| Some(Typed::new(Expression::Literal(kind.parse(&digits)?), kind));
@@ -148,7 +165,7 @@ impl Binder<'_> {
             // Operators.
             Expr::BinaryOp { left, op, right } => self.binary(*left, &op, *right)?,
             Expr::UnaryOp { op: ast::UnaryOperator::Not, expr } => {
-                boolean(self.condition(Some(*expr))?, true)
+                negation(self.condition(Some(*expr))?)
             }
             Expr::UnaryOp { op: ast::UnaryOperator::Minus, expr } => {
                 // Zero has the narrowest type, so that the result has the operand's.
@@ -157,28 +174,28 @@ impl Binder<'_> {
             }
 
             // Predicates.
-            Expr::IsNull(inner) => boolean(self.null_test(*inner)?, false),
-            Expr::IsNotNull(inner) => boolean(self.null_test(*inner)?, true),
-            Expr::IsTrue(inner) => boolean(self.truth_test(*inner, true)?, false),
-            Expr::IsNotTrue(inner) => boolean(self.truth_test(*inner, true)?, true),
-            Expr::IsFalse(inner) => boolean(self.truth_test(*inner, false)?, false),
-            Expr::IsNotFalse(inner) => boolean(self.truth_test(*inner, false)?, true),
+            Expr::IsNull(inner) => boolean(self.null_test(*inner)?),
+            Expr::IsNotNull(inner) => negation(self.null_test(*inner)?),
+            Expr::IsTrue(inner) => boolean(self.truth_test(*inner, true)?),
+            Expr::IsNotTrue(inner) => negation(self.truth_test(*inner, true)?),
+            Expr::IsFalse(inner) => boolean(self.truth_test(*inner, false)?),
+            Expr::IsNotFalse(inner) => negation(self.truth_test(*inner, false)?),
             Expr::In { expr, target: ast::InTarget::List(list), negated, global: false } => {
                 let tests = list.into_iter().map(|item| (Expression::EQUAL, item)).collect();
-                boolean(self.compare(*expr, tests, false)?, negated)
+                negated_if(negated, self.compare(*expr, tests, Quantifier::Any)?)
             }
             Expr::Between { expr, negated, low, high } => {
                 let at_least: Orderings = &[Greater, Equal];
                 let at_most: Orderings = &[Less, Equal];
                 let tests = vec![(at_least, *low), (at_most, *high)];
-                boolean(self.compare(*expr, tests, true)?, negated)
+                negated_if(negated, self.compare(*expr, tests, Quantifier::All)?)
             }
             Expr::Like { negated, any: false, expr, pattern, escape_char: None } => {
-                boolean(self.like(*expr, *pattern)?, negated)
+                negated_if(negated, self.like(*expr, *pattern)?)
             }
 
             // Subqueries.
-            Expr::Exists { subquery, negated } => boolean(self.exists(*subquery)?, negated),
+            Expr::Exists { subquery, negated } => negated_if(negated, self.exists(*subquery)?),
             Expr::Subquery(query) => {
                 let (index, kind) = self.column_query(*query)?;
                 Typed::new(Expression::Subquery(index), kind)
@@ -191,7 +208,7 @@ impl Binder<'_> {
             } => {
                 let (index, kind) = self.column_query(*subquery)?;
                 let value = self.expression(*expr)?.used_as(kind)?;
-                boolean(Expression::InSubquery(Box::new(value), index), negated)
+                negated_if(negated, Expression::InSubquery(Box::new(value), index))
             }
 
             // Casts, conditionals, and functions.
@@ -257,7 +274,7 @@ impl Binder<'_> {
             _ => &[],
         };
         if !orderings.is_empty() {
-            return Ok(boolean(self.compare(left, vec![(orderings, right)], true)?, false));
+            return Ok(boolean(self.compare(left, vec![(orderings, right)], Quantifier::All)?));
         }
 
         let a = self.expression(left)?;
@@ -283,7 +300,7 @@ impl Binder<'_> {
         &mut self,
         left: Expr,
         tests: Vec<(Orderings, Expr)>,
-        needs_all: bool,
+        quantifier: Quantifier,
     ) -> Result<Expression> {
         let (orderings, others): (Vec<_>, Vec<_>) = tests.into_iter().unzip();
         let values = [left].into_iter().chain(others).map(|value| self.expression(value));
@@ -291,7 +308,7 @@ impl Binder<'_> {
 
         let left = Box::new(values.remove(0));
         let tests = orderings.into_iter().zip(values).collect();
-        Ok(Expression::Compare { left, tests, needs_all })
+        Ok(Expression::Compare { left, tests, needs_all: quantifier == Quantifier::All })
     }
 
     /// Translates `IS NULL`.
@@ -301,7 +318,7 @@ impl Binder<'_> {
 
     /// Translates `IS TRUE` or `IS FALSE`.
     fn truth_test(&mut self, condition: Expr, truth: bool) -> Result<Expression> {
-        let value = boolean(self.condition(Some(condition))?, !truth).value;
+        let value = negated_if(!truth, self.condition(Some(condition))?).value;
         Ok(Expression::Coalesce(vec![value, Expression::Literal(Value::Bool(false))]))
     }
 

@@ -19,6 +19,13 @@ const MAX_VARCHAR: u64 = 1_000;
 /// The integer types that take their default from a sequence, each with its number of bits.
 const SERIAL_TYPES: [(&str, u8); 3] = [("smallserial", 16), ("serial", 32), ("bigserial", 64)];
 
+/// The constraint that declares a key.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum KeyKind {
+    Primary,
+    Unique,
+}
+
 /// Applies a statement of the setup, other than a write.
 ///
 /// # Errors
@@ -166,8 +173,8 @@ impl Table {
     }
 
     /// Adds a unique index. A primary key's comes first, and its columns can't be `NULL`.
-    fn add_key(&mut self, columns: Vec<usize>, is_primary: bool) -> Result<()> {
-        if !is_primary {
+    fn add_key(&mut self, columns: Vec<usize>, kind: KeyKind) -> Result<()> {
+        if kind == KeyKind::Unique {
             self.indexes.push(Index { columns, is_unique: true });
             return Ok(());
         }
@@ -210,7 +217,7 @@ impl Binder<'_> {
             table.columns.push(Column::plain(name, kind));
         }
         if let Some(id) = table.columns.iter().position(|column| column.name == "id") {
-            table.add_key(vec![id], true)?;
+            table.add_key(vec![id], KeyKind::Primary)?;
         }
 
         self.tables.push(table);
@@ -279,11 +286,11 @@ impl Binder<'_> {
                     if key.characteristics.is_none() && key.include.is_empty() =>
                 {
                     let columns = self.tables[table].index_columns(&key.columns)?;
-                    self.tables[table].add_key(columns, true)?;
+                    self.tables[table].add_key(columns, KeyKind::Primary)?;
                 }
                 TableConstraint::Unique(key) if is_plain(key) => {
                     let columns = self.tables[table].index_columns(&key.columns)?;
-                    self.tables[table].add_key(columns, false)?;
+                    self.tables[table].add_key(columns, KeyKind::Unique)?;
                 }
                 TableConstraint::Check(check) if check.enforced.is_none() => {
                     checks.push(*check.expr.clone());
@@ -356,7 +363,6 @@ impl Binder<'_> {
         let kind = column.kind;
 
         let mut constraints = Vec::new();
-        // For each key on this column, whether it's the primary key.
         let mut keys = Vec::new();
         for ast::ColumnOptionDef { option, .. } in definition.options {
             match option {
@@ -365,8 +371,10 @@ impl Binder<'_> {
                 ColumnOption::Default(value) => {
                     column.default = Some(self.expression(value)?.stored_as(kind)?);
                 }
-                ColumnOption::PrimaryKey(key) if key.characteristics.is_none() => keys.push(true),
-                ColumnOption::Unique(key) if is_plain(&key) => keys.push(false),
+                ColumnOption::PrimaryKey(key) if key.characteristics.is_none() => {
+                    keys.push(KeyKind::Primary);
+                }
+                ColumnOption::Unique(key) if is_plain(&key) => keys.push(KeyKind::Unique),
                 ColumnOption::Check(check) => constraints.push(TableConstraint::Check(check)),
                 ColumnOption::ForeignKey(key) => {
                     constraints.push(TableConstraint::ForeignKey(ast::ForeignKeyConstraint {
@@ -392,8 +400,8 @@ impl Binder<'_> {
             return Err(format!("there are two columns named {}", quote(&column.name)));
         }
         table.columns.push(column);
-        for is_primary in keys {
-            table.add_key(vec![table.columns.len() - 1], is_primary)?;
+        for key in keys {
+            table.add_key(vec![table.columns.len() - 1], key)?;
         }
         Ok(constraints)
     }
