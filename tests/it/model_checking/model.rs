@@ -108,7 +108,7 @@ impl<P: Protocol> Model for ClusterModel<P> {
 
     fn next_state(&self, state: &Self::State, step: Self::Action) -> Option<Self::State> {
         let mut cluster = state.cluster.clone();
-        let action = step.action(&cluster, cluster.now().plus(Micros(2)));
+        let action = step.action(&cluster, cluster.now().plus(Micros(2))).unwrap();
         if self.limits.redelivery && action.kind == faults::DELIVER.id {
             let copy = Action { at: Micros(action.at.0 - 1), kind: faults::DUPLICATE.id, ..action };
             act(&mut cluster, &copy);

@@ -45,7 +45,8 @@ pub enum CheckStatus {
     /// Every invariant holds in all states within the limits on depth, faults, and requests.
     Holds,
     /// No violation was confirmed, but the search is incomplete: it reached the state limit, found
-    /// a violation that it couldn't replay, or had an internal error.
+    /// a violation that it couldn't replay, was given an unknown invariant, or had an internal
+    /// error.
     Inconclusive,
 }
 
@@ -179,6 +180,11 @@ impl<P: Protocol> ModelChecker<P> {
 
         let result = checker.add_initial_state();
         checker.stop_on_error(result);
+
+        // An unknown ID selects no invariant, so a search would wrongly report that it holds.
+        if property.is_some_and(|id| P::properties().iter().all(|known| known.id != id)) {
+            checker.status = CheckStatus::Inconclusive;
+        }
         checker
     }
 
@@ -316,7 +322,7 @@ impl<P: Protocol> ModelChecker<P> {
 
     /// Returns the time of the hold that starts the search.
     fn held_at(&self) -> Micros {
-        self.base.actions.last().map_or(self.start.now(), |hold| hold.at)
+        self.start.now()
     }
 
     /// Returns the time of a step that leaves a state at this depth.
@@ -351,7 +357,8 @@ impl<P: Protocol> ModelChecker<P> {
     }
 
     /// Replays the path that ends with `last`, and returns it if it violates the invariant. It
-    /// always does, unless a node draws different random numbers during the replay.
+    /// always does, unless a node draws different random numbers during the replay, or the path
+    /// needs more actions than a run can hold.
     fn replay(
         &self,
         last: TrailId,
@@ -368,9 +375,17 @@ impl<P: Protocol> ModelChecker<P> {
                 Err(LookupError::NotInFlight) => return Ok(None),
                 Err(error) => return Err(error),
             };
-            for action in self.actions(step.action(&cluster, self.step_time(depth))) {
+            let Some(step_action) = step.action(&cluster, self.step_time(depth)) else {
+                // The replay has diverged from the search, and never set this timer.
+                return Ok(None);
+            };
+
+            for action in self.actions(step_action) {
                 apply_action(&mut cluster, &action);
-                run.add_action(action);
+                let was_added = run.add_action(action);
+                if !was_added {
+                    return Ok(None);
+                }
             }
         }
 

@@ -33,7 +33,7 @@ impl Fingerprint {
         Self(self.0.wrapping_sub(other.0), self.1.wrapping_sub(other.1))
     }
 
-    /// Derives a distinct fingerprint for each position in a sequence.
+    /// Derives a fingerprint for a position in a sequence. The results repeat every 64 positions.
     pub(super) const fn rotated(self, position: u32) -> Self {
         Self(self.0.rotate_left(position), self.1.rotate_left(position))
     }

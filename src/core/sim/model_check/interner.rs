@@ -298,7 +298,7 @@ impl<P: Protocol> StateInterner<P> {
         let last_id_before = cluster.messages_sent();
         let loaded_step =
             step.try_map_message(|message| self.envelope(message).map(|envelope| envelope.id))?;
-        let action = loaded_step.action(&cluster, now);
+        let action = loaded_step.action(&cluster, now).ok_or(LookupError::UnknownAction)?;
         cluster.apply_action(&action);
 
         let node_index = node_index(node)?;

@@ -45,33 +45,34 @@ impl<T, M> Step<T, M> {
 }
 
 impl<T: Copy + PartialEq> Step<T> {
-    /// Converts the step to the equivalent user action on `cluster` at time `at`.
-    pub fn action<P: Protocol<Timer = T>>(self, cluster: &Cluster<P>, at: Micros) -> Action {
+    /// Converts the step to the equivalent user action on `cluster` at time `at`. Returns `None`
+    /// if it fires a timer that isn't running, or requests an action that the lab doesn't have.
+    pub fn action<P: Protocol<Timer = T>>(
+        self,
+        cluster: &Cluster<P>,
+        at: Micros,
+    ) -> Option<Action> {
         let action =
             |kind: &ActionKind, on: ActionTarget| Action { at, kind: kind.id, on, amount: 0 };
 
-        match self {
+        Some(match self {
             Self::Deliver(id) => action(&faults::DELIVER, ActionTarget::Message(id)),
             Self::Drop(id) => action(&faults::DROP, ActionTarget::Message(id)),
             Self::Duplicate(id) => action(&faults::DUPLICATE, ActionTarget::Message(id)),
             Self::Fire(node, timer) => {
-                let amount = timer_position(cluster, node, timer).unwrap_or(NO_SUCH_TIMER);
+                let amount = timer_position(cluster, node, timer)?;
                 Action { amount, ..action(&faults::FIRE, ActionTarget::Node(node)) }
             }
             Self::Request(node, index) => {
-                let kind = P::lab().actions.get(usize::from(index));
-                let kind = kind.unwrap_or(&faults::RELEASE);
+                let kind = P::lab().actions.get(usize::from(index))?;
                 let amount = kind.amount.map_or(0, |amount| amount.default_value());
                 Action { amount, ..action(kind, ActionTarget::Node(node)) }
             }
             Self::Crash(node) => action(&faults::CRASH, ActionTarget::Node(node)),
             Self::Restart(node) => action(&faults::RESTART, ActionTarget::Node(node)),
-        }
+        })
     }
 }
-
-/// A position that no timer has, so the cluster rejects an action that tries to fire it.
-const NO_SUCH_TIMER: i64 = 0;
 
 /// Returns the 1-based position of a timer among the node's timers, if it is running.
 fn timer_position<P: Protocol>(cluster: &Cluster<P>, node: NodeId, timer: P::Timer) -> Option<i64> {
@@ -198,8 +199,7 @@ fn distinct_messages<P: Protocol>(cluster: &Cluster<P>, persistent: bool) -> Vec
     let in_order = cluster.network().is_fifo() && !persistent;
     for envelope in envelopes {
         let same = |other: &&Envelope<P>| {
-            (other.from, other.to) == (envelope.from, envelope.to)
-                && (in_order || other.message == envelope.message)
+            other.link() == envelope.link() && (in_order || other.message == envelope.message)
         };
         if !distinct.iter().any(same) {
             distinct.push(envelope);

@@ -57,6 +57,8 @@ pub(super) enum LookupError {
     UnknownNode,
     /// The frontier has no state at the index.
     UnknownState,
+    /// A step refers to a timer that isn't running, or to an action that the lab doesn't have.
+    UnknownAction,
     /// A step refers to a message that is not in flight.
     NotInFlight,
 }

@@ -29,6 +29,7 @@ impl VisitedSet {
     /// before using the results overlaps their cache misses.
     pub(super) fn first_slot(&self, state: Fingerprint) -> Fingerprint {
         let index = state.bucket(self.slots.len());
+        // A bucket is always in range, and an empty slot only makes the caller do a full lookup.
         self.slots.get(index).copied().unwrap_or(EMPTY)
     }
 
