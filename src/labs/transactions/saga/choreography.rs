@@ -19,7 +19,8 @@ const ORDER_SERVICE: NodeId = COORDINATOR;
 /// A durable store of published events that have not been acknowledged.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Outbox {
-    /// Events awaiting an acknowledgment, with their attempt counts.
+    /// Events awaiting an acknowledgment, with their attempt counts. A slow step's event has a
+    /// count of 0 until it is first sent.
     pub unacked: BTreeMap<(SagaId, SagaEvent), u32>,
     /// Events that ran out of retries and need an operator.
     pub dead_letters: BTreeSet<(SagaId, SagaEvent)>,
@@ -125,8 +126,8 @@ impl Saga {
 
     /// Starts an order's deadline timer, if deadlines are enabled.
     fn start_deadline(&self, saga: SagaId, ctx: &mut Context<'_, Self>) {
-        if self.params().deadline.0 > 0 {
-            ctx.set_timer(Timer::Deadline(saga), self.params().deadline);
+        if let Some(deadline) = self.params().deadline {
+            ctx.set_timer(Timer::Deadline(saga), deadline);
         }
     }
 

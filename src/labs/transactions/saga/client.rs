@@ -27,22 +27,27 @@ pub enum OrderStatus {
 
 /// The maximum number of orders the client places.
 const MAX_ORDERS: SagaId = 6;
+/// The order that the client places on its own after the second order delay, if that is set.
+const SCHEDULED_ORDER: SagaId = 2;
 
 impl Saga {
-    /// Places the first order or, after a restart, resumes waiting for unanswered orders.
+    /// Places the first order or, after a restart, resumes waiting for unanswered orders. It also
+    /// schedules the second order, whose delay starts over if a crash interrupted it.
     pub(super) fn start_client(&self, client: &mut Client, ctx: &mut Context<'_, Self>) {
-        if !client.orders.is_empty() {
+        if client.orders.is_empty() {
+            self.place_order(client, 1, ctx);
+        } else {
             for (saga, status) in &client.orders {
                 if let OrderStatus::Placed(_) = status {
                     ctx.set_timer(Timer::Order(*saga), self.params().timeout);
                 }
             }
-            return;
         }
 
-        self.place_order(client, 1, ctx);
-        if self.params().second_order_delay.0 > 0 {
-            ctx.set_timer(Timer::Order(2), self.params().second_order_delay);
+        if let Some(delay) = self.params().second_order_delay
+            && !client.orders.contains_key(&SCHEDULED_ORDER)
+        {
+            ctx.set_timer(Timer::Order(SCHEDULED_ORDER), delay);
         }
     }
 
@@ -68,9 +73,12 @@ impl Saga {
         ctx.note(Note::OrderPlaced(saga, attempt));
     }
 
-    /// Places another order at the user's request.
+    /// Places another order at the user's request, with the lowest ID that is free.
     pub(super) fn place_next_order(&self, client: &mut Client, ctx: &mut Context<'_, Self>) {
-        let next = (1..=MAX_ORDERS).find(|saga| !client.orders.contains_key(saga));
+        let reserved = self.params().second_order_delay.is_some().then_some(SCHEDULED_ORDER);
+        let is_free = |saga: &SagaId| Some(*saga) != reserved && !client.orders.contains_key(saga);
+
+        let next = (1..=MAX_ORDERS).find(is_free);
         if let Some(saga) = next {
             self.place_order(client, saga, ctx);
         }

@@ -153,14 +153,21 @@ const SYMPTOMS: &[Symptom] = &[
         .observation("The orchestrator crashes after the charge and repeats it on restart."),
 ];
 
-const ORDER: ActionKind = ActionKind::new("order", "Place order", TargetKind::Node)
+/// The ID of the action that places another order.
+pub(super) const ORDER_ACTION: &str = "order";
+/// The ID of the action that repairs a service.
+pub(super) const REPAIR_ACTION: &str = "repair";
+/// The ID of the action that retries stuck operations.
+pub(super) const REDRIVE_ACTION: &str = "redrive";
+
+const ORDER: ActionKind = ActionKind::new(ORDER_ACTION, "Place order", TargetKind::Node)
     .help("The customer places another order.")
     .by_client();
 
-const REPAIR: ActionKind = ActionKind::new("repair", "Repair", TargetKind::Node)
+const REPAIR: ActionKind = ActionKind::new(REPAIR_ACTION, "Repair", TargetKind::Node)
     .help("Fixes the service so that its requests succeed from now on.");
 
-const REDRIVE: ActionKind = ActionKind::new("redrive", "Retry manually", TargetKind::Node)
+const REDRIVE: ActionKind = ActionKind::new(REDRIVE_ACTION, "Retry manually", TargetKind::Node)
     .help("Retries the node’s stuck operations.");
 
 /// The lab's own actions, plus all standard faults.

@@ -1,7 +1,7 @@
 //! Sagas: changes that span several services and are compensated on failure.
 //!
 //! A saga is a sequence of local transactions T1 … Tn, each committed independently by one service,
-//! with compensations C1 … Cn−1 that undo them (Garcia-Molina and Salem 1987). `Log` and
+//! with compensations C1 … Cn−1 that undo them (Garcia-Molina and Salem 1987). `saga_log` and
 //! `orchestrator` implement the saga execution component, which keeps a log and sends commands.
 //! In `choreography`, the services exchange events instead. Both styles share `service`, and
 //! the invariants are checked throughout the run.

@@ -114,13 +114,6 @@ impl Saga {
             Note::Redriven(1) => "retries 1 stuck operation".to_owned(),
             Note::Redriven(count) => format!("retries {count} stuck operations"),
             Note::Repaired => "is repaired: its requests succeed from now on".to_owned(),
-            _ => self.describe_service_note(note),
-        }
-    }
-
-    /// Formats the notes of services, and those that only occur in a choreography.
-    fn describe_service_note(&self, note: &Note) -> String {
-        match note {
             Note::Handled { saga, step, op, result, balance, published } => {
                 let published = match published {
                     Some(event) => format!("; publishes “{}”", self.event_label(*event)),
@@ -160,7 +153,6 @@ impl Saga {
             Note::OrderCanceled(saga) => {
                 format!("order {saga} missed its deadline; cancels it, starting with the last step")
             }
-            _ => String::new(),
         }
     }
 

@@ -168,7 +168,10 @@ impl Saga {
         let Some(position) = state.log.position(saga, self.params()) else {
             return;
         };
-        let RetryState { attempts, failed } = state.retries.get(&saga).copied().unwrap_or_default();
+        // Without a retry state, the saga has no outstanding command.
+        let Some(RetryState { attempts, failed }) = state.retries.get(&saga).copied() else {
+            return;
+        };
         let (step, op) = match position {
             Position::Ended(_) => return,
             Position::Forward(step) => (step, Operation::Execute),

@@ -77,7 +77,8 @@ impl StepReport {
         format!("“{}”", self.action)
     }
 
-    /// Returns the compensation's quoted label.
+    /// Returns the compensation's quoted label. The last step has no compensation, so a request to
+    /// cancel it goes by the transaction's label.
     fn compensation_label(&self) -> String {
         format!("“{}”", self.compensation.unwrap_or(self.action))
     }

@@ -151,10 +151,10 @@ pub struct Params {
     pub backward_recovery: bool,
     /// The number of seats or items the first service starts with.
     pub stock: i64,
-    /// The delay between the first and second orders, or 0 for no second order.
-    pub second_order_delay: Micros,
-    /// How long an order may run before it is canceled, or 0 for no deadline (choreography only).
-    pub deadline: Micros,
+    /// The delay between the first and second orders, if a second order is scheduled.
+    pub second_order_delay: Option<Micros>,
+    /// How long an order may run before it is canceled, if there is a limit (choreography only).
+    pub deadline: Option<Micros>,
 }
 
 impl Params {
@@ -189,8 +189,8 @@ impl Params {
             semantic_lock: config.get(LOCK),
             backward_recovery: config.get(RECOVERY) == Recovery::Backward,
             stock: config.get(STOCK),
-            second_order_delay: config.get(SECOND_ORDER),
-            deadline: config.get(DEADLINE),
+            second_order_delay: unless_zero(config.get(SECOND_ORDER)),
+            deadline: unless_zero(config.get(DEADLINE)),
         }
     }
 
@@ -214,20 +214,19 @@ impl Params {
         self.steps.get(usize::from(step).checked_sub(1)?)
     }
 
-    /// Returns the behavior of the given step's transaction.
-    pub fn step_behavior(&self, step: u8) -> StepBehavior {
-        let index = usize::from(step).checked_sub(1);
-        index
-            .and_then(|index| self.step_behaviors.get(index).copied())
-            .unwrap_or(StepBehavior::Succeeds)
+    /// Returns the behavior of a step's transaction, or `None` if there is no such step.
+    pub fn step_behavior(&self, step: u8) -> Option<StepBehavior> {
+        self.step_behaviors.get(usize::from(step).checked_sub(1)?).copied()
     }
 
-    /// Returns the behavior of the given step's compensation.
-    pub fn compensation_behavior(&self, step: u8) -> CompensationBehavior {
-        let index = usize::from(step).checked_sub(1);
-        index
-            .and_then(|index| self.compensation_behaviors.get(index).copied())
-            .unwrap_or(CompensationBehavior::Succeeds)
+    /// Returns whether a step is set to keep the first order from getting past it.
+    pub fn is_fatal(&self, step: u8) -> bool {
+        self.step_behavior(step).is_some_and(StepBehavior::is_fatal)
+    }
+
+    /// Returns the behavior of a step's compensation, or `None` if it has no compensation.
+    pub fn compensation_behavior(&self, step: u8) -> Option<CompensationBehavior> {
+        self.compensation_behaviors.get(usize::from(step).checked_sub(1)?).copied()
     }
 
     /// Returns the delay of a late response, which is 1.5 times the timeout.
@@ -236,13 +235,18 @@ impl Params {
     }
 }
 
+/// Interprets a duration whose slider turns it off at zero.
+fn unless_zero(duration: Micros) -> Option<Micros> {
+    (duration != Micros::ZERO).then_some(duration)
+}
+
 /// Builds the parameter that controls how a step behaves.
-const fn step_behavior(id: &'static str, label: &'static str, help: &'static str) -> Parameter {
+const fn step_parameter(id: &'static str, label: &'static str, help: &'static str) -> Parameter {
     Parameter::choice(id, label, StepBehavior::Succeeds.as_default()).help(help).group("Steps")
 }
 
 /// Builds the parameter that controls how a compensation behaves.
-const fn compensation_behavior(
+const fn compensation_parameter(
     id: &'static str,
     label: &'static str,
     help: &'static str,
@@ -271,30 +275,30 @@ parameters! {
         .zero_label("none")
         .help("This step is permanently rejected, overriding its setting below.")
         .group("Steps");
-    T1: StepBehavior = step_behavior("t1", "Step 1", "How the first step behaves.");
-    T2: StepBehavior = step_behavior("t2", "Step 2", "How the second step behaves.");
-    T3: StepBehavior = step_behavior("t3", "Step 3", "How the third step behaves.");
+    T1: StepBehavior = step_parameter("t1", "Step 1", "How the first step behaves.");
+    T2: StepBehavior = step_parameter("t2", "Step 2", "How the second step behaves.");
+    T3: StepBehavior = step_parameter("t3", "Step 3", "How the third step behaves.");
     T4: StepBehavior =
-        step_behavior("t4", "Step 4", "Applies only to a custom saga with a fourth step.");
+        step_parameter("t4", "Step 4", "Applies only to a custom saga with a fourth step.");
     T5: StepBehavior =
-        step_behavior("t5", "Step 5", "Applies only to a custom saga with a fifth step.");
+        step_parameter("t5", "Step 5", "Applies only to a custom saga with a fifth step.");
 
-    C1: CompensationBehavior = compensation_behavior(
+    C1: CompensationBehavior = compensation_parameter(
         "c1",
         "Compensation 1",
         "How the first step’s compensation behaves.",
     );
-    C2: CompensationBehavior = compensation_behavior(
+    C2: CompensationBehavior = compensation_parameter(
         "c2",
         "Compensation 2",
         "How the second step’s compensation behaves. The last step has none.",
     );
-    C3: CompensationBehavior = compensation_behavior(
+    C3: CompensationBehavior = compensation_parameter(
         "c3",
         "Compensation 3",
         "Applies only to a custom saga with more than three steps.",
     );
-    C4: CompensationBehavior = compensation_behavior(
+    C4: CompensationBehavior = compensation_parameter(
         "c4",
         "Compensation 4",
         "Applies only to a custom saga with five steps.",

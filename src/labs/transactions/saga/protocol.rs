@@ -2,7 +2,7 @@
 
 use super::choreography::OrderService;
 use super::client::Client;
-use super::declaration::LAB;
+use super::declaration::{LAB, ORDER_ACTION, REDRIVE_ACTION, REPAIR_ACTION};
 use super::message::{Message, Operation, Response, SagaId, Timer};
 use super::note::{Note, outcome_label};
 use super::orchestrator::Orchestrator;
@@ -22,9 +22,10 @@ pub fn service_node(step: u8) -> NodeId {
     NodeId::from(step).saturating_add(COORDINATOR)
 }
 
-/// Returns the step that a service's node runs, or 0 for any other node.
-pub fn step_of(node: NodeId) -> u8 {
-    u8::try_from(node.saturating_sub(COORDINATOR)).unwrap_or_default()
+/// Returns the step that a node runs, or `None` if it isn't a service.
+pub fn step_of(node: NodeId) -> Option<u8> {
+    let step = u8::try_from(node.checked_sub(COORDINATOR)?).ok()?;
+    (step > 0).then_some(step)
 }
 
 /// The saga protocol and its parameters.
@@ -188,19 +189,19 @@ impl Protocol for Saga {
 
     fn on_action(&self, node: &mut Node, action: &Action, ctx: &mut Context<'_, Self>) {
         match (action.kind, node) {
-            ("order", Node::Client(client)) => self.place_next_order(client, ctx),
-            ("repair", Node::Service(service)) => {
+            (ORDER_ACTION, Node::Client(client)) => self.place_next_order(client, ctx),
+            (REPAIR_ACTION, Node::Service(service)) => {
                 service.repaired = true;
                 ctx.note(Note::Repaired);
             }
-            ("redrive", Node::Orchestrator(state)) => self.redrive(state, ctx),
-            ("redrive", Node::Orders(orders)) => {
+            (REDRIVE_ACTION, Node::Orchestrator(state)) => self.redrive(state, ctx),
+            (REDRIVE_ACTION, Node::Orders(orders)) => {
                 let count = self.redrive_outbox(&mut orders.outbox, ctx);
                 if count > 0 {
                     ctx.note(Note::Redriven(count));
                 }
             }
-            ("redrive", Node::Service(service)) => self.redrive_service(service, ctx),
+            (REDRIVE_ACTION, Node::Service(service)) => self.redrive_service(service, ctx),
             _ => {}
         }
     }
@@ -307,7 +308,8 @@ impl Protocol for Saga {
 
 /// Returns a node's display name.
 pub(super) fn node_name(params: &Params, node: NodeId) -> String {
-    match (node, params.step(step_of(node))) {
+    let step = step_of(node).and_then(|step| params.step(step));
+    match (node, step) {
         (CLIENT, _) => "customer".to_owned(),
         (COORDINATOR, _) if params.choreography => "orders".to_owned(),
         (COORDINATOR, _) => "orchestrator".to_owned(),

@@ -22,7 +22,7 @@ pub struct Service {
     /// Sagas with an unconfirmed reservation, tracked only by the first service. This is the
     /// semantic lock, when enabled.
     pub pending: BTreeSet<SagaId>,
-    /// Whether an operator has repaired the service, after which all its requests succeed.
+    /// Whether an operator has repaired the service, which ends its configured failures.
     pub repaired: bool,
     /// Unacknowledged events (choreography only).
     pub outbox: Outbox,
@@ -116,6 +116,7 @@ impl Service {
 
     /// Returns the amount the service charges for an order, in whole dollars.
     pub fn price(&self, params: &Params) -> i64 {
+        // Services are created only for the steps in `params`, so the lookup succeeds.
         params.step(self.step).map_or(0, |step| step.price)
     }
 
@@ -143,6 +144,11 @@ impl Service {
 
     /// Runs the transaction Tⱼ.
     fn transaction(&mut self, saga: SagaId, params: &Params) -> RequestResult {
+        // A step that the saga doesn't have can never take effect.
+        let Some(configured) = params.step_behavior(self.step) else {
+            return RequestResult::Rejected;
+        };
+
         let record = self.records.entry(saga).or_default();
         if params.idempotency_keys {
             if record.done > 0 {
@@ -157,7 +163,7 @@ impl Service {
         }
 
         record.attempts = record.attempts.saturating_add(1);
-        let behavior = match (self.repaired, params.step_behavior(self.step)) {
+        let behavior = match (self.repaired, configured) {
             (true, _) => StepBehavior::Succeeds,
             (false, StepBehavior::RejectsFirst) if saga == 1 => StepBehavior::Rejects,
             (false, StepBehavior::RejectsFirst) => StepBehavior::Succeeds,
@@ -173,8 +179,8 @@ impl Service {
             _ => {}
         }
 
-        if let Some(rejection) = self.reserve_stock(saga, params) {
-            return rejection;
+        if let Err(refusal) = self.reserve_stock(saga, params) {
+            return refusal;
         }
 
         let record = self.records.entry(saga).or_default();
@@ -192,27 +198,27 @@ impl Service {
 
     /// Takes one item from stock, or returns the reason it cannot. Only the first service can run
     /// out.
-    fn reserve_stock(&mut self, saga: SagaId, params: &Params) -> Option<RequestResult> {
+    fn reserve_stock(&mut self, saga: SagaId, params: &Params) -> Result<(), RequestResult> {
         if self.step != STOCK_STEP {
-            return None;
+            return Ok(());
         }
         if self.stock > 0 {
             self.stock -= 1;
-            return None;
+            return Ok(());
         }
 
         // The holder may still release its item, so it's too early to reject this order.
         if params.semantic_lock
             && let Some(holder) = self.pending.iter().find(|holder| **holder != saga)
         {
-            return Some(RequestResult::Locked(*holder));
+            return Err(RequestResult::Locked(*holder));
         }
 
         let holders = self.pending.clone();
         let record = self.records.entry(saga).or_default();
         record.rejected = true;
         record.blocked_by.extend(holders);
-        Some(RequestResult::SoldOut)
+        Err(RequestResult::SoldOut)
     }
 
     /// Runs the compensation Cⱼ, or cancels the step if it is the last one.
@@ -230,12 +236,17 @@ impl Service {
             // A compensation can arrive before its transaction, which must then be rejected.
             record.canceled = true;
         }
-        if is_last || (params.idempotency_keys && record.done == 0) {
+
+        // The last step has no compensation.
+        let Some(behavior) = params.compensation_behavior(self.step) else {
+            return RequestResult::NothingToUndo;
+        };
+        if params.idempotency_keys && record.done == 0 {
             return RequestResult::NothingToUndo;
         }
 
         record.undo_attempts = record.undo_attempts.saturating_add(1);
-        let fails = match params.compensation_behavior(self.step) {
+        let fails = match behavior {
             _ if self.repaired => false,
             CompensationBehavior::Succeeds => false,
             CompensationBehavior::FailsOnce => record.undo_attempts == 1,

@@ -9,11 +9,9 @@ use super::{LAB, Note, Operation, RequestResult, Saga};
 use hb_sim::protocol::{Cluster, Event, EventKind};
 use hb_sim::{Entry, History, Run, link};
 
-/// Parses a run. Unless it names a scenario, only the failures it lists occur.
+/// Parses a run. The default scenario rejects step 3, which `t3=succeeds` overrides.
 fn parse_run(run: &str) -> Run {
-    let controls_step_3 = run.contains("scenario") || run.contains("t3=");
-    let text = if controls_step_3 { run.to_owned() } else { format!("{run};t3=succeeds") };
-    link::decode_strict(&LAB, &text).unwrap()
+    link::decode_strict(&LAB, run).unwrap()
 }
 
 fn simulate(run: &str) -> History<Cluster<Saga>> {
@@ -59,53 +57,58 @@ fn metric(run: &str, metric: &str) -> i64 {
     LAB.engine.metric(&parse_run(run), metric).unwrap()
 }
 
+/// Asserts the status that an outcome metric reports.
+fn check_outcome(run: &str, metric_id: &str, expected: SagaStatus) {
+    assert_eq!(metric(run, metric_id), expected as i64, "{run}: expected {expected:?}");
+}
+
 #[test]
 fn runs_all_steps_in_order() {
-    check("saga=custom;steps=5", "T1 T2 T3 T4 T5");
+    check("saga=custom;steps=5;t3=succeeds", "T1 T2 T3 T4 T5");
 }
 
 #[test]
 fn compensates_in_reverse_order() {
-    check("saga=custom;steps=5;t4=rejects", "T1 T2 T3 C3 C2 C1");
+    check("saga=custom;steps=5;t4=rejects;t3=succeeds", "T1 T2 T3 C3 C2 C1");
 }
 
 #[test]
 fn rejected_first_step_needs_no_compensation() {
-    check("saga=custom;t1=rejects", "");
+    check("saga=custom;t1=rejects;t3=succeeds", "");
 }
 
 #[test]
 fn retries_failed_step() {
-    check("t2=fails-once", "T1 T2 T3");
+    check("t2=fails-once;t3=succeeds", "T1 T2 T3");
 }
 
 #[test]
 fn cancels_hung_step() {
-    check("t2=hangs", "T1 C1");
+    check("t2=hangs;t3=succeeds", "T1 C1");
 }
 
 #[test]
 fn keys_deduplicate_retry_after_late_response() {
-    check("t2=late", "T1 T2 T3");
-    check("t2=late;keys=off", "T1 T2 T2 T3");
+    check("t2=late;t3=succeeds", "T1 T2 T3");
+    check("t2=late;keys=off;t3=succeeds", "T1 T2 T2 T3");
 }
 
 #[test]
 fn compensates_step_with_unknown_outcome() {
-    check("t2=late;retries=0", "T1 T2 C2 C1");
+    check("t2=late;retries=0;t3=succeeds", "T1 T2 C2 C1");
 }
 
 #[test]
 fn last_step_commits_despite_late_response() {
     check("t3=late;retries=0", "T1 T2 T3");
-    assert_eq!(metric("t3=late;retries=0", "outcome"), 1);
+    check_outcome("t3=late;retries=0", "outcome", SagaStatus::Committed);
 }
 
 #[test]
 fn failing_compensation_blocks_saga() {
     check("t3=rejects;c1=fails", "T1 T2 C2");
     check("t3=rejects;c2=fails", "T1 T2");
-    assert_eq!(metric("t3=rejects;c2=fails", "outcome"), 3);
+    check_outcome("t3=rejects;c2=fails", "outcome", SagaStatus::Stuck);
 }
 
 #[test]
@@ -140,24 +143,24 @@ fn semantic_lock_prevents_dirty_read() {
 
     assert_eq!(violations("scenario=last-item;lock=on"), [""; 0]);
     assert_eq!(effects(&simulate("scenario=last-item;lock=on"), 2), "T1 T2 T3");
-    assert_eq!(metric("scenario=last-item;lock=on", "outcome-2"), 1);
+    check_outcome("scenario=last-item;lock=on", "outcome-2", SagaStatus::Committed);
 }
 
 #[test]
 fn choreography_matches_orchestration() {
     check("style=choreography;t3=rejects", "T1 T2 C2 C1");
-    check("style=choreography", "T1 T2 T3");
-    check("style=choreography;t2=fails-once", "T1 T2 T3");
-    check("style=choreography;t2=late", "T1 T2 T3");
+    check("style=choreography;t3=succeeds", "T1 T2 T3");
+    check("style=choreography;t2=fails-once;t3=succeeds", "T1 T2 T3");
+    check("style=choreography;t2=late;t3=succeeds", "T1 T2 T3");
 }
 
 #[test]
 fn choreography_stalls_without_deadline() {
     check("scenario=silent-stall", "T1");
-    assert_eq!(metric("scenario=silent-stall", "outcome"), 0);
+    check_outcome("scenario=silent-stall", "outcome", SagaStatus::Running);
 
     check("scenario=silent-stall;deadline=500ms", "T1 C1");
-    assert_eq!(metric("scenario=silent-stall;deadline=500ms", "outcome"), 2);
+    check_outcome("scenario=silent-stall;deadline=500ms", "outcome", SagaStatus::Compensated);
 }
 
 #[test]
@@ -173,7 +176,7 @@ fn choreography_survives_any_service_crash() {
 #[test]
 fn committed_order_releases_semantic_lock() {
     for style in ["orchestration", "choreography"] {
-        let history = simulate(&format!("style={style};lock=on"));
+        let history = simulate(&format!("style={style};lock=on;t3=succeeds"));
 
         let pending: usize = services(history.last()).map(|service| service.pending.len()).sum();
         assert_eq!(pending, 0, "{style}");
@@ -182,7 +185,7 @@ fn committed_order_releases_semantic_lock() {
 
 #[test]
 fn ignores_stale_reply() {
-    let history = simulate("t2=late;jitter=0%;timeout=30ms;retries=0");
+    let history = simulate("t2=late;jitter=0%;timeout=30ms;retries=0;t3=succeeds");
 
     let mut entries = history.entries().iter();
     assert!(entries.any(|entry| matches!(entry.event.note, Some(Note::StaleReply(..)))));
@@ -210,7 +213,7 @@ fn ledger_shows_expected_balance() {
 
 #[test]
 fn user_can_place_more_orders() {
-    let history = simulate("saga=checkout;do=20ms:order:n1,25ms:order:n1");
+    let history = simulate("saga=checkout;do=20ms:order:n1,25ms:order:n1;t3=succeeds");
     assert_eq!(saga_reports(history.last()).len(), 3);
 }
 
@@ -241,6 +244,7 @@ fn rejects_step_arriving_after_compensation() {
     let is_canceled = |entry: &&Entry<_>| request_result(entry) == Some(RequestResult::Canceled);
     let entry = history.entries().iter().find(is_canceled).unwrap();
 
+    // The request was due at 40 ms, and is delayed by 500 ms.
     assert_eq!(entry.at.0 / 1_000, 540);
     assert_eq!(metric(run, "net-charges"), 0);
 }

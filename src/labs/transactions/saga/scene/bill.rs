@@ -2,7 +2,7 @@
 
 use hb_diagram::scene::{Align, Canvas, Icon, Mark, Pill, Point, Route, Tone};
 
-use super::column::{Column, Effect};
+use super::column::{Column, Effect, STEP_ROW};
 use super::{Painter, wording};
 use crate::saga::protocol::CLIENT;
 use crate::saga::report;
@@ -41,7 +41,7 @@ impl Painter<'_> {
 
     /// Draws one branch of a brace, from a service's result to the middle of the total.
     fn join_to_total(&mut self, column: &Column<'_>, tip: Point, tone: Tone) {
-        let start = self.layout.row(column.number(), 0).offset(0.0, Pill::HEIGHT / 2.0);
+        let start = self.layout.row(column.number(), STEP_ROW).offset(0.0, Pill::HEIGHT / 2.0);
         let branch = Mark::path(Route::vertical(start, tip).path_data(), tone).width(1.2);
         self.scene.add(format!("{}/amount", column.step.service), branch);
     }

@@ -14,6 +14,11 @@ use crate::saga::params::{Step, StepBehavior};
 use crate::saga::report::dollars;
 use crate::saga::service::{Record, Service};
 
+/// The row of a step's result, when there is one order.
+pub(super) const STEP_ROW: usize = 0;
+/// The row of what follows a step, when there is one order: its compensation or a repeat.
+pub(super) const FOLLOW_UP_ROW: usize = 1;
+
 /// What came of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Effect {
@@ -154,9 +159,9 @@ impl Column<'_> {
 
     /// Returns the latest result of the first order, with a repeat folded into its step.
     pub fn latest_effect(&self) -> Option<Effect> {
-        match self.effect(1) {
-            None => self.effect(0),
-            Some(Effect::NothingToUndo) => self.effect(0).or(Some(Effect::NothingToUndo)),
+        match self.effect(FOLLOW_UP_ROW) {
+            None => self.effect(STEP_ROW),
+            Some(Effect::NothingToUndo) => self.effect(STEP_ROW).or(Some(Effect::NothingToUndo)),
             Some(Effect::DoneAgain) => {
                 let record = self.service.records.get(&FIRST_ORDER)?;
                 Some(Effect::DoneRepeatedly(record.done))
@@ -192,7 +197,8 @@ pub(super) fn columns<'a>(
 ) -> Vec<Column<'a>> {
     let params = world.protocol().params();
     let column = |(service, step): (&'a Service, &'a Step)| {
-        let hangs = params.step_behavior(service.step) == StepBehavior::Hangs && !service.repaired;
+        let hangs =
+            params.step_behavior(service.step) == Some(StepBehavior::Hangs) && !service.repaired;
         let rows = match other_order {
             Some(other) => [FIRST_ORDER, other].map(|order| order_row(service, order, hangs)),
             None => numbered_rows(service, story, hangs),

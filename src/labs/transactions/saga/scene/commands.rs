@@ -3,6 +3,7 @@
 use hb_diagram::scene::{Align, Canvas, Label, Link, Pill, Point, Timer, Tone};
 
 use super::column::{Column, Effect};
+use super::layout::Bow;
 use super::links::request_tone;
 use super::story::{FIRST_ORDER, Failure, TimeoutCause};
 use super::{FAILED, OPERATOR, Painter, REQUEST, TROUBLE, UNDONE, wording};
@@ -12,10 +13,6 @@ use crate::saga::protocol::{COORDINATOR, service_node};
 
 /// The distance between two lines of text beside a link.
 const LINE_HEIGHT: f64 = 15.0;
-/// The side of an unanswered request.
-const LEFT: f64 = -1.0;
-/// The side of what was sent after it.
-pub(super) const RIGHT: f64 = 1.0;
 
 impl Painter<'_> {
     pub(super) fn command_link(&mut self, column: &Column<'_>) {
@@ -131,7 +128,7 @@ impl Painter<'_> {
         let exchange = column.exchange;
         let Some(op) = exchange.request else { return };
         let request = self.world.protocol().op_label(column.number(), op);
-        self.bowed_arrow(column, LEFT, wording::verb(request), request_tone(op));
+        self.bowed_arrow(column, Bow::First, wording::verb(request), request_tone(op));
 
         // A reply in flight has an arrow of its own.
         if !self.is_replying(column) {
@@ -139,17 +136,17 @@ impl Painter<'_> {
         }
 
         if op == Operation::Execute && exchange.last_request == Some(Operation::Compensate) {
-            self.bowed_arrow(column, RIGHT, wording::verb(column.step.compensation), UNDONE);
+            self.bowed_arrow(column, Bow::Next, wording::verb(column.step.compensation), UNDONE);
         } else if exchange.retries > 0 {
-            self.bowed_arrow(column, RIGHT, &wording::retries(exchange.retries), TROUBLE);
+            self.bowed_arrow(column, Bow::Next, &wording::retries(exchange.retries), TROUBLE);
         }
     }
 
     /// Draws a labeled request, with its ID if the service has recognized that.
-    fn bowed_arrow(&mut self, column: &Column<'_>, side: f64, text: &str, tone: Tone) {
-        let is_first = side < 0.0;
+    fn bowed_arrow(&mut self, column: &Column<'_>, bow: Bow, text: &str, tone: Tone) {
+        let is_first = bow == Bow::First;
         let key = format!("{}/{}", column.step.service, if is_first { "first" } else { "next" });
-        let route = self.layout.bowed_route(column.number(), side);
+        let route = self.layout.bowed_route(column.number(), bow);
         let is_lost = is_first && column.exchange.timeout_cause == Some(TimeoutCause::LostRequest);
         let link = if is_lost { Link::lost(route.until(0.8)) } else { Link::arrow(route, tone) };
         self.scene.add(&key, link);
@@ -161,7 +158,7 @@ impl Painter<'_> {
         let lines: &[&str] = if has_id { &[&text, &id] } else { &[&text] };
 
         let rise = if has_id && !is_wide { LINE_HEIGHT / 2.0 } else { 0.0 };
-        let anchor = route.point_at(0.58).offset(side * 7.0, -rise);
+        let anchor = route.point_at(0.58).offset(bow.sign() * 7.0, -rise);
         if is_wide && !is_first && column.exchange.failure == Some(Failure::Timeout) {
             self.expired_timer(&key, anchor);
         }

@@ -3,12 +3,31 @@
 use hb_diagram::scene::{Align, Callout, Canvas, Label, Point, Rect, Route, Tone};
 use hb_sim::protocol::NodeId;
 
-use crate::saga::protocol::{CLIENT, COORDINATOR, step_of};
+use crate::saga::protocol::{CLIENT, step_of};
 
 /// The space between an actor and the end of a link.
 const GAP: f64 = 3.0;
 /// The saga log's panel on the wide canvas, which has room for five records.
 pub(super) const LOG: Rect = Rect { left: 484.0, top: 6.0, right: 640.0, bottom: 123.0 };
+
+/// One of the two arrows to a service that didn't answer in time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Bow {
+    /// The unanswered request, on the left.
+    First,
+    /// What was sent after it, on the right.
+    Next,
+}
+
+impl Bow {
+    /// Returns the sign of a horizontal offset toward its side.
+    pub const fn sign(self) -> f64 {
+        match self {
+            Self::First => -1.0,
+            Self::Next => 1.0,
+        }
+    }
+}
 
 /// The positions for a number of services on one canvas.
 #[derive(Clone, Copy, Debug)]
@@ -96,7 +115,7 @@ impl Layout {
     pub fn route(self, from: NodeId, to: NodeId) -> Route {
         let spacing = self.canvas.pick(12.0, 18.0);
         let first = from.min(to);
-        let step = step_of(from.max(to));
+        let last = from.max(to);
         let is_outward = from < to;
 
         // Events share their link evenly. A request takes the middle, because its reply is brief.
@@ -104,12 +123,14 @@ impl Layout {
         let outward_lane = if carries_events { spacing / 2.0 } else { 0.0 };
         let lane = if is_outward { outward_lane } else { outward_lane - spacing };
 
-        let route = match first {
-            CLIENT => Route::between(self.customer(), self.coordinator()).in_lane(lane),
+        let route = match (step_of(first), step_of(last)) {
+            (_, None) => Route::between(self.customer(), self.coordinator()).in_lane(lane),
             // Replies stay on the inside, clear of the coordinator's name and its log.
-            COORDINATOR if 2 * step > self.services + 1 => self.route_down(step, lane),
-            COORDINATOR => self.route_down(step, -lane),
-            _ => Route::between(self.service(step_of(first)), self.service(step)).in_lane(lane),
+            (None, Some(step)) if 2 * step > self.services + 1 => self.route_down(step, lane),
+            (None, Some(step)) => self.route_down(step, -lane),
+            (Some(earlier), Some(step)) => {
+                Route::between(self.service(earlier), self.service(step)).in_lane(lane)
+            }
         };
         if is_outward { route } else { route.reversed() }
     }
@@ -155,8 +176,9 @@ impl Layout {
         self.services == 3 && step == 2
     }
 
-    /// Returns a path to the middle service that bows left if `side` is -1, or right if it's 1.
-    pub fn bowed_route(self, step: u8, side: f64) -> Route {
+    /// Returns a path to the middle service that bows to one side of its link.
+    pub fn bowed_route(self, step: u8, bow: Bow) -> Route {
+        let side = bow.sign();
         let service = self.service(step);
         let start = self.coordinator().below(GAP).offset(side * 14.0, 0.0);
         let end = service.center().offset(side * (service.width() / 2.0 + GAP), -10.0);

@@ -4,7 +4,7 @@ use hb_diagram::scene::{self, Align, Canvas, Label, Link, Point, Route, Tone};
 use hb_sim::Micros;
 use hb_sim::protocol::{NodeId, Protocol};
 
-use super::commands::RIGHT;
+use super::layout::Bow;
 use super::story::TimeoutCause;
 use super::{DONE, FAILED, Painter, REQUEST, TROUBLE, UNDONE};
 use crate::saga::message::{Message, Operation, Response, SagaEvent};
@@ -82,14 +82,14 @@ impl Painter<'_> {
         let route = self.layout.route(from, to);
         if from < to {
             // It goes near the arrowhead, unless that is too close to the edge of a phone.
-            let anchor = if self.layout.canvas == Canvas::Narrow && step_of(to) == 1 {
+            let anchor = if self.layout.canvas == Canvas::Narrow && step_of(to) == Some(1) {
                 route.point_at(0.25).offset(-16.0, -8.0)
             } else {
                 route.point_at(0.85).offset(-16.0, 0.0)
             };
             self.add_event_label(from, to, event, anchor, Align::End);
         } else {
-            let drop = if step_of(from) == 1 { 12.0 } else { -16.0 };
+            let drop = if step_of(from) == Some(1) { 12.0 } else { -16.0 };
             let anchor = route.point_at(self.layout.canvas.pick(0.3, 0.5)).offset(9.0, drop);
             self.add_event_label(from, to, event, anchor, Align::Start);
         }
@@ -153,13 +153,15 @@ impl Painter<'_> {
     /// Returns the path of a message. After an unanswered request, it follows that link's arrows.
     fn message_route(&self, from: NodeId, to: NodeId, is_reply: bool) -> Route {
         let step = step_of(from.max(to));
-        let column = self.columns.iter().find(|column| column.number() == step);
-        if !column.is_some_and(|column| self.is_spread_out(column)) {
-            self.layout.route(from, to)
-        } else if is_reply {
+        let column = self.columns.iter().find(|column| Some(column.number()) == step);
+        let Some(column) = column.filter(|column| self.is_spread_out(column)) else {
+            return self.layout.route(from, to);
+        };
+
+        if is_reply {
             self.layout.route(to, from).reversed()
         } else {
-            self.layout.bowed_route(step, RIGHT)
+            self.layout.bowed_route(column.number(), Bow::Next)
         }
     }
 

@@ -22,11 +22,12 @@ use hb_diagram::scene::{
 use hb_sim::protocol::{Cluster, NodeId};
 use hb_sim::{History, Micros, capitalize};
 
-use self::column::{Column, Effect};
+use self::column::{Column, Effect, FOLLOW_UP_ROW, STEP_ROW};
 use self::layout::Layout;
 pub(super) use self::story::FIRST_ORDER;
 use self::story::{Failure, Story};
 use super::invariants::sagas;
+use super::params::STOCK_STEP;
 use super::protocol::{CLIENT, COORDINATOR, service_node};
 use super::report;
 use super::saga_log::Entry;
@@ -179,7 +180,7 @@ impl Painter<'_> {
             self.scene.add(format!("{key}/halo"), Mark::area(halo, halo.width() / 4.0, FAILED));
         }
 
-        let verb = if params.step_behavior(step).is_fatal() { "succeed" } else { "fail" };
+        let verb = if params.is_fatal(step) { "succeed" } else { "fail" };
         let action = format!("Make {key} {verb}");
         self.scene.add(
             format!("{key}/target"),
@@ -191,7 +192,7 @@ impl Painter<'_> {
     fn service_name(&self, column: &Column<'_>) -> Label {
         let name = capitalize(column.step.service);
         let with_stock = format!("{name}, {} left", column.service.stock);
-        let has_stock = self.has_several_orders && column.number() == 1;
+        let has_stock = self.has_several_orders && column.number() == STOCK_STEP;
         let anchor = self.layout.name(column.number());
         let fits = Label::note(&with_stock, anchor).bounds().width() < self.layout.pitch();
 
@@ -232,8 +233,9 @@ impl Painter<'_> {
         // A rejection already has an arrow leaving it.
         let column = column.filter(|column| !column.has(Effect::Rejected));
 
-        let row = column
-            .and_then(|column| self.row_bounds(column, 1).or_else(|| self.row_bounds(column, 0)));
+        let row = column.and_then(|column| {
+            self.row_bounds(column, FOLLOW_UP_ROW).or_else(|| self.row_bounds(column, STEP_ROW))
+        });
         let subject = row.map(|bounds| bounds.below(2.5));
         self.scene.add("callout", self.layout.callout(&remark.text, subject));
     }

@@ -2,15 +2,11 @@
 
 use hb_diagram::scene::{Canvas, Label, Link, Mark, Pill, Point, Rect, Route, Tone};
 
-use super::column::{Column, Effect};
+use super::column::{Column, Effect, FOLLOW_UP_ROW, STEP_ROW};
 use super::{DONE, FAILED, Painter, UNDONE};
 
 /// The least space between the results of two services.
 const MIN_GAP: f64 = 4.0;
-/// The row of a step's result, when there is one order.
-const STEP_ROW: usize = 0;
-/// The row of what follows a step, when there is one order: its compensation or a repeat.
-const FOLLOW_UP_ROW: usize = 1;
 /// The least width of a plain row, as a fraction of the distance between columns. The rest is
 /// left for chevrons.
 const PLAIN_ROW_FRACTION: f64 = 0.78;
@@ -48,8 +44,8 @@ impl Painter<'_> {
 
     /// Confirms the reader's selection before the order gets this far.
     fn pending(&mut self, column: &Column<'_>) {
-        let behavior = self.world.protocol().params().step_behavior(column.number());
-        let will_fail = behavior.is_fatal() && !column.service.repaired;
+        let is_fatal = self.world.protocol().params().is_fatal(column.number());
+        let will_fail = is_fatal && !column.service.repaired;
         let text = if will_fail { "will fail" } else { "not run" };
 
         let note = Label::note(text, self.layout.row(column.number(), STEP_ROW));

@@ -4,7 +4,7 @@ use hb_diagram::scene::{Canvas, Tone};
 use hb_sim::protocol::{Cluster, Status};
 use hb_sim::{World, capitalize};
 
-use super::column::{Column, Effect};
+use super::column::{Column, Effect, FOLLOW_UP_ROW, STEP_ROW};
 use super::story::{Exchange, FIRST_ORDER, Failure, TimeoutCause};
 use super::{DONE, FAILED, UNDONE};
 use crate::prose::times;
@@ -42,8 +42,12 @@ pub(super) fn money(world: &Cluster<Saga>, canvas: Canvas) -> (String, Tone) {
     }
 
     let paid = format!("{} {}", canvas.pick("Customer paid", "Paid"), dollars(bill.paid));
+
+    if !bill.is_correct {
+        return (format!("✗ {paid}"), FAILED);
+    }
+
     match report::outcome(world, FIRST_ORDER) {
-        _ if !bill.is_correct => (format!("✗ {paid}"), FAILED),
         SagaStatus::Committed => (format!("✓ {paid}"), DONE),
         _ => (paid, Tone::Ink),
     }
@@ -62,7 +66,7 @@ pub(super) fn silence(exchange: Exchange) -> &'static str {
 
 /// Returns the verb of a request, such as `book` for `book hotel`.
 pub(super) fn verb(request: &str) -> &str {
-    request.split(' ').next().unwrap_or_default()
+    request.split_once(' ').map_or(request, |(verb, _)| verb)
 }
 
 /// Writes the idempotency key of a step, which is made of its order's number and its own.
@@ -174,7 +178,7 @@ fn recognized_retry(columns: &[Column<'_>]) -> Option<Remark> {
 }
 
 fn rejection(world: &Cluster<Saga>, columns: &[Column<'_>]) -> Option<Remark> {
-    let column = columns.iter().find(|column| column.effect(0) == Some(Effect::Rejected))?;
+    let column = columns.iter().find(|column| column.effect(STEP_ROW) == Some(Effect::Rejected))?;
     let consequence = if column.number() == 1 {
         ", so there is nothing to undo"
     } else if !columns.iter().any(|column| column.has(Effect::Undone)) {
@@ -194,7 +198,7 @@ fn abandonment(world: &Cluster<Saga>, columns: &[Column<'_>]) -> Option<Remark> 
     let entries = report::log(world)?.entries();
     let column = columns.iter().find(|column| {
         entries.contains(&Entry::Abandoned(FIRST_ORDER, column.number()))
-            && column.effect(1).is_some_and(Effect::is_compensation)
+            && column.effect(FOLLOW_UP_ROW).is_some_and(Effect::is_compensation)
     })?;
 
     let text = if column.has(Effect::Done) {

@@ -54,8 +54,8 @@ fn scene_view(player: Player<Cluster<Saga>>) -> AnyView {
 
 /// Returns a run in which a service rejects its step, or succeeds if it was set to fail.
 fn toggle_failure(mut run: Run, service: NodeId) -> Run {
-    let step = step_of(service);
-    let was_failing = Params::new(&run.config).step_behavior(step).is_fatal();
+    let Some(step) = step_of(service) else { return run };
+    let was_failing = Params::new(&run.config).is_fatal(step);
 
     // Another failure could stop the saga before it gets to this step.
     for key in STEP_KEYS {
