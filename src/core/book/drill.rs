@@ -83,7 +83,8 @@ pub struct DrillInstance {
 }
 
 impl DrillTemplate {
-    /// Instantiates the drill with a seed.
+    /// Instantiates the drill with a seed. An option whose value doesn't evaluate to an integer is
+    /// left out.
     #[must_use]
     pub fn instantiate(&self, seed: u64) -> DrillInstance {
         let bindings = self.bind_variables(seed);
@@ -262,7 +263,9 @@ mod tests {
             assert_eq!(drill.correct_answer(100).map(|option| option.number), max);
         }
 
+        // These seeds have the same variables, of which there are four combinations, but are in
+        // different rotations.
         let first = |seed| template().instantiate(seed).answers.first().map(|option| option.number);
-        assert_ne!(first(3), first(3 + 8));
+        assert_ne!(first(3), first(11));
     }
 }

@@ -135,7 +135,7 @@ pub enum EstimateError {
     /// The amount isn't a positive number.
     #[error("Enter a positive number without its unit, such as 2,500, 2.5k, or 40 million.")]
     InvalidAmount,
-    /// No unit was chosen.
+    /// None of the measure's units was chosen.
     #[error("Choose a unit.")]
     MissingUnit,
 }
@@ -241,7 +241,7 @@ mod tests {
     }
 
     #[test]
-    fn needs_one_of_the_measure_s_units() {
+    fn needs_a_unit_of_the_measure() {
         for unit in ["", "day"] {
             let verdict = estimate(1.0, Measure::Size).judge("1", unit);
             assert_eq!(verdict, Err(EstimateError::MissingUnit));

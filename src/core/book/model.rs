@@ -184,7 +184,8 @@ impl Chapter {
         labs
     }
 
-    /// Returns the HTML of the "At a glance" section without its heading, if the chapter has one.
+    /// Returns the HTML of the "At a glance" section, if the chapter has one, from below its
+    /// heading to its first subsection or interactive block.
     pub fn summary(&self) -> Option<&str> {
         let heading = format!("<h2 id=\"{}\"", Self::SUMMARY_ID);
         self.segments.iter().find_map(|segment| match segment {
@@ -388,7 +389,7 @@ pub struct Predict {
     pub lab: String,
     /// The run, in the format that follows `lab:<name>;` in a link.
     pub run: String,
-    /// The run's URL relative to the site root. Empty if no chapter includes the lab.
+    /// The run's URL relative to the site root.
     pub url: String,
     /// The metric to predict.
     pub metric: String,

@@ -67,9 +67,10 @@ pub struct Prompt {
 }
 
 impl Session {
-    /// Returns whether it's on or after `today`, in days since the Unix epoch.
+    /// Returns whether it's on or after `today`, in days since the Unix epoch. A meeting without a
+    /// valid date is never upcoming.
     pub fn is_upcoming(&self, today: i64) -> bool {
-        parse_iso_date(&self.meeting.day) >= Some(today)
+        parse_iso_date(&self.meeting.day).is_some_and(|day| day >= today)
     }
 
     /// Returns the agenda before the leader reorders it, removes items, or changes their minutes.

@@ -172,14 +172,16 @@ impl Damage {
 impl Comparison {
     /// Returns each design's experiment and diagram. The diagrams point out what differs: they mark
     /// the components that the previous design lacks, and omit the policies that all designs share.
-    pub fn open(&self) -> Vec<(Experiment, Diagram)> {
-        // The build has run these, and an invalid experiment would only be recorded as a halt.
-        let experiments: Vec<_> = self
-            .designs
-            .iter()
-            .map(|design| link::decode(&design.payload, None).unwrap_or_default())
-            .map(|(experiment, _)| experiment)
-            .collect();
+    ///
+    /// # Errors
+    ///
+    /// Fails if a design's payload can't be decoded.
+    pub fn open(&self) -> Result<Vec<(Experiment, Diagram)>, link::Error> {
+        let mut experiments = Vec::new();
+        for design in &self.designs {
+            let (experiment, _) = link::decode(&design.payload, None)?;
+            experiments.push(experiment);
+        }
         let plain: Vec<_> =
             experiments.iter().map(|experiment| experiment.design.diagram()).collect();
 
@@ -192,7 +194,7 @@ impl Comparison {
             }
         }
 
-        experiments.into_iter().zip(diagrams).collect()
+        Ok(experiments.into_iter().zip(diagrams).collect())
     }
 
     /// Marks the components that are external, and those that the previous diagram lacks.
@@ -358,8 +360,9 @@ impl Simulations {
 
         let external = self.external.clone();
         let comparison = Comparison { at: figure.at, targets, designs, external };
+        let opened = comparison.open().map_err(|error| field.error(&error.to_string()))?;
         field.ensure(
-            comparison.open().iter().all(|(_, diagram)| Fit::of(diagram, Detail::Live).is_some()),
+            opened.iter().all(|(_, diagram)| Fit::of(diagram, Detail::Live).is_some()),
             "a diagram is wider than the page; remove a component from its longest path",
         )?;
         Ok((comparison, surprises))
@@ -625,7 +628,7 @@ mod tests {
         assert_eq!(values(racy)[1], "200/s false");
         assert_eq!(values(atomic), ["0 true", "100/s true"]);
 
-        let (atomic_experiment, _) = comparison.open().remove(1);
+        let (atomic_experiment, _) = comparison.open().unwrap().remove(1);
         assert_eq!(atomic_experiment.design.clients[0].steps.len(), 1);
     }
 

@@ -13,9 +13,11 @@ pub fn traffic(workload: &Workload, key: &str) -> impl Iterator<Item = String> {
     workload.traffic.iter().map(move |source| {
         let stop = source.stop.unwrap_or(workload.duration);
         // Sources are offset by milliseconds to provoke races, which is too fine to mention.
-        let period = match Micros(source.start.0 / NOTICEABLE.0 * NOTICEABLE.0) {
-            Micros::ZERO => format!("for {stop}"),
-            start => format!("between {start} and {stop}"),
+        let start = round_down_to_noticeable(source.start);
+        let period = if start == Micros::ZERO {
+            format!("for {stop}")
+        } else {
+            format!("between {start} and {stop}")
         };
 
         let keys = match source.keys {
@@ -27,6 +29,11 @@ pub fn traffic(workload: &Workload, key: &str) -> impl Iterator<Item = String> {
         let rate = arrivals(source.arrivals);
         format!("{rate} from {}{} {period}.{keys}", source.client, mix(source))
     })
+}
+
+/// Rounds a time down to a multiple of [`NOTICEABLE`].
+fn round_down_to_noticeable(time: Micros) -> Micros {
+    Micros(time.0 - time.0 % NOTICEABLE.0)
 }
 
 /// Describes how often requests arrive, as the start of a sentence.
@@ -50,12 +57,17 @@ fn arrivals(arrivals: Arrivals) -> String {
     }
 }
 
-/// Formats a whole number with thousands separators, and any other with one decimal place.
+/// Formats a whole number with thousands separators, and any other with one decimal place, or as
+/// many as it takes to reach its first significant digit.
+#[expect(clippy::cast_possible_truncation, reason = "both values are whole and in range")]
 fn format_rate(rate: f64) -> String {
-    match rate.to_string().parse::<u64>() {
-        Ok(whole) => grouped(whole),
-        Err(_) => format!("{rate:.1}"),
+    let fits_u64 = (0.0..u64::MAX as f64).contains(&rate);
+    if fits_u64 && rate.fract() == 0.0 {
+        return grouped(rate as u64);
     }
+
+    let decimals = (-rate.log10()).ceil().max(1.0) as usize;
+    format!("{rate:.decimals$}")
 }
 
 /// Lists each endpoint's share of a source's requests, as in “ (25% buy, 75% view).”
@@ -132,6 +144,12 @@ mod tests {
         let text: String = traffic(&toml::from_str(workload).unwrap(), "seat").collect();
 
         assert_eq!(text, "2,000 requests/s from fans (25% buy, 75% view) between 2 s and 9 s.");
+    }
+
+    #[test]
+    fn only_a_rate_of_zero_is_shown_as_zero() {
+        let rates = [0.0, 0.04, 0.5, 12.34, 2_000.0];
+        assert_eq!(rates.map(format_rate), ["0", "0.04", "0.5", "12.3", "2,000"]);
     }
 
     #[test]

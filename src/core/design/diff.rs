@@ -2,7 +2,10 @@
 //!
 //! Designs are compared in their serialized form, so a new setting needs no code here.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fmt,
+};
 
 use hb_service_sim::Design;
 use serde_json::Value;
@@ -28,8 +31,24 @@ const OMITTED: [&str; 15] = [
     "warmup",
 ];
 
-/// The text of each setting that has a value, by name.
-type Settings = BTreeMap<String, String>;
+/// Each setting that has a value, by name.
+type Settings = BTreeMap<String, Description>;
+
+/// A setting's value, in words.
+#[derive(PartialEq, Eq)]
+enum Description {
+    /// A list of steps, which is too long to show next to its old version.
+    Steps(String),
+    /// Any other value.
+    Plain(String),
+}
+
+impl fmt::Display for Description {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (Self::Steps(text) | Self::Plain(text)) = self;
+        f.write_str(text)
+    }
+}
 
 /// Lists the components that `theirs` adds or removes, and the settings that it changes.
 pub fn differences(yours: &Design, theirs: &Design) -> Vec<String> {
@@ -65,7 +84,7 @@ fn changed_settings(component: &str, before: &Settings, after: &Settings) -> Vec
 
     let describe = |name: &String| match (before.get(name), after.get(name)) {
         (_, None) => format!("In {component}, “{name}” has its default value."),
-        (_, Some(new)) if name.ends_with("steps") => {
+        (_, Some(Description::Steps(new))) => {
             format!("In {component}, the {name} are: {new}.")
         }
         (Some(old), Some(new)) => format!("In {component}, “{name}” is {new} instead of {old}."),
@@ -76,6 +95,7 @@ fn changed_settings(component: &str, before: &Settings, after: &Settings) -> Vec
 
 /// Returns each component's settings, under a name such as “the seats database.”
 fn components(design: &Design) -> BTreeMap<String, Settings> {
+    // Only a map whose keys aren't strings fails to serialize, and a design has none.
     let design = serde_json::to_value(design).unwrap_or_default();
 
     let mut components = BTreeMap::new();
@@ -94,13 +114,14 @@ fn component_settings(component: &Value) -> Settings {
 
     for endpoint in items(&component["endpoints"]) {
         let name = format!("“{}” steps", text(&endpoint["name"]));
-        settings.insert(name, steps(&endpoint["steps"]));
+        settings.insert(name, Description::Steps(steps(&endpoint["steps"])));
     }
 
     for table in items(&component["tables"]) {
         let name = format!("{} table", text(&table["name"]));
         let details = text(table);
-        settings.insert(name, if details.is_empty() { "added".to_owned() } else { details });
+        let description = if details.is_empty() { "added".to_owned() } else { details };
+        settings.insert(name, Description::Plain(description));
     }
     settings
 }
@@ -116,7 +137,11 @@ fn settings(table: &Value) -> Settings {
     fields
         .filter(|(name, value)| !value.is_null() && !OMITTED.contains(&name.as_str()))
         .map(|(name, value)| {
-            let description = if name == "steps" { steps(value) } else { text(value) };
+            let description = if name == "steps" {
+                Description::Steps(steps(value))
+            } else {
+                Description::Plain(text(value))
+            };
             (label(name), description)
         })
         .collect()

@@ -22,6 +22,8 @@ const DURATION: Micros = Micros::from_secs(2);
 const SHORT: Micros = Micros::from_secs(1);
 /// How long it takes to replace a service's instance.
 const REPLACEMENT: Micros = Micros::from_secs(8);
+/// The replication lag during a stall. It outlasts the stall, so the primary crashes first.
+const STALLED_LAG: Micros = Micros::from_secs(8);
 /// The percentage of responses that [`HazardKind::LostResponses`] loses.
 const LOST_PERCENT: f64 = 5.0;
 /// The percentage of responses that [`HazardKind::LateResponses`] delays.
@@ -238,7 +240,7 @@ impl Hazard {
     }
 
     /// Lists the ways in which this can hit the design of `calm`, starting at `at`.
-    pub(crate) fn incidents(
+    pub(crate) fn runs(
         &self,
         challenge: &Challenge,
         calm: &Experiment,
@@ -448,7 +450,7 @@ fn lose_zone(target: &Component<'_>, at: Micros) -> Vec<Fault> {
 
 /// Stalls a database's asynchronous replication, and then crashes its first primary.
 pub(crate) fn lose_primary_while_lagging(target: &Component<'_>, at: Micros) -> Vec<Fault> {
-    let stall = Fault::new(at.minus(SHORT), FaultKind::Lag(REPLACEMENT), target.name);
+    let stall = Fault::new(at.minus(SHORT), FaultKind::Lag(STALLED_LAG), target.name);
     [stall.lasting(SHORT)].into_iter().chain(lose(target, 0, at)).collect()
 }
 

@@ -54,8 +54,8 @@ impl Challenge {
     pub fn override_notice(&self, design: &Design) -> Option<String> {
         let mut graded = design.clone();
         self.apply_physics(&mut graded);
-        let [before, after] = [design, &graded]
-            .map(|design| settings(&serde_json::to_value(design).unwrap_or_default()));
+        let before = settings(&serde_json::to_value(design).ok()?);
+        let after = settings(&serde_json::to_value(&graded).ok()?);
 
         // A setting that the file left out has its default value, which the reader didn't choose.
         let defaults = settings(&json!([Cache::default(), Database::default(), Broker::default()]));

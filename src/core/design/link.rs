@@ -61,7 +61,7 @@ impl From<hb_service_sim::Error> for Error {
 ///
 /// # Errors
 ///
-/// Fails if the result would be too large to [`decode`].
+/// Fails if the experiment can't be written as TOML, or would be too large to [`decode`].
 pub fn encode(experiment: &Experiment, stage: usize) -> Result<String, Error> {
     encode_file(&experiment.to_toml()?, stage)
 }
@@ -72,6 +72,7 @@ pub fn encode(experiment: &Experiment, stage: usize) -> Result<String, Error> {
 ///
 /// Fails if the result would be too large to [`decode`].
 pub fn encode_file(text: &str, stage: usize) -> Result<String, Error> {
+    // `decode` opens the last stage for any index that is too high, so saturating loses nothing.
     let header = [VERSION, u8::try_from(stage).unwrap_or(u8::MAX)];
     let bytes = [&header, text.as_bytes()].concat();
     let payload = pack(&bytes);
@@ -240,9 +241,12 @@ mod tests {
 
     #[test]
     fn hostile_files_get_short_errors() {
+        let room_for_advice = 100;
+        let limit = MAX_DETAIL_CHARS + room_for_advice;
+
         for text in [format!("x = {}", "[".repeat(10_000)), format!("{} = 1", "x".repeat(10_000))] {
             let message = import(&text, None).unwrap_err().to_string();
-            assert!(message.contains("line 1") && message.len() < 400, "{message}");
+            assert!(message.contains("line 1") && message.len() < limit, "{message}");
         }
     }
 }

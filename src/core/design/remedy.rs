@@ -54,7 +54,8 @@ pub struct Remedy {
 pub enum Action {
     /// Adds instances to a service or a cache.
     AddInstances,
-    /// Limits each of a service's tenants to this many requests per second.
+    /// Limits each of a service's tenants to at most this many requests per second, unless they
+    /// already have limits of their own.
     LimitTenants(u32),
     /// Changes a database.
     Database(DatabaseAction),
@@ -94,13 +95,13 @@ pub enum DatabaseAction {
 pub enum CacheAction {
     /// Makes room for more entries.
     Enlarge,
-    /// Lowers the TTL to this.
+    /// Limits the TTL to at most this.
     Expire(Micros),
     /// Makes concurrent misses share a fetch.
     Coalesce,
     /// Lets callers go to the origin while it's down.
     FailOpen,
-    /// Rejects fills that started before a write.
+    /// Makes a cache-aside cache reject fills that started before a write.
     UseLeases,
 }
 
@@ -126,9 +127,9 @@ pub enum GroupAction {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum CallAction {
-    /// Adds retries.
+    /// Adds retries, and an idempotency key unless the call is a read.
     Retry,
-    /// Adds attempts to its retries.
+    /// Adds attempts to its retries, and makes sure that they back off.
     RetryLonger,
     /// Adds an idempotency key.
     SendKey,
@@ -157,11 +158,7 @@ impl Action {
                 };
                 *instances *= 2;
             }
-            Self::LimitTenants(limit) => {
-                let service = service?;
-                service.rate_limit.get_or_insert(LimiterConfig { limit, ..Default::default() });
-                service.rate_limit_scope = LimitScope::Tenant;
-            }
+            Self::LimitTenants(per_second) => limit_tenants(service?, per_second)?,
             Self::Database(action) => action.apply(component, &mut design)?,
             Self::Cache(action) => action.apply(cache?),
             Self::Group(index, action) => {
@@ -411,6 +408,24 @@ impl CallAction {
             Self::StopPushing => ("Fan-out on write vs. on read", "design-interviews#instagram"),
         }
     }
+}
+
+/// Gives each tenant its own rate limit: `per_second`, or the service's shared limit if that is
+/// lower. Returns `None` if each tenant already has one.
+fn limit_tenants(service: &mut Service, per_second: u32) -> Option<()> {
+    if service.rate_limit.is_some() && service.rate_limit_scope == LimitScope::Tenant {
+        return None;
+    }
+
+    let proposed =
+        LimiterConfig { limit: per_second, window: Micros::from_secs(1), ..Default::default() };
+    let rate = |limiter: &LimiterConfig| f64::from(limiter.limit) / limiter.window.0 as f64;
+    if service.rate_limit.as_ref().is_none_or(|shared| rate(shared) > rate(&proposed)) {
+        service.rate_limit = Some(proposed);
+    }
+
+    service.rate_limit_scope = LimitScope::Tenant;
+    Some(())
 }
 
 /// Makes sure that a database has a replica, and promotes it as soon as the default rules allow.

@@ -124,9 +124,9 @@ pub enum Check {
     AppliedOnce(String),
     /// No request changes a key in any store more than once.
     NoDuplicates,
-    /// No request keeps calling a service that fails.
+    /// No request keeps calling a component that fails.
     FailedCalls {
-        /// A required service.
+        /// The component that fails. In a challenge's file, it must be a required one.
         to: String,
         /// The most failed attempts for one request, including those for its messages.
         at_most: u32,

@@ -21,7 +21,7 @@ use crate::{
 pub const MAX_COMPONENTS: usize = 16;
 /// The most instances of one component.
 pub const MAX_INSTANCES: usize = 64;
-/// The shortest health check interval or consumer heartbeat. Probes cost nothing in the model.
+/// The shortest health check interval or consumer heartbeat. Both cost nothing in the model.
 const MIN_PROBE_INTERVAL: Micros = Micros::from_millis(500);
 
 /// A challenge's physics. Databases take theirs from the starting design.
@@ -290,6 +290,7 @@ impl Challenge {
 
         let paths = self.rules.locked.iter().filter_map(|path| path.split_once('.'));
         for (_, field) in paths.filter(|&(owner, _)| owner == name) {
+            // If the field can't be copied alone, restoring everything still enforces the lock.
             *component = copy_field(original, component, field).unwrap_or_else(|| original.clone());
         }
     }

@@ -64,6 +64,7 @@ pub(crate) fn grade(experiment: Experiment, progress: &mut dyn FnMut(f64)) -> Re
     let simulation = simulate(&experiment, seed, Vec::new(), &mut |done| progress(done / 2.0))?;
 
     let report = simulation.report();
+    // A long run forgets its audits. The checks need only its report.
     let audits = simulation.audit().unwrap_or_default();
     let scene = Scene { design: &experiment.design, report, audits, key: "key", external: &[] };
     let total = report.total(Scope::Overall);
@@ -190,7 +191,7 @@ fn backlog_problem(scene: Scene<'_>) -> UntracedProblem {
         None => "over a second’s worth of requests were still waiting for a response".to_owned(),
     };
     let cause = Cause::new(Topic::Capacity, longest.map(|(_, id)| id), clause);
-    UntracedProblem::closed("Where work piled up", cause.after("when the run ended, "))
+    UntracedProblem::closed("Where work piled up", cause.introduced_by("when the run ended, "))
 }
 
 /// Checks for one kind of data anomaly.
@@ -273,6 +274,9 @@ fn stale_read_inquiry(scene: Scene<'_>, anomaly: &Anomaly) -> Inquiry {
 mod tests {
     use super::*;
 
+    /// Four times the connections that 100 writes per second of 50 ms each keep busy.
+    const AMPLE_CONNECTIONS: u32 = 20;
+
     fn run(steps: &str, connections: u32) -> Grade {
         let text = format!(
             "design.clients = [{{ name = 'users', steps = [{steps}] }}]
@@ -290,18 +294,18 @@ mod tests {
 
     #[test]
     fn a_lost_update_shows_both_requests_and_an_increment_fixes_it() {
-        let grade = run("{ read = 'db' }, { write = 'db' }", 20);
+        let grade = run("{ read = 'db' }, { write = 'db' }", AMPLE_CONNECTIONS);
 
         assert!(grade.headline.ends_with("lost updates."), "{}", grade.headline);
         let traces = evidence(grade, "No lost updates").traces;
         assert_eq!(traces.iter().map(|trace| trace.id.0).collect::<Vec<_>>(), [0, 1]);
 
-        assert!(run("{ increment = 'db' }", 20).passed());
+        assert!(run("{ increment = 'db' }", AMPLE_CONNECTIONS).passed());
     }
 
     #[test]
     fn a_check_that_cannot_apply_is_not_reported_as_passed() {
-        let verdicts = run("{ increment = 'db' }", 20).verdicts;
+        let verdicts = run("{ increment = 'db' }", AMPLE_CONNECTIONS).verdicts;
         let status =
             |label| verdicts.iter().find(|verdict| verdict.label == label).unwrap().status();
 
@@ -327,7 +331,7 @@ mod tests {
 
     #[test]
     fn failures_come_with_a_failed_request() {
-        let grade = run("{ increment = { to = 'db', timeout = '10ms' } }", 20);
+        let grade = run("{ increment = { to = 'db', timeout = '10ms' } }", AMPLE_CONNECTIONS);
         assert_eq!(
             evidence(grade, "No failed requests").traces[0].spans[0].failure,
             Some(hb_service_sim::Failure::Timeout)

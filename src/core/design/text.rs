@@ -2,6 +2,9 @@
 
 use hb_theory::Micros;
 
+/// The smallest share that [`percent`] doesn't round down to 0% is one in this many.
+pub(crate) const PERCENT_RESOLUTION: u64 = 10_000;
+
 /// Formats an amount such as `$2,350`.
 pub fn dollars(amount: u64) -> String {
     format!("${}", grouped(amount))
@@ -21,9 +24,10 @@ pub(crate) fn count(number: usize, noun: &str) -> String {
     format!("{} {noun}{suffix}", grouped(number as u64))
 }
 
-/// Formats a share, rounding down so that a near miss never looks like a pass.
+/// Formats a share, rounding down so that a near miss never looks like a pass. So that an empty
+/// measurement doesn't either, none out of none is 0%.
 pub(crate) fn percent(part: usize, whole: usize) -> String {
-    let hundredths = part as u64 * 10_000 / whole.max(1) as u64;
+    let hundredths = part as u64 * PERCENT_RESOLUTION / whole.max(1) as u64;
     format!("{}%", hundredths as f64 / 100.0)
 }
 

@@ -161,7 +161,7 @@ pub(crate) fn step_of_call(design: &Design, index: usize) -> Option<&Step> {
     all_steps(design).flat_map(|step| step.calls().iter().map(move |_| step)).nth(index)
 }
 
-/// Like [`step_of_call`], but returns the step's endpoint and its position there.
+/// Like [`step_of_call`], but returns the list that holds the step, and its position there.
 pub(crate) fn locate_call(design: &mut Design, index: usize) -> Option<(&mut Vec<Step>, usize)> {
     let mut calls_so_far = 0;
     for steps in programs_of_design_mut(design) {

@@ -155,7 +155,7 @@ impl Painter<'_> {
 
         let mut elements = instance_shape(component.kind, grid.unit, state, load);
         elements.push(self.pile(node, state.waiting));
-        if grid.tag > 0.0 {
+        if grid.shows_roles() {
             elements.push(role_tag(state, grid));
         }
 
@@ -227,7 +227,7 @@ impl Painter<'_> {
         let notes = self.flow(edge).map_or(&[][..], |flow| &flow.notes);
 
         // The most important note is next to the wire, and unused lines are furthest from it.
-        let mut lines = fit(notes, edge.text_width, edge.note_lines);
+        let mut lines = fit_notes(notes, edge.text_width, edge.note_lines);
         lines.sort_by_key(|line| !line.text.is_empty());
         lines.extend(edge.label.iter().map(Note::plain));
         let unused = lines.iter().filter(|line| line.text.is_empty()).count() as f64;
@@ -268,6 +268,7 @@ impl Painter<'_> {
     fn describe_connection(&self, edge: &Edge, notes: &[Note]) -> String {
         let diagram = &self.layout.diagram;
         let connection = &diagram.connections[edge.connection];
+        // A connection has an edge only if both of its components exist.
         let title = |name| diagram.find(name).map_or("", |index| diagram.components[index].title());
 
         let mut facts: Vec<&str> = notes.iter().map(|note| note.text.as_str()).collect();
@@ -365,7 +366,7 @@ fn describe_instance(
     state: InstanceState,
 ) -> String {
     let mut facts: Vec<String> = Vec::new();
-    if grid.tag > 0.0 {
+    if grid.shows_roles() {
         facts.extend(state.role.map(|role| role.label().to_owned()));
     }
     facts.extend(state.health.label().map(str::to_owned));
@@ -403,14 +404,14 @@ fn load_balancer(node: &Node, is_tall: bool) -> [Element; 2] {
 /// Draws a component's name and notes under its instances.
 fn caption(node: &Node, notes: &[Note]) -> Vec<Element> {
     let (_, half_height) = node.half_size();
-    let first_baseline = half_height + node.grid.tag + LINE;
+    let first_baseline = half_height + node.grid.role_height + LINE;
     let baseline = |row: usize| first_baseline + row as f64 * LINE;
 
     let mut elements = Vec::new();
     for (row, line) in node.title.iter().enumerate() {
         elements.push(text(line, baseline(row), INK).with("font-weight", 700));
     }
-    for (row, line) in fit(notes, node.text_width, node.note_lines).iter().enumerate() {
+    for (row, line) in fit_notes(notes, node.text_width, node.note_lines).iter().enumerate() {
         elements.push(note(line, baseline(node.title.len() + row)));
     }
     elements
@@ -511,6 +512,7 @@ fn worker_dots(
     center_y: f64,
     color: &'static str,
 ) -> [Element; 2] {
+    // Unlimited workers get no dots, but keep their two empty paths.
     let (busy, workers) = state.workers.unwrap_or_default();
     let max_columns = glyph::fit(width, DOT);
     let slots = (max_columns * glyph::fit(height, DOT)).min(workers as usize);
@@ -527,10 +529,10 @@ fn worker_dots(
 
 /// Names a database instance's role, by its initial if there is no room for more.
 fn role_tag(state: InstanceState, grid: Grid) -> Element {
-    let (word, color) = match (state.health, state.role) {
-        (Health::Down, _) => ("down", ERROR),
-        (_, Some(Role::Promoted)) => (Role::Promoted.label(), ACCENT),
-        (_, role) => (role.map_or("", Role::label), MUTED),
+    let (word, emphasis) = match (state.health, state.role) {
+        (Health::Down, _) => ("down", Some(ERROR)),
+        (_, Some(Role::Promoted)) => (Role::Promoted.label(), Some(ACCENT)),
+        (_, role) => (role.map_or("", Role::label), None),
     };
 
     let label = if !grid.abbreviates_roles() {
@@ -542,8 +544,8 @@ fn role_tag(state: InstanceState, grid: Grid) -> Element {
     };
 
     let (_, height) = grid.unit;
-    text(&label, height / 2.0 + 13.0, color)
-        .with("font-weight", if color == MUTED { 400 } else { 700 })
+    text(&label, height / 2.0 + 13.0, emphasis.unwrap_or(MUTED))
+        .with("font-weight", if emphasis.is_some() { 700 } else { 400 })
 }
 
 /// Returns path data for a smooth curve that passes through each point in the flow's direction.
@@ -598,7 +600,7 @@ fn moving(data: &str, places: &[usize], color: &'static str) -> Element {
 }
 
 /// Wraps as many whole notes as fit, and pads them to exactly `count` lines.
-fn fit(notes: &[Note], width: f64, count: usize) -> Vec<Note> {
+fn fit_notes(notes: &[Note], width: f64, count: usize) -> Vec<Note> {
     let mut lines = Vec::new();
     for note in notes {
         let wrapped = text::wrap(&note.text, width);
@@ -614,6 +616,7 @@ fn fit(notes: &[Note], width: f64, count: usize) -> Vec<Note> {
 /// Returns the smallest of 1, 2, 5, 10, 20, and so on that is at least `value`.
 fn round_up(value: f64) -> u64 {
     let mut steps = (0..18).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
+    // No run measures more than the last step, so only NaN finds none, and it draws no dots.
     steps.find(|&step| step as f64 >= value).unwrap_or(1)
 }
 

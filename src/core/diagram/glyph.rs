@@ -47,7 +47,7 @@ pub struct Grid {
     /// Where instance 0 is drawn. The instances up to that column each move left by one.
     primary_column: usize,
     /// The space under each instance for its role.
-    pub tag: f64,
+    pub role_height: f64,
 }
 
 /// Returns how many steps fit in a length, but at least one.
@@ -92,19 +92,32 @@ impl Grid {
             _ if count > columns => pile_rows.min(MAX_WRAPPED_PILE_ROWS),
             _ => pile_rows,
         };
-        let tag = if shard_size > 1 && kind.shows_instances() { ROLE_HEIGHT } else { 0.0 };
-        Self { count, unit: (width, height), pile_rows, stack, columns, primary_column: 0, tag }
+        let role_height = if shard_size > 1 && kind.shows_instances() { ROLE_HEIGHT } else { 0.0 };
+        Self {
+            count,
+            unit: (width, height),
+            pile_rows,
+            stack,
+            columns,
+            primary_column: 0,
+            role_height,
+        }
     }
 
     /// Puts a lone primary between its replicas, so that an arrow from above points at it.
     pub fn with_primary_in_middle(self) -> Self {
-        let has_lone_primary = self.tag > 0.0 && self.stack == 1;
+        let has_lone_primary = self.shows_roles() && self.stack == 1;
         Self { primary_column: if has_lone_primary { (self.columns - 1) / 2 } else { 0 }, ..self }
+    }
+
+    /// Returns whether each instance has its role under it.
+    pub fn shows_roles(self) -> bool {
+        self.role_height > 0.0
     }
 
     /// Returns whether the instances have roles, but room only for their initials.
     pub fn abbreviates_roles(self) -> bool {
-        self.tag > 0.0 && self.unit.0 < ROLE_WIDTH
+        self.shows_roles() && self.unit.0 < ROLE_WIDTH
     }
 
     /// Returns the height of the waiting requests above the first row.
@@ -123,7 +136,7 @@ impl Grid {
     }
 
     fn row_height(self) -> f64 {
-        self.unit.1 + self.tag + self.pile_height() + GUTTER
+        self.unit.1 + self.role_height + self.pile_height() + GUTTER
     }
 
     /// Returns the size of all rows, without the first one's pile or the last one's roles.

@@ -15,16 +15,19 @@ const MARGIN: f64 = 4.0;
 const MAX_CONNECTIONS: usize = 128;
 /// With more connections than this, they alone would fill a phone, so wrapping can't help.
 const MAX_WRAPPED: usize = 32;
-/// The most lines in a name, a note, and a connection's label.
+/// The most lines in a component's name.
 const TITLE_LINES: usize = 2;
+/// The most lines in a component's note.
 const NOTE_LINES: usize = 4;
+/// The most lines in a connection's label.
 const LABEL_LINES: usize = 5;
 /// The space between a component's instances and the box around them.
 pub(crate) const PADDING: f64 = 4.0;
 /// The width of a client's text in a strip. A client needs less room than other components.
 const STRIP_CLIENT_WIDTH: f64 = 70.0;
-/// The width to reserve for a run's notes under a component, and on a connection.
+/// The width to reserve for a run's notes under a component.
 const COMPONENT_NOTE_WIDTH: f64 = 96.0;
+/// The width to reserve for a run's notes on a connection.
 const CONNECTION_NOTE_WIDTH: f64 = 74.0;
 /// Text that is narrower than this gets an extra line for a run's notes.
 const NARROW_TEXT: f64 = 80.0;
@@ -183,6 +186,7 @@ struct Limits {
 impl Limits {
     /// Chooses the limits for a diagram with `depth` components on its longest path.
     fn new(format: Format, detail: Detail, depth: usize) -> Self {
+        // A short live diagram has room for larger instances, whose dots are easier to see.
         let scale = if detail != Detail::Plain && depth <= 4 { 1.35 } else { 1.0 };
 
         match format {
@@ -259,7 +263,7 @@ impl Node {
             is_balanced,
             width: text_width.max(grid_width + sides) + clearance,
             top: grid_height / 2.0 + padding + grid.pile_height() + balancer_height + 4.0,
-            bottom: grid_height / 2.0 + padding + grid.tag + text_height + 6.0,
+            bottom: grid_height / 2.0 + padding + grid.role_height + text_height + 6.0,
         }
     }
 
@@ -346,6 +350,7 @@ impl Edge {
         label.truncate(LABEL_LINES);
 
         let note_lines = match (detail, format) {
+            // A long strip has no room for text on its connections.
             _ if limit == 0.0 => 0,
             (Detail::Plain, _) => 0,
             (_, Format::Tall) => 1,

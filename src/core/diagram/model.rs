@@ -90,7 +90,7 @@ pub struct Connection {
 }
 
 impl Kind {
-    /// Returns a short lowercase name.
+    /// Returns a short name, as it would appear in the middle of a sentence.
     pub const fn label(self) -> &'static str {
         match self {
             Self::Client => "client",

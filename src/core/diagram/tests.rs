@@ -116,10 +116,11 @@ fn no_connection_runs_through_another_component() {
 
 #[test]
 fn a_wide_fan_out_wraps_to_fit_a_phone() {
+    const PHONE_WIDTH: f64 = 360.0;
     let star = diagram(12, &(1..12).map(|to| (0, to)).collect::<Vec<_>>());
 
     let (width, _) = Layout::new(star, Format::Tall, Detail::Live).size;
-    assert_eq!(width, 360.0);
+    assert_eq!(width, PHONE_WIDTH);
 }
 
 #[test]

@@ -125,6 +125,7 @@ impl Exercise {
     /// Panics if there is no such stage.
     #[must_use]
     pub fn starter(&self, stage: usize) -> &str {
+        // `load` rejects a first stage without a starter, so stage 0 never uses `previous`.
         let previous = &self.stages[stage.saturating_sub(1)];
         self.stages[stage].starter.as_deref().unwrap_or(&previous.solution)
     }

@@ -1,5 +1,7 @@
 //! Generates the requests and faults of a random run.
 
+use std::ops::RangeInclusive;
+
 use hb_theory::{Micros, Random, cast};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -31,6 +33,15 @@ const UNTARGETED_PERCENT: i64 = 40;
 /// The lags of a fault that waits for its victim, in milliseconds. They put it between the steps of
 /// whatever the victim does next.
 const LAGS: [u64; 5] = [0, 0, 20, 35, 35];
+/// How long a short crash lasts, in milliseconds. It ends within a round trip, while messages are
+/// still in flight.
+const SHORT_CRASH_MILLIS: RangeInclusive<u64> = 5..=30;
+/// The chance that a crash is short, in percent.
+const SHORT_CRASH_PERCENT: i64 = 50;
+/// How long any other crash lasts, in milliseconds.
+const LONG_CRASH_MILLIS: RangeInclusive<u64> = 30..=400;
+/// How long a partition lasts, in milliseconds.
+const PARTITION_MILLIS: RangeInclusive<u64> = 60..=1_500;
 
 /// Everything that decides a run, besides the reader's code.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -122,14 +133,14 @@ impl Plan {
         let read_percent = pick(random, &READ_PERCENTAGES);
 
         for number in 1..=count {
-            let any_time = random_millis(random, millis(START), millis(self.end));
+            let any_time = random_millis(random, millis(START)..=millis(self.end));
             let any_node = self.random_node(random);
 
             // Races need requests that overlap, so most come with or soon after the one before.
             let (at, node) = match (self.requests.last(), random.below(5)) {
                 (Some(last), 0) => (last.at, last.node),
                 (Some(last), 1 | 2) => {
-                    let gap = random_millis(random, 0, MAX_OVERLAP_GAP);
+                    let gap = random_millis(random, 0..=MAX_OVERLAP_GAP);
                     (last.at.plus(gap).min(self.end), any_node)
                 }
                 _ => (any_time, any_node),
@@ -185,13 +196,15 @@ impl Plan {
             Victim::NextTo(_) => Micros::from_millis(pick(random, &LAGS)),
             _ => Micros::ZERO,
         };
-        let duration = match kind {
-            // Half of the crashes end within a round trip, while messages are still in flight.
-            NodeFaultKind::Crash if random.chance(50) => random_millis(random, 5, 30),
-            NodeFaultKind::Crash => random_millis(random, 30, 400),
-            NodeFaultKind::Partition(_) => random_millis(random, 60, 1_500),
+        let durations = match kind {
+            NodeFaultKind::Crash => {
+                let is_short = random.chance(SHORT_CRASH_PERCENT);
+                if is_short { SHORT_CRASH_MILLIS } else { LONG_CRASH_MILLIS }
+            }
+            NodeFaultKind::Partition(_) => PARTITION_MILLIS,
         };
-        let at = random_millis(random, millis(START), millis(self.end.minus(END_MARGIN)));
+        let duration = random_millis(random, durations);
+        let at = random_millis(random, millis(START)..=millis(self.end.minus(END_MARGIN)));
 
         self.faults.push(NodeFault { at, lag, duration, kind, victim });
     }
@@ -211,8 +224,9 @@ fn random_size(random: &mut Random, tests: &Tests, index: u32) -> u64 {
     if is_busy { grown } else { grown.min(5 + random.below(20)) }
 }
 
-/// Returns a whole number of milliseconds from `low` to `high`, inclusive.
-fn random_millis(random: &mut Random, low: u64, high: u64) -> Micros {
+/// Returns a whole number of milliseconds in a range, which must not be empty.
+fn random_millis(random: &mut Random, range: RangeInclusive<u64>) -> Micros {
+    let (low, high) = range.into_inner();
     Micros::from_millis(low + random.below(high - low + 1))
 }
 

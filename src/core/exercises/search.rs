@@ -55,7 +55,8 @@ pub enum Case {
         plan: Plan,
         /// Its number from 1, or `None` if it's the run that failed last time.
         number: Option<u32>,
-        /// The number of listed events before it was shrunk.
+        /// The number of listed events before it was shrunk. It applies only to a run with a
+        /// `number`, because the run that failed last time isn't shrunk again.
         original_events: usize,
     },
 }

@@ -56,6 +56,7 @@ pub fn parse_duration(text: &str) -> Result<Micros, String> {
 pub fn serialize<S: Serializer>(value: &Micros, serializer: S) -> Result<S::Ok, S::Error> {
     let exact =
         UNITS.into_iter().find(|&(_, size)| value.0 >= size && value.0.is_multiple_of(size));
+    // Only zero is smaller than every unit. It's written as `0s`.
     let (unit, size) = exact.unwrap_or(("s", 1));
     serializer.collect_str(&format_args!("{}{unit}", value.0 / size))
 }

@@ -72,7 +72,10 @@ pub fn parse_toml<T: DeserializeOwned>(
 
 /// Converts an error from the parser, and attributes it to the innermost field around it.
 fn locate_parse_error(text: &str, error: &toml::de::Error) -> Error {
-    let offset = error.span().map_or(0, |span| span.start);
+    let Some(Range { start: offset, .. }) = error.span() else {
+        return Field::default().error(error.message());
+    };
+
     let innermost = fields(text).into_iter().rfind(|(_, span)| span.contains(&offset));
     let field = innermost.map(|(field, _)| field).unwrap_or_default();
     Error { line: Some(line_at(text, offset)), ..field.error(error.message()) }

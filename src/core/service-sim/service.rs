@@ -77,11 +77,14 @@ impl Access {
     }
 
     /// Moves the job's last read from this step's table into its frame, if another displaced it.
-    fn recall_read(&self, cx: &mut Context, id: JobId) -> Option<()> {
-        let reads = cx.other_reads.get_mut(id)?;
-        let read = reads.iter_mut().find(|read| Some(read.table) == self.table)?;
-        *read = cx.jobs[id].frame.read.replace(*read)?;
-        Some(())
+    fn recall_read(&self, cx: &mut Context, id: JobId) {
+        // A read is only set aside when another takes its place, so the frame has one to swap.
+        if let Some(reads) = cx.other_reads.get_mut(id)
+            && let Some(displaced) = reads.iter_mut().find(|read| Some(read.table) == self.table)
+            && let Some(current) = &mut cx.jobs[id].frame.read
+        {
+            std::mem::swap(current, displaced);
+        }
     }
 
     /// Makes one call for each key.

@@ -46,16 +46,16 @@ impl NodeDigits {
     const MAX_NODES: u8 = 9;
 
     /// Returns the nodes that can be selected in a cluster of the given size.
-    pub fn all(self, nodes: u16) -> impl Iterator<Item = u16> {
-        (self.first..=nodes).take(usize::from(Self::MAX_NODES))
+    pub fn all(self, node_count: u16) -> impl Iterator<Item = u16> {
+        (self.first..=node_count).take(usize::from(Self::MAX_NODES))
     }
 
     /// Decodes a number into nodes, skipping any that don't exist in a cluster of the given size.
-    pub fn nodes(self, number: i64, nodes: u16) -> Vec<u16> {
+    pub fn nodes(self, number: i64, node_count: u16) -> Vec<u16> {
         let digits = number.unsigned_abs().to_string();
         let has_digit = |digit: u16| digits.chars().any(|c| c.to_digit(10) == Some(digit.into()));
 
-        let all = (1..).zip(self.all(nodes));
+        let all = (1..).zip(self.all(node_count));
         let selected = all.filter(|(digit, _)| has_digit(*digit));
         selected.map(|(_, node)| node).collect()
     }

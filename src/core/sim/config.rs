@@ -35,6 +35,9 @@ impl Config {
     }
 
     /// Returns the value of one of the lab's parameters.
+    ///
+    /// Passing another lab's key is a bug. Debug builds panic, and release builds return the key's
+    /// default.
     pub fn get<K: ParamKey>(&self, key: K) -> K::Value {
         let raw = self.lookup(key.id);
         debug_assert!(raw.is_some(), "{} belongs to another lab", key.id);

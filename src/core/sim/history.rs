@@ -235,7 +235,7 @@ pub trait DynHistory: Debug + Send + Sync {
     fn event_time(&self, index: usize) -> Option<Micros>;
     /// Describes the event at an index.
     fn describe(&self, index: usize) -> Option<String>;
-    /// Returns the importance of the event at an index.
+    /// Returns the importance of the event at an index, or [`Importance::Normal`] past the end.
     fn importance(&self, index: usize) -> Importance;
     /// Returns whether each action would have an effect just after `at`. See [`World::can_apply`].
     fn can_apply(&self, at: Micros, actions: &[Action]) -> Vec<bool>;

@@ -139,7 +139,8 @@ impl<E> Queue<E> {
     /// predicate, and the queue is small.
     pub fn reschedule_background(
         &mut self,
-        (from, at): (Micros, Micros),
+        from: Micros,
+        at: Micros,
         predicate: impl FnOnce(&E) -> bool,
     ) -> Option<Micros> {
         if self.entries.len() > LINEAR_SCAN_LIMIT {
@@ -273,7 +274,7 @@ mod tests {
             let free = expected.schedule_background(at, event);
 
             let mut rescheduled = queue.clone();
-            assert_eq!(rescheduled.reschedule_background((from, at), |_| true), Some(free));
+            assert_eq!(rescheduled.reschedule_background(from, at, |_| true), Some(free));
             assert!(rescheduled.iter().eq(expected.iter()), "from {from} to {at}");
         }
     }

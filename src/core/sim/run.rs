@@ -117,6 +117,7 @@ impl Run {
     fn with_raw(&self, parameter: &Parameter, value: i64) -> Self {
         let mut run = self.clone();
         if let Err(error) = run.config.set(parameter.id, value) {
+            // Clamping is expected. Any other failure is a bug in the caller.
             debug_assert!(error.nearest.is_some(), "{error}");
         }
 

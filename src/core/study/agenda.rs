@@ -63,19 +63,24 @@ pub fn agenda(meeting: &Meeting) -> Vec<(u16, Topic)> {
 pub fn rank_by_weakness(meeting: &Meeting, participants: &[Participant]) -> Vec<(usize, usize)> {
     let weakness = |question: &String| {
         let grades = participants.iter().map(|participant| participant.grade(question));
-        let scores = grades.map(|grade| match grade {
-            Some(Grade::Missed) => 3,
-            None => 2,
-            Some(Grade::Hard) => 1,
-            Some(Grade::Known) => 0,
-        });
-        scores.sum::<usize>()
+        grades.map(weakness_score).sum::<usize>()
     };
 
     let mut questions: Vec<_> = meeting.questions.iter().map(weakness).enumerate().collect();
     // The sort is stable, so ties keep their listed order.
     questions.sort_by_key(|(_, weakness)| std::cmp::Reverse(*weakness));
     questions
+}
+
+/// Returns how much one participant's grade adds to a question's weakness. Having no grade ranks
+/// between a miss and a partial answer.
+const fn weakness_score(grade: Option<Grade>) -> usize {
+    match grade {
+        Some(Grade::Missed) => 3,
+        None => 2,
+        Some(Grade::Hard) => 1,
+        Some(Grade::Known) => 0,
+    }
 }
 
 #[cfg(test)]

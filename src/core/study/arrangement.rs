@@ -47,8 +47,8 @@ impl Arrangement {
         ids
     }
 
-    /// Returns the arrangement after a change, or `None` if the entry can't move that way or is
-    /// the only one left.
+    /// Returns the arrangement after a change, or `None` if the entry doesn't exist, can't move
+    /// that way, or would be removed when only one is left.
     #[must_use]
     pub fn after(&self, change: Rearrange, id: &str, defaults: &[String]) -> Option<Self> {
         let mut order = self.all(defaults);
@@ -58,7 +58,11 @@ impl Arrangement {
         match change {
             Rearrange::MoveUp => order.swap(index, index.checked_sub(1)?),
             Rearrange::MoveDown if index + 1 < order.len() => order.swap(index, index + 1),
-            Rearrange::Remove if self.kept(defaults).len() > 1 => removed.push(id.to_owned()),
+            Rearrange::Remove if self.kept(defaults).len() > 1 => {
+                if !removed.iter().any(|other| other == id) {
+                    removed.push(id.to_owned());
+                }
+            }
             Rearrange::Restore => removed.retain(|other| other != id),
             Rearrange::MoveDown | Rearrange::Remove => return None,
         }
@@ -116,6 +120,11 @@ mod tests {
     fn undoing_the_changes_leaves_no_difference() {
         let changes = [(MoveDown, "a"), (Remove, "b"), (MoveUp, "a"), (Restore, "b")];
         assert_eq!(arrange(&changes), Some(Arrangement::default()));
+    }
+
+    #[test]
+    fn removing_an_entry_again_changes_nothing() {
+        assert_eq!(arrange(&[(Remove, "a"), (Remove, "a")]), arrange(&[(Remove, "a")]));
     }
 
     #[test]

@@ -134,8 +134,8 @@ impl Document {
             AssignmentKind::Chapter => self.is_read(id),
             // A chapter counts as read after only its essentials, so that says nothing about a
             // section.
-            AssignmentKind::Section => id
-                .split_once(SECTION_SEPARATOR)
+            AssignmentKind::Section => assignment
+                .as_section()
                 .is_some_and(|(chapter, anchor)| self.is_section_read(chapter, anchor)),
             AssignmentKind::Lesson => self.is_lesson_finished(id),
             AssignmentKind::Challenge => self.designs.get(id).is_some(),

@@ -26,11 +26,11 @@ pub const VERSION: u64 = 1;
 /// The value of the document's `"book"` field.
 pub const BOOK_ID: &str = "happens-before";
 
-/// The maximum input size, in bytes. The entry limits keep a document below it.
+/// The maximum input size, in bytes. It leaves room for a typical document at every entry limit.
 pub const MAX_DOCUMENT_BYTES: usize = 32 * 1024 * 1024;
 
 /// The maximum number of warnings listed. Any more are only counted.
-const MAX_WARNINGS: usize = 12;
+pub(super) const MAX_WARNINGS: usize = 12;
 /// The maximum number of characters of an invalid key that a warning quotes.
 const MAX_QUOTED_CHARS: usize = 60;
 /// The length of the checksum: 64 bits in hexadecimal.
@@ -103,7 +103,7 @@ impl Document {
 
         // The checksum covers what follows it, so it's spliced in as the first field.
         let body = Value::Object(map).to_string();
-        let body = body.strip_prefix('{').unwrap_or_default();
+        let body = body.trim_start_matches('{');
         format!("{{\"{CHECKSUM_FIELD}\":\"{:016x}\",{body}", checksum(body.bytes()))
     }
 }

@@ -29,7 +29,8 @@ impl<'a> Demo<'a> {
     /// Returns its lab's ID.
     #[must_use]
     pub fn lab(self) -> &'a str {
-        self.fields().next().unwrap_or_default()
+        let (Self::Lesson(text) | Self::Run(text)) = self;
+        text.split_once(';').map_or(text, |(lab, _)| lab)
     }
 
     /// Returns the ID of the visualization that it names.

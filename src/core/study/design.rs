@@ -47,7 +47,7 @@ impl Document {
     /// Returns when a challenge's first stage was passed, in milliseconds since the Unix epoch.
     #[must_use]
     pub fn first_stage_passed_at(&self, challenge: &str) -> Option<u64> {
-        self.challenges.set_at(&key(challenge, 0))
+        self.challenges.flagged_at(&key(challenge, 0))
     }
 
     /// Returns a delta that checks or clears an item of a challenge's self-check.
@@ -59,7 +59,7 @@ impl Document {
     /// Returns whether an item of a challenge's self-check is checked.
     #[must_use]
     pub fn is_self_checked(&self, challenge: &str, id: &str) -> bool {
-        self.prediction_answer(&key(challenge, id)) == Some(1)
+        self.prediction_answer(&key(challenge, id)) == Some(i64::from(true))
     }
 }
 

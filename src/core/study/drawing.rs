@@ -9,8 +9,14 @@ use std::collections::BTreeMap;
 
 use super::{Document, MAX_DRAWING_BYTES, RegisterValue};
 
-/// What follows an interview's key, for the copy of a damaged drawing.
-const DAMAGED: &str = "/damaged";
+/// Which of an interview's drawings a key refers to.
+#[derive(Clone, Copy)]
+enum Slot {
+    /// The one on the whiteboard.
+    Current,
+    /// The copy of one that the whiteboard couldn't read.
+    Damaged,
+}
 
 /// The drawings that are too large to save, for as long as the page is open.
 #[derive(Clone, Debug, Default)]
@@ -20,7 +26,7 @@ impl UnsavedDrawings {
     /// Records an edit in the latest interview on a problem, which is kept only if it's too large
     /// to save.
     pub fn record(&mut self, doc: &Document, problem: &str, drawing: &str) {
-        let Some(key) = doc.drawing_key(problem, "") else { return };
+        let Some(key) = doc.drawing_key(problem, Slot::Current) else { return };
         if drawing.len() > MAX_DRAWING_BYTES {
             self.0.insert(key, drawing.to_owned());
         } else {
@@ -31,7 +37,7 @@ impl UnsavedDrawings {
     /// Returns the unsaved drawing of the latest interview on a problem.
     #[must_use]
     pub fn get(&self, doc: &Document, problem: &str) -> Option<&str> {
-        self.0.get(&doc.drawing_key(problem, "")?).map(String::as_str)
+        self.0.get(&doc.drawing_key(problem, Slot::Current)?).map(String::as_str)
     }
 
     /// Returns whether closing the page would lose a drawing.
@@ -46,41 +52,45 @@ impl Document {
     /// Returns the drawing of the latest interview on a problem, or an empty string.
     #[must_use]
     pub fn drawing(&self, problem: &str) -> &str {
-        self.drawing_text(problem, "")
+        self.drawing_text(problem, Slot::Current)
     }
 
     /// Returns a delta that saves a drawing. It's empty if no interview has started, or if the
     /// drawing is unchanged or longer than [`MAX_DRAWING_BYTES`].
     #[must_use]
     pub fn save_drawing(&self, problem: &str, drawing: &str, now: u64) -> Self {
-        self.set_drawing_text(problem, "", drawing, now)
+        self.set_drawing_text(problem, Slot::Current, drawing, now)
     }
 
     /// Returns what [`Self::keep_damaged_drawing`] kept, or an empty string.
     #[must_use]
     pub fn damaged_drawing(&self, problem: &str) -> &str {
-        self.drawing_text(problem, DAMAGED)
+        self.drawing_text(problem, Slot::Damaged)
     }
 
     /// Returns a delta that keeps an unreadable drawing where the next edit won't replace it.
     #[must_use]
     pub fn keep_damaged_drawing(&self, problem: &str, drawing: &str, now: u64) -> Self {
-        self.set_drawing_text(problem, DAMAGED, drawing, now)
+        self.set_drawing_text(problem, Slot::Damaged, drawing, now)
     }
 
-    fn drawing_key(&self, problem: &str, suffix: &str) -> Option<String> {
-        Some(format!("{problem}/{}{suffix}", self.attempt(problem)?.started_at))
+    fn drawing_key(&self, problem: &str, slot: Slot) -> Option<String> {
+        let started_at = self.attempt(problem)?.started_at;
+        Some(match slot {
+            Slot::Current => format!("{problem}/{started_at}"),
+            Slot::Damaged => format!("{problem}/{started_at}/damaged"),
+        })
     }
 
-    fn drawing_text(&self, problem: &str, suffix: &str) -> &str {
-        let key = self.drawing_key(problem, suffix);
+    fn drawing_text(&self, problem: &str, slot: Slot) -> &str {
+        let key = self.drawing_key(problem, slot);
         key.and_then(|key| self.drawings.text(&key)).unwrap_or_default()
     }
 
-    fn set_drawing_text(&self, problem: &str, suffix: &str, text: &str, now: u64) -> Self {
-        let Some(key) = self.drawing_key(problem, suffix) else { return Self::default() };
+    fn set_drawing_text(&self, problem: &str, slot: Slot, text: &str, now: u64) -> Self {
+        let Some(key) = self.drawing_key(problem, slot) else { return Self::default() };
         // A new timestamp would let this drawing replace later work from another device.
-        if self.drawing_text(problem, suffix) == text {
+        if self.drawing_text(problem, slot) == text {
             return Self::default();
         }
 

@@ -2,7 +2,8 @@
 
 use chrono::{DateTime, Datelike as _, NaiveDate};
 
-const MINUTE_MS: u64 = 60_000;
+use super::MINUTE_MS;
+
 const HOUR_MS: u64 = 60 * MINUTE_MS;
 pub(crate) const DAY_MS: u64 = 24 * HOUR_MS;
 const WEEK_MS: u64 = 7 * DAY_MS;
@@ -126,8 +127,7 @@ pub fn pluralize(count: usize, noun: &str) -> String {
 
 /// Formats a date as in `January 14, 2027`.
 fn format_long_date(date: NaiveDate) -> String {
-    let month = usize::try_from(date.month0()).ok().and_then(|index| MONTHS.get(index));
-    let month = month.copied().unwrap_or_default();
+    let month = MONTHS[date.month0() as usize];
     format!("{month} {}, {}", date.day(), date.year())
 }
 
@@ -139,7 +139,8 @@ fn start_of_day(number: i64) -> u64 {
 /// Returns the local date and the minutes since midnight. Out-of-range timestamps map to the last
 /// representable date.
 fn to_civil(at: u64, utc_offset: i32) -> (NaiveDate, i64) {
-    let minutes = i64::try_from(at / MINUTE_MS).unwrap_or(0) + i64::from(utc_offset);
+    // After the division, the value is too small to wrap.
+    let minutes = (at / MINUTE_MS).cast_signed() + i64::from(utc_offset);
     let datetime = DateTime::from_timestamp(minutes * 60, 0);
     let date = datetime.map_or(NaiveDate::MAX, |datetime| datetime.date_naive());
     (date, minutes.rem_euclid(24 * 60))

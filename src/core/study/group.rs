@@ -16,11 +16,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use percent_encoding::percent_decode_str;
+
 use super::answers::Grade;
 use super::codec::checksum;
 use super::formatting::parse_iso_date;
 use super::meeting::{Meeting, next_thursday};
-use super::schedule::WEEK_SEPARATOR;
+use super::schedule::{DAYS_PER_WEEK, WEEK_SEPARATOR};
 use super::{Answers, Assignment, Document, Register, RegisterValue};
 
 /// The key of the reader's name, and the prefix of the keys of their written answers.
@@ -90,8 +92,14 @@ impl Document {
     #[must_use]
     pub fn free_thursday(&self, today: i64) -> String {
         // The search ends, since only a finite number of days have a meeting.
-        let mut thursdays = (today..).step_by(7).map(next_thursday);
-        thursdays.find(|day| self.group_plan_on(day).is_none()).unwrap_or_default()
+        let mut from = today;
+        loop {
+            let thursday = next_thursday(from);
+            if self.group_plan_on(&thursday).is_none() {
+                return thursday;
+            }
+            from += DAYS_PER_WEEK;
+        }
     }
 
     /// Returns a delta that sets the reader's name. An empty name clears it.
@@ -212,16 +220,18 @@ impl Document {
             }
             let Some(participant_id) = parts.next() else { continue };
 
-            let participant = participants.entry(participant_id).or_default();
+            // Keys are sorted, so a profile precedes its responses. Those without one are skipped.
             let text = register.value.text();
-            match parts.next() {
-                None => participant.parse_profile(text),
-                Some(item) => participant.add_response(item, text),
+            if let Some(item) = parts.next() {
+                if let Some(participant) = participants.get_mut(participant_id) {
+                    participant.add_response(item, text);
+                }
+            } else if let Some(participant) = Participant::parse_profile(text) {
+                participants.insert(participant_id, participant);
             }
         }
 
         let mut participants: Vec<_> = participants.into_values().collect();
-        participants.retain(|participant| !participant.name.is_empty());
         participants.sort_by_key(|participant| participant.name.to_lowercase());
         participants
     }
@@ -234,12 +244,13 @@ impl Document {
 
 impl Participant {
     /// Parses `Ada/replication,lesson:raft`: the name and the assignments that are done. An older
-    /// profile has more fields, which are ignored.
-    fn parse_profile(&mut self, text: &str) {
-        let mut parts = text.split('/');
-        self.name = url_decode(parts.next().unwrap_or_default());
-        let done = parts.next().unwrap_or_default().split(',');
-        self.done = done.filter_map(Assignment::parse).collect();
+    /// profile has more fields, which are ignored. Returns `None` if the name is missing.
+    fn parse_profile(text: &str) -> Option<Self> {
+        let mut fields = text.split('/');
+        let name = fields.next().filter(|name| !name.is_empty())?;
+        let assignments = fields.next().into_iter().flat_map(|list| list.split(','));
+        let done = assignments.filter_map(Assignment::parse).collect();
+        Some(Self { name: url_decode(name), done, ..Self::default() })
     }
 
     fn add_response(&mut self, item: &str, text: &str) {
@@ -271,7 +282,8 @@ fn meeting_key(entry_key: &str) -> Option<&str> {
     (parse_iso_date(key).is_some() || key.contains(WEEK_SEPARATOR)).then_some(key)
 }
 
-/// Returns the case-insensitive hash of a name that identifies a participant in keys.
+/// Returns the 32-bit hash of a name that identifies a participant in keys. It ignores case and,
+/// like [`checksum`], whitespace outside double quotes.
 fn participant_key(name: &str) -> String {
     format!("{:08x}", checksum(name.to_lowercase().bytes()) >> 32)
 }
@@ -299,33 +311,8 @@ pub(super) fn url_encode(text: &str, max_chars: usize) -> String {
 
 /// Decodes URL-encoded text, leaving invalid escapes unchanged.
 pub(super) fn url_decode(text: &str) -> String {
-    let mut bytes = Vec::new();
-    let mut rest = text;
-    while let Some(first) = rest.chars().next() {
-        let byte = match first {
-            '%' => rest.get(1..3).and_then(parse_hex_byte),
-            _ => None,
-        };
-
-        let length = if byte.is_some() { 3 } else { first.len_utf8() };
-        let (chunk, after) = rest.split_at_checked(length).unwrap_or((rest, ""));
-        match byte {
-            Some(byte) => bytes.push(byte),
-            None if first == '+' => bytes.push(b' '),
-            None => bytes.extend_from_slice(chunk.as_bytes()),
-        }
-        rest = after;
-    }
-
-    String::from_utf8_lossy(&bytes).into_owned()
-}
-
-/// Parses the digits of a percent escape. `from_str_radix` alone would also accept a plus sign.
-fn parse_hex_byte(digits: &str) -> Option<u8> {
-    if !digits.bytes().all(|digit| digit.is_ascii_hexdigit()) {
-        return None;
-    }
-    u8::from_str_radix(digits, 16).ok()
+    let spaced = text.replace('+', " ");
+    percent_decode_str(&spaced).decode_utf8_lossy().into_owned()
 }
 
 #[cfg(test)]

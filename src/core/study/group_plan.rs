@@ -6,7 +6,7 @@
 
 use super::formatting::parse_iso_date;
 use super::register::MAX_TEXT_LEN;
-use super::{Document, Meeting, RegisterValue, Schedule};
+use super::{Document, Meeting, Schedule};
 
 /// The prefix of a URL fragment that encodes a meeting.
 pub const MEETING_PREFIX: &str = "meeting=";
@@ -129,7 +129,8 @@ impl GroupPlan {
         }
     }
 
-    /// Returns whether it's a later version of `saved`.
+    /// Returns whether it may replace `saved`: it's a later revision, or `saved` is a meeting that
+    /// has never been edited.
     fn supersedes(&self, saved: &Self) -> bool {
         let is_later = self.revision() > saved.revision();
         match (self, saved) {
@@ -210,6 +211,7 @@ impl Document {
     #[must_use]
     pub fn needs_new_link(&self, plan: &GroupPlan) -> bool {
         let shared = self.group.text(&plan.shared_key()).and_then(|text| text.parse::<u32>().ok());
+        // With no record of a shared link, any edit is unshared.
         plan.revision() > shared.unwrap_or(0)
     }
 
@@ -243,7 +245,7 @@ impl Document {
         let weeks = self.course().map(|schedule| schedule.meetings()).unwrap_or_default();
         let meetings = weeks.into_iter().map(|(_, meeting)| meeting).chain(self.meetings());
         let days = meetings.map(|meeting| meeting.day);
-        let next = days.filter(|day| parse_iso_date(day) >= Some(today)).min();
+        let next = days.filter(|day| parse_iso_date(day).is_some_and(|day| day >= today)).min();
 
         let day = next.unwrap_or_else(|| self.free_thursday(today));
         let empty = || Meeting { day: day.clone(), ..Meeting::default() }.into();
@@ -264,10 +266,6 @@ impl Document {
             GroupPlan::Course(_) => self.course().map(GroupPlan::from),
             GroupPlan::Meeting(meeting) => self.meeting_on(&meeting.day).map(GroupPlan::from),
         }
-    }
-
-    fn plan_delta(&self, key: &str, text: String, now: u64) -> Self {
-        Self { plan: self.plan.set(key, RegisterValue::Text(text), now), ..Self::default() }
     }
 }
 

@@ -13,7 +13,7 @@ use super::{Document, MINUTE_MS, Register, RegisterValue};
 
 /// A longer gap between the clock's ticks, in milliseconds, means that the reader was away. A
 /// browser runs the timers of a background tab once a minute.
-const MAX_TICK_GAP: u64 = 90_000;
+const MAX_TICK_GAP_MS: u64 = 90_000;
 
 /// The settings of a mock interview.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -168,7 +168,7 @@ impl Document {
 
         let elapsed = self.interview_elapsed(problem, now);
         let tick = self.set_interview_field(problem, Field::Clock, &elapsed.to_string(), now);
-        if gap <= MAX_TICK_GAP {
+        if gap <= MAX_TICK_GAP_MS {
             return tick;
         }
 
@@ -222,8 +222,8 @@ impl Document {
         is_empty(Field::Paused) && is_empty(Field::Finished)
     }
 
-    /// Returns the milliseconds that the clock has run since it was saved, or `None` if that is
-    /// longer than the whole interview.
+    /// Returns the milliseconds that the clock has run since it was saved, or `None` if no
+    /// interview has started or that is longer than the whole interview.
     fn since_tick(&self, problem: &str, now: u64) -> Option<u64> {
         let last = self.current_register(problem, Field::Clock).or(self.interviews.get(problem));
         let last = last.filter(|_| self.is_clock_running(problem));

@@ -197,12 +197,12 @@ impl Document {
         }
     }
 
-    /// Returns the entries written on or after `day`, in days since the Unix epoch. The result
-    /// merges like any other document.
+    /// Returns the entries written on or after the review day `day`, in days since the Unix epoch.
+    /// The result merges like any other document.
     #[must_use]
     pub fn since(&self, day: i64, time: LocalTime) -> Self {
         let recent =
-            |map: &LwwMap| map.filter(|_, register| time.day_of(register.at / 1_000) >= day);
+            |map: &LwwMap| map.filter(|_, register| time.review_day_of(register.at / 1_000) >= day);
 
         Self {
             positions: recent(&self.positions),
@@ -360,7 +360,7 @@ impl Document {
     /// epoch.
     #[must_use]
     pub fn lesson_finished_at(&self, slug: &str) -> Option<u64> {
-        self.challenges.set_at(&child_key(LESSON_PREFIX, slug))
+        self.challenges.flagged_at(&child_key(LESSON_PREFIX, slug))
     }
 
     /// Returns a delta that records the answer to a prediction.

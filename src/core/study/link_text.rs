@@ -105,7 +105,7 @@ pub fn read_fields<'a>(
 }
 
 /// Stores the value of a field that a link can have only once. Returns `false`, and changes
-/// nothing, if the value couldn't be parsed or the field is already set.
+/// nothing, if the value couldn't be parsed or the field already differs from its default.
 pub fn store<T: Default + PartialEq>(field: &mut T, parsed: Option<T>) -> bool {
     let Some(value) = parsed else { return false };
     if *field != T::default() {

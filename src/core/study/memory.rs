@@ -48,21 +48,26 @@ impl LocalTime {
     /// Returns the calendar date of a timestamp given in seconds since the Unix epoch.
     #[must_use]
     pub fn date_of(self, seconds: u64) -> i64 {
-        self.day_of(seconds + DAY_ROLLOVER_SECS.unsigned_abs())
+        self.local_seconds(seconds).div_euclid(DAY_SECS)
     }
 
     /// Returns the current review day, in days since the Unix epoch. It ends at 4 a.m., so a late
     /// session counts as one day.
     #[must_use]
     pub fn today(self) -> i64 {
-        self.day_of(self.now / 1_000)
+        self.review_day_of(self.now / 1_000)
     }
 
     /// Returns the review day of a timestamp given in seconds since the Unix epoch.
     #[must_use]
-    pub fn day_of(self, seconds: u64) -> i64 {
-        let seconds = i64::try_from(seconds).unwrap_or(i64::MAX / 2);
-        (seconds + i64::from(self.utc_offset) * 60 - DAY_ROLLOVER_SECS).div_euclid(DAY_SECS)
+    pub fn review_day_of(self, seconds: u64) -> i64 {
+        (self.local_seconds(seconds) - DAY_ROLLOVER_SECS).div_euclid(DAY_SECS)
+    }
+
+    /// Shifts seconds since the Unix epoch into the reader's time zone, saturating on overflow.
+    fn local_seconds(self, seconds: u64) -> i64 {
+        let offset_secs = i64::from(self.utc_offset) * 60;
+        offset_secs.saturating_add_unsigned(seconds)
     }
 }
 
@@ -81,7 +86,7 @@ impl MemoryState {
     #[must_use]
     pub fn from_answers(answers: &Answers, time: LocalTime) -> Option<Self> {
         let parameters = parameters();
-        let days = answers.iter().map(|answer| (time.day_of(answer.at), answer.grade));
+        let days = answers.iter().map(|answer| (time.review_day_of(answer.at), answer.grade));
         let past = days.filter(|(day, _)| *day <= time.today());
 
         past.fold(None, |memory, (day, grade)| {
@@ -153,7 +158,8 @@ fn next_state(
 
 /// Returns the days from one day number to another, or 0 if `to` is earlier.
 fn days_between(from: i64, to: i64) -> f64 {
-    i32::try_from(to - from).map_or(0.0, |days| f64::from(days.max(0)))
+    let days = (to - from).max(0);
+    f64::from(i32::try_from(days).unwrap_or(i32::MAX))
 }
 
 const fn rating(grade: Grade) -> Rating {
@@ -256,7 +262,7 @@ mod tests {
     #[test]
     fn day_rolls_over_at_4am_local_time() {
         let day = |hour: u64, utc_offset| {
-            LocalTime { now: 0, utc_offset }.day_of(MIDNIGHT + hour * 3_600)
+            LocalTime { now: 0, utc_offset }.review_day_of(MIDNIGHT + hour * 3_600)
         };
         assert_eq!(day(3, 0) + 1, day(4, 0));
         assert_eq!(day(3, 60), day(4, 0));

@@ -157,8 +157,7 @@ impl Document {
     pub fn set_goal(&self, day: &str, level: &str, minutes: u16, now: u64) -> Self {
         let entries = [(DAY_KEY, day), (LEVEL_KEY, level), (MINUTES_KEY, &minutes.to_string())];
         entries.into_iter().fold(Self::default(), |all, (key, text)| {
-            let plan = self.plan.set(key, RegisterValue::Text(text.to_owned()), now);
-            all.merged(&Self { plan, ..Self::default() })
+            all.merged(&self.plan_delta(key, text.to_owned(), now))
         })
     }
 
@@ -206,8 +205,7 @@ impl Document {
     #[must_use]
     pub fn set_calendar_days(&self, days: &BTreeSet<i64>, now: u64) -> Self {
         let days: Vec<_> = days.iter().map(i64::to_string).collect();
-        let plan = self.plan.set(CALENDAR_KEY, RegisterValue::Text(days.join(",")), now);
-        Self { plan, ..Self::default() }
+        self.plan_delta(CALENDAR_KEY, days.join(","), now)
     }
 
     /// Returns the days that were last exported to a calendar, in days since the Unix epoch.
@@ -230,7 +228,12 @@ impl Document {
     /// Returns when a task was last checked, in milliseconds since the Unix epoch, if it still is.
     #[must_use]
     pub fn task_checked_at(&self, task: &str) -> Option<u64> {
-        self.challenges.set_at(&child_key(TASK_PREFIX, task))
+        self.challenges.flagged_at(&child_key(TASK_PREFIX, task))
+    }
+
+    /// Returns a delta that writes one entry of [`Self::plan`].
+    pub(super) fn plan_delta(&self, key: &str, text: String, now: u64) -> Self {
+        Self { plan: self.plan.set(key, RegisterValue::Text(text), now), ..Self::default() }
     }
 }
 

@@ -11,7 +11,7 @@ use super::json;
 /// The largest timestamp accepted when parsing, in milliseconds since the Unix epoch.
 ///
 /// No clock or number of clicks reaches it. It is half the writable range, so any parsed value can
-/// still be overwritten.
+/// still be overwritten in memory. A write past it is dropped when the document is next parsed.
 pub const MAX_TIMESTAMP: u64 = MAX_SAFE_INTEGER / 2;
 
 /// The largest integer that every JSON parser represents exactly.
@@ -232,7 +232,7 @@ impl LwwMap {
 
     /// Returns when the flag for a key was set, in milliseconds since the Unix epoch, if it is set.
     #[must_use]
-    pub fn set_at(&self, key: &str) -> Option<u64> {
+    pub fn flagged_at(&self, key: &str) -> Option<u64> {
         self.get(key).filter(|_| self.is_set(key)).map(|register| register.at)
     }
 

@@ -104,7 +104,7 @@ impl ReviewQueue {
 
     /// Adds a card's time to today's totals if it was reviewed today.
     fn add_time_spent(&mut self, answers: &Answers, seconds: u32, time: LocalTime) {
-        let is_today = |answer: Answer| time.day_of(answer.at) == time.today();
+        let is_today = |answer: Answer| time.review_day_of(answer.at) == time.today();
         if answers.iter().any(is_today) {
             self.spent += seconds;
         }
@@ -157,6 +157,7 @@ impl Document {
     /// Returns a delta that records an answer to a card.
     #[must_use]
     pub fn record_review(&self, card: &str, grade: Grade, now: u64) -> Self {
+        // Unlike `review_history`, this includes a history whose answers were all undone.
         let history = self.cards.get(card).and_then(|register| register.value.answers());
         let earliest = history.and_then(Answers::latest_time).map_or(0, |latest| latest + 1);
 

@@ -73,6 +73,8 @@ impl Schedule {
 
     /// Pairs each of `weeks` with its meeting, a week after the one before.
     fn weekly(&self, weeks: Vec<String>) -> Vec<(String, Meeting)> {
+        // Links and edits are validated, so only a schedule that hasn't started can lack a date.
+        // Its weeks can still be listed.
         let start = parse_iso_date(&self.start).unwrap_or_default();
         let meeting = |(index, week): (i64, String)| {
             let meeting = Meeting {
@@ -128,6 +130,8 @@ impl Schedule {
                 return parse_id(value).is_some();
             }
             match &week {
+                // The week has its own warning, and its fields have nothing to apply to.
+                Some(week) if parse_id(week).is_none() => true,
                 Some(week) => schedule.changes.entry(week.clone()).or_default().read(name, value),
                 None => schedule.read(name, value),
             }
@@ -203,6 +207,15 @@ mod tests {
             };
             assert!(message.contains("truncated"), "{}", &LINK[..length]);
         }
+    }
+
+    #[test]
+    fn drops_the_changes_to_an_invalid_week() {
+        let link = "1/basics/5f3a9c/2027-01-28/week=<b>/read=raft/end";
+        let (schedule, warnings) = Schedule::parse(link).unwrap();
+
+        assert!(schedule.changes.is_empty());
+        assert_eq!(warnings, ["Ignored “week=<b>” because it isn’t valid here."]);
     }
 
     #[test]

@@ -85,8 +85,8 @@ impl<S: Storage> Store<S> {
     /// any of it.
     pub fn sync(&mut self, delta: &Document, now: u64) {
         // Another tab may have deleted everything since the last sync.
-        let deleted_at = self.read_timestamp(TOMBSTONE_KEY).unwrap_or_default();
-        if deleted_at > self.epoch {
+        let deleted_at = self.read_timestamp(TOMBSTONE_KEY);
+        if let Some(deleted_at) = deleted_at.filter(|at| *at > self.epoch) {
             self.reset(deleted_at);
         }
 
@@ -172,11 +172,12 @@ impl<S: Storage> Store<S> {
     }
 
     /// Returns what this tab couldn't save, unless it predates the deletion at `deleted_at`.
-    fn load_unsaved(&self, deleted_at: u64) -> Option<Document> {
+    fn load_unsaved(&self, deleted_at: Option<u64>) -> Option<Document> {
         let text = self.session.read(UNSAVED_KEY)?;
         let (epoch, document) = text.split_once(' ')?;
         let epoch: u64 = epoch.parse().ok()?;
-        (epoch >= deleted_at).then(|| parse_document(document).document)
+        let is_current = deleted_at.is_none_or(|deleted_at| epoch >= deleted_at);
+        is_current.then(|| parse_document(document).document)
     }
 
     /// Writes the document unless it equals `stored`. Returns whether storage now holds all of it.

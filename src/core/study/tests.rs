@@ -4,6 +4,7 @@ use proptest::prelude::*;
 use serde_json::{Map, Value, json};
 
 use super::*;
+use crate::formatting::DAY_MS;
 
 mod corruption;
 
@@ -213,7 +214,7 @@ proptest! {
 #[test]
 fn local_write_wins_after_clock_rollback() {
     let mut doc = Document::default().auto_mark_chapter("crdts", NOW);
-    doc = doc.merged(&doc.mark_chapter("crdts", false, NOW - 86_400_000));
+    doc = doc.merged(&doc.mark_chapter("crdts", false, NOW - DAY_MS));
     assert!(!doc.is_read("crdts"));
 
     doc = doc.merged(&doc.mark_chapter("crdts", true, 5));
@@ -288,9 +289,11 @@ fn last_position_has_latest_timestamp() {
 #[test]
 fn last_position_tolerates_clock_skew() {
     let empty = Document::default();
-    let mut doc = empty
-        .set_position("crdts", "sets", NOW + 86_400_000)
-        .merged(&empty.set_position("replication", "logs", NOW + 1_000));
+    let mut doc = empty.set_position("crdts", "sets", NOW + DAY_MS).merged(&empty.set_position(
+        "replication",
+        "logs",
+        NOW + 1_000,
+    ));
     let last = |doc: &Document| doc.last_position(|_| true).unwrap().0.to_owned();
     assert_eq!(last(&doc), "crdts");
 
@@ -317,14 +320,16 @@ fn last_position_skips_unknown_chapters() {
 #[test]
 fn document_size_is_bounded() {
     let mut doc = Document::default();
-    for number in 0..(MAX_RUNS as u64 + 20) {
+    let newest = MAX_RUNS as u64 + 19;
+    for number in 0..=newest {
         let link = "x".repeat(MAX_TEXT_LEN);
         let change = doc.save_run(&format!("lab-{number}"), &link, NOW + number);
         doc = doc.merged(&change);
     }
 
     assert_eq!(doc.runs.len(), MAX_RUNS);
-    assert!(doc.runs.get("lab-0").is_none() && doc.runs.get("lab-119").is_some());
+    assert!(doc.runs.get("lab-0").is_none());
+    assert!(doc.runs.get(&format!("lab-{newest}")).is_some());
     assert!(doc.save_run("lab", &"x".repeat(MAX_TEXT_LEN + 1), NOW).is_empty());
 }
 
@@ -413,7 +418,7 @@ fn largest_document_round_trips() {
 #[test]
 fn recent_entries_merge_like_full_document() {
     let time = LocalTime { now: NOW, utc_offset: 0 };
-    let before = Document::default().mark_chapter("caching", true, NOW - 9 * 86_400_000);
+    let before = Document::default().mark_chapter("caching", true, NOW - 9 * DAY_MS);
     let all = before.merged(&sample_document());
 
     let recent = all.since(time.today(), time);

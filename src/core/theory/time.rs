@@ -53,8 +53,8 @@ impl Micros {
         Self(self.0.saturating_sub(duration.0))
     }
 
-    /// Rounds to about three significant digits for display. Values under a millisecond are
-    /// unchanged.
+    /// Rounds for display: to 10 µs below 10 ms, to 100 µs below a second, and to a millisecond
+    /// beyond that. Values under a millisecond are unchanged.
     #[must_use]
     pub const fn rounded(self) -> Self {
         let step = match self.0 {

@@ -2,7 +2,7 @@
 //! exercises.
 
 use super::{
-    fence::Fence,
+    fence::{Fence, InteractiveKind},
     run,
     source_text::{Location, SourceText, text_or_empty},
     suggest::hint,
@@ -16,29 +16,43 @@ use crate::{
 
 /// Parses an interactive block. Reports a problem and returns `None` if the block cannot be
 /// rendered at all.
-pub(super) fn parse<'a>(writer: &mut Writer<'a>, fence: &Fence<'a>) -> Option<Segment> {
-    match fence.kind.as_str() {
+pub(super) fn parse<'a>(
+    writer: &mut Writer<'a>,
+    kind: InteractiveKind,
+    fence: &Fence<'a>,
+) -> Option<Segment> {
+    match kind {
         // A lab's anchor has a prefix, so `parse_lab` adds it.
-        "lab" => {}
-        // Live figures persist no state, so an anchor is enough.
-        "live" | "simulation" => writer.add_anchor(&fence.id, fence.location),
-        _ => writer.add_item(&fence.id, fence.location),
+        InteractiveKind::Lab => {}
+        // Figures persist no state, so an anchor is enough.
+        InteractiveKind::Live | InteractiveKind::Simulation => {
+            writer.add_anchor(&fence.id, fence.location);
+        }
+        InteractiveKind::Exercise | InteractiveKind::Predict | InteractiveKind::Quiz => {
+            writer.add_item(&fence.id, fence.location);
+        }
     }
 
-    // An exercise's body is Markdown. All the others are TOML.
-    if fence.kind == "exercise" {
-        return parse_exercise(writer, fence);
+    match kind {
+        InteractiveKind::Exercise => parse_exercise(writer, fence),
+        InteractiveKind::Lab => parse_toml(writer, fence, parse_lab)?,
+        InteractiveKind::Live => parse_toml(writer, fence, parse_live_figure)?,
+        InteractiveKind::Predict => parse_toml(writer, fence, parse_prediction)?,
+        InteractiveKind::Quiz => parse_toml(writer, fence, parse_quiz),
+        InteractiveKind::Simulation => parse_toml(writer, fence, parse_simulation),
     }
-    let name = format!("{} `{}`", fence.kind, fence.id);
+}
+
+/// Passes a block's body to `parse_table`. Reports invalid TOML and returns `None`.
+fn parse_toml<'a, T>(
+    writer: &mut Writer<'a>,
+    fence: &Fence<'a>,
+    parse_table: impl FnOnce(&mut Writer<'a>, &Fence<'a>, Table<'_, 'a>) -> T,
+) -> Option<T> {
+    let name = format!("{} `{}`", fence.keyword, fence.id);
     let document = TomlDocument::parse(&fence.body, &name, writer.ctx.problems)?;
     let table = document.table(&name, fence.location);
-    match fence.kind.as_str() {
-        "lab" => parse_lab(writer, fence, table),
-        "live" => parse_live_figure(writer, fence, table),
-        "simulation" => Some(parse_simulation(writer, fence, table)),
-        "quiz" => Some(parse_quiz(writer, fence, table)),
-        _ => parse_prediction(writer, fence, table),
-    }
+    Some(parse_table(writer, fence, table))
 }
 
 /// Parses a link to a lab's page.
@@ -201,14 +215,14 @@ fn parse_quiz<'a>(writer: &mut Writer<'a>, fence: &Fence<'a>, mut table: Table<'
     }
     table.finish(problems);
 
-    check_options(writer, fence, options.len());
+    check_option_count(writer, fence, options.len());
     check_correct_options(writer, fence, &correct);
     Segment::Quiz(Quiz { id: fence.id.clone(), prompt, options })
 }
 
-fn check_options(writer: &Writer<'_>, fence: &Fence<'_>, options: usize) {
+fn check_option_count(writer: &Writer<'_>, fence: &Fence<'_>, options: usize) {
     if options < 2 {
-        let message = format!("{} `{}` has fewer than two options", fence.kind, fence.id);
+        let message = format!("{} `{}` has fewer than two options", fence.keyword, fence.id);
         let help = "add at least two, each under `[[option]]`";
         writer.ctx.problems.report(fence.location, message, help);
     }
@@ -248,7 +262,7 @@ fn parse_prediction<'a>(
         options.push((text, value));
     }
     table.finish(problems);
-    check_options(writer, fence, options.len());
+    check_option_count(writer, fence, options.len());
 
     let lab = lab?;
     let run = run?;

@@ -11,20 +11,86 @@ use super::{
 use pulldown_cmark::{CodeBlockKind, Event};
 use std::ops::Range;
 
-/// The interactive block types, allowed in chapters.
-const INTERACTIVE_BLOCKS: [&str; 5] = ["exercise", "lab", "live", "predict", "quiz"];
+/// The interactive block types that are allowed in chapters.
+const CHAPTER_BLOCKS: [BlockKind; 5] = [
+    BlockKind::Interactive(InteractiveKind::Exercise),
+    BlockKind::Interactive(InteractiveKind::Lab),
+    BlockKind::Interactive(InteractiveKind::Live),
+    BlockKind::Interactive(InteractiveKind::Predict),
+    BlockKind::Interactive(InteractiveKind::Quiz),
+];
 
 /// The interactive block types that are allowed in walkthroughs.
-const WALKTHROUGH_BLOCKS: [&str; 3] = ["lab", "live", "simulation"];
+const WALKTHROUGH_BLOCKS: [BlockKind; 3] = [
+    BlockKind::Interactive(InteractiveKind::Lab),
+    BlockKind::Interactive(InteractiveKind::Live),
+    BlockKind::Interactive(InteractiveKind::Simulation),
+];
 
-/// The generated block types, allowed on standalone pages.
-const GENERATED_BLOCKS: [&str; 4] = ["cheat-sheets", "formulas", "path", "sources"];
+/// The generated block types, which are allowed on standalone pages.
+const PAGE_BLOCKS: [BlockKind; 4] = [
+    BlockKind::Generated(GeneratedKind::CheatSheets),
+    BlockKind::Generated(GeneratedKind::Formulas),
+    BlockKind::Generated(GeneratedKind::Path),
+    BlockKind::Generated(GeneratedKind::Sources),
+];
+
+/// The type of a fenced block that isn't code.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum BlockKind {
+    Interactive(InteractiveKind),
+    Generated(GeneratedKind),
+}
+
+/// The type of a block that becomes a segment of its own.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum InteractiveKind {
+    Exercise,
+    Lab,
+    Live,
+    Predict,
+    Quiz,
+    Simulation,
+}
+
+/// The type of a block whose static HTML is generated from the rest of the book.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum GeneratedKind {
+    CheatSheets,
+    Formulas,
+    Path,
+    Sources,
+}
+
+impl BlockKind {
+    /// Returns the block type with this keyword, wherever it may be allowed.
+    fn from_keyword(keyword: &str) -> Option<Self> {
+        let mut kinds = CHAPTER_BLOCKS.into_iter().chain(WALKTHROUGH_BLOCKS).chain(PAGE_BLOCKS);
+        kinds.find(|kind| kind.keyword() == keyword)
+    }
+
+    /// Returns the word that follows the opening fence.
+    const fn keyword(self) -> &'static str {
+        match self {
+            Self::Interactive(InteractiveKind::Exercise) => "exercise",
+            Self::Interactive(InteractiveKind::Lab) => "lab",
+            Self::Interactive(InteractiveKind::Live) => "live",
+            Self::Interactive(InteractiveKind::Predict) => "predict",
+            Self::Interactive(InteractiveKind::Quiz) => "quiz",
+            Self::Interactive(InteractiveKind::Simulation) => "simulation",
+            Self::Generated(GeneratedKind::CheatSheets) => "cheat-sheets",
+            Self::Generated(GeneratedKind::Formulas) => "formulas",
+            Self::Generated(GeneratedKind::Path) => "path",
+            Self::Generated(GeneratedKind::Sources) => "sources",
+        }
+    }
+}
 
 /// An unparsed interactive or generated block.
 #[derive(Debug)]
 pub(super) struct Fence<'a> {
-    /// The block type: `lab`, `live`, `quiz`, `predict`, or `exercise` in a chapter.
-    pub(super) kind: String,
+    /// The block type as written, for error messages.
+    pub(super) keyword: &'static str,
     /// The rest of the info string after the block type.
     pub(super) id: String,
     /// The location of the opening fence.
@@ -43,31 +109,33 @@ impl<'a> Renderer<'_, 'a, '_> {
         };
 
         let mut words = info.split_whitespace();
-        let kind = words.next().unwrap_or_default();
+        let keyword = words.next().unwrap_or_default();
         let id = words.collect::<Vec<_>>().join(" ");
 
-        if is_special_block(kind) {
+        if let Some(block) = BlockKind::from_keyword(keyword) {
             let end = lines.last().map_or(range.end, |last| last.end);
             let body = self.input.join(&lines, end);
-            let fence = Fence { kind: kind.to_owned(), id, location: self.location(range), body };
-            self.special_block(&fence);
-        } else if kind == "listing" {
+            let fence =
+                Fence { keyword: block.keyword(), id, location: self.location(range), body };
+            self.special_block(block, &fence);
+        } else if keyword == "listing" {
             self.listing(&id, &code, range);
         } else {
-            self.check_language(kind, range);
-            self.html.push_str(&code_html(kind, &code));
+            self.check_language(keyword, range);
+            self.html.push_str(&code_html(keyword, &code));
         }
     }
 
     /// Checks that a code block names a supported language.
-    fn check_language(&self, kind: &str, range: &Range<usize>) {
-        if kind.is_empty() {
+    fn check_language(&self, language: &str, range: &Range<usize>) {
+        if language.is_empty() {
             let help = "add one after the opening fence; use `text` for plain text";
             self.report(range, "the code block has no language", help);
-        } else if !LANGUAGES.contains(&kind) {
-            let known = [self.allowed_blocks(), &LANGUAGES[..]].concat();
-            let message = format!("unknown language or block `{kind}`");
-            self.report(range, message, &hint("languages and blocks", kind, &known));
+        } else if !LANGUAGES.contains(&language) {
+            let blocks = self.allowed_blocks().iter().copied().map(BlockKind::keyword);
+            let known: Vec<&str> = blocks.chain(LANGUAGES).collect();
+            let message = format!("unknown language or block `{language}`");
+            self.report(range, message, &hint("languages and blocks", language, &known));
         }
     }
 
@@ -114,54 +182,55 @@ impl<'a> Renderer<'_, 'a, '_> {
     }
 
     /// Returns the interactive or generated block types that this kind of page allows.
-    fn allowed_blocks(&self) -> &'static [&'static str] {
+    fn allowed_blocks(&self) -> &'static [BlockKind] {
         match self.writer.book {
-            Some(_) => &GENERATED_BLOCKS,
+            Some(_) => &PAGE_BLOCKS,
             None if self.writer.ctx.walkthroughs.contains(self.writer.slug) => &WALKTHROUGH_BLOCKS,
-            None => &INTERACTIVE_BLOCKS,
+            None => &CHAPTER_BLOCKS,
         }
     }
 
     /// Renders a generated block, or ends the text segment and adds an interactive block.
-    fn special_block(&mut self, fence: &Fence<'a>) {
-        let is_allowed = self.allowed_blocks().contains(&fence.kind.as_str());
-        if self.kind != MarkdownKind::Chapter || !self.open.is_empty() || !is_allowed {
-            let message = format!("`{}` blocks are not allowed here", fence.kind);
-            let help = match fence.kind.as_str() {
-                kind if GENERATED_BLOCKS.contains(&kind) => {
-                    "move it to the top level of a page in content/pages/"
-                }
-                "simulation" => "move it to the top level of a walkthrough",
-                _ => "move it to the top level of a chapter, outside lists and blockquotes",
-            };
-            self.writer.report(fence.location, message, help);
-            return;
-        }
+    fn special_block(&mut self, block: BlockKind, fence: &Fence<'a>) {
+        let is_top_level = self.kind == MarkdownKind::Chapter && self.open.is_empty();
+        let is_allowed = is_top_level && self.allowed_blocks().contains(&block);
 
-        if let Some(book) = self.writer.book {
-            let html = generated::render(self.writer, book, fence);
-            self.html.push_str(&html);
-            return;
+        match (block, self.writer.book) {
+            (BlockKind::Generated(kind), Some(book)) if is_allowed => {
+                let html = generated::render(self.writer, book, kind, fence);
+                self.html.push_str(&html);
+            }
+            (BlockKind::Interactive(kind), _) if is_allowed => self.interactive_block(kind, fence),
+            _ => self.report_misplaced(block, fence),
         }
+    }
 
+    fn report_misplaced(&self, block: BlockKind, fence: &Fence<'a>) {
+        let message = format!("`{}` blocks are not allowed here", fence.keyword);
+        let help = match block {
+            BlockKind::Generated(_) => "move it to the top level of a page in content/pages/",
+            BlockKind::Interactive(InteractiveKind::Simulation) => {
+                "move it to the top level of a walkthrough"
+            }
+            BlockKind::Interactive(_) => {
+                "move it to the top level of a chapter, outside lists and blockquotes"
+            }
+        };
+        self.writer.report(fence.location, message, help);
+    }
+
+    fn interactive_block(&mut self, kind: InteractiveKind, fence: &Fence<'a>) {
         if fence.id.is_empty() || fence.id.contains(' ') {
-            let message = format!("the `{}` block needs exactly one name", fence.kind);
-            let help = format!("add it after the block type: ```{} some-name", fence.kind);
+            let message = format!("the `{}` block needs exactly one name", fence.keyword);
+            let help = format!("add it after the block type: ```{} some-name", fence.keyword);
             self.writer.report(fence.location, message, help);
             return;
         }
 
         self.flush();
-        let segment = blocks::parse(self.writer, fence);
+        let segment = blocks::parse(self.writer, kind, fence);
         self.segments.extend(segment);
     }
-}
-
-/// Returns whether a block type is interactive or generated, wherever it may be allowed.
-fn is_special_block(kind: &str) -> bool {
-    INTERACTIVE_BLOCKS.contains(&kind)
-        || WALKTHROUGH_BLOCKS.contains(&kind)
-        || GENERATED_BLOCKS.contains(&kind)
 }
 
 /// Renders highlighted code. It's focusable so that it can be scrolled with the keyboard.

@@ -56,8 +56,10 @@ pub(super) fn parse<'a>(slug: &'a str, file: &'a SourceFile, problems: &Problems
     Draft { slug, front: front.unwrap_or_default(), body, has_body }
 }
 
-/// Splits a file into the TOML between the `+++` lines and the body. Returns `None` if the front
-/// matter is not closed.
+/// Splits a file into the TOML between the `+++` lines and the body.
+///
+/// A file without front matter is all body. If the front matter is not closed, there is no body
+/// either, and the result is `None`. Both problems are reported.
 pub(super) fn split<'a>(
     source: &SourceText<'a>,
     problems: &Problems,

@@ -7,7 +7,7 @@ use super::{
 
 impl<'a> Writer<'a> {
     /// Returns the `<a>` attributes for a link target, with a leading space. Reports an invalid
-    /// target and returns an empty string.
+    /// target, and returns an empty string if there is nothing to link to.
     pub(super) fn link(&mut self, target: &SourceText<'a>) -> String {
         let text = target.text();
         if text.is_empty() {
@@ -63,14 +63,19 @@ impl<'a> Writer<'a> {
     }
 
     /// Links to a design challenge. Reports an unknown one and returns an empty string.
-    pub(super) fn challenge_link(&self, id: &str, target: &SourceText<'a>) -> String {
-        if self.ctx.challenges.contains(&id) {
-            return format!(" href=\"design/{id}/\"");
-        }
+    fn challenge_link(&self, id: &str, target: &SourceText<'a>) -> String {
+        let is_known = self.check_challenge(id, target);
+        if is_known { format!(" href=\"design/{id}/\"") } else { String::new() }
+    }
 
-        let message = format!("unknown design challenge `{id}`");
-        self.report_link(target, &message, &hint("challenges", id, &self.ctx.challenges));
-        String::new()
+    /// Returns whether a design challenge exists, and reports it at `target` if not.
+    pub(super) fn check_challenge(&self, id: &str, target: &SourceText<'a>) -> bool {
+        let is_known = self.ctx.challenges.contains(&id);
+        if !is_known {
+            let message = format!("unknown design challenge `{id}`");
+            self.report_link(target, &message, &hint("challenges", id, &self.ctx.challenges));
+        }
+        is_known
     }
 
     /// Links to a coding exercise, and reports an unknown one.
@@ -83,7 +88,7 @@ impl<'a> Writer<'a> {
     }
 
     /// Links to another site. Only HTTPS is allowed.
-    fn external_link(&mut self, target: &SourceText<'a>, scheme: &str) -> String {
+    fn external_link(&self, target: &SourceText<'a>, scheme: &str) -> String {
         let text = target.text();
         if is_https_url(text) {
             return format!(" href=\"{}\" rel=\"noopener\"", escape_url(text));

@@ -53,8 +53,8 @@ pub(super) struct Renderer<'w, 'a, 'e> {
     pub(super) open: Vec<OpenElement<'a>>,
     /// The callouts and definitions, by the start offset of their block quote.
     pub(super) quotes: BTreeMap<usize, Quote<'a>>,
-    pub(super) columns: TableState,
-    /// The level of the most recent heading.
+    pub(super) table_state: TableState,
+    /// The level of the most recent heading, which at first is the page's title.
     pub(super) level: u8,
     /// The priority of the current section.
     pub(super) priority: Priority,
@@ -100,7 +100,7 @@ impl<'w, 'a> Renderer<'w, 'a, '_> {
             position: 0,
             open: Vec::new(),
             quotes,
-            columns: TableState::default(),
+            table_state: TableState::default(),
             level: 1,
             priority: Priority::Standard,
             html: String::new(),
@@ -285,6 +285,7 @@ impl<'w, 'a> Renderer<'w, 'a, '_> {
                 self.report(&range, "inline images are not supported", help);
                 self.skip_element();
             }
+            // The other tags belong to extensions that `parse` doesn't enable.
             _ => self.element("", ""),
         }
     }

@@ -6,15 +6,17 @@
 use super::{html::escape, markdown::Renderer};
 use pulldown_cmark::{Alignment, Event, Tag, TagEnd};
 
-/// The columns of a table that compares options, as in "At a glance."
+/// The headers of a table that compares options, as in "At a glance." Markdown tables have no
+/// attributes, so an author selects this layout by writing exactly these headers.
 const OPTION_COLUMNS: &str = "Option, Use when, Trade-off";
 
 /// The number of columns that always fit.
 const MAX_NARROW_COLUMNS: usize = 2;
 /// The number of columns from which the stylesheet uses smaller text.
 const MIN_SMALL_TEXT_COLUMNS: usize = 4;
-/// How many characters fit across a table at 360 px, in normal and in smaller text.
+/// How many characters fit across a table at 360 px, in normal text.
 const LINE_CHARS: usize = 38;
+/// How many characters fit across a table at 360 px, in smaller text.
 const SMALL_TEXT_LINE_CHARS: usize = 43;
 /// The most characters in a row that wraps. A longer one takes five or more lines of a few words.
 const MAX_ROW_CHARS: usize = 130;
@@ -75,9 +77,9 @@ impl Renderer<'_, '_, '_> {
         let class = if lists_options { "table options" } else { "table" };
         let stacks = if is_stacked { " data-stacks" } else { "" };
 
-        self.columns = TableState { alignments, ..TableState::default() };
+        self.table_state = TableState { alignments, ..TableState::default() };
         if is_stacked {
-            self.columns.labels = columns.into_iter().map(|column| column.header).collect();
+            self.table_state.labels = columns.into_iter().map(|column| column.header).collect();
         }
 
         // Not a region: landmarks need unique names, and two tables may have the same columns.
@@ -89,41 +91,41 @@ impl Renderer<'_, '_, '_> {
     }
 
     pub(super) fn table_head(&mut self) {
-        self.columns.in_head = true;
-        self.columns.column = 0;
+        self.table_state.in_head = true;
+        self.table_state.column = 0;
         self.element("<thead>\n<tr>", "</tr>\n</thead>\n<tbody>\n");
     }
 
     pub(super) fn table_row(&mut self) {
-        self.columns.in_head = false;
-        self.columns.column = 0;
+        self.table_state.in_head = false;
+        self.table_state.column = 0;
         self.element("<tr>", "</tr>\n");
     }
 
     /// Starts a cell, which is a column header, a row header, or data.
     pub(super) fn table_cell(&mut self) {
-        let class = match self.columns.alignments.get(self.columns.column) {
+        let class = match self.table_state.alignments.get(self.table_state.column) {
             Some(Alignment::Right) => " class=\"align-right\"",
             Some(Alignment::Center) => " class=\"align-center\"",
             _ => "",
         };
-        let label = match self.columns.labels.get(self.columns.column) {
-            Some(label) if !label.is_empty() && !self.columns.in_head => {
+        let label = match self.table_state.labels.get(self.table_state.column) {
+            Some(label) if !label.is_empty() && !self.table_state.in_head => {
                 format!(" data-label=\"{}\"", escape(label))
             }
             _ => String::new(),
         };
 
-        self.columns.column += 1;
+        self.table_state.column += 1;
         let is_empty = self.end_of_element() == self.position;
-        let is_first = self.columns.column == 1;
-        if self.columns.in_head && is_first {
-            self.columns.has_row_headers = is_empty;
+        let is_first = self.table_state.column == 1;
+        if self.table_state.in_head && is_first {
+            self.table_state.has_row_headers = is_empty;
         }
 
-        if self.columns.in_head && !is_empty {
+        if self.table_state.in_head && !is_empty {
             self.element(&format!("<th scope=\"col\"{class}>"), "</th>");
-        } else if self.columns.has_row_headers && is_first && !is_empty {
+        } else if self.table_state.has_row_headers && is_first && !is_empty {
             self.element(&format!("<th scope=\"row\"{class}>"), "</th>");
         } else {
             self.element(&format!("<td{class}{label}>"), "</td>");

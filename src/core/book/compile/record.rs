@@ -44,6 +44,15 @@ pub(super) struct CitedSource {
     uses: usize,
 }
 
+/// One mention of a source in a chapter.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Citation {
+    /// The source's 1-based number in the chapter.
+    pub(super) number: usize,
+    /// How many times the chapter has cited the source, including this time.
+    pub(super) uses: usize,
+}
+
 /// A link to an anchor.
 #[derive(Debug)]
 pub(super) struct Link<'a> {
@@ -75,17 +84,16 @@ impl<'a> ChapterRecord<'a> {
         }
     }
 
-    /// Records a citation. Returns the source's number in the chapter and its citation count so
-    /// far.
-    pub(super) fn cite(&mut self, key: &str) -> (usize, usize) {
+    /// Records a citation, and numbers its source if this is the first.
+    pub(super) fn cite(&mut self, key: &str) -> Citation {
         let Some(index) = self.cited.iter().position(|cited| cited.key == key) else {
             self.cited.push(CitedSource { key: key.to_owned(), uses: 1 });
-            return (self.cited.len(), 1);
+            return Citation { number: self.cited.len(), uses: 1 };
         };
 
         let cited = &mut self.cited[index];
         cited.uses += 1;
-        (index + 1, cited.uses)
+        Citation { number: index + 1, uses: cited.uses }
     }
 
     /// Returns whether the chapter cites the source with this key.

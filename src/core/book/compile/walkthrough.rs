@@ -98,6 +98,15 @@ pub enum Difficulty {
 impl Difficulty {
     const ALL: [Self; 3] = [Self::Easy, Self::Medium, Self::Hard];
 
+    /// Returns its name in a content file.
+    const fn key(self) -> &'static str {
+        match self {
+            Self::Easy => "easy",
+            Self::Medium => "medium",
+            Self::Hard => "hard",
+        }
+    }
+
     /// Returns its capitalized name.
     pub const fn label(self) -> &'static str {
         match self {
@@ -332,9 +341,8 @@ fn check_references<'a>(
         writer.report(need.start(), message, hint("chapters", need.text(), &chapters));
     }
 
-    // Making a link reports an unknown challenge. The link itself isn't needed.
     if let Some(id) = challenge {
-        writer.challenge_link(id.text(), id);
+        writer.check_challenge(id.text(), id);
     }
 }
 
@@ -386,8 +394,7 @@ fn check_deep_dives(writer: &Writer<'_>, segments: &[Segment]) {
 }
 
 fn parse_difficulty<'a>(writer: &Writer<'a>, name: &SourceText<'a>) -> Option<Difficulty> {
-    let found =
-        Difficulty::ALL.into_iter().find(|known| known.label().to_lowercase() == name.text());
+    let found = Difficulty::ALL.into_iter().find(|known| known.key() == name.text());
     if found.is_none() {
         let message = format!("unknown difficulty `{}`", name.text());
         writer.report(name.start(), message, "use `easy`, `medium`, or `hard`");

@@ -10,7 +10,7 @@ use super::{
     markdown::{MarkdownKind, Renderer},
     math,
     pages::BookData,
-    record::ChapterRecord,
+    record::{ChapterRecord, Citation},
     source_text::{Location, SourceText},
     sources::label,
     suggest::hint,
@@ -102,14 +102,14 @@ impl<'a> Writer<'a> {
         html.trim().to_owned()
     }
 
-    /// Renders block content, or empty markup if the text is missing (which has already been
-    /// reported).
+    /// Renders block content, or empty markup if the text is absent. Reading a required
+    /// key has already reported its absence.
     pub(super) fn block_or_empty(&mut self, text: Option<SourceText<'a>>) -> Markup {
         text.map_or(Markup(Some(String::new())), |text| self.block(&text))
     }
 
-    /// Renders inline content, or empty markup if the text is missing (which has already been
-    /// reported).
+    /// Renders inline content, or empty markup if the text is absent. Reading a required
+    /// key has already reported its absence.
     pub(super) fn inline_or_empty(&mut self, text: Option<SourceText<'a>>) -> Markup {
         text.map_or(Markup(Some(String::new())), |text| self.inline(&text))
     }
@@ -148,7 +148,7 @@ impl<'a> Writer<'a> {
             return String::new();
         };
 
-        let (number, uses) = self.record.cite(key);
+        let Citation { number, uses } = self.record.cite(key);
         let is_first_use = uses == 1;
         let id_suffix = if is_first_use { String::new() } else { format!("-{uses}") };
         let label = escape(&label(&entry.source)).into_owned();

@@ -97,6 +97,7 @@ impl SearchResponse {
     /// Serializes the response as JSON.
     #[must_use]
     pub fn to_json(&self) -> String {
+        // Serializing strings, integers, and booleans can't fail.
         serde_json::to_string(self).unwrap_or_default()
     }
 

@@ -46,8 +46,8 @@ const RECAP_PENALTY: f32 = 0.4;
 
 /// The share of the query terms that a partial match needs.
 const MIN_SHARE: f32 = 0.75;
-/// The share of the query terms that a document needs if the query names it.
-const MIN_SHARE_IF_NAMED: f32 = 0.5;
+/// The share of the query terms that a document needs if the query contains its name.
+const MIN_SHARE_IF_MENTIONED: f32 = 0.5;
 
 /// The maximum number of query terms. Any more are ignored.
 const MAX_QUERY_TERMS: usize = 12;
@@ -126,7 +126,7 @@ pub(super) fn rank(index: &Index, expansions: &[Expansion]) -> Ranking {
         let document = index.documents.get(document_id)?;
         let share = to_f32(total.matched) / to_f32(term_count);
         let is_match = (total.matched == max_matched && share >= MIN_SHARE)
-            || (share >= MIN_SHARE_IF_NAMED && is_named(document, &term_masks));
+            || (share >= MIN_SHARE_IF_MENTIONED && is_mentioned(document, &term_masks));
         let weight = if document.is_recap() { RECAP_PENALTY } else { 1.0 };
         is_match.then_some((document_id, total.score * share * weight))
     };
@@ -249,11 +249,13 @@ fn rerank_boost(document: &Document, term_masks: &TermMasks, term_count: usize) 
 
 /// Returns whether a document's title, name, or an alias consists of exactly the query terms.
 pub(super) fn is_exact(document: &Document, term_masks: &TermMasks, term_count: usize) -> bool {
-    title_masks(document, term_masks).any(|title| is_exact_match(&title, term_count))
+    title_masks(document, term_masks)
+        .any(|title| title.len() == term_count && has_all_terms(&title, term_count))
 }
 
-/// Returns whether the query contains a whole name of this term, defining section, or chapter.
-fn is_named(document: &Document, term_masks: &TermMasks) -> bool {
+/// Returns whether the query contains a whole name of a term, a chapter, or a document that has
+/// aliases. Unlike in [`is_exact`], the query may have other words too.
+fn is_mentioned(document: &Document, term_masks: &TermMasks) -> bool {
     let has_names =
         document.kind == Kind::Term || document.is_chapter() || !document.aliases.is_empty();
     has_names
@@ -272,11 +274,6 @@ fn title_masks(document: &Document, term_masks: &TermMasks) -> impl Iterator<Ite
 /// Returns whether a document's title contains every query term.
 pub(super) fn is_in_title(document: &Document, term_masks: &TermMasks, term_count: usize) -> bool {
     has_all_terms(&masks(&document.title, term_masks, StopWords::Skip), term_count)
-}
-
-/// Returns whether the words match all query terms and nothing else.
-fn is_exact_match(masks: &[u32], term_count: usize) -> bool {
-    masks.len() == term_count && has_all_terms(masks, term_count)
 }
 
 fn has_all_terms(masks: &[u32], term_count: usize) -> bool {

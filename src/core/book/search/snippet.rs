@@ -14,6 +14,9 @@ const LEADING_CONTEXT_BYTES: usize = 60;
 /// A sentence's score for each query term in it. Each adjacent pair of terms adds 1.
 const TERM_SCORE: usize = 2;
 
+/// The abbreviations whose period doesn't end a sentence.
+const ABBREVIATIONS: [&str; 7] = ["e.g.", "i.e.", "et al.", "vs.", "No.", "p.", "pp."];
+
 /// Builds the hit for a matching document.
 pub(super) fn hit(document: &Document, term_masks: &TermMasks) -> Hit {
     let mut matched = BTreeSet::new();
@@ -88,9 +91,10 @@ fn sentences(text: &str) -> Vec<Range<usize>> {
 
 /// Returns whether the text's final period belongs to an abbreviation.
 fn ends_with_abbreviation(text: &str) -> bool {
-    ["e.g.", "i.e.", "et al.", "vs.", "No.", "p."]
-        .iter()
-        .any(|abbreviation| text.ends_with(abbreviation))
+    // An abbreviation must start a word: "step." doesn't end with the abbreviation "p."
+    let mut prefixes =
+        ABBREVIATIONS.iter().filter_map(|abbreviation| text.strip_suffix(*abbreviation));
+    prefixes.any(|prefix| !prefix.ends_with(char::is_alphanumeric))
 }
 
 /// Returns the part of a sentence to show: all of it, or a window around the first match.
@@ -173,6 +177,11 @@ mod tests {
     }
 
     #[test]
+    fn abbreviation_must_be_a_whole_word() {
+        check("Take a step. See p. 5 for clocks.", &["clocks"], "See p. 5 for [clocks].");
+    }
+
+    #[test]
     fn falls_back_to_first_sentence() {
         check("First one.\nSecond one.", &["third"], "First one.");
         check("", &["third"], "");
@@ -185,7 +194,8 @@ mod tests {
         let snippet = best_sentence(&long, &masks_for(&["needle"]));
 
         let length: usize = snippet.iter().map(|TextSpan(_, text)| text.len()).sum();
-        assert!(length <= MAX_SNIPPET_BYTES + 12, "{length}");
+        let ellipses = "… ".len() + " …".len();
+        assert!(length <= MAX_SNIPPET_BYTES + ellipses, "{length}");
         assert!(snippet.contains(&TextSpan(true, "needle".to_owned())));
         assert_eq!(snippet.first(), Some(&TextSpan(false, "… ".to_owned())));
         assert_eq!(snippet.last(), Some(&TextSpan(false, " …".to_owned())));

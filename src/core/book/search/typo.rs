@@ -30,8 +30,8 @@ pub(super) struct Row {
     current: Vec<u8>,
     /// The distances before the last byte, which a transposition builds on.
     previous: Vec<u8>,
-    /// The last byte of the input so far.
-    last_byte: u8,
+    /// The last byte of the input so far, or `None` at its start.
+    last_byte: Option<u8>,
     /// Whether a prefix of the input was within the edit limit.
     prefix_matched: bool,
 }
@@ -64,7 +64,7 @@ impl Automaton for TypoMatcher<'_> {
             prefix_matched: self.is_within_limit(&current),
             previous: current.clone(),
             current,
-            last_byte: 0,
+            last_byte: None,
         }
     }
 
@@ -88,8 +88,9 @@ impl Automaton for TypoMatcher<'_> {
             let deletion = cell(&current, index).saturating_add(1);
             let mut distance = substitution.min(insertion).min(deletion);
 
-            let is_transposed =
-                index > 0 && expected == row.last_byte && self.word.get(index - 1) == Some(&byte);
+            let is_transposed = index > 0
+                && row.last_byte == Some(expected)
+                && self.word.get(index - 1) == Some(&byte);
             if is_transposed {
                 distance = distance.min(cell(&row.previous, index - 1).saturating_add(1));
             }
@@ -100,7 +101,7 @@ impl Automaton for TypoMatcher<'_> {
             prefix_matched: row.prefix_matched || self.is_within_limit(&current),
             previous: row.current.clone(),
             current,
-            last_byte: byte,
+            last_byte: Some(byte),
         }
     }
 }

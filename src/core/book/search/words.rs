@@ -101,8 +101,8 @@ pub fn keywords(text: &str) -> Vec<String> {
     words(text).into_iter().map(|word| word.folded).filter(|word| !is_stop_word(word)).collect()
 }
 
-/// Splits a text into words. A word is a run of letters and digits. The `s` of a possessive is
-/// dropped.
+/// Splits a text into words. A word is a run of letters and digits. A single letter after an
+/// apostrophe, as in a possessive or a contraction, is dropped.
 #[must_use]
 pub fn words(text: &str) -> Vec<Word> {
     let mut found: Vec<Word> = Vec::new();

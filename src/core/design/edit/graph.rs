@@ -108,7 +108,7 @@ impl Site {
         }
     }
 
-    /// Returns the call that is made here. Only the branches of a parallel step have one.
+    /// Returns the call that is made here, if any. A parallel step's calls belong to its branches.
     pub(super) fn call_mut<'a>(&self, design: &'a mut Design) -> Option<&'a mut Call> {
         match self {
             Self::Step(step) => match step.get_mut(design)? {

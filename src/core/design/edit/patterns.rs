@@ -102,7 +102,7 @@ pub(super) fn use_outbox(design: &mut Design, publish: &StepId) -> Option<Select
     let table_name = graph::table_mut(design, &database, index)?.name.clone();
 
     let earlier = &mut publish.endpoint.steps_mut(design)?[..publish.index];
-    let write = earlier.iter_mut().filter_map(write_mut).next_back()?;
+    let write = earlier.iter_mut().filter_map(write_call_mut).next_back()?;
     set_once(&mut write.transaction.insert, table_name)?;
     Some(Selection::Table(database, index))
 }
@@ -162,7 +162,7 @@ pub(super) fn use_recovery_job(
     let row = Call { idempotency_key: true, ..Call::to(&address) };
 
     // Delete the row in the last step's transaction if possible, or else in a step of its own.
-    match steps.last_mut().and_then(write_mut).filter(|call| call.to == database) {
+    match steps.last_mut().and_then(write_call_mut).filter(|call| call.to == database) {
         Some(last_write) => {
             let table_name = graph::table_mut(design, &database, index)?.name.clone();
             // Replacing an earlier job's table would leave its rows pending forever.
@@ -193,8 +193,16 @@ const fn changes_state(step: &Step) -> bool {
     !matches!(step, Step::Compute(_) | Step::Read(_) | Step::StopUnless(_))
 }
 
-/// Returns the call of a step that adds to a value.
-fn write_mut(step: &mut Step) -> Option<&mut Call> {
+/// Returns the call of a step that stores a value.
+fn write_call(step: &Step) -> Option<&Call> {
+    match step {
+        Step::Write(call) | Step::ConditionalWrite(call) | Step::Increment(call) => Some(call),
+        _ => None,
+    }
+}
+
+/// Returns the same call as [`write_call`], for changing it.
+fn write_call_mut(step: &mut Step) -> Option<&mut Call> {
     match step {
         Step::Write(call) | Step::ConditionalWrite(call) | Step::Increment(call) => Some(call),
         _ => None,
@@ -203,8 +211,7 @@ fn write_mut(step: &mut Step) -> Option<&mut Call> {
 
 /// Returns the name of the database that the last write among some steps reaches.
 fn written_database(design: &Design, steps: &[Step]) -> Option<String> {
-    let mut steps = steps.to_vec();
-    let write = steps.iter_mut().filter_map(write_mut).next_back()?;
+    let write = steps.iter().filter_map(write_call).next_back()?;
     let origin = graph::origins(design, &write.to).last()?;
     Some(graph::database(design, origin)?.name.clone())
 }

@@ -129,6 +129,8 @@ fn add_fault(experiment: &mut Experiment, component: &str) -> Selection {
 pub(super) fn unique(base: &str, is_taken: impl Fn(&str) -> bool) -> String {
     let lettered = ('B'..='Z').map(|letter| format!("{base} {letter}"));
     let mut names = [base.to_owned()].into_iter().chain(lettered);
+
+    // If every letter is taken too, validation rejects the empty name, and so the edit.
     names.find(|name| !is_taken(name)).unwrap_or_default()
 }
 

@@ -47,6 +47,7 @@ impl Session {
     }
 
     fn sandbox(text: &str) -> Self {
+        // No test depends on the keys in a trace file, so every file gets the same ones.
         let experiment = Experiment::from_toml(text, &|_| Ok(vec![1, 2, 1])).unwrap();
         Self { challenge: None, experiment, selection: Selection::Overview }
     }

@@ -106,7 +106,7 @@ impl<'a> FinishedRun<'a> {
 
         if let Some(lost) = writes(first, table).next().filter(|write| write.lost.is_some()) {
             let prefix = format!("requests A and B both got {key}, because ");
-            return Problem::new(&[first, second], self.scene.loss(lost).after(&prefix));
+            return Problem::new(&[first, second], self.scene.loss(lost).introduced_by(&prefix));
         }
 
         let cause = if first.degraded || second.degraded {

@@ -284,7 +284,9 @@ impl<'a> FinishedRun<'a> {
         let cause = Cause::new(Topic::Incomplete, read.via, clause);
 
         let inquiry = if write.at < request.start {
-            Inquiry::Stale { store: read.store, via: read.via, limit: limit.unwrap_or_default() }
+            // Without a limit, only a client's own writes are checked, and those must show at once.
+            let limit = limit.unwrap_or(Micros::ZERO);
+            Inquiry::Stale { store: read.store, via: read.via, limit }
         } else {
             Inquiry::Late(read.store)
         };
@@ -330,7 +332,7 @@ impl<'a> FinishedRun<'a> {
         }
 
         if let Some(write) = attempts.next() {
-            let cause = self.scene.loss(write).after("this write was acknowledged, but ");
+            let cause = self.scene.loss(write).introduced_by("this write was acknowledged, but ");
             let outcome = if write.lost.is_some() { "lost" } else { "never stored" };
             return Some(Problem::new(&[request], cause).with_outcome(outcome));
         }
@@ -373,7 +375,7 @@ impl<'a> FinishedRun<'a> {
             Some(write) => {
                 let prefix =
                     format!("this request changed both {changed_name} and {other_name}, but ");
-                Problem::new(&[request], self.scene.loss(write).after(&prefix))
+                Problem::new(&[request], self.scene.loss(write).introduced_by(&prefix))
             }
             None => {
                 let clause = format!(
@@ -438,7 +440,7 @@ impl<'a> FinishedRun<'a> {
         let call = paths.min().flatten()?;
 
         let prefix = "this request was acknowledged and its work got done, but ";
-        Some(Problem::new(&[request], self.scene.best_effort(call).after(prefix)))
+        Some(Problem::new(&[request], self.scene.best_effort(call).introduced_by(prefix)))
     }
 
     /// Checks that an acknowledged request's work was done in time.

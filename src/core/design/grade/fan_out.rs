@@ -49,7 +49,7 @@ impl<'a> FinishedRun<'a> {
         let intended = routes.iter().find(|route| posts.iter().any(|post| route.carries(post)));
         let stale_reads = stale_reads(&feeds, rule);
 
-        let problem = |post: &'a Audit| {
+        let find_problem = |post: &'a Audit| {
             let mut last_problem = None;
             for route in routes.iter().filter(|route| route.carries(post)) {
                 // One route without a problem is enough.
@@ -62,7 +62,7 @@ impl<'a> FinishedRun<'a> {
                 None => Some(self.missing_route(post, first_feed, source, rule)),
             })
         };
-        posts.iter().copied().filter(|post| post.succeeded()).filter_map(problem).collect()
+        posts.iter().copied().filter(|post| post.succeeded()).filter_map(find_problem).collect()
     }
 
     /// Returns the requests that loaded a complete feed.
@@ -82,7 +82,8 @@ impl<'a> FinishedRun<'a> {
         stale_reads: &StaleReads<'a>,
         rule: &FanOut,
     ) -> Option<Problem<'a>> {
-        // A copy beyond the last follower's key is in a stranger's timeline.
+        // A copy beyond the last follower's key is in a stranger's timeline. The conversion can't
+        // fail, because the work limit keeps a run's writes far below `u32::MAX`.
         let keys = u32::try_from(copies(post, table).min(rule.followers)).ok();
         let missed_by_feed = || {
             let &(feed, read) = stale_reads.get(&(table, post.id))?;

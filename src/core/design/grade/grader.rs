@@ -87,13 +87,17 @@ impl<'a> Suite<'a> {
 impl Challenge {
     /// Lists what the stage with this index checks: its requirements, the failures that it must
     /// survive, the earlier stages, and in the last stage, the probes.
-    pub fn criteria(&self, stage: usize) -> Vec<String> {
-        let requirements = self.stages.get(stage).into_iter().flat_map(|stage| &stage.requirements);
-        let labels = requirements.map(|requirement| requirement.label.clone());
+    ///
+    /// # Errors
+    ///
+    /// Fails if there is no such stage, or if the starting design [breaks a rule](Self::check).
+    pub fn criteria(&self, stage: usize) -> Result<Vec<String>, Error> {
+        // The labels don't depend on the design or the seed, so any will do.
+        let main = self.main_test(stage, &self.design, SEEDS[0])?;
+        let suites = self.suites(stage, &self.design, SEEDS[0])?;
 
-        // The suites' labels don't depend on the design or the seed. An unknown stage has none.
-        let suites = self.suites(stage, &self.design, 0).unwrap_or_default();
-        labels.chain(suites.into_iter().map(|suite| suite.label)).collect()
+        let labels = main.requirements().map(|requirement| requirement.label.clone());
+        Ok(labels.chain(suites.into_iter().map(|suite| suite.label)).collect())
     }
 
     /// Returns the run with the stage's own workload and scripted faults.
@@ -145,7 +149,7 @@ impl Challenge {
 
         let onset = stage.warmup.max(LEAD_IN).plus(LEAD_IN);
         for hazard in &stage.survives {
-            let runs = hazard.incidents(self, &calm, onset).into_iter();
+            let runs = hazard.runs(self, &calm, onset).into_iter();
             let trials = runs.map(|run| trial(run.conditions, &run.situation, run.experiment));
             suites.push(Suite { label: hazard.label(), trials: trials.collect() });
         }
@@ -323,6 +327,8 @@ impl Grader<'_> {
 
         let grade = self.assess(&prolonged, &simulation)?;
         if grade.passed() {
+            // The extra time revealed nothing, so the reader sees the original run, with charts of
+            // the stage's own duration.
             let Trial { situation, experiment, .. } = trial;
             return Ok(Grade { situation, experiment, report, ..grade });
         }
@@ -362,6 +368,7 @@ impl Grader<'_> {
         let traces = replay.as_ref().map_or(&[][..], Simulation::traces);
 
         let worst = worst_failure(&findings);
+        // `grade_on_seeds` writes the headline of a pass, once every run has passed.
         let headline = worst.map_or_else(String::new, |index| headline(trial, &findings, index));
 
         let constrain = |design: Design| self.challenge.prepare(&design).ok();
@@ -430,6 +437,7 @@ fn finished_run<'a>(
         scene: Scene {
             design,
             report: simulation.report(),
+            // A run that outgrew its audit log has none, which `measure` reports as a failure.
             audits: simulation.audit().unwrap_or_default(),
             key: &challenge.key,
             external: &challenge.rules.external,

@@ -8,11 +8,8 @@ use hb_theory::Micros;
 use super::diagnosis::{Cause, Inquiry, Problem, Scene};
 use crate::{
     Bill, Check, HAZARD_LATENCY_LIMIT, Requirement, Topic, dollars,
-    text::{count, list, percent, time},
+    text::{PERCENT_RESOLUTION, count, list, percent, time},
 };
-
-/// The smallest share that [`percent`] doesn't round down to 0% is one in this many.
-const PERCENT_RESOLUTION: u64 = 10_000;
 
 /// What went wrong in a run, which decides the requests that each requirement covers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

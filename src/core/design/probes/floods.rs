@@ -28,7 +28,7 @@ struct FloodLimit {
 
 impl Planner<'_> {
     /// Fails each component briefly, and counts the calls that it gets in that time.
-    pub(super) fn storms(&self) -> Vec<ProbeRun> {
+    pub(super) fn floods(&self) -> Vec<ProbeRun> {
         // Without fan-outs, every call after a request's first is a retry.
         let mut design = pace_logs(self.design.clone());
         for (call, _) in walk::all_calls_mut(&mut design) {

@@ -52,7 +52,7 @@ pub(crate) fn probes(challenge: &Challenge, design: &Design) -> Vec<Probe> {
     vec![
         probe("Makes no stray writes or calls", planner.side_effects()),
         probe("Keeps working as data grows", planner.busy_key()),
-        probe("Doesn’t flood a failing component", planner.storms()),
+        probe("Doesn’t flood a failing component", planner.floods()),
         probe("Data survives a slow component", planner.slow_components()),
         probe("Accepted work survives a long outage", planner.long_outages()),
         probe("Accepted writes survive a failover", planner.failovers()),
@@ -112,7 +112,7 @@ fn require(label: String, check: Check, failure: String) -> Requirement {
     }
 }
 
-/// Returns an experiment that ends with its traffic.
+/// Returns an experiment that ends a second after its traffic, or after [`ONSET`] if it has none.
 fn experiment(design: Design, traffic: Vec<Traffic>, faults: Vec<Fault>) -> Experiment {
     let end = traffic.iter().filter_map(|source| source.stop).max().unwrap_or(ONSET);
     Experiment { design, workload: Workload::new(end.plus(SECOND), traffic), faults }

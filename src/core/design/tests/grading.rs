@@ -6,7 +6,7 @@ use super::{challenge, grade, grade_on, variant};
 use crate::{Check, Evidence, Grade, Improvement, SEEDS, Status, Topic};
 
 /// Returns the evidence for the failure that the headline is about.
-fn first_evidence(grade: &Grade) -> &Evidence {
+fn worst_evidence(grade: &Grade) -> &Evidence {
     grade.verdicts[grade.worst.unwrap()].evidence.as_ref().unwrap()
 }
 
@@ -17,7 +17,7 @@ fn a_double_sale_shows_both_buyers() {
     let grade = grade(&tickets, 1, &variant(&tickets, Some("Cache"), ""));
 
     assert_eq!(grade.headline, "Fast enough, but 39 seats were sold twice.");
-    let evidence = first_evidence(&grade);
+    let evidence = worst_evidence(&grade);
     let [first, second] = &evidence.traces[..] else { panic!("{evidence:?}") };
     assert!(first.key == second.key && first.id != second.id);
     assert_eq!(evidence.configure.as_deref(), Some("booking"));
@@ -28,7 +28,7 @@ fn a_double_sale_shows_both_buyers() {
 fn diagnose(id: &str, stage: usize, base: Option<&str>, changes: &str) -> Evidence {
     let challenge = challenge(id);
     let grade = grade(&challenge, stage, &variant(&challenge, base, changes));
-    first_evidence(&grade).clone()
+    worst_evidence(&grade).clone()
 }
 
 /// Checks an explanation's topic, the component that it says to configure, and part of its text.
@@ -103,11 +103,13 @@ fn a_failed_hazard_is_named_and_the_rest_is_not_checked() {
 
     assert!(grade.headline.starts_with("When an instance of the checkout service crashed,"));
     let labels: Vec<_> = grade.verdicts.iter().map(|verdict| verdict.label.clone()).collect();
-    assert_eq!(labels, payments.criteria(2));
+    assert_eq!(labels, payments.criteria(2).unwrap());
 
     let (before, after) = grade.verdicts.split_at(grade.worst.unwrap());
     assert!(before.iter().all(|verdict| verdict.status() == Status::Passed));
-    assert!(after[1..].iter().map(|verdict| verdict.status()).eq([Status::NotChecked; 14]));
+    let skipped: Vec<_> = after[1..].iter().map(|verdict| verdict.status()).collect();
+    let later_criteria = 14;
+    assert_eq!(skipped, vec![Status::NotChecked; later_criteria]);
 
     // The grade has what it takes to repeat the run that failed.
     assert_eq!(grade.experiment.start(grade.seed).unwrap().run(), &grade.report);
@@ -181,7 +183,7 @@ fn a_run_that_stops_early_fails() {
 
     let grade = grade(&payments, 0, &variant(&payments, None, flood));
 
-    assert!(first_evidence(&grade).explanation.starts_with("The run stopped"));
+    assert!(worst_evidence(&grade).explanation.starts_with("The run stopped"));
 }
 
 #[test]
@@ -206,5 +208,5 @@ fn a_service_that_waits_on_itself_is_the_bottleneck() {
 
     let grade = grade(&tickets, 0, &variant(&tickets, None, changes));
 
-    assert_eq!(first_evidence(&grade).component.as_deref(), Some("booking"));
+    assert_eq!(worst_evidence(&grade).component.as_deref(), Some("booking"));
 }

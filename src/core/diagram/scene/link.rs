@@ -11,6 +11,10 @@ const ARROW_HALF_WIDTH: f64 = 4.5;
 const DOT_SIZE: f64 = 8.0;
 /// The share of a route at each end that a message skips, so that it stays clear of the actors.
 const END_MARGIN: f64 = 0.22;
+/// An arrowhead points away from the place that is this share of the way along its route.
+const ARROW_AIM: f64 = 0.93;
+/// The share of the way along a route at which a cut link has its cross.
+const CUT_POSITION: f64 = 0.65;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Style {
@@ -66,13 +70,13 @@ impl Link {
 
 impl From<Link> for Part {
     fn from(Link { route, style, tone }: Link) -> Self {
-        let head = || arrowhead(route.point_at(0.93), route.point_at(1.0));
+        let head = || arrowhead(route.point_at(ARROW_AIM), route.point_at(1.0));
         let (class, mark) = match style {
             Style::Idle => ("scene-link is-idle", String::new()),
             Style::Wire => ("scene-link is-wire", String::new()),
             Style::Arrow => ("scene-link", head()),
             Style::DashedArrow => ("scene-link is-dashed", head()),
-            Style::Cut => ("scene-link is-cut", cross(route.point_at(0.65))),
+            Style::Cut => ("scene-link is-cut", cross(route.point_at(CUT_POSITION))),
             Style::Lost => ("scene-link is-lost", cross(route.point_at(1.0))),
         };
         let line = path("scene-line", route.path_data());

@@ -86,10 +86,14 @@ fn nothing_overlaps_leaves_the_frame_or_is_cut() {
 
 #[test]
 fn text_is_at_least_12_pixels_on_a_phone() {
+    /// The width of a phone's column of text, in pixels.
     const PHONE_COLUMN: f64 = 328.0;
+    /// The size of a diagram's text before it's scaled to that column.
+    const FONT_SIZE: f64 = 13.0;
+
     for sequence in crowded(NAME, LABEL, NOTE) {
         let width = Layout::new(&sequence, Canvas::Narrow).frame.width();
-        assert!(13.0 * PHONE_COLUMN / width >= 12.0, "{width}");
+        assert!(FONT_SIZE * PHONE_COLUMN / width >= 12.0, "{width}");
     }
 }
 

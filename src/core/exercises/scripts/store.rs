@@ -33,6 +33,10 @@ pub const SCRIPTS: &[Script] = &[
 
 /// How many milliseconds a client waits for a result before it sends its command again.
 const RETRY_TIMEOUT: u64 = 200;
+/// How many milliseconds a new leader gets to commit its no-op, if it adds one.
+const NO_OP_COMMIT_TIME: u64 = 150;
+/// How many milliseconds a leader without a majority is watched for a result.
+const PREMATURE_RESULT_TIME: u64 = 120;
 
 fn term_survives(peers: &mut Peers<'_>) -> Result {
     peers.expect_accept(2, &heartbeat(5), NEW_LEADER_RULE)?;
@@ -98,7 +102,7 @@ fn follower_log_survives(peers: &mut Peers<'_>) -> Result {
 
 fn no_op_survives(peers: &mut Peers<'_>) -> Result {
     let term = peers.elect()?;
-    peers.run(150, ALL)?;
+    peers.run(NO_OP_COMMIT_TIME, ALL)?;
     peers.restart()?;
 
     // A leader doesn't have to add a no-op.
@@ -184,25 +188,24 @@ fn leader_without_majority(peers: &mut Peers<'_>) -> Result {
 
     let rule = "Another leader may have been elected, and changed the value. A read has to go \
         through the log too, or be confirmed by a majority.";
-    expect_no_result(peers, &get(2), rule)?;
+    expect_no_result(peers, "get", &get(2), rule)?;
 
     let rule =
         "The entry isn’t committed, and may yet be overwritten. Reply only once it’s applied.";
-    expect_no_result(peers, &command(3), rule)
+    expect_no_result(peers, "append", &command(3), rule)
 }
 
-/// Checks that a command gets no result while only n2 answers.
-fn expect_no_result(peers: &mut Peers<'_>, command: &Value, rule: &str) -> Result {
+/// Checks that a command gets no result while only n2 answers. The headline calls it `name`.
+fn expect_no_result(peers: &mut Peers<'_>, name: &str, command: &Value, rule: &str) -> Result {
     // The answers that are already in flight mustn't count for this command.
     peers.run(ROUND_TRIP, NONE)?;
 
     let request = peers.submit("execute", command);
-    let has_result =
-        peers.run_until(120, &|call| call.to == 2, |peers| result(peers, request).is_some())?;
+    let is_done = |peers: &Peers<'_>| result(peers, request).is_some();
+    let has_result = peers.run_until(PREMATURE_RESULT_TIME, &|call| call.to == 2, is_done)?;
 
     let headline = format!(
-        "n1 returned a result for its {} although only one of its four followers answered.",
-        command["op"].as_str().unwrap_or_default()
+        "n1 returned a result for its {name} although only one of its four followers answered."
     );
     ensure(!has_result, headline, rule)
 }

@@ -233,6 +233,7 @@ impl<'a> Simulator<'a> {
         Ok(Some(first..self.recording.events.len()))
     }
 
+    /// Returns a node that has had a turn. [`Self::start`] has added it, so this never does.
     fn node_mut(&mut self, lane: Lane) -> &mut Node {
         self.nodes.entry(lane).or_default()
     }

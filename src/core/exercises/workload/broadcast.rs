@@ -32,7 +32,8 @@ pub fn mentions(body: &Value, number: &Value) -> bool {
     match body {
         Value::Array(items) => items.iter().any(|item| mentions(item, number)),
         Value::Object(fields) => fields.iter().any(|(key, value)| {
-            key.parse::<u64>().ok() == number.as_u64() || mentions(value, number)
+            key.parse::<u64>().is_ok_and(|key| number.as_u64() == Some(key))
+                || mentions(value, number)
         }),
         _ => body == number,
     }
@@ -167,6 +168,7 @@ fn explain_missing(recording: &Recording, broadcast: &Operation, node: Lane) -> 
     let sender = sender_of(id);
     let cause = match loss {
         Loss::Partition => "a partition was in the way",
+        // No broadcast stage injects crashes.
         Loss::Dropped | Loss::Crash => "the network dropped it",
     };
     match lost.len() {

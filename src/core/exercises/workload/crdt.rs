@@ -91,7 +91,7 @@ fn total_bounds(run: &Execution<'_>) -> (i64, i64) {
 /// Says what can have made a counter too high or too low.
 fn explain_count(run: &Execution<'_>, is_too_high: bool) -> String {
     let adds = run.operations_of("add");
-    let is_decrement = |add: &Operation| add.body["amount"].as_i64() < Some(0);
+    let is_decrement = |add: &Operation| add.body["amount"].as_i64().is_some_and(i64::is_negative);
     let has_increment = !adds.clone().all(is_decrement);
     let has_decrement = adds.clone().any(is_decrement);
 

@@ -10,7 +10,7 @@ use crate::{Check, EventKind, Failure, Lane, Message, MessageId};
 
 /// The lane of the cluster's only node.
 const NODE: Lane = 1;
-/// How long the payments have to finish once the faults end.
+/// How long the payments have to finish once the faults end. [`explain_stall`] spells it out.
 const TIMEOUT: Micros = Micros::from_secs(2);
 
 /// Returns the payment with this number.

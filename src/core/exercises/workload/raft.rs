@@ -10,7 +10,7 @@ use crate::failure::{Result, excerpt};
 use crate::run::{Execution, Operation};
 use crate::{Check, Failure, Lane, Message};
 
-/// How long the cluster has to recover once the faults end.
+/// How long the cluster has to recover once the faults end. The headlines say "four seconds".
 const RECOVERY_TIME: Micros = Micros::from_secs(4);
 /// How long a leader has to last. It's longer than any election timeout.
 const STABLE_TIME: Micros = Micros::from_millis(350);
@@ -20,6 +20,8 @@ const RECENT_TIME: Micros = Micros::from_secs(1);
 const FINAL_ID: u64 = 1_001;
 /// The chance that a request to the store is for the key `x` rather than `y`, in percent.
 const FIRST_KEY_PERCENT: i64 = 75;
+/// Describes the value in a get's reply to the reader.
+const VALUE_TYPE: &str = "a string, which is empty for a new key";
 
 /// Returns the command with this ID, which appends the ID to the key `x`.
 pub fn command(id: u64) -> Value {
@@ -197,14 +199,13 @@ fn check_linearizability(run: &Execution<'_>) -> Result {
     }
     let Some((get, expected)) = find_violation(run, calls)? else { return Ok(()) };
 
-    let reply = run.reply(get).map(|(reply, _)| reply);
-    let value = reply.and_then(|reply| reply["value"].as_str()).unwrap_or_default();
+    let value: String = run.field(get, "value", VALUE_TYPE)?;
     let headline = format!(
         "A get of {} returned “{}”, which no order of the commands explains.",
         get.body["command"]["key"],
-        excerpt(value)
+        excerpt(&value)
     );
-    let detail = explain_get(run, get, value, &expected);
+    let detail = explain_get(run, get, &value, &expected);
     Err(get.failure(Check::Linearizability, headline, &detail))
 }
 
@@ -215,8 +216,7 @@ fn store_call(run: &Execution<'_>, operation: &Operation) -> Result<StoreCall> {
         return Ok(StoreCall { input, output: Some(kv::Output::Done) });
     }
 
-    let expected = "a string, which is empty for a new key";
-    let value = run.field_if_answered::<String>(operation, "value", expected)?;
+    let value = run.field_if_answered::<String>(operation, "value", VALUE_TYPE)?;
     Ok(StoreCall { input: kv::Input::Get, output: value.map(kv::Output::Text) })
 }
 

@@ -87,7 +87,9 @@ fn check_linearizability(run: &Execution<'_>, calls: Vec<StoreCall>) -> Result {
         read.node,
         json!(value)
     );
-    let detail = explain_order(run, read, value, expected.parse().ok());
+    // Only the empty string, which stands for null, isn't a number.
+    let expected = expected.parse().ok();
+    let detail = explain_order(run, read, value, expected);
     Err(read.failure(Check::Linearizability, headline, &detail))
 }
 
@@ -214,6 +216,8 @@ pub fn find_violation<'a>(
     };
 
     let culprit = &run.operations[history.operations()[found.operation].process as usize];
-    let value = found.attempts.into_iter().next().map(|attempt| attempt.state);
-    Ok(Some((culprit, value.unwrap_or_default())))
+    let Some(attempt) = found.attempts.into_iter().next() else {
+        return Err(unchecked("The checker found a violation, but no evidence for it.".to_owned()));
+    };
+    Ok(Some((culprit, attempt.state)))
 }

@@ -3,7 +3,8 @@
 use hb_theory::cast;
 use serde::{Deserialize, Serialize};
 
-/// Returns the partition that Kafka's default partitioner picks for a serialized key.
+/// Returns the partition that Kafka's default partitioner picks for a serialized key. A count of
+/// zero `partitions` is treated as one.
 pub fn partition(key: &[u8], partitions: usize) -> usize {
     (murmur2(key) & 0x7fff_ffff) as usize % partitions.max(1)
 }

@@ -21,6 +21,9 @@ const BATCHED_EFFORT: u8 = 10;
 /// The effort of a batched message that has the same key as the one before it, in percent.
 const SAME_KEY_EFFORT: u8 = 1;
 
+/// How many low bits of a token count a group's own tokens. The rest are the index of its edge.
+const TOKEN_BITS: u32 = 48;
+
 /// The unacknowledged messages of a queue, a partition, or a subscriber, by sequence number.
 #[derive(Clone, Debug, Default)]
 struct Lane {
@@ -35,6 +38,13 @@ struct Hidden {
     /// The token of its latest delivery, or of the timer that will make it ready again.
     token: u64,
     message: Message,
+}
+
+/// Where to find a hidden message.
+#[derive(Clone, Copy, Debug)]
+struct Receipt {
+    lane: usize,
+    sequence: u64,
 }
 
 /// A lane's progress through the messages that its consumer took at once.
@@ -105,9 +115,9 @@ pub(super) struct Group {
     consumers: Vec<Consumer>,
     /// Calls in flight, by token.
     deliveries: BTreeMap<u64, Delivery>,
-    /// The lane and sequence number of each hidden message, by token.
-    receipts: BTreeMap<u64, (usize, u64)>,
-    /// Tokens start at a different multiple of 2^48 for each edge, so groups never share one.
+    /// The receipt of each hidden message, by token.
+    receipts: BTreeMap<u64, Receipt>,
+    /// The latest token. Groups never share one, because of [`TOKEN_BITS`].
     last_token: u64,
     /// The number of unacknowledged messages in all lanes.
     pub backlog: usize,
@@ -150,7 +160,7 @@ impl Group {
             consumers: (0..instances).map(consumer).collect(),
             deliveries: BTreeMap::new(),
             receipts: BTreeMap::new(),
-            last_token: (edge.0 as u64) << 48,
+            last_token: (edge.0 as u64) << TOKEN_BITS,
             backlog: 0,
         }
     }
@@ -243,7 +253,7 @@ impl Group {
         let Message { sequence, poison, .. } = message;
         self.consumers[consumer].in_flight += 1;
         self.lanes[lane].hidden.insert(sequence, Hidden { token, message });
-        self.receipts.insert(token, (lane, sequence));
+        self.receipts.insert(token, Receipt { lane, sequence });
         self.deliveries
             .insert(token, Delivery { lane, consumer, sequence, poison, sent: cx.now() });
 
@@ -262,8 +272,8 @@ impl Group {
     }
 
     /// Ends a delivery, if it's this group's.
-    pub fn completed(&mut self, cx: &mut Context, token: u64, reply: Reply) -> Option<()> {
-        let delivery = self.deliveries.remove(&token)?;
+    pub fn completed(&mut self, cx: &mut Context, token: u64, reply: Reply) {
+        let Some(delivery) = self.deliveries.remove(&token) else { return };
         let Delivery { lane, consumer, sequence, sent, .. } = delivery;
         let consumer = &mut self.consumers[consumer];
         consumer.in_flight -= 1;
@@ -271,33 +281,42 @@ impl Group {
 
         let current = self.lanes[lane].hidden.get(&sequence);
         if self.config.ignore_late_acks && current.is_some_and(|hidden| hidden.token != token) {
-            return None;
+            return;
         }
         if let Some(hidden) = current {
             self.audit_refusal(cx, &hidden.message, reply);
         }
 
+        // Another delivery of the same message may have retired it, leaving nothing to take.
         match (self.failure(cx.now(), delivery, reply), self.config.ack) {
             // If only the broker stopped waiting, the consumer still has the message.
             (None, _) | (Some(Failure::Canceled), Ack::Before) => {
-                let message = self.take(lane, sequence)?;
-                self.retire(cx, &message, Counter::Consumed);
-            }
-            (Some(_), Ack::Before) => {
-                let message = self.take(lane, sequence)?;
-                self.lose(cx, &message);
-            }
-            (Some(_), Ack::After) => {
-                // Without a delay, a queue waits for the visibility timeout, which is already set.
-                let default_delay = (self.kind != BrokerKind::Queue).then_some(Micros::ZERO);
-                let delay = self.config.redelivery_delay.or(default_delay)?;
-                match delay.max(sent.plus(MIN_REDELIVERY).minus(cx.now())) {
-                    Micros::ZERO => self.requeue(cx, token)?,
-                    delay => self.hide(cx, token, delay)?,
+                if let Some(message) = self.take(lane, sequence) {
+                    self.retire(cx, &message, Counter::Consumed);
                 }
             }
+            (Some(_), Ack::Before) => {
+                if let Some(message) = self.take(lane, sequence) {
+                    self.lose(cx, &message);
+                }
+            }
+            (Some(_), Ack::After) => self.schedule_redelivery(cx, token, sent),
         }
-        Some(())
+    }
+
+    /// Requeues the message of a failed delivery that began at `sent`, now or after a delay.
+    fn schedule_redelivery(&mut self, cx: &mut Context, token: u64, sent: Micros) {
+        let delay = match self.config.redelivery_delay {
+            Some(delay) => delay,
+            // A queue waits for the visibility timeout, which is already set.
+            None if self.kind == BrokerKind::Queue => return,
+            None => Micros::ZERO,
+        };
+
+        match delay.max(sent.plus(MIN_REDELIVERY).minus(cx.now())) {
+            Micros::ZERO => self.requeue(cx, token),
+            delay => self.hide(cx, token, delay),
+        }
     }
 
     /// Returns why a delivery failed, or `None` if its message was processed.
@@ -331,19 +350,22 @@ impl Group {
     }
 
     /// Hides a delivered message for `delay` from now. A new token cancels its visibility timeout.
-    fn hide(&mut self, cx: &mut Context, token: u64, delay: Micros) -> Option<()> {
-        let (lane, sequence) = self.receipts.remove(&token)?;
+    fn hide(&mut self, cx: &mut Context, token: u64, delay: Micros) {
+        // The message has a receipt for as long as it's hidden under this token.
+        let Some(receipt) = self.receipts.remove(&token) else { return };
+        let lane = &mut self.lanes[receipt.lane];
+        let Some(hidden) = lane.hidden.get_mut(&receipt.sequence) else { return };
+
         self.last_token += 1;
-        self.lanes[lane].hidden.get_mut(&sequence)?.token = self.last_token;
-        self.receipts.insert(self.last_token, (lane, sequence));
+        hidden.token = self.last_token;
+        self.receipts.insert(self.last_token, receipt);
         cx.set_timer(self.broker.component, delay, self.last_token);
-        Some(())
     }
 
     /// Gives up on a delivery, unless its message has been acknowledged or delivered again.
-    pub fn requeue(&mut self, cx: &mut Context, token: u64) -> Option<()> {
-        let &(lane, sequence) = self.receipts.get(&token)?;
-        let message = self.take(lane, sequence)?;
+    pub fn requeue(&mut self, cx: &mut Context, token: u64) {
+        let Some(&Receipt { lane, sequence }) = self.receipts.get(&token) else { return };
+        let Some(message) = self.take(lane, sequence) else { return };
 
         if self.config.ack == Ack::Before {
             self.retire(cx, &message, Counter::Consumed);
@@ -353,7 +375,6 @@ impl Group {
         } else {
             self.lanes[lane].ready.insert(sequence, message);
         }
-        Some(())
     }
 
     /// Removes a message from its lane, whether it is hidden or ready.

@@ -9,6 +9,12 @@ use crate::{
     error::Field, limits, schema::is_default,
 };
 
+/// The largest allowed [`Cache::xfetch`].
+const MAX_XFETCH_BETA: f64 = 100.0;
+
+/// The default [`Cache::capacity`], in entries.
+const DEFAULT_CAPACITY: usize = 10_000;
+
 /// A volatile cache in front of a database, a service, or another cache.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
@@ -121,7 +127,7 @@ impl Cache {
 
         field.positive("ttl", self.ttl)?;
         field.range("ttl_jitter", self.ttl_jitter, 0.0..=1.0)?;
-        field.range("xfetch", self.xfetch, 0.0..=100.0)?;
+        field.range("xfetch", self.xfetch, 0.0..=MAX_XFETCH_BETA)?;
 
         field.key("origin.fan_out").ensure(
             self.origin.fan_out.is_none(),
@@ -148,6 +154,6 @@ impl Cache {
 
 impl Default for Cache {
     fn default() -> Self {
-        Self::new("", 10_000, Call::default())
+        Self::new("", DEFAULT_CAPACITY, Call::default())
     }
 }

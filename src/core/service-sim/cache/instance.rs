@@ -72,7 +72,8 @@ impl Instance {
         }
     }
 
-    /// Stores an entry unless a newer version is cached. Returns whether that evicted another.
+    /// Stores an entry unless a newer version is cached and still fresh. Returns whether that
+    /// evicted another.
     pub fn insert(&mut self, key: u64, entry: Entry, now: Micros) -> bool {
         let version = |entry: &Entry| entry.response.record.map(|record| record.version);
         let outdated = self

@@ -113,6 +113,8 @@ impl CacheState {
         if self.members.is_empty() || self.members.binary_search(&home).is_ok() {
             return home;
         }
+
+        // A second, independent hash spreads those keys over the remaining members.
         self.members[wrap(splitmix::nth(key, 2), self.members.len())]
     }
 
@@ -264,13 +266,14 @@ impl CacheState {
     }
 
     /// Ends a write-back, and schedules another if the key is still dirty.
-    fn written_back(&mut self, cx: &mut Context, token: u64, reply: Reply) -> Option<()> {
-        let write_back = self.write_backs.get_mut(&token)?;
+    fn written_back(&mut self, cx: &mut Context, token: u64, reply: Reply) {
+        // A crash or a flush drops an instance's write-backs along with its dirty keys.
+        let Some(write_back) = self.write_backs.get_mut(&token) else { return };
         let writes = mem::take(&mut write_back.writes);
         let WriteBack { node, key, delay, .. } = *write_back;
 
         let dirty = &mut self.instances[node.instance].dirty;
-        let unsaved = &mut dirty.get_mut(&key)?.writes;
+        let Some(Dirty { writes: unsaved, .. }) = dirty.get_mut(&key) else { return };
         if reply.is_ok_and(|response| !response.degraded) {
             *unsaved -= writes;
         }
@@ -281,7 +284,6 @@ impl CacheState {
         } else {
             cx.set_timer(self.id, delay, token);
         }
-        Some(())
     }
 }
 

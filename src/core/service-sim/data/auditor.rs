@@ -93,6 +93,7 @@ impl Auditor {
     /// Records a client's response. Returns the number of lineage nodes visited, which counts
     /// toward the simulation's work limit.
     pub fn finish(&mut self, now: Micros, id: RequestId, reply: &Reply) -> usize {
+        // A failed request has no reads, and is neither degraded nor stopped.
         let response = reply.unwrap_or_default();
         let (reads, visited) = self.lineages.reads(response.lineage);
         self.update(id, |audit| {

@@ -79,6 +79,7 @@ impl Lineages {
                     version: record.version,
                     ..AuditedRead::default()
                 }),
+                // The node was forgotten, so its reads go unchecked.
                 None => {}
             }
         }

@@ -10,6 +10,9 @@ use crate::{
     error::Field, limits, schema::is_default,
 };
 
+/// The shortest time between a job's scans, each of which examines every waiting row.
+const MIN_SCAN_INTERVAL: Micros = Micros::from_millis(10);
+
 /// A durable store of counters, which start at 0.
 ///
 /// Instances are numbered shard by shard: first the shard's initial primary, then its replicas.
@@ -107,7 +110,7 @@ impl Table {
             job.run.fan_out.is_none() && job.run.one_in.is_none(),
             "a job makes one call for each row; remove fan_out and one_in",
         )?;
-        field.range("job.every", job.every, Micros::from_millis(10)..=Micros::LATEST)
+        field.range("job.every", job.every, MIN_SCAN_INTERVAL..=Micros::LATEST)
     }
 }
 
@@ -222,8 +225,9 @@ impl Database {
         let min_replicas = usize::from(self.replication == Replication::Sync);
         field.range("replicas", self.replicas, min_replicas..=limits::ITEMS)?;
 
-        let slowdown = self.slowdown.map(|slowdown| slowdown.per_request);
-        field.range("slowdown.per_request", slowdown, 0.0..=100.0)?;
+        if let Some(slowdown) = self.slowdown {
+            slowdown.validate(&field.key("slowdown"))?;
+        }
         for (key, time) in
             [("read_time", self.read_time), ("write_time", self.write_time), ("lag", self.lag)]
         {

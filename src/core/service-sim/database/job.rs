@@ -159,17 +159,20 @@ impl JobState {
         token: u64,
         succeeded: bool,
         primary: impl Fn(u64) -> Node,
-    ) -> Option<()> {
-        let id = self.calls.remove(&token)?;
-        self.rows.get_mut(&id)?.in_flight = false;
-
-        if succeeded {
-            self.remove(cx, id);
-            let (&next, _) = self.rows.range(RowId::all(id.key)).next()?;
-            if self.is_relay {
-                self.start(cx, next, primary(id.key));
-            }
+    ) {
+        let Some(id) = self.calls.remove(&token) else { return };
+        // The row may have been deleted or rolled back during the call.
+        let Some(row) = self.rows.get_mut(&id) else { return };
+        row.in_flight = false;
+        if !succeeded {
+            return;
         }
-        Some(())
+
+        self.remove(cx, id);
+        if self.is_relay
+            && let Some((&next, _)) = self.rows.range(RowId::all(id.key)).next()
+        {
+            self.start(cx, next, primary(id.key));
+        }
     }
 }

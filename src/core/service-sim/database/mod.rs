@@ -7,25 +7,51 @@ mod shard;
 
 use std::{collections::VecDeque, sync::Arc};
 
-use hb_theory::Micros;
+use hb_theory::{Micros, cast};
 
 pub use self::{config::*, placement::Placement};
 use self::{job::JobState, shard::Shard};
 use crate::{
     Change, ComponentId, ComponentKind, Counter, Error, Failure, FaultKind, Node, RequestId,
     data::{Operation, Record, TableId, Writer, Written},
-    engine::{Builder, Component, Context, JobId, Reply, Request, wrap},
+    engine::{Builder, Component, Context, JobId, Reply, Request, TransactionTables, wrap},
     error::Field,
     key_map::{KeyMap, RecentMap},
     limits,
 };
 
-/// The timer that ends a migration. The timers just below it scan the tables, in order. Any other
-/// timer is the index of a shard to maintain.
-const CUTOVER: u64 = u64::MAX;
-
 /// How long a connection takes to move a megabyte.
 const TIME_PER_MEGABYTE: Micros = Micros::from_millis(10);
+
+/// What a database does when one of its timers expires.
+#[derive(Clone, Copy, Debug)]
+enum Timer {
+    /// Ends the oldest migration.
+    Cutover,
+    /// Runs a table's job. The main table, at index 0, has none.
+    Scan { table: usize },
+    /// Replicates a shard's writes, and replaces its failed instances.
+    Maintain { shard: usize },
+}
+
+impl Timer {
+    /// Encodes the timer for the engine. Shards count up from 0, and tables down from the top.
+    const fn token(self) -> u64 {
+        match self {
+            Self::Cutover => u64::MAX,
+            Self::Scan { table } => u64::MAX - table as u64,
+            Self::Maintain { shard } => shard as u64,
+        }
+    }
+
+    fn from_token(token: u64) -> Self {
+        match usize::try_from(u64::MAX - token) {
+            Ok(0) => Self::Cutover,
+            Ok(table @ ..=limits::TABLES) => Self::Scan { table },
+            _ => Self::Maintain { shard: cast::<usize>(token) },
+        }
+    }
+}
 
 /// A table's rows, as the primaries have them.
 #[derive(Clone, Debug, Default)]
@@ -130,7 +156,7 @@ impl DatabaseState {
         let job = &cx.jobs[id];
         let request = job.request;
         let table = job.endpoint;
-        let [insert, delete] = cx.call_of(job).map(|(_, tables)| tables).unwrap_or_default();
+        let TransactionTables { insert, delete } = cx.transaction_of(job);
         // If the key moved while this write was queued, it's forwarded to the new shard.
         let index = self.placement.shard(request.key);
 
@@ -149,7 +175,7 @@ impl DatabaseState {
         }
 
         if let Some(lag) = lag {
-            cx.set_timer(self.id, lag, index as u64);
+            cx.set_timer(self.id, lag, Timer::Maintain { shard: index }.token());
         }
         if self.shards[index].backlog() > limits::BACKLOG {
             cx.halt(format!(
@@ -233,7 +259,7 @@ impl DatabaseState {
 
         if job.len() > 0 && !job.is_scheduled {
             job.is_scheduled = true;
-            cx.set_timer(self.id, job.every, CUTOVER - table as u64);
+            cx.set_timer(self.id, job.every, Timer::Scan { table }.token());
         }
     }
 
@@ -241,7 +267,8 @@ impl DatabaseState {
     fn maintain(&mut self, cx: &mut Context, index: usize) {
         if let Some(delay) = self.config.failover {
             self.watch_primary(cx, index, delay);
-            self.shards[index].watch_replicas(cx, delay, self.config.rebuild_time, index as u64);
+            let token = Timer::Maintain { shard: index }.token();
+            self.shards[index].watch_replicas(cx, delay, self.config.rebuild_time, token);
         }
         self.shards[index].replicate(cx);
     }
@@ -256,7 +283,7 @@ impl DatabaseState {
 
         let Some(failover_at) = shard.failover_at else {
             shard.failover_at = Some(cx.now().plus(delay));
-            return cx.set_timer(self.id, delay, index as u64);
+            return cx.set_timer(self.id, delay, Timer::Maintain { shard: index }.token());
         };
         if cx.now() < failover_at {
             return;
@@ -290,7 +317,8 @@ impl DatabaseState {
         self.schedule_scan(cx, table);
     }
 
-    /// Ends the oldest migration. It's abandoned if there is no primary to copy from.
+    /// Ends the oldest migration. Returns `None` if it's abandoned, because the primary is down, no
+    /// recent request shows where to split, or there is no other shard.
     fn cut_over(&mut self, cx: &mut Context) -> Option<()> {
         let (from, kind) = self.migrations.pop_front()?;
         let source = Some(self.shards[from].primary).filter(|&node| cx.is_up(node))?;
@@ -324,7 +352,7 @@ impl Component for DatabaseState {
 
     fn serve(&mut self, cx: &mut Context, id: JobId) {
         let Some(job) = cx.jobs.get(id) else { return };
-        let megabytes = cx.call_of(job).and_then(|(call, _)| call.megabytes).unwrap_or(0);
+        let megabytes = cx.call_of(job).and_then(|call| call.megabytes).unwrap_or(0);
         let extra = Micros(TIME_PER_MEGABYTE.0 * u64::from(megabytes));
         if job.request.operation != Operation::Read {
             return cx.transfer(id, &self.config.write_time, extra);
@@ -357,16 +385,16 @@ impl Component for DatabaseState {
     }
 
     fn timer(&mut self, cx: &mut Context, token: u64) {
-        match usize::try_from(CUTOVER - token) {
-            Ok(0) => _ = self.cut_over(cx),
-            Ok(table @ ..=limits::TABLES) => {
+        match Timer::from_token(token) {
+            Timer::Cutover => _ = self.cut_over(cx),
+            Timer::Scan { table } => {
                 if let Some(job) = &mut self.tables[table].job {
                     job.is_scheduled = false;
                     job.scan(cx, |key| self.shards[self.placement.shard(key)].primary);
                 }
                 self.schedule_scan(cx, table);
             }
-            _ => self.maintain(cx, wrap(token, self.shards.len())),
+            Timer::Maintain { shard } => self.maintain(cx, shard),
         }
     }
 
@@ -379,7 +407,7 @@ impl Component for DatabaseState {
         match kind {
             FaultKind::Split | FaultKind::Move => {
                 self.migrations.push_back((index, kind));
-                cx.set_timer(self.id, self.config.migration_time, CUTOVER);
+                cx.set_timer(self.id, self.config.migration_time, Timer::Cutover.token());
             }
             FaultKind::Lag(lag) => self.shards[index].lag = lag,
             _ => {}

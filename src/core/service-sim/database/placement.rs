@@ -92,6 +92,7 @@ impl Placement {
     }
 
     fn owner(&self, position: u64) -> usize {
+        // The first range starts at 0, so every position is in one.
         self.ranges.range(..=position).next_back().map_or(0, |(_, &shard)| shard)
     }
 

@@ -21,7 +21,14 @@ struct LogEntry {
     /// When it can reach the replicas.
     due: Micros,
     request: Request,
-    row: u64,
+    /// The record to restore if a failover loses the write.
+    replaced: Record,
+}
+
+impl LogEntry {
+    fn row(&self) -> u64 {
+        self.replaced.table.row(self.request.key)
+    }
 }
 
 /// A synchronous write that is waiting for a replica.
@@ -92,9 +99,9 @@ impl Shard {
 
     /// Logs a write, which the replicas can apply at `due`.
     pub fn append(&mut self, due: Micros, request: Request, replaced: Record) {
-        let row = replaced.table.row(request.key);
-        self.undo.insert((row, self.start + self.log.len()), replaced);
-        self.log.push_back(LogEntry { due, request, row });
+        let entry = LogEntry { due, request, replaced };
+        self.undo.insert((entry.row(), self.start + self.log.len()), replaced);
+        self.log.push_back(entry);
     }
 
     /// Replaces crashed replicas, and gives up waiting for them in the meantime, as a managed
@@ -160,7 +167,7 @@ impl Shard {
         while self.replicas.values().all(|&applied| applied > self.start)
             && let Some(entry) = self.log.pop_front()
         {
-            self.undo.remove(&(entry.row, self.start));
+            self.undo.remove(&(entry.row(), self.start));
             self.start += 1;
         }
     }
@@ -168,10 +175,11 @@ impl Shard {
     /// Promotes the most up-to-date live replica, if there is one. Returns the writes that it
     /// lacks, newest first, each with the record to restore.
     pub fn fail_over(&mut self, cx: &mut Context) -> Option<Vec<(Request, Record)>> {
-        let successor = self.live_replicas(cx).max_by_key(|node| self.replicas.get(node))?;
-        let end = self.replicas.remove(&successor)?;
+        let live = self.replicas.iter().filter(|(node, _)| cx.is_up(**node));
+        let (&successor, &end) = live.max_by_key(|&(_, &applied)| applied)?;
 
         // The old primary becomes a replica, and no replica keeps writes that the successor lacks.
+        self.replicas.remove(&successor);
         self.replicas.insert(self.primary, end);
         self.primary = successor;
         self.failover_at = None;
@@ -186,8 +194,8 @@ impl Shard {
 
         let mut lost = Vec::new();
         for (index, entry) in self.log.drain(end - self.start..).enumerate().rev() {
-            let replaced = self.undo.remove(&(entry.row, end + index))?;
-            lost.push((entry.request, replaced));
+            self.undo.remove(&(entry.row(), end + index));
+            lost.push((entry.request, entry.replaced));
         }
         Some(lost)
     }

@@ -73,16 +73,17 @@ impl Balancing {
     ) -> Option<usize> {
         let (balancer, now) = self.of(caller, now);
         let mut instance = balancer.pick(now, key, random)?;
+        let Some(avoid) = avoid else { return Some(instance) };
 
         // Rejected picks stay in flight for now, so that least connections moves on.
         let mut rejected = 0;
-        while Some(instance) == avoid && rejected < RESELECTIONS {
+        while instance == avoid && rejected < RESELECTIONS {
             rejected += 1;
             instance = balancer.pick(now, key.wrapping_add(rejected.into()), random)?;
         }
 
         for _ in 0..rejected {
-            balancer.cancel(now, avoid?);
+            balancer.cancel(now, avoid);
         }
         Some(instance)
     }

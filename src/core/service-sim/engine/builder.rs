@@ -11,7 +11,7 @@ use super::{
     Component, Context,
     agenda::Task,
     balancing::Balancing,
-    calls::Route,
+    calls::{Route, TransactionTables},
     faults::Health,
     guards::Guards,
     meters::Meter,
@@ -81,6 +81,9 @@ pub(crate) const ORIGINS: [ComponentKind; 3] =
 
 /// The largest weight of an endpoint in a traffic mix.
 const MAX_WEIGHT: f64 = 1e9;
+
+/// The longest name of a component or an endpoint, in characters.
+const MAX_NAME_LENGTH: usize = 40;
 
 /// One endpoint of a component.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -390,7 +393,7 @@ impl Builder {
         field: &Field,
         store: ComponentId,
         transaction: &Transaction,
-    ) -> Result<[Option<usize>; 2], Error> {
+    ) -> Result<TransactionTables, Error> {
         let info = &self.topology.components[store.0];
         let resolve = |key, table: &str| {
             let field = field.key("transaction").key(key);
@@ -407,7 +410,7 @@ impl Builder {
 
         let insert = transaction.insert.as_deref().map(|table| resolve("insert", table));
         let delete = transaction.delete.as_deref().map(|table| resolve("delete", table));
-        Ok([insert.transpose()?, delete.transpose()?])
+        Ok(TransactionTables { insert: insert.transpose()?, delete: delete.transpose()? })
     }
 
     /// Resolves `component` or `component.endpoint`.
@@ -483,7 +486,7 @@ impl Builder {
         path.push(caller);
         let mut total = 0;
         for (route, site) in self.cx.routes.iter().zip(&self.call_sites) {
-            let Route { edge, config, transaction: [insert, _], .. } = route;
+            let Route { edge, config, transaction, .. } = route;
             let field = &site.field;
             let is_from_caller = edge.from == caller.component
                 && site.endpoint.is_none_or(|endpoint| endpoint == caller.endpoint);
@@ -492,7 +495,7 @@ impl Builder {
             }
 
             // A row that a transaction inserts can start a job too.
-            for endpoint in [edge.endpoint].into_iter().chain(*insert) {
+            for endpoint in [edge.endpoint].into_iter().chain(transaction.insert) {
                 let callee = Address { component: edge.to, endpoint };
                 self.check_acyclic(field, path, callee)?;
                 field.at_most(path.len(), limits::ITEMS, "nested calls")?;
@@ -576,9 +579,12 @@ fn cumulative_mix(
 
 fn check_name(field: &Field, name: &str, taken: bool) -> Result<(), Error> {
     let field = field.key("name");
-    let valid = (1..=40).contains(&name.chars().count())
+    let valid = (1..=MAX_NAME_LENGTH).contains(&name.chars().count())
         && !name.contains(|c: char| c == '.' || c.is_control());
-    field.ensure(valid, "use a name of 1 to 40 characters, without periods")?;
+    field.ensure(
+        valid,
+        &format!("use a name of 1 to {MAX_NAME_LENGTH} characters, without periods"),
+    )?;
     field.ensure(!taken, &format!("{name:?} is already in use; choose another name"))
 }
 

@@ -24,6 +24,13 @@ slotmap::new_key_type! {
     pub(super) struct AttemptId;
 }
 
+/// A call's [transaction](Call::transaction), with its table names resolved to indexes.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct TransactionTables {
+    pub insert: Option<usize>,
+    pub delete: Option<usize>,
+}
+
 /// The state of an edge.
 #[derive(Clone, Debug)]
 pub(super) struct Route {
@@ -31,9 +38,7 @@ pub(super) struct Route {
     pub config: Arc<Call>,
     /// The call to make instead if the callee is a cache that is down and fails open.
     pub bypass: Option<EdgeId>,
-    /// The indexes of the tables that its [transaction](Call::transaction) inserts into and deletes
-    /// from.
-    pub transaction: [Option<usize>; 2],
+    pub transaction: TransactionTables,
     /// The index of its meter.
     pub slot: usize,
     pub guards: Vec<Guards>,
@@ -99,10 +104,15 @@ impl Context {
         }
     }
 
-    /// Returns the settings of the call that a job came from, and the tables of its transaction.
-    pub fn call_of(&self, job: &Job) -> Option<(&Call, [Option<usize>; 2])> {
+    /// Returns the settings of the call that a job came from, or `None` at a client.
+    pub fn call_of(&self, job: &Job) -> Option<&Call> {
         let route = &self.routes[job.edge()?.0];
-        Some((&route.config, route.transaction))
+        Some(route.config.as_ref())
+    }
+
+    /// Returns the other tables that a job's write changes. A job at a client has none.
+    pub fn transaction_of(&self, job: &Job) -> TransactionTables {
+        job.edge().map_or_else(TransactionTables::default, |edge| self.routes[edge.0].transaction)
     }
 
     /// Makes a background call, which doesn't inherit the request's deadline. `to` chooses the

@@ -61,6 +61,7 @@ impl Request {
 
     /// Notes that nothing will repeat this request if it fails on `edge`.
     pub fn ignore_failures(&mut self, edge: EdgeId) {
+        // Every index fits, because it's below `limits::EDGES`.
         self.ignored_by = edge.0.try_into().ok();
     }
 

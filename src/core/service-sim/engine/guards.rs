@@ -76,7 +76,7 @@ impl Guards {
     /// Releases a canceled attempt, which the breaker counts as neither a success nor a failure.
     pub fn cancel(&mut self) {
         self.permits += 1;
-        // The throttle has already counted the request, and the callee didn't reject it.
+        // The request was sent and the callee didn't reject it, so it counts as accepted.
         if let Some(throttle) = &mut self.throttle {
             throttle.record(true);
         }

@@ -20,6 +20,7 @@ pub use self::source::zipf;
 use self::{agenda::Task, faults::Schedule};
 pub(crate) use self::{
     builder::*,
+    calls::TransactionTables,
     component::*,
     pool::JobId,
     source::{ANONYMOUS, wrap},
@@ -150,7 +151,8 @@ impl Simulation {
     }
 
     /// Continues a finished, [audited](Self::audit) run until `end`, without new arrivals. The
-    /// extra time is one reporting interval. This has no effect on any other run.
+    /// extra time is one reporting interval. This does nothing if the run is unfinished, unaudited,
+    /// or halted, or if it already ends at `end` or later.
     pub fn extend_to(&mut self, end: Micros) {
         if self.audit().is_none() || self.cx.report.halt.is_some() || end <= self.end {
             return;

@@ -81,7 +81,7 @@ pub(super) struct Pool {
     pub policies: Policies,
 }
 
-/// The settings that only services have.
+/// The optional settings of a service. A database has only `slowdown`, and the others have none.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Policies {
     pub balancing: Option<Balancing>,

@@ -77,6 +77,7 @@ impl Source {
     fn key(&mut self, session: u64) -> u64 {
         let random = &mut self.content;
         match self.traffic.keys {
+            // Validation rejects a file that hasn't been replaced by its trace.
             Keys::Sequential | Keys::File(_) => self.sent,
             Keys::Session => session,
             Keys::Uniform(keys) => random.below(keys.into()),

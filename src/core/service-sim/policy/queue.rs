@@ -111,11 +111,11 @@ impl<T> Queue<T> {
         }
 
         // Shed from the lowest priority that has any items.
-        let (shed, _) = self.lanes.iter_mut().find_map(|lane| match discipline {
+        let shed = self.lanes.iter_mut().find_map(|lane| match discipline {
             Discipline::Lifo => lane.pop_front(),
             _ => lane.pop_back(),
-        })?;
-        Some(shed)
+        });
+        shed.map(|(item, _)| item)
     }
 
     /// Removes the next item.

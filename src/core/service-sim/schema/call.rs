@@ -85,7 +85,8 @@ impl Call {
         Self { timeout: Some(timeout), ..self }
     }
 
-    /// Names the policies that it has, other than its timeout and retries.
+    /// Names the policies that a summary lists after the timeout and retries. It omits the deadline
+    /// and the throttle.
     pub fn safeguards(&self) -> impl Iterator<Item = &'static str> + use<> {
         let flags = [
             (self.idempotency_key, "idempotent"),

@@ -2,7 +2,7 @@
 
 use hb_theory::Micros;
 
-use super::{Arrivals, Call, Distribution, Keys, Service, Traffic};
+use super::{Arrivals, Call, Distribution, Keys, Service, Slowdown, Traffic};
 use crate::{Error, duration::seconds, error::Field, limits, policy::breaker::Window};
 
 /// The largest count of attempts, choices, probes, or failures in a policy.
@@ -101,17 +101,19 @@ impl Service {
         }
 
         if let Some(slowdown) = self.slowdown {
-            field.range(
-                "slowdown.per_request",
-                slowdown.per_request,
-                0.0..=MAX_SLOWDOWN_PER_REQUEST,
-            )?;
+            slowdown.validate(&field.key("slowdown"))?;
         }
         if let Some(warmup) = self.warmup {
             field.range("warmup.factor", warmup.factor, 1.0..=MAX_WARMUP_FACTOR)?;
             field.positive("warmup.duration", warmup.duration)?;
         }
         Ok(())
+    }
+}
+
+impl Slowdown {
+    pub(crate) fn validate(&self, field: &Field) -> Result<(), Error> {
+        field.range("per_request", self.per_request, 0.0..=MAX_SLOWDOWN_PER_REQUEST)
     }
 }
 

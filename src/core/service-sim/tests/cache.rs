@@ -47,7 +47,8 @@ fn lru_matches_ches_approximation() {
         // The first second warms up the cache.
         let stats = report.summary(Scope::Component(ComponentId(1)), secs(1)..secs(10));
         let hit_ratio = stats.count(Counter::Hits) as f64 / stats.started as f64;
-        assert_near(hit_ratio, expected, 0.003 / expected);
+        let absolute_tolerance = 0.003;
+        assert_near(hit_ratio, expected, absolute_tolerance / expected);
     }
 }
 

@@ -12,6 +12,7 @@ fn read(file: &str) -> String {
 fn run(name: &str, edits: &[(&str, &str)]) -> Report {
     let mut text = read(&format!("{name}.toml"));
     for &(from, to) in edits {
+        assert!(text.contains(from), "{name} doesn't contain {from:?}");
         text = text.replace(from, to);
     }
 

@@ -84,16 +84,12 @@ mod tests {
     use crate::specs::SPECS;
     use hb_theory::time::Micros;
 
-    /// Checks Lamport's mutex with one parameter overridden, starting after all processes have
-    /// started.
-    fn run_check(param: (&str, i64), slice: u64) -> BatchResults {
+    /// Checks Lamport's mutex in slices of this size, starting after all processes have started.
+    fn run_check(waits_for_acks: bool, slice: u64) -> BatchResults {
         let spec = SPECS.iter().find(|lab| lab.id == "lamport-mutex").unwrap();
-        let mut run = Run::new(spec);
-        for (id, value) in [("clock", 3), param] {
-            if let Some(parameter) = spec.parameter(id) {
-                run = run.with(parameter, value);
-            }
-        }
+        let mut run = Run::new(spec)
+            .with(spec.parameter("clock").unwrap(), 3)
+            .with(spec.parameter("wait").unwrap(), i64::from(waits_for_acks));
         run.cursor = Micros(3);
 
         let mut job = ModelCheckJob::new(&run, None, Limits::EXHAUSTIVE).unwrap();
@@ -105,8 +101,8 @@ mod tests {
 
     #[test]
     fn result_is_independent_of_slice_size() {
-        let unsliced = run_check(("wait", 1), u64::MAX);
-        assert_eq!(unsliced, run_check(("wait", 1), 7));
+        let unsliced = run_check(true, u64::MAX);
+        assert_eq!(unsliced, run_check(true, 7));
 
         let progress = unsliced.model_check.unwrap();
         assert_eq!((progress.states, progress.outcome), (10_209, ModelCheckOutcome::Holds));
@@ -114,7 +110,7 @@ mod tests {
 
     #[test]
     fn counterexample_includes_run_link() {
-        let outcome = run_check(("wait", 0), 1).model_check.unwrap().outcome;
+        let outcome = run_check(false, 1).model_check.unwrap().outcome;
 
         let ModelCheckOutcome::Violated { run, steps, .. } = outcome else {
             panic!("nothing was found");

@@ -1,6 +1,6 @@
 //! Parameter sweeps.
 
-use crate::parameter::{Kind, Parameter, Scale, Unit};
+use crate::parameter::{Kind, MS, Parameter, Scale, Unit};
 use hb_theory::cast;
 
 /// A parameter and the values to run it with.
@@ -47,7 +47,7 @@ impl Sweep {
     /// integers from 0.
     pub(super) fn axis_positions(&self) -> Vec<f64> {
         if self.is_linear() {
-            let scale = if self.parameter.unit() == Some(Unit::Time) { 1_000.0 } else { 1.0 };
+            let scale = if self.parameter.unit() == Some(Unit::Time) { to_f64(MS) } else { 1.0 };
             return self.values.iter().map(|value| to_f64(*value) / scale).collect();
         }
         (0_i64..).zip(&self.values).map(|(index, _)| to_f64(index)).collect()

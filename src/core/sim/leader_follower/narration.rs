@@ -6,6 +6,10 @@ use super::record::{Event, Stage, WriteSet};
 use super::store::Store;
 use crate::{Micros, join_names};
 
+/// The text for a write that isn't in the plan. No event has one, because every write in the log
+/// comes from the script.
+const UNKNOWN: &str = "(unknown)";
+
 /// Returns the time between two events, rounded to milliseconds to hide the microsecond offsets
 /// that keep events distinct.
 pub fn rounded_interval(from: Micros, to: Micros) -> Micros {
@@ -22,7 +26,9 @@ impl Store {
     /// Formats the log position after a write, either as `entry 120` or as a PostgreSQL-style byte
     /// offset such as `0/5001400`.
     pub fn format_position(&self, write: usize) -> String {
-        let position = self.plan.post(write).map_or(0, |(_, position)| position);
+        let Some((_, position)) = self.plan.post(write) else {
+            return UNKNOWN.to_owned();
+        };
         match self.plan.bytes_per_write {
             Some(_) => format!("0/{position:X}"),
             None => format!("entry {position}"),
@@ -36,7 +42,7 @@ pub(super) fn describe(store: &Store, event: &Event) -> String {
     match *event {
         Event::Posted(write) => format!(
             "{} sends {}, advancing p1’s log to {}.",
-            store.plan.post(write).map_or("", |(post, _)| post.author.name),
+            store.plan.post(write).map_or(UNKNOWN, |(post, _)| post.author.name),
             quote_write(store, write),
             store.format_position(write)
         ),
@@ -50,6 +56,7 @@ pub(super) fn describe(store: &Store, event: &Event) -> String {
             }
         }
         Event::Acknowledged(write, level) => describe_ack(store, write, level),
+        // The leader only times out if the plan has a timeout.
         Event::AckTimedOut(write) => format!(
             "No follower has responded in {}. p1 times out and acknowledges {} anyway.",
             store.plan.timeout.unwrap_or_default(),
@@ -75,7 +82,7 @@ pub(super) fn describe(store: &Store, event: &Event) -> String {
 }
 
 fn quote_write(store: &Store, write: usize) -> String {
-    format!("“{}”", store.plan.post(write).map_or("", |(post, _)| post.text))
+    format!("“{}”", store.plan.post(write).map_or(UNKNOWN, |(post, _)| post.text))
 }
 
 fn describe_ack(store: &Store, write: usize, level: CommitLevel) -> String {

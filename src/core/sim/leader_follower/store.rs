@@ -274,10 +274,14 @@ impl Store {
     }
 
     fn fail_over(&mut self) -> Option<Event> {
-        let is_r2_ahead = !self.surviving_writes(2).difference(self.surviving_writes(1)).is_empty();
+        const R1: Node = 1;
+        const R2: Node = 2;
+
+        let only_on_r2 = self.surviving_writes(R2).difference(self.surviving_writes(R1));
+        let most_up_to_date = if only_on_r2.is_empty() { R1 } else { R2 };
         let leader = match self.outage?.failure {
             Failure::Restart => INITIAL_LEADER,
-            _ => self.plan.successor.unwrap_or(if is_r2_ahead { 2 } else { 1 }),
+            Failure::Crash | Failure::PowerOutage => self.plan.successor.unwrap_or(most_up_to_date),
         };
 
         self.outage.as_mut()?.leader = Some(leader);

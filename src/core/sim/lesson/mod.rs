@@ -166,7 +166,8 @@ impl Hint {
         (low..=high).contains(&run.config.get(parameter))
     }
 
-    /// Returns the control's ID, and its lowest and highest values.
+    /// Returns the control's ID, and its lowest and highest values. Without an `=`, the ID is
+    /// empty, which matches no control and which the lesson checker reports.
     fn range(&self) -> (&str, [&str; 2]) {
         let (id, value) = self.setting.split_once('=').unwrap_or_default();
         (id, value.split_once("..").unwrap_or((value, value)).into())
@@ -187,9 +188,12 @@ pub struct Script {
 }
 
 impl Lesson {
-    /// Estimates how many minutes it takes, at 45 seconds for each step.
+    /// About how long a reader spends on a step.
+    const SECONDS_PER_STEP: usize = 45;
+
+    /// Estimates how many minutes it takes, rounded up.
     pub fn minutes(&self) -> usize {
-        (3 * self.steps.len()).div_ceil(4)
+        (Self::SECONDS_PER_STEP * self.steps.len()).div_ceil(60)
     }
 }
 

@@ -40,7 +40,7 @@ fn encode_target(target: ActionTarget) -> String {
 /// Parses a comma-separated list of actions and sorts them by time.
 pub(super) fn parse_actions(run: &Run, list: &str, notices: &mut Notices) -> Vec<Action> {
     let mut actions = Vec::new();
-    let nodes = (run.lab.nodes)(&run.config);
+    let node_count = (run.lab.nodes)(&run.config);
     let texts = list.split(',').map(str::trim).filter(|text| !text.is_empty());
 
     for (index, text) in texts.enumerate() {
@@ -51,7 +51,7 @@ pub(super) fn parse_actions(run: &Run, list: &str, notices: &mut Notices) -> Vec
             ));
             break;
         }
-        match parse_action(run.lab, nodes, text, notices) {
+        match parse_action(run.lab, node_count, text, notices) {
             Ok(action) => actions.push(action),
             Err(reason) => {
                 notices.push(format!("The action {} was ignored: {reason}.", quote(text)));
@@ -67,7 +67,7 @@ pub(super) fn parse_actions(run: &Run, list: &str, notices: &mut Notices) -> Vec
 /// size.
 fn parse_action(
     lab: &Lab,
-    nodes: u16,
+    node_count: u16,
     text: &str,
     notices: &mut Notices,
 ) -> Result<Action, String> {
@@ -78,7 +78,7 @@ fn parse_action(
 
     let on = match kind.target {
         TargetKind::None => ActionTarget::World,
-        target => parse_target(nodes, target, parts.next().unwrap_or_default())?,
+        target => parse_target(node_count, target, parts.next().unwrap_or_default())?,
     };
     let amount = parse_amount(kind, &mut parts, notices)?;
 
@@ -99,12 +99,12 @@ fn parse_time(text: &str) -> Result<Micros, String> {
     }
 }
 
-fn parse_target(nodes: u16, target: TargetKind, text: &str) -> Result<ActionTarget, String> {
+fn parse_target(node_count: u16, target: TargetKind, text: &str) -> Result<ActionTarget, String> {
     match target {
         TargetKind::None => Ok(ActionTarget::World),
-        TargetKind::Node => parse_node(nodes, text).map(ActionTarget::Node),
-        TargetKind::Link => parse_link(nodes, text),
-        TargetKind::Nodes => parse_node_set(nodes, text).map(ActionTarget::Nodes),
+        TargetKind::Node => parse_node(node_count, text).map(ActionTarget::Node),
+        TargetKind::Link => parse_link(node_count, text),
+        TargetKind::Nodes => parse_node_set(node_count, text).map(ActionTarget::Nodes),
         TargetKind::Message => parse_message(text).map(ActionTarget::Message),
     }
 }

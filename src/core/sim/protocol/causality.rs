@@ -29,10 +29,9 @@ fn timestamp_events<P: Protocol>(history: &History<Cluster<P>>) -> Vec<Timestamp
     let mut events = Vec::new();
 
     for (entry_index, entry) in history.entries().iter().enumerate() {
-        let node = entry.event.node;
-        if node == 0 || matches!(entry.event.kind, EventKind::Lost(..) | EventKind::Rejected(_)) {
+        let Some(node) = entry.event.active_node() else {
             continue;
-        }
+        };
         let index = usize::from(node) - 1;
         let Some(clock) = clocks.get_mut(index) else {
             continue;

@@ -35,7 +35,7 @@ pub struct Cluster<P: Protocol> {
     pub(super) scheduler: Scheduler<P>,
     random: Random,
     /// The number of messages sent, which is also the highest message ID.
-    messages: u32,
+    messages_sent: u32,
     /// The time of the most recent user action.
     last_action_at: Option<Micros>,
     /// The most recent event.
@@ -142,7 +142,7 @@ impl<P: Protocol> Cluster<P> {
 
     /// Returns the number of messages sent so far.
     pub fn messages_sent(&self) -> u32 {
-        self.messages
+        self.messages_sent
     }
 
     /// Iterates over in-flight messages, each with the time it will arrive or be lost.
@@ -189,8 +189,8 @@ impl<P: Protocol> Cluster<P> {
 
     /// Assigns the next message ID.
     pub(super) fn next_id(&mut self) -> u32 {
-        self.messages = self.messages.saturating_add(1);
-        self.messages
+        self.messages_sent = self.messages_sent.saturating_add(1);
+        self.messages_sent
     }
 
     /// Makes messages arrive immediately and exactly once. See [`Network::disable_randomness`].
@@ -230,7 +230,7 @@ impl<P: Protocol> Cluster<P> {
             class: EventClass::Foreground,
         }));
 
-        self.messages = max_id;
+        self.messages_sent = max_id;
     }
 
     /// Schedules an event, or suspends it during a hold. Returns its scheduled time.
@@ -451,7 +451,7 @@ impl<P: Protocol> Cluster<P> {
             Status::Crashed => return Some(rejected(node, "the node is down, so nothing happens")),
         }
 
-        let sent_before = self.messages;
+        let sent_before = self.messages_sent;
         let kind = EventKind::Action(action.kind);
         self.run_handler(node, EventClass::Foreground, kind, |protocol, member, ctx| {
             protocol.on_action(&mut member.state, action, ctx);
@@ -459,7 +459,7 @@ impl<P: Protocol> Cluster<P> {
 
         // A handler that sent a message had an effect, even if it left no note.
         let event = self.last.take()?;
-        let had_effect = event.note.is_some() || self.messages > sent_before;
+        let had_effect = event.note.is_some() || self.messages_sent > sent_before;
         Some(if had_effect { event } else { rejected(node, "the action has no effect") })
     }
 
@@ -510,7 +510,7 @@ impl<P: Protocol> World for Cluster<P> {
             members,
             scheduler,
             random: Random::stream(seed, 0),
-            messages: 0,
+            messages_sent: 0,
             last_action_at: None,
             last: None,
             effects: Effects::default(),

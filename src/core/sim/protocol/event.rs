@@ -7,6 +7,9 @@ use serde::{Serialize, Serializer};
 use super::{Envelope, NodeId, Protocol};
 use hb_theory::time::{Micros, format_signed_duration, span};
 
+/// The node of an event that doesn't belong to a single node. IDs start at 1.
+pub(super) const NO_NODE: NodeId = 0;
+
 /// An event in a cluster.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(bound = "")]
@@ -138,6 +141,13 @@ pub(super) fn rejected<P: Protocol>(node: NodeId, reason: &'static str) -> Event
 }
 
 impl<P: Protocol> Event<P> {
+    /// Returns the node at which the event occurred. Message losses, rejected actions, and changes
+    /// to the network occur at none.
+    pub(super) fn active_node(&self) -> Option<NodeId> {
+        let reached_no_node = matches!(self.kind, EventKind::Lost(..) | EventKind::Rejected(_));
+        (self.node != NO_NODE && !reached_no_node).then_some(self.node)
+    }
+
     /// Describes the event in one sentence.
     pub fn describe(&self, protocol: &P) -> String {
         let cause = self.describe_kind(protocol);

@@ -4,7 +4,7 @@ use std::mem;
 use std::sync::Arc;
 
 use super::cluster::{Cluster, Envelope, Scheduled};
-use super::event::{DropReason, Event, EventKind, rejected};
+use super::event::{DropReason, Event, EventKind, NO_NODE, rejected};
 use super::network::Direction;
 use super::node::Status;
 use super::scheduler::{HeldEvent, HeldEvents, WaitingEvent};
@@ -30,7 +30,8 @@ struct TakenMessage<P: Protocol> {
 }
 
 impl<P: Protocol> Cluster<P> {
-    /// Applies an action. Returns `None` if it targets a node that doesn't exist.
+    /// Applies an action. Returns `None` if it targets a node that doesn't exist, or if it targets
+    /// the network and isn't a standard fault.
     pub(super) fn inject(&mut self, action: &Action) -> Option<Event<P>> {
         match action.on {
             ActionTarget::Node(node) => self.inject_at_node(node, action),
@@ -164,7 +165,7 @@ impl<P: Protocol> Cluster<P> {
 
     fn inject_at_message(&mut self, id: u32, action: &Action) -> Event<P> {
         let Some(mut message) = self.take_message(id) else {
-            return rejected(0, "that message is not in flight");
+            return rejected(NO_NODE, "that message is not in flight");
         };
 
         match action.kind {
@@ -176,18 +177,20 @@ impl<P: Protocol> Cluster<P> {
             "deliver" => {
                 Arc::make_mut(&mut message.envelope).lost = None;
                 let event = self.dispatch_now(Scheduled::Message(message.envelope));
-                event.unwrap_or_else(|| rejected(0, "the message is queued until its node resumes"))
+                event.unwrap_or_else(|| {
+                    rejected(NO_NODE, "the message is queued until its node resumes")
+                })
             }
             "delay" => {
                 let delay = Micros::from_signed(action.amount);
                 self.put_back(TakenMessage { at: message.at.plus(delay), ..message });
-                Event { node: 0, kind: EventKind::Delayed(id, delay), note: None }
+                Event { node: NO_NODE, kind: EventKind::Delayed(id, delay), note: None }
             }
             "duplicate" => self.duplicate(message),
             "reorder" => self.reorder(message),
             _ => {
                 self.put_back(message);
-                rejected(0, "the action has no effect")
+                rejected(NO_NODE, "the action has no effect")
             }
         }
     }
@@ -207,7 +210,7 @@ impl<P: Protocol> Cluster<P> {
         let class = message.class;
         self.put_back(message);
         self.schedule(copy_at, Scheduled::Message(Arc::new(copy)), class);
-        Event { node: 0, kind, note: None }
+        Event { node: NO_NODE, kind, note: None }
     }
 
     /// Swaps a message with the next one on the same link.
@@ -219,14 +222,14 @@ impl<P: Protocol> Cluster<P> {
             .map(|(_, other)| other.id);
         let Some(mut next) = next_id.and_then(|id| self.take_message(id)) else {
             self.put_back(message);
-            return rejected(0, "there is no later message on that link");
+            return rejected(NO_NODE, "there is no later message on that link");
         };
 
         let kind = EventKind::Reordered(message.envelope.id, next.envelope.id);
         mem::swap(&mut message.at, &mut next.at);
         self.put_back(next);
         self.put_back(message);
-        Event { node: 0, kind, note: None }
+        Event { node: NO_NODE, kind, note: None }
     }
 
     /// Removes an in-flight message from the scheduler.
@@ -295,7 +298,7 @@ impl<P: Protocol> Cluster<P> {
             ("release", _) => self.release(),
             _ => return None,
         };
-        Some(Event { node: 0, kind: event_kind, note: None })
+        Some(Event { node: NO_NODE, kind: event_kind, note: None })
     }
 
     fn hold(&mut self) -> EventKind<P> {

@@ -60,8 +60,8 @@ pub struct Network {
     link_rngs: Vec<Random>,
     /// The last arrival time on each link. Tracked only for FIFO links.
     last_arrival: Vec<Micros>,
-    /// For each node, a bitmask of the nodes it can't reach, where bit 0 is n1. Empty if no links
-    /// are blocked.
+    /// For each node, a bitmask of the nodes it can't reach, where bit 0 is n1. Empty until a link
+    /// is blocked, and after [`Self::heal`]. It doesn't cover the nodes in `isolated`.
     blocked: Vec<u64>,
     /// A bitmask of individually isolated nodes, tracked separately so each can rejoin on its own.
     isolated: u64,

@@ -11,7 +11,7 @@ impl Permutation {
     const MAX_NODES: usize = 5;
 
     /// Returns all permutations of the symmetric nodes in a cluster of `count` nodes. The first is
-    /// the identity.
+    /// the identity. To bound their number, only the first five symmetric nodes are permuted.
     pub fn all(count: usize, symmetric: &[NodeId]) -> Vec<Self> {
         let mut all = vec![Self((1..).take(count).collect())];
         let symmetric = symmetric.get(..Self::MAX_NODES).unwrap_or(symmetric);

@@ -93,7 +93,7 @@ impl<P: Protocol> Scheduler<P> {
             && class == EventClass::Background
             && self.held.is_none()
         {
-            let moved_to = self.queue.reschedule_background((*due, at), is_timer(node, timer));
+            let moved_to = self.queue.reschedule_background(*due, at, is_timer(node, timer));
             if let Some(at) = moved_to {
                 *due = at;
                 return;

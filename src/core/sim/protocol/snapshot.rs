@@ -32,9 +32,6 @@ pub struct ClusterView {
 impl<P: Protocol> Cluster<P> {
     /// Returns a snapshot of the cluster's current state.
     pub fn view(&self) -> ClusterView {
-        let last_event = self.last_event().filter(|event| {
-            event.node > 0 && !matches!(event.kind, EventKind::Lost(..) | EventKind::Rejected(_))
-        });
         let nodes = (1..).take(self.members().len());
 
         ClusterView {
@@ -43,7 +40,7 @@ impl<P: Protocol> Cluster<P> {
             decorations: nodes.map(|node| P::decorations(self, node)).collect(),
             messages: self.message_views(),
             blocked_links: self.blocked_links(),
-            active_node: last_event.map(|event| event.node),
+            active_node: self.last_event().and_then(Event::active_node),
         }
     }
 }

@@ -88,6 +88,12 @@ pub enum Step {
 }
 
 impl TwoPhase {
+    /// Returns whether the bitmask includes every resource manager.
+    fn are_all_prepared(&self, prepared: u64) -> bool {
+        prepared.count_ones() == u32::from(self.managers)
+    }
+
+    /// Sends a message to every resource manager.
     fn broadcast(&self, message: Message, ctx: &mut Context<'_, Self>) {
         for manager in 1..=self.managers {
             ctx.send(manager, message);
@@ -116,7 +122,7 @@ impl Protocol for TwoPhase {
         nodes
     }
 
-    /// Enables actions only for undecided managers, including after a restart.
+    /// Enables the actions that the node's state allows, including after a restart.
     fn on_start(&self, node: &mut Node, ctx: &mut Context<'_, Self>) {
         match node {
             Node::Resource(RmState::Working) => {
@@ -125,11 +131,12 @@ impl Protocol for TwoPhase {
             }
             Node::Transaction { prepared, decided: None } => {
                 ctx.set_timer(Step::Abort, ANY_TIME);
-                if prepared.count_ones() == u32::from(self.managers) {
+                if self.are_all_prepared(*prepared) {
                     ctx.set_timer(Step::Commit, ANY_TIME);
                 }
             }
-            _ => {}
+            Node::Resource(RmState::Prepared | RmState::Committed | RmState::Aborted)
+            | Node::Transaction { decided: Some(_), .. } => {}
         }
     }
 
@@ -143,12 +150,13 @@ impl Protocol for TwoPhase {
         match (node, message) {
             (Node::Transaction { prepared, decided: None }, Message::Prepared) => {
                 *prepared |= 1 << (from - 1);
-                if prepared.count_ones() == u32::from(self.managers) {
+                if self.are_all_prepared(*prepared) {
                     ctx.set_timer(Step::Commit, ANY_TIME);
                 }
             }
             (Node::Resource(state), Message::Commit) => decide(state, RmState::Committed, ctx),
             (Node::Resource(state), Message::Abort) => decide(state, RmState::Aborted, ctx),
+            // A vote that arrives after the decision changes nothing, and nothing else is sent.
             _ => {}
         }
     }
@@ -173,6 +181,7 @@ impl Protocol for TwoPhase {
                 ctx.cancel_timer(Step::Commit);
                 self.broadcast(Message::Abort, ctx);
             }
+            // No other step is ever enabled.
             _ => {}
         }
     }

@@ -1,6 +1,7 @@
 //! Tests for each way a saved document can be corrupted.
 
 use super::*;
+use crate::codec::MAX_WARNINGS;
 
 #[test]
 fn unmodified_document_is_intact() {
@@ -79,7 +80,7 @@ fn wrong_type_drops_only_that_entry() {
         assert_eq!(warnings(&text), [expected], "{value}");
 
         let recovered = parse_document(&text).document;
-        assert_eq!(recovered.summarize_changes(&Document::default()).len(), 5, "{value}");
+        assert_eq!(recovered.len(), sample_document().len() - 1, "{value}");
     }
 }
 
@@ -105,15 +106,16 @@ fn reports_and_drops_key_with_html() {
 
 #[test]
 fn caps_number_of_warnings() {
+    let invalid_entries = 1_000;
     let text = tampered(|map| {
-        for number in 0..1_000 {
+        for number in 0..invalid_entries {
             map["places"][format!("p{number}")] = json!(0);
         }
     });
 
     let messages = warnings(&text);
-    assert_eq!(messages.len(), 13);
-    assert_eq!(messages[12], "And 988 more.");
+    assert_eq!(messages.len(), MAX_WARNINGS + 1);
+    assert_eq!(messages[MAX_WARNINGS], format!("And {} more.", invalid_entries - MAX_WARNINGS));
 }
 
 #[test]

@@ -157,7 +157,7 @@ impl Placer {
 
         for _ in 0..batch_size {
             let hash = self.ring.hash(u64::from(self.next));
-            let Some(owner) = self.owner(hash) else {
+            let Some(owner) = self.assign(hash) else {
                 // If no node can take this key, no node can take any key.
                 self.next = self.keys;
                 break;
@@ -193,7 +193,8 @@ impl Placer {
         self.placement
     }
 
-    fn owner(&mut self, hash: u64) -> Option<u16> {
+    /// Picks the owner of the next key. With bounded loads, this uses up some of its capacity.
+    fn assign(&mut self, hash: u64) -> Option<u16> {
         match &mut self.state {
             SchemeState::Ring => self.ring.owner(hash, NodeFilter::Up),
             SchemeState::Modulo(nodes) => modulo::owner(hash, nodes),

@@ -148,10 +148,8 @@ fn events_by_key<I, O>(history: &History<I, O>) -> BTreeMap<Option<&str>, Vec<Hi
     let mut objects: BTreeMap<Option<&str>, Vec<HistoryEvent>> = BTreeMap::new();
     for event in history.events() {
         let (HistoryEvent::Call(index) | HistoryEvent::Return(index)) = event;
-        if let Some(operation) = operations.get(index) {
-            let events = objects.entry(operation.key.as_deref()).or_default();
-            events.push(event);
-        }
+        let key = operations[index].key.as_deref();
+        objects.entry(key).or_default().push(event);
     }
     objects
 }

@@ -27,7 +27,7 @@ pub enum MicroOp {
     Read(String),
     /// Replaces a key's value.
     Write(String, Value),
-    /// Appends a value to the list stored at a key.
+    /// Appends a value to the list stored at a key. Anything but a list counts as an empty one.
     Append(String, Value),
 }
 
@@ -73,12 +73,14 @@ impl Specification for Transactions {
                 MicroOp::Write(key, value) => {
                     state.insert(key.clone(), value.clone());
                 }
-                MicroOp::Append(key, value) => match state.get_mut(key) {
-                    Some(Value::List(values)) => values.push(value.clone()),
-                    _ => {
-                        state.insert(key.clone(), Value::List(vec![value.clone()]));
-                    }
-                },
+                MicroOp::Append(key, value) => {
+                    let mut values = match state.remove(key).or_else(|| self.initial.clone()) {
+                        Some(Value::List(values)) => values,
+                        _ => Vec::new(),
+                    };
+                    values.push(value.clone());
+                    state.insert(key.clone(), Value::List(values));
+                }
             }
         }
         Some(state)
@@ -198,7 +200,11 @@ mod tests {
 
         let result = check_history(&Transactions { initial }, &history, SearchLimits::default());
 
-        let linearizable = matches!(result.verdict, Verdict::Linearizable(_));
+        let linearizable = match result.verdict {
+            Verdict::Linearizable(_) => true,
+            Verdict::NotLinearizable(_) => false,
+            Verdict::Unknown(_) => panic!("the search reached its limit"),
+        };
         assert_eq!(linearizable, expected, "{transactions:?}");
     }
 
@@ -223,6 +229,13 @@ mod tests {
         let read = ("[[:read :x nil]]", "[[:read :x 0]]");
         check(None, &[read], false);
         check(Some(Value::Integer(0)), &[read], true);
+    }
+
+    #[test]
+    fn append_extends_initial_list() {
+        let initial = Value::List(vec![Value::Integer(1)]);
+        let call = "[[:append :x 2] [:r :x nil]]";
+        check(Some(initial), &[(call, "[[:append :x 2] [:r :x [1 2]]]")], true);
     }
 
     #[test]

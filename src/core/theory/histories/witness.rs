@@ -195,6 +195,7 @@ impl<S: ReadsFrom> Reducer<'_, S> {
             }
             op
         });
+        // A subset of a valid history is valid, so this can't fail.
         let Ok(history) = History::new(operations.collect()) else {
             return false;
         };

@@ -20,9 +20,7 @@ pub fn edn<M: EdnNotation>(history: &History<M::Input, M::Output>) -> String {
 
     for event in history.events() {
         let (HistoryEvent::Call(index) | HistoryEvent::Return(index)) = event;
-        let Some(operation) = operations.get(index) else {
-            continue;
-        };
+        let operation = &operations[index];
         let argument = notation::argument::<M>(&operation.input);
 
         match (event, &operation.returned) {
@@ -44,6 +42,7 @@ pub fn edn<M: EdnNotation>(history: &History<M::Input, M::Output>) -> String {
                     }
                 }
             }
+            // A pending operation has no return event.
             (HistoryEvent::Return(_), None) => {}
         }
     }

@@ -89,7 +89,7 @@ impl DelayShape {
         match *self {
             Self::Constant { length } => length,
             Self::Uniform { low, high } => high - q * (high - low),
-            // Adding zero turns the −0 of q = 1 into 0.
+            // Subtracting from zero gives 0 at q = 1, where negating would give −0.
             Self::Exponential { rate } => 0.0 - libm::log(q) / rate,
             Self::Pareto { scale, alpha } => scale * libm::pow(q, -1.0 / alpha),
         }

@@ -196,18 +196,19 @@ impl CumulativeHistogram {
         Some(estimate.map(|millis| millis.max(0.0)))
     }
 
-    /// Returns the value with the given one-based rank, assuming values are evenly spread within a
-    /// bin.
+    /// Returns the value with the given rank, from 1 to the total, assuming values are evenly
+    /// spread within a bin.
     fn value_at_rank(&self, rank: u64) -> f64 {
         let position = self.sums.partition_point(|sum| *sum < rank);
         let Some(cell) = position.checked_sub(1) else {
+            // The rank is among the zeros.
             return 0.0;
         };
 
         let bin = self.first_bin + cast::<u64>(cell);
-        let before = self.sums.get(cell).copied().unwrap_or(0);
-        let in_bin = self.sums.get(position).copied().unwrap_or(rank) - before;
-        let fraction = ((rank - before) as f64 - 0.5) / in_bin.max(1) as f64;
+        let before = self.sums[cell];
+        let in_bin = self.sums[position] - before;
+        let fraction = ((rank - before) as f64 - 0.5) / in_bin as f64;
         bin_start(bin) + fraction * (bin_start(bin + 1) - bin_start(bin))
     }
 }

@@ -115,33 +115,38 @@ impl TrialSet {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::pbs::{MODELS, Quorums, Study, StudyConfig};
+    use crate::pbs::{Quorums, Study, StudyConfig, model};
 
-    fn trial_set(n: usize, model: usize, trials: usize) -> TrialSet {
-        let mut trial_set = TrialSet::new(n, &MODELS[model].delays());
+    fn delays(id: &str) -> Delays {
+        model(id).unwrap().delays()
+    }
+
+    fn trial_set(n: usize, id: &str, trials: usize) -> TrialSet {
+        let mut trial_set = TrialSet::new(n, &delays(id));
         trial_set.advance(trials);
         trial_set
     }
 
     #[test]
     fn agrees_with_study() {
-        for (n, model, t) in [(3, 1, 0.0), (3, 1, 5.0), (5, 2, 0.0), (3, 3, 20.0)] {
-            let trial_set = trial_set(n, model, 20_000);
-            let mut study =
-                Study::new(StudyConfig::new(n, Quorums::All, MODELS[model].delays()), 1);
+        for (n, id, t) in
+            [(3, "lnkd-disk", 0.0), (3, "lnkd-disk", 5.0), (5, "ymmr", 0.0), (3, "wan", 20.0)]
+        {
+            let trial_set = trial_set(n, id, 20_000);
+            let mut study = Study::new(StudyConfig::new(n, Quorums::All, delays(id)), 1);
             study.advance(100_000);
 
             for (r, w) in (1..=n).flat_map(|r| (1..=n).map(move |w| (r, w))) {
                 let exact = study.outcome(r, w).unwrap().consistency_at(t).value;
                 let actual = trial_set.fresh_fraction(r, w, t).value;
-                assert!((actual - exact).abs() < 0.015, "{n} {model} {r} {w}: {actual}, {exact}");
+                assert!((actual - exact).abs() < 0.015, "{n} {id} {r} {w}: {actual}, {exact}");
             }
         }
     }
 
     #[test]
     fn overlapping_quorums_are_always_fresh() {
-        let trial_set = trial_set(5, 1, 5_000);
+        let trial_set = trial_set(5, "lnkd-disk", 5_000);
         for (r, w) in [(1, 5), (3, 3), (5, 1), (7, 7)] {
             assert_eq!(trial_set.fresh_fraction(r, w, 0.0).value.to_bits(), 1.0_f64.to_bits());
         }
@@ -150,7 +155,7 @@ mod tests {
 
     #[test]
     fn empty_set_has_full_interval() {
-        let estimate = trial_set(3, 0, 0).fresh_fraction(1, 1, 0.0);
+        let estimate = trial_set(3, "lnkd-ssd", 0).fresh_fraction(1, 1, 0.0);
         assert_eq!((estimate.low, estimate.high), (0.0, 1.0));
     }
 }

@@ -9,7 +9,11 @@ mod learning_path;
 mod sources;
 
 use super::{
-    fence::Fence, html::escape, pages::BookData, toml_table::TomlDocument, writer::Writer,
+    fence::{Fence, GeneratedKind},
+    html::escape,
+    pages::BookData,
+    toml_table::{Table, TomlDocument},
+    writer::Writer,
 };
 use crate::{ChapterCard, Heading};
 
@@ -24,26 +28,33 @@ fn chapter_heading<'a>(writer: &mut Writer<'a>, card: &ChapterCard, fence: &Fenc
     format!("<h2 id=\"{slug}\"><a class=\"anchor\" href=\"{page}#{slug}\">{title}</a></h2>\n")
 }
 
-/// Renders a block whose type is one of `fence::GENERATED_BLOCKS`.
+/// Renders a generated block.
 pub(super) fn render<'a>(
     writer: &mut Writer<'a>,
     book: &BookData<'_>,
+    kind: GeneratedKind,
     fence: &Fence<'a>,
 ) -> String {
-    match fence.kind.as_str() {
-        "cheat-sheets" => return cheat_sheets::render(writer, book, fence),
-        "formulas" => return formulas::render(writer, book, fence),
-        _ => {}
+    match kind {
+        GeneratedKind::CheatSheets => cheat_sheets::render(writer, book, fence),
+        GeneratedKind::Formulas => formulas::render(writer, book, fence),
+        GeneratedKind::Path => with_settings(writer, fence, |writer, table| {
+            learning_path::render(writer, book, fence, table)
+        }),
+        GeneratedKind::Sources => with_settings(writer, fence, sources::render),
     }
+}
 
-    // The other block types have settings in their body.
-    let name = format!("the `{}` block", fence.kind);
+/// Renders a block from the settings in its body. Reports invalid TOML and returns an empty string.
+fn with_settings<'a>(
+    writer: &mut Writer<'a>,
+    fence: &Fence<'a>,
+    render_table: impl FnOnce(&mut Writer<'a>, Table<'_, 'a>) -> String,
+) -> String {
+    let name = format!("the `{}` block", fence.keyword);
     let Some(document) = TomlDocument::parse(&fence.body, &name, writer.ctx.problems) else {
         return String::new();
     };
     let table = document.table(&name, fence.location);
-    match fence.kind.as_str() {
-        "path" => learning_path::render(writer, book, fence, table),
-        _ => sources::render(writer, table),
-    }
+    render_table(writer, table)
 }

@@ -41,6 +41,7 @@ pub(super) fn visit_component(
         visit_service(form, service);
         if let Some(challenge) = draft.challenge.filter(|challenge| !challenge.is_external(name)) {
             // The challenge fixes this time, so the form gets a copy to show.
+            form.level = Level::Physics;
             let mut time = challenge.rules.request_time;
             form.time("Time per request", "The work that every endpoint starts with.", &mut time);
         }

@@ -306,6 +306,7 @@ fn visit_fault_target(form: &mut Form<'_>, design: &Design, fault: &mut Fault) {
     let help = "A database’s first instance is its primary.";
     visit_one_or_all(form, "Instance", help, &mut fault.instance, instances);
 
+    // A design without zones has none to choose from.
     let zones = design.zones.unwrap_or(0);
     visit_one_or_all(form, "Zone", "Only the instances in this zone.", &mut fault.zone, zones);
 }

@@ -85,7 +85,7 @@ impl Traced<'_> {
             return self.why_late(target);
         }
 
-        let cause = self.failure(ROOT)?.after("this request failed partway, because ");
+        let cause = self.failure(ROOT)?.introduced_by("this request failed partway, because ");
         Some(if cause.topic == Topic::Timeouts { cause } else { cause.about(Topic::DualWrite) })
     }
 
@@ -137,14 +137,16 @@ impl Traced<'_> {
         let processed = success.map_or(run_end, |index| self.end(index));
 
         // The delay that is being explained counts from the response.
-        let response = self.span(ROOT).end.filter(|&at| at < delivered).unwrap_or_default();
+        let response = self.span(ROOT).end.filter(|&at| at < delivered);
+        let waiting_since = response.map_or(stored, |at| at.max(stored));
+
         Deliveries {
             source: self.callee(span),
             edge,
             failures,
             success,
             queued: stored..delivered,
-            waited: delivered.minus(stored.max(response)),
+            waited: delivered.minus(waiting_since),
             processing: processed.minus(delivered),
         }
     }
@@ -181,7 +183,7 @@ impl Traced<'_> {
                 let duration = self.duration(success);
                 let prefix =
                     format!("the delivery of this request’s message took {duration}, and ");
-                Some(self.time_spent(success)?.after(&prefix))
+                Some(self.time_spent(success)?.introduced_by(&prefix))
             }
             _ => {
                 let effect = format!("its message waited {} in {name}", time(deliveries.waited));
@@ -196,7 +198,7 @@ impl Traced<'_> {
         let name = self.scene.name(database);
         if let Some(&failed) = deliveries.failures.last() {
             let prefix = format!("the job of {name} failed because ");
-            return Some(self.failure(failed)?.after(&prefix));
+            return Some(self.failure(failed)?.introduced_by(&prefix));
         }
 
         let waited = time(deliveries.waited);
@@ -216,7 +218,8 @@ impl Traced<'_> {
         } else {
             format!("the last of {attempts} deliveries")
         };
-        let reason = self.reason(self.origin(failed))?.after(&format!("{subject} failed because "));
+        let reason =
+            self.reason(self.origin(failed))?.introduced_by(&format!("{subject} failed because "));
 
         if let Some(policy) = self.redelivery_policy(deliveries, attempts) {
             return Some(policy.behind(reason));

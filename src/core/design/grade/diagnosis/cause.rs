@@ -39,14 +39,14 @@ impl Cause {
         }
     }
 
-    /// Adds words to the start of the last effect that was added, or else of the cause itself.
-    pub fn after(mut self, prefix: &str) -> Self {
+    /// Prepends words to the effect that is closest to the client, or else to the root clause.
+    pub fn introduced_by(mut self, prefix: &str) -> Self {
         self.effects.first_mut().unwrap_or(&mut self.root).insert_str(0, prefix);
         self
     }
 
-    /// Adds words to the end of the cause itself.
-    pub(super) fn before(mut self, suffix: &str) -> Self {
+    /// Appends words to the root clause, which states the cause itself.
+    pub(super) fn extend_root(mut self, suffix: &str) -> Self {
         self.root.push_str(suffix);
         self
     }
@@ -115,7 +115,7 @@ mod tests {
             cause.with_detail("it got half of the writes").leading_to("the workers waited")
         };
         let delivery = overload().leading_to("a delivery failed");
-        let cause = overload().behind(delivery).after("at first, ");
+        let cause = overload().behind(delivery).introduced_by("at first, ");
 
         assert_eq!(
             cause.paragraph(),

@@ -112,6 +112,9 @@ mod tests {
     };
     use crate::tests::challenges;
 
+    /// Traces few enough requests to keep the test fast.
+    const SAMPLING: Sampling = Sampling::OneIn(97);
+
     #[test]
     fn segments_add_up_to_the_latency_and_leave_out_background_work() {
         for challenge in challenges() {
@@ -120,7 +123,7 @@ mod tests {
             for design in solutions.map(|solution| &solution.design).chain([&challenge.design]) {
                 let experiment = challenge.experiment(last, design).unwrap();
                 let mut simulation = experiment.start(1).unwrap();
-                simulation.sample(Sampling::OneIn(97));
+                simulation.sample(SAMPLING);
                 let report = &simulation.run().clone();
                 let scene = Scene { design, report, audits: &[], key: "key", external: &[] };
 

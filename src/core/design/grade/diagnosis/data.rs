@@ -171,7 +171,7 @@ impl Traced<'_> {
         let mut cause = self.repetition(first, again)?;
         if self.span(again).idempotency_key.is_none() {
             let send_key = self.on_call(again, CallAction::SendKey);
-            cause = cause.before(", and that call has no idempotency key").or_try(send_key);
+            cause = cause.extend_root(", and that call has no idempotency key").or_try(send_key);
         }
         Some(cause.with_detail("the second attempt couldn’t recognize the first one’s write"))
     }
@@ -232,15 +232,15 @@ impl Traced<'_> {
         let send_key = self.on_call(again, CallAction::SendKey);
         let key = self.span(first_write).idempotency_key;
         let cause = if key.is_none() {
-            cause.before(", and that call has no idempotency key").or_try(send_key)
+            cause.extend_root(", and that call has no idempotency key").or_try(send_key)
         } else if key != self.span(second_write).idempotency_key {
             let note = ", and a later step made a new idempotency key for each attempt";
-            cause.before(note).or_try(send_key)
+            cause.extend_root(note).or_try(send_key)
         } else {
             let cache = scene.buffer(store)?;
             let name = scene.name(cache);
             let note = format!(", and only {name} had seen its idempotency key, in memory");
-            cause.before(&note).about(Topic::WriteBehind).fixed_at(cache)
+            cause.extend_root(&note).about(Topic::WriteBehind).fixed_at(cache)
         };
         Some(cause.leading_to(&effect))
     }
@@ -308,7 +308,7 @@ impl Traced<'_> {
 
         let overlaps = self.end(first) > self.span(again).start && !self.span(again).hedge;
         Some(match self.scene.group(self.span(again).edge?).filter(|_| overlaps) {
-            Some((_, group)) => cause.about(Topic::Redelivery).before(&format!(
+            Some((_, group)) => cause.about(Topic::Redelivery).extend_root(&format!(
                 ", because its visibility timeout of {} is shorter than the work takes",
                 group.visibility_timeout
             )),

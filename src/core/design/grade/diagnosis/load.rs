@@ -83,7 +83,7 @@ impl Scene<'_> {
             Some((client, share)) if is_shared_load && is_neighbor(client) => {
                 let note =
                     format!(", while {share} of all requests came from {}", self.info(client).name);
-                self.isolate(cause.before(&note).about(Topic::NoisyNeighbor), id, period)
+                self.isolate(cause.extend_root(&note).about(Topic::NoisyNeighbor), id, period)
             }
             _ => cause,
         }

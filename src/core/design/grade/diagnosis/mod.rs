@@ -170,6 +170,7 @@ impl Scene<'_> {
             !self.is_external(id) && changed.is_some_and(|changed| changed != *self.design)
         };
         let remedy = |(rank, &(id, action)): (usize, &Proposal)| {
+            // Only the advice about a call or a consumer group names a callee, and those have one.
             let callee = self.callee_of(id, action).map(|callee| self.name(callee));
             let clause = action.advice(&self.name(id), &callee.unwrap_or_default());
             let advice = sentence(&if rank == 0 { clause } else { format!("or {clause}") });

@@ -26,7 +26,10 @@ impl Traced<'_> {
             Some(_) => "this request took",
             None => "this request was still unfinished after",
         };
-        Some(self.time_spent(ROOT)?.after(&format!("{outcome} {}, and ", self.duration(ROOT))))
+        Some(
+            self.time_spent(ROOT)?
+                .introduced_by(&format!("{outcome} {}, and ", self.duration(ROOT))),
+        )
     }
 
     /// Explains why the request failed, got a degraded response, or took too long to count.
@@ -35,7 +38,9 @@ impl Traced<'_> {
         let is_degraded = self.audit().is_some_and(|audit| audit.degraded);
 
         match (root.end, root.failure) {
-            (Some(_), Some(_)) => Some(self.failure(ROOT)?.after("this request failed because ")),
+            (Some(_), Some(_)) => {
+                Some(self.failure(ROOT)?.introduced_by("this request failed because "))
+            }
             (Some(_), None) if is_degraded => {
                 let cause = self.hidden_failure(None)?;
                 Some(cause.leading_to("this request got only a degraded response"))
@@ -74,7 +79,7 @@ impl Traced<'_> {
         let caller = self.caller(hidden)?;
         let origin = self.origin(hidden);
         let prefix = format!("{} used a fallback, because ", self.scene.name(caller));
-        let cause = self.reason(origin)?.after(&prefix);
+        let cause = self.reason(origin)?.introduced_by(&prefix);
 
         // Had the failure been reported, the work could have been retried or refused.
         let is_recoverable = matches!(
@@ -127,7 +132,7 @@ impl Traced<'_> {
 
         Some(match (phase, missed_cache) {
             (Phase::Backoff, _) => {
-                self.backoff(slowest)?.after(&format!("{spent} waiting to retry, because "))
+                self.backoff(slowest)?.introduced_by(&format!("{spent} waiting to retry, because "))
             }
             (Phase::Queue, _) => {
                 self.queueing(slowest)?.leading_to(&format!("{spent} in the queue of {name}"))
@@ -385,7 +390,7 @@ impl Traced<'_> {
         if cause.topic == Topic::Timeouts || is_too_short {
             cause = cause.about(Topic::Timeouts).fixed_at(caller);
         }
-        Some(cause.after(&format!("the call to {name} timed out after {limit}, and ")))
+        Some(cause.introduced_by(&format!("the call to {name} timed out after {limit}, and ")))
     }
 
     /// Returns whether requests to this one's endpoint only ever read a database.

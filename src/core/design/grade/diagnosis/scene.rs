@@ -226,7 +226,8 @@ impl<'a> Scene<'a> {
         total
     }
 
-    /// Returns the share of an instance's workers that were busy, from 0 to 1.
+    /// Returns the share of an instance's workers that were busy, from 0 to 1. An instance with no
+    /// limit on its workers can't run out of them, so its share is 0.
     pub(crate) fn utilization(self, node: Node, period: &Range<Micros>) -> f64 {
         let stats = self.stats(Scope::Instance(node.component, node.instance), period);
         let workers = self.info(node.component).workers;
@@ -339,6 +340,7 @@ impl<'a> Traced<'a> {
     /// Returns the component that a span ran at. For the root, that's the client.
     pub fn callee(self, index: usize) -> ComponentId {
         let span = self.span(index);
+        // Only the root has no edge, and it always has its client's node.
         span.edge.map_or_else(
             || span.node.unwrap_or_default().component,
             |edge| self.scene.edge(edge).to,

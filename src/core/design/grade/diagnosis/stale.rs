@@ -12,7 +12,7 @@ use crate::{Action, CacheAction, Topic};
 
 /// One of the caches that a read went through.
 #[derive(Clone, Copy)]
-struct Tier<'a> {
+struct CacheTier<'a> {
     id: ComponentId,
     cache: &'a Cache,
 }
@@ -35,7 +35,7 @@ impl<'a> Traced<'a> {
         let config = scene.database(store)?;
         let bypassed_buffer = scene.buffer(store).filter(|&cache| cache != via);
         if let Some(cause) = bypassed_buffer.and_then(|id| scene.flush_delay(id, self.end(ROOT))) {
-            return Some(cause.before(", and request B didn’t read through that cache"));
+            return Some(cause.extend_root(", and request B didn’t read through that cache"));
         }
 
         let replicas_can_lag = config.replicas > 0 && config.replication == Replication::Async;
@@ -57,12 +57,12 @@ impl<'a> Traced<'a> {
     }
 
     /// Lists the chain of caches that starts at `via`, outermost first.
-    fn tiers(self, via: ComponentId) -> Vec<Tier<'a>> {
+    fn tiers(self, via: ComponentId) -> Vec<CacheTier<'a>> {
         let scene = self.scene;
         let origin = |&id: &ComponentId| scene.cache(id).and_then(|_| scene.origin_of(id));
 
         let chain = std::iter::successors(Some(via), origin).take(scene.design.caches.len());
-        chain.filter_map(|id| Some(Tier { id, cache: scene.cache(id)? })).collect()
+        chain.filter_map(|id| Some(CacheTier { id, cache: scene.cache(id)? })).collect()
     }
 
     /// Returns this request's last successful call to a component, other than a read.
@@ -76,11 +76,11 @@ impl<'a> Traced<'a> {
     }
 
     /// Finds a cache whose settings let it serve the old value for longer than `limit`.
-    fn stale_entry(self, tiers: &[Tier<'a>], limit: Micros) -> Option<Cause> {
+    fn stale_entry(self, tiers: &[CacheTier<'a>], limit: Micros) -> Option<Cause> {
         // A cache refills from the one behind it, so their lifetimes add up from the inside out.
         let mut inner_lifetime = Micros::ZERO;
         for &tier in tiers.iter().rev() {
-            let Tier { id, cache } = tier;
+            let CacheTier { id, cache } = tier;
             let name = self.scene.name(id);
 
             let Some(reason) = self.missed_invalidation(tier) else {
@@ -127,7 +127,7 @@ impl<'a> Traced<'a> {
     }
 
     /// Says why this request left the old value in a cache, or returns `None` if it removed it.
-    fn missed_invalidation(self, Tier { id, cache }: Tier<'a>) -> Option<String> {
+    fn missed_invalidation(self, CacheTier { id, cache }: CacheTier<'a>) -> Option<String> {
         let Some(operation) = self.last_update(id).and_then(|index| self.span(index).operation)
         else {
             return Some("request A’s write went around it without invalidating it".to_owned());
@@ -146,7 +146,7 @@ impl<'a> Traced<'a> {
     }
 
     /// Explains how a read put the old value back into a cache that had been invalidated.
-    fn refill_race(self, tiers: &[Tier<'a>], store: ComponentId) -> Option<Cause> {
+    fn refill_race(self, tiers: &[CacheTier<'a>], store: ComponentId) -> Option<Cause> {
         let scene = self.scene;
         let updated_at = |id| self.span(self.last_update(id)?).finished;
         let was_updated_before =

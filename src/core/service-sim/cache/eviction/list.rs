@@ -47,9 +47,9 @@ impl List {
         true
     }
 
-    /// Resets a key's counter and returns its old value.
-    pub fn take_count(&mut self, key: u64) -> u64 {
-        self.nodes.get_mut(key).map_or(0, |node| std::mem::take(&mut node.count))
+    /// Resets a key's counter and returns its old value, if the key is present.
+    pub fn take_count(&mut self, key: u64) -> Option<u64> {
+        self.nodes.get_mut(key).map(|node| std::mem::take(&mut node.count))
     }
 
     /// Inserts an absent key after `previous`, or at the front.

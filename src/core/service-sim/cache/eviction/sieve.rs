@@ -17,7 +17,7 @@ impl Sieve {
         loop {
             let key = self.hand.or(self.keys.front())?;
             self.hand = self.keys.next(key);
-            let was_visited = self.keys.take_count(key) != 0;
+            let was_visited = self.keys.take_count(key)? != 0;
             if !was_visited {
                 return self.keys.remove(key).map(|_| key);
             }

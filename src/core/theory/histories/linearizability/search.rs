@@ -95,12 +95,21 @@ struct Candidate<'a, S: Specification> {
 
 /// Records how a configuration was first reached.
 struct Node<State> {
-    /// The last linearized candidate and the parent node, or `None` for the root.
-    step: Option<(usize, usize)>,
+    /// The step that led here, or `None` for the root.
+    step: Option<Step>,
     /// The number of linearized operations.
     depth: usize,
     front: usize,
     state: Rc<State>,
+}
+
+/// An edge of the search tree.
+#[derive(Clone, Copy)]
+struct Step {
+    /// The index of the node that the step starts from.
+    parent: usize,
+    /// The candidate that the step linearizes.
+    candidate: usize,
 }
 
 impl<'a, S: Specification> Search<'a, S> {
@@ -256,7 +265,8 @@ impl<'a, S: Specification> Search<'a, S> {
             self.bytes += self.specification.size(&state);
         }
 
-        self.nodes.push(Node { step: Some((id, self.current)), depth, front: self.front, state });
+        let step = Some(Step { parent: self.current, candidate: id });
+        self.nodes.push(Node { step, depth, front: self.front, state });
         self.current = self.nodes.len() - 1;
         self.lift(id);
         true
@@ -265,7 +275,7 @@ impl<'a, S: Specification> Search<'a, S> {
     /// Returns whether the last step was a pending operation, without which `next` would still lead
     /// to `state`.
     fn wastes_pending(&self, next: &Candidate<'_, S>, state: &S::State) -> bool {
-        self.nodes[self.current].step.is_some_and(|(last, parent)| {
+        self.nodes[self.current].step.is_some_and(|Step { parent, candidate: last }| {
             let before = &self.nodes[parent].state;
             self.candidates[last].output.is_none()
                 && self.specification.step(before, next.input, next.output).as_ref() == Some(state)
@@ -275,7 +285,7 @@ impl<'a, S: Specification> Search<'a, S> {
     /// Undoes the last step and returns the timeline position to resume from, or `None` at the
     /// root.
     fn backtrack(&mut self) -> Option<usize> {
-        let (id, parent) = self.nodes[self.current].step?;
+        let Step { parent, candidate: id } = self.nodes[self.current].step?;
         self.unlift(id);
         self.retreat(id, self.nodes[parent].front);
         self.current = parent;
@@ -318,7 +328,7 @@ impl<'a, S: Specification> Search<'a, S> {
     fn order(&self, node: usize) -> Vec<usize> {
         let mut order = Vec::new();
         let mut node = &self.nodes[node];
-        while let Some((id, parent)) = node.step {
+        while let Some(Step { parent, candidate: id }) = node.step {
             order.push(self.candidates[id].operation);
             node = &self.nodes[parent];
         }

@@ -21,15 +21,13 @@ pub(super) fn events(text: &str, keyed: bool) -> Result<ParsedEvents, ParseError
     let mut reader = EdnReader::new(text, 1);
     let mut parsed = ParsedEvents::default();
 
-    let close = match reader.peek() {
-        Some('[') => Some(']'),
-        Some('(') => Some(')'),
-        _ => None,
+    let close = if reader.eat('[') {
+        Some(']')
+    } else if reader.eat('(') {
+        Some(')')
+    } else {
+        None
     };
-    if close.is_some() {
-        reader.eat('[');
-        reader.eat('(');
-    }
 
     while reader.peek().is_some_and(|next| Some(next) != close) {
         let line = reader.line();

@@ -85,7 +85,8 @@ fn times_decrease(events: &[Event], times: &[u64]) -> bool {
     })
 }
 
-/// Returns whether every call's value is `[key value]`, as in Jepsen's independent-key tests.
+/// Returns whether there are calls and each one's value is `[key value]`, as in Jepsen's
+/// independent-key tests.
 ///
 /// A compare-and-set already takes a pair, so `[1 2]` has no key but `[:x [1 2]]` does. A register
 /// read invoked with `nil` has no key either, nor does a transaction, whose first element is a
@@ -102,8 +103,8 @@ fn has_keyed_values(events: &[Event]) -> bool {
         }
     };
 
-    let mut calls = events.iter().filter(|event| event.kind == Kind::Invoke);
-    !events.is_empty() && calls.all(is_keyed)
+    let mut calls = events.iter().filter(|event| event.kind == Kind::Invoke).peekable();
+    calls.peek().is_some() && calls.all(is_keyed)
 }
 
 /// Splits each `[key value]` into the event's key and its value.
