@@ -300,6 +300,8 @@ impl Runtime {
     fn set_view(&self, mount: &HtmlElement, mut view: Option<Box<dyn Any>>) {
         let mut mounts = self.mounts.borrow_mut();
         if let Some(entry) = mounts.iter_mut().find(|entry| entry.mount == *mount) {
+            // The previous view is dropped after the borrow ends, because cleanup may notify other
+            // code.
             std::mem::swap(&mut entry.view, &mut view);
         }
     }

@@ -55,6 +55,7 @@ fn assert_fits_at(run: &Run, times: &[Micros], draw: &dyn Fn(Micros, Canvas) -> 
 pub fn parse_tasks(text: &str) -> Tasks {
     let parsed = toml::from_str(text);
     assert!(parsed.is_ok(), "{parsed:?}");
+    // The assertion rules out the default. The lints allow `unwrap` only inside tests.
     parsed.unwrap_or_default()
 }
 

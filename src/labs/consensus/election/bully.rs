@@ -34,7 +34,8 @@ pub enum BullyNote {
 pub enum BullyStep {
     /// Sends ELECTION to the given ID and all higher ones.
     SentElection(NodeId),
-    /// Becomes leader and notifies all IDs up to and including the given one.
+    /// Becomes leader and notifies all IDs up to and including the given one, which is 0 if
+    /// there are no lower nodes.
     BecameLeader(NodeId),
 }
 
@@ -159,7 +160,9 @@ impl Election {
             BullyNote::LateAnswer(Role::Follower(leader)) => {
                 format!("it already follows {}", self.name(leader))
             }
-            BullyNote::LateAnswer(_) => "it has already backed off".to_owned(),
+            BullyNote::LateAnswer(Role::Candidate | Role::Waiting) => {
+                "it has already backed off".to_owned()
+            }
             BullyNote::LeaderConflict(from) => format!(
                 "is also leader and has the higher ID, so it announces itself to {}",
                 self.name(from)
@@ -169,9 +172,6 @@ impl Election {
 
     fn describe_step(&self, step: BullyStep) -> String {
         match step {
-            BullyStep::SentElection(first) if first == self.node_count() => {
-                format!("sends ELECTION to {}", self.name(first))
-            }
             BullyStep::SentElection(first) => {
                 format!("sends ELECTION to {}", self.format_node_range(first, self.node_count()))
             }
@@ -184,7 +184,7 @@ impl Election {
         }
     }
 
-    /// Formats an inclusive range of nodes, such as `p4 and p5` or `p1 through p4`.
+    /// Formats an inclusive range of nodes, such as `p5`, `p4 and p5`, or `p1 through p4`.
     fn format_node_range(&self, first: NodeId, last: NodeId) -> String {
         let from = self.name(first);
         let to = self.name(last);

@@ -183,10 +183,14 @@ const SYMPTOMS: &[Symptom] = &[Symptom::new("Split brain: two leaders at once")
     .run("scenario=partition")
     .observation("A partition separates two nodes from the rest, and each side has a leader.")];
 
-const SUSPECT: ActionKind = ActionKind::new("miss", "Suspect leader", TargetKind::Node)
+// Action IDs have their own constants so that they can be used as patterns.
+pub(super) const SUSPECT_ACTION: &str = "miss";
+pub(super) const WRITE_ACTION: &str = "write";
+
+const SUSPECT: ActionKind = ActionKind::new(SUSPECT_ACTION, "Suspect leader", TargetKind::Node)
     .help("The node suspects, rightly or not, that its leader has failed and starts an election.");
 
-const WRITE: ActionKind = ActionKind::new("write", "Write x", TargetKind::Node)
+const WRITE: ActionKind = ActionKind::new(WRITE_ACTION, "Write x", TargetKind::Node)
     .help("A client asks the node to write x. Only a leader accepts the write.")
     .with_amount(
         Parameter::count("value", "Value", (1, 99), 10).help("The new value of x, such as 20."),

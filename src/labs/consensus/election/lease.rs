@@ -16,6 +16,15 @@ use hb_sim::protocol::{Context, NodeId, Protocol as _};
 /// Upper bound on unexpired leases, given three heartbeats per lease duration.
 const MAX_ACTIVE_LEASES: u32 = 4;
 
+/// The holder of a lease, as far as the node that granted it knows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum LeaseHolder {
+    /// The node has crashed since, so any node may hold a lease from it.
+    Forgotten,
+    /// The given node holds the lease.
+    Known(NodeId),
+}
+
 /// A lease decision, recorded for narration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum LeaseNote {
@@ -45,7 +54,7 @@ impl Election {
     /// Binds the node to the leader it follows or the candidate it voted for, until the leader
     /// timeout expires.
     pub(super) fn bind_lease(&self, node: &mut Node, to: NodeId, ctx: &mut Context<'_, Self>) {
-        node.lease_holder = self.lease.map(|_| to);
+        node.lease_holder = self.lease.map(|_| LeaseHolder::Known(to));
         self.reset_leader_timer(ctx);
     }
 
@@ -159,6 +168,7 @@ impl Election {
 
     /// Describes a lease decision for the transcript.
     pub(super) fn describe_lease_note(&self, note: LeaseNote) -> String {
+        // Lease notes are only recorded when leases are on, so the default is never shown.
         let duration = format_duration(self.lease.unwrap_or_default());
         let quorum = self.quorum;
         let count = self.node_count();
@@ -189,7 +199,7 @@ impl Election {
                 "won’t vote: it granted {} a lease that expires only after {duration} of silence",
                 self.name(leader)
             ),
-            LeaseNote::VoteDenied(_) => {
+            LeaseNote::VoteDenied(Role::Candidate | Role::Waiting) => {
                 format!("won’t vote: a lease it granted lasts for {duration}")
             }
         }

@@ -8,7 +8,7 @@
 
 use serde::Serialize;
 
-use super::lease::LeaseNote;
+use super::lease::{LeaseHolder, LeaseNote};
 use super::narration::{ElectionReason, Note};
 use super::params::Election;
 use super::protocol::{Message, Node, Role, Timer};
@@ -134,7 +134,7 @@ impl Election {
         round: u32,
         ctx: &mut Context<'_, Self>,
     ) {
-        if self.is_lease_bound(node) && node.lease_holder != Some(from) {
+        if self.is_lease_bound(node) && node.lease_holder != Some(LeaseHolder::Known(from)) {
             ctx.send(from, Message::LeaseHeld);
             return ctx.note(LeaseNote::VoteDenied(node.role).into());
         }
@@ -266,7 +266,8 @@ impl Election {
     }
 }
 
-/// Returns the mask for `node` in a bitset of nodes.
+/// Returns the mask for `node` in a bitset of nodes. IDs run from 1 to 16, so the shift can't
+/// overflow.
 pub(super) fn node_bit(node: NodeId) -> u64 {
     1_u64.checked_shl(u32::from(node.saturating_sub(1))).unwrap_or(0)
 }

@@ -138,6 +138,7 @@ impl Election {
             }
             ElectionReason::LeaderSuspected(_) => "suspects that there is no leader".to_owned(),
             ElectionReason::LeaderTimeout(role) => {
+                // The timer only runs if there is a leader timeout, so the default is never shown.
                 let timeout = format_duration(self.leader_timeout.unwrap_or_default());
                 match role {
                     Role::Follower(leader) => {

@@ -37,8 +37,8 @@ pub struct Election {
     pub lease: Option<Micros>,
     /// How slow node 1's clock runs, in percent.
     pub slowdown_percent: i64,
-    /// The node that suspects the leader at the start of the run, or 0 for none.
-    pub first_detector: NodeId,
+    /// The node that suspects the leader at the start of the run, if any.
+    pub first_detector: Option<NodeId>,
 }
 
 impl Election {
@@ -59,6 +59,8 @@ impl Election {
             QuorumSize::Majority => members / 2 + 1,
         };
 
+        // Both sliders use zero for "none".
+        let first_detector = Some(config.get(FIRST_DETECTOR)).filter(|node| *node > 0);
         let leader_timeout =
             Some(config.get(LEADER_TIMEOUT)).filter(|timeout| *timeout > Micros::ZERO);
         let has_leases = config.get(LEASE) && algorithm == Algorithm::Majority;
@@ -75,7 +77,7 @@ impl Election {
             durable_votes: config.get(DURABLE_VOTES),
             lease: leader_timeout.filter(|_| has_leases),
             slowdown_percent: config.get(CLOCK_SLOWDOWN),
-            first_detector: config.get(FIRST_DETECTOR),
+            first_detector,
         }
     }
 
@@ -84,9 +86,10 @@ impl Election {
         cast::<NodeId>(self.ring.len())
     }
 
-    /// Returns the node that follows `node` on the ring.
+    /// Returns the node that follows `node` on the ring, which contains every node.
     pub fn successor(&self, node: NodeId) -> NodeId {
         let lap = self.ring.iter().chain(self.ring.first()).copied();
+        // The first node is repeated at the end, so every node on the ring has a next one.
         lap.skip_while(|other| *other != node).nth(1).unwrap_or(node)
     }
 
@@ -105,7 +108,7 @@ impl Election {
             voted_for: self.initial_leader,
             acks: 0,
             next: self.successor(node),
-            value: 0,
+            value: None,
             is_write_acked: true,
             seen_writes: VersionVector::default(),
             last_acked_write: None,

@@ -3,8 +3,8 @@
 use serde::Serialize;
 
 use super::bully::BullyNote;
-use super::declaration::LAB;
-use super::lease::LeaseNote;
+use super::declaration::{LAB, SUSPECT_ACTION, WRITE_ACTION};
+use super::lease::{LeaseHolder, LeaseNote};
 use super::majority::VoteNote;
 use super::narration::{ElectionReason, Note};
 use super::params::{Algorithm, Election, INITIAL_EPOCH};
@@ -21,6 +21,9 @@ const INITIAL_SUSPICION_DELAY: Micros = Micros(100);
 /// How many heartbeats a leader sends per leader timeout, so that one loss causes no election.
 const HEARTBEATS_PER_TIMEOUT: u64 = 3;
 
+/// The leader timeout divided by this is the most jitter added to it: 10%.
+const LEADER_JITTER_DIVISOR: u64 = 10;
+
 /// The state of one node.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Node {
@@ -35,8 +38,8 @@ pub struct Node {
     pub acks: u64,
     /// Ring: the current successor.
     pub next: NodeId,
-    /// The local value of `x`, or 0 if unset.
-    pub value: i64,
+    /// The local value of `x`, or `None` until the node stores a write.
+    pub value: Option<i64>,
     /// Whether this node's latest write has been acknowledged.
     pub is_write_acked: bool,
     /// The writes that preceded the local value of `x`.
@@ -50,9 +53,8 @@ pub struct Node {
     pub lease_round: u32,
     /// Leases: bitset of the nodes that granted the latest request. Bit 0 is n1.
     pub lease_grants: u64,
-    /// Leases: the node this one granted a lease to, or `Some(0)` if it forgot the holder in a
-    /// crash.
-    pub lease_holder: Option<NodeId>,
+    /// Leases: the holder of the unexpired lease that this node granted, if any.
+    pub lease_holder: Option<LeaseHolder>,
 }
 
 /// A node's role in the election.
@@ -178,7 +180,7 @@ impl Election {
     /// once.
     pub(super) fn reset_leader_timer(&self, ctx: &mut Context<'_, Self>) {
         if let Some(timeout) = self.leader_timeout {
-            let jitter = ctx.random().below(timeout.0 / 10 + 1);
+            let jitter = ctx.random().below(timeout.0 / LEADER_JITTER_DIVISOR + 1);
             ctx.set_timer(Timer::LeaderTimeout, timeout.plus(Micros(jitter)));
         }
     }
@@ -236,7 +238,7 @@ impl Protocol for Election {
             }
             Role::Follower(leader) => {
                 self.bind_lease(node, leader, ctx);
-                if self.first_detector == ctx.me() {
+                if self.first_detector == Some(ctx.me()) {
                     ctx.set_timer(Timer::Suspect, INITIAL_SUSPICION_DELAY);
                 }
             }
@@ -320,8 +322,8 @@ impl Protocol for Election {
 
     fn on_action(&self, node: &mut Node, action: &Action, ctx: &mut Context<'_, Self>) {
         match action.kind {
-            "miss" => self.suspect_leader(node, ctx),
-            "write" => self.write(node, action.amount, ctx),
+            SUSPECT_ACTION => self.suspect_leader(node, ctx),
+            WRITE_ACTION => self.write(node, action.amount, ctx),
             _ => {}
         }
     }
@@ -332,7 +334,7 @@ impl Protocol for Election {
         node.is_write_acked = true;
 
         // The lease holder is forgotten, so the node abstains for a full lease duration.
-        node.lease_holder = self.lease.map(|_| 0);
+        node.lease_holder = self.lease.map(|_| LeaseHolder::Forgotten);
 
         if self.algorithm == Algorithm::Majority && !self.durable_votes {
             node.epoch = INITIAL_EPOCH;
@@ -436,12 +438,14 @@ impl Protocol for Election {
         /// The time allowed for the election and its retries, in response timeouts.
         const ELECTION_TIMEOUTS: u64 = 10;
 
-        let leader_timeout = self.leader_timeout.unwrap_or_default();
-        if self.algorithm != Algorithm::Majority && leader_timeout == Micros::ZERO {
+        if self.algorithm != Algorithm::Majority && self.leader_timeout.is_none() {
             return Micros::ZERO;
         }
 
-        let detection = Micros(leader_timeout.0.saturating_mul(DETECTION_TIMEOUTS));
+        // Without heartbeats, only the user triggers detection, so it needs no time.
+        let detection = self
+            .leader_timeout
+            .map_or(Micros::ZERO, |timeout| Micros(timeout.0.saturating_mul(DETECTION_TIMEOUTS)));
         let election = Micros(self.response_timeout.0.saturating_mul(ELECTION_TIMEOUTS));
         detection.plus(election)
     }

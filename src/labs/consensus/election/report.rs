@@ -46,15 +46,15 @@ pub fn count_messages(history: &History<Cluster<Election>>, until: Micros) -> Me
     counts
 }
 
-/// The theoretical message count for a fault-free election among `n` nodes.
+/// The theoretical message counts of a fault-free ring election, over all ring orders.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct MessageComplexity {
-    /// The best case.
+pub struct RingComplexity {
+    /// The count when IDs ascend around the ring.
     pub best: u32,
-    /// The average case, if known.
-    pub average: Option<f64>,
-    /// The worst case, if bounded.
-    pub worst: Option<u32>,
+    /// The mean count.
+    pub average: f64,
+    /// The count when IDs descend around the ring.
+    pub worst: u32,
 }
 
 /// Returns the message count of a bully election, including the announcement, when the highest of
@@ -69,53 +69,34 @@ pub fn bully_messages(n: u32, above: u32) -> u32 {
 
 /// Returns the message complexity of a ring election started by all `n` nodes, excluding the
 /// announcement (Chang and Roberts 1979, section 3).
-pub fn ring_messages(n: u32) -> MessageComplexity {
+pub fn ring_messages(n: u32) -> RingComplexity {
     let harmonic: f64 = (1..=n).map(|k| 1.0 / f64::from(k)).sum();
-    MessageComplexity {
+    RingComplexity {
         best: n.saturating_mul(2).saturating_sub(1),
-        average: Some(f64::from(n) * harmonic),
-        worst: Some(n.saturating_mul(n + 1) / 2),
+        average: f64::from(n) * harmonic,
+        worst: n.saturating_mul(n + 1) / 2,
     }
 }
 
-impl Election {
-    /// Returns the theoretical message count for this configuration.
-    pub fn message_complexity(&self) -> MessageComplexity {
-        let n = u32::from(self.node_count());
-        match self.algorithm {
-            Algorithm::Bully => MessageComplexity {
-                best: bully_messages(n, 1),
-                average: None,
-                worst: Some(bully_messages(n, n.saturating_sub(1))),
-            },
-            Algorithm::Ring => ring_messages(n),
-            // One request, response, and announcement per peer.
-            Algorithm::Majority => {
-                MessageComplexity { best: 3 * n.saturating_sub(1), average: None, worst: None }
-            }
-        }
-    }
+/// Returns the message count of a majority election among `n` nodes that is won on the first
+/// attempt: one request, response, and announcement per peer.
+fn majority_messages(n: u32) -> u32 {
+    3 * n.saturating_sub(1)
 }
 
 /// Returns a short description of a node's state.
 pub(super) fn state(protocol: &Election, node: &Node) -> String {
+    let epoch =
+        (protocol.algorithm == Algorithm::Majority).then(|| format!("epoch {}", node.epoch));
     let role = match node.role {
-        Role::Leader => String::new(),
-        Role::Follower(leader) => format!("with {}", protocol.name(leader)),
-        Role::Candidate => "candidate".to_owned(),
-        Role::Waiting => "waiting".to_owned(),
+        Role::Leader => None,
+        Role::Follower(leader) => Some(format!("with {}", protocol.name(leader))),
+        Role::Candidate => Some("candidate".to_owned()),
+        Role::Waiting => Some("waiting".to_owned()),
     };
-    let epoch = match protocol.algorithm {
-        Algorithm::Majority => format!("epoch {}", node.epoch),
-        Algorithm::Bully | Algorithm::Ring => String::new(),
-    };
-    let value = match node.value {
-        0 => String::new(),
-        value => format!("x = {value}"),
-    };
+    let value = node.value.map(|value| format!("x = {value}"));
 
-    let parts: Vec<String> =
-        [epoch, role, value].into_iter().filter(|part| !part.is_empty()).collect();
+    let parts: Vec<String> = [epoch, role, value].into_iter().flatten().collect();
     parts.join(", ")
 }
 
@@ -209,16 +190,15 @@ fn describe_missing_write(world: &Cluster<Election>, leader: NodeId) -> String {
     })
 }
 
-/// Describes the conflicting values of `x` if two leaders have both written it.
+/// Describes the values of `x` if there are exactly two leaders and they hold different ones.
 fn describe_conflict(world: &Cluster<Election>, leaders: &[NodeId]) -> String {
-    let value = |leader: &NodeId| {
-        let state = world.states().nth(usize::from(*leader).saturating_sub(1));
-        state.map_or(0, |state| state.value)
-    };
-    let values: Vec<i64> = leaders.iter().map(value).collect();
+    let values: Vec<Option<i64>> = self_declared_leaders(world)
+        .filter(|(node, _)| leaders.contains(node))
+        .map(|(_, state)| state.value)
+        .collect();
 
     match values[..] {
-        [first, second] if first != second && first != 0 && second != 0 => {
+        [Some(first), Some(second)] if first != second => {
             format!(", and they disagree: x = {first} vs. x = {second}")
         }
         _ => String::new(),
@@ -229,7 +209,7 @@ fn describe_conflict(world: &Cluster<Election>, leaders: &[NodeId]) -> String {
 fn describe_cost(world: &Cluster<Election>) -> Option<String> {
     let protocol = world.protocol();
     let has_other_traffic = protocol.repairs_ring || protocol.leader_timeout.is_some();
-    let has_written = world.states().any(|node| node.value != 0);
+    let has_written = world.states().any(|node| node.value.is_some());
     if has_other_traffic || has_written {
         return None;
     }
@@ -240,35 +220,36 @@ fn describe_cost(world: &Cluster<Election>) -> Option<String> {
 
 /// Describes the election messages sent so far and compares them with theory.
 pub fn describe_message_counts(protocol: &Election, counts: MessageCounts) -> String {
-    let n = protocol.node_count();
-    let complexity = protocol.message_complexity();
-    let worst = complexity.worst.unwrap_or_default();
+    let n = u32::from(protocol.node_count());
 
     match protocol.algorithm {
         Algorithm::Bully => format!(
             "{} so far: {} to find live nodes and {} to announce the winner. With {n} nodes, \
              replacing a crashed leader takes {} if the second-highest node detects the crash, or \
-             {worst} if the lowest does.",
+             {} if the lowest does.",
             pluralize(counts.total(), "message"),
             counts.election,
             counts.announcement,
-            complexity.best,
+            bully_messages(n, 1),
+            bully_messages(n, n.saturating_sub(1)),
         ),
-        Algorithm::Ring => format!(
-            "{} carrying IDs so far, plus {} to announce the winner. When all {n} nodes start, \
-             circulating the IDs takes {} at best, {:.1} on average, and {worst} at worst.",
-            pluralize(counts.election, "message"),
-            counts.announcement,
-            complexity.best,
-            complexity.average.unwrap_or_default(),
-        ),
+        Algorithm::Ring => {
+            let RingComplexity { best, average, worst } = ring_messages(n);
+            format!(
+                "{} carrying IDs so far, plus {} to announce the winner. When all {n} nodes start, \
+                 circulating the IDs takes {best} at best, {average:.1} on average, and {worst} at \
+                 worst.",
+                pluralize(counts.election, "message"),
+                counts.announcement,
+            )
+        }
         Algorithm::Majority => format!(
             "{} so far: {} for voting and {} to announce the winner. With {n} nodes, winning on \
              the first attempt takes {}.",
             pluralize(counts.total(), "message"),
             counts.election,
             counts.announcement,
-            complexity.best,
+            majority_messages(n),
         ),
     }
 }
@@ -291,6 +272,7 @@ pub(super) fn metric(history: &History<Cluster<Election>>, metric: Metric) -> Op
         Metric::AcknowledgedWrites => history.entries().iter().filter(is_write_ack).count() as f64,
         Metric::Leader => match &active_leaders(world)[..] {
             [leader] => f64::from(*leader),
+            // The metric is defined as 0, which is no node's ID, unless exactly one is active.
             _ => 0.0,
         },
     })

@@ -8,7 +8,7 @@ use super::{Election, LAB, stats};
 use hb_sim::model_check::{
     CheckStatus, Counterexample, DynModelChecker as _, Limits, ModelChecker,
 };
-use hb_sim::protocol::{Cluster, NodeId};
+use hb_sim::protocol::Cluster;
 use hb_sim::{Action, History, Micros};
 
 type ElectionHistory = History<Cluster<Election>>;
@@ -19,10 +19,6 @@ hb_test_support::lab_helpers!(Cluster<Election>);
 fn roles_at(history: &ElectionHistory, millis: u64) -> Vec<Role> {
     let world = history.world_at(Micros::from_millis(millis));
     world.states().map(|node| node.role).collect()
-}
-
-fn follower_of(leader: NodeId) -> Role {
-    Role::Follower(leader)
 }
 
 /// Returns the IDs of the invariants that the run violated.
@@ -41,7 +37,7 @@ fn bully_fails_over_in_seven_messages() {
     assert_eq!(sent, MessageCounts { election: 4, announcement: 3 });
 
     assert_eq!(history.end().0 / 1_000, 50);
-    assert_eq!(roles_at(&history, 51)[..3], [follower_of(4); 3]);
+    assert_eq!(roles_at(&history, 51)[..3], [Role::Follower(4); 3]);
     assert_eq!(roles_at(&history, 51)[3], Role::Leader);
     assert_eq!(violations_in(&history), [""; 0]);
 }
@@ -52,7 +48,7 @@ fn partition_elects_second_bully_leader() {
     assert_eq!(report::count_messages(&history, Micros::END).total(), 4);
 
     let leader = Role::Leader;
-    let expected = [follower_of(2), leader, follower_of(5), follower_of(5), leader];
+    let expected = [Role::Follower(2), leader, Role::Follower(5), Role::Follower(5), leader];
     assert_eq!(roles_at(&history, 1_000), expected);
     assert_eq!(violations_in(&history), ["one-is-obeyed", "one-believes"]);
 }
@@ -63,11 +59,11 @@ fn bully_retries_on_coordinator_timeout() {
 
     assert_eq!(
         roles_at(&history, 60)[..4],
-        [follower_of(5), Role::Waiting, follower_of(5), Role::Waiting]
+        [Role::Follower(5), Role::Waiting, Role::Follower(5), Role::Waiting]
     );
     assert_eq!(roles_at(&history, 119)[3], Role::Candidate);
     assert_eq!(roles_at(&history, 121)[3], Role::Leader);
-    assert_eq!(roles_at(&history, 131)[..3], [follower_of(4); 3]);
+    assert_eq!(roles_at(&history, 131)[..3], [Role::Follower(4); 3]);
 }
 
 #[test]
@@ -75,7 +71,7 @@ fn restarted_bully_briefly_overlaps_old_leader() {
     let history = simulate("scenario=old-leader-returns");
     assert_eq!(violations_in(&history), ["one-is-obeyed", "one-believes"]);
     assert_eq!(roles_at(&history, 105)[3..], [Role::Leader; 2]);
-    assert_eq!(roles_at(&history, 111)[3..], [follower_of(5), Role::Leader]);
+    assert_eq!(roles_at(&history, 111)[3..], [Role::Follower(5), Role::Leader]);
 }
 
 #[test]
@@ -132,7 +128,7 @@ fn only_majority_leader_acknowledges_writes() {
         LAB.engine.metric(&parse_run("scenario=split-brain"), "acknowledged-writes"),
         Some(1)
     );
-    assert_eq!(roles_at(&history, 11_500)[..2], [follower_of(3); 2]);
+    assert_eq!(roles_at(&history, 11_500)[..2], [Role::Follower(3); 2]);
 
     let no_quorum = parse_run("scenario=split-brain;quorum=own");
     assert_eq!(LAB.engine.metric(&no_quorum, "acknowledged-writes"), Some(2));
@@ -161,7 +157,7 @@ fn lease_grantor_refuses_to_vote() {
     let text = "algorithm=majority;lease=on;leader-timeout=3s;do=1s:miss:n2,1500ms:write:n5:10";
     let history = simulate(text);
 
-    assert_eq!(roles_at(&history, 2_000)[1], follower_of(5));
+    assert_eq!(roles_at(&history, 2_000)[1], Role::Follower(5));
     assert!(history.transcript().contains("n2 won’t vote: it granted n5 a lease"));
 }
 
@@ -230,8 +226,10 @@ fn replaces_leader_that_crashes_at_end_of_run() {
 
 /// Model checks the single-leader invariant from the start of a run.
 fn search(text: &str, limits: Limits) -> CheckStatus {
+    const JUST_AFTER_START: Micros = Micros(100);
+
     let mut run = parse_run(text);
-    run.cursor = Micros(100);
+    run.cursor = JUST_AFTER_START;
 
     let mut search = ModelChecker::<Election>::new(&run, Some("one-is-obeyed"), limits);
     while search.status() == CheckStatus::Searching {

@@ -11,9 +11,6 @@ use hb_sim::{Entry, History, Micros};
 /// Shorter intervals are dropped, such as that of a leader that crashes at the very start of a run.
 const MIN_DURATION: Micros = Micros(100);
 
-/// Takes the place of a node ID in an interval that applies to the whole cluster.
-pub const WHOLE_CLUSTER: NodeId = 0;
-
 /// The condition that holds during an interval.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum IntervalKind {
@@ -48,8 +45,8 @@ impl IntervalKind {
 /// An interval during which a condition holds for one node or the whole cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Interval {
-    /// The node that the condition applies to, or [`WHOLE_CLUSTER`].
-    pub node: NodeId,
+    /// The node that the condition applies to, or `None` for the whole cluster.
+    pub node: Option<NodeId>,
     /// The condition that holds.
     pub kind: IntervalKind,
     /// When the condition began to hold.
@@ -110,7 +107,7 @@ impl LeaderTimeline {
         let from = format_duration(interval.from);
         let to = format_duration(interval.to);
 
-        let index = usize::from(interval.node).checked_sub(1);
+        let index = interval.node.and_then(|node| usize::from(node).checked_sub(1));
         match index.and_then(|index| self.names.get(index)) {
             Some(name) => format!("{name}: {label} from {from} to {to}"),
             None => format!("{label} from {from} to {to}"),
@@ -145,8 +142,8 @@ fn intervals(history: &History<Cluster<Election>>) -> Vec<Interval> {
     closed
 }
 
-/// Returns the conditions that currently hold.
-fn current_states(world: &Cluster<Election>) -> Vec<(NodeId, IntervalKind)> {
+/// Returns the conditions that currently hold, each with its node unless it is cluster-wide.
+fn current_states(world: &Cluster<Election>) -> Vec<(Option<NodeId>, IntervalKind)> {
     let active = active_leaders(world);
     let unavailable = (1..).zip(world.members()).filter_map(|(node, member)| match member.status {
         Status::Up => None,
@@ -162,10 +159,11 @@ fn current_states(world: &Cluster<Election>) -> Vec<(NodeId, IntervalKind)> {
     });
 
     let is_partitioned = !world.network().blocked_links().is_empty();
-    let partition = is_partitioned.then_some((WHOLE_CLUSTER, IntervalKind::Partition));
-    let split_brain = (active.len() > 1).then_some((WHOLE_CLUSTER, IntervalKind::SplitBrain));
+    let partition = is_partitioned.then_some((None, IntervalKind::Partition));
+    let split_brain = (active.len() > 1).then_some((None, IntervalKind::SplitBrain));
 
-    unavailable.chain(leaders).chain(partition).chain(split_brain).collect()
+    let per_node = unavailable.chain(leaders).map(|(node, kind)| (Some(node), kind));
+    per_node.chain(partition).chain(split_brain).collect()
 }
 
 /// Returns the writes that leaders accepted in `entries`, oldest first.

@@ -72,7 +72,7 @@ impl Election {
             return ctx.note(WriteNote::NotLeader(node.role).into());
         }
 
-        node.value = value;
+        node.value = Some(value);
         node.acks = node_bit(ctx.me());
         node.is_write_acked = self.algorithm != Algorithm::Majority || self.has_quorum(node);
 
@@ -104,7 +104,7 @@ impl Election {
     ) {
         if self.algorithm != Algorithm::Majority {
             if node.role == Role::Follower(from) {
-                node.value = value;
+                node.value = Some(value);
                 node.seen_writes.merge(seen_writes);
                 return ctx.note(WriteNote::Stored(value).into());
             }
@@ -114,7 +114,7 @@ impl Election {
         // With epochs, a write is also a leadership claim, which the node may accept or reject.
         self.on_leader(node, from, epoch, ctx);
         if node.epoch == epoch && node.role == Role::Follower(from) {
-            node.value = value;
+            node.value = Some(value);
             node.seen_writes.merge(seen_writes);
             ctx.send(from, Message::WriteAck(epoch, value));
             ctx.note(WriteNote::Stored(value).into());
@@ -130,7 +130,7 @@ impl Election {
         value: i64,
         ctx: &mut Context<'_, Self>,
     ) {
-        let is_current = epoch == node.epoch && value == node.value;
+        let is_current = epoch == node.epoch && node.value == Some(value);
         if node.role != Role::Leader || !is_current {
             return ctx.note(WriteNote::LateAck(value).into());
         }

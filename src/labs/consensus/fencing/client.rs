@@ -14,7 +14,9 @@ pub(super) const C1_STEP_TIME: Micros = Micros::from_millis(100);
 pub(super) const RESPONSE_TIMEOUT: Micros = Micros::from_secs(20);
 /// Timeout for responses from Redis instances, small relative to the lock's TTL.
 const REDIS_TIMEOUT: Micros = Micros::from_millis(50);
-/// Delay before retrying a lock that is already held.
+/// Delay before a client starts over after a stale token, an expired lock, or a rejected write.
+const START_OVER_DELAY: Micros = Micros::from_millis(100);
+/// Delay before requesting the lock again after it was busy or a response timed out.
 pub(super) const RETRY_DELAY: Micros = Micros::from_secs(5);
 
 /// The state of a client.
@@ -306,7 +308,7 @@ impl Fencing {
             *snapshot = snapshot.filter(|_| is_pending);
         }
         if to_write == [None; 3] {
-            self.wait(client, C1_STEP_TIME, ctx);
+            self.wait(client, START_OVER_DELAY, ctx);
             return ctx.note(Note::StaleToken(token));
         }
 
@@ -327,7 +329,7 @@ impl Fencing {
         let valid_until = client.valid_until.filter(|_| self.params().checks_expiry);
         let remaining = valid_until.map(|valid_until| valid_until.since(ctx.now()));
         if let Some(remaining) = remaining.filter(|remaining| *remaining <= 0) {
-            self.wait(client, C1_STEP_TIME, ctx);
+            self.wait(client, START_OVER_DELAY, ctx);
             return ctx.note(Note::ExpiryDetected(remaining.saturating_neg()));
         }
 
@@ -369,7 +371,7 @@ impl Fencing {
 
         let must_retry = client.pending.contains(&true);
         if must_retry {
-            self.wait(client, C1_STEP_TIME, ctx);
+            self.wait(client, START_OVER_DELAY, ctx);
         } else {
             client.phase = Phase::Idle;
         }

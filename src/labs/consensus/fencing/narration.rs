@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use super::account::{PerAccount, Snapshot, WritePolicy, WriteResult};
-use super::client::instances;
+use super::client::{RETRY_DELAY, instances};
 use super::protocol::Fencing;
 use super::report;
 use hb_sim::protocol::{NodeId, Protocol as _};
@@ -108,6 +108,7 @@ impl Fencing {
     pub(super) fn describe_note(&self, note: &Note) -> String {
         let format_token = |token: &u32| self.params().token(*token);
         match note {
+            // Clients.
             Note::LockRequested => "requests the lock".to_owned(),
             Note::RedlockRequested(value) => {
                 format!("asks all five instances to set the key to {}", format_token(value))
@@ -158,16 +159,10 @@ impl Fencing {
             Note::WriteTimedOut(amount) => format!(
                 "got no response and can’t tell whether its €{amount} deposit was written; gives up"
             ),
-            Note::TimedOut => "got no response; starts over in 5 s".to_owned(),
+            Note::TimedOut => format!("got no response; starts over in {RETRY_DELAY}"),
             Note::StateLost => "has lost track of its operation".to_owned(),
-            _ => self.describe_server_note(note),
-        }
-    }
 
-    /// Formats a note from the lock service, a Redis instance, or the accounts.
-    fn describe_server_note(&self, note: &Note) -> String {
-        let format_token = |token: &u32| self.params().token(*token);
-        match note {
+            // The lock service.
             Note::LockGranted(client, token) => format!(
                 "grants the lock to {} for {} with token {}",
                 self.name(*client),
@@ -204,6 +199,8 @@ impl Fencing {
                 format_token(token),
                 self.params().ttl
             ),
+
+            // Redis instances.
             Note::KeySet { value, expired } => {
                 let expired = expired.map_or(String::new(), |old| {
                     format!("{} has expired by its clock; ", format_token(&old))
@@ -219,11 +216,12 @@ impl Fencing {
             }
             Note::KeyDeleted(value) => format!("deletes key {}", format_token(value)),
             Note::KeyNotFound(value) => format!("has no key {}; no change", format_token(value)),
+
+            // The accounts.
             Note::ReadServed(token, snapshots, fence) => {
                 self.describe_read(*token, snapshots, *fence)
             }
             Note::WriteProcessed(token, results) => self.describe_write(*token, results),
-            _ => String::new(),
         }
     }
 

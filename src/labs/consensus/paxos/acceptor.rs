@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::protocol::{Message, Paxos};
-use super::{Ballot, Note, Proposal, Proposals, Slot, Value};
+use super::{Ballot, NO_BALLOT, Note, Proposal, Proposals, Slot, Value};
 use hb_sim::protocol::{Context, NodeId};
 
 /// The state of an acceptor.
@@ -21,7 +21,7 @@ pub struct Acceptor {
 impl Acceptor {
     /// Discards the protocol state, as a crash without durable storage does.
     pub(super) fn clear_state(&mut self) {
-        self.promised = 0;
+        self.promised = NO_BALLOT;
         self.accepted.clear();
     }
 }

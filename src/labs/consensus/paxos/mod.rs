@@ -37,6 +37,10 @@ use hb_sim::protocol::NodeId;
 /// A ballot number, starting at 1. Zero means no ballot.
 pub type Ballot = u32;
 
+/// The absence of a ballot. It is lower than every ballot, so it needs no special case when
+/// ballots are compared.
+const NO_BALLOT: Ballot = 0;
+
 /// A one-based log slot. Single-decree Paxos uses only slot 1.
 pub type Slot = u32;
 

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use super::protocol::Paxos;
-use super::{Ballot, Proposal, Proposals, Slot, Value, report};
+use super::{Ballot, NO_BALLOT, Proposal, Proposals, Slot, Value, report};
 use hb_sim::Micros;
 
 /// The decision a handler made.
@@ -52,7 +52,7 @@ impl Paxos {
         let majority = params.majority();
 
         match note {
-            Note::BallotStarted(ballot, 0) => {
+            Note::BallotStarted(ballot, NO_BALLOT) => {
                 format!("sends prepare for ballot {ballot} to all acceptors")
             }
             Note::BallotStarted(ballot, promised) => format!(
@@ -142,6 +142,7 @@ impl Paxos {
         plan: &BTreeMap<Slot, Value>,
     ) -> String {
         let params = self.params();
+        // A proposer that knows the only slot's value starts no ballot, so the plan isn't empty.
         let value = plan.values().next().copied().unwrap_or(Value::Noop);
         let value_name = params.value_name(value);
 

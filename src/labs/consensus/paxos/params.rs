@@ -98,7 +98,8 @@ impl Params {
         cast::<u16>(offset) + 1
     }
 
-    /// Returns the proposer's lowest ballot greater than `above`.
+    /// Returns the proposer's lowest ballot greater than `above`, or the maximum if the ballots
+    /// have run out.
     pub fn next_ballot(&self, proposer: NodeId, above: Ballot) -> Ballot {
         (1..=u32::from(self.proposers))
             .map(|step| above.saturating_add(step))

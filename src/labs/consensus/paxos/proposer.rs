@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::params::ValueRule;
 use super::protocol::{Message, Paxos, Timer};
-use super::{Ballot, Note, Proposal, Proposals, Slot, Value};
+use super::{Ballot, NO_BALLOT, Note, Proposal, Proposals, Slot, Value};
 use hb_sim::Micros;
 use hb_sim::protocol::{Context, NodeId};
 
@@ -105,13 +105,13 @@ pub fn plan(
     let mut taken: BTreeSet<Value> = chosen.values().copied().chain(adopted).collect();
 
     let reported_slots = reports.iter().flat_map(|report| report.keys());
-    let last_occupied = reported_slots.chain(chosen.keys()).max().copied().unwrap_or(0);
+    let last_occupied = reported_slots.chain(chosen.keys()).max().copied();
 
     let mut plan = BTreeMap::new();
     for (slot, choice) in choices {
         let value = match choice {
             ValueChoice::Reported(value) => value,
-            ValueChoice::Free if slot < last_occupied => Value::Noop,
+            ValueChoice::Free if last_occupied.is_some_and(|last| slot < last) => Value::Noop,
             ValueChoice::Own | ValueChoice::Free => source.next(&mut taken),
         };
         plan.insert(slot, value);
@@ -162,22 +162,24 @@ impl Paxos {
 
         match proposer.phase {
             Phase::Done | Phase::GaveUp => {}
-            Phase::Waiting if proposer.ballot == 0 && start_delay > Micros::ZERO => {
+            Phase::Waiting if proposer.ballot == NO_BALLOT && start_delay > Micros::ZERO => {
                 ctx.set_timer(Timer::Backoff, start_delay);
             }
-            _ => self.prepare(proposer, 0, ctx),
+            _ => self.prepare(proposer, None, ctx),
         }
     }
 
     /// Starts a ballot higher than any seen so far. `preempted_by` is the ballot that preempted
-    /// the last attempt, or 0.
+    /// the last attempt, if one did.
     pub(super) fn prepare(
         &self,
         proposer: &mut Proposer,
-        preempted_by: Ballot,
+        preempted_by: Option<Ballot>,
         ctx: &mut Context<'_, Self>,
     ) {
         let params = self.params();
+        let preempted_by = preempted_by.unwrap_or(NO_BALLOT);
+
         if proposer.attempts >= params.max_ballots {
             proposer.phase = Phase::GaveUp;
             ctx.cancel_timer(Timer::Timeout);
@@ -303,7 +305,7 @@ impl Paxos {
         proposer.ballot = ballot.max(promised);
         let max_backoff = self.params().max_backoff;
         if max_backoff == Micros::ZERO {
-            return self.prepare(proposer, promised, ctx);
+            return self.prepare(proposer, Some(promised), ctx);
         }
 
         let backoff = Micros::from_signed(ctx.random().between(0, max_backoff.signed()));

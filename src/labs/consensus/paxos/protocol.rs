@@ -118,7 +118,7 @@ impl Protocol for Paxos {
 
     fn on_timer(&self, node: &mut Node, _timer: Timer, ctx: &mut Context<'_, Self>) {
         if let Node::Proposer(proposer) = node {
-            self.prepare(proposer, 0, ctx);
+            self.prepare(proposer, None, ctx);
         }
     }
 

@@ -8,7 +8,7 @@ use super::note::Note;
 use super::params::Params;
 use super::proposer::Phase;
 use super::protocol::{Node, Paxos};
-use super::{Ballot, FIRST_SLOT, Metric, Proposal, Proposals, Slot, Value};
+use super::{Ballot, FIRST_SLOT, Metric, NO_BALLOT, Proposal, Proposals, Slot, Value};
 use hb_sim::protocol::{Cluster, Event, NodeId};
 use hb_sim::{Entry, History, Micros, choices};
 
@@ -66,7 +66,7 @@ impl BallotSummary {
         }
     }
 
-    /// Records an acceptor's responses. Later duplicates have no effect.
+    /// Records an acceptor's responses. The first response to a prepare stands.
     fn record(&mut self, index: usize, responses: AcceptorResponses, majority: usize) {
         if let Some(existing) = self.responses.get_mut(index) {
             existing.prepare = existing.prepare.or(responses.prepare);
@@ -160,8 +160,11 @@ choices! {
 
 fn chosen(world: &Cluster<Paxos>) -> Chosen {
     let values = chosen_values(world, FIRST_SLOT);
+    if values.len() > 1 {
+        return Chosen::Several;
+    }
+
     match values.first().and_then(|value| value.proposer()) {
-        _ if values.len() > 1 => Chosen::Several,
         None => Chosen::Nothing,
         Some(1) => Chosen::Gold,
         Some(2) => Chosen::Blue,
@@ -308,7 +311,7 @@ pub(super) fn describe_node(params: &Params, node: &Node) -> String {
         },
         Node::Acceptor(acceptor) => {
             let promised = match acceptor.promised {
-                0 => "–".to_owned(),
+                NO_BALLOT => "–".to_owned(),
                 ballot => ballot.to_string(),
             };
             let accepted = match (params.slots, acceptor.accepted.get(&FIRST_SLOT)) {

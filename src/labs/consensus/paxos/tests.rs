@@ -73,8 +73,8 @@ fn rejected_ballot_can_still_be_chosen() {
     });
     assert_eq!(votes.count(), 2, "{transcript}");
 
-    let rejection = transcript.lines().position(|line| line.contains("preempted"));
-    let chosen = transcript.lines().position(|line| line.contains("it is chosen"));
+    let rejection = transcript.lines().position(|line| line.contains("preempted")).unwrap();
+    let chosen = transcript.lines().position(|line| line.contains("it is chosen")).unwrap();
     assert!(rejection < chosen, "{transcript}");
 }
 

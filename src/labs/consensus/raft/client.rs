@@ -60,6 +60,11 @@ impl Client {
             operations: ChunkedVec::default(),
         }
     }
+
+    /// Returns the operation that is waiting for a response, if any.
+    fn outstanding_op(&self) -> Option<ClientOp> {
+        self.attempt.and(self.operations.last()).map(|operation| operation.op)
+    }
 }
 
 /// The kind of operation to start. The client picks the key and the value.
@@ -105,8 +110,8 @@ impl Raft {
         server: Option<NodeId>,
         ctx: &mut Context<'_, Self>,
     ) -> Decision {
-        if let (Some(last), Some(_)) = (client.operations.last(), client.attempt) {
-            return Decision::ClientBusy(last.op);
+        if let Some(op) = client.outstanding_op() {
+            return Decision::ClientBusy(op);
         }
 
         let key = cast::<u8>(client.serial % self.params().keys);
@@ -121,15 +126,21 @@ impl Raft {
         client.operations.push(Operation { op, invoked_at: ctx.now(), outcome: None });
 
         client.leader_hint = server.unwrap_or(client.leader_hint);
-        client.attempt = Some(1);
-        self.send_request(client, op, ctx);
+        self.send_request(client, op, 1, ctx);
         Decision::RequestSent(op, client.leader_hint)
     }
 
-    /// Sends the current attempt to the presumed leader and restarts the request timer.
-    fn send_request(&self, client: &Client, op: ClientOp, ctx: &mut Context<'_, Self>) {
+    /// Sends an attempt, counting from 1, to the presumed leader and restarts the request timer.
+    fn send_request(
+        &self,
+        client: &mut Client,
+        op: ClientOp,
+        attempt: u32,
+        ctx: &mut Context<'_, Self>,
+    ) {
+        client.attempt = Some(attempt);
+
         let serial = client.serial;
-        let attempt = client.attempt.unwrap_or(1);
         ctx.set_timer(Timer::Request, self.params().client_timeout);
         ctx.send(client.leader_hint, Message::Request { serial, attempt, op });
     }
@@ -141,13 +152,12 @@ impl Raft {
         to: NodeId,
         ctx: &mut Context<'_, Self>,
     ) -> Decision {
-        let Some(Operation { op, .. }) = client.operations.last().copied() else {
+        let Some((op, attempt)) = client.outstanding_op().zip(client.attempt) else {
             return Decision::IgnoredStale;
         };
 
         client.leader_hint = to;
-        client.attempt = client.attempt.map(|attempt| attempt.saturating_add(1));
-        self.send_request(client, op, ctx);
+        self.send_request(client, op, attempt.saturating_add(1), ctx);
         Decision::RequestRetried(op, to)
     }
 
@@ -157,10 +167,6 @@ impl Raft {
         client: &mut Client,
         ctx: &mut Context<'_, Self>,
     ) -> Decision {
-        if client.attempt.is_none() {
-            return Decision::IgnoredStale;
-        }
-
         let next = client.leader_hint.saturating_add(1);
         let exists = usize::from(next) < usize::from(S1) + self.server_count();
         self.retry_request(client, if exists { next } else { S1 }, ctx)
@@ -183,9 +189,8 @@ impl Raft {
                 return self.retry_request(client, leader, ctx);
             }
             ClientResponse::NotLeader(None) => {
-                let pending = client.operations.last();
-                return pending
-                    .map_or(Decision::IgnoredStale, |last| Decision::AwaitingLeader(last.op));
+                let outstanding = client.outstanding_op();
+                return outstanding.map_or(Decision::IgnoredStale, Decision::AwaitingLeader);
             }
             ClientResponse::Written(index) => (None, index),
             ClientResponse::Value(_, value, index) => (Some(value), index),

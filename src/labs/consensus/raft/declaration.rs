@@ -369,22 +369,30 @@ const SYMPTOMS: &[Symptom] = &[
         .observation("The new leader is missing the entry because voters didn’t compare logs."),
 ];
 
-pub(super) const WRITE: ActionKind = ActionKind::new("write", "Write", TargetKind::Node)
+// Action IDs have their own constants so that they can be used as patterns.
+pub(super) const WRITE_ACTION: &str = "write";
+pub(super) const READ_ACTION: &str = "read";
+pub(super) const TIMEOUT_ACTION: &str = "timeout";
+pub(super) const MEMBERS_ACTION: &str = "members";
+pub(super) const TRANSFER_ACTION: &str = "transfer";
+
+pub(super) const WRITE: ActionKind = ActionKind::new(WRITE_ACTION, "Write", TargetKind::Node)
     .help(
         "A client writes its next value. If you select a server, the client tries that one first.",
     )
     .by_client()
     .auto_routed();
 
-const READ: ActionKind = ActionKind::new("read", "Read", TargetKind::Node)
+const READ: ActionKind = ActionKind::new(READ_ACTION, "Read", TargetKind::Node)
     .help("A client sends a read. If you select a server, the client tries that one first.")
     .by_client()
     .auto_routed();
 
-pub(super) const TIMEOUT: ActionKind = ActionKind::new("timeout", "Time out", TargetKind::Node)
-    .help("The server’s election timer expires now, and it starts an election.");
+pub(super) const TIMEOUT: ActionKind =
+    ActionKind::new(TIMEOUT_ACTION, "Time out", TargetKind::Node)
+        .help("The server’s election timer expires now, and it starts an election.");
 
-const MEMBERS: ActionKind = ActionKind::new("members", "Change members", TargetKind::Node)
+const MEMBERS: ActionKind = ActionKind::new(MEMBERS_ACTION, "Change members", TargetKind::Node)
     .help("Asks the leader to change the cluster membership.")
     .with_amount(
         Parameter::count("members", "New members", (0, 123_456_789), 1_234)
@@ -393,14 +401,15 @@ const MEMBERS: ActionKind = ActionKind::new("members", "Change members", TargetK
     .with_node_digits(NodeDigits { first: S1, multiple: true })
     .auto_routed();
 
-const TRANSFER: ActionKind = ActionKind::new("transfer", "Transfer leadership", TargetKind::Node)
-    .help("The leader transfers leadership to another server.")
-    .with_amount(
-        Parameter::count("to", "Target server", (1, 9), 2)
-            .help("The number of the server that should become leader."),
-    )
-    .with_node_digits(NodeDigits { first: S1, multiple: false })
-    .auto_routed();
+const TRANSFER: ActionKind =
+    ActionKind::new(TRANSFER_ACTION, "Transfer leadership", TargetKind::Node)
+        .help("The leader transfers leadership to another server.")
+        .with_amount(
+            Parameter::count("to", "Target server", (1, 9), 2)
+                .help("The number of the server that should become leader."),
+        )
+        .with_node_digits(NodeDigits { first: S1, multiple: false })
+        .auto_routed();
 
 /// All user actions: the lab's own plus every fault.
 const ACTIONS: &[ActionKind] = &faults::with::<25>(&[WRITE, READ, TIMEOUT, MEMBERS, TRANSFER]);

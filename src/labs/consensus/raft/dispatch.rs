@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 
 use super::Raft;
 use super::client::Client;
+use super::declaration::{MEMBERS_ACTION, READ_ACTION, TRANSFER_ACTION, WRITE_ACTION};
 use super::reachability::are_connected;
 use super::report::{clients, is_up, leader};
 use super::roster::S1;
@@ -15,8 +16,10 @@ use hb_sim::protocol::{Cluster, NodeId};
 pub(super) fn route_action(world: &Cluster<Raft>, action: &Action) -> NodeId {
     let target = action.on.node();
     match action.kind {
-        "write" | "read" if target >= S1 => client_for(world, target),
-        "members" | "transfer" if target < S1 => leader(world).map_or(target, |(node, _)| node),
+        WRITE_ACTION | READ_ACTION if target >= S1 => client_for(world, target),
+        MEMBERS_ACTION | TRANSFER_ACTION if target < S1 => {
+            leader(world).map_or(target, |(node, _)| node)
+        }
         _ => target,
     }
 }

@@ -96,6 +96,7 @@ impl Downtime {
             return String::new();
         }
 
+        // Compare the rounded values, so that the sentence never gives the same number twice.
         let duration = format_rounded(self.duration);
         let election = format_rounded(self.election_duration);
         if election == duration {

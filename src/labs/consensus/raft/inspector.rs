@@ -149,10 +149,11 @@ fn message_fields(envelope: &Envelope<Raft>) -> InspectorFields {
             ],
         ),
         Message::AppendAccepted { term, match_index, .. } => {
-            append_response_fields(*term, true, ("match index", *match_index))
+            append_response_fields(*term, true, Some(("match index", *match_index)))
         }
         Message::AppendRejected { term, next, .. } => {
-            append_response_fields(*term, false, ("next index", *next))
+            let hint = (*next != STALE_TERM).then_some(("next index", *next));
+            append_response_fields(*term, false, hint)
         }
         Message::Request { serial, op, .. } => request_fields(from(), *serial, *op),
         Message::Reply { response, .. } => ("Client response", response_fields(*response)),
@@ -187,10 +188,10 @@ type TitledFields = (&'static str, Vec<(&'static str, String)>);
 fn append_response_fields(
     term: Term,
     success: bool,
-    (label, index): (&'static str, Index),
+    labeled_index: Option<(&'static str, Index)>,
 ) -> TitledFields {
     let mut fields = vec![("term", term.to_string()), ("success", success.to_string())];
-    if success || index != STALE_TERM {
+    if let Some((label, index)) = labeled_index {
         fields.push((label, index.to_string()));
     }
     ("AppendEntries response", fields)

@@ -308,8 +308,8 @@ fn just_completed(world: &Cluster<Raft>) -> Option<(NodeId, &Operation)> {
         return None;
     }
 
-    let (node, client) = find_client(world, event.node)?;
-    Some((node, client.operations.last()?))
+    let client = find_client(world, event.node)?;
+    Some((event.node, client.operations.last()?))
 }
 
 /// Checks that a read that just completed observed every operation that preceded it (§8).

@@ -6,9 +6,8 @@
 //! reads that bypass the log, and sessions) come from Ongaro's dissertation, *Consensus: Bridging
 //! Theory and Practice* (2014), cited as "dissertation".
 //!
-//! Servers apply entries as soon as they know they are committed, and disk writes are
-//! instantaneous. The commit index therefore doubles as the applied index, and there is no state
-//! between a write and its sync.
+//! Servers apply entries as soon as they know they are committed, so the commit index doubles as
+//! the applied index. Disk writes are instantaneous, except that a vote can take time to sync.
 
 mod chunked_vec;
 mod client;

@@ -105,9 +105,10 @@ fn describe_log_end(id: EntryId) -> String {
     }
 }
 
-/// Describes any decision. Those about elections are handled here, and the rest are delegated.
+/// Describes a decision without its side effects.
 fn describe_decision(decision: &Decision) -> String {
     match decision {
+        // Startup and elections.
         Decision::Started(term, last) if last.index == 0 => {
             format!("is a follower in term {term} with an empty log")
         }
@@ -146,8 +147,8 @@ fn describe_decision(decision: &Decision) -> String {
             describe_log_end(*theirs),
             describe_log_end(*own)
         ),
-        Decision::VoteDeniedStaleTerm(own, theirs) => {
-            format!("denies the vote: the current term is {own}, not {theirs}")
+        Decision::VoteDeniedStaleTerm(own_term, stale_term) => {
+            format!("denies the vote: the current term is {own_term}, not {stale_term}")
         }
         Decision::AlreadyVoted(node, term) => {
             format!("denies the vote: it already voted for {} in term {term}", node_name(*node))
@@ -170,13 +171,8 @@ fn describe_decision(decision: &Decision) -> String {
             Some(leader) => format!("is not the leader; redirects to {}", node_name(*leader)),
             None => "is not the leader and doesn’t know of one".to_owned(),
         },
-        other => describe_transfer(other).unwrap_or_else(|| describe_replication(other)),
-    }
-}
 
-/// Describes a decision about a leadership transfer.
-fn describe_transfer(decision: &Decision) -> Option<String> {
-    Some(match decision {
+        // Leadership transfer.
         Decision::TimeoutNowSent(target) => format!(
             "transfers leadership to {}, which is caught up, by sending TimeoutNow",
             node_name(*target)
@@ -202,15 +198,10 @@ fn describe_transfer(decision: &Decision) -> Option<String> {
         Decision::RedirectedToTransferee(target) => {
             format!("rejects requests while it transfers leadership to {}", node_name(*target))
         }
-        _ => return None,
-    })
-}
 
-/// Describes a decision about log replication.
-fn describe_replication(decision: &Decision) -> String {
-    match decision {
-        Decision::StaleLeaderRejected(theirs, own) => {
-            format!("rejects it: term {theirs} is stale, and the current term is {own}")
+        // Log replication.
+        Decision::StaleLeaderRejected(stale_term, own_term) => {
+            format!("rejects it: term {stale_term} is stale, and the current term is {own_term}")
         }
         Decision::LogMismatch(prev, Some(term), _) => {
             format!("rejects it: its entry {} is from term {term}, not {}", prev.index, prev.term)
@@ -247,6 +238,8 @@ fn describe_replication(decision: &Decision) -> String {
                 if *keeps_suffix { "keeps the entries after it" } else { "discards its own log" };
             format!("installs the snapshot up to entry {last} and {rest}")
         }
+
+        // A leader's handling of reads and writes.
         Decision::CommandAppended(index, entry_command) => {
             format!("appends {} at index {index}", describe_command(entry_command))
         }
@@ -267,6 +260,8 @@ fn describe_replication(decision: &Decision) -> String {
         Decision::ReadDeferred(index) => {
             format!("records read index {index} and confirms its leadership before responding")
         }
+
+        // Membership changes.
         Decision::ConfChangeStarted(members, joining) if joining.is_empty() => {
             format!("starts a membership change to {}", server_names(*members))
         }
@@ -278,13 +273,8 @@ fn describe_replication(decision: &Decision) -> String {
         Decision::ConfChangeRejected(error) => {
             format!("rejects the membership change: {}", describe_conf_change_error(*error))
         }
-        other => describe_client(other),
-    }
-}
 
-/// Describes a client's decision, or else an action that its node doesn't support.
-fn describe_client(decision: &Decision) -> String {
-    match decision {
+        // Clients.
         Decision::RequestSent(op, to) => format!("asks {} to {}", node_name(*to), op.describe()),
         Decision::RequestRetried(op, to) => {
             format!("retries, asking {} to {}", node_name(*to), op.describe())
@@ -299,9 +289,12 @@ fn describe_client(decision: &Decision) -> String {
             format!("{} is acknowledged after {}", format_key_value(*key, *value), span(*latency))
         }
         Decision::AwaitingLeader(op) => format!("will retry “{}” on another server", op.describe()),
-        _ => "ignores the action: only clients read and write, only servers start elections, and \
-              only the leader changes the membership"
-            .to_owned(),
+
+        Decision::Unsupported => {
+            "ignores the action: only clients read and write, only servers start elections, and \
+             only the leader changes the membership"
+                .to_owned()
+        }
     }
 }
 

@@ -56,6 +56,8 @@ pub struct SideEffects {
 }
 
 /// The decision a handler made. Terms and indices are the server's own unless stated otherwise.
+///
+/// The order of each variant's fields is part of the serialized events, whose digests are pinned.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 pub enum Decision {
     /// Started as a follower with this term and last entry.
@@ -78,7 +80,7 @@ pub enum Decision {
     VoteGranted(NodeId, EntryId, EntryId),
     /// Finished persisting a vote. Holds the candidate, unless a newer term has voided the vote.
     VotePersisted(Option<NodeId>),
-    /// Granted a pre-vote.
+    /// Granted the candidate a pre-vote. Holds its own last entry, then the candidate's.
     PreVoteGranted(NodeId, EntryId, EntryId),
     /// Denied a vote for a stale term. Holds its own term, then the candidate's.
     VoteDeniedStaleTerm(Term, Term),

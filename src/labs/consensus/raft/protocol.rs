@@ -1,7 +1,9 @@
 //! The [`Protocol`] implementation, which routes each event to its handler.
 
 use super::client::OperationKind;
-use super::declaration::WRITE;
+use super::declaration::{
+    MEMBERS_ACTION, READ_ACTION, TIMEOUT_ACTION, TRANSFER_ACTION, WRITE_ACTION,
+};
 use super::election::{VoteRequest, VoteResponse};
 use super::quorum::{Membership, Voters};
 use super::replication::Header;
@@ -190,12 +192,18 @@ impl Protocol for Raft {
                 Timer::CheckQuorum => self.check_quorum(server, step),
                 Timer::Transfer => self.abort_transfer(server),
                 Timer::VoteFsync => Self::send_persisted_vote(server, step),
-                _ => self.on_election_timeout(server, step),
+                Timer::Election => self.on_election_timeout(server, step),
+                Timer::Script | Timer::Request => Decision::Unsupported,
             }),
             Node::Client(client) => {
                 let decision = match timer {
                     Timer::Script => self.on_script_timer(client, ctx),
-                    _ => self.on_request_timeout(client, ctx),
+                    Timer::Request => self.on_request_timeout(client, ctx),
+                    Timer::Election
+                    | Timer::Heartbeat
+                    | Timer::CheckQuorum
+                    | Timer::Transfer
+                    | Timer::VoteFsync => Decision::Unsupported,
                 };
                 record_decision(ctx, decision);
             }
@@ -204,9 +212,9 @@ impl Protocol for Raft {
 
     fn on_action(&self, node: &mut Node, action: &Action, ctx: &mut Context<'_, Self>) {
         match (node, action.kind) {
-            (Node::Client(client), "write" | "read") => {
+            (Node::Client(client), WRITE_ACTION | READ_ACTION) => {
                 let server = Some(action.on.node()).filter(|node| *node >= S1);
-                let kind = if action.kind == WRITE.id {
+                let kind = if action.kind == WRITE_ACTION {
                     OperationKind::Write
                 } else {
                     OperationKind::Read
@@ -214,13 +222,13 @@ impl Protocol for Raft {
                 let decision = self.start_operation(client, kind, server, ctx);
                 record_decision(ctx, decision);
             }
-            (Node::Server(server), "timeout") => {
+            (Node::Server(server), TIMEOUT_ACTION) => {
                 run_step(ctx, |step| self.on_election_timeout(server, step));
             }
-            (Node::Server(server), "transfer") => {
+            (Node::Server(server), TRANSFER_ACTION) => {
                 run_step(ctx, |step| self.transfer_leadership(server, action.amount, step));
             }
-            (Node::Server(server), "members") => {
+            (Node::Server(server), MEMBERS_ACTION) => {
                 run_step(ctx, |step| self.propose_conf_change(server, action.amount, step));
             }
             _ => record_decision(ctx, Decision::Unsupported),

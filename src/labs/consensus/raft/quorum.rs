@@ -101,7 +101,8 @@ impl Voters {
         let (indices, _) = indices.split_at_mut(count);
         indices.sort_unstable();
 
-        // The servers at or above this position form a majority.
+        // The servers at or above this position form a majority. The set isn't empty, so the
+        // position exists.
         indices.get((count - 1) / 2).copied().unwrap_or(0)
     }
 

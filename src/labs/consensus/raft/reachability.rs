@@ -51,9 +51,9 @@ fn blocking_reason(world: &Cluster<Raft>, client: NodeId, to: NodeId) -> Option<
 }
 
 /// Returns `true` if messages can flow both ways between two nodes.
-pub(super) fn are_connected(world: &Cluster<Raft>, a: NodeId, b: NodeId) -> bool {
+pub(super) fn are_connected(world: &Cluster<Raft>, one: NodeId, other: NodeId) -> bool {
     let network = world.network();
-    a == b || (network.can_reach(a, b) && network.can_reach(b, a))
+    one == other || (network.can_reach(one, other) && network.can_reach(other, one))
 }
 
 #[cfg(test)]

@@ -62,9 +62,12 @@ impl Raft {
             return;
         }
 
-        // Until the leader knows where the logs diverge, it probes with empty requests.
+        // The previous entry isn't compacted, so it is missing only if a rival truncated this
+        // leader's log, which takes a disabled safety rule. No entry has term 0.
         let index = peer.next_index.saturating_sub(1);
         let prev = EntryId { term: log.term_at(index).unwrap_or(0), index };
+
+        // Until the leader knows where the logs diverge, it probes with empty requests.
         let entries = if peer.is_replicating {
             log.entries_from(peer.next_index, self.params().max_batch)
         } else {
@@ -343,10 +346,10 @@ impl Raft {
         self.finish_conf_change(server, step);
     }
 
-    /// Commits and immediately applies all entries up to `match_index`.
-    fn commit_and_apply(&self, server: &mut Server, match_index: Index, step: &mut Step<'_, '_>) {
+    /// Commits and immediately applies all entries up to `last`.
+    fn commit_and_apply(&self, server: &mut Server, last: Index, step: &mut Step<'_, '_>) {
         let first = server.commit_index.saturating_add(1);
-        for index in first..=match_index {
+        for index in first..=last {
             let Some(Entry { command, .. }) = server.log.get(index).copied() else {
                 break;
             };
@@ -384,10 +387,10 @@ impl Raft {
         };
 
         if let Some(pending) = leader_state.pending_write_mut(client)
-            && *pending == serial
+            && *pending == Some(serial)
             && let Some(index) = server.state_machine.applied_index(client, serial)
         {
-            *pending = 0;
+            *pending = None;
             let response = ClientResponse::Written(index);
             step.ctx.send(client, Message::Reply { serial, response });
         }

@@ -35,8 +35,8 @@ pub fn clients(world: &Cluster<Raft>) -> impl Iterator<Item = (NodeId, &Client)>
 }
 
 /// Returns the client with the given ID, if that node is a client.
-pub(super) fn find_client(world: &Cluster<Raft>, node: NodeId) -> Option<(NodeId, &Client)> {
-    clients(world).find(|(id, _)| *id == node)
+pub(super) fn find_client(world: &Cluster<Raft>, node: NodeId) -> Option<&Client> {
+    clients(world).find_map(|(id, client)| (id == node).then_some(client))
 }
 
 /// Returns the server with the given ID, if that node is a server.
@@ -191,7 +191,8 @@ pub(super) fn to_micros(reading: Reading) -> Micros {
 }
 
 /// Converts the client operations to a history for a linearizability checker. Entries in the
-/// initial logs become writes by other processes that never returned.
+/// initial logs become writes by other processes that never returned. Returns `None` if the
+/// operations don't form a valid history.
 pub fn operations(
     world: &Cluster<Raft>,
 ) -> Option<histories::History<register::Input, register::Output>> {

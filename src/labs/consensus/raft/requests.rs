@@ -57,10 +57,10 @@ impl Raft {
         if let Role::Leader(leader_state) = &mut server.role
             && let Some(pending) = leader_state.pending_write_mut(client)
         {
-            if *pending == serial {
+            if *pending == Some(serial) {
                 return Decision::AlreadyAppended;
             }
-            *pending = serial;
+            *pending = Some(serial);
         }
 
         let command = Command::Write(write);

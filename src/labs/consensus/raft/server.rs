@@ -76,8 +76,8 @@ pub struct LeaderState {
     pub lease_expiry: Option<Reading>,
     /// The reads waiting for their round to be acknowledged.
     pub pending_reads: Vec<PendingRead>,
-    /// The serial number of each client's outstanding write, or 0 if there is none.
-    pub pending_writes: [u32; CLIENT_COUNT],
+    /// The serial number of each client's outstanding write, if it has one.
+    pub pending_writes: [Option<u32>; CLIENT_COUNT],
     /// The membership to switch to once the joining servers have caught up.
     pub pending_members: Option<Voters>,
     /// The leadership transfer in progress. Client requests are rejected during a transfer.
@@ -179,7 +179,7 @@ impl LeaderState {
             lease_rounds: Vec::new(),
             lease_expiry: None,
             pending_reads: Vec::new(),
-            pending_writes: [0; CLIENT_COUNT],
+            pending_writes: [None; CLIENT_COUNT],
             pending_members: None,
             transfer: None,
             lease_revoked: false,
@@ -196,9 +196,9 @@ impl LeaderState {
         self.peers.get_mut(usize::from(node.checked_sub(S1)?))
     }
 
-    /// Returns the serial number of a client's outstanding write, which is 0 if there is none.
-    pub fn pending_write_mut(&mut self, client: NodeId) -> Option<&mut u32> {
-        self.pending_writes.get_mut(usize::from(client).saturating_sub(1))
+    /// Returns the slot for a client's outstanding write, or `None` if the node isn't a client.
+    pub fn pending_write_mut(&mut self, client: NodeId) -> Option<&mut Option<u32>> {
+        self.pending_writes.get_mut(usize::from(client).checked_sub(1)?)
     }
 
     /// Moves each server's progress to its permuted ID.

@@ -65,7 +65,7 @@ fn describe_leader(world: &Cluster<Raft>, downtime: &Downtime, detail: Detail) -
             if let Some(write_text) = failover::describe_in_flight_write(world, downtime) {
                 format!("{write_text} {headline}.{downtime_text}")
             } else {
-                let commit_text = describe_commit_status(world, (*node, *server));
+                let commit_text = describe_commit_status(world, *node, server);
                 format!("{headline}: {commit_text}.{downtime_text}")
             }
         }
@@ -124,7 +124,7 @@ fn next_timeout(world: &Cluster<Raft>) -> Option<Micros> {
 
 /// Describes the entries the leader knows are committed, then the most important fact about the
 /// rest.
-fn describe_commit_status(world: &Cluster<Raft>, (node, leader): (NodeId, &Server)) -> String {
+fn describe_commit_status(world: &Cluster<Raft>, node: NodeId, leader: &Server) -> String {
     let commit_index = leader.commit_index;
     let last = leader.log.last().index;
     let next = commit_index.saturating_add(1);
@@ -133,7 +133,7 @@ fn describe_commit_status(world: &Cluster<Raft>, (node, leader): (NodeId, &Serve
     let committed_text =
         (commit_index > 0).then(|| format!("{} committed", entries_are(1, commit_index)));
     let pending_text = if replicated > commit_index {
-        describe_uncommitted(world, (node, leader), (next, replicated))
+        describe_uncommitted(world, node, leader, next, replicated)
     } else if commit_index == last {
         return committed_text.unwrap_or_else(|| "its log is empty".to_owned());
     } else if committed_text.is_none() {
@@ -151,8 +151,10 @@ fn describe_commit_status(world: &Cluster<Raft>, (node, leader): (NodeId, &Serve
 /// Describes entries that are on a majority but that the leader doesn't know are committed.
 fn describe_uncommitted(
     world: &Cluster<Raft>,
-    (node, leader): (NodeId, &Server),
-    (first, last): (Index, Index),
+    node: NodeId,
+    leader: &Server,
+    first: Index,
+    last: Index,
 ) -> String {
     let leader_name = node_name(node);
     let entries = entries_are(first, last);

@@ -71,7 +71,13 @@ pub(super) fn permute_message(message: &mut Message, permutation: &Permutation) 
         Message::Reply { response: ClientResponse::NotLeader(Some(leader)), .. } => {
             *leader = permutation.apply(*leader);
         }
-        _ => {}
+        Message::RequestVote { .. }
+        | Message::VoteResponse { .. }
+        | Message::AppendAccepted { .. }
+        | Message::AppendRejected { .. }
+        | Message::TimeoutNow { .. }
+        | Message::Request { .. }
+        | Message::Reply { .. } => {}
     }
 }
 
@@ -80,7 +86,7 @@ fn permute_command(command: Command, permutation: &Permutation) -> Command {
         Command::ConfChange(membership) => {
             Command::ConfChange(permute_members(membership, permutation))
         }
-        other => other,
+        Command::Noop | Command::Write(_) => command,
     }
 }
 

@@ -1,6 +1,7 @@
 //! Single-run tests of the protocol. Multi-seed elections and random faults are tested in
 //! `tests/it/references/`.
 
+use super::log::Index;
 use super::report::{leader, operations, servers};
 use super::*;
 use hb_sim::export::Format;
@@ -134,8 +135,8 @@ fn rejoining_server_deposes_leader_without_pre_vote() {
     assert_eq!(metric("scenario=prevote", Metric::Term), 1);
     assert!(metric("scenario=rejoin", Metric::Term) > 2);
 
-    let wins = |text| (metric(text, Metric::Elected), metric(text, Metric::Leader));
-    assert_eq!(wins("scenario=prevote"), (1, 1));
+    assert_eq!(metric("scenario=prevote", Metric::Elected), 1);
+    assert_eq!(metric("scenario=prevote", Metric::Leader), 1);
     assert!(metric("scenario=rejoin", Metric::Elected) > 1);
 }
 
@@ -216,12 +217,21 @@ fn joint_consensus_replaces_servers_and_leader() {
 
 #[test]
 fn lagging_follower_receives_snapshot() {
+    // Writes continue to the end, and a follower learns of a commit only from the next append. It
+    // can therefore miss one commit that isn't announced yet, and one whose append is in flight.
+    const MAX_COMMIT_LAG: Index = 2;
+    // The scenario's `snapshot` parameter.
+    const SNAPSHOT_THRESHOLD: Index = 5;
+
     assert!(metric("scenario=snapshot", Metric::Snapshots) > 0);
 
     let history = simulate("scenario=snapshot");
     let committed: Vec<_> =
         servers(history.last()).map(|(_, server)| server.commit_index).collect();
-    assert!(committed.iter().all(|commit| *commit + 2 >= committed[0]), "{committed:?}");
+    let highest = *committed.iter().max().unwrap();
+    let lowest = *committed.iter().min().unwrap();
+    assert!(lowest > SNAPSHOT_THRESHOLD, "{committed:?}");
+    assert!(highest - lowest <= MAX_COMMIT_LAG, "{committed:?}");
 }
 
 #[test]
@@ -233,7 +243,11 @@ fn history_is_linearizable_without_local_reads() {
 
         let checked =
             histories::check(&Register::default(), &parsed, histories::SearchLimits::default());
-        matches!(checked.verdict, histories::Verdict::Linearizable(_))
+        match checked.verdict {
+            histories::Verdict::Linearizable(_) => true,
+            histories::Verdict::NotLinearizable(_) => false,
+            histories::Verdict::Unknown(_) => panic!("the search reached its limit"),
+        }
     };
 
     assert!(check("scenario=crash;reads=20ms;keys=2"));

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::params::Site;
+use super::params::{MergeStrategy, Site};
 use hb_sim::Micros;
 
 /// The default opening balance, in dollars. It covers one payment but not two.
@@ -43,14 +43,15 @@ impl Account {
         self.timestamp = now;
     }
 
-    /// Merges another replica into this one: the union of their payments if `merge_payments` is
-    /// set, and last write wins otherwise.
-    pub fn merge(&mut self, other: Self, merge_payments: bool) {
-        if merge_payments {
-            self.paid = std::array::from_fn(|site| self.paid[site].max(other.paid[site]));
-            self.timestamp = self.timestamp.max(other.timestamp);
-        } else if other.timestamp > self.timestamp {
-            *self = other;
+    /// Merges another replica into this one.
+    pub fn merge(&mut self, other: Self, strategy: MergeStrategy) {
+        match strategy {
+            MergeStrategy::Union => {
+                self.paid = std::array::from_fn(|site| self.paid[site].max(other.paid[site]));
+                self.timestamp = self.timestamp.max(other.timestamp);
+            }
+            MergeStrategy::Lww if other.timestamp > self.timestamp => *self = other,
+            MergeStrategy::Lww => {}
         }
     }
 }

@@ -7,7 +7,7 @@ use std::collections::VecDeque;
 
 use super::account::{Account, PRICE};
 use super::event::{ClientRequest, Envelope, Event, Message, Reply, Scheduled};
-use super::params::{LINKS, LinkState, Params, QuorumRule, Site};
+use super::params::{LINKS, LinkState, Params, QuorumRule, ScriptedRequest, Site};
 use hb_sim::{Micros, Queue};
 
 /// When the script's first request starts.
@@ -105,7 +105,8 @@ impl Bank {
     pub(super) fn step(&mut self, scheduled: Scheduled) -> Option<Event> {
         match scheduled {
             Scheduled::Request => {
-                let (site, is_payment) = *self.params.script().get(self.script_position)?;
+                let ScriptedRequest { site, is_payment } =
+                    *self.params.script().get(self.script_position)?;
                 self.script_position += 1;
                 self.submit(Submission { site, is_payment, is_scripted: true })
             }
@@ -261,6 +262,8 @@ impl Bank {
     fn pay(&mut self, site: Site) -> Account {
         let started_at = self.queue.now();
         let received = Site::ALL.map(|other| other == site);
+
+        // Only the first payment is tracked.
         self.propagation.get_or_insert(Propagation {
             site,
             started_at,
@@ -282,13 +285,15 @@ impl Bank {
         match self.quorum_rule(&request) {
             QuorumRule::MajorityOrLocal if self.round.is_write => self.finish_request(Reply::Paid),
             QuorumRule::MajorityOrLocal => self.decide(),
-            _ if self.round.is_write => {
+            QuorumRule::Majority | QuorumRule::All if self.round.is_write => {
                 // The client gets an error, but the payment stays on its site's replica.
                 self.true_balance += PRICE;
                 self.in_doubt += PRICE;
                 self.finish_request(Reply::Error)
             }
-            _ => self.finish_request(Reply::Error),
+            QuorumRule::Majority | QuorumRule::All => self.finish_request(Reply::Error),
+            // A local request waits for no replies, so it sets no timeout.
+            QuorumRule::Local => None,
         }
     }
 
@@ -348,7 +353,7 @@ impl Bank {
 
     /// Merges `account` into a site's replica, and tracks how far the first payment has spread.
     fn merge_into(&mut self, site: Site, account: Account) {
-        self.replicas[site.index()].merge(account, self.params.merge_payments);
+        self.replicas[site.index()].merge(account, self.params.merge_strategy);
 
         if let Some(propagation) = &mut self.propagation
             && account.includes_payment(propagation.site)

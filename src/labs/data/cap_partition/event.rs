@@ -30,7 +30,8 @@ pub struct ClientRequest {
     pub started_at: Micros,
     /// The latency in whole milliseconds and the response, or `None` while pending.
     pub response: Option<(Micros, Reply)>,
-    /// The balance that the site acted on, in dollars.
+    /// The balance that the site acted on, in dollars. This and `true_balance` are 0 until the
+    /// site has read enough replicas, so they stay 0 if that read fails.
     pub observed_balance: i64,
     /// The balance that a single copy would have had at that time.
     pub true_balance: i64,

@@ -5,7 +5,7 @@ use serde::Serialize;
 use super::account::OPENING_BALANCE;
 use hb_sim::{Config, Micros, Param, Parameter, Unit, choices, parameters};
 
-/// The three links, each with its parameter ID and its western and eastern ends.
+/// The three links, each with its parameter and its western and eastern ends.
 pub const LINKS: [(Param<LinkState>, Site, Site); 3] = [
     (WEST_NORTH, Site::West, Site::North),
     (NORTH_EAST, Site::North, Site::East),
@@ -35,6 +35,11 @@ impl Site {
     /// Returns the site with a node number from 1 to 3.
     pub fn from_node(node: u16) -> Option<Self> {
         Self::ALL.get(usize::from(node.checked_sub(1)?)).copied()
+    }
+
+    /// Returns the site's node number, from 1 to 3.
+    pub const fn node(self) -> u16 {
+        self as u16 + 1
     }
 
     /// Returns the display name.
@@ -68,6 +73,15 @@ impl QuorumRule {
     }
 }
 
+/// A request in the script.
+#[derive(Clone, Copy, Debug)]
+pub struct ScriptedRequest {
+    /// The client's site.
+    pub site: Site,
+    /// Whether the request is a payment rather than a read.
+    pub is_payment: bool,
+}
+
 /// The parameters of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Params {
@@ -91,8 +105,8 @@ pub struct Params {
     pub east_pays: bool,
     /// Whether the partition heals, after which every client reads again.
     pub heals: bool,
-    /// Whether replicas merge by taking the union of payments rather than by last write wins.
-    pub merge_payments: bool,
+    /// How a site reconciles its replica with another.
+    pub merge_strategy: MergeStrategy,
 }
 
 impl Params {
@@ -110,18 +124,21 @@ impl Params {
             is_scripted: config.get(SCRIPTED),
             east_pays: config.get(EAST_PAYS),
             heals: config.get(HEALS),
-            merge_payments: config.get(MERGE) == MergeStrategy::Union,
+            merge_strategy: config.get(MERGE),
         }
     }
 
-    /// Returns the scripted requests in order, each as a site and whether it is a payment.
-    pub fn script(&self) -> Vec<(Site, bool)> {
-        let mut script = vec![(Site::West, true), (Site::North, false), (Site::East, false)];
+    /// Returns the scripted requests in order.
+    pub fn script(&self) -> Vec<ScriptedRequest> {
+        let pay = |site| ScriptedRequest { site, is_payment: true };
+        let read = |site| ScriptedRequest { site, is_payment: false };
+
+        let mut script = vec![pay(Site::West), read(Site::North), read(Site::East)];
         if self.east_pays {
-            script.push((Site::East, true));
+            script.push(pay(Site::East));
         }
         if self.heals {
-            script.extend(Site::ALL.map(|site| (site, false)));
+            script.extend(Site::ALL.map(read));
         }
         script
     }

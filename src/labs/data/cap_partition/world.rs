@@ -1,5 +1,6 @@
 //! The `World` implementation for the bank.
 
+use super::actions::{HEAL_ACTION, ISOLATE_ACTION, PAY_ACTION, READ_ACTION};
 use super::bank::{Bank, Submission};
 use super::declaration::LAB;
 use super::event::{Event, Scheduled};
@@ -36,11 +37,13 @@ impl World for Bank {
 
     fn apply_action(&mut self, action: &Action) -> Option<Event> {
         let event = match (action.kind, Site::from_node(action.on.node())) {
-            (kind @ ("pay" | "read"), Some(site)) => {
-                self.submit(Submission { site, is_payment: kind == "pay", is_scripted: false })?
-            }
-            ("isolate", Some(site)) if !self.is_isolated(site) => self.isolate(site),
-            ("heal", _) if self.is_partitioned() => self.heal(),
+            (kind @ (PAY_ACTION | READ_ACTION), Some(site)) => self.submit(Submission {
+                site,
+                is_payment: kind == PAY_ACTION,
+                is_scripted: false,
+            })?,
+            (ISOLATE_ACTION, Some(site)) if !self.is_isolated(site) => self.isolate(site),
+            (HEAL_ACTION, _) if self.is_partitioned() => self.heal(),
             _ => return None,
         };
         self.follows_script = false;

@@ -14,8 +14,6 @@ use super::order::{Model, Predecessors, transitive_closure};
 pub struct Conflict {
     /// A minimal such set, including the write that each read observed.
     pub operations: OpSet,
-    /// The client for which no order exists, in per-client models.
-    pub client: usize,
     /// A cycle in which each edge ends where the next starts. Empty if a read returns a value that
     /// was never written, or if no single cycle shows the conflict.
     pub cycle: Vec<Edge>,
@@ -65,7 +63,7 @@ impl Conflict {
         let client = model.violating_client(ops, operations)?;
         let visible = model.visible_to(ops, operations, client);
         let cycle = find_cycle(model, ops, operations, visible);
-        Some(Self { operations, client, cycle })
+        Some(Self { operations, cycle })
     }
 }
 

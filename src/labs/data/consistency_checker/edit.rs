@@ -42,7 +42,8 @@ pub enum Edit {
 }
 
 impl Edit {
-    /// Returns the edited history, or `None` if the operation doesn't exist.
+    /// Returns the edited history, or `None` if the operation doesn't exist or the edit changes
+    /// the result of a write.
     pub fn apply(self, ops: &[Operation]) -> Option<Vec<Operation>> {
         let mut edited = ops.to_vec();
 

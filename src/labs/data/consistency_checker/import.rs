@@ -148,7 +148,8 @@ fn read<M: EdnNotation>(text: &str) -> Result<ParsedHistory<M::Input, M::Output>
     }
 
     // A history whose operations all failed is valid, even though the parser drops them.
-    if parsed.lines.is_empty() && !text.contains(":invoke") {
+    let has_invocation = [":invoke", "\"invoke\""].into_iter().any(|tag| text.contains(tag));
+    if parsed.lines.is_empty() && !has_invocation {
         return Err(ParseError::new(
             1,
             "the file has no operations",
@@ -235,6 +236,8 @@ fn report_violation<M: EdnNotation + ReadsFrom>(
     let ops = parsed.history.operations();
     let total = format_thousands(ops.len() as u64);
     let reason = match evidence.len() {
+        // No witness was found, but the verdict doesn't depend on one.
+        0 => "fits no order".to_owned(),
         1 => "sees a value that nothing had written".to_owned(),
         count => format!("fits no order, as {count} of the {total} operations prove"),
     };

@@ -21,6 +21,7 @@ pub(super) fn verdict(model: Model, ops: &[Operation], subset: OpSet, client: us
     }
 
     let explanation = if model.is_per_client() {
+        // With no conflict, the model allows the history, so every client has an order.
         let order = model.find_order(ops, subset, client).unwrap_or_default();
         let steps: Vec<_> = order.iter().map(|index| ops[*index].notation()).collect();
         let order = if steps.is_empty() { "empty".to_owned() } else { steps.join(", ") };

@@ -22,7 +22,8 @@ pub struct Anomaly {
 }
 
 impl Anomaly {
-    /// Finds a violation of a session guarantee among the operations in `subset`.
+    /// Finds a violation of a session guarantee among the operations in `subset`. Returns `None`
+    /// for a model that isn't a session guarantee.
     pub fn find(guarantee: Model, ops: &[Operation], subset: OpSet) -> Option<Self> {
         let ops: Vec<Operation> = subset.indices().map(|index| ops[index]).collect();
         ops.iter().filter(|op| !op.is_write).find_map(|&read| {
@@ -94,6 +95,7 @@ impl Anomaly {
                 return format!("{client} reads {first} and then the older {second}");
             }
             Model::MonotonicWrites => "written",
+            // `find` reports only session guarantees, which leaves writes follow reads.
             _ => "read",
         };
         format!(

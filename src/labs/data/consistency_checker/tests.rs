@@ -7,7 +7,7 @@ use proptest::prelude::*;
 use super::conflict::Conflict;
 use super::edit::Edit;
 use super::import::{self, Report, Request, Verdict};
-use super::operation::{count_changes, delay_reads, encode, parse};
+use super::operation::{MAX_OPERATIONS, count_changes, delay_reads, encode, parse};
 use super::{LAB, Model, OpSet};
 use hb_sim::Run;
 
@@ -60,7 +60,8 @@ fn each_anomaly_violates_its_session_guarantee() {
 
 #[test]
 fn rejects_invalid_input() {
-    let too_many: Vec<_> = (0..33).map(|step| format!("a:rx0:{step}0-{step}5")).collect();
+    let too_many: Vec<_> =
+        (0..=MAX_OPERATIONS).map(|step| format!("a:rx0:{step}0-{step}5")).collect();
     for (input, reason) in [
         ("a:wé1:0-9", "isn’t an operation"),
         ("a:wx1:9-0", "isn’t an operation"),
@@ -184,12 +185,12 @@ proptest! {
         for edit in edits {
             ops = edit.apply(&ops).unwrap_or(ops);
         }
-        ops.truncate(super::operation::MAX_OPERATIONS);
+        ops.truncate(MAX_OPERATIONS);
         prop_assert_eq!(&parse(&encode(&ops)).unwrap(), &ops);
 
         let all = OpSet::matching(&ops, |_| true);
         for model in Model::ALL {
-            let Some(Conflict { operations, cycle, .. }) = Conflict::find(model, &ops, all) else {
+            let Some(Conflict { operations, cycle }) = Conflict::find(model, &ops, all) else {
                 if !model.is_session_guarantee() {
                     prop_assert!(model.find_order(&ops, all, 0).is_some());
                 }

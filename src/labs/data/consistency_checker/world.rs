@@ -144,6 +144,7 @@ impl World for Checker {
     }
 
     fn describe(&self, event: &Event) -> String {
+        // Every event of this run refers to one of its operations.
         let Some(op) = self.operations.get(event.operation) else {
             return String::new();
         };

@@ -116,6 +116,7 @@ impl Cart {
                 vector::merge(&mut seen, &other_seen);
                 Self::OrSet(tags, seen)
             }
+            // An LWW register ignores a write that isn't newer. Types never differ within a run.
             _ => *self,
         };
     }

@@ -152,6 +152,7 @@ impl Counter {
                 }
                 merge_max(used, other_used);
             }
+            // An LWW register ignores a write that isn't newer. Types never differ within a run.
             _ => {}
         }
     }

@@ -39,11 +39,19 @@ pub(super) const ADD_ITEM_IDS: [&str; 3] = ["put-milk", "put-eggs", "put-bread"]
 /// The IDs of the actions that remove each item.
 pub(super) const REMOVE_ITEM_IDS: [&str; 3] = ["take-milk", "take-eggs", "take-bread"];
 
+// Action IDs have their own constants so that they can be used as patterns.
+pub(super) const SEND_ACTION: &str = "send";
+pub(super) const RESEND_ACTION: &str = "repeat";
+pub(super) const PARTITION_ACTION: &str = "line";
+pub(super) const TRANSFER_ACTION: &str = "transfer";
+pub(super) const INCREMENT_ACTION: &str = "add";
+pub(super) const DECREMENT_ACTION: &str = "subtract";
+
 const AMOUNT: Parameter =
     Parameter::count("amount", "Amount", (1, 100), 1).help("size of the change");
 
 pub(super) const TRANSFER: ActionKind =
-    ActionKind::new("transfer", "Transfer rights", TargetKind::Link)
+    ActionKind::new(TRANSFER_ACTION, "Transfer rights", TargetKind::Link)
         .help("Gives part of this phone’s share of a bounded counter to another phone.")
         .with_amount(AMOUNT);
 
@@ -55,17 +63,17 @@ pub(super) const TYPE: ActionKind = ActionKind::new("type", "Edit text", TargetK
     );
 
 const ACTIONS: &[ActionKind] = &[
-    ActionKind::new("send", "Send", TargetKind::Link)
+    ActionKind::new(SEND_ACTION, "Send", TargetKind::Link)
         .help("Delivers one message, even during a partition."),
-    ActionKind::new("repeat", "Resend", TargetKind::Link)
+    ActionKind::new(RESEND_ACTION, "Resend", TargetKind::Link)
         .help("Delivers a duplicate of the last message sent in this direction."),
-    ActionKind::new("line", "Partition or heal", TargetKind::None).help(
+    ActionKind::new(PARTITION_ACTION, "Partition or heal", TargetKind::None).help(
         "While connected, each edit is sent immediately. When a partition heals, all phones sync.",
     ),
-    ActionKind::new("add", "Increment", TargetKind::Node)
+    ActionKind::new(INCREMENT_ACTION, "Increment", TargetKind::Node)
         .help("Adds likes or deposits money.")
         .with_amount(AMOUNT),
-    ActionKind::new("subtract", "Decrement", TargetKind::Node)
+    ActionKind::new(DECREMENT_ACTION, "Decrement", TargetKind::Node)
         .help("Removes likes or withdraws money.")
         .with_amount(AMOUNT),
     add_item_action(0, "Add milk"),

@@ -117,8 +117,11 @@ fn wrong_value(replicas: &Replicas) -> Option<String> {
     replicas.phones().iter().enumerate().find_map(|(index, phone)| {
         let actual = phone.state.value();
         let expected = replicas.expected_value(phone);
+        if actual == expected {
+            return None;
+        }
+
         let message = match (&actual, &expected) {
-            _ if actual == expected => return None,
             (&Value::Number(actual), &Value::Number(expected)) => {
                 describe_wrong_count(replicas.data(), actual, expected)
             }

@@ -70,8 +70,11 @@ pub fn increment_label(message: &State) -> Option<String> {
 /// Returns `n1 shows 13`, or `Both show 13` if all phones have the same edits and value.
 pub fn describe_value(replicas: &Replicas, index: usize) -> String {
     let value = replicas.data().format_value(replicas.phones()[index].state.value());
+    if !is_converged(replicas) {
+        return format!("n{} shows {value}", index + 1);
+    }
+
     match replicas.phones().len() {
-        _ if !is_converged(replicas) => format!("n{} shows {value}", index + 1),
         2 => format!("Both show {value}"),
         _ => format!("All three show {value}"),
     }

@@ -5,7 +5,10 @@
 //! take. The checker fires timers in every order, and the ones that it fires on the way to a
 //! violation are the actions of the counterexample.
 
-use super::declaration::{ADD_ITEM_IDS, LAB, REMOVE_ITEM_IDS, TRANSFER, TYPE};
+use super::declaration::{
+    ADD_ITEM_IDS, DECREMENT_ACTION, INCREMENT_ACTION, LAB, PARTITION_ACTION, REMOVE_ITEM_IDS,
+    RESEND_ACTION, SEND_ACTION, TRANSFER, TYPE,
+};
 use super::invariants;
 use super::params::{self, CounterKind};
 use super::replicas::{EventKind, Replicas};
@@ -59,8 +62,9 @@ struct Search {
 }
 
 impl Search {
-    /// Converts a run of [`Spec`] to a run of the lab with the same actions.
-    fn to_lab_run(&self, spec_run: &Run) -> Run {
+    /// Converts a run of [`Spec`] to a run of the lab with the same actions. Returns `None` if the
+    /// lab rejects the text edits as its input.
+    fn to_lab_run(&self, spec_run: &Run) -> Option<Run> {
         let history = History::<Cluster<Spec>>::simulate(spec_run);
         let input = typing::encode(&history.start().protocol().splices);
         let steps = history.entries().iter().filter_map(|entry| entry.event.note);
@@ -69,11 +73,8 @@ impl Search {
             .map(|(step, action)| Action { at: Micros(step * STEP_INTERVAL.0), ..action })
             .collect();
 
-        Run {
-            actions,
-            cursor: Micros::ZERO,
-            ..self.run.with_input(&input).unwrap_or_else(|_| self.run.clone())
-        }
+        let run = self.run.with_input(&input).ok()?;
+        Some(Run { actions, cursor: Micros::ZERO, ..run })
     }
 }
 
@@ -85,7 +86,11 @@ impl DynModelChecker for Search {
     fn status(&self) -> CheckStatus {
         let mut status = self.checker.status();
         if let CheckStatus::Violated(counterexample) = &mut status {
-            counterexample.run = self.to_lab_run(&counterexample.run);
+            // A violation that the reader can't replay isn't confirmed.
+            let Some(run) = self.to_lab_run(&counterexample.run) else {
+                return CheckStatus::Inconclusive;
+            };
+            counterexample.run = run;
         }
         status
     }
@@ -107,7 +112,7 @@ impl DynModelChecker for Search {
 #[derive(Clone, Debug, PartialEq)]
 struct Spec {
     initial: SearchState,
-    actions: Vec<Action>,
+    candidates: Vec<Candidate>,
     splices: Vec<Splice>,
 }
 
@@ -120,50 +125,91 @@ struct SearchState {
 }
 
 impl SearchState {
-    fn can_afford(&self, action: &Action) -> bool {
-        match action.kind {
-            "line" | "send" => true,
-            "repeat" => self.resends_left > 0,
-            _ => self.edits_left > 0,
+    fn can_afford(&self, cost: Cost) -> bool {
+        match cost {
+            Cost::Free => true,
+            Cost::Edit => self.edits_left > 0,
+            Cost::Resend => self.resends_left > 0,
         }
     }
 }
 
-/// Returns the actions to try in every state. `splice_count` is the number of text edits.
-fn candidate_actions(config: &Config, splice_count: usize) -> Vec<Action> {
-    let data = config.get(params::DATA);
-    let (deposit, withdrawal) = data.step_sizes();
+/// The part of the search's budget that an action needs.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Cost {
+    Free,
+    Edit,
+    Resend,
+}
 
-    // Each edit and message is an action's kind and its amount.
-    let edits: Vec<(&'static str, i64)> = if data.is_text() {
-        (1..).take(splice_count).map(|position| (TYPE.id, position)).collect()
-    } else if data.is_cart() {
-        vec![(ADD_ITEM_IDS[0], 0), (REMOVE_ITEM_IDS[0], 0), (ADD_ITEM_IDS[2], 0)]
-    } else {
-        vec![("add", deposit), ("subtract", withdrawal)]
-    };
-    let mut messages = vec![("send", 0), ("repeat", 0)];
-    if params::counter_kind(config) == Some(CounterKind::Bounded) {
-        messages.push((TRANSFER.id, deposit));
+/// An action to try in every state that can afford it.
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct Candidate {
+    action: Action,
+    cost: Cost,
+}
+
+impl Candidate {
+    /// Creates a candidate whose action takes no amount.
+    fn new(kind: &'static str, on: ActionTarget, cost: Cost) -> Self {
+        Self { action: Action { at: Micros::ZERO, kind, on, amount: 0 }, cost }
     }
 
-    let action = |on, (kind, amount)| Action { at: Micros::ZERO, kind, on, amount };
-    let mut actions = vec![action(ActionTarget::World, ("line", 0))];
+    fn with_amount(self, amount: i64) -> Self {
+        Self { action: Action { amount, ..self.action }, ..self }
+    }
+}
+
+/// Returns the actions to try in every state. `splice_count` is the number of text edits.
+fn candidates(config: &Config, splice_count: usize) -> Vec<Candidate> {
+    let mut candidates = vec![Candidate::new(PARTITION_ACTION, ActionTarget::World, Cost::Free)];
     let phones = 1..=config.get(params::PHONES);
     for from in phones.clone() {
-        actions.extend(edits.iter().map(|edit| action(ActionTarget::Node(from), *edit)));
+        candidates.extend(edits(config, ActionTarget::Node(from), splice_count));
         for to in phones.clone().filter(|to| *to != from) {
-            let link = ActionTarget::Link(from, to);
-            actions.extend(messages.iter().map(|message| action(link, *message)));
+            candidates.extend(messages(config, ActionTarget::Link(from, to)));
         }
     }
-    actions
+    candidates
+}
+
+/// Returns the edits to try on a phone.
+fn edits(config: &Config, phone: ActionTarget, splice_count: usize) -> Vec<Candidate> {
+    let data = config.get(params::DATA);
+    let edit = |kind| Candidate::new(kind, phone, Cost::Edit);
+
+    if data.is_text() {
+        (1..).take(splice_count).map(|position| edit(TYPE.id).with_amount(position)).collect()
+    } else if data.is_cart() {
+        let [add_milk, _, add_bread] = ADD_ITEM_IDS;
+        let [remove_milk, ..] = REMOVE_ITEM_IDS;
+        vec![edit(add_milk), edit(remove_milk), edit(add_bread)]
+    } else {
+        let (deposit, withdrawal) = data.step_sizes();
+        vec![
+            edit(INCREMENT_ACTION).with_amount(deposit),
+            edit(DECREMENT_ACTION).with_amount(withdrawal),
+        ]
+    }
+}
+
+/// Returns the messages to try on a link.
+fn messages(config: &Config, link: ActionTarget) -> Vec<Candidate> {
+    let mut messages = vec![
+        Candidate::new(SEND_ACTION, link, Cost::Free),
+        Candidate::new(RESEND_ACTION, link, Cost::Resend),
+    ];
+    if params::counter_kind(config) == Some(CounterKind::Bounded) {
+        let (deposit, _) = config.get(params::DATA).step_sizes();
+        messages.push(Candidate::new(TRANSFER.id, link, Cost::Edit).with_amount(deposit));
+    }
+    messages
 }
 
 impl Protocol for Spec {
     type Node = SearchState;
     type Message = ();
-    /// An index into the actions.
+    /// An index into the candidates.
     type Timer = usize;
     type Note = Action;
     type Metric = NoMetrics;
@@ -178,14 +224,14 @@ impl Protocol for Spec {
         } else {
             Vec::new()
         };
-        let actions = candidate_actions(config, splices.len());
+        let candidates = candidates(config, splices.len());
 
         let initial = SearchState {
             replicas: Replicas::new(config),
             edits_left: config.get(&EDITS),
             resends_left: config.get(&RESENDS),
         };
-        Self { initial, actions, splices }
+        Self { initial, candidates, splices }
     }
 
     fn nodes(&self) -> Vec<SearchState> {
@@ -193,15 +239,15 @@ impl Protocol for Spec {
     }
 
     fn on_start(&self, state: &mut SearchState, ctx: &mut Context<'_, Self>) {
-        for (index, action) in self.actions.iter().enumerate() {
-            if state.can_afford(action) {
+        for (index, candidate) in self.candidates.iter().enumerate() {
+            if state.can_afford(candidate.cost) {
                 ctx.set_timer(index, STEP_INTERVAL);
             }
         }
     }
 
     fn on_timer(&self, state: &mut SearchState, index: usize, ctx: &mut Context<'_, Self>) {
-        let action = self.actions[index];
+        let action = self.candidates[index].action;
 
         // Only edits advance the clock. Otherwise no two paths would ever reach the same state.
         let clock = state.replicas.edit_count();
@@ -216,8 +262,8 @@ impl Protocol for Spec {
 
         // Offer this action again, and withdraw any that the budget no longer covers.
         ctx.set_timer(index, STEP_INTERVAL);
-        for (index, action) in self.actions.iter().enumerate() {
-            if !state.can_afford(action) {
+        for (index, candidate) in self.candidates.iter().enumerate() {
+            if !state.can_afford(candidate.cost) {
                 ctx.cancel_timer(index);
             }
         }

@@ -3,7 +3,10 @@
 use serde::Serialize;
 
 use super::counter::{Counter, MergeRule, SCALE};
-use super::declaration::{ADD_ITEM_IDS, REMOVE_ITEM_IDS, TYPE};
+use super::declaration::{
+    ADD_ITEM_IDS, DECREMENT_ACTION, INCREMENT_ACTION, REMOVE_ITEM_IDS, RESEND_ACTION, SEND_ACTION,
+    TRANSFER_ACTION, TYPE,
+};
 use super::invariants::{self, EditRecord};
 use super::params::{self, CounterKind};
 use super::state::{DataKind, Edit, MAX_PHONES, State, Value, VectorClock, only_entry};
@@ -114,11 +117,11 @@ impl Replicas {
                 let from = self.phone_index(from)?;
                 let to = self.phone_index(to)?;
                 match action.kind {
-                    "send" => (EventKind::Sent, vec![self.message(from, to, clock)]),
-                    "repeat" => {
+                    SEND_ACTION => (EventKind::Sent, vec![self.message(from, to, clock)]),
+                    RESEND_ACTION => {
                         (EventKind::Redelivered, self.last_sent[from][to].iter().cloned().collect())
                     }
-                    "transfer" if self.is_bounded() => {
+                    TRANSFER_ACTION if self.is_bounded() => {
                         let amount = action.amount;
                         self.edit(from, Edit::Transfer { to, amount }, clock)
                     }
@@ -193,17 +196,19 @@ impl Replicas {
 
     /// Returns the edit requested by `action`, if it applies to this kind of data.
     fn parse_edit(&self, action: &Action, splices: &[Splice]) -> Option<Edit> {
-        let item = |kinds: [&str; 3]| kinds.iter().position(|kind| *kind == action.kind);
+        if self.data.is_text() {
+            let splice = splices.get(usize::try_from(action.amount - 1).ok()?)?;
+            return (action.kind == TYPE.id).then(|| Edit::Splice(splice.clone()));
+        }
+
+        if self.data.is_cart() {
+            let item = |kinds: [&str; 3]| kinds.iter().position(|kind| *kind == action.kind);
+            return item(ADD_ITEM_IDS).map(Edit::Add).or(item(REMOVE_ITEM_IDS).map(Edit::Remove));
+        }
+
         match action.kind {
-            kind if self.data.is_text() => {
-                let splice = splices.get(usize::try_from(action.amount - 1).ok()?)?;
-                (kind == TYPE.id).then(|| Edit::Splice(splice.clone()))
-            }
-            _ if self.data.is_cart() => {
-                item(ADD_ITEM_IDS).map(Edit::Add).or(item(REMOVE_ITEM_IDS).map(Edit::Remove))
-            }
-            "add" => Some(Edit::Increment(action.amount)),
-            "subtract" => Some(Edit::Increment(-action.amount)),
+            INCREMENT_ACTION => Some(Edit::Increment(action.amount)),
+            DECREMENT_ACTION => Some(Edit::Increment(-action.amount)),
             _ => None,
         }
     }

@@ -205,6 +205,7 @@ impl State {
             (Self::Text(text), Edit::Splice(splice)) => text.splice(&splice, replica),
             (Self::Cart(cart), Edit::Add(item)) => cart.set(item, true, replica, timestamp),
             (Self::Cart(cart), Edit::Remove(item)) => cart.set(item, false, replica, timestamp),
+            // The data type has no such operation. `Replicas::apply` never requests one.
             _ => {}
         }
     }
@@ -215,6 +216,7 @@ impl State {
             (Self::Counter(ours), Self::Counter(other)) => ours.merge(other),
             (Self::Cart(ours), Self::Cart(other)) => ours.merge(other),
             (Self::Text(ours), Self::Text(other)) => ours.merge(other),
+            // All phones in a run hold the same type of data.
             _ => {}
         }
     }

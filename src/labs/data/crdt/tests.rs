@@ -5,6 +5,7 @@ mod merge_laws;
 mod model_check;
 mod text;
 
+use super::declaration::TYPE;
 use super::narration::labeled_state_lines;
 use super::{Crdt, LAB, Metric, params};
 use hb_sim::{Action, ActionTarget, History, Micros, Random, Run, TargetKind, World, link};
@@ -22,9 +23,11 @@ fn random_run(overrides: &str, random: &mut Random) -> Run {
     let mut run =
         link::decode_strict(&LAB, overrides).unwrap().with(params::PHONES, 3).fork(Micros::ZERO);
 
+    // These runs have no text to edit.
+    let kinds: Vec<_> = LAB.actions.iter().filter(|kind| kind.id != TYPE.id).collect();
     for step in 1..=40 {
-        // The 13th action edits text, which these runs don't have.
-        let kind = LAB.actions[usize::try_from(random.below(12)).unwrap()];
+        let choice = random.below(kinds.len().try_into().unwrap());
+        let kind = kinds[usize::try_from(choice).unwrap()];
         let from = u16::try_from(random.below(3)).unwrap();
         let on = match kind.target {
             TargetKind::Node => ActionTarget::Node(from + 1),

@@ -43,6 +43,7 @@ impl World for Crdt {
     fn start(config: &Config, _seed: u64) -> Self {
         Self {
             replicas: Replicas::new(config),
+            // The lab's `validate_input` has already rejected any input that doesn't parse.
             splices: typing::parse(config.input()).unwrap_or_default().into(),
             steps: 0,
             queue: Queue::new(),

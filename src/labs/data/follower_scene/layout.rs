@@ -3,7 +3,7 @@
 use hb_diagram::scene::{Callout, Canvas, Point, Rect, Route};
 use hb_sim::leader_follower::Node;
 
-use super::moment::FIRST_LEADER;
+use super::moment::{FIRST_LEADER, FOLLOWERS};
 
 /// The space between an arrow and what it connects.
 const ARROW_GAP: f64 = 4.0;
@@ -27,7 +27,7 @@ impl Layout {
     /// Returns the area of a server's icon.
     pub fn server(self, node: Node) -> Rect {
         let canvas = self.canvas;
-        let rows = match self.only_follower {
+        let [leader_y, first_follower_y, second_follower_y] = match self.only_follower {
             Some(_) => canvas.pick([72.0, 190.0, 190.0], [102.0, 286.0, 286.0]),
             None => canvas.pick([128.0, 34.0, 222.0], [194.0, 58.0, 330.0]),
         };
@@ -36,7 +36,11 @@ impl Layout {
             None => canvas.pick(42.0, 64.0),
         };
 
-        let y = rows.get(node).copied().unwrap_or_default();
+        let y = match node {
+            FIRST_LEADER => leader_y,
+            _ if node == FOLLOWERS[0] => first_follower_y,
+            _ => second_follower_y,
+        };
         Rect::around(Point::new(canvas.pick(213.0, 430.0), y), size, size + 2.0)
     }
 

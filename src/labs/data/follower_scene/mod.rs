@@ -119,7 +119,7 @@ impl Painter<'_> {
         self.scene.add("write/note", Label::note(state, anchor));
     }
 
-    /// Draws the current read, and the reader's previous one if another server answered it.
+    /// Draws the current read, and the reader's first one if another server answered it.
     fn reads(&mut self) {
         let moment = self.moment;
         let (server, tone) = match (moment.blocked_read, moment.page()) {

@@ -133,7 +133,7 @@ impl Moment {
         self.pages().last().filter(|_| self.blocked_read.is_none())
     }
 
-    /// Returns the page that the reader loaded before the current read.
+    /// Returns the first page that the reader loaded, unless it's the one on their screen.
     pub fn earlier_page(&self) -> Option<&Page> {
         let mut own = self.pages().filter(|page| Some(page.request.user) == self.reader());
         own.next().filter(|first| Some(*first) != self.page())
@@ -149,13 +149,16 @@ impl Moment {
 
     /// Returns what `node` has of the write at `index` in the log.
     pub fn holding(&self, node: Node, index: usize) -> Holding {
-        let stage = self.store.log.get(index).and_then(|write| write.stage(node, self.at));
         let is_new_leader = self.store.new_leader() == Some(node);
+        if is_new_leader && self.store.lost().contains(index) {
+            return Holding::Lost;
+        }
+
+        let stage = self.store.log.get(index).and_then(|write| write.stage(node, self.at));
         let has_survived =
             self.store.outage.is_none() || self.store.surviving_writes(node).contains(index);
 
         match stage {
-            _ if is_new_leader && self.store.lost().contains(index) => Holding::Lost,
             None => Holding::NotReceived,
             Some(_) if !has_survived => Holding::Erased,
             Some(Stage::Applied) => Holding::Visible,

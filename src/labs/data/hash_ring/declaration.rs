@@ -178,18 +178,25 @@ const fn weight(min: i64, help: &'static str) -> Parameter {
     Parameter::number("weight", "Weight", Unit::Percent, (min, 400), 100, 25).help(help)
 }
 
+// Action IDs have their own constants so that they can be used as patterns.
+pub(super) const ADD_ACTION: &str = "add";
+pub(super) const REMOVE_ACTION: &str = "remove";
+pub(super) const FAIL_ACTION: &str = "fail";
+pub(super) const RECOVER_ACTION: &str = "recover";
+pub(super) const RESIZE_ACTION: &str = "weigh";
+
 /// The user actions, in display order.
 const ACTIONS: &[ActionKind] = &[
-    ActionKind::new("add", "Add a server", TargetKind::None)
+    ActionKind::new(ADD_ACTION, "Add a server", TargetKind::None)
         .help("Adds a server with the next available name.")
         .with_amount(weight(25, "its capacity as a percentage of a standard server")),
-    ActionKind::new("remove", "Remove", TargetKind::Node)
+    ActionKind::new(REMOVE_ACTION, "Remove", TargetKind::Node)
         .help("Permanently removes the server and its virtual nodes."),
-    ActionKind::new("fail", "Fail", TargetKind::Node)
+    ActionKind::new(FAIL_ACTION, "Fail", TargetKind::Node)
         .help("Takes the server down. It keeps its position, and other servers serve its keys."),
-    ActionKind::new("recover", "Recover", TargetKind::Node)
+    ActionKind::new(RECOVER_ACTION, "Recover", TargetKind::Node)
         .help("Brings a failed server back to serve its keys again."),
-    ActionKind::new("weigh", "Resize", TargetKind::Node)
+    ActionKind::new(RESIZE_ACTION, "Resize", TargetKind::Node)
         .help("Changes the server’s weight. A weight of 0% drains it.")
         .with_amount(weight(0, "its new capacity as a percentage of a standard server")),
 ];

@@ -41,11 +41,6 @@ pub struct Extremes {
     pub smallest: Share,
 }
 
-impl Extremes {
-    /// The shares to report when no node serves keys.
-    pub const NO_LOAD: Self = Self { largest: Share::NONE, smallest: Share::NONE };
-}
-
 impl From<Extremes> for (Share, Share) {
     fn from(extremes: Extremes) -> Self {
         (extremes.largest, extremes.smallest)
@@ -121,7 +116,11 @@ impl Event {
         match self.kind {
             EventKind::Started { nodes, points } => self.describe_start(params, nodes, points),
             EventKind::Rejected(reason) => describe_rejection(self.node, reason),
-            _ => self.describe_change_and_effect(params.scheme),
+            EventKind::Joined { .. }
+            | EventKind::Left
+            | EventKind::Failed
+            | EventKind::Recovered
+            | EventKind::Reweighted { .. } => self.describe_change_and_effect(params.scheme),
         }
     }
 
@@ -223,7 +222,9 @@ impl Event {
             }
         };
 
-        let Extremes { largest, smallest } = self.extremes.unwrap_or(Extremes::NO_LOAD);
+        let Some(Extremes { largest, smallest }) = self.extremes else {
+            return format!("{owners} {method}.");
+        };
         format!(
             "{owners} {method}. The most loaded server owns {largest} of the {}; \
              the least loaded owns {smallest}.",

@@ -337,15 +337,19 @@ mod tests {
             assert_eq!(link::decode(&LAB, run).notices, []);
         }
 
+        // The 30 rings are divided among ten virtual node counts, and the histogram shows one.
         let histogram = results.plots.last().unwrap();
         assert_eq!(histogram.bins.iter().map(|bin| bin.count).sum::<u64>(), 3);
     }
 
     #[test]
-    fn plots_are_empty_before_first_ring() {
+    fn advancing_samples_at_least_one_ring() {
         let started = run_experiment(5, 0);
         assert_eq!(started.done(), 1);
+    }
 
+    #[test]
+    fn histogram_is_empty_before_first_ring() {
         let empty = BalanceExperiment::new(&Run::new(&LAB)).results();
         assert!(empty.plots.iter().all(|plot| plot.bins.is_empty()));
     }

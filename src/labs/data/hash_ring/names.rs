@@ -8,7 +8,7 @@ const LETTERS: u16 = 26;
 /// The text before the number in a key's name.
 const KEY_PREFIX: &str = "user:";
 
-/// Names a server like a spreadsheet column: A to Z, then AA, AB, and so on.
+/// Names a server like a spreadsheet column. IDs from 1 are A to Z, then AA, AB, and so on.
 pub fn server_name(id: u16) -> String {
     let letter = |index: u16| char::from(b'A' + cast::<u8>(index % LETTERS));
     let index = id.saturating_sub(1);

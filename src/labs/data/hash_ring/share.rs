@@ -19,7 +19,7 @@ impl Share {
     /// A share of 100%.
     pub const ALL: Self = Self(1_000_000);
 
-    /// Returns `part / whole`, rounded, or zero if `whole` is zero.
+    /// Returns `part / whole`, rounded and capped at 100%, or zero if `whole` is zero.
     pub fn from_ratio(part: u128, whole: u128) -> Self {
         let millionths = (part.min(whole) * 1_000_000 + whole / 2).checked_div(whole);
         Self(u32::try_from(millionths.unwrap_or(0)).unwrap_or(Self::ALL.0))
@@ -65,7 +65,7 @@ pub struct Fraction {
 }
 
 impl Fraction {
-    /// Reduces `numerator` / `denominator` to lowest terms. 0/0 becomes 0/1.
+    /// Reduces `numerator` / `denominator` to lowest terms. A denominator of 0 becomes 1.
     pub fn new(numerator: u64, denominator: u64) -> Self {
         let divisor = gcd(numerator, denominator).max(1);
         Self { numerator: numerator / divisor, denominator: (denominator / divisor).max(1) }

@@ -59,6 +59,7 @@ fn plain_ring_exceeds_bound_unlike_bounded_loads() {
 fn experiment_uses_run_parameters() {
     let mut experiment = (LAB.experiment.unwrap())(&parse_run("nodes=3;vnodes=7"));
 
+    // One ring for each of the ten standard virtual node counts, and one for the run's own.
     experiment.advance(11);
 
     let results = experiment.results();

@@ -81,6 +81,7 @@ fn jump_movement(old_ids: &[u16], new_ids: &[u16], node: u16) -> Fraction {
     let longer = if old_ids.len() > new_ids.len() { old_ids } else { new_ids };
     let n = longer.len() as u64;
     let Some(index) = longer.iter().position(|id| *id == node) else {
+        // The node serves no keys on either side of the change.
         return Fraction::new(0, 1);
     };
 

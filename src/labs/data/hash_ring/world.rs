@@ -2,7 +2,9 @@
 
 use std::sync::Arc;
 
-use super::declaration::LAB;
+use super::declaration::{
+    ADD_ACTION, FAIL_ACTION, LAB, RECOVER_ACTION, REMOVE_ACTION, RESIZE_ACTION,
+};
 use super::event::{Event, EventKind, Extremes, NO_NODE, Rejection};
 use super::movement::{self, Effect, SampledRing};
 use super::params::{Params, max_node_id};
@@ -150,7 +152,9 @@ impl HashRing {
         self.make_event(node, kind, Some(effect))
     }
 
-    fn reject(&self, node: u16, rejection: Rejection) -> Event {
+    /// Returns an event that changes nothing, and so has no earlier ring to compare with.
+    fn reject(&mut self, node: u16, rejection: Rejection) -> Event {
+        self.before = None;
         self.make_event(node, EventKind::Rejected(rejection), None)
     }
 
@@ -260,16 +264,15 @@ impl World for HashRing {
 
     fn apply_action(&mut self, action: &Action) -> Option<Event> {
         let id = action.on.node();
-        let amount = u32::try_from(action.amount).unwrap_or(0);
+        let amount = u32::try_from(action.amount).ok()?;
 
-        self.before = None;
         let event = match (action.kind, self.node(id)) {
-            ("add", _) => self.join(amount),
+            (ADD_ACTION, _) => self.join(amount),
             (_, None) => self.reject(id, Rejection::Absent),
-            ("remove", Some(_)) => self.leave(id),
-            ("fail", Some(node)) => self.fail(node),
-            ("recover", Some(node)) => self.recover(node),
-            ("weigh", Some(node)) => self.set_weight(node, amount),
+            (REMOVE_ACTION, Some(_)) => self.leave(id),
+            (FAIL_ACTION, Some(node)) => self.fail(node),
+            (RECOVER_ACTION, Some(node)) => self.recover(node),
+            (RESIZE_ACTION, Some(node)) => self.set_weight(node, amount),
             _ => return None,
         };
 
@@ -295,6 +298,7 @@ impl World for HashRing {
 
     fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
         let world = history.last();
+        // If no node ever changed, nothing has moved.
         let effect = history.entries().iter().rev().find_map(|entry| entry.event.effect);
 
         Some(match metric {
@@ -304,7 +308,8 @@ impl World for HashRing {
             Metric::Points => world.ring().points().len() as f64,
             Metric::OtherServers => f64::from(effect.map_or(0, |effect| effect.others)),
             Metric::LargestSharePermille => {
-                world.extremes().unwrap_or(Extremes::NO_LOAD).largest.permille() as f64
+                // With no node serving, no node has any keys.
+                world.extremes().map_or(0, |extremes| extremes.largest.permille()) as f64
             }
             Metric::VariationPermille => permille(world.variation()) as f64,
             Metric::UnavailablePermille => {

@@ -40,6 +40,7 @@ impl File {
 
     /// Returns the lowest and highest keys.
     pub fn key_range(&self) -> (u32, u32) {
+        // A flush or a merge never writes an empty file, so both entries exist.
         let key = |entry: Option<&(u32, u32)>| entry.map_or(0, |(key, _)| *key);
         (key(self.entries.first()), key(self.entries.last()))
     }
@@ -185,7 +186,8 @@ impl Tree {
         is_full
     }
 
-    /// Merges files from the first level that is over its limit into the next level.
+    /// Merges files from the first level that is over its limit into the next level. Returns `None`
+    /// if no level is.
     pub fn compact(&mut self) -> Option<Merge> {
         let source = (0..LEVELS - 1).find(|level| self.is_over_limit(*level))?;
         let target = source + 1;
@@ -210,6 +212,7 @@ impl Tree {
     }
 
     /// Removes the inputs of a leveled merge from the tree, and returns them in lookup order.
+    /// Returns `None`, having removed nothing, if `source` is empty.
     fn take_leveled_inputs(&mut self, source: usize, target: usize) -> Option<Vec<Arc<File>>> {
         // The files in level 0 can overlap, so they move down together.
         let files = &mut self.levels[source];

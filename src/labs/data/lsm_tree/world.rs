@@ -127,6 +127,7 @@ impl LsmTree {
     fn look_up(&mut self) -> Option<Event> {
         self.lookups_done += 1;
 
+        // A lookup follows a flush, so there is always a key to pick.
         let keys = self.lookup_keys();
         let index = cast::<usize>(self.lookup_random.below(keys.len() as u64));
         let key = *keys.get(index)?;

@@ -87,7 +87,8 @@ impl Params {
         self.keys >> self.levels
     }
 
-    /// Returns the range of keys under `node`.
+    /// Returns the range of keys under `node`. The root is 1, and the children of n are 2n and
+    /// 2n + 1.
     pub fn key_range(&self, node: u32) -> Range<u32> {
         let level = node.max(1).ilog2();
         let count = self.keys >> level;

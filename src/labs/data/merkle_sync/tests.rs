@@ -27,7 +27,12 @@ fn finds_all_differences_for_any_depth_and_distribution() {
 #[test]
 fn full_tree_sends_only_differing_keys() {
     assert_eq!(metric("scenario=scattered", Metric::Sent), 300);
-    assert_eq!(metric("scenario=one", Metric::Bytes), 21 * 32 + 100);
+
+    // The root and two nodes on each of ten levels are compared, and then one entry is sent.
+    let hashes = 1 + 2 * 10;
+    let hash_bytes = 32;
+    let entry_bytes = 100;
+    assert_eq!(metric("scenario=one", Metric::Bytes), hashes * hash_bytes + entry_bytes);
 }
 
 #[test]
@@ -37,6 +42,9 @@ fn shallow_tree_sends_whole_leaves() {
 
 #[test]
 fn only_scattered_differences_cost_more_than_flat_list() {
-    assert!(metric("scenario=scattered", Metric::Hashes) > 1_024);
-    assert!(metric("scenario=together", Metric::Hashes) < 640);
+    let flat_list_hashes = 1_024;
+    assert!(metric("scenario=scattered", Metric::Hashes) > flat_list_hashes);
+
+    // Adjacent keys cost two hashes each, plus at most four on each of ten levels for the edges.
+    assert!(metric("scenario=together", Metric::Hashes) < 2 * 300 + 4 * 10);
 }

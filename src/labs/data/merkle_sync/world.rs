@@ -108,6 +108,30 @@ impl MerkleSync {
         self.hashes_compared() * HASH_BYTES + self.keys_sent() * self.params.entry_size
     }
 
+    /// Says what the comparison has cost and found so far.
+    pub fn summary(&self) -> String {
+        let hashes = format_hashes(self.hashes_compared());
+        let keys = format_thousands(self.params.keys.into());
+        let flat_list_note = if self.hashes_compared() > self.params.keys {
+            format!("; a flat list needs only {keys}")
+        } else {
+            String::new()
+        };
+        let differences = self.params.differences;
+        let sent = format_keys(self.keys_sent());
+
+        match (self.rounds, self.is_done) {
+            (0, _) => format!("Each replica has built a Merkle tree over its {keys} keys."),
+            (_, false) => format!("{hashes} compared so far{flat_list_note}."),
+            _ if differences == 0 => format!("One hash confirms that all {keys} keys match."),
+            _ if self.keys_sent() > differences => format!(
+                "{hashes} compared and {sent} sent to repair {differences}: \
+                 leaves are sent in full."
+            ),
+            _ => format!("{hashes} compared to find {sent}{flat_list_note}."),
+        }
+    }
+
     /// Compares the children of the nodes that differ, or the root at first, and schedules the next
     /// step.
     fn compare_level(&mut self) -> Event {
@@ -176,6 +200,7 @@ impl World for MerkleSync {
 
     fn describe(&self, event: &Event) -> String {
         match *event {
+            // A node that differs has a child that differs, so only the root level can match fully.
             Event::Compared { differing: 0, .. } => {
                 "The root hashes match, so all keys match.".to_owned()
             }
@@ -205,26 +230,7 @@ impl World for MerkleSync {
     }
 
     fn outcome(&self) -> Option<String> {
-        let hashes = format_hashes(self.hashes_compared());
-        let keys = format_thousands(self.params.keys.into());
-        let flat_list_note = if self.hashes_compared() > self.params.keys {
-            format!("; a flat list needs only {keys}")
-        } else {
-            String::new()
-        };
-        let differences = self.params.differences;
-        let sent = format_keys(self.keys_sent());
-
-        Some(match (self.rounds, self.is_done) {
-            (0, _) => format!("Each replica has built a Merkle tree over its {keys} keys."),
-            (_, false) => format!("{hashes} compared so far{flat_list_note}."),
-            _ if differences == 0 => format!("One hash confirms that all {keys} keys match."),
-            _ if self.keys_sent() > differences => format!(
-                "{hashes} compared and {sent} sent to repair {differences}: \
-                 leaves are sent in full."
-            ),
-            _ => format!("{hashes} compared to find {sent}{flat_list_note}."),
-        })
+        Some(self.summary())
     }
 
     fn properties() -> &'static [Property<Self>] {

@@ -77,8 +77,8 @@ impl Quorum {
         if self.params.sloppy {
             ctx.set_timer(Timer::Fallback, self.params.fallback_timeout);
         }
-        if self.params.timeout > Micros::ZERO {
-            ctx.set_timer(Timer::Timeout, self.params.timeout);
+        if let Some(timeout) = self.params.timeout {
+            ctx.set_timer(Timer::Timeout, timeout);
         }
     }
 
@@ -100,6 +100,7 @@ impl Quorum {
             Message::WriteBackAck { op, replica } => {
                 self.on_write_back_ack(client, op, replica, ctx);
             }
+            // The other messages are sent only to replicas and spares.
             _ => ctx.note(Note::Late),
         }
     }
@@ -175,6 +176,7 @@ impl Quorum {
             return;
         };
 
+        // Version 0 means that there is no value. R is at least 1, so there is always a response.
         let newest = pending.responses.iter().map(|response| response.version).max().unwrap_or(0);
         let (up_to_date, stale): (Vec<Response>, Vec<Response>) =
             pending.responses.iter().copied().partition(|response| response.version >= newest);

@@ -201,13 +201,17 @@ const SYMPTOMS: &[Symptom] = &[
         .observation("One reader gets the new value, and a later reader gets the old one."),
 ];
 
+// Action IDs have their own constants so that they can be used as patterns.
+pub(super) const WRITE_ACTION: &str = "write";
+pub(super) const READ_ACTION: &str = "read";
+
 /// The lab's own actions, plus every fault except clock skew. Quorums don't depend on clocks, and
 /// leaving them accurate lets the operation log use them as true time.
 const ACTIONS: &[ActionKind] = &[
-    ActionKind::new("write", "Write", TargetKind::Node)
+    ActionKind::new(WRITE_ACTION, "Write", TargetKind::Node)
         .help("The writer writes the next value.")
         .by_client(),
-    ActionKind::new("read", "Read", TargetKind::Node)
+    ActionKind::new(READ_ACTION, "Read", TargetKind::Node)
         .help("The client reads the price.")
         .by_client(),
     faults::CRASH,

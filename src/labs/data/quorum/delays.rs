@@ -6,8 +6,8 @@
 //! the events of the run. All other messages (repairs, hints, digests) draw from their link's
 //! random stream.
 
-use std::array;
 use std::sync::OnceLock;
+use std::{array, fmt};
 
 use super::Quorum;
 use super::message::Message;
@@ -16,11 +16,51 @@ use super::params::{LatencyModel, uniform_delay};
 use hb_sim::protocol::NodeId;
 use hb_sim::{Micros, Random};
 use hb_theory::pbs::delay::millis_to_micros;
-use hb_theory::pbs::{LazyQuantileTable, MAX_REPLICAS, MODELS, Sampler, Trial, trial_seed};
+use hb_theory::pbs::{
+    Delays, LazyQuantileTable, MAX_REPLICAS, MODELS, Model, Sampler, Trial, trial_seed,
+};
 
 /// One lazily initialized sampler per model. Computing all their tables up front would take 100 ms.
 static SAMPLERS: [OnceLock<Sampler<LazyQuantileTable>>; MODELS.len()] =
     [const { OnceLock::new() }; MODELS.len()];
+
+/// One of the paper's latency models, with the sampler that all runs share for it.
+#[derive(Clone, Copy)]
+pub struct FittedModel {
+    model: &'static Model,
+    sampler: &'static OnceLock<Sampler<LazyQuantileTable>>,
+}
+
+impl FittedModel {
+    /// Returns the model with this ID, if the paper has one.
+    pub(super) fn find(id: &str) -> Option<Self> {
+        let (model, sampler) = MODELS.iter().zip(&SAMPLERS).find(|(model, _)| model.id == id)?;
+        Some(Self { model, sampler })
+    }
+
+    /// Returns the distributions of the four message delays.
+    pub(super) fn delays(self) -> Delays {
+        self.model.delays()
+    }
+
+    fn sampler(self) -> &'static Sampler<LazyQuantileTable> {
+        self.sampler.get_or_init(|| Sampler::new(&self.delays()))
+    }
+}
+
+impl PartialEq for FittedModel {
+    fn eq(&self, other: &Self) -> bool {
+        self.model.id == other.model.id
+    }
+}
+
+impl Eq for FittedModel {}
+
+impl fmt::Debug for FittedModel {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.model.id)
+    }
+}
 
 impl Quorum {
     /// Returns the delays for operation `op` of `client`.
@@ -41,13 +81,7 @@ impl Quorum {
     fn sample_trial(&self, random: &mut Random) -> Trial {
         let n = usize::from(self.params.n);
         match self.params.model {
-            LatencyModel::Fitted(index) => match (SAMPLERS.get(index), MODELS.get(index)) {
-                (Some(sampler), Some(model)) => {
-                    let sampler = sampler.get_or_init(|| Sampler::new(&model.delays()));
-                    Trial::draw_from(sampler, n, random)
-                }
-                _ => uniform_trial(0, 0, n, random),
-            },
+            LatencyModel::Fitted(model) => Trial::draw_from(model.sampler(), n, random),
             LatencyModel::Uniform(low, high) => uniform_trial(low, high, n, random),
         }
     }
@@ -65,12 +99,12 @@ impl Quorum {
         }
 
         let delay_ms = self.modeled_delay_ms(from, to, message, random);
-        let delay = millis_to_micros(delay_ms.unwrap_or(0.0));
+        let delay = millis_to_micros(delay_ms);
 
         let is_slow = [from, to]
             .into_iter()
             .filter_map(|node| self.replica_number(node))
-            .any(|replica| replica == self.params.slow_replica);
+            .any(|replica| Some(replica) == self.params.slow_replica);
         if is_slow { delay.plus(self.params.extra_latency) } else { delay }
     }
 
@@ -81,31 +115,32 @@ impl Quorum {
         to: NodeId,
         message: &Message,
         random: &mut Random,
-    ) -> Option<f64> {
-        // A trial has delays for each replica. A link without a replica uses those of the first.
-        let index = [from, to]
-            .into_iter()
-            .find_map(|node| self.replica_number(node))
-            .map_or(0, |replica| usize::from(replica) - 1);
+    ) -> f64 {
         let is_spare = self.is_spare(from) || self.is_spare(to);
-
-        match message {
-            Message::Write { op, .. } => self.trial(from, *op).write.get(index).copied(),
-            Message::Ack { op, .. } if !is_spare => {
-                self.trial(to, *op).acknowledge.get(index).copied()
-            }
-            Message::Read { op } => self.trial(from, *op).read.get(index).copied(),
-            Message::ReadResponse { op, .. } if !is_spare => {
-                self.trial(to, *op).response.get(index).copied()
-            }
+        let delays = match message {
+            Message::Write { op, .. } => self.trial(from, *op).write,
+            Message::Ack { op, .. } if !is_spare => self.trial(to, *op).acknowledge,
+            Message::Read { op } => self.trial(from, *op).read,
+            Message::ReadResponse { op, .. } if !is_spare => self.trial(to, *op).response,
             Message::Ack { .. } | Message::WriteBackAck { .. } | Message::HandoffAck { .. } => {
-                self.sample_trial(random).acknowledge.get(index).copied()
+                self.sample_trial(random).acknowledge
             }
             Message::ReadResponse { .. } | Message::Digest { .. } => {
-                self.sample_trial(random).response.get(index).copied()
+                self.sample_trial(random).response
             }
-            _ => self.sample_trial(random).write.get(index).copied(),
-        }
+            Message::Repair { .. }
+            | Message::WriteBack { .. }
+            | Message::Hint { .. }
+            | Message::FallbackRead { .. }
+            | Message::Handoff { .. }
+            | Message::Sync { .. }
+            | Message::WriteCompleted { .. } => self.sample_trial(random).write,
+        };
+
+        // Replicas are numbered from 1 to N, which is at most `MAX_REPLICAS`, so each has a delay.
+        // A link without a replica uses that of the first.
+        let replica = [from, to].into_iter().find_map(|node| self.replica_number(node));
+        delays[replica.map_or(0, |replica| usize::from(replica) - 1)]
     }
 }
 

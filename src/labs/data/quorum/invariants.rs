@@ -41,12 +41,11 @@ fn read_your_latest(world: &Cluster<Quorum>) -> Result<(), Violation> {
     let Some((reader, read)) = just_completed_read(world) else {
         return Ok(());
     };
-    let Some(write) = newest_acked_write(world, read).filter(|write| write.version > read.version)
-    else {
+    let missed = newest_acked_write(world, read).filter(|write| write.version > read.version);
+    let Some((write, acked_at)) = missed.zip(missed.and_then(Operation::end_time)) else {
         return Ok(());
     };
 
-    let acked_at = write.end_time().unwrap_or_default();
     Err(Violation {
         sentence: format!(
             "{} read {}, although {} was acknowledged at {acked_at}, {} before the read started",

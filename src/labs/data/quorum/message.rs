@@ -150,7 +150,8 @@ pub enum Note {
     LateAndNewer(u32),
     /// A replica stored the first version, replacing the older second one.
     Stored(u32, u32),
-    /// A replica overwrote a newer version because version comparison is off.
+    /// A replica stored the first version over the newer second one, because version comparison is
+    /// off.
     OverwroteNewer(u32, u32),
     /// A replica already had the incoming version or a newer one.
     AlreadyStored(u32),

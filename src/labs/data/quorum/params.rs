@@ -1,8 +1,9 @@
 //! The lab's parameters.
 
+use super::delays::FittedModel;
 use hb_sim::protocol::network;
 use hb_sim::{Config, MS, Micros, Parameter, Unit, choices, millis, parameters};
-use hb_theory::pbs::{self, Delay, DelayShape, Delays, MODELS};
+use hb_theory::pbs::{Delay, DelayShape, Delays};
 
 /// The shortest anti-entropy interval. A shorter setting is raised to it, unless it is zero.
 const MIN_ANTI_ENTROPY_INTERVAL: Micros = Micros::from_millis(1);
@@ -32,8 +33,8 @@ pub struct Params {
     pub model: LatencyModel,
     /// Whether the worst order of messages replaces the latency model's random one.
     pub unlucky: bool,
-    /// The slow replica, numbered from 1, or 0 for none.
-    pub slow_replica: u8,
+    /// The slow replica, numbered from 1, if there is one.
+    pub slow_replica: Option<u8>,
     /// The extra latency on every message to or from the slow replica.
     pub extra_latency: Micros,
     /// Whether a replica keeps the newest version rather than the last to arrive.
@@ -48,10 +49,10 @@ pub struct Params {
     pub fallback_timeout: Micros,
     /// The interval between a spare's handoff attempts.
     pub handoff_interval: Micros,
-    /// The anti-entropy interval: at least 1 ms, or zero to disable.
-    pub anti_entropy: Micros,
-    /// The operation timeout, or zero to disable.
-    pub timeout: Micros,
+    /// The anti-entropy interval, at least 1 ms, if anti-entropy is enabled.
+    pub anti_entropy: Option<Micros>,
+    /// The operation timeout, if there is one.
+    pub timeout: Option<Micros>,
 }
 
 /// The distribution of message delays.
@@ -59,8 +60,8 @@ pub struct Params {
 pub enum LatencyModel {
     /// Uniform between two bounds, in microseconds.
     Uniform(u64, u64),
-    /// An index into [`MODELS`].
-    Fitted(usize),
+    /// Fitted to measurements of a production system.
+    Fitted(FittedModel),
 }
 
 impl Params {
@@ -82,7 +83,7 @@ impl Params {
             read_delay: config.get(READ_DELAY),
             model: LatencyModel::from_config(config),
             unlucky: config.get(UNLUCKY),
-            slow_replica: config.get(SLOW),
+            slow_replica: Some(config.get(SLOW)).filter(|replica| *replica > 0),
             extra_latency: config.get(SLOW_BY),
             compare_versions: config.get(COMPARE),
             read_repair: config.get(REPAIR),
@@ -90,20 +91,23 @@ impl Params {
             sloppy: config.get(SLOPPY),
             fallback_timeout: config.get(FALLBACK_TIMEOUT),
             handoff_interval: config.get(HANDOFF),
-            anti_entropy: match config.get(ANTI_ENTROPY) {
-                Micros::ZERO => Micros::ZERO,
-                interval => interval.max(MIN_ANTI_ENTROPY_INTERVAL),
-            },
-            timeout: config.get(TIMEOUT),
+            anti_entropy: unless_never(config.get(ANTI_ENTROPY))
+                .map(|interval| interval.max(MIN_ANTI_ENTROPY_INTERVAL)),
+            timeout: unless_never(config.get(TIMEOUT)),
         }
     }
+}
+
+/// Converts a duration parameter whose zero setting is labeled “never.”
+fn unless_never(duration: Micros) -> Option<Micros> {
+    (duration > Micros::ZERO).then_some(duration)
 }
 
 impl LatencyModel {
     fn from_config(config: &Config) -> Self {
         let id = config.get(MODEL).id();
-        if let Some(index) = MODELS.iter().position(|model| model.id == id) {
-            return Self::Fitted(index);
+        if let Some(model) = FittedModel::find(id) {
+            return Self::Fitted(model);
         }
 
         let delay = config.get(DELAY).0;
@@ -115,9 +119,7 @@ impl LatencyModel {
     /// Returns the distributions of the four message delays.
     pub fn delays(self) -> Delays {
         match self {
-            Self::Fitted(index) => {
-                MODELS.get(index).map_or_else(|| uniform(0, 0), pbs::Model::delays)
-            }
+            Self::Fitted(model) => model.delays(),
             Self::Uniform(low, high) => uniform(low, high),
         }
     }

@@ -1,6 +1,7 @@
 //! The [`Protocol`] implementation, which routes each event to its handler.
 
 use super::client::Origin;
+use super::declaration::{READ_ACTION, WRITE_ACTION};
 use super::nodes::replica_name;
 use super::report::{self, Freshness};
 use super::{
@@ -99,23 +100,32 @@ impl Protocol for Quorum {
                 self.schedule_next_write(client, ctx);
             }
             (Node::Client(client), Timer::Fallback) => self.on_fallback_timeout(client, ctx),
-            (Node::Client(client), _) => self.on_timeout(client, ctx),
-            (Node::Replica(stored), _) => {
+            (Node::Client(client), Timer::Timeout) => self.on_timeout(client, ctx),
+            (Node::Replica(stored), Timer::AntiEntropy) => {
                 if let Some(replica) = self.replica_number(ctx.me()) {
                     self.run_anti_entropy(*stored, replica, ctx);
                 }
             }
-            (Node::Spare(spare), _) => self.attempt_handoff(spare, ctx),
+            (Node::Spare(spare), Timer::Handoff) => self.attempt_handoff(spare, ctx),
+            // Each timer is set by only one kind of node.
+            (
+                _,
+                Timer::Script
+                | Timer::Fallback
+                | Timer::Timeout
+                | Timer::AntiEntropy
+                | Timer::Handoff,
+            ) => {}
         }
     }
 
     fn on_action(&self, node: &mut Node, action: &Action, ctx: &mut Context<'_, Self>) {
         match (node, action.kind) {
-            (Node::Client(client), "write") if ctx.me() == WRITER => {
+            (Node::Client(client), WRITE_ACTION) if ctx.me() == WRITER => {
                 self.write(client, Origin::User, ctx);
             }
-            (Node::Client(_), "write") => ctx.note(Note::NotWriter),
-            (Node::Client(client), "read") => self.read(client, ctx),
+            (Node::Client(_), WRITE_ACTION) => ctx.note(Note::NotWriter),
+            (Node::Client(client), READ_ACTION) => self.read(client, ctx),
             _ => ctx.note(Note::NotClient),
         }
     }
@@ -193,13 +203,14 @@ impl Protocol for Quorum {
 
     /// With anti-entropy enabled, runs long enough for each replica to complete several rounds.
     fn min_duration(&self) -> Micros {
-        Micros(self.params.anti_entropy.0.saturating_mul(MIN_ANTI_ENTROPY_ROUNDS))
+        let Some(interval) = self.params.anti_entropy else { return Micros::ZERO };
+        Micros(interval.0.saturating_mul(MIN_ANTI_ENTROPY_ROUNDS))
     }
 
     /// An unlucky run stops when its reads return, to show the replicas as the readers found them.
     fn ends_early(cluster: &Cluster<Self>) -> bool {
         let params = &cluster.protocol().params;
-        let has_repair_to_show = params.read_repair || params.anti_entropy > Micros::ZERO;
+        let has_repair_to_show = params.read_repair || params.anti_entropy.is_some();
         if !params.unlucky || params.readers == 0 || has_repair_to_show {
             return false;
         }

@@ -5,8 +5,8 @@ use std::cmp::Ordering;
 use super::Quorum;
 use super::message::{Message, Note, Timer};
 use super::nodes::Spare;
+use hb_sim::cast;
 use hb_sim::protocol::{Context, NodeId};
-use hb_sim::{Micros, cast};
 
 /// The number of handoff attempts after which a spare leaves the rest to anti-entropy.
 const MAX_HANDOFF_ATTEMPTS: u8 = 20;
@@ -91,8 +91,8 @@ impl Quorum {
 
     /// Schedules the next anti-entropy round, if anti-entropy is enabled.
     pub(super) fn schedule_anti_entropy(&self, ctx: &mut Context<'_, Self>) {
-        if self.params.anti_entropy > Micros::ZERO {
-            ctx.set_timer(Timer::AntiEntropy, self.params.anti_entropy);
+        if let Some(interval) = self.params.anti_entropy {
+            ctx.set_timer(Timer::AntiEntropy, interval);
         }
     }
 

@@ -2,23 +2,32 @@
 //! stale.
 
 use super::invariants::{newest_acked_write, newest_read_before, stored_on_quorum};
-use super::nodes::{CLIENTS, Client, Node, Operation, PendingOperation, Response};
+use super::nodes::{Client, Node, Operation, PendingOperation, Response};
 use super::report::{Freshness, clients, freshness};
 use super::{Params, Quorum, price};
+use hb_sim::join_names;
 use hb_sim::protocol::{Cluster, NodeId, Status};
-use hb_sim::{Micros, join_names};
 
 /// A summary of one write and one read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QuorumSummary {
     /// The replicas, starting with A, followed by the spares.
     pub nodes: Vec<NodeSummary>,
-    /// The version of the write relevant to the read, and whether it has been acknowledged.
-    pub write: Option<(u32, bool)>,
+    /// The write relevant to the read, or the last write if there is no read.
+    pub write: Option<WriteSummary>,
     /// The freshness of the read, once it has completed.
     pub freshness: Option<Freshness>,
     /// A short explanation of the outcome.
     pub explanation: String,
+}
+
+/// A summary of a write.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct WriteSummary {
+    /// The version written.
+    pub version: u32,
+    /// Whether the write has reached its quorum.
+    pub is_acknowledged: bool,
 }
 
 /// A summary of a replica or spare.
@@ -154,9 +163,12 @@ pub fn summarize(world: &Cluster<Quorum>) -> QuorumSummary {
     let explanation = match (read, freshness) {
         (None, _) => describe_write(world, write),
         (Some(read), None) => describe_incomplete_read(world, read),
-        (Some(read), Some(freshness)) => explain_freshness(world, read, freshness, &nodes),
+        (Some(read), Some(_)) => explain_freshness(world, read, &nodes),
     };
-    let write = write.map(|write| (write.operation.version, write.operation.returned_at.is_some()));
+    let write = write.map(|write| WriteSummary {
+        version: write.operation.version,
+        is_acknowledged: write.operation.returned_at.is_some(),
+    });
     QuorumSummary { nodes, write, freshness, explanation }
 }
 
@@ -166,11 +178,11 @@ fn summarize_nodes(
     write_quorum: &[Response],
     read_quorum: &[Response],
 ) -> Vec<NodeSummary> {
-    let storage_nodes = (1..).zip(world.members()).skip(usize::from(CLIENTS));
-    storage_nodes
-        .map(|(node, member)| {
+    let members = (1..).zip(world.members());
+    members
+        .filter_map(|(node, member)| {
             let (version, hints_for) = match &member.state {
-                Node::Client(_) => (0, None),
+                Node::Client(_) => return None,
                 Node::Replica(version) => (*version, None),
                 Node::Spare(spare) => (
                     spare.hints.values().copied().max().unwrap_or(0),
@@ -178,7 +190,7 @@ fn summarize_nodes(
                 ),
             };
 
-            NodeSummary {
+            Some(NodeSummary {
                 id: node,
                 name: world.protocol().node_name(node),
                 hints_for,
@@ -186,7 +198,7 @@ fn summarize_nodes(
                 status: member.status,
                 in_write_quorum: response_from(write_quorum, node).is_some(),
                 read_version: response_from(read_quorum, node).map(|response| response.version),
-            }
+            })
         })
         .collect()
 }
@@ -239,38 +251,41 @@ fn describe_incomplete_read(world: &Cluster<Quorum>, read: ClientOperation<'_>) 
 fn explain_freshness(
     world: &Cluster<Quorum>,
     ClientOperation { node, operation: read, .. }: ClientOperation<'_>,
-    freshness: Freshness,
     nodes: &[NodeSummary],
 ) -> String {
     let reader = world.protocol().node_name(node);
-    if freshness == Freshness::Fresh
-        && let Some(write) = concurrent_write(world, read)
-    {
-        return explain_concurrent_read(world, &reader, read, write);
-    }
-
     let read_value = price(read.version);
-    match (freshness, newest_acked_write(world, read)) {
-        (Freshness::Stale, Some(write)) => format!(
+
+    let acked_write = newest_acked_write(world, read);
+    if let Some(write) = acked_write.filter(|write| write.version > read.version) {
+        return format!(
             "Stale: {} was acknowledged but didn’t reach {} in time.",
             price(write.version),
             join_names(&names_where(nodes, |summary| summary.read_version.is_some()))
-        ),
-        (Freshness::NonMonotonic, _) | (Freshness::Stale, None) => {
-            let (other, earlier) = newest_read_before(world, read).unwrap_or((node, read));
-            format!(
-                "Non-monotonic read: {reader} got {read_value} after {} read {}. That write wasn’t \
-                 acknowledged yet, so a read quorum could miss it.",
-                world.protocol().node_name(other),
-                price(earlier.version)
-            )
-        }
-        (Freshness::Fresh, None) => format!(
+        );
+    }
+
+    if let Some((other, earlier)) = newest_read_before(world, read)
+        && earlier.version > read.version
+    {
+        return format!(
+            "Non-monotonic read: {reader} got {read_value} after {} read {}. That write wasn’t \
+             acknowledged yet, so a read quorum could miss it.",
+            world.protocol().node_name(other),
+            price(earlier.version)
+        );
+    }
+
+    if let Some(write) = concurrent_write(world, read) {
+        return explain_concurrent_read(world, &reader, read, write);
+    }
+    if acked_write.is_none() {
+        return format!(
             "{reader} got {read_value}. No write was acknowledged before the read started, so it \
              couldn’t be stale."
-        ),
-        (Freshness::Fresh, Some(_)) => explain_fresh_read(world, &reader, read, nodes),
+        );
     }
+    explain_fresh_read(world, &reader, read, nodes)
 }
 
 /// Explains a fresh read that overlapped `write` in time.
@@ -306,7 +321,7 @@ fn explain_fresh_read(
         names_where(nodes, |summary| summary.in_write_quorum && summary.read_version.is_some());
 
     if intersection.is_empty() {
-        let has_anti_entropy = world.protocol().params().anti_entropy > Micros::ZERO;
+        let has_anti_entropy = world.protocol().params().anti_entropy.is_some();
         let qualifier = if has_anti_entropy { "anyway" } else { "by luck" };
         let up_to_date = names_where(nodes, |summary| summary.read_version == Some(read.version));
         return format!(

@@ -1,7 +1,7 @@
 //! Tests of individual runs. Properties of all runs are tested in `tests/it/quorum.rs`.
 
 use super::report::{Freshness, operations};
-use super::summary::{QuorumSummary, summarize};
+use super::summary::{QuorumSummary, WriteSummary, summarize};
 use super::*;
 use hb_sim::protocol::{Cluster, Protocol};
 use hb_sim::{Format, Micros};
@@ -10,13 +10,20 @@ use hb_theory::pbs::{Sampler, Trial};
 
 hb_test_support::lab_helpers!(Cluster<Quorum>);
 
+/// The write that never reaches its quorum in the `unfinished-write` scenario.
+const UNFINISHED_WRITE: WriteSummary = WriteSummary { version: 2, is_acknowledged: false };
+
 fn is_linearizable(link: &str) -> bool {
     let history = simulate(link);
     let operations = operations(history.last()).unwrap();
 
     let limits = histories::SearchLimits::default();
     let checked = histories::check(&Register::default(), &operations, limits);
-    matches!(checked.verdict, histories::Verdict::Linearizable(_))
+    match checked.verdict {
+        histories::Verdict::Linearizable(_) => true,
+        histories::Verdict::NotLinearizable(_) => false,
+        histories::Verdict::Unknown(_) => panic!("the search reached its limit"),
+    }
 }
 
 fn summary_at_cursor(link: &str) -> QuorumSummary {
@@ -123,7 +130,7 @@ fn handoff_stops_at_retry_limit() {
     let transcript = LAB.engine.transcript(&parse_run(dead));
 
     let attempts = transcript.matches("hands off its hints to C").count();
-    assert_eq!(attempts, 20);
+    assert_eq!(attempts, 20, "the limit stated in the handoff parameter’s help");
     assert!(transcript.contains("leaves the rest to anti-entropy"));
 }
 
@@ -210,7 +217,7 @@ fn summary_omits_guarantee_after_data_loss() {
 fn summary_shows_incomplete_write() {
     let summary = summary_at_cursor("scenario=unfinished-write");
 
-    assert_eq!(summary.write, Some((2, false)));
+    assert_eq!(summary.write, Some(UNFINISHED_WRITE));
     assert_eq!(summary.freshness, Some(Freshness::NonMonotonic));
 
     let quorums: Vec<(bool, Option<u32>)> =
@@ -224,7 +231,7 @@ fn summary_keeps_write_across_both_reads() {
         let history = simulate(&format!("scenario=unfinished-write;write-back={write_back}"));
         for at in 130..=205 {
             let summary = summarize(&history.world_at(Micros::from_millis(at)));
-            assert_eq!(summary.write, Some((2, false)), "{write_back}, {at} ms");
+            assert_eq!(summary.write, Some(UNFINISHED_WRITE), "{write_back}, {at} ms");
         }
     }
 }

@@ -34,20 +34,21 @@ impl LeaderFollowerLab for ReplicationLag {
         let Some(last) = store.log.get(LAST_WRITE) else {
             return "Ann is still writing.".to_owned();
         };
-        if last.acked_at.is_none() {
+        let Some(acked_at) = last.acked_at else {
             let text = if store.is_partitioned {
                 "The last commit hangs because no follower responds. Ann never sees “saved.”"
             } else {
                 "Ann is waiting for her last write to be acknowledged."
             };
             return text.to_owned();
-        }
+        };
 
+        let latency = rounded_interval(last.sent_at, acked_at);
         match (store.new_leader(), store.pages.first()) {
-            (Some(leader), _) => describe_failure(store, leader, last),
-            (None, Some(page)) => describe_reload(store, page, last),
+            (Some(leader), _) => describe_failure(store, leader, latency),
+            (None, Some(page)) => describe_reload(store, page, last, latency),
             (None, None) if store.outage.is_some() => "There is no leader.".to_owned(),
-            (None, None) => format!("Ann saw “saved” {}.", format_commit_latency(last)),
+            (None, None) => format!("Ann saw “saved” {}.", format_commit_latency(latency)),
         }
     }
 
@@ -105,20 +106,20 @@ fn count(writes: WriteSet) -> u64 {
 }
 
 /// Formats how long Ann waited for the acknowledgment.
-fn format_commit_latency(write: &Write) -> String {
-    match rounded_interval(write.sent_at, write.acked_at.unwrap_or_default()) {
+fn format_commit_latency(latency: Micros) -> String {
+    match latency {
         Micros::ZERO => "immediately".to_owned(),
         latency => format!("after {latency}"),
     }
 }
 
 /// Describes Ann's reloaded page, and why it lacks her `last` write if it does.
-fn describe_reload(store: &Store, page: &Page, last: &Write) -> String {
+fn describe_reload(store: &Store, page: &Page, last: &Write, latency: Micros) -> String {
     let name = NAMES[page.from];
     if page.missing().is_empty() {
         return format!(
             "{name} shows all of Ann’s comments. She saw “saved” {}.",
-            format_commit_latency(last)
+            format_commit_latency(latency)
         );
     }
 
@@ -137,13 +138,13 @@ fn describe_reload(store: &Store, page: &Page, last: &Write) -> String {
 }
 
 /// Describes which acknowledged writes the `leader` has after a failure.
-fn describe_failure(store: &Store, leader: Node, last: &Write) -> String {
+fn describe_failure(store: &Store, leader: Node, latency: Micros) -> String {
     let name = NAMES[leader];
     let lost = store.lost();
     if lost.is_empty() {
         return format!(
             "{name} is leader and has all three orders. Ann saw “saved” {}.",
-            format_commit_latency(last)
+            format_commit_latency(latency)
         );
     }
 

@@ -108,6 +108,17 @@ choices! {
     }
 }
 
+impl Server {
+    /// Returns the server's number in the replication model.
+    const fn node(self) -> Node {
+        match self {
+            Self::P1 => 0,
+            Self::R1 => 1,
+            Self::R2 => 2,
+        }
+    }
+}
+
 /// Builds the plan for a run.
 pub(super) fn build_plan(config: &Config) -> Plan {
     let r1_delay = config.get(R1_DELAY);
@@ -126,7 +137,7 @@ pub(super) fn build_plan(config: &Config) -> Plan {
             SynchronousCommit::RemoteApply => CommitLevel::Remote(Stage::Applied),
         },
         timeout: config.get(FALLBACK).then_some(SEMI_SYNC_TIMEOUT),
-        successor: (config.get(PROMOTE) == Promotion::R2).then_some(Server::R2 as Node),
+        successor: (config.get(PROMOTE) == Promotion::R2).then_some(Server::R2.node()),
         initial_position: INITIAL_POSITION,
         bytes_per_write: Some(WRITE_BYTES),
         ..Plan::default()
@@ -158,7 +169,7 @@ fn script(config: &Config) -> Vec<(Micros, Step)> {
     }
 
     let load =
-        Step::Read(ReadRequest { user: ANN, topic: 0, routed_to: config.get(READ_FROM) as Node });
+        Step::Read(ReadRequest { user: ANN, topic: 0, routed_to: config.get(READ_FROM).node() });
     let after = config.get(DELAY);
     match failure {
         Some(failure) => script.extend([(after, Step::Fail(failure)), (THINK_TIME, load)]),

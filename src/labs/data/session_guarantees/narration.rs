@@ -81,9 +81,14 @@ impl LeaderFollowerLab for SessionGuarantees {
 
 /// Returns the final page of an example, once it has been served.
 pub fn last_page(store: &Store, example: usize) -> Option<&Page> {
+    let (guarantee, _) = GUARANTEES.get(example)?;
+    let earlier_reads = match guarantee {
+        Guarantee::ReadYourWrites | Guarantee::MonotonicWrites => 0,
+        Guarantee::MonotonicReads | Guarantee::WritesFollowReads => 1,
+    };
+
     let mut pages = store.pages.iter().filter(|page| page.request.topic == example);
-    // The second and fourth examples include an earlier read, by Cleo and Ben respectively.
-    pages.nth(example % 2)
+    pages.nth(earlier_reads)
 }
 
 type SessionProperty = Property<LeaderFollower<SessionGuarantees>>;

@@ -116,7 +116,7 @@ fn explain_decision(params: &Params, decision: Decision) -> String {
     let connective = match params.tiebreaker {
         _ if max > min => " and",
         Tiebreaker::TrustCommander => " and, trusting p,",
-        _ => " and, by default,",
+        Tiebreaker::Retreat | Tiebreaker::Attack => " and, by default,",
     };
     format!("{} {evidence}{connective} {word}s", name(decision.general))
 }

@@ -140,6 +140,7 @@ impl World for Generals {
     fn describe(&self, event: &Event) -> String {
         match *event {
             Event::Broadcast(index) => {
+                // `handle` reports only broadcasts that exist, and every chain has a sender.
                 narration::describe_broadcast(&self.execution, index).unwrap_or_default()
             }
             Event::Decided(decision) => {

@@ -84,7 +84,8 @@ impl ClockSkew {
     fn reschedule_commits(&mut self, number: u8) {
         let now = self.now();
         let params = self.params;
-        let Some(machine) = self.machines.get_mut(usize::from(number.saturating_sub(1))) else {
+        let Some(machine) = self.machines.iter_mut().find(|machine| machine.number == number)
+        else {
             return;
         };
 

@@ -153,16 +153,23 @@ const SYMPTOMS: &[Symptom] = &[Symptom::new("Lost write: an older value overwrit
     .run("scenario=fast-clock")
     .observation("The later write has the earlier timestamp, so it loses.")];
 
+/// The ID of the action that writes the next price.
+pub(super) const WRITE_ACTION: &str = "write";
+/// The ID of the action that shifts a server's clock.
+pub(super) const JUMP_ACTION: &str = "jump";
+/// The ID of the action that polls the time server.
+pub(super) const SYNC_ACTION: &str = "sync";
+
 /// Actions available to the user during a run.
 const ACTIONS: &[ActionKind] = &[
-    ActionKind::new("write", "Write", TargetKind::Node)
+    ActionKind::new(WRITE_ACTION, "Write", TargetKind::Node)
         .help("Writes the next price on this server now."),
-    ActionKind::new("jump", "Jump clock", TargetKind::Node)
+    ActionKind::new(JUMP_ACTION, "Jump clock", TargetKind::Node)
         .help("Shifts this server’s clock without the server knowing.")
         .with_amount(
             Parameter::time("jump", "Jump by", (-500, 500), -30, 1)
                 .help("How far the clock jumps, for example -30ms."),
         ),
-    ActionKind::new("sync", "Sync", TargetKind::Node)
+    ActionKind::new(SYNC_ACTION, "Sync", TargetKind::Node)
         .help("Polls the time server from this server now."),
 ];

@@ -186,10 +186,11 @@ fn backward_jump_extends_commit_wait() {
 
     // The write at 90 ms has ε = 50.018 ms, so it waits 100.036 ms plus the growth of ε during the
     // wait.
-    assert_eq!(commit_time(0), Micros(190_058));
+    let undisturbed = Micros(190_058);
+    assert_eq!(commit_time(0), undisturbed);
 
-    let back = commit_time(-30_000).0 - 190_058;
-    let forward = 190_058 - commit_time(30_000).0;
+    let back = commit_time(-30_000).0 - undisturbed.0;
+    let forward = undisturbed.0 - commit_time(30_000).0;
     assert!(
         (30_000..30_010).contains(&back) && (30_000..30_010).contains(&forward),
         "{back} and {forward}"

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::declaration::{LAB, machine_count};
+use super::declaration::{JUMP_ACTION, LAB, SYNC_ACTION, WRITE_ACTION, machine_count};
 use super::entry::{ClockKind, LogEntry, Operation};
 use super::event::Event;
 use super::machine::{Machine, PendingEntry};
@@ -19,6 +19,8 @@ const WORKLOAD_STREAM: u64 = 0;
 const ACTION_STREAM: u64 = 1;
 /// The minimum length of a run that has NTP polls but no writes, in poll intervals.
 const IDLE_POLL_INTERVALS: u64 = 3;
+/// The follow-up mask of a write that no machine follows up on.
+const NO_FOLLOW_UPS: u8 = 0;
 
 /// The state of the machines, the messages between them, and their combined log.
 #[derive(Clone, Debug)]
@@ -76,7 +78,7 @@ impl ClockSkew {
             }
             // Follow-ups never trigger further follow-ups, so every chain terminates.
             Scheduled::FollowUp { machine, after_value } => {
-                self.write(*machine, Some(*after_value), 0)
+                self.write(*machine, Some(*after_value), NO_FOLLOW_UPS)
             }
             Scheduled::Deliver { to, write } => self.receive(*to, write),
             Scheduled::Commit { machine, entry } => self.end_commit_wait(*machine, *entry),
@@ -133,6 +135,7 @@ impl ClockSkew {
             timestamps,
             vector,
             timestamp,
+            // The register changes only when the entry commits, which fills this in.
             register_value: 0,
         };
 
@@ -200,8 +203,8 @@ impl ClockSkew {
     /// original write and ignores the register's value, so the true history is the same for every
     /// kind of timestamp.
     fn maybe_follow_up(&mut self, number: u8, after_value: u32) {
-        let index = usize::try_from(after_value.saturating_sub(1)).unwrap_or(usize::MAX);
-        let follow_up_mask = self.follow_up_masks.get(index).copied().unwrap_or(0);
+        // Values start at 1, and a write records its mask before any machine can receive it.
+        let follow_up_mask = self.follow_up_masks[cast::<usize>(after_value) - 1];
 
         if follow_up_mask & machine_bit(number) != 0 {
             let follow_up = Scheduled::FollowUp { machine: number, after_value };
@@ -266,9 +269,9 @@ impl World for ClockSkew {
     fn apply_action(&mut self, action: &Action) -> Option<Event> {
         let node = cast::<u8>(action.on.node());
         let event = match action.kind {
-            "jump" => self.jump_clock(node, action.amount),
-            "sync" => self.send_ntp_request(node),
-            "write" => {
+            JUMP_ACTION => self.jump_clock(node, action.amount),
+            SYNC_ACTION => self.send_ntp_request(node),
+            WRITE_ACTION => {
                 let follow_up_mask = self.params.sample_follow_ups(&mut self.action_rng);
                 self.write(node, None, follow_up_mask)
             }

@@ -34,7 +34,8 @@ pub struct Detector {
     params: Params,
     /// Inter-arrival gaps or, for Chen's estimator, each heartbeat's delay past its scheduled time.
     window: Window,
-    /// The number of standard deviations at which [`phi`] reaches the threshold.
+    /// The number of standard deviations at which [`phi`] reaches the threshold. Only Akka's
+    /// detector reads it, so the others skip the search for it.
     threshold_deviations: f64,
     /// The last heartbeat, or `None` before the first.
     previous: Option<LastHeartbeat>,
@@ -124,8 +125,9 @@ impl Window {
         self.sum += sample;
         self.sum_of_squares += sample * sample;
 
-        if self.samples.len() > capacity {
-            let oldest = self.samples.pop_front().unwrap_or_default();
+        if self.samples.len() > capacity
+            && let Some(oldest) = self.samples.pop_front()
+        {
             self.sum -= oldest;
             self.sum_of_squares -= oldest * oldest;
         }

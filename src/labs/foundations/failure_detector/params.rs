@@ -8,7 +8,7 @@ use hb_sim::{Config, Micros, Param, Parameter, Unit, choices, millis, parameters
 pub const HEARTBEAT_INTERVAL: Micros = Micros::from_secs(1);
 /// The sequence number of the last heartbeat in a one-minute run. Numbering starts at 0, and
 /// heartbeat n is sent at second n.
-pub const LAST_SEQ: u64 = 60;
+pub const ONE_MINUTE_LAST_SEQ: u64 = 60;
 /// The time from n2's last heartbeat to its crash.
 const CRASH_DELAY: Micros = Micros::from_millis(400);
 /// The time from the last heartbeat before n2's pause to the pause.

@@ -92,6 +92,8 @@ impl DetectorTrace {
 
     /// Returns the final gap, which never ends.
     pub fn final_gap(&self) -> Gap {
+        // There is always a gap: the first heartbeat is never lost, and the first to arrive sets a
+        // deadline in the future.
         self.gaps.last().copied().unwrap_or_default()
     }
 

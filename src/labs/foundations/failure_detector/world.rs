@@ -7,7 +7,7 @@ use serde::Serialize;
 use super::Metric;
 use super::declaration::LAB;
 use super::heartbeats::Heartbeats;
-use super::params::{LAST_SEQ, Params, send_time};
+use super::params::{ONE_MINUTE_LAST_SEQ, Params, send_time};
 use super::trace::{DetectorTrace, format_alarms, format_seconds};
 use hb_sim::{
     Config, EventClass, History, Importance, Lab, Micros, Property, Queue, Violation, World,
@@ -170,7 +170,7 @@ impl World for FailureDetector {
     fn outcome(&self) -> Option<String> {
         let alarms = capitalize(&format_alarms(self.false_alarms));
         let uptime = match self.params.last_seq {
-            LAST_SEQ => "a minute".to_owned(),
+            ONE_MINUTE_LAST_SEQ => "a minute".to_owned(),
             last_seq => format_seconds(send_time(last_seq)),
         };
 

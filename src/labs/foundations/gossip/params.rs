@@ -1,5 +1,7 @@
 //! The lab's parameter declarations and their typed form.
 
+use std::num::NonZeroU32;
+
 use hb_sim::{Config, Parameter, Unit, choices, parameters};
 
 choices! {
@@ -34,12 +36,12 @@ pub struct Params {
     pub mode: GossipMode,
     /// The number of calls that a node makes per round.
     pub fanout: u32,
-    /// The number of consecutive redundant attempts after which a node stops (the counter k of
-    /// Demers et al.), or 0 to never stop.
-    pub stop_after: u32,
+    /// The number of consecutive redundant rounds after which a node stops (the counter k of
+    /// Demers et al.), or `None` to never stop.
+    pub stop_after: Option<NonZeroU32>,
     /// The number of rounds between anti-entropy syncs, in which each node compares its full state
-    /// with a peer, or 0 for none.
-    pub anti_entropy_interval: u32,
+    /// with a peer, or `None` if they never sync.
+    pub anti_entropy_interval: Option<NonZeroU32>,
     /// The percentage of calls that are lost. Must be below 100.
     pub loss: i64,
 }
@@ -51,8 +53,8 @@ impl Params {
             nodes: config.get(NODES),
             mode: config.get(MODE),
             fanout: config.get(FANOUT),
-            stop_after: config.get(REDUNDANT_LIMIT),
-            anti_entropy_interval: config.get(ANTI_ENTROPY),
+            stop_after: NonZeroU32::new(config.get(REDUNDANT_LIMIT)),
+            anti_entropy_interval: NonZeroU32::new(config.get(ANTI_ENTROPY)),
             loss: config.get(LOSS),
         }
     }

@@ -6,7 +6,7 @@
 use serde::Serialize;
 
 use super::params::{GossipMode, Params};
-use hb_sim::Random;
+use hb_sim::{Random, cast};
 
 /// The largest cluster whose transfers are recorded one by one.
 pub const MAX_RECORDED_NODES: u32 = 12;
@@ -95,6 +95,7 @@ pub struct Transfer {
     pub from: usize,
     /// The index of the recipient.
     pub to: usize,
+    /// How the call carried the update, if it did.
     pub kind: TransferKind,
     /// Whether it was the first to bring the recipient the update.
     pub is_news: bool,
@@ -129,6 +130,7 @@ impl Epidemic {
     pub fn round(&self, number: u32) -> Round {
         let mut rounds = self.rounds.iter().rev();
         let found = rounds.find(|round| round.number <= number);
+        // Round 0 is always present, so the search can't fail.
         found.copied().unwrap_or_default()
     }
 
@@ -137,7 +139,8 @@ impl Epidemic {
         self.round(u32::MAX)
     }
 
-    /// Returns the number of the last round in which any node was newly informed.
+    /// Returns the number of the last round in which any node was newly informed, or 0 if only the
+    /// origin ever has the update.
     pub fn last_informed_round(&self) -> u32 {
         let mut rounds = self.rounds.iter().rev();
         let found = rounds.find(|round| round.newly_informed > 0);
@@ -183,8 +186,8 @@ impl Simulator {
     /// Returns `true` if another round should run. Nodes with no stop limit would call forever, so
     /// such a run ends once every node is informed.
     fn is_running(&self) -> bool {
-        let has_stop_limit = self.params.stop_after > 0;
-        let has_anti_entropy = self.params.anti_entropy_interval > 0;
+        let has_stop_limit = self.params.stop_after.is_some();
+        let has_anti_entropy = self.params.anti_entropy_interval.is_some();
 
         let is_rumor_alive = has_stop_limit && self.round.infective > 0;
         let will_reach_everyone = !has_stop_limit || has_anti_entropy;
@@ -194,9 +197,10 @@ impl Simulator {
     /// Runs the next round: rumor calls, then anti-entropy if it is due.
     fn run_round(&mut self) {
         let number = self.round.number + 1;
+        let interval = self.params.anti_entropy_interval;
         self.round = Round {
             number,
-            ran_anti_entropy: number.is_multiple_of(self.params.anti_entropy_interval),
+            ran_anti_entropy: interval.is_some_and(|rounds| number.is_multiple_of(rounds.get())),
             infective: self.round.infective,
             susceptible: self.round.susceptible,
             ..Round::default()
@@ -239,8 +243,7 @@ impl Simulator {
     /// Calls a uniformly random peer. Returns `None` if the call is lost.
     fn call(&mut self, caller: usize) -> Option<usize> {
         // Draw from the other nodes, and then skip over the caller's own index.
-        let peer = self.peer_rng.below(u64::from(self.params.nodes - 1));
-        let peer = usize::try_from(peer).ok()?;
+        let peer = cast::<usize>(self.peer_rng.below(u64::from(self.params.nodes - 1)));
         let peer = peer + usize::from(peer >= caller);
 
         self.round.calls += 1;
@@ -313,15 +316,16 @@ impl Simulator {
     }
 
     /// Resets a node's counter if any recipient needed the update this round, and increments it if
-    /// none did.
+    /// none did. A node whose counter reaches the limit stops.
     fn update_counters(&mut self) {
+        let stop_after = self.params.stop_after;
         for node in &mut self.nodes {
             match node.was_useful.take() {
                 None => {}
                 Some(true) => node.redundant_rounds = 0,
                 Some(false) => {
                     node.redundant_rounds += 1;
-                    if node.redundant_rounds == self.params.stop_after {
+                    if stop_after.is_some_and(|limit| node.redundant_rounds == limit.get()) {
                         node.stopped_round = Some(self.round.number);
                         self.round.stopped += 1;
                     }

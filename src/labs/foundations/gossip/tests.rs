@@ -17,8 +17,10 @@ fn round_counts_match_chapter_table() {
 
 #[test]
 fn push_at_most_doubles_per_round() {
-    for round in simulate("scenario=push").rounds {
-        assert!(1_000 - round.susceptible <= 1 << round.number, "{round:?}");
+    let epidemic = simulate("scenario=push");
+    for round in &epidemic.rounds {
+        let informed = epidemic.params.nodes - round.susceptible;
+        assert!(informed <= 1 << round.number, "{round:?}");
     }
 }
 
@@ -31,19 +33,24 @@ fn message_loss_slows_gossip_but_misses_no_nodes() {
 #[test]
 fn anti_entropy_reaches_nodes_missed_by_rumor() {
     let epidemic = simulate("scenario=anti-entropy");
-    let before = epidemic.round(29);
+    let first_sync = epidemic.params.anti_entropy_interval.unwrap().get();
+
+    let before = epidemic.round(first_sync - 1);
     assert!(before.infective == 0 && before.susceptible > 100, "{before:?}");
     assert_eq!(epidemic.last_round().susceptible, 0);
 }
 
 #[test]
 fn node_histories_are_causal_and_match_round_counts() {
+    /// Caps every parameter, which keeps the clusters small and the test fast.
+    const MAX_VALUE: i64 = 100;
+
     let mut random = Random::from_seed(4);
     for seed in 0..80 {
         let mut run = Run::new(&LAB);
         for parameter in LAB.parameters {
             let (min, max) = parameter.range();
-            let value = random.between(min, max.min(100));
+            let value = random.between(min, max.min(MAX_VALUE));
             run.config.set(parameter.id, value).unwrap();
         }
 

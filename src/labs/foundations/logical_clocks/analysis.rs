@@ -42,7 +42,7 @@ pub fn clock_accuracies(world: &LogicalClocks) -> Vec<ClockAccuracy> {
     let mut accuracies: Vec<ClockAccuracy> = ClockKind::ALL
         .into_iter()
         .map(|clock_kind| ClockAccuracy {
-            name: clock_kind.name(),
+            name: clock_kind.label(),
             clock_kind: Some(clock_kind),
             counts: compare_pairs(world, &computation, clock_kind),
         })
@@ -149,7 +149,8 @@ pub fn relate(
     })
 }
 
-/// Describes how the displayed timestamps order a pair of events.
+/// Describes how the displayed timestamps order a pair of events. An event paired with itself gets
+/// an empty description.
 fn describe_timestamps(
     world: &LogicalClocks,
     (a, event_a): (usize, &ProcessEvent),
@@ -159,23 +160,26 @@ fn describe_timestamps(
     let names = world.names();
     let clock_kind = world.clock_kind();
 
-    let (sign, order) = match event_a.timestamps.compare(&event_b.timestamps, clock_kind) {
-        Some(Ordering::Less) => ("<", Some(Relation::Before)),
-        Some(Ordering::Greater) => (">", Some(Relation::After)),
-        Some(Ordering::Equal) => ("=", Some(Relation::Same)),
-        None => ("∥", None),
+    let order = event_a.timestamps.compare(&event_b.timestamps, clock_kind);
+    let sign = match order {
+        Some(Ordering::Less) => "<",
+        Some(Ordering::Greater) => ">",
+        Some(Ordering::Equal) => "=",
+        None => "∥",
     };
     let verdict = match (relation, order) {
         (Relation::Same, _) => return String::new(),
         (Relation::Concurrent, None) => {
             "neither is lower, which shows that the events are concurrent"
         }
-        (Relation::Concurrent, Some(Relation::Same)) => {
+        (Relation::Concurrent, Some(Ordering::Equal)) => {
             "on different processes, equal timestamps always mean concurrent events"
         }
         (Relation::Concurrent, _) => "this suggests an order, but neither event caused the other",
-        (_, order) if order == Some(relation) => "the cause has the lower timestamp",
-        _ => "this does not match the causal order",
+        (Relation::Before, Some(Ordering::Less)) | (Relation::After, Some(Ordering::Greater)) => {
+            "the cause has the lower timestamp"
+        }
+        (Relation::Before | Relation::After, _) => "this does not match the causal order",
     };
 
     let name_a = event_name(a);
@@ -184,13 +188,13 @@ fn describe_timestamps(
     let timestamp_b = event_b.timestamps.display(clock_kind, names);
     format!(
         "Timestamps ({}): {name_a} {timestamp_a} {sign} {name_b} {timestamp_b}; {verdict}.",
-        clock_kind.name(),
+        clock_kind.label(),
     )
 }
 
 /// Describes an event, such as `c: n1 receives m1 from n2 at 35 ms`.
 pub fn describe_event(names: &[String], index: usize, event: &ProcessEvent) -> String {
-    let process = names.get(event.process).map_or("", String::as_str);
+    let process = &names[event.process];
     let actions: Vec<String> = event.parts.iter().map(|part| part.kind.describe(names)).collect();
     format!("{}: {process} {} at {}", event_name(index), actions.join(" and "), event.at)
 }

@@ -32,8 +32,8 @@ impl Cones {
         relations.filter_map(|(event, actual)| (*actual == relation).then_some(event)).collect()
     }
 
-    /// Summarizes the cones in one sentence, such as `2 events happened before d, 1 after it; b and
-    /// e are concurrent with it.`
+    /// Summarizes the cones in one sentence, such as `2 events happened before d and 1 after it; b
+    /// and e are concurrent with it.`
     pub fn describe(&self) -> String {
         let name = event_name(self.event);
         let past = self.events_with(Relation::Before).len();

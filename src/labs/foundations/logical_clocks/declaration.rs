@@ -133,11 +133,16 @@ const SYMPTOMS: &[Symptom] = &[Symptom::new("Timestamps don’t show which event
     .run("scenario=lower-timestamp;event=c")
     .observation("The earlier event has the higher Lamport timestamp.")];
 
+/// The ID of the action that adds a local event.
+pub(super) const EVENT_ACTION: &str = "event";
+/// The ID of the action that sends a message.
+pub(super) const MESSAGE_ACTION: &str = "message";
+
 /// The actions that add events and messages to the diagram.
 const ACTIONS: &[ActionKind] = &[
-    ActionKind::new("event", "Add event", TargetKind::Node)
+    ActionKind::new(EVENT_ACTION, "Add event", TargetKind::Node)
         .help("Adds a local event on this process at the current time."),
-    ActionKind::new("message", "Send message", TargetKind::Link)
+    ActionKind::new(MESSAGE_ACTION, "Send message", TargetKind::Link)
         .help("Sends a message from the first process to the second at the current time.")
         .with_amount(
             Parameter::number("takes", "Latency", Unit::Time, LATENCY_RANGE, 20 * MS, MS)

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::declaration::{EVENT_ACTION, MESSAGE_ACTION};
 use super::event::EventKind;
 use super::generator::{RandomEvent, random_events};
 use super::params::{self, LATENCY_RANGE};
@@ -73,7 +74,7 @@ pub fn materialize(run: &Run) -> Result<Run, String> {
 /// Adds a local event on `process` (0-based) at the free millisecond nearest to `at`.
 ///
 /// # Errors
-/// Returns an error if the run is full.
+/// Returns an error if no millisecond is free, or the run is full.
 pub fn add_event(run: &Run, process: usize, at: Micros) -> Result<EditResult, String> {
     let mut run = materialize(run)?;
     let occupied = occupied_slots(&final_world(&run));
@@ -88,7 +89,7 @@ pub fn add_event(run: &Run, process: usize, at: Micros) -> Result<EditResult, St
 ///
 /// # Errors
 /// Returns an error if the message would not arrive after it is sent, the sender and receiver are
-/// the same, or the run is full.
+/// the same, no millisecond is free for one of its ends, or the run is full.
 pub fn add_message(
     run: &Run,
     from: Position,
@@ -128,7 +129,8 @@ pub fn add_message(
 }
 
 /// Moves an event to the free millisecond nearest to `at`. The other ends of its messages stay
-/// fixed, which limits how far it can move. Does nothing if there is no event at `position`.
+/// fixed, which limits how far it can move. Does nothing if there is no event at `position`, or
+/// no free millisecond within those limits.
 ///
 /// # Errors
 /// Returns an error if [`materialize`] fails.
@@ -206,14 +208,14 @@ pub fn final_world(run: &Run) -> LogicalClocks {
 
 /// Returns the action that creates a local event.
 pub(super) fn event_action(process: usize, at: Micros) -> Action {
-    Action { at, kind: "event", on: ActionTarget::Node(node_id(process)), amount: 0 }
+    Action { at, kind: EVENT_ACTION, on: ActionTarget::Node(node_id(process)), amount: 0 }
 }
 
 /// Returns the action that sends a message.
 pub(super) fn message_action(from: usize, to: usize, at: Micros, latency: Micros) -> Action {
     Action {
         at,
-        kind: "message",
+        kind: MESSAGE_ACTION,
         on: ActionTarget::Link(node_id(from), node_id(to)),
         amount: latency.signed(),
     }

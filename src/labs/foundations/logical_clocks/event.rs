@@ -51,11 +51,10 @@ pub enum EventKind {
 impl EventKind {
     /// Returns a verb phrase such as `sends m3 to n2`.
     pub fn describe(self, names: &[String]) -> String {
-        let name = |process: usize| names.get(process).map_or("", String::as_str);
         match self {
             Self::Local => "runs a local event".to_owned(),
-            Self::Sent { message, to } => format!("sends {message} to {}", name(to)),
-            Self::Received { message, from } => format!("receives {message} from {}", name(from)),
+            Self::Sent { message, to } => format!("sends {message} to {}", names[to]),
+            Self::Received { message, from } => format!("receives {message} from {}", names[from]),
         }
     }
 }
@@ -63,7 +62,7 @@ impl EventKind {
 impl Event {
     /// Describes the event and explains its timestamp in one sentence.
     pub fn describe(&self, names: &[String], clock_kind: ClockKind) -> String {
-        let process = names.get(self.timestamps.process).map_or("", String::as_str);
+        let process = &names[self.timestamps.process];
         let name = event_name(self.index);
         let action = self.kind.describe(names);
 

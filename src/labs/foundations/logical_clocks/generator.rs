@@ -6,6 +6,8 @@ use super::declaration::process_count;
 use super::params;
 use hb_sim::{Config, Micros, Random, cast};
 
+/// The random stream that generates the events.
+const EVENT_STREAM: u64 = 0;
 /// The spacing of candidate event times, in milliseconds.
 const STEP_MS: u64 = 5;
 /// The maximum message latency, in steps. The minimum is 1.
@@ -30,7 +32,7 @@ pub(super) fn random_events(config: &Config, seed: u64) -> Vec<RandomEvent> {
     // There are about two candidate times for each event.
     let candidate_times = 2 * count + 2;
 
-    let mut random = Random::stream(seed, 0);
+    let mut random = Random::stream(seed, EVENT_STREAM);
     let mut slots = Slots::default();
     let mut events = Vec::new();
     for _ in 0..count {

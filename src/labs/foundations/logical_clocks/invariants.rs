@@ -49,7 +49,7 @@ impl IndexedEvent<'_> {
     /// Names the event, its process, and its displayed timestamp.
     fn describe(self, world: &LogicalClocks) -> String {
         let names = world.names();
-        let process = names.get(self.event.process).map_or("", String::as_str);
+        let process = &names[self.event.process];
         let timestamp = self.event.timestamps.display(world.clock_kind(), names);
         format!("{} on {process} (timestamp {timestamp})", event_name(self.index))
     }
@@ -110,8 +110,11 @@ fn hybrid_near_clock(world: &LogicalClocks) -> Result<(), Violation> {
         return Ok(());
     };
 
-    let skews = || (0..world.names().len()).map(|process| world.skew(process));
-    let max_skew = skews().max().unwrap_or(0) - skews().min().unwrap_or(0);
+    // n1's offset is 0, so starting both searches there changes neither result.
+    let fastest = world.skews().iter().copied().fold(0, i64::max);
+    let slowest = world.skews().iter().copied().fold(0, i64::min);
+    let max_skew = fastest - slowest;
+
     // Clocks count whole milliseconds, so two readings can differ by the skew plus 1 ms. Hybrid
     // clocks start at 0, which is the initial reading of n1's accurate clock.
     let allowed = max_skew.saturating_add(MS);

@@ -19,7 +19,7 @@ fn timestamp_texts(world: &LogicalClocks, clock_kind: ClockKind) -> Vec<String> 
 }
 
 /// Asserts the timestamps of a scenario's events, in time order.
-fn check(scenario: &str, clock_kind: ClockKind, expected: &[&str]) {
+fn assert_timestamps(scenario: &str, clock_kind: ClockKind, expected: &[&str]) {
     let world = world(&format!("scenario={scenario}"));
     assert_eq!(timestamp_texts(&world, clock_kind), expected, "{scenario}");
 }
@@ -40,8 +40,8 @@ fn layout(run: &Run) -> Vec<(usize, u64)> {
 
 #[test]
 fn matches_chapter_figure() {
-    check("three-processes", ClockKind::Lamport, &["1", "1", "2", "3", "2", "4"]);
-    check(
+    assert_timestamps("three-processes", ClockKind::Lamport, &["1", "1", "2", "3", "2", "4"]);
+    assert_timestamps(
         "three-processes",
         ClockKind::Vector,
         &["[0,1,0]", "[0,0,1]", "[1,1,0]", "[2,1,0]", "[0,0,2]", "[2,1,3]"],
@@ -80,7 +80,7 @@ fn matches_exercise_solution() {
 
 #[test]
 fn hlc_follows_fast_clock_until_local_catches_up() {
-    check(
+    assert_timestamps(
         "fast-clock",
         ClockKind::Hybrid,
         &["(60, 0)", "(60, 1)", "(60, 2)", "(60, 3)", "(61, 0)", "(130, 0)"],
@@ -195,11 +195,13 @@ fn only_vectors_detect_concurrency() {
 #[test]
 fn skew_inverts_only_physical_timestamps() {
     let world = world("scenario=three-processes;skew=50ms");
-    let contradictions: Vec<u64> =
-        clock_accuracies(&world).iter().map(|accuracy| accuracy.counts.contradicting).collect();
+    let accuracies = clock_accuracies(&world);
 
-    assert_eq!(contradictions[..4], [0, 0, 0, 0]);
-    assert!(contradictions[4] > 0);
+    assert_eq!(accuracies.len(), ClockKind::ALL.len() + 1);
+    for accuracy in accuracies {
+        let is_physical = accuracy.clock_kind.is_none();
+        assert_eq!(accuracy.counts.contradicting > 0, is_physical, "{}", accuracy.name);
+    }
 }
 
 #[test]
@@ -288,7 +290,7 @@ fn materialize_preserves_random_events() {
 #[test]
 fn rejects_edit_when_run_is_full() {
     let mut full = parse_run("do=");
-    for at in 0..200 {
+    for at in 0..Run::MAX_ACTIONS as u64 {
         full = add_event(&full, 0, Micros::from_millis(at)).unwrap().run;
     }
 

@@ -25,18 +25,6 @@ choices! {
     }
 }
 
-impl ClockKind {
-    /// Returns the display name.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Lamport => "Lamport",
-            Self::Total => "Lamport + process ID",
-            Self::Vector => "vector",
-            Self::Hybrid => "hybrid (HLC)",
-        }
-    }
-}
-
 /// An event's timestamps from every clock.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Timestamps {
@@ -95,10 +83,7 @@ impl Timestamps {
     pub fn display(&self, clock_kind: ClockKind, names: &[String]) -> String {
         match clock_kind {
             ClockKind::Lamport => self.lamport.0.to_string(),
-            ClockKind::Total => {
-                let name = names.get(self.process).map_or("", String::as_str);
-                format!("({}, {name})", self.lamport.0)
-            }
+            ClockKind::Total => format!("({}, {})", self.lamport.0, names[self.process]),
             ClockKind::Vector => format_vector(&self.vector.0),
             ClockKind::Hybrid => format_hybrid(self.hybrid),
         }

@@ -1,7 +1,7 @@
 //! The simulation: processes that execute the diagram's actions and timestamp their events.
 
 use super::cones::Cones;
-use super::declaration::{LAB, process_count};
+use super::declaration::{EVENT_ACTION, LAB, MESSAGE_ACTION, process_count};
 use super::event::{Event, EventKind};
 use super::generator::{RandomEvent, random_events};
 use super::timestamps::{ClockKind, Timestamps};
@@ -129,9 +129,9 @@ impl LogicalClocks {
         &self.events
     }
 
-    /// Returns the offset of a 0-based process's physical clock from true time, in microseconds.
-    pub fn skew(&self, process: usize) -> i64 {
-        self.skews.get(process).copied().unwrap_or(0)
+    /// Returns the offset of each process's physical clock from true time, in microseconds.
+    pub fn skews(&self) -> &[i64] {
+        &self.skews
     }
 
     /// Returns the index of the event that sent `message`.
@@ -235,7 +235,7 @@ impl LogicalClocks {
     fn start_event(&mut self, process: usize) -> Option<usize> {
         let index = self.events.len();
         let at = self.queue.now();
-        let skew = self.skew(process);
+        let skew = *self.skews.get(process)?;
         let latest = self.latest_by_process.get_mut(process)?;
         let previous = latest.replace(index);
 
@@ -350,8 +350,8 @@ impl World for LogicalClocks {
 
         let to_index = |node: u16| usize::from(node).checked_sub(1);
         match (action.kind, action.on) {
-            ("event", ActionTarget::Node(node)) => self.local_event(to_index(node)?, source),
-            ("message", ActionTarget::Link(from, to)) => {
+            (EVENT_ACTION, ActionTarget::Node(node)) => self.local_event(to_index(node)?, source),
+            (MESSAGE_ACTION, ActionTarget::Link(from, to)) => {
                 let latency = Micros::from_signed(action.amount);
                 self.send(to_index(from)?, to_index(to)?, latency, source)
             }

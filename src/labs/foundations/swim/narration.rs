@@ -29,6 +29,7 @@ impl Health {
 
 /// Describes what a member did in one event, as a verb phrase.
 pub(super) fn describe(steps: &[Step]) -> String {
+    // Only a timer notes no steps, when the member has left or lists every peer as dead.
     if steps.is_empty() {
         return "has no group left to probe".to_owned();
     }
@@ -45,7 +46,9 @@ fn describe_step(step: &Step) -> String {
             format!("has no ack from n{target} yet, so it asks {} to ping it", names(helpers))
         }
         Step::Relayed(MessageKind::Ack, probe) => format!("relays it to n{}", probe.origin),
-        Step::Relayed(_, probe) => format!("pings n{} for n{}", probe.target, probe.origin),
+        Step::Relayed(MessageKind::Ping | MessageKind::PingReq, probe) => {
+            format!("pings n{} for n{}", probe.target, probe.origin)
+        }
         Step::ReachedIndirectly(target) => format!("the indirect probe reached n{target}"),
         Step::ProbeFailed(Entry { member, health, .. }) => format!(
             "ends the period with no ack from n{member}, so it lists it as {}",

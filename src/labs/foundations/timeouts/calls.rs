@@ -63,14 +63,14 @@ impl Call {
 /// Simulates a run and returns the cumulative statistics at the end of each interval.
 pub fn simulate_run(params: &Params, seed: u64) -> Vec<Stats> {
     let mut first_latencies = Random::stream(seed, FIRST_REQUEST_STREAM);
-    let mut random = Random::stream(seed, FURTHER_REQUEST_STREAM);
+    let mut further_latencies = Random::stream(seed, FURTHER_REQUEST_STREAM);
     let pages_per_interval = params.duration.0 / INTERVALS / CALL_INTERVAL.0 / params.fan_out;
 
     let mut stats = Stats::default();
     let mut snapshots = Vec::new();
     for _ in 0..INTERVALS {
         for _ in 0..pages_per_interval {
-            simulate_page(params, &mut first_latencies, &mut random, &mut stats);
+            simulate_page(params, &mut first_latencies, &mut further_latencies, &mut stats);
         }
         snapshots.push(stats.clone());
     }
@@ -81,7 +81,7 @@ pub fn simulate_run(params: &Params, seed: u64) -> Vec<Stats> {
 fn simulate_page(
     params: &Params,
     first_latencies: &mut Random,
-    random: &mut Random,
+    further_latencies: &mut Random,
     stats: &mut Stats,
 ) {
     // A page is as slow as its slowest call.
@@ -91,7 +91,7 @@ fn simulate_page(
 
     for _ in 0..params.fan_out {
         let first = latency::sample(first_latencies, params.slowdown);
-        let call = simulate_call(params, first, random, stats);
+        let call = simulate_call(params, first, further_latencies, stats);
 
         baseline = baseline.max(first);
         observed = observed.max(call.latency);

@@ -12,8 +12,8 @@ pub struct Params {
     pub timeout: Micros,
     /// The maximum number of retries, each sent as soon as the previous attempt times out.
     pub retries: u64,
-    /// Delay before an attempt sends a hedged request. Zero disables hedging.
-    pub hedge_delay: Micros,
+    /// Delay before an attempt sends a hedged request, or `None` if hedging is off.
+    pub hedge_delay: Option<Micros>,
     /// The number of connections in the client's pool.
     pub pool_size: u64,
     /// The factor applied to every baseline latency.
@@ -32,7 +32,7 @@ impl Params {
         Self {
             timeout: config.get(TIMEOUT),
             retries: config.get(RETRIES),
-            hedge_delay: config.get(HEDGE),
+            hedge_delay: Some(config.get(HEDGE)).filter(|&delay| delay > Micros::ZERO),
             pool_size: config.get(POOL),
             slowdown: config.get(SLOWDOWN),
             correlation: config.get(CORRELATION),
@@ -43,8 +43,7 @@ impl Params {
 
     /// Returns the hedge delay, or `None` if hedging is off or the attempt would time out first.
     pub fn effective_hedge_delay(&self) -> Option<Micros> {
-        let is_effective = Micros::ZERO < self.hedge_delay && self.hedge_delay < self.timeout;
-        is_effective.then_some(self.hedge_delay)
+        self.hedge_delay.filter(|&delay| delay < self.timeout)
     }
 
     /// Returns how many connections a hung server ties up: the call rate times the total wait of a
@@ -56,6 +55,11 @@ impl Params {
         let attempts = 1 + self.retries;
 
         (wait_per_attempt.0 * attempts).div_ceil(CALL_INTERVAL.0)
+    }
+
+    /// Returns whether a hung server would tie up more connections than the pool has.
+    pub fn hang_exhausts_pool(&self) -> bool {
+        self.connections_held() > self.pool_size
     }
 
     /// Returns the plural noun for what a user waits on.

@@ -59,10 +59,10 @@ impl SlowCall {
     /// Works out when each request was sent, given the latencies that the call drew, in order.
     pub fn new(
         params: &Params,
-        latencies: impl IntoIterator<Item = Micros>,
-        latency: Micros,
+        request_latencies: impl IntoIterator<Item = Micros>,
+        call_latency: Micros,
     ) -> Self {
-        let mut latencies = latencies.into_iter();
+        let mut latencies = request_latencies.into_iter();
         let mut requests = Vec::new();
         let mut start = Micros::ZERO;
 
@@ -83,7 +83,7 @@ impl SlowCall {
             }
             start = deadline;
         }
-        Self { requests, latency }
+        Self { requests, latency: call_latency }
     }
 
     /// Returns whether the client got a response in time.

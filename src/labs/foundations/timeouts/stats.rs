@@ -8,6 +8,8 @@ use hb_sim::Micros;
 pub const BUCKET_WIDTH: Micros = Micros::from_millis(5);
 /// The number of buckets, covering up to 300 ms.
 pub const BUCKET_COUNT: usize = 60;
+/// The end of the last bucket.
+pub const MAX_LATENCY: Micros = Micros(BUCKET_WIDTH.0 * BUCKET_COUNT as u64);
 /// The latency at which hedging is evaluated, about eight times the baseline mean.
 pub const TAIL_THRESHOLD: Micros = Micros::from_millis(100);
 /// False timeouts are rare if there is at most one per this many pages.
@@ -72,7 +74,7 @@ pub struct Stats {
 }
 
 impl Stats {
-    /// Returns the mean latency of the first requests that got a response.
+    /// Returns the mean latency of the first requests that got a response, or zero if none has.
     pub fn mean(&self) -> Micros {
         Micros(self.total_latency / (self.calls - self.first_latencies.unanswered).max(1))
     }

@@ -188,15 +188,10 @@ fn false_timeouts_are_rare(world: &Timeouts) -> Result<(), Violation> {
 }
 
 fn pool_survives_hang(world: &Timeouts) -> Result<(), Violation> {
-    if hang_exhausts_pool(&world.params) {
+    if world.params.hang_exhausts_pool() {
         return violated(describe_hang(&world.params));
     }
     Ok(())
-}
-
-/// Returns whether a hung server would tie up more connections than the pool has.
-fn hang_exhausts_pool(params: &Params) -> bool {
-    params.connections_held() > params.pool_size
 }
 
 fn describe_false_timeouts(params: &Params, stats: &Stats) -> String {
@@ -211,7 +206,7 @@ fn describe_hang(params: &Params) -> String {
     let held = format_thousands(params.connections_held());
     let pool = params.pool_size;
 
-    if hang_exhausts_pool(params) {
+    if params.hang_exhausts_pool() {
         format!("A hung server would tie up {held} connections; the pool has {pool}")
     } else {
         format!("A hung server would tie up {held} of {pool} connections")
@@ -230,6 +225,6 @@ fn describe_outcome(params: &Params, stats: &Stats) -> String {
     };
 
     let extra = format_percent(stats.extra_requests, stats.calls);
-    let pool = if hang_exhausts_pool(params) { " A hang would exhaust the pool." } else { "" };
+    let pool = if params.hang_exhausts_pool() { " A hang would exhaust the pool." } else { "" };
     format!("With {mitigation} ({extra} more requests), {false_timeouts}.{pool}")
 }

@@ -6,6 +6,8 @@ use super::protocol::{A, B, Generals};
 use hb_sim::protocol::NodeId;
 
 /// An action taken by a general, recorded for narration.
+///
+/// The fields are positional because pinned digests hash the serialized form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Note {
     /// A sent the order. The flag is `true` if A attacks unconditionally.

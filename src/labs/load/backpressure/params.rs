@@ -36,6 +36,11 @@ impl Params {
         Micros(1_000_000 * u64::from(self.workers) / u64::from(self.capacity.max(1)))
     }
 
+    /// Returns the requests per second of the whole load, apart from any burst.
+    pub fn total_rate(&self) -> f64 {
+        self.rate(100)
+    }
+
     /// Returns the requests per second that make up `percent` of the load.
     pub fn rate(&self, percent: u32) -> f64 {
         // Both `load` and `percent` are percentages.

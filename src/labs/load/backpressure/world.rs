@@ -27,9 +27,11 @@ const CODEL_TARGET: Micros = Micros::from_millis(50);
 /// How long the queue must go without emptying before CoDel applies its target.
 const CODEL_INTERVAL: Micros = Micros::from_millis(500);
 /// The number of reporting intervals in a run of any length.
-const INTERVALS: u64 = 40;
+pub(super) const INTERVALS: u64 = 40;
 
-const KEEPS_UP: Property<Backpressure> = Property::new("keeps-up", "The workers keep up")
+/// The ID of the invariant that the queue stays within [`MAX_QUEUE`].
+const KEEPS_UP_ID: &str = "keeps-up";
+const KEEPS_UP: Property<Backpressure> = Property::new(KEEPS_UP_ID, "The workers keep up")
     .description(
         "The queue never exceeds 1,000 requests, which is ten seconds of work at 100 per second.",
     )
@@ -84,7 +86,7 @@ impl ServiceLab for Params {
     type Metric = Metric;
 
     const INVARIANTS: &'static [Property<Backpressure>] = &[KEEPS_UP];
-    const EXPLAINED: &'static [&'static str] = &["keeps-up"];
+    const EXPLAINED: &'static [&'static str] = &[KEEPS_UP_ID];
 
     fn lab() -> &'static Lab {
         &LAB
@@ -120,7 +122,7 @@ impl ServiceLab for Params {
         vec![Setup {
             design,
             workload,
-            sampling: scene::sampling(self.rate(100), self.length),
+            sampling: scene::sampling(self.total_rate(), self.length),
             captions: Vec::from_iter(caption),
             ..Setup::default()
         }]

@@ -172,13 +172,21 @@ impl From<Policy> for Eviction {
 
 impl From<Policy> for Baseline {
     fn from(policy: Policy) -> Self {
-        Self::ALL[policy as usize]
+        match policy {
+            Policy::Lru => Self::Lru,
+            Policy::Lfu => Self::Lfu,
+            Policy::Fifo => Self::Fifo,
+            Policy::Sieve => Self::Sieve,
+            Policy::Clock => Self::Clock,
+            Policy::TinyLfu => Self::TinyLfu,
+            Policy::S3Fifo => Self::S3Fifo,
+        }
     }
 }
 
 impl Baseline {
     /// Returns the simulator's policy, or `None` for Belady's, which can only replay a trace.
     pub fn eviction(self) -> Option<Eviction> {
-        Policy::ALL.get(self as usize).map(|&policy| policy.into())
+        Policy::ALL.into_iter().find(|&policy| Self::from(policy) == self).map(Eviction::from)
     }
 }

@@ -138,10 +138,9 @@ impl Replay {
         self.requests.iter().filter(|(_, access)| *access == Access::Hit).count()
     }
 
-    /// Says what the cache did with the request at `index`.
-    pub(super) fn describe(&self, index: usize) -> String {
+    /// Says what the cache did with a request that had this result.
+    pub(super) fn describe(&self, access: Access) -> String {
         let policy = self.policy.label();
-        let (_, access) = self.requests[index];
         match access {
             Access::Hit => format!("{policy} hits"),
             Access::Miss { evicted: None } => format!("{policy} fills an empty slot"),

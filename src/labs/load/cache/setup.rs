@@ -14,6 +14,8 @@ const USERS: &str = "users";
 pub(super) const CACHE: &str = "cache";
 pub(super) const DATABASE: &str = "database";
 
+/// The number of keys in the catalog access pattern.
+const CATALOG_KEYS: u16 = 200;
 /// The number of keys in the Zipf access pattern.
 const ZIPF_KEYS: u32 = 10_000;
 /// How long a user waits for a response.
@@ -40,7 +42,8 @@ pub(super) fn continuous(config: &Config) -> Setup {
             let exponent = f64::from(config.get(params::SKEW)) / 100.0;
             (Keys::Zipf { keys: ZIPF_KEYS, exponent }, config.get(params::CAPACITY))
         }
-        Pattern::Catalog => (Keys::Uniform(200), 200),
+        Pattern::Catalog => (Keys::Uniform(CATALOG_KEYS.into()), usize::from(CATALOG_KEYS)),
+        // Only the hot key is left, since the short sequences have their own setup.
         _ => (Keys::Uniform(1), 1),
     };
 

@@ -75,12 +75,13 @@ impl Caching {
 
 /// Returns a milestone for each request of a sequence, saying what both caches did with it.
 fn request_milestones([chosen, baseline]: &[Replay; 2]) -> Vec<(Micros, String)> {
-    let milestones = chosen.requests.iter().enumerate().map(|(index, &(key, _))| {
+    let requests = chosen.requests.iter().zip(&baseline.requests).enumerate();
+    let milestones = requests.map(|(index, (&(key, access), &(_, baseline_access)))| {
         let sentence = format!(
             "Request for {}: {}; {}.",
             sequence::name(key),
-            chosen.describe(index),
-            baseline.describe(index)
+            chosen.describe(access),
+            baseline.describe(baseline_access)
         );
         (sent_at(index), sentence)
     });
@@ -171,7 +172,7 @@ impl ServiceLab for Caching {
     }
 
     fn milestones(&self, recordings: &[Recording]) -> Vec<(Micros, String)> {
-        let recording = &recordings[0];
+        let Some(recording) = recordings.first() else { return Vec::new() };
         match self.replays(recording, Micros::LATEST) {
             Some(replays) => request_milestones(&replays),
             None => self.saturation_milestones(recording),
@@ -259,13 +260,11 @@ fn all_succeed(world: &ServiceWorld<Caching>) -> Result<(), Violation> {
 }
 
 fn reads_are_fresh(world: &ServiceWorld<Caching>) -> Result<(), Violation> {
-    if let Some(stale) = first_stale_read(world)
-        && let Some(write) = stale.other
-    {
-        return violated(format!(
-            "request {} misses the write by request {}",
-            stale.request.0, write.0
-        ));
-    }
-    Ok(())
+    let Some(stale) = first_stale_read(world) else { return Ok(()) };
+
+    let read = stale.request.0;
+    violated(match stale.other {
+        Some(write) => format!("request {read} misses the write by request {}", write.0),
+        None => format!("request {read} misses an acknowledged write"),
+    })
 }

@@ -4,7 +4,7 @@
 use std::fmt;
 
 use super::estimate::QuantityUnit::{Bitrate, Bytes, Dollars, Fraction, Plain, PricePerByte};
-use super::estimate::{Estimate, Quantity, QuantityUnit, format_number};
+use super::estimate::{Estimate, Quantity, QuantityUnit, Role, format_number};
 use super::params;
 use super::params::Design;
 use hb_sim::{Config, Param};
@@ -31,15 +31,6 @@ const STORAGE_PRICE: Quantity = Quantity(0.023 / BILLION, PricePerByte);
 const EGRESS_PRICE: Quantity = Quantity(0.09 / BILLION, PricePerByte);
 /// The 184 days of July through December, which Netflix's report of hours watched covers.
 const SIX_MONTHS: Quantity = Quantity(4_416.0, Plain(" hours in six months"));
-
-/// The name of the estimate for fleet utilization with all zones up.
-pub const ALL_ZONES: &str = "Load, all three zones";
-/// The name of the estimate for fleet utilization with one zone down.
-pub const ZONE_DOWN: &str = "Load, one zone down";
-/// The name of the estimate for copying each post into its followers' feeds.
-pub const FAN_OUT_ON_WRITE: &str = "Fan-out on write";
-/// The name of the estimate for assembling each feed when it's viewed.
-pub const FAN_OUT_ON_READ: &str = "Fan-out on read";
 
 /// A run's assumptions, read as quantities.
 struct Assumptions<'a> {
@@ -154,13 +145,18 @@ fn fleet_utilization(
     load: Quantity,
     per_machine: Quantity,
 ) -> [Estimate; 2] {
-    [(ALL_ZONES, 3.0), (ZONE_DOWN, 2.0)].map(|(name, zones)| {
+    let utilization = |name, zones| {
         let servers = assumptions.amount(params::SERVERS_PER_ZONE, zones, Plain(" servers"));
         Estimate::new(name, load)
             .divided_by(servers)
             .divided_by(per_machine)
             .with_unit(Fraction(""))
-    })
+    };
+
+    [
+        utilization("Load, all three zones", 3.0).with_role(Role::AllZones),
+        utilization("Load, one zone down", 2.0).with_role(Role::ZoneDown),
+    ]
 }
 
 fn shortener(assumptions: &Assumptions<'_>) -> Vec<Estimate> {
@@ -197,8 +193,8 @@ fn instagram(assumptions: &Assumptions<'_>) -> Vec<Estimate> {
         let average = Estimate::new(name, events).divided_by(DAY).times(follows);
         assumptions.at_peak(average, assumptions.operations())
     };
-    let mut push = fan_out(FAN_OUT_ON_WRITE, posts, " feeds");
-    let mut pull = fan_out(FAN_OUT_ON_READ, feed_views, " lists");
+    let mut push = fan_out("Fan-out on write", posts, " feeds").with_role(Role::FanOutOnWrite);
+    let mut pull = fan_out("Fan-out on read", feed_views, " lists").with_role(Role::FanOutOnRead);
 
     let followers = assumptions.amount(params::CELEBRITY_FOLLOWERS, MILLION, Plain(" followers"));
     let mut celebrity = Estimate::new("Celebrity post", followers)

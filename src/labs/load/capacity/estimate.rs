@@ -51,11 +51,26 @@ impl Quantity {
     }
 }
 
+/// Identifies an estimate that the outcome, the invariant, or a view looks up.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Role {
+    /// The fleet's utilization with all zones up.
+    AllZones,
+    /// The fleet's utilization with one zone down.
+    ZoneDown,
+    /// The cost of copying each post into its followers' feeds.
+    FanOutOnWrite,
+    /// The cost of assembling each feed when it's viewed.
+    FanOutOnRead,
+}
+
 /// One estimate and the formula behind it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Estimate {
     /// The name of the quantity being estimated.
     pub name: &'static str,
+    /// How other code finds it, if any does.
+    pub role: Option<Role>,
     /// The formula, such as `7 million/day ÷ 86,400 s`.
     pub formula: String,
     /// The computed value.
@@ -72,6 +87,7 @@ impl Estimate {
     pub fn new(name: &'static str, first: Quantity) -> Self {
         Self {
             name,
+            role: None,
             formula: first.to_string(),
             result: first,
             per_machine: None,
@@ -101,6 +117,12 @@ impl Estimate {
         self.formula += &format!(" + {addend}");
         self.result = self.result.with_value(self.result.value() + addend.value());
         self
+    }
+
+    /// Sets the role by which it's looked up.
+    #[must_use]
+    pub fn with_role(self, role: Role) -> Self {
+        Self { role: Some(role), ..self }
     }
 
     /// Sets the unit of the result.

@@ -4,13 +4,16 @@ use std::sync::Arc;
 
 use super::Metric;
 use super::declaration::LAB;
-use super::designs::{self, ALL_ZONES, Audience, FAN_OUT_ON_READ, FAN_OUT_ON_WRITE, ZONE_DOWN};
-use super::estimate::{Estimate, Quantity, format_number};
+use super::designs::{self, Audience};
+use super::estimate::{Estimate, Quantity, Role, format_number};
 use super::params;
 use hb_sim::{
     Config, EventClass, History, Lab, Micros, Property, Queue, Violation, World, join_names,
     violated,
 };
+
+/// The ID of the invariant that the fleet survives a zone outage.
+const SURVIVES_ZONE_OUTAGE: &str = "bears-the-peak";
 
 /// The simulation state of the `capacity` lab. Its events are indices into the list of estimates.
 #[derive(Clone, Debug)]
@@ -18,7 +21,7 @@ pub struct Capacity {
     estimates: Arc<[Estimate]>,
     queue: Queue<usize>,
     audience: Audience,
-    servers_per_zone: u32,
+    servers_per_zone: Option<u32>,
 }
 
 impl Capacity {
@@ -48,10 +51,9 @@ impl Capacity {
         &self.estimates[..count]
     }
 
-    /// Returns the result of the named estimate, once it's revealed.
-    pub(super) fn computed_result(&self, name: &str) -> Option<Quantity> {
-        let estimate = self.computed().iter().find(|estimate| estimate.name == name)?;
-        Some(estimate.result)
+    /// Returns the result of the estimate with this role, once it's revealed.
+    pub(super) fn computed_result(&self, role: Role) -> Option<Quantity> {
+        find_result(self.computed(), role)
     }
 
     /// Returns whether every load's machines are revealed.
@@ -65,9 +67,14 @@ impl Capacity {
         self.audience
     }
 
-    /// Returns the number of servers in each zone, or 0 if none are provisioned.
-    pub(super) const fn servers_per_zone(&self) -> u32 {
+    /// Returns the number of servers in each zone, or `None` if none are provisioned.
+    pub(super) const fn servers_per_zone(&self) -> Option<u32> {
         self.servers_per_zone
+    }
+
+    /// Returns the fleet's utilization with one zone down, or `None` if there is no fleet.
+    fn failover_load(&self) -> Option<Quantity> {
+        find_result(&self.estimates, Role::ZoneDown)
     }
 
     fn is_finished(&self) -> bool {
@@ -76,8 +83,8 @@ impl Capacity {
 
     /// Compares the two fan-out strategies, if the design has them.
     fn describe_fan_out(&self) -> Option<String> {
-        let write = self.result(FAN_OUT_ON_WRITE)?.value();
-        let read = self.result(FAN_OUT_ON_READ)?.value();
+        let write = find_result(&self.estimates, Role::FanOutOnWrite)?.value();
+        let read = find_result(&self.estimates, Role::FanOutOnRead)?.value();
         let read_ratio = format_number(read / write);
         let write_ratio = format_number(write / read);
 
@@ -93,8 +100,8 @@ impl Capacity {
 
     /// Describes the fleet's utilization, if one is provisioned.
     fn describe_fleet_load(&self) -> Option<String> {
-        let normal = self.result(ALL_ZONES)?;
-        let degraded = self.result(ZONE_DOWN)?;
+        let normal = find_result(&self.estimates, Role::AllZones)?;
+        let degraded = self.failover_load()?;
 
         let suffix = if is_overloaded(degraded) { ": overloaded" } else { "" };
         Some(format!(
@@ -120,6 +127,12 @@ impl Capacity {
         let machines = bottleneck.format_machines()?;
         Some(format!("“{}” is the bottleneck: {machines}.{rest}", bottleneck.name))
     }
+}
+
+/// Returns the result of the one of `estimates` that has `role`.
+fn find_result(estimates: &[Estimate], role: Role) -> Option<Quantity> {
+    let estimate = estimates.iter().find(|estimate| estimate.role == Some(role))?;
+    Some(estimate.result)
 }
 
 /// Returns whether a fleet's utilization is over 100%.
@@ -165,7 +178,7 @@ impl World for Capacity {
             estimates: estimates.into(),
             queue,
             audience: Audience::new(config),
-            servers_per_zone: config.get(params::SERVERS_PER_ZONE),
+            servers_per_zone: Some(config.get(params::SERVERS_PER_ZONE)).filter(|&count| count > 0),
         }
     }
 
@@ -182,6 +195,7 @@ impl World for Capacity {
     }
 
     fn describe(&self, index: &usize) -> String {
+        // Every event is an index that `start` scheduled, so the lookup succeeds.
         self.estimates.get(*index).map(describe_estimate).unwrap_or_default()
     }
 
@@ -206,7 +220,7 @@ impl World for Capacity {
     fn explained_violations(history: &History<Self>, at: Micros) -> &'static [&'static str] {
         match survives_zone_outage(&history.world_at(at)) {
             Ok(()) => &[],
-            Err(_) => &["bears-the-peak"],
+            Err(_) => &[SURVIVES_ZONE_OUTAGE],
         }
     }
 
@@ -216,23 +230,21 @@ impl World for Capacity {
             Metric::MaxMachines => world.bottleneck()?.machines()? as f64,
             Metric::FirstLoadMachines => world.sizing_estimates().next()?.machines()? as f64,
             Metric::SecondLoadMachines => world.sizing_estimates().nth(1)?.machines()? as f64,
-            Metric::FailoverLoad => {
-                world.result(ZONE_DOWN).map_or(0.0, |load| load.value() * 100.0)
-            }
+            Metric::FailoverLoad => world.failover_load().map_or(0.0, |load| load.value() * 100.0),
         })
     }
 }
 
 const INVARIANTS: &[Property<Capacity>] =
-    &[Property::new("bears-the-peak", "Fleet survives a zone outage")
+    &[Property::new(SURVIVES_ZONE_OUTAGE, "Fleet survives a zone outage")
         .description("The provisioned servers can handle peak load with one of three zones down.")
         .check(survives_zone_outage)
         .skip_reason(|world| {
-            world.result(ZONE_DOWN).is_none().then_some("No servers are provisioned yet.")
+            world.failover_load().is_none().then_some("No servers are provisioned yet.")
         })];
 
 fn survives_zone_outage(world: &Capacity) -> Result<(), Violation> {
-    match world.result(ZONE_DOWN) {
+    match world.failover_load() {
         Some(load) if world.is_finished() && is_overloaded(load) => {
             violated(format!("load on the two remaining zones is {load} of capacity"))
         }

@@ -5,7 +5,7 @@ use hb_service_sim::{BreakerConfig, BreakerState};
 use hb_sim::Micros;
 
 use super::Metric;
-use super::world::{Store, TIERS, latest};
+use super::world::{PRODUCT, Store, TIERS, WEB, latest};
 
 hb_test_support::lab_helpers!(Store);
 
@@ -60,7 +60,8 @@ fn protecting_only_the_outer_call_saves_web_but_not_the_pages() {
     let run = "scenario=wrong-call";
     let [web, product, _] = busy(simulate(run).last());
 
-    assert!(web < 200 && product == 100);
+    assert!(web < u64::from(WEB.workers), "{web}");
+    assert_eq!(product, u64::from(PRODUCT.workers));
     assert!(metric(run, Metric::Errors) > 4_500);
 }
 

@@ -164,10 +164,13 @@ pub(super) fn breaker_state(recording: &Recording, caller: Tier, at: Micros) -> 
         }
         _ => None,
     });
-    latest.unwrap_or_default()
+
+    // A breaker is closed until its first change.
+    latest.unwrap_or(BreakerState::Closed)
 }
 
-/// Reads a value from the latest reporting interval, or returns 0 before the first.
+/// Reads a value from the latest reporting interval, or returns 0 before the first or if the tier
+/// has no such scope.
 pub(super) fn latest(store: &Store, scope: Option<Scope>, read: fn(&Stats) -> u64) -> u64 {
     let recording = store.recording();
     let index = recording.completed(store.now()).checked_sub(1);
@@ -286,6 +289,7 @@ impl ServiceLab for CircuitBreaker {
             [timeouts(store), pages.count(Counter::Degraded), pages.failed()].map(format_thousands);
         let queued = queued(store);
         let blocked = blocked(store, PRODUCT);
+        let workers = PRODUCT.workers;
 
         if queued > 0 {
             let result = if recent.succeeded == 0 {
@@ -298,13 +302,13 @@ impl ServiceLab for CircuitBreaker {
                 _ => format!("{failed} pages have failed"),
             };
             format!(
-                "{result}: {blocked} of product’s 100 workers are blocked on delivery, and \
+                "{result}: {blocked} of product’s {workers} workers are blocked on delivery, and \
                  {effect}."
             )
         } else if let Some(rate) = recent.error_rate().filter(|&rate| rate > 0.0) {
             format!(
                 "{} of pages are failing, {failed} so far. Delivery ties up {blocked} of product’s \
-                 100 workers.",
+                 {workers} workers.",
                 format::percent(rate)
             )
         } else if store.params.recovery().is_some_and(|at| at < store.now()) {
@@ -314,13 +318,13 @@ impl ServiceLab for CircuitBreaker {
             )
         } else if pages.count(Counter::Degraded) > 0 {
             format!(
-                "The store stays up: delivery ties up {blocked} of 100 workers. {degraded} pages \
-                 had no date, {timed_out} of them after a timeout."
+                "The store stays up: delivery ties up {blocked} of {workers} workers. {degraded} \
+                 pages had no date, {timed_out} of them after a timeout."
             )
         } else {
             format!(
-                "Delivery ties up {blocked} of product’s 100 workers. Pages that need no date are \
-                 unaffected."
+                "Delivery ties up {blocked} of product’s {workers} workers. Pages that need no \
+                 date are unaffected."
             )
         }
     }

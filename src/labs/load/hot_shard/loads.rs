@@ -43,11 +43,17 @@ impl Loads {
         Self { shards: scopes.map(load).collect(), window }
     }
 
-    /// Returns the index and request rate of the first shard with the highest load.
-    pub fn hottest(&self) -> (usize, f64) {
+    /// Returns the index and request rate of the first shard with the highest load, if there are
+    /// any shards.
+    pub fn hottest(&self) -> Option<(usize, f64)> {
         let rates = self.shards.iter().map(|load| load.total).enumerate();
         // `max_by` returns the last of equal items, so the search runs backward.
-        rates.rev().max_by(|(_, left), (_, right)| left.total_cmp(right)).unwrap_or_default()
+        rates.rev().max_by(|(_, left), (_, right)| left.total_cmp(right))
+    }
+
+    /// Returns whether a shard was split or moved before the period that was measured.
+    pub fn is_resharded(&self) -> bool {
+        self.window.start > Micros::ZERO
     }
 
     /// Returns the requests per second across all shards.

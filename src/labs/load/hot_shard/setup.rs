@@ -50,12 +50,12 @@ const LOOKUP_TIME: Micros = Micros(100);
 #[derive(Clone, Copy, Debug)]
 struct RankedKey {
     key: u64,
-    /// Its position by popularity, from 0. It's [`KEYS`] if the key isn't especially popular.
-    rank: u64,
+    /// Its position by popularity, from 0, if the access pattern ranks its keys.
+    rank: Option<u64>,
 }
 
 /// The most popular key, which salting splits into subkeys.
-const HOTTEST: RankedKey = RankedKey { key: 0, rank: 0 };
+const HOTTEST: RankedKey = RankedKey { key: 0, rank: Some(0) };
 
 /// The keys of a run's requests, by client endpoint.
 #[derive(Debug, Default)]
@@ -167,7 +167,7 @@ impl HotShard {
                 requests.hot_writes.push(subkey);
             } else if is_write {
                 requests.writes.push(key);
-            } else if rank < u64::from(self.cached) {
+            } else if let Some(rank) = rank.filter(|&rank| rank < u64::from(self.cached)) {
                 requests.cached_reads.push(rank);
             } else if is_hot {
                 requests.hot_reads.push(key);
@@ -184,20 +184,20 @@ impl HotShard {
         let (rank, key) = match self.pattern {
             Pattern::Zipf => loop {
                 let rank = hb_service_sim::zipf(KEYS, 1.0, random);
-                if rank != HOTTEST.rank {
-                    break (rank, splitmix::nth(self.seed, rank) % keys);
+                if Some(rank) != HOTTEST.rank {
+                    break (Some(rank), splitmix::nth(self.seed, rank) % keys);
                 }
             },
             Pattern::Tenant => {
                 let is_for_tenant = random.chance(TENANT_PERCENT);
-                (keys, random.below(if is_for_tenant { TENANT_KEYS } else { keys }))
+                (None, random.below(if is_for_tenant { TENANT_KEYS } else { keys }))
             }
-            Pattern::Uniform => (keys, random.below(keys)),
+            Pattern::Uniform => (None, random.below(keys)),
             Pattern::Sequential => {
                 // Each salt prefix sends its keys to another range, starting from the last.
                 let shards = self.shards as u64;
                 let prefix = shards - 1 - index % self.scanned(Strategy::Range) as u64;
-                (keys, prefix * (keys / shards) + index)
+                (None, prefix * (keys / shards) + index)
             }
         };
         RankedKey { key: SUBKEYS + key, rank }
@@ -212,7 +212,7 @@ impl HotShard {
         }
 
         // A subkey gets its share of the writes, and all of the reads.
-        let mut loads = vec![0; self.shards];
+        let mut loads = vec![0_usize; self.shards];
         for &(_, shard) in &directory {
             loads[shard] += requests.hot_writes.len() / directory.len() + requests.hot_reads.len();
         }
@@ -225,9 +225,11 @@ impl HotShard {
         counts.sort_by_key(|&(key, count)| (Reverse(count), splitmix::mix(key)));
 
         for (key, count) in counts {
-            let shard = (0..self.shards).min_by_key(|&shard| loads[shard]).unwrap_or_default();
-            loads[shard] += count;
-            directory.push((key, shard));
+            let least_loaded = loads.iter_mut().enumerate().min_by_key(|(_, load)| **load);
+            if let Some((shard, load)) = least_loaded {
+                *load += count;
+                directory.push((key, shard));
+            }
         }
         directory
     }

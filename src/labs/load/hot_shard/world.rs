@@ -142,7 +142,7 @@ impl ServiceLab for HotShard {
         let params = &world.params;
         let loads = Loads::new(world.recording(), world.now());
         let users = world.recording().report.summary(Scope::Overall, loads.window.clone());
-        let Some(error_rate) = users.error_rate() else {
+        let Some((error_rate, (index, rate))) = users.error_rate().zip(loads.hottest()) else {
             return "No requests have finished yet.".to_owned();
         };
 
@@ -151,7 +151,7 @@ impl ServiceLab for HotShard {
         } else {
             format!("{} of", format::percent(error_rate))
         };
-        let is_resharded = loads.window.start > Micros::ZERO;
+        let is_resharded = loads.is_resharded();
         let context = if is_resharded {
             "After resharding".to_owned()
         } else {
@@ -164,7 +164,6 @@ impl ServiceLab for HotShard {
             _ => String::new(),
         };
 
-        let (index, rate) = loads.hottest();
         format!(
             "{context}, {failures} requests fail{latency}. Shard {} is at {} of capacity \
              (mean {}).",
@@ -178,7 +177,7 @@ impl ServiceLab for HotShard {
         let params = &world.params;
         let loads = Loads::new(world.recording(), Micros::END);
         let users = world.recording().report.summary(Scope::Overall, loads.window.clone());
-        let (_, hottest) = loads.hottest();
+        let (_, hottest) = loads.hottest()?;
 
         Some(match metric {
             Metric::Hottest => hottest,

@@ -7,6 +7,7 @@ hb_test_support::lab_helpers!(ServiceWorld<LoadBalancer>);
 
 #[test]
 fn slow_server_matches_the_worked_example() {
+    const SLOW_SERVER: usize = 3;
     let history = simulate("scenario=slow-disk");
 
     // The number and the latency in milliseconds of each request that the slow server gets.
@@ -14,7 +15,7 @@ fn slow_server_matches_the_worked_example() {
         let traces = history.last().recordings()[pool].traces.iter();
         traces
             .map(|trace| (trace.id.0 + 1, trace.spans[1]))
-            .filter(|(_, span)| span.node.unwrap().instance == 3)
+            .filter(|(_, span)| span.node.unwrap().instance == SLOW_SERVER)
             .map(|(number, span)| (number, span.end.unwrap().minus(span.start).0 / 1_000))
             .collect::<Vec<_>>()
     };

@@ -198,6 +198,7 @@ impl ServiceLab for LoadBalancer {
         let stats = stats.each_ref();
 
         if stats.iter().any(|stats| stats.failed() > 0) {
+            // A pool has no error rate until a request finishes, so it has had no failures.
             let [left_errors, right_errors] =
                 stats.map(|stats| format::percent(stats.error_rate().unwrap_or_default()));
             return format!(

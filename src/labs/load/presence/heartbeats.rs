@@ -47,7 +47,8 @@ pub struct PresenceStats {
 }
 
 impl PresenceStats {
-    /// Returns the rounded percentage of late heartbeats that caused a user to be marked offline.
+    /// Returns the rounded percentage of late heartbeats that caused a user to be marked offline,
+    /// or 0 if none has been late.
     pub fn flap_percent(&self) -> u64 {
         (self.flaps * 100 + self.late / 2) / self.late.max(1)
     }

@@ -21,6 +21,7 @@ pub(super) fn describe_event(params: &Params, event: &Event) -> String {
         Event::FirstTimeout(stats) => format!(
             "The first clients time out after {} and retry. Their abandoned logins stay in the \
              queue, which now holds {}.",
+            // Only a run with a login timeout has retries, and so this event.
             params.login_timeout.unwrap_or_default(),
             format_thousands(stats.queued())
         ),

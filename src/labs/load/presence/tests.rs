@@ -39,6 +39,7 @@ fn shorter_timeout_trades_ghosts_for_flapping() {
 
 #[test]
 fn counts_respect_client_total_and_capacity() {
+    let run_seconds = RUN_DURATION.0 / 1_000_000;
     let mut random = Random::from_seed(4);
     for seed in 0..40 {
         let mut run = Run::new(&LAB);
@@ -53,7 +54,7 @@ fn counts_respect_client_total_and_capacity() {
         assert!(stats.reconnected <= stats.first_attempts, "{params:?}");
         assert!(stats.first_attempts <= CLIENTS_PER_GATEWAY, "{params:?}");
         assert!(stats.wasted <= stats.retries, "{params:?}");
-        assert!(stats.reconnected + stats.wasted <= params.capacity * 120, "{params:?}");
+        assert!(stats.reconnected + stats.wasted <= params.capacity * run_seconds, "{params:?}");
         assert!(!LAB.engine.transcript(&run).is_empty());
     }
 }

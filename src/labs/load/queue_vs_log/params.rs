@@ -33,6 +33,17 @@ impl Model {
     }
 }
 
+/// A scheduled crash of one worker.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Crash {
+    /// The index of the worker.
+    pub worker: usize,
+    /// When it crashes.
+    pub at: Micros,
+    /// How long until it restarts, if it does.
+    pub downtime: Option<Micros>,
+}
+
 /// The settings of a run. Messages and workers count from 0.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Params {
@@ -48,10 +59,8 @@ pub struct Params {
     pub work: Micros,
     /// When the last worker joins, if not at the start.
     pub join: Option<Micros>,
-    /// Which worker crashes, and when.
-    pub crash: Option<(usize, Micros)>,
-    /// How long until it restarts.
-    pub downtime: Option<Micros>,
+    /// The scheduled crash, if there is one.
+    pub crash: Option<Crash>,
     /// The message that always fails.
     pub poison: Option<usize>,
     /// The number of attempts before dead-lettering.
@@ -77,8 +86,13 @@ impl Params {
     pub(super) fn of(config: &Config) -> Self {
         let optional =
             |key: Param<Micros>| Some(config.get(key)).filter(|&time| time > Micros::ZERO);
-        let crashed_worker = config.get(WHO) as usize;
         let initial_workers = config.get(WORKERS);
+
+        let worker = match config.get(WHO) {
+            CrashedWorker::Ana => 0,
+            CrashedWorker::Ben => 1,
+        };
+        let crash = optional(CRASH).map(|at| Crash { worker, at, downtime: optional(DOWNTIME) });
 
         Self {
             models: match config.get(MODELS) {
@@ -92,10 +106,7 @@ impl Params {
             workers: initial_workers + usize::from(optional(JOIN).is_some()),
             work: config.get(WORK),
             join: optional(JOIN),
-            crash: (crashed_worker < initial_workers)
-                .then_some(crashed_worker)
-                .zip(optional(CRASH)),
-            downtime: optional(DOWNTIME),
+            crash: crash.filter(|crash| crash.worker < initial_workers),
             poison: config.get(POISON).checked_sub(1),
             tries: Some(config.get(TRIES)).filter(|&tries| tries > 0),
             replay: optional(REPLAY),

@@ -110,9 +110,9 @@ impl Params {
 
     /// Returns the scheduled crash, join, and replay, for those that are turned on.
     fn faults(&self) -> Vec<Fault> {
-        let crash = self.crash.map(|(worker, at)| Fault {
-            duration: self.downtime,
-            ..Fault::new(at, FaultKind::Crash, WORKER).on_instance(worker)
+        let crash = self.crash.map(|crash| Fault {
+            duration: crash.downtime,
+            ..Fault::new(crash.at, FaultKind::Crash, WORKER).on_instance(crash.worker)
         });
         let join = self
             .join
@@ -190,7 +190,7 @@ impl ServiceLab for Params {
             Metric::LogDone => {
                 all.find(|progress| progress.model == Model::Log)?.finished_at().map(seconds)
             }
-            Metric::FirstDone => all.next()?.processed_at[0].map(seconds),
+            Metric::FirstDone => all.next()?.processed_at.first().copied().flatten().map(seconds),
             Metric::Duplicates => Some(all.map(|progress| progress.duplicates() as f64).sum()),
             Metric::Lost => Some(all.map(|progress| progress.lost as f64).sum()),
             Metric::Processed => Some(all.next()?.processed() as f64),

@@ -96,7 +96,8 @@ pub(super) struct Peak {
 }
 
 impl Peak {
-    /// Finds the earliest peak among the requests that got through before `at`.
+    /// Finds the earliest peak among the requests that got through before `at`. If none did, the
+    /// peak has no requests.
     pub fn of(recording: &Recording, at: Micros) -> Self {
         let roots = recording.traces.iter().filter_map(|trace| trace.spans.first());
         let mut times: Vec<_> = roots
@@ -118,6 +119,8 @@ impl Peak {
 /// Returns the recording of the algorithm that the reader has selected.
 pub(super) fn selected(world: &ServiceWorld<RateLimiter>) -> &Recording {
     let algorithm = world.params.config.get(params::ALGORITHM);
+
+    // `setups` returns one setup per algorithm, in order, so the fallback is never used.
     world.recordings().get(algorithm as usize).unwrap_or(world.recording())
 }
 

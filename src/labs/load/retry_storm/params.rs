@@ -112,7 +112,7 @@ choices! {
         Codel = ("codel", "CoDel"),
     }
 
-    /// The options for “Failure mode”.
+    /// How the scheduled fault looks to a client.
     pub enum FailureMode {
         /// The service accepts requests but doesn’t respond.
         Stall = ("stall", "stall"),

@@ -43,6 +43,9 @@ fn storm_survives_partial_fixes() {
 
 #[test]
 fn limiting_retries_or_queueing_delay_ends_the_storm() {
+    // Users send 700 requests per second.
+    let full_goodput = 690..=710;
+
     for link in [
         "attempts=1",
         "scenario=budget",
@@ -51,7 +54,7 @@ fn limiting_retries_or_queueing_delay_ends_the_storm() {
         "discipline=lifo",
         "discipline=codel",
     ] {
-        assert!((690..=710).contains(&metric(link, Metric::Goodput)), "{link}");
+        assert!(full_goodput.contains(&metric(link, Metric::Goodput)), "{link}");
         assert!(!violations(link).contains(&"recovers"), "{link}");
     }
 }

@@ -70,7 +70,7 @@ impl ServiceLab for RetryStorm {
             return Vec::new();
         }
 
-        let report = &recordings[0].report;
+        let Some(Recording { report, .. }) = recordings.first() else { return Vec::new() };
         let mut milestones = Vec::new();
         let mut was_down = false;
         for (interval, stats) in report.intervals.iter().zip(report.series(Scope::Overall)) {
@@ -113,7 +113,7 @@ impl ServiceLab for RetryStorm {
             Metric::Amplification => {
                 let attempts = report.total(backend).started;
                 let requests = report.total(Scope::Overall).started;
-                attempts as f64 / requests.max(1) as f64
+                (requests > 0).then(|| attempts as f64 / requests as f64)?
             }
         })
     }
@@ -172,6 +172,7 @@ fn contention_outcome(world: &World) -> String {
 
 /// Returns the scope of the component that receives the retries.
 pub(super) fn backend(recording: &Recording) -> Scope {
+    // Both modes have this service. Only an invalid setup lacks it, and that measures nothing.
     recording.component(INVENTORY).unwrap_or(Scope::Overall)
 }
 

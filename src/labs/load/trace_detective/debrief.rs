@@ -87,18 +87,15 @@ impl Cause {
     }
 }
 
-/// Explains which measurements in this run point to the root cause.
-pub fn evidence(incident: Incident, telemetry: &Telemetry<'_>) -> String {
-    let calls = telemetry
-        .exemplar()
-        .map(|trace| telemetry.calls(trace, incident.service))
-        .unwrap_or_default();
-    let CallRecord { instance, latency, queued, work, .. } =
-        calls.first().copied().unwrap_or_default();
+/// Explains which measurements in this run point to the root cause. Returns `None` if the cause
+/// is unknown, or the telemetry lacks those measurements.
+pub fn evidence(incident: Incident, telemetry: &Telemetry<'_>) -> Option<String> {
+    let calls = telemetry.calls(telemetry.exemplar()?, incident.service);
+    let CallRecord { instance, latency, queued, work, .. } = *calls.first()?;
     let [latency, queued, work] = [latency, queued, work].map(duration);
     let count = calls.len();
 
-    let dashboard = telemetry.dashboard(incident.service);
+    let dashboard = telemetry.dashboard(incident.service)?;
     let rate = number(dashboard.rate);
     let busy = percent(dashboard.utilization);
 
@@ -106,8 +103,8 @@ pub fn evidence(incident: Incident, telemetry: &Telemetry<'_>) -> String {
     let affected = affected_instances(&heatmap);
     let slow = percent(heatmap.iter().sum::<f64>() / heatmap.len() as f64);
 
-    match incident.cause {
-        Cause::Unknown => String::new(),
+    Some(match incident.cause {
+        Cause::Unknown => return None,
         Cause::HotKey => format!(
             "The call took {latency} for {work} of work. The heatmap singles out instance \
              {affected}, which the average utilization of {busy} hides."
@@ -156,7 +153,7 @@ pub fn evidence(incident: Incident, telemetry: &Telemetry<'_>) -> String {
             "The alert’s trace shows {count} sequential calls of about {latency} each, and none \
              is a retry."
         ),
-    }
+    })
 }
 
 /// Lists the instances that stand out in a service's heatmap, numbered from 1.

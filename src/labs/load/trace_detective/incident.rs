@@ -45,6 +45,12 @@ const SMALL_POOL: u32 = 2;
 /// Enough workers per instance that extra work doesn't also exhaust the pool, which would be a
 /// second cause.
 const LARGE_POOL: u32 = 24;
+/// How long a process pause lasts.
+const PAUSE_LENGTH: Micros = Micros::from_millis(400);
+/// The time from one instance's pause to the next instance's.
+const PAUSE_SPACING: Micros = Micros::from_millis(250);
+/// How many times each instance pauses, which is enough to cover [`WINDOW`].
+const PAUSE_ROUNDS: usize = 4;
 /// The number of keys that ordinary traffic is spread over.
 const KEY_COUNT: u32 = 10_000;
 /// The hot key of variant 0. The other variants use the keys that follow it.
@@ -249,16 +255,14 @@ impl Incident {
         let fault = |kind| Fault::new(Micros::ZERO, kind, self.service.id());
         let slow = || fault(FaultKind::Slow(PENALTY.0 as f64 / self.service.work().0 as f64));
 
-        // The instances take turns, so each one stalls for 400 ms every 2 s.
+        // The instances take turns, so each one stalls every 2 s.
         let pause = |turn: usize| Fault {
-            at: Micros::from_millis(250 * turn as u64),
-            ..fault(FaultKind::Stall)
-                .on_instance(turn % INSTANCES)
-                .lasting(Micros::from_millis(400))
+            at: Micros(PAUSE_SPACING.0 * turn as u64),
+            ..fault(FaultKind::Stall).on_instance(turn % INSTANCES).lasting(PAUSE_LENGTH)
         };
 
         match self.cause {
-            Cause::Pauses => (0..4 * INSTANCES).map(pause).collect(),
+            Cause::Pauses => (0..PAUSE_ROUNDS * INSTANCES).map(pause).collect(),
             Cause::Network => vec![Fault {
                 zone: Some(self.variant % ZONES.len()),
                 ..fault(FaultKind::Delay(PENALTY))

@@ -25,7 +25,7 @@ pub struct Telemetry<'a> {
 }
 
 /// One call to a service. Its times and errors exclude those of the calls that it makes.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Copy, Debug)]
 pub struct CallRecord {
     /// The index of the instance that received it.
     pub instance: usize,
@@ -44,7 +44,7 @@ pub struct CallRecord {
 }
 
 /// A service's dashboard, aggregated over its instances.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Copy, Debug)]
 pub struct Dashboard {
     /// Calls per second, from all clients.
     pub rate: f64,
@@ -186,16 +186,13 @@ impl<'a> Telemetry<'a> {
         self.checkouts.iter().flat_map(|trace| self.calls(trace, service)).collect()
     }
 
-    /// Returns a service's dashboard.
-    pub fn dashboard(&self, service: Suspect) -> Dashboard {
+    /// Returns a service's dashboard, or `None` if no checkout's call to it succeeded.
+    pub fn dashboard(&self, service: Suspect) -> Option<Dashboard> {
         let report = &self.recording.report;
-        let Some(id) = report.topology.component(service.id()) else {
-            return Dashboard::default();
-        };
+        let id = report.topology.component(service.id())?;
 
         let stats = report.summary(Scope::Component(id), WINDOW);
-        let workers =
-            f64::from(report.topology.components[id.0].workers.unwrap_or(1)) * INSTANCES as f64;
+        let workers = f64::from(report.topology.components[id.0].workers?) * INSTANCES as f64;
 
         let mut spans: Vec<Micros> = self
             .all_calls(service)
@@ -204,14 +201,13 @@ impl<'a> Telemetry<'a> {
             .map(|call| call.span)
             .collect();
         spans.sort_unstable();
-        let [p50, p99] = [50, 99].map(|percent| percentile(&spans, percent).unwrap_or_default());
 
-        Dashboard {
+        Some(Dashboard {
             rate: stats.offered(),
-            p50,
-            p99,
+            p50: percentile(&spans, 50)?,
+            p99: percentile(&spans, 99)?,
             utilization: stats.average(stats.busy) / workers,
-        }
+        })
     }
 
     /// Returns the fraction of calls to each instance that were slow or failed.

@@ -58,6 +58,6 @@ fn pager_scenario_matches_the_chapter() {
         ["465 ms", "20 ms"]
     );
 
-    let evidence = debrief::evidence(history.last().params.incident, &telemetry);
+    let evidence = debrief::evidence(history.last().params.incident, &telemetry).unwrap();
     assert!(evidence.contains("instance 5,") && evidence.contains("48%"), "{evidence}");
 }

@@ -158,7 +158,7 @@ impl ServiceLab for Investigation {
         Some(match metric {
             Metric::Slow => 100.0 * telemetry.slow_share(),
             Metric::Failed => 100.0 * telemetry.failed_share(),
-            Metric::StockUtilization => 100.0 * telemetry.dashboard(Suspect::Stock).utilization,
+            Metric::StockUtilization => 100.0 * telemetry.dashboard(Suspect::Stock)?.utilization,
             Metric::StockSpan => {
                 let trace = telemetry.checkout(config.get(params::PERCENTILE))?;
                 let calls = telemetry.calls(trace, Suspect::Stock);

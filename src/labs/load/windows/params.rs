@@ -161,7 +161,7 @@ choices! {
         Retracting = ("retracting", "retracting"),
     }
 
-    /// The options for “Dashboard mode”.
+    /// How the dashboard handles a second result for the same window.
     pub enum DashboardMode {
         /// The latest result for a window replaces the previous one.
         Overwrites = ("overwrites", "overwrite"),

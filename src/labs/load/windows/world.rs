@@ -265,6 +265,7 @@ impl World for Windows {
         let rows = world.rows();
 
         Some(match metric {
+            // A window with no standing result adds nothing to the dashboard, so it counts as 0.
             Metric::FirstWindow => rows.first()?.shown.unwrap_or(0) as f64,
             Metric::Total => rows.iter().filter_map(|row| row.shown).sum::<i64>() as f64,
             Metric::Dropped => world.dropped().iter().map(|score| score.points).sum::<i64>() as f64,

@@ -76,13 +76,14 @@ pub(super) fn on_request(
     request: Request,
     ctx: &mut Context<'_, Payments>,
 ) -> Note {
-    let free_id = (1..u8::MAX).find(|id| !bank.jobs.contains_key(id));
+    // The phone makes at most five attempts, so the IDs don't run out.
+    let id = (1..u8::MAX).find(|id| !bank.jobs.contains_key(id)).unwrap_or(u8::MAX);
     let (step, note) = match request.key {
         Some(key) => (Step::Lookup, Note::LookupStarted(key)),
         None => (Step::Pay, Note::PaymentStarted(request.amount)),
     };
 
-    start_step(bank, free_id.unwrap_or(u8::MAX), Job { request, step }, ctx);
+    start_step(bank, id, Job { request, step }, ctx);
     note
 }
 
@@ -103,7 +104,8 @@ impl Payments {
         match (job.step, job.request.key) {
             (Step::Lookup | Step::Wait, Some(key)) => self.finish_lookup(bank, id, job, key, ctx),
             (Step::StoreKey, Some(key)) => self.finish_store_key(bank, id, job, key, ctx),
-            _ => self.finish_payment(bank, id, job, ctx),
+            // Paying is the only step of a request without a key.
+            (Step::Pay, _) | (_, None) => self.finish_payment(bank, id, job, ctx),
         }
     }
 
@@ -226,9 +228,10 @@ impl Payments {
 
     /// Returns a key's record, or `None` if it is missing or expired.
     pub(super) fn find_key(&self, bank: &Bank, key: Key, now: Reading) -> Option<KeyRecord> {
-        let retention = self.params.key_retention.signed();
         let record = bank.keys.get(&key).copied()?;
-        (retention == 0 || now.since(record.stored_at) < retention).then_some(record)
+        let age = now.since(record.stored_at);
+        let is_kept = self.params.key_retention.is_none_or(|retention| age < retention.signed());
+        is_kept.then_some(record)
     }
 
     /// Returns whether the key store is unavailable. Keys stored with the balance are always

@@ -38,11 +38,12 @@ pub enum Note {
     KeyNotStored(Key),
     /// The bank transferred the money. Includes the amount and the new balance.
     Paid(i64, i64),
-    /// The bank transferred the money and stored the key in one transaction.
+    /// The bank transferred the money and stored the key in one transaction. Includes the amount,
+    /// the new balance, and the key.
     PaidAndStored(i64, i64, Key),
     /// The bank stored the key.
     KeyStored(Key),
-    /// The bank crashed before the commit.
+    /// The bank crashed before it committed a payment of this amount.
     RolledBack(i64),
     /// The bank resumed its jobs after a restart.
     Resumed,

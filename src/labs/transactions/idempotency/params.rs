@@ -28,15 +28,15 @@ pub struct Params {
     /// The maximum number of attempts.
     pub max_attempts: u8,
     /// Whether retries carry a different amount.
-    pub other_amount: bool,
+    pub changes_amount: bool,
     /// Whether the bank compares a retry's payload with the original request.
     pub checks_payload: bool,
     /// Where and when the bank stores keys.
     pub key_storage: KeyStorage,
     /// Whether the bank crashes partway through the first payment.
     pub crashes: bool,
-    /// How long keys are retained, or 0 for forever.
-    pub key_retention: Micros,
+    /// How long keys are retained, or `None` for forever.
+    pub key_retention: Option<Micros>,
     /// How long a separate key store is unavailable at the start of the run.
     pub outage: Micros,
     /// Whether the bank pays while the key store is unavailable.
@@ -46,16 +46,17 @@ pub struct Params {
 impl Params {
     /// Reads the parameters from `config`.
     pub fn new(config: &Config) -> Self {
+        let retention = config.get(RETENTION);
         Self {
             key_policy: config.get(KEY),
             lost_responses: config.get(LOST_RESPONSES),
             timeout: config.get(TIMEOUT),
             max_attempts: config.get(ATTEMPTS),
-            other_amount: config.get(CHANGE_AMOUNT),
+            changes_amount: config.get(CHANGE_AMOUNT),
             checks_payload: config.get(CHECK_PAYLOAD),
             key_storage: config.get(STORE),
             crashes: config.get(CRASH),
-            key_retention: config.get(RETENTION),
+            key_retention: (retention > Micros::ZERO).then_some(retention),
             outage: config.get(OUTAGE),
             fail_open: config.get(FAIL_OPEN),
         }
@@ -63,7 +64,7 @@ impl Params {
 
     /// Returns the amount the phone requests in an attempt, in euros.
     pub const fn amount(&self, attempt: u8) -> i64 {
-        if self.other_amount && attempt > 1 { OTHER_AMOUNT } else { AMOUNT }
+        if self.changes_amount && attempt > 1 { OTHER_AMOUNT } else { AMOUNT }
     }
 
     /// Returns the key the phone sends with an attempt.

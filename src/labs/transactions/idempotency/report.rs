@@ -130,14 +130,19 @@ fn describe_progress(world: &Cluster<Payments>, paid: Option<i64>) -> String {
         (Some(_), Some((Response::Done | Response::Replayed, _))) => {
             "Ada paid once, and her phone confirms it.".to_owned()
         }
-        (Some(paid), Some(_)) => {
+        (Some(paid), Some((Response::PayloadMismatch | Response::Unavailable, _))) => {
             format!("Ada paid €{paid} once; the retry with a different amount was rejected.")
         }
         (Some(_), None) if gave_up => {
             "Ada paid once, but her phone got no confirmation.".to_owned()
         }
         (Some(_), None) => "The money has moved, but the phone doesn’t know yet.".to_owned(),
-        (None, Some(_)) => "The phone shows “done,” but the payment is still pending.".to_owned(),
+        (None, Some((Response::Done | Response::Replayed, _))) => {
+            "The phone shows “done,” but the payment is still pending.".to_owned()
+        }
+        (None, Some((Response::PayloadMismatch | Response::Unavailable, _))) => {
+            "The phone shows an error, and Ben hasn’t been paid.".to_owned()
+        }
         (None, None) if gave_up && !is_payment_pending(world) => "No payment was made.".to_owned(),
         (None, None) => "No payment yet.".to_owned(),
     }

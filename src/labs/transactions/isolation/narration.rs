@@ -41,8 +41,8 @@ pub(super) fn outcome(world: &Isolation) -> String {
     let verdict = if has_ended { "No anomaly: " } else { "" };
     for txn in database.transactions() {
         if let Status::Aborted(failure) = database.status(txn) {
-            let advice = if failure.is_transient() { ", so it must retry" } else { "" };
-            return format!("{verdict}{txn} was aborted because {failure}{advice}. {contents}");
+            let retry = if failure.is_transient() { ", so it must retry" } else { "" };
+            return format!("{verdict}{txn} was aborted because {failure}{retry}. {contents}");
         }
     }
 

@@ -148,6 +148,8 @@ impl Isolation {
         let txn = line.txn;
         let variables = self.variables[session as usize];
         let context = Context { variables, results: Vec::new() };
+
+        // The client sends the statement only if its `IF` is true, so an error there skips it.
         let response = if line.guard.holds(&[], &context) == Ok(true) {
             self.database.execute(txn, &line.statement, variables)
         } else {
@@ -169,7 +171,8 @@ impl World for Isolation {
     }
 
     fn start(config: &Config, _seed: u64) -> Self {
-        // A run's input has already been validated.
+        // Neither the parse nor `Database::new` can fail: `LAB.validate_input` has tried both on
+        // the reader's SQL, and the tests run every example.
         let mut schedule: Schedule = params::source(config).parse().unwrap_or_default();
         if config.get(FOR_UPDATE) {
             schedule.lock_reads();

@@ -6,7 +6,7 @@ use hb_sim::protocol::{NodeId, network};
 use hb_sim::{Config, Micros, Parameter, parameters};
 
 /// The value of a crash line parameter that turns the crash off. Line numbers start at 1.
-const NO_CRASH: u8 = 0;
+pub const NO_CRASH: u8 = 0;
 /// The customer-facing number of the first order, whose ID is 1.
 const FIRST_ORDER_NUMBER: u32 = 4711;
 
@@ -15,10 +15,10 @@ const FIRST_ORDER_NUMBER: u32 = 4711;
 pub struct Params {
     /// How orders are published.
     pub strategy: PublishStrategy,
-    /// The line after which the producer crashes once, or 0 for no crash.
-    pub crash_after: u8,
-    /// The line after which the consumer crashes once, or 0 for no crash.
-    pub consumer_crash_after: u8,
+    /// The line after which the producer crashes once, if it does.
+    pub crash_after: Option<u8>,
+    /// The line after which the consumer crashes once, if it does.
+    pub consumer_crash_after: Option<u8>,
     /// How long a crashed process stays down.
     pub downtime: Micros,
     /// Whether the consumer deduplicates messages with an inbox.
@@ -32,10 +32,12 @@ pub struct Params {
 impl Params {
     /// Reads the parameters from `config`.
     pub fn new(config: &Config) -> Self {
+        let if_crashing = |line: u8| (line != NO_CRASH).then_some(line);
+
         Self {
             strategy: config.get(STRATEGY),
-            crash_after: config.get(CRASH_LINE),
-            consumer_crash_after: config.get(CONSUMER_CRASH_LINE),
+            crash_after: if_crashing(config.get(CRASH_LINE)),
+            consumer_crash_after: if_crashing(config.get(CONSUMER_CRASH_LINE)),
             downtime: config.get(RESTART_DELAY),
             inbox: config.get(INBOX),
             orders: config.get(ORDER_COUNT),
@@ -72,11 +74,10 @@ impl Params {
 
     /// Returns the line after which a node's process crashes, if it does.
     pub fn crash_line(&self, node: NodeId) -> Option<u8> {
-        let line = match node {
+        match node {
             SHIPPING => self.consumer_crash_after,
             _ => self.crash_after,
-        };
-        (line != NO_CRASH).then_some(line)
+        }
     }
 
     /// Returns a node's display name.

@@ -198,7 +198,7 @@ impl Protocol for Outbox {
     }
 
     fn is_background_timer(&self, timer: Timer) -> bool {
-        timer.is_routine()
+        timer.is_background()
     }
 
     fn is_within_bounds(&self, cluster: &Cluster<Self>) -> bool {

@@ -194,7 +194,7 @@ impl Timer {
     const MAX_ATTEMPT: u8 = 16;
 
     /// Returns whether this is a background timer, which may repeat indefinitely.
-    pub const fn is_routine(self) -> bool {
+    pub const fn is_background(self) -> bool {
         matches!(self, Self::Poll | Self::Timeout(Self::BACKGROUND_ATTEMPT..))
     }
 

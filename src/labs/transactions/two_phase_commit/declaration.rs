@@ -153,16 +153,23 @@ const SYMPTOMS: &[Symptom] = &[Symptom::new("A transaction is blocked, and its r
     .run("scenario=in-doubt")
     .observation("Every participant has voted yes, and the two-phase commit coordinator is down.")];
 
-const ROLL_BACK: ActionKind = ActionKind::new("roll-back", "Force rollback", TargetKind::Node)
+/// The ID of the action that forces a rollback.
+pub(super) const ROLL_BACK_ACTION: &str = "roll-back";
+/// The ID of the action that forces a commit.
+pub(super) const COMMIT_ACTION: &str = "commit";
+/// The ID of the action that makes a database vote no.
+pub(super) const VOTE_NO_ACTION: &str = "say-no";
+
+const ROLL_BACK: ActionKind = ActionKind::new(ROLL_BACK_ACTION, "Force rollback", TargetKind::Node)
     .help(
         "A heuristic decision: an operator resolves an in-doubt transaction by guessing “abort”.",
     );
 
-const COMMIT: ActionKind = ActionKind::new("commit", "Force commit", TargetKind::Node).help(
+const COMMIT: ActionKind = ActionKind::new(COMMIT_ACTION, "Force commit", TargetKind::Node).help(
     "A heuristic decision: an operator resolves an in-doubt transaction by guessing “commit”.",
 );
 
-const VOTE_NO: ActionKind = ActionKind::new("say-no", "Vote no", TargetKind::Node)
+const VOTE_NO: ActionKind = ActionKind::new(VOTE_NO_ACTION, "Vote no", TargetKind::Node)
     .help("Rolls back a database’s part of the order. This works only before it has voted.");
 
 /// The lab's own actions, plus all standard faults.

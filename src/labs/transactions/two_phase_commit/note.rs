@@ -322,8 +322,11 @@ impl Note {
 
     /// Explains why a manual decision had no effect.
     fn describe_ignored_action(&self, state: TxnState) -> &'static str {
+        if self.node == COORDINATOR {
+            return "is the coordinator: select a database instead";
+        }
+
         match state {
-            _ if self.node == COORDINATOR => "is the coordinator: select a database instead",
             TxnState::Prepared | TxnState::PreCommitted => {
                 "has voted yes and can’t change its vote"
             }

@@ -12,7 +12,7 @@ struct Database {
 }
 
 /// The node ID of the first database. The others follow it.
-const FIRST_DATABASE: NodeId = COORDINATOR + 1;
+pub(super) const FIRST_DATABASE: NodeId = COORDINATOR + 1;
 
 /// The databases that an order can involve, in the order of their IDs.
 const DATABASES: [Database; 5] = [

@@ -1,6 +1,6 @@
 //! The `Protocol` implementation for two-phase commit: its nodes and event dispatch.
 
-use super::declaration::LAB;
+use super::declaration::{COMMIT_ACTION, LAB, ROLL_BACK_ACTION, VOTE_NO_ACTION};
 use super::node::{COORDINATOR, Message, Node, Outcome, Timer, TxnState};
 use super::note::{Note, NoteKind, Reason};
 use super::params::Params;
@@ -171,7 +171,9 @@ impl Protocol for TwoPhaseCommit {
     fn on_timer(&self, node: &mut Node, timer: Timer, ctx: &mut Context<'_, Self>) {
         let kind = match (node.id, timer) {
             (_, Timer::Disk) => {
-                node.state = node.pending_write.take().unwrap_or(node.state);
+                if let Some(record) = node.pending_write.take() {
+                    node.state = record;
+                }
                 self.after_write(node, Reason::Flushed, ctx)
             }
             (_, Timer::ResponseDeadline) => self.on_response_timeout(node, ctx),
@@ -183,9 +185,11 @@ impl Protocol for TwoPhaseCommit {
 
     fn on_action(&self, node: &mut Node, action: &Action, ctx: &mut Context<'_, Self>) {
         let kind = match action.kind {
-            "say-no" => self.vote_no(node, ctx),
-            "commit" => self.resolve_manually(node, Outcome::Commit, ctx),
-            _ => self.resolve_manually(node, Outcome::Abort, ctx),
+            VOTE_NO_ACTION => self.vote_no(node, ctx),
+            COMMIT_ACTION => self.resolve_manually(node, Outcome::Commit, ctx),
+            ROLL_BACK_ACTION => self.resolve_manually(node, Outcome::Abort, ctx),
+            // The lab declares no other action.
+            _ => return,
         };
         ctx.note(Note::new(node, kind));
     }

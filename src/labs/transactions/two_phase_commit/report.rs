@@ -134,7 +134,7 @@ pub fn summarize(world: &Cluster<TwoPhaseCommit>) -> String {
     }
 }
 
-/// Returns the outcome if every node has finished with the same one.
+/// Returns the outcome if every database has finished and no two nodes disagree.
 fn final_outcome(world: &Cluster<TwoPhaseCommit>) -> Option<Outcome> {
     let is_open = |node: &Node| {
         node.id != COORDINATOR && node.state.outcome().is_none() && node.state != TxnState::ReadOnly

@@ -74,7 +74,8 @@ impl TwoPhaseCommit {
         self.force_record(node, TxnState::PreCommitted, Reason::Requested, ctx)
     }
 
-    /// Records that a participant has flushed its pre-commit.
+    /// Records that a participant has flushed its pre-commit. A backup coordinator acts on that
+    /// only at its response deadline, so there is nothing to narrate yet.
     pub(super) fn on_pre_commit_ack(
         &self,
         node: &mut Node,

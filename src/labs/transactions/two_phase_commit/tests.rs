@@ -8,42 +8,41 @@ use hb_sim::{History, Micros};
 
 type CommitHistory = History<Cluster<TwoPhaseCommit>>;
 
-const COMMIT: &str = "commit";
-const ABORT: &str = "abort";
+const COMMIT: Option<Outcome> = Some(Outcome::Commit);
+const ABORT: Option<Outcome> = Some(Outcome::Abort);
 /// The outcome of a node that never decides.
-const OPEN: &str = "open";
+const OPEN: Option<Outcome> = None;
 
 hb_test_support::lab_helpers!(Cluster<TwoPhaseCommit>);
 
-/// Returns each node's decision time and outcome, coordinator first. The time is 0 ms if the node
-/// never decides.
-fn decisions(history: &CommitHistory) -> Vec<(i64, &'static str)> {
+/// Returns each node's decision time and outcome, coordinator first, or `None` if it never decides.
+fn decisions(history: &CommitHistory) -> Vec<Option<(i64, Outcome)>> {
     let count = history.start().members().len();
-    let mut result = vec![(0, OPEN); count];
+    let mut result: Vec<Option<(i64, Outcome)>> = vec![None; count];
 
     for entry in history.entries() {
         let world = history.world_at(entry.at);
-        for ((millis, label), node) in result.iter_mut().zip(world.states()) {
-            if *millis == 0
-                && let Some(outcome) = node.state.outcome()
-            {
-                *millis = round_to_millis(entry.at);
-                *label = outcome.label();
-            }
+        for (decision, node) in result.iter_mut().zip(world.states()) {
+            let current = node.state.outcome().map(|outcome| (round_to_millis(entry.at), outcome));
+            *decision = decision.or(current);
         }
     }
     result
 }
 
 /// Asserts each node's outcome, whenever it was decided.
-fn check_outcomes(run: &str, expected: [&str; 4]) {
+fn check_outcomes(run: &str, expected: [Option<Outcome>; 4]) {
     let history = simulate(run);
-    let outcomes: Vec<&str> = decisions(&history).into_iter().map(|(_, outcome)| outcome).collect();
+    let outcomes: Vec<Option<Outcome>> = decisions(&history)
+        .into_iter()
+        .map(|decision| decision.map(|(_, outcome)| outcome))
+        .collect();
     assert_eq!(outcomes, expected, "{run}\n{}", history.transcript());
 }
 
 /// Asserts each node's decision time and outcome.
-fn check(run: &str, expected: [(i64, &str); 4]) {
+fn check(run: &str, expected: [(i64, Option<Outcome>); 4]) {
+    let expected = expected.map(|(millis, outcome)| Some(millis).zip(outcome));
     let history = simulate(run);
     assert_eq!(decisions(&history), expected, "{run}\n{}", history.transcript());
 }

@@ -23,7 +23,7 @@ use super::timeline::AcceptedWrite;
 /// Draws the nodes, their leaders, and the clients' latest writes as of `at`.
 pub fn draw(history: &History<Cluster<Election>>, at: Micros, canvas: Canvas) -> Scene {
     let moment = Moment::read(history, at);
-    let has_clients = history.last().states().any(|node| node.value != 0);
+    let has_clients = history.last().states().any(|node| node.value.is_some());
     let layout = Layout::new(canvas, &moment, has_clients);
     let headline = wording::callout(&moment);
     let has_failed = moment.active.len() > 1 || moment.lost_write().is_some();
@@ -82,8 +82,11 @@ impl Painter<'_> {
     }
 
     fn tone(&self, node: NodeId, member: &Member<Election>) -> Tone {
+        if self.moment.holds_office(node, member) {
+            return self.leader_tone(node);
+        }
+
         match member.state.role {
-            _ if self.moment.holds_office(node, member) => self.leader_tone(node),
             Role::Follower(leader) => self.leader_tone(leader),
             _ => Tone::Gray,
         }
@@ -135,8 +138,8 @@ impl Painter<'_> {
             return;
         }
 
-        let has_value = member.state.value != 0 && member.status == Status::Up;
-        let shows_value = has_value && self.value(&name, member.state.value, place);
+        let live_value = member.state.value.filter(|_| member.status == Status::Up);
+        let shows_value = live_value.is_some_and(|value| self.value(&name, value, place));
         let hears_leader =
             matches!(member.state.role, Role::Follower(leader) if self.moment.hears(node, leader));
         let has_arrow = place.tier == Tier::Bottom && member.status == Status::Up && hears_leader;

@@ -124,10 +124,11 @@ pub(super) fn callout(moment: &Moment) -> String {
     }
 
     let has_successor = moment.has_changed_leader && !moment.active.is_empty();
+    if !has_successor && lacks_quorum(moment) {
+        return format!("No leader: no candidate can get {} votes.", protocol.quorum);
+    }
+
     match (unheard, moment.active.first()) {
-        _ if !has_successor && lacks_quorum(moment) => {
-            format!("No leader: no candidate can get {} votes.", protocol.quorum)
-        }
         (Some((_, leader)), _) if !has_successor && protocol.leader_timeout.is_some() => {
             format!("With no heartbeat from {}, the timers run down.", name(leader))
         }

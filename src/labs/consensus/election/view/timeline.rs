@@ -4,9 +4,7 @@
 use leptos::prelude::*;
 
 use super::ElectionPlayer;
-use crate::election::timeline::{
-    AcceptedWrite, Interval, IntervalKind, LeaderTimeline, WHOLE_CLUSTER,
-};
+use crate::election::timeline::{AcceptedWrite, Interval, IntervalKind, LeaderTimeline};
 use hb_components::draw::axis::{WIDE_SPACING, time_axis};
 use hb_components::draw::drawing::format_coord;
 use hb_components::draw::frame::{Bounds, Frame, Framed};
@@ -129,10 +127,12 @@ fn timeline_marks(
     timeline: &LeaderTimeline,
     scale: &TimeScale,
 ) -> impl IntoView + use<> {
-    let (cluster_wide, per_node): (Vec<Interval>, Vec<Interval>) =
-        timeline.intervals.iter().copied().partition(|interval| interval.node == WHOLE_CLUSTER);
-    let cluster_wide = cluster_wide.iter().map(|interval| cluster_band(interval, lanes, scale));
-    let per_node = per_node.iter().map(|interval| bar(interval, lanes, scale));
+    let cluster_wide = timeline.intervals.iter().filter(|interval| interval.node.is_none());
+    let cluster_wide = cluster_wide.map(|interval| cluster_band(interval, lanes, scale));
+    let per_node = timeline
+        .intervals
+        .iter()
+        .filter_map(|interval| interval.node.map(|node| bar(node, interval, lanes, scale)));
 
     let writes = timeline.writes.iter().filter(|_| timeline.names.len() <= COMPACT_THRESHOLD);
     let writes = writes.map(|write| write_marker(write, lanes, scale));
@@ -176,24 +176,28 @@ fn cluster_band(interval: &Interval, lanes: Lanes, scale: &TimeScale) -> impl In
 }
 
 /// Renders a node's interval as a bar, with the longest label that fits in it.
-fn bar(interval: &Interval, lanes: Lanes, scale: &TimeScale) -> impl IntoView + use<> {
+fn bar(
+    node: NodeId,
+    interval: &Interval,
+    lanes: Lanes,
+    scale: &TimeScale,
+) -> impl IntoView + use<> {
     let (x, width) = x_and_width(interval, scale);
-    let y = lanes.y(interval.node);
-    let kind = match interval.kind {
-        IntervalKind::ActiveLeader => "leader",
-        IntervalKind::InactiveLeader => "inactive",
-        _ => "stopped",
+    let y = lanes.y(node);
+    let (kind, short_label) = match interval.kind {
+        IntervalKind::ActiveLeader => ("leader", "leader"),
+        IntervalKind::InactiveLeader => ("inactive", "stale"),
+        _ => ("stopped", "stopped"),
     };
 
-    let label = interval.kind.label();
-    let short = if interval.kind == IntervalKind::InactiveLeader { "stale" } else { kind };
-    let label = [label, short].into_iter().find(|label| text_width(label) < width);
+    let labels = [interval.kind.label(), short_label];
+    let label = labels.into_iter().find(|label| text_width(label) < width);
     let label = label.map(|label| {
         svg! { <text x={format_coord(x + 6.0)} y={format_coord(y + 4.0)}>{label}</text> }
     });
 
     svg! {
-        <g class={format!("leadership {}", color_class(interval.node))} data-kind=kind>
+        <g class={format!("leadership {}", color_class(node))} data-kind=kind>
             <rect
                 x={format_coord(x)}
                 y={format_coord(y - BAR_HALF_HEIGHT)}

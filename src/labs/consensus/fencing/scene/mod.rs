@@ -266,7 +266,11 @@ impl Painter<'_> {
                 ("sent", Link::dashed_arrow(route.until(0.92), tone))
             }
             Activity::Write(_, Fate::Lost) => ("lost", Link::lost(route.until(0.6))),
-            _ => ("rejected", Link::lost(route.until(0.95))),
+            Activity::Write(_, Fate::Rejected(_)) | Activity::RejectedRead(_) => {
+                ("rejected", Link::lost(route.until(0.95)))
+            }
+            // A stall isn't a request, and has no arrow.
+            Activity::Pause(_) | Activity::Delay(_) => return,
         };
         self.scene.add(format!("{key}/{}/{shape}", step.client), link);
 

@@ -212,7 +212,7 @@ impl Moment {
 
     /// Returns the account that the scene shows.
     pub fn account(&self) -> Option<&Account> {
-        report::accounts(&self.world)?.get(self.params().shown_account as usize)
+        report::account(&self.world, self.params().shown_account)
     }
 
     /// Returns the deposits that the account accepted and then lost, in euros.

@@ -136,7 +136,10 @@ fn why_rejected(moment: &Moment) -> Option<String> {
         Activity::Write(_, Fate::Rejected(WriteResult::VersionMismatch(read, _))) => {
             format!("Version {read} is out of date")
         }
-        _ => "Another read replaced the token".to_owned(),
+        Activity::Write(_, Fate::Rejected(WriteResult::TokenMismatch(_))) => {
+            "Another read replaced the token".to_owned()
+        }
+        _ => return None,
     };
 
     let name = moment.name(step.client);

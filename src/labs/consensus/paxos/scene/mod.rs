@@ -20,7 +20,7 @@ use super::learner::Learner;
 use super::proposer::Proposer;
 use super::protocol::Node;
 use super::report::{chosen_values, node_name};
-use super::{Note, Paxos, Value};
+use super::{NO_BALLOT, Note, Paxos, Value};
 
 /// Draws the proposers, the acceptors, and what is chosen as of `at`.
 pub fn draw(history: &History<Cluster<Paxos>>, at: Micros, canvas: Canvas) -> Scene {
@@ -142,7 +142,7 @@ impl Painter<'_> {
         let actor = Actor::new(Icon::Component(Kind::Database), bounds, tone);
         let name = self.node(node, actor.value(node_name(self.layout.params, node)), bounds);
 
-        let is_newer = acceptor.promised > vote.map_or(0, |vote| vote.ballot);
+        let is_newer = acceptor.promised > vote.map_or(NO_BALLOT, |vote| vote.ballot);
         let note =
             Label::note(format!("promised ballot {}", acceptor.promised), bounds.below(12.0));
         let fits = note.bounds().width() <= self.layout.column(node).width();

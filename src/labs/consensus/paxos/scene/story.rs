@@ -6,7 +6,7 @@ use hb_sim::protocol::{Cluster, Envelope, Event, EventKind, NodeId};
 use hb_sim::{Entry, Micros};
 
 use crate::paxos::protocol::{Message, Node};
-use crate::paxos::{Ballot, Note, Params, Paxos, Proposal, Value};
+use crate::paxos::{Ballot, FIRST_SLOT, Note, Params, Paxos, Proposal, Value};
 
 /// The ballots and messages up to one moment. Values are those of the first slot.
 #[derive(Debug, Default)]
@@ -52,6 +52,13 @@ pub(super) struct Attempt {
     pub report: Option<Report>,
     /// The proposed value, once a majority has promised.
     pub value: Option<Value>,
+}
+
+impl Attempt {
+    /// Returns the report whose value the proposer should have adopted, if it didn't.
+    pub fn ignored_report(self) -> Option<Report> {
+        self.report.filter(|report| Some(report.value) != self.value)
+    }
 }
 
 /// An earlier vote that an acceptor reported with its promise.
@@ -159,7 +166,7 @@ impl Story {
         self.exchanges.insert(link, Exchange { message: envelope.message.clone(), transit });
 
         if let Message::Promise(ballot, reported) = &envelope.message
-            && let Some(vote) = reported.get(&1).filter(|_| transit == Transit::Arrived)
+            && let Some(vote) = reported.get(&FIRST_SLOT).filter(|_| transit == Transit::Arrived)
         {
             self.reporters.entry((*ballot, *vote)).or_insert(envelope.from);
         }
@@ -187,14 +194,15 @@ impl Story {
                 self.record_attempt(Attempt { ballot: *ballot, report: None, value: None });
             }
             Note::Proposed { ballot, reported, plan } => {
-                let report = reported.get(&1).and_then(|vote| {
+                let report = reported.get(&FIRST_SLOT).and_then(|vote| {
                     let acceptor = *self.reporters.get(&(*ballot, *vote))?;
                     Some(Report { acceptor, value: vote.value })
                 });
-                let value = plan.get(&1).copied();
-                self.record_attempt(Attempt { ballot: *ballot, report, value });
+                let value = plan.get(&FIRST_SLOT).copied();
+                let attempt = Attempt { ballot: *ballot, report, value };
+                self.record_attempt(attempt);
 
-                if report.is_some_and(|report| Some(report.value) != value) {
+                if attempt.ignored_report().is_some() {
                     self.breach = Some(Breach::IgnoredReport(node));
                 }
             }
@@ -231,7 +239,8 @@ fn tallies(world: &Cluster<Paxos>) -> BTreeMap<Ballot, Tally> {
     let mut voters: BTreeMap<Proposal, Vec<NodeId>> = BTreeMap::new();
     for (node, state) in (1..).zip(world.states()) {
         let Node::Acceptor(acceptor) = state else { continue };
-        for (_, proposal) in acceptor.accept_history.iter().filter(|(slot, _)| *slot == 1) {
+        for (_, proposal) in acceptor.accept_history.iter().filter(|(slot, _)| *slot == FIRST_SLOT)
+        {
             voters.entry(*proposal).or_default().push(node);
         }
     }

@@ -12,7 +12,7 @@ use crate::paxos::acceptor::Acceptor;
 use crate::paxos::proposer::{Phase, Proposer};
 use crate::paxos::protocol::{Message, Node};
 use crate::paxos::report::node_name;
-use crate::paxos::{Params, Paxos, Proposal, Slot, Value};
+use crate::paxos::{FIRST_SLOT, NO_BALLOT, Params, Paxos, Proposal, Slot, Value};
 
 /// Returns what a proposer is doing, and the color to say it in.
 pub(super) fn proposer_state(
@@ -25,7 +25,7 @@ pub(super) fn proposer_state(
     let ignored = story
         .attempt
         .filter(|attempt| params.owner(attempt.ballot) == node)
-        .and_then(|attempt| attempt.report.filter(|report| Some(report.value) != attempt.value));
+        .and_then(Attempt::ignored_report);
     if let Some(report) = ignored.filter(|_| story.has_conflict()) {
         return (format!("✗ ignored {}", node_name(params, report.acceptor)), Tone::Red);
     }
@@ -53,12 +53,15 @@ pub(super) fn knowledge(params: &Params, known: &BTreeMap<Slot, Value>) -> (Stri
 
 /// Returns the label of a message, and its color.
 pub(super) fn exchange(params: &Params, exchange: &Exchange) -> (String, Tone) {
+    if exchange.transit == Transit::Lost {
+        return ("lost".to_owned(), Tone::Red);
+    }
+
     let ballot_tone = |ballot| proposer_tone(params.owner(ballot));
     match &exchange.message {
-        _ if exchange.transit == Transit::Lost => ("lost".to_owned(), Tone::Red),
         Message::Prepare(ballot) => ("prepare to vote".to_owned(), ballot_tone(*ballot)),
         Message::Promise(ballot, reported) => {
-            match reported.get(&1).filter(|_| params.slots == 1) {
+            match reported.get(&FIRST_SLOT).filter(|_| params.slots == 1) {
                 Some(vote) => {
                     (format!("voted {}", params.value_name(vote.value)), value_tone(vote.value))
                 }
@@ -101,13 +104,12 @@ fn explain_duel(params: &Params, story: &Story, duel: Duel) -> Option<String> {
     let loser = node_name(params, params.owner(rejected));
     let rival = node_name(params, params.owner(promised));
 
-    let choice = story.first(Outcome::Chosen);
-    let has_rival_won = choice.is_some_and(|choice| choice.ballot == promised);
+    let Some(choice) = story.first(Outcome::Chosen) else {
+        return Some(format!("{rival} outbid {loser} with ballot {promised}. Nothing is chosen."));
+    };
+    let has_rival_won = choice.ballot == promised;
 
     match quitter {
-        _ if choice.is_none() => {
-            Some(format!("{rival} outbid {loser} with ballot {promised}. Nothing is chosen."))
-        }
         Some(quitter) => Some(format!(
             "The duel took {} ballots, until {} gave up.",
             story.ballot_count,
@@ -137,20 +139,22 @@ fn explain_attempt(params: &Params, story: &Story, attempt: Attempt) -> String {
         };
     };
 
+    if let Some(report) = attempt.ignored_report() {
+        let reported = params.value_name(report.value);
+        return format!("{proposer} ignores the reported vote for {reported}.");
+    }
+
     let name = params.value_name(value);
     let votes = story.tallies.get(&attempt.ballot).map_or(0, |tally| tally.voters.len());
-    match attempt.report {
-        Some(report) if report.value != value => {
-            format!("{proposer} ignores the reported vote for {}.", params.value_name(report.value))
-        }
-        Some(_) if value != Value::Proposer(owner) => {
-            format!(
-                "{proposer} hears that {name} may have won already, so it drops {own} and proposes \
-                 {name}."
-            )
-        }
-        _ if votes >= majority => format!("A majority accepted {name}, so it’s chosen."),
-        _ => format!("{} has {votes} of the {majority} votes that it needs.", capitalize(name)),
+    if attempt.report.is_some() && value != Value::Proposer(owner) {
+        format!(
+            "{proposer} hears that {name} may have won already, so it drops {own} and proposes \
+             {name}."
+        )
+    } else if votes >= majority {
+        format!("A majority accepted {name}, so it’s chosen.")
+    } else {
+        format!("{} has {votes} of the {majority} votes that it needs.", capitalize(name))
     }
 }
 
@@ -159,8 +163,11 @@ pub(super) fn description(world: &Cluster<Paxos>, callout: Option<&str>) -> Stri
     let params = world.protocol().params();
     let describe = |(node, state): (NodeId, &Node)| {
         let name = node_name(params, node);
+        if world.status(node) == Status::Crashed {
+            return format!("{name} is down.");
+        }
+
         match state {
-            _ if world.status(node) == Status::Crashed => format!("{name} is down."),
             Node::Acceptor(acceptor) => {
                 format!("Acceptor {name} {}.", describe_acceptor(params, acceptor))
             }
@@ -189,7 +196,7 @@ pub(super) fn description(world: &Cluster<Paxos>, callout: Option<&str>) -> Stri
 fn describe_acceptor(params: &Params, acceptor: &Acceptor) -> String {
     let values = list(params, acceptor.accepted.values().map(|proposal| &proposal.value));
     match acceptor.promised {
-        0 => "has promised nothing".to_owned(),
+        NO_BALLOT => "has promised nothing".to_owned(),
         ballot => format!("has promised ballot {ballot} and accepted {values}"),
     }
 }

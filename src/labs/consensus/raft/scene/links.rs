@@ -110,9 +110,12 @@ fn arch(
     contender: &Replica<'_>,
     peer: &Replica<'_>,
 ) {
+    if !peer.is_up() {
+        return;
+    }
+
     let route = layout.arch(contender.column, peer.column);
     let link = match contender.votes() {
-        _ if !peer.is_up() => return,
         _ if !moment.can_reach(contender.node, peer.node) => Link::cut(route),
         Some(votes) if votes.yes.contains(peer.node) => Link::arrow(route.reversed(), Tone::Green),
         // Every rival refuses every other, and those arrows would be a tangle.

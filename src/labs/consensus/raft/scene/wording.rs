@@ -220,7 +220,7 @@ fn is_refused_for_log(moment: &Moment<'_>, candidate: &Replica<'_>, responses: V
 fn subject(command: Command) -> String {
     match command {
         Command::ConfChange(_) => "the change".to_owned(),
-        _ => describe_command(&command),
+        Command::Noop | Command::Write(_) => describe_command(&command),
     }
 }
 
@@ -300,6 +300,7 @@ pub fn result(moment: &Moment<'_>, request: Request<'_>) -> (String, Tone) {
 
     let value = match operation.op {
         ClientOp::Write(key, value) => format_key_value(key, value),
+        // Only a write's outcome has no value, so the fallback is unreachable.
         ClientOp::Read(key) => format_key_value(key, outcome.value.unwrap_or(0)),
     };
     match operation.op {

@@ -19,6 +19,8 @@ const HEADER_HEIGHT: f64 = 22.0;
 const ROW_GAP: f64 = 20.0;
 /// The space for the ellipsis that stands for hidden entries.
 const ELLIPSIS_WIDTH: f64 = 18.0;
+/// How far past the last column the nextIndex marker is when its index has no column.
+const NEXT_MARKER_OVERHANG: f64 = 4.0;
 /// The space after the last column for the nextIndex marker.
 const NEXT_MARKER_WIDTH: f64 = 12.0;
 /// The minimum width of a column that shows only the term.
@@ -80,7 +82,7 @@ pub struct Row {
     pub y: f64,
     /// The server's display name.
     pub name: String,
-    /// The server's state as a CSS class suffix, such as "leader" or "down".
+    /// The server's state, such as "leader", "down", or "new member". It sets the row's style.
     pub state: &'static str,
     /// The label for that state, or the candidate the server voted for.
     pub role: String,
@@ -273,7 +275,7 @@ impl LogsLayout {
             .zip(servers(world))
             .map(|(offset, (node, server))| {
                 let y = HEADER_HEIGHT + f64::from(offset) * row_height;
-                Row::new(world, (node, server), overwrites, &columns, y)
+                Row::new(world, node, server, overwrites, &columns, y)
             })
             .collect();
 
@@ -285,7 +287,8 @@ impl Row {
     /// Lays out a server's row with its top edge at `y`.
     fn new(
         world: &Cluster<Raft>,
-        (node, server): (NodeId, &Server),
+        node: NodeId,
+        server: &Server,
         overwrites: &[Overwrite],
         columns: &Columns,
         y: f64,
@@ -306,11 +309,11 @@ impl Row {
             node,
             y,
             name: node_name(node),
-            state: state_class(server, status, membership),
+            state: state_label(server, status, membership),
             role: role_label(server, status, membership),
             subtitle: format!("term {}{isolation_suffix}", server.current_term),
             description: describe_server(server, node, status) + isolation_suffix,
-            cells: cells(world, (node, server), columns, members),
+            cells: cells(world, node, server, columns, members),
             overwritten,
             snapshot_right: snapshot_right(server, columns),
             snapshot_text: server.snapshot.machine.describe().replace(" = ", "="),
@@ -334,7 +337,7 @@ fn committed_terms(rows: &[Row]) -> Vec<Term> {
     latest.copied().collect()
 }
 
-fn state_class(server: &Server, status: Status, membership: Option<&'static str>) -> &'static str {
+fn state_label(server: &Server, status: Status, membership: Option<&'static str>) -> &'static str {
     match (status, &server.role) {
         (Status::Crashed, _) => "down",
         (Status::Paused, _) => "paused",
@@ -352,7 +355,7 @@ fn role_label(server: &Server, status: Status, membership: Option<&'static str>)
         (Status::Up, Role::Follower, Some(vote)) if membership.is_none() => {
             format!("voted {}", node_name(vote))
         }
-        _ => state_class(server, status, membership).to_owned(),
+        _ => state_label(server, status, membership).to_owned(),
     }
 }
 
@@ -370,7 +373,8 @@ fn describe_server(server: &Server, node: NodeId, status: Status) -> String {
 /// Returns the visible entries in a server's log, followed by those in flight to it.
 fn cells(
     world: &Cluster<Raft>,
-    (node, server): (NodeId, &Server),
+    node: NodeId,
+    server: &Server,
     columns: &Columns,
     members: Membership,
 ) -> Vec<Cell> {
@@ -510,7 +514,7 @@ fn progress_markers(leader: &Server, node: NodeId, columns: &Columns) -> Option<
             // Hidden entries and indices past the end have no column. Put the marker at the edge,
             // to the right of the matchIndex marker.
             next if next < columns.first => columns.left,
-            next if next > columns.last => columns.x(next) + 4.0,
+            next if next > columns.last => columns.x(next) + NEXT_MARKER_OVERHANG,
             next => columns.x(next) + columns.width / 2.0,
         },
     })
@@ -540,7 +544,8 @@ mod tests {
 
                     let marker_x =
                         row.markers.map_or(0.0, |markers| markers.next_x.max(markers.match_x));
-                    assert!(marker_x <= width + 4.0, "{}: {marker_x} of {width}", scenario.id);
+                    let limit = width + NEXT_MARKER_OVERHANG;
+                    assert!(marker_x <= limit, "{}: {marker_x} of {width}", scenario.id);
                 }
             }
         }
@@ -569,7 +574,7 @@ mod tests {
 
         let older = columns(Some(5));
         assert_eq!((older.first, older.default_first), (5, newest.first));
-        assert!(older.last > 7 && older.right() + 18.0 <= 328.0, "{older:?}");
+        assert!(older.last > 7 && older.right() + ELLIPSIS_WIDTH <= 328.0, "{older:?}");
 
         // Scrolling to the newest entries resumes following them.
         assert_eq!(columns(Some(newest.first)), newest);

@@ -11,13 +11,22 @@ const DRAG_THRESHOLD: f64 = 8.0;
 /// The value of `MouseEvent.buttons` while only the primary button is down.
 const PRIMARY_BUTTON: u16 = 1;
 
+/// Where a drag started.
+#[derive(Clone, Copy, Debug)]
+struct DragStart {
+    /// The pointer's x coordinate, in pixels.
+    x: f64,
+    /// The first visible index.
+    first: Index,
+}
+
 /// The scroll state of the log visualization.
 #[derive(Clone, Copy, Debug)]
 pub struct LogScroll {
     /// The first visible index, or `None` to follow the newest entries.
     pub first_index: RwSignal<Option<Index>>,
-    /// The pointer's x coordinate and the first visible index when the drag started.
-    drag_start: StoredValue<Option<(f64, Index)>>,
+    /// Where the pointer last went down.
+    drag_start: StoredValue<Option<DragStart>>,
     /// Whether the pointer has moved far enough for the gesture to count as a drag.
     is_dragging: StoredValue<bool>,
     /// The accumulated wheel movement that is less than one column.
@@ -54,12 +63,13 @@ impl LogScroll {
     /// Starts tracking a possible drag.
     pub fn on_pointer_down(self, columns: &Columns, event: &PointerEvent) {
         self.is_dragging.set_value(false);
-        self.drag_start.set_value(Some((f64::from(event.client_x()), columns.first)));
+        let start = DragStart { x: f64::from(event.client_x()), first: columns.first };
+        self.drag_start.set_value(Some(start));
     }
 
     /// Scrolls with the pointer during a drag.
     pub fn on_pointer_move(self, columns: &Columns, event: &PointerEvent) {
-        let Some((start_x, first)) = self.drag_start.get_value() else {
+        let Some(DragStart { x: start_x, first }) = self.drag_start.get_value() else {
             return;
         };
         if event.buttons() != PRIMARY_BUTTON {

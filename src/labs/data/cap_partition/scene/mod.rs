@@ -267,6 +267,8 @@ impl Painter<'_> {
         Some((format!("{kind}: {}", format_dollars(balance_in(message)?)), CURRENT))
     }
 
+    /// Draws the messages in flight. As in the simulation, one arrives after half a round trip, or
+    /// is lost after a quarter.
     fn messages(&mut self, at: Micros) {
         let rtt = self.bank.params.rtt.0;
         for (due, scheduled) in self.bank.queue().iter().take(MAX_MESSAGES) {

@@ -21,7 +21,9 @@ const TOP: f64 = 22.0;
 /// The left end of the time axis.
 const LEFT: f64 = 6.0;
 /// The minimum axis length with scripted requests, so that fast and slow runs share a scale.
-const MIN_DURATION: Micros = Micros::from_millis(300);
+const MIN_SCRIPTED_DURATION: Micros = Micros::from_millis(300);
+/// The minimum axis length when the user sends every request.
+const MIN_MANUAL_DURATION: Micros = Micros::from_millis(100);
 /// The number of recent requests shown once the user adds their own.
 const MAX_ROWS: usize = 7;
 /// The maximum width of a label.
@@ -45,7 +47,7 @@ pub(super) fn view(player: Player<Bank>) -> AnyView {
 fn draw(bounds: Bounds, bank: &Bank, end: Micros) -> Vec<AnyView> {
     let bottom = bounds.height - 22.0;
     let min_duration =
-        if bank.params.is_scripted { MIN_DURATION } else { Micros(MIN_DURATION.0 / 3) };
+        if bank.params.is_scripted { MIN_SCRIPTED_DURATION } else { MIN_MANUAL_DURATION };
     let scale = Scale::linear((Micros::ZERO, end.max(min_duration)), (LEFT, bounds.width - 22.0));
 
     let rows = if bank.follows_script { bank.params.script().len() } else { MAX_ROWS };
@@ -124,7 +126,7 @@ impl ResponseLabel {
             Some((_, Reply::Balance)) => format_dollars(request.observed_balance),
             Some((_, Reply::Paid)) => "paid".to_owned(),
             Some((_, Reply::Declined)) => "declined".to_owned(),
-            Some(_) if request.is_in_doubt() => "in doubt".to_owned(),
+            Some((_, Reply::Error)) if request.is_in_doubt() => "in doubt".to_owned(),
             Some((_, Reply::Error)) => "error".to_owned(),
         };
 

@@ -43,6 +43,7 @@ impl Explanation {
         let order = if model.is_session_guarantee() {
             Vec::new()
         } else {
+            // `allowed` was built so that the model allows it, so an order exists.
             model.find_order(operations, allowed, client).unwrap_or_default()
         };
         Self { allowed, impossible, order, client: model.is_per_client().then_some(client) }

@@ -70,7 +70,7 @@ fn a_stale_read_is_blamed_on_what_had_already_returned() {
 }
 
 #[test]
-fn points_stay_in_their_bars_if_the_bars_so_much_as_touch() {
+fn points_stay_in_their_bars_if_the_bars_touch_or_overlap() {
     let touching = "input=a:wx1:0-110,b:rx1:34-62,c:rx0:62-80";
     for link in [touching, &format!("{REVERSAL};read-wait=20ms")] {
         assert_eq!(

@@ -151,10 +151,11 @@ impl Drawing {
         self.axis_y + 38.0
     }
 
-    /// Draws the order and returns the operations in it.
+    /// Draws the order of a history that the model allows, and returns the operations in it.
     fn draw_order(&mut self, bounds: Bounds, world: &Checker) -> OpSet {
         let ops = world.operations();
         let checked = world.checked_operations();
+        // The caller found no conflict, so an order exists.
         let order = world.model.find_order(ops, checked, world.shown_client).unwrap_or_default();
         let operations: Vec<_> = order.iter().map(|index| ops[*index]).collect();
 

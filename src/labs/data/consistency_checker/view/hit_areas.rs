@@ -64,8 +64,11 @@ pub fn span_path((from, to): Span, handle_x: f64) -> String {
 mod tests {
     use super::super::shapes::{bar_layouts, lane_y};
     use super::*;
+    use crate::consistency_checker::edit::{MIN_AXIS, STEP};
 
     const BOUNDS: Bounds = Bounds::minimum(306.0);
+    /// The width that a target must exceed even between close neighbors.
+    const MIN_TARGET_WIDTH: f64 = 7.0;
 
     /// Returns the spans of Ann's two operations from left to right, given their start times and
     /// durations.
@@ -93,8 +96,8 @@ mod tests {
         for (first_start, first_duration) in [(0, 8), (0, 58), (40, 20), (102, 8)] {
             for (start, duration) in [(10, 8), (62, 58), (70, 10), (112, 8)] {
                 // Fit the second bar between the first and the end of the axis.
-                let start = i64::max(start, first_start + first_duration + 2);
-                let duration = i64::min(duration, 120 - start);
+                let start = i64::max(start, first_start + first_duration + STEP);
+                let duration = i64::min(duration, MIN_AXIS - start);
 
                 let spans = spans([(first_start, first_duration), (start, duration)]);
 
@@ -103,7 +106,7 @@ mod tests {
                     [MIN_X].into_iter().chain(edges).chain([BOUNDS.width]).is_sorted(),
                     "{spans:?}"
                 );
-                assert!(spans.iter().all(|(from, to)| to - from > 7.0), "{spans:?}");
+                assert!(spans.iter().all(|(from, to)| to - from > MIN_TARGET_WIDTH), "{spans:?}");
             }
         }
 

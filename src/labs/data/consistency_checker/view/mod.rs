@@ -68,7 +68,7 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
         };
         view! {
             <Verdicts editor />
-            <Timeline editor can_remove=is_workbench />
+            <Timeline editor shows_selection=is_workbench />
             {is_workbench.then(toolbar)}
         }
         .into_any()

@@ -56,6 +56,7 @@ fn distance_cost(op: &Operation, at: i64) -> i64 {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::consistency_checker::edit::MIN_AXIS;
     use crate::consistency_checker::{Checker, LAB};
     use hb_sim::{History, link};
 
@@ -67,7 +68,7 @@ mod tests {
         let order = world.model.find_order(ops, world.checked_operations(), 0).unwrap();
         let order: Vec<_> = order.iter().map(|index| ops[*index]).collect();
 
-        let times = point_times(&order, 120);
+        let times = point_times(&order, MIN_AXIS);
         let outside = order.iter().zip(&times);
         let outside = outside.filter(|(op, at)| !(op.start..=op.end).contains(at)).count();
         (times, outside)

@@ -59,7 +59,8 @@ impl Importer {
         self.with(|checked| checked.report.summary.clone())
     }
 
-    /// Applies `select` to the last history that was checked, or returns the default.
+    /// Applies `select` to the last history that was checked. The default is never needed: a test
+    /// shows that the sample has a report, and a failed check keeps the previous one.
     fn with<T: Default>(self, select: impl FnOnce(&Checked) -> T) -> T {
         self.checked.with(|checked| checked.as_ref().map(select).unwrap_or_default())
     }

@@ -25,14 +25,15 @@ struct Counts {
     clients: usize,
 }
 
-/// Shows the history up to the playback position. A long one scrolls horizontally.
+/// Shows the history up to the playback position. A long one scrolls horizontally. With
+/// `shows_selection`, it marks the operation that the toolbar applies to.
 #[component]
-pub fn Timeline(editor: Editor, can_remove: bool) -> impl IntoView {
+pub fn Timeline(editor: Editor, shows_selection: bool) -> impl IntoView {
     let player = editor.player;
     let at = player.playback.at_on_event();
     let frame = Frame::new(Memo::new(move |_| min_height(client_count(&editor.operations()))));
     let drawing = Memo::new(move |_| {
-        let selected = editor.selected().filter(|_| can_remove);
+        let selected = editor.selected().filter(|_| shows_selection);
         player.history.with(|history| Drawing::new(frame.get(), &history.world_at(at()), selected))
     });
 

@@ -57,11 +57,12 @@ pub fn stats(history: &History<Crdt>, at: Micros) -> Vec<Stat> {
     let terms = start.phones().first().and_then(|phone| wording::terms(start, &phone.state));
     let initial = data.format_value(data.initial_value());
     let initial = terms.map_or(initial.clone(), |terms| format!("{terms} = {initial}"));
-    let correct = moment.value_of_all_edits().map(|value| data.format_value(value));
-    vec![
-        Stat::new("At the start", initial, Tone::Ink),
-        Stat::new("With every edit", correct.unwrap_or_default(), Tone::Ink),
-    ]
+
+    let mut stats = vec![Stat::new("At the start", initial, Tone::Ink)];
+    if let Some(value) = moment.value_of_all_edits() {
+        stats.push(Stat::new("With every edit", data.format_value(value), Tone::Ink));
+    }
+    stats
 }
 
 /// Returns the color of a phone and of what it wrote.

@@ -26,7 +26,7 @@ pub fn terms(replicas: &Replicas, state: &State) -> Option<String> {
 }
 
 /// Says how far a count is from the right one, if it's wrong.
-pub fn error(shown: i64, expected: i64) -> Option<String> {
+pub fn miscount(shown: i64, expected: i64) -> Option<String> {
     match shown - expected {
         0 => None,
         extra @ 1.. => Some(format!("{extra} extra")),
@@ -99,14 +99,13 @@ pub fn contents(moment: &Moment, delivery: &Delivery) -> Vec<String> {
         return vec!["Duplicate".to_owned()];
     }
 
+    if let Some(terms) = terms(&moment.replicas, &message.state) {
+        return vec![format!("I have {terms}"), terms, "Entries".to_owned()];
+    }
     match &message.state {
         State::Counter(Counter::Plain(..) | Counter::LwwRegister(..)) => {
             let value = moment.replicas.data().format_value(message.state.value());
             vec![format!("I have {value}"), value]
-        }
-        State::Counter(Counter::GrowOnly(_)) => {
-            let terms = terms(&moment.replicas, &message.state).unwrap_or_default();
-            vec![format!("I have {terms}"), terms, "Entries".to_owned()]
         }
         State::Counter(_) => vec![format!("{sender}’s entries"), "Entries".to_owned()],
         State::Cart(_) => vec![format!("{sender}’s cart")],

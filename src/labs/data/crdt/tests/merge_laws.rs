@@ -2,6 +2,8 @@
 
 use proptest::prelude::*;
 
+use crate::crdt::cart::Cart;
+use crate::crdt::counter::{Counter, MergeRule};
 use crate::crdt::state::Edit;
 use crate::crdt::text::Splice;
 use crate::crdt::{Crdt, State};
@@ -30,11 +32,18 @@ fn merged(ours: &State, theirs: &State) -> State {
     merged
 }
 
-fn pick_edit(state: &State, step: Step, only_grows: bool) -> Edit {
+/// Returns the edit that `step` selects, among those that the type of `state` supports.
+fn pick_edit(state: &State, step: Step) -> Edit {
     const INSERTS: [&str; 4] = ["", "x", "ab👩‍👧", "abcdefgh"];
 
     let Step { phone, operand, variant, .. } = step;
     let amount = operand as i64;
+    let only_grows = matches!(
+        state,
+        State::Counter(Counter::Plain(_, MergeRule::Max) | Counter::GrowOnly(_))
+            | State::Cart(Cart::GSet(_))
+    );
+
     match state {
         State::Text(_) => Edit::Splice(Splice::new(operand, variant % 3, INSERTS[variant % 4])),
         State::Cart(_) if only_grows || variant < 6 => Edit::Add(operand % 3),
@@ -47,13 +56,12 @@ fn pick_edit(state: &State, step: Step, only_grows: bool) -> Edit {
 
 /// Returns the first law that a type violates during `steps`.
 fn violated_law(settings: &str, steps: &[Step]) -> Option<&'static str> {
-    let only_grows = ["max", "g-counter", "g-set"].iter().any(|kind| settings.ends_with(kind));
     let mut phones = vec![State::initial(&parse_run(settings).config); 3];
 
     for (timestamp, &step) in (1..).zip(steps) {
         let Step { is_merge, phone, operand, .. } = step;
         let before = phones[phone].clone();
-        let edit = pick_edit(&before, step, only_grows);
+        let edit = pick_edit(&before, step);
         if is_merge {
             phones[phone] = merged(&before, &phones[operand % 3]);
         } else if before.allows(&edit, phone) {

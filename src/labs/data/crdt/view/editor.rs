@@ -99,6 +99,7 @@ impl Editor {
     /// composition.
     fn read(self) -> Option<(String, [usize; 2])> {
         let field = self.field.get().filter(|_| !self.is_composing.get_value())?;
+        // A text area always has a selection, so the offsets are never missing.
         let selection = [field.selection_start(), field.selection_end()];
         Some((field.value(), selection.map(|offset| offset.ok().flatten().unwrap_or(0) as usize)))
     }

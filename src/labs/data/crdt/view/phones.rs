@@ -8,7 +8,10 @@ use leptos::prelude::*;
 use super::editor;
 use crate::crdt::cart::{Cart, ITEMS};
 use crate::crdt::counter::Counter;
-use crate::crdt::declaration::{ADD_ITEM_IDS, REMOVE_ITEM_IDS, TRANSFER};
+use crate::crdt::declaration::{
+    ADD_ITEM_IDS, DECREMENT_ACTION, INCREMENT_ACTION, PARTITION_ACTION, REMOVE_ITEM_IDS,
+    RESEND_ACTION, SEND_ACTION, TRANSFER,
+};
 use crate::crdt::narration::{edit_label, increment_label, labeled_state_lines};
 use crate::crdt::{Crdt, DataKind, Event, EventKind, State, Value};
 use hb_components::player::playback::{Playback, Player};
@@ -101,7 +104,7 @@ pub fn view(player: Player<Crdt>) -> AnyView {
                         type="button"
                         class="needs-wasm"
                         data-edit="line"
-                        on:click=move |_| dispatch(playback, "line", ActionTarget::World, 0)
+                        on:click=move |_| dispatch(playback, PARTITION_ACTION, ActionTarget::World, 0)
                     >
                         {toggle_label}
                     </button>
@@ -252,8 +255,8 @@ fn counter_screen(
     let phone = ActionTarget::Node(node);
     let number =
         reactive_part(snapshot, node, Box::new(move |screen| counter_display(screen, data)));
-    let add = button(playback, "add", phone, up, format!("+{up}"));
-    let subtract = button(playback, "subtract", phone, down, format!("−{down}"));
+    let add = button(playback, INCREMENT_ACTION, phone, up, format!("+{up}"));
+    let subtract = button(playback, DECREMENT_ACTION, phone, down, format!("−{down}"));
     view! {
         {number}
         <div class="crdt-buttons">{add}{subtract}</div>
@@ -268,16 +271,17 @@ fn send_buttons(playback: Playback, node: u16, count: u16) -> Vec<AnyView> {
     for to in (1..=count).filter(|to| *to != node) {
         let link = ActionTarget::Link(node, to);
         if count == 2 {
-            buttons.push(button(playback, "send", link, 0, "Send".to_owned()));
-            buttons.push(button(playback, "repeat", link, 0, "Resend".to_owned()));
+            buttons.push(button(playback, SEND_ACTION, link, 0, "Send".to_owned()));
+            buttons.push(button(playback, RESEND_ACTION, link, 0, "Resend".to_owned()));
         } else {
-            buttons.push(button(playback, "send", link, 0, format!("to n{to}")));
+            buttons.push(button(playback, SEND_ACTION, link, 0, format!("to n{to}")));
         }
     }
     buttons
 }
 
-/// Renders a button that adds the action `kind` to the run.
+/// Renders a button that adds the action `kind` to the run, or nothing if the lab has no such
+/// action.
 fn button(
     playback: Playback,
     kind: &'static str,
@@ -285,7 +289,9 @@ fn button(
     amount: i64,
     text: String,
 ) -> AnyView {
-    let (label, help) = playback.lab.action(kind).map_or(("", ""), |kind| (kind.label, kind.help));
+    let Some(action) = playback.lab.action(kind) else { return ().into_any() };
+    let label = action.label;
+    let help = action.help;
     let name = format!("{text}: {label}, {}", untrack(|| playback.describe_target(on)));
 
     view! {

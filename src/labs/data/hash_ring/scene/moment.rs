@@ -37,7 +37,7 @@ pub(super) struct Key {
     pub index: u64,
     pub hash: u64,
     pub owner: u16,
-    /// Its owner before the last change, or `None` if no server was up.
+    /// Its owner before the last event, or `None` if no server was up.
     pub previous_owner: Option<u16>,
 }
 
@@ -239,7 +239,7 @@ impl<'a> Moment<'a> {
         self.largest_of(self.shares())
     }
 
-    /// Returns one server's share of the load.
+    /// Returns one server's share of the load. A server that isn't in the run has none.
     pub fn share_of(&self, id: u16) -> f64 {
         let mut shares = self.servers.iter().zip(self.shares());
         shares.find(|(server, _)| server.id == id).map_or(0.0, |(_, share)| share)
@@ -302,6 +302,8 @@ impl<'a> Moment<'a> {
         self.in_server_order(sample, &shares)
     }
 
+    /// Reorders `values`, which has one for each of the sample's nodes, like `servers`. A server
+    /// that isn't in the sample has no load.
     fn in_server_order(&self, sample: &Placement, values: &[f64]) -> Vec<f64> {
         let value = |server: &Node| values.get(sample.nodes.binary_search(&server.id).ok()?);
         self.servers.iter().map(|server| value(server).copied().unwrap_or(0.0)).collect()
@@ -319,7 +321,8 @@ impl<'a> Moment<'a> {
             }
             _ if self.is_skewed() => {
                 let key = Key::find(self.world, HOT_KEY)?;
-                Some(Lookup { key, is_hot: true, ..named("hot key")? })
+                let name = "hot key".to_owned();
+                Some(Lookup { key, name, progress: 1.0, is_hot: true, is_typed: false })
             }
             _ if self.shows_individual_keys || !self.has_ring() => named(EXAMPLE_KEY),
             _ => None,

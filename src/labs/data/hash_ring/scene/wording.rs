@@ -24,9 +24,12 @@ pub(super) enum Topic<'a> {
 
 /// Picks the most important thing to say about a moment.
 pub(super) fn topic<'a>(moment: &'a Moment<'_>) -> Topic<'a> {
+    if moment.world.serving() == 0 {
+        return Topic::NoServers;
+    }
+
     let unavailable = moment.world.last().map_or(Share::NONE, |event| event.unavailable);
     match (&moment.lookup, moment.change) {
-        _ if moment.world.serving() == 0 => Topic::NoServers,
         (Some(lookup), _) if lookup.is_typed && moment.is_lost(lookup.key.hash) => {
             Topic::LostKey(lookup)
         }
@@ -248,9 +251,12 @@ pub(super) fn status(moment: &Moment<'_>, server: Node) -> Option<&'static str> 
 /// Returns a long and a short title for a list of this many servers.
 pub(super) fn list_titles(moment: &Moment<'_>, rows: usize) -> [String; 2] {
     let load = if moment.is_skewed() { "Requests" } else { "Keys" };
+    if moment.shows_individual_keys {
+        return ["Keys on each server", load].map(str::to_owned);
+    }
+
     let share = format!("Share of {}", load.to_lowercase());
     match moment.servers.len() {
-        _ if moment.shows_individual_keys => ["Keys on each server", load].map(str::to_owned),
         count if count > rows => {
             [format!("{share} ({rows} of {count})"), format!("{rows} of {count} servers")]
         }

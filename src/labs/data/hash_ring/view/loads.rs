@@ -57,7 +57,7 @@ pub fn LoadChart(
     };
     let bars = move || {
         let chart = counter.stats.with(|stats| LoadBars::new(stats, frame.get(), skewed()));
-        chart.map(|chart| chart.view(playback.selection.get().node()))
+        chart.map(|chart| chart.view(playback.selection.get()))
     };
 
     view! {
@@ -124,12 +124,12 @@ impl LoadBars {
         })
     }
 
-    fn view(self, highlighted: u16) -> impl IntoView + use<> {
+    fn view(self, selection: ActionTarget) -> impl IntoView + use<> {
         let slot = self.chart.x.distance(1);
         let label_every = (LABEL_WIDTH / slot).ceil().max(1.0);
         let bars = self.loads.iter().enumerate().map(|(index, load)| {
             let labeled = index as f64 % label_every == 0.0;
-            self.bar(highlighted, load, self.chart.x.map(index), labeled)
+            self.bar(selection, load, self.chart.x.map(index), labeled)
         });
         let bars = bars.collect_view();
 
@@ -144,7 +144,7 @@ impl LoadBars {
     /// Draws one node's bars in the slot that starts at `x`.
     fn bar(
         &self,
-        highlighted: u16,
+        selection: ActionTarget,
         load: &NodeLoad,
         x: f64,
         labeled: bool,
@@ -188,7 +188,7 @@ impl LoadBars {
             format_percent(load.requests)
         );
 
-        let class = if highlighted == id { "ring-bar lit" } else { "ring-bar" };
+        let class = if selection == ActionTarget::Node(id) { "ring-bar lit" } else { "ring-bar" };
         svg! {
             <g class=class data-color={server_tone(id).id()} data-node=id>
                 <title>{title}</title>
@@ -255,8 +255,9 @@ fn describe_loads(stats: &KeyStats) -> String {
 }
 
 /// Describes the node with the most requests, which matters when key popularity is skewed.
+/// Returns `None` if no node gets any.
 pub fn describe_hottest(stats: &KeyStats) -> Option<String> {
-    let loads = stats.loads.iter();
+    let loads = stats.loads.iter().filter(|load| load.requests > 0.0);
     let load = loads.max_by(|left, right| left.requests.total_cmp(&right.requests))?;
     let share = format_ratio(load.requests);
     Some(format!(
@@ -297,7 +298,7 @@ pub fn format_ratio(ratio: f64) -> String {
 pub fn LoadTable(counter: BackgroundCounter) -> impl IntoView {
     let rows = move || {
         counter.stats.with(|stats| {
-            let mean = stats.rows.first().map_or(0.0, |row| row.keys.mean);
+            let mean = stats.rows.first().map(|row| row.keys.mean).filter(|mean| *mean > 0.0);
             stats.loads.iter().map(|load| load_row(load, mean)).collect_view()
         })
     };
@@ -309,16 +310,18 @@ pub fn LoadTable(counter: BackgroundCounter) -> impl IntoView {
     }
 }
 
-fn load_row(load: &NodeLoad, mean: f64) -> impl IntoView + use<> {
+/// Renders one node's row. `mean` is the keys per serving node, or `None` if no node has any.
+fn load_row(load: &NodeLoad, mean: Option<f64>) -> impl IntoView + use<> {
     let state = if load.node.up { "" } else { " (failed)" };
-    let ratio = if mean > 0.0 { load.keys as f64 / mean } else { 0.0 };
+    let ratio =
+        mean.map_or_else(|| "–".to_owned(), |mean| format!("{:.2}", load.keys as f64 / mean));
 
     view! {
         <tr>
             <th scope="row">{format!("{}{state}", server_name(load.node.id))}</th>
             <td>{format!("{}%", load.node.weight)}</td>
             <td>{format_thousands(load.keys)}</td>
-            <td>{format!("{ratio:.2}")}</td>
+            <td>{ratio}</td>
             <td>{format_percent(load.requests)}</td>
             <td>{format_thousands(load.gained)}</td>
             <td>{format_thousands(load.lost)}</td>

@@ -19,7 +19,10 @@ pub fn draw(scene: &mut Scene, page: Page<'_>, bounds: Rect) {
         State::Checked(Check::Missed) => Tone::Red,
         State::Checked(Check::Filtered) => FILTER,
         State::Written => WRITTEN,
-        _ => Tone::Gray,
+        State::Checked(Check::OutOfRange)
+        | State::Idle { .. }
+        | State::Deleted
+        | State::Unreached => Tone::Gray,
     };
 
     if page.state == State::Deleted {
@@ -81,10 +84,9 @@ fn words(scene: &mut Scene, key: &str, page: Page<'_>, bounds: Rect, tone: Tone)
     scene.add_first_that_fits(format!("{key}/range"), ranges.into_iter().filter(fits));
 
     // A lone check mark or cross is larger, because the font draws it small.
-    let statuses = wording::status(page).map(|text| {
-        let size = if text.chars().count() == 1 { 20.0 } else { size };
-        Label::new(text, anchor(status_y), tone).size(size)
-    });
+    let short_size = if sign(page.state).is_some() { 20.0 } else { size };
+    let [long, short] = wording::status(page).map(|text| Label::new(text, anchor(status_y), tone));
+    let statuses = [long.size(size), short.size(short_size)];
     scene.add_first_that_fits(format!("{key}/status"), statuses.into_iter().filter(fits));
 }
 

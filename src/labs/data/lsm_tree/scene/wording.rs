@@ -82,7 +82,9 @@ pub fn status(page: Page<'_>) -> [String; 2] {
         State::Idle { stale_keys: stale @ 1.. } => {
             return [format!("{stale} of {keys} stale"), format!("{stale} stale")];
         }
-        _ => return [format!("{keys} keys"), String::new()],
+        State::Idle { stale_keys: 0 } | State::Written | State::Deleted => {
+            return [format!("{keys} keys"), String::new()];
+        }
     };
     texts.map(str::to_owned)
 }

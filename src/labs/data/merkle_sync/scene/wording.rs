@@ -1,6 +1,5 @@
 //! The scene's text.
 
-use hb_sim::World as _;
 use hb_sim::prose::format_thousands;
 
 use super::layout::COLUMNS;
@@ -13,7 +12,7 @@ pub fn description(world: &MerkleSync) -> String {
         "Replicas A and B have Merkle trees over {}. B missed writes to {}. {} {}",
         format_keys(world.params().keys),
         format_keys(world.params().differences),
-        world.outcome().unwrap_or_default(),
+        world.summary(),
         callout(world)
     )
 }

@@ -73,8 +73,9 @@ fn axes(chart: Chart<u32>, keys: u32) -> Vec<AnyView> {
 /// Draws the expected cost as a line, and the current run as a labeled point.
 fn draw(chart: Chart<u32>, world: &MerkleSync) -> Vec<AnyView> {
     let params = world.params();
-    let expected =
-        POINTS.map(|keys| keys.min(params.keys)).map(|keys| (keys, params.expected_hashes(keys)));
+    let expected = POINTS
+        .map(|differences| differences.min(params.keys))
+        .map(|differences| (differences, params.expected_hashes(differences)));
 
     let (x, y) = chart.point(params.differences, world.hashes_compared().into());
     let text = format_thousands(world.hashes_compared().into());

@@ -6,8 +6,8 @@
 
 mod results;
 
+use hb_sim::Run;
 use hb_sim::batch::{Batch, BatchResults, SeedBatch};
-use hb_sim::{Micros, Run};
 use hb_theory::pbs::{Quorums, Study, StudyConfig};
 
 use super::params::{LatencyModel, Params};
@@ -37,11 +37,11 @@ fn ends_with_wars_trial(run: &Run) -> bool {
     run.actions.is_empty()
         && params.writes > 0
         && params.readers == 1
-        && params.slow_replica == 0
+        && params.slow_replica.is_none()
         && !params.sloppy
         && !params.write_back
-        && params.anti_entropy == Micros::ZERO
-        && params.timeout == Micros::ZERO
+        && params.anti_entropy.is_none()
+        && params.timeout.is_none()
 }
 
 /// Returns the replica count and latency model from which to sample trials like this run, or `None`

@@ -88,8 +88,8 @@ impl ResultsBuilder<'_> {
         link::encode(&run)
     }
 
-    /// Returns a trial whose read is stale `delay_ms` after the acknowledgment, or a fresh one if
-    /// there is none.
+    /// Returns a trial whose read is stale `delay_ms` after the acknowledgment. If none is clearly
+    /// stale, returns one of those that become fresh soonest.
     fn example_trial(&self, visibility: &Histogram, r: u8, w: u8, delay_ms: f64) -> Option<u64> {
         let bins = visibility.bins(EXAMPLE_BINS_PER_OCTAVE);
         let mut stale_bins = bins.iter().filter(|bin| bin.low > delay_ms + RESOLUTION);
@@ -306,8 +306,8 @@ fn sample_times(visibility: &CumulativeHistogram) -> Vec<f64> {
     let last = settled_ms.max(1.0) * MARGIN;
     let first = (last / MAX_SPAN).max(EARLIEST_MS);
 
-    let ratio = libm::log(last / first) / f64::from(POINTS - 1);
-    (0..POINTS).map(|index| first * libm::exp(ratio * f64::from(index))).collect()
+    let log_step = libm::log(last / first) / f64::from(POINTS - 1);
+    (0..POINTS).map(|index| first * libm::exp(log_step * f64::from(index))).collect()
 }
 
 /// Plots the predicted and measured probability that a read returns one of the last k versions.

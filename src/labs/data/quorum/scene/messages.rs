@@ -6,6 +6,7 @@ use hb_sim::protocol::NodeId;
 
 use super::{Painter, READ, WRITE, fitting};
 use crate::quorum::nodes::CLIENTS;
+use crate::quorum::summary::WriteSummary;
 use crate::quorum::{Message, price};
 
 /// The radius of a message that is drawn without its label.
@@ -37,7 +38,10 @@ impl Painter<'_> {
     pub(super) fn label_late_writes(&mut self) -> Vec<NodeId> {
         const GAP: f64 = 8.0;
 
-        let Some((saved, true)) = self.summary.write else { return Vec::new() };
+        let Some(WriteSummary { version: saved, is_acknowledged: true }) = self.summary.write
+        else {
+            return Vec::new();
+        };
         let is_outside_quorum = |node| {
             !self.summary.nodes.iter().any(|replica| replica.id == node && replica.in_write_quorum)
         };

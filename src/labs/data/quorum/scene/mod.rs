@@ -312,7 +312,7 @@ impl Painter<'_> {
 
     /// Returns the writer's color for her value, and gray for an older one.
     fn tone_of(&self, version: u32) -> Tone {
-        let is_current = self.summary.write.is_some_and(|(written, _)| version >= written);
+        let is_current = self.summary.write.is_some_and(|write| version >= write.version);
         if is_current { WRITE } else { Tone::Gray }
     }
 }

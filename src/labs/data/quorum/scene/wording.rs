@@ -6,7 +6,7 @@ use hb_sim::protocol::{Cluster, NodeId, Status};
 use super::layout::Layout;
 use crate::quorum::nodes::{Client, replica_name};
 use crate::quorum::report::{Freshness, freshness};
-use crate::quorum::summary::{NodeSummary, QuorumSummary, overlap_guarantee};
+use crate::quorum::summary::{NodeSummary, QuorumSummary, WriteSummary, overlap_guarantee};
 use crate::quorum::{Params, Quorum, WRITER, price};
 
 /// Returns the scene's text equivalent.
@@ -49,7 +49,9 @@ pub(super) fn activity(
     let is_wide = layout.canvas == Canvas::Wide;
     match client.log.last() {
         None if node == WRITER || layout.has_second_reader => name.to_owned(),
-        None if matches!(summary.write, Some((_, false))) => format!("{name} is waiting for Ana"),
+        None if summary.write.is_some_and(|write| !write.is_acknowledged) => {
+            format!("{name} is waiting for Ana")
+        }
         None => format!("{name} hasn’t read yet"),
         Some(write) if write.is_write => {
             let verb = if is_wide { "raises the price to" } else { "writes" };
@@ -123,7 +125,7 @@ pub(super) fn callout(
 
 /// Explains why the next quorum can't form, or points out a replica that lacks a saved write.
 fn callout_before_read(params: &Params, summary: &QuorumSummary) -> Option<(String, NodeId)> {
-    let (version, is_acknowledged) = summary.write?;
+    let WriteSummary { version, is_acknowledged } = summary.write?;
 
     let up = summary.nodes.iter().filter(|replica| replica.status == Status::Up).count();
     let (operation, needed) =
@@ -148,7 +150,7 @@ fn callout_after_read(
     freshness: Freshness,
 ) -> Option<(String, NodeId)> {
     let params = world.protocol().params();
-    let (version, is_acknowledged) = summary.write?;
+    let WriteSummary { version, is_acknowledged } = summary.write?;
     let value = price(version);
 
     let newest_answer = summary.nodes.iter().max_by_key(|replica| replica.read_version)?;

@@ -104,9 +104,12 @@ fn callout(moment: &Moment) -> Option<String> {
         return Some(explain_page(moment, page, last));
     }
 
+    if store.outage.is_some() {
+        return Some("There is no leader, so replication has stopped.".to_owned());
+    }
+
     let waits_for_follower = matches!(store.plan.level, CommitLevel::Remote(_));
     let text = match last.acked_at {
-        _ if store.outage.is_some() => "There is no leader, so replication has stopped.",
         None if !waits_for_follower => return None,
         None if store.is_partitioned => "The leader waits for a follower that it can’t reach.",
         None => "The leader waits for a follower to confirm.",
@@ -118,11 +121,14 @@ fn callout(moment: &Moment) -> Option<String> {
 }
 
 fn explain_page(moment: &Moment, page: &Page, last: &Write) -> String {
+    if page.from == FIRST_LEADER {
+        return "The leader always has her latest comment.".to_owned();
+    }
+
     let name = NAMES[page.from];
     let is_confirmed_elsewhere = last.acked_by.is_some_and(|node| node != page.from);
     let waits_for_apply = moment.store.plan.level == CommitLevel::Remote(Stage::Applied);
     match moment.holding(page.from, LAST_WRITE) {
-        _ if page.from == FIRST_LEADER => "The leader always has her latest comment.".to_owned(),
         Holding::Visible if last.acked_by == Some(page.from) && waits_for_apply => {
             format!("“Saved” waited until {name} applied her comment.")
         }

@@ -28,6 +28,7 @@ impl Lane {
     /// Returns the server's clock as it was set at `at`.
     pub fn clock(&self, at: Micros) -> Clock {
         let segment = self.segments.iter().rfind(|segment| segment.at <= at);
+        // The first segment starts no later than the timeline, so the fallback is never drawn.
         segment.map_or(Clock::new(0, 0), |segment| segment.clock)
     }
 
@@ -118,8 +119,8 @@ impl Contest {
         Self { earlier, later, stored, receipt, order, now }
     }
 
-    /// Returns how far a lane's clock was set forward between its write and the later one, if
-    /// at all.
+    /// Returns how far a lane's clock was adjusted between its write and the later one, if at all.
+    /// The result is in microseconds, and negative if the clock was set back.
     pub(super) fn adjustment(&self, lane: &Lane) -> Option<i64> {
         let time = self.later.time;
         let change = lane.reading(time).since(lane.clock(lane.time).reading(time));

@@ -18,8 +18,7 @@ const TARGET_TICKS: f64 = 6.0;
 /// Builds the diagram for the whole run.
 pub fn build(history: &History<ClockSkew>) -> Diagram {
     let log = history.last().log();
-    let lost_updates = analysis::lost_updates(log, history.last().order());
-    let lost: BTreeSet<u32> = lost_updates.iter().map(|update| update.write).collect();
+    let lost = lost_writes(history);
 
     let mut diagram = Diagram {
         lanes: lanes(history),
@@ -32,13 +31,21 @@ pub fn build(history: &History<ClockSkew>) -> Diagram {
 }
 
 /// Returns the diagram's accessible description.
-pub fn describe(diagram: &Diagram) -> String {
-    // Only writes have labels, and only the time server's lane has no color.
-    let writes = diagram.marks.iter().filter(|mark| !mark.label.is_empty());
-    let servers = diagram.lanes.iter().filter(|lane| lane.color > 0).count();
+pub fn describe(history: &History<ClockSkew>) -> String {
+    let world = history.last();
+    let servers = world.machines().len();
+    let lost = lost_writes(history);
 
-    let titles: Vec<_> = writes.map(|mark| mark.title.clone()).collect();
+    let writes = world.log().iter().filter(|entry| entry.operation.is_write());
+    let titles: Vec<_> = writes.map(|write| mark(write, lost.contains(&write.id)).title).collect();
     format!("Space-time diagram of {servers} servers. {}", titles.join(". "))
+}
+
+/// Returns the IDs of the writes that the run loses.
+fn lost_writes(history: &History<ClockSkew>) -> BTreeSet<u32> {
+    let world = history.last();
+    let lost_updates = analysis::lost_updates(world.log(), world.order());
+    lost_updates.iter().map(|update| update.write).collect()
 }
 
 /// Returns a lane for each machine, with ticks that show its own clock's readings.

@@ -39,11 +39,11 @@ impl WritePositions {
         writes.sort_by_key(|entry: &Arc<LogEntry>| entry.started_at);
         let writes = writes.split_off(writes.len().saturating_sub(MAX_WRITES));
 
-        let in_log = analysis::sorted_log(&writes, order);
-        let log_indices = writes
-            .iter()
-            .map(|write| in_log.iter().position(|entry| entry.id == write.id).unwrap_or_default())
-            .collect();
+        // Keys are unique, so a write's position in the log is the number of lower keys.
+        let log_index = |write: &Arc<LogEntry>| {
+            writes.iter().filter(|other| other.key_by(order) < write.key_by(order)).count()
+        };
+        let log_indices = writes.iter().map(log_index).collect();
         let misordered = analysis::misordered_pairs(&writes, order)
             .into_iter()
             .map(|pair| (pair.first, pair.second))
@@ -112,7 +112,8 @@ pub fn LogOrder(log: Log) -> impl IntoView {
 /// Says how many pairs of writes are out of order.
 fn summary(positions: &WritePositions) -> String {
     match positions.misordered.len() {
-        0 if positions.writes.len() < 2 => "A single write can’t be out of order.".to_owned(),
+        0 if positions.writes.is_empty() => "No writes yet.".to_owned(),
+        0 if positions.writes.len() == 1 => "A single write can’t be out of order.".to_owned(),
         0 => "The writes are in order. Receipts are not shown.".to_owned(),
         1 => "One pair of writes is out of order.".to_owned(),
         pairs => format!("{pairs} pairs of writes are out of order."),
@@ -130,9 +131,9 @@ fn lines(positions: &WritePositions, bounds: Bounds) -> impl IntoView + use<> {
     positions
         .writes
         .iter()
+        .zip(positions.log_indices.iter().copied())
         .enumerate()
-        .map(|(index, write)| {
-            let log_index = positions.log_indices.get(index).copied().unwrap_or(index);
+        .map(|(index, (write, log_index))| {
             let class = if positions.is_misordered(write.id) { "link wrong" } else { "link" };
             let value = write.operation.value().to_string();
 

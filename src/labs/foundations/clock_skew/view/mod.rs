@@ -90,7 +90,7 @@ fn order_name(order: ClockKind) -> &'static str {
 fn TrueTimePanel(player: LabPlayer) -> impl IntoView {
     let diagram =
         Memo::new(move |_| Shared::new(player.history.with(|history| diagram::build(history))));
-    let label = Signal::derive(move || diagram.with(|diagram| diagram::describe(diagram)));
+    let label = Signal::derive(move || player.history.with(|history| diagram::describe(history)));
     view! {
         <figure class="panel">
             <SpaceTime playback=player.playback diagram label />

@@ -110,7 +110,9 @@ impl<'a> Chart<'a> {
         let start = self.point(Micros::ZERO, first.timeout());
         let value = match self.moment.params.kind {
             DetectorKind::Fixed => format_seconds(first.timeout()),
-            _ => "adaptive".to_owned(),
+            DetectorKind::Chen | DetectorKind::Akka | DetectorKind::Cassandra => {
+                "adaptive".to_owned()
+            }
         };
 
         if self.canvas == Canvas::Narrow {

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 
 use super::{AXIS_HEIGHT, DRAG_STEP, TICK_SPACING, timeout_handle, wait_scale};
 use crate::failure_detector::heartbeats::Heartbeats;
-use crate::failure_detector::params::LAST_SEQ;
+use crate::failure_detector::params::ONE_MINUTE_LAST_SEQ;
 use crate::failure_detector::trace::{format_alarms, format_seconds};
 use crate::failure_detector::{DetectorKind, DetectorTrace, Params};
 use hb_components::diagrams::svg_figure::SvgFigure;
@@ -52,7 +52,7 @@ impl HourStats {
     /// Describes the statistics in two sentences.
     fn describe(self) -> String {
         format!(
-            "{} in 60 one-minute runs. Mean detection time is {}.",
+            "{} in {RUNS} one-minute runs. Mean detection time is {}.",
             capitalize(&format_alarms(self.false_alarms)),
             format_seconds(self.detection_time)
         )
@@ -66,7 +66,7 @@ pub fn summary(run: &Run) -> String {
 
 /// Returns the parameters of `run`, but for a full minute, so that the runs add up to an hour.
 fn one_minute_params(run: &Run) -> Params {
-    Params { last_seq: LAST_SEQ, ..Params::from_config(&run.config) }
+    Params { last_seq: ONE_MINUTE_LAST_SEQ, ..Params::from_config(&run.config) }
 }
 
 /// Simulates the heartbeats for consecutive seeds, starting at `seed`.
@@ -77,10 +77,11 @@ fn simulate_runs(params: &Params, seed: u64) -> Vec<Heartbeats> {
 
 /// Returns the scales of mean detection time and false alarms.
 fn chart(bounds: Bounds, params: &Params) -> Chart<Micros, u64> {
+    // At worst, every gap between heartbeats raises a false alarm.
+    let max_alarms = RUNS * ONE_MINUTE_LAST_SEQ;
     Chart {
         x: wait_scale(bounds, params),
-        // False alarms per hour, up to one per heartbeat.
-        y: Scale::log_with_zero((1, RUNS * 60), (bounds.height - AXIS_HEIGHT - 14.0, 50.0), 24.0),
+        y: Scale::log_with_zero((1, max_alarms), (bounds.height - AXIS_HEIGHT - 14.0, 50.0), 24.0),
     }
 }
 

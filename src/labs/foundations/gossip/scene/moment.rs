@@ -91,7 +91,7 @@ impl<'a> Moment<'a> {
 
         if rumor_had_died {
             "✓ A periodic sync repairs what gossip missed.".to_owned()
-        } else if params.stop_after > 0 && params.anti_entropy_interval == 0 {
+        } else if params.stop_after.is_some() && params.anti_entropy_interval.is_none() {
             "✓ All have v2 this time, but it isn’t guaranteed.".to_owned()
         } else {
             format!("✓ Random calls reach everyone in {}.", format_rounds(last.number))

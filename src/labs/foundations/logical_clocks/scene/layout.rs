@@ -149,8 +149,11 @@ impl<'a> Layout<'a> {
     }
 
     fn event_height(&self) -> f64 {
+        if self.is_stacked {
+            return 44.0;
+        }
+
         match self.process_count {
-            _ if self.is_stacked => 44.0,
             2 => self.canvas.pick(32.0, 42.0),
             _ => self.canvas.pick(24.0, 32.0),
         }

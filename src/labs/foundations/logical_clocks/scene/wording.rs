@@ -53,8 +53,11 @@ pub(super) fn counter(world: &LogicalClocks, process: usize, count: u32) -> Stri
 
 /// Says what an event does. A write stands for any local event.
 pub(super) fn action(event: &ProcessEvent) -> &'static str {
+    if !event.receives.is_empty() {
+        return "receive";
+    }
+
     match event.sends {
-        _ if !event.receives.is_empty() => "receive",
         Some(_) => "send",
         None => "write",
     }

@@ -18,22 +18,31 @@ const ACCURACY_COLUMNS: &[&str] = &[
     "… falsely ordered",
 ];
 
+/// What the lab says about the selected events.
+#[derive(Debug)]
+pub struct SelectionText {
+    /// How the events are causally related.
+    pub relation: String,
+    /// How their timestamps compare, or a prompt to select a second event.
+    pub note: String,
+}
+
 /// Describes the relation between the selected events and how their timestamps compare, or returns
 /// `None` if nothing is selected.
-pub fn describe_selection(state: EditorState) -> Option<(String, String)> {
+pub fn describe_selection(state: EditorState) -> Option<SelectionText> {
     match state.selected.get().map(|position| state.index_of(position?)) {
         [Some(a), Some(b)] => state.world.with(|world| {
             let computation = analysis::computation(world)?;
             let pair = relate(world, &computation, a, b)?;
-            Some((pair.description, pair.timestamp_note))
+            Some(SelectionText { relation: pair.description, note: pair.timestamp_note })
         }),
         [Some(a), None] => {
-            let explanation = format!(
+            let relation = format!(
                 "Events in its past could have influenced {0}, and {0} could influence those in \
                  its future. The rest are concurrent with it.",
                 event_name(a)
             );
-            Some((explanation, "Select a second event to compare.".to_owned()))
+            Some(SelectionText { relation, note: "Select a second event to compare.".to_owned() })
         }
         _ => None,
     }
@@ -48,7 +57,7 @@ pub fn PairComparison(
     let timestamp_note = move || match describe_selection(state) {
         None => "Select two events to compare them.".to_owned(),
         Some(_) if state.practice_mode.get() => String::new(),
-        Some((_, note)) => note,
+        Some(text) => text.note,
     };
 
     view! {
@@ -123,6 +132,7 @@ pub fn AccuracyTable(
         Memo::new(move |_| state.world.with(|world| analysis::clock_accuracies(world)));
 
     let summary = move || {
+        // Every row classifies the same pairs, so any one gives the totals. There is always a row.
         let first_counts =
             accuracies.with(|accuracies| accuracies.first().map(|first| first.counts));
         let counts = first_counts.unwrap_or_default();

@@ -73,15 +73,22 @@ pub struct Highlight {
     pub cones: Vec<LaneSpan>,
 }
 
-/// A span of one process's lane.
+/// The part of one process's lane that lies in a cone.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct LaneSpan {
     /// The 0-based process index.
     pub process: usize,
-    /// The start time, or `None` for the start of the lane.
-    pub from: Option<Micros>,
-    /// The end time, or `None` for the end of the lane.
-    pub to: Option<Micros>,
+    /// The cone, and how far it reaches on this lane.
+    pub cone: Cone,
+}
+
+/// An event's causal past or future on one lane.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Cone {
+    /// The past, from the start of the lane to this time.
+    PastUntil(Micros),
+    /// The future, from this time to the end of the lane.
+    FutureFrom(Micros),
 }
 
 impl Highlight {
@@ -124,9 +131,8 @@ impl Highlight {
             let past_end = times_on(&past, process).into_iter().max();
             let future_start = times_on(&future, process).into_iter().min();
 
-            let before = past_end.map(|to| LaneSpan { process, from: None, to: Some(to) });
-            let after = future_start.map(|from| LaneSpan { process, from: Some(from), to: None });
-            before.into_iter().chain(after)
+            let cones = [past_end.map(Cone::PastUntil), future_start.map(Cone::FutureFrom)];
+            cones.into_iter().flatten().map(move |cone| LaneSpan { process, cone })
         });
         Self { path: Vec::new(), cones: cones.collect() }
     }
@@ -165,18 +171,20 @@ pub fn cones(plot: &Plot, highlight: &Highlight) -> impl IntoView + use<> {
         .cones
         .iter()
         .map(|span| {
-            let from = span.from.map_or(left, |at| plot.x(at));
-            let to = span.to.map_or(right, |at| plot.x(at));
+            let (from, to) = match span.cone {
+                Cone::PastUntil(at) => (left, plot.x(at)),
+                Cone::FutureFrom(at) => (plot.x(at), right),
+            };
             let width = (to - from).max(0.0);
             let y = plot.y(span.process);
 
-            let (class, name) = match span.from {
-                None => ("cone cone-past", "past"),
-                Some(_) => ("cone cone-future", "future"),
+            let (class, name) = match span.cone {
+                Cone::PastUntil(_) => ("cone cone-past", "past"),
+                Cone::FutureFrom(_) => ("cone cone-future", "future"),
             };
-            let (text_x, anchor) = match span.from {
-                None => (from, "start"),
-                Some(_) => (to, "end"),
+            let (text_x, anchor) = match span.cone {
+                Cone::PastUntil(_) => (from, "start"),
+                Cone::FutureFrom(_) => (to, "end"),
             };
 
             svg! {
@@ -405,7 +413,7 @@ pub fn describe(world: &LogicalClocks) -> String {
         world.names().len(),
         if count == 1 { "" } else { "s" },
         arrows(world).len(),
-        world.clock_kind().name()
+        world.clock_kind().label()
     )
 }
 
@@ -436,16 +444,15 @@ mod tests {
 
         assert_eq!(highlight.path, []);
         let ms = Micros::from_millis;
-        let spans: Vec<_> =
-            highlight.cones.iter().map(|span| (span.process, span.from, span.to)).collect();
+        let spans: Vec<_> = highlight.cones.iter().map(|span| (span.process, span.cone)).collect();
 
         assert_eq!(
             spans,
             [
-                (0, None, Some(ms(55))),
-                (0, Some(ms(55)), None),
-                (1, None, Some(ms(10))),
-                (2, Some(ms(95)), None),
+                (0, Cone::PastUntil(ms(55))),
+                (0, Cone::FutureFrom(ms(55))),
+                (1, Cone::PastUntil(ms(10))),
+                (2, Cone::FutureFrom(ms(95))),
             ]
         );
     }

@@ -36,8 +36,8 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
     // While the editor is shown, the outcome describes the events that are selected in it.
     let shows_editor = is_shown(state.playback(), EDITOR);
     provide_context(OutcomeOverride(Memo::new(move |_| {
-        let (sentence, _) = describe_selection(state).filter(|_| shows_editor.get())?;
-        Some(sentence)
+        let text = describe_selection(state).filter(|_| shows_editor.get())?;
+        Some(text.relation)
     })));
 
     let visualizations = vec![

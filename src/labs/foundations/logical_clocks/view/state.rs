@@ -29,7 +29,7 @@ pub struct EditorState {
     pub practice_mode: RwSignal<bool>,
     /// The user's answers, keyed by timestamp kind and event.
     pub answers: RwSignal<BTreeMap<(&'static str, Position), String>>,
-    /// The reason the last edit was rejected.
+    /// The reason the last edit was rejected, or empty if it wasn't.
     pub edit_error: RwSignal<String>,
 }
 
@@ -242,8 +242,9 @@ impl EditorState {
 
     /// Describes an event to screen readers.
     fn announce_event(&self, position: Position) {
-        let description = untrack(|| self.describe_event(self.index_of(position)?));
-        self.playback().announce(&description.unwrap_or_default());
+        if let Some(description) = untrack(|| self.describe_event(self.index_of(position)?)) {
+            self.playback().announce(&description);
+        }
     }
 
     /// Returns the DOM ID of an event's mark.

@@ -26,6 +26,7 @@ impl Moment {
         let story = Story::read(history, now);
         let prober = story.prober();
         let pinged = story.probe().map(|probe| probe.target);
+        // Before its first ping, the default prober faces the next member on the ring.
         let target = story.subject.or(pinged).unwrap_or(prober + 1);
         Self { now, world: history.world_at(now), story, prober, target }
     }
@@ -36,10 +37,9 @@ impl Moment {
             .filter(|node| !node.has_left() && Some(node.own_entry().member) != self.story.subject)
     }
 
-    /// Returns how many of the judges list the subject with this health.
-    pub fn count(&self, health: Health) -> usize {
-        let Some(subject) = self.story.subject else { return 0 };
-        self.judges().filter(|node| node.list.get(subject).health == health).count()
+    /// Returns how many of the judges list `member` with this health.
+    pub fn count(&self, member: NodeId, health: Health) -> usize {
+        self.judges().filter(|node| node.list.get(member).health == health).count()
     }
 
     /// Returns how `member` lists the target, unless it has crashed or left the group.
@@ -68,7 +68,7 @@ impl Moment {
     }
 
     /// Returns the helper whose relayed ack has answered the probe, if any.
-    pub fn helper(&self) -> Option<NodeId> {
+    pub fn successful_helper(&self) -> Option<NodeId> {
         let probe = self.story.probe().filter(|_| !self.story.has_failed())?;
         let mut answers = self.story.hops().iter().filter(|hop| hop.to == probe.origin);
         let relayed =

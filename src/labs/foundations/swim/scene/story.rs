@@ -70,7 +70,8 @@ impl Story {
 
     /// Returns the member whose probe to draw. It's never the subject.
     pub fn prober(&self) -> NodeId {
-        let fallback = DEFAULT_PROBER + NodeId::from(self.subject == Some(DEFAULT_PROBER));
+        let fallback =
+            if self.subject == Some(DEFAULT_PROBER) { DEFAULT_PROBER + 1 } else { DEFAULT_PROBER };
         self.doubt.map(|probe| probe.origin).or(self.cut_off).unwrap_or(fallback)
     }
 
@@ -97,10 +98,11 @@ impl Story {
         self.probe().and_then(|probe| self.hops.get(&probe)).map_or(&[], Vec::as_slice)
     }
 
-    /// Returns the time from the fault to the latest verdict that the subject is dead.
-    pub fn settled_after(&self) -> Micros {
-        let latest = self.verdicts.values().max().copied().unwrap_or_default();
-        latest.minus(self.fault_time.unwrap_or_default())
+    /// Returns the time from the fault to the latest verdict that the subject is dead, or `None`
+    /// if there has been no fault, or no verdict since.
+    pub fn settled_after(&self) -> Option<Micros> {
+        let latest = self.verdicts.values().max()?;
+        Some(latest.minus(self.fault_time?))
     }
 
     /// Returns how `member` last changed its mind about the subject.

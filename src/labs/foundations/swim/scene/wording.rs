@@ -1,6 +1,7 @@
 //! What the scene says about each member, and about the moment.
 
 use hb_diagram::scene::Tone;
+use hb_sim::Micros;
 use hb_sim::protocol::{NodeId, Status};
 
 use super::moment::Moment;
@@ -84,11 +85,12 @@ pub(super) fn callout(moment: &Moment) -> String {
 fn about_subject(moment: &Moment, subject: NodeId) -> String {
     let story = &moment.story;
     let has_crashed = moment.world.status(subject) == Status::Crashed;
-    let suspecting = moment.count(Health::Suspect);
-    let is_unanimous = moment.count(Health::Alive) + suspecting == 0;
+    let suspecting = moment.count(subject, Health::Suspect);
+    let is_unanimous = moment.count(subject, Health::Alive) + suspecting == 0;
 
     if has_crashed && is_unanimous {
-        let delay = seconds(moment.story.settled_after());
+        // With no verdict since the crash, everyone had already declared the subject dead.
+        let delay = seconds(story.settled_after().unwrap_or(Micros::ZERO));
         return format!("After {delay:.1} s, everyone knows that n{subject} is dead.");
     }
     if let Some(entry) = moment.comeback() {
@@ -97,7 +99,7 @@ fn about_subject(moment: &Moment, subject: NodeId) -> String {
             _ => format!("✓ n{subject} refutes the suspicion in time, and stays."),
         };
     }
-    if moment.count(Health::Dead) > 0 {
+    if moment.count(subject, Health::Dead) > 0 {
         return format!("n{subject} is declared dead, and the news spreads.");
     }
     if suspecting > 0 {
@@ -109,7 +111,7 @@ fn about_subject(moment: &Moment, subject: NodeId) -> String {
     }
     let has_helpers = !moment.helpers().is_empty();
     let prober = moment.prober;
-    match moment.helper() {
+    match moment.successful_helper() {
         Some(helper) => {
             format!("✓ n{helper} can still reach n{subject}, so n{subject} stays in the group.")
         }
@@ -132,9 +134,9 @@ pub(super) fn description(moment: &Moment) -> String {
         };
         text += &format!(
             " n{subject} {truth}. It’s listed as alive by {}, as suspect by {}, and as dead by {}.",
-            moment.count(Health::Alive),
-            moment.count(Health::Suspect),
-            moment.count(Health::Dead)
+            moment.count(subject, Health::Alive),
+            moment.count(subject, Health::Suspect),
+            moment.count(subject, Health::Dead)
         );
     }
     format!("{text} {}", callout(moment).trim_start_matches(['✓', '✗', ' ']))

@@ -38,6 +38,7 @@ pub fn view(player: Player<Cluster<Swim>>) -> AnyView {
         let row = Memo::new(move |_| {
             let snapshot = snapshot.get();
             let member = snapshot.world.members().get(usize::from(node) - 1);
+            // A member that this snapshot lacks has a blank row, with no status or entries.
             member.map(|member| Row::new(member)).unwrap_or_default()
         });
         row_view(playback, node, row)

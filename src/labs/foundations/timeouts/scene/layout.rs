@@ -3,7 +3,7 @@
 use hb_diagram::scene::{Canvas, Point, Rect};
 use hb_sim::Micros;
 
-use crate::timeouts::stats::{BUCKET_COUNT, BUCKET_WIDTH, TAIL_THRESHOLD};
+use crate::timeouts::stats::{MAX_LATENCY, TAIL_THRESHOLD};
 
 /// The positions on one canvas.
 #[derive(Clone, Copy)]
@@ -16,8 +16,7 @@ pub(super) struct Layout {
 impl Layout {
     /// Creates a layout that zooms out as the timeout grows, to keep some of the tail beyond it.
     pub fn new(canvas: Canvas, timeout: Micros) -> Self {
-        let longest = Micros(BUCKET_WIDTH.0 * BUCKET_COUNT as u64);
-        Self { canvas, limit: Micros(timeout.0 * 3 / 2).clamp(TAIL_THRESHOLD, longest) }
+        Self { canvas, limit: Micros(timeout.0 * 3 / 2).clamp(TAIL_THRESHOLD, MAX_LATENCY) }
     }
 
     /// Returns the bounds of the client, at the start of its row.

@@ -57,19 +57,18 @@ pub fn stats(history: &History<Timeouts>, at: Micros) -> Vec<Stat> {
         |part, whole| if whole == 0 { "–".to_owned() } else { format_percent(part, whole) };
     let tone = |is_acceptable| if is_acceptable { Tone::Ink } else { Tone::Red };
 
-    let unit = if params.fan_out > 1 { "pages" } else { "calls" };
+    let unit = params.unit_name();
     let failing = format!("{} of {unit}", share(stats.false_timeouts, stats.pages));
     let mut shown =
         vec![Stat::new("False timeouts", failing, tone(stats.false_timeouts_are_rare()))];
 
     // Connections are the price of a long wait, so they appear once the wait is long enough.
-    let held = params.connections_held();
-    if held > params.pool_size || (stats.pages > 0 && stats.false_timeouts_are_rare()) {
-        let connections = format!("{} connections", format_thousands(held));
+    if params.hang_exhausts_pool() || (stats.pages > 0 && stats.false_timeouts_are_rare()) {
+        let connections = format!("{} connections", format_thousands(params.connections_held()));
         shown.push(Stat::new(
             "A hung server would tie up",
             connections,
-            tone(held <= params.pool_size),
+            tone(!params.hang_exhausts_pool()),
         ));
     }
     shown

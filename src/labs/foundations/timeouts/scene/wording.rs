@@ -29,7 +29,7 @@ pub(super) fn callout(params: &Params, stats: &Stats, call: &SlowCall) -> String
     let Some(winner) = call.winner() else {
         return "The server is fine. The client gave up too soon.".to_owned();
     };
-    if params.connections_held() > params.pool_size {
+    if params.hang_exhausts_pool() {
         return format!("A hang would use up all {} connections.", params.pool_size);
     }
 

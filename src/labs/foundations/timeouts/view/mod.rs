@@ -6,7 +6,7 @@ mod tail_latency;
 
 use leptos::prelude::*;
 
-use super::stats::{BUCKET_COUNT, BUCKET_WIDTH};
+use super::stats::MAX_LATENCY;
 use super::{Params, Stats, Timeouts, scene};
 use hb_components::controls::drag_handle::{DragHandle, DragRange};
 use hb_components::diagrams;
@@ -27,8 +27,6 @@ const LEFT: f64 = 54.0;
 const HANDLE_Y: f64 = 33.0;
 /// The room for each tick on the latency axis, in pixels.
 const TICK_SPACING: f64 = 70.0;
-/// The end of the latency axis, which is the end of the last histogram bucket.
-const MAX_LATENCY: Micros = Micros(BUCKET_WIDTH.0 * BUCKET_COUNT as u64);
 
 /// The parameters and statistics at the cursor.
 type ViewState = Memo<(Params, Stats)>;

@@ -34,7 +34,7 @@ fn draw(bounds: Bounds, params: &Params, stats: &Stats) -> Vec<AnyView> {
     let title = format!("Fraction of {} with no response yet", params.unit_name());
     let hedge_label = match params.effective_hedge_delay() {
         Some(hedge) => format!("hedge after {hedge}"),
-        None if params.hedge_delay == Micros::ZERO => "no hedge".to_owned(),
+        None if params.hedge_delay.is_none() => "no hedge".to_owned(),
         None => "no hedge: timed out".to_owned(),
     };
 
@@ -43,7 +43,9 @@ fn draw(bounds: Bounds, params: &Params, stats: &Stats) -> Vec<AnyView> {
         chart.y_axis().tick_labels(y_ticks).render(),
         chart.x_axis().ticks(TICK_SPACING, format_time).render(),
     ];
-    elements.extend(drag_line(bounds, params.hedge_delay, chart.y.start(), hedge_label));
+    // The reader turns hedging off by dragging the line to zero.
+    let line_at = params.hedge_delay.unwrap_or(Micros::ZERO);
+    elements.extend(drag_line(bounds, line_at, chart.y.start(), hedge_label));
     if stats.pages > 0 {
         elements.extend(curves(chart, stats));
     }

@@ -85,7 +85,7 @@ impl Painter<'_> {
         scene.add("requests", Link::arrow(layout.requests(), Tone::Blue));
 
         let verb = if state.params.credits.is_some() { "wants" } else { "sends" };
-        let rate = format!("{verb} {}", wording::rate(state.params.rate(100)));
+        let rate = format!("{verb} {}", wording::rate(state.params.total_rate()));
         scene.add("producer/rate", Label::note(rate, bounds.below(27.0)));
 
         if layout.canvas == Canvas::Wide && state.params.credits.is_none() {
@@ -210,8 +210,8 @@ impl Painter<'_> {
                     (Point::new(ahead, center.y), Tone::Blue)
                 }
                 Stage::Succeeded(progress) => {
-                    let latency =
-                        attempt.span.finished.unwrap_or_default().minus(attempt.span.start);
+                    let Some(finished) = attempt.span.finished else { continue };
+                    let latency = finished.minus(attempt.span.start);
                     let has_credit = state.params.credits.is_some();
                     let tone = if has_credit { CREDIT } else { latency_tone(latency) };
                     (layout.responses().point_at(progress), tone)

@@ -4,12 +4,12 @@ use hb_service_sim::{FaultKind, Node, Scope, Stats};
 use hb_service_views::scene::{Instance, Snapshot};
 use hb_sim::{Micros, cast};
 
-use crate::backpressure::world::SERVER;
+use crate::backpressure::world::{INTERVALS, SERVER};
 use crate::backpressure::{Backpressure, Params};
 
-/// A request takes this share of the run to cross a wire, so that the eye can follow it.
+/// How many wire crossings fit in a run, end to end. Few enough that the eye can follow each.
 const TRIPS_PER_RUN: u64 = 16;
-/// How many of the latest reporting intervals count as recent. A run has 40.
+/// How many of the latest reporting intervals count as recent, out of [`INTERVALS`].
 const RECENT_INTERVALS: usize = 8;
 
 /// The system at one time.
@@ -56,7 +56,8 @@ impl<'a> State<'a> {
     /// Returns the requests per second that the producer has sent lately.
     pub fn sending_rate(&self) -> f64 {
         let Snapshot { recording, at, .. } = self.snapshot;
-        recording.recent(Scope::Overall, at, Micros(self.params.length.0 / 5)).offered()
+        let window = Micros(self.params.length.0 * RECENT_INTERVALS as u64 / INTERVALS);
+        recording.recent(Scope::Overall, at, window).offered()
     }
 
     /// Returns the requests per second that the server can handle right now.

@@ -60,7 +60,9 @@ pub(super) fn explanation(state: &State<'_>) -> Option<(&'static str, Subject)> 
             QueueOrder::Priority if state.params.critical > 0 => {
                 "A full queue rejects low-priority requests first."
             }
-            _ => "Rejecting the excess keeps the wait short.",
+            QueueOrder::Fifo | QueueOrder::Lifo | QueueOrder::Priority => {
+                "Rejecting the excess keeps the wait short."
+            }
         })
     } else if state.is_held_back {
         on_status("Each request needs a credit, so the producer can’t outrun the server.")
@@ -76,7 +78,7 @@ pub(super) fn description(state: &State<'_>) -> String {
     let mut sentences = vec![
         format!(
             "A producer has {} requests per second for a server that can handle {}.",
-            state.params.rate(100),
+            state.params.total_rate(),
             state.service_rate()
         ),
         format!("The queue between them holds {}.", format::number(state.server.queued as f64)),

@@ -50,6 +50,7 @@ pub(super) fn curve(player: Player<Backpressure>) -> AnyView {
 
     let at = Signal::derive(move || {
         let (x, y) = scales(frame.get());
+        // Until there is a response, the point rests on the axis, so that it can be dragged.
         let latency = mean.get().unwrap_or_default().0 as f64 / time_unit(&settings.get());
         (x.map(settings.get().load.into()), y.map(latency))
     });

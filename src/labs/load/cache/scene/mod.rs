@@ -20,8 +20,9 @@ const CACHE: Tone = Tone::Purple;
 pub fn draw(history: &History<ServiceWorld<Caching>>, at: Micros, canvas: Canvas) -> Scene {
     let world = history.last();
     let at = at.min(history.end());
-    match world.params.replays(world.recording(), at) {
-        Some(replays) => slots::draw(&world.params, &replays, canvas),
+    let replays = world.params.replays(world.recording(), at);
+    match world.params.sequence.as_ref().zip(replays) {
+        Some((keys, replays)) => slots::draw(&world.params.config, keys.len(), &replays, canvas),
         None => traffic::draw(world, at, canvas),
     }
 }

@@ -6,9 +6,9 @@ use hb_diagram::scene::{
 use hb_service_sim::eviction::Access;
 use hb_service_views::format;
 use hb_service_views::scene::{crosses, crowd};
+use hb_sim::Config;
 
 use super::{CACHE, USER};
-use crate::cache::Caching;
 use crate::cache::params::{self, Baseline, Pattern};
 use crate::cache::sequence::{Replay, Slot, name};
 
@@ -28,12 +28,12 @@ struct Grid {
 }
 
 impl Grid {
-    fn new(lab: &Caching, canvas: Canvas) -> Self {
-        let has_long_names = lab.config.get(params::PATTERN) == Pattern::Store;
+    fn new(config: &Config, sequence_length: usize, canvas: Canvas) -> Self {
+        let has_long_names = config.get(params::PATTERN) == Pattern::Store;
         let columns = if has_long_names { canvas.pick(5, 10) } else { 10 };
         // Two rows hold all seven of the long names, so only empty slots are ever left out.
-        let slots = lab.config.get(params::SLOTS).min(2 * columns);
-        Self { canvas, columns, slots, requests: lab.sequence.as_ref().map_or(0, Vec::len) }
+        let slots = config.get(params::SLOTS).min(2 * columns);
+        Self { canvas, columns, slots, requests: sequence_length }
     }
 
     fn is_one_row(self) -> bool {
@@ -55,9 +55,14 @@ impl Grid {
 }
 
 /// Draws the latest requests, above what each cache has made of them.
-pub(super) fn draw(lab: &Caching, replays: &[Replay; 2], canvas: Canvas) -> Scene {
+pub(super) fn draw(
+    config: &Config,
+    sequence_length: usize,
+    replays: &[Replay; 2],
+    canvas: Canvas,
+) -> Scene {
     let mut scene = Scene::new(canvas, replays.each_ref().map(describe).join(" "));
-    let grid = Grid::new(lab, canvas);
+    let grid = Grid::new(config, sequence_length, canvas);
     let [first, _] = replays;
     requests(&mut scene, grid, first);
 

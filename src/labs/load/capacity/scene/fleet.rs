@@ -5,8 +5,7 @@ use hb_diagram::scene::{Align, Canvas, Group, Label, Link, Pill, Point, Rect, Ro
 use super::rack::{Machines, Rack};
 use super::{USERS, callout, crowd, rate, text_size};
 use crate::capacity::Capacity;
-use crate::capacity::designs::{ALL_ZONES, ZONE_DOWN};
-use crate::capacity::estimate::Quantity;
+use crate::capacity::estimate::{Quantity, Role};
 use crate::capacity::world::is_overloaded;
 
 /// The zones' names. The last one fails.
@@ -15,11 +14,11 @@ pub(super) const ZONES: [&str; 3] = ["Zone A", "Zone B", "Zone C"];
 const UTILIZATION_LIMIT: f64 = 10.0;
 
 /// Adds the users, the zones that share their traffic, and what becomes of that traffic.
-pub(super) fn draw(scene: &mut Scene, canvas: Canvas, world: &Capacity) {
+pub(super) fn draw(scene: &mut Scene, canvas: Canvas, world: &Capacity, servers_per_zone: u32) {
     let Some(load) = world.sizing_estimates().next() else { return };
     let traffic = load.result;
-    let outage = world.computed_result(ZONE_DOWN);
-    let utilization = outage.or_else(|| world.computed_result(ALL_ZONES));
+    let outage = world.computed_result(Role::ZoneDown);
+    let utilization = outage.or_else(|| world.computed_result(Role::AllZones));
     let zones_up = ZONES.len() - usize::from(outage.is_some());
 
     let users = canvas.pick(Rect::new(146.0, 8.0, 44.0, 44.0), Rect::new(240.0, 14.0, 180.0, 60.0));
@@ -35,7 +34,7 @@ pub(super) fn draw(scene: &mut Scene, canvas: Canvas, world: &Capacity) {
     for (index, name) in ZONES.into_iter().enumerate() {
         let bounds = zone_bounds(canvas, index);
         let is_up = index < zones_up;
-        let servers = world.servers_per_zone().into();
+        let servers = servers_per_zone.into();
         let utilization = utilization.filter(|_| is_up);
         Zone { name, canvas, bounds, servers, is_up, utilization }.draw(scene);
 

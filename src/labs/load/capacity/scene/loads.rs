@@ -36,16 +36,18 @@ pub(super) fn draw(scene: &mut Scene, canvas: Canvas, world: &Capacity) {
 
     for (index, estimate) in loads().enumerate() {
         let is_computed = world.computed().contains(estimate);
+        let is_bottleneck = bottleneck == Some(estimate);
         let tone = match estimate.machines() {
             _ if !is_computed || estimate.is_rejected => Tone::Gray,
-            _ if bottleneck == Some(estimate) => BOTTLENECK,
+            _ if is_bottleneck => BOTTLENECK,
             Some(1) => Tone::Green,
             _ => Tone::Blue,
         };
         let place = column.row(index, loads().count());
         let height = column.height() / MAX_LOADS as f64 - canvas.pick(6.0, 10.0);
         let bounds = Rect::around(place.center(), place.width(), height);
-        let pool = Pool { key: format!("load/{index}"), canvas, estimate, bounds, tone };
+        let pool =
+            Pool { key: format!("load/{index}"), canvas, estimate, bounds, tone, is_bottleneck };
 
         pool.frame(scene);
         if is_computed {
@@ -91,6 +93,7 @@ struct Pool<'a> {
     estimate: &'a Estimate,
     bounds: Rect,
     tone: Tone,
+    is_bottleneck: bool,
 }
 
 impl Pool<'_> {
@@ -116,7 +119,7 @@ impl Pool<'_> {
     /// Adds the box, and the traffic that reaches it.
     fn frame(&self, scene: &mut Scene) {
         scene.add(&self.key, Mark::area(self.bounds, 9.0, self.tone));
-        if self.tone == BOTTLENECK {
+        if self.is_bottleneck {
             scene.add(
                 format!("{}/outline", self.key),
                 Group { bounds: self.bounds, tone: self.tone },
@@ -175,7 +178,7 @@ impl Pool<'_> {
     /// Adds the machines, on a grid that has room for `most`.
     fn machines(&self, scene: &mut Scene, most: u64) {
         let Self { key, canvas, estimate, tone, .. } = self;
-        let machines = Machines::needed_by(estimate, *tone);
+        let Some(machines) = Machines::needed_by(estimate, *tone) else { return };
         let count = machines.count;
 
         let floor = self.floor();

@@ -15,8 +15,7 @@ use hb_sim::prose::format_thousands;
 use hb_sim::{History, Micros};
 
 use super::Capacity;
-use super::designs::ALL_ZONES;
-use super::estimate::{Estimate, Quantity, QuantityUnit, format_number};
+use super::estimate::{Estimate, Quantity, QuantityUnit, Role, format_number};
 use super::world::{describe_estimate, largest};
 
 const UNKNOWN: &str = "–";
@@ -30,8 +29,10 @@ pub fn draw(history: &History<Capacity>, at: Micros, canvas: Canvas) -> Scene {
     sentences.extend(world.computed().iter().map(describe_estimate));
     let mut scene = Scene::new(canvas, sentences.join(" "));
 
-    if world.servers_per_zone() > 0 && world.is_sized() {
-        fleet::draw(&mut scene, canvas, &world);
+    if let Some(servers_per_zone) = world.servers_per_zone()
+        && world.is_sized()
+    {
+        fleet::draw(&mut scene, canvas, &world, servers_per_zone);
     } else if let Some(load) = only_load(&world) {
         traffic::draw(&mut scene, canvas, &world, load);
     } else {
@@ -43,10 +44,11 @@ pub fn draw(history: &History<Capacity>, at: Micros, canvas: Canvas) -> Scene {
 /// Returns the fleet's utilization if there is a fleet, and otherwise the bottleneck.
 pub fn stats(history: &History<Capacity>, at: Micros) -> Vec<Stat> {
     let world = history.world_at(at.min(history.end()));
-    if world.servers_per_zone() > 0 {
-        let servers = u64::from(world.servers_per_zone()) * fleet::ZONES.len() as u64;
-        let busy =
-            world.computed_result(ALL_ZONES).map_or(UNKNOWN.to_owned(), |load| load.to_string());
+    if let Some(servers_per_zone) = world.servers_per_zone() {
+        let servers = u64::from(servers_per_zone) * fleet::ZONES.len() as u64;
+        let busy = world
+            .computed_result(Role::AllZones)
+            .map_or(UNKNOWN.to_owned(), |load| load.to_string());
         return vec![
             Stat::new("Servers", format_thousands(servers), Tone::Ink),
             Stat::new("Busy with three zones", busy, Tone::Ink),
@@ -75,7 +77,9 @@ pub fn stats(history: &History<Capacity>, at: Micros) -> Vec<Stat> {
 /// Returns the first load, while no other is computed. It's always a rate.
 fn only_load(world: &Capacity) -> Option<&Estimate> {
     let mut loads = world.computed().iter().filter(|estimate| estimate.per_machine.is_some());
-    loads.next().filter(|load| !load.is_rejected && loads.next().is_none())
+    let first = loads.next()?;
+    let second = loads.next();
+    (second.is_none() && !first.is_rejected).then_some(first)
 }
 
 /// Formats an amount of traffic, saying what it counts.

@@ -33,11 +33,11 @@ pub(super) struct Machines {
 }
 
 impl Machines {
-    /// Returns the fewest that can handle `load`.
-    pub fn needed_by(load: &Estimate, tone: Tone) -> Self {
-        let count = load.machines().unwrap_or(1);
-        let utilization = load.fractional_machines().unwrap_or_default() / count as f64;
-        Self { count, utilization, tone }
+    /// Returns the fewest that can handle `load`, or `None` if it doesn't size machines.
+    pub fn needed_by(load: &Estimate, tone: Tone) -> Option<Self> {
+        let count = load.machines()?;
+        let utilization = load.fractional_machines()? / count as f64;
+        Some(Self { count, utilization, tone })
     }
 }
 

@@ -23,7 +23,7 @@ pub(super) fn draw(scene: &mut Scene, canvas: Canvas, world: &Capacity, load: &E
     crowd(scene, users, side, side);
     audience(scene, canvas, world, Point::new(users.center().x, caption.y));
 
-    let machines = Machines::needed_by(load, Tone::Blue);
+    let Some(machines) = Machines::needed_by(load, Tone::Blue) else { return };
     let rack = Rack::fitting(machines.count, floor);
     rack.draw(scene, "machines", floor.center(), machines);
     let wordings = [machine_count(machines.count), format_thousands(machines.count)];

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 
 use crate::capacity::Capacity;
-use crate::capacity::designs::ZONE_DOWN;
+use crate::capacity::estimate::Role;
 use crate::capacity::world::is_overloaded;
 use hb_components::draw::drawing::{label, path};
 use hb_components::draw::frame::Bounds;
@@ -36,7 +36,7 @@ pub fn draw(bounds: Bounds, world: &Capacity, computed: usize) -> Vec<AnyView> {
 
         let (class, result) = if index >= computed {
             ("capacity-note", "?".to_owned())
-        } else if estimate.name == ZONE_DOWN && is_overloaded(estimate.result) {
+        } else if estimate.role == Some(Role::ZoneDown) && is_overloaded(estimate.result) {
             ("capacity-over", format!("✗ {}", estimate.result))
         } else {
             ("capacity-name", estimate.result.to_string())

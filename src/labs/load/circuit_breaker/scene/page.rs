@@ -35,7 +35,7 @@ pub(super) fn draw(scene: &mut Scene, state: &State<'_>, layout: &Layout) {
     match pages {
         Pages::Pending => {}
         Pages::Complete | Pages::NoDate => contents(scene, body, pages, layout.canvas),
-        _ => {
+        Pages::DateHangs | Pages::Slow | Pages::Failing | Pages::Stalled => {
             let size = 0.6 * body.height();
             let cross = Symbol { sign: Sign::Cross, center: body.center(), size, tone };
             scene.add("page/cross", cross);

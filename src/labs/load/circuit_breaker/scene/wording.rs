@@ -21,11 +21,14 @@ pub(super) fn explanation(state: &State<'_>) -> Option<&'static str> {
     let has_timeout = product.call.as_ref().is_some_and(|call| call.timeout.is_some());
     let cannot_open = is_hung && product.breaker == Some(BreakerState::Closed) && !has_timeout;
 
+    if state.pages() == Pages::Pending {
+        return None;
+    }
+    if [web.failure, product.failure].contains(&Some(FailureMode::Down)) {
+        return Some("Every page needs both web and product.");
+    }
+
     Some(match product.breaker {
-        _ if state.pages() == Pages::Pending => return None,
-        _ if [web.failure, product.failure].contains(&Some(FailureMode::Down)) => {
-            "Every page needs both web and product."
-        }
         Some(BreakerState::Open) if delivery.failure.is_none() => {
             "Delivery is back, but the breaker is still open."
         }

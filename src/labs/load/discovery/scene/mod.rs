@@ -50,7 +50,8 @@ pub fn draw(history: &History<Discovery>, at: Micros, canvas: Canvas) -> Scene {
     scene
 }
 
-/// Returns how many clients call the leaving instance, and what that has cost so far.
+/// Returns how many clients call the leaving instance, the retries so far (or the registry's load,
+/// if clients don't retry), and the lost requests.
 pub fn stats(history: &History<Discovery>, at: Micros) -> Vec<Stat> {
     let state = State::read(history.last(), at.min(history.end()));
     let callers = format!("{} of {CLIENTS}", state.callers_at(state.now));
@@ -62,7 +63,7 @@ pub fn stats(history: &History<Discovery>, at: Micros) -> Vec<Stat> {
             let rate = format!("{}/s", format::number(state.params.lookup_rate()));
             Stat::new("Registry lookups", rate, Tone::Ink)
         }
-        _ => stat("Retried", state.retried, RETRY),
+        Retries::Refused | Retries::All => stat("Retried", state.retried, RETRY),
     };
     vec![
         Stat::new(format!("Clients calling {}", wording::leaving(&state)), callers, Tone::Ink),

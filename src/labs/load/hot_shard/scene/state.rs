@@ -87,7 +87,7 @@ impl<'a> State<'a> {
             mean: loads.mean() / capacity,
             requests: measure(Scope::Overall),
             cached_rate: recording.component(CACHE).map_or(0.0, |cache| measure(cache).offered()),
-            is_resharded: loads.window.start > Micros::ZERO,
+            is_resharded: loads.is_resharded(),
             snapshot,
         }
     }

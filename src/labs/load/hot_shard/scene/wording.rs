@@ -31,8 +31,11 @@ pub(super) fn explanation(state: &State<'_>) -> Option<&'static str> {
     let has_crashed = |shard: &Shard| shard.instance.fault() == Some(Fault::Crashed);
     let is_slow = |shard: &Shard| shard.instance.condition().is_some();
 
+    if state.shards.iter().any(has_crashed) {
+        return Some("Requests for a crashed shard’s keys fail.");
+    }
+
     Some(match busiest {
-        _ if state.shards.iter().any(has_crashed) => "Requests for a crashed shard’s keys fail.",
         Some(shard) if shard.is_overloaded() => explain_overload(state, shard),
         _ if state.shards.iter().any(is_slow) => "A slow shard can’t reach its usual capacity.",
         Some(shard) if state.params.salt > 1 && shard.hot_load > 0.0 => {
@@ -53,15 +56,20 @@ fn explain_overload(state: &State<'_>, shard: &Shard) -> &'static str {
     let is_ranged = state.strategy == Strategy::Range;
     let reads_reach_shards = params.write_percent < 100 && params.cached == 0;
 
+    if is_due_to_hot_key && params.salt == 1 {
+        return "All requests for one key go to the same shard.";
+    }
+    if is_due_to_hot_key && reads_reach_shards {
+        return "Each read has to visit every subkey’s shard.";
+    }
+    if is_due_to_hot_key {
+        return "Each subkey still gets too many writes.";
+    }
+    if state.mean > NEARLY_FULL {
+        return "There are too few shards for this much traffic.";
+    }
+
     match params.pattern {
-        _ if is_due_to_hot_key && params.salt == 1 => {
-            "All requests for one key go to the same shard."
-        }
-        _ if is_due_to_hot_key && reads_reach_shards => {
-            "Each read has to visit every subkey’s shard."
-        }
-        _ if is_due_to_hot_key => "Each subkey still gets too many writes.",
-        _ if state.mean > NEARLY_FULL => "There are too few shards for this much traffic.",
         Pattern::Sequential if is_ranged => "The newest keys are all in the same range.",
         Pattern::Tenant if is_ranged => "One tenant’s adjacent keys overload one shard.",
         _ => "One shard has more than its share of busy keys.",

@@ -18,7 +18,7 @@ const MAX_REQUESTS: u64 = 99;
 const SLOTS: usize = 4;
 
 /// One line that forks into three arrows, which point at the servers.
-const BALANCER: Icon = Icon::Pictogram(
+const SIDEWAYS_BALANCER: Icon = Icon::Pictogram(
     "M -.85 0 L .8 0 M .8 -.72 L -.15 -.72 L -.15 .72 L .8 .72 \
      M .5 -.94 L .8 -.72 L .5 -.5 M .5 -.22 L .8 0 L .5 .22 M .5 .5 L .8 .72 L .5 .94",
 );
@@ -43,7 +43,7 @@ pub(super) fn draw(scene: &mut Scene, canvas: Canvas, pool: &Pool<'_>) {
 
     scene.add("client", Actor::new(Icon::Person, client, Tone::Gray));
     scene.add("inlet", Link::wire(inlet));
-    scene.add("balancer", Actor::new(BALANCER, balancer, Tone::Purple));
+    scene.add("balancer", Actor::new(SIDEWAYS_BALANCER, balancer, Tone::Purple));
     scene.add("balancer/name", Label::name("Load balancer", balancer));
     for (index, line) in wrap_text(pool.name(), canvas.pick(88.0, 120.0)).into_iter().enumerate() {
         let anchor = balancer.below(29.0 + 15.0 * index as f64);

@@ -163,7 +163,7 @@ impl<'a> Pool<'a> {
         let next = spans.clone().filter(|span| span.start > at).min_by_key(|span| span.start);
 
         let mut traffic = recording.setup.workload.traffic.iter();
-        let has_traffic = traffic.any(|source| source.stop >= Some(at));
+        let has_traffic = traffic.any(|source| source.stop.is_none_or(|stop| stop >= at));
         let last = spans.max_by_key(|span| span.start).filter(|_| has_traffic);
         next.or(last)?.node
     }

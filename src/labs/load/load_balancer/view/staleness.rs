@@ -25,8 +25,16 @@ const COLORS: [u8; 3] = [0, 4, 3];
 #[derive(PartialEq)]
 struct Curve {
     policy_name: String,
-    /// The mean latency at each of [`INTERVALS`].
-    means: [Micros; INTERVALS.len()],
+    /// The mean latency at each of [`INTERVALS`], unless no request succeeded.
+    means: [Option<Micros>; INTERVALS.len()],
+}
+
+impl Curve {
+    /// Returns each report interval that has a mean latency, with that mean.
+    fn points(&self) -> impl Iterator<Item = (Micros, Micros)> {
+        let samples = INTERVALS.into_iter().zip(self.means);
+        samples.filter_map(|(millis, mean)| Some((Micros::from_millis(millis), mean?)))
+    }
 }
 
 /// Renders the chart, with a line at the run's report interval.
@@ -76,7 +84,7 @@ fn sweep_point(mut setup: Setup, millis: u64) -> Setup {
 fn sweep(policy: Policy, setup: &Setup, seed: u64) -> Curve {
     let mean = |millis| {
         let results = Recording::new(sweep_point(setup.clone(), millis), seed).drained;
-        results.and_then(|stats| stats.latency.mean()).unwrap_or_default()
+        results.and_then(|stats| stats.latency.mean())
     };
 
     let means = match policy {
@@ -87,8 +95,8 @@ fn sweep(policy: Policy, setup: &Setup, seed: u64) -> Curve {
 }
 
 fn draw(curves: &[Curve], selected: Micros, bounds: Bounds) -> Vec<AnyView> {
-    let highest =
-        curves.iter().flat_map(|curve| curve.means).fold(Micros::from_millis(10), Micros::max);
+    let means = curves.iter().flat_map(|curve| curve.means).flatten();
+    let highest = means.fold(Micros::from_millis(10), Micros::max);
     let chart = Chart {
         x: Scale::linear((Micros::ZERO, Micros::from_secs(1)), (52.0, bounds.width - 120.0)),
         y: Scale::linear((Micros::ZERO, highest), (bounds.height - 42.0, 28.0)),
@@ -97,7 +105,7 @@ fn draw(curves: &[Curve], selected: Micros, bounds: Bounds) -> Vec<AnyView> {
     let series = curves.iter().zip(COLORS).map(|(curve, color)| Series {
         name: curve.policy_name.clone(),
         color,
-        points: INTERVALS.map(Micros::from_millis).into_iter().zip(curve.means).collect(),
+        points: curve.points().collect(),
         band: Vec::new(),
     });
 
@@ -112,10 +120,11 @@ fn draw(curves: &[Curve], selected: Micros, bounds: Bounds) -> Vec<AnyView> {
 
 /// Returns the chart's text equivalent.
 fn describe(curves: &[Curve]) -> String {
+    let latency = |mean: Option<Micros>| mean.map_or_else(|| "none".to_owned(), format::duration);
     let ends = curves.iter().map(|curve| {
         let [live, .., stale] = curve.means;
         let name = &curve.policy_name;
-        format!("{name}, {} vs. {}", format::duration(live), format::duration(stale))
+        format!("{name}, {} vs. {}", latency(live), latency(stale))
     });
     format!(
         "Mean latency with live load data vs. one report per second: {}.",

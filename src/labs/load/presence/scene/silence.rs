@@ -20,10 +20,15 @@ const LONGEST_SPAN: Micros = Micros::from_secs(290);
 const TAIL: Micros = Micros::from_secs(15);
 /// The distance from a status bar to the middle of the text above or below it.
 const TEXT_OFFSET: f64 = 14.0;
-/// The row of the user who has left.
-const BEN: u8 = 0;
-/// The row of the user who is in a tunnel.
-const CEM: u8 = 1;
+
+/// One of the two users, each of whom has a row.
+#[derive(Clone, Copy)]
+enum User {
+    /// The user who has left.
+    Ben,
+    /// The user who is in a tunnel.
+    Cem,
+}
 
 /// Draws both users. The run up to `at` decides how long Cem's tunnel is.
 pub fn draw(history: &History<Presence>, at: Micros, canvas: Canvas) -> Scene {
@@ -64,6 +69,7 @@ struct Silence {
     /// The time from Ben's last heartbeat until he leaves, which is the mean.
     departure: Micros,
     /// The time between Cem's heartbeats, which is the upper quartile of the late ones so far.
+    /// Until one has been late, his is on time.
     gap: Micros,
 }
 
@@ -111,8 +117,11 @@ impl Timeline {
     }
 
     /// Returns the whole bar that shows a user's status.
-    fn bar(self, row: u8) -> Rect {
-        let row = f64::from(row);
+    fn bar(self, user: User) -> Rect {
+        let row: f64 = match user {
+            User::Ben => 0.0,
+            User::Cem => 1.0,
+        };
         self.canvas.pick(
             Rect::new(52.0, 86.0 + 90.0 * row, 276.0, 26.0),
             Rect::new(104.0, 130.0 + 134.0 * row, 530.0, 42.0),
@@ -120,20 +129,20 @@ impl Timeline {
     }
 
     fn x(self, time: Micros) -> f64 {
-        let bar = self.bar(BEN);
+        let bar = self.bar(User::Ben);
         bar.left + bar.width() * time.progress(Micros::ZERO, self.span)
     }
 
     /// Returns the place of a heartbeat, under a bar.
-    fn heartbeat(self, row: u8, time: Micros) -> Point {
-        Point::new(self.x(time), self.bar(row).bottom + TEXT_OFFSET)
+    fn heartbeat(self, user: User, time: Micros) -> Point {
+        Point::new(self.x(time), self.bar(user).bottom + TEXT_OFFSET)
     }
 
     /// Returns the part of a bar between two times.
-    fn segment(self, row: u8, from: Micros, to: Micros) -> Rect {
+    fn segment(self, user: User, from: Micros, to: Micros) -> Rect {
         const GAP: f64 = 1.0;
         let left = self.x(from) + GAP;
-        Rect { left, right: self.x(to).max(left), ..self.bar(row) }
+        Rect { left, right: self.x(to).max(left), ..self.bar(user) }
     }
 }
 
@@ -158,7 +167,7 @@ fn draw_gateway(scene: &mut Scene, timeline: Timeline, params: &Params) {
     scene.add("gateway/name", name.align(align));
     scene.add("gateway/wait", Label::new(wait, anchor.offset(0.0, 8.0), GATEWAY).align(align));
 
-    let ends = [bounds.below(2.0), Point::new(x, timeline.bar(CEM).bottom + 4.0)];
+    let ends = [bounds.below(2.0), Point::new(x, timeline.bar(User::Cem).bottom + 4.0)];
     scene.add("gateway/deadline", Mark::lines([ends], GATEWAY).dashed());
 }
 
@@ -166,9 +175,9 @@ fn draw_gateway(scene: &mut Scene, timeline: Timeline, params: &Params) {
 fn draw_departure(scene: &mut Scene, timeline: Timeline, silence: &Silence) {
     let Timeline { offline_after, span, .. } = timeline;
     let departure = silence.departure;
-    draw_user(scene, timeline, BEN, "Ben", "Leaves silently");
+    draw_user(scene, timeline, User::Ben, "Ben", "Leaves silently");
 
-    let segment = |from, to| timeline.segment(BEN, from, to);
+    let segment = |from, to| timeline.segment(User::Ben, from, to);
     scene.add("Ben/present", status(&["Online"], segment(Micros::ZERO, departure), Tone::Green));
     scene.add("Ben/offline", status(&["Offline"], segment(offline_after, span), Tone::Gray));
 
@@ -179,7 +188,7 @@ fn draw_departure(scene: &mut Scene, timeline: Timeline, silence: &Silence) {
         status(&[&long, &short, "✗ Online", "✗"], segment(departure, offline_after), Tone::Red);
     scene.add("Ben/ghost", ghost.filled());
 
-    let anchor = timeline.heartbeat(BEN, Micros::ZERO).offset(9.0, 0.0);
+    let anchor = timeline.heartbeat(User::Ben, Micros::ZERO).offset(9.0, 0.0);
     scene.add("Ben/last/name", Label::new("Last heartbeat", anchor, CLIENT).align(Align::Start));
 }
 
@@ -187,9 +196,9 @@ fn draw_departure(scene: &mut Scene, timeline: Timeline, silence: &Silence) {
 fn draw_signal_loss(scene: &mut Scene, timeline: Timeline, silence: &Silence) {
     let Timeline { offline_after, span, .. } = timeline;
     let gap = silence.gap;
-    draw_user(scene, timeline, CEM, "Cem", "In a tunnel");
+    draw_user(scene, timeline, User::Cem, "Cem", "In a tunnel");
 
-    let segment = |from, to| timeline.segment(CEM, from, to);
+    let segment = |from, to| timeline.segment(User::Cem, from, to);
     if silence.flaps() {
         scene.add(
             "Cem/online",
@@ -205,7 +214,7 @@ fn draw_signal_loss(scene: &mut Scene, timeline: Timeline, silence: &Silence) {
         );
     }
 
-    let heartbeat = timeline.heartbeat(CEM, gap);
+    let heartbeat = timeline.heartbeat(User::Cem, gap);
     scene.add("Cem/heartbeat", Dot::new(heartbeat, 5.0, CLIENT));
     let text = format!("Heartbeat at {}", seconds(gap));
     let labels = [(9.0, Align::Start), (-9.0, Align::End)]
@@ -214,8 +223,8 @@ fn draw_signal_loss(scene: &mut Scene, timeline: Timeline, silence: &Silence) {
 }
 
 /// Draws a user's phone, and what happens to it after its last heartbeat.
-fn draw_user(scene: &mut Scene, timeline: Timeline, row: u8, name: &str, story: &str) {
-    let bar = timeline.bar(row);
+fn draw_user(scene: &mut Scene, timeline: Timeline, user: User, name: &str, story: &str) {
+    let bar = timeline.bar(user);
     let height = timeline.canvas.pick(40.0, 66.0);
     let phone =
         Rect::around(Point::new(bar.left / 2.0 - 2.0, bar.center().y - 6.0), 0.56 * height, height);
@@ -225,7 +234,8 @@ fn draw_user(scene: &mut Scene, timeline: Timeline, row: u8, name: &str, story: 
     let start = Point::new(bar.left, bar.top - TEXT_OFFSET);
     scene.add(format!("{name}/story"), Label::new(story, start, Tone::Ink).align(Align::Start));
 
-    scene.add(format!("{name}/last"), Dot::new(timeline.heartbeat(row, Micros::ZERO), 5.0, CLIENT));
+    scene
+        .add(format!("{name}/last"), Dot::new(timeline.heartbeat(user, Micros::ZERO), 5.0, CLIENT));
 }
 
 /// Creates part of a status bar, with the first of `wordings` that fits in it.

@@ -76,7 +76,7 @@ impl Painter<'_> {
     fn partition(&mut self, index: usize, partition: &Partition) {
         let system = self.system;
         let outline = self.layout.partition(index, system.partitions.len());
-        let is_stuck = system.is_stalled(partition) || system.is_blocked(partition);
+        let is_stuck = system.is_stuck(partition);
         let tone = if is_stuck { Tone::Red } else { Tone::Gray };
         self.add(&format!("partition/{index}"), Group { bounds: outline, tone });
 

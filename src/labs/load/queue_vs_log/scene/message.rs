@@ -49,7 +49,7 @@ impl Painter<'_> {
             Look::Done => Tone::Green,
             Look::Hidden | Look::Wrong | Look::Dropped => Tone::Red,
             Look::Missing => Tone::Gray,
-            _ => self.tone_of(message),
+            Look::Plain | Look::InProgress | Look::Read => self.tone_of(message),
         };
         let fault = (look == Look::Dropped).then_some(Fault::Crashed);
         if look == Look::Missing {

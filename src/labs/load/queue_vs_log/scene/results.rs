@@ -31,7 +31,7 @@ impl Painter<'_> {
         self.add("results", Group { bounds: column, tone: Tone::Gray });
         self.add("verdict", Label::new(text, column.above(NOTE_RISE), tone));
 
-        // An overtaken message gets an empty place after the others, until it's processed too.
+        // If m1 is overtaken, it gets an empty place after the others until it's processed too.
         let has_receipt =
             |message| system.receipts.iter().any(|receipt| receipt.message == message);
         let skipped = system.reordering().map(|(_, earlier)| earlier);

@@ -149,14 +149,19 @@ impl<'a> System<'a> {
     }
 
     /// Returns whether a partition has messages to process, and a crashed owner.
-    pub fn is_stalled(&self, partition: &Partition) -> bool {
+    pub fn awaits_crashed_owner(&self, partition: &Partition) -> bool {
         partition.next().is_some()
             && partition.owner.is_some_and(|owner| self.is_down(owner, self.at))
     }
 
     /// Returns whether a partition's next message is poison, and has already failed.
-    pub fn is_blocked(&self, partition: &Partition) -> bool {
+    pub fn is_poisoned(&self, partition: &Partition) -> bool {
         partition.next().is_some_and(|message| self.has_failed_as_poison(message))
+    }
+
+    /// Returns whether a partition can't advance, because of its owner or its next message.
+    pub fn is_stuck(&self, partition: &Partition) -> bool {
+        self.awaits_crashed_owner(partition) || self.is_poisoned(partition)
     }
 
     /// Returns whether a message is poison, and an attempt has shown that.

@@ -39,11 +39,12 @@ pub(super) fn message_with_purpose(params: &Params, index: usize) -> String {
     }
 }
 
+/// Names a worker. The parameters allow no more workers than there are names.
 pub(super) fn worker(worker: usize) -> &'static str {
     WORKER_NAMES.get(worker).copied().unwrap_or_default()
 }
 
-/// Names a row of results.
+/// Names a row of results. A run with more orders than names gets a progress bar instead of rows.
 pub(super) fn row(model: Model, row: usize) -> &'static str {
     match model {
         Model::Topic => worker(row),
@@ -83,7 +84,7 @@ pub(super) fn partition(system: &System<'_>, index: usize, partition: &Partition
         return vec![format!("Topic {topic}, partition {number}"), format!("t{topic}p{number}")];
     }
 
-    let is_stuck = system.is_stalled(partition) || system.is_blocked(partition);
+    let is_stuck = system.is_stuck(partition);
     if system.params.partitions == 1 {
         return vec![if is_stuck { "stuck" } else { "read in order" }.to_owned()];
     }
@@ -136,7 +137,9 @@ pub(super) fn reason(system: &System<'_>) -> Option<String> {
     if let Some(lost) = system.with_fate(Fate::Lost).next() {
         return Some(match system.model() {
             Model::Topic => format!("Nothing is stored, so {} can’t catch up.", worker(lost.row)),
-            _ => format!("{} was acknowledged too early.", message(system.params, lost.message)),
+            Model::Queue | Model::Log => {
+                format!("{} was acknowledged too early.", message(system.params, lost.message))
+            }
         });
     }
 
@@ -175,10 +178,10 @@ fn queue_reason(system: &System<'_>) -> Option<String> {
 
 fn log_reason(system: &System<'_>) -> Option<String> {
     let partitions = || system.partitions.iter();
-    if let Some(stalled) = partitions().find(|partition| system.is_stalled(partition)) {
+    if let Some(stalled) = partitions().find(|partition| system.awaits_crashed_owner(partition)) {
         return Some(format!("No one else may read {}’s messages yet.", worker(stalled.owner?)));
     }
-    if let Some(blocked) = partitions().find(|partition| system.is_blocked(partition)) {
+    if let Some(blocked) = partitions().find(|partition| system.is_poisoned(partition)) {
         return Some(format!(
             "{} keeps failing, and blocks the rest.",
             message(system.params, blocked.next()?)

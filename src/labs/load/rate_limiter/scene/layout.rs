@@ -5,13 +5,20 @@ use hb_diagram::scene::{Canvas, Point, Rect, Route};
 use super::state::State;
 use crate::rate_limiter::params::Counting;
 
+/// Returns the size of the client and the API, and the greatest size of a gateway.
+fn icon_size(canvas: Canvas) -> f64 {
+    canvas.pick(44.0, 68.0)
+}
+
 /// The places of the parts.
 pub(super) struct Layout {
     pub canvas: Canvas,
     pub client: Rect,
     pub api: Rect,
-    /// The lone limiter, or a column of gateways.
-    gateways: Vec<Rect>,
+    /// The line along which the gateways stand, with a lone limiter in its middle.
+    column: Rect,
+    /// The number of gateways, which is at least 1.
+    gateways: usize,
     /// The store of a count that several gateways share.
     pub store: Option<Rect>,
     /// The bucket of a lone limiter that has one.
@@ -22,7 +29,6 @@ pub(super) struct Layout {
 
 impl Layout {
     pub fn new(canvas: Canvas, state: &State<'_>) -> Self {
-        let count = state.allowances.len();
         let is_alone = state.has_one_gateway();
         let center = if is_alone {
             Point::new(canvas.bounds().center().x, canvas.pick(52.0, 84.0))
@@ -30,12 +36,7 @@ impl Layout {
             canvas.pick(Point::new(130.0, 134.0), Point::new(306.0, 150.0))
         };
 
-        let size = canvas.pick(44.0, 68.0);
-        let gateway = |index| {
-            let row = Rect::around(center, 0.0, canvas.pick(168.0, 180.0)).row(index, count);
-            let size = (0.74 * row.height()).min(size);
-            Rect::around(row.center(), size, size)
-        };
+        let size = icon_size(canvas);
         let endpoint = |x| Rect::around(Point::new(x, center.y), size, size);
 
         let store_size = canvas.pick(32.0, 38.0);
@@ -57,7 +58,8 @@ impl Layout {
             canvas,
             client: endpoint(canvas.pick(34.0, 66.0)),
             api: endpoint(canvas.pick(302.0, 594.0)),
-            gateways: (0..count).map(gateway).collect(),
+            column: Rect::around(center, 0.0, canvas.pick(168.0, 180.0)),
+            gateways: state.allowances.len(),
             store: (!is_alone && state.counting == Counting::Shared).then_some(store),
             bucket: has_bucket.then_some(bucket),
             timeline,
@@ -65,16 +67,18 @@ impl Layout {
     }
 
     pub fn gateway(&self, index: usize) -> Rect {
-        self.gateways.get(index).copied().unwrap_or(self.api)
+        let row = self.column.row(index, self.gateways);
+        let size = (0.74 * row.height()).min(icon_size(self.canvas));
+        Rect::around(row.center(), size, size)
     }
 
     pub fn last_gateway(&self) -> Rect {
-        self.gateways.last().copied().unwrap_or(self.api)
+        self.gateway(self.gateways.saturating_sub(1))
     }
 
     /// Returns the wire from the client to a gateway.
     pub fn inbound(&self, gateway: usize) -> Route {
-        if self.gateways.len() == 1 {
+        if self.gateways == 1 {
             return Route::between(self.client, self.gateway(0));
         }
         Route::horizontal(self.client.right_center(), self.gateway(gateway).left_center())
@@ -82,7 +86,7 @@ impl Layout {
 
     /// Returns the wire from a gateway to the API.
     pub fn outbound(&self, gateway: usize) -> Route {
-        if self.gateways.len() == 1 {
+        if self.gateways == 1 {
             return Route::between(self.gateway(0), self.api);
         }
         // The wire stays level for long enough to carry the gateway's count.
@@ -97,7 +101,7 @@ impl Layout {
     }
 
     pub fn callout(&self) -> Point {
-        let wide_y = if self.gateways.len() == 1 { 380.0 } else { 394.0 };
+        let wide_y = if self.gateways == 1 { 380.0 } else { 394.0 };
         Point::new(self.canvas.bounds().center().x, self.canvas.pick(264.0, wide_y))
     }
 }

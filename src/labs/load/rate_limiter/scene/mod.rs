@@ -76,8 +76,11 @@ pub fn stats(history: &History<ServiceWorld<RateLimiter>>, at: Micros) -> Vec<St
 
 /// Returns the color of an allowance's count, which is red while it rejects requests.
 fn count_tone(state: &State<'_>, allowance: &Allowance) -> Tone {
+    if allowance.left == 0 {
+        return Tone::Red;
+    }
+
     match state.algorithm {
-        _ if allowance.left == 0 => Tone::Red,
         Algorithm::TokenBucket => TOKEN,
         _ => LIMITER,
     }
@@ -178,7 +181,7 @@ fn requests(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
     let radius = (0.16 * wire / per_wire).clamp(3.0, layout.canvas.pick(6.0, 9.0));
 
     for attempt in &state.snapshot.attempts {
-        let gateway = attempt.span.node.map_or(0, |node| node.instance);
+        let Some(gateway) = attempt.span.node.map(|node| node.instance) else { continue };
         let (route, progress, tone) = match attempt.stage {
             Stage::Traveling(progress) => (layout.inbound(gateway), progress, REQUEST),
             Stage::Succeeded(progress) => (layout.outbound(gateway), progress, Tone::Green),

@@ -19,7 +19,7 @@ pub(super) struct Request {
     pub gateway: usize,
     pub arrived: Micros,
     /// When it's passed on or rejected. Only a leaky bucket makes that later than its arrival.
-    pub left: Micros,
+    pub departed: Micros,
     pub is_allowed: bool,
 }
 
@@ -88,6 +88,8 @@ impl<'a> State<'a> {
     pub fn read(world: &'a ServiceWorld<RateLimiter>, at: Micros) -> Self {
         let config = &world.params.config;
         let recording = selected(world);
+
+        // Every design in this lab starts with a gateway service that has a rate limit.
         let gateway = recording.setup.design.services.first();
         let limiter = gateway.and_then(|gateway| gateway.rate_limit).unwrap_or_default();
         let counting = config.get(params::COUNTING);
@@ -127,7 +129,7 @@ impl<'a> State<'a> {
     /// Returns when each request that has got through did so.
     pub fn departures(&self) -> impl Iterator<Item = Micros> {
         let allowed = self.requests.iter().filter(|request| request.is_allowed);
-        allowed.map(|request| request.left).filter(|&time| time <= self.snapshot.at)
+        allowed.map(|request| request.departed).filter(|&time| time <= self.snapshot.at)
     }
 
     pub fn rejected(&self) -> usize {
@@ -136,7 +138,7 @@ impl<'a> State<'a> {
 
     /// Returns how many requests are waiting in leaky buckets.
     pub fn waiting(&self) -> usize {
-        self.requests.iter().filter(|request| request.left > self.snapshot.at).count()
+        self.requests.iter().filter(|request| request.departed > self.snapshot.at).count()
     }
 
     /// Returns when the requests of the busiest second so far got through.
@@ -170,7 +172,7 @@ pub(super) fn requests(recording: &Recording) -> impl Iterator<Item = Request> {
         Some(Request {
             gateway: call.node?.instance,
             arrived: call.arrived?,
-            left: call.end?,
+            departed: call.end?,
             is_allowed: call.failure.is_none(),
         })
     })

@@ -40,9 +40,10 @@ impl Plot {
             area.top = bounds.top + HEADING;
         }
 
-        // Traffic that stays inside one window is shown in all of that window.
+        // Traffic that stays inside one window is shown in all of that window, and a run with no
+        // requests shows the first window.
         let times: Vec<Micros> =
-            state::requests(state.snapshot.recording).map(|request| request.left).collect();
+            state::requests(state.snapshot.recording).map(|request| request.departed).collect();
         let mut first = times.iter().min().copied().unwrap_or_default();
         let mut last = times.iter().max().copied().unwrap_or_default();
         if window_start(first) == window_start(last) {

@@ -3,6 +3,7 @@
 
 use hb_diagram::scene::{Canvas, Point, Rect, Route};
 use hb_service_views::scene::Station;
+use hb_sim::Micros;
 
 use super::state::State;
 use crate::retry_storm::params;
@@ -22,7 +23,7 @@ pub(super) struct Layout {
 impl Layout {
     pub fn new(canvas: Canvas, state: &State<'_>) -> Self {
         // A burst shows only over time, and without a fault the load is a flat line.
-        let has_fault = state.config.get(params::FAULT_DURATION).0 > 0;
+        let has_fault = state.config.get(params::FAULT_DURATION) > Micros::ZERO;
         let has_chart = state.is_burst || (canvas == Canvas::Wide && has_fault);
         let chart =
             canvas.pick(Rect::new(12.0, 222.0, 312.0, 42.0), Rect::new(28.0, 324.0, 604.0, 70.0));

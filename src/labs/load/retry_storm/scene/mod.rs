@@ -138,7 +138,9 @@ fn successes(scene: &mut Scene, state: &State<'_>, layout: &Layout) {
 fn failures(scene: &mut Scene, state: &State<'_>, layout: &Layout) -> Option<Point> {
     // Retries can outlast the failures that caused them.
     let has_aftermath = state.retries() > 0 || state.blocked > 0;
-    let (text, tone) = match wording::failures(state) {
+    let current = wording::failures(state);
+    let is_failing = current.is_some();
+    let (text, tone) = match current {
         Some(text) => (text, Tone::Red),
         None if has_aftermath => ("Earlier failures".to_owned(), Tone::Gray),
         None => return None,
@@ -149,7 +151,7 @@ fn failures(scene: &mut Scene, state: &State<'_>, layout: &Layout) -> Option<Poi
     let start = layout.service.below(19.0);
     let route = Route::straight(start, Point::new(start.x, bounds.top - 2.0));
     scene.add("failures", Link::arrow(route, tone));
-    scene.add("failures/rate", if tone == Tone::Red { pill.filled() } else { pill });
+    scene.add("failures/rate", if is_failing { pill.filled() } else { pill });
     Some(bounds.left_center())
 }
 

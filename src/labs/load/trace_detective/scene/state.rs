@@ -125,14 +125,14 @@ impl Checkout {
         let root = trace.spans.first()?;
 
         let row = |&service: &Suspect| {
-            let component = world.recording().report.topology.component(service.id());
+            let component = world.recording().report.topology.component(service.id())?;
             let calls = (trace.spans.iter().enumerate())
-                .filter(|(_, span)| span.node.map(|node| node.component) == component)
+                .filter(|(_, span)| span.node.is_some_and(|node| node.component == component))
                 .map(|(index, span)| Call::read(&trace, index, span, root.start));
-            Row { service, calls: calls.collect() }
+            Some(Row { service, calls: calls.collect() })
         };
         Some(Self {
-            rows: Suspect::all().iter().map(row).collect(),
+            rows: Suspect::all().iter().map(row).collect::<Option<_>>()?,
             latency: latency(root),
             has_failed: root.failure.is_some(),
             is_explained: world.params.is_from_chapter(),

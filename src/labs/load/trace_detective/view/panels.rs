@@ -60,6 +60,7 @@ pub fn debrief(world: &World) -> AnyView {
         "Splitting the hot key has removed the symptoms.".to_owned()
     } else {
         debrief::evidence(investigation.incident, &telemetry(world))
+            .unwrap_or_else(|| "This run’s telemetry doesn’t show the cause.".to_owned())
     };
     let route = cause.confirmed_by().map_or("alert’s trace", |evidence| evidence.key().id());
     let time = format!(
@@ -113,8 +114,12 @@ fn cell(text: String) -> Shape {
 /// Renders each service's dashboard as a row.
 fn metrics(telemetry: &Telemetry<'_>) -> AnyView {
     let rows = Suspect::all().iter().map(|&service| {
-        let Dashboard { rate, p50, p99, utilization } = telemetry.dashboard(service);
-        let cells = [number(rate), duration(p50), duration(p99), percent(utilization)];
+        let cells = match telemetry.dashboard(service) {
+            Some(Dashboard { rate, p50, p99, utilization }) => {
+                [number(rate), duration(p50), duration(p99), percent(utilization)]
+            }
+            None => ["–"; 4].map(str::to_owned),
+        };
         (capitalize(service.id()), cells.map(cell).into())
     });
 

@@ -52,6 +52,7 @@ impl Painter<'_> {
     }
 
     fn sum_cell(&self, row: &Row, bounds: Rect) -> Cell {
+        // A retracted sum stays in view. A window that dropped all its scores has summed to 0.
         let last = row.panes.last();
         let sum = row.shown.or(last.map(|pane| pane.value)).unwrap_or_default();
         let marked = |mark: &str, tone| {
@@ -80,7 +81,7 @@ impl Painter<'_> {
     }
 }
 
-/// Creates a cell with the first of `texts` that fits.
+/// Creates a cell with the first of `texts` that fits, or a blank one if none does.
 fn cell<const N: usize>(texts: [&str; N], bounds: Rect, tone: Tone) -> Cell {
     let fitting = texts.into_iter().find(|text| text_width(text) <= bounds.width());
     Cell::new(fitting.unwrap_or_default(), bounds, tone)

@@ -101,8 +101,11 @@ pub(super) fn ScoreHandles(playback: Playback, frame: Frame) -> impl IntoView {
 #[component]
 fn Handle(playback: Playback, frame: Frame, score: Memo<Score>) -> impl IntoView {
     let on_key = move |event: ev::KeyboardEvent| {
+        if event.ctrl_key() || event.alt_key() || event.meta_key() {
+            return;
+        }
+
         let (right, up) = match event.key().as_str() {
-            _ if event.ctrl_key() || event.alt_key() || event.meta_key() => return,
             "ArrowLeft" => (-KEY_STEP, 0),
             "ArrowRight" => (KEY_STEP, 0),
             "ArrowUp" => (0, KEY_STEP),

@@ -36,7 +36,7 @@ pub struct LabelLayout {
 
 impl LabelLayout {
     /// Occupies and returns the first candidate position that is free for `size`, or else the one
-    /// with the least overlap.
+    /// with the least overlap. With no candidates, that is the origin.
     pub fn place(&mut self, size: (f64, f64), candidates: &[(f64, f64)]) -> (f64, f64) {
         let overlap_at = |center| self.overlap(Rect::around(center, size));
         let candidates = candidates.iter().copied();

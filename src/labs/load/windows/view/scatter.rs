@@ -27,6 +27,7 @@ use hb_components::reactive::shared::Shared;
 /// The margins of the plot, which hold the axis labels and the watermark's handle.
 const LEFT: f64 = 42.0;
 const TOP: f64 = 34.0;
+/// The least height of the figure.
 const MIN_HEIGHT: f64 = 266.0;
 /// The upper limits of the two axes, in seconds after 12:00.
 const X_AXIS_END: i64 = 540;

@@ -217,7 +217,13 @@ impl Story {
                 self.finish_payment();
                 self.key_fate = Miss::Expired;
             }
-            _ => {}
+
+            Note::ResponseReceived(_)
+            | Note::DuplicateResponse
+            | Note::GaveUp(_)
+            | Note::LookupStarted(_)
+            | Note::Resumed
+            | Note::Ignored => {}
         }
     }
 

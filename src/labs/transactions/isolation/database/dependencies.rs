@@ -250,6 +250,7 @@ fn classify(cycle: &[Dependency], has_reader: bool) -> &'static str {
         [WriteWrite, ReadWrite] if is_one_row => "lost update",
         [WriteRead, ReadWrite] if is_one_row => "nonrepeatable read",
         [.., ReadWrite] => "read skew",
+        // A cycle without a read-write edge needs an uncommitted write to be seen (Adya's G1c).
         _ => "dirty read",
     }
 }

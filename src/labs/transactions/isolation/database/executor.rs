@@ -105,6 +105,7 @@ impl Database {
             self.commit(txn)?;
         }
 
+        // The last operation gives the statement's result. Without one, there are no rows.
         let mut rows = context.results.pop().unwrap_or_default();
         match operations.last() {
             Some(Operation { outputs, .. }) if outputs.is_empty() => {
@@ -302,6 +303,7 @@ impl Database {
             let latest = match (self.lock_latest(txn, id, mode), if_locked) {
                 (Err(Interrupt::Wait(_)), IfLocked::Skip) => return Ok(None),
                 (Err(Interrupt::Wait(holders)), IfLocked::Fail) => {
+                    // `wait_for` never waits for an empty set, so the fallback is never used.
                     let holder = holders.into_keys().next().unwrap_or(txn);
                     return Err(Failure::LockNotAvailable(holder).into());
                 }

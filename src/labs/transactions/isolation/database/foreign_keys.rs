@@ -134,7 +134,9 @@ impl Database {
                 }
                 // The key still exists, so its children need no check.
                 (Target::Replacement, true) => drop(checks.drain(..2)),
-                _ => drop(checks.pop_front()),
+                (Target::Parent, true) | (Target::Replacement | Target::Child, false) => {
+                    checks.pop_front();
+                }
             }
             *progress = Progress::default();
         }

@@ -291,6 +291,8 @@ impl Database {
 
     /// Returns the isolation level that a transaction runs at.
     pub fn level(&self, txn: TxnId) -> Level {
+        // Only the initial writes and unknown transactions have none. They get PostgreSQL's
+        // default.
         self.transaction(txn).options.level.unwrap_or(Level::ReadCommitted)
     }
 

@@ -213,7 +213,7 @@ impl Painter<'_> {
         let (status, status_tone) = wording::status(self.moment, client);
         let is_wide = self.layout.canvas == Canvas::Wide;
         let is_wrong = self.moment.misled_reader() == Some(client.txn);
-        let prefers_read = client.read.is_some() && (is_wrong || status_tone == tone);
+        let prefers_read = client.read.is_some() && (is_wrong || self.moment.is_routine(client));
 
         if let Some(rows) = client.read.as_ref().filter(|_| is_wide || prefers_read) {
             let mut labels = wording::reading(self.example, rows).into_iter().map(|text| {

@@ -48,6 +48,21 @@ impl<'a> Moment<'a> {
         self.database.transactions().all(|txn| !self.database.is_active(txn))
     }
 
+    /// Returns whether a client is running or has committed, and is neither blocked nor declining.
+    pub fn is_routine(&self, client: &Client<'_>) -> bool {
+        let is_on_course = match self.database.status(client.txn) {
+            Status::Active => !client.steps.is_empty(),
+            Status::Committed(_) => true,
+            Status::RolledBack | Status::Aborted(_) => false,
+        };
+        is_on_course && self.first_blocker(client.txn).is_none() && !client.has_declined()
+    }
+
+    /// Returns the first of the transactions whose locks a transaction is waiting for.
+    pub fn first_blocker(&self, txn: TxnId) -> Option<TxnId> {
+        self.database.blockers(txn)?.keys().next().copied()
+    }
+
     /// Iterates over a row's versions, oldest first.
     pub fn versions(&self, row: &RowName) -> impl DoubleEndedIterator<Item = &'a Version> {
         self.database.versions().iter().filter(move |version| version.name == *row)

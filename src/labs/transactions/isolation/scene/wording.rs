@@ -105,7 +105,7 @@ pub(super) fn write(canvas: Canvas, example: Option<Example>, row: Option<&Row>)
 pub(super) fn status(moment: &Moment<'_>, client: &Client<'_>) -> (String, Tone) {
     // Committing isn't green, because an anomaly is made of transactions that committed.
     let own_tone = super::tone_of(client.txn);
-    if let Some(holder) = first_blocker(moment, client.txn) {
+    if let Some(holder) = moment.first_blocker(client.txn) {
         return (format!("Waits for {holder}"), Tone::Ink);
     }
     let (text, tone) = match moment.database.status(client.txn) {
@@ -117,10 +117,6 @@ pub(super) fn status(moment: &Moment<'_>, client: &Client<'_>) -> (String, Tone)
         Status::Active => ("In progress", own_tone),
     };
     (text.to_owned(), tone)
-}
-
-fn first_blocker(moment: &Moment<'_>, txn: TxnId) -> Option<TxnId> {
-    moment.database.blockers(txn)?.keys().next().copied()
 }
 
 /// Explains the most important thing that has happened so far.
@@ -159,7 +155,7 @@ fn cause(anomaly: &Anomaly) -> String {
 /// Explains why a client can't go on, if it can't.
 fn setback(moment: &Moment<'_>, client: &Client<'_>) -> Option<String> {
     let txn = client.txn;
-    if let Some(holder) = first_blocker(moment, txn) {
+    if let Some(holder) = moment.first_blocker(txn) {
         return Some(format!("{txn} has to wait until {holder} releases its lock."));
     }
     if let Status::Aborted(failure) = moment.database.status(txn) {
@@ -206,8 +202,12 @@ fn progress(moment: &Moment<'_>) -> Option<String> {
     let example = moment.world.example();
     let step = moment.world.steps().last()?;
     let txn = step.txn;
+
+    if moment.has_ended() {
+        return Some("Same result as one transaction at a time.".to_owned());
+    }
+
     match &step.response {
-        _ if moment.has_ended() => Some("Same result as one transaction at a time.".to_owned()),
         Response::Rows(rows) if example == Some(Example::WriteSkew) => {
             Some(format!("Before it withdraws, {txn} checks the total: {}.", total(example, rows)))
         }

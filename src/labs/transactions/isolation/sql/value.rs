@@ -32,7 +32,7 @@ pub enum Type {
     Bool,
     /// An integer with this many bits: 16, 32, or 64.
     Integer(u8),
-    /// `numeric`, with any precision and scale.
+    /// `numeric`, with its precision and scale if it declares them.
     Numeric(Option<(u32, u32)>),
     /// `text`, or `varchar` with its maximum length.
     Text(Option<usize>),
@@ -160,7 +160,7 @@ fn to_integer(number: Decimal, bits: u8) -> Result<Value, DataError> {
     if fits { Ok(Value::Number(rounded)) } else { Err(DataError::OutOfRange) }
 }
 
-/// Rounds a number to `scale` decimal places, and to at most `precision` digits in all.
+/// Rounds a number to `scale` decimal places. It fails if more than `precision` digits remain.
 fn to_numeric(number: Decimal, precision: u32, scale: u32) -> Result<Value, DataError> {
     let rounded = with_scale(number, scale)?;
     let limit = 10_i128.checked_pow(precision);

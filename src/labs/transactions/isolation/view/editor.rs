@@ -43,6 +43,8 @@ pub(super) fn Editor(
     };
 
     let line_count = move || draft.with(|text| text.split('\n').count());
+    let syntax_id = playback.id("syntax");
+
     view! {
         <div class="isolation-editor">
             <div class="isolation-source">
@@ -68,10 +70,7 @@ pub(super) fn Editor(
                     "Cancel"
                 </button>
             </div>
-            <p id=playback
-                .id(
-                    "syntax",
-                )>
+            <p id=syntax_id>
                 "Paste PostgreSQL’s SQL. Create and fill the tables first, and then put T1:, T2:, \
                  or T3: before each session’s statements. A statement outside BEGIN commits by \
                  itself. Joins, savepoints, and dates aren’t supported. In IF and in values, :sum \

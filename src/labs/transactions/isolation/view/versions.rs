@@ -95,10 +95,12 @@ fn chip(database: &Database, version: &Version) -> AnyView {
         _ => "current",
     };
 
-    let readers = database.transactions().filter(|txn| database.is_visible_to(*txn, version));
-    let note = match join(readers, ", ").as_str() {
-        "" => state.to_owned(),
-        readers => format!("seen by {readers}"),
+    let readers: Vec<_> =
+        database.transactions().filter(|txn| database.is_visible_to(*txn, version)).collect();
+    let note = if readers.is_empty() {
+        state.to_owned()
+    } else {
+        format!("seen by {}", join(readers, ", "))
     };
 
     let values = format_values(database, version);

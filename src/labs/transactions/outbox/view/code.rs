@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 
 use super::OutboxPlayer;
+use crate::outbox::params::NO_CRASH;
 use crate::outbox::program::{Line, LineKind};
 use crate::outbox::report::{LineStatus, line_statuses};
 use crate::outbox::{ORDERS, Outbox, Params, RELAY, SHIPPING};
@@ -34,7 +35,7 @@ pub fn Code(
     let toggle_crash = move |line: u8| {
         let is_selected = untrack(|| playback.value(parameter)) == line;
         playback.playing.set(false);
-        playback.set(parameter, if is_selected { 0 } else { line });
+        playback.set(parameter, if is_selected { NO_CRASH } else { line });
         // Jump to the end so the user sees the result.
         playback.seek(Micros::END);
     };

@@ -33,12 +33,13 @@ pub fn Ledger(
 
 fn row(status: &OrderStatus) -> impl IntoView + use<> {
     let wrong = |is_wrong: bool| is_wrong.then_some("true");
+    let phantom = wrong(status.is_phantom());
+    let committed = if status.is_committed { "✓" } else { "–" };
+
     view! {
         <tr>
             <th scope="row">{order_number(status.order)}</th>
-            <td data-wrong=wrong(
-                status.is_phantom(),
-            )>{if status.is_committed { "✓" } else { "–" }}</td>
+            <td data-wrong=phantom>{committed}</td>
             <td data-wrong=wrong(status.is_lost())>{count_label(status.messages)}</td>
             <td data-wrong=wrong(status.is_duplicated())>{count_label(status.shipments.into())}</td>
         </tr>

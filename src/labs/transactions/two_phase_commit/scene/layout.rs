@@ -3,7 +3,7 @@
 use hb_diagram::scene::{Callout, Canvas, Pill, Point, Rect, Route};
 use hb_sim::protocol::NodeId;
 
-use crate::two_phase_commit::COORDINATOR;
+use crate::two_phase_commit::params::FIRST_DATABASE;
 
 /// How far along a link, from the coordinator, a partition cuts it.
 pub const PARTITION_POSITION: f64 = 0.82;
@@ -102,6 +102,7 @@ impl Layout {
     }
 }
 
+/// Returns the position of a database in the row, from 0.
 fn index(database: NodeId) -> usize {
-    database.saturating_sub(COORDINATOR + 1).into()
+    database.saturating_sub(FIRST_DATABASE).into()
 }

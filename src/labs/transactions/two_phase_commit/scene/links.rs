@@ -6,6 +6,7 @@ use super::layout::PARTITION_POSITION;
 use super::moment::{Database, Fate, Stage};
 use super::{Painter, wording};
 use crate::two_phase_commit::COORDINATOR;
+use crate::two_phase_commit::params::FIRST_DATABASE;
 
 /// How far a lost message gets.
 const LOSS_POSITION: f64 = 0.9;
@@ -30,7 +31,9 @@ impl Painter<'_> {
             return self.scene.add(key("idle"), Link::idle(down.until(reach)));
         };
 
-        let (text, tone) = wording::message(exchange.message, self.layout.canvas);
+        let Some((text, tone)) = wording::message(exchange.message, self.layout.canvas) else {
+            return;
+        };
         let is_stale = exchange.is_vote() && self.moment.is_coordinator_down();
         let tone = if is_stale { Tone::Gray } else { tone };
 
@@ -107,7 +110,7 @@ impl Painter<'_> {
                 self.scene.add(format!("{id}/partition/top"), Partition { from: corner, to });
                 labels.push(Label::new("partition", corner.offset(0.0, 14.0), Tone::Red));
             }
-            if id > COORDINATOR + 1 && self.moment.is_cut(id - 1, id) {
+            if id > FIRST_DATABASE && self.moment.is_cut(id - 1, id) {
                 let to = Point::new(area.left, area.bottom);
                 self.scene.add(format!("{id}/partition/left"), Partition { from: corner, to });
                 labels.push(Label::new("partition", to.offset(0.0, 7.0), Tone::Red));

@@ -125,7 +125,7 @@ impl Painter<'_> {
             self.scene.add(key("sign"), Symbol { sign, center, size: 0.4 * bounds.height(), tone });
         }
 
-        // Only a wrong outcome gets a pill, so that it stands out.
+        // Only a crash, blocking, or a wrong outcome gets a pill, so that it stands out.
         let pill = Pill::status(status, bounds, status_tone).filled();
         let anchor = pill.bounds().center();
         if pill.bounds().width() > column.width() {
@@ -151,8 +151,11 @@ impl Painter<'_> {
 
 /// Returns the sign inside a database.
 const fn sign(database: &Database) -> Option<Sign> {
+    if database.is_locked {
+        return Some(Sign::Lock);
+    }
+
     match database.stage {
-        _ if database.is_locked => Some(Sign::Lock),
         Stage::Finished(Outcome::Commit) => Some(Sign::Check),
         Stage::Finished(Outcome::Abort) => Some(Sign::Cross),
         _ => None,

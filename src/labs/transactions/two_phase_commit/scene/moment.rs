@@ -5,6 +5,7 @@ use hb_sim::{History, Micros};
 
 use crate::two_phase_commit::node::{Node, TxnState};
 use crate::two_phase_commit::note::{NoteKind, Reason};
+use crate::two_phase_commit::params::FIRST_DATABASE;
 use crate::two_phase_commit::{COORDINATOR, LockState, Message, Outcome, Params, TwoPhaseCommit};
 
 /// How far a database has come with the order.
@@ -111,6 +112,7 @@ impl Moment {
             past,
         });
         let databases = databases.collect();
+        // Every cluster starts with the coordinator, so the fallback is unreachable.
         let coordinator = world.states().next().cloned().unwrap_or_else(|| Node::new(COORDINATOR));
         Self { world, coordinator, databases }
     }
@@ -163,7 +165,7 @@ struct Pasts(Vec<Past>);
 
 impl Pasts {
     fn get_mut(&mut self, node: NodeId) -> Option<&mut Past> {
-        self.0.get_mut(usize::from(node.checked_sub(COORDINATOR + 1)?))
+        self.0.get_mut(usize::from(node.checked_sub(FIRST_DATABASE)?))
     }
 
     fn record_event(&mut self, event: &Event<TwoPhaseCommit>) {

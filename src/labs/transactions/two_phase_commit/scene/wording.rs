@@ -7,6 +7,7 @@ use hb_sim::protocol::{NodeId, Status};
 use super::moment::{Database, Fate, Moment, Stage};
 use super::{ABORT, COMMIT, COORDINATION, LOCKED};
 use crate::two_phase_commit::node::TxnState;
+use crate::two_phase_commit::params::FIRST_DATABASE;
 use crate::two_phase_commit::report::{self, GlobalOutcome};
 use crate::two_phase_commit::{COORDINATOR, Message, Outcome};
 
@@ -32,17 +33,19 @@ pub const fn outcome_tone(outcome: Outcome) -> Tone {
     }
 }
 
-/// Returns the label and the color of a message.
-pub fn message(message: Message, canvas: Canvas) -> (&'static str, Tone) {
-    match message {
+/// Returns the label and the color of a message, or `None` if the scene doesn't draw its kind.
+pub fn message(message: Message, canvas: Canvas) -> Option<(&'static str, Tone)> {
+    Some(match message {
         Message::Prepare => ("prepare", COORDINATION),
         Message::PreCommit => ("pre-commit", COORDINATION),
         Message::Vote(TxnState::Aborted) => (canvas.pick("no", "vote: no"), ABORT),
         Message::Vote(TxnState::ReadOnly) => ("read-only", Tone::Gray),
         Message::Vote(_) => (canvas.pick("yes", "vote: yes"), LOCKED),
         Message::Decide(outcome) => (outcome.label(), outcome_tone(outcome)),
-        _ => ("", Tone::Gray),
-    }
+        Message::Ack(_) | Message::Inquiry | Message::StateRequest | Message::StateResponse(_) => {
+            return None;
+        }
+    })
 }
 
 /// Returns what has happened to the coordinator, if anything.
@@ -68,9 +71,12 @@ pub fn log_record(moment: &Moment) -> (String, Tone) {
 
 /// Returns a database's status, a shorter form of it for a narrow column, and its color.
 pub fn status(moment: &Moment, database: &Database) -> ([&'static str; 2], Tone) {
+    if database.status == Status::Crashed {
+        return (["crashed", "crashed"], Tone::Red);
+    }
+
     let dissents = moment.dissents(database);
     match database.stage {
-        _ if database.status == Status::Crashed => (["crashed", "crashed"], Tone::Red),
         Stage::Working => (["not voted", "no vote"], Tone::Gray),
         Stage::Preparing => (["preparing", "locked"], LOCKED),
         Stage::InDoubt => (["in doubt", "in doubt"], LOCKED),
@@ -89,7 +95,7 @@ pub fn status(moment: &Moment, database: &Database) -> ([&'static str; 2], Tone)
 
 /// Returns what a database's stage means for the store.
 pub fn effect(database: &Database) -> Option<&'static str> {
-    let (kept, undone) = EFFECTS.get(usize::from(database.id.checked_sub(COORDINATOR + 1)?))?;
+    let (kept, undone) = EFFECTS.get(usize::from(database.id.checked_sub(FIRST_DATABASE)?))?;
     match database.stage {
         Stage::Finished(Outcome::Commit) => Some(kept),
         Stage::Finished(Outcome::Abort) => Some(undone),

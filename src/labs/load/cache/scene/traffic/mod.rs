@@ -19,7 +19,7 @@ use self::layout::{ARROW_GAP, LANES, Layout};
 use self::state::{Contents, State};
 use super::{CACHE, USER};
 use crate::cache::Caching;
-use crate::cache::params::{self, Pattern};
+use crate::cache::params;
 use crate::cache::world::{self, hit_ratio};
 
 /// The color of a wait that hasn't become a failure.
@@ -115,12 +115,11 @@ fn cache(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
 
 /// Adds what the cache holds, and how long that has left.
 fn entry(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
-    let text = match state.config.get(params::PATTERN) {
-        Pattern::HotKey => "Bestsellers".to_owned(),
-        _ => {
-            let cache = state.snapshot.recording.setup.design.caches.first();
-            format!("{} slots", format_thousands(cache.map_or(0, |cache| cast(cache.capacity))))
-        }
+    let Some(cache) = state.snapshot.recording.setup.design.caches.first() else { return };
+    let text = if state.has_one_key() {
+        "Bestsellers".to_owned()
+    } else {
+        format!("{} slots", format_thousands(cast(cache.capacity)))
     };
     let cell = match state.contents {
         Contents::Fresh(_) => Cell::new(text, layout.entry, CACHE).filled(),

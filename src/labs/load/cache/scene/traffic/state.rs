@@ -91,6 +91,7 @@ fn contents(config: &Config, snapshot: &Snapshot<'_>) -> Contents {
     if config.get(params::PATTERN) != Pattern::HotKey {
         // One short interval has too few reads for a steady ratio.
         let recent = snapshot.recording.recent(world::CACHE, snapshot.at, Micros::from_secs(1));
+        // The cache starts warm, so it shows as all hits until there are reads to measure.
         return Contents::Many(hit_ratio(&recent).unwrap_or(1.0));
     }
 
@@ -103,12 +104,12 @@ fn contents(config: &Config, snapshot: &Snapshot<'_>) -> Contents {
     } else if 2 * count(Counter::ExpiredHits) > hits {
         Contents::Stale
     } else {
-        Contents::Fresh(time_to_live(config, snapshot))
+        Contents::Fresh(time_until_expiration(config, snapshot))
     }
 }
 
 /// Returns how long the hot entry has left, unless it has no TTL, or jitter or writes obscure it.
-fn time_to_live(config: &Config, snapshot: &Snapshot<'_>) -> Option<Micros> {
+fn time_until_expiration(config: &Config, snapshot: &Snapshot<'_>) -> Option<Micros> {
     let ttl = config.get(params::TTL);
     let is_known = ttl > Micros::ZERO
         && config.get(params::WRITES) == 0

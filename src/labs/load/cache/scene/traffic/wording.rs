@@ -38,8 +38,11 @@ pub(super) fn harm(state: &State<'_>) -> Option<String> {
 
 /// Says how old the entry is, or how many reads hit.
 pub(super) fn age(state: &State<'_>) -> Option<(String, Tone)> {
+    if state.cache.fault().is_some() {
+        return Some(("✗ Crashed".to_owned(), Tone::Red));
+    }
+
     let (text, tone) = match state.contents {
-        _ if state.cache.fault().is_some() => ("✗ Crashed".to_owned(), Tone::Red),
         Contents::Fresh(None) => return None,
         Contents::Fresh(Some(left)) => {
             (format!("Expires in {} s", left.0.div_ceil(1_000_000).max(1)), super::CACHE)
@@ -80,7 +83,9 @@ pub(super) fn explanation(state: &State<'_>) -> &'static str {
         match state.config.get(params::ON_WRITE) {
             OnWrite::Ignore => "A write leaves the old value in the cache.",
             OnWrite::Delete => "A slow read put an old value back in the cache.",
-            _ => "A read got a value from before the latest write.",
+            OnWrite::Lease | OnWrite::Through | OnWrite::Behind => {
+                "A read got a value from before the latest write."
+            }
         }
     } else if !state.has_one_key() && is_overloaded {
         "Too many different keys miss at the same time."

@@ -82,15 +82,15 @@ impl Painter<'_> {
     /// Draws the clients that are waiting out their jitter.
     fn delayed_clients(&mut self) {
         let jitter = self.storm.params.jitter;
-        if jitter == Micros::ZERO || self.started() == PHONES {
+        if jitter == Micros::ZERO || self.started_phones() == PHONES {
             return;
         }
 
-        for index in self.started()..PHONES {
+        for index in self.started_phones()..PHONES {
             self.phone(index, self.layout.delayed(index), CLIENT);
         }
 
-        let next = self.layout.delayed(self.started());
+        let next = self.layout.delayed(self.started_phones());
         let radius = next.width() / 2.0;
         let center = self.beside(next).offset(radius, 0.0);
         let remaining = 1.0 - self.storm.at.progress(Micros::ZERO, jitter);
@@ -112,12 +112,12 @@ impl Painter<'_> {
             return self.label("queue/peak", text, queue.center(), Align::Middle, Tone::Gray);
         }
 
-        for (place, index) in (self.online()..self.started()).enumerate() {
-            self.phone(index, self.slot(self.abandoned() + place), CLIENT);
+        for (place, index) in (self.online_phones()..self.started_phones()).enumerate() {
+            self.phone(index, self.slot(self.abandoned_slots() + place), CLIENT);
         }
 
         let text = format!("{} waiting", format_thousands(self.storm.waiting()));
-        let (x, align) = if self.abandoned() > 0 {
+        let (x, align) = if self.abandoned_slots() > 0 {
             (logins.left, Align::Start)
         } else {
             (logins.right, Align::End)
@@ -133,12 +133,12 @@ impl Painter<'_> {
         self.label("survivors/name/0", "Other", name, Align::Middle, Tone::Ink);
         self.label("survivors/name/1", "gateways", self.next_line(name), Align::Middle, Tone::Ink);
 
-        let tone = if self.abandoned() > 0 { Tone::Red } else { CLIENT };
+        let tone = if self.abandoned_slots() > 0 { Tone::Red } else { CLIENT };
         self.scene.add("survivors/logins", Link::arrow(Route::between(queue, survivors), tone));
     }
 
     fn online_clients(&mut self) {
-        let Some(last) = self.online().checked_sub(1) else { return };
+        let Some(last) = self.online_phones().checked_sub(1) else { return };
         for index in 0..=last {
             let bounds = self.layout.online(index);
             self.phone(index, bounds, Tone::Green);
@@ -146,7 +146,7 @@ impl Painter<'_> {
         }
 
         let anchor = self.layout.online(last).left_center().offset(-self.layout.text_gap(), 0.0);
-        if self.abandoned() > 0 {
+        if self.abandoned_slots() > 0 {
             self.label("online", "Got in earlier", anchor, Align::End, Tone::Green);
         } else {
             self.label("online", "Back online", anchor, Align::End, Tone::Green);
@@ -157,7 +157,7 @@ impl Painter<'_> {
 
     /// Draws the logins that nobody is waiting for. They are the oldest, so they are served first.
     fn abandoned_logins(&mut self) {
-        for position in 0..self.abandoned() {
+        for position in 0..self.abandoned_slots() {
             let key = format!("abandoned/{position}");
             let bounds = self.slot(position);
             self.scene.add(&key, Cell::new("", bounds, Tone::Red).dashed());
@@ -176,13 +176,13 @@ impl Painter<'_> {
     fn retry(&mut self) {
         // Clients that are still waiting out their jitter need the same space.
         let Some(timeout) = self.storm.params.login_timeout else { return };
-        if self.started() < PHONES {
+        if self.started_phones() < PHONES {
             return;
         }
 
-        let newest_abandoned = self.abandoned() - 1;
+        let newest_abandoned = self.abandoned_slots() - 1;
         let from = self.slot(newest_abandoned / 2).above(ARROW_GAP);
-        let to = self.slot(newest_abandoned + self.waiting()).above(ARROW_GAP);
+        let to = self.slot(newest_abandoned + self.waiting_phones()).above(ARROW_GAP);
         let height = self.layout.canvas.pick(26.0, 42.0);
         let inset = self.layout.text_gap();
         // The arrowhead must stay clear of the arrow from gateway D.
@@ -209,24 +209,24 @@ impl Painter<'_> {
     }
 
     /// Counts the phones whose clients are all back.
-    fn online(&self) -> usize {
+    fn online_phones(&self) -> usize {
         cast(self.storm.counts.reconnected / CLIENTS_PER_PHONE)
     }
 
     /// Counts the phones with a client that has tried to log in.
-    fn started(&self) -> usize {
+    fn started_phones(&self) -> usize {
         cast(self.storm.counts.first_attempts.div_ceil(CLIENTS_PER_PHONE))
     }
 
     /// Counts the phones in the queue.
-    fn waiting(&self) -> usize {
-        self.started() - self.online()
+    fn waiting_phones(&self) -> usize {
+        self.started_phones() - self.online_phones()
     }
 
     /// Counts the places in the queue that show abandoned logins.
-    fn abandoned(&self) -> usize {
+    fn abandoned_slots(&self) -> usize {
         let places: usize = cast(self.storm.abandoned().div_ceil(CLIENTS_PER_PHONE));
-        places.min(SLOTS_WITH_RETRIES - self.waiting())
+        places.min(SLOTS_WITH_RETRIES - self.waiting_phones())
     }
 
     fn slot(&self, position: usize) -> Rect {

@@ -113,6 +113,19 @@ fn literal(value: ast::Value) -> Result<Typed> {
     })
 }
 
+/// Returns the orderings that satisfy an operator, or `None` if it isn't a comparison.
+fn passing_orderings(operator: &Op) -> Option<Orderings> {
+    match operator {
+        Op::Eq => Some(&[Equal]),
+        Op::NotEq => Some(&[Less, Greater]),
+        Op::Lt => Some(&[Less]),
+        Op::LtEq => Some(&[Less, Equal]),
+        Op::Gt => Some(&[Greater]),
+        Op::GtEq => Some(&[Greater, Equal]),
+        _ => None,
+    }
+}
+
 fn arithmetic(operator: Operator, a: Typed, b: Typed) -> Result<Typed> {
     let (operands, kind) = unify(vec![a, b])?;
     match (kind, operands.try_into()) {
@@ -264,16 +277,7 @@ impl Binder<'_> {
     }
 
     fn binary(&mut self, left: Expr, operator: &Op, right: Expr) -> Result<Typed> {
-        let orderings: Orderings = match operator {
-            Op::Eq => &[Equal],
-            Op::NotEq => &[Less, Greater],
-            Op::Lt => &[Less],
-            Op::LtEq => &[Less, Equal],
-            Op::Gt => &[Greater],
-            Op::GtEq => &[Greater, Equal],
-            _ => &[],
-        };
-        if !orderings.is_empty() {
+        if let Some(orderings) = passing_orderings(operator) {
             return Ok(boolean(self.compare(left, vec![(orderings, right)], Quantifier::All)?));
         }
 
