@@ -73,7 +73,7 @@ fn walkthrough_simulations_hold_on_their_own_seed_and_another() {
         {
             let (comparison, surprises) = simulations.compare(id, seed).unwrap();
             assert_eq!(surprises, [""; 0], "{path} on seed {seed}");
-            for (_, diagram) in comparison.open() {
+            for (_, diagram) in comparison.open().unwrap() {
                 assert_eq!(
                     Layout::new(diagram, Format::Tall, Detail::Live).size.0,
                     360.0,

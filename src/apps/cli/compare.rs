@@ -34,7 +34,7 @@ pub fn command(args: Args) -> Result<CommandOutput, CliError> {
         is_wrong |= !surprises.is_empty();
     }
 
-    Ok(CommandOutput::text(text).with_code(is_wrong.into()))
+    Ok(CommandOutput::text(text).failed_if(is_wrong))
 }
 
 /// Formats a table with a row for each target and a column for each design.

@@ -60,7 +60,7 @@ pub fn command(args: Args) -> Result<CommandOutput, CliError> {
     Ok(if args.json {
         json_output(&run, limits, search.as_ref(), seconds)
     } else {
-        text_output(&run, limits, search.as_ref(), seconds)
+        text_output(&run, args.property.as_deref(), limits, search.as_ref(), seconds)
     })
 }
 
@@ -127,8 +127,10 @@ impl LimitOverrides {
     }
 }
 
+/// Describes a finished search. `property` is the only invariant that it checked, if one was named.
 fn text_output(
     run: &Run,
+    property: Option<&str>,
     limits: Limits,
     search: &dyn DynModelChecker,
     seconds: f64,
@@ -137,7 +139,7 @@ fn text_output(
         "{}: {} distinct states, depth {}, {seconds:.2} s\n",
         run.lab.id,
         search.states(),
-        search.depth() + 1
+        levels(search)
     );
 
     // Writing to a `String` can't fail.
@@ -150,16 +152,32 @@ fn text_output(
             found.description,
             link::encode(&found.run)
         ),
-        CheckStatus::Inconclusive => writeln!(
+        CheckStatus::Inconclusive if search.states() >= limits.states => writeln!(
             text,
             "state limit reached; no violation is possible within {} steps; \
              raise --states to search further ({})",
             search.covered_depth(),
             format_limits(limits)
         ),
-        _ => writeln!(text, "all invariants hold in every state ({})", format_limits(limits)),
+        CheckStatus::Inconclusive | CheckStatus::Searching => writeln!(
+            text,
+            "the search is incomplete, and confirmed no violation ({})",
+            format_limits(limits)
+        ),
+        CheckStatus::Holds => {
+            let claim = match property {
+                Some(id) => format!("{id} holds"),
+                None => "all invariants hold".to_owned(),
+            };
+            writeln!(text, "{claim} in every state ({})", format_limits(limits))
+        }
     };
     CommandOutput::text(text)
+}
+
+/// Returns the search's depth as TLC reports it, with the initial state as level 1.
+fn levels(search: &dyn DynModelChecker) -> usize {
+    search.depth() + 1
 }
 
 fn format_limits(limits: Limits) -> String {
@@ -190,15 +208,15 @@ fn json_output(
                 "link": link::encode(&found.run),
             })),
         ),
-        CheckStatus::Inconclusive => ("inconclusive", None),
-        _ => ("holds", None),
+        CheckStatus::Inconclusive | CheckStatus::Searching => ("inconclusive", None),
+        CheckStatus::Holds => ("holds", None),
     };
 
     let report = json!({
         "protocol": run.lab.id,
         "from": link::encode(run),
         "states": search.states(),
-        "depth": search.depth() + 1,
+        "depth": levels(search),
         "covered": search.covered_depth(),
         "outcome": outcome,
         "violation": violation,

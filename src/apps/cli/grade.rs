@@ -56,6 +56,13 @@ pub fn command(args: Args) -> Result<CommandOutput, CliError> {
         submitted = Some((name, design));
     }
 
+    if let Some(id) = &args.stage
+        && challenge.stages.iter().all(|stage| stage.id != *id)
+    {
+        let known = challenge.stages.iter().map(|stage| stage.id.as_str());
+        return Err(CliError::unknown("stage", id, known));
+    }
+
     let mut outcomes = Vec::new();
     for (index, stage) in challenge.stages.iter().enumerate() {
         if args.stage.as_ref().is_some_and(|id| *id != stage.id) {
@@ -83,20 +90,13 @@ pub fn command(args: Args) -> Result<CommandOutput, CliError> {
         }
     }
 
-    if let Some(id) = &args.stage
-        && outcomes.is_empty()
-    {
-        let known = challenge.stages.iter().map(|stage| stage.id.as_str());
-        return Err(CliError::unknown("stage", id, known));
-    }
-
     let output = if args.json {
         CommandOutput::json(&outcomes)?
     } else {
         CommandOutput::text(outcomes.iter().map(render).collect::<Vec<_>>().join("\n"))
     };
     let has_failure = outcomes.iter().any(|outcome| !outcome.passed);
-    Ok(output.with_code(has_failure.into()))
+    Ok(output.failed_if(has_failure))
 }
 
 /// Returns whether two failures have the same explanation, or the same topic and remedies.

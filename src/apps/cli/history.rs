@@ -246,6 +246,7 @@ fn explain_refutation<M: EdnNotation>(
     refutation: &Counterexample<M::State>,
 ) -> String {
     let mut text = String::new();
+    // The checker took its indexes from `operations`, so every lookup succeeds.
     let describe = |index: usize| {
         let operation = operations.get(index).map(format_operation::<M>);
         format!("#{} {}", index + 1, operation.unwrap_or_default())

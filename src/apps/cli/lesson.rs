@@ -4,7 +4,7 @@ use hb_service_sim::parse_toml;
 use hb_sim::lesson::Lesson;
 
 use crate::input::read_text;
-use crate::output::{CliError, CommandOutput};
+use crate::output::{CliError, CommandOutput, warn};
 use crate::table::indented;
 
 /// Run a lesson's steps, and check what they claim
@@ -29,6 +29,10 @@ pub fn command(args: Args) -> Result<CommandOutput, CliError> {
 
     let problems = lesson.check(lab);
     let output = if args.json {
+        // The JSON has no field for problems, so they go to standard error.
+        for problem in &problems {
+            warn(&format!("{}: {problem}", args.file));
+        }
         CommandOutput::json(&lesson)?
     } else {
         let steps = (1..).zip(&lesson.steps).map(|(number, step)| {
@@ -37,5 +41,5 @@ pub fn command(args: Args) -> Result<CommandOutput, CliError> {
         let errors = problems.iter().map(|problem| format!("error: {problem}\n"));
         CommandOutput::text(steps.chain(errors).collect())
     };
-    Ok(output.with_code((!problems.is_empty()).into()))
+    Ok(output.failed_if(!problems.is_empty()))
 }

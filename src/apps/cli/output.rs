@@ -28,6 +28,11 @@ impl CommandOutput {
             .map_err(|error| CliError(format!("cannot serialize the output as JSON: {error}")))
     }
 
+    /// Sets the exit code to 1 if what the command checked has failed, and to 0 otherwise.
+    pub fn failed_if(self, has_failed: bool) -> Self {
+        self.with_code(has_failed.into())
+    }
+
     /// Sets the exit code.
     pub fn with_code(self, code: u8) -> Self {
         Self { code, ..self }

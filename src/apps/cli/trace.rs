@@ -36,12 +36,12 @@ pub fn command(args: Args) -> Result<CommandOutput, CliError> {
         text.push('\n');
     }
 
-    let history = (run.lab.engine.history)(&run);
-    let summary = RunSummary::at(run.lab, &*history, history.end());
-    if format == Format::Text
-        && let Some(status) = summary.status
-    {
-        text += &format!("Outcome: {status}\n");
+    if format == Format::Text {
+        let history = (run.lab.engine.history)(&run);
+        let summary = RunSummary::at(run.lab, &*history, history.end());
+        if let Some(status) = summary.status {
+            text += &format!("Outcome: {status}\n");
+        }
     }
     Ok(CommandOutput::text(text))
 }

@@ -25,7 +25,7 @@ pub fn check() -> Result<(), String> {
 /// Prints a table of per-chapter statistics.
 fn print_stats(book: &Book) {
     println!(
-        "{:32}{:>7}{:>11}{:>8}{:>8}{:>9}{:>9}{:>10}{:>9}",
+        "{:32}{:>7}{:>11}{:>8}{:>8}{:>11}{:>9}{:>10}{:>9}",
         "chapter",
         "words",
         "essential",
@@ -44,7 +44,7 @@ fn print_stats(book: &Book) {
         let exercises = count(chapter, |segment| matches!(segment, Segment::Exercise(_)));
 
         println!(
-            "{:32}{:>7}{:>11}{:>8}{:>8}{:>9}{:>9}{:>10}{:>9}",
+            "{:32}{:>7}{:>11}{:>8}{:>8}{:>11}{:>9}{:>10}{:>9}",
             chapter.card.slug,
             chapter.words,
             format!("{}%", 100 * chapter.essential_words / chapter.words.max(1)),

@@ -12,10 +12,10 @@ use cargo_metadata::{DependencyKind, Metadata, MetadataCommand, Package, Target}
 pub struct Dependency {
     /// The package name.
     pub name: String,
-    /// The package version.
+    /// The package version, which is empty if it is unknown. It is only displayed.
     pub version: String,
-    /// The declared SPDX license expression, such as `MIT OR Apache-2.0`.
-    pub license: String,
+    /// The declared SPDX license expression, such as `MIT OR Apache-2.0`, if there is one.
+    pub license: Option<String>,
     /// The URL of the repository, home page, or documentation.
     pub url: String,
     /// The declared authors.
@@ -34,8 +34,10 @@ pub fn shipped() -> Result<Vec<Dependency>, String> {
         .or_else(|_| metadata(&[]))
         .map_err(|error| format!("could not list the dependencies: {error}"))?;
 
-    let mut dependencies =
-        runtime_packages(&metadata).map(read_package).collect::<Result<Vec<_>, _>>()?;
+    let mut dependencies = runtime_packages(&metadata)?
+        .into_iter()
+        .map(read_package)
+        .collect::<Result<Vec<_>, _>>()?;
     dependencies.push(std_library());
     dependencies.sort_by(|a, b| (&a.name, &a.version).cmp(&(&b.name, &b.version)));
     Ok(dependencies)
@@ -63,13 +65,18 @@ fn read_npm_packages(dir: &Path) -> io::Result<Vec<Dependency>> {
 fn read_npm_package(folder: &Path) -> io::Result<Dependency> {
     let manifest: serde_json::Value =
         serde_json::from_slice(&fs::read(folder.join("package.json"))?)?;
-    let field = |key: &str| manifest[key].as_str().unwrap_or_default().to_owned();
+    let field = |key: &str| manifest[key].as_str().map(str::to_owned);
+    let required = |key: &str| {
+        field(key).ok_or_else(|| {
+            io::Error::other(format!("the package.json in {} has no {key}", folder.display()))
+        })
+    };
 
-    let name = field("name");
+    let name = required("name")?;
     Ok(Dependency {
         url: format!("https://www.npmjs.com/package/{name}"),
         name,
-        version: field("version"),
+        version: required("version")?,
         license: field("license"),
         authors: Vec::new(),
         license_texts: license_files(folder)?,
@@ -80,7 +87,7 @@ fn read_npm_package(folder: &Path) -> io::Result<Dependency> {
 fn quickjs() -> Dependency {
     Dependency {
         name: "QuickJS, in quickjs-wasi".to_owned(),
-        license: "MIT".to_owned(),
+        license: Some("MIT".to_owned()),
         url: "https://github.com/quickjs-ng/quickjs".to_owned(),
         authors: ["Fabrice Bellard", "Charlie Gordon", "Ben Noordhuis", "Saúl Ibarra Corretgé"]
             .map(str::to_owned)
@@ -97,7 +104,7 @@ fn std_library() -> Dependency {
     Dependency {
         name: "std, Rust’s standard library".to_owned(),
         version: version.split(' ').nth(1).unwrap_or_default().to_owned(),
-        license: "MIT OR Apache-2.0".to_owned(),
+        license: Some("MIT OR Apache-2.0".to_owned()),
         url: "https://github.com/rust-lang/rust".to_owned(),
         authors: vec!["The Rust Project contributors".to_owned()],
         license_texts: Vec::new(),
@@ -118,24 +125,26 @@ fn metadata(extra_options: &[&str]) -> cargo_metadata::Result<Metadata> {
 }
 
 /// Returns the third-party packages that are linked into the root package.
-fn runtime_packages(metadata: &Metadata) -> impl Iterator<Item = &Package> {
+fn runtime_packages(metadata: &Metadata) -> Result<Vec<&Package>, String> {
+    let graph = metadata.resolve.as_ref().ok_or("cargo metadata listed no dependency graph")?;
+    let root = graph.root.as_ref().ok_or("cargo metadata named no root package")?;
+
     let mut seen = BTreeSet::new();
-    if let Some(graph) = &metadata.resolve {
-        let mut stack = Vec::from_iter(&graph.root);
-        while let Some(id) = stack.pop() {
-            if metadata[id].targets.iter().any(Target::is_proc_macro) || !seen.insert(id) {
-                continue;
-            }
-            for dep in &graph[id].deps {
-                let mut kinds = dep.dep_kinds.iter();
-                if kinds.any(|info| info.kind == DependencyKind::Normal) {
-                    stack.push(&dep.pkg);
-                }
+    let mut stack = vec![root];
+    while let Some(id) = stack.pop() {
+        if metadata[id].targets.iter().any(Target::is_proc_macro) || !seen.insert(id) {
+            continue;
+        }
+        for dep in &graph[id].deps {
+            let mut kinds = dep.dep_kinds.iter();
+            if kinds.any(|info| info.kind == DependencyKind::Normal) {
+                stack.push(&dep.pkg);
             }
         }
     }
 
-    seen.into_iter().filter(|id| !metadata.workspace_members.contains(id)).map(|id| &metadata[id])
+    let third_party = seen.into_iter().filter(|id| !metadata.workspace_members.contains(id));
+    Ok(third_party.map(|id| &metadata[id]).collect())
 }
 
 fn read_package(package: &Package) -> Result<Dependency, String> {
@@ -145,7 +154,7 @@ fn read_package(package: &Package) -> Result<Dependency, String> {
     Ok(Dependency {
         name: name.to_string(),
         version: version.to_string(),
-        license: package.license.clone().unwrap_or_default(),
+        license: package.license.clone(),
         url: url.cloned().unwrap_or_else(|| format!("https://docs.rs/{name}/{version}")),
         authors: package.authors.clone(),
         license_texts: license_files(package.manifest_path.with_file_name("").as_std_path())

@@ -128,6 +128,7 @@ impl RenderCache {
         par_try_for_each(book.walkthroughs.iter_mut(), |walkthrough| {
             let url = walkthrough.url();
             let slug = &walkthrough.page.card.slug;
+            // `walkthroughs::validate` ensures that a text without a file shows no simulations.
             let file = walkthrough.simulations.as_deref().unwrap_or_default();
 
             for segment in &mut walkthrough.segments {

@@ -80,11 +80,12 @@ pub fn page(libraries: &[Dependency]) -> Result<String, String> {
 }
 
 fn row(library: &Dependency, texts: &mut LicenseTexts) -> Result<String, String> {
-    let licenses = applicable_licenses(library).ok_or_else(|| {
-        format!(
-            "{} uses license {:?}, which is not listed in licenses.rs and deny.toml",
-            library.name, library.license
-        )
+    let licenses = applicable_licenses(library).ok_or_else(|| match &library.license {
+        Some(license) => format!(
+            "{} uses license {license:?}, which is not listed in licenses.rs and deny.toml",
+            library.name
+        ),
+        None => format!("{} declares no license, and has no known license text", library.name),
     })?;
 
     let mut notices = Vec::new();
@@ -111,9 +112,10 @@ fn row(library: &Dependency, texts: &mut LicenseTexts) -> Result<String, String>
 /// Returns the licenses a library is used under. If it declares none, the license is detected from
 /// its license files.
 fn applicable_licenses(library: &Dependency) -> Option<Vec<&'static str>> {
-    if !library.license.is_empty() {
-        return choose_licenses(&library.license);
+    if let Some(expression) = &library.license {
+        return choose_licenses(expression);
     }
+
     let has_text = |known: &&KnownLicense| {
         library.license_texts.iter().any(|text| normalize(text).contains(known.marker))
     };
@@ -133,7 +135,7 @@ fn choose_licenses(expression: &str) -> Option<Vec<&'static str>> {
 /// Returns the copyright lines and the text of a library's license.
 fn license_text(library: &Dependency, id: &str) -> Result<(Vec<String>, String), String> {
     let known = KNOWN_LICENSES.iter().find(|known| known.id == id);
-    let marker = known.map_or(id, |known| known.marker);
+    let marker = known.ok_or_else(|| format!("{id} is not listed in licenses.rs"))?.marker;
     let packaged = library.license_texts.iter().find(|text| normalize(text).contains(marker));
 
     match packaged {
@@ -163,8 +165,8 @@ fn default_copyright(library: &Dependency) -> Vec<String> {
 /// Splits an MIT license into its copyright lines and its body, dropping the title, so that
 /// identical bodies can be deduplicated.
 fn split_copyright(text: &str) -> (Vec<String>, String) {
-    // Any other license is all body.
-    let start = text.to_lowercase().find("permission is hereby granted").unwrap_or_default();
+    // Only ASCII case folding keeps byte offsets. If the phrase is wrapped, the text is all body.
+    let start = text.to_ascii_lowercase().find("permission is hereby granted").unwrap_or_default();
     let (before, body) = text.split_at(start);
     let copyright = before
         .lines()
@@ -233,7 +235,7 @@ mod tests {
         Dependency {
             name: name.to_owned(),
             version: "1.2.3".to_owned(),
-            license: license.to_owned(),
+            license: Some(license.to_owned()),
             url: "https://example.org/".to_owned(),
             authors: vec!["A. Author".to_owned()],
             license_texts: texts.iter().map(|&text| text.to_owned()).collect(),
@@ -289,7 +291,11 @@ mod tests {
 
     #[test]
     fn detects_undeclared_license_from_text() {
-        let page = page(&[library("bare", "", &[&mit("Copyright (c) 2023 Them")])]).unwrap();
+        let text = mit("Copyright (c) 2023 Them");
+        let undeclared = Dependency { license: None, ..library("bare", "MIT", &[&text]) };
+
+        let page = page(&[undeclared]).unwrap();
+
         assert!(page.contains("Copyright (c) 2023 Them"), "{page}");
     }
 

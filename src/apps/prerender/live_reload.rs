@@ -71,6 +71,7 @@ fn rebuild(
     let book = build(files)?;
     let pages = site.prepare(&book)?;
 
+    // If the book is the same, it is the CSS that changed.
     pages.write_changed(previous.filter(|previous| **previous != book))?;
     timer.lap("changed pages");
 

@@ -160,6 +160,9 @@ mod tests {
         number: 2,
     };
 
+    /// A baseline at or below this one leaves too little space above the motif, in pixels.
+    const TEXT_BOTTOM: u32 = 460;
+
     #[test]
     fn svg_contains_all_text() {
         let svg = CARD.svg();
@@ -188,7 +191,7 @@ mod tests {
                 + TITLE_LINE_HEIGHT * title
                 + QUESTION_GAP
                 + QUESTION_LINE_HEIGHT * question;
-            assert!(end < 460, "{}: the text ends at {end}", chapter.card.slug);
+            assert!(end < TEXT_BOTTOM, "{}: the text ends at {end}", chapter.card.slug);
         }
     }
 

@@ -98,7 +98,9 @@ impl<'a> Site<'a> {
                 let linked = link_bundles(&mut shell, dir)?;
                 (shell, Some(linked))
             }
-            (Err(_), BuildMode::Dev) => (text_only::shell()?, None),
+            (Err(error), BuildMode::Dev) if error.kind() == std::io::ErrorKind::NotFound => {
+                (text_only::shell()?, None)
+            }
             (Err(error), _) => {
                 return Err(format!("the built index.html could not be read: {error}"));
             }

@@ -1,6 +1,8 @@
 //! The site's optional public URL, and the output that uses it: canonical links, link previews, and
 //! the sitemap.
 
+use std::env::VarError;
+
 use hb_pages::head::PageMeta;
 
 use crate::document::escape;
@@ -21,7 +23,8 @@ impl SiteUrl {
     pub fn from_env() -> Result<Option<Self>, String> {
         match std::env::var(ENV_VAR) {
             Ok(text) if !text.trim().is_empty() => Self::parse(text.trim()).map(Some),
-            _ => Ok(None),
+            Ok(_) | Err(VarError::NotPresent) => Ok(None),
+            Err(VarError::NotUnicode(_)) => Err(format!("{ENV_VAR} is not valid Unicode")),
         }
     }
 

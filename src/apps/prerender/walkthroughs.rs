@@ -68,10 +68,14 @@ pub fn build_url(walkthrough: &Walkthrough) -> Option<String> {
     challenge.or_else(|| Some(sandbox_url(&starter(walkthrough)?)))
 }
 
-/// Returns the simplest design, encoded as in a link, unless the problem has a challenge.
+/// Returns the simplest design, encoded as in a link, if there is one and it fits in a link.
 fn starter(walkthrough: &Walkthrough) -> Option<String> {
-    let file = walkthrough.simulations.as_ref().filter(|_| walkthrough.challenge.is_none())?;
-    link::encode(&Simulations::from_toml(file).ok()?.starting_point()?, 0).ok()
+    let file = walkthrough.simulations.as_ref()?;
+    // `validate` has already reported a file that doesn't parse.
+    let simulations = Simulations::from_toml(file).ok()?;
+
+    let first_stage = 0;
+    link::encode(&simulations.starting_point()?, first_stage).ok()
 }
 
 /// Renders everything between the page's header and its link to the next activity.

@@ -64,14 +64,14 @@ impl Worker {
             result = fetch_index(RequestCache::Reload).await;
         }
 
-        let report = match result {
+        let response = match result {
             Ok(index) => {
                 self.index.replace(Some(index));
                 SearchResponse::Loaded
             }
             Err(error) => SearchResponse::Failed(error),
         };
-        self.post(&report);
+        self.post(&response);
     }
 
     /// Fetches a file relative to the site root, where the worker's script is.
@@ -89,8 +89,8 @@ impl Worker {
         text.as_string()
     }
 
-    fn post(&self, report: &SearchResponse) {
+    fn post(&self, response: &SearchResponse) {
         // This only fails for values that can't be cloned, and strings always can.
-        let _ = self.scope.post_message(&JsValue::from_str(&report.to_json()));
+        let _ = self.scope.post_message(&JsValue::from_str(&response.to_json()));
     }
 }

@@ -46,7 +46,7 @@ macro_rules! split_labs {
 
         /// Loads the lab with this ID, such as `clock-skew`. Returns `None` if it is unknown or
         /// fails to load.
-        async fn lab(name: &str) -> Option<&'static Lab> {
+        async fn load_lab(name: &str) -> Option<&'static Lab> {
             match name.replace('-', "_").as_str() {
                 $(stringify!($lab) => split::$lab().await.ok(),)+
                 _ => None,
@@ -90,7 +90,7 @@ fn main() {
     let scope: DedicatedWorkerGlobalScope = js_sys::global().unchecked_into();
     spawn_local(async move {
         // The chunk loader reports load failures to the page.
-        if let Some(lab) = lab(&scope.name()).await {
+        if let Some(lab) = load_lab(&scope.name()).await {
             start(scope, lab);
         } else if let Some(task) = load_task(&scope.name()).await {
             serve(&scope, task);

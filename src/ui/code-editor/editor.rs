@@ -8,11 +8,13 @@ use leptos::prelude::*;
 use crate::EDITOR_ELEMENT;
 use crate::workspace::Workspace;
 
-/// Returns the `value` of an event's target.
-fn value(event: &web_sys::Event) -> String {
+/// Takes the `value` of an event's target as the new code. Without one, the code stays as it is.
+fn on_input(workspace: Workspace, event: &web_sys::Event) {
     let value =
         event.target().and_then(|target| js_sys::Reflect::get(&target, &"value".into()).ok());
-    value.and_then(|value| value.as_string()).unwrap_or_default()
+    if let Some(code) = value.and_then(|value| value.as_string()) {
+        workspace.edit(code);
+    }
 }
 
 /// Renders the text area, and then the editor once its script has loaded.
@@ -44,7 +46,7 @@ fn code_mirror(workspace: Workspace) -> AnyView {
     custom(EDITOR_ELEMENT)
         .prop("value", workspace.code)
         .attr("error-line", error_line)
-        .on(ev::input, move |event| workspace.edit(value(&event)))
+        .on(ev::input, move |event| on_input(workspace, &event))
         .on(Custom::<web_sys::Event>::new("run"), move |_| workspace.run_tests())
         .into_any()
 }
@@ -58,7 +60,7 @@ fn text_area(workspace: Workspace) -> AnyView {
             autocapitalize="off"
             readonly=move || !workspace.is_hydrated.get()
             prop:value=code
-            on:input=move |event| workspace.edit(value(&event))
+            on:input=move |event| on_input(workspace, &event)
         >
             {code.get_untracked()}
         </textarea>

@@ -101,6 +101,7 @@ pub fn view(counterexample: &Counterexample) -> AnyView {
     };
     let steps: Vec<_> = events.iter().map(step).collect();
 
+    // A step has only numbers, text, and flags, so serializing it can't fail.
     let input = serde_json::to_string(&steps).unwrap_or_default();
     let playback = Player::<Replay>::open("").playback;
     playback.load(Run::new(&LAB).with_recording(&input));
@@ -126,11 +127,29 @@ pub fn view(counterexample: &Counterexample) -> AnyView {
     .into_any()
 }
 
+/// The events that the list shows.
+#[derive(Clone, Copy)]
+enum Filter {
+    All,
+    Logs,
+    Lane(usize),
+}
+
+impl Filter {
+    /// Reads the value of a menu option, or returns `None` if the menu has no such value.
+    fn parse(value: &str) -> Option<Self> {
+        match value {
+            "" => Some(Self::All),
+            LOGS_ONLY => Some(Self::Logs),
+            lane => lane.parse().ok().map(Self::Lane),
+        }
+    }
+}
+
 /// An event in the list below the player.
 #[derive(Clone)]
 struct Row {
-    /// The index of its lane, as the filter spells it.
-    lane: String,
+    lane: usize,
     is_log: bool,
     step: Step,
 }
@@ -138,11 +157,15 @@ struct Row {
 impl Row {
     fn new(event: &Event, step: Step) -> Self {
         let is_log = matches!(event.kind, EventKind::Logged(_));
-        Self { lane: event.lane.to_string(), is_log, step }
+        Self { lane: event.lane, is_log, step }
     }
 
-    fn matches(&self, filter: &str) -> bool {
-        filter.is_empty() || filter == self.lane || (filter == LOGS_ONLY && self.is_log)
+    fn matches(&self, filter: Filter) -> bool {
+        match filter {
+            Filter::All => true,
+            Filter::Logs => self.is_log,
+            Filter::Lane(lane) => lane == self.lane,
+        }
     }
 }
 
@@ -153,16 +176,22 @@ fn event_list(
     events: &[&Event],
     steps: Vec<Step>,
 ) -> impl IntoView + use<> {
-    let filter = RwSignal::new(String::new());
+    let filter = RwSignal::new(Filter::All);
+    let on_change = move |event: leptos::ev::Event| {
+        if let Some(selected) = Filter::parse(&event_target_value(&event)) {
+            filter.set(selected);
+        }
+    };
+
     let rows: Vec<_> =
         events.iter().zip(steps).map(|(event, step)| Row::new(event, step)).collect();
     let rows = StoredValue::new(rows);
 
     let shown = move || {
         let rows = rows.read_value();
-        let filter = filter.read();
+        let filter = filter.get();
         let played = 0..playback.event_count().min(rows.len());
-        let matching = played.filter(|&index| rows[index].matches(filter.as_str()));
+        let matching = played.filter(|&index| rows[index].matches(filter));
 
         let mut latest: Vec<_> = matching.rev().take(MAX_LISTED).collect();
         latest.reverse();
@@ -188,7 +217,7 @@ fn event_list(
     view! {
         <label class="code-filter">
             "Events and logs"
-            <select data-set="filter" on:change=move |event| filter.set(event_target_value(&event))>
+            <select data-set="filter" on:change=on_change>
                 <option value="">"All"</option>
                 <option value=LOGS_ONLY>"Only console.log"</option>
                 {lanes}

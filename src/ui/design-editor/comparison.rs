@@ -13,6 +13,7 @@ use hb_service_views::{Recording, Setup};
 use hb_sim::Micros;
 use leptos::prelude::*;
 
+use crate::mount::failure_notice;
 use crate::playhead::{self, Playhead};
 use crate::results::widgets::{live, mark, tone};
 
@@ -52,9 +53,10 @@ impl Tab {
 
 /// Renders the table of results, and below it a player for the selected design.
 pub fn view(comparison: Comparison) -> AnyView {
+    let Ok(opened) = comparison.open() else { return failure_notice() };
+
     let mut tabs = Vec::new();
-    for ((experiment, diagram), compared) in comparison.open().into_iter().zip(&comparison.designs)
-    {
+    for ((experiment, diagram), compared) in opened.into_iter().zip(&comparison.designs) {
         tabs.push(Shared::new(Tab::new(experiment, diagram, compared)));
     }
     let fits = tabs.iter().filter_map(|tab| Fit::of(&tab.diagram, Detail::Live));
@@ -164,17 +166,23 @@ fn rest_at(at: Micros, playhead: Playhead, playing: RwSignal<bool>) {
     });
 }
 
+/// Renders one design's result for a target. A missing one keeps its cell, so the columns line up.
+fn cell(result: Option<&Measurement>) -> Shape {
+    let Some(Measurement { value, is_met, .. }) = result else {
+        return html! { <td>{mark(Status::NotChecked)}</td> };
+    };
+
+    let status = if *is_met { Status::Passed } else { Status::Failed };
+    html! { <td data-tone={tone(status)}>{mark(status)}{value.clone()}</td> }
+}
+
 /// Lists the results, with a row for each target and a column for each design.
 fn table(comparison: &Comparison) -> Shape {
     let designs = &comparison.designs;
     let titles = designs.iter().map(|design| html! { <th scope="col">{design.title.clone()}</th> });
 
     let rows = comparison.targets.iter().enumerate().map(|(index, (label, target))| {
-        let results = designs.iter().filter_map(|design| design.results.get(index));
-        let cells = results.map(|Measurement { value, is_met, .. }| {
-            let status = if *is_met { Status::Passed } else { Status::Failed };
-            html! { <td data-tone={tone(status)}>{mark(status)}{value.clone()}</td> }
-        });
+        let cells = designs.iter().map(|design| cell(design.results.get(index)));
         html! {
             <tr>
                 <th scope="row">{label.clone()}<small>{format!("Target: {target}")}</small></th>

@@ -84,7 +84,7 @@ fn keyed<T: Clone + PartialEq + Send + Sync + 'static>(
         });
         row(row_id, item)
     };
-    view! { <For each=move || entries.get() key=|entry| entry.0.clone() children /> }.into_any()
+    view! { <For each=move || entries.get() key=|(id, _)| id.clone() children /> }.into_any()
 }
 
 /// Renders the panel's title and note, with the buttons that leave it.
@@ -156,22 +156,38 @@ fn section(editor: Editor, prefix: String, section: Memo<Section>) -> AnyView {
     view.into_any()
 }
 
-/// Renders one item. A row's key includes its kind, so `item` always has the same variant.
+/// The text in a row.
+#[derive(Clone, PartialEq, Eq)]
+struct RowText {
+    label: String,
+    /// The help, value, or reason that goes with the label.
+    detail: String,
+}
+
+impl RowText {
+    fn of(item: Item) -> Self {
+        let (label, detail) = match item {
+            Item::Setting(setting) => (setting.label, setting.help.to_owned()),
+            Item::Fact(label, detail) | Item::Button { label, detail, .. } => (label, detail),
+            Item::Refusal { label, reason } => (label, reason),
+            Item::Name(name) => ("Name".to_owned(), name),
+        };
+        Self { label, detail }
+    }
+}
+
+/// Renders one item. A row's key includes its kind, so `item` always has the same variant, and the
+/// fallbacks to its initial value are never used.
 fn row(editor: Editor, id: String, item: Memo<Item>) -> AnyView {
-    let text = Memo::new(move |_| match item.get() {
-        Item::Setting(setting) => (setting.label, setting.help.to_owned()),
-        Item::Fact(label, detail) | Item::Button { label, detail, .. } => (label, detail),
-        Item::Refusal { label, reason } => (label, reason),
-        Item::Name(name) => ("Name".to_owned(), name),
-    });
-    let label = Signal::derive(move || text.get().0);
-    let detail = Signal::derive(move || text.get().1);
+    let text = Memo::new(move |_| RowText::of(item.get()));
+    let label = Signal::derive(move || text.get().label);
+    let detail = Signal::derive(move || text.get().detail);
 
     match item.get_untracked() {
-        Item::Setting(_) => {
+        Item::Setting(initial) => {
             let setting = Memo::new(move |_| match item.get() {
                 Item::Setting(setting) => setting,
-                _ => Setting::default(),
+                _ => initial.clone(),
             });
             field(&id, label, detail, control(editor, &id, setting))
         }
@@ -192,10 +208,10 @@ fn row(editor: Editor, id: String, item: Memo<Item>) -> AnyView {
         }
         .into_any(),
         Item::Name(_) => name_field(editor, &id, label, detail),
-        Item::Button { .. } => {
+        Item::Button { command: initial, .. } => {
             let command = Memo::new(move |_| match item.get() {
                 Item::Button { command, .. } => command,
-                _ => Command::Open(Selection::Overview),
+                _ => initial.clone(),
             });
             button(editor, label, detail, command)
         }
@@ -364,6 +380,11 @@ fn button(
         Command::Apply(_) => "insert",
     };
 
+    // A read-only design can be browsed, but not through the panels that add to it.
+    let is_browsing = move || match &*command.read() {
+        Command::Open(target) => !matches!(target, Selection::Catalog | Selection::Endpoint(_)),
+        Command::Choose(_) | Command::Apply(_) => false,
+    };
     let is_chosen = move || match &*command.read() {
         Command::Choose(selection) => Some((*selection == *editor.selection.read()).to_string()),
         _ => None,
@@ -376,7 +397,7 @@ fn button(
             aria-pressed=is_chosen
             data-kind=kind
             data-label=label
-            disabled=move || editor.is_read_only() && kind() != "open"
+            disabled=move || editor.is_read_only() && !is_browsing()
             on:click=move |_| run_command(editor, command.get())
         >
             <span>{label}</span>

@@ -51,6 +51,7 @@ pub fn view(editor: Editor) -> AnyView {
             return Vec::new();
         }
         button_attributes(diagram, part, &selection.read(), &bypasses.read_untracked())
+            .unwrap_or_default()
     };
     let on_press = Callback::new(move |button: Option<web_sys::Element>| {
         if let Some(pressed) = button.as_ref().and_then(button_selection) {
@@ -110,25 +111,25 @@ fn culprit_note(load: &Load) -> Option<Note> {
     Some(Note::alarm(if is_overloaded { "Bottleneck" } else { "Problem here" }))
 }
 
-/// Returns the attributes that make a part a button, or none if the part has no settings.
+/// Returns the attributes that make a part a button, or `None` if the part has no settings.
 fn button_attributes(
     diagram: &Diagram,
     part: Part,
     selection: &Selection,
     bypasses: &[(String, String)],
-) -> Vec<(&'static str, String)> {
+) -> Option<Vec<(&'static str, String)>> {
     let (mut attributes, is_selected) = match part {
-        Part::Instance(..) => return Vec::new(),
+        Part::Instance(..) => return None,
         Part::Component(index) => {
-            let name = &diagram.components[index].name;
+            let name = &diagram.components.get(index)?.name;
             (vec![(COMPONENT_ATTR, name.clone())], selection.component() == Some(name))
         }
         Part::Connection(index) => {
-            let Connection { from, to, .. } = &diagram.connections[index];
+            let Connection { from, to, .. } = diagram.connections.get(index)?;
 
             // No step makes the call around a cache that fails open, so it has no settings.
             if bypasses.iter().any(|(caller, callee)| caller == from && callee == to) {
-                return Vec::new();
+                return None;
             }
 
             let is_selected = *selection == Selection::Connection(from.clone(), to.clone());
@@ -139,7 +140,7 @@ fn button_attributes(
     if is_selected {
         attributes.push(("aria-current", "true".to_owned()));
     }
-    attributes
+    Some(attributes)
 }
 
 /// Returns what a button selects, from the attributes that [`button_attributes`] gave it.

@@ -46,7 +46,8 @@ pub fn view(start: &str) -> AnyView {
     shell::view(editor, slots)
 }
 
-fn failure_notice() -> AnyView {
+/// Tells the reader that the data embedded in the page can't be read.
+pub(crate) fn failure_notice() -> AnyView {
     view! {
         <p class="page" role="alert">
             "The editor failed to start. Reload the page."

@@ -86,12 +86,13 @@ impl Playhead {
         }
     }
 
-    /// Plays or pauses. At the end of the run, it starts over.
+    /// Plays or pauses. Playing from the end of the run starts over.
     fn toggle(self) {
-        if self.cursor.get() >= self.end() {
+        let was_playing = self.playing.get();
+        if !was_playing && self.cursor.get() >= self.end() {
             self.cursor.set(0);
         }
-        self.playing.set(!self.playing.get());
+        self.playing.set(!was_playing);
     }
 
     /// Renders the play button, the slider, and the time, followed by `extra`.
@@ -100,6 +101,11 @@ impl Playhead {
         let play = button("play", label, move || self.toggle());
 
         let time = move || format::duration(self.now());
+        let seek = move |event: leptos::ev::Event| {
+            if let Ok(cursor) = event_target_value(&event).parse() {
+                self.seek(cursor);
+            }
+        };
         let slider = view! {
             <input
                 type="range"
@@ -108,7 +114,7 @@ impl Playhead {
                 max=move || self.end()
                 value=self.cursor.get_untracked()
                 prop:value=move || self.cursor.get().min(self.end())
-                on:input=move |event| self.seek(event_target_value(&event).parse().unwrap_or(0))
+                on:input=seek
             />
         };
 

@@ -161,18 +161,24 @@ fn design_file(editor: Editor) -> Result<String, hb_service_sim::Error> {
     }
 }
 
-/// Opens a design file as a shared design, or reports why it is invalid.
+/// Opens a design file as a shared design, or reports why it can't be opened.
 async fn open_file(saving: Saving, file: File) {
     let text = if file.size() > link::MAX_FILE_BYTES as f64 {
         Err(link::Error::TooLarge)
     } else {
-        Ok(browser::read_file_text(&file).await.unwrap_or_default())
+        Ok(browser::read_file_text(&file).await)
     };
 
     // The reader may have left the page in the meantime.
     if saving.error.is_disposed() {
         return;
     }
+
+    let Some(text) = text.transpose() else {
+        let message = format!("Couldn’t import {}. The browser couldn’t read it.", file.name());
+        saving.error.set(Some(message));
+        return;
+    };
 
     let challenge = saving.editor.challenge();
     match text.and_then(|text| link::import(&text, challenge.as_deref())) {

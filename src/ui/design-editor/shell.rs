@@ -120,8 +120,11 @@ fn heading(editor: Editor) -> AnyView {
 
         let index = editor.stage.get();
         let stages = &challenge.stages;
-        let goal = stages.get(index).map_or("", |stage| &stage.title);
-        format!("Stage {} of {}: {goal}", index + 1, stages.len())
+        let position = format!("Stage {} of {}", index + 1, stages.len());
+        match stages.get(index) {
+            Some(stage) => format!("{position}: {}", stage.title),
+            None => position,
+        }
     };
 
     html! {
@@ -164,7 +167,13 @@ impl Tab {
 
     /// Returns the element ID of one of the tab's parts, such as `brief-panel`.
     fn id(self, part: &str) -> String {
-        format!("{}-{part}", self.label().to_ascii_lowercase())
+        let name = match self {
+            Self::Brief => "brief",
+            Self::Configure => "configure",
+            Self::Results => "results",
+            Self::Debrief => "debrief",
+        };
+        format!("{name}-{part}")
     }
 }
 
@@ -175,11 +184,13 @@ fn side_panel(editor: Editor, panels: Vec<(Tab, AnyView)>) -> AnyView {
     let buttons = tabs.iter().map(|&tab| tab_button(editor, tab)).collect_view();
 
     let on_key = move |event: KeyboardEvent| {
-        let Some(index) = index_after(&event, editor.tab.get() as usize, tabs.len()) else {
+        let current = tabs.iter().position(|&tab| tab == editor.tab.get());
+        let index = current.and_then(|current| index_after(&event, current, tabs.len()));
+        let Some(&next) = index.and_then(|index| tabs.get(index)) else {
             return;
         };
+
         event.prevent_default();
-        let next = tabs[index];
         editor.tab.set(next);
         browser::focus_selector(&format!("#{}", next.id("tab")));
     };

@@ -25,8 +25,8 @@ pub fn view(editor: Editor) -> AnyView {
             "Add"
             <span>" component"</span>
         </button>
-        {history_button(editor, "Undo", History::can_undo, History::undo)}
-        {history_button(editor, "Redo", History::can_redo, History::redo)}
+        {history_button(editor, "undo", "Undo", History::can_undo, History::undo)}
+        {history_button(editor, "redo", "Redo", History::can_redo, History::redo)}
     }
     .into_any()
 }
@@ -34,6 +34,7 @@ pub fn view(editor: Editor) -> AnyView {
 /// Renders the Undo or the Redo button.
 fn history_button(
     editor: Editor,
+    command: &'static str,
     label: &'static str,
     is_possible: fn(&History) -> bool,
     step: fn(&mut History),
@@ -45,7 +46,7 @@ fn history_button(
     view! {
         <button
             type="button"
-            data-command=label.to_ascii_lowercase()
+            data-command=command
             aria-disabled=disabled
             on:click=move |_| step_history(editor, step)
         >

@@ -2,13 +2,14 @@
 
 use leptos::prelude::*;
 
+use super::head::page_title;
 use super::print::WHOLE_BOOK_URL;
 use hb_components::site::navigation::notify_when_ready;
 
 /// The page at `/about/`.
 #[component]
 pub fn AboutPage() -> impl IntoView {
-    notify_when_ready(|| Some(format!("About · {}", super::head::BOOK_TITLE)));
+    notify_when_ready(|| Some(page_title("About")));
 
     view! {
         <div class="page prose">

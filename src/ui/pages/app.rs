@@ -175,7 +175,7 @@ async fn attach(
     root: &web_sys::Element,
     library: Library,
     study: StudyPages,
-    pace: hb_components::hydrate::hydration::HydrationMode,
+    mode: hb_components::hydrate::hydration::HydrationMode,
 ) -> bool {
     use wasm_bindgen::JsCast;
 
@@ -192,7 +192,7 @@ async fn attach(
 
     // Dropping the handle would unmount the text.
     let elements = || hydrate_from(root.clone().unchecked_into(), app).forget();
-    let ((), hydration) = run_hydration(root, pace, elements);
+    let ((), hydration) = run_hydration(root, mode, elements);
     let is_hydrated = hydration.await.is_ok();
 
     if is_hydrated {

@@ -65,11 +65,11 @@ pub fn ChapterPage() -> impl IntoView {
 /// The placeholder shown while the chapter loads.
 #[component]
 fn ChapterLoading(card: Option<ChapterCard>) -> impl IntoView {
-    let card = card.unwrap_or_default();
+    let header = card.map(|card| view! { <ChapterHeader card /> });
     view! {
         <div class="chapter">
             <div class="chapter-text">
-                <ChapterHeader card />
+                {header}
                 <p class="muted" role="status">
                     "Loading the chapter…"
                 </p>
@@ -108,11 +108,12 @@ fn ChapterError(slug: String, error: String) -> impl IntoView {
 fn ChapterView(chapter: Arc<Chapter>) -> impl IntoView {
     let slug = chapter.card.slug.clone();
     let page = chapter_url(&slug);
-    let outline = text::outline(&page, &chapter.outline, &TRAILING_SECTIONS, &slug).into_string();
+    let outline =
+        text::outline(&page, &chapter.outline, &TRAILING_SECTIONS, Some(&slug)).into_string();
     track_reading(&slug);
 
     let body = NodeRef::<Div>::new();
-    let tasks = InteractiveBlocks::new(body);
+    let blocks = InteractiveBlocks::new(body);
     essentials::unfold_on_demand(body);
 
     view! {
@@ -128,8 +129,8 @@ fn ChapterView(chapter: Arc<Chapter>) -> impl IntoView {
                         node_ref=body
                         inner_html=text::chapter(&chapter)
                         on:click=|event| copy_listing(&event)
-                        on:change=move |event| tasks.on_change(&event)
-                        on:focusin=move |event| tasks.on_focus(&event)
+                        on:change=move |event| blocks.on_change(&event)
+                        on:focusin=move |event| blocks.on_focus(&event)
                     ></div>
                     <NextLink fallback=next_chapter(&slug) />
                     <div

@@ -32,7 +32,7 @@ pub fn WalkthroughPage() -> impl IntoView {
     routed_page(Library::walkthrough, "Loading the worked design…", |page| {
         let url = walkthrough_url(&page.card.slug);
         check_off_at_end(design_key(&page.card.slug));
-        let outline = text::outline(&url, &page.outline, &[("sources", "Sources")], "");
+        let outline = text::outline(&url, &page.outline, &[("sources", "Sources")], None);
         let sources = text::sources(&page.sources, &url);
         let next = next_design(&expect_context::<Library>().contents, &page.card.slug);
         let PageCard { title, description, .. } = page.card.clone();

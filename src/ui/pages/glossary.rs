@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 
+use super::head::page_title;
 use super::layout::chapter_url;
 use super::library::{Library, LoadState, PageContent};
 use super::markup::HtmlBlock;
@@ -23,8 +24,7 @@ pub fn GlossaryPage() -> impl IntoView {
         None => library.glossary(),
     });
     notify_when_ready(move || {
-        matches!(glossary.get(), LoadState::Ready(_))
-            .then(|| format!("Glossary · {}", super::head::BOOK_TITLE))
+        matches!(glossary.get(), LoadState::Ready(_)).then(|| page_title("Glossary"))
     });
 
     let body = move || match glossary.get() {

@@ -59,12 +59,12 @@ fn fixed_pages(contents: &Contents) -> Vec<PageMeta> {
         page("/", contents.title.clone(), &contents.subtitle),
         page(
             "/glossary/",
-            format!("Glossary · {BOOK_TITLE}"),
+            page_title("Glossary"),
             "Distributed systems terms, each defined in a sentence or two.",
         ),
         page(
             "/about/",
-            format!("About · {BOOK_TITLE}"),
+            page_title("About"),
             "How the labs are tested, how to share a run, and how to host the book.",
         ),
         page(
@@ -125,9 +125,8 @@ fn fixed_pages(contents: &Contents) -> Vec<PageMeta> {
 
 fn question_page(card: &QuestionCard, chapters: &[Chapter]) -> PageMeta {
     let chapter = chapters.iter().find(|chapter| chapter.card.slug == card.chapter);
-    let chapter_title = chapter.map_or("", |chapter| chapter.card.title.as_str());
-    let description =
-        format!("{} An interview question on {chapter_title}, with its answer.", card.title);
+    let topic = chapter.map_or("distributed systems", |chapter| chapter.card.title.as_str());
+    let description = format!("{} An interview question on {topic}, with its answer.", card.title);
     page(&format!("/question/{}/", card.id), page_title(&card.title), &description)
 }
 

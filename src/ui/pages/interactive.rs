@@ -68,9 +68,9 @@ impl InteractiveBlocks {
     }
 
     fn attach(self, body: &Element) {
-        let labs = query_all_in(body, LAB_SELECTOR).into_iter().map(|mount_point| {
-            let lab = mount_point.get_attribute(LAB_ATTR).unwrap_or_default();
-            (mount_point.clone(), lab_loader::hydrate_when_near(mount_point, &lab))
+        let labs = query_all_in(body, LAB_SELECTOR).into_iter().filter_map(|mount_point| {
+            let lab = mount_point.get_attribute(LAB_ATTR)?;
+            Some((mount_point.clone(), lab_loader::hydrate_when_near(mount_point, &lab)))
         });
         self.labs.set_value(labs.collect());
 

@@ -54,10 +54,12 @@ pub fn routed_page(
         let id = params.read().get("id").unwrap_or_default();
         take_initial(embedded, |page: &Page| page.card.slug == id).or_else(|| load(&library, &id))
     });
+
     notify_when_ready(move || match state.get() {
         Some(LoadState::Ready(page)) => Some(page_title(&page.card.title)),
         _ => None,
     });
+
     move || match state.get() {
         Some(LoadState::Ready(page)) => render(page),
         Some(LoadState::Loading) => view! {
@@ -85,13 +87,13 @@ pub fn LabContainer(
     class: &'static str,
 ) -> impl IntoView {
     let body = NodeRef::<Div>::new();
-    let tasks = InteractiveBlocks::new(body);
+    let blocks = InteractiveBlocks::new(body);
     view! {
         <div
             class=class
             node_ref=body
             inner_html=page.text.0.clone().unwrap_or_default()
-            on:focusin=move |event| tasks.on_focus(&event)
+            on:focusin=move |event| blocks.on_focus(&event)
         ></div>
     }
 }

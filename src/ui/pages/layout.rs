@@ -146,6 +146,8 @@ fn skip_to_content(event: leptos::ev::MouseEvent) {
 pub fn roman_numeral(number: u8) -> String {
     let tens = "X".repeat(usize::from(number / 10));
     let ones = ["", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX"];
+
+    // There is an entry for every digit, so the lookup can't fail.
     tens + ones.get(usize::from(number % 10)).copied().unwrap_or_default()
 }
 

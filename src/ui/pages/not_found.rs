@@ -2,6 +2,7 @@
 
 use leptos::prelude::*;
 
+use super::head::page_title;
 use super::library::Library;
 use super::{text, your_data};
 use hb_components::site::navigation::notify_when_ready;
@@ -9,7 +10,7 @@ use hb_components::site::navigation::notify_when_ready;
 /// The fallback page for unknown URLs.
 #[component]
 pub fn NotFoundPage() -> impl IntoView {
-    notify_when_ready(|| Some(format!("Not found · {}", super::head::BOOK_TITLE)));
+    notify_when_ready(|| Some(page_title("Not found")));
     let contents = &expect_context::<Library>().contents;
     let contents_html = text::contents_and_reference(contents).into_string();
     view! {

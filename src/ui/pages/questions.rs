@@ -36,7 +36,8 @@ pub fn card_key(id: &str) -> String {
     format!("question/{id}")
 }
 
-/// Returns a level's display label.
+/// Returns a level's label. Saved progress stores it too, so `practice::level::parse` must keep
+/// accepting a label that changes.
 #[must_use]
 pub fn level_label(level: Level) -> &'static str {
     match level {

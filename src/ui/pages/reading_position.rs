@@ -35,14 +35,11 @@ const PASSED_FRACTION: f64 = 0.33;
 const READ_LINE: f64 = 24.0;
 
 /// A position to continue reading from.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 struct ResumeTarget {
     url: String,
     title: String,
-    /// When the reader was last there, or `None` for an upcoming chapter.
-    visited_at: Option<u64>,
-    /// What to say about something upcoming, such as its reading time.
-    detail: String,
+    visit: Visit,
     /// The number of blocks past the heading in the URL.
     block_index: usize,
 }
@@ -54,9 +51,8 @@ impl ResumeTarget {
         Self {
             url: format!("{}#{heading}", chapter_url(chapter)),
             title,
-            visited_at: Some(position.at),
+            visit: Visit::Past { at: position.at },
             block_index: block,
-            ..Self::default()
         }
     }
 
@@ -65,8 +61,8 @@ impl ResumeTarget {
         Self {
             url: chapter_url(&card.slug),
             title: card.title.clone(),
-            detail: format!("{} min", essentials::reading_minutes(card)),
-            ..Self::default()
+            visit: Visit::Upcoming { detail: format!("{} min", essentials::reading_minutes(card)) },
+            block_index: 0,
         }
     }
 
@@ -86,13 +82,27 @@ impl ResumeTarget {
 
     /// Creates a target at the next task of a plan or a course.
     fn from_task(NextActivity { label, title, url }: NextActivity) -> Self {
-        Self { url, title, detail: label, ..Self::default() }
+        Self { url, title, visit: Visit::Upcoming { detail: label }, block_index: 0 }
     }
 }
 
-/// Describes how long ago the reader visited a chapter, or else returns the target's `detail`.
-fn time_label(visited_at: Option<u64>, detail: &str) -> String {
-    visited_at.map_or_else(|| detail.to_owned(), clock::age)
+/// Whether the reader has been to a [`ResumeTarget`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Visit {
+    /// They were last there `at` this time, in milliseconds since the Unix epoch.
+    Past { at: u64 },
+    /// It comes next. `detail` is what to say about it, such as its reading time.
+    Upcoming { detail: String },
+}
+
+impl Visit {
+    /// Returns the text that follows the target's title.
+    fn label(&self) -> String {
+        match self {
+            Self::Past { at } => clock::age(*at),
+            Self::Upcoming { detail } => detail.clone(),
+        }
+    }
 }
 
 /// Shows where the reader left off, below the chapter header. Its space is reserved from the start.
@@ -123,7 +133,7 @@ pub fn ResumeBanner(
         };
         view! {
             <span class="resume-section">"You left off at "<em>{target.title}</em></span>
-            <span class="resume-age">{move || time_label(target.visited_at, &target.detail)}</span>
+            <span class="resume-age">{move || target.visit.label()}</span>
             <a href=target.url aria-label=label on:click=on_click>
                 "Continue"
             </a>
@@ -154,7 +164,10 @@ pub fn ContinueReading() -> impl IntoView {
     });
 
     let render = move |target: ResumeTarget| {
-        let action = if target.visited_at.is_some() { "Continue" } else { "Keep going" };
+        let action = match target.visit {
+            Visit::Past { .. } => "Continue",
+            Visit::Upcoming { .. } => "Keep going",
+        };
         let label = format!("{action} with {}", target.title);
         let block = target.block_index;
         let on_click = move |_| navigation.after_navigation(move || scroll_to_block(block));
@@ -165,9 +178,7 @@ pub fn ContinueReading() -> impl IntoView {
             <span class="resume-section">
                 <em>{target.title}</em>
                 " "
-                <span class="resume-age">
-                    {move || time_label(target.visited_at, &target.detail)}
-                </span>
+                <span class="resume-age">{move || target.visit.label()}</span>
             </span>
         }
     };

@@ -24,7 +24,7 @@ pub fn ReferencePage() -> impl IntoView {
 #[component]
 fn ReferenceView(page: Arc<Page>) -> impl IntoView {
     let url = format!("{}/", page.card.slug);
-    let outline = text::outline(&url, &page.outline, &[], "").into_string();
+    let outline = text::outline(&url, &page.outline, &[], None).into_string();
     let sources = match page.sources.as_slice() {
         [] => String::new(),
         sources => text::sources(sources, &url).into_string(),

@@ -28,7 +28,7 @@ pub enum StudyRoute {
     Practice,
     /// The whole plan.
     Plan,
-    /// Estimation drills.
+    /// The question drill.
     Drill,
     /// The question bank.
     Questions,

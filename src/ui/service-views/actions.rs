@@ -56,9 +56,11 @@ impl Targets {
         self.iter().last().map_or(0, |(number, _)| number)
     }
 
-    /// Names an instance for readers, with a number only if its component has several.
+    /// Names an instance for readers, with a number only if its component has several. A node
+    /// that isn't a target has an empty name.
     pub(super) fn name(&self, node: u16) -> String {
-        let (component, index) = self.instance(node).unwrap_or_default();
+        let Some((component, index)) = self.instance(node) else { return String::new() };
+
         let has_siblings = self.node(component, 1).is_some();
         format::instance(component, has_siblings.then_some(index))
     }

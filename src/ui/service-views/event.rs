@@ -13,8 +13,9 @@ const MAX_CHANGES: usize = 200;
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Event {
-    /// A reporting interval ended. There is one entry per design.
-    Interval(Vec<Totals>),
+    /// A reporting interval ended. There is one entry per design, which is `None` if that design
+    /// has halted.
+    Interval(Vec<Option<Totals>>),
     /// A fault started or ended.
     Fault(Fault),
     /// A component changed state, or the run reached one of the lab's milestones.
@@ -24,7 +25,7 @@ pub enum Event {
 }
 
 /// What clients saw during one interval.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Totals {
     started: u64,
     succeeded: u64,
@@ -48,7 +49,9 @@ impl Event {
         match self {
             Self::Interval(totals) => {
                 let parts = recordings.iter().zip(totals).map(|(recording, totals)| {
-                    let Totals { started, succeeded, failed, queued, .. } = totals;
+                    let Some(Totals { started, succeeded, failed, queued, .. }) = totals else {
+                        return labeled(recording, "stopped".to_owned());
+                    };
                     let counts = format!(
                         "{started} started, {succeeded} succeeded, {failed} failed, {queued} queued"
                     );
@@ -84,9 +87,7 @@ pub(super) fn from_recordings(recordings: &[Recording]) -> Vec<(Micros, Event)> 
 
     let mut events = Vec::new();
     for (index, interval) in longest.into_iter().flatten().enumerate() {
-        // A design that halted has no totals for the later intervals.
-        let totals =
-            recordings.iter().map(|recording| totals(recording, index).unwrap_or_default());
+        let totals = recordings.iter().map(|recording| totals(recording, index));
         events.push((interval.end, Event::Interval(totals.collect())));
     }
 
@@ -116,6 +117,7 @@ fn state_changes(recording: &Recording) -> Vec<(Micros, Event)> {
     events
 }
 
+/// Returns the totals of an interval, or `None` if the design halted before it.
 fn totals(recording: &Recording, interval: usize) -> Option<Totals> {
     let stats = recording.report.stats(Scope::Overall, interval)?;
     Some(Totals {

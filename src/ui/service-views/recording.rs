@@ -109,7 +109,8 @@ impl Recording {
         self.report.intervals.partition_point(|interval| interval.end <= at)
     }
 
-    /// Returns the last interval that has ended by `at`, and the time of the last change by then.
+    /// Returns the last interval that has ended by `at`, and its end or the time of the last change
+    /// by `at`, whichever is later. Until the first interval ends, the range is empty.
     pub fn moment(&self, at: Micros) -> (Range<Micros>, Micros) {
         let last = self.report.intervals[..self.completed(at)].last();
         let window = last.map(|interval| interval.start..interval.end).unwrap_or_default();

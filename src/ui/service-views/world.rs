@@ -42,6 +42,7 @@ struct PendingTimeline {
 impl PendingTimeline {
     /// Starts simulating each setup, with the reader's `injected` faults added to its own.
     fn new(mut setups: Vec<Setup>, seed: u64, injected: &[Fault], hides_faults: bool) -> Self {
+        // A lab must have a design. If it has none, a blank one keeps `recordings` nonempty.
         if setups.is_empty() {
             setups.push(Setup::default());
         }

@@ -22,10 +22,10 @@ fn lists_servers_and_spares_but_not_clients() {
         let run = "scenario=election;servers=7;spares=2";
         let playback = Player::<Cluster<Raft>>::open(run).playback;
         let kind = LAB.action("members").unwrap();
-        let names = kind.node_digits.unwrap();
+        let digits = kind.node_digits.unwrap();
         let amount = RwSignal::new(12);
         let is_open = RwSignal::new(true);
-        view! { <NodePicker playback kind names amount is_open /> }.to_html()
+        view! { <NodePicker playback kind digits amount is_open /> }.to_html()
     });
     assert_eq!(html.matches("type=\"checkbox\"").count(), 9, "{html}");
     assert!(html.contains("Change members: New members: S1 and S2"), "{html}");

@@ -48,7 +48,11 @@ fn is_linearizable(bank: &Bank) -> bool {
     let history = histories::History::new(operations.collect()).unwrap();
     let register = Register { initial: Some(OPENING_BALANCE) };
     let checked = histories::check(&register, &history, SearchLimits::default());
-    matches!(checked.verdict, Verdict::Linearizable(_))
+    match checked.verdict {
+        Verdict::Linearizable(_) => true,
+        Verdict::NotLinearizable(_) => false,
+        Verdict::Unknown(_) => panic!("the search reached its limit"),
+    }
 }
 
 fn cap_theorem() -> String {

@@ -286,7 +286,11 @@ fn is_linearizable(all: &[Operation]) -> bool {
     let history = histories::History::new(operations.collect()).unwrap();
     let checked =
         histories::check(&Register { initial: Some(0) }, &history, SearchLimits::default());
-    matches!(checked.verdict, Verdict::Linearizable(_))
+    match checked.verdict {
+        Verdict::Linearizable(_) => true,
+        Verdict::NotLinearizable(_) => false,
+        Verdict::Unknown(_) => panic!("the search reached its limit"),
+    }
 }
 
 #[test]

@@ -47,9 +47,9 @@ fn ring_messages() -> String {
 
         let mean = ratio(messages.values().sum::<u32>(), u32::try_from(orders).unwrap());
         let expected = report::ring_messages(u32::try_from(nodes).unwrap());
-        expect_near(&format!("{nodes} nodes"), mean, expected.average.unwrap(), 1e-9);
+        expect_near(&format!("{nodes} nodes"), mean, expected.average, 1e-9);
         assert_eq!(messages.values().min(), Some(&expected.best));
-        assert_eq!(messages.values().max(), expected.worst.as_ref());
+        assert_eq!(messages.values().max(), Some(&expected.worst));
         format!("{mean:.2}")
     });
 

@@ -138,7 +138,11 @@ fn write_back_linearizability() -> String {
         let history = histories::parse::edn::<histories::Register>(text.as_bytes()).unwrap();
         let register = histories::Register::default();
         let checked = histories::check(&register, &history, histories::SearchLimits::default());
-        let linearizable = matches!(checked.verdict, histories::Verdict::Linearizable(_));
+        let linearizable = match checked.verdict {
+            histories::Verdict::Linearizable(_) => true,
+            histories::Verdict::NotLinearizable(_) => false,
+            histories::Verdict::Unknown(_) => panic!("the search reached its limit"),
+        };
         assert_eq!(linearizable, expected, "{scenario}");
         if linearizable { "yes" } else { "no" }
     });

@@ -34,7 +34,7 @@ fn diagnose(telemetry: &Telemetry<'_>, evidence: Option<Evidence>) -> Option<(Su
 
     let (service, call) = telemetry.slowest_call(trace)?;
     let cause = match evidence? {
-        Evidence::Metrics => match telemetry.dashboard(service) {
+        Evidence::Metrics => match telemetry.dashboard(service)? {
             dashboard if dashboard.utilization < 0.9 => return None,
             dashboard if dashboard.rate > 300.0 => Cause::Flood,
             _ => Cause::SmallPool,

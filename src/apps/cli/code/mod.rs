@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use hb_exercises::javascript::RUN_TIMEOUT;
-use hb_exercises::{Counterexample, Exercise, Stage};
+use hb_exercises::{Counterexample, Exercise, Lane, Stage};
 
 use self::process::Process;
 use crate::input::read_text;
@@ -18,6 +18,8 @@ use crate::output::{CliError, CommandOutput};
 const MAX_EVENTS: usize = 40;
 /// How far from the end of a failing run the clients' events are still printed, in events.
 const CLIENT_EVENT_WINDOW: usize = 10 * MAX_EVENTS;
+/// The lane that the clients share in a recording.
+const CLIENT_LANE: Lane = 0;
 
 /// Test a solution to a coding exercise
 ///
@@ -92,7 +94,7 @@ pub fn command(args: Args) -> Result<CommandOutput, CliError> {
             save_recording(counterexample, path)?;
         }
         text += &format!("{id}: failed. {}", describe(counterexample));
-        return Ok(CommandOutput::text(text).with_code(1));
+        return Ok(CommandOutput::text(text).failed_if(true));
     }
     Ok(CommandOutput::text(text))
 }
@@ -133,7 +135,7 @@ fn event_lines(counterexample: &Counterexample) -> Vec<String> {
     let mut lines = Vec::new();
     for (index, event) in events.iter().enumerate() {
         let from_end = events.len() - index;
-        let is_client = event.lane == 0;
+        let is_client = event.lane == CLIENT_LANE;
         if from_end <= MAX_EVENTS || (is_client && from_end < CLIENT_EVENT_WINDOW) {
             let milliseconds = event.at.0 / 1_000;
             lines.push(format!("{milliseconds:>7} ms  {}", counterexample.describe(event)));

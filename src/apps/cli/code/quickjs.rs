@@ -118,6 +118,8 @@ impl QuickJs {
                     let field = |name| error.get::<_, String>(name).unwrap_or_default();
                     format!("{}: {}\n{}", field("name"), field("message"), field("stack"))
                 }
+                // The harness reports the values that the code throws, so this is the null that
+                // QuickJS throws when it has no memory for an error.
                 CaughtError::Value(_) => "Uncaught null".to_owned(),
                 CaughtError::Error(error) => error.to_string(),
             })

@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 use super::output::{CliError, CommandOutput, warn};
 use super::selection::RunSelection;
 use super::{show, table};
-use results::format_number;
+use results::{NO_VALUE, format_number};
 use simulate::RunResults;
 
 /// Run a lab with one or more seeds and print its metrics
@@ -72,11 +72,17 @@ struct Report {
     results: RunResults,
     /// The values of each metric, or `None` if no run produced a value.
     samples: Vec<Option<Sample>>,
-    study: Option<BatchResults>,
+    /// The lab's study, unless it has none or it was skipped.
+    study: Option<Study>,
     /// The wall-clock time of the runs, in seconds.
     run_seconds: f64,
+}
+
+/// The results of a lab's study.
+struct Study {
+    results: BatchResults,
     /// The wall-clock time of the study, in seconds.
-    study_seconds: f64,
+    seconds: f64,
 }
 
 impl Report {
@@ -86,16 +92,17 @@ impl Report {
         let results = simulate::run_seeds(&run, runs)?;
         let run_seconds = start.elapsed().as_secs_f64();
 
-        let start = Instant::now();
-        let study = run
-            .lab
-            .experiment
-            .filter(|_| max_study_runs > 0)
-            .map(|study| run_batch(study(&run).as_mut(), max_study_runs));
-        let study_seconds = start.elapsed().as_secs_f64();
+        let study = match run.lab.experiment {
+            Some(start_study) if max_study_runs > 0 => {
+                let start = Instant::now();
+                let results = run_batch(start_study(&run).as_mut(), max_study_runs);
+                Some(Study { results, seconds: start.elapsed().as_secs_f64() })
+            }
+            _ => None,
+        };
 
         let samples = results.samples.iter().cloned().map(Sample::new).collect();
-        Ok(Self { run, runs, results, samples, study, run_seconds, study_seconds })
+        Ok(Self { run, runs, results, samples, study, run_seconds })
     }
 
     fn to_text(&self) -> String {
@@ -104,7 +111,7 @@ impl Report {
         self.write_metrics(&mut text);
         self.write_violations(&mut text);
         if let Some(study) = &self.study {
-            results::write(&mut text, study);
+            results::write(&mut text, &study.results);
         }
         self.write_timing(&mut text);
         text
@@ -165,7 +172,7 @@ impl Report {
         let rows = metrics.map(|(metric, sample)| {
             let mut row = vec![metric.id.to_owned()];
             match sample {
-                None => row.resize(width, "–".to_owned()),
+                None => row.resize(width, NO_VALUE.to_owned()),
                 Some(sample) => row.extend(cells(sample)),
             }
             row
@@ -196,8 +203,8 @@ impl Report {
 
     fn write_timing(&self, text: &mut String) {
         let _ = write!(text, "\nTook {:.3} s", self.run_seconds);
-        if self.study.is_some() {
-            let _ = write!(text, ", plus {:.3} s for the study", self.study_seconds);
+        if let Some(study) = &self.study {
+            let _ = write!(text, ", plus {:.3} s for the study", study.seconds);
         }
         *text += ".\n";
     }
@@ -226,10 +233,10 @@ impl Report {
             "runs": self.runs,
             "metrics": metrics.collect::<Vec<_>>(),
             "violations": violations.collect::<Vec<_>>(),
-            "study": self.study,
+            "study": self.study.as_ref().map(|study| &study.results),
             "seconds": {
                 "runs": self.run_seconds,
-                "study": self.study.as_ref().map(|_| self.study_seconds),
+                "study": self.study.as_ref().map(|study| study.seconds),
             },
         })
     }
@@ -265,7 +272,7 @@ fn cells(sample: &Sample) -> Vec<String> {
     let mut cells = vec![
         sample.values().len().to_string(),
         format_number(sample.mean().value),
-        format_number(sample.standard_error().unwrap_or(f64::INFINITY)),
+        sample.standard_error().map_or_else(|| NO_VALUE.to_owned(), format_number),
         format_number(sample.min()),
     ];
     cells.extend(QUANTILES.map(|(_, probability)| {

@@ -11,6 +11,9 @@ use crate::table;
 /// numbers, and larger ones are too wide for a column.
 const PLAIN_MAGNITUDES: Range<f64> = 1e-3..1e12;
 
+/// Stands in for a statistic that is missing or unbounded.
+pub const NO_VALUE: &str = "–";
+
 /// Appends all plots and tables to `text`.
 pub fn write(text: &mut String, results: &BatchResults) {
     // Writing to a `String` can't fail.
@@ -27,7 +30,7 @@ pub fn write(text: &mut String, results: &BatchResults) {
 /// large. Infinity becomes a dash.
 pub fn format_number(value: f64) -> String {
     if value.is_infinite() {
-        return "–".to_owned();
+        return NO_VALUE.to_owned();
     }
 
     let magnitude = value.abs();

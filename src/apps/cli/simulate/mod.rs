@@ -81,7 +81,7 @@ pub fn command(args: Args) -> Result<CommandOutput, CliError> {
     } else {
         CommandOutput::text(text::render(&results))
     };
-    Ok(output.with_code(halt.is_some().into()))
+    Ok(output.failed_if(halt.is_some()))
 }
 
 /// Reads a trace. `file#2` takes the keys from the second column, and `file#key` from the one with

@@ -13,9 +13,11 @@ use std::path::Path;
 use crate::bootstrap::AFTER_FIRST_PAINT;
 use crate::digest;
 
-/// The font directory in the repository, and the prefix of font URLs in stylesheets.
+/// The font directory in the repository.
 const FONT_DIR: &str = "style/fonts";
+/// The start of a font's URL in a stylesheet.
 const URL_PREFIX: &str = "url(fonts/";
+/// The start of a font's rule in a minified stylesheet.
 const RULE_PREFIX: &str = "@font-face{";
 
 /// Identifies a fallback rule, which uses a system font instead of a file.
@@ -34,12 +36,13 @@ impl Fonts {
     /// `dir`, and returns the remaining CSS.
     ///
     /// # Errors
-    /// Returns an error if a font file can't be read or written.
+    /// Returns an error if a rule is malformed, or a font file can't be read or written.
     pub fn extract(&mut self, sheet: &str, dir: &Path) -> Result<String, String> {
         let mut parts = sheet.split(RULE_PREFIX);
         let mut rest = parts.next().unwrap_or_default().to_owned();
         for part in parts {
-            let (rule, after) = part.split_once('}').unwrap_or((part, ""));
+            let (rule, after) =
+                part.split_once('}').ok_or("a @font-face rule has no closing brace")?;
             if rule.contains(LOCAL_SOURCE) {
                 rest += &format!("{RULE_PREFIX}{rule}}}");
             } else {

@@ -114,6 +114,7 @@ fn minify_block(parser: &mut Parser<'_, '_>) -> String {
             _ => None,
         };
         if let Some(closing) = closing {
+            // This fails only if tokens are left over, and `minify_block` reads them all.
             let block = parser.parse_nested_block::<_, _, ()>(|block| Ok(minify_block(block)));
             out.extend([block.unwrap_or_default().trim_end_matches(';'), closing]);
         }

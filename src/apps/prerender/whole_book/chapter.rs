@@ -18,8 +18,9 @@ use super::single_page::{SinglePage, id, link, without_controls};
 pub fn html(page: &SinglePage, chapter: &Chapter, preamble: &str) -> String {
     let card = &chapter.card;
     let url = chapter_url(&card.slug);
-    let mut tasks = Tasks { number: Some(card.number), slug: &card.slug, url, answers: Vec::new() };
-    let text: String = chapter.segments.iter().map(|segment| tasks.segment(segment)).collect();
+    let mut renderer =
+        SegmentRenderer { number: Some(card.number), slug: &card.slug, url, answers: Vec::new() };
+    let text: String = chapter.segments.iter().map(|segment| renderer.segment(segment)).collect();
     let questions: String = chapter.questions.iter().map(question_html).collect();
 
     let body = format!(
@@ -29,7 +30,7 @@ pub fn html(page: &SinglePage, chapter: &Chapter, preamble: &str) -> String {
          {questions}</section>\
          <div class=\"notes\">{}</div>",
         chapter.insight.as_str(),
-        tasks.answers(),
+        renderer.answers(),
         chapter.notes.as_str().replace("<h2>", "<h3>").replace("</h2>", "</h3>"),
     );
 
@@ -48,9 +49,14 @@ pub fn html(page: &SinglePage, chapter: &Chapter, preamble: &str) -> String {
 /// Renders a walkthrough whose figures have been rendered, with `preamble` above its title.
 pub fn walkthrough(page: &SinglePage, walkthrough: &Walkthrough, preamble: &str) -> String {
     let card = &walkthrough.page.card;
-    let mut tasks =
-        Tasks { number: None, slug: &card.slug, url: walkthrough.url(), answers: Vec::new() };
-    let text: String = walkthrough.segments.iter().map(|segment| tasks.segment(segment)).collect();
+    let mut renderer = SegmentRenderer {
+        number: None,
+        slug: &card.slug,
+        url: walkthrough.url(),
+        answers: Vec::new(),
+    };
+    let text: String =
+        walkthrough.segments.iter().map(|segment| renderer.segment(segment)).collect();
 
     format!(
         "<article class=\"book-chapter chapter-text\" id=\"{}\">{preamble}\
@@ -72,9 +78,9 @@ fn lab_html(block: &LabBlock) -> String {
     )
 }
 
-/// Numbers a chapter's quizzes and predictions, and collects their answers for the end of the
-/// chapter.
-struct Tasks<'a> {
+/// Renders segments in order. It numbers the quizzes and predictions, and collects their answers
+/// for the end of the chapter.
+struct SegmentRenderer<'a> {
     /// The chapter number. A walkthrough has none.
     number: Option<u8>,
     slug: &'a str,
@@ -84,7 +90,7 @@ struct Tasks<'a> {
     answers: Vec<String>,
 }
 
-impl Tasks<'_> {
+impl SegmentRenderer<'_> {
     fn segment(&mut self, segment: &Segment) -> String {
         match segment {
             Segment::Html(text) => format!("<div class=\"prose\">{}</div>", text.as_str()),
@@ -146,6 +152,7 @@ impl Tasks<'_> {
     }
 
     fn predict(&mut self, predict: &Predict) -> String {
+        // Compiling the chapter has already reported a metric that can't be measured.
         let measured = Labs.metric(&predict.lab, &predict.run, &predict.metric);
         let options = predict.options.iter().zip('a'..);
         let correct: String = options

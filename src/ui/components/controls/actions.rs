@@ -126,7 +126,7 @@ fn ActionButton(playback: Playback, targets: Targets, kind: &'static ActionKind)
     };
 
     let menu = match kind.node_digits {
-        Some(names) => view! { <NodePicker playback kind names amount /> }.into_any(),
+        Some(digits) => view! { <NodePicker playback kind digits amount /> }.into_any(),
         None => view! { <AmountMenu parameter amount label=kind.label /> }.into_any(),
     };
     view! { <span class="lab-amount">{button} {menu}</span> }.into_any()

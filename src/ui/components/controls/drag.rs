@@ -54,6 +54,7 @@ impl Drag {
     ///
     /// Returns `None` if the value is dropped, `run` is replaced, or the lab is closed first.
     async fn catch_up(self, run: Run, value: i64, mut slices: Slices<()>) -> Option<()> {
+        // The first deadline has already passed, so that the thumb is painted before any work.
         let mut deadline = 0.0;
         loop {
             if browser::now_ms() >= deadline {

@@ -7,17 +7,17 @@ use hb_sim::{ActionKind, NodeDigits, cast};
 
 /// Adjusts an action's amount so that it refers only to nodes that exist in a cluster of `nodes`.
 pub fn clamp_to_nodes(kind: &ActionKind, amount: i64, nodes: u16) -> i64 {
-    let Some(names) = kind.node_digits else {
+    let Some(digits) = kind.node_digits else {
         return amount;
     };
 
-    match names.nodes(amount, nodes).as_slice() {
-        [] if !names.multiple => {
+    match digits.nodes(amount, nodes).as_slice() {
+        [] if !digits.multiple => {
             // A menu always has a selection, so fall back to the last node.
-            let last_node = names.all(nodes).last();
-            names.number(last_node.as_slice())
+            let last_node = digits.all(nodes).last();
+            digits.number(last_node.as_slice())
         }
-        selected => names.number(selected),
+        selected => digits.number(selected),
     }
 }
 
@@ -35,7 +35,7 @@ pub fn NodePicker(
     /// The action being configured.
     kind: &'static ActionKind,
     /// Which nodes can be selected, and how the amount encodes them.
-    names: NodeDigits,
+    digits: NodeDigits,
     /// The amount that encodes the selected nodes.
     amount: RwSignal<i64>,
     /// Whether the checkboxes are expanded. Applies only if several nodes can be selected.
@@ -46,13 +46,13 @@ pub fn NodePicker(
     let label = format!("{}: {amount_label}", kind.label);
     let selected = Memo::new(move |_| {
         let nodes = playback.node_count();
-        names.nodes(clamp_to_nodes(kind, amount.get(), nodes), nodes)
+        digits.nodes(clamp_to_nodes(kind, amount.get(), nodes), nodes)
     });
 
-    if names.multiple {
-        view! { <NodeCheckboxes playback names amount selected label is_open /> }.into_any()
+    if digits.multiple {
+        view! { <NodeCheckboxes playback digits amount selected label is_open /> }.into_any()
     } else {
-        view! { <NodeSelect playback names amount selected label /> }.into_any()
+        view! { <NodeSelect playback digits amount selected label /> }.into_any()
     }
 }
 
@@ -60,7 +60,7 @@ pub fn NodePicker(
 #[component]
 fn NodeSelect(
     playback: Playback,
-    names: NodeDigits,
+    digits: NodeDigits,
     amount: RwSignal<i64>,
     selected: Memo<Vec<u16>>,
     label: String,
@@ -69,7 +69,7 @@ fn NodeSelect(
     let items = move || {
         let nodes = cast::<u16>(all.with(Vec::len));
         let item = |node| {
-            let number = names.number(&[node]).to_string();
+            let number = digits.number(&[node]).to_string();
             let is_selected = move || selected.with(|selected| selected.contains(&node));
             view! {
                 <option value=number selected=untrack(is_selected) prop:selected=is_selected>
@@ -77,7 +77,7 @@ fn NodeSelect(
                 </option>
             }
         };
-        names.all(nodes).map(item).collect_view()
+        digits.all(nodes).map(item).collect_view()
     };
 
     let on_change = move |event: leptos::ev::Event| {
@@ -97,14 +97,14 @@ fn NodeSelect(
 #[component]
 fn NodeCheckboxes(
     playback: Playback,
-    names: NodeDigits,
+    digits: NodeDigits,
     amount: RwSignal<i64>,
     selected: Memo<Vec<u16>>,
     label: String,
     is_open: RwSignal<bool>,
 ) -> impl IntoView {
     let count = move || {
-        let all = names.all(playback.node_count()).count();
+        let all = digits.all(playback.node_count()).count();
         format!("{} of {all}", selected.with(Vec::len))
     };
     let aria_label = {
@@ -116,8 +116,8 @@ fn NodeCheckboxes(
     };
 
     let checkboxes = move || {
-        let all = names.all(playback.node_count());
-        all.map(|node| view! { <NodeCheckbox playback names amount selected node /> })
+        let all = digits.all(playback.node_count());
+        all.map(|node| view! { <NodeCheckbox playback digits amount selected node /> })
             .collect_view()
     };
     let expanded = move || {
@@ -149,7 +149,7 @@ fn NodeCheckboxes(
 #[component]
 fn NodeCheckbox(
     playback: Playback,
-    names: NodeDigits,
+    digits: NodeDigits,
     amount: RwSignal<i64>,
     selected: Memo<Vec<u16>>,
     node: u16,
@@ -161,7 +161,7 @@ fn NodeCheckbox(
         if !untrack(is_checked) {
             updated.push(node);
         }
-        amount.set(names.number(&updated));
+        amount.set(digits.number(&updated));
     };
 
     view! {

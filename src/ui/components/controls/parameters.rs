@@ -183,10 +183,10 @@ fn nudged_position(
     position: i64,
     step: i64,
     direction: i64,
-    last_direction: i64,
+    last_direction: Option<i64>,
     is_coarse: bool,
 ) -> i64 {
-    if !is_coarse || direction == -last_direction {
+    if !is_coarse || last_direction == Some(-direction) {
         return position.saturating_add(step.saturating_mul(direction));
     }
 
@@ -225,7 +225,7 @@ impl SliderScale {
         Positions { min: self.position(self.min), max: self.position(self.max), step }
     }
 
-    /// Returns the parameter value at a slider position.
+    /// Returns the parameter value at a slider position, or the minimum if it has no such stop.
     fn value(self, position: i64) -> i64 {
         match self.scale {
             Scale::Linear { .. } => position.clamp(self.min, self.max),
@@ -301,15 +301,17 @@ fn Slider(
 
     // A touch that scrolls the page across the slider first changes its value, so save the value to
     // restore it.
-    let value_before_touch = StoredValue::new(0);
+    let value_before_touch = StoredValue::new(None::<i64>);
     let on_pointer_down = move |_| {
         is_pressed.set_value(true);
         let latest = untrack(|| drag.pending.get().unwrap_or_else(|| playback.value(parameter)));
-        value_before_touch.set_value(latest);
+        value_before_touch.set_value(Some(latest));
     };
     let on_pointer_cancel = move |event: leptos::ev::PointerEvent| {
         is_pressed.set_value(false);
-        drag.set(value_before_touch.get_value());
+        if let Some(original) = value_before_touch.get_value() {
+            drag.set(original);
+        }
         // The memo never sees a change that is reverted immediately, so reset the input directly.
         event_target::<web_sys::HtmlInputElement>(&event).set_value(&untrack(position));
     };
@@ -318,14 +320,14 @@ fn Slider(
     // they move far enough to have a visible effect.
     let is_coarse = figure_override.is_some()
         && (max_position - min_position) / step.max(1) > COARSE_STEP_THRESHOLD;
-    let last_direction = StoredValue::new(0);
+    let last_direction = StoredValue::new(None::<i64>);
     let nudge = move |name: &'static str, sign: &'static str, direction: i64| {
         let on_click = move |_| {
             let current = untrack(|| ParameterState::read(playback, parameter));
             let position = slider.position(drag.pending.get_untracked().unwrap_or(value(current)));
             let position =
                 nudged_position(position, step, direction, last_direction.get_value(), is_coarse);
-            last_direction.set_value(direction);
+            last_direction.set_value(Some(direction));
             drag.set(slider.value(position.clamp(min_position, upper_position(current))));
         };
         view! {
@@ -537,12 +539,12 @@ mod tests {
     #[test]
     fn nudges_coarsely_then_finely_on_reversal() {
         let mut position = 0;
-        let mut last_direction = 0;
+        let mut last_direction = None;
         let mut seen = Vec::new();
 
         for direction in [1, 1, 1, 1, -1, 1, 1, -1, -1] {
             position = nudged_position(position, 1_000, direction, last_direction, true);
-            last_direction = direction;
+            last_direction = Some(direction);
             seen.push(position / 1_000);
         }
 
@@ -551,8 +553,8 @@ mod tests {
 
     #[test]
     fn nudges_single_steps_on_short_sliders() {
-        assert_eq!(nudged_position(3, 1, 1, 1, false), 4);
-        assert_eq!(nudged_position(3, 1, -1, -1, false), 2);
+        assert_eq!(nudged_position(3, 1, 1, Some(1), false), 4);
+        assert_eq!(nudged_position(3, 1, -1, Some(-1), false), 2);
     }
 
     #[test]

@@ -34,6 +34,7 @@ impl QuickActions {
     fn button(self, playback: Playback, index: usize, initial: QuickAction) -> impl IntoView {
         let kind = initial.kind;
         let step = Memo::new(move |_| {
+            // The number of steps never changes, so the lookup succeeds.
             self.steps.with(|steps| steps.get(index).unwrap_or(&initial).clone())
         });
         let target = move || step.with(|step| step.target);

@@ -19,12 +19,12 @@ struct TargetSelection {
     to: u16,
     /// A bit set of nodes. Bit 0 is n1.
     side: u64,
-    message: u32,
+    message: Option<u32>,
 }
 
 impl Default for TargetSelection {
     fn default() -> Self {
-        Self { node: 1, is_explicit: false, from: 1, to: 2, side: 1, message: 0 }
+        Self { node: 1, is_explicit: false, from: 1, to: 2, side: 1, message: None }
     }
 }
 
@@ -43,7 +43,7 @@ impl TargetSelection {
                 self.to = to;
             }
             ActionTarget::Nodes(side) => self.side = side,
-            ActionTarget::Message(message) => self.message = message,
+            ActionTarget::Message(message) => self.message = Some(message),
         }
     }
 
@@ -92,10 +92,10 @@ fn all_nodes_mask(nodes: u16) -> u64 {
 }
 
 /// Returns the selected message if it is still in flight, or else the first message.
-fn message_or_first(selection: u32, messages: &[(u32, String)]) -> Option<u32> {
+fn message_or_first(selection: Option<u32>, messages: &[(u32, String)]) -> Option<u32> {
     let mut ids = messages.iter().map(|(id, _)| *id);
-    if ids.clone().any(|id| id == selection) {
-        return Some(selection);
+    if ids.clone().any(|id| Some(id) == selection) {
+        return selection;
     }
     ids.next()
 }
@@ -232,8 +232,10 @@ fn NodeMenu(
     set: fn(&mut TargetSelection, u16),
 ) -> impl IntoView {
     let names = node_names(targets.playback);
+    // A node that no longer exists falls back to the last one, as it does when an action resolves.
+    let selected = move || usize::from(targets.selection.with(get)).min(names.with(Vec::len));
     let item = move |(node, name): (u16, String)| {
-        let is_selected = move || targets.selection.with(get) == node;
+        let is_selected = move || selected() == usize::from(node);
         view! {
             <option value=node.to_string() selected=untrack(is_selected) prop:selected=is_selected>
                 {name}
@@ -312,7 +314,7 @@ fn MessageMenu(targets: Targets, label: String) -> impl IntoView {
 
     let on_change = move |event: leptos::ev::Event| {
         if let Ok(id) = event_target_value(&event).parse() {
-            targets.selection.update(|selection| selection.message = id);
+            targets.selection.update(|selection| selection.message = Some(id));
         }
     };
     view! {
@@ -355,8 +357,12 @@ mod tests {
 
     #[test]
     fn falls_back_when_node_or_message_is_gone() {
-        let selection =
-            TargetSelection { node: 9, side: 0b1_0001, message: 5, ..TargetSelection::default() };
+        let selection = TargetSelection {
+            node: 9,
+            side: 0b1_0001,
+            message: Some(5),
+            ..TargetSelection::default()
+        };
         check(&selection, TargetKind::Node, Ok(ActionTarget::Node(3)));
         check(&selection, TargetKind::Nodes, Ok(ActionTarget::Nodes(1)));
         check(&selection, TargetKind::Message, Ok(ActionTarget::Message(4)));

@@ -18,6 +18,9 @@ use hb_theory::time::format_signed_duration;
 const HEIGHT: f64 = 190.0;
 /// The minimum distance between ticks on the y axis, in SVG units.
 const Y_TICK_SPACING: f64 = 30.0;
+/// The least that the y axis covers, in microseconds. It includes zero, and gives a flat chart some
+/// height.
+const MIN_DOMAIN: (i64, i64) = (0, 10);
 
 // The margins around the plot, in SVG units.
 const TOP_MARGIN: f64 = 12.0;
@@ -65,8 +68,7 @@ fn draw(series: &[Series<Micros, i64>], x: TimeScale, height: f64) -> Vec<AnyVie
         let band = series.band.iter().flat_map(|&(_, low, high)| [low, high]);
         band.chain(series.points.iter().map(|&(_, value)| value))
     });
-    // Include zero, and give a flat chart some height.
-    let domain = values.fold((0, 10), |(min, max), value| (value.min(min), value.max(max)));
+    let domain = values.fold(MIN_DOMAIN, |(min, max), value| (value.min(min), value.max(max)));
     let y = Scale::linear(domain, (height - BOTTOM_MARGIN, TOP_MARGIN));
     let chart = Chart { x, y };
 

@@ -10,7 +10,8 @@ use web_sys::{
     MutationObserver, MutationObserverInit, ResizeObserver, ResizeObserverEntry,
 };
 
-/// Calls `callback` at the start and whenever any of `elements` changes size.
+/// Calls `callback` at the start and whenever any of `elements` changes size. If several change at
+/// once, it receives only the last one's entry.
 pub fn on_resize(elements: &[Element], callback: impl Fn(ResizeObserverEntry) + 'static) {
     if let Some(observer) = scoped(ResizeObserver::new, ResizeObserver::disconnect, callback) {
         for element in elements {

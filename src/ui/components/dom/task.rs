@@ -14,7 +14,7 @@ pub enum TaskState {
     Idle,
     /// This fraction of it is done, from 0 to 1.
     Running(f64),
-    /// Its worker failed to load or crashed.
+    /// Its input or output was invalid, or its worker failed to load or crashed.
     Failed,
 }
 
@@ -65,10 +65,12 @@ impl<O: DeserializeOwned> Task<O> {
     /// Starts a call, canceling any that is in progress.
     pub fn start(self, input: &impl Serialize, on_done: impl FnOnce(O) + 'static) {
         self.cancel();
-        self.call.set_value(Some(Call {
-            input: serde_json::to_string(input).unwrap_or_default(),
-            on_done: Box::new(on_done),
-        }));
+        let Ok(input) = serde_json::to_string(input) else {
+            self.fail();
+            return;
+        };
+
+        self.call.set_value(Some(Call { input, on_done: Box::new(on_done) }));
         self.state.set(TaskState::Running(0.0));
 
         if self.worker.with_value(Option::is_some) {

@@ -298,6 +298,7 @@ impl RenderHtml for Shape {
 impl AddAnyAttr for Shape {
     type Output<A: Attribute> = Self;
 
+    /// Ignores the attribute, which may be reactive. Use [`Shape::with`] instead.
     fn add_any_attr<A: Attribute>(self, _: A) -> Self {
         self
     }

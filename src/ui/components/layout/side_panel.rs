@@ -107,8 +107,8 @@ pub(super) fn SidePanel(guide: Guide, targets: Targets, caption: AnyView) -> imp
 #[component]
 fn TabButton(tab: Tab, selected: RwSignal<Tab>) -> impl IntoView {
     let on_key = move |event: KeyboardEvent| {
-        if let Some(index) = tabs::index_after(&event, tab as usize, Tab::ALL.len()) {
-            let next = Tab::ALL[index];
+        let index = tabs::index_after(&event, tab as usize, Tab::ALL.len());
+        if let Some(next) = index.and_then(|index| Tab::ALL.get(index).copied()) {
             event.prevent_default();
             // The player uses the same keys.
             event.stop_propagation();

@@ -48,16 +48,32 @@ impl Variation {
     /// Encodes the variation for use in a link.
     pub fn encode(self) -> String {
         match self {
-            Self::Scenario(_) => self.menu_value(),
-            Self::Parameter(_, value) => format!("{}:{value}", self.menu_value()),
+            Self::Scenario(_) => self.menu_item().value(),
+            Self::Parameter(_, value) => format!("{}:{value}", self.menu_item().value()),
         }
     }
 
-    /// Returns the value of the corresponding menu option.
-    fn menu_value(self) -> String {
+    const fn menu_item(self) -> MenuItem {
+        match self {
+            Self::Scenario(id) => MenuItem::Scenario(id),
+            Self::Parameter(id, _) => MenuItem::Parameter(id),
+        }
+    }
+}
+
+/// An option in the "Compare with" menu, by ID. A parameter's value has a menu of its own.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum MenuItem {
+    Scenario(&'static str),
+    Parameter(&'static str),
+}
+
+impl MenuItem {
+    /// Returns the option's `value` attribute.
+    fn value(self) -> String {
         match self {
             Self::Scenario(id) => format!("scenario:{id}"),
-            Self::Parameter(id, _) => format!("parameter:{id}"),
+            Self::Parameter(id) => format!("parameter:{id}"),
         }
     }
 }
@@ -65,7 +81,7 @@ impl Variation {
 /// Builds the second run.
 ///
 /// Changing a parameter keeps the seed and all actions whose nodes still exist. A scenario is used
-/// as declared.
+/// as declared. A variation that the lab doesn't have leaves the run as it is.
 pub fn apply_variation(run: &Run, variation: Variation) -> Run {
     match variation {
         Variation::Parameter(id, value) => run
@@ -108,19 +124,18 @@ fn Comparison(playback: Playback, variation: Memo<Option<Variation>>) -> impl In
         playback.compare.set(selected.map(Variation::encode).unwrap_or_default());
     };
 
-    let item = move |item: Variation, name: &'static str| {
-        let is_selected =
-            move || variation.get().map(Variation::menu_value) == Some(item.menu_value());
+    let item = move |item: MenuItem, name: &'static str| {
+        let is_selected = move || variation.get().map(Variation::menu_item) == Some(item);
         let is_inactive = move || match item {
-            Variation::Parameter(id, _) => playback
+            MenuItem::Parameter(id) => playback
                 .lab
                 .parameter(id)
                 .is_some_and(|parameter| !playback.is_parameter_active(parameter)),
-            Variation::Scenario(_) => false,
+            MenuItem::Scenario(_) => false,
         };
         view! {
             <option
-                value=item.menu_value()
+                value=item.value()
                 hidden=is_inactive
                 disabled=is_inactive
                 prop:selected=is_selected
@@ -131,16 +146,16 @@ fn Comparison(playback: Playback, variation: Memo<Option<Variation>>) -> impl In
     };
     let scenarios = playback.lab.scenarios.iter();
     let scenarios = scenarios
-        .map(|scenario| item(Variation::Scenario(scenario.id), scenario.name))
+        .map(|scenario| item(MenuItem::Scenario(scenario.id), scenario.name))
         .collect_view();
     let parameters = playback.lab.parameters.iter();
     let parameters = parameters
-        .map(|parameter| item(Variation::Parameter(parameter.id, 0), parameter.label))
+        .map(|parameter| item(MenuItem::Parameter(parameter.id), parameter.label))
         .collect_view();
 
     let parameter = Memo::new(move |_| match variation.get() {
         Some(Variation::Parameter(id, _)) => Some(id),
-        _ => None,
+        Some(Variation::Scenario(_)) | None => None,
     });
     let value_menu = move || {
         let parameter = playback.lab.parameter(parameter.get()?)?;

@@ -119,8 +119,8 @@ struct VisibleRange {
     limit: usize,
     /// The index after the newest event.
     end: usize,
-    /// The time of the last refresh during playback, in milliseconds since page load.
-    updated_at: f64,
+    /// The time of the last refresh, in milliseconds since page load, or `None` while paused.
+    updated_at: Option<f64>,
 }
 
 /// Returns the range that ends at the cursor, or `previous` if it is too soon to refresh.
@@ -134,17 +134,16 @@ fn visible_range(
 
     if !playback.playing.get() {
         let limit = if drag.is_dragging() { MAX_EVENTS_WHILE_MOVING } else { MAX_EVENTS };
-        return up_to_now(limit, 0.0);
+        return up_to_now(limit, None);
     }
 
     let now = browser::now_ms();
+    let is_recent = |updated_at: f64| now - updated_at < REFRESH_INTERVAL_MS;
     match previous {
-        Some(previous)
-            if previous.end == end || now - previous.updated_at < REFRESH_INTERVAL_MS =>
-        {
+        Some(previous) if previous.end == end || previous.updated_at.is_some_and(is_recent) => {
             *previous
         }
-        _ => up_to_now(MAX_EVENTS_WHILE_MOVING, now),
+        _ => up_to_now(MAX_EVENTS_WHILE_MOVING, Some(now)),
     }
 }
 

@@ -11,7 +11,7 @@ use hb_sim::export::file_stem;
 use hb_sim::link::file;
 use hb_sim::{Format, Run};
 
-/// Context that checks whether a lab ID exists. The kit itself knows only the lab on the page.
+/// Context that checks whether a lab ID exists. This crate knows only the lab on the page.
 #[derive(Clone, Copy, Debug)]
 pub struct LabExists(pub fn(&str) -> bool);
 
@@ -78,7 +78,7 @@ fn available_formats(run: &Run) -> Vec<Format> {
 const fn media_type(format: Format) -> &'static str {
     match format {
         Format::Json => "application/json",
-        _ => "text/plain;charset=utf-8",
+        Format::Text | Format::Shiviz | Format::Operations => "text/plain;charset=utf-8",
     }
 }
 

@@ -42,9 +42,10 @@ fn AddToMeeting(guide: Guide) -> impl IntoView {
     let added_to = RwSignal::new(None::<(GroupPlan, String)>);
 
     let add = move |_| {
-        let run = extract_run(&group_url(playback, guide.question)).unwrap_or_default();
+        let run = extract_run(&group_url(playback, guide.question));
         let today = clock::local_time_untracked().date();
-        let added = study_store::with_untracked(|doc| doc.with_demo(&run, today));
+        let added =
+            run.and_then(|run| study_store::with_untracked(|doc| doc.with_demo(&run, today)));
         match &added {
             Some((plan, _)) => study_store::update(|doc, now| doc.save_group_plan(plan, now)),
             None => playback.reject(DOES_NOT_FIT),

@@ -136,9 +136,9 @@ pub fn ShareMore(
     playback: Playback,
 ) -> impl IntoView {
     let copied = CopyState::new();
-    let copy_embed_code = move |_| {
-        let site = browser::site_url().unwrap_or_default();
-        copied.copy(embed_html(&site, playback.lab, &fragment(playback)));
+    let copy_embed_code = move |_| match browser::site_url() {
+        Some(site) => copied.copy(embed_html(&site, playback.lab, &fragment(playback))),
+        None => playback.reject("Couldn’t find this site’s address for the embed code."),
     };
     let active = use_context::<ActiveQuestion>().unwrap_or_default();
     let copy_group_link = move |_| copied.copy(group_url(playback, active));

@@ -153,8 +153,9 @@ fn SpeedMenu(playback: Playback) -> impl IntoView {
         .collect_view();
 
     let on_change = move |event: leptos::ev::Event| {
-        let label = event_target_value(&event);
-        if let Some(speed) = Speed::ALL.into_iter().find(|speed| speed.label() == label.trim()) {
+        let menu = event_target::<web_sys::HtmlSelectElement>(&event);
+        let index = usize::try_from(menu.selected_index()).ok();
+        if let Some(speed) = index.and_then(|index| Speed::ALL.get(index).copied()) {
             playback.speed_override.set(Some(speed));
         }
     };

@@ -150,15 +150,19 @@ pub fn handle_key(
     event.prevent_default();
 }
 
-/// Returns the node whose name ends in `digit`. The last match wins, since clients come before
-/// servers.
+/// Returns the node that is numbered `digit` in its name, such as `n2`. The last match wins, since
+/// clients come before servers.
 fn node_for_digit(playback: Playback, digit: &str) -> Option<u16> {
     let is_digit = digit.len() == 1 && digit.chars().all(|key| key.is_ascii_digit());
+    if !is_digit {
+        return None;
+    }
+
     let matches_digit = |node: &u16| {
         let name = playback.node_name(*node);
         name.trim_start_matches(|character: char| !character.is_ascii_digit()) == digit
     };
-    untrack(|| (1..=playback.node_count()).rev().find(|node| is_digit && matches_digit(node)))
+    untrack(|| (1..=playback.node_count()).rev().find(matches_digit))
 }
 
 /// Returns whether `target` handles `key` itself. Inputs and menus use all keys, and buttons use

@@ -61,14 +61,15 @@ impl Speed {
     }
 
     /// Returns the lab's declared speed or, if the run would take too long at that speed, the
-    /// slowest one at which it doesn't.
+    /// slowest one at which it doesn't. A run that is too long at every speed gets the fastest.
     pub fn default_for(lab: &Lab, end: Micros) -> Self {
         let fits = |speed: &Self| {
             let is_slower = matches!(speed, Self::Slower(factor) if *factor > lab.slowdown);
             let longest_run = speed.micros_per_real_ms(end) * Self::MAX_DEFAULT_DURATION_MS;
             !is_slower && micros_f64(end) <= longest_run
         };
-        Self::ALL.into_iter().find(fits).unwrap_or(Self::Faster(10))
+        let [.., fastest] = Self::ALL;
+        Self::ALL.into_iter().find(fits).unwrap_or(fastest)
     }
 
     /// Returns the simulated microseconds per real millisecond for a run of length `end`.
@@ -95,7 +96,7 @@ impl Speed {
     }
 }
 
-#[expect(clippy::cast_precision_loss, reason = "screen coordinates need not be exact")]
+#[expect(clippy::cast_precision_loss, reason = "playback timing need not be exact")]
 const fn micros_f64(length: Micros) -> f64 {
     length.signed() as f64
 }

@@ -110,6 +110,7 @@ fn undo_edit(current: &mut Run, before: &Run, after: &Run) {
     let nodes = (run.lab.nodes)(&run.config);
     run.actions.retain(|action| action.on.is_within(nodes));
 
+    // If the lab now rejects the old input, keep the current one and undo the rest.
     *current = run.with_input(before.config.input()).unwrap_or(run);
 }
 

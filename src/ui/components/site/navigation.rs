@@ -18,8 +18,8 @@ pub struct Navigation {
     is_initial_load: StoredValue<bool>,
     /// Whether the page was reached with the back or forward button.
     via_history: StoredValue<bool>,
-    /// The path of the displayed page, or empty while one is loading.
-    path: StoredValue<String>,
+    /// The path of the displayed page, or `None` while one is loading.
+    path: StoredValue<Option<String>>,
     /// The last scroll position of each visited page, by URL.
     scroll_positions: StoredValue<BTreeMap<String, f64>>,
     /// The callback to run once the link's destination is displayed.
@@ -35,7 +35,7 @@ impl Navigation {
         let navigation = Self {
             is_initial_load: StoredValue::new(true),
             via_history: StoredValue::new(false),
-            path: StoredValue::new(String::new()),
+            path: StoredValue::new(None),
             scroll_positions: StoredValue::new(BTreeMap::new()),
             pending_callback: StoredValue::new(None),
             page_count: RwSignal::new(0),
@@ -95,14 +95,18 @@ impl Navigation {
 
     /// Returns whether the displayed page matches the current URL.
     pub fn is_current_page(self) -> bool {
-        let is_initial = self.is_initial_load.get_value();
-        is_initial || self.path.with_value(|current| *current == current_path())
+        self.is_initial_load.get_value() || self.is_path_unchanged()
+    }
+
+    /// Returns whether a page has finished loading, and the URL still has its path.
+    fn is_path_unchanged(self) -> bool {
+        self.path.with_value(|path| path.is_some() && *path == current_path())
     }
 
     fn add_listeners(self) {
         browser::on_window(leptos::ev::scroll, move |_| self.save_scroll());
         browser::on_window(leptos::ev::popstate, move |_| {
-            if self.path.with_value(|current| *current == current_path()) {
+            if self.is_path_unchanged() {
                 self.restore_scroll();
             } else {
                 self.via_history.set_value(true);
@@ -153,7 +157,7 @@ pub fn notify_when_ready(ready: impl Fn() -> Option<String> + Send + Sync + 'sta
         Some(title) => navigation.on_page_ready(&title),
         // Otherwise, going back before this page is ready would look like a move within the last
         // one.
-        None => navigation.path.set_value(String::new()),
+        None => navigation.path.set_value(None),
     });
 }
 
@@ -163,8 +167,8 @@ fn set_scroll_restoration(mode: web_sys::ScrollRestoration) {
     }
 }
 
-fn current_path() -> String {
-    window().location().pathname().unwrap_or_default()
+fn current_path() -> Option<String> {
+    window().location().pathname().ok()
 }
 
 /// Percent-decodes a URL fragment.

@@ -63,6 +63,7 @@ mod tests {
     fn has_quiet_zone_and_finder_patterns() {
         let code = encode("https://example.org/").unwrap();
 
+        // A version 2 code has 25 modules per side, and the quiet zone adds 4 on either side.
         assert_eq!(code.size, 25 + 8);
         // Both top finder patterns start with a run of seven modules.
         assert!(code.path.starts_with("M4 4h7v1h-7z"), "{}", code.path);
@@ -109,7 +110,10 @@ mod tests {
 
     #[test]
     fn rejects_overlong_text() {
-        assert!(encode(&"a".repeat(1_732)).is_some());
-        assert_eq!(encode(&"a".repeat(1_733)), None);
+        /// The bytes that fit in [`MAX_VERSION`] with low error correction.
+        const CAPACITY: usize = 1_732;
+
+        assert!(encode(&"a".repeat(CAPACITY)).is_some());
+        assert_eq!(encode(&"a".repeat(CAPACITY + 1)), None);
     }
 }

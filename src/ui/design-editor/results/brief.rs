@@ -153,12 +153,13 @@ fn sandbox(results: Results) -> Shape {
     }
 }
 
-/// Lists lines, with a count instead of repetitions.
+/// Lists lines, with a count instead of consecutive repetitions.
 fn tally(lines: impl Iterator<Item = String>) -> Shape {
     let lines: Vec<_> = lines.collect();
-    bullets(lines.chunk_by(|line, next| line == next).map(|same| match same.len() {
-        1 => same[0].clone(),
-        count => format!("{count} × {}", same[0]),
+    bullets(lines.chunk_by(|line, next| line == next).filter_map(|same| {
+        let line = same.first()?;
+        let count = same.len();
+        Some(if count == 1 { line.clone() } else { format!("{count} × {line}") })
     }))
 }
 

@@ -3,6 +3,7 @@
 
 use hb_components::dom::task::TaskState;
 use hb_components::draw::shape::{Shape, html};
+use hb_design::Status;
 use hb_service_sim::{Design, Experiment};
 use leptos::prelude::*;
 
@@ -133,7 +134,7 @@ impl Comparison {
     fn table(self) -> Option<Shape> {
         let entries = Some(self.entries.get()).filter(|entries| entries.len() > 1)?;
         let outcomes: Vec<_> = entries.iter().map(|entry| self.outcome(&entry.design)).collect();
-        let criteria = self.results.editor.challenge()?.criteria(self.results.stage.get());
+        let criteria = self.results.editor.challenge()?.criteria(self.results.stage.get()).ok()?;
 
         let names = entries.into_iter().map(|entry| html! { <th scope="col">{entry.name}</th> });
         let rows = criteria.into_iter().enumerate().map(|(index, label)| {
@@ -188,9 +189,11 @@ fn cell(outcome: Option<&Outcome>, criterion: usize) -> Shape {
     let Some(outcome) = outcome else {
         return html! { <td class="muted">"Waiting"</td> };
     };
-    let verdict = outcome.as_ref().ok().and_then(|run| run.grade.verdicts.get(criterion));
-    let Some(verdict) = verdict else {
+    let Ok(run) = outcome else {
         return html! { <td data-tone="failed">"Can’t run"</td> };
+    };
+    let Some(verdict) = run.grade.verdicts.get(criterion) else {
+        return html! { <td>{mark(Status::NotChecked)}</td> };
     };
 
     let status = verdict.status();

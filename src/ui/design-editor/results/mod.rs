@@ -115,7 +115,7 @@ impl Results {
         let Some(last_run) = storage::read_session(LAST_RUN) else { return };
         let current = payload(&self.editor.experiment.get(), self.stage.get());
 
-        if current == last_run && !self.worker.task.is_running() {
+        if current == Some(last_run) && !self.worker.task.is_running() {
             self.grade(|results| {
                 if results.editor.tab.get_untracked() == Tab::Brief {
                     results.editor.tab.set(Tab::Results);
@@ -152,7 +152,9 @@ impl Results {
                 }
             }
 
-            storage::write_session(LAST_RUN, &payload(&attempt.input, stage));
+            if let Some(last_run) = payload(&attempt.input, stage) {
+                storage::write_session(LAST_RUN, &last_run);
+            }
             self.attempt.set(Some(Shared::new(attempt)));
 
             // Don't interrupt a reader who has gone back to editing.
@@ -225,9 +227,9 @@ impl Results {
     }
 }
 
-/// Identifies a design and a stage. The text is empty if the design is too large for a link.
-fn payload(experiment: &Experiment, stage: usize) -> String {
-    link::encode(experiment, stage).unwrap_or_default()
+/// Identifies a design and a stage. Returns `None` if the design is too large for a link.
+fn payload(experiment: &Experiment, stage: usize) -> Option<String> {
+    link::encode(experiment, stage).ok()
 }
 
 /// Renders the link that leaves the challenge for the next activity.

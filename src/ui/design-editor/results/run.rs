@@ -62,6 +62,7 @@ impl Worker {
             let outcome = match output {
                 Output::Graded(grade) => Ok(Shared::new(GradedRun::new(*grade))),
                 Output::Rejected(reason) => Err(reason),
+                // Only a replay job produces this.
                 Output::Replayed(_) => return,
             };
             on_done(Attempt { input, outcome });

@@ -79,6 +79,7 @@ impl Timeline {
         }
 
         self.playhead.with_recording(|recording| {
+            // The sandbox has no stage, and so no warmup.
             let warmup = self.results.with_stage(|stage| stage.warmup).unwrap_or_default();
             let measured = recording.completed(warmup)..self.playhead.end();
             let busiest = measured

@@ -52,12 +52,31 @@ pub fn missed_url(chapter: &str, level: Level) -> String {
     url(chapter, level, None) + "&only=missed"
 }
 
+/// The chapters that a drill draws on.
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Topic {
+    AllChapters,
+    ReadChapters,
+    /// The chapter with this slug.
+    Chapter(String),
+}
+
+impl Topic {
+    /// Reads the menu's value, which is a chapter's slug, [`READ`], or empty for all chapters.
+    fn from_choice(choice: &str) -> Self {
+        match choice {
+            "" => Self::AllChapters,
+            READ => Self::ReadChapters,
+            slug => Self::Chapter(slug.to_owned()),
+        }
+    }
+}
+
 /// Which questions to ask.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Request {
     level: Level,
-    /// A chapter's slug, [`READ`], or empty for all.
-    chapter: String,
+    topic: Topic,
     only_missed: bool,
     count: Option<usize>,
     minutes: Option<u16>,
@@ -65,13 +84,13 @@ struct Request {
 
 impl Request {
     fn matches(&self, card: &QuestionCard, doc: &Document) -> bool {
-        let is_in_chapter = match &*self.chapter {
-            "" => true,
-            READ => doc.is_read(&card.chapter),
-            slug => slug == card.chapter,
+        let is_on_topic = match &self.topic {
+            Topic::AllChapters => true,
+            Topic::ReadChapters => doc.is_read(&card.chapter),
+            Topic::Chapter(slug) => *slug == card.chapter,
         };
         let was_missed = last_grade(doc, &card.id).is_some_and(|grade| grade != Grade::Known);
-        card.suits(self.level) && is_in_chapter && (was_missed || !self.only_missed)
+        card.suits(self.level) && is_on_topic && (was_missed || !self.only_missed)
     }
 }
 
@@ -98,7 +117,7 @@ pub fn DrillPage() -> impl IntoView {
         chapter.set(asked_chapter.unwrap_or_default());
         request.set(asked_level.map(|level| Request {
             level,
-            chapter: chapter.get_untracked(),
+            topic: Topic::from_choice(&chapter.get_untracked()),
             only_missed: query.get_str("only") == Some("missed"),
             count: query.get_str("count").and_then(|count| count.parse().ok()),
             minutes: None,
@@ -110,7 +129,7 @@ pub fn DrillPage() -> impl IntoView {
         level::set(level.get());
         request.set(Some(Request {
             level: level.get(),
-            chapter: chapter.get(),
+            topic: Topic::from_choice(&chapter.get()),
             only_missed: false,
             count: None,
             minutes: minutes.get(),
@@ -158,7 +177,7 @@ pub fn DrillPage() -> impl IntoView {
     }
 }
 
-/// Renders the menu that sets `chapter` to a value of [`Request::chapter`].
+/// Renders the menu that sets `chapter` to a value that [`Topic::from_choice`] reads.
 fn topic_menu(library: &Library, chapter: RwSignal<String>) -> AnyView {
     let mut options = vec![
         (String::new(), "All chapters".to_owned()),

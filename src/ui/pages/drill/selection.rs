@@ -7,6 +7,14 @@ use hb_book::QuestionCard;
 use hb_sim::cast;
 use hb_study::{Document, Grade};
 
+/// How a question went the last time, in the order that a drill asks them.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Familiarity {
+    New,
+    Weak,
+    Known,
+}
+
 /// Takes questions with their indices in the bank, and returns the indices in the order to ask
 /// them.
 ///
@@ -24,8 +32,12 @@ pub fn question_order(
     let mut counts = BTreeMap::new();
     let mut ranked = Vec::new();
     for (index, card) in shuffled {
-        let is_known = last_grade(doc, &card.id).map(|grade| grade == Grade::Known);
-        let group = (is_known, card.kind);
+        let familiarity = match last_grade(doc, &card.id) {
+            None => Familiarity::New,
+            Some(Grade::Missed | Grade::Hard) => Familiarity::Weak,
+            Some(Grade::Known) => Familiarity::Known,
+        };
+        let group = (familiarity, card.kind);
         let round: &mut usize = counts.entry((group, &card.chapter)).or_default();
         *round += 1;
         ranked.push(((group, *round), index));

@@ -142,7 +142,9 @@ impl Session {
     fn undo_button(self) -> impl IntoView {
         let undo = move |_| {
             let Some(record) = self.records.write().pop() else { return };
-            undo_answer(&card_key(&self.bank.read_value().questions[record.question].id));
+            if let Some(card) = self.bank.read_value().questions.get(record.question) {
+                undo_answer(&card_key(&card.id));
+            }
             if self.is_finished.get_untracked() {
                 self.is_finished.set(false);
             }

@@ -402,7 +402,8 @@ fn ChallengePicker(meeting: RwSignal<Meeting>) -> impl IntoView {
     }
 }
 
-/// Parses one run link per line. Returns the runs and the number of rejected lines.
+/// Parses one run link per line. Returns as many runs as a meeting can have, and the number of
+/// lines that aren't run links.
 fn parse_runs(text: &str, contents: &Contents) -> (Vec<String>, usize) {
     let lines = text.lines().map(str::trim).filter(|line| !line.is_empty());
     let is_known = |run: &String| {
@@ -415,10 +416,12 @@ fn parse_runs(text: &str, contents: &Contents) -> (Vec<String>, usize) {
     for line in lines {
         let run = extract_run(line).map(|run| without_note(&run));
         match run.filter(is_known) {
-            Some(run) if runs.len() < MAX_MEETING_ITEMS => runs.push(run),
-            _ => invalid += 1,
+            Some(run) => runs.push(run),
+            None => invalid += 1,
         }
     }
+
+    runs.truncate(MAX_MEETING_ITEMS);
     (runs, invalid)
 }
 

@@ -169,6 +169,7 @@ fn question_row(activity: &Activity) -> AnyView {
     content.into_any()
 }
 
+/// Renders a link to an activity. Following a chapter's link also turns on "Essentials only."
 fn link(activity: &Activity, class: &'static str, text: String) -> AnyView {
     let is_chapter = activity.assignment.kind == AssignmentKind::Chapter;
     let fold = move |_| {

@@ -39,12 +39,14 @@ impl Deck {
     pub fn new(open: OpenPlan) -> Self {
         let session = open.session.get();
         let participants = study_store::with(|doc| doc.participants(session.meeting.key()));
-        let next_index = open.position() + 1;
+        let next = open
+            .position()
+            .and_then(|index| open.sessions.with(|sessions| sessions.get(index + 1).cloned()));
         Self {
             slides: session.slides(&participants),
             session,
             week_label: open.week_label(),
-            next: open.sessions.with(|sessions| sessions.get(next_index).cloned()),
+            next,
             courses: open.courses.get_value(),
         }
     }

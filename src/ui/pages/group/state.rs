@@ -258,16 +258,17 @@ impl OpenPlan {
         Some(Self { group, courses, plan, is_saved, sessions, session, is_editing, status })
     }
 
-    /// Returns the index in [`Self::sessions`] of the meeting on screen.
-    pub fn position(self) -> usize {
+    /// Returns the index in [`Self::sessions`] of the meeting on screen, unless the plan has none.
+    pub fn position(self) -> Option<usize> {
         let day = self.session.read().meeting.day.clone();
-        self.sessions.read().iter().position(|session| session.meeting.day == day).unwrap_or(0)
+        self.sessions.read().iter().position(|session| session.meeting.day == day)
     }
 
     /// Returns the meeting's place in its course, as in `Week 2 of 8`.
     pub fn week_label(self) -> Option<String> {
         let is_course = self.session.read().week.is_some();
-        is_course.then(|| format!("Week {} of {}", self.position() + 1, self.sessions.read().len()))
+        let index = self.position()?;
+        is_course.then(|| format!("Week {} of {}", index + 1, self.sessions.read().len()))
     }
 
     /// Changes the plan, and saves it.

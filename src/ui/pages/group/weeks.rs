@@ -18,7 +18,7 @@ pub fn Weeks(open: OpenPlan) -> impl IntoView {
 
     let ids = move || List::Weeks.shown_ids(open);
     let row = move |id: String| {
-        let name = course.week(&id).map(|week| week.title.clone()).unwrap_or_default();
+        let name = course.week(&id).map_or_else(|| id.clone(), |week| week.title.clone());
         view! { <WeekRow open id name /> }
     };
 

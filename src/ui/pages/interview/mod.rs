@@ -81,8 +81,8 @@ struct Settings {
     problem: String,
     level: Level,
     minutes: u16,
-    /// When the attempt began, or 0 for a script.
-    started_at: u64,
+    /// When the attempt began, so that starting again replaces the screen. A script has no attempt.
+    started_at: Option<u64>,
 }
 
 /// An interview whose content has loaded.
@@ -125,7 +125,7 @@ pub fn InterviewPage() -> impl IntoView {
             Some("script") => {
                 let level = parse_level(query.get_str("level"));
                 let minutes = parse_minutes(query.get_str("minutes"));
-                Some(Screen::Script(Settings { problem, level, minutes, started_at: 0 }))
+                Some(Screen::Script(Settings { problem, level, minutes, started_at: None }))
             }
             Some(_) => None,
             None => study_store::with(|doc| saved_screen(doc, problem)),
@@ -150,7 +150,7 @@ fn saved_screen(doc: &Document, problem: String) -> Option<Screen> {
         problem,
         level: parse_level(Some(&attempt.level)),
         minutes: parse_minutes(Some(&attempt.minutes.to_string())),
-        started_at: attempt.started_at,
+        started_at: Some(attempt.started_at),
     };
     Some(if is_over { Screen::Debrief(settings) } else { Screen::Running(settings) })
 }
@@ -165,7 +165,7 @@ fn load(settings: Settings, render: fn(Mock) -> AnyView) -> AnyView {
             let problem = curriculum.problems.iter().find(|problem| problem.slug == slug).cloned();
             let content = match &problem {
                 Some(problem) => library.interview(&problem.data),
-                None => LoadState::Loading,
+                None => LoadState::Failed("This problem has no mock interview.".to_owned()),
             };
             (content, problem)
         }

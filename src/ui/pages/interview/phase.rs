@@ -49,8 +49,8 @@ impl Phase {
     }
 
     /// Returns what the interviewer says to start it, unless that depends on the problem.
-    pub const fn question(self) -> &'static str {
-        match self {
+    pub const fn question(self) -> Option<&'static str> {
+        let question = match self {
             Self::Clarify => "What would you like to know before you start?",
             Self::Requirements => {
                 "What must the system do, and how well? Say what’s out of scope too."
@@ -61,8 +61,9 @@ impl Phase {
             }
             Self::Api => "What are the main API calls? What do you store, and under which keys?",
             Self::Design => "Show me the design. Start simple, and say why you add each component.",
-            Self::Change | Self::FollowUps => "",
-        }
+            Self::Change | Self::FollowUps => return None,
+        };
+        Some(question)
     }
 
     /// Returns whether the whiteboard is on screen.

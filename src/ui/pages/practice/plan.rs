@@ -182,7 +182,8 @@ impl Plan {
         }
 
         let checked_at = doc.task_checked_at(review::TASK);
-        let is_done = checked_at.is_some_and(|at| time.day_of(at / SECOND_MS) == time.today());
+        let is_done =
+            checked_at.is_some_and(|at| time.review_day_of(at / SECOND_MS) == time.today());
         if !is_done && doc.cards_due(time) == 0 {
             return;
         }
@@ -218,7 +219,7 @@ impl Plan {
         };
         match task.kind {
             Kind::Flashcards | Kind::CheatSheets | Kind::Mock => task.kind.label(),
-            _ => &task.title,
+            Kind::Drill | Kind::Lesson | Kind::Read | Kind::Challenge | Kind::Design => &task.title,
         }
     }
 }
@@ -359,7 +360,7 @@ impl<'a> Builder<'a> {
             url: chapter_url(chapter),
             minutes: card.essential_minutes,
             priority,
-            done_at: self.doc.chapters.set_at(chapter),
+            done_at: self.doc.chapters.flagged_at(chapter),
         });
     }
 

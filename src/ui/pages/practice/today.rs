@@ -7,7 +7,6 @@ use leptos::prelude::*;
 
 use super::plan::{CORE, Kind, Plan, Task, questions};
 use super::{PLAN_URL, calendar};
-use crate::layout::chapter_url;
 use crate::library::Library;
 use crate::questions::last_grade;
 use crate::{drill, essentials};
@@ -25,7 +24,7 @@ const WEEK_DAYS: i64 = 7;
 
 /// Renders the week ahead, today's tasks, and the topics.
 pub fn dashboard(plan: Memo<Option<Plan>>, curriculum: &Curriculum) -> AnyView {
-    let today = Signal::derive(move || plan.read().as_ref().map_or(0, |plan| plan.today));
+    let today = Signal::derive(move || plan.read().as_ref().map(|plan| plan.today));
     let next =
         Memo::new(move |_| plan.read().as_ref()?.tasks.iter().find(|task| !task.is_done).cloned());
 
@@ -38,7 +37,7 @@ pub fn dashboard(plan: Memo<Option<Plan>>, curriculum: &Curriculum) -> AnyView {
             <section class="card" aria-labelledby="today">
                 <h2 id="today">"Today"</h2>
                 {task_list(plan, today, next.into())}
-                {move || ending(next.get(), today.get())}
+                {move || today.get().map(|today| ending(next.get(), today))}
                 <p class="card-link">
                     <a href=PLAN_URL>"See the whole plan, or add it to your calendar"</a>
                 </p>
@@ -102,9 +101,15 @@ fn week(plan: &Plan) -> AnyView {
 }
 
 /// Renders a day's tasks. The one that is `next` has a button.
-fn task_list(plan: Memo<Option<Plan>>, day: Signal<i64>, next: Signal<Option<Task>>) -> AnyView {
-    let tasks =
-        move || plan.read().iter().flat_map(|plan| plan.on(day.get())).cloned().collect::<Vec<_>>();
+fn task_list(
+    plan: Memo<Option<Plan>>,
+    day: Signal<Option<i64>>,
+    next: Signal<Option<Task>>,
+) -> AnyView {
+    let tasks = move || -> Vec<Task> {
+        let Some(day) = day.get() else { return Vec::new() };
+        plan.read().iter().flat_map(|plan| plan.on(day)).cloned().collect()
+    };
     let row = move |task: Task| task_row(plan, &task, next);
 
     // A row is keyed by its URL alone, so that it stays in place and keeps the focus when it's
@@ -276,7 +281,7 @@ fn day_card(plan: Memo<Option<Plan>>, day: i64) -> AnyView {
     let without_year =
         date.rsplit_once(',').map_or(date.as_str(), |(month_and_day, _)| month_and_day);
     let heading = format!("{}, {without_year}", weekday(day));
-    let tasks = task_list(plan, day.into(), None.into());
+    let tasks = task_list(plan, Signal::stored(Some(day)), None.into());
 
     view! {
         <section class="card">
@@ -313,8 +318,7 @@ fn calendar_button(plan: Memo<Option<Plan>>) -> AnyView {
 /// Renders the coding exercises whose chapters are on the plan.
 fn exercise_list(plan: &Plan, exercises: &[ExerciseCard]) -> AnyView {
     let is_planned = |exercise: &&ExerciseCard| {
-        let url = chapter_url(&exercise.chapter);
-        plan.tasks.iter().any(|task| task.url == url)
+        plan.tasks.iter().any(|task| task.chapter.as_ref() == Some(&exercise.chapter))
     };
     let item = |exercise: &ExerciseCard| {
         let length = format!(", {} minutes", exercise.minutes);

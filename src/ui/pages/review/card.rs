@@ -257,9 +257,8 @@ fn handle_key(event: &KeyboardEvent, card: &web_sys::Element) {
     }
 
     let is_visible = |element: &web_sys::Element| closest(element, "[hidden]").is_none();
-    let bound_key = if key == "Enter" { "Enter" } else { grade_key(&key) };
-    let buttons = query_all_in(card, &format!("[data-key='{bound_key}']"));
-    let button = buttons.into_iter().find(is_visible);
+    let mut buttons = query_all_in(card, "[data-key]").into_iter().filter(is_visible);
+    let button = buttons.find(|button| button.get_attribute("data-key").as_ref() == Some(&key));
     let option = || {
         let number: usize = key.parse().ok()?;
         query_all_in(card, ".option input").into_iter().nth(number.checked_sub(1)?)
@@ -270,15 +269,6 @@ fn handle_key(event: &KeyboardEvent, card: &web_sys::Element) {
     {
         event.prevent_default();
         button.click();
-    }
-}
-
-/// Returns `key` if it is a digit from 1 to 3, or an empty string, so untrusted input never reaches
-/// a selector.
-fn grade_key(key: &str) -> &str {
-    match key {
-        "1" | "2" | "3" => key,
-        _ => "",
     }
 }
 

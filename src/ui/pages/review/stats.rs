@@ -32,7 +32,7 @@ pub fn weak_section_list(cards: &[Card]) -> AnyView {
     }
 
     let item = |section: WeakSection| {
-        let misses = pluralize(section.misses, "card");
+        let misses = pluralize(section.misses, "answer");
         view! {
             <li>
                 <a href=section.url>{section.title}</a>
@@ -80,7 +80,8 @@ fn section_url(card: &Card) -> String {
 /// Renders a table with one row per chapter that has cards.
 pub fn chapter_table(cards: &[Card], queue: &ReviewQueue) -> impl IntoView + use<> {
     let rows = counts_by_chapter(cards, queue).into_iter().map(|(chapter, counts)| {
-        let cells = counts.map(|count| view! { <td>{count}</td> });
+        let cells =
+            [counts.due, counts.scheduled, counts.new].map(|count| view! { <td>{count}</td> });
         view! {
             <tr>
                 <th scope="row">{chapter_link(chapter)}</th>
@@ -98,23 +99,35 @@ pub fn chapter_table(cards: &[Card], queue: &ReviewQueue) -> impl IntoView + use
     }
 }
 
-/// Returns each chapter's number of due, scheduled, and new cards, in book order.
-fn counts_by_chapter<'a>(cards: &'a [Card], queue: &ReviewQueue) -> Vec<(&'a str, [usize; 3])> {
-    let mut chapters: Vec<(&str, [usize; 3])> = Vec::new();
-    for (card, status) in cards.iter().zip(&queue.statuses) {
-        let increments = [CardStatus::Due, CardStatus::Scheduled, CardStatus::New]
-            .map(|candidate| usize::from(candidate == *status));
-        if increments == [0; 3] {
-            continue;
-        }
+/// The number of a chapter's cards with each status, apart from those that are locked.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+struct CardCounts {
+    due: usize,
+    scheduled: usize,
+    new: usize,
+}
 
-        match chapters.iter_mut().find(|(chapter, _)| *chapter == card.chapter) {
-            Some((_, counts)) => {
-                for (count, increment) in counts.iter_mut().zip(increments) {
-                    *count += increment;
-                }
-            }
-            None => chapters.push((&card.chapter, increments)),
+impl CardCounts {
+    fn record(&mut self, status: CardStatus) {
+        match status {
+            CardStatus::Due => self.due += 1,
+            CardStatus::Scheduled => self.scheduled += 1,
+            CardStatus::New => self.new += 1,
+            CardStatus::Locked => {}
+        }
+    }
+}
+
+/// Returns the counts of each chapter that has unlocked cards, in book order.
+fn counts_by_chapter<'a>(cards: &'a [Card], queue: &ReviewQueue) -> Vec<(&'a str, CardCounts)> {
+    let mut chapters: Vec<(&str, CardCounts)> = Vec::new();
+    for (card, &status) in cards.iter().zip(&queue.statuses) {
+        if let Some((_, counts)) = chapters.iter_mut().find(|(slug, _)| *slug == card.chapter) {
+            counts.record(status);
+        } else if status != CardStatus::Locked {
+            let mut counts = CardCounts::default();
+            counts.record(status);
+            chapters.push((&card.chapter, counts));
         }
     }
     chapters
@@ -179,6 +192,7 @@ mod tests {
 
         let queue = ReviewQueue::build(candidates, &doc, time);
 
-        assert_eq!(counts_by_chapter(&all_cards, &queue), [("one", [0, 1, 2])]);
+        let counts = CardCounts { due: 0, scheduled: 1, new: 2 };
+        assert_eq!(counts_by_chapter(&all_cards, &queue), [("one", counts)]);
     }
 }

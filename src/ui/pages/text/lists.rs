@@ -64,15 +64,20 @@ pub fn reference_links(contents: &Contents) -> Html {
 
 /// Renders a page's headings down to level 3, followed by the anchors and titles in `trailing`.
 ///
-/// `page` is the page's URL. `chapter` is its chapter slug, or empty if it isn't a chapter.
+/// `page` is the page's URL. `chapter` is its slug, if it's a chapter.
 #[must_use]
-pub fn outline(page: &str, headings: &[Heading], trailing: &[(&str, &str)], chapter: &str) -> Html {
+pub fn outline(
+    page: &str,
+    headings: &[Heading],
+    trailing: &[(&str, &str)],
+    chapter: Option<&str>,
+) -> Html {
     html! {
         @for heading in headings.iter().filter(|heading| heading.level <= 3) {
             li class={ "outline-" (heading.level) } {
                 a href={ (page) "#" (heading.id) } { (heading.text) }
                 // Progress is tracked per section, including its subsections.
-                @if heading.level == 2 && !chapter.is_empty() {
+                @if let Some(chapter) = chapter.filter(|_| heading.level == 2) {
                     (check_mark(&format!("{chapter}/{}", heading.id)))
                 }
             }

@@ -190,6 +190,7 @@ pub fn figure_config(figure: &LiveFigure) -> Figure {
 /// The declared element count is deliberately wrong, so the labs bundle renders it from scratch.
 #[must_use]
 pub fn run_placeholder(lab: &str, run: &str, metric: &str, config: &Figure) -> String {
+    // Serializing strings, numbers, and booleans can't fail.
     let config = serde_json::to_string(config).unwrap_or_default();
     let html = html! {
         div.lab-mount data-lab=(lab) data-initial-run=(run) data-metric=(metric)

@@ -102,7 +102,10 @@ fn corruption_messages(source: &str, corruption: &Corruption) -> Vec<String> {
         Corruption::Recovered(_) => {
             format!("Everything in the {source} was readable, but it has been modified:")
         }
-        _ => format!("The {source} is corrupted, and only part of it was readable:"),
+        Corruption::Partial(_) => {
+            format!("The {source} is corrupted, and only part of it was readable:")
+        }
+        Corruption::Unreadable(_) => format!("Nothing in the {source} was readable:"),
     };
 
     let mut messages = vec![first];

@@ -335,7 +335,9 @@ fn CorruptedItem(found_at: Option<u64>, status: RwSignal<String>) -> impl IntoVi
 
     let label = format!("Download corrupted data ({found})");
     let save = move |_| {
-        let text = study_store::raw_text(found_at).unwrap_or_default();
+        let Some(text) = study_store::raw_text(found_at) else {
+            return status.set("This data is no longer in the browser’s storage.".to_owned());
+        };
         status.set(download(&format!("happens-before-damaged-{}.txt", clock::iso_date()), &text));
     };
 

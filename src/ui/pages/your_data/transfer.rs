@@ -241,6 +241,9 @@ fn merge_prompt(link: DecodedLink, finish: Callback<Vec<String>>) -> AnyView {
 mod tests {
     use super::*;
 
+    /// In days since the Unix epoch.
+    const JANUARY_14_2027: i64 = 20_832;
+
     #[test]
     fn warns_only_for_long_links() {
         assert_eq!(length_warning(MAX_SAFE_LINK_LEN), "");
@@ -251,7 +254,9 @@ mod tests {
     fn describes_qr_code_contents() {
         let no_drawings = LwwMap::default();
         assert!(describe_contents(None, &no_drawings).ends_with("all your progress."));
-        assert!(describe_contents(Some(20_832), &no_drawings).contains("since January 14, 2027."));
+
+        let recent = describe_contents(Some(JANUARY_14_2027), &no_drawings);
+        assert!(recent.contains("since January 14, 2027."));
     }
 
     #[test]
@@ -259,7 +264,7 @@ mod tests {
         let doc = Document::default().start_interview("chat", "senior", 45, 1_000);
         let drawings = doc.save_drawing("chat", "drawing", 2_000).drawings;
 
-        for since in [None, Some(20_832)] {
+        for since in [None, Some(JANUARY_14_2027)] {
             assert!(
                 describe_contents(since, &drawings).contains("except your whiteboard drawings")
             );

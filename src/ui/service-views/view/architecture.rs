@@ -34,18 +34,20 @@ impl Architecture {
         let is_wide = observe_is_wide(probe);
 
         let buttons = StoredValue::new(buttons);
-        let [narrow, wide] = [(0, "narrow"), (1, "wide")].map(|(index, name)| {
-            let layout = Memo::new(move |_| {
-                Layout::new(self.diagram.get(), self.formats[index], self.detail)
-            });
+        let drawing = |format: Format, is_for_wide: bool| {
+            let name = if is_for_wide { "wide" } else { "narrow" };
+            let layout = Memo::new(move |_| Layout::new(self.diagram.get(), format, self.detail));
             let is_shown =
-                Memo::new(move |_| is_wide.get().is_none_or(|wide| usize::from(wide) == index));
+                Memo::new(move |_| is_wide.get().is_none_or(|is_wide| is_wide == is_for_wide));
             move || {
                 is_shown.get().then(|| {
                     self.draw(&layout.read(), &buttons.read_value()).with("data-format", name)
                 })
             }
-        });
+        };
+        let [narrow_format, wide_format] = self.formats;
+        let narrow = drawing(narrow_format, false);
+        let wide = drawing(wide_format, true);
 
         let button =
             |event: &web_sys::Event| browser::closest(&browser::target(event)?, "[role=button]");

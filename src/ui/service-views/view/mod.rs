@@ -46,7 +46,8 @@ pub struct Source {
 }
 
 impl Source {
-    /// Reads the selected design's recording.
+    /// Reads the selected design's recording, or the first if a new setting has removed that
+    /// design.
     pub fn with_recording<T>(self, read: impl FnOnce(&Recording) -> T) -> T {
         let recordings = self.recordings.get();
         read(recordings.get(self.design.get()).unwrap_or(&recordings[0]))

@@ -6,7 +6,20 @@ use crate::helpers::{assert_rejected, run_lab, run_stdout};
 fn prints_help_without_arguments() {
     let overview = run_stdout(&[]);
 
-    for command in ["list", "show", "run", "trace", "link", "check-history"] {
+    for command in [
+        "list",
+        "show",
+        "run",
+        "simulate",
+        "grade",
+        "code",
+        "compare",
+        "lesson",
+        "trace",
+        "link",
+        "explore",
+        "check-history",
+    ] {
         assert!(overview.contains(&format!("\n  {command} ")), "{overview}");
 
         let help = run_stdout(&["help", command]);

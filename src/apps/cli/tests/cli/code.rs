@@ -100,9 +100,11 @@ fn check_bugs(id: &str) {
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
-fn exercise_count() -> usize {
+/// Returns the names of the folders in `content/exercises/`.
+pub fn exercise_ids() -> Vec<String> {
     let entries = fs::read_dir(path("content/exercises")).unwrap();
-    entries.map(|entry| entry.unwrap().path()).filter(|path| path.is_dir()).count()
+    let folders = entries.map(Result::unwrap).filter(|entry| entry.path().is_dir());
+    folders.map(|folder| folder.file_name().into_string().unwrap()).collect()
 }
 
 /// Defines a module of tests for each exercise.
@@ -128,7 +130,7 @@ macro_rules! exercises {
 
         #[test]
         fn every_exercise_is_listed() {
-            assert_eq!(exercise_count(), [$(stringify!($name)),+].len());
+            assert_eq!(exercise_ids().len(), [$(stringify!($name)),+].len());
         }
     };
 }

@@ -9,6 +9,12 @@ use serde_json::Value;
 
 use crate::helpers::{fixture_path, history_exit_code, run_json, run_lab, stderr_text, temp_file};
 
+// The command's exit codes.
+const LINEARIZABLE: Option<i32> = Some(0);
+const NOT_LINEARIZABLE: Option<i32> = Some(1);
+const UNKNOWN: Option<i32> = Some(2);
+const INVALID_INPUT: Option<i32> = Some(2);
+
 #[test]
 fn reports_verdict_in_text_and_exit_code() {
     let history_reading = |value: u8| {
@@ -22,8 +28,8 @@ fn reports_verdict_in_text_and_exit_code() {
     let good = temp_file("good.edn", &history_reading(1));
     let bad = temp_file("bad.edn", &history_reading(2));
 
-    assert_eq!(history_exit_code(&good, "register", "edn"), Some(0));
-    assert_eq!(history_exit_code(&bad, "register", "edn"), Some(1));
+    assert_eq!(history_exit_code(&good, "register", "edn"), LINEARIZABLE);
+    assert_eq!(history_exit_code(&bad, "register", "edn"), NOT_LINEARIZABLE);
 
     let arguments = ["check-history", bad.to_str().unwrap(), "--model", "register"];
     let stdout = String::from_utf8(run_lab(&arguments).stdout).unwrap();
@@ -55,7 +61,7 @@ fn reads_history_from_stdin() {
     child.stdin.take().unwrap().write_all(text.as_bytes()).unwrap();
     let output = child.wait_with_output().unwrap();
 
-    assert_eq!(output.status.code(), Some(0));
+    assert_eq!(output.status.code(), LINEARIZABLE);
     assert!(output.stdout.starts_with(b"Linearizable: "));
 }
 
@@ -66,10 +72,10 @@ fn applies_initial_value() {
     let path = temp_file("initial.edn", text);
     let arguments = ["check-history", path.to_str().unwrap(), "--model", "cas-register"];
 
-    assert_eq!(run_lab(&arguments).status.code(), Some(1));
+    assert_eq!(run_lab(&arguments).status.code(), NOT_LINEARIZABLE);
 
     let with_initial = [&arguments[..], &["--initial", "5"]].concat();
-    assert_eq!(run_lab(&with_initial).status.code(), Some(0));
+    assert_eq!(run_lab(&with_initial).status.code(), LINEARIZABLE);
 }
 
 #[test]
@@ -83,10 +89,10 @@ fn reports_unknown_at_state_limit() {
     let path = temp_file("many.edn", &text);
     let arguments = ["check-history", path.to_str().unwrap(), "--model", "register"];
 
-    assert_eq!(run_lab(&arguments).status.code(), Some(1));
+    assert_eq!(run_lab(&arguments).status.code(), NOT_LINEARIZABLE);
 
     let output = run_lab(&[&arguments[..], &["--states", "20"]].concat());
-    assert_eq!(output.status.code(), Some(2));
+    assert_eq!(output.status.code(), UNKNOWN);
     assert!(output.stdout.starts_with(b"Unknown: "), "{output:?}");
 }
 
@@ -96,7 +102,7 @@ fn parse_error_includes_line_number() {
 
     let output = run_lab(&["check-history", path.to_str().unwrap(), "--model", "register"]);
 
-    assert_eq!(output.status.code(), Some(2));
+    assert_eq!(output.status.code(), INVALID_INPUT);
     assert!(stderr_text(&output).contains("broken.edn, line 2: "), "{output:?}");
 }
 
@@ -111,8 +117,8 @@ fn etcd_histories_match_published_verdicts() {
         let number: u32 = line.split(' ').next().unwrap().parse().unwrap();
         let log = dir.join(format!("etcd_{number:03}.log"));
         let code = history_exit_code(&log, "cas-register", "jepsen");
-        actual += &format!("{number} {}\n", code == Some(0));
-        assert!(code == Some(0) || code == Some(1), "{number}: {code:?}");
+        actual += &format!("{number} {}\n", code == LINEARIZABLE);
+        assert!(code == LINEARIZABLE || code == NOT_LINEARIZABLE, "{number}: {code:?}");
     }
 
     assert_eq!(actual.lines().count(), 68);
@@ -125,8 +131,8 @@ fn kv_histories_match_file_names() {
     let dir = hb_theory::corpus::path("histories/kv");
     let check = |name: &str| history_exit_code(&dir.join(name), "kv", "porcupine-kv");
 
-    assert_eq!(check("c01-ok.txt"), Some(0));
-    assert_eq!(check("c01-bad.txt"), Some(1));
+    assert_eq!(check("c01-ok.txt"), LINEARIZABLE);
+    assert_eq!(check("c01-bad.txt"), NOT_LINEARIZABLE);
 }
 
 #[test]
@@ -138,7 +144,12 @@ fn published_cas_histories_are_linearizable() {
     assert_eq!(files.len(), 40);
 
     for file in files {
-        assert_eq!(history_exit_code(&file, "cas-register", "edn"), Some(0), "{}", file.display());
+        assert_eq!(
+            history_exit_code(&file, "cas-register", "edn"),
+            LINEARIZABLE,
+            "{}",
+            file.display()
+        );
     }
 }
 
@@ -169,7 +180,7 @@ fn checks_keys_independently() {
     let arguments = ["--model", "cas-register"];
     let output = run_lab(&[&["check-history", path.to_str().unwrap()], &arguments[..]].concat());
 
-    assert_eq!(output.status.code(), Some(1));
+    assert_eq!(output.status.code(), NOT_LINEARIZABLE);
     let stdout = String::from_utf8(output.stdout).unwrap();
     assert!(stdout.contains("process 1 :read \"0\" nil → :ok 2"), "{stdout}");
     assert!(
@@ -188,7 +199,10 @@ fn accepts_any_scalar_initial_value() {
 
     let codes = ["red", "\"red\"", ":red", "5", "[1 2]"].map(exit_code);
 
-    assert_eq!(codes, [Some(0), Some(0), Some(1), Some(1), Some(2)]);
+    assert_eq!(
+        codes,
+        [LINEARIZABLE, LINEARIZABLE, NOT_LINEARIZABLE, NOT_LINEARIZABLE, INVALID_INPUT]
+    );
 }
 
 #[test]
@@ -198,11 +212,11 @@ fn nil_can_mean_unknown() {
     let arguments = ["check-history", path.to_str().unwrap(), "--model", "register"];
 
     let output = run_lab(&arguments);
-    assert_eq!(output.status.code(), Some(1));
+    assert_eq!(output.status.code(), NOT_LINEARIZABLE);
     assert!(String::from_utf8(output.stdout).unwrap().contains("use --nil unknown"));
 
     let unknown = [&arguments[..], &["--nil", "unknown"]].concat();
-    assert_eq!(run_lab(&unknown).status.code(), Some(0));
+    assert_eq!(run_lab(&unknown).status.code(), LINEARIZABLE);
 }
 
 #[test]
@@ -214,8 +228,8 @@ fn checks_transactions_as_one_object() {
     let good = temp_file("txn.edn", text);
     let bad = temp_file("stale-txn.edn", &text.replace("[:r 5 [1]]", "[:r 5 []]"));
 
-    assert_eq!(history_exit_code(&good, "txn", "edn"), Some(0));
-    assert_eq!(history_exit_code(&bad, "txn", "edn"), Some(1));
+    assert_eq!(history_exit_code(&good, "txn", "edn"), LINEARIZABLE);
+    assert_eq!(history_exit_code(&bad, "txn", "edn"), NOT_LINEARIZABLE);
 }
 
 #[test]
@@ -224,7 +238,7 @@ fn suggests_model_for_unsupported_function() {
         let text = format!("{{:process 0, :type :invoke, :f {function}, :value 1}}\n");
         let path = temp_file(&format!("other{}.edn", function.replace(':', "-")), &text);
         let output = run_lab(&["check-history", path.to_str().unwrap(), "--model", "register"]);
-        assert_eq!(output.status.code(), Some(2));
+        assert_eq!(output.status.code(), INVALID_INPUT);
         stderr_text(&output)
     };
 

@@ -36,12 +36,13 @@ fn batch_is_deterministic_and_matches_single_runs() {
     let batch = run_with(&["--seed", "7", "--runs", "9"]);
     assert_eq!(batch, run_with(&["--seed", "7", "--runs", "9"]));
 
-    let individual = (7..16).map(|seed: u64| {
-        let single = run_with(&["--seed", &seed.to_string()]);
-        single["metrics"][2]["summary"]["mean"].as_f64().unwrap()
-    });
+    // This metric differs between seeds, as the assertion after the mean's confirms.
+    let varying_metric: usize = 2;
+    let mean_of =
+        |report: &Value| report["metrics"][varying_metric]["summary"]["mean"].as_f64().unwrap();
+    let individual = (7..16).map(|seed: u64| mean_of(&run_with(&["--seed", &seed.to_string()])));
     let samples: Vec<f64> = individual.collect();
-    let mean = batch["metrics"][2]["summary"]["mean"].as_f64().unwrap();
+    let mean = mean_of(&batch);
     // The mean of nine integers is exact except for one division.
     assert!((mean - samples.iter().sum::<f64>() / 9.0).abs() < 1e-9);
     assert!(samples.iter().any(|sample| *sample != samples[0]), "{samples:?}");
@@ -54,7 +55,10 @@ fn statistics_match_the_page() {
     let run = Run::scenario(lab("clock-skew").unwrap(), "lost-update").unwrap();
     let encoded = link::encode(&run);
 
-    // 72 runs are the fewest that bound the 95th percentile.
+    let mean_column = 2;
+
+    // 72 runs are the fewest that bound the 95th percentile. Each count comes with the critical
+    // value of Student's t for a 95% interval, with one degree of freedom less than the runs.
     for (runs, student_t) in [(6, 2.5706), (72, 1.9939)] {
         let report = run_json(&["run", "--link", &encoded, "--runs", &runs.to_string(), "--json"]);
 
@@ -67,10 +71,11 @@ fn statistics_match_the_page() {
             let [mean, error] =
                 ["mean", "standard_error"].map(|key| summary[key].as_f64().unwrap());
             assert_eq!(
-                page.tables[0].rows[index][2],
+                page.tables[0].rows[index][mean_column],
                 format!("{mean:.2} ± {:.2}", student_t * error)
             );
 
+            // The page marks the first two quantiles: p50 and p95.
             for quantile in 0..2 {
                 let mark = &page.plots[index].marks[quantile];
                 let [value, low, high] = ["value", "low", "high"]

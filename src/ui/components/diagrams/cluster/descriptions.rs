@@ -143,7 +143,8 @@ fn describe_irregular_cuts(nodes: &[NodeView], cuts: &[(NodeId, NodeId)]) -> Str
     }
     parts.extend(others.into_iter().take(MAX_LISTED_LINKS));
     if omitted > 0 {
-        parts.push(format!("on {omitted} more links"));
+        let noun = if omitted == 1 { "link" } else { "links" };
+        parts.push(format!("on {omitted} more {noun}"));
     }
     format!("Messages are blocked {}.", parts.join(", "))
 }

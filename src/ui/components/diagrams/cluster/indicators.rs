@@ -9,8 +9,8 @@ use super::layout::NodeBox;
 use crate::draw::scale::ratio;
 use crate::player::playback::Playback;
 use crate::reactive::shared::Shared;
+use hb_sim::cast;
 use hb_sim::protocol::{ClusterView, NodeDecorations, NodeId};
-use hb_sim::{Micros, cast};
 
 /// The distance from the box to the timer ring.
 const TIMER_OFFSET: f64 = 5.5;
@@ -27,7 +27,7 @@ const DOT: &str = "m-3 0a3 3 0 1 0 6 0a3 3 0 1 0 -6 0z";
 /// The path for a rejection, centered on the current point.
 const CROSS: &str = "m-3 -3l6 6m-6 0l6 -6";
 
-/// Returns a node's indicator state.
+/// Returns a node's indicator state, which is empty if the scene has none for it.
 pub fn for_node(scene: &ClusterView, node: NodeId) -> NodeDecorations {
     let index = usize::from(node).checked_sub(1);
     let decorations = index.and_then(|index| scene.decorations.get(index));
@@ -53,12 +53,12 @@ pub fn NodeIndicators(
 
     // This is the only part that depends on time rather than on events.
     let dash_array = move || {
-        let (at, duration) = timer.get().unwrap_or((Micros::ZERO, Micros(1)));
+        let (at, duration) = timer.get()?;
         let remaining = at.minus(playback.at()).signed();
         let fraction = ratio(remaining, duration.signed().max(1)).clamp(0.0, 1.0);
         let perimeter = ring_length(node_box.get());
         // Round to whole pixels to avoid repaints with no visible change.
-        format!("{:.0} {perimeter:.0}", fraction * perimeter)
+        Some(format!("{:.0} {perimeter:.0}", fraction * perimeter))
     };
     let ring = move || {
         let path = ring_path(node_box.get());

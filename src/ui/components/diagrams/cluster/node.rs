@@ -182,10 +182,10 @@ fn translate(node_box: NodeBox) -> String {
     format!("translate({:.1} {:.1})", node_box.center.x, node_box.center.y)
 }
 
-/// Returns a node's view, or a blank one if the node doesn't exist.
+/// Returns a node's view, or a blank one for a removed node that hasn't been unmounted yet.
 fn node_view(scene: &ClusterView, node: NodeId) -> NodeView {
-    let index = usize::from(node).saturating_sub(1);
-    scene.nodes.get(index).cloned().unwrap_or(NodeView {
+    let index = usize::from(node).checked_sub(1);
+    index.and_then(|index| scene.nodes.get(index)).cloned().unwrap_or(NodeView {
         node,
         name: String::new(),
         state: String::new(),

@@ -231,10 +231,13 @@ fn MessageMarker(
             Some(layout.message_pose(from, to, fraction, *stack_index))
         })
     };
+
+    // A message that has left the scene is about to be unmounted, so any time and position will do.
     let times = |(message, _): &(MessageView, u32)| (message.sent, message.arrives_at);
     let time_range = move || current.with(|now| now.as_ref().map(times).unwrap_or_default());
     let position = move |at| pose_at(at).map_or((0.0, 0.0), |pose| (pose.at.x, pose.at.y));
 
+    let label = marker_text(&message);
     let full_text = message.label.text.clone();
     let is_short = message.label.short_text.is_some();
     let class = move || {
@@ -246,10 +249,6 @@ fn MessageMarker(
         format!("{kind}{selected}")
     };
 
-    let label = signals.scene.with_untracked(|scene| {
-        let found = scene.messages.iter().find(|message| message.id == id);
-        found.map(marker_text).unwrap_or_default()
-    });
     let text = Memo::new(move |_| {
         descriptions::truncate(&label, max_label_chars(layout.with(|layout| layout.width)))
     });

@@ -241,25 +241,18 @@ mod tests {
     #[test]
     fn draws_an_arrow_per_message() {
         let arrows = diagram(&trace()).arrows;
-        let actual: Vec<(usize, u64, usize, u64, bool, bool)> = arrows
-            .iter()
-            .map(|arrow| {
-                let Arrow { from, to, reply, lost, .. } = *arrow;
-                (from.lane, from.at.0, to.lane, to.at.0, reply, lost)
-            })
-            .collect();
-        assert_eq!(
-            actual,
-            [
-                (0, 0, 1, 10_000, false, false),
-                (1, 10_000, 0, 15_000, true, true),
-                (0, 30_000, 1, 40_000, false, true),
-                (1, 75_000, 0, 80_000, true, false),
-            ]
-        );
 
-        let reach: Vec<f64> = arrows.iter().map(|arrow| arrow.progress).collect();
-        assert_eq!(reach, [1.0, 0.5, 0.86, 0.5]);
+        let lanes: Vec<_> = arrows.iter().map(|arrow| (arrow.from.lane, arrow.to.lane)).collect();
+        assert_eq!(lanes, [(0, 1), (1, 0), (0, 1), (1, 0)]);
+        let times: Vec<_> = arrows.iter().map(|arrow| arrow.from.at.0..arrow.to.at.0).collect();
+        assert_eq!(times, [0..10_000, 10_000..15_000, 30_000..40_000, 75_000..80_000]);
+        let progress: Vec<f64> = arrows.iter().map(|arrow| arrow.progress).collect();
+        assert_eq!(progress, [1.0, PROGRESS_UNTIL_DROPPED, PROGRESS_TO_CRASHED_NODE, 0.5]);
+
+        let is_reply: Vec<bool> = arrows.iter().map(|arrow| arrow.reply).collect();
+        assert_eq!(is_reply, [false, true, false, true]);
+        let is_lost: Vec<bool> = arrows.iter().map(|arrow| arrow.lost).collect();
+        assert_eq!(is_lost, [false, true, true, false]);
         assert!(arrows[3].duplicate);
     }
 

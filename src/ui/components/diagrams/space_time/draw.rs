@@ -245,9 +245,9 @@ pub fn marks(playback: Playback, diagram: &Diagram, grid: &Grid) -> AnyView {
         .zip(notes::layout(&visible, grid))
         .map(|(mark, note)| {
             let color = diagram.lanes.get(mark.lane).map_or(0, |lane| lane.color);
-            let has_label = label_fits(mark, &visible, &scale);
+            let shows_label = label_fits(mark, &visible, &scale);
             (
-                mark_view(mark, describe_mark(playback, mark), color, grid, has_label),
+                mark_view(mark, describe_mark(playback, mark), color, grid, shows_label),
                 note.map(|end_x| note_view(playback, mark, end_x, grid)),
             )
         })
@@ -310,28 +310,25 @@ fn mark_view(
     MarkDescription { title, is_setback }: MarkDescription,
     color: u8,
     grid: &Grid,
-    has_label: bool,
+    shows_label: bool,
 ) -> impl IntoView + use<> {
     let scale = grid.scale;
     let x = scale.map(mark.at);
     let y = grid.y(mark.lane);
     let x_attr = format!("{x:.1}");
 
-    let class = match (mark.label.is_empty(), mark.lost) {
-        (true, _) if is_setback => "event event-failure",
-        (true, _) if mark.is_local => "event",
-        (true, _) => "event event-apply",
-        (false, false) => "event",
-        (false, true) => "event event-lost",
+    let (class, radius) = if !mark.label.is_empty() {
+        let class = if mark.lost { "event event-lost" } else { "event" };
+        (class, if shows_label { "10" } else { "6" })
+    } else if is_setback {
+        ("event event-failure", "7")
+    } else if mark.is_local {
+        ("event", "4")
+    } else {
+        ("event event-apply", "4")
     };
-    let (radius, label) = match (mark.label.is_empty(), has_label) {
-        (true, _) if is_setback => ("7", String::new()),
-        (true, _) => ("4", String::new()),
-        (false, true) => ("10", mark.label.clone()),
-        // Too crowded for the label. The tooltip still identifies the mark, and zooming in reveals
-        // the label.
-        (false, false) => ("6", String::new()),
-    };
+    // If it's too crowded for the label, the tooltip still identifies the mark.
+    let label = if shows_label { mark.label.clone() } else { String::new() };
 
     let duration_bar = (mark.until > mark.at).then(|| {
         let width = format!("{:.1}", scale.map(mark.until) - x);

@@ -249,7 +249,7 @@ fn has_crowded_start(marks: &[Mark], end: Micros) -> bool {
 /// Returns the visible time range: the page of the run that contains the cursor.
 fn visible_range(playback: Playback, zoom: u64) -> (Micros, Micros) {
     let end = playback.history_handle.with(|history| history.end.0).max(1);
-    let length = end.div_ceil(zoom);
+    let length = end.div_ceil(zoom.max(1));
     let at = playback.at().0.min(end - 1);
     let from = at / length * length;
     (Micros(from), Micros(from + length))
@@ -300,6 +300,7 @@ fn MessageDot(
     size: Size,
     index: usize,
 ) -> impl IntoView {
+    // If a new run has no such arrow, the dot is about to be unmounted, so any position will do.
     let position = move |at: Micros| {
         scoped_memo(diagram).with(|diagram| {
             let arrow = diagram.arrows.get(index);

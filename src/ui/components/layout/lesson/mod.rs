@@ -125,6 +125,7 @@ pub fn view(script: &str, lab: LabRenderer) -> AnyView {
 /// Renders the lab with a step's run, inside that step's page.
 fn step_view(place: Place, index: usize, LabRenderer(render): LabRenderer) -> Option<AnyView> {
     let step = place.script.lesson.steps.get(index)?.clone();
+    let answer = *place.answers.get(index)?;
     let run = step.run.clone();
 
     provide_context(Figure {
@@ -137,7 +138,7 @@ fn step_view(place: Place, index: usize, LabRenderer(render): LabRenderer) -> Op
         ..Figure::default()
     });
     provide_context(StepRenderer(Callback::new(move |(playback, visualizations): (_, Vec<_>)| {
-        view::step(&place, index, &step, playback, &visualizations)
+        view::step(&place, index, &step, answer, playback, &visualizations)
     })));
     Some(render(&run, ().into_any()))
 }

@@ -13,7 +13,7 @@ use crate::player::playback::Playback;
 use crate::player::player_bar::Scrubber;
 
 /// How long a watched step waits for each character of its text, which the first pause replaces.
-const READING_TIME: Duration = Duration::from_millis(20);
+const READING_TIME_PER_CHAR: Duration = Duration::from_millis(20);
 
 /// Starts the step once it's on screen, unless it waits for an answer or a button.
 pub(super) fn autoplay(step: &Step, playback: Playback, progress: Progress) {
@@ -22,7 +22,7 @@ pub(super) fn autoplay(step: &Step, playback: Playback, progress: Progress) {
     }
     let span = step.span(playback.lab);
     let is_watched = !step.pauses.is_empty();
-    let delay = READING_TIME * cast::<u32>(step.text.len());
+    let delay = READING_TIME_PER_CHAR * cast::<u32>(step.text.chars().count());
 
     let play_if_untouched = move || {
         if playback.at() == span.start && progress.advance() == Advance::Play(0) {

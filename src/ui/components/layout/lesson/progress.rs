@@ -164,8 +164,8 @@ impl Progress {
         }
     }
 
-    /// Returns whether there is anything for [`Self::restart`] to undo.
-    pub fn has_started(self) -> bool {
+    /// Returns whether there is something to undo, and the main button doesn't already offer to.
+    pub fn needs_restart_button(self) -> bool {
         self.playback.can_undo() && !self.is_changed()
     }
 

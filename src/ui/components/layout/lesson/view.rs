@@ -30,6 +30,7 @@ pub(super) fn step(
     place: &Place,
     index: usize,
     step: &Step,
+    answer: RwSignal<Option<usize>>,
     playback: Playback,
     visualizations: &[Visualization],
 ) -> AnyView {
@@ -37,7 +38,7 @@ pub(super) fn step(
     figure::act_on_click(playback, step.on_select.as_deref().unwrap_or_default());
     menus::auto_dismiss();
 
-    let progress = Progress::new(playback, step, place.answers[index]);
+    let progress = Progress::new(playback, step, answer);
     // A reader who comes back doesn't have to watch it again.
     if index < place.furthest.get_value()
         && !step.pauses.is_empty()
@@ -379,7 +380,7 @@ fn step_buttons(place: Place, index: usize, has_goal: bool, progress: Progress) 
         <button
             type="button"
             data-command="restart"
-            hidden=move || !progress.has_started()
+            hidden=move || !progress.needs_restart_button()
             on:click=then_focus(Progress::restart)
         >
             "Start over"

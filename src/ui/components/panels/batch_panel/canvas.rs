@@ -15,6 +15,9 @@ use hb_sim::batch::Plot;
 /// The font size in CSS pixels, if the computed style has none.
 const FALLBACK_FONT_SIZE: f64 = 13.0;
 
+/// The color that is drawn if a theme color is missing or isn't opaque RGB.
+const FALLBACK_COLOR: RGBColor = RGBColor(128, 128, 128);
+
 /// The lowest number of device pixels per CSS pixel that is drawn.
 const MIN_SCALE: f64 = 0.5;
 
@@ -62,8 +65,8 @@ fn plot_style(canvas: &HtmlCanvasElement) -> Option<PlotStyle> {
     let context = context.dyn_into::<CanvasRenderingContext2d>().ok()?;
 
     let token = |name: &str| resolve_color(&context, &style, name);
-    let font = style.get_property_value("font-family").unwrap_or_default();
-    let size = style.get_property_value("font-size").unwrap_or_default();
+    let font_family = style.get_property_value("font-family").unwrap_or_default();
+    let font_size = style.get_property_value("font-size").unwrap_or_default();
 
     Some(PlotStyle {
         foreground: token("--ink"),
@@ -72,7 +75,8 @@ fn plot_style(canvas: &HtmlCanvasElement) -> Option<PlotStyle> {
         axis: token("--line"),
         background: token("--paper"),
         curves: ["--c1", "--c2", "--c3", "--c4", "--c5", "--c6", "--c7", "--c8"].map(token),
-        font: (font, size.trim_end_matches("px").parse().unwrap_or(FALLBACK_FONT_SIZE)),
+        font_family,
+        font_size: font_size.trim_end_matches("px").parse().unwrap_or(FALLBACK_FONT_SIZE),
         scale: window().device_pixel_ratio().clamp(MIN_SCALE, MAX_SCALE),
     })
 }
@@ -86,8 +90,9 @@ fn resolve_color(
 ) -> RGBColor {
     let text = style.get_property_value(token).unwrap_or_default();
 
-    // The canvas ignores an invalid color, which leaves this gray in place.
-    context.set_fill_style_str("#808080");
+    // The canvas ignores an invalid color, which leaves the fallback in place.
+    let RGBColor(red, green, blue) = FALLBACK_COLOR;
+    context.set_fill_style_str(&format!("#{red:02x}{green:02x}{blue:02x}"));
     context.set_fill_style_str(text.trim());
     let normalized = context.fill_style().as_string().unwrap_or_default();
 
@@ -97,6 +102,6 @@ fn resolve_color(
     };
     match (channel(1), channel(3), channel(5)) {
         (Some(red), Some(green), Some(blue)) => RGBColor(red, green, blue),
-        _ => RGBColor(128, 128, 128),
+        _ => FALLBACK_COLOR,
     }
 }

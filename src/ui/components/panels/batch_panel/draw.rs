@@ -26,8 +26,9 @@ pub(super) struct PlotStyle {
     pub background: RGBColor,
     /// The colors of curves, used in order. Bars use the first.
     pub curves: [RGBColor; 8],
-    /// The font family and size in CSS pixels.
-    pub font: (String, f64),
+    pub font_family: String,
+    /// The font size in CSS pixels.
+    pub font_size: f64,
     /// The number of device pixels per CSS pixel.
     pub scale: f64,
 }
@@ -182,8 +183,8 @@ impl<DB: DrawingBackend> Painter<'_, DB> {
     }
 
     fn text(&self, text: &str, at: Point, anchor: HPos, color: RGBColor) -> DrawResult<DB> {
-        let (family, size) = &self.style.font;
-        let font = (FontFamily::Name(family), size * self.style.scale).into_font();
+        let family = FontFamily::Name(&self.style.font_family);
+        let font = (family, self.style.font_size * self.style.scale).into_font();
         let style = TextStyle::from(font).color(&color).pos(Pos::new(anchor, VPos::Center));
         match self.pixels([at])[..] {
             [at] => self.root.draw_text(text, &style, at),
@@ -328,7 +329,8 @@ mod tests {
             axis: gray,
             background: gray,
             curves: [gray; 8],
-            font: ("sans-serif".to_owned(), 13.0),
+            font_family: "sans-serif".to_owned(),
+            font_size: 13.0,
             scale: 1.0,
         };
 

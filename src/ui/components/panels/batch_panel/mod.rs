@@ -49,11 +49,15 @@ pub fn BatchPanel(
         } else {
             ("Parameter sweep", "Plot the results across one setting’s range.")
         };
-        let summary = move || view! {
-            {title}
-            <small>{purpose}</small>
+        let summary = move || {
+            view! {
+                {title}
+                <small>{purpose}</small>
+            }
         };
-        let fallback = view! { <p class="wasm-missing">"Batch runs need the simulator, which hasn’t loaded."</p> }
+        let fallback = view! {
+            <p class="wasm-missing">"Batch runs need the simulator, which hasn’t loaded."</p>
+        }
         .into_any();
 
         view! {
@@ -73,8 +77,8 @@ struct BatchState {
     jobs: Jobs,
     /// The selected number of seeds.
     seeds: RwSignal<u64>,
-    /// The ID of the parameter to sweep, or empty for none.
-    sweep: RwSignal<String>,
+    /// The ID of the parameter to sweep, if any.
+    sweep: RwSignal<Option<String>>,
     /// The run in the player, encoded as a link without the cursor position.
     current_run: Memo<String>,
     /// The base run and the work of the most recently started batch.
@@ -102,7 +106,7 @@ impl BatchState {
             playback,
             jobs: Jobs::new(playback.lab),
             seeds: RwSignal::new(seeds),
-            sweep: RwSignal::new(sweep.unwrap_or_default().to_owned()),
+            sweep: RwSignal::new(sweep.map(str::to_owned)),
             current_run: Memo::new(move |_| link::encode(&playback.whole_run())),
             started: RwSignal::new(None),
             opened: RwSignal::new(None),
@@ -121,10 +125,9 @@ impl BatchState {
 
     /// Starts a batch with the selected number of seeds and parameter to sweep.
     fn start_seeds(self) {
-        let sweep = self.sweep.get_untracked();
         self.start(JobKind::Seeds {
             count: self.seeds.get_untracked(),
-            sweep: (!sweep.is_empty()).then_some(sweep),
+            sweep: self.sweep.get_untracked(),
         });
     }
 
@@ -137,10 +140,10 @@ impl BatchState {
     fn is_stale(self) -> bool {
         let current_run = self.current_run.get();
         let is_opened = self.opened.with(|opened| opened.as_ref() == Some(&current_run));
-        let is_started = self
+        let differs_from_base = self
             .started
-            .with(|started| started.as_ref().is_none_or(|(run, _)| *run == current_run));
-        !is_opened && !is_started
+            .with(|started| started.as_ref().is_some_and(|(run, _)| *run != current_run));
+        differs_from_base && !is_opened
     }
 
     /// Restarts a running batch when the parameters change, debounced by [`RESTART_DEBOUNCE`].
@@ -251,7 +254,7 @@ fn SeedControls(batch: BatchState) -> impl IntoView {
         .iter()
         .map(|parameter| {
             let is_unused = move || !batch.playback.is_parameter_active(parameter);
-            let is_chosen = batch.sweep.get_untracked() == parameter.id;
+            let is_chosen = batch.sweep.get_untracked().as_deref() == Some(parameter.id);
             view! {
                 <option value=parameter.id hidden=is_unused disabled=is_unused selected=is_chosen>
                     {parameter.label}
@@ -259,7 +262,10 @@ fn SeedControls(batch: BatchState) -> impl IntoView {
             }
         })
         .collect_view();
-    let set_sweep = move |event: leptos::ev::Event| batch.sweep.set(event_target_value(&event));
+    let set_sweep = move |event: leptos::ev::Event| {
+        let id = event_target_value(&event);
+        batch.sweep.set((!id.is_empty()).then_some(id));
+    };
     let start = move |_| batch.start_seeds();
 
     view! {

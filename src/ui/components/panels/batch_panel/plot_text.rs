@@ -182,7 +182,8 @@ pub(super) fn format_mark(mark: &Marker) -> String {
 /// Summarizes a batch in one sentence, about the first metric that varies, or else the first.
 pub(super) fn headline(plots: &[Plot]) -> Option<String> {
     let varying = plots.iter().filter(|plot| {
-        plot.bins.len() > 1 || extremes(plot).is_some_and(|(min, max)| min.y < max.y)
+        let range = measured_curve(plot).and_then(extremes);
+        plot.bins.len() > 1 || range.is_some_and(|(min, max)| min.y < max.y)
     });
     varying.chain(plots).find_map(|plot| {
         let result = curve_headline(plot).or_else(|| bins_headline(plot))?;
@@ -194,9 +195,9 @@ fn measured_curve(plot: &Plot) -> Option<&Curve> {
     plot.curves.iter().find(|curve| !curve.theory)
 }
 
-/// Returns the lowest and highest points of the first measured curve. The first point wins a tie.
-fn extremes(plot: &Plot) -> Option<(&Point, &Point)> {
-    let points = measured_curve(plot)?.points.iter().filter(|point| point.y.is_finite());
+/// Returns the lowest and highest finite points of a curve. The first point wins a tie.
+fn extremes(curve: &Curve) -> Option<(&Point, &Point)> {
+    let points = curve.points.iter().filter(|point| point.y.is_finite());
     let min = points.clone().min_by(|a, b| a.y.total_cmp(&b.y));
     let max = points.rev().max_by(|a, b| a.y.total_cmp(&b.y));
     min.zip(max)
@@ -204,7 +205,8 @@ fn extremes(plot: &Plot) -> Option<(&Point, &Point)> {
 
 /// Describes where the first measured curve is lowest and highest.
 fn curve_headline(plot: &Plot) -> Option<String> {
-    let (min, max) = extremes(plot)?;
+    let curve = measured_curve(plot)?;
+    let (min, max) = extremes(curve)?;
     let low = format_number(min.y);
     let high = format_number(max.y);
 
@@ -220,7 +222,7 @@ fn curve_headline(plot: &Plot) -> Option<String> {
 
     Some(match plot.curves.len() {
         1 => result,
-        _ => format!("“{}” is {result}", measured_curve(plot)?.name),
+        _ => format!("“{}” is {result}", curve.name),
     })
 }
 
@@ -286,9 +288,7 @@ fn curve_summary(plot: &Plot, curve: &Curve) -> Option<String> {
     let points = || curve.points.iter().filter(|point| point.y.is_finite());
     let first = points().next()?;
     let last = points().next_back()?;
-    let min = points().min_by(|a, b| a.y.total_cmp(&b.y))?;
-    // Reversed so that the first point wins a tie.
-    let max = points().rev().max_by(|a, b| a.y.total_cmp(&b.y))?;
+    let (min, max) = extremes(curve)?;
 
     let describe =
         |point: &Point| format!("{} at {}", format_number(point.y), x_label(plot, point.x));

@@ -27,7 +27,7 @@ pub(super) fn PlotView(
     /// Opens one of the plot's runs.
     open: OpenRun,
 ) -> impl IntoView {
-    let plot_text = move |read: fn(&Plot) -> String| {
+    let text_of = move |read: fn(&Plot) -> String| {
         results.with(|results| {
             let plot = results.as_ref().and_then(|results| results.plots.get(index));
             plot.map(read).unwrap_or_default()
@@ -64,7 +64,7 @@ pub(super) fn PlotView(
         }
     };
 
-    let title = move || plot_text(|plot| plot.title.clone());
+    let title = move || text_of(|plot| plot.title.clone());
     let marks = move || {
         results.with(|results| {
             let plot = results.as_ref().and_then(|results| results.plots.get(index));
@@ -83,16 +83,16 @@ pub(super) fn PlotView(
         <figure class="plot" on:click=on_button_click>
             <figcaption>
                 <strong>{title}</strong>
-                <span class="plot-axis">{move || plot_text(|plot| plot.y.clone())}</span>
+                <span class="plot-axis">{move || text_of(|plot| plot.y.clone())}</span>
             </figcaption>
             <canvas
                 class="plot-canvas"
                 role="img"
-                aria-label=move || plot_text(plot_text::summary)
+                aria-label=move || text_of(plot_text::summary)
                 node_ref=canvas
                 on:click=on_canvas_click
             ></canvas>
-            <p class="plot-axis plot-axis-x">{move || plot_text(|plot| plot.x.clone())}</p>
+            <p class="plot-axis plot-axis-x">{move || text_of(|plot| plot.x.clone())}</p>
             <ul class="plot-marks">{marks}</ul>
             <div class="table plot-table" tabindex="0" role="region" aria-label=title>
                 {data_table}

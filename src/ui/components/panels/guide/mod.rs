@@ -95,7 +95,7 @@ impl Guide {
             Step::Predict(prediction) => {
                 link::decode(playback.lab, &prediction.read_value().run).run.same_history(&run)
             }
-            _ => false,
+            Step::Explore(_) | Step::Solve(_) => false,
         };
         let prediction = match self.current.get_untracked() {
             Some(step @ Step::Predict(_)) => Some(step),

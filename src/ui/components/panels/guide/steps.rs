@@ -22,6 +22,7 @@ pub enum Step {
 impl Step {
     /// Returns the challenges and then the predictions that the page embeds, if any.
     pub(super) fn embedded_tasks() -> Vec<Self> {
+        // The build serializes the tasks, so parsing fails only on a page that embeds none.
         let EmbeddedTasks(json) = use_context().unwrap_or_default();
         let tasks: Tasks = serde_json::from_str(&json).unwrap_or_default();
 

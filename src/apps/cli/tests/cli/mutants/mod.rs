@@ -6,7 +6,7 @@ mod generate;
 use serde::Deserialize;
 
 use self::generate::{Mutant, mutants};
-use crate::code::{load, read, run_js};
+use crate::code::{exercise_ids, load, read, run_js};
 
 /// The contents of an exercise's `harmless.toml`.
 #[derive(Default, Deserialize)]
@@ -55,7 +55,7 @@ pub fn check(id: &str) {
 
 #[test]
 fn each_harmless_entry_names_one_mutant() {
-    for id in ["echo", "unique-ids", "broadcast", "crdts", "payment", "register", "raft"] {
+    for id in &exercise_ids() {
         let exercise = load(id);
         for entry in harmless(id) {
             for stage_id in &entry.stages {

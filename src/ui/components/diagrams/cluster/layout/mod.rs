@@ -49,6 +49,8 @@ const OVERLAP_THRESHOLD: f64 = 0.16;
 
 /// The fraction of its path that a message covers before it stops at an isolated node's border.
 const ISOLATION_MARGIN: f64 = 0.05;
+/// The fraction of its path that a lost message covers if its link isn't cut.
+const LOST_PROGRESS: f64 = 0.5;
 /// The number of points on a link at which to look for a partition.
 const PARTITION_SAMPLES: u16 = 50;
 /// Half the length of the line across a single cut link.
@@ -222,12 +224,13 @@ impl ClusterLayout {
             Layout::Rows(rows) => row_positions(rows, count, width),
         };
 
-        if (0..count).any(|index| is_topmost(&centers, index)) {
+        if centers.iter().any(|&center| is_topmost(center, &centers)) {
             for center in &mut centers {
                 center.y += STATE_LINE_HEIGHT;
             }
         }
 
+        // A cluster without nodes takes no space.
         let (top, bottom) = extent(centers.iter().map(|center| center.y)).unwrap_or_default();
         let spare = (height - bottom - BOTTOM_MARGIN).max(0.0);
         for center in &mut centers {
@@ -236,14 +239,17 @@ impl ClusterLayout {
             center.y += spare * share;
         }
 
-        let boxes = (0..centers.len())
+        let boxes = centers
+            .iter()
             .zip(names)
-            .map(|(index, name)| fit_box(&centers, index, name, width))
+            .enumerate()
+            .map(|(index, (&center, name))| fit_box(center, index, &centers, name, width))
             .collect();
         Self { width, height: bottom + spare + BOTTOM_MARGIN, boxes }
     }
 
-    /// Returns a node's box, or an empty box at the origin for an unknown node.
+    /// Returns a node's box, or an empty box at the origin for an unknown node. The view of a
+    /// removed node can update once more before it is unmounted.
     pub fn node_box(&self, node: NodeId) -> NodeBox {
         let index = usize::from(node).checked_sub(1);
         let found = index.and_then(|index| self.boxes.get(index));
@@ -397,8 +403,8 @@ impl ClusterLayout {
         }
 
         let stop = self.cut_fraction(message.from, message.to, cuts);
-        // A lost message's progress ends at one half, so scale it to end at the cut instead.
-        if message.lost { 2.0 * unblocked * stop } else { unblocked.min(stop) }
+        // A lost message's progress is scaled to end at the cut.
+        if message.lost { unblocked / LOST_PROGRESS * stop } else { unblocked.min(stop) }
     }
 
     /// Returns the fraction of a blocked link that lies before its cut.
@@ -465,7 +471,7 @@ impl ClusterLayout {
 pub fn progress(message: &MessageView, at: Micros) -> f64 {
     let duration = message.arrives_at.minus(message.sent).signed().max(1);
     let elapsed = at.minus(message.sent).signed().min(duration);
-    let max_progress = if message.lost { 0.5 } else { 1.0 };
+    let max_progress = if message.lost { LOST_PROGRESS } else { 1.0 };
     ratio(elapsed, duration) * max_progress
 }
 
@@ -518,6 +524,7 @@ fn ring_positions(positions: &[Point], order: &[NodeId]) -> Vec<Point> {
     let position_of = |node: NodeId| {
         let slot = order.iter().position(|other| *other == node);
         let slot = slot.unwrap_or(usize::from(node).saturating_sub(1));
+        // The slot is out of range only if `order` lists more nodes than the cluster has.
         positions.get(slot).copied().unwrap_or_default()
     };
     nodes.map(position_of).collect()
@@ -556,8 +563,9 @@ fn row_positions(rows: &[Vec<NodeId>], count: usize, width: f64) -> Vec<Point> {
     points
 }
 
-/// Sizes the box of the node at `index` to fit its name without touching its neighbors.
-fn fit_box(centers: &[Point], index: usize, name: &str, width: f64) -> NodeBox {
+/// Sizes the box at `center` to fit its name without touching its neighbors. `index` is its place
+/// in `centers`.
+fn fit_box(center: Point, index: usize, centers: &[Point], name: &str, width: f64) -> NodeBox {
     /// The limits on half a box's height. The minimum also applies to half its width.
     const MIN_HALF_SIZE: f64 = 9.0;
     const MAX_HALF_HEIGHT: f64 = 25.0;
@@ -571,7 +579,6 @@ fn fit_box(centers: &[Point], index: usize, name: &str, width: f64) -> NodeBox {
     /// The labels of nodes that are less than this far apart vertically can collide.
     const LABEL_COLLISION_HEIGHT: f64 = 60.0;
 
-    let center = centers.get(index).copied().unwrap_or_default();
     let others =
         centers.iter().enumerate().filter(|(other, _)| *other != index).map(|(_, other)| *other);
     let nearest = others.clone().map(|other| other.distance(center)).fold(f64::INFINITY, f64::min);
@@ -593,12 +600,12 @@ fn fit_box(centers: &[Point], index: usize, name: &str, width: f64) -> NodeBox {
     )]
     let max_chars = (label_width / CHAR_WIDTH).max(0.0) as usize;
 
-    NodeBox { center, half_width, half_height, max_chars, is_topmost: is_topmost(centers, index) }
+    NodeBox { center, half_width, half_height, max_chars, is_topmost: is_topmost(center, centers) }
 }
 
 /// Returns whether no node is above this one and at least one is below.
-fn is_topmost(centers: &[Point], index: usize) -> bool {
-    let y = centers.get(index).map_or(0.0, |center| center.y);
+fn is_topmost(center: Point, centers: &[Point]) -> bool {
+    let y = center.y;
     centers.iter().all(|other| other.y > y - 1.0) && centers.iter().any(|other| other.y > y + 1.0)
 }
 
