@@ -1,18 +1,17 @@
-//! Pinned build and test tools. A prebuilt binary is used when one is available.
+//! Pinned build and test tools.
+//!
+//! Each comes from a package manager, which verifies the checksum of what it downloads.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context, Result};
-use walkdir::WalkDir;
 use xshell::cmd;
 
 use super::{cache_dir, cached, system};
 use crate::files::{self, root};
 use crate::process::{run_silently, shell};
-
-const GITHUB: &str = "https://github.com";
 
 /// The newest version on conda-forge, whose native binary is four times as fast as npm's.
 const BINARYEN: &str = "121";
@@ -48,14 +47,9 @@ pub fn wasm_bindgen() -> Result<()> {
     }
 
     let package = format!("wasm-bindgen-cli@{version}");
-    cached(&format!("wasm-bindgen-{version}"), |dir| {
-        // Not `--locked`: its lock file pins a yanked crate.
-        let source = [&package, "--bin", "wasm-bindgen", "--no-default-features"];
-        let release = format!("wasm-bindgen/wasm-bindgen/releases/download/{version}");
-        let url = format!("{GITHUB}/{release}/wasm-bindgen-{version}-{}.tar.gz", platform());
-        download(dir, &url, "wasm-bindgen").or_else(|_| cargo_install(dir, &source))
-    })
-    .map(drop)
+    // Not `--locked`: its lock file pins a yanked crate.
+    let source = [&package, "--bin", "wasm-bindgen", "--no-default-features"];
+    cached(&format!("wasm-bindgen-{version}"), |dir| cargo_install(dir, &source)).map(drop)
 }
 
 /// Returns the version of the library in Cargo.lock, which the CLI must match exactly.
@@ -189,11 +183,7 @@ pub fn mdbook() -> Result<PathBuf> {
     let package = format!("mdbook@{MDBOOK}");
     let source = [&package, "--locked", "--debug", "--no-default-features", "--features=search"];
     let dir = cached(&format!("mdbook-{MDBOOK}"), |dir| {
-        let release = format!("rust-lang/mdBook/releases/download/v{MDBOOK}");
-        let url = format!("{GITHUB}/{release}/mdbook-v{MDBOOK}-{}.tar.gz", platform());
-        download(dir, &url, "mdbook")
-            .or_else(|_| conda_install(dir, &format!("mdbook={MDBOOK}")))
-            .or_else(|_| cargo_install(dir, &source))
+        conda_install(dir, &format!("mdbook={MDBOOK}")).or_else(|_| cargo_install(dir, &source))
     })?;
     Ok(dir.join("bin/mdbook"))
 }
@@ -205,29 +195,6 @@ fn has_version(program: &str, version: &str) -> bool {
         let text = String::from_utf8_lossy(&output.stdout);
         text.split_whitespace().any(|word| word == version)
     })
-}
-
-/// The target triple in the names of prebuilt archives. On Linux, static binaries run everywhere.
-fn platform() -> String {
-    let system = if cfg!(target_os = "macos") { "apple-darwin" } else { "unknown-linux-musl" };
-    format!("{}-{system}", std::env::consts::ARCH)
-}
-
-/// Installs `program` from a `.tar.gz` archive as `<dir>/bin/<program>`, and checks that it runs.
-fn download(dir: &Path, url: &str, program: &str) -> Result<()> {
-    let sh = shell()?;
-    let scratch = sh.create_temp_dir()?;
-    sh.change_dir(scratch.path());
-
-    let curl = cmd!(sh, "curl --fail --location --connect-timeout 5 --max-time 300");
-    run_silently(curl.args(["-o", "archive", url]))?;
-    run_silently(cmd!(sh, "tar -xzf archive"))?;
-
-    let mut entries = WalkDir::new(scratch.path()).into_iter().flatten();
-    let file = entries.find(|entry| entry.file_type().is_file() && entry.file_name() == program);
-    let file = file.with_context(|| format!("{url} does not contain {program}"))?.into_path();
-    run_silently(cmd!(sh, "{file} --version"))?;
-    Ok(sh.copy_file(file, sh.create_dir(dir.join("bin"))?)?)
 }
 
 /// Installs a prebuilt binary from conda-forge, if the user has micromamba.
@@ -307,26 +274,4 @@ fn download_crate(name: &str, version: &str, dir: &Path) -> Result<()> {
         .and_then(|package| Path::new(package["manifest_path"].as_str()?).parent())
         .with_context(|| format!("Cargo did not download {name}"))?;
     files::copy_dir(source, dir)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn download_installs_only_a_program_that_runs() {
-        let sh = shell().unwrap();
-        let dir = sh.create_temp_dir().unwrap();
-        sh.change_dir(dir.path());
-        sh.write_file("tools-1.0/works", "#!/bin/sh\n").unwrap();
-        sh.write_file("tools-1.0/crashes", "#!/bin/sh\nexit 1\n").unwrap();
-        cmd!(sh, "chmod -R +x tools-1.0").run().unwrap();
-        cmd!(sh, "tar -czf tools.tar.gz tools-1.0").run().unwrap();
-        let url = format!("file://{}/tools.tar.gz", dir.path().display());
-
-        for (program, is_installed) in [("works", true), ("crashes", false), ("missing", false)] {
-            assert_eq!(download(dir.path(), &url, program).is_ok(), is_installed, "{program}");
-            assert_eq!(dir.path().join("bin").join(program).exists(), is_installed, "{program}");
-        }
-    }
 }
