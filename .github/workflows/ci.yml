@@ -5,6 +5,8 @@ on:
     branches: [main]
   pull_request:
   workflow_dispatch:
+  # From release.yml.
+  workflow_call:
 
 permissions:
   contents: read
@@ -12,10 +14,6 @@ permissions:
 concurrency:
   group: ci-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
-
-env:
-  # Pinned, because warnings are errors and each Rust release adds lints.
-  RUSTUP_TOOLCHAIN: 1.95.0
 
 jobs:
   linux:
@@ -44,6 +42,15 @@ jobs:
       - uses: ./.github/actions/setup
       - run: make test
 
+  postgres:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+      - uses: ./.github/actions/setup
+      # The runner image already has PostgreSQL.
+      - run: make test-postgres
+
   trunk:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
@@ -71,11 +78,11 @@ jobs:
   minimum-rust:
     runs-on: ubuntu-24.04
     timeout-minutes: 20
-    env:
-      RUSTUP_TOOLCHAIN: 1.90.0
     steps:
       - uses: actions/checkout@v5
       - uses: ./.github/actions/setup
+        with:
+          rust: 1.90.0
       - run: cargo check --locked --workspace
       - run: rustup target add wasm32-unknown-unknown
       - run: cargo check --locked -p hb-web --all-features --target wasm32-unknown-unknown
@@ -86,30 +93,3 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: EmbarkStudios/cargo-deny-action@v2
-
-  # In a fork, first choose Settings > Pages > Source > GitHub Actions.
-  pages:
-    if: github.ref == 'refs/heads/main'
-    needs: [linux, release, macos]
-    runs-on: ubuntu-24.04
-    timeout-minutes: 40
-    permissions:
-      contents: read
-      pages: write
-      id-token: write
-    environment:
-      name: github-pages
-      url: ${{ steps.deploy.outputs.page_url }}
-    steps:
-      - uses: actions/checkout@v5
-      - uses: ./.github/actions/setup
-      - id: pages
-        uses: actions/configure-pages@v5
-      - run: make dist
-        env:
-          SITE_ADDRESS: ${{ steps.pages.outputs.base_url }}
-      - uses: actions/upload-pages-artifact@v4
-        with:
-          path: dist
-      - id: deploy
-        uses: actions/deploy-pages@v4

@@ -7,11 +7,10 @@ on:
 permissions:
   contents: read
 
-env:
-  # The same version as in ci.yml.
-  RUSTUP_TOOLCHAIN: 1.95.0
-
 jobs:
+  ci:
+    uses: ./.github/workflows/ci.yml
+
   package:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
@@ -33,7 +32,7 @@ jobs:
 
   # A separate job, so that third-party build scripts never run with write access.
   publish:
-    needs: package
+    needs: [ci, package]
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:

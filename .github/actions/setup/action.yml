@@ -1,5 +1,11 @@
 name: Set up
-description: Installs Node.js and the Rust version in RUSTUP_TOOLCHAIN, and restores the build caches.
+description: Installs Node.js and Rust, and restores the build caches.
+
+inputs:
+  rust:
+    description: The Rust version.
+    # Pinned, because warnings are errors and each Rust release adds lints.
+    default: 1.95.0
 
 runs:
   using: composite
@@ -7,13 +13,22 @@ runs:
     - uses: actions/setup-node@v5
       with:
         node-version: 22
-    - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --component clippy,rustfmt --no-self-update
+    - name: Install Rust
+      run: |
+        rustup toolchain install "$VERSION" --profile minimal --component clippy,rustfmt --no-self-update
+        echo "RUSTUP_TOOLCHAIN=$VERSION" >> "$GITHUB_ENV"
       shell: bash
-    - uses: actions/cache@v4
+      env:
+        VERSION: ${{ inputs.rust }}
+    # Saves only dependencies, and only on main, because all jobs share the repository's cache quota.
+    - uses: Swatinem/rust-cache@v2
+      with:
+        save-if: ${{ github.ref == 'refs/heads/main' }}
+    - name: Cache the build and test tools
+      uses: actions/cache@v4
       with:
         path: |
-          ~/.cargo/registry
-          ~/.cache/happens-before
-          target
-        key: ${{ github.job }}-${{ env.RUSTUP_TOOLCHAIN }}-${{ hashFiles('Cargo.lock', 'src/tools/xtask/setup/**') }}
-        restore-keys: ${{ github.job }}-${{ env.RUSTUP_TOOLCHAIN }}-
+          ~/.cache/happens-before/*
+          !~/.cache/happens-before/build
+        key: tools-${{ github.job }}-${{ hashFiles('Cargo.lock', 'src/tools/xtask/setup/**') }}
+        restore-keys: tools-${{ github.job }}-

@@ -1,0 +1,55 @@
+# Publishes the site. In a fork, first choose Settings > Pages > Source > GitHub Actions.
+name: Pages
+
+on:
+  push:
+    branches: [main]
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency: pages
+
+jobs:
+  build:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    permissions:
+      contents: read
+      pages: read
+    steps:
+      # First, because it fails if Pages isn't enabled.
+      - id: pages
+        uses: actions/configure-pages@v5
+      - uses: actions/checkout@v5
+      # Without advisories, so that a new one doesn't stop a fork from publishing. CI checks those.
+      - uses: EmbarkStudios/cargo-deny-action@v2
+        with:
+          command: check licenses bans sources
+      - uses: ./.github/actions/setup
+      - run: make dist
+        env:
+          SITE_ADDRESS: ${{ steps.pages.outputs.base_url }}
+      - name: Test the files that will be deployed
+        run: |
+          (cd dist && zip -qr "$RUNNER_TEMP/site.zip" .)
+          make test-hosts ZIP="$RUNNER_TEMP/site.zip"
+      - uses: actions/upload-pages-artifact@v4
+        with:
+          path: dist
+
+  # A separate job, so that third-party build scripts never run with write access.
+  deploy:
+    needs: build
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions:
+      pages: write
+      id-token: write
+    environment:
+      name: github-pages
+      url: ${{ steps.deploy.outputs.page_url }}
+    steps:
+      - id: deploy
+        uses: actions/deploy-pages@v4
