@@ -1,9 +1,9 @@
-//! Benchmarks. They print JSON to stdout and a table to stderr, and assert nothing.
+//! Benchmarks. They produce JSON and a table, and set no limits on the results.
 
 use std::fs;
 use std::path::Path;
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use xshell::cmd;
 
 use crate::files::{self, target_dir};
@@ -14,6 +14,13 @@ use crate::site::{self, Profile};
 
 /// Brotli's highest quality level.
 const BROTLI_QUALITY: &str = "11";
+
+/// The parts of the page benchmark that `ONLY` can name: sites, encodings, and measurements.
+const PARTS: [&[&str]; 3] = [
+    &["book", "mdbook", "vitepress"],
+    &["gzip", "br"],
+    &["home", "clocks", "longest", "next", "figure", "slider"],
+];
 
 /// Measures simulation throughput, natively and in WebAssembly, and the frame times of the labs.
 pub fn simulations() -> Result<()> {
@@ -63,10 +70,22 @@ fn build_page(dir: &Path) -> Result<()> {
 }
 
 /// Compares page load times with mdBook and VitePress; see docs/bench-pages.md.
-pub fn pages(runs: u16) -> Result<()> {
+///
+/// Measures the site in `dist`, or a new release build if `dist` is empty. `only` names the
+/// [`PARTS`] to run.
+pub fn pages(runs: u16, dist: &str, only: &str) -> Result<()> {
+    ensure!(runs > 0, "RUNS must be at least 1");
+    let parts = select_parts(only)?;
     let chrome = setup::system::chrome()?;
     let lighthouse = tools::lighthouse()?;
-    site::build(Profile::Release)?;
+
+    let book = if dist.is_empty() {
+        site::build(Profile::Release)?;
+        Profile::Release.site_dir()
+    } else {
+        files::root().join(dist)
+    };
+    ensure!(book.join("index.html").is_file(), "DIST must be a built site, not `{dist}`");
 
     let sh = shell()?;
     let work = target_dir().join("bench-pages");
@@ -74,26 +93,51 @@ pub fn pages(runs: u16) -> Result<()> {
     // VitePress derives URLs from file paths, and symbolic links confuse it.
     let work = work.canonicalize()?;
 
-    files::copy_dir(&Profile::Release.site_dir(), &work.join("site/book"))?;
+    // A failed run must not leave older results that look like its own.
+    let output = target_dir().join("bench-pages.json");
+    sh.remove_path(&output)?;
+
+    files::copy_dir(&book, &work.join("site/book"))?;
     cmd!(sh, "node src/tools/bench/pages/peers.mjs content {work}").run()?;
 
     // The report says which sites are missing, so a failure here is not fatal.
-    for (name, built) in [("mdbook", mdbook(&work)), ("vitepress", vitepress(&work))] {
+    for &name in &parts {
+        let built = match name {
+            "mdbook" => mdbook(&work),
+            "vitepress" => vitepress(&work),
+            _ => continue,
+        };
         if let Err(error) = built {
             eprintln!("warning: skipping {name}: {error:#}");
             files::remove_dir(&work.join("site").join(name))?;
         }
     }
 
-    let _servers = serve_compressed(&work)?;
+    let _servers = serve_compressed(&work, &parts)?;
     let runs = runs.to_string();
     let measure =
         cmd!(sh, "node src/tools/bench/pages/main.mjs {work} {lighthouse} {chrome} {runs}");
-    Ok(measure.run()?)
+    Ok(measure.arg(output).args(parts).run()?)
 }
 
-/// Serves each site in `<work>/site` with each encoding, and lists the URLs in `<work>/served`.
-fn serve_compressed(work: &Path) -> Result<Vec<Server>> {
+/// Returns the parts that `only` names, and every part of each group that it doesn't mention.
+fn select_parts(only: &str) -> Result<Vec<&'static str>> {
+    let known = PARTS.concat();
+    let named: Vec<&str> = only.split_whitespace().collect();
+    for name in &named {
+        ensure!(known.contains(name), "ONLY can't include `{name}`; use {}", known.join(", "));
+    }
+
+    let mut parts = Vec::new();
+    for group in PARTS {
+        let is_mentioned = group.iter().any(|part| named.contains(part));
+        parts.extend(group.iter().copied().filter(|part| !is_mentioned || named.contains(part)));
+    }
+    Ok(parts)
+}
+
+/// Serves the sites and encodings in `parts`, and lists the URLs in `<work>/served`.
+fn serve_compressed(work: &Path, parts: &[&str]) -> Result<Vec<Server>> {
     let sh = shell()?;
     let mut servers = Vec::new();
     let mut index = String::new();
@@ -101,6 +145,10 @@ fn serve_compressed(work: &Path) -> Result<Vec<Server>> {
     for site in sh.read_dir(work.join("site"))? {
         let name = site.file_name().unwrap_or_default().to_string_lossy();
         for (encoding, encodings) in [("gzip", "gzip"), ("br", "gzip,br")] {
+            if !parts.contains(&&*name) || !parts.contains(&encoding) {
+                continue;
+            }
+
             let served = work.join(format!("served-{encoding}/{name}"));
             let compress = cmd!(sh, "node src/tools/bench/pages/compress.mjs {site} {served}");
             compress.arg(encodings).arg(BROTLI_QUALITY).run()?;
@@ -111,6 +159,7 @@ fn serve_compressed(work: &Path) -> Result<Vec<Server>> {
         }
     }
 
+    ensure!(!servers.is_empty(), "none of the selected sites could be built");
     fs::write(work.join("served"), index)?;
     Ok(servers)
 }
@@ -133,4 +182,16 @@ fn vitepress(work: &Path) -> Result<()> {
         sh,
         "{modules}/.bin/vitepress build {work}/vitepress --outDir {work}/site/vitepress"
     ))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_narrows_the_groups_that_it_mentions() {
+        assert_eq!(select_parts("").unwrap(), PARTS.concat());
+        assert_eq!(select_parts("home book").unwrap(), ["book", "gzip", "br", "home"]);
+        assert!(select_parts("hom").is_err());
+    }
 }

@@ -1,18 +1,17 @@
 // Runs Lighthouse with its default mobile settings: a phone viewport, simulated slow 4G, and 4x CPU
 // throttling.
-import { createRequire } from "node:module";
-import { join } from "node:path";
-import { pathToFileURL } from "node:url";
+import { IDLE, TIMEOUT, installed, requireWasm, withPage } from "./browser.mjs";
 import { spread } from "./figures.mjs";
 
-const FLAGS = [
-  "--headless=new",
-  "--no-sandbox",
-  "--disable-gpu",
-  "--disable-quic",
-  "--disable-background-networking",
-  "--disable-component-update",
-];
+/** By default, Lighthouse stops after one quiet second, and misses whatever a page defers. */
+const SETTINGS = {
+  logLevel: "silent",
+  pauseAfterFcpMs: IDLE,
+  pauseAfterLoadMs: IDLE,
+  networkQuietThresholdMs: IDLE,
+  cpuQuietThresholdMs: IDLE,
+  maxWaitForLoad: TIMEOUT,
+};
 const TIMES = {
   fcp: "first-contentful-paint",
   lcp: "largest-contentful-paint",
@@ -22,36 +21,44 @@ const TIMES = {
   bytes: "total-byte-weight",
 };
 
-/** Imports a module from Lighthouse's install directory, which isn't on this script's resolution path. */
-export function installed(home, name) {
-  return import(
-    pathToFileURL(createRequire(join(home, "node_modules/lighthouse/package.json")).resolve(name))
-  );
-}
-
 /** Returns the medians over all runs, each in a fresh browser, and the last run's audit results. */
-export async function lighthouse({ home, chromium, runs }, url) {
-  const { launch } = await installed(home, "chrome-launcher");
-  const { default: run } = await import(
-    pathToFileURL(join(home, "node_modules/lighthouse/core/index.js"))
-  );
+export async function lighthouse(tools, target) {
   const figures = [];
   let last;
-  for (let index = 0; index < runs; index += 1) {
-    const chrome = await launch({ chromePath: chromium, chromeFlags: FLAGS, logLevel: "silent" });
-    try {
-      last = (await run(url, { port: chrome.port, logLevel: "silent" })).lhr;
-    } finally {
-      await chrome.kill();
-    }
-    if (last.runtimeError) throw new Error(`${url}: ${last.runtimeError.message}`);
+  for (let run = 0; run < tools.runs; run += 1) {
+    last = await auditUntilIdle(tools, target);
     figures.push(figuresOf(last));
   }
+
   const names = Object.keys(figures[0]);
   const found = Object.fromEntries(
     names.map((name) => [name, spread(figures.map((run) => run[name]))]),
   );
   return { figures: found, transferred: transferred(last), failed: failed(last) };
+}
+
+/** Returns the result of one run. Throws if the run ended before the page finished loading. */
+async function auditUntilIdle(tools, target) {
+  const { url } = target;
+  const { default: audit } = await installed(tools.home, "./core/index.js");
+  const { lhr, artifacts } = await withPage(tools, (page) => audit(url, SETTINGS, undefined, page));
+  if (lhr.runtimeError) throw new Error(`${url}: ${lhr.runtimeError.message}`);
+
+  const timedOut = artifacts.LighthouseRunWarnings.some(({ i18nId }) =>
+    i18nId?.endsWith("warningTimeout"),
+  );
+  if (timedOut) throw new Error(`${url}: the page wasn't idle after ${TIMEOUT} ms`);
+
+  // Lighthouse counts the network as quiet with up to two requests in flight.
+  const unfinished = lhr.audits["network-requests"].details.items.find(({ finished }) => !finished);
+  if (unfinished) throw new Error(`${url}: the run ended while ${unfinished.url} was loading`);
+
+  // These marks come from the trace, so they exclude whatever happened after the measurement.
+  const marks = lhr.audits["user-timings"].details.items
+    .toSorted((a, b) => a.startTime - b.startTime)
+    .map(({ name }) => name);
+  requireWasm(target, marks);
+  return lhr;
 }
 
 function figuresOf({ categories, audits }) {

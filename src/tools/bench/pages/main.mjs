@@ -1,10 +1,10 @@
-// Benchmarks the sites served by `make bench-pages`. Prints JSON to stdout and a table to stderr.
+// Benchmarks the sites served by `make bench-pages`. Writes JSON to OUTPUT and a table to stderr.
 //
-//   node main.mjs WORK LIGHTHOUSE CHROMIUM RUNS
+//   node main.mjs WORK LIGHTHOUSE CHROMIUM RUNS OUTPUT PART...
 //
 // WORK contains the sites and a file `served` with a site, encoding, and URL on each line. LIGHTHOUSE
-// is the directory where npm installed Lighthouse.
-import { readFileSync, readdirSync, statSync } from "node:fs";
+// is the directory where npm installed Lighthouse. Each PART is a site or a measurement to include.
+import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { cpus, loadavg } from "node:os";
 import { join } from "node:path";
 import { lighthouse } from "./lighthouse.mjs";
@@ -12,7 +12,7 @@ import { firstFigure, firstSlider, nextChapter, untilReadable } from "./reader.m
 import { sizes } from "./sizes.mjs";
 import { table } from "./table.mjs";
 
-const [work, home, chromium, runs] = process.argv.slice(2);
+const [work, home, chromium, runs, output, ...parts] = process.argv.slice(2);
 const tools = { home, chromium, runs: Number(runs) };
 const served = readFileSync(join(work, "served"), "utf8")
   .trim()
@@ -25,8 +25,11 @@ const file = (chapter) => join(work, "site/book/chapter", chapter.slug, "index.h
 const size = (chapter) => statSync(file(chapter)).size;
 const longest = chapters.reduce((a, b) => (size(b) > size(a) ? b : a));
 const clocks = chapters.find((chapter) => chapter.slug === "time-and-clocks");
-const pages = { home: null, "clocks chapter": clocks };
-if (longest !== clocks) pages[`longest (chapter ${longest.number})`] = longest;
+const pages = [];
+if (parts.includes("home")) pages.push(["home", null]);
+if (parts.includes("clocks")) pages.push(["clocks chapter", clocks]);
+if (parts.includes("longest") && !pages.some(([, chapter]) => chapter === longest))
+  pages.push([`longest (chapter ${longest.number})`, longest]);
 
 const chapterPath = (site, { slug }) => (site === "book" ? `chapter/${slug}/` : `${slug}.html`);
 const say = (words) => process.stderr.write(`${words}\n`);
@@ -37,37 +40,43 @@ const report = {
   runs: tools.runs,
   longest: longest.slug,
   missing: ["mdbook", "vitepress"].filter(
-    (site) => !readdirSync(join(work, "site")).includes(site),
+    (site) => parts.includes(site) && !served.some(([name]) => name === site),
   ),
   pages: [],
   next: [],
   figure: [],
   slider: [],
-  sizes: sizes(join(work, `served-${served.at(-1)[1]}`, "book")),
+  sizes: served.some(([site, encoding]) => site === "book" && encoding === "br")
+    ? sizes(join(work, "served-br/book"))
+    : {},
 };
+
 for (const [site, encoding, address] of served) {
-  for (const [page, chapter] of Object.entries(pages)) {
+  for (const [page, chapter] of pages) {
     say(`${site}, ${encoding}, ${page}: Lighthouse (${tools.runs} runs)`);
     const url = address + (chapter ? chapterPath(site, chapter) : "");
     const readable = await untilReadable(tools, url);
-    report.pages.push({ site, encoding, page, url, readable, ...(await lighthouse(tools, url)) });
+    const audited = await lighthouse(tools, { site, url });
+    report.pages.push({ site, encoding, page, url, readable, ...audited });
   }
-  say(`${site}, ${encoding}: next-chapter navigation (${tools.runs} runs)`);
-  const next = chapters[chapters.indexOf(clocks) + 1];
-  report.next.push({
-    site,
-    encoding,
-    ...(await nextChapter(tools, address + chapterPath(site, clocks), next.title)),
-  });
-  if (site !== "book") continue;
-  report.figure.push({
-    encoding,
-    ...(await firstFigure(tools, address + chapterPath(site, clocks))),
-  });
-  for (const [page, path] of Object.entries({ home: "", "quorum lab": "lab/quorum/" })) {
-    report.slider.push({ page, encoding, ...(await firstSlider(tools, address + path)) });
+
+  const clocksPage = { site, url: address + chapterPath(site, clocks) };
+  if (parts.includes("next")) {
+    say(`${site}, ${encoding}: next-chapter navigation (${tools.runs} runs)`);
+    const next = chapters[chapters.indexOf(clocks) + 1];
+    report.next.push({ site, encoding, ...(await nextChapter(tools, clocksPage, next.title)) });
+  }
+
+  if (site === "book" && parts.includes("figure"))
+    report.figure.push({ encoding, ...(await firstFigure(tools, clocksPage)) });
+
+  if (site === "book" && parts.includes("slider")) {
+    for (const [page, path] of Object.entries({ home: "", "quorum lab": "lab/quorum/" }))
+      report.slider.push({ page, encoding, ...(await firstSlider(tools, address + path)) });
   }
 }
+
 report.machine.load_at_the_end = loadavg()[0];
+writeFileSync(output, `${JSON.stringify(report, null, 1)}\n`);
 table(report, say);
-console.log(JSON.stringify(report, null, 1));
+say(`\nThe full results are in ${output}`);

@@ -4,7 +4,7 @@
 //   node peers.mjs CONTENT WORK     writes WORK/mdbook and WORK/vitepress, and WORK/book.json
 //
 // Features that plain Markdown lacks are simplified, favoring the other generators where there is a
-// choice. Labs are omitted, so those pages load no lab graphics or code. Quizzes and predictions
+// choice. Labs and listings are omitted, so those pages load no lab code. Quizzes and predictions
 // become TOML code blocks, exercises and solutions become text, formulas stay as TeX, citations become
 // `[key]`, and links to definitions and runs become plain text. The question bank and source list are
 // omitted. mdBook's *run* button for Rust is disabled because it contacts another host.
@@ -13,7 +13,7 @@ import { join } from "node:path";
 
 const [content, work] = process.argv.slice(2);
 const read = (name) => readFileSync(join(content, name), "utf8");
-const isLab = (kind) => kind === "lab" || kind === "live";
+const isOmitted = (kind) => ["lab", "live", "listing"].includes(kind);
 const value = (toml, key) => toml.match(new RegExp(`^${key} = "?(.*?)"?$`, "m"))[1];
 
 const chapters = readdirSync(join(content, "chapters"))
@@ -41,15 +41,15 @@ function plain(text) {
   for (const line of text.split("\n")) {
     const [, ticks, kind] = line.match(/^(`{3,})(\w*)/) ?? [];
     if (fence && ticks === fence.ticks && line === ticks) {
-      if (!isLab(fence.kind) && fence.kind !== "exercise") lines.push(line);
+      if (!isOmitted(fence.kind) && fence.kind !== "exercise") lines.push(line);
       fence = fence.within;
     } else if (ticks && (!fence || fence.kind === "exercise")) {
       fence = { ticks, kind, within: fence };
       if (kind === "quiz" || kind === "predict") lines.push(`${ticks}toml`);
-      else if (!isLab(kind) && kind !== "exercise") lines.push(line);
+      else if (!isOmitted(kind) && kind !== "exercise") lines.push(line);
     } else if (!fence || fence.kind === "exercise") {
       lines.push(plainLine(line));
-    } else if (!isLab(fence.kind)) {
+    } else if (!isOmitted(fence.kind)) {
       lines.push(line);
     }
   }
@@ -60,7 +60,7 @@ function plainLine(line) {
   return line
     .replace(/^!\[.*\]\(figures\/[\w-]+\.toml.*$/, "") // Only the book can draw these diagrams.
     .replace(/^> \[!\w+[^\]]*\] ?/, "> ")
-    .replace(/\[([^\]]*)\]\((?:concept|lab):[^)]*\)/g, "$1")
+    .replace(/\[([^\]]*)\]\((?:code|concept|design|lab):[^)]*\)/g, "$1")
     .replace(/\[\^([\w-]+)\]/g, "[$1]")
     .replaceAll("{{", "{ {"); // VitePress would evaluate this as a template expression.
 }

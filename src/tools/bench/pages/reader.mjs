@@ -1,14 +1,9 @@
 // Measures user-visible load times in Chromium over the DevTools protocol.
-import { installed } from "./lighthouse.mjs";
+import { IDLE, openUntilIdle, withPage } from "./browser.mjs";
 import { spread } from "./figures.mjs";
 
-const FLAGS = [
-  "--no-sandbox",
-  "--disable-gpu",
-  "--disable-quic",
-  "--disable-background-networking",
-  "--disable-component-update",
-];
+const PHONE = { width: 360, height: 740 };
+const LAPTOP = { width: 1280, height: 800 };
 /** Lighthouse's "Slow 4G" preset. Throughput is in bytes per second and latency in milliseconds. */
 const NETWORK = {
   offline: false,
@@ -26,6 +21,7 @@ const NEXT =
 /** Returns the size in bytes of the document and its render-blocking resources. */
 export function untilReadable(tools, url) {
   return withPage(tools, async (page) => {
+    await page.setViewport(LAPTOP);
     await page.goto(url);
     return page.evaluate(() => {
       const sum = (entries) => entries.reduce((bytes, entry) => bytes + entry.encodedBodySize, 0);
@@ -39,18 +35,18 @@ export function untilReadable(tools, url) {
 }
 
 /** Measures the milliseconds from clicking the next-chapter link until its heading is painted. */
-export async function nextChapter(tools, url, title) {
+export async function nextChapter(tools, target, title) {
   const times = [];
   for (let run = 0; run < tools.runs; run += 1)
-    times.push(await withPage(tools, (page) => follow(page, url, title)));
+    times.push(await withPage(tools, (page) => follow(page, target, title)));
   return { hover: HOVER, times, ...spread(times) };
 }
 
-/** Measures the milliseconds from jumping to a chapter's first figure until it is interactive, with no lab code cached. */
-export async function firstFigure(tools, url) {
+/** Measures the milliseconds from jumping to the first unloaded figure until it is interactive. */
+export async function firstFigure(tools, target) {
   const times = [];
   for (let run = 0; run < tools.runs; run += 1)
-    times.push(await withPage(tools, (page) => leap(page, url)));
+    times.push(await withPage(tools, (page) => leap(page, target)));
   return { times, ...spread(times) };
 }
 
@@ -64,7 +60,7 @@ export async function firstSlider(tools, url) {
 }
 
 async function openCold(page, url) {
-  await asPhone(page);
+  await page.setViewport(PHONE);
   await slowDown(page);
   await page.evaluateOnNewDocument(() => {
     window.labReady = new Promise((done) =>
@@ -85,20 +81,16 @@ async function openCold(page, url) {
   });
 }
 
-async function asPhone(page) {
-  await page.setViewport({ width: 360, height: 740 });
-  // Otherwise the service worker would fetch the labs, bypassing network throttling.
-  await page.evaluateOnNewDocument(() => delete Navigator.prototype.serviceWorker);
-}
-
-async function leap(page, url) {
-  await asPhone(page);
-  await page.goto(url, { waitUntil: "networkidle0" });
+async function leap(page, target) {
+  await page.setViewport(PHONE);
+  await openUntilIdle(page, target);
   await slowDown(page);
   return page.evaluate(
     () =>
       new Promise((done) => {
-        const [place, begun] = [document.querySelector(".lab-mount"), performance.now()];
+        // A figure near the top has already loaded with the page.
+        const place = document.querySelector(".lab-mount:not([data-ready])");
+        const begun = performance.now();
         new MutationObserver(() => done(performance.now() - begun)).observe(place, {
           attributeFilter: ["data-ready"],
         });
@@ -114,16 +106,19 @@ async function slowDown(page) {
   await devtools.send("Emulation.setCPUThrottlingRate", PROCESSOR);
 }
 
-async function follow(page, url, title) {
+async function follow(page, target, title) {
+  await page.setViewport(LAPTOP);
   await slowDown(page);
   await page.evaluateOnNewDocument(timeHeading, title);
   // Simulate a reader at the end of the chapter, with all its resources loaded.
-  await page.goto(url, { waitUntil: "networkidle0" });
+  await openUntilIdle(page, target);
   const links = await page.$$(NEXT);
   const seen = await Promise.all(links.map((link) => link.isVisible()));
   const link = links[seen.indexOf(true)];
+  if (!link) throw new Error(`${target.url}: no visible link matches ${NEXT}`);
+
   await link.scrollIntoView();
-  await page.waitForNetworkIdle({ idleTime: 1_000 });
+  await page.waitForNetworkIdle({ idleTime: IDLE });
   await link.hover();
   await new Promise((resolve) => setTimeout(resolve, HOVER));
   await page.mouse.down();
@@ -151,20 +146,4 @@ function timeHeading(title) {
     port2.postMessage(null);
   };
   requestAnimationFrame(look);
-}
-
-async function withPage({ home, chromium }, measure) {
-  const { default: puppeteer } = await installed(home, "puppeteer-core");
-  const browser = await puppeteer.launch({
-    executablePath: chromium,
-    args: FLAGS,
-    defaultViewport: { width: 1280, height: 800 },
-  });
-  try {
-    const page = await browser.newPage();
-    page.setDefaultTimeout(180_000);
-    return await measure(page);
-  } finally {
-    await browser.close();
-  }
 }

@@ -10,7 +10,7 @@ const KINDS = {
   data: /^data\//,
 };
 
-/** Lists the files in a directory produced by `compress.mjs`, grouped by kind, largest first. */
+/** Lists the files that `compress.mjs` wrote with both encodings, by kind, largest first. */
 export function sizes(folder) {
   const names = readdirSync(folder, { recursive: true }).filter((name) => !/\.(br|gz)$/.test(name));
   const size = (path) => (existsSync(path) ? statSync(path).size : null);

@@ -34,17 +34,17 @@ export function table(report, say) {
       say,
     );
   next(report.next, say);
-  say("\nTime from scrolling to a figure until it is interactive");
+  if (report.figure.length) say("\nTime from scrolling to a figure until it is interactive");
   for (const { encoding, median, min, max } of report.figure)
     say(`  ${encoding}: ${seconds(median)} (${seconds(min)}–${seconds(max)})`);
-  say("\nTime from opening a page until its first slider works");
+  if (report.slider.length) say("\nTime from opening a page until its first slider works");
   for (const { page, encoding, bytes, median, min, max } of report.slider) {
     say(
       `  ${page}, ${encoding}: ${seconds(median)} (${seconds(min)}–${seconds(max)}), ${kilobytes(bytes)}`,
     );
   }
   for (const [kind, files] of Object.entries(report.sizes)) sizes(kind, files, say);
-  failed(report.pages, say);
+  if (report.pages.some(({ site }) => site === "book")) failed(report.pages, say);
 }
 
 function row(say, name, cells) {
