@@ -20,8 +20,8 @@ dev stills: export CARGO_INCREMENTAL = 1
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' Makefile
 
-serve: ## build the book and serve it (PORT=8080)
-	$(XTASK) serve "$(PORT)"
+serve: ## build the book and serve it (PORT=8080; LAN=1 for other devices)
+	$(XTASK) serve "$(PORT)" "$(LAN)"
 
 test: ## run the native tests and the main browser journeys
 	$(XTASK) test
@@ -86,8 +86,8 @@ fuzz: ## fuzz the link and history parsers (MINUTES=10)
 bench: ## measure simulation throughput and frame times
 	$(XTASK) bench
 
-bench-pages: ## compare page load times with mdBook and VitePress (RUNS=5)
-	$(XTASK) bench-pages "$(RUNS)"
+bench-pages: ## compare page load times with mdBook and VitePress (RUNS=5, DIST=, ONLY=)
+	$(XTASK) bench-pages "$(RUNS)" "$(DIST)" "$(ONLY)"
 
 setup: ## install the build and test tools now instead of on first use
 	$(XTASK) setup

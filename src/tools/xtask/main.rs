@@ -24,6 +24,7 @@ use std::process::ExitCode;
 
 use anyhow::{Context, Result, bail};
 
+use serve::Audience;
 use site::Profile;
 
 fn main() -> ExitCode {
@@ -41,7 +42,7 @@ fn main() -> ExitCode {
 fn run(args: &[&str]) -> Result<()> {
     match *args {
         ["setup"] => setup::all(),
-        ["serve", port] => serve::serve(number("PORT", port)?),
+        ["serve", port, lan] => serve::serve(number("PORT", port)?, Audience::from_lan(lan)?),
         ["dev", port] => serve::dev(number("PORT", port)?),
         ["dist"] => site::build(Profile::Release),
         ["release"] => release::build(),
@@ -70,7 +71,7 @@ fn run(args: &[&str]) -> Result<()> {
         ["corpus", corpus] => checks::corpus(Path::new(corpus)),
         ["fuzz", minutes] => checks::fuzz(number("MINUTES", minutes)?),
         ["bench"] => bench::simulations(),
-        ["bench-pages", runs] => bench::pages(number("RUNS", runs)?),
+        ["bench-pages", runs, dist, only] => bench::pages(number("RUNS", runs)?, dist, only),
         _ => bail!("unknown task `{}`; see `make help`", args.join(" ")),
     }
 }

@@ -128,3 +128,14 @@ pub fn free_port(preferred: u16) -> Result<u16> {
         .with_context(|| format!("no port at or above {preferred} is free"))?;
     Ok(listener.local_addr()?.port())
 }
+
+/// Like [`free_port`], but the port is free on every interface.
+pub fn free_lan_port(preferred: u16) -> Result<u16> {
+    // Both checks are needed: macOS lets a socket bind to all interfaces while one is taken.
+    let mut port = free_port(preferred)?;
+    while TcpListener::bind(("0.0.0.0", port)).is_err() {
+        let next = port.checked_add(1).context("no port is free on every interface")?;
+        port = free_port(next)?;
+    }
+    Ok(port)
+}
