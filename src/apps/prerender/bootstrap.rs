@@ -6,8 +6,9 @@
 use hb_components::hydrate::hydration_guard::ELEMENT_COUNT_ATTR;
 use hb_components::site::lab_loader::{
     FAILED_EVENT, FIRST_ATTR, FIRST_LOADED_EVENT, LABS_SCRIPT_HASH_META, LABS_SCRIPT_META,
-    LABS_WASM_HASH_META, REQUESTED_FLAG, WANTED_ATTR, WASM_FETCH_PROPERTY,
+    LABS_WASM_HASH_META, READY_ATTR, REQUESTED_FLAG, WANTED_ATTR, WASM_FETCH_PROPERTY,
 };
+use hb_components::site::load_status::LOADING_MESSAGE;
 use serde_json::json;
 
 use crate::bundles::Script;
@@ -40,6 +41,8 @@ pub fn script(page: &Script) -> String {
     let names = [
         ("$WASM_FETCH", WASM_FETCH_PROPERTY),
         ("$WANTED", WANTED_ATTR),
+        ("$READY", READY_ATTR),
+        ("$LOADING_MESSAGE", LOADING_MESSAGE),
         ("$FIRST_LOADED", FIRST_LOADED_EVENT),
         ("$FIRST", FIRST_ATTR),
         ("$ELEMENT_COUNT", ELEMENT_COUNT_ATTR),

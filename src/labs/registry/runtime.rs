@@ -248,8 +248,8 @@ impl Runtime {
             };
             match loaded {
                 Ok(content) => {
-                    load_status::clear(&mount);
                     runtime.render(&mount, content, requested).await;
+                    load_status::clear(&mount);
                     on_ready();
                 }
                 Err(ChunkLoadError) => {

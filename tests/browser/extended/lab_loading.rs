@@ -322,6 +322,36 @@ fn a_lab_on_the_first_screen_works_before_the_page_and_keeps_its_run() {
 }
 
 #[test]
+fn a_loading_lab_says_so_and_keeps_a_slider_that_was_moved_early() {
+    // Holds all WebAssembly back until `release` is called.
+    let hold = "const realFetch = window.fetch;
+        const released = new Promise(resolve => window.release = resolve);
+        window.fetch = async (url, options) => {
+            if (String(url).endsWith('.wasm')) await released;
+            return realFetch(url, options);
+        };";
+    browser().with_script(hold).run_test(|session| async move {
+        session.goto(&session.url("/lab/quorum/")).await;
+        session.wait_for_text(".lab-load-status[role=status]", "Loading the lab").await;
+        let is_opaque =
+            "getComputedStyle(document.querySelector('.lab-load-status')).opacity === '1'";
+        session.wait_until("the notice is visible", is_opaque).await;
+
+        let move_slider = "window.slider = document.querySelector('.lab-parameters [type=range]');
+            window.oldText = slider.ariaValueText;
+            slider.value = slider.max;
+            slider.dispatchEvent(new Event('input', { bubbles: true }));";
+        session.execute(move_slider).await;
+        session.execute("release()").await;
+        session.wait_until("the lab is interactive", SINGLE_LAB_READY).await;
+
+        session.wait_until("the run has the new value", "slider.ariaValueText !== oldText").await;
+        session.expect("the slider kept its value", "slider.value === slider.max").await;
+        session.expect("the load status is cleared", &format!("{LOAD_STATUS} === ''")).await;
+    });
+}
+
+#[test]
 fn study_pages_load_on_first_use_and_retry_after_a_failure() {
     browser().allow_console_messages().run_test(|session| async move {
         session.devtools("Network.enable", json!({})).await;

@@ -17,6 +17,9 @@ async function bootstrap(page) {
       );
     });
 
+  const clearLoadingNotices = showLoadingNotices();
+  keepEarlySliderValues();
+
   // On a slow connection, a lab on the first screen would otherwise wait for code that it doesn't use. The
   // page has to handle any fragment but a lesson's step, because it may name a run.
   const lab =
@@ -52,7 +55,47 @@ async function bootstrap(page) {
         event.error instanceof SyntaxError && event.filename.endsWith(page[0]) && resolve(event),
     );
   });
+  clearLoadingNotices();
   await onStartupError(failure.error ?? new Error(`${page[0]} failed to load`), page[0]);
+}
+
+// Says that each lab in view is loading, which neither bundle can do until it has loaded itself.
+// The bundles then update the status line. Returns a function that removes these notices.
+function showLoadingNotices() {
+  const lines = document.querySelectorAll("html:not([data-unsupported]) .lab-load-status");
+  const observer = new IntersectionObserver((entries) => {
+    for (const { target: lab, isIntersecting } of entries) {
+      const isWaiting = isIntersecting && !lab.hasAttribute("$READY");
+      if (isWaiting) lab.nextElementSibling.textContent ||= "$LOADING_MESSAGE";
+    }
+  });
+  for (const line of lines) observer.observe(line.previousElementSibling);
+
+  return () => {
+    observer.disconnect();
+    // A line with a button reports a failure.
+    for (const line of lines) if (!line.querySelector("button")) line.textContent = "";
+  };
+}
+
+// Hydration resets a slider, so one that was moved earlier is moved again once its lab is ready.
+function keepEarlySliderValues() {
+  const values = new Map();
+  const observer = new MutationObserver(() => {
+    for (const [slider, value] of values) {
+      if (!slider.closest(".lab-mount[$READY]")) continue;
+      values.delete(slider);
+      slider.value = value;
+      slider.dispatchEvent(new Event("input", { bubbles: true }));
+    }
+  });
+
+  const remember = ({ target }) => {
+    if (target.type !== "range" || !target.closest(".lab-mount:not([$READY])")) return;
+    values.set(target, target.value);
+    observer.observe(target.closest(".lab-mount"), { attributeFilter: ["$READY"] });
+  };
+  addEventListener("input", remember, { capture: true });
 }
 
 // A cached page can name bundles that a later release deleted. Replaces the cached copy, and reloads

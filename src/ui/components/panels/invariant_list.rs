@@ -73,6 +73,7 @@ fn InvariantItem(playback: Playback, index: usize) -> impl IntoView {
                 <p>{detail}</p>
                 <button
                     type="button"
+                    class="needs-wasm"
                     hidden=move || violation.get().is_none()
                     on:click=go_to_violation
                 >

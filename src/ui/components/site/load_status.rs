@@ -1,7 +1,7 @@
 //! The status line over a lab that is loading or has failed to load.
 //!
-//! The page updates it until the labs bundle is running. The bundle then takes over until the lab
-//! itself has loaded.
+//! The bootstrap script fills it in first. The page updates it until the labs bundle is running,
+//! and that bundle then takes over until the lab is ready.
 
 use gloo_events::EventListener;
 use leptos::prelude::*;
@@ -9,9 +9,12 @@ use web_sys::Element;
 
 use super::release::LoadFailure;
 
+/// The status of a lab that is loading. The prerenderer embeds it in the bootstrap script.
+pub const LOADING_MESSAGE: &str = "Loading the lab…";
+
 /// Shows the loading message for a mount point.
 pub fn show_loading(mount: &Element) {
-    set_status(mount, "Loading the lab…");
+    set_status(mount, LOADING_MESSAGE);
 }
 
 /// Clears the status line.
