@@ -537,6 +537,18 @@ impl Card {
             None => format!("chapter/{}/", self.chapter),
         }
     }
+
+    /// Returns the anchor of the card's passage, or of its section if it names no passage.
+    #[must_use]
+    pub fn source_anchor(&self) -> &str {
+        if self.anchor.is_empty() { &self.section } else { &self.anchor }
+    }
+
+    /// Returns the title of the card's section, if it has one.
+    #[must_use]
+    pub fn section_title(&self) -> Option<&str> {
+        (!self.title.is_empty()).then_some(self.title.as_str())
+    }
 }
 
 /// The front and back of a card.

@@ -1,7 +1,7 @@
 //! Access to the book's content: the table of contents, data embedded in the page, and files
 //! fetched since.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use leptos::prelude::*;
@@ -103,9 +103,35 @@ impl<T> LoadState<T> {
     }
 }
 
-/// Fetched files, keyed by path.
-type FileCache<T> = RwSignal<FileMap<T>>;
+/// The load states of files, keyed by path.
 type FileMap<T> = BTreeMap<String, LoadState<T>>;
+
+/// The files of one type that have been requested.
+#[derive(Debug)]
+struct FileCache<T> {
+    states: RwSignal<FileMap<T>>,
+    /// The paths being fetched. This isn't a signal, so it can be written during a render.
+    in_flight: StoredValue<BTreeSet<String>>,
+}
+
+impl<T: Send + Sync + 'static> FileCache<T> {
+    fn new(states: FileMap<T>) -> Self {
+        Self { states: RwSignal::new(states), in_flight: StoredValue::new(BTreeSet::new()) }
+    }
+
+    fn empty() -> Self {
+        Self::new(FileMap::new())
+    }
+}
+
+// Deriving these would require `T: Copy`.
+impl<T> Copy for FileCache<T> {}
+
+impl<T> Clone for FileCache<T> {
+    fn clone(&self) -> Self {
+        *self
+    }
+}
 
 /// The complete book, shared by all pages rendered during SSR.
 #[cfg(feature = "ssr")]
@@ -179,15 +205,15 @@ impl Library {
         Self {
             contents: Arc::new(page.contents),
             embedded: StoredValue::new(page.shown),
-            chapters: RwSignal::default(),
-            pages: RwSignal::default(),
-            glossary: RwSignal::default(),
-            bank: RwSignal::default(),
-            answers: RwSignal::default(),
-            courses: RwSignal::default(),
-            cards: RwSignal::default(),
-            curriculum: RwSignal::default(),
-            interviews: RwSignal::default(),
+            chapters: FileCache::empty(),
+            pages: FileCache::empty(),
+            glossary: FileCache::empty(),
+            bank: FileCache::empty(),
+            answers: FileCache::empty(),
+            courses: FileCache::empty(),
+            cards: FileCache::empty(),
+            curriculum: FileCache::empty(),
+            interviews: FileCache::empty(),
         }
     }
 
@@ -198,16 +224,16 @@ impl Library {
         Self {
             contents: Arc::clone(&book.contents),
             embedded: StoredValue::new(PageContent::Nothing),
-            chapters: RwSignal::new(book.chapters.clone()),
-            pages: RwSignal::new(book.pages.clone()),
-            glossary: RwSignal::new(book.glossary.clone()),
-            bank: RwSignal::new(book.bank.clone()),
-            answers: RwSignal::new(book.answers.clone()),
-            courses: RwSignal::new(book.courses.clone()),
+            chapters: FileCache::new(book.chapters.clone()),
+            pages: FileCache::new(book.pages.clone()),
+            glossary: FileCache::new(book.glossary.clone()),
+            bank: FileCache::new(book.bank.clone()),
+            answers: FileCache::new(book.answers.clone()),
+            courses: FileCache::new(book.courses.clone()),
             // No prerendered page includes these.
-            cards: RwSignal::default(),
-            curriculum: RwSignal::default(),
-            interviews: RwSignal::default(),
+            cards: FileCache::empty(),
+            curriculum: FileCache::empty(),
+            interviews: FileCache::empty(),
         }
     }
 
@@ -419,7 +445,7 @@ fn get_or_load<T>(cache: FileCache<T>, path: &str) -> LoadState<T>
 where
     T: for<'a> Deserialize<'a> + Send + Sync + 'static,
 {
-    match cache.with(|cache| cache.get(path).cloned()) {
+    match cache.states.with(|states| states.get(path).cloned()) {
         Some(state) => state,
         None => {
             start_load(cache, path);
@@ -432,23 +458,37 @@ fn reload_if_failed<T>(cache: FileCache<T>, path: &str)
 where
     T: for<'a> Deserialize<'a> + Send + Sync + 'static,
 {
-    if matches!(cache.read_untracked().get(path), Some(LoadState::Failed(_))) {
+    if matches!(cache.states.read_untracked().get(path), Some(LoadState::Failed(_))) {
         start_load(cache, path);
     }
 }
 
+/// Fetches the file at `path`, unless it is already being fetched.
 fn start_load<T>(cache: FileCache<T>, path: &str)
 where
     T: for<'a> Deserialize<'a> + Send + Sync + 'static,
 {
+    if cache.in_flight.with_value(|paths| paths.contains(path)) {
+        return;
+    }
+
     let path = path.to_owned();
+    cache.in_flight.update_value(|paths| {
+        paths.insert(path.clone());
+    });
+
+    // The caller may be rendering, so only the task writes the signal.
     spawn_local(async move {
-        cache.update(|cache| {
-            cache.insert(path.clone(), LoadState::Loading);
+        cache.states.update(|states| {
+            states.insert(path.clone(), LoadState::Loading);
         });
         let state = fetch(&path).await;
-        cache.update(|cache| {
-            cache.insert(path, state);
+
+        cache.in_flight.update_value(|paths| {
+            paths.remove(&path);
+        });
+        cache.states.update(|states| {
+            states.insert(path, state);
         });
     });
 }

@@ -22,6 +22,8 @@ use hb_study::{Answers, Grade};
 const REREAD_THRESHOLD: usize = 3;
 /// A multiple of every option count up to six, so that each rotation of a quiz is equally likely.
 const ROTATION_PERIOD: u64 = 60;
+/// The selector for a quiz's radio buttons, which are in the same order as its options.
+const OPTION_INPUTS: &str = ".option input";
 
 /// A review card. It takes focus when shown and handles keyboard shortcuts while focused.
 #[component]
@@ -157,23 +159,35 @@ fn QuizCard(
     auto_grade: RwSignal<Option<Grade>>,
     on_grade: Callback<Grade>,
 ) -> impl IntoView {
-    let html = text::quiz(&shuffle_options(quiz, clock::now()));
+    let quiz = shuffle_options(quiz, clock::now());
+    let html = text::quiz(&quiz);
 
     let on_change = move |event: leptos::ev::Event| {
         let Some(input) = target(&event) else { return };
+        let Some(section) = closest(&input, ".quiz") else { return };
+
         if auto_grade.get_untracked().is_none() {
-            let is_correct = closest(&input, ".option-right").is_some();
-            auto_grade.set(Some(if is_correct { Grade::Known } else { Grade::Missed }));
+            auto_grade.set(grade_choice(&quiz, &section, &input));
         }
-        if let Some(quiz) = closest(&input, ".quiz") {
-            announce_verdict(&quiz, &input);
-        }
+        announce_verdict(&section, &input);
     };
 
     view! {
         <div inner_html=html on:change=on_change></div>
         <NextButton auto_grade on_grade />
     }
+}
+
+/// Grades the choice of `input` in the `section` that shows `quiz`. Returns `None` if it isn't one
+/// of the options.
+fn grade_choice(
+    quiz: &Quiz,
+    section: &web_sys::Element,
+    input: &web_sys::Element,
+) -> Option<Grade> {
+    let index = query_all_in(section, OPTION_INPUTS).iter().position(|other| other == input)?;
+    let option = quiz.options.get(index)?;
+    Some(if option.is_correct { Grade::Known } else { Grade::Missed })
 }
 
 /// The button that advances past an automatically graded card.
@@ -237,9 +251,8 @@ pub fn grade_buttons(labels: [&'static str; 3], on_grade: Callback<Grade>) -> im
 
 /// Renders a link to where the book covers the card.
 fn source_link(card: &book::Card) -> impl IntoView + use<> {
-    let anchor = if card.anchor.is_empty() { &card.section } else { &card.anchor };
-    let url = format!("{}#{anchor}", card.page_url());
-    let title = if card.title.is_empty() { "its chapter".to_owned() } else { card.title.clone() };
+    let url = format!("{}#{}", card.page_url(), card.source_anchor());
+    let title = card.section_title().unwrap_or("its chapter").to_owned();
     view! { <a href=url>{title}</a> }
 }
 
@@ -261,7 +274,7 @@ fn handle_key(event: &KeyboardEvent, card: &web_sys::Element) {
     let button = buttons.find(|button| button.get_attribute("data-key").as_ref() == Some(&key));
     let option = || {
         let number: usize = key.parse().ok()?;
-        query_all_in(card, ".option input").into_iter().nth(number.checked_sub(1)?)
+        query_all_in(card, OPTION_INPUTS).into_iter().nth(number.checked_sub(1)?)
     };
 
     if let Some(button) = button.or_else(option)
