@@ -201,9 +201,11 @@ fn take_map(
         return LwwMap::default();
     };
 
-    LwwMap::from_json(&value, kind, &mut |entry| {
+    LwwMap::from_json(&value, kind, &mut |key| {
         warnings.has_lost_entries = true;
-        let entry: String = entry.chars().take(MAX_QUOTED_CHARS).collect();
+
+        // If the whole map is invalid, there is no key to quote.
+        let entry: String = key.unwrap_or_default().chars().take(MAX_QUOTED_CHARS).collect();
         warnings.add(format!("Invalid entry under “{name}”: “{entry}”."));
     })
 }

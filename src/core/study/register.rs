@@ -90,14 +90,24 @@ pub enum ValueKind {
 }
 
 impl RegisterValue {
-    /// Returns the text, the note, the code, or the drawing, or an empty string for any other
-    /// variant.
+    /// Returns the text, the note, the code, or the drawing, or `None` for any other variant.
+    #[must_use]
+    pub fn as_text(&self) -> Option<&str> {
+        match self {
+            Self::Text(text) | Self::Note(text) | Self::Code(text) | Self::Drawing(text) => {
+                Some(text.as_str())
+            }
+            Self::Flag(_) | Self::Number(_) | Self::Answers(_) => None,
+        }
+    }
+
+    /// Like [`Self::as_text`], for a value from a map that is known to hold strings.
+    ///
+    /// Parsing drops values of the wrong [`ValueKind`], so such a map has no other variants. They
+    /// would read as an empty string.
     #[must_use]
     pub fn text(&self) -> &str {
-        match self {
-            Self::Text(text) | Self::Note(text) | Self::Code(text) | Self::Drawing(text) => text,
-            _ => "",
-        }
+        self.as_text().unwrap_or_default()
     }
 
     /// Returns the number, or `None` for any other variant.
@@ -236,10 +246,10 @@ impl LwwMap {
         self.get(key).filter(|_| self.is_set(key)).map(|register| register.at)
     }
 
-    /// Returns the text for a key.
+    /// Returns the text for a key, or `None` if it is missing or its value isn't a string.
     #[must_use]
     pub fn text(&self, key: &str) -> Option<&str> {
-        self.get(key).map(|register| register.value.text())
+        self.get(key)?.value.as_text()
     }
 
     /// Iterates over the entries in key order.
@@ -268,7 +278,8 @@ impl LwwMap {
     /// Returns a delta containing only this write.
     ///
     /// Its timestamp is `now`, raised if necessary to exceed the one it overwrites. The delta is
-    /// empty if the value is already stored, or if the key or value is invalid.
+    /// empty if the key or value is invalid, or if the value is already stored with a timestamp of
+    /// `now` or later. Otherwise, writing the same value again advances its timestamp.
     pub(super) fn set(&self, key: &str, value: RegisterValue, now: u64) -> Self {
         self.set_not_before(key, value, now, 0)
     }
@@ -337,13 +348,15 @@ impl LwwMap {
     }
 
     /// Parses a map, skipping invalid entries and passing their keys to `on_invalid`.
+    ///
+    /// If `value` isn't an object, calls `on_invalid` once with `None` and returns an empty map.
     pub(super) fn from_json(
         value: &Value,
         kind: ValueKind,
-        on_invalid: &mut dyn FnMut(&str),
+        on_invalid: &mut dyn FnMut(Option<&str>),
     ) -> Self {
         let Some(map) = value.as_object() else {
-            on_invalid("");
+            on_invalid(None);
             return Self::default();
         };
 
@@ -353,7 +366,7 @@ impl LwwMap {
                 Some(register) if is_valid_key(key) => {
                     entries.insert(key.clone(), register);
                 }
-                _ => on_invalid(key),
+                _ => on_invalid(Some(key.as_str())),
             }
         }
         Self(entries)

@@ -101,7 +101,7 @@ fn lww_map(kind: ValueKind) -> impl Strategy<Value = LwwMap> {
         let mut register: Map<String, Value> = extra;
         register.insert("at".into(), json!(at));
         register.insert("value".into(), value_to_json(value));
-        LwwMap::from_json(&json!({ name: register }), kind, &mut |name| panic!("{name}"))
+        LwwMap::from_json(&json!({ name: register }), kind, &mut |key| panic!("{key:?}"))
     });
 
     prop::collection::vec(entry, 0..4).prop_map(|entries| {
@@ -390,7 +390,7 @@ fn largest_document_round_trips() {
         let entry = json!({ "at": MAX_TIMESTAMP, "value": value });
         let name = |number: usize| format!("{number:0>MAX_KEY_LEN$}");
         let map: Map<_, _> = (0..capacity).map(|number| (name(number), entry.clone())).collect();
-        LwwMap::from_json(&Value::Object(map), kind, &mut |name| panic!("{name}"))
+        LwwMap::from_json(&Value::Object(map), kind, &mut |key| panic!("{key:?}"))
     };
 
     let document = Document {

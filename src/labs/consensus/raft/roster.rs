@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 
 use super::log::Command;
 use super::quorum::Voters;
-use super::state_machine::KEYS;
+use super::state_machine::{KEYS, UNSET};
 use hb_sim::join_names;
 use hb_sim::protocol::{Layout, NodeId};
 
@@ -18,10 +18,20 @@ pub const READER: NodeId = 2;
 /// The node ID of the first server.
 pub const S1: NodeId = 3;
 
+/// Returns a server's number, such as 1 for S1, or `None` for a client.
+fn server_number(node: NodeId) -> Option<u16> {
+    node.checked_sub(S1).map(|index| index + 1)
+}
+
+/// Returns the node ID of the server with a 1-based number. The inverse of [`server_number`].
+const fn server_node(number: u16) -> NodeId {
+    S1 + number - 1
+}
+
 /// Returns a node's display name, such as `client 1` or `S1`.
 pub fn node_name(node: NodeId) -> String {
-    match node.checked_sub(S1) {
-        Some(number) => format!("S{}", number.saturating_add(1)),
+    match server_number(node) {
+        Some(number) => format!("S{number}"),
         None => format!("client {node}"),
     }
 }
@@ -47,7 +57,7 @@ pub fn server_names(servers: Voters) -> String {
 /// range, such as `1–5`.
 pub fn server_numbers(servers: Voters) -> String {
     let mut ranges: Vec<(NodeId, NodeId)> = Vec::new();
-    for number in servers.iter().map(|node| node.saturating_sub(S1 - 1)) {
+    for number in servers.iter().filter_map(server_number) {
         match ranges.last_mut() {
             Some((_, last)) if *last + 1 == number => *last = number,
             _ => ranges.push((number, number)),
@@ -65,7 +75,7 @@ pub fn server_numbers(servers: Voters) -> String {
 /// outside `1..=count`.
 pub fn parse_servers(digits: i64, count: u16) -> Voters {
     let existing = decimal_digits(digits).into_iter().filter(|number| (1..=count).contains(number));
-    existing.map(|number| number + S1 - 1).collect()
+    existing.map(server_node).collect()
 }
 
 /// Returns the first digit that is greater than the number of servers.
@@ -80,14 +90,17 @@ fn decimal_digits(number: i64) -> Vec<u16> {
 }
 
 /// Returns the name of the key at an index, such as `x` for 0.
+///
+/// The “Keys” parameter allows no more keys than have names. Any other index is shown as `?`, so
+/// that it can't be mistaken for a real key.
 pub fn key_name(key: u8) -> &'static str {
     KEYS.get(usize::from(key)).copied().unwrap_or("?")
 }
 
-/// Formats a key and its value, such as `x = 3`. A value of 0 means unset.
+/// Formats a key and its value, such as `x = 3`. An [`UNSET`] value is shown as `null`.
 pub fn format_key_value(key: u8, value: u32) -> String {
     match value {
-        0 => format!("{} = null", key_name(key)),
+        UNSET => format!("{} = null", key_name(key)),
         value => format!("{} = {value}", key_name(key)),
     }
 }

@@ -10,11 +10,13 @@ use hb_sim::protocol::NodeId;
 
 /// The key names.
 pub const KEYS: [&str; 3] = ["x", "y", "z"];
+/// The value of a key that has never been written.
+pub const UNSET: u32 = 0;
 
 /// The replicated state. It is small enough to copy where a real system would share it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct StateMachine {
-    /// The value of each key, or 0 if unset.
+    /// The value of each key, or [`UNSET`].
     values: [u32; KEYS.len()],
     /// The last applied command of each client and its log index.
     sessions: [Session; CLIENT_COUNT],
@@ -32,14 +34,14 @@ struct Session {
 }
 
 impl StateMachine {
-    /// Returns the value of a key, or 0 if unset.
+    /// Returns the value of a key, or [`UNSET`].
     pub fn value(&self, key: u8) -> u32 {
-        self.values.get(usize::from(key)).copied().unwrap_or(0)
+        self.values.get(usize::from(key)).copied().unwrap_or(UNSET)
     }
 
     /// Formats the keys that are set, such as `x = 3, y = 7`.
     pub fn describe(&self) -> String {
-        let written = (0_u8..).zip(self.values).filter(|(_, value)| *value > 0);
+        let written = (0_u8..).zip(self.values).filter(|(_, value)| *value != UNSET);
         let written: Vec<String> =
             written.map(|(key, value)| format_key_value(key, value)).collect();
         if written.is_empty() {

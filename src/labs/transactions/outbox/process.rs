@@ -38,11 +38,16 @@ impl Outbox {
     }
 
     /// Sends the request that the current line waits on and starts its timeout.
-    fn send_request(&self, process: &Process, position: u8, ctx: Ctx<'_, '_>) {
+    fn send_request(&self, process: &Process, position: Option<u8>, ctx: Ctx<'_, '_>) {
         let order = process.order;
         match self.line_kind(process, ctx) {
             Some(LineKind::Commit) => ctx.send(DATABASE, Message::Commit(order)),
-            Some(LineKind::FetchNext) => ctx.send(DATABASE, Message::Next(position)),
+            // Only the relay fetches, and it always has a position.
+            Some(LineKind::FetchNext) => {
+                if let Some(position) = position {
+                    ctx.send(DATABASE, Message::Next(position));
+                }
+            }
             Some(LineKind::MarkSent) => ctx.send(DATABASE, Message::Mark(order)),
             Some(LineKind::Publish) => ctx.send(BROKER, Message::Publish(order)),
             // The previous line made the first attempt, so only retries are sent here.
@@ -174,13 +179,16 @@ impl Outbox {
     }
 
     /// Returns the next line to run, skipping those the consumer does not need.
+    ///
+    /// The consumer's code checks the inbox, creates the shipment, and commits, on consecutive
+    /// lines. Without an inbox, it skips the check. For a duplicate, it skips the shipment.
     fn next_line(&self, line: u8, result: LineResult, ctx: Ctx<'_, '_>) -> u8 {
         let next = line + 1;
-        let is_inbox_check =
-            self.params.line(ctx.me(), next).map(|line| line.kind) == Some(LineKind::CheckInbox);
-        let is_skipped =
-            result == LineResult::InInbox(true) || (is_inbox_check && !self.params.inbox);
-        if is_skipped { next + 1 } else { next }
+        let next_kind = self.params.line(ctx.me(), next).map(|line| line.kind);
+
+        let skips_check = next_kind == Some(LineKind::CheckInbox) && !self.params.inbox;
+        let skips_shipment = result == LineResult::InInbox(true);
+        if skips_check || skips_shipment { next + 1 } else { next }
     }
 
     /// Applies a finished line's effects that are visible outside its transaction.
@@ -213,12 +221,12 @@ impl Outbox {
     /// Starts a node, or resumes it from its current state.
     pub(super) fn start_node(&self, node: &mut Node, ctx: Ctx<'_, '_>) -> Option<Note> {
         let me = ctx.me();
-        if let Some(mut process) = node.process().cloned()
-            && let Some(line) = process.line()
-        {
+
+        // A process that kept its memory through a crash is still on a line. It runs that line
+        // again from the first attempt, which is reported as a retry.
+        if let Some(line) = node.process().and_then(Process::line) {
             self.start_line(node, line, ctx);
-            process.attempt = 0;
-            return Some(self.retry_note(&process, ctx));
+            return Some(self.retry_note(node.process()?, ctx));
         }
 
         match node {
@@ -251,7 +259,7 @@ impl Outbox {
         *received = order;
         process.order = order;
 
-        self.start_line(node, 1, ctx);
+        self.start_line(node, self.params.first_line(ORDERS), ctx);
         Note::OrderReceived(order)
     }
 
@@ -274,15 +282,29 @@ impl Outbox {
         *offset = delivered_offset;
         *is_duplicate = false;
         process.order = order;
-        process.go_to(1);
+        process.go_to(self.params.first_line(ctx.me()));
         self.finish_line(node, ctx)
     }
 }
 
-/// Returns the relay's position in the database's log. Other nodes don't read the log.
-fn log_position(node: &Node) -> u8 {
+/// Returns the relay's position in the database's log, or `None` for any other node.
+fn log_position(node: &Node) -> Option<u8> {
     match node {
-        Node::Relay { position, .. } => *position,
-        _ => 0,
+        Node::Relay { position, .. } => Some(*position),
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::program::{CONSUMER, LineKind};
+
+    /// `next_line` relies on this order.
+    #[test]
+    fn only_the_shipment_is_between_inbox_check_and_commit() {
+        let kinds: Vec<_> = CONSUMER.iter().map(|line| line.kind).collect();
+        let expected = [LineKind::CheckInbox, LineKind::Statement, LineKind::CommitLocal];
+
+        assert!(kinds.windows(expected.len()).any(|window| window == expected));
     }
 }

@@ -10,6 +10,17 @@ use crate::byzantine_generals::Generals;
 use crate::byzantine_generals::params::{General, P, name};
 use crate::byzantine_generals::world::STEP_INTERVAL;
 
+/// The number of rounds that have arrows: the commander's orders, and the first relays of them.
+const DRAWN_ROUNDS: usize = 2;
+/// Where the target of an unlabeled relay between non-neighbors goes, as a fraction of its route.
+/// It is off center, so that the targets of opposite directions don't overlap.
+const DISTANT_TARGET_POSITION: f64 = 0.3;
+
+/// Returns the target that stands for a message. The inverse of [`link_of_target`].
+const fn target_of_link(from: General, to: General) -> u16 {
+    u16::from_be_bytes([from, to])
+}
+
 /// Returns the sender and the recipient of the message that a target stands for.
 pub const fn link_of_target(node: u16) -> [General; 2] {
     node.to_be_bytes()
@@ -27,7 +38,8 @@ pub(super) fn draw(scene: &mut Scene, layout: Layout, world: &Generals, at: Micr
 
     // A broadcast is recorded when it arrives, so the next one is on its way.
     let next = execution.broadcasts.get(world.broadcasts_sent());
-    let next_sender = next.filter(|next| next.chain.len() <= 2).and_then(|next| next.chain.last());
+    let next_drawn = next.filter(|next| next.chain.len() <= DRAWN_ROUNDS);
+    let next_sender = next_drawn.and_then(|next| next.chain.last());
     let progress = Micros(at.0 % STEP_INTERVAL.0).progress(Micros::ZERO, STEP_INTERVAL);
 
     for from in (P..params.generals).filter(is_shown) {
@@ -57,7 +69,7 @@ pub(super) fn draw(scene: &mut Scene, layout: Layout, world: &Generals, at: Micr
 
             if !params.is_loyal(from) {
                 let action = format!("Flip what {} tells {}", name(from), name(to));
-                let node = u16::from_be_bytes([from, to]);
+                let node = target_of_link(from, to);
                 let bounds = Rect::around(center, 54.0, 30.0);
                 scene.add(format!("{key}/target"), Target { node, action, bounds });
             }
@@ -111,8 +123,10 @@ fn relay(
     let tone = order_tone(report.order());
     scene.add(format!("{key}/arrow"), arrow(route, report, tone));
 
-    if from.abs_diff(to) > 1 {
-        return route.point_at(0.3);
+    // Only relays between neighbors are labeled.
+    let are_neighbors = from.abs_diff(to) == 1;
+    if !are_neighbors {
+        return route.point_at(DISTANT_TARGET_POSITION);
     }
 
     let anchor = if layout.shows_loyal_relays {

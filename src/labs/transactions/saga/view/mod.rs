@@ -9,13 +9,16 @@ use hb_components::player::figure_config::Figure;
 use hb_components::player::playback::{Player, Speed};
 use hb_components::player::snapshot::current_snapshot;
 use hb_components::widgets::visualizations::Visualization;
-use hb_sim::protocol::{Cluster, NodeId, Status};
+use hb_sim::protocol::{Cluster, NodeId, Status, faults};
 use hb_sim::{ActionTarget, Micros, QuickAction, Run, World};
 use leptos::prelude::*;
 
 use crate::saga::params::{Params, REJECTED_STEP, STEP_KEYS, StepBehavior};
 use crate::saga::protocol::{COORDINATOR, step_of};
-use crate::saga::{LAB, Saga, scene};
+use crate::saga::{Saga, scene};
+
+/// The value of [`REJECTED_STEP`] that rejects no step. Steps are numbered from 1.
+const NO_REJECTED_STEP: usize = 0;
 
 /// Renders the lab with `run` loaded.
 #[must_use]
@@ -63,7 +66,7 @@ fn toggle_failure(mut run: Run, service: NodeId) -> Run {
             run = run.with(key, StepBehavior::Succeeds);
         }
     }
-    run.with(REJECTED_STEP, if was_failing { 0 } else { usize::from(step) })
+    run.with(REJECTED_STEP, if was_failing { NO_REJECTED_STEP } else { usize::from(step) })
 }
 
 /// Returns the buttons that crash and restart the coordinator.
@@ -77,20 +80,18 @@ fn crash_and_restart(world: &Cluster<Saga>) -> Vec<QuickAction> {
     };
     let restart = if is_down { target } else { Err("It’s already running.") };
 
-    let button = |id: &'static str, label: String, target| {
-        Some(QuickAction { kind: LAB.action(id)?, label, target, is_suggested: is_down })
-    };
+    let button = |kind, label, target| QuickAction { kind, label, target, is_suggested: is_down };
     let name = world.protocol().params().coordinator_name();
-    let buttons = [
-        button("crash", format!("Crash {name}"), crash),
-        button("restart", "Restart".to_owned(), restart),
-    ];
-    buttons.into_iter().flatten().collect()
+    vec![
+        button(&faults::CRASH, format!("Crash {name}"), crash),
+        button(&faults::RESTART, "Restart".to_owned(), restart),
+    ]
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::saga::LAB;
     use crate::saga::protocol::service_node;
 
     /// Selects services in a run with no car, and returns the compensated steps as digits.
