@@ -3,7 +3,7 @@
 //! The page loads only the code that all labs share. Each lab's simulation and views are a separate
 //! chunk, fetched on first use. So are the workbench, lessons, the design editor, and the
 //! exercises. xtask splits the bundle at the split points defined here, and code shared between
-//! chunks goes in the main bundle, or in one of three files for groups of them.
+//! chunks goes in the main bundle, or in one of four files for groups of them.
 
 use hb_labs::each_lab;
 use hb_labs::runtime::{ChunkLoadError, ChunkLoaders, LabChunk, start};
@@ -17,8 +17,10 @@ macro_rules! split_labs {
         mod split {
             use hb_components::layout::lesson::LessonRenderer;
             use hb_components::layout::shell::{WorkbenchRenderer, WORKBENCH};
+            use hb_design_editor::mount::{self, ImportFn, ImportLoader};
             use hb_labs as labs;
             use hb_labs::runtime::{ChunkLoadError, EditorChunk, ExerciseView, LabChunk};
+            use leptos::prelude::{AnyView, provide_context};
             use leptos::wasm_split::wasm_split;
 
             $(
@@ -56,10 +58,21 @@ macro_rules! split_labs {
             /// Returns an error if the chunk fails to load.
             #[wasm_split(editor, wasm_split_path = ::leptos::wasm_split, fallible)]
             pub fn editor() -> Result<EditorChunk, ChunkLoadError> {
-                Ok(EditorChunk {
-                    view: hb_design_editor::mount::view,
-                    sandbox_url: hb_design_editor::mount::sandbox_url,
-                })
+                Ok(EditorChunk { view: editor_view, sandbox_url: mount::sandbox_url })
+            }
+
+            fn editor_view(start: &str) -> AnyView {
+                provide_context(ImportLoader(|| Box::pin(async { design_import().await.ok() })));
+                mount::view(start)
+            }
+
+            /// Loads the function that reads a design file.
+            ///
+            /// # Errors
+            /// Returns an error if the chunk fails to load.
+            #[wasm_split(design_import, wasm_split_path = ::leptos::wasm_split, fallible)]
+            pub fn design_import() -> Result<ImportFn, ChunkLoadError> {
+                Ok(hb_design::link::import)
             }
 
             /// Loads the function that renders a coding exercise.

@@ -95,7 +95,7 @@ pub fn decode(payload: &str, challenge: Option<&Challenge>) -> Result<(Experimen
         return Err(Error::UnknownVersion);
     };
     // The checksum matched, so the likely cause is a setting that this release lacks.
-    let experiment: Experiment = toml::from_slice(file).or(Err(Error::UnknownVersion))?;
+    let experiment = parse_experiment(file).ok_or(Error::UnknownVersion)?;
 
     let Some(challenge) = challenge else {
         experiment.start(0)?;
@@ -108,6 +108,13 @@ pub fn decode(payload: &str, challenge: Option<&Challenge>) -> Result<(Experimen
     challenge.check(&design)?;
     challenge.apply_physics(&mut design);
     Ok((without_workload(design), stage))
+}
+
+/// Parses a design file by way of a JSON value. Serde generates code for each format that a design
+/// is read from, and the editor already has the code for JSON values.
+fn parse_experiment(file: &[u8]) -> Option<Experiment> {
+    let value: serde_json::Value = toml::from_slice(file).ok()?;
+    serde_json::from_value(value).ok()
 }
 
 /// Like [`decode`], but for a file that `lab simulate` reads. A challenge uses only its design,

@@ -108,8 +108,11 @@ fn split_groups(sh: &Shell) -> Result<String> {
         Ok(folders.iter().filter_map(|lab| Some(lab.file_name()?.to_str()?.to_owned())).collect())
     };
 
+    // These know the design challenges' rules.
+    let designs = Vec::from(["editor", "design_import"].map(str::to_owned));
+
     // These use the service simulator.
-    let services = [labs("load")?, vec!["editor".to_owned(), "design_job".to_owned()]].concat();
+    let services = [labs("load")?, designs.clone(), vec!["design_job".to_owned()]].concat();
 
     let mut all = services.clone();
     for topic in ["foundations", "data", "consensus", "transactions"] {
@@ -126,6 +129,7 @@ fn split_groups(sh: &Shell) -> Result<String> {
         Vec::from_iter(chunks).join(",")
     };
     let groups = [
+        designs.join(","),
         services.join(","),
         without(&["clock_skew", "quorum", "hash_ring", "saga", "lesson"]),
         without(&["clock_skew"]),

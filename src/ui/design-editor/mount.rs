@@ -1,9 +1,10 @@
 //! The editor's entry points, for the prerenderer and the labs bundle.
 
+use std::pin::Pin;
 use std::sync::Arc;
 
 use hb_components::site::design_url::SANDBOX;
-use hb_design::{Challenge, comparison::Comparison};
+use hb_design::{Challenge, comparison::Comparison, link};
 use hb_service_sim::Experiment;
 use leptos::prelude::*;
 use serde::{Deserialize, Serialize};
@@ -26,9 +27,21 @@ pub enum Start {
     Comparison(Comparison),
 }
 
+/// The type of [`link::import`].
+pub type ImportFn = fn(&str, Option<&Challenge>) -> Result<Experiment, link::Error>;
+
+/// Resolves to the function that imports a file, or to `None` if its chunk fails to load.
+pub type ImportFuture = Pin<Box<dyn Future<Output = Option<ImportFn>>>>;
+
+/// The context that loads [`link::import`], whose chunk only readers who import a file need.
+#[derive(Clone, Copy, Debug)]
+pub struct ImportLoader(pub fn() -> ImportFuture);
+
 /// Renders the editor from a serialized [`Start`].
 pub fn view(start: &str) -> AnyView {
-    let editor = match serde_json::from_str(start) {
+    // Links are read by way of a JSON value too, so both share one copy of serde's code.
+    let start = serde_json::from_str(start).and_then(serde_json::from_value);
+    let editor = match start {
         Ok(Start::Challenge(challenge)) => {
             let experiment =
                 Experiment { design: challenge.design.clone(), ..Experiment::default() };

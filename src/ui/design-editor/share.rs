@@ -3,6 +3,7 @@
 use hb_components::dom::{browser, url_codec};
 use hb_components::panels::share::{CopyState, CopyStatus};
 use hb_components::site::design_url::design_url;
+use hb_components::site::release::diagnose_failure;
 use hb_components::site::study_store;
 use hb_design::link;
 use hb_diagram::{Detail, Layout};
@@ -13,6 +14,7 @@ use leptos::task::spawn_local;
 use web_sys::{File, HtmlInputElement};
 
 use crate::diagram;
+use crate::mount::ImportLoader;
 use crate::saving::Saving;
 use crate::state::Editor;
 
@@ -45,10 +47,13 @@ pub(crate) fn menu(saving: Saving) -> AnyView {
     let export_svg = move |_| export_image(saving, ImageFormat::Svg, status);
     let export_png = move |_| export_image(saving, ImageFormat::Png, status);
 
+    // The prerenderer has no loader, and never gets a file.
+    let loader = use_context::<ImportLoader>();
     let import = move |event| {
         let input: HtmlInputElement = event_target(&event);
-        if let Some(file) = input.files().and_then(|files| files.get(0)) {
-            spawn_local(open_file(saving, file));
+        let file = input.files().and_then(|files| files.get(0));
+        if let Some((file, loader)) = file.zip(loader) {
+            spawn_local(open_file(saving, file, loader));
         }
 
         // The same file can be selected again once it's fixed.
@@ -162,7 +167,13 @@ fn design_file(editor: Editor) -> Result<String, hb_service_sim::Error> {
 }
 
 /// Opens a design file as a shared design, or reports why it can't be opened.
-async fn open_file(saving: Saving, file: File) {
+async fn open_file(saving: Saving, file: File, ImportLoader(load_import): ImportLoader) {
+    let Some(import) = load_import().await else {
+        let reason = diagnose_failure().await.message();
+        saving.error.try_set(Some(format!("Couldn’t import {}. {reason}", file.name())));
+        return;
+    };
+
     let text = if file.size() > link::MAX_FILE_BYTES as f64 {
         Err(link::Error::TooLarge)
     } else {
@@ -181,7 +192,7 @@ async fn open_file(saving: Saving, file: File) {
     };
 
     let challenge = saving.editor.challenge();
-    match text.and_then(|text| link::import(&text, challenge.as_deref())) {
+    match text.and_then(|text| import(&text, challenge.as_deref())) {
         Ok(experiment) => {
             let notice =
                 challenge.and_then(|challenge| challenge.override_notice(&experiment.design));
