@@ -36,12 +36,26 @@ fn a_member_follows_the_link_of_a_course_that_the_leader_changed() {
 }
 
 #[test]
+fn slides_reopen_where_the_leader_left_them() {
+    browser().run_test(|session| async move {
+        session.open("/group/#course=1/eight-weeks/5f3a9c/2099-01-01/end").await;
+        session.click("[data-command=present]").await;
+        session.click(".presenter [data-command=next]").await;
+        session.wait_for_text(".presenter-position", "2 of 14").await;
+
+        session.click(".presenter [data-command=exit]").await;
+        session.wait_until("the slides close", "!document.querySelector('.presenter')").await;
+        session.click("[data-command=present]").await;
+        session.wait_for_text(".presenter-position", "2 of 14").await;
+    });
+}
+
+#[test]
 fn every_slide_on_sagas_fits_a_projector() {
     browser().run_test(|session| async move {
         session.set_viewport(1366, 768).await;
         session.open("/group/#course=1/eight-weeks/5f3a9c/2099-01-01/edit=1/order=sagas/end").await;
         session.click("[data-command=present]").await;
-        session.click("[data-command=notes]").await;
 
         let is_loaded = "!document.querySelector('.slide .lab-mount:not([data-ready])')";
         let fits = "[...document.querySelectorAll('.slide, .slide-text')]
@@ -50,6 +64,9 @@ fn every_slide_on_sagas_fits_a_projector() {
             let position = format!("{number} of 14");
             session.wait_for_text(".presenter-position", &position).await;
             session.wait_until("the lab has loaded", is_loaded).await;
+            session.expect("the notes are closed", "!document.querySelector('.shows-notes')").await;
+            session.click("[data-command=notes]").await;
+            session.find(".shows-notes").await;
             session.expect(&format!("slide {position} fits"), fits).await;
 
             if number == 2 {

@@ -10,7 +10,7 @@ use super::dates::{format_countdown, format_meeting_time};
 use super::edit::EditPanel;
 use super::export::ExportResponses;
 use super::preparation::preparation;
-use super::present::Presenter;
+use super::present::{Bookmark, Presenter};
 use super::responses::GroupResponses;
 use super::state::{Group, OpenPlan};
 use super::weeks::Weeks;
@@ -113,6 +113,7 @@ fn Tools(open: OpenPlan) -> impl IntoView {
     let is_editing = open.is_editing;
 
     let is_presenting = RwSignal::new(false);
+    let bookmark = StoredValue::new(Bookmark::default());
     let present = move |_| is_presenting.set(true);
     let on_exit = Callback::new(move |()| {
         is_presenting.try_set(false);
@@ -160,7 +161,7 @@ fn Tools(open: OpenPlan) -> impl IntoView {
             <CopyStatus copied=open.group.copied />
             <span role="status">{open.status}</span>
         </div>
-        {move || is_presenting.get().then(|| view! { <Presenter open on_exit /> })}
+        {move || is_presenting.get().then(|| view! { <Presenter open bookmark on_exit /> })}
     }
 }
 

@@ -14,18 +14,48 @@ use hb_components::site::lab_loader::LabsBundle;
 /// The controls that the arrow keys adjust.
 const ARROW_CONTROLS: &str = "input[type=range], select, [role=slider]";
 
+/// Explains the keys, and warns that the room sees the notes.
+const HINT: &str = "Notes show answers on this screen. To change slides, press Page Up or \
+    Page Down, or an arrow key outside a slider.";
+
+/// The slide that was presented last.
+#[derive(Default)]
+pub struct Bookmark {
+    /// Its meeting's [`hb_study::Meeting::key`].
+    meeting: String,
+    index: usize,
+}
+
+impl Bookmark {
+    /// Returns where to open a meeting with `count` slides. One that reached its end starts over.
+    fn first_slide(&self, meeting: &str, count: usize) -> usize {
+        if self.meeting == meeting && self.index + 1 < count { self.index } else { 0 }
+    }
+}
+
 /// The slides of the meeting on screen, in a dialog that covers it. Escape closes the dialog.
 #[component]
-pub fn Presenter(open: OpenPlan, on_exit: Callback<()>) -> impl IntoView {
+pub fn Presenter(
+    open: OpenPlan,
+    bookmark: StoredValue<Bookmark>,
+    on_exit: Callback<()>,
+) -> impl IntoView {
     // A change from another tab must not move the slides while the room is watching.
     let deck = StoredValue::new(untrack(|| slides::Deck::new(open)));
     let count = deck.read_value().slides.len();
-    let index = RwSignal::new(0_usize);
     let shows_notes = RwSignal::new(false);
+
+    let meeting = open.session.read_untracked().meeting.key().to_owned();
+    let index = RwSignal::new(bookmark.read_value().first_slide(&meeting, count));
+    Effect::new(move |_| {
+        bookmark.set_value(Bookmark { meeting: meeting.clone(), index: index.get() });
+    });
 
     let step = move |by: isize| {
         let next = index.get_untracked().checked_add_signed(by);
         if let Some(next) = next.filter(|next| *next < count) {
+            // The next slide's notes could give away its answer.
+            shows_notes.set(false);
             index.set(next);
             request_animation_frame(|| browser::focus_selector(".slide h2"));
         }
@@ -76,6 +106,7 @@ pub fn Presenter(open: OpenPlan, on_exit: Callback<()>) -> impl IntoView {
                     <button type="button" data-command="notes" on:click=toggle_notes>
                         {notes_label}
                     </button>
+                    <span class="presenter-hint">{HINT}</span>
                     <span class="presenter-position">{position}</span>
                     <button
                         type="button"

@@ -111,7 +111,7 @@ fn opening(deck: &Deck) -> Content {
 
     let about = week.as_ref().map(|week| view! { <p>{week.about.clone()}</p> });
     let items = deck.session.agenda().into_iter().map(|item| {
-        let details = format!(" {}, {}\u{a0}min", item.subject.kind().label(), item.minutes);
+        let details = format!(" · {}, {}\u{a0}min", item.subject.kind().label(), item.minutes);
         view! { <li>{item_title(&item.subject, meeting)}<span class="muted">{details}</span></li> }
     });
     let items = items.collect_view();
