@@ -66,6 +66,8 @@ pub struct Next {
     pub activity: Option<Activity>,
     /// What marks the page's own unfinished activities as done, when the reader moves on.
     pub completions: Vec<Completion>,
+    /// The title of the last section that the reader came for, if they came for sections.
+    pub last_section: Option<String>,
 }
 
 impl Next {
@@ -89,6 +91,8 @@ impl Next {
             &[(Source::Course, course)]
         };
 
+        let last_section = current.last().map(|section| section.title.clone());
+
         // Without particular sections, they came for the page as a whole.
         if current.is_empty() {
             let whole_pages = course.iter().filter(|activity| !activity.is_section());
@@ -104,13 +108,18 @@ impl Next {
             let next =
                 list.iter().find(|activity| !activity.is_done && !current.contains(activity));
             if let Some(next) = next {
-                return Some(Self { source, activity: Some(next.clone()), completions });
+                return Some(Self {
+                    source,
+                    activity: Some(next.clone()),
+                    completions,
+                    last_section,
+                });
             }
         }
 
         // Nothing is left, which is worth saying only on a page of the preferred list.
         let &(source, preferred) = lists.first()?;
-        has_page(preferred).then_some(Self { source, activity: None, completions })
+        has_page(preferred).then_some(Self { source, activity: None, completions, last_section })
     }
 }
 
@@ -160,7 +169,7 @@ mod tests {
 
     fn pending(url: &str) -> Activity {
         Activity {
-            title: String::new(),
+            title: url.to_owned(),
             url: url.to_owned(),
             is_done: false,
             is_ahead: false,
@@ -226,6 +235,15 @@ mod tests {
             assert_next(next, Course, Some("lesson/"));
         }
         assert_completes(Next::after("a/#three", &[], &course).as_ref(), &["a/#three"]);
+    }
+
+    #[test]
+    fn the_reading_stops_at_the_last_consecutive_section() {
+        let course = ["a/#one", "a/#two", "lesson/", "a/#three"].map(pending);
+        let last_section = |url| Next::after(url, &[], &course).unwrap().last_section;
+
+        assert_eq!(last_section("a/#one").as_deref(), Some("a/#two"));
+        assert_eq!(last_section("lesson/"), None);
     }
 
     #[test]

@@ -81,7 +81,7 @@ impl ResumeTarget {
     }
 
     /// Creates a target at the next task of a plan or a course.
-    fn from_task(NextActivity { label, title, url }: NextActivity) -> Self {
+    fn from_task(NextActivity { label, title, url, .. }: NextActivity) -> Self {
         Self { url, title, visit: Visit::Upcoming { detail: label }, block_index: 0 }
     }
 }

@@ -25,13 +25,20 @@ pub struct NextActivity {
     pub title: String,
     /// Where to do it, relative to the site root.
     pub url: String,
+    /// The title of the section to finish first, if only part of the page is assigned.
+    pub after_section: Option<String>,
 }
 
 impl NextActivity {
     /// Creates an activity from its label, its title, and its URL.
     #[must_use]
     pub fn new(label: &str, title: &str, url: &str) -> Self {
-        Self { label: label.to_owned(), title: title.to_owned(), url: url.to_owned() }
+        Self {
+            label: label.to_owned(),
+            title: title.to_owned(),
+            url: url.to_owned(),
+            after_section: None,
+        }
     }
 }
 
@@ -66,7 +73,7 @@ fn read_attribute() -> Option<NextActivity> {
     serde_json::from_str(&json).ok()
 }
 
-/// The link to the next activity. Only its text and its URL change, so it never moves the page.
+/// The link to the next activity. It keeps its size when its text changes, so the page holds still.
 #[component]
 pub fn NextLink(
     /// Where it leads for a reader without a plan or a course.
@@ -74,9 +81,14 @@ pub fn NextLink(
 ) -> impl IntoView {
     let published = published();
     let next = Memo::new(move |_| published.get().unwrap_or_else(|| fallback.clone()));
+    let stop = move || {
+        let section = next.read().after_section.clone()?;
+        Some(view! { <p>{format!("Stop after “{section}”")}</p> })
+    };
 
     view! {
         <div class="next-activity">
+            {stop}
             <a class="button primary" href=move || next.read().url.clone()>
                 <span>{move || next.read().label.clone()}</span>
                 " "

@@ -128,6 +128,7 @@ pub fn describe(next: &Next) -> NextActivity {
 
     if !next.completions.is_empty() {
         link.label.push_str(" (marks this as done)");
+        link.after_section.clone_from(&next.last_section);
     }
     link
 }
