@@ -67,15 +67,10 @@ fn clock_handle(
     let lowest = if is_figure { nearest_stop(OFFSET_RANGE.0.min(untrack(offset))) } else { 0 };
     let range = (lowest, nearest_stop(OFFSET_RANGE.1));
 
-    // A faster clock reaches each reading farther left. Dragging B's ruler moves A's the other way.
-    let direction = if machine == SERVER_A { -1.0 } else { 1.0 };
+    // Either handle moves the same way as the slider and the skew arrow: left lowers the offset.
     let drag_range = Signal::derive(move || {
         let scale = clock.get().map_or(0.0, |clock| clock.units_per_micro);
-        DragRange {
-            range,
-            step: 1,
-            stride: direction * (scale * FINE_OFFSET_STEP as f64).max(MIN_STRIDE),
-        }
+        DragRange { range, step: 1, stride: (scale * FINE_OFFSET_STEP as f64).max(MIN_STRIDE) }
     });
 
     let on_change = Callback::new(move |(stop, _): (i64, bool)| {
