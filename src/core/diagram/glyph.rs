@@ -46,6 +46,8 @@ pub struct Grid {
     columns: usize,
     /// Where instance 0 is drawn. The instances up to that column each move left by one.
     primary_column: usize,
+    /// Where each stack's first instance is drawn. Those up to that row each move up by one.
+    primary_row: usize,
     /// The space under each instance for its role.
     pub role_height: f64,
 }
@@ -54,6 +56,11 @@ pub struct Grid {
 #[expect(clippy::cast_possible_truncation, reason = "the quotient is rounded down on purpose")]
 pub fn fit(length: f64, step: f64) -> usize {
     ((length / step) as usize).max(1)
+}
+
+/// Returns the position of item `index` in a list whose first item has moved to position `first`.
+fn with_first_at(first: usize, index: usize) -> usize {
+    if index == 0 { first } else { index - usize::from(index <= first) }
 }
 
 impl Grid {
@@ -100,6 +107,7 @@ impl Grid {
             stack,
             columns,
             primary_column: 0,
+            primary_row: 0,
             role_height,
         }
     }
@@ -108,6 +116,11 @@ impl Grid {
     pub fn with_primary_in_middle(self) -> Self {
         let has_lone_primary = self.shows_roles() && self.stack == 1;
         Self { primary_column: if has_lone_primary { (self.columns - 1) / 2 } else { 0 }, ..self }
+    }
+
+    /// Puts each shard's primary between its replicas, so that an arrow from the side points at it.
+    pub fn with_primaries_in_middle_row(self) -> Self {
+        Self { primary_row: (self.stack - 1) / 2, ..self }
     }
 
     /// Returns whether each instance has its role under it.
@@ -151,13 +164,11 @@ impl Grid {
 
     /// Returns the center of an instance.
     pub fn center(self, instance: usize) -> Point {
-        let slot = match instance {
-            0 => self.primary_column,
-            _ => instance - usize::from(instance <= self.primary_column),
-        };
+        let slot = with_first_at(self.primary_column, instance);
         let stack = slot / self.stack;
         let column = stack % self.columns;
-        let row = stack / self.columns * self.stack + slot % self.stack;
+        let row_in_stack = with_first_at(self.primary_row, slot % self.stack);
+        let row = stack / self.columns * self.stack + row_in_stack;
 
         let (width, height) = self.size();
         let (unit_width, unit_height) = self.unit;

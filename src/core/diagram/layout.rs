@@ -334,7 +334,11 @@ fn instance_grid(
     };
 
     let grid = Grid::new(component, scale, width.max(24.0), min_pitch, pile_rows);
-    if format == Format::Tall { grid.with_primary_in_middle() } else { grid }
+    if format == Format::Tall {
+        grid.with_primary_in_middle()
+    } else {
+        grid.with_primaries_in_middle_row()
+    }
 }
 
 impl Edge {

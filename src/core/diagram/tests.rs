@@ -219,6 +219,22 @@ fn the_primary_is_where_the_arrow_arrives() {
 }
 
 #[test]
+fn a_shards_primary_is_in_the_row_where_the_arrow_arrives() {
+    let mut diagram = diagram(4, &[(0, 1), (1, 3)]);
+    diagram.components[3].instances = 2;
+    diagram.components[3].replicas = 2;
+
+    let rows = FORMATS.map(|format| {
+        let grid = Layout::new(diagram.clone(), format, Detail::Plain).nodes[3].grid;
+        let mut instances = [0, 1, 2];
+        instances.sort_by(|&a, &b| grid.center(a).1.total_cmp(&grid.center(b).1));
+        instances
+    });
+
+    assert_eq!(rows, [[0, 1, 2], [1, 0, 2]]);
+}
+
+#[test]
 fn a_diagram_spells_out_only_the_abbreviations_that_it_uses() {
     let drawing = |diagram: &Diagram| {
         let layout = Layout::new(diagram.clone(), Format::Tall, Detail::Plain);
