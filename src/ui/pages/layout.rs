@@ -10,7 +10,7 @@ use super::interactive::labs_in;
 use super::library::Library;
 use super::search::Search;
 use super::site_section::SiteSection;
-use super::{offline, text, your_data};
+use super::{text, your_data};
 use hb_components::dom::{browser, lazy_layout, url_codec};
 use hb_components::hydrate::hydration_boundary::HydrationBoundary;
 use hb_components::layout::lesson::STEP_PREFIX;
@@ -258,9 +258,6 @@ pub fn Footer() -> impl IntoView {
         <footer class="site-footer">
             <nav class="footer-reference" aria-label="Reference" inner_html=reference></nav>
             <ul class="link-row">
-                <li>
-                    <a href=offline::URL>{offline::TITLE}</a>
-                </li>
                 <li>
                     <a href=your_data::URL>{your_data::TITLE}</a>
                 </li>

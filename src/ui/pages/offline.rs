@@ -51,6 +51,10 @@ pub fn OfflinePage() -> impl IntoView {
     view! {
         <div class="page prose">
             <h1 tabindex="-1">{TITLE}</h1>
+            <p class="offline-notice" role="alert" hidden=move || state.get() != State::Unavailable>
+                "Offline reading isn’t available here. It needs HTTPS and permission to store \
+                 site data, which some private windows don’t allow."
+            </p>
             <p>
                 "The pages you open and the labs you use are saved in this browser, so they work "
                 "without a connection. Download the book to get every chapter, lab, and question, "
@@ -235,11 +239,7 @@ impl State {
     fn message(&self) -> String {
         let message = match self {
             Self::Checking => "Checking saved files…",
-            Self::Unavailable => {
-                "Offline reading isn’t available here. It needs HTTPS and permission to store \
-                 site data, which some private windows don’t allow."
-            }
-            Self::Idle => "",
+            Self::Unavailable | Self::Idle => "",
             Self::Downloading => "Downloading…",
             Self::Canceled => "Download canceled. The files downloaded so far are still saved.",
             Self::Failed(DownloadError::Network) => {

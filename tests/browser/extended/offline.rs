@@ -212,7 +212,7 @@ fn whole_book_can_be_downloaded_updated_and_removed() {
     let mut server = TestServer::new("/a/b");
     offline_browser(server.url).run_test(|session| async move {
         session.open("/").await;
-        session.click("footer a[href='offline/']").await;
+        session.click(".home-reference a[href='offline/']").await;
         let label = session.find(DOWNLOAD).await.text().await.unwrap();
         assert!(label.ends_with(" MB)"), "{label}");
         download_book(&session).await;
@@ -299,7 +299,9 @@ fn full_storage_stops_download_but_not_reading() {
 fn reports_missing_service_worker_support() {
     browser().run_test(|session| async move {
         session.open("/offline/").await;
-        wait_for_status(&session, "Offline reading isn’t available here").await;
+        let shows_only_notice = "document.querySelector('main').innerText\
+            .trim().endsWith('some private windows don’t allow.')";
+        session.wait_until("the notice replaces the instructions", shows_only_notice).await;
     });
 }
 

@@ -5,6 +5,7 @@
 use maud::{Markup as Html, html};
 
 use crate::layout::{chapter_url, roman_numeral};
+use crate::offline;
 use crate::read_marks;
 use crate::site_section::SiteSection;
 use hb_book::{ChapterCard, Contents, Heading, Part};
@@ -58,6 +59,7 @@ pub fn reference_links(contents: &Contents) -> Html {
         ul.link-row {
             @for card in pages { li { a href={ (card.slug) "/" } { (card.title) } } }
             li { a href="glossary/" { "Glossary" } }
+            li { a href=(offline::URL) { (offline::TITLE) } }
         }
     }
 }
