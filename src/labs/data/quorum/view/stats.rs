@@ -52,9 +52,9 @@ fn crashed_replicas(world: &Cluster<Quorum>) -> usize {
 
 fn overlap(&Params { n, w, r, sloppy, .. }: &Params) -> Stat {
     if w + r <= n {
-        Stat::new("W + R ≤ N", "May not overlap", Tone::Red)
+        Stat::new("W + R ≤ N", "Might not overlap", Tone::Red)
     } else if sloppy {
-        Stat::new("Sloppy quorums", "May not overlap", Tone::Red)
+        Stat::new("Sloppy quorums", "Might not overlap", Tone::Red)
     } else {
         Stat::new("W + R > N", "Must overlap", Tone::Green)
     }
