@@ -43,6 +43,12 @@ fn home_page_updates_when_restored_from_cache() {
         session.open("/about/").await;
         let now = session.eval("time").await.as_u64().unwrap();
         store_progress(&session, &sample_progress(now)).await;
+        session.open("/").await;
+        session.wait_for_text(".resume-link", "Continue").await;
+        return_after(&session, 3, "pageshow").await;
+        session.wait_for_text(".resume-age", "3 days ago").await;
+
+        // Loading a page resets the clock. A plan's next task replaces the reading position.
         session.open("/practice/").await;
         session.set(".setup input[type=date]", "2027-01-23").await;
         session.click("[data-command=make-plan]").await;
@@ -50,7 +56,6 @@ fn home_page_updates_when_restored_from_cache() {
         session.wait_for_text(".home-reminders", "in 10 days").await;
         return_after(&session, 3, "pageshow").await;
         session.wait_for_text(".home-reminders", "in 7 days").await;
-        session.wait_for_text(".resume-age", "3 days ago").await;
     });
 }
 

@@ -127,6 +127,8 @@ fn figure_controls_and_drag_handles_work_by_keyboard() {
                     window.wanted = [...frame\
                         .querySelectorAll('.lab-key-controls :is(button, input, select), \
                         .drag-handle')]
+                        // The home page shows its sliders without step buttons.
+                        .filter(control => !control.matches('.demo .stepper'))
                         .filter(control => \
                             control.closest('.scene-canvas')?.checkVisibility() ?? true);
                     frame.addEventListener('focusin', event => reached.add(event.target));
@@ -318,7 +320,8 @@ fn visualization_keeps_height_when_rows_are_removed() {
         let deltas = session.eval_with(PRESS_AND_MEASURE, vec![decrement.into()]).await;
         assert_eq!(deltas, json!([0, 0]));
         let outcome = "document.querySelector('#one-tap .lab-outcome').textContent";
-        assert!(session.eval_string(outcome).await.contains("9 times"));
+        let outcome = session.eval_string(outcome).await;
+        assert!(outcome.contains("50 requests per second cause 450 attempts"), "{outcome}");
     });
 }
 

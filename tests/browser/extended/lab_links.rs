@@ -283,9 +283,11 @@ fn chapter_run_links_open_their_runs() {
 
             let link = hash.trim_start_matches("#run=");
             let name = link::lab_id(link).unwrap();
-            let run = link::decode(hb_labs::lab(name).unwrap(), link).run;
+            let decoded = link::decode(hb_labs::lab(name).unwrap(), link);
             let section = format!("document.querySelector('#lab-{name}')");
-            let expected = format!("#run={}", link::encode(&run));
+            let run = link::encode(&decoded.run);
+            let expected = link::with_field(&run, "view", &decoded.visualization);
+            let expected = format!("#run={expected}");
 
             // Some links autoplay from the start to their target time. Watching one of them is
             // enough.

@@ -17,6 +17,7 @@ const READY: &str = "document.querySelector('#two-saves .lab-mount')?.hasAttribu
 /// Like [`READY`], for a page with only one lab.
 const SINGLE_LAB_READY: &str = "document.querySelector('.lab-mount').hasAttribute('data-ready')";
 const LOAD_STATUS: &str = "document.querySelector('.lab-load-status').textContent";
+const UNDO_DISABLED: &str = "document.querySelector('[data-command=undo]').disabled";
 
 /// Opens the chapter in a viewport so short that no figure is near it.
 async fn open_with_figures_offscreen(session: &Session) {
@@ -245,13 +246,13 @@ fn fetches_only_current_lab() {
         let files = "performance.getEntriesByType('resource').map(e => e.name.split('/').pop())
             .filter(name => /^labs-.*wasm$/.test(name)).sort()";
         let files = session.eval_strings(files).await;
-        let [_common, lab, _group, workbench] = &files[..] else {
-            panic!("expected four fetched files, got {files:?}");
-        };
-        assert!(
-            lab.starts_with("labs-quorum-") && workbench.starts_with("labs-workbench-"),
-            "{files:?}"
-        );
+
+        // The workbench is in two of the groups that share a file.
+        let expected = ["labs-", "labs-quorum-", "labs-shared", "labs-shared", "labs-workbench-"];
+        assert_eq!(files.len(), expected.len(), "{files:?}");
+        for (file, prefix) in files.iter().zip(expected) {
+            assert!(file.starts_with(prefix), "expected {prefix} in {files:?}");
+        }
     });
 }
 
@@ -298,11 +299,12 @@ fn a_lab_on_the_first_screen_works_before_the_page_and_keeps_its_run() {
     browser().with_script(hold).run_test(|session| async move {
         session.goto(&session.url("/lab/quorum/")).await;
         session.find(".lab-mount[data-ready]").await;
-        session.set("[data-parameter=n]", "5").await;
+        session.expect("there is nothing to undo", UNDO_DISABLED).await;
+        session.set("[data-parameter=n]", "4").await;
         session
             .wait_until(
                 "the run changes",
-                "document.querySelector('.print-summary-link a').href.includes('n=5')",
+                "document.querySelector('.print-summary-link a').href.includes(';n=4;')",
             )
             .await;
 
@@ -311,13 +313,8 @@ fn a_lab_on_the_first_screen_works_before_the_page_and_keeps_its_run() {
             .await;
         session.wait_for_hydration().await;
         session.wait_for_paint().await;
-        session.expect("the page kept the lab", "slider.isConnected && slider.value === '5'").await;
-        session
-            .expect(
-                "the change can be undone",
-                "!document.querySelector('[data-command=undo]').disabled",
-            )
-            .await;
+        session.expect("the page kept the lab", "slider.isConnected && slider.value === '4'").await;
+        session.expect("the change can be undone", &format!("!{UNDO_DISABLED}")).await;
     });
 }
 

@@ -78,40 +78,58 @@ fn bundle_is_served_as_wasm_and_contains_no_prose() {
     );
 }
 
-#[test]
-fn each_lab_is_in_exactly_one_chunk() {
+/// Returns the name and text of each of the labs bundle's files that ends with `suffix`.
+fn labs_files(suffix: &str) -> Vec<(String, String)> {
     let mut files = Vec::new();
     for entry in std::fs::read_dir(site::dist()).unwrap() {
         let path = entry.unwrap().path();
         let name = path.file_name().unwrap().to_string_lossy().into_owned();
-        if name.starts_with("labs-") && name.ends_with(".wasm") {
+        if name.starts_with("labs-") && name.ends_with(suffix) {
             let text = String::from_utf8_lossy(&std::fs::read(&path).unwrap()).into_owned();
             files.push((name, text));
         }
     }
+    files
+}
 
+#[test]
+fn each_lab_is_in_exactly_one_chunk() {
+    let files = labs_files(".wasm");
+    let other_chunks = ["workbench", "lesson", "editor", "design-import", "exercise"];
+    let shared_files = 4;
     assert_eq!(
         files.len(),
-        labs::LABS.len() + 7,
-        "expected one chunk per lab, the workbench, the editor, the exercises, and four shared files"
+        1 + labs::LABS.len() + other_chunks.len() + shared_files,
+        "expected the main file, one chunk per lab, {other_chunks:?}, and the shared files"
     );
 
-    // The second string is from one of the TOML parser's errors, and the last from one of the SQL parser's.
-    let editor = [
+    let chunk_containing = |marker: &str| {
+        let containing = files.iter().filter(|(_, text)| text.contains(marker));
+        let containing: Vec<_> = containing.map(|(name, _)| name.as_str()).collect();
+        let [name] = containing[..] else {
+            panic!("“{marker}” is in {containing:?}");
+        };
+        name.trim_start_matches("labs-").rsplit_once('-').map_or("main", |(chunk, _)| chunk)
+    };
+
+    // The last string is from one of the SQL parser's errors.
+    let markers = [
         ("editor", "Replace my design"),
-        ("editor", "invalid basic string"),
+        ("design-import", "list the keys in `keys.trace`"),
         ("exercise", "Back to my code"),
         ("isolation", "an SQL statement"),
     ];
-    for (id, marker) in labs::LABS.iter().map(|lab| (lab.id, lab.about)).chain(editor) {
-        let containing = files.iter().filter(|(_, text)| text.contains(marker));
-        let containing: Vec<_> = containing.map(|(name, _)| name.as_str()).collect();
-        let prefix = format!("labs-{id}-");
-        assert!(
-            matches!(containing[..], [only] if only.starts_with(&prefix)),
-            "{id} is in {containing:?}"
-        );
+    for (id, marker) in labs::LABS.iter().map(|lab| (lab.id, lab.about)).chain(markers) {
+        assert_eq!(chunk_containing(marker), id);
     }
+
+    // This string is from one of the TOML parser's errors.
+    let toml_chunk = chunk_containing("invalid basic string");
+    let group = format!(r#""{toml_chunk}": ["design-import", "editor"]"#);
+    assert!(
+        labs_files(".js").iter().any(|(_, script)| script.contains(&group)),
+        "the TOML parser is in {toml_chunk}, but only the editor and its import should load it"
+    );
 }
 
 /// Returns why the link is broken, or `None` if it resolves.

@@ -286,10 +286,6 @@ fn sweep(pages: Vec<String>, width: u32) -> Vec<Finding> {
         // What was asked before belongs to the browser's own start.
         session.requests().await;
         session.set_viewport_width(width).await;
-        // The desktop sweep compares the text with the HTML file, so a lesson must not start playing.
-        if width != 360 {
-            session.emulate_reduced_motion().await;
-        }
 
         let mut sweeper = Sweeper {
             session: &session,
@@ -298,6 +294,9 @@ fn sweep(pages: Vec<String>, width: u32) -> Vec<Finding> {
             checked_styles: CheckedStyles::default(),
         };
         for page in pages {
+            // Hydration must keep the text and layout of the HTML file, so a lesson must not start
+            // playing. Each print check resets the emulated media, including this preference.
+            session.emulate_reduced_motion().await;
             sweeper.load(&page).await;
             match width {
                 _ if page.contains('#') => {}
