@@ -35,8 +35,8 @@ const LESSON_KILOBYTES: usize = 1_280;
 
 /// Each is at most about 5% over the size that docs/bench-pages.md reports.
 const BUDGETS: [Budget<'static>; 7] = [
-    Budget { page: "", code: Code::Lab(&[]), kilobytes: 645 },
-    Budget { page: "chapter/time-and-clocks", code: Code::Page(&[]), kilobytes: 685 },
+    Budget { page: "", code: Code::Lab(&[]), kilobytes: 635 },
+    Budget { page: "chapter/time-and-clocks", code: Code::Page(&[]), kilobytes: 675 },
     Budget { page: "questions", code: Code::Page(&["study"]), kilobytes: 1_175 },
     Budget { page: "lesson/quorum", code: LESSON, kilobytes: 905 },
     // This lab has an SQL parser.
