@@ -313,7 +313,36 @@ pub(super) fn count_adjacent_pairs(masks: &[u32]) -> usize {
     pairs.len()
 }
 
-/// Converts a count to `f32`, saturating at 65,535.
+/// Converts a count to `f32`.
+#[expect(clippy::cast_precision_loss, reason = "scores need not be exact above 2^24 words")]
 pub(super) fn to_f32(count: usize) -> f32 {
-    u16::try_from(count).unwrap_or(u16::MAX).into()
+    count as f32
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::search::index::WordMatch;
+
+    /// Scores a word that appears once in each of two documents of equal length.
+    fn score_among(other_words: usize) -> f32 {
+        let document = Document {
+            kind: Kind::Section,
+            url: String::new(),
+            title: String::new(),
+            parent: String::new(),
+            text: format!("lease{}", " zebra".repeat(other_words)),
+            aliases: Vec::new(),
+        };
+        let index = Index::new(vec![document; 2]);
+
+        // Word IDs are in alphabetical order.
+        let lease = WordMatch { text: "lease".to_owned(), id: 0, weight: 1.0 };
+        score_term(&index, &Expansion { words: vec![lease] })[&0]
+    }
+
+    #[test]
+    fn average_document_scores_the_same_in_a_large_corpus() {
+        assert_eq!(score_among(40_000), score_among(10));
+    }
 }
