@@ -3,7 +3,7 @@
 
 use hb_sim::model_check::{CheckStatus, DynModelChecker as _, Limits};
 use hb_sim::specs::{ChangRoberts, Mutex, SPECS, TCommit, TwoPhase};
-use hb_sim::{History, Lab, World as _, link};
+use hb_sim::{History, Lab, Micros, World as _, link};
 
 use super::{assert_matches_stateright, run, search};
 
@@ -77,6 +77,23 @@ fn finds_shortest_replayable_counterexample() {
     assert!(verdict.violation.is_some(), "{}", history.transcript());
     assert!(!history.last().members().is_empty());
     assert_eq!(history.last().queue().next_at(), None, "no events should be scheduled");
+}
+
+#[test]
+fn finds_violation_in_initial_state() {
+    let checker = search::<Mutex>(&run(spec("lamport-mutex"), &[("wait", 0)]), Limits::EXHAUSTIVE);
+    let CheckStatus::Violated(mut first) = checker.status() else {
+        panic!("{:?}", checker.status());
+    };
+
+    // Search again from the end of the counterexample, where two processes hold the lock.
+    first.run.cursor = Micros::END;
+    let checker = search::<Mutex>(&first.run, Limits::EXHAUSTIVE);
+
+    let CheckStatus::Violated(second) = checker.status() else {
+        panic!("{:?}", checker.status());
+    };
+    assert_eq!((second.property, second.steps, checker.states()), ("mutual-exclusion", 0, 1));
 }
 
 #[test]

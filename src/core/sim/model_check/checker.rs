@@ -188,6 +188,7 @@ impl<P: Protocol> ModelChecker<P> {
         checker
     }
 
+    /// Records and checks the state that the search starts from.
     fn add_initial_state(&mut self) -> Result<(), LookupError> {
         let initial = self.interner.intern_cluster(&self.start);
         let spent = BudgetUsed::default();
@@ -195,6 +196,12 @@ impl<P: Protocol> ModelChecker<P> {
 
         self.interner.sums(initial.as_state(), &mut self.scratch.sums)?;
         self.seen.insert(canonical(&self.scratch.sums).plus(Fingerprint::from_value(&spent)));
+
+        if let Some(violated) = self.violated_invariant(&self.start)
+            && let Some(counterexample) = self.replay(TrailId::START, violated)?
+        {
+            self.status = CheckStatus::Violated(Box::new(counterexample));
+        }
         Ok(())
     }
 
@@ -278,7 +285,7 @@ impl<P: Protocol> ModelChecker<P> {
         let entry = TrailEntry { previous: info.reached_by, step: candidate.step };
         let reached_by = self.trail.push(entry);
 
-        if let Some(violated) = self.violated_invariant() {
+        if let Some(violated) = self.violated_invariant(self.interner.world()) {
             if let Some(counterexample) = self.replay(reached_by, violated)? {
                 self.status = CheckStatus::Violated(Box::new(counterexample));
                 return Ok(());
@@ -311,13 +318,13 @@ impl<P: Protocol> ModelChecker<P> {
         self.interner.clear_outcomes();
     }
 
-    /// Returns the first of the selected invariants that the currently loaded state violates.
-    fn violated_invariant(&self) -> Option<&'static Property<Cluster<P>>> {
+    /// Returns the first of the selected invariants that `world` violates.
+    fn violated_invariant(&self, world: &Cluster<P>) -> Option<&'static Property<Cluster<P>>> {
         let selected = self.property.as_deref();
         P::properties()
             .iter()
             .filter(|property| selected.is_none_or(|selected| selected == property.id))
-            .find(|property| (property.check)(self.interner.world()).is_err())
+            .find(|property| (property.check)(world).is_err())
     }
 
     /// Returns the time of the hold that starts the search.
