@@ -1,7 +1,7 @@
 //! Checks the numbers and claims in the retries chapter.
 
 use hb_service_sim::Scope;
-use hb_sim::Micros;
+use hb_sim::{Micros, World as _};
 
 use super::world::backend;
 use super::{Metric, RetryStorm};
@@ -57,6 +57,17 @@ fn limiting_retries_or_queueing_delay_ends_the_storm() {
         assert!(full_goodput.contains(&metric(link, Metric::Goodput)), "{link}");
         assert!(!violations(link).contains(&"recovers"), "{link}");
     }
+}
+
+#[test]
+fn outage_without_a_fault_does_not_mention_one() {
+    let history = simulate("scenario=layers;rate=50;error-rate=100%;fault-duration=0ms;length=5s");
+
+    let outcome = history.last().outcome().unwrap();
+    assert!(outcome.starts_with("The service is down:"), "{outcome}");
+
+    let (_, violation) = history.verdicts()[0].violation.as_ref().unwrap();
+    assert!(violation.sentence.ends_with("into the run"), "{}", violation.sentence);
 }
 
 #[test]

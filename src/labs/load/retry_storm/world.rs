@@ -27,6 +27,12 @@ impl RetryStorm {
     pub(super) fn fault_end(&self) -> Micros {
         FAULT_START.plus(self.config.get(params::FAULT_DURATION))
     }
+
+    /// Returns whether the run has a scheduled fault.
+    fn has_fault(&self) -> bool {
+        self.config.get(params::MODE) == Mode::Overload
+            && self.config.get(params::FAULT_DURATION) > Micros::ZERO
+    }
 }
 
 impl ServiceLab for RetryStorm {
@@ -133,10 +139,15 @@ fn overload_outcome(world: &World, latest: &Stats) -> String {
             let queued = number(latest.queued.last as f64);
             return format!("The service is down, with {queued} requests queued.");
         }
+
+        let status = if world.params.has_fault() {
+            format!("Still down {} after the fault", duration(since_fault))
+        } else {
+            "The service is down".to_owned()
+        };
         return format!(
-            "Still down {} after the fault: {offered} requests per second cause {attempts} \
-             attempts, and {goodput} succeed.",
-            duration(since_fault)
+            "{status}: {offered} requests per second cause {attempts} attempts, and {goodput} \
+             succeed."
         );
     }
 
@@ -208,10 +219,12 @@ fn peak_retries(world: &World) -> f64 {
 fn recovers(world: &World) -> Result<(), Violation> {
     let elapsed = world.now().minus(world.params.fault_end());
     if elapsed >= GRACE_PERIOD && past(world, Scope::Overall).last().is_some_and(is_down) {
-        return violated(format!(
-            "goodput is below half of the offered load {} after the fault",
-            duration(elapsed)
-        ));
+        let when = if world.params.has_fault() {
+            format!("{} after the fault", duration(elapsed))
+        } else {
+            format!("{} into the run", duration(world.now()))
+        };
+        return violated(format!("goodput is below half of the offered load {when}"));
     }
     Ok(())
 }
