@@ -21,14 +21,14 @@ struct Bundle {
     split: bool,
     /// The Cargo profile of a release build.
     release_profile: &'static str,
-    /// The `wasm-opt` level of a release build.
+    /// The `wasm-opt` level of a release build. For views, `-Os` compresses better than `-Oz`.
     opt_level: &'static str,
 }
 
 const PAGE: Bundle =
-    Bundle { name: "page", split: true, release_profile: "release", opt_level: "-Oz" };
+    Bundle { name: "page", split: true, release_profile: "release", opt_level: "-Os" };
 const LABS: Bundle =
-    Bundle { name: "labs", split: true, release_profile: "release", opt_level: "-Oz" };
+    Bundle { name: "labs", split: true, release_profile: "release", opt_level: "-Os" };
 const WORKER: Bundle =
     Bundle { name: "worker", split: true, release_profile: "worker", opt_level: "-O3" };
 const SEARCH: Bundle =
