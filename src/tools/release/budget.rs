@@ -42,7 +42,7 @@ const BUDGETS: [Budget<'static>; 7] = [
     // This lab has an SQL parser.
     Budget { page: "lesson/isolation", code: LESSON, kilobytes: 1_575 },
     Budget { page: "lab/quorum", code: Code::Lab(&["workbench"]), kilobytes: 1_245 },
-    Budget { page: "design/ticket-sale", code: Code::Lab(&[]), kilobytes: 1_960 },
+    Budget { page: "design/ticket-sale", code: Code::Lab(&[]), kilobytes: 1_780 },
 ];
 
 /// Prints the size of the main pages and of every lesson, and checks each against its budget.
