@@ -93,7 +93,7 @@ fn page(lesson: &str, styles: &Styles) -> String {
     let page = styles.inject_static(&page.into_string());
 
     // A browser can't check the hash of a local file, and no script will enable the controls.
-    hb_book::html::edit(&page, "link, fieldset", |element| {
+    hb_book::html::edit(&page, "link, fieldset, .stepper, [data-parameter]", |element| {
         element.remove_attribute("integrity");
         element.remove_attribute("disabled");
         Ok(())

@@ -1,6 +1,7 @@
 //! Tests for lazy loading. The shared labs bundle loads on the first scroll, and each lab loads
 //! when it nears the viewport.
 
+use fantoccini::key::Key;
 use serde_json::json;
 
 use crate::support::lab::{self, Lab, NAME};
@@ -318,33 +319,40 @@ fn a_lab_on_the_first_screen_works_before_the_page_and_keeps_its_run() {
     });
 }
 
+/// A script that holds all WebAssembly back until `release` is called.
+const HOLD_WASM: &str = "const realFetch = window.fetch;
+    const released = new Promise(resolve => window.release = resolve);
+    window.fetch = async (url, options) => {
+        if (String(url).endsWith('.wasm')) await released;
+        return realFetch(url, options);
+    };";
+
 #[test]
 fn a_loading_lab_says_so_and_keeps_a_slider_that_was_moved_early() {
-    // Holds all WebAssembly back until `release` is called.
-    let hold = "const realFetch = window.fetch;
-        const released = new Promise(resolve => window.release = resolve);
-        window.fetch = async (url, options) => {
-            if (String(url).endsWith('.wasm')) await released;
-            return realFetch(url, options);
-        };";
-    browser().with_script(hold).run_test(|session| async move {
-        session.goto(&session.url("/lab/quorum/")).await;
-        session.wait_for_text(".lab-load-status[role=status]", "Loading the lab").await;
-        let is_opaque =
-            "getComputedStyle(document.querySelector('.lab-load-status')).opacity === '1'";
-        session.wait_until("the notice is visible", is_opaque).await;
+    browser().with_script(HOLD_WASM).run_test(|session| async move {
+        for page in ["/", "/lab/quorum/"] {
+            session.goto(&session.url(page)).await;
+            session.wait_for_text(".lab-load-status[role=status]", "Loading the lab").await;
+            let is_opaque =
+                "getComputedStyle(document.querySelector('.lab-load-status')).opacity === '1'";
+            session.wait_until("the notice is visible", is_opaque).await;
 
-        let move_slider = "window.slider = document.querySelector('.lab-parameters [type=range]');
-            window.oldText = slider.ariaValueText;
-            slider.value = slider.max;
-            slider.dispatchEvent(new Event('input', { bubbles: true }));";
-        session.execute(move_slider).await;
-        session.execute("release()").await;
-        session.wait_until("the lab is interactive", SINGLE_LAB_READY).await;
+            // Use real input, because a script can move a slider that a reader can't.
+            session.click(".lab-key-controls [type=range]").await;
+            session.press_key(Key::End).await;
+            session.execute("window.slider = document.activeElement").await;
+            session.execute("window.oldText = slider.ariaValueText").await;
+            let is_hidden = "getComputedStyle(slider.parentElement.querySelector('output'))
+                .visibility === 'hidden'";
+            session.wait_until("the old number is hidden", is_hidden).await;
 
-        session.wait_until("the run has the new value", "slider.ariaValueText !== oldText").await;
-        session.expect("the slider kept its value", "slider.value === slider.max").await;
-        session.expect("the load status is cleared", &format!("{LOAD_STATUS} === ''")).await;
+            session.execute("release()").await;
+            session.wait_until("the lab is interactive", SINGLE_LAB_READY).await;
+
+            session.wait_until("the run has changed", "slider.ariaValueText !== oldText").await;
+            session.expect("the slider kept its value", "slider.value === slider.max").await;
+            session.expect("the load status is cleared", &format!("{LOAD_STATUS} === ''")).await;
+        }
     });
 }
 

@@ -72,9 +72,9 @@ fn adapts_to_landscape_and_zoom() {
     });
 }
 
-/// A script that records the state of the first lab's key control before the lab loads.
+/// A script that records the state of the first lab's step button or menu before the lab loads.
 const RECORD_CONTROL: &str = "addEventListener('DOMContentLoaded', () => {
-    const control = document.querySelector('.lab-key-controls [data-parameter]');
+    const control = document.querySelector('.lab-key-controls :is(button, select)');
     window.wasShownDisabled = control?.matches(':disabled') && getComputedStyle(control).visibility === 'visible';
 });";
 
@@ -87,7 +87,7 @@ fn controls_are_shown_disabled_until_loaded() {
             session
                 .wait_until(
                     "all controls are enabled",
-                    "!document.querySelector('.control-group:disabled')",
+                    "!document.querySelector(':is(.control-group, .parameter :not(option)):disabled')",
                 )
                 .await;
         }

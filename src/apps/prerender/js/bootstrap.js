@@ -80,6 +80,10 @@ function showLoadingNotices() {
 
 // Hydration resets a slider, so one that was moved earlier is moved again once its lab is ready.
 function keepEarlySliderValues() {
+  if (document.documentElement.dataset.unsupported) return;
+  // Until this is set, sliders ignore the pointer.
+  document.documentElement.setAttribute("data-early-sliders", "");
+
   const values = new Map();
   const observer = new MutationObserver(() => {
     for (const [slider, value] of values) {
@@ -90,12 +94,28 @@ function keepEarlySliderValues() {
     }
   });
 
-  const remember = ({ target }) => {
-    if (target.type !== "range" || !target.closest(".lab-mount:not([$READY])")) return;
-    values.set(target, target.value);
-    observer.observe(target.closest(".lab-mount"), { attributeFilter: ["$READY"] });
+  const remember = (slider) => {
+    const isMoved = slider.value !== slider.defaultValue;
+    slider.parentElement.toggleAttribute("data-moved-early", isMoved);
+    if (isMoved) values.set(slider, slider.value);
+    else values.delete(slider);
+    observer.observe(slider.closest(".lab-mount"), { attributeFilter: ["$READY"] });
   };
-  addEventListener("input", remember, { capture: true });
+  const onWaitingSlider = (type, handle) => {
+    const listener = ({ target }) => {
+      if (target.type === "range" && target.closest(".lab-mount:not([$READY])")) handle(target);
+    };
+    addEventListener(type, listener, { capture: true });
+  };
+  onWaitingSlider("input", remember);
+
+  // A touch that scrolls the page across a slider first changes its value.
+  let valueBeforeTouch;
+  onWaitingSlider("pointerdown", (slider) => (valueBeforeTouch = slider.value));
+  onWaitingSlider("pointercancel", (slider) => {
+    slider.value = valueBeforeTouch ?? slider.defaultValue;
+    remember(slider);
+  });
 }
 
 // A cached page can name bundles that a later release deleted. Replaces the cached copy, and reloads

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 
 use super::drag::Drag;
-use crate::hydrate::control_group::ControlGroup;
+use crate::hydrate::control_group::until_hydrated;
 use crate::hydrate::hydration_boundary::HydrationBoundary;
 use crate::player::figure_config::Figure;
 use crate::player::playback::Playback;
@@ -12,6 +12,9 @@ use crate::widgets::visualizations::{self, Visualization};
 use hb_sim::{Choice, Kind, Lab, Parameter, ParameterOverride, Scale, cast};
 
 /// The controls for a lab's key parameters, shown next to the visualization they affect.
+///
+/// Its sliders can be moved while the lab loads, and the bootstrap script then applies their
+/// values. Its other controls are disabled until they are hydrated.
 #[component]
 pub fn MainControls(
     /// The playback state.
@@ -39,9 +42,9 @@ pub fn MainControls(
     let name = format!("Main controls for {}", lab.title);
     (!controls.is_empty()).then(|| {
         view! {
-            <ControlGroup class="lab-key-controls" label=name>
+            <fieldset class="lab-key-controls control-group needs-wasm" aria-label=name>
                 {controls}
-            </ControlGroup>
+            </fieldset>
         }
     })
 }
@@ -336,6 +339,7 @@ fn Slider(
                 class="stepper"
                 data-nudge=name
                 aria-label=format!("{label}: {name}")
+                disabled=until_hydrated()
                 on:click=on_click
             >
                 {sign}
@@ -396,6 +400,7 @@ fn Switch(playback: Playback, parameter: &'static Parameter) -> impl IntoView {
                     data-parameter=parameter.id
                     checked=untrack(is_on)
                     prop:checked=is_on
+                    disabled=until_hydrated()
                     aria-describedby=help.clone()
                     on:change=on_change
                 />
@@ -456,6 +461,7 @@ fn Menu(
             <select
                 id=id
                 data-parameter=parameter.id
+                disabled=until_hydrated()
                 aria-describedby=help.clone()
                 on:change=on_change
             >

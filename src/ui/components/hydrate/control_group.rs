@@ -2,6 +2,15 @@
 
 use leptos::prelude::*;
 
+/// Returns the value of a boolean attribute that is set only until its element is hydrated.
+pub fn until_hydrated() -> impl Fn() -> bool + Copy {
+    // Effects run only in the browser, after hydration.
+    let is_loading = RwSignal::new(true);
+    Effect::new(move |_| is_loading.set(false));
+
+    move || is_loading.get()
+}
+
 /// A group of controls that stays disabled until it is hydrated.
 #[component]
 pub fn ControlGroup(
@@ -13,15 +22,11 @@ pub fn ControlGroup(
     /// The controls.
     children: Children,
 ) -> impl IntoView {
-    // Effects run only in the browser, after hydration.
-    let is_loading = RwSignal::new(true);
-    Effect::new(move |_| is_loading.set(false));
-
     view! {
         <fieldset
             class=format!("{class} control-group needs-wasm")
             aria-label=label
-            disabled=move || is_loading.get()
+            disabled=until_hydrated()
         >
             {children()}
         </fieldset>
