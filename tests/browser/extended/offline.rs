@@ -11,6 +11,9 @@ use crate::support::session::{Session, browser};
 use crate::support::test_server::TestServer;
 use crate::support::{lab, site, smoke};
 
+/// An expression for the file name of the labs bundle's script.
+const LABS_SCRIPT: &str = "document.querySelector('meta[name=labs]').content";
+
 async fn disconnect(session: &Session, server: &mut TestServer) {
     server.stop();
     clear_http_cache(session).await;
@@ -23,6 +26,14 @@ fn revise(server: &TestServer, page: &str) {
         "</head>",
         "<meta name=revised></head>",
     );
+}
+
+/// Gives the labs bundle another hash, as a release would, and updates the Raft lab's page.
+fn rename_labs_bundle(server: &TestServer, old: &str) {
+    let new = "labs-0123456789abcdef.js";
+    server.rename(old, new);
+    server.rename(&old.replace(".js", ".wasm"), &new.replace(".js", ".wasm"));
+    server.replace_in_file("lab/raft/index.html", old, new);
 }
 
 async fn is_revised(session: &Session, page: &str) -> bool {
@@ -103,14 +114,11 @@ fn release_updates_only_saved_files() {
     offline_browser(server.url).run_test(|session| async move {
         session.open("/lab/raft/").await;
         wait_until_saved(&session).await;
-        let old = session.eval_string("document.querySelector('meta[name=labs]').content").await;
+        let old = session.eval_string(LABS_SCRIPT).await;
         session.open("/about/").await;
         wait_until_saved(&session).await;
 
-        let new = "labs-0123456789abcdef.js";
-        server.rename(&old, new);
-        server.rename(&old.replace(".js", ".wasm"), &new.replace(".js", ".wasm"));
-        server.replace_in_file("lab/raft/index.html", &old, new);
+        rename_labs_bundle(&server, &old);
         revise(&server, "/lab/raft/");
         revise(&server, "/about/");
         server.publish();
@@ -123,6 +131,40 @@ fn release_updates_only_saved_files() {
         let is_kept = format!("caches.match('{old}', {{ ignoreSearch: true }}).then(Boolean)");
         assert_eq!(session.eval(&is_kept).await, json!(false));
         expect_unavailable(&session, "/glossary/").await;
+    });
+}
+
+#[test]
+fn release_adds_files_that_a_saved_page_now_needs() {
+    let mut server = TestServer::new("/");
+    offline_browser(server.url).run_test(|session| async move {
+        session.open("/lab/raft/").await;
+        wait_until_saved(&session).await;
+        let old = session.eval_string(LABS_SCRIPT).await;
+        session.open("/about/").await;
+        wait_until_saved(&session).await;
+
+        // Make it look as if the old release had no shared chunks, and no data file for the lab.
+        let forget = "caches.keys().then(async ([name]) => {
+            const cache = await caches.open(name);
+            const files = (await cache.keys()).filter(file => file.url.includes(arguments[0]));
+            for (const file of files) await cache.delete(file);
+            return files.length > 0;
+        })";
+        for name in ["labs-shared", "labs-workbench", "data/lab-raft"] {
+            assert_eq!(session.eval_with(forget, vec![json!(name)]).await, json!(true), "{name}");
+        }
+
+        rename_labs_bundle(&server, &old);
+        server.publish();
+        assert!(update_worker(&session).await);
+        disconnect(&session, &mut server).await;
+
+        session.open("/lab/raft/").await;
+        lab::expect_labs_interactive(&session, "/lab/raft/").await;
+        let has_data = "fetch(document.querySelector('meta[name=offline]').content)
+            .then(response => response.ok)";
+        assert_eq!(session.eval(has_data).await, json!(true));
     });
 }
 

@@ -19,6 +19,8 @@ const BATCH_SIZE = 16;
 const PAGE_TIMEOUT_MS = 3000;
 // Browsers enforce these types, and hosts get them wrong.
 const MIME_TYPES = { css: "text/css", js: "text/javascript", wasm: "application/wasm" };
+// A chunk that several labs use, as chunks.rs names it. The first group is its bundle.
+const SHARED_CHUNK = /^(\w+)-(shared\d+|lesson|workbench)-/;
 
 const isPage = (path) => path === "" || path.endsWith("/");
 const cacheKey = (path) => `${ROOT}${path}?${FILES.get(path)[0]}`;
@@ -116,16 +118,47 @@ const cancellations = new BroadcastChannel(CACHE);
 addEventListener("install", (event) => event.waitUntil(install()));
 addEventListener("activate", (event) => event.waitUntil(activate()));
 
-// Updates everything that is saved. If that fails, the previous worker and its files stay in use, and
-// the browser tries again on the next visit.
+// Returns the shared chunks of each saved bundle that this release replaces. A release can regroup a
+// bundle's code, so a saved lab may need a chunk that it didn't need before.
+function sharedChunksToUpdate(keys) {
+  const replaced = [...keys].map(pathOf).filter((path) => !FILES.has(path));
+  const replacedNames = new Set(replaced.map(withoutHash));
+  return BOOK.filter((path) => {
+    const bundle = path.match(SHARED_CHUNK)?.[1];
+    return bundle && replacedNames.has(`${bundle}.js`);
+  });
+}
+
+// Returns the data files that head_script.rs lists in a saved page. They may be new in this release.
+async function dataFiles(page) {
+  const html = await (await readPage(page))?.text();
+  const listed = html?.match(/<meta name="offline" content="([^"]+)"/)?.[1].split(" ") ?? [];
+  return listed.filter((path) => FILES.has(path));
+}
+
+// Updates everything that is saved, and adds the files that it now needs. If that fails, the previous
+// worker and its files stay in use, and the browser tries again on the next visit.
 async function install() {
   const update = new AbortController();
   cancellations.onmessage = () => update.abort();
   const keys = await savedKeys();
-  const paths = [...currentPaths([...keys]), ...(keys.has(WHOLE_BOOK) ? BOOK : [])];
-  const added = paths.map(cacheKey).filter((key) => !keys.has(key));
+  const savedPaths = currentPaths([...keys]);
+
+  const added = [];
+  const saveInBatches = async (paths) => {
+    added.push(...paths.map(cacheKey).filter((key) => !keys.has(key)));
+    for (let start = 0; start < paths.length; start += BATCH_SIZE)
+      await save(paths.slice(start, start + BATCH_SIZE), update.signal);
+  };
+
   try {
-    while (paths.length > 0) await save(paths.splice(0, BATCH_SIZE), update.signal);
+    await saveInBatches(savedPaths);
+    if (keys.has(WHOLE_BOOK)) {
+      await saveInBatches(BOOK);
+    } else {
+      await saveInBatches(sharedChunksToUpdate(keys));
+      for (const page of savedPaths.filter(isPage)) await saveInBatches(await dataFiles(page));
+    }
   } catch (error) {
     // After any other failure, the next attempt resumes from these files.
     if (update.signal.aborted || error.name === "QuotaExceededError") await deleteKeys(added);
