@@ -140,7 +140,8 @@ fn app_page_documents() -> impl Iterator<Item = Document> {
     })
 }
 
-/// Returns the data files that client-side navigation to `path` fetches in place of its HTML.
+/// Returns the data files that the page at `path` needs offline: those that client-side navigation
+/// fetches in place of its HTML, and the answers that load when a question is opened.
 pub fn files_for<'a>(book: &'a Book, path: &str) -> Vec<&'a str> {
     let contents = &book.contents;
     let chapter = |slug: &str| contents.chapters.iter().find(|card| card.slug == slug);
@@ -153,7 +154,10 @@ pub fn files_for<'a>(book: &'a Book, path: &str) -> Vec<&'a str> {
     match path.split_once('/').unwrap_or((path, "")) {
         ("", _) => Vec::from_iter(contents.home_figures.first().map(|card| card.data.as_str())),
         ("glossary", _) => vec![&contents.glossary],
-        ("questions", _) => vec![&contents.questions],
+        ("questions", _) => {
+            let answers = contents.chapters.iter().map(|card| card.answers.as_str());
+            answers.chain([contents.questions.as_str()]).collect()
+        }
         ("group", _) => vec![&contents.courses, &contents.questions],
         ("question", id) => {
             let card = book.bank.questions.iter().find(|card| card.id == id);

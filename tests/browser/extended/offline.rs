@@ -86,6 +86,20 @@ fn an_exercise_that_has_run_once_works_offline() {
 }
 
 #[test]
+fn an_answer_that_was_never_opened_works_offline() {
+    let mut server = TestServer::new("/");
+    offline_browser(server.url).run_test(|session| async move {
+        session.open("/questions/").await;
+        wait_until_saved(&session).await;
+        disconnect(&session, &mut server).await;
+
+        session.reload().await;
+        session.click(".bank summary").await;
+        session.find(".bank .answer").await;
+    });
+}
+
+#[test]
 fn visited_pages_work_offline_by_url_and_by_link() {
     let mut server = TestServer::new("/");
     offline_browser(server.url).run_test(|session| async move {
