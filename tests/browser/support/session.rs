@@ -516,6 +516,15 @@ impl Session {
             address: location.href,
             title: document.title,
             ready: document.documentElement.hasAttribute('data-ready'),
+            rootAttributes: document.documentElement.getAttributeNames().join(' '),
+            waitingLabs: [...document.querySelectorAll('.lab-mount:not([data-ready])')].map(lab => ({
+                attributes: lab.getAttributeNames().join(' '),
+                status: lab.nextElementSibling?.textContent,
+            })),
+            loadedCode: performance.getEntriesByType('resource')
+                .map(entry => entry.name.split('/').pop())
+                .filter(name => name.endsWith('.js') || name.endsWith('.wasm')),
+            serviceWorker: navigator.serviceWorker?.controller?.state,
             scroll: scrollY,
             focus: (document.activeElement || document.body).outerHTML.slice(0, 200),
             text: document.body.innerText.slice(0, 800),
