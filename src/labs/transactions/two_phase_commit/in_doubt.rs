@@ -126,8 +126,8 @@ impl TwoPhaseCommit {
             return NoteKind::AwaitingSurvivor;
         }
 
-        let also_in_doubt: Vec<NodeId> = node.peer_states.keys().copied().collect();
-        NoteKind::Blocked(also_in_doubt)
+        let responders: Vec<NodeId> = node.peer_states.keys().copied().collect();
+        NoteKind::Blocked(responders)
     }
 }
 

@@ -255,8 +255,8 @@ impl Note {
 
             // Recovery, inquiries, and manual decisions.
             NoteKind::RecoveredOutcome(TxnState::Aborted) => {
-                "its log has no “prepared” record, so it never voted yes and has rolled back"
-                    .to_owned()
+                // It crashed before it voted, or after it learned that the order was aborted.
+                "its log doesn’t end at “prepared” or “commit”, so it has rolled back".to_owned()
             }
             NoteKind::RecoveredOutcome(state) => format!("its log says “{}”", state.label()),
             NoteKind::RecoveredInDoubt => format!(
@@ -280,7 +280,7 @@ impl Note {
             NoteKind::DecisionAdopted(outcome) => {
                 format!("adopts the decision the others made without it: {}", outcome.label())
             }
-            NoteKind::Blocked(also_in_doubt) => self.describe_blocked(also_in_doubt, params),
+            NoteKind::Blocked(responders) => self.describe_blocked(responders, params),
 
             // The 3PC termination protocol.
             NoteKind::AwaitingSurvivor => {
@@ -341,9 +341,12 @@ impl Note {
     }
 
     /// Explains why the node can't learn the outcome, and what stays locked as a result.
-    fn describe_blocked(&self, also_in_doubt: &[NodeId], params: &Params) -> String {
-        let others = match also_in_doubt {
+    fn describe_blocked(&self, responders: &[NodeId], params: &Params) -> String {
+        let has_read_only = responders.iter().any(|peer| params.is_read_only(*peer));
+        let others = match responders {
             [] => "no node responds".to_owned(),
+            // A read-only database isn't in doubt, but it never learns the outcome either.
+            _ if has_read_only => "no node that responds knows the outcome".to_owned(),
             [peer] => format!("{} is also in doubt and no other node responds", params.name(*peer)),
             all => format!("{} are also in doubt and no other node responds", params.names(all)),
         };

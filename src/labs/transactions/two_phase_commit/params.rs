@@ -171,6 +171,11 @@ impl Params {
         self.variant == Variant::PresumedCommit
     }
 
+    /// Returns whether a database only reads, and so leaves the protocol after it votes.
+    pub fn is_read_only(&self, database: NodeId) -> bool {
+        database >= self.first_read_only
+    }
+
     /// Returns the node IDs of all databases.
     pub fn all_databases(&self) -> impl Iterator<Item = NodeId> + use<> {
         (FIRST_DATABASE..).take(usize::from(self.databases))

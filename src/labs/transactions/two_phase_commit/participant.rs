@@ -30,7 +30,7 @@ impl TwoPhaseCommit {
             let forced = self.0.variant.participant_forces(Outcome::Abort);
             return self.write_record(node, TxnState::Aborted, forced, Reason::CannotCommit, ctx);
         }
-        if node.id >= self.0.first_read_only {
+        if self.0.is_read_only(node.id) {
             node.state = TxnState::ReadOnly;
             ctx.send(COORDINATOR, Message::Vote(TxnState::ReadOnly));
             return NoteKind::VotedReadOnly;

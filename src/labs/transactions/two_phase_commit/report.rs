@@ -126,11 +126,17 @@ pub fn summarize(world: &Cluster<TwoPhaseCommit>) -> String {
 
     let mut working = nodes_in(world, TxnState::Working);
     working.retain(|node| *node != COORDINATOR);
+    let is_logging_outcome =
+        world.states().any(|node| node.pending_write.and_then(TxnState::outcome).is_some());
+
     match final_outcome(world) {
         Some(Outcome::Commit) => "Committed everywhere, and all locks are released.".to_owned(),
         Some(Outcome::Abort) => "Rolled back everywhere, and all locks are released.".to_owned(),
-        None if working.is_empty() => "The outcome is decided and being logged.".to_owned(),
-        None => format!("{} can still vote no.", capitalize(&params.names(&working))),
+        None if !working.is_empty() => {
+            format!("{} can still vote no.", capitalize(&params.names(&working)))
+        }
+        None if is_logging_outcome => "The outcome is decided and being logged.".to_owned(),
+        None => "The votes are cast, but the order hasn’t finished.".to_owned(),
     }
 }
 

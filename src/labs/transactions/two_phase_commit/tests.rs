@@ -296,3 +296,31 @@ fn explains_ignored_manual_decision() {
         &["the action has no effect"],
     );
 }
+
+#[test]
+fn read_only_database_is_never_called_in_doubt() {
+    check_transcript(
+        "scenario=in-doubt;read-only=1",
+        &["no node that responds knows the outcome"],
+        &["also in doubt"],
+    );
+}
+
+#[test]
+fn recovery_does_not_deny_an_earlier_yes_vote() {
+    // Inventory votes yes, learns that payment voted no, and then crashes.
+    check_transcript(
+        "scenario=commit;no-voter=payment;crash-node=inventory;crash-at=60ms;at=end",
+        &["votes yes", "its log doesn’t end at “prepared” or “commit”, so it has rolled back"],
+        &["never voted yes"],
+    );
+}
+
+#[test]
+fn outcome_is_not_reported_while_read_only_votes_are_in_flight() {
+    let history = simulate("scenario=commit;read-only=3");
+    let world = history.world_at(Micros(15_000));
+
+    assert_eq!(report::outcome(&world), report::GlobalOutcome::Undecided);
+    assert!(report::summarize(&world).contains("hasn’t finished"));
+}
