@@ -282,10 +282,13 @@ fn meeting_key(entry_key: &str) -> Option<&str> {
     (parse_iso_date(key).is_some() || key.contains(WEEK_SEPARATOR)).then_some(key)
 }
 
-/// Returns the 32-bit hash of a name that identifies a participant in keys. It ignores case and,
-/// like [`checksum`], whitespace outside double quotes.
+/// Returns the 32-bit hash of a name that identifies a participant in keys. It ignores case and
+/// extra spaces.
 fn participant_key(name: &str) -> String {
-    format!("{:08x}", checksum(name.to_lowercase().bytes()) >> 32)
+    // `checksum` skips whitespace, which would make Jo Ann and Joann the same person.
+    let words: Vec<&str> = name.split_whitespace().collect();
+    let normalized = words.join("+").to_lowercase();
+    format!("{:08x}", checksum(normalized.bytes()) >> 32)
 }
 
 /// URL-encodes up to `max_chars` characters of `text` so that a register can hold them.
@@ -394,6 +397,18 @@ mod tests {
             doc.participants("2027-01-14")[0].done,
             [Assignment::parse("replication").unwrap()]
         );
+    }
+
+    #[test]
+    fn names_are_compared_word_by_word_ignoring_case() {
+        let count_participants = |names: [&str; 2]| {
+            let [first, second] =
+                names.map(|name| sample_progress(name, "").export_responses(&meeting(), NOW));
+            first.merged(&second).participants("2027-01-14").len()
+        };
+
+        assert_eq!(count_participants(["Jo Ann", "Joann"]), 2);
+        assert_eq!(count_participants(["Jo Ann", "jo  ann"]), 1);
     }
 
     #[test]
