@@ -27,6 +27,10 @@ const SUPERVISOR_SCRIPT: &str = r#"
 
 const CHROMEDRIVER: &str = "chromedriver --port=0 --log-level=SEVERE";
 
+/// JavaScriptCore's options for running WebAssembly with only its baseline compiler, so that which
+/// code runs doesn't depend on timing. "WebKit" in docs/testing.md has the failures behind this.
+const BASELINE_WASM_ONLY: &str = "JSC_useWasmIPInt=0 JSC_useWasmLLInt=0 JSC_useOMGJIT=0";
+
 /// A running WebDriver process.
 #[derive(Debug)]
 pub struct Driver {
@@ -72,10 +76,8 @@ pub fn webkit() -> Arc<Driver> {
     // Two drivers that start searching from the same display number could both claim it.
     let display = 100 + port % 10_000;
     // WebKit's sandbox doesn't start as root. Without a GPU, Mesa renders in software.
-    // JavaScriptCore's in-place WebAssembly interpreter sometimes crashes on x86-64, so we turn it off:
-    // https://github.com/oven-sh/bun/issues/17841
     let (stdin, _) = spawn_supervised(&format!(
-        "WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS=1 LIBGL_ALWAYS_SOFTWARE=1 JSC_useWasmIPInt=0 \
+        "WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS=1 LIBGL_ALWAYS_SOFTWARE=1 {BASELINE_WASM_ONLY} \
          xvfb-run -n {display} -a -s '-screen 0 1280x900x24' WebKitWebDriver --port={port}"
     ));
     Arc::new(Driver { url: format!("http://127.0.0.1:{port}"), _stdin: stdin })
