@@ -85,7 +85,7 @@ pub enum NoteKind {
     RolledBackBeforeVote(bool),
     /// A manual decision had no effect because the node is in this state.
     ManualDecisionIgnored(TxnState),
-    /// The responder is also in doubt.
+    /// The responder doesn't know the outcome, because it is in doubt or read-only.
     PeerInDoubt,
     /// The responder is pre-committed (3PC).
     PeerPreCommitted,
@@ -256,7 +256,7 @@ impl Note {
             // Recovery, inquiries, and manual decisions.
             NoteKind::RecoveredOutcome(TxnState::Aborted) => {
                 // It crashed before it voted, or after it learned that the order was aborted.
-                "its log doesn’t end at “prepared” or “commit”, so it has rolled back".to_owned()
+                "its log shows no commit and no pending yes vote, so it has rolled back".to_owned()
             }
             NoteKind::RecoveredOutcome(state) => format!("its log says “{}”", state.label()),
             NoteKind::RecoveredInDoubt => format!(

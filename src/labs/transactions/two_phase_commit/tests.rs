@@ -311,7 +311,10 @@ fn recovery_does_not_deny_an_earlier_yes_vote() {
     // Inventory votes yes, learns that payment voted no, and then crashes.
     check_transcript(
         "scenario=commit;no-voter=payment;crash-node=inventory;crash-at=60ms;at=end",
-        &["votes yes", "its log doesn’t end at “prepared” or “commit”, so it has rolled back"],
+        &[
+            "inventory has flushed “prepared”, votes yes",
+            "no pending yes vote, so it has rolled back",
+        ],
         &["never voted yes"],
     );
 }
