@@ -80,7 +80,7 @@ function showLoadingNotices() {
 }
 
 // A bundle can't report its own WebAssembly trap, so a lab that was starting would keep saying that it
-// is loading. A bug in the browser can cause a trap, and a reload then clears it.
+// is loading. The cause may be a panic, or a bug in the browser that a reload clears.
 function offerReloadAfterTrap({ error }) {
   if (error?.name !== "RuntimeError") return;
 
