@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use anyhow::{Result, bail, ensure};
+use anyhow::{Result, ensure};
 use xshell::cmd;
 
 use crate::process::{shell, step};
@@ -79,16 +79,22 @@ pub fn format() -> Result<()> {
 
 /// Checks formatting, and runs Clippy for the native and WebAssembly targets.
 pub fn lint() -> Result<()> {
+    check_formatting()?;
+    clippy()
+}
+
+fn check_formatting() -> Result<()> {
+    require_component("rustfmt", "fmt")?;
     let sh = shell()?;
-    for (subcommand, component) in [("fmt", "rustfmt"), ("clippy", "clippy")] {
-        if cmd!(sh, "cargo {subcommand} --version").output().is_err() {
-            bail!("{component} is not installed; run `rustup component add {component}`");
-        }
-    }
+    let prettier = setup::tools::prettier()?;
 
     cmd!(sh, "cargo fmt --all --check").run()?;
-    let prettier = setup::tools::prettier()?;
-    cmd!(sh, "{prettier} --check {PRETTIER_FILES}").run()?;
+    Ok(cmd!(sh, "{prettier} --check {PRETTIER_FILES}").run()?)
+}
+
+fn clippy() -> Result<()> {
+    require_component("clippy", "clippy")?;
+    let sh = shell()?;
 
     // `--all-targets` skips the tests that plain `cargo test` must not run.
     for targets in ["--all-targets", "--test=browser", "--test=postgres"] {
@@ -100,6 +106,14 @@ pub fn lint() -> Result<()> {
     // In this profile, the site's build has already compiled the macros and the build scripts.
     let clippy = cmd!(sh, "cargo clippy --locked -p hb-web -p hb-bench --all-features");
     clippy.args(["--target", wasm::TARGET, "--profile", "local", "--", "-D", "warnings"]).run()?;
+    Ok(())
+}
+
+/// Fails unless the rustup `component` that provides `cargo <subcommand>` is installed.
+fn require_component(component: &str, subcommand: &str) -> Result<()> {
+    let sh = shell()?;
+    let is_installed = cmd!(sh, "cargo {subcommand} --version").output().is_ok();
+    ensure!(is_installed, "{component} is not installed; run `rustup component add {component}`");
     Ok(())
 }
 
