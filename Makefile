@@ -68,7 +68,7 @@ corpus: ## run the tests that need third-party data (CORPUS=dir)
 test-release: ## build the release, and run every browser test on it
 	$(XTASK) test-release
 
-ci: test ## also run lints, docs, and the host and Firefox tests (CORPUS=dir)
+ci: test ## also check formatting, and run the host and Firefox tests (CORPUS=dir)
 	$(XTASK) ci $(if $(CORPUS),"$(CORPUS)")
 
 lint: ## check formatting and run Clippy

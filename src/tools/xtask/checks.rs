@@ -22,6 +22,8 @@ pub fn test() -> Result<()> {
 }
 
 /// Runs what `make ci` adds to `make test`, on the same build.
+///
+/// It leaves out Clippy and rustdoc, which would each compile the workspace again.
 pub fn ci(corpus_dir: Option<&Path>) -> Result<()> {
     let corpus = || match corpus_dir {
         Some(dir) => corpus(dir),
@@ -32,8 +34,7 @@ pub fn ci(corpus_dir: Option<&Path>) -> Result<()> {
     };
     run_all(&[
         ("Reference corpus", &corpus),
-        ("Lints", &lint),
-        ("Documentation", &doc),
+        ("Formatting", &check_formatting),
         ("Real web servers", &|| hosts(None)),
         ("Firefox", &|| firefox(Profile::Local)),
     ])
