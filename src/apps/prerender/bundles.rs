@@ -95,6 +95,7 @@ fn start_script(glue: &str, name: &str, wasm_hash: &str, bundle: Bundle) -> Stri
          const prefetched = self.document?.currentScript?.{WASM_FETCH_PROPERTY};\n\
          wasm_bindgen({{ module_or_path: \
          fetchWasm(\"{name}.wasm\", \"{wasm_hash}\", prefetched) }})\
+         .catch(error => {{ self.offerReloadAfterTrap?.(error); throw error; }})\
          .catch(error => {on_failure});\n}})();\n"
     )
 }

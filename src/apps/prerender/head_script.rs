@@ -1,5 +1,5 @@
-//! The script at the top of every page. It normalizes the URL, retries files that fail to load, and
-//! registers the service worker.
+//! The script at the top of every page. It normalizes the URL, retries files that fail to load,
+//! reports a WebAssembly trap, and registers the service worker.
 
 use maud::{PreEscaped, html};
 

@@ -377,16 +377,3 @@ fn study_pages_load_on_first_use_and_retry_after_a_failure() {
         session.find("main .practice").await;
     });
 }
-
-#[test]
-fn lab_that_traps_offers_a_reload() {
-    let trap_once = include_str!("../scripts/trap_once.js");
-    browser().with_script(trap_once).allow_console_messages().run_test(|session| async move {
-        session.goto(&session.url(&format!("{}#run={NAME};scenario=drift", lab::page(NAME)))).await;
-        session.wait_for_text(".lab-load-status", "This page stopped working.").await;
-
-        session.click(".lab-load-status button").await;
-        session.wait_until("the lab is interactive", SINGLE_LAB_READY).await;
-        session.expect("the notice is gone", &format!("{LOAD_STATUS} === ''")).await;
-    });
-}

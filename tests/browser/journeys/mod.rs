@@ -34,5 +34,6 @@ mod questions;
 mod search;
 mod self_test;
 mod templates;
+mod trap;
 mod walkthrough;
 mod workbench;

@@ -19,7 +19,6 @@ async function bootstrap(page) {
 
   const clearLoadingNotices = showLoadingNotices();
   keepEarlySliderValues();
-  addEventListener("error", offerReloadAfterTrap);
 
   // On a slow connection, a lab on the first screen would otherwise wait for code that it doesn't use. The
   // page has to handle any fragment but a lesson's step, because it may name a run.
@@ -77,24 +76,6 @@ function showLoadingNotices() {
     // A line with a button reports a failure.
     for (const line of lines) if (!line.querySelector("button")) line.textContent = "";
   };
-}
-
-// A bundle can't report its own WebAssembly trap, so a lab that was starting would keep saying that it
-// is loading. The cause may be a panic, or a bug in the browser that a reload clears.
-function offerReloadAfterTrap({ error }) {
-  if (error?.name !== "RuntimeError") return;
-
-  for (const line of document.querySelectorAll(".lab-load-status")) {
-    // Later events may trap again, and replacing the button would lose a click on it.
-    if (line.querySelector("button")) continue;
-
-    const button = Object.assign(document.createElement("button"), {
-      type: "button",
-      textContent: "Reload page",
-      onclick: () => location.reload(),
-    });
-    line.replaceChildren("This page stopped working. ", button);
-  }
 }
 
 // Hydration resets a slider, so one that was moved earlier is moved again once its lab is ready.

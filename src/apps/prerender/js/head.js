@@ -10,6 +10,35 @@ async function refetch(url) {
   return retry;
 }
 
+// A bundle can't report its own WebAssembly trap. The cause may be a panic, or a bug in the browser
+// that a reload clears. The notice is outside the elements that the bundles manage, so it stays.
+function offerReloadAfterTrap(error) {
+  if (error?.name !== "RuntimeError" || document.querySelector(".trap-notice")) return;
+
+  const button = Object.assign(document.createElement("button"), {
+    type: "button",
+    textContent: "Reload page",
+    onclick: () => location.reload(),
+  });
+  const notice = Object.assign(document.createElement("p"), {
+    className: "trap-notice",
+    role: "alert",
+  });
+  notice.append("This page stopped working. ", button);
+  document.body.append(notice);
+  if (document.fullscreenElement) document.exitFullscreen();
+
+  // What is left of a lab would update some of its parts and not others.
+  const disableLabs = () => {
+    for (const lab of document.querySelectorAll(".lab-mount")) lab.inert = true;
+  };
+  disableLabs();
+  new MutationObserver(disableLabs).observe(document.body, { childList: true, subtree: true });
+  document.documentElement.dataset.trapped = "";
+}
+addEventListener("error", ({ error }) => offerReloadAfterTrap(error));
+addEventListener("unhandledrejection", ({ reason }) => offerReloadAfterTrap(reason));
+
 if (location.protocol === "file:") {
   // Browsers can't check the integrity of a local file.
   document.addEventListener(
