@@ -61,10 +61,11 @@ fn build_page(dir: &Path) -> Result<()> {
     let sh = wasm::shell()?;
     let target = wasm::TARGET;
     let module = wasm::module("worker", "bench");
+    let bindgen = site::native_tool("bindgen");
     let bound = dir.join("bench_bg.wasm");
 
     cmd!(sh, "cargo build --locked --profile worker --target {target} -p hb-bench").run()?;
-    cmd!(sh, "wasm-bindgen --target web --no-typescript --out-dir {dir} {module}").run()?;
+    cmd!(sh, "{bindgen} --target web --out-dir {dir} {module}").run()?;
     cmd!(sh, "wasm-opt -O3 {bound} -o {bound}").run()?;
     Ok(sh.copy_file("src/tools/bench/index.html", dir)?)
 }

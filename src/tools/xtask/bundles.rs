@@ -11,7 +11,7 @@ use crate::process::{join, run_silently, step};
 use crate::scripts;
 use crate::setup;
 use crate::setup::wasm::{self, TARGET};
-use crate::site::Profile;
+use crate::site::{Profile, native_tool};
 
 /// A WebAssembly module and its JavaScript glue.
 #[derive(Clone, Copy, Debug)]
@@ -190,9 +190,7 @@ impl Bundle {
         let name = self.name;
         // In a release, `wasm-opt` removes the functions' names, after it has sorted by them.
         let remove_names = (profile != Profile::Release).then_some("--remove-name-section");
-        let bindgen = cmd!(sh, "wasm-bindgen --no-typescript --no-demangle {remove_names...}")
-            .args(["--remove-producers-section", "--out-name", name, "--out-dir"])
-            .arg(out);
+        let bindgen = sh.cmd(native_tool("bindgen")).args(remove_names).arg("--out-dir").arg(out);
         if !self.split {
             return run_silently(bindgen.args(["--target", "no-modules"]).arg(module));
         }

@@ -29,7 +29,7 @@ pub fn all() -> Result<()> {
 
 /// Installs the tools that package the site.
 pub fn bundlers(profile: Profile) -> Result<()> {
-    tools::wasm_bindgen()?;
+    tools::bindgen()?;
     tools::wasm_split()?;
     if profile == Profile::Release {
         tools::wasm_opt()?;

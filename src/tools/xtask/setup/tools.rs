@@ -11,7 +11,7 @@ use xshell::cmd;
 
 use super::{cache_dir, cached, system};
 use crate::files::{self, root};
-use crate::process::{run_silently, shell};
+use crate::process::{run_silently, shell, step};
 
 /// The newest version on conda-forge, whose native binary is four times as fast as npm's.
 const BINARYEN: &str = "121";
@@ -29,37 +29,20 @@ const VITEPRESS: &str = "1.6.4";
 const MDBOOK: &str = "0.5.2";
 
 /// The directories to put on `PATH` for the tools that package the site.
-pub fn bin_dirs() -> Result<Vec<PathBuf>> {
+pub fn bin_dirs() -> Vec<PathBuf> {
     let dirs = [
-        format!("wasm-bindgen-{}/bin", wasm_bindgen_version()?),
         format!("{}/bin", wasm_split_name()),
         format!("binaryen-{BINARYEN}/bin"),
         format!("binaryen-{BINARYEN}/node_modules/.bin"),
     ];
-    Ok(dirs.iter().map(|dir| cache_dir().join(dir)).collect())
+    dirs.iter().map(|dir| cache_dir().join(dir)).collect()
 }
 
-/// Installs `wasm-bindgen`, unless the right version is on `PATH`.
-pub fn wasm_bindgen() -> Result<()> {
-    let version = wasm_bindgen_version()?;
-    if has_version("wasm-bindgen", &version) {
-        return Ok(());
-    }
-
-    let package = format!("wasm-bindgen-cli@{version}");
-    // Not `--locked`: its lock file pins a yanked crate.
-    let source = [&package, "--bin", "wasm-bindgen", "--no-default-features"];
-    cached(&format!("wasm-bindgen-{version}"), |dir| cargo_install(dir, &source)).map(drop)
-}
-
-/// Returns the version of the library in Cargo.lock, which the CLI must match exactly.
-fn wasm_bindgen_version() -> Result<String> {
-    let lock = fs::read_to_string(root().join("Cargo.lock"))?;
-    let (version, _) = lock
-        .split_once("name = \"wasm-bindgen\"\nversion = \"")
-        .and_then(|(_, rest)| rest.split_once('"'))
-        .context("wasm-bindgen is not in Cargo.lock")?;
-    Ok(version.to_owned())
+/// Builds the command that generates a module's JavaScript glue.
+pub fn bindgen() -> Result<()> {
+    let sh = shell()?;
+    let build = cmd!(sh, "cargo build --locked --workspace --bin bindgen");
+    step("Compiling wasm-bindgen", || run_silently(build))
 }
 
 /// Builds `wasm-split-cli` from source, because it needs our patch.

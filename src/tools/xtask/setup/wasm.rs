@@ -49,7 +49,7 @@ pub fn install() -> Result<()> {
 /// A shell in which Cargo can target WebAssembly, with the bundling tools on `PATH`.
 pub fn shell() -> Result<Shell> {
     let sh = process::shell()?;
-    let mut path = tools::bin_dirs()?;
+    let mut path = tools::bin_dirs();
     if !has_target()?
         && let Some(sysroot) = fallback_sysroot()
     {
