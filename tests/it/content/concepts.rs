@@ -1,6 +1,6 @@
 //! Tests for errors in concepts and their definitions.
 
-use super::support::check;
+use super::support::{build_ok, check};
 
 const WORDS: &str = "chapters/words.md";
 
@@ -93,6 +93,31 @@ fn rejects_text_after_definition_marker() {
         &[(
             "the first line of a definition must contain only its concept",
             "write it as `> [!define clock-skew]`",
+        )],
+    );
+}
+
+#[test]
+fn an_inline_term_is_the_anchor_of_an_entry_that_only_the_glossary_shows() {
+    let inline = "Events have [causes](define:cause).[^ntp]\n\n> [!glossary cause]";
+    let book = build_ok(&[(WORDS, "> [!define cause]", inline), (WORDS, "of[^ntp]", "of")]);
+
+    let chapter = book.chapters.iter().find(|chapter| chapter.card.slug == "words").unwrap();
+    let text = serde_json::to_string(&chapter.segments).unwrap();
+    assert!(text.contains(r#"Events have <dfn id=\"cause\">causes</dfn>"#), "{text}");
+    assert!(!text.contains("<dfn>cause</dfn>"), "{text}");
+
+    let entry = book.glossary.iter().find(|entry| entry.id == "cause").unwrap();
+    assert!(entry.text.as_str().starts_with("<p>A <dfn>cause</dfn> is"));
+}
+
+#[test]
+fn a_glossary_entry_requires_an_inline_term() {
+    check(
+        &[(WORDS, "See [the", "‸> [!glossary cause]\n> **Causes** are events.\n\nSee [the")],
+        &[(
+            "the glossary entry for `cause` has no term in the text",
+            "write `[the term](define:cause)` in a sentence before it",
         )],
     );
 }

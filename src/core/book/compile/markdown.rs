@@ -13,7 +13,12 @@ use super::{
 use crate::{Markup, Priority, Segment};
 use pulldown_cmark::{CowStr, Event, LinkType, Options, Parser, Tag, TagEnd};
 use pulldown_latex::config::DisplayMode;
-use std::{borrow::Cow, collections::BTreeMap, fmt::Write as _, ops::Range};
+use std::{
+    borrow::Cow,
+    collections::{BTreeMap, BTreeSet},
+    fmt::Write as _,
+    ops::Range,
+};
 
 /// The subset of Markdown allowed in a given context.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -61,7 +66,9 @@ pub(super) struct Renderer<'w, 'a, 'e> {
     pub(super) html: String,
     pub(super) segments: Vec<Segment>,
     /// The plain text of the current segment, for counting its words.
-    words: String,
+    pub(super) words: String,
+    /// The concepts of the inline terms whose glossary entries are still to come.
+    pub(super) terms_without_entry: BTreeSet<String>,
 }
 
 /// The result of rendering Markdown.
@@ -106,6 +113,7 @@ impl<'w, 'a> Renderer<'w, 'a, '_> {
             html: String::new(),
             segments: Vec::new(),
             words: String::new(),
+            terms_without_entry: BTreeSet::new(),
         };
 
         if kind == MarkdownKind::Inline {
@@ -387,6 +395,11 @@ impl<'w, 'a> Renderer<'w, 'a, '_> {
         if self.plain_text(self.position..self.end_of_element()).is_empty() {
             let help = "describe the target in the brackets";
             self.report(range, "the link has no text", help);
+        }
+
+        if let Some(concept) = target.strip_prefix("define:") {
+            self.inline_term(concept, range);
+            return;
         }
 
         let target = match link_type {

@@ -30,6 +30,8 @@ const CALLOUTS: [(&str, &str); 7] = [
 pub(super) enum Quote<'a> {
     /// `[!define concept]`
     Define(String),
+    /// `[!glossary concept]`
+    Glossary(String),
     /// `[!kind] title`
     Callout { kind: &'static str, name: &'static str, title: Option<SourceText<'a>> },
     /// An invalid `[!…]` marker that has already been reported.
@@ -51,6 +53,8 @@ struct Definition {
     concept: String,
     /// The first bold text, once it has been seen.
     term: Option<String>,
+    /// For an entry that only the glossary shows, the offset of its text in [`Renderer::words`].
+    hidden_from: Option<usize>,
 }
 
 /// Returns the text with marker lines blanked out, and the markers by the start offset of their
@@ -100,7 +104,11 @@ fn parse_marker<'a>(line: &SourceText<'a>, writer: &Writer<'a>) -> Quote<'a> {
     let (kind, argument) = inside.split_once(' ').unwrap_or((inside, ""));
     let argument = argument.trim();
     if kind == "define" {
-        return parse_definition_marker(argument, &title, line, writer);
+        return parse_concept(argument, &title, line, writer).map_or(Quote::Unknown, Quote::Define);
+    }
+    if kind == "glossary" {
+        return parse_concept(argument, &title, line, writer)
+            .map_or(Quote::Unknown, Quote::Glossary);
     }
 
     let Some((kind, name)) = CALLOUTS.iter().find(|(known, _)| *known == kind) else {
@@ -118,20 +126,18 @@ fn parse_marker<'a>(line: &SourceText<'a>, writer: &Writer<'a>) -> Quote<'a> {
     Quote::Callout { kind, name, title: (!title.is_blank()).then_some(title) }
 }
 
-fn parse_definition_marker<'a>(
+/// Returns the concept that a definition's marker names.
+fn parse_concept<'a>(
     concept: &str,
     title: &SourceText<'a>,
     line: &SourceText<'a>,
     writer: &Writer<'a>,
-) -> Quote<'a> {
+) -> Option<String> {
     if concept.is_empty() || !title.is_blank() {
         let message = "the first line of a definition must contain only its concept";
         writer.report(line.start(), message, "write it as `> [!define clock-skew]`");
     }
-    if concept.is_empty() {
-        return Quote::Unknown;
-    }
-    Quote::Define(concept.to_owned())
+    (!concept.is_empty()).then(|| concept.to_owned())
 }
 
 impl<'a> Renderer<'_, 'a, '_> {
@@ -141,6 +147,7 @@ impl<'a> Renderer<'_, 'a, '_> {
         match self.quotes.get(&range.start).cloned() {
             None | Some(Quote::Unknown) => self.element("<blockquote>\n", "</blockquote>\n"),
             Some(Quote::Define(concept)) => self.start_definition(concept, location, range),
+            Some(Quote::Glossary(concept)) => self.start_glossary_entry(concept, location),
             Some(Quote::Callout { kind, name, title }) => {
                 let title = title.map(|title| self.writer.inline_html(&title));
                 let title = title.map_or_else(String::new, |title| format!(": {title}"));
@@ -154,23 +161,50 @@ impl<'a> Renderer<'_, 'a, '_> {
     }
 
     fn start_definition(&mut self, concept: String, location: Location<'a>, range: &Range<usize>) {
+        let id = self.add_concept_anchor(&concept, range);
+        self.html.push_str(&format!("<div class=\"define\" id=\"{id}\">\n"));
+
+        self.writer.record.defined.entry(concept.clone()).or_insert(location);
+        self.open_quote(location, Some(Definition { concept, term: None, hidden_from: None }));
+    }
+
+    /// Starts a term that its sentence defines: `[quorum](define:quorum)`.
+    pub(super) fn inline_term(&mut self, concept: &str, range: &Range<usize>) {
+        let id = self.add_concept_anchor(concept, range);
+        self.element(&format!("<dfn id=\"{id}\">"), "</dfn>");
+        self.terms_without_entry.insert(concept.to_owned());
+    }
+
+    /// Starts the glossary's text for an earlier inline term. The chapter doesn't show it.
+    fn start_glossary_entry(&mut self, concept: String, location: Location<'a>) {
+        if !self.terms_without_entry.remove(&concept) {
+            let message = format!("the glossary entry for `{concept}` has no term in the text");
+            let help = format!("write `[the term](define:{concept})` in a sentence before it");
+            self.writer.report(location, message, help);
+        }
+
+        self.writer.record.defined.entry(concept.clone()).or_insert(location);
+        let hidden_from = Some(self.words.len());
+        self.open_quote(location, Some(Definition { concept, term: None, hidden_from }));
+    }
+
+    /// Checks that a concept can be defined here, and returns an ID that is safe in HTML.
+    fn add_concept_anchor<'c>(&mut self, concept: &'c str, range: &Range<usize>) -> &'c str {
+        let location = self.location(range);
         if self.kind != MarkdownKind::Chapter {
             let help = "move it to the chapter body";
             self.report(range, "a definition is not allowed here", help);
         }
         let concepts = self.writer.concepts.as_ref();
-        if let Some(concepts) = concepts.filter(|concepts| !concepts.contains(&concept)) {
+        if let Some(concepts) = concepts.filter(|concepts| !concepts.iter().any(|id| id == concept))
+        {
             let message = format!("the front matter does not list concept `{concept}`");
-            let help = format!("add it to `concepts`; {}", hint("concepts", &concept, concepts));
+            let help = format!("add it to `concepts`; {}", hint("concepts", concept, concepts));
             self.writer.report(location, message, help);
         }
 
-        self.writer.add_anchor(&concept, location);
-        self.writer.record.defined.entry(concept.clone()).or_insert(location);
-
-        let id = if is_kebab_case(&concept) { concept.as_str() } else { "" };
-        self.html.push_str(&format!("<div class=\"define\" id=\"{id}\">\n"));
-        self.open_quote(location, Some(Definition { concept, term: None }));
+        self.writer.add_anchor(concept, location);
+        if is_kebab_case(concept) { concept } else { "" }
     }
 
     fn open_quote(&mut self, location: Location<'a>, define: Option<Definition>) {
@@ -207,9 +241,20 @@ impl<'a> Renderer<'_, 'a, '_> {
             return;
         };
 
+        if define.hidden_from.is_some() && strip_citations(text) != text {
+            let message = "a glossary entry cannot contain a citation";
+            self.writer.report(quote.location, message, "move it to the chapter's text");
+        }
+
         // The glossary shows the text on other pages, where its IDs and citations don't apply.
         let text = strip_citations(&crate::html::strip_ids(text.trim()));
-        self.html.push_str("</div>\n");
+        match define.hidden_from {
+            None => self.html.push_str("</div>\n"),
+            Some(offset) => {
+                self.html.truncate(quote.start);
+                self.words.truncate(offset);
+            }
+        }
 
         let Some(term) = define.term else {
             let message = format!("the definition of `{}` has no bold term", define.concept);

@@ -78,11 +78,12 @@ impl Extractor {
             self.sections.push(Section { anchor: id.unwrap_or_default(), ..Section::default() });
         } else if matches!(role, Role::Block | Role::Code) {
             push_text(&mut self.sections, "\n", Newlines::Keep);
-            if element.get_attribute("class").as_deref() == Some("define")
-                && let Some(section) = self.sections.last_mut()
-            {
-                section.concepts.extend(id);
-            }
+        }
+
+        let is_definition = element.tag_name() == "dfn"
+            || element.get_attribute("class").as_deref() == Some("define");
+        if is_definition && let Some(section) = self.sections.last_mut() {
+            section.concepts.extend(element.get_attribute("id"));
         }
     }
 
