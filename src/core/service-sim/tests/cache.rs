@@ -16,7 +16,7 @@ fn cached(steps: &str, cache: &str, query_time: &str, traffic: &str) -> Experime
 
 #[test]
 #[ignore = "needs the reference corpus; run `make corpus CORPUS=<dir>`"]
-fn lru_misses_match_libcachesim_on_the_cloudphysics_trace() {
+fn corpus_lru_misses_match_libcachesim_on_the_cloudphysics_trace() {
     let path = hb_theory::corpus::path("cache/cloudPhysicsIO_ids.txt.gz");
     let output = std::process::Command::new("gzip").arg("-dc").arg(path).output().unwrap();
     let trace = String::from_utf8_lossy(&output.stdout);

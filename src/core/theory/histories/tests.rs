@@ -71,7 +71,7 @@ fn is_cas_linearizable(history: &History<Input, Output>) -> bool {
 
 #[test]
 #[ignore = "needs the reference corpus; run `make corpus CORPUS=<dir>`"]
-fn etcd_histories_match_published_verdicts() {
+fn corpus_etcd_histories_match_published_verdicts() {
     let dir = crate::corpus::path("histories");
     let dir = dir.join("etcd");
     let expected = fs::read_to_string(dir.join("expected.txt")).unwrap();
@@ -96,7 +96,7 @@ fn files(dir: &Path) -> Vec<PathBuf> {
 
 #[test]
 #[ignore = "needs the reference corpus; run `make corpus CORPUS=<dir>`"]
-fn kv_histories_match_verdict_in_file_name() {
+fn corpus_kv_histories_match_verdict_in_file_name() {
     let dir = crate::corpus::path("histories");
     let files = files(&dir.join("kv"));
     assert_eq!(files.len(), 2);
@@ -110,7 +110,7 @@ fn kv_histories_match_verdict_in_file_name() {
 
 #[test]
 #[ignore = "needs the reference corpus; run `make corpus CORPUS=<dir>`"]
-fn published_cas_histories_are_linearizable() {
+fn corpus_published_cas_histories_are_linearizable() {
     let dir = crate::corpus::path("histories");
     let files = files(&dir.join("cas-register"));
     assert_eq!(files.len(), 40);

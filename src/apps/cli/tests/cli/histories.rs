@@ -108,7 +108,7 @@ fn parse_error_includes_line_number() {
 
 #[test]
 #[ignore = "needs the reference corpus; run `make corpus CORPUS=<dir>`"]
-fn etcd_histories_match_published_verdicts() {
+fn corpus_etcd_histories_match_published_verdicts() {
     let dir = hb_theory::corpus::path("histories/etcd");
     let expected = fs::read_to_string(dir.join("expected.txt")).unwrap();
 
@@ -127,7 +127,7 @@ fn etcd_histories_match_published_verdicts() {
 
 #[test]
 #[ignore = "needs the reference corpus; run `make corpus CORPUS=<dir>`"]
-fn kv_histories_match_file_names() {
+fn corpus_kv_histories_match_file_names() {
     let dir = hb_theory::corpus::path("histories/kv");
     let check = |name: &str| history_exit_code(&dir.join(name), "kv", "porcupine-kv");
 
@@ -137,7 +137,7 @@ fn kv_histories_match_file_names() {
 
 #[test]
 #[ignore = "needs the reference corpus; run `make corpus CORPUS=<dir>`"]
-fn published_cas_histories_are_linearizable() {
+fn corpus_published_cas_histories_are_linearizable() {
     let dir = hb_theory::corpus::path("histories/cas-register");
     let files: Vec<PathBuf> =
         fs::read_dir(dir).unwrap().map(|entry| entry.unwrap().path()).collect();
