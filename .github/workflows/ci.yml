@@ -25,14 +25,6 @@ jobs:
       # The runner image already has Chrome and ChromeDriver.
       - run: make ci
 
-  lint:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 45
-    steps:
-      - uses: actions/checkout@v5
-      - uses: ./.github/actions/setup
-      - run: make lint doc
-
   release:
     runs-on: ubuntu-24.04
     timeout-minutes: 120

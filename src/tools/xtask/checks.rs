@@ -22,8 +22,6 @@ pub fn test() -> Result<()> {
 }
 
 /// Runs what `make ci` adds to `make test`, on the same build.
-///
-/// It leaves out Clippy and rustdoc, which would each compile the workspace again.
 pub fn ci(corpus_dir: Option<&Path>) -> Result<()> {
     let corpus = || match corpus_dir {
         Some(dir) => corpus(dir),
@@ -35,6 +33,8 @@ pub fn ci(corpus_dir: Option<&Path>) -> Result<()> {
     run_all(&[
         ("Reference corpus", &corpus),
         ("Formatting", &check_formatting),
+        ("Clippy", &clippy),
+        ("Rustdoc", &doc),
         ("Real web servers", &|| hosts(None)),
         ("Firefox", &|| firefox(Profile::Local)),
     ])
