@@ -23,7 +23,7 @@ help: ## list the targets
 serve: ## build the book and serve it (PORT=8080; LAN=1 for other devices)
 	$(XTASK) serve "$(PORT)" "$(LAN)"
 
-test: ## run the native tests and the main browser journeys
+test: ## run the quick suite: every crate, the content, and one journey per feature
 	$(XTASK) test
 
 dev: ## serve, and rebuild after every change (PORT=8080)
@@ -41,7 +41,7 @@ check: ## validate content/
 stills: ## render a lesson's steps and pauses to images (LESSON=quorum)
 	$(XTASK) stills "$(LESSON)"
 
-unit: ## run the native tests (FILTER=name)
+unit: ## run the native tests, including the slow ones (FILTER=name)
 	$(XTASK) unit $(FILTER)
 
 browser: ## run the browser journeys, or the browser tests that match FILTER=name
@@ -68,7 +68,7 @@ corpus: ## run the tests that need third-party data (CORPUS=dir)
 test-release: ## build the release, and run every browser test on it
 	$(XTASK) test-release
 
-ci: test ## also check formatting, and run the host and Firefox tests (CORPUS=dir)
+ci: test ## also run the lints, the slow tests, and the host and Firefox tests (CORPUS=dir)
 	$(XTASK) ci $(if $(CORPUS),"$(CORPUS)")
 
 lint: ## check formatting and run Clippy

@@ -13,31 +13,59 @@ use crate::site::{self, Profile};
 /// The files that Prettier formats.
 const PRETTIER_FILES: &str = "{src,style}/**/*.{css,js,jsx,cjs,mjs}";
 
-/// Runs the native tests and the listings' tests, then the main user journeys in Chrome.
+/// Part of the name of each ignored test that needs third-party data.
+const CORPUS_TESTS: &str = "::corpus_";
+/// Part of the name of each ignored test that only `make test-mutants` runs.
+const MUTANT_TESTS: &str = "every_mutant";
+/// Skips the tests that have a target of their own. The other ignored tests are only slow.
+const SKIP_OTHER_TARGETS: [&str; 4] = ["--skip", CORPUS_TESTS, "--skip", MUTANT_TESTS];
+/// The seeds of the random runs that `make test-release` checks in each lab.
+const RELEASE_SEEDS: &str = "0..100";
+
+/// The file that lists the browser tests of `make test`.
+const QUICK_JOURNEYS: &str = "tests/browser/quick.txt";
+
+const LEFT_TO_CI: &str = "the native tests marked as slow, the other journeys and page templates, \
+    the corpus, formatting, Clippy, rustdoc, web servers, and Firefox (make ci)";
+const LEFT_TO_RELEASE: &str =
+    "the extended browser tests, WebKit, size budgets, and more random runs (make test-release)";
+const LEFT_TO_OTHERS: &str =
+    "PostgreSQL (make test-postgres) and the exercises' mutants (make test-mutants)";
+
+/// Runs the suite for each commit: every crate, the content, and one journey for each feature.
 pub fn test() -> Result<()> {
     // Report a missing program now, not after the native tests.
     setup::system::chrome()?;
     setup::system::python()?;
-    run_all(&[("Native tests", &|| unit(&[])), ("Listings", &listings), ("Journeys", &journeys)])
+    run_all(
+        &[
+            ("Native tests and content", &|| native_tests(&[])),
+            ("Listings", &listings),
+            ("One journey for each feature", &quick_journeys),
+        ],
+        &[LEFT_TO_CI, LEFT_TO_RELEASE, LEFT_TO_OTHERS],
+    )
 }
 
 /// Runs what `make ci` adds to `make test`, on the same build.
 pub fn ci(corpus_dir: Option<&Path>) -> Result<()> {
-    let corpus = || match corpus_dir {
-        Some(dir) => corpus(dir),
-        None => {
-            eprintln!("CORPUS is not set, so the reference corpus tests stay ignored.");
-            Ok(())
-        }
-    };
-    run_all(&[
-        ("Reference corpus", &corpus),
+    let mut checks: Vec<Check<'_>> = vec![
         ("Formatting", &check_formatting),
         ("Clippy", &clippy),
         ("Rustdoc", &doc),
+        ("Slow native tests", &slow_tests),
+        ("The other journeys", &other_journeys),
         ("Real web servers", &|| hosts(None)),
         ("Firefox", &|| firefox(Profile::Local)),
-    ])
+    ];
+    let mut left_out = vec![LEFT_TO_RELEASE, LEFT_TO_OTHERS];
+
+    let corpus_tests = corpus_dir.map(|dir| move || corpus(dir));
+    match &corpus_tests {
+        Some(corpus_tests) => checks.push(("Reference corpus", corpus_tests)),
+        None => left_out.push("the reference corpus, because CORPUS is not set"),
+    }
+    run_all(&checks, &left_out)
 }
 
 /// Builds the release and runs every browser test on it, to cover what LTO and `wasm-opt` produce.
@@ -47,15 +75,22 @@ pub fn release() -> Result<()> {
     release::build()?;
 
     let site_zip = release::dir().join("happens-before-site.zip");
-    run_all(&[
-        ("Real web servers", &|| hosts(Some(&site_zip))),
-        ("Browser tests", &|| browser_tests(Profile::Release, &[])),
-        ("Firefox", &|| firefox(Profile::Release)),
-    ])
+    run_all(
+        &[
+            ("Real web servers", &|| hosts(Some(&site_zip))),
+            ("Browser tests", &|| browser_tests(Profile::Release, &[])),
+            ("Firefox", &|| firefox(Profile::Release)),
+            ("Random runs", &random_runs),
+        ],
+        &[LEFT_TO_OTHERS],
+    )
 }
 
-/// Runs every check, even after a failure, and then names the ones that failed.
-fn run_all(checks: &[(&str, &dyn Fn() -> Result<()>)]) -> Result<()> {
+/// A check's title, and the function that runs it.
+type Check<'a> = (&'a str, &'a dyn Fn() -> Result<()>);
+
+/// Runs every check, even after a failure, and then lists the results and what was left out.
+fn run_all(checks: &[Check<'_>], left_out: &[&str]) -> Result<()> {
     let mut failed = Vec::new();
     for (title, check) in checks {
         if let Err(error) = step(title, check) {
@@ -63,6 +98,16 @@ fn run_all(checks: &[(&str, &dyn Fn() -> Result<()>)]) -> Result<()> {
             failed.push(*title);
         }
     }
+
+    eprintln!("\nSummary");
+    for (title, _) in checks {
+        let result = if failed.contains(title) { "FAILED" } else { "passed" };
+        eprintln!("  {result}    {title}");
+    }
+    for description in left_out {
+        eprintln!("  left out  {description}");
+    }
+
     ensure!(failed.is_empty(), "failed: {}", failed.join(", "));
     Ok(())
 }
@@ -132,11 +177,25 @@ pub fn content() -> Result<()> {
     Ok(shell()?.cmd(prerender).arg("check").quiet().run()?)
 }
 
-/// Runs the native tests whose names match `filter`.
+/// Runs the native tests whose names match `filter`, including the slow ones.
 pub fn unit(filter: &[&str]) -> Result<()> {
+    native_tests(&[&["--include-ignored"], &SKIP_OTHER_TARGETS[..], filter].concat())
+}
+
+fn slow_tests() -> Result<()> {
+    native_tests(&[&["--ignored"], &SKIP_OTHER_TARGETS[..]].concat())
+}
+
+fn native_tests(options: &[&str]) -> Result<()> {
     let sh = shell()?;
-    let test = cmd!(sh, "cargo test --locked --workspace --no-fail-fast -- {filter...}");
+    let test = cmd!(sh, "cargo test --locked --workspace --no-fail-fast -- {options...}");
     Ok(test.run()?)
+}
+
+fn random_runs() -> Result<()> {
+    let sh = shell()?;
+    let test = cmd!(sh, "cargo test --locked --workspace --lib --no-fail-fast -- --ignored");
+    Ok(test.arg("more_random_runs").env("RANDOM_RUNS", RELEASE_SEEDS).run()?)
 }
 
 /// Runs the tests of the Python listings in the chapters.
@@ -150,7 +209,7 @@ pub fn listings() -> Result<()> {
 /// Runs each coding exercise's tests on every mutant of its solutions.
 pub fn mutants() -> Result<()> {
     let sh = shell()?;
-    let test = cmd!(sh, "cargo test --locked --workspace --test cli -- --ignored every_mutant");
+    let test = cmd!(sh, "cargo test --locked --workspace --test cli -- --ignored {MUTANT_TESTS}");
     Ok(test.run()?)
 }
 
@@ -164,7 +223,7 @@ pub fn corpus(dir: &Path) -> Result<()> {
 
     let sh = shell()?;
     let test =
-        cmd!(sh, "cargo test --locked --workspace --no-fail-fast -- --ignored --skip every_mutant");
+        cmd!(sh, "cargo test --locked --workspace --no-fail-fast -- --ignored {CORPUS_TESTS}");
     Ok(test.env("HB_CORPUS", dir.canonicalize()?).run()?)
 }
 
@@ -185,7 +244,7 @@ pub fn fuzz(minutes: u16) -> Result<()> {
 /// Runs the browser tests that match `filter` on the local build, or the journeys if it is empty.
 pub fn browser(filter: &[&str]) -> Result<()> {
     match filter {
-        [] => journeys(),
+        [] => browser_tests(Profile::Local, &["journeys::"]),
         _ => browser_tests(Profile::Local, filter),
     }
 }
@@ -234,8 +293,29 @@ pub fn firefox(profile: Profile) -> Result<()> {
     Ok(test.run()?)
 }
 
-fn journeys() -> Result<()> {
-    browser_tests(Profile::Local, &["journeys::"])
+fn quick_journeys() -> Result<()> {
+    let sh = shell()?;
+    let list = sh.read_file(QUICK_JOURNEYS)?;
+    let names = Vec::from_iter(test_names(&list));
+
+    // A filter that matches nothing would pass.
+    let known = cmd!(sh, "cargo test --locked --workspace --test browser -- --list").read()?;
+    for name in &names {
+        let exists = known.contains(&format!("{name}: test"));
+        ensure!(exists, "there is no test `{name}`; update {QUICK_JOURNEYS}");
+    }
+    browser_tests(Profile::Local, &names)
+}
+
+fn other_journeys() -> Result<()> {
+    let list = shell()?.read_file(QUICK_JOURNEYS)?;
+    let mut filter = vec!["journeys::"];
+    filter.extend(test_names(&list).flat_map(|name| ["--skip", name]));
+    browser_tests(Profile::Local, &filter)
+}
+
+fn test_names(list: &str) -> impl Iterator<Item = &str> {
+    list.lines().filter(|line| !line.is_empty() && !line.starts_with('#'))
 }
 
 fn browser_tests(profile: Profile, filter: &[&str]) -> Result<()> {
