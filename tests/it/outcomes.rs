@@ -36,7 +36,8 @@ impl Sample<'_> {
     fn check(&self, name: &str) {
         let label = || format!("{}, {name}, at {}", self.lab.id, self.at);
         let violated = self.violated_ids();
-        let mentioned = self.history.explained_violations(self.at);
+        let explanation = self.history.explain(self.at);
+        let mentioned = explanation.map(|explanation| explanation.violations).unwrap_or_default();
         let summary = RunSummary::at(self.lab, self.history, self.at);
 
         assert_eq!(
@@ -54,7 +55,7 @@ impl Sample<'_> {
 
         // A log line is not an outcome. It only describes the latest event in terms of messages and
         // nodes.
-        let has_outcome = summary.violation.is_some() || self.history.outcome_at(self.at).is_some();
+        let has_outcome = summary.violation.is_some() || self.history.headline(self.at).is_some();
         assert!(
             has_outcome || self.lab.model_checker.is_none(),
             "{}: no outcome text: {summary:?}",

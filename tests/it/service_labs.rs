@@ -27,7 +27,7 @@ fn a_run_simulated_in_slices_is_the_same_run() {
     let sliced = hb_sim::History::simulate_from(world, &run);
     let whole = simulate(text);
     assert_eq!(sliced.transcript(), whole.transcript());
-    assert_eq!(sliced.outcome_at(Micros::END), whole.outcome_at(Micros::END));
+    assert_eq!(sliced.headline(Micros::END), whole.headline(Micros::END));
 }
 
 #[test]
@@ -48,7 +48,7 @@ fn offers_only_actions_that_have_an_effect() {
 #[test]
 fn oversized_run_stops_with_an_explanation_and_no_metrics() {
     let text = "layers=3;attempts=5;rate=2000;error-rate=100%";
-    let outcome = simulate(text).outcome_at(Micros::END).unwrap();
+    let outcome = simulate(text).headline(Micros::END).unwrap();
     assert!(outcome.contains("limit of 1,500,000 events"), "{outcome}");
     assert_eq!(LAB.engine.metric(&parse_run(text), "goodput"), None);
 }

@@ -38,7 +38,7 @@ fn transcript(lab: &'static Lab, scenario: &Scenario) -> String {
     }
     let history = (lab.engine.history)(&run);
     for at in BTreeSet::from([run.cursor, scenario.pause_at.unwrap_or(Micros::END), Micros::END]) {
-        if let Some(outcome) = history.outcome_at(at) {
+        if let Some(outcome) = history.headline(at) {
             text.push_str(&format!("outcome at {at}: {outcome}\n"));
         }
     }
@@ -61,7 +61,7 @@ fn outcome(text: &str) -> String {
     let run = link::decode_strict(lab, text).unwrap_or_else(|error| panic!("{text}: {error:?}"));
     let history = (lab.engine.history)(&run);
     let latest_event = || history.describe(history.count_until(run.cursor).checked_sub(1)?);
-    format!("  {}\n", history.outcome_at(run.cursor).or_else(latest_event).unwrap())
+    format!("  {}\n", history.headline(run.cursor).or_else(latest_event).unwrap())
 }
 
 #[test]

@@ -7,9 +7,11 @@ use std::sync::{Arc, Mutex};
 use serde::Serialize;
 
 use super::action::Action;
+use super::explanation::Explanation;
+use super::invariant::{CheckTiming, Verdict};
 use super::run::Run;
 use super::typed::Choices;
-use super::world::{Importance, Property, Violation, World};
+use super::world::{Importance, World};
 use hb_theory::time::Micros;
 
 /// A timestamped event.
@@ -19,28 +21,6 @@ pub struct Entry<E> {
     pub at: Micros,
     /// What happened.
     pub event: E,
-}
-
-/// The result of checking one invariant over a run.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Verdict {
-    /// The invariant's ID.
-    pub id: &'static str,
-    /// The invariant's display name.
-    pub name: &'static str,
-    /// The statement of the invariant.
-    pub description: &'static str,
-    /// Why the invariant doesn't apply to this run, or `None` if it does.
-    pub skip_reason: Option<&'static str>,
-    /// The first violation and its time, or `None` if the invariant held throughout.
-    pub violation: Option<(Micros, Violation)>,
-}
-
-impl Verdict {
-    /// Returns the violation if it occurred at or before `at`.
-    pub fn violation_by(&self, at: Micros) -> Option<&Violation> {
-        self.violation.as_ref().filter(|(time, _)| *time <= at).map(|(_, violation)| violation)
-    }
 }
 
 /// A completed run: its events and the world at any time.
@@ -96,7 +76,7 @@ impl<W: World> History<W> {
                 break;
             }
             if let Some(entry) = stepper.execute(next_step) {
-                check_invariants(&mut verdicts, &stepper.world, entry.at);
+                check_invariants(&mut verdicts, CheckTiming::EveryEvent, &stepper.world, entry.at);
                 entries.push(entry);
             }
             checkpoints.maybe_save(&stepper);
@@ -104,6 +84,10 @@ impl<W: World> History<W> {
 
         let last_at = entries.last().map(|entry| entry.at).unwrap_or_default();
         let end = if truncated { last_at } else { last_at.max(stepper.horizon()) };
+        if !truncated {
+            check_invariants(&mut verdicts, CheckTiming::EndOfRun, &stepper.world, end);
+        }
+
         Self {
             actions,
             entries,
@@ -117,14 +101,7 @@ impl<W: World> History<W> {
     }
 
     fn initial_verdicts(start: &W) -> Vec<Verdict> {
-        let new_verdict = |property: &Property<W>| Verdict {
-            id: property.id,
-            name: property.name,
-            description: property.description,
-            skip_reason: (property.skip_reason)(start),
-            violation: None,
-        };
-        W::properties().iter().map(new_verdict).collect()
+        W::properties().iter().map(|property| Verdict::new(property, start)).collect()
     }
 
     /// Returns all events in order.
@@ -195,6 +172,11 @@ impl<W: World> History<W> {
         self.entries.partition_point(|entry| entry.at <= at)
     }
 
+    /// Returns the events at or before `at`, in order.
+    pub fn entries_until(&self, at: Micros) -> &[Entry<W::Event>] {
+        &self.entries[..self.count_until(at)]
+    }
+
     /// Returns the verdict for each invariant.
     pub fn verdicts(&self) -> &[Verdict] {
         &self.verdicts
@@ -206,14 +188,10 @@ impl<W: World> History<W> {
         let mut text = String::new();
         for entry in &self.entries {
             write_line(&mut text, entry.at, &self.start().describe(&entry.event));
-            for verdict in &self.verdicts {
-                if let Some((at, violation)) = &verdict.violation
-                    && *at == entry.at
-                {
-                    let line = format!("violated ({}): {}", verdict.id, violation.sentence);
-                    write_line(&mut text, entry.at, &line);
-                }
-            }
+            write_violations(&mut text, entry.at, &self.verdicts);
+        }
+        if self.entries.last().is_none_or(|last| last.at < self.end) {
+            write_violations(&mut text, self.end, &self.verdicts);
         }
 
         if self.truncated {
@@ -249,13 +227,14 @@ pub trait DynHistory: Debug + Send + Sync {
     fn verdicts(&self) -> &[Verdict];
     /// Returns the metric with this ID, if the lab has one and it's defined for the run.
     fn metric(&self, id: &str) -> Option<f64>;
-    /// Summarizes the run up to `at`. See [`World::outcome_at`].
-    fn outcome_at(&self, at: Micros) -> Option<String>;
+    /// Explains the run up to `at`, or the whole run if it ends earlier. See [`World::explain`].
+    fn explain(&self, at: Micros) -> Option<Explanation>;
+    /// Returns the headline of the explanation at `at`.
+    fn headline(&self, at: Micros) -> Option<String> {
+        self.explain(at).map(|explanation| explanation.headline)
+    }
     /// Returns the messages in flight at `at`. See [`World::in_flight_messages`].
     fn messages_at(&self, at: Micros) -> Vec<(u32, String)>;
-    /// Returns the violated invariants that the outcome explains. See
-    /// [`World::explained_violations`].
-    fn explained_violations(&self, at: Micros) -> &'static [&'static str];
     /// Converts to [`Any`] for downcasting to the concrete history.
     fn into_any(self: Arc<Self>) -> Arc<dyn Any + Send + Sync>;
 }
@@ -305,16 +284,12 @@ impl<W: World> DynHistory for History<W> {
         &self.verdicts
     }
 
-    fn outcome_at(&self, at: Micros) -> Option<String> {
-        W::outcome_at(self, at)
+    fn explain(&self, at: Micros) -> Option<Explanation> {
+        W::explain(self, at.min(self.end))
     }
 
     fn messages_at(&self, at: Micros) -> Vec<(u32, String)> {
         self.world_at(at).in_flight_messages()
-    }
-
-    fn explained_violations(&self, at: Micros) -> &'static [&'static str] {
-        W::explained_violations(self, at)
     }
 
     fn into_any(self: Arc<Self>) -> Arc<dyn Any + Send + Sync> {
@@ -328,11 +303,27 @@ fn write_line(text: &mut String, at: Micros, description: &str) {
     let _ = writeln!(text, "{:>10}.{:03} ms  {description}", at.0 / 1_000, at.0 % 1_000);
 }
 
-/// Checks every invariant that has held so far. Called after each event.
-fn check_invariants<W: World>(verdicts: &mut [Verdict], world: &W, at: Micros) {
+/// Appends a transcript line for each invariant that was first violated at time `at`.
+fn write_violations(text: &mut String, at: Micros, verdicts: &[Verdict]) {
+    for verdict in verdicts {
+        if let Some((time, violation)) = &verdict.violation
+            && *time == at
+        {
+            write_line(text, at, &format!("violated ({}): {}", verdict.id, violation.sentence));
+        }
+    }
+}
+
+/// Checks the invariants that have this timing.
+fn check_invariants<W: World>(
+    verdicts: &mut [Verdict],
+    timing: CheckTiming,
+    world: &W,
+    at: Micros,
+) {
     for (verdict, property) in verdicts.iter_mut().zip(W::properties()) {
-        if verdict.violation.is_none() {
-            verdict.violation = (property.check)(world).err().map(|violation| (at, violation));
+        if property.timing == timing {
+            verdict.update(property, world, at);
         }
     }
 }

@@ -3,18 +3,19 @@
 use std::fmt;
 use std::sync::Arc;
 
-use super::action::ActionKind;
+use super::action::{Action, ActionKind};
 use super::batch::Batch;
 use super::config::Config;
 use super::declaration::{ParameterOverride, Reference, Scenario, Symptom};
 use super::export::{self, Format};
 use super::history::{DynHistory, History};
+use super::invariant::Property;
 use super::model_check::{DynModelChecker, Limits, ModelChecker};
 use super::parameter::{Choice, OnlyWith, Parameter};
 use super::protocol::{Cluster, NodeId, Protocol, faults};
 use super::run::Run;
 use super::typed::{Choices, ParamKey, ParamValue};
-use super::world::{Property, World};
+use super::world::World;
 use hb_theory::cast;
 use hb_theory::time::Micros;
 
@@ -51,6 +52,9 @@ pub struct Lab {
     pub forced_value: fn(&Config, &Parameter) -> Option<ForcedValue>,
     /// The actions available during a run.
     pub actions: &'static [ActionKind],
+    /// Returns the lab's own words for an action on its target, such as “Fail the refund,” or
+    /// `None` to use [`ActionKind::label`].
+    pub action_label: fn(&Config, &Action) -> Option<&'static str>,
     /// The named runs. The first is the default for the lab's page and for links that name no
     /// scenario, so it must stay first.
     pub scenarios: &'static [Scenario],
@@ -127,6 +131,7 @@ impl Lab {
             inline_overrides: &[],
             forced_value: |_, _| None,
             actions: &[],
+            action_label: |_, _| None,
             scenarios: &[],
             initial_scenario: None,
             symptoms: &[],

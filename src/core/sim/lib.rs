@@ -32,6 +32,8 @@
 //!   Links, content files, and the CLI use string IDs, and looking one up can fail.
 //! - `World` (`world.rs`) is a simulation: state, an event queue, and invariants. `History`
 //!   (`history.rs`) is the result of running one.
+//! - `Explanation` (`explanation.rs`) is what a lab says about one moment, and `Verdict`
+//!   (`invariant.rs`) is what the run has shown about an invariant.
 //! - `protocol/` is for message-passing algorithms. A `Protocol` supplies one node's event
 //!   handlers, and `Cluster` turns it into a `World` with a network, timers, and fault injection.
 //! - `model_check/` is the model checker behind the "Break it" panel and `lab explore`.
@@ -61,8 +63,10 @@ pub mod batch;
 pub mod config;
 pub mod declaration;
 pub mod divergence;
+pub mod explanation;
 pub mod export;
 pub mod history;
+pub mod invariant;
 pub mod lab;
 pub mod leader_follower;
 pub mod lesson;
@@ -86,10 +90,12 @@ pub use declaration::{
     Basis, ParameterOverride, Reference, ReferenceCounts, ReferenceStatus, Scenario, Symptom,
 };
 pub use divergence::{Divergence, first_divergence};
+pub use explanation::Explanation;
 pub use export::Format;
 pub use hb_theory::cast;
 pub use hb_theory::{Micros, Random};
-pub use history::{DynHistory, Entry, History, Verdict};
+pub use history::{DynHistory, Entry, History};
+pub use invariant::{CheckTiming, InvariantStatus, Property, Verdict, Violation, violated};
 pub use lab::{Engine, ForcedValue, Lab, PropertyInfo};
 pub use link::{Decoded, Notice};
 pub use parameter::{
@@ -100,4 +106,4 @@ pub use queue::{EventClass, Queue};
 pub use run::Run;
 pub use summary::RunSummary;
 pub use typed::{Choices, NoMetrics, Param, ParamKey, ParamValue};
-pub use world::{Importance, Property, Slices, Violation, World, violated};
+pub use world::{Importance, Slices, World};

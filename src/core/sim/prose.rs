@@ -29,6 +29,21 @@ pub fn join_names<S: Borrow<str>>(names: &[S]) -> String {
     }
 }
 
+/// Formats a count with a noun whose plural ends in “s”: `1 replica`, or `2,000 replicas`.
+pub fn count_of(count: u64, noun: &str) -> String {
+    let suffix = if count == 1 { "" } else { "s" };
+    format!("{} {noun}{suffix}", format_thousands(count))
+}
+
+/// Returns the letters that name the machine at a zero-based index: A to Z, and then AA, AB, and
+/// so on.
+pub fn machine_letter(index: usize) -> String {
+    const LETTERS: usize = 26;
+    let mut name = (index / LETTERS).checked_sub(1).map(machine_letter).unwrap_or_default();
+    name.extend(('A'..='Z').nth(index % LETTERS));
+    name
+}
+
 /// Formats a number with thousands separators: `1,000,000`.
 pub fn format_thousands(number: u64) -> String {
     let digits = number.to_string();
@@ -61,6 +76,11 @@ pub fn format_metric(value: f64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn letters_continue_after_z() {
+        assert_eq!([0, 25, 26, 53].map(machine_letter), ["A", "Z", "AA", "BB"]);
+    }
 
     #[test]
     fn formats_sentence_without_changing_names() {

@@ -1,6 +1,7 @@
 //! The user-facing summary of a run at a given time: its status and any violation.
 
-use super::history::{DynHistory, Verdict};
+use super::history::DynHistory;
+use super::invariant::Verdict;
 use super::lab::Lab;
 use super::prose::as_sentence;
 use hb_theory::time::Micros;
@@ -24,7 +25,9 @@ impl RunSummary {
             lab.is_headline_invariant(verdict.id) && verdict.violation_by(at).is_some()
         };
         let violated: Vec<&Verdict> = history.verdicts().iter().filter(is_reported).collect();
-        let outcome = history.outcome_at(at);
+        let explanation = history.explain(at);
+        let explained = explanation.as_ref().map_or(&[][..], |explanation| explanation.violations);
+        let outcome = explanation.map(|explanation| explanation.headline);
 
         let violations = violated.iter().filter_map(|verdict| verdict.violation.as_ref());
         let Some((time, earliest)) = violations.min_by_key(|(time, _)| *time) else {
@@ -33,8 +36,7 @@ impl RunSummary {
         };
 
         // An outcome that explains a violation replaces the violation's own description.
-        let explained = history.explained_violations(at);
-        if outcome.is_some() && violated.iter().any(|verdict| explained.contains(&verdict.id)) {
+        if violated.iter().any(|verdict| explained.contains(&verdict.id)) {
             return Self { violation: outcome, status: None };
         }
 

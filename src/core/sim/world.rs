@@ -7,8 +7,10 @@ use serde::Serialize;
 
 use super::action::Action;
 use super::config::Config;
+use super::explanation::Explanation;
 use super::export::Format;
 use super::history::History;
+use super::invariant::Property;
 use super::lab::Lab;
 use super::queue::{EventClass, Queue};
 use crate::typed::Choices;
@@ -93,6 +95,13 @@ pub trait World: Clone + Debug + Send + Sync + 'static {
     /// Describes what happened and why, in one sentence.
     fn describe(&self, event: &Self::Event) -> String;
 
+    /// Explains the run up to `at`, which is never after its end. Returns `None` if the invariants
+    /// and the latest event say enough.
+    fn explain(history: &History<Self>, at: Micros) -> Option<Explanation> {
+        let headline = Self::outcome_at(history, at)?;
+        Some(Explanation::new(headline).violating(Self::explained_violations(history, at)))
+    }
+
     /// Summarizes the run so far in one sentence that answers the lab's question. Returns `None` if
     /// the invariants and events already do.
     fn outcome(&self) -> Option<String> {
@@ -116,7 +125,7 @@ pub trait World: Clone + Debug + Send + Sync + 'static {
         Vec::new()
     }
 
-    /// Returns the world's invariants, which are checked after every event.
+    /// Returns the world's invariants.
     fn properties() -> &'static [Property<Self>] {
         &[]
     }
@@ -153,69 +162,4 @@ pub enum Importance {
     Setback,
     /// A fault was injected into a node or the network.
     Fault,
-}
-
-/// An invariant and the function that checks it.
-#[derive(Clone, Copy, Debug)]
-pub struct Property<W> {
-    /// The identifier used in tests, such as `no-lost-update`.
-    pub id: &'static str,
-    /// The display name.
-    pub name: &'static str,
-    /// A one-sentence statement of the invariant.
-    pub description: &'static str,
-    /// Checks the invariant. Called after every event until the first violation.
-    pub check: fn(&W) -> Result<(), Violation>,
-    /// Given the initial world, returns why the invariant doesn't apply to the run, or `None` if it
-    /// does.
-    pub skip_reason: fn(&W) -> Option<&'static str>,
-}
-
-impl<W> Property<W> {
-    /// Creates an invariant that always fails until a check is set.
-    pub const fn new(id: &'static str, name: &'static str) -> Self {
-        Self {
-            id,
-            name,
-            description: "",
-            check: |_| violated("this invariant has no check"),
-            skip_reason: |_| None,
-        }
-    }
-
-    /// Sets the statement of the invariant.
-    #[must_use]
-    pub const fn description(self, description: &'static str) -> Self {
-        Self { description, ..self }
-    }
-
-    /// Sets the check function.
-    #[must_use]
-    pub const fn check(self, check: fn(&W) -> Result<(), Violation>) -> Self {
-        Self { check, ..self }
-    }
-
-    /// Sets a function that identifies runs where the invariant doesn't apply, so it neither holds
-    /// nor fails.
-    #[must_use]
-    pub const fn skip_reason(self, skip_reason: fn(&W) -> Option<&'static str>) -> Self {
-        Self { skip_reason, ..self }
-    }
-}
-
-/// A violation of an invariant.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Violation {
-    /// One sentence explaining what happened and why it violates the invariant.
-    pub sentence: String,
-    /// The entries involved, in the world's own numbering.
-    pub entries: Vec<u32>,
-}
-
-/// Returns a failed check result that refers to no particular entries.
-///
-/// # Errors
-/// Always returns a violation with this description.
-pub fn violated(description: impl Into<String>) -> Result<(), Violation> {
-    Err(Violation { sentence: description.into(), entries: Vec::new() })
 }

@@ -27,7 +27,7 @@ mod world;
 use std::fmt::Debug;
 
 use hb_service_sim::Fault;
-use hb_sim::{Action, Choices, Config, Lab, Micros, Property};
+use hb_sim::{Action, Choices, Config, Explanation, History, Lab, Micros, Property};
 
 use actions::Targets;
 pub use event::Event;
@@ -72,7 +72,15 @@ pub trait ServiceLab: Clone + Debug + Send + Sync + 'static {
     }
 
     /// Summarizes the run up to [`ServiceWorld::now`]: the result, then its cause.
-    fn outcome(world: &ServiceWorld<Self>) -> String;
+    fn outcome(_world: &ServiceWorld<Self>) -> String {
+        String::new()
+    }
+
+    /// Explains the run up to `at`. See [`World::explain`](hb_sim::World::explain).
+    fn explain(history: &History<ServiceWorld<Self>>, at: Micros) -> Explanation {
+        Explanation::new(Self::outcome(&history.world_at(at)))
+            .violating(hb_sim::World::explained_violations(history, at))
+    }
 
     /// Returns a metric's value at the end of the run, or `None` if it is undefined.
     fn metric(world: &ServiceWorld<Self>, metric: Self::Metric) -> Option<f64>;

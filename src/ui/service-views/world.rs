@@ -4,7 +4,8 @@ use std::sync::Arc;
 
 use hb_service_sim::Fault;
 use hb_sim::{
-    Action, Config, EventClass, History, Importance, Lab, Micros, Property, Queue, Slices, World,
+    Action, Config, EventClass, Explanation, History, Importance, Lab, Micros, Property, Queue,
+    Slices, World,
 };
 
 use super::actions::Targets;
@@ -183,6 +184,15 @@ impl<L: ServiceLab> World for ServiceWorld<L> {
 
     fn importance(&self, event: &Event) -> Importance {
         event.importance()
+    }
+
+    fn explain(history: &History<Self>, at: Micros) -> Option<Explanation> {
+        let recordings = history.start().recordings().iter();
+        let mut halts = recordings.filter_map(|recording| recording.report.halt.as_ref());
+        Some(match halts.find(|halt| halt.at <= at) {
+            Some(halt) => Explanation::new(halt.to_string()),
+            None => L::explain(history, at),
+        })
     }
 
     fn outcome(&self) -> Option<String> {

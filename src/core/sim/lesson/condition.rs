@@ -8,7 +8,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::prose::format_thousands;
-use crate::{DynHistory, Lab, Micros, Run, RunSummary};
+use crate::{DynHistory, InvariantStatus, Lab, Micros, Run, RunSummary};
 
 /// How many seeds `METRIC varies` tries.
 const SEEDS: u64 = 20;
@@ -143,6 +143,11 @@ impl<'a> Trial<'a> {
             }),
             Test::Actions { kinds, operator, count } => {
                 operator.accepts(self.count_actions(kinds), *count)
+            }
+            Test::Invariant { id: Some(id), is_violated: false } => {
+                let verdict = self.history().verdicts().iter().find(|verdict| verdict.id == id);
+                verdict.map(|verdict| verdict.status_at(Micros::END))
+                    == Some(InvariantStatus::Holds)
             }
             Test::Invariant { id, is_violated } => {
                 let is_meant = |violated| id.as_deref().is_none_or(|id| id == violated);

@@ -12,9 +12,10 @@ use super::table::{LookupError, OutcomeId, Table, TrailId};
 use super::visited::VisitedSet;
 use crate::action::{Action, ActionTarget};
 use crate::history::History;
+use crate::invariant::Property;
 use crate::protocol::{Cluster, Protocol, faults};
 use crate::run::Run;
-use crate::world::{Property, World as _};
+use crate::world::World as _;
 use hb_theory::time::Micros;
 
 /// A type-erased model checker.

@@ -13,11 +13,13 @@ use super::scheduler::{HeldEvent, HeldEvents, Scheduler, WaitingEvent};
 use super::{NodeId, Protocol, causality};
 use crate::action::{Action, ActionTarget};
 use crate::config::Config;
+use crate::explanation::Explanation;
 use crate::export::Format;
 use crate::history::History;
+use crate::invariant::Property;
 use crate::lab::Lab;
 use crate::queue::{Entry, EventClass, Queue};
-use crate::world::{Importance, Property, World};
+use crate::world::{Importance, World};
 use hb_theory::cast;
 use hb_theory::random::Random;
 use hb_theory::time::Micros;
@@ -572,6 +574,10 @@ impl<P: Protocol> World for Cluster<P> {
 
     fn describe(&self, event: &Event<P>) -> String {
         event.describe(&self.protocol)
+    }
+
+    fn explain(history: &History<Self>, at: Micros) -> Option<Explanation> {
+        P::explain(history, at)
     }
 
     fn outcome(&self) -> Option<String> {

@@ -35,10 +35,11 @@ use serde::Serialize;
 
 use super::action::{Action, ActionTarget};
 use super::config::Config;
+use super::explanation::Explanation;
 use super::export::Format;
 use super::history::History;
+use super::invariant::Property;
 use super::lab::Lab;
-use super::world::Property;
 use crate::typed::Choices;
 use hb_theory::clocks::Clock;
 use hb_theory::random::Random;
@@ -228,9 +229,15 @@ pub trait Protocol: Clone + Debug + PartialEq + Send + Sync + 'static {
     /// Applies a permutation to the node IDs in a message.
     fn permute_message(_message: &mut Self::Message, _permutation: &Permutation) {}
 
-    /// Returns the protocol's invariants, which are checked after every event.
+    /// Returns the protocol's invariants.
     fn properties() -> &'static [Property<Cluster<Self>>] {
         &[]
+    }
+
+    /// Explains the run up to `at`. See [`World::explain`](super::world::World::explain).
+    fn explain(history: &History<Cluster<Self>>, at: Micros) -> Option<Explanation> {
+        let headline = Self::outcome_at(history, at)?;
+        Some(Explanation::new(headline).violating(Self::explained_violations(history, at)))
     }
 
     /// Returns the violated invariants that the outcome explains. See

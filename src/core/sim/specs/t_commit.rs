@@ -8,11 +8,11 @@ use serde::Serialize;
 
 use super::ANY_TIME;
 use crate::config::Config;
+use crate::invariant::{Property, violated};
 use crate::lab::Lab;
 use crate::model_check::Limits;
 use crate::parameter::Parameter;
 use crate::protocol::{Cluster, Context, Label, NodeId, Protocol};
-use crate::world::{Property, violated};
 use crate::{NoMetrics, parameters};
 
 parameters! {

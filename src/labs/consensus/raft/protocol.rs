@@ -17,12 +17,12 @@ use hb_sim::action::{Action, ActionTarget};
 use hb_sim::config::Config;
 use hb_sim::export::Format;
 use hb_sim::history::History;
+use hb_sim::invariant::Property;
 use hb_sim::lab::Lab;
 use hb_sim::protocol::{
     Cluster, Context, Envelope, Event, InspectorFields, Label, Layout, NodeDecorations, NodeId,
     Permutation, Protocol,
 };
-use hb_sim::world::Property;
 use hb_theory::histories::{self, Register};
 use hb_theory::time::Micros;
 

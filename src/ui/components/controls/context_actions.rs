@@ -29,8 +29,8 @@ pub struct ContextAction {
 
 impl PartialEq for ContextAction {
     fn eq(&self, other: &Self) -> bool {
-        (self.kind.id, self.target, self.is_enabled)
-            == (other.kind.id, other.target, other.is_enabled)
+        (self.kind.id, self.target, self.label, self.is_enabled)
+            == (other.kind.id, other.target, other.label, other.is_enabled)
     }
 }
 
@@ -160,7 +160,14 @@ impl Playback {
     pub fn context_actions(&self, at: Micros, side: Option<ActionTarget>) -> Vec<ContextAction> {
         let can_apply =
             |actions: &[Action]| self.history_handle.with(|history| history.can_apply(at, actions));
-        context_actions(self.lab, self.selection.get(), side, self.node_count(), can_apply)
+        let mut entries =
+            context_actions(self.lab, self.selection.get(), side, self.node_count(), can_apply);
+
+        let config = self.spec().config;
+        for entry in &mut entries {
+            entry.label = (self.lab.action_label)(&config, &entry.action()).unwrap_or(entry.label);
+        }
+        entries
     }
 
     /// Returns the nodes on which the action would currently have an effect.

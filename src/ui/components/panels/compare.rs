@@ -10,7 +10,7 @@ use crate::widgets::collapsible::Collapsible;
 use crate::widgets::data_table::DataTable;
 use crate::widgets::outcome::{OutcomeLine, OutcomeOverride};
 use hb_sim::prose::format_metric;
-use hb_sim::{Divergence, Lab, Micros, Parameter, Run, Verdict};
+use hb_sim::{Divergence, InvariantStatus, Lab, Micros, Parameter, Run, Verdict};
 
 /// Context that renders the lab a second time. Under a [`ComparisonRun`], views show the second
 /// run, and the shell renders only the visualization.
@@ -408,14 +408,16 @@ pub fn metric_rows(left: &Run, right: &Run) -> Vec<Row> {
 
 /// Returns one table row per invariant: its name, and its status in each run.
 pub fn verdict_rows(left: &[Verdict], right: &[Verdict]) -> Vec<Row> {
-    let format_verdict = |verdict: &Verdict| match &verdict.violation {
-        _ if verdict.skip_reason.is_some() => "not checked".to_owned(),
-        None => "✓ holds".to_owned(),
-        Some((at, _)) => format!("✗ violated at {at}"),
-    };
+    let format_verdict =
+        |verdict: &Verdict| match (&verdict.violation, verdict.status_at(Micros::END)) {
+            (Some((at, _)), _) => format!("✗ violated at {at}"),
+            (None, InvariantStatus::Holds) => "✓ holds".to_owned(),
+            (None, status) => status.label().to_owned(),
+        };
 
     left.iter()
         .zip(right)
+        .filter(|(left, right)| left.applies || right.applies)
         .map(|(left, right)| (left.name, format_verdict(left), format_verdict(right)))
         .collect()
 }

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 
 use crate::player::playback::Playback;
-use hb_sim::{Micros, Verdict};
+use hb_sim::{InvariantStatus, Micros, Verdict};
 
 /// A list with one item for each invariant.
 #[component]
@@ -13,9 +13,15 @@ pub fn InvariantList(
 ) -> impl IntoView {
     let count = playback.history_handle.with_untracked(|history| history.verdicts.len());
     let lines = (0..count).map(|index| view! { <InvariantItem playback index /> }).collect_view();
+    let none_applies = move || {
+        playback
+            .history_handle
+            .with(|history| !history.verdicts.iter().any(|verdict| verdict.applies))
+    };
+
     (count > 0).then(|| {
         view! {
-            <div class="lab-invariants">
+            <div class="lab-invariants" hidden=none_applies>
                 <h2>"Invariants"</h2>
                 <ul class="lab-verdicts">{lines}</ul>
             </div>
@@ -23,7 +29,7 @@ pub fn InvariantList(
     })
 }
 
-/// One invariant's status at the cursor, with the reason if it is violated or not checked.
+/// One invariant's status at the cursor, with the reason if it is violated or not tested.
 #[component]
 fn InvariantItem(playback: Playback, index: usize) -> impl IntoView {
     let verdict = Memo::new(move |_| {
@@ -37,19 +43,20 @@ fn InvariantItem(playback: Playback, index: usize) -> impl IntoView {
         let at = playback.at();
         verdict.with(|verdict| violation_by(verdict.as_ref()?, at))
     });
-    let unchecked_reason =
-        Memo::new(move |_| verdict.with(|verdict| verdict.as_ref()?.skip_reason));
+    let status = Memo::new(move |_| {
+        let at = playback.at();
+        verdict.with(|verdict| Some(verdict.as_ref()?.status_at(at)))
+    });
+    let is_untested = move || status.get() == Some(InvariantStatus::NotTested);
 
-    let status = move || match (unchecked_reason.get(), violation.get()) {
-        (Some(_), _) => "not checked",
-        (None, Some(_)) => "violated",
-        (None, None) => "holds",
-    };
     let detail = move || {
-        let reason = unchecked_reason.get().map(str::to_owned);
-        reason.or_else(|| violation.get().map(|(_, detail)| detail))
+        if is_untested() {
+            verdict.get().map(|verdict| verdict.untested_reason.to_owned())
+        } else {
+            violation.get().map(|(_, detail)| detail)
+        }
     };
-    let has_no_detail = move || violation.get().is_none() && unchecked_reason.get().is_none();
+    let has_no_detail = move || violation.get().is_none() && !is_untested();
 
     let go_to_violation = move |_| {
         if let Some((at, _)) = violation.get_untracked() {
@@ -62,12 +69,13 @@ fn InvariantItem(playback: Playback, index: usize) -> impl IntoView {
         <li
             data-property=id
             data-violated=move || violation.get().is_some().to_string()
-            data-checked=move || unchecked_reason.get().is_none().to_string()
+            data-checked=move || (!is_untested()).to_string()
+            hidden=move || status.get() == Some(InvariantStatus::NotApplicable)
         >
             <p class="verdict-name" title=description>
                 {name}
                 <span class="visually-hidden">": "</span>
-                <strong>{status}</strong>
+                <strong>{move || status.get().map(InvariantStatus::label)}</strong>
             </p>
             <div class="verdict-reason" hidden=has_no_detail>
                 <p>{detail}</p>

@@ -180,7 +180,7 @@ fn SearchForm(check: ModelCheck) -> impl IntoView {
                 history.with(|history| {
                     let mut verdicts = history.verdicts.iter();
                     let matching = verdicts.find(|verdict| verdict.id == invariant.id);
-                    matching.is_some_and(|verdict| verdict.skip_reason.is_some())
+                    matching.is_some_and(|verdict| !verdict.applies)
                 })
             };
             view! {
