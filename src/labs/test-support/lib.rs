@@ -1,8 +1,12 @@
 //! Test helpers shared by the labs' unit tests and by `tests/it`.
 
+mod random_runs;
+
 use hb_diagram::scene::{Canvas, Scene};
 use hb_sim::lesson::Tasks;
 use hb_sim::{History, Micros, Run, World, link};
+
+pub use random_runs::{QUICK_SEEDS, Sample, SceneTest, random_run, remaining_seeds};
 
 /// Draws a run's scene on both canvases, at the start, after every event, and at the end.
 ///
@@ -78,6 +82,20 @@ macro_rules! lab_helpers {
         fn metric(link: &str, metric: <$world as hb_sim::World>::Metric) -> i64 {
             let run = parse_run(link);
             run.lab.engine.metric(&run, metric.id()).unwrap()
+        }
+
+        /// Returns the explanation at the link's cursor.
+        #[allow(dead_code, reason = "not every module uses every helper")]
+        fn explanation_of(link: &str) -> hb_sim::Explanation {
+            hb_sim::DynHistory::explain(&simulate(link), parse_run(link).cursor).unwrap()
+        }
+
+        /// Returns an invariant's status at the end of the run.
+        #[allow(dead_code, reason = "not every module uses every helper")]
+        fn invariant_status(link: &str, id: &str) -> hb_sim::InvariantStatus {
+            let history = simulate(link);
+            let verdict = history.verdicts().iter().find(|verdict| verdict.id == id);
+            verdict.unwrap().status_at(history.end())
         }
 
         /// Returns the IDs of the violated invariants.

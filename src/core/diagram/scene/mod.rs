@@ -111,6 +111,13 @@ pub struct Part {
     footprint: Option<Rect>,
 }
 
+impl Part {
+    fn text(&self) -> String {
+        let lines = self.element.children.iter().filter_map(|child| child.text.as_deref());
+        lines.collect::<Vec<_>>().join(" ")
+    }
+}
+
 /// One frame of a lab's picture.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scene {
@@ -177,8 +184,13 @@ impl Scene {
     /// Returns the text of the part with this key, or `None` if there is no such part.
     pub fn text_of(&self, key: &str) -> Option<String> {
         let (_, part) = self.parts.iter().find(|(other, _)| other == key)?;
-        let lines = part.element.children.iter().filter_map(|child| child.text.as_deref());
-        Some(lines.collect::<Vec<_>>().join(" "))
+        Some(part.text())
+    }
+
+    /// Returns the text of the callout, if there is one.
+    pub fn callout(&self) -> Option<String> {
+        let (_, part) = self.parts.iter().find(|(_, part)| part.layer == Layer::Callout)?;
+        Some(part.text())
     }
 
     /// Describes each repeated key, and each actor or label that is cut off or overlaps another.

@@ -1,0 +1,299 @@
+//! Random runs that a curious reader could reach, and the checks that every lab must pass on them.
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+use std::{env, thread};
+
+use hb_diagram::scene::{Canvas, Scene, Stat};
+use hb_sim::{
+    Action, ActionKind, ActionTarget, DynHistory, Explanation, History, Kind, Lab, Micros,
+    Parameter, Random, Run, TargetKind, World, link,
+};
+
+/// The seeds of the runs that `make test` checks in each lab.
+pub const QUICK_SEEDS: Range<u64> = 0..3;
+/// How many runs of each lab `make ci` checks in all.
+const CI_RUNS: u64 = 15;
+/// The most settings that one run changes.
+const MAX_CHANGES: usize = 2;
+/// The most actions that one run adds to its scenario's.
+const MAX_ACTIONS: usize = 4;
+/// How many random moments of a run are drawn, besides its start, its cursor, and its end.
+const MOMENTS: usize = 4;
+/// The most nodes that actions are tried on. The number of links grows with its square.
+const MAX_NODES: u16 = 10;
+
+/// Returns the seeds that follow [`QUICK_SEEDS`]. Set `RANDOM_RUNS` for more of them.
+pub fn remaining_seeds() -> Range<u64> {
+    let requested = env::var("RANDOM_RUNS").ok().and_then(|count| count.parse().ok());
+    QUICK_SEEDS.end..requested.unwrap_or(CI_RUNS)
+}
+
+/// Returns one of a lab's scenarios, with a few settings changed and a few actions added.
+///
+/// Each action is one that the lab offers at that moment, so a message fault hits a message in
+/// flight. A third of the runs stop midway.
+pub fn random_run(lab: &'static Lab, seed: u64) -> Run {
+    let mut random = Random::stream(seed, 0);
+    let scenario = choose(lab.scenarios, &mut random);
+    let scenario_run = scenario.and_then(|scenario| Run::scenario(lab, scenario.id));
+    let mut run = scenario_run.unwrap_or_else(|| Run::new(lab));
+
+    for _ in 0..=index_below(MAX_CHANGES, &mut random) {
+        change_setting(&mut run, &mut random);
+    }
+
+    let mut history = (lab.engine.history)(&run);
+    let mut at = Micros::ZERO;
+    for _ in 0..index_below(MAX_ACTIONS + 1, &mut random) {
+        at = moment_after(history.as_ref(), at, &mut random);
+        if let Some(action) = random_action(&run, history.as_ref(), at, &mut random) {
+            run.add_action(action);
+            history = (lab.engine.history)(&run);
+        }
+    }
+
+    let stops_midway = lab.has_timeline && index_below(3, &mut random) == 0;
+    run.cursor =
+        if stops_midway { moment_after(history.as_ref(), at, &mut random) } else { Micros::END };
+    run
+}
+
+fn change_setting(run: &mut Run, random: &mut Random) {
+    let lab = run.lab;
+    let is_active = |parameter: &&Parameter| lab.is_parameter_active(&run.config, parameter);
+    let parameters = Vec::from_iter(lab.parameters.iter().filter(is_active));
+    let Some(&parameter) = choose(&parameters, random) else { return };
+
+    let value = nearby_value(parameter, run.config.get(parameter), random);
+    let changed = run.with_effective(parameter, value);
+    // Decoding drops the actions on nodes that no longer exist.
+    *run = link::decode(lab, &link::encode(&changed)).run;
+}
+
+/// Returns another option or a nearby number. Arbitrary numbers mostly give runs that are too
+/// large to draw quickly, or in which nothing happens.
+fn nearby_value(parameter: &Parameter, current: i64, random: &mut Random) -> i64 {
+    let (min, max) = parameter.range();
+    let mut values = match parameter.kind {
+        Kind::Number { .. } if current == 0 => vec![min / 10, max / 100, max / 10, max / 2],
+        Kind::Number { .. } => vec![0, current / 4, current / 2, current * 2, current * 3],
+        Kind::Switch { .. } | Kind::Choice { .. } => Vec::from_iter(min..=max),
+    };
+
+    values.retain(|value| *value != current && (min..=max).contains(value));
+    choose(&values, random).copied().unwrap_or(current)
+}
+
+/// Returns the time just after a random event that follows `earliest`, or else the run's end.
+fn moment_after(history: &dyn DynHistory, earliest: Micros, random: &mut Random) -> Micros {
+    let first = history.count_until(earliest);
+    let index = first + index_below(history.event_count() - first + 1, random);
+    history.event_time(index).map_or_else(|| history.end(), Micros::next)
+}
+
+/// Returns an action that has an effect at time `at`, if there is one.
+fn random_action(
+    run: &Run,
+    history: &dyn DynHistory,
+    at: Micros,
+    random: &mut Random,
+) -> Option<Action> {
+    let mut kinds = Vec::from_iter(run.lab.actions);
+    while !kinds.is_empty() {
+        let kind = kinds.swap_remove(index_below(kinds.len(), random));
+        let amount =
+            kind.amount.map_or(0, |amount| nearby_value(&amount, amount.default_value(), random));
+        let action = |on| Action { at, kind: kind.id, on, amount };
+        let candidates = Vec::from_iter(targets(kind, run, history, at).into_iter().map(action));
+
+        let checked = candidates.iter().zip(history.can_apply(at, &candidates));
+        let offered = Vec::from_iter(checked.filter(|(_, has_effect)| *has_effect));
+        if let Some((action, _)) = choose(&offered, random) {
+            return Some(**action);
+        }
+    }
+    None
+}
+
+fn targets(
+    kind: &ActionKind,
+    run: &Run,
+    history: &dyn DynHistory,
+    at: Micros,
+) -> Vec<ActionTarget> {
+    let node_count = (run.lab.nodes)(&run.config).min(MAX_NODES);
+    let nodes = 1..=node_count;
+    match kind.target {
+        TargetKind::None => vec![ActionTarget::World],
+        TargetKind::Node => nodes.map(ActionTarget::Node).collect(),
+        TargetKind::Nodes => nodes.map(|node| ActionTarget::Nodes(1 << (node - 1))).collect(),
+        TargetKind::Link => nodes
+            .flat_map(|from| (1..=node_count).map(move |to| ActionTarget::Link(from, to)))
+            .filter(|link| link.is_within(node_count))
+            .collect(),
+        TargetKind::Message => {
+            history.messages_at(at).iter().map(|(id, _)| ActionTarget::Message(*id)).collect()
+        }
+    }
+}
+
+fn choose<'a, T>(items: &'a [T], random: &mut Random) -> Option<&'a T> {
+    items.get(index_below(items.len().max(1), random))
+}
+
+fn index_below(count: usize, random: &mut Random) -> usize {
+    hb_sim::cast(random.below(count as u64))
+}
+
+/// One moment of a run, and its picture on one canvas.
+#[derive(Debug)]
+pub struct Sample<'a, W: World> {
+    /// The run.
+    pub run: &'a Run,
+    /// The whole run's history, including what follows [`Self::at`].
+    pub history: &'a History<W>,
+    /// The time, which is never after the end of the run.
+    pub at: Micros,
+    /// The world at that time.
+    pub world: &'a W,
+    /// The canvas that the scene is drawn on.
+    pub canvas: Canvas,
+    /// The picture.
+    pub scene: &'a Scene,
+    /// The numbers under the picture.
+    pub stats: &'a [Stat],
+}
+
+/// A lab's picture, and the lab's own assertions about it.
+#[derive(Debug)]
+pub struct SceneTest<W: World> {
+    /// Draws the scene.
+    pub draw: fn(&History<W>, Micros, Canvas) -> Scene,
+    /// Returns the numbers under the scene.
+    pub stats: fn(&History<W>, Micros) -> Vec<Stat>,
+    /// Compares the picture and the outcome with the world and the trace.
+    pub check: fn(&Sample<'_, W>),
+}
+
+impl<W: World> SceneTest<W> {
+    /// Checks several moments of the [`random_run`] for each seed, on both canvases.
+    ///
+    /// # Panics
+    /// Panics if a check fails, and prints a link to that moment.
+    pub fn check_random_runs(&self, seeds: Range<u64>) {
+        for seed in seeds {
+            let run = random_run(W::lab(), seed);
+            let history = History::<W>::simulate(&run);
+
+            let mut random = Random::stream(seed, 1);
+            let moments = (0..MOMENTS).map(|_| moment_after(&history, Micros::ZERO, &mut random));
+            let times = moments.chain([Micros::ZERO, run.cursor, Micros::END]);
+            for at in BTreeSet::from_iter(times.map(|at| at.min(history.end()))) {
+                self.check_moment(&run, &history, at);
+            }
+        }
+    }
+
+    fn check_moment(&self, run: &Run, history: &History<W>, at: Micros) {
+        let _link = LinkOnPanic(Run { cursor: at, ..run.clone() });
+        let world = &history.world_at(at);
+        let stats = &(self.stats)(history, at);
+        let explanation = W::explain(history, at);
+
+        for canvas in Canvas::ALL {
+            let scene = &(self.draw)(history, at, canvas);
+            assert_eq!(scene.layout_problems(), [""; 0], "on {canvas:?}");
+            assert_scene_quotes(scene, explanation.as_ref());
+            (self.check)(&Sample { run, history, at, world, canvas, scene, stats });
+        }
+
+        let claimed = explanation.map(|explanation| explanation.violations).unwrap_or_default();
+        let mut verdicts = history.verdicts().iter();
+        let is_confirmed = verdicts
+            .any(|verdict| claimed.contains(&verdict.id) && verdict.violation_by(at).is_some());
+        assert!(claimed.is_empty() || is_confirmed, "none of {claimed:?} is violated");
+    }
+}
+
+/// Asserts that a scene gives the run's explanation, and no other.
+fn assert_scene_quotes(scene: &Scene, explanation: Option<&Explanation>) {
+    let headline = explanation.map_or("", |explanation| &explanation.headline);
+    let description = scene.description();
+    assert!(description.starts_with(headline), "“{description}” must start with “{headline}”");
+
+    // A crowded scene may have no room for the callout.
+    if let Some(drawn) = scene.callout() {
+        let expected = explanation.and_then(|explanation| explanation.callout.as_deref());
+        let is_same = drawn.split_whitespace().eq(expected.unwrap_or_default().split_whitespace());
+        assert!(is_same, "the callout is “{drawn}”, but the explanation's is {expected:?}");
+    }
+}
+
+/// Prints a run's link if a check fails, so that each assertion doesn't have to.
+struct LinkOnPanic(Run);
+
+impl Drop for LinkOnPanic {
+    fn drop(&mut self) {
+        if thread::panicking() {
+            eprintln!("The failing run is {}", link::encode(&self.0));
+        }
+    }
+}
+
+/// Defines a lab's random-run tests, from the name of its scene module and a function that takes
+/// a [`Sample`].
+#[macro_export]
+macro_rules! random_run_tests {
+    ($scene:ident, $check:expr) => {
+        fn check_random_runs(seeds: std::ops::Range<u64>) {
+            let test =
+                $crate::SceneTest { draw: $scene::draw, stats: $scene::stats, check: $check };
+            test.check_random_runs(seeds);
+        }
+
+        #[test]
+        fn random_runs_are_shown_truthfully() {
+            check_random_runs($crate::QUICK_SEEDS);
+        }
+
+        #[test]
+        #[ignore = "slow: make ci"]
+        fn more_random_runs_are_shown_truthfully() {
+            check_random_runs($crate::remaining_seeds());
+        }
+    };
+}
+
+#[cfg(test)]
+mod tests {
+    use hb_diagram::scene::Callout;
+
+    use super::*;
+
+    fn check(description: &str, callout: &str) {
+        let bounds = Canvas::Wide.bounds();
+        let mut scene = Scene::new(Canvas::Wide, description);
+        scene.add("callout", Callout::new(callout, bounds.center(), bounds.width()));
+
+        let explanation = Explanation::new("The read is stale.").with_callout("A lost $25.");
+        assert_scene_quotes(&scene, Some(&explanation));
+    }
+
+    #[test]
+    fn a_scene_may_add_details_after_the_headline() {
+        check("The read is stale. A has $20.", "A lost $25.");
+    }
+
+    #[test]
+    #[should_panic(expected = "must start with")]
+    fn a_scene_may_not_have_its_own_headline() {
+        check("The read is fresh.", "A lost $25.");
+    }
+
+    #[test]
+    #[should_panic(expected = "the callout is")]
+    fn a_scene_may_not_have_its_own_callout() {
+        check("The read is stale.", "$25 never reached A.");
+    }
+}
