@@ -23,10 +23,17 @@ const MOMENTS: usize = 4;
 /// The most nodes that actions are tried on. The number of links grows with its square.
 const MAX_NODES: u16 = 10;
 
-/// Returns the seeds that follow [`QUICK_SEEDS`]. Set `RANDOM_RUNS` for more of them.
+/// Returns the seeds that follow [`QUICK_SEEDS`], or those in `RANDOM_RUNS`, such as `3..100`.
+///
+/// # Panics
+/// Panics if `RANDOM_RUNS` isn't a range.
 pub fn remaining_seeds() -> Range<u64> {
-    let requested = env::var("RANDOM_RUNS").ok().and_then(|count| count.parse().ok());
-    QUICK_SEEDS.end..requested.unwrap_or(CI_RUNS)
+    let Ok(text) = env::var("RANDOM_RUNS") else { return QUICK_SEEDS.end..CI_RUNS };
+
+    let bounds = text.split_once("..");
+    let seeds = bounds.and_then(|(start, end)| Some(start.parse().ok()?..end.parse().ok()?));
+    assert!(seeds.is_some(), "RANDOM_RUNS must be a range such as 3..100, not `{text}`");
+    seeds.unwrap_or_default()
 }
 
 /// Returns one of a lab's scenarios, with a few settings changed and a few actions added.
