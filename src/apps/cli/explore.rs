@@ -3,7 +3,7 @@
 
 use std::fmt::Write as _;
 
-use hb_sim::model_check::{CheckStatus, DynModelChecker, Limits};
+use hb_sim::model_check::{CheckStatus, DynModelChecker, Gap, Limits};
 use hb_sim::{Lab, Micros, Run, link};
 use serde_json::json;
 
@@ -18,8 +18,9 @@ const STATES_PER_BATCH: usize = 1_000;
 ///
 /// Searches breadth-first from a point in a run (by default, once all nodes have started). Reports
 /// the number of distinct states, the search depth, and whether an invariant can be violated. If
-/// one can, prints a link to the shortest counterexample. LAB is a message-passing lab or one of
-/// the published specifications: two-phase, t-commit, lamport-mutex.
+/// one can, prints a link to the shortest counterexample. If not, lists the invariants that it
+/// tested and the bounds that it reached. LAB is a message-passing lab or one of the published
+/// specifications: two-phase, t-commit, lamport-mutex.
 #[derive(Debug, clap::Args)]
 #[command(verbatim_doc_comment)]
 pub struct Args {
@@ -58,9 +59,9 @@ pub fn command(args: Args) -> Result<CommandOutput, CliError> {
     let seconds = start.elapsed().as_secs_f64();
 
     Ok(if args.json {
-        json_output(&run, limits, search.as_ref(), seconds)
+        json_output(&run, search.as_ref(), seconds)
     } else {
-        text_output(&run, args.property.as_deref(), limits, search.as_ref(), seconds)
+        text_output(&run, search.as_ref(), seconds)
     })
 }
 
@@ -127,14 +128,8 @@ impl LimitOverrides {
     }
 }
 
-/// Describes a finished search. `property` is the only invariant that it checked, if one was named.
-fn text_output(
-    run: &Run,
-    property: Option<&str>,
-    limits: Limits,
-    search: &dyn DynModelChecker,
-    seconds: f64,
-) -> CommandOutput {
+/// Describes a finished search.
+fn text_output(run: &Run, search: &dyn DynModelChecker, seconds: f64) -> CommandOutput {
     let mut text = format!(
         "{}: {} distinct states, depth {}, {seconds:.2} s\n",
         run.lab.id,
@@ -142,6 +137,7 @@ fn text_output(
         levels(search)
     );
 
+    let coverage = search.coverage();
     // Writing to a `String` can't fail.
     let _ = match search.status() {
         CheckStatus::Violated(found) => writeln!(
@@ -152,26 +148,11 @@ fn text_output(
             found.description,
             link::encode(&found.run)
         ),
-        CheckStatus::Inconclusive if search.states() >= limits.states => writeln!(
-            text,
-            "state limit reached; no violation is possible within {} steps; \
-             raise --states to search further ({})",
-            search.covered_depth(),
-            format_limits(limits)
-        ),
-        CheckStatus::Inconclusive | CheckStatus::Searching => writeln!(
-            text,
-            "the search is incomplete, and confirmed no violation ({})",
-            format_limits(limits)
-        ),
-        CheckStatus::Holds => {
-            let claim = match property {
-                Some(id) => format!("{id} holds"),
-                None => "all invariants hold".to_owned(),
-            };
-            writeln!(text, "{claim} in every state ({})", format_limits(limits))
-        }
+        _ => writeln!(text, "{}", coverage.sentences(str::to_owned).join("\n")),
     };
+    if coverage.gap == Some(Gap::StateLimit) && coverage.limits.states < Limits::MAX.states {
+        text += "Raise --states to search further.\n";
+    }
     CommandOutput::text(text)
 }
 
@@ -180,24 +161,7 @@ fn levels(search: &dyn DynModelChecker) -> usize {
     search.depth() + 1
 }
 
-fn format_limits(limits: Limits) -> String {
-    format!(
-        "at most {} steps, {} drops, {} duplicates, {} crashes, {} requests{}",
-        limits.depth,
-        limits.drops,
-        limits.duplicates,
-        limits.crashes,
-        limits.requests,
-        if limits.redelivery { ", unlimited redelivery" } else { "" }
-    )
-}
-
-fn json_output(
-    run: &Run,
-    limits: Limits,
-    search: &dyn DynModelChecker,
-    seconds: f64,
-) -> CommandOutput {
+fn json_output(run: &Run, search: &dyn DynModelChecker, seconds: f64) -> CommandOutput {
     let (outcome, violation) = match search.status() {
         CheckStatus::Violated(found) => (
             "violated",
@@ -212,24 +176,20 @@ fn json_output(
         CheckStatus::Holds => ("holds", None),
     };
 
+    let coverage = search.coverage();
     let report = json!({
         "protocol": run.lab.id,
         "from": link::encode(run),
         "states": search.states(),
         "depth": levels(search),
-        "covered": search.covered_depth(),
+        "covered": coverage.depth,
         "outcome": outcome,
         "violation": violation,
-        "limits": {
-            "states": limits.states,
-            "depth": limits.depth,
-            "drops": limits.drops,
-            "duplicates": limits.duplicates,
-            "crashes": limits.crashes,
-            "requests": limits.requests,
-            "redelivery": limits.redelivery,
-            "symmetry": limits.symmetry,
-        },
+        "gap": coverage.gap,
+        "tested": coverage.tested,
+        "untested": coverage.untested,
+        "bounds": coverage.bounds,
+        "limits": coverage.limits,
         "seconds": seconds,
     });
     CommandOutput::text(format!("{report:#}\n"))

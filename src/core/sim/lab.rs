@@ -9,7 +9,7 @@ use super::config::Config;
 use super::declaration::{ParameterOverride, Reference, Scenario, Symptom};
 use super::export::{self, Format};
 use super::history::{DynHistory, History};
-use super::invariant::Property;
+use super::invariant::{CheckTiming, Property};
 use super::model_check::{DynModelChecker, Limits, ModelChecker};
 use super::parameter::{Choice, OnlyWith, Parameter};
 use super::protocol::{Cluster, NodeId, Protocol, faults};
@@ -176,6 +176,8 @@ pub struct PropertyInfo {
     pub name: &'static str,
     /// A one-sentence statement of the invariant.
     pub description: &'static str,
+    /// When it is checked.
+    pub timing: CheckTiming,
 }
 
 /// Type-erased functions for simulating a [`Lab`]'s runs.
@@ -239,6 +241,7 @@ fn describe_properties<W: World>() -> Vec<PropertyInfo> {
         id: property.id,
         name: property.name,
         description: property.description,
+        timing: property.timing,
     };
     W::properties().iter().map(describe).collect()
 }

@@ -125,7 +125,8 @@ impl<P: Protocol> Model for ClusterModel<P> {
     }
 
     fn within_boundary(&self, state: &Self::State) -> bool {
-        state.cluster.protocol().is_within_bounds(&state.cluster)
+        let bounds = P::search_bounds(&self.start, &self.limits);
+        bounds.iter().all(|bound| bound.contains(&state.cluster))
     }
 }
 

@@ -102,7 +102,7 @@ fn gives_up_at_state_limit() {
     let checker = search::<Mutex>(&run(spec("lamport-mutex"), &[]), limits);
     assert_eq!((checker.status(), checker.states()), (CheckStatus::Inconclusive, 100));
     // The search was exhaustive up to the depth it reports as covered.
-    let covered_limits = Limits { depth: checker.covered_depth(), ..Limits::EXHAUSTIVE };
+    let covered_limits = Limits { depth: checker.coverage().depth, ..Limits::EXHAUSTIVE };
     let shallow = search::<Mutex>(&run(spec("lamport-mutex"), &[]), covered_limits);
     assert_eq!(shallow.status(), CheckStatus::Holds);
     assert!((2..=100).contains(&shallow.states()), "{}", shallow.states());

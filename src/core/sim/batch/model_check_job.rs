@@ -66,7 +66,7 @@ impl Batch for ModelCheckJob {
         let progress = ModelCheckProgress {
             states: self.checker.states() as u64,
             depth: self.checker.depth() as u64,
-            covered: self.checker.covered_depth() as u64,
+            coverage: self.checker.coverage(),
             outcome,
         };
 

@@ -2,6 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::model_check::Coverage;
+
 /// The results of a batch.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct BatchResults {
@@ -23,8 +25,8 @@ pub struct ModelCheckProgress {
     pub states: u64,
     /// The depth of the deepest state found, in steps.
     pub depth: u64,
-    /// The depth up to which every state has been checked.
-    pub covered: u64,
+    /// What the search has covered.
+    pub coverage: Coverage,
     /// The result so far.
     pub outcome: ModelCheckOutcome,
 }
@@ -35,9 +37,9 @@ pub struct ModelCheckProgress {
 pub enum ModelCheckOutcome {
     /// The search is still running.
     Searching,
-    /// Every invariant holds in every state within the limits.
+    /// The tested invariants hold in every state within the bounds.
     Holds,
-    /// The state limit was reached without finding a violation.
+    /// No violation was confirmed or ruled out. [`Coverage::gap`] says why.
     Inconclusive,
     /// An invariant can be violated.
     Violated {

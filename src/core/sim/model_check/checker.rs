@@ -4,9 +4,11 @@ use std::fmt::{self, Debug};
 use std::mem;
 
 use super::Limits;
+use super::coverage::{Coverage, Gap};
 use super::fingerprint::Fingerprint;
 use super::frontier::Level;
 use super::interner::{InternedStep, StateBuffer, StateInterner};
+use super::scope::Scope;
 use super::steps::BudgetUsed;
 use super::table::{LookupError, OutcomeId, Table, TrailId};
 use super::visited::VisitedSet;
@@ -32,8 +34,8 @@ pub trait DynModelChecker: Debug + Send {
     /// Returns the depth of the deepest state found, in steps.
     fn depth(&self) -> usize;
 
-    /// Returns the depth up to which every state has been checked.
-    fn covered_depth(&self) -> usize;
+    /// Returns what the search has covered so far.
+    fn coverage(&self) -> Coverage;
 }
 
 /// The status of a model check.
@@ -43,11 +45,9 @@ pub enum CheckStatus {
     Searching,
     /// An invariant can be violated.
     Violated(Box<Counterexample>),
-    /// Every invariant holds in all states within the limits on depth, faults, and requests.
+    /// The tested invariants hold in every state within the bounds. [`Coverage`] lists both.
     Holds,
-    /// No violation was confirmed, but the search is incomplete: it reached the state limit, found
-    /// a violation that it couldn't replay, was given an unknown invariant, or had an internal
-    /// error.
+    /// No violation was confirmed or ruled out. [`Coverage::gap`] says why.
     Inconclusive,
 }
 
@@ -69,12 +69,13 @@ pub struct ModelChecker<P: Protocol> {
     /// The run up to the start of the search, including the hold action.
     base: Run,
     limits: Limits,
-    /// The ID of the invariant to check, or `None` to check all of them.
-    property: Option<String>,
+    scope: Scope<P>,
     /// The initial state of the search.
     start: Cluster<P>,
     interner: StateInterner<P>,
     seen: VisitedSet,
+    /// The events at the current depth that have been checked in a known state.
+    seen_events: VisitedSet,
     /// The states at the current depth.
     level: Level,
     /// How many states of `level` have been expanded.
@@ -89,6 +90,8 @@ pub struct ModelChecker<P: Protocol> {
     /// The smallest depth at which a violation failed to reproduce on replay, if any did.
     unreproduced_depth: Option<usize>,
     status: CheckStatus,
+    /// Why the search is inconclusive, if it is.
+    gap: Option<Gap>,
 }
 
 /// Deliberately minimal, as for [`History`].
@@ -149,7 +152,7 @@ impl<P: Protocol> ModelChecker<P> {
     /// them.
     pub fn new(run: &Run, property: Option<&str>, limits: Limits) -> Self {
         let history = History::<Cluster<P>>::simulate(run);
-        let at = run.cursor.min(history.end());
+        let at = run.cursor.max(startup_end(run, history.start())).min(history.end());
 
         // A hold leaves the order of all later events to the search.
         let hold =
@@ -159,16 +162,17 @@ impl<P: Protocol> ModelChecker<P> {
         let mut start = history.world_at(at);
         apply_action(&mut start, &hold);
 
-        let limits = limits.clamped();
+        let limits = limits.clamped().offered_by(run.lab);
         let node_count = start.members().len();
         let interner = StateInterner::new(&start, limits);
         let mut checker = Self {
             base,
             limits,
-            property: property.map(str::to_owned),
+            scope: Scope::new(&start, history.verdicts(), property, &limits),
             start,
             interner,
             seen: VisitedSet::new(),
+            seen_events: VisitedSet::new(),
             level: Level::new(node_count),
             expanded: 0,
             next_level: Level::new(node_count),
@@ -177,14 +181,14 @@ impl<P: Protocol> ModelChecker<P> {
             covered_depth: 0,
             unreproduced_depth: None,
             status: CheckStatus::Searching,
+            gap: None,
         };
 
         let result = checker.add_initial_state();
         checker.stop_on_error(result);
 
-        // An unknown ID selects no invariant, so a search would wrongly report that it holds.
-        if property.is_some_and(|id| P::properties().iter().all(|known| known.id != id)) {
-            checker.status = CheckStatus::Inconclusive;
+        if !checker.scope.has_checkable_invariant() {
+            checker.give_up(Gap::NothingTested);
         }
         checker
     }
@@ -198,12 +202,15 @@ impl<P: Protocol> ModelChecker<P> {
         self.interner.sums(initial.as_state(), &mut self.scratch.sums)?;
         self.seen.insert(canonical(&self.scratch.sums).plus(Fingerprint::from_value(&spent)));
 
-        if let Some(violated) = self.violated_invariant(&self.start)
-            && let Some(counterexample) = self.replay(TrailId::START, violated)?
-        {
-            self.status = CheckStatus::Violated(Box::new(counterexample));
+        if let Some(violated) = self.scope.check(&self.start) {
+            self.confirm(TrailId::START, violated)?;
         }
         Ok(())
+    }
+
+    fn give_up(&mut self, gap: Gap) {
+        self.status = CheckStatus::Inconclusive;
+        self.gap = Some(gap);
     }
 
     /// Ends the search after a failed lookup, which is a bug in the checker. Debug builds panic.
@@ -211,7 +218,7 @@ impl<P: Protocol> ModelChecker<P> {
     fn stop_on_error(&mut self, result: Result<(), LookupError>) {
         debug_assert_eq!(result, Ok(()), "a lookup failed in the model checker");
         if result.is_err() {
-            self.status = CheckStatus::Inconclusive;
+            self.give_up(Gap::InternalError);
         }
     }
 
@@ -234,9 +241,15 @@ impl<P: Protocol> ModelChecker<P> {
             .extend(candidates.iter().map(|candidate| self.seen.first_slot(candidate.fingerprint)));
 
         for (candidate, first_slot) in candidates.iter().zip(&prefetched) {
+            if self.status != CheckStatus::Searching {
+                break;
+            }
+
             let is_known =
                 *first_slot == candidate.fingerprint || self.seen.contains(candidate.fingerprint);
-            if !is_known && self.status == CheckStatus::Searching {
+            if is_known {
+                self.revisit(candidate, now)?;
+            } else {
                 self.visit(candidate, now)?;
             }
         }
@@ -278,7 +291,7 @@ impl<P: Protocol> ModelChecker<P> {
         let successor = &mut self.scratch.successor;
         self.interner.apply(candidate.outcome, parent, successor)?;
         let world = self.interner.world_after(candidate.outcome, successor.as_state(), now)?;
-        if !world.protocol().is_within_bounds(world) {
+        if !self.scope.admit(world) {
             return Ok(());
         }
 
@@ -286,18 +299,53 @@ impl<P: Protocol> ModelChecker<P> {
         let entry = TrailEntry { previous: info.reached_by, step: candidate.step };
         let reached_by = self.trail.push(entry);
 
-        if let Some(violated) = self.violated_invariant(self.interner.world()) {
-            if let Some(counterexample) = self.replay(reached_by, violated)? {
-                self.status = CheckStatus::Violated(Box::new(counterexample));
+        if let Some(violated) = self.scope.check(world) {
+            self.confirm(reached_by, violated)?;
+            if self.status != CheckStatus::Searching {
                 return Ok(());
             }
-            self.unreproduced_depth = self.unreproduced_depth.or(Some(self.covered_depth));
         }
 
         let spent = info.spent.after(&candidate.step);
         self.next_level.push(self.scratch.successor.as_state(), spent, reached_by);
         if self.seen.len() >= self.limits.states {
-            self.status = CheckStatus::Inconclusive;
+            self.give_up(Gap::StateLimit);
+        }
+        Ok(())
+    }
+
+    /// Checks a step that leads to a known state. An invariant can read [`Cluster::last_event`],
+    /// which isn't part of the state, so it can fail on only one of the ways to get there.
+    fn revisit(&mut self, candidate: &Candidate<P::Timer>, now: Micros) -> Result<(), LookupError> {
+        let (parent, info) = self.level.get(candidate.parent_index)?;
+
+        // Most states differ only in their messages, which such an invariant doesn't read.
+        let event = Fingerprint::from_value(&(parent.nodes, candidate.outcome));
+        if !self.seen_events.insert_if_new(event) {
+            return Ok(());
+        }
+
+        let successor = &mut self.scratch.successor;
+        self.interner.apply(candidate.outcome, parent, successor)?;
+        let world = self.interner.world_after(candidate.outcome, successor.as_state(), now)?;
+        let Some(violated) = self.scope.check(world) else {
+            return Ok(());
+        };
+
+        let entry = TrailEntry { previous: info.reached_by, step: candidate.step };
+        let reached_by = self.trail.push(entry);
+        self.confirm(reached_by, violated)
+    }
+
+    /// Ends the search with the path to `last` as its counterexample, if that path replays.
+    fn confirm(
+        &mut self,
+        last: TrailId,
+        violated: &Property<Cluster<P>>,
+    ) -> Result<(), LookupError> {
+        match self.replay(last, violated)? {
+            Some(counterexample) => self.status = CheckStatus::Violated(Box::new(counterexample)),
+            None => self.unreproduced_depth = self.unreproduced_depth.or(Some(self.covered_depth)),
         }
         Ok(())
     }
@@ -305,11 +353,7 @@ impl<P: Protocol> ModelChecker<P> {
     /// Moves on to the next level, or finishes if it is empty.
     fn next_depth(&mut self) {
         if self.next_level.is_empty() {
-            self.status = match self.unreproduced_depth {
-                None => CheckStatus::Holds,
-                Some(_) => CheckStatus::Inconclusive,
-            };
-            return;
+            return self.finish();
         }
 
         mem::swap(&mut self.level, &mut self.next_level);
@@ -317,15 +361,20 @@ impl<P: Protocol> ModelChecker<P> {
         self.expanded = 0;
         self.covered_depth += 1;
         self.interner.clear_outcomes();
+        self.seen_events = VisitedSet::new();
     }
 
-    /// Returns the first of the selected invariants that `world` violates.
-    fn violated_invariant(&self, world: &Cluster<P>) -> Option<&'static Property<Cluster<P>>> {
-        let selected = self.property.as_deref();
-        P::properties()
-            .iter()
-            .filter(|property| selected.is_none_or(|selected| selected == property.id))
-            .find(|property| (property.check)(world).is_err())
+    /// Ends a search that has visited every state within its bounds.
+    fn finish(&mut self) {
+        if self.unreproduced_depth.is_some() {
+            self.give_up(Gap::Unreproduced);
+        } else if self.seen.len() == 1 {
+            self.give_up(Gap::NoSteps);
+        } else if let Some(gap) = self.scope.gap() {
+            self.give_up(gap);
+        } else {
+            self.status = CheckStatus::Holds;
+        }
     }
 
     /// Returns the time of the hold that starts the search.
@@ -439,12 +488,31 @@ impl<P: Protocol> DynModelChecker for ModelChecker<P> {
         self.covered_depth + usize::from(!self.next_level.is_empty())
     }
 
-    fn covered_depth(&self) -> usize {
-        match self.status {
+    fn coverage(&self) -> Coverage {
+        let mut bounds = self.scope.describe_bounds(&self.start);
+        if self.start.network().is_fifo() && !self.limits.redelivery {
+            bounds.push("each link delivers in order".to_owned());
+        }
+        if self.covered_depth >= self.limits.depth {
+            bounds.push(format!("steps ≤ {}", self.limits.depth));
+        }
+
+        let depth = match self.status {
             CheckStatus::Holds => self.limits.depth,
             _ => self.unreproduced_depth.unwrap_or(self.covered_depth),
-        }
+        };
+        let [tested, untested] = self.scope.tested_and_untested();
+        Coverage { tested, untested, limits: self.limits, bounds, depth, gap: self.gap }
     }
+}
+
+/// Returns the earliest time at which a search can begin, because none of its steps starts a node.
+/// Each node starts in its own microsecond, and the actions that are due meanwhile follow.
+fn startup_end<P: Protocol>(run: &Run, cluster: &Cluster<P>) -> Micros {
+    let last_start = Micros(cluster.members().len().saturating_sub(1) as u64);
+    run.actions
+        .iter()
+        .fold(last_start, |end, action| if action.at <= end { end.next() } else { end })
 }
 
 /// Returns a state's canonical fingerprint: the minimum over all node permutations.

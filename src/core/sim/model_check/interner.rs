@@ -265,10 +265,8 @@ impl<P: Protocol> StateInterner<P> {
             Step::Deliver(message) | Step::Drop(message) | Step::Duplicate(message) => {
                 (self.envelope(message)?.to, Some(message))
             }
-            Step::Fire(node, _)
-            | Step::Request(node, _)
-            | Step::Crash(node)
-            | Step::Restart(node) => (node, None),
+            Step::Request(target, index) => (self.route_request(state, target, index)?, None),
+            Step::Fire(node, _) | Step::Crash(node) | Step::Restart(node) => (node, None),
         };
         let node_state = *state.nodes.get(node_index(node)?).ok_or(LookupError::UnknownNode)?;
 
@@ -283,6 +281,24 @@ impl<P: Protocol> StateInterner<P> {
         let id = self.outcomes.push(outcome);
         self.nodes.get_mut(node_state)?.outcomes.push((step, id));
         Ok(id)
+    }
+
+    /// Returns the node that performs a request. See [`Protocol::route_action`].
+    fn route_request(
+        &mut self,
+        state: State<'_>,
+        target: NodeId,
+        index: u16,
+    ) -> Result<NodeId, LookupError> {
+        let members = self.nodes.get_all(state.nodes)?.map(|node| &node.member);
+        self.world.load_nodes(members, None);
+
+        let action = Step::Request(target, index).action(&self.world, self.world.now());
+        let actor = P::route_action(&self.world, &action.ok_or(LookupError::UnknownAction)?);
+
+        // A request that is routed to no node has no effect.
+        let exists = (1..=state.nodes.len()).contains(&usize::from(actor));
+        Ok(if exists { actor } else { target })
     }
 
     /// Simulates a step at `node` in the loaded world, which must contain no message but the step's
@@ -358,11 +374,6 @@ impl<P: Protocol> StateInterner<P> {
     ) -> Result<&Cluster<P>, LookupError> {
         self.load(state, Some(outcome), now)?;
         Ok(&self.world)
-    }
-
-    /// Returns the most recently loaded world.
-    pub(super) fn world(&self) -> &Cluster<P> {
-        &self.world
     }
 
     /// Applies an outcome to `state` and writes the result to `next`.

@@ -9,19 +9,30 @@
 //! Two states are equal if their nodes, timers, and in-flight messages are equal. Only a 128-bit
 //! fingerprint of each state is stored, much as TLC stores 64 bits (Lamport, *Specifying Systems*,
 //! section 14.2.3). The probability of a collision among ten million states is below 10⁻²⁴.
+//!
+//! A search that finds nothing claims only its [`Coverage`]. It never pauses or resumes a node,
+//! changes a link or a clock, or injects a fault that the lab's settings schedule.
 
 mod checker;
+mod coverage;
 mod fingerprint;
 mod frontier;
 mod interner;
+mod scope;
 mod steps;
 mod table;
+#[cfg(test)]
+mod tests;
 mod visited;
 
 pub use checker::{CheckStatus, Counterexample, DynModelChecker, ModelChecker};
+pub use coverage::{Coverage, Gap, StateBound};
 pub use steps::{BudgetUsed, Step, enabled_steps};
 
 use serde::{Deserialize, Serialize};
+
+use crate::lab::Lab;
+use crate::protocol::faults;
 
 /// The bounds on a model check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -74,6 +85,17 @@ impl Limits {
         redelivery: true,
         symmetry: true,
     };
+
+    /// Rules out the faults that a lab doesn't offer, because none of its runs can have them.
+    fn offered_by(self, lab: &Lab) -> Self {
+        let if_offered = |fault, limit| if lab.action(fault).is_some() { limit } else { 0 };
+        Self {
+            drops: if_offered(faults::DROP.id, self.drops),
+            duplicates: if_offered(faults::DUPLICATE.id, self.duplicates),
+            crashes: if_offered(faults::CRASH.id, self.crashes),
+            ..self
+        }
+    }
 
     /// Clamps each limit to [`Limits::MAX`].
     #[must_use]

@@ -17,7 +17,7 @@ pub(super) trait Id: Copy {
 macro_rules! ids {
     ($($(#[$doc:meta])* struct $name:ident;)+) => {$(
         $(#[$doc])*
-        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
         pub(super) struct $name(u32);
 
         impl Id for $name {

@@ -50,6 +50,15 @@ impl VisitedSet {
         self.count += 1;
     }
 
+    /// Inserts a state unless it is present. Returns whether it was inserted.
+    pub(super) fn insert_if_new(&mut self, state: Fingerprint) -> bool {
+        let is_new = !self.contains(state);
+        if is_new {
+            self.insert(state);
+        }
+        is_new
+    }
+
     fn grow(&mut self) {
         let mut slots = vec![EMPTY; self.slots.len() * 2];
         for state in self.slots.iter().filter(|state| **state != EMPTY) {

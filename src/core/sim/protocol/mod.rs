@@ -5,6 +5,7 @@
 //! places: in a [`Cluster`], the world used for animation and batch runs; in the bounded [model
 //! checker](crate::model_check); and in the test suite's model checker.
 
+mod active_faults;
 mod causality;
 mod cluster;
 mod context;
@@ -40,6 +41,7 @@ use super::export::Format;
 use super::history::History;
 use super::invariant::Property;
 use super::lab::Lab;
+use super::model_check::{Limits, StateBound};
 use crate::typed::Choices;
 use hb_theory::clocks::Clock;
 use hb_theory::random::Random;
@@ -208,10 +210,10 @@ pub trait Protocol: Clone + Debug + PartialEq + Send + Sync + 'static {
         Micros::ZERO
     }
 
-    /// Returns whether the model checker should explore this state and its successors. Use this to
-    /// bound an infinite state space.
-    fn is_within_bounds(&self, _cluster: &Cluster<Self>) -> bool {
-        true
+    /// Returns the bounds that keep a model check from `start` finite. The reader is told about
+    /// each one that prunes a state.
+    fn search_bounds(_start: &Cluster<Self>, _limits: &Limits) -> Vec<StateBound<Self>> {
+        Vec::new()
     }
 
     /// Returns the nodes that are interchangeable, assuming that events are on hold and no requests

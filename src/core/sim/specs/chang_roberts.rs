@@ -8,7 +8,7 @@ use super::ANY_TIME;
 use crate::config::Config;
 use crate::invariant::{Property, violated};
 use crate::lab::Lab;
-use crate::model_check::Limits;
+use crate::model_check::{Limits, StateBound};
 use crate::parameter::Parameter;
 use crate::protocol::{Cluster, Context, Label, NodeId, Protocol};
 use crate::{NoMetrics, parameters};
@@ -123,8 +123,11 @@ impl Protocol for ChangRoberts {
         String::new()
     }
 
-    fn is_within_bounds(&self, cluster: &Cluster<Self>) -> bool {
-        !cluster.states().any(|node| node.received_before_start)
+    fn search_bounds(_: &Cluster<Self>, _: &Limits) -> Vec<StateBound<Self>> {
+        let early_receivers = |cluster: &Cluster<Self>| {
+            cluster.states().filter(|node| node.received_before_start).count()
+        };
+        vec![StateBound::new("nodes that receive before they start", 0, early_receivers)]
     }
 
     fn properties() -> &'static [Property<Cluster<Self>>] {

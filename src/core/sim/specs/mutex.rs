@@ -8,10 +8,10 @@ use super::ANY_TIME;
 use crate::config::Config;
 use crate::invariant::{Property, violated};
 use crate::lab::Lab;
-use crate::model_check::Limits;
+use crate::model_check::{Limits, StateBound};
 use crate::parameter::Parameter;
 use crate::protocol::{Cluster, Context, Label, NodeId, Protocol, network};
-use crate::{NoMetrics, parameters};
+use crate::{NoMetrics, cast, parameters};
 
 parameters! {
     PROCESSES: NodeId = Parameter::count("processes", "Processes", (1, 4), 3);
@@ -215,8 +215,11 @@ impl Protocol for Mutex {
         String::new()
     }
 
-    fn is_within_bounds(&self, cluster: &Cluster<Self>) -> bool {
-        cluster.states().all(|process| process.clock <= self.max_clock)
+    fn search_bounds(start: &Cluster<Self>, _: &Limits) -> Vec<StateBound<Self>> {
+        let highest_clock = |cluster: &Cluster<Self>| {
+            cluster.states().map(|process| process.clock).max().map_or(0, cast)
+        };
+        vec![StateBound::new("clock", cast(start.protocol().max_clock), highest_clock)]
     }
 
     fn properties() -> &'static [Property<Cluster<Self>>] {

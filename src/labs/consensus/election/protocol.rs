@@ -11,8 +11,9 @@ use super::params::{Algorithm, Election, INITIAL_EPOCH};
 use super::ring::{RingNote, Token, TokenKind};
 use super::writes::VersionVector;
 use super::{Metric, invariants, report};
+use hb_sim::model_check::{Limits, StateBound};
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
-use hb_sim::{Action, Config, History, Lab, Micros, Property};
+use hb_sim::{Action, Config, History, Lab, Micros, Property, cast};
 use hb_theory::clocks::Clock;
 
 /// Delay before the first detector suspects its leader, so that crashes at time zero happen first.
@@ -452,11 +453,17 @@ impl Protocol for Election {
 
     /// Bounds epochs, which grow forever if nobody reaches a quorum, and lease rounds, which always
     /// do.
-    fn is_within_bounds(&self, cluster: &Cluster<Self>) -> bool {
-        const MAX_ROUNDS: u32 = 3;
-        cluster
-            .states()
-            .all(|node| node.epoch <= INITIAL_EPOCH + MAX_ROUNDS && node.lease_round <= MAX_ROUNDS)
+    fn search_bounds(start: &Cluster<Self>, _: &Limits) -> Vec<StateBound<Self>> {
+        const MORE_ROUNDS: usize = 3;
+
+        vec![
+            StateBound::relative("epoch", start, MORE_ROUNDS, |cluster| {
+                cluster.states().map(|node| node.epoch).max().map_or(0, cast)
+            }),
+            StateBound::relative("lease round", start, MORE_ROUNDS, |cluster| {
+                cluster.states().map(|node| node.lease_round).max().map_or(0, cast)
+            }),
+        ]
     }
 
     fn properties() -> &'static [Property<Cluster<Self>>] {

@@ -261,6 +261,20 @@ fn weakened_majority_rules_allow_two_leaders() {
 }
 
 #[test]
+fn model_checker_searches_on_after_many_lease_rounds() {
+    let run = parse_run("scenario=slow-clock;do=7s:partition:n1.n2;at=7100ms");
+    let limits = Limits { states: 100_000, ..Limits::EXHAUSTIVE };
+
+    let mut search = ModelChecker::<Election>::new(&run, None, limits);
+    search.advance(usize::MAX);
+
+    let CheckStatus::Violated(found) = search.status() else {
+        panic!("{:?}", search.coverage());
+    };
+    assert_eq!(violations_in(&History::simulate(&found.run)), ["one-believes"]);
+}
+
+#[test]
 fn majority_of_three_never_has_two_leaders() {
     let limits = Limits { states: 20_000, ..LAB.limits };
     let finding = search("algorithm=majority;do=;nodes=3", limits);
@@ -306,7 +320,7 @@ fn majority_can_elect_leader_missing_acked_write() {
 #[test]
 fn bully_skips_lost_write_invariant() {
     let history = simulate("scenario=partition");
-    let skipped = history.verdicts().iter().find(|verdict| verdict.skip_reason.is_some());
+    let skipped = history.verdicts().iter().find(|verdict| !verdict.applies);
     assert_eq!(skipped.unwrap().id, "done-stays");
 }
 

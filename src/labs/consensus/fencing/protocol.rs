@@ -9,6 +9,7 @@ use super::lock::{LockService, RedisInstance};
 use super::narration::Note;
 use super::params::Params;
 use super::{Metric, invariants, report};
+use hb_sim::model_check::{Limits, StateBound};
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
 use hb_sim::{Config, History, Lab, Micros, Property};
 
@@ -24,7 +25,7 @@ pub const LOCK: NodeId = 4;
 pub(super) const INSTANCES: [NodeId; 5] = [LOCK, 5, 6, 7, 8];
 
 /// Bound on the clients' total lock attempts during model checking.
-const MAX_ATTEMPTS: u32 = 3;
+const MAX_ATTEMPTS: usize = 3;
 
 /// The fencing protocol and its parameters.
 #[derive(Clone, Debug, PartialEq)]
@@ -247,9 +248,13 @@ impl Protocol for Fencing {
         Layout::Rows(vec![locks, vec![C1, C2], vec![ACCOUNTS]])
     }
 
-    fn is_within_bounds(&self, cluster: &Cluster<Self>) -> bool {
-        let attempts = report::clients(cluster).map(|(_, client)| client.attempts);
-        attempts.sum::<u32>() <= MAX_ATTEMPTS
+    fn search_bounds(start: &Cluster<Self>, _: &Limits) -> Vec<StateBound<Self>> {
+        let attempts = |cluster: &Cluster<Self>| -> usize {
+            report::clients(cluster).map(|(_, client)| client.attempts as usize).sum()
+        };
+
+        // A search that starts late still gets one more attempt.
+        vec![StateBound::new("lock attempts", MAX_ATTEMPTS.max(attempts(start) + 1), attempts)]
     }
 
     fn properties() -> &'static [Property<Cluster<Self>>] {

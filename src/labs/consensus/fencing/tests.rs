@@ -70,14 +70,14 @@ fn redlock_skips_late_write_invariants() {
     let checked: Vec<_> = history
         .verdicts()
         .iter()
-        .filter(|verdict| verdict.skip_reason.is_none())
+        .filter(|verdict| verdict.applies)
         .map(|verdict| verdict.id)
         .collect();
     let expected = ["trusting-lost", "fenced-lost", "comparing-lost", "one-holder"];
     assert_eq!(checked, expected);
 
     let history = simulate("scenario=paused-holder");
-    assert!(history.verdicts().iter().all(|verdict| verdict.skip_reason.is_none()));
+    assert!(history.verdicts().iter().all(|verdict| verdict.applies));
 }
 
 #[test]

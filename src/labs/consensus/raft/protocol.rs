@@ -19,6 +19,7 @@ use hb_sim::export::Format;
 use hb_sim::history::History;
 use hb_sim::invariant::Property;
 use hb_sim::lab::Lab;
+use hb_sim::model_check::{Limits, StateBound};
 use hb_sim::protocol::{
     Cluster, Context, Envelope, Event, InspectorFields, Label, Layout, NodeDecorations, NodeId,
     Permutation, Protocol,
@@ -122,6 +123,20 @@ fn run_step(ctx: &mut Context<'_, Raft>, handler: impl FnOnce(&mut Step<'_, '_>)
 fn record_decision(ctx: &mut Context<'_, Raft>, decision: Decision) {
     let effects = SideEffects::default();
     ctx.note(Note { decision, effects });
+}
+
+/// Counts the messages in flight that repeat another one on the same link.
+fn count_repeats(cluster: &Cluster<Raft>) -> usize {
+    let mut repeats = 0;
+    let mut envelopes = cluster.in_flight().map(|(_, envelope)| envelope);
+    while let Some(envelope) = envelopes.next() {
+        let is_same = |other: &Envelope<Raft>| {
+            (other.from, other.to) == (envelope.from, envelope.to)
+                && other.message == envelope.message
+        };
+        repeats += usize::from(envelopes.clone().any(is_same));
+    }
+    repeats
 }
 
 impl Protocol for Raft {
@@ -315,20 +330,11 @@ impl Protocol for Raft {
         Micros::from_secs(1)
     }
 
-    /// Two identical messages on one link have the same effect as one, so the model checker can
-    /// skip such states.
-    fn is_within_bounds(&self, cluster: &Cluster<Self>) -> bool {
-        let mut envelopes = cluster.in_flight().map(|(_, envelope)| envelope);
-        while let Some(envelope) = envelopes.next() {
-            let is_same = |other: &Envelope<Self>| {
-                (other.from, other.to) == (envelope.from, envelope.to)
-                    && other.message == envelope.message
-            };
-            if envelopes.clone().any(is_same) {
-                return false;
-            }
-        }
-        true
+    /// A timer can send the same message forever, so repeats in flight are limited to the number of
+    /// duplicates that the search allows.
+    fn search_bounds(start: &Cluster<Self>, limits: &Limits) -> Vec<StateBound<Self>> {
+        let duplicates = usize::from(limits.duplicates);
+        vec![StateBound::relative("repeated messages in flight", start, duplicates, count_repeats)]
     }
 
     fn symmetric_nodes(cluster: &Cluster<Self>) -> Vec<NodeId> {

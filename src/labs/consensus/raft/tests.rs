@@ -345,3 +345,18 @@ fn model_checker_finds_no_violation_with_all_rules() {
     let search = run_model_checker("scenario=election;servers=3;at=1ms", None, limits);
     assert_eq!(search.status(), CheckStatus::Inconclusive);
 }
+
+#[test]
+fn model_checker_explores_duplicates_and_names_its_bounds() {
+    let [without, with] = [0, 1].map(|duplicates| {
+        let limits = Limits { duplicates, depth: 5, crashes: 0, ..LAB.limits };
+        run_model_checker("scenario=election;servers=3;at=1ms", None, limits)
+    });
+
+    assert!(with.states() > without.states());
+    assert_eq!(with.status(), CheckStatus::Holds);
+    assert_eq!(
+        with.coverage().bounds,
+        ["repeated messages in flight ≤ 1", "each link delivers in order", "steps ≤ 5"]
+    );
+}

@@ -14,7 +14,7 @@ use super::params::{self, CounterKind};
 use super::replicas::{EventKind, Replicas};
 use super::text::Splice;
 use super::typing::{self, STEP_INTERVAL};
-use hb_sim::model_check::{CheckStatus, DynModelChecker, Limits, ModelChecker};
+use hb_sim::model_check::{CheckStatus, Coverage, DynModelChecker, Gap, Limits, ModelChecker};
 use hb_sim::protocol::{Cluster, Context, Label, NodeId, Protocol};
 use hb_sim::{
     Action, ActionTarget, Config, History, Lab, Micros, NoMetrics, Parameter, Property, Run,
@@ -50,8 +50,12 @@ pub(super) fn search(
     }
 
     // The spec enforces its own budget, so the checker limits only the size of the search.
-    let limits = Limits { states: limits.states, depth: limits.depth, ..Limits::EXHAUSTIVE };
-    Box::new(Search { checker: ModelChecker::new(&spec, property, limits), run: run.clone() })
+    let size = Limits { states: limits.states, depth: limits.depth, ..Limits::EXHAUSTIVE };
+    Box::new(Search {
+        checker: ModelChecker::new(&spec, property, size),
+        run: run.clone(),
+        limits: Limits { requests: limits.requests, duplicates: limits.duplicates, ..size },
+    })
 }
 
 /// A model check whose counterexample is a run of the lab.
@@ -59,6 +63,8 @@ pub(super) fn search(
 struct Search {
     checker: ModelChecker<Spec>,
     run: Run,
+    /// The limits that the checker and the spec enforce between them.
+    limits: Limits,
 }
 
 impl Search {
@@ -103,8 +109,11 @@ impl DynModelChecker for Search {
         self.checker.depth()
     }
 
-    fn covered_depth(&self) -> usize {
-        self.checker.covered_depth()
+    fn coverage(&self) -> Coverage {
+        let coverage = self.checker.coverage();
+        let is_unconfirmed = self.status() == CheckStatus::Inconclusive;
+        let gap = coverage.gap.or(is_unconfirmed.then_some(Gap::Unreproduced));
+        Coverage { limits: self.limits, gap, ..coverage }
     }
 }
 

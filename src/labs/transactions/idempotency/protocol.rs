@@ -8,6 +8,7 @@ use super::declaration::LAB;
 use super::note::Note;
 use super::params::{Key, Params, key_label};
 use super::{Metric, report};
+use hb_sim::model_check::{Limits, StateBound};
 use hb_sim::protocol::{Cluster, Context, Label, NodeId, Protocol};
 use hb_sim::{Config, History, Lab, Micros, Property, Random};
 
@@ -252,8 +253,8 @@ impl Protocol for Payments {
         matches!(note, Note::Paid(..) | Note::PaidAndStored(..))
     }
 
-    fn is_within_bounds(&self, cluster: &Cluster<Self>) -> bool {
-        cluster.in_flight().count() <= MAX_IN_FLIGHT
+    fn search_bounds(_: &Cluster<Self>, _: &Limits) -> Vec<StateBound<Self>> {
+        vec![StateBound::messages_in_flight(MAX_IN_FLIGHT)]
     }
 
     fn properties() -> &'static [Property<Cluster<Self>>] {

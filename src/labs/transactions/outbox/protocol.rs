@@ -10,6 +10,7 @@ use super::state::{
     BROKER, DATABASE, Message, NO_ORDER, Node, ORDERS, OrderId, Process, RELAY, SHIPPING, Timer,
 };
 use super::{Metric, invariants, report};
+use hb_sim::model_check::{Limits, StateBound};
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
 use hb_sim::{Config, History, Lab, Micros, Property, Random};
 
@@ -201,12 +202,21 @@ impl Protocol for Outbox {
         timer.is_background()
     }
 
-    fn is_within_bounds(&self, cluster: &Cluster<Self>) -> bool {
-        let stored = cluster.states().map(|node| match node {
-            Node::Broker { topic, .. } => topic.len(),
-            _ => 0,
-        });
-        stored.sum::<usize>() <= MAX_MESSAGES && cluster.in_flight().count() <= MAX_MESSAGES
+    fn search_bounds(start: &Cluster<Self>, _: &Limits) -> Vec<StateBound<Self>> {
+        let stored = |cluster: &Cluster<Self>| -> usize {
+            let lengths = cluster.states().map(|node| match node {
+                Node::Broker { topic, .. } => topic.len(),
+                _ => 0,
+            });
+            lengths.sum()
+        };
+
+        // A search that starts late can still publish one more message.
+        let max_stored = MAX_MESSAGES.max(stored(start) + 1);
+        vec![
+            StateBound::new("messages at the broker", max_stored, stored),
+            StateBound::messages_in_flight(MAX_MESSAGES),
+        ]
     }
 
     fn uses_only_timers(&self) -> bool {

@@ -5,6 +5,7 @@ use super::node::{COORDINATOR, Message, Node, Outcome, Timer, TxnState};
 use super::note::{Note, NoteKind, Reason};
 use super::params::Params;
 use super::{Metric, invariants, report};
+use hb_sim::model_check::{Limits, StateBound};
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol, faults};
 use hb_sim::{Action, Config, History, Lab, Micros, Property};
 
@@ -280,8 +281,8 @@ impl Protocol for TwoPhaseCommit {
         self.0.timeout.plus(self.0.timeout)
     }
 
-    fn is_within_bounds(&self, cluster: &Cluster<Self>) -> bool {
-        cluster.in_flight().count() <= MAX_IN_FLIGHT
+    fn search_bounds(_: &Cluster<Self>, _: &Limits) -> Vec<StateBound<Self>> {
+        vec![StateBound::messages_in_flight(MAX_IN_FLIGHT)]
     }
 
     fn properties() -> &'static [Property<Cluster<Self>>] {

@@ -9,9 +9,9 @@ use super::batch_jobs::{JobPhase, Jobs};
 use crate::player::playback::Playback;
 use crate::widgets::collapsible::Collapsible;
 use hb_sim::batch::{JobKind, ModelCheckOutcome, ModelCheckProgress};
-use hb_sim::link;
 use hb_sim::model_check::Limits;
 use hb_sim::protocol::faults;
+use hb_sim::{CheckTiming, link};
 
 /// The status of a job that ended before its search reached a result.
 const UNFINISHED_MESSAGE: &str =
@@ -32,10 +32,9 @@ pub fn ModelCheckPanel(
         };
 
         let introduction = if has_faults(playback) {
-            "The model checker explores every possible execution from the player’s current \
-             position. Messages can arrive in any order, timers can fire at any time, and faults \
-             occur up to the limits below. Turn off a safeguard in the settings to see what it \
-             protects against."
+            "The model checker explores executions from the player’s current position. Messages \
+             can arrive and timers can fire at any time, and only the faults below occur. Turn \
+             off a safeguard in the settings to see what it protects against."
         } else {
             "The model checker starts from the initial state, with your settings. It tries a few \
              kinds of requests in every order with messages and partitions, up to the limits below."
@@ -128,8 +127,8 @@ struct Limit {
     /// The menu's name in the markup.
     name: &'static str,
     label: &'static str,
-    /// Whether the limit applies only to labs with the standard faults.
-    needs_faults: bool,
+    /// Returns whether the lab has the steps that the limit counts.
+    applies: fn(Playback) -> bool,
     /// Selects the limit's field.
     field: fn(&mut Limits) -> &mut u8,
 }
@@ -146,25 +145,27 @@ const LIMITS: [Limit; 4] = [
     Limit {
         name: "drops",
         label: "Lost messages",
-        needs_faults: true,
+        applies: |playback| playback.lab.action(faults::DROP.id).is_some(),
         field: |limits| &mut limits.drops,
     },
     Limit {
         name: "duplicates",
         label: "Duplicate messages",
-        needs_faults: false,
+        applies: |playback| {
+            !has_faults(playback) || playback.lab.action(faults::DUPLICATE.id).is_some()
+        },
         field: |limits| &mut limits.duplicates,
     },
     Limit {
         name: "crashes",
         label: "Crashes",
-        needs_faults: true,
+        applies: |playback| playback.lab.action(faults::CRASH.id).is_some(),
         field: |limits| &mut limits.crashes,
     },
     Limit {
         name: "requests",
         label: "Requests",
-        needs_faults: false,
+        applies: |_| true,
         field: |limits| &mut limits.requests,
     },
 ];
@@ -174,6 +175,7 @@ const LIMITS: [Limit; 4] = [
 fn SearchForm(check: ModelCheck) -> impl IntoView {
     let invariants = (check.playback.lab.engine.properties)()
         .into_iter()
+        .filter(|invariant| invariant.timing == CheckTiming::EveryEvent)
         .map(|invariant| {
             let history = check.playback.history_handle;
             let is_unchecked = move || {
@@ -197,7 +199,7 @@ fn SearchForm(check: ModelCheck) -> impl IntoView {
 
     let limits = LIMITS
         .into_iter()
-        .filter(|limit| has_faults(check.playback) || !limit.needs_faults)
+        .filter(|limit| (limit.applies)(check.playback))
         .map(|limit| view! { <LimitMenu check limit /> })
         .collect_view();
 
@@ -267,13 +269,10 @@ fn SearchStatus(check: ModelCheck) -> impl IntoView {
         JobPhase::Running | JobPhase::Restarting => "Searching…".to_owned(),
         JobPhase::Canceled => "Canceled. No violation found so far.".to_owned(),
         JobPhase::Failed(reason) => reason,
-        JobPhase::Finished => {
-            let steps = check.limits.with(|limits| limits.depth);
-            match check.report() {
-                Some(report) => describe_report(*report, steps, |id| check.invariant_name(id)),
-                None => UNFINISHED_MESSAGE.to_owned(),
-            }
-        }
+        JobPhase::Finished => match check.report() {
+            Some(report) => describe_report(*report, |id| check.invariant_name(id)),
+            None => UNFINISHED_MESSAGE.to_owned(),
+        },
     };
 
     let counterexample = Memo::new(move |_| match check.report()?.outcome {
@@ -329,7 +328,6 @@ fn status_id(check: ModelCheck) -> &'static str {
 /// expected a different one.
 fn describe_report(
     report: ModelCheckProgress,
-    max_depth: usize,
     invariant_name: impl Fn(&str) -> &'static str,
 ) -> String {
     match report.outcome {
@@ -339,33 +337,36 @@ fn describe_report(
             let unit = if steps == 1 { "step" } else { "steps" };
             format!("“{name}” is violated in {steps} {unit} (shortest counterexample): {sentence}.")
         }
-        ModelCheckOutcome::Inconclusive => {
-            let covered = report.covered;
-            format!(
-                "There is no counterexample within {covered} steps: every state up to that \
-                 depth was checked. Beyond it, there are too many states to check here."
-            )
+        ModelCheckOutcome::Holds | ModelCheckOutcome::Inconclusive => {
+            report.coverage.sentences(|id| format!("“{}”", invariant_name(id))).join(" ")
         }
         ModelCheckOutcome::Searching => UNFINISHED_MESSAGE.to_owned(),
-        ModelCheckOutcome::Holds => {
-            format!(
-                "There is no counterexample: every state within these limits and {max_depth} \
-                 steps was checked."
-            )
-        }
     }
 }
 
 #[cfg(test)]
 mod tests {
+    use hb_sim::model_check::Coverage;
+
     use super::*;
+
+    fn coverage() -> Coverage {
+        Coverage {
+            tested: Vec::new(),
+            untested: Vec::new(),
+            limits: Limits::DEFAULT,
+            bounds: Vec::new(),
+            depth: 5,
+            gap: None,
+        }
+    }
 
     #[test]
     fn description_starts_with_violated_invariant() {
         let report = ModelCheckProgress {
             states: 40,
             depth: 6,
-            covered: 5,
+            coverage: coverage(),
             outcome: ModelCheckOutcome::Violated {
                 property: "monotonic-reads".to_owned(),
                 sentence: "reader 2 read x = 1".to_owned(),
@@ -374,7 +375,7 @@ mod tests {
             },
         };
 
-        let text = describe_report(report, 20, |_| "Reads never go back");
+        let text = describe_report(report, |_| "Reads never go back");
 
         assert!(text.starts_with("“Reads never go back” is violated in 6 steps"));
         assert!(text.ends_with(": reader 2 read x = 1."));
@@ -383,8 +384,8 @@ mod tests {
     #[test]
     fn unfinished_search_does_not_claim_that_invariants_hold() {
         let outcome = ModelCheckOutcome::Searching;
-        let report = ModelCheckProgress { states: 40, depth: 6, covered: 5, outcome };
+        let report = ModelCheckProgress { states: 40, depth: 6, coverage: coverage(), outcome };
 
-        assert_eq!(describe_report(report, 20, |_| "Reads never go back"), UNFINISHED_MESSAGE);
+        assert_eq!(describe_report(report, |_| "Reads never go back"), UNFINISHED_MESSAGE);
     }
 }

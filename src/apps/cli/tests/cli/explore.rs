@@ -20,6 +20,15 @@ fn is_inconclusive_at_the_state_limit() {
     assert_eq!(report["states"], 1_000);
     assert!(report["depth"].is_u64());
     assert_eq!(report["outcome"], "inconclusive");
+    assert_eq!(report["gap"], "state-limit");
+}
+
+#[test]
+fn names_what_it_tested_and_the_bounds_that_it_reached() {
+    let text = run_stdout(&["explore", "lamport-mutex", "--set", "clock=3"]);
+
+    assert!(text.contains("\nTested: mutual-exclusion.\n"), "{text}");
+    assert!(text.ends_with("requests ≤ 0, clock ≤ 3, each link delivers in order.\n"), "{text}");
 }
 
 #[test]
