@@ -12,7 +12,7 @@ use hb_theory::time::Micros;
 /// then.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RunSummary {
-    /// One sentence describing the violation, or `None` if the invariants hold.
+    /// One sentence describing the violation, or `None` if there is none.
     pub violation: Option<String>,
     /// One sentence describing the current status, or `None` if the violation covers it.
     pub status: Option<String>,

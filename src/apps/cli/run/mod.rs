@@ -110,6 +110,7 @@ impl Report {
         self.write_configuration(&mut text);
         self.write_metrics(&mut text);
         self.write_violations(&mut text);
+        self.write_untested(&mut text);
         if let Some(study) = &self.study {
             results::write(&mut text, &study.results);
         }
@@ -201,6 +202,20 @@ impl Report {
         }
     }
 
+    fn write_untested(&self, text: &mut String) {
+        if self.results.untested.is_empty() {
+            return;
+        }
+
+        *text += "\nInvariants not tested\n";
+        for (id, untested) in &self.results.untested {
+            let _ = match self.runs {
+                1 => writeln!(text, "  {id}"),
+                runs => writeln!(text, "  {id}: in {untested} of {runs} runs"),
+            };
+        }
+    }
+
     fn write_timing(&self, text: &mut String) {
         let _ = write!(text, "\nTook {:.3} s", self.run_seconds);
         if let Some(study) = &self.study {
@@ -223,6 +238,8 @@ impl Report {
                 "sentence": violations.message,
             })
         });
+        let untested =
+            self.results.untested.iter().map(|(id, runs)| json!({ "id": id, "runs": runs }));
 
         json!({
             "lab": lab.id,
@@ -233,6 +250,7 @@ impl Report {
             "runs": self.runs,
             "metrics": metrics.collect::<Vec<_>>(),
             "violations": violations.collect::<Vec<_>>(),
+            "untested": untested.collect::<Vec<_>>(),
             "study": self.study.as_ref().map(|study| &study.results),
             "seconds": {
                 "runs": self.run_seconds,

@@ -5,7 +5,7 @@ use std::collections::btree_map::Entry;
 use std::ops::Range;
 use std::thread;
 
-use hb_sim::{Run, cast};
+use hb_sim::{InvariantStatus, Run, cast};
 
 use crate::output::CliError;
 
@@ -16,6 +16,8 @@ pub struct RunResults {
     pub samples: Vec<Vec<f64>>,
     /// The violated invariants, by ID.
     pub violations: BTreeMap<&'static str, ViolationStats>,
+    /// How many runs didn't test an invariant that applies, by ID.
+    pub untested: BTreeMap<&'static str, u64>,
 }
 
 /// The violations of one invariant.
@@ -55,19 +57,27 @@ pub fn run_seeds(run: &Run, runs: u64) -> Result<RunResults, CliError> {
 
 /// Simulates the runs at the given offsets from the first seed.
 fn run_range(run: &Run, offsets: Range<u64>) -> RunResults {
-    let metric_ids: Vec<&str> = run.lab.metrics.iter().map(|metric| metric.id).collect();
     let mut results = RunResults::default();
     for offset in offsets {
-        let seeded = Run { seed: run.seed.wrapping_add(offset), ..run.clone() };
-        let samples = (run.lab.engine.exact_metrics)(&seeded, &metric_ids);
-        let violations = (run.lab.engine.violations)(&seeded).into_iter().map(|(id, message)| {
-            (id, ViolationStats { runs: 1, first_seed: seeded.seed, message })
-        });
+        results.merge(run_once(&Run { seed: run.seed.wrapping_add(offset), ..run.clone() }));
+    }
+    results
+}
 
-        results.merge(RunResults {
-            samples: samples.into_iter().map(|value| value.into_iter().collect()).collect(),
-            violations: violations.collect(),
-        });
+fn run_once(run: &Run) -> RunResults {
+    let metric_ids: Vec<&str> = run.lab.metrics.iter().map(|metric| metric.id).collect();
+    let samples = (run.lab.engine.exact_metrics)(run, &metric_ids).into_iter().map(Vec::from_iter);
+    let mut results = RunResults { samples: samples.collect(), ..RunResults::default() };
+
+    let history = (run.lab.engine.history)(run);
+    for verdict in history.verdicts() {
+        if let Some((_, violation)) = &verdict.violation {
+            let message = violation.sentence.clone();
+            let stats = ViolationStats { runs: 1, first_seed: run.seed, message };
+            results.violations.insert(verdict.id, stats);
+        } else if verdict.status_at(history.end()) == InvariantStatus::NotTested {
+            results.untested.insert(verdict.id, 1);
+        }
     }
     results
 }
@@ -78,6 +88,10 @@ impl RunResults {
         self.samples.resize_with(self.samples.len().max(other.samples.len()), Vec::new);
         for (samples, more) in self.samples.iter_mut().zip(other.samples) {
             samples.extend(more);
+        }
+
+        for (id, runs) in other.untested {
+            *self.untested.entry(id).or_default() += runs;
         }
 
         for (id, more) in other.violations {
