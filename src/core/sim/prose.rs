@@ -68,14 +68,27 @@ pub fn concat_digits(digits: impl IntoIterator<Item = u32>) -> Option<i64> {
     })
 }
 
-/// Formats a metric with two decimal places, or none if both would be zero.
+/// Formats a metric with two decimal places, or none if both would be zero. A small one gets more.
 pub fn format_metric(value: f64) -> String {
-    format!("{value:.2}").trim_end_matches(".00").to_owned()
+    let places = decimal_places(value);
+    format!("{value:.places$}").trim_end_matches(".00").to_owned()
+}
+
+/// Returns two, or as many decimal places as it takes to reach a small value's first digit. A value
+/// under one millionth counts as zero.
+pub(crate) fn decimal_places(value: f64) -> usize {
+    const PLACE_VALUES: [f64; 5] = [1e-2, 1e-3, 1e-4, 1e-5, 1e-6];
+    2 + PLACE_VALUES.iter().position(|place| value.abs() >= *place).unwrap_or(0)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_small_metric_is_not_shown_as_zero() {
+        assert_eq!([0.0, 0.004, 0.5, 3.001].map(format_metric), ["0", "0.004", "0.50", "3"]);
+    }
 
     #[test]
     fn letters_continue_after_z() {

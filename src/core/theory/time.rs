@@ -82,12 +82,16 @@ impl Micros {
     }
 }
 
+/// Shows at most three decimal places. Simultaneous events are a microsecond apart, which is noise
+/// in a number of seconds. [`span`] is exact.
 impl fmt::Display for Micros {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if *self == Self::END {
             return f.pad("the end");
         }
-        f.pad(&span(self.signed()))
+
+        let shown = if *self < Self::from_secs(1) { *self } else { self.rounded() };
+        f.pad(&span(shown.signed()))
     }
 }
 
@@ -145,5 +149,6 @@ mod tests {
         );
         assert_eq!(format_signed_duration(50_000), "+50 ms");
         assert_eq!(Micros::from_secs(64).to_string(), "64 s");
+        assert_eq!(Micros(87_000_002).to_string(), "87 s");
     }
 }

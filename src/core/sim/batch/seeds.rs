@@ -8,7 +8,7 @@ use super::results::{BatchResults, Bin, Curve, Marker, Plot, Point, Table};
 use super::sweep::Sweep;
 use crate::link;
 use crate::parameter::Choice;
-use crate::prose::format_metric;
+use crate::prose::{decimal_places, format_metric};
 use crate::run::Run;
 
 /// The maximum number of bins in a histogram.
@@ -222,9 +222,13 @@ impl SeedBatch {
         let Some(mean) = self.sample(variant, metric).map(|sample| sample.mean()) else {
             return placeholder();
         };
-        with_minus_sign(&match mean.interval() {
-            Some((_, high)) => format!("{:.2} ± {:.2}", mean.value, high - mean.value),
-            None => format!("{:.2}", mean.value),
+
+        let value = mean.value;
+        let margin = mean.interval().map(|(_, high)| high - value);
+        let places = decimal_places(value).max(margin.map_or(0, decimal_places));
+        with_minus_sign(&match margin {
+            Some(margin) => format!("{value:.places$} ± {margin:.places$}"),
+            None => format!("{value:.places$}"),
         })
     }
 }

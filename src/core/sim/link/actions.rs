@@ -140,9 +140,14 @@ fn parse_message(text: &str) -> Result<u32, String> {
 
 fn parse_node(node_count: u16, text: &str) -> Result<u16, String> {
     let number = text.strip_prefix('n').and_then(|number| number.parse::<u16>().ok());
-    number
-        .filter(|number| (1..=node_count).contains(number))
-        .ok_or_else(|| format!("unknown node {}; valid nodes are n1 to n{node_count}", quote(text)))
+    number.filter(|number| (1..=node_count).contains(number)).ok_or_else(|| {
+        let valid = match node_count {
+            0 => "this run has no nodes".to_owned(),
+            1 => "the only node is n1".to_owned(),
+            _ => format!("valid nodes are n1 to n{node_count}"),
+        };
+        format!("unknown node {}; {valid}", quote(text))
+    })
 }
 
 fn parse_amount<'a>(

@@ -281,8 +281,10 @@ fn Slider(
         Some(bound) => slider.position(bound).clamp(min_position, max_position),
         None => max_position,
     };
-    let value = move |state: ParameterState| {
-        slider.value(slider.position(state.value).min(upper_position(state)))
+    // A link can set a value between two stops. Only the thumb snaps to one of them.
+    let value = move |state: ParameterState| match state.upper_bound {
+        Some(bound) if state.value > bound => slider.value(upper_position(state)),
+        _ => state.value,
     };
 
     // During a drag, the thumb follows the pointer even if the simulation is behind.
