@@ -377,14 +377,14 @@ fn hold_freezes_in_flight_messages() {
 #[test]
 fn rejects_invalid_faults_with_reason() {
     let cases: [(Fault, &str); 8] = [
-        ((5, "restart", N1, 0), "5 the node is already up"),
-        ((5, "resume", N1, 0), "5 the node is not paused"),
-        ((5, "fire", N1, 9), "5 the node has no such timer"),
+        ((5, "restart", N1, 0), "5 n1 is already up"),
+        ((5, "resume", N1, 0), "5 n1 is not paused"),
+        ((5, "fire", N1, 9), "5 n1 has no such timer"),
         ((5, "drop", ActionTarget::Message(9), 0), "5 that message is not in flight"),
         ((5, "reorder", M1, 0), "5 there is no later message on that link"),
         ((5, "release", ActionTarget::World, 0), "5 no events are on hold"),
         ((5, "crash", ActionTarget::Node(9), 0), ""),
-        ((5, "nonsense", N1, 0), "5 the action has no effect"),
+        ((5, "nonsense", N1, 0), "5 n1 does nothing, so the action has no effect"),
     ];
     for (fault, expected) in cases {
         match expected {
@@ -393,7 +393,7 @@ fn rejects_invalid_faults_with_reason() {
         }
     }
     let paused = [(1, "pause", N1, 0), (5, "fire", N1, 1)];
-    check(&[], &paused, &["5 the node is not running"]);
+    check(&[], &paused, &["5 n1 is not running"]);
 }
 
 #[test]

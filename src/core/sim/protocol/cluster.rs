@@ -138,6 +138,9 @@ impl<P: Protocol> Cluster<P> {
     }
 
     /// Returns the most recent event, for use in invariant checks.
+    ///
+    /// A check that reads it must not also read [`Self::in_flight`]. The model checker tries an
+    /// event with every state of the nodes, but not with every set of messages.
     pub fn last_event(&self) -> Option<&Event<P>> {
         self.last.as_ref()
     }
@@ -448,9 +451,9 @@ impl<P: Protocol> Cluster<P> {
         match self.member(node)?.status {
             Status::Up => {}
             Status::Paused => {
-                return Some(rejected(node, "the node is paused, so nothing happens"));
+                return Some(rejected(node, "is paused, so nothing happens"));
             }
-            Status::Crashed => return Some(rejected(node, "the node is down, so nothing happens")),
+            Status::Crashed => return Some(rejected(node, "is down, so nothing happens")),
         }
 
         let sent_before = self.messages_sent;
@@ -462,7 +465,11 @@ impl<P: Protocol> Cluster<P> {
         // A handler that sent a message had an effect, even if it left no note.
         let event = self.last.take()?;
         let had_effect = event.note.is_some() || self.messages_sent > sent_before;
-        Some(if had_effect { event } else { rejected(node, "the action has no effect") })
+        Some(if had_effect {
+            event
+        } else {
+            rejected(node, "does nothing, so the action has no effect")
+        })
     }
 
     /// Starts a node and returns its handler's note.
@@ -545,6 +552,7 @@ impl<P: Protocol> World for Cluster<P> {
     fn can_apply(&self, action: &Action) -> bool {
         match (action.kind, action.on) {
             ("partition", ActionTarget::Nodes(side)) => self.network.is_connected_across(side),
+            ("partition-out", ActionTarget::Nodes(side)) => self.network.can_send_out(side),
             ("rejoin", ActionTarget::Nodes(side)) => self.network.is_partitioned(side),
             ("cut", ActionTarget::Link(from, to)) => self.network.can_reach(from, to),
             ("mend", ActionTarget::Link(a, b)) => {

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use serde::{Serialize, Serializer};
 
 use super::{Envelope, NodeId, Protocol};
+use crate::prose::join_names;
 use hb_theory::time::{Micros, format_signed_duration, span};
 
 /// The node of an event that doesn't belong to a single node. IDs start at 1.
@@ -135,7 +136,8 @@ pub enum DropReason {
     Down,
 }
 
-/// Creates an event that explains why an action had no effect.
+/// Creates an event that explains why an action had no effect. If it has a node, `reason` follows
+/// that node's name.
 pub(super) fn rejected<P: Protocol>(node: NodeId, reason: &'static str) -> Event<P> {
     Event { node, kind: EventKind::Rejected(reason), note: None }
 }
@@ -157,6 +159,9 @@ impl<P: Protocol> Event<P> {
                 format!("{} {}", protocol.name(self.node), protocol.describe(note))
             }
             (None, Some(cause)) => cause,
+            (None, None) if matches!(self.kind, EventKind::Timer(_)) => {
+                format!("{} finishes an internal step", protocol.name(self.node))
+            }
             (None, None) => format!("{} performs the requested action", protocol.name(self.node)),
         }
     }
@@ -233,7 +238,8 @@ impl<P: Protocol> Event<P> {
             EventKind::Healed => "the network is fully healed".to_owned(),
             EventKind::Held => "events are on hold until you trigger them".to_owned(),
             EventKind::Released => "held events are released".to_owned(),
-            EventKind::Rejected(reason) => (*reason).to_owned(),
+            EventKind::Rejected(reason) if self.node == NO_NODE => (*reason).to_owned(),
+            EventKind::Rejected(reason) => format!("{me} {reason}"),
         })
     }
 }
@@ -248,10 +254,10 @@ fn describe_loss(reason: DropReason, recipient: &str) -> String {
     }
 }
 
-/// Formats a bitmask of nodes as a list: `n1, n3`.
+/// Formats a bitmask of nodes as a list: “Ana and Replica C”.
 fn format_nodes(side: u64, name: impl Fn(NodeId) -> String) -> String {
     let nodes = (1..=64).filter(|node| side >> (node - 1) & 1 == 1);
-    nodes.map(name).collect::<Vec<_>>().join(", ")
+    join_names(&Vec::from_iter(nodes.map(name)))
 }
 
 fn healed_suffix(is_healed: bool) -> &'static str {

@@ -62,26 +62,26 @@ impl<P: Protocol> Cluster<P> {
         let status = self.member(node)?.status;
         let event_kind = match (action.kind, status) {
             ("crash" | "crash-keep", Status::Crashed) => {
-                return Some(rejected(node, "the node is already down"));
+                return Some(rejected(node, "is already down"));
             }
             ("crash", _) => self.crash(node, Memory::Lost),
             ("crash-keep", _) => self.crash(node, Memory::Kept),
             ("restart", Status::Crashed) => return self.restart(node),
-            ("restart", _) => return Some(rejected(node, "the node is already up")),
+            ("restart", _) => return Some(rejected(node, "is already up")),
             ("pause", Status::Up) => {
                 self.member_mut(node)?.status = Status::Paused;
                 EventKind::Paused
             }
-            ("pause", _) => return Some(rejected(node, "the node is not running")),
+            ("pause", _) => return Some(rejected(node, "is not running")),
             ("resume", Status::Paused) => self.resume(node)?,
-            ("resume", _) => return Some(rejected(node, "the node is not paused")),
+            ("resume", _) => return Some(rejected(node, "is not paused")),
             ("skew", _) => {
                 let now = self.now();
                 self.member_mut(node)?.clock.jump(now, action.amount);
                 EventKind::Skewed(action.amount)
             }
             ("fire", Status::Up) => return self.force_timer(node, action.amount),
-            ("fire", _) => return Some(rejected(node, "the node is not running")),
+            ("fire", _) => return Some(rejected(node, "is not running")),
             _ => return self.handle_lab_action(action),
         };
         Some(Event { node, kind: event_kind, note: None })
@@ -156,7 +156,7 @@ impl<P: Protocol> Cluster<P> {
         let index = usize::try_from(position).ok().and_then(|position| position.checked_sub(1));
         let timer = index.and_then(|index| self.member(node)?.timers.get(index));
         let Some(timer) = timer.map(|(timer, _)| *timer) else {
-            return Some(rejected(node, "the node has no such timer"));
+            return Some(rejected(node, "has no such timer"));
         };
 
         self.cancel_timer(node, timer);

@@ -34,7 +34,10 @@ pub const DUPLICATES: Parameter =
 
 /// Whether messages can overtake each other.
 pub const REORDER: Parameter = Parameter::switch("reorder", "Reordering", true)
-    .help("When off, each link delivers messages in the order sent, like a TCP connection.")
+    .help(
+        "When off, each link delivers messages in the order sent, like a TCP connection, unless \
+         you inject a fault into one.",
+    )
     .group("Network");
 
 /// The random stream of the first link. The other links' streams follow it.
@@ -240,9 +243,14 @@ impl Network {
     /// Returns whether any link crosses between `side` and the rest, so that a partition would have
     /// an effect.
     pub fn is_connected_across(&self, side: u64) -> bool {
+        self.can_send_out(side) || self.can_send_out(!side)
+    }
+
+    /// Returns whether any node in `side` can reach one outside it.
+    pub(super) fn can_send_out(&self, side: u64) -> bool {
         let nodes = || 1..=cast::<NodeId>(self.nodes);
         let in_side = |node: NodeId| side & bit(node) != 0;
-        let others = |from: NodeId| nodes().filter(move |to| in_side(from) != in_side(*to));
+        let others = |from: NodeId| nodes().filter(move |to| in_side(from) && !in_side(*to));
         nodes().any(|from| others(from).any(|to| self.can_reach(from, to)))
     }
 
@@ -324,6 +332,15 @@ mod tests {
     /// Returns a fully connected network of four nodes.
     fn network() -> Network {
         Network::new(&Config::defaults(&[]), 4, 1)
+    }
+
+    #[test]
+    fn one_way_partition_leaves_only_the_way_in() {
+        let mut network = network();
+        network.partition(0b0011, Direction::Outbound);
+
+        assert!(!network.can_send_out(0b0011));
+        assert!(network.is_connected_across(0b0011));
     }
 
     #[test]
