@@ -12,7 +12,7 @@ fn action_changes_only_what_follows_it() {
         ["", "5050ms:crash:n2"].map(|actions| simulate(&format!("scenario=budget;do={actions}")));
     let count = plain.count_until(Micros::from_secs(5));
     assert_eq!(plain.entries()[..count], crashed.entries()[..count]);
-    assert_eq!(crashed.describe(count).unwrap(), "Inventory 2 crashes");
+    assert_eq!(crashed.describe(count).unwrap(), "Inventory B crashes");
     assert_ne!(plain.entries().last(), crashed.entries().last());
 }
 

@@ -56,7 +56,7 @@ impl Targets {
         self.iter().last().map_or(0, |(number, _)| number)
     }
 
-    /// Names an instance for readers, with a number only if its component has several. A node
+    /// Names an instance for readers, with a letter only if its component has several. A node
     /// that isn't a target has an empty name.
     pub(super) fn name(&self, node: u16) -> String {
         let Some((component, index)) = self.instance(node) else { return String::new() };

@@ -12,7 +12,8 @@ use hb_service_sim::{
 };
 use hb_sim::{Micros, capitalize};
 
-use crate::{Recording, format, recording::update_faults};
+use crate::faults::{impairment, update_faults};
+use crate::{Recording, format};
 
 /// The share of requests that must fail, or be retries, to be worth a note.
 const NOTABLE_SHARE: f64 = 0.02;
@@ -392,18 +393,4 @@ fn condition_note(instances: &[InstanceState]) -> Option<Note> {
     let text =
         if count == total { capitalize(label) } else { format!("{count} of {total} {label}") };
     Some(Note::alarm(text))
-}
-
-/// Returns a word for a fault that leaves an instance running badly.
-pub(crate) const fn impairment(fault: FaultKind) -> Option<&'static str> {
-    Some(match fault {
-        FaultKind::Pause => "paused",
-        FaultKind::Stall => "stalled",
-        FaultKind::Slow(_) | FaultKind::Delay(_) | FaultKind::LateResponses { .. } => "slow",
-        FaultKind::Partition => "cut off",
-        FaultKind::Lag(_) => "lagging",
-        FaultKind::Reorder(_) => "reordering",
-        FaultKind::ErrorRate(_) | FaultKind::LostResponses(_) => "failing",
-        _ => return None,
-    })
 }

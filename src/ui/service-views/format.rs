@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use hb_sim::prose::format_thousands;
+use hb_sim::prose::{format_thousands, machine_letter};
 use hb_sim::{Micros, capitalize};
 
 /// The distances from 0% or 100% at which a percentage needs a decimal place: those that round to
@@ -33,8 +33,17 @@ pub fn duration(duration: Micros) -> String {
     text.replace(".0 ", " ")
 }
 
-/// Names a component, or one of its instances counting from 1: `Server 2`.
+/// Names a component, or one of its instances as a lab does: `Server B`.
 pub fn instance(component: &str, index: Option<usize>) -> String {
+    let name = capitalize(component);
+    match index {
+        Some(index) => format!("{name} {}", machine_letter(index)),
+        None => name,
+    }
+}
+
+/// Like [`instance`], but counts from 1, as a design file does: `Server 2`.
+pub fn numbered_instance(component: &str, index: Option<usize>) -> String {
     let name = capitalize(component);
     match index {
         Some(index) => format!("{name} {}", index + 1),

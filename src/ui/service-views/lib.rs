@@ -9,6 +9,7 @@
 //! # Code map
 //!
 //! - `recording.rs` simulates one design, and `world.rs` steps through the results.
+//! - `faults.rs` reads the faults in effect at one time, and `period.rs` measures part of a run.
 //! - `activity.rs` reads an architecture diagram's state from a recording.
 //! - `scene/` finds where each request is, for a lab's scene.
 //! - `view/` has the diagram, charts, and trace waterfall, which draw recordings and know nothing
@@ -17,9 +18,13 @@
 pub mod actions;
 pub mod activity;
 mod event;
+mod faults;
 pub mod format;
+mod period;
 mod recording;
 pub mod scene;
+#[cfg(test)]
+mod tests;
 #[cfg(feature = "views")]
 pub mod view;
 mod world;
@@ -31,8 +36,9 @@ use hb_sim::{Action, Choices, Config, Explanation, History, Lab, Micros, Propert
 
 use actions::Targets;
 pub use event::Event;
+pub use period::{FailureSource, Period};
 pub use recording::{Recording, Setup};
-pub use world::ServiceWorld;
+pub use world::{ServiceWorld, explain};
 
 /// A lab's settings, and what they mean to the simulator.
 pub trait ServiceLab: Clone + Debug + Send + Sync + 'static {
@@ -59,6 +65,7 @@ pub trait ServiceLab: Clone + Debug + Send + Sync + 'static {
     fn setups(&self) -> Vec<Setup>;
 
     /// Returns the name and instance count of each component that the reader can crash or slow.
+    /// Leave out any that these settings don't use or don't draw.
     fn targets(&self) -> Vec<(&'static str, usize)>;
 
     /// Translates an action that isn't one of [`actions::ALL`] into a fault at `action.at`.
@@ -76,7 +83,7 @@ pub trait ServiceLab: Clone + Debug + Send + Sync + 'static {
         String::new()
     }
 
-    /// Explains the run up to `at`. See [`World::explain`](hb_sim::World::explain).
+    /// Explains the run up to `at`. A scene calls [`explain()`], which also covers a halted run.
     fn explain(history: &History<ServiceWorld<Self>>, at: Micros) -> Explanation {
         Explanation::new(Self::outcome(&history.world_at(at)))
             .violating(hb_sim::World::explained_violations(history, at))

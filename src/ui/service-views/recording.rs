@@ -4,11 +4,13 @@ use std::ops::Range;
 
 use hb_diagram::Diagram;
 use hb_service_sim::{
-    Change, Design, Experiment, Fault, FaultKind, Halt, Node, Report, RequestId, Sampling, Scope,
-    Simulation, Stats, Trace, Workload,
+    Design, Event, Experiment, Fault, Halt, Node, Report, RequestId, Sampling, Scope, Simulation,
+    Stats, Trace, Workload,
 };
 use hb_sim::Micros;
 use hb_sim::prose::format_thousands;
+
+use crate::format;
 
 /// The most simulator events per design. Labs run on the main thread, so this bounds how long any
 /// setting can block the page.
@@ -104,6 +106,27 @@ impl Recording {
         self.report.topology.edge(from, to).map(Scope::Edge)
     }
 
+    /// Returns the instances of the component with this name, if the design has it.
+    pub fn nodes(&self, name: &str) -> impl Iterator<Item = Node> + use<'_> {
+        let topology = &self.report.topology;
+        topology.component(name).into_iter().flat_map(move |component| {
+            let count = topology.components[component.0].instances;
+            (0..count).map(move |instance| Node { component, instance })
+        })
+    }
+
+    /// Names an instance as a lab does: `Server B`, or `Server` if there is only one.
+    pub fn name(&self, node: Node) -> String {
+        let info = &self.report.topology.components[node.component.0];
+        format::instance(&info.name, (info.instances > 1).then_some(node.instance))
+    }
+
+    /// Returns the faults and other state changes at or before `at`, in order.
+    pub fn events_until(&self, at: Micros) -> &[Event] {
+        let events = &self.report.events;
+        &events[..events.partition_point(|event| event.at <= at)]
+    }
+
     /// Returns the number of reporting intervals that have ended by `at`.
     pub fn completed(&self, at: Micros) -> usize {
         self.report.intervals.partition_point(|interval| interval.end <= at)
@@ -115,7 +138,7 @@ impl Recording {
         let last = self.report.intervals[..self.completed(at)].last();
         let window = last.map(|interval| interval.start..interval.end).unwrap_or_default();
 
-        let past = self.report.events.iter().take_while(|event| event.at <= at);
+        let past = self.events_until(at);
         let changed = past.last().map_or(window.end, |event| event.at.max(window.end));
         (window, changed)
     }
@@ -130,49 +153,6 @@ impl Recording {
         let last = self.report.intervals[..self.completed(at)].last();
         let end = last.map_or(Micros::ZERO, |interval| interval.end);
         self.report.summary(scope, end.minus(window)..end)
-    }
-
-    /// Returns the faults in effect on an instance at `at`, oldest first.
-    pub fn active_faults(&self, node: Node, at: Micros) -> Vec<FaultKind> {
-        let mut active: Vec<FaultKind> = Vec::new();
-        let past = self.report.events.iter().take_while(|event| event.at <= at);
-        for event in past.filter(|event| event.node == node) {
-            update_faults(&mut active, event.change);
-        }
-        active
-    }
-
-    /// Returns whether adding this fault would change anything.
-    pub(super) fn is_affected_by(&self, fault: &Fault) -> bool {
-        let component =
-            fault.component.as_deref().and_then(|name| self.report.topology.component(name));
-        let Some((component, instance)) = component.zip(fault.instance) else {
-            return true;
-        };
-        let active = self.active_faults(Node { component, instance }, fault.at);
-
-        match fault.kind {
-            kind if active.contains(&FaultKind::Crash) => kind == FaultKind::Restart,
-            FaultKind::Flush | FaultKind::Split | FaultKind::Move => true,
-            kind if kind.recovery().is_some() => !active.contains(&kind),
-            kind => active.iter().any(|earlier| earlier.recovery() == Some(kind)),
-        }
-    }
-}
-
-/// Applies one of an instance's changes to the faults that are in effect on it.
-pub(crate) fn update_faults(active: &mut Vec<FaultKind>, change: Change) {
-    match change {
-        Change::Fault(kind) => {
-            // A fault replaces any that has the same recovery, and a recovery ends them.
-            let recovery = kind.recovery().unwrap_or(kind);
-            active.retain(|earlier| earlier.recovery() != Some(recovery));
-            if kind.recovery().is_some() {
-                active.push(kind);
-            }
-        }
-        Change::Replaced => active.retain(|&kind| kind != FaultKind::Crash),
-        _ => {}
     }
 }
 

@@ -105,6 +105,17 @@ impl<L> ServiceWorld<L> {
     }
 }
 
+/// Returns the lab's explanation of the run up to `at`, or else why the simulation stopped early.
+pub fn explain<L: ServiceLab>(history: &History<ServiceWorld<L>>, at: Micros) -> Explanation {
+    let recordings = history.start().recordings().iter();
+    let mut halts = recordings.filter_map(|recording| recording.report.halt.as_ref());
+
+    match halts.find(|halt| halt.at <= at) {
+        Some(halt) => Explanation::new(halt.to_string()),
+        None => L::explain(history, at.min(history.end())),
+    }
+}
+
 /// Translates one of the lab's own actions, or a standard one, into a fault.
 fn to_fault(params: &impl ServiceLab, action: &Action) -> Option<Fault> {
     params.custom_fault(action).or_else(|| Targets(params.targets()).fault(action))
@@ -187,12 +198,7 @@ impl<L: ServiceLab> World for ServiceWorld<L> {
     }
 
     fn explain(history: &History<Self>, at: Micros) -> Option<Explanation> {
-        let recordings = history.start().recordings().iter();
-        let mut halts = recordings.filter_map(|recording| recording.report.halt.as_ref());
-        Some(match halts.find(|halt| halt.at <= at) {
-            Some(halt) => Explanation::new(halt.to_string()),
-            None => L::explain(history, at),
-        })
+        Some(explain(history, at))
     }
 
     fn outcome(&self) -> Option<String> {

@@ -6,8 +6,8 @@ use hb_components::dom::task::TaskState;
 use hb_components::draw::shape::html;
 use hb_components::reactive::shared::Shared;
 use hb_service_sim::{Scope, Stats, Trace};
-use hb_service_views::Recording;
 use hb_service_views::view::{ChartSpec, Series, Source, Tone, Unit, chart, waterfall};
+use hb_service_views::{Recording, format};
 use leptos::prelude::*;
 
 use super::Results;
@@ -206,7 +206,9 @@ impl Timeline {
             match (state, traces.as_deref(), self.run.get()) {
                 (TaskState::Running(_), ..) => progress(self.tracer),
                 (TaskState::Failed, ..) => WORKER_FAILED.into_any(),
-                (_, Some([trace]), Some(run)) => waterfall::waterfall(trace, &run.recording),
+                (_, Some([trace]), Some(run)) => {
+                    waterfall::waterfall(trace, &run.recording, format::numbered_instance)
+                }
                 _ => "No request had finished by then. Select a later time.".into_any(),
             }
         };

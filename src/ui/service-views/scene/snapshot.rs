@@ -7,7 +7,7 @@ use hb_service_sim::{
 use hb_sim::{Micros, cast};
 
 use crate::Recording;
-use crate::activity::impairment;
+use crate::faults::impairment;
 
 /// Where an attempt is. Each `f64` is its progress through that stage, from 0 to 1.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -99,7 +99,10 @@ impl<'a> Snapshot<'a> {
         if self.is_traced() {
             instance.queued = instance.waiting().count();
             instance.busy = instance.serving().count();
-        } else if let Some(stats) = self.latest(Scope::Instance(node.component, node.instance)) {
+        } else if let Some(stats) = self.latest(Scope::Instance(node.component, node.instance))
+            // A crash empties the instance, and the statistics can be from before it.
+            && instance.fault() != Some(Fault::Crashed)
+        {
             instance.queued = cast(stats.queued.last);
             instance.busy = cast(stats.busy.last);
         }

@@ -299,7 +299,7 @@ fn picked_trace(source: Source, pick: RwSignal<usize>) -> AnyView {
     });
 
     let draw = move |recording: &Recording| match request.get().and_then(|id| recording.trace(id)) {
-        Some(trace) => waterfall::waterfall(&trace, recording),
+        Some(trace) => waterfall::waterfall(&trace, recording, format::instance),
         None => {
             let text = format!(
                 "No such request has finished by {}. Select a later time on a chart.",

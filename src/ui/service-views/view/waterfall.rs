@@ -10,11 +10,14 @@ use leptos::prelude::*;
 use super::percent_of;
 use crate::{Recording, format};
 
+/// How to name an instance: [`format::instance`] or [`format::numbered_instance`].
+pub type Naming = fn(&str, Option<usize>) -> String;
+
 /// The most spans to draw. Retries at several layers can produce hundreds.
 const MAX_ROWS: usize = 48;
 
 /// Draws a trace from `recording`, with each call below its caller.
-pub fn waterfall(trace: &Trace, recording: &Recording) -> AnyView {
+pub fn waterfall(trace: &Trace, recording: &Recording, naming: Naming) -> AnyView {
     let Some(root) = trace.spans.first() else {
         return ().into_any();
     };
@@ -31,7 +34,7 @@ pub fn waterfall(trace: &Trace, recording: &Recording) -> AnyView {
                 {legend(traces)}
             </div>
             {reason}
-            <ol tabindex="0" aria-label="Spans">{rows(trace, axis, recording)}</ol>
+            <ol tabindex="0" aria-label="Spans">{rows(trace, axis, recording, naming)}</ol>
         </div>
     }
     .into_any()
@@ -56,7 +59,7 @@ pub fn aligned(traces: &[Trace], recording: &Recording) -> Option<Shape> {
 
         let details = format!(", sent {sent}, {}", result(root));
         let heading = html! { <li class="waterfall-request"><b>{name}</b>{details}</li> };
-        Some([heading].into_iter().chain(rows(trace, axis, recording)))
+        Some([heading].into_iter().chain(rows(trace, axis, recording, format::numbered_instance)))
     });
 
     Some(html! {
@@ -89,12 +92,12 @@ fn legend(traces: &[Trace]) -> Shape {
 }
 
 /// Draws a row for each span, up to [`MAX_ROWS`], and counts the rest.
-fn rows(trace: &Trace, axis: Axis, recording: &Recording) -> Vec<Shape> {
+fn rows(trace: &Trace, axis: Axis, recording: &Recording, naming: Naming) -> Vec<Shape> {
     let omitted = (trace.spans.len() > MAX_ROWS)
         .then(|| html! { <li>{format!("{} more spans", trace.spans.len() - MAX_ROWS)}</li> });
     call_order(&trace.spans)
         .into_iter()
-        .map(|(depth, span)| row(span, depth, axis, &recording.report.topology))
+        .map(|(depth, span)| row(span, depth, axis, &recording.report.topology, naming))
         .chain(omitted)
         .collect()
 }
@@ -195,7 +198,7 @@ impl Axis {
 }
 
 /// Draws one span: its callee, its phases, and its result.
-fn row(span: &Span, depth: usize, axis: Axis, topology: &Topology) -> Shape {
+fn row(span: &Span, depth: usize, axis: Axis, topology: &Topology, naming: Naming) -> Shape {
     let phases = phases(span);
     let description = phases.iter().map(|phase| phase.describe()).collect::<Vec<_>>().join(", ");
     let bars = phases.into_iter().map(|phase| axis.bar(phase)).collect_view();
@@ -209,7 +212,7 @@ fn row(span: &Span, depth: usize, axis: Axis, topology: &Topology) -> Shape {
 
     html! {
         <li style={format!("--depth:{depth}")} data-failing={span.failure.and(Some(""))}>
-            <span>{name(span, topology)}</span>
+            <span>{name(span, topology, naming)}</span>
             <div role="img" aria-label={description.clone()} title=description>{bars}</div>
             <span>{result}</span>
         </li>
@@ -217,14 +220,14 @@ fn row(span: &Span, depth: usize, axis: Axis, topology: &Topology) -> Shape {
 }
 
 /// Names a span's callee and, where it matters, the attempt, the endpoint, or the operation.
-fn name(span: &Span, topology: &Topology) -> String {
+fn name(span: &Span, topology: &Topology, naming: Naming) -> String {
     let callee =
         span.node.map(|node| node.component).or(span.edge.map(|edge| topology.edges[edge.0].to));
     let Some(info) = callee.map(|id| &topology.components[id.0]) else {
         return "Request".to_owned();
     };
 
-    let name = format::instance(
+    let name = naming(
         &display_name(&info.name),
         span.node.filter(|_| info.instances > 1).map(|node| node.instance),
     );

@@ -65,7 +65,7 @@ fn splitting_the_hot_key_empties_the_queue() {
     let link = "scenario=pager;heatmap=on";
     let before = draw(&simulate(link), Micros::END, Canvas::Narrow);
     assert_fits(&before, link);
-    assert!(before.description().contains("Stock 5 is overloaded"));
+    assert!(before.description().contains("Stock E is overloaded"));
 
     let scene = final_scene(&format!("{link};split=on"));
     assert!(scene.description().ends_with("None is overloaded."));
