@@ -7,6 +7,7 @@ use hb_sim::{Basis, Lab, ParameterOverride, Reference, Scenario, Symptom, choice
 
 /// The lab that compares load balancing policies on two identical server pools.
 pub static LAB: Lab = Lab {
+    version: 2,
     question: "Requests are spread evenly. Why do some take 15 times as long?",
     parameters: params::PARAMETERS,
     slowdown: 10,
@@ -16,7 +17,7 @@ pub static LAB: Lab = Lab {
         params::SLOW.id(),
         params::REPORTS.id(),
     ],
-    inline_overrides: &[ParameterOverride::new(params::SLOW, "Slowdown of server 4", (1, 10))],
+    inline_overrides: &[ParameterOverride::new(params::SLOW, "Slowdown of Server D", (1, 10))],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
     references: REFERENCES,
@@ -34,7 +35,7 @@ pub static LAB: Lab = Lab {
 /// The lab's scenarios. The first is the default.
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("slow-disk", "Slow server").prompt(
-        "Server 4 is five times slower, but round robin still sends it every fourth request. \
+        "Server D is five times slower, but round robin still sends it every fourth request. \
          Change the left pool’s policy and compare the p99.",
     ),
     // With this seed, one minute comes close to the means of much longer runs.
@@ -59,13 +60,13 @@ const SCENARIOS: &[Scenario] = &[
              last-server=failing",
         )
         .prompt(
-            "Server 10 returns errors immediately, so it almost never has a request in flight. \
+            "Server J returns errors immediately, so it almost never has a request in flight. \
              Compare the number of failures in the two pools.",
         ),
     Scenario::new("cold-server", "Cold server")
         .run("servers=10;work=100ms;rate=60;last-server=cold;length=60s")
         .prompt(
-            "Server 10 joins at 10 s and needs 20 s to warm up, but round robin sends it a full \
+            "Server J joins at 10 s and needs 20 s to warm up, but round robin sends it a full \
              share right away. Watch its queue, then add slow start in Settings.",
         ),
     Scenario::new("shared-queue", "Shared queue")
@@ -77,7 +78,7 @@ const SCENARIOS: &[Scenario] = &[
     Scenario::new("three-servers", "Three servers")
         .run("servers=3;work=150ms;rate=12;length=2s")
         .prompt(
-            "Server 3 is five times slower than the others. Follow one request through each pool, \
+            "Server C is five times slower than the others. Follow one request through each pool, \
              then select a server to crash it or slow it down.",
         ),
 ];

@@ -2,8 +2,14 @@
 //! policies. Every request is followed to its response, even past the end of the run.
 
 mod declaration;
+mod explanation;
+mod invariants;
+mod outcome;
 mod params;
-mod scene;
+mod pool;
+#[cfg(test)]
+mod random_tests;
+pub mod scene;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

@@ -1,9 +1,16 @@
 //! Checks the runs that the load balancing chapter describes.
 
-use super::{LoadBalancer, Metric};
 use hb_service_views::ServiceWorld;
+use hb_sim::InvariantStatus;
+
+use super::outcome::{Finding, Outcome};
+use super::{LoadBalancer, Metric};
 
 hb_test_support::lab_helpers!(ServiceWorld<LoadBalancer>);
+
+fn finding(link: &str) -> Finding {
+    Outcome::at(&simulate(link), parse_run(link).cursor).finding
+}
 
 #[test]
 fn slow_server_matches_the_worked_example() {
@@ -85,4 +92,35 @@ fn shared_queue_never_queues_at_a_server() {
 
     assert_eq!(peak("server"), 0);
     assert!(peak("load balancer") > 0);
+}
+
+#[test]
+fn a_crash_in_a_short_run_is_blamed_and_is_not_contained() {
+    let link = "scenario=slow-disk;do=50001us:crash:n3;at=end";
+    assert_eq!(
+        explanation_of(link).headline,
+        "Over the whole run, the error rate is 25% with round robin and 31% with least \
+         connections. Both policies kept sending requests to Server C after it crashed."
+    );
+    assert_eq!(invariant_status(link, "few-errors"), InvariantStatus::Violated);
+}
+
+#[test]
+fn errors_are_contained_only_if_there_were_some() {
+    let status = |link| invariant_status(link, "few-errors");
+    assert_eq!(status("scenario=slow-disk"), InvariantStatus::NotTested);
+    assert_eq!(status("scenario=fast-errors;eject=on"), InvariantStatus::Holds);
+}
+
+#[test]
+fn a_crash_after_the_last_arrival_only_loses_work() {
+    assert_eq!(finding("do=500ms:crash:n4;at=end"), Finding::LostInCrash { server: 3 });
+}
+
+#[test]
+fn overload_is_not_blamed_on_the_policy_or_the_load_report() {
+    for policies in ["bottom=round-robin", "top=least-connections;reports=50ms"] {
+        let finding = finding(&format!("{policies};slow=1;work=500ms;length=2s;at=end"));
+        assert!(matches!(finding, Finding::Backlog { .. }), "{policies}: {finding:?}");
+    }
 }

@@ -4,12 +4,13 @@ use hb_service_sim::{
     Arrivals, BalancerConfig, BalancerPolicy, Call, Client, Design, Distribution, Fault, FaultKind,
     OutlierEjection, Scope, Service, Stats, Step, Traffic, Warmup, Workload,
 };
-use hb_sim::prose::{capitalize, format_thousands};
-use hb_sim::{Config, Lab, Micros, Property, Violation, cast, violated};
+use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, scene, to_millis};
+use hb_sim::prose::capitalize;
+use hb_sim::{Config, Explanation, History, Lab, Micros, Property, cast};
 
+use super::outcome::Outcome;
 use super::params::{self, Condition, Pattern, Policy};
-use super::{LAB, Metric};
-use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, format, scene, to_millis};
+use super::{LAB, Metric, explanation, invariants};
 
 const CLIENTS: &str = "clients";
 pub(super) const QUEUE: &str = "load balancer";
@@ -20,9 +21,7 @@ const SESSIONS: u32 = 10_000;
 /// With traffic up to this long, the run lasts this much longer, so that the queues drain.
 const DRAIN_TIME: Micros = Micros::from_secs(1);
 /// How long a cold server takes to reach full speed.
-pub(super) const WARMUP: Micros = Micros::from_secs(20);
-/// The most failed requests that count as contained.
-pub(super) const MAX_ERRORS: u32 = 20;
+const WARMUP: Micros = Micros::from_secs(20);
 
 /// The settings of a run, from which both pools are built.
 #[derive(Clone, Debug)]
@@ -135,12 +134,12 @@ impl LoadBalancer {
     }
 
     /// Returns when a cold server joins the pool: a sixth of the way into the run.
-    pub(super) fn cold_start(&self) -> Micros {
+    fn cold_start(&self) -> Micros {
         Micros(self.config.get(params::LENGTH).0 / 6)
     }
 
     /// Returns the index of the server that is slow, failing, or cold.
-    pub(super) fn last_server(&self) -> usize {
+    fn last_server(&self) -> usize {
         self.config.get(params::SERVERS) - 1
     }
 }
@@ -153,27 +152,10 @@ pub(super) fn results(pool: &Recording, at: Micros) -> Stats {
     }
 }
 
-/// Checks that neither pool has failed more than [`MAX_ERRORS`] requests.
-fn errors_are_contained(world: &ServiceWorld<LoadBalancer>) -> Result<(), Violation> {
-    let now = world.now();
-    for pool in world.recordings().iter() {
-        let past = pool.report.series(Scope::Overall).take(pool.completed(now));
-        let failed: u64 = past.map(Stats::failed).sum();
-        if failed > MAX_ERRORS.into() {
-            let policy = pool.setup.label.to_lowercase();
-            return violated(format!("{failed} requests had failed by {now} with {policy}"));
-        }
-    }
-    Ok(())
-}
-
 impl ServiceLab for LoadBalancer {
     type Metric = Metric;
 
-    const INVARIANTS: &'static [Property<ServiceWorld<Self>>] =
-        &[Property::new("few-errors", "Errors are contained")
-            .description("At most 20 requests fail in each pool.")
-            .check(errors_are_contained)];
+    const INVARIANTS: &'static [Property<ServiceWorld<Self>>] = invariants::ALL;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -191,38 +173,8 @@ impl ServiceLab for LoadBalancer {
         vec![(SERVER, self.config.get(params::SERVERS))]
     }
 
-    fn outcome(world: &ServiceWorld<Self>) -> String {
-        let pools = [0, 1].map(|index| &world.recordings()[index]);
-        let [left, right] = pools.map(|pool| pool.setup.label.to_lowercase());
-        let stats = pools.map(|pool| results(pool, world.now()));
-        let stats = stats.each_ref();
-
-        if stats.iter().any(|stats| stats.failed() > 0) {
-            // A pool has no error rate until a request finishes, so it has had no failures.
-            let [left_errors, right_errors] =
-                stats.map(|stats| format::percent(stats.error_rate().unwrap_or_default()));
-            return format!(
-                "{left_errors} of requests fail with {left}, and {right_errors} with {right}."
-            );
-        }
-
-        let p99s = stats.map(|stats| stats.latency.quantile(0.99).map(format::duration));
-        let [Some(left_p99), Some(right_p99)] = p99s else {
-            return format!(
-                "Both pools get the same traffic: one uses {left}, and the other {right}."
-            );
-        };
-
-        let comparison =
-            format!("p99 latency is {left_p99} with {left} and {right_p99} with {right}");
-        match stats.map(|stats| stats.in_flight.last) {
-            [0, 0] => format!("The {comparison}."),
-            [left_in_flight, right_in_flight] => format!(
-                "So far, {comparison}. Still in flight: {} and {}.",
-                format_thousands(left_in_flight),
-                format_thousands(right_in_flight)
-            ),
-        }
+    fn explain(history: &History<ServiceWorld<Self>>, at: Micros) -> Explanation {
+        explanation::explain(&Outcome::at(history, at))
     }
 
     fn metric(world: &ServiceWorld<Self>, metric: Metric) -> Option<f64> {

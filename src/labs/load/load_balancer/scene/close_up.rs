@@ -8,8 +8,9 @@ use hb_service_sim::Scope;
 use hb_service_views::scene::{Attempt, Stage};
 use hb_sim::cast;
 
-use super::pool::{Pool, Server};
 use super::{INLET_SHARE, wire, wording};
+use crate::load_balancer::explanation::name;
+use crate::load_balancer::pool::{Pool, Server};
 
 const MAX_SERVERS: usize = 3;
 /// A slot has room for a request's number if it has two digits.
@@ -26,7 +27,7 @@ const SIDEWAYS_BALANCER: Icon = Icon::Pictogram(
 /// Returns whether a pool is small enough to draw this way.
 pub(super) fn has_room_for(pool: &Pool<'_>) -> bool {
     let requests = || pool.snapshot.recording.report.total(Scope::Overall).started;
-    pool.size <= MAX_SERVERS && pool.shared_queue.is_none() && requests() <= MAX_REQUESTS
+    pool.size() <= MAX_SERVERS && pool.shared_queue.is_none() && requests() <= MAX_REQUESTS
 }
 
 /// Adds the client, the load balancer, and a row for each server.
@@ -51,7 +52,7 @@ pub(super) fn draw(scene: &mut Scene, canvas: Canvas, pool: &Pool<'_>) {
     }
 
     for (index, server) in pool.servers.iter().enumerate() {
-        let row = Row::new(canvas, pool, server, area.row(index, pool.size));
+        let row = Row::new(canvas, pool, server, area.row(index, pool.size()));
         let outlet = Route::horizontal(balancer.right_center(), row.queue.left_center());
         row.server(scene);
         row.queue(scene);
@@ -75,7 +76,7 @@ impl<'a> Row<'a> {
         let length = area.width() - size - canvas.pick(6.0, 12.0);
         let center = area.left_center().offset(length / 2.0, 0.0);
         let queue = Rect::around(center, length, canvas.pick(30.0, 36.0));
-        Self { pool, server, key: format!("server/{}", server.instance.node.instance), icon, queue }
+        Self { pool, server, key: format!("server/{}", server.index()), icon, queue }
     }
 
     fn server(&self, scene: &mut Scene) {
@@ -83,7 +84,7 @@ impl<'a> Row<'a> {
         let tone = if server.trouble.is_some() { Tone::Red } else { Tone::Blue };
         scene.add(key, Actor::new(Icon::Server, *icon, tone).fault(server.instance.fault()));
 
-        let name = wording::name(server);
+        let name = name(server.index());
         let label = match server.trouble.map(wording::trouble) {
             Some(word) => {
                 let corner = Point::new(icon.right + 2.0, icon.bottom + 11.0);
@@ -93,7 +94,7 @@ impl<'a> Row<'a> {
         };
         scene.add(format!("{key}/name"), label);
 
-        let node = cast(server.instance.node.instance + 1);
+        let node = cast(server.index() + 1);
         let target = Target { node, action: format!("Select {name}"), bounds: icon.expanded(3.0) };
         scene.add(format!("{key}/target"), target);
     }

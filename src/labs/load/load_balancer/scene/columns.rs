@@ -6,10 +6,12 @@ use hb_diagram::scene::{
 use hb_service_views::format;
 use hb_service_views::scene::{Instance, Stage, Station, Stream};
 use hb_sim::cast;
+use hb_sim::prose::machine_letter;
 
 use super::layout::Layout;
-use super::pool::{Pool, Server};
 use super::{BALANCER, INLET_SHARE, wire, wording};
+use crate::load_balancer::explanation::name;
+use crate::load_balancer::pool::{MAX_SHOWN, Pool, Server};
 
 /// Adds a column for each pool.
 pub(super) fn draw(scene: &mut Scene, canvas: Canvas, pools: &[Pool<'_>]) {
@@ -24,12 +26,27 @@ pub(super) fn draw(scene: &mut Scene, canvas: Canvas, pools: &[Pool<'_>]) {
         let mut painter = Painter { scene, layout, pool };
         painter.heading(pools);
         painter.balancer();
-        painter.servers();
-        painter.names();
+
+        let servers = place_servers(&painter.layout, pool);
+        painter.servers(&servers);
+        painter.troubles(&servers);
+        painter.names(&servers);
         if pool.is_crowded() {
             painter.size();
         }
     }
+}
+
+/// Returns the servers to draw, with their places. A large pool shows those with trouble, and then
+/// its last ones.
+fn place_servers<'a>(layout: &Layout, pool: &'a Pool<'_>) -> Vec<(&'a Server, Station)> {
+    let mut shown = Vec::from_iter(pool.servers.iter().rev());
+    shown.sort_by_key(|server| server.trouble.is_none());
+    shown.truncate(MAX_SHOWN);
+    shown.sort_by_key(|server| server.index());
+
+    let columns = shown.into_iter().enumerate();
+    columns.map(|(column, server)| (server, layout.station(column, server.index()))).collect()
 }
 
 /// Adds one pool to a scene.
@@ -102,14 +119,13 @@ impl Painter<'_> {
         }
     }
 
-    fn servers(&mut self) {
+    fn servers(&mut self, servers: &[(&Server, Station)]) {
         // The longest queues go first, to get the room for their overflow counts.
-        let mut servers: Vec<_> = self.pool.servers.iter().enumerate().collect();
-        servers.sort_by_key(|(_, server)| std::cmp::Reverse(server.instance.queued));
+        let mut by_queue = Vec::from_iter(servers);
+        by_queue.sort_by_key(|(server, _)| std::cmp::Reverse(server.instance.queued));
         let latest_pick = self.pool.latest_pick().filter(|_| !self.pool.is_crowded());
 
-        for (index, server) in servers {
-            let station = self.layout.station(index);
+        for (server, station) in by_queue {
             let instance = &server.instance;
             if self.pool.shared_queue.is_some() {
                 let head = self.layout.shared_queue().queue.bottom_center();
@@ -118,17 +134,15 @@ impl Painter<'_> {
                 station.draw_server(self.scene, instance);
             } else {
                 station.draw(self.scene, instance, self.pool.is_backed_up(instance));
-                self.wire(server, &station, latest_pick == Some(instance.node));
-                self.arrivals(instance, &station);
-                self.past_queue(server, &station);
+                self.wire(server, station, latest_pick == Some(instance.node));
+                self.arrivals(instance, station);
+                self.past_queue(server, station);
             }
         }
 
         // Targets keep one order, so that the keyboard's focus does too.
-        for (index, server) in self.pool.servers.iter().enumerate() {
-            let station = self.layout.station(index);
-            let node = cast(server.instance.node.instance + 1);
-            let target = station.target(node, &wording::name(server));
+        for (server, station) in servers {
+            let target = station.target(cast(server.index() + 1), &name(server.index()));
             self.scene.add(format!("{}/target", station.key), target);
         }
     }
@@ -171,28 +185,55 @@ impl Painter<'_> {
         }
     }
 
-    /// Names each server if there is room, and otherwise only those with trouble.
-    fn names(&mut self) {
+    /// Says what is wrong under each server, or in one line if those labels would collide.
+    fn troubles(&mut self, servers: &[(&Server, Station)]) {
         let area = self.layout.area;
+        let has_several = servers.iter().filter(|(server, _)| server.trouble.is_some()).count() > 1;
+        if has_several && !self.layout.has_room_for_names() {
+            let anchor = self.layout.caption(area.center().x);
+            let labels =
+                wording::troubles(self.pool).map(|text| Label::new(text, anchor, Tone::Red));
+            let fitting = labels.into_iter().filter(|label| label.bounds().width() <= area.width());
+            self.scene.add_first_that_fits(self.key("troubles"), fitting);
+            return;
+        }
+
+        let max_width = if has_several { self.layout.column_width() } else { area.width() / 2.0 };
+        for (server, station) in servers {
+            let Some(word) = server.trouble.map(wording::trouble) else { continue };
+            let anchor = self.layout.caption(station.server.center().x);
+            let texts = [
+                format!("{}: {word}", name(server.index())),
+                format!("{}: {word}", machine_letter(server.index())),
+                word.to_owned(),
+            ];
+
+            let labels = texts.into_iter().filter_map(|text| {
+                let bounds = Label::new(&text, anchor, Tone::Red).bounds();
+                let shift =
+                    (area.left - bounds.left).max(0.0) - (bounds.right - area.right).max(0.0);
+                (bounds.width() <= max_width)
+                    .then(|| Label::new(text, anchor.offset(shift, 0.0), Tone::Red))
+            });
+            self.scene.add_first_that_fits(format!("{}/name", station.key), labels);
+        }
+    }
+
+    /// Names the healthy servers of a small pool, and counts each one's requests if there is room.
+    fn names(&mut self, servers: &[(&Server, Station)]) {
         let has_room = self.layout.has_room_for_names();
         let is_wide = self.layout.canvas == Canvas::Wide;
+        let has_letters =
+            !self.pool.is_crowded() && self.scene.text_of(&self.key("troubles")).is_none();
 
-        for (index, server) in self.pool.servers.iter().enumerate().rev() {
-            let station = self.layout.station(index);
+        for (server, station) in servers {
             let anchor = self.layout.caption(station.server.center().x);
-            let name = wording::name(server);
-            let key = format!("{}/name", station.key);
-
-            if let Some(word) = server.trouble.map(wording::trouble) {
-                let in_full = (has_room || is_wide).then(|| format!("{name}: {word}"));
-                let labels = in_full.into_iter().chain([word.to_owned()]).map(|text| {
-                    let label = |anchor| Label::new(&text, anchor, Tone::Red);
-                    let overhang = (label(anchor).bounds().right - area.right).max(0.0);
-                    label(anchor.offset(-overhang, 0.0))
-                });
-                self.scene.add_first_that_fits(key, labels);
-            } else if has_room {
-                self.scene.add_first_that_fits(key, [Label::new(name, anchor, Tone::Ink)]);
+            if server.trouble.is_none() {
+                let in_full = has_room.then(|| name(server.index()));
+                let letter = has_letters.then(|| machine_letter(server.index()));
+                let texts = in_full.into_iter().chain(letter);
+                let labels = texts.map(|text| Label::new(text, anchor, Tone::Ink));
+                self.scene.add_first_that_fits(format!("{}/name", station.key), labels);
             }
 
             if has_room && is_wide {
@@ -205,14 +246,17 @@ impl Painter<'_> {
 
     /// Counts the servers of a large pool.
     fn size(&mut self) {
-        let text = match self.pool.servers.len() {
-            shown if shown < self.pool.size => format!("{shown} of {} servers", self.pool.size),
-            shown => format!("{shown} servers"),
+        let text = match self.pool.size() {
+            size if size > MAX_SHOWN => format!("{MAX_SHOWN} of {size} servers"),
+            size => format!("{size} servers"),
         };
 
         let area = self.layout.area;
         let label = |x, align| Label::note(&text, self.layout.caption(x)).align(align);
-        let places = [label(area.center().x, Align::Middle), label(area.left, Align::Start)];
+        let below = self.layout.caption(area.center().x).offset(0.0, 17.0);
+        let second_line = self.layout.canvas.pick(None, Some(Label::note(&text, below)));
+        let first_line = [label(area.center().x, Align::Middle), label(area.left, Align::Start)];
+        let places = first_line.into_iter().chain(second_line);
         self.scene.add_first_that_fits(self.key("size"), places);
     }
 }

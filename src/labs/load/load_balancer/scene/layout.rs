@@ -3,7 +3,7 @@
 use hb_diagram::scene::{Canvas, Point, Rect, Route};
 use hb_service_views::scene::Station;
 
-use super::pool::Pool;
+use crate::load_balancer::pool::{MAX_SHOWN, Pool};
 
 /// The places of one pool's parts.
 pub(super) struct Layout {
@@ -26,7 +26,7 @@ impl Layout {
             canvas,
             key: if index == 0 { "left" } else { "right" },
             area: Rect::new(left, 1.0, width, canvas.pick(254.0, 374.0)),
-            servers: pool.servers.len(),
+            servers: pool.size().min(MAX_SHOWN),
             is_crowded: pool.is_crowded(),
         }
     }
@@ -73,9 +73,9 @@ impl Layout {
         if self.is_crowded { self.canvas.pick(3.5, 5.0) } else { self.canvas.pick(5.5, 7.5) }
     }
 
-    /// Returns the place of the server in this column, counting from 0.
-    pub fn station(&self, index: usize) -> Station {
-        let column = self.area.expanded(-3.0).column(index, self.servers);
+    /// Returns the place of the server with this index, in a column that counts from 0.
+    pub fn station(&self, column: usize, index: usize) -> Station {
+        let column = self.area.expanded(-3.0).column(column, self.servers);
         let size = (0.8 * column.width()).min(self.canvas.pick(30.0, 50.0));
         let (thickness, abreast) = if self.is_crowded {
             (size.min(self.canvas.pick(15.0, 23.0)), self.canvas.pick(2, 3))
@@ -103,6 +103,11 @@ impl Layout {
         let tail = self.balancer().below(self.canvas.pick(24.0, 26.0));
         let queue = Rect::new(tail.x - thickness / 2.0, tail.y, thickness, 3.0 * thickness);
         Station { key: format!("{}/shared", self.key), server: self.balancer(), queue, abreast: 2 }
+    }
+
+    /// Returns the width of one server's column.
+    pub fn column_width(&self) -> f64 {
+        self.area.expanded(-3.0).width() / self.servers as f64
     }
 
     /// Returns whether each server has room for a name.

@@ -3,7 +3,6 @@
 mod close_up;
 mod columns;
 mod layout;
-mod pool;
 #[cfg(test)]
 mod tests;
 mod wording;
@@ -12,8 +11,9 @@ use hb_diagram::scene::{Callout, Canvas, Icon, Link, Point, Route, Scene, Stat, 
 use hb_service_views::{ServiceWorld, format};
 use hb_sim::{History, Micros};
 
-use self::pool::{Pool, Server, Trouble};
 use super::LoadBalancer;
+use super::explanation::name;
+use super::pool::{Pool, Server, Trouble};
 
 /// One line that forks into three arrows.
 const BALANCER: Icon = Icon::Pictogram(
@@ -25,15 +25,16 @@ const INLET_SHARE: f64 = 0.5;
 
 /// Draws the pools at `at`.
 pub fn draw(history: &History<ServiceWorld<LoadBalancer>>, at: Micros, canvas: Canvas) -> Scene {
-    let pools = Pool::read_all(history.last(), at.min(history.end()));
-    let mut scene = Scene::new(canvas, wording::description(&pools));
+    let pools = Pool::read_all(history, at);
+    let explanation = hb_service_views::explain(history, at);
+    let mut scene = Scene::new(canvas, wording::description(&explanation, &pools));
 
     match pools.as_slice() {
         [pool] if close_up::has_room_for(pool) => close_up::draw(&mut scene, canvas, pool),
         pools => columns::draw(&mut scene, canvas, pools),
     }
 
-    if let Some(text) = wording::explanation(&pools) {
+    if let Some(text) = explanation.callout {
         let center = Point::new(canvas.bounds().center().x, canvas.pick(268.0, 392.0));
         scene.add("callout", Callout::new(&text, center, canvas.bounds().width()));
     }
@@ -42,7 +43,7 @@ pub fn draw(history: &History<ServiceWorld<LoadBalancer>>, at: Micros, canvas: C
 
 /// Returns the last server's share and the average latency of one pool, or the p99 latency of two.
 pub fn stats(history: &History<ServiceWorld<LoadBalancer>>, at: Micros) -> Vec<Stat> {
-    let pools = Pool::read_all(history.last(), at.min(history.end()));
+    let pools = Pool::read_all(history, at);
     let Some(first) = pools.first() else { return Vec::new() };
     let requests = format::number(first.results.started as f64);
 
@@ -56,13 +57,15 @@ pub fn stats(history: &History<ServiceWorld<LoadBalancer>>, at: Micros) -> Vec<S
     }
 
     let share = first.servers.last().map(|server| {
-        let label = format!("Requests sent to {}", wording::name(server).to_lowercase());
+        let label = format!("Requests sent to {}", name(server.index()));
         let received = format::number(server.received as f64);
         Stat::new(label, format!("{received} of {requests}"), Tone::Ink)
     });
     let mean = wording::latency(first.results.latency.mean());
     let tone = if first.is_doing_badly(&pools) { Tone::Red } else { Tone::Ink };
-    share.into_iter().chain([Stat::new("Average response time", mean, tone)]).collect()
+    let is_ahead = first.is_finished() && !first.has_drained();
+    let label = if is_ahead { "Average once all finish" } else { "Average response time" };
+    share.into_iter().chain([Stat::new(label, mean, tone)]).collect()
 }
 
 /// Creates the wire to a server's queue, as an arrow if the load balancer is picking that server.

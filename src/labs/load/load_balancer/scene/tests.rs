@@ -85,6 +85,25 @@ fn a_smaller_herd_is_not_a_success() {
 #[test]
 fn a_failing_server_is_labeled_until_it_is_ejected() {
     let name = |link| scene_of(link).text_of("right/server/9/name").unwrap();
-    assert_eq!(name("scenario=fast-errors;length=2s"), "Server 10: failing");
-    assert_eq!(name("scenario=fast-errors;length=2s;eject=on"), "Server 10: ejected");
+    assert_eq!(name("scenario=fast-errors;length=2s"), "Server J: failing");
+    assert_eq!(name("scenario=fast-errors;length=2s;eject=on"), "Server J: ejected");
+}
+
+#[test]
+fn one_balancer_of_several_does_not_eject_a_server_for_the_others() {
+    let scene = scene_of("scenario=fast-errors;length=20s;eject=on;balancers=50;at=end");
+    assert_eq!(scene.text_of("left/server/9/name").unwrap(), "Server J: failing");
+}
+
+#[test]
+fn any_server_is_cold_after_a_restart() {
+    let scene = scene_of("last-server=cold;do=100ms:crash:n1,200ms:restart:n1;at=300ms");
+    assert!(scene.description().contains("Server A is cold."));
+}
+
+#[test]
+fn a_large_pool_shows_the_servers_that_have_faults() {
+    let scene = scene_of("servers=20;do=100ms:crash:n1;at=end");
+    assert!(scene.text_of("left/server/0").is_some());
+    assert_eq!(scene.text_of("left/troubles").unwrap(), "A: crashed, T: slow");
 }

@@ -1,16 +1,16 @@
-//! What is true of one pool at one time.
+//! What the simulator has recorded about one pool by one time. The outcome and the scene share it.
 
-use hb_service_sim::{Change, Node, Scope, Stats};
+use hb_service_sim::{Change, Event, FaultKind, Node, Scope, Stats};
 use hb_service_views::scene::{Instance, Snapshot};
-use hb_service_views::{Recording, ServiceWorld};
-use hb_sim::{Micros, cast};
+use hb_service_views::{Period, Recording, ServiceWorld};
+use hb_sim::{History, Micros, cast};
 
-use crate::load_balancer::LoadBalancer;
-use crate::load_balancer::params::{self, Condition, Policy};
-use crate::load_balancer::world::{MAX_ERRORS, QUEUE, SERVER, WARMUP, results};
+use super::invariants::has_many_errors;
+use super::params::{self, Policy};
+use super::world::{LoadBalancer, QUEUE, SERVER, results};
 
-/// A larger pool shows only its last servers, which include the faulty one.
-const MAX_SERVERS: usize = 10;
+/// The most servers of one pool that the scene draws.
+pub(super) const MAX_SHOWN: usize = 10;
 /// A pool with more servers than this has no room for a line of large dots at each.
 const MAX_ROOMY_SERVERS: usize = 5;
 /// The period over which a server's share of the requests is measured.
@@ -26,17 +26,21 @@ const FAVORITE_RATIO: f64 = 2.5;
 /// A pool is clearly worse than the other if its latency or its failures are this much higher.
 const CLEAR_RATIO: f64 = 1.25;
 
-/// Why a server is not like the others.
+/// Why a server is not like the others. If several apply, the first decides what it does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Trouble {
     /// It's cold, and hasn't joined the pool yet.
     Starting,
-    /// It has joined, and isn't at full speed yet.
-    Warming,
-    /// The load balancer has stopped sending it requests.
+    /// Every load balancer has stopped sending it requests.
     Ejected,
-    /// It has a fault, which this word describes.
-    Fault(&'static str),
+    /// It refuses requests.
+    Crashed,
+    /// It returns errors.
+    Failing,
+    /// It has been slowed down.
+    Slow,
+    /// It has started recently, and isn't at full speed yet.
+    Warming,
 }
 
 /// One of a pool's servers.
@@ -49,7 +53,7 @@ pub(super) struct Server {
     pub recent_share: f64,
     /// The longest that its queue has been.
     pub longest_queue: usize,
-    /// Whether any of its recent requests failed.
+    /// Whether it is still getting requests, and failing them.
     pub is_failing: bool,
 }
 
@@ -57,14 +61,16 @@ pub(super) struct Server {
 pub(super) struct Pool<'a> {
     pub policy: Policy,
     pub snapshot: Snapshot<'a>,
-    /// The servers that are drawn.
+    /// Every server, by index.
     pub servers: Vec<Server>,
-    /// The number of servers, including any that aren't drawn.
-    pub size: usize,
     /// The load balancer, if the requests wait there.
     pub shared_queue: Option<Instance>,
     /// The age of the load report that the policy goes by, unless it has live counts or needs none.
     pub report_age: Option<Micros>,
+    /// The time between load reports, which is zero with live counts.
+    pub report_interval: Micros,
+    /// Whether one load balancer counts every request as it starts and ends.
+    pub has_exact_counts: bool,
     /// Whether it compares more than two servers by an old report, so that many requests pick the
     /// same one.
     pub can_herd: bool,
@@ -74,8 +80,11 @@ pub(super) struct Pool<'a> {
 
 impl<'a> Pool<'a> {
     /// Reads both pools, or only one if they have the same policy and so are identical.
-    pub fn read_all(world: &'a ServiceWorld<LoadBalancer>, at: Micros) -> Vec<Self> {
+    pub fn read_all(history: &'a History<ServiceWorld<LoadBalancer>>, at: Micros) -> Vec<Self> {
+        let at = at.min(history.end());
+        let world = history.start();
         let lab = &world.params;
+
         let mut policies = lab.policies().to_vec();
         policies.dedup();
         let pools = policies.into_iter().zip(world.recordings().iter());
@@ -85,29 +94,45 @@ impl<'a> Pool<'a> {
     fn read(lab: &LoadBalancer, policy: Policy, recording: &'a Recording, at: Micros) -> Self {
         // This many requests are on their way at any time. A small pool has one on each leg.
         let size = lab.config.get(params::SERVERS);
-        let traveling = if size > MAX_ROOMY_SERVERS { size.min(MAX_SERVERS) as u64 } else { 2 };
+        let traveling = if size > MAX_ROOMY_SERVERS { size.min(MAX_SHOWN) as u64 } else { 2 };
         let lead = Micros(traveling * 1_000_000 / u64::from(lab.config.get(params::RATE).max(1)));
         let snapshot = Snapshot::new(recording, at, lead);
 
-        let node = |name, instance| {
-            Some(Node { component: recording.report.topology.component(name)?, instance })
-        };
-
-        let shown =
-            (size.saturating_sub(MAX_SERVERS)..size).filter_map(|index| node(SERVER, index));
-        let servers = shown.map(|node| Server::read(lab, &snapshot, node)).collect();
-        let shared_queue = node(QUEUE, 0).map(|node| snapshot.instance(node));
+        let balancers =
+            if policy == Policy::SharedQueue { 1 } else { lab.config.get(params::BALANCERS) };
+        let servers =
+            recording.nodes(SERVER).map(|node| Server::read(&snapshot, node, balancers)).collect();
+        let shared_queue = recording.nodes(QUEUE).next().map(|node| snapshot.instance(node));
 
         // A report that is due right now hasn't routed any request yet.
         let uses_load = matches!(policy, Policy::LeastConnections | Policy::PowerOfChoices);
-        let since_report = at.0.saturating_sub(1).checked_rem(lab.config.get(params::REPORTS).0);
+        let report_interval = lab.config.get(params::REPORTS);
+        let since_report = at.0.saturating_sub(1).checked_rem(report_interval.0);
         let report_age = since_report.filter(|_| uses_load).map(|age| Micros(age + 1));
 
         let samples_few = policy == Policy::PowerOfChoices && lab.config.get(params::CHOICES) <= 2;
-        let can_herd = report_age.is_some() && !samples_few;
+        Self {
+            policy,
+            snapshot,
+            servers,
+            shared_queue,
+            report_age,
+            report_interval,
+            has_exact_counts: balancers == 1 && report_age.is_none(),
+            can_herd: report_age.is_some() && !samples_few,
+            results: results(recording, at),
+        }
+    }
 
-        let results = results(recording, at);
-        Self { policy, snapshot, servers, size, shared_queue, report_age, can_herd, results }
+    /// Returns the number of servers.
+    pub const fn size(&self) -> usize {
+        self.servers.len()
+    }
+
+    /// Returns the number of requests that are waiting or being served.
+    pub fn in_flight(&self) -> usize {
+        let held = self.servers.iter().map(|server| server.instance.queued + server.instance.busy);
+        held.chain(self.shared_queue.as_ref().map(|queue| queue.queued)).sum()
     }
 
     /// Returns the name of its policy.
@@ -117,7 +142,7 @@ impl<'a> Pool<'a> {
 
     /// Returns whether its queues are drawn as crowds of small dots.
     pub const fn is_crowded(&self) -> bool {
-        self.size > MAX_ROOMY_SERVERS
+        self.size() > MAX_ROOMY_SERVERS
     }
 
     /// Returns whether a queue is too long to be chance.
@@ -146,12 +171,7 @@ impl<'a> Pool<'a> {
 
     /// Returns whether a server has lately had far more than its fair share of the requests.
     pub fn is_favorite(&self, server: &Server) -> bool {
-        server.recent_share > FAVORITE_RATIO / self.size.min(MAX_SERVERS) as f64
-    }
-
-    /// Returns whether a server has had over 1.5 times its fair share of all the requests.
-    pub fn is_overused(&self, server: &Server) -> bool {
-        2 * server.received * self.size as u64 > 3 * self.results.started
+        server.recent_share > FAVORITE_RATIO / self.size().min(MAX_SHOWN) as f64
     }
 
     /// Returns the server that the next request to arrive is headed for. If none is on its way,
@@ -168,10 +188,14 @@ impl<'a> Pool<'a> {
         next.or(last)?.node
     }
 
+    /// Returns whether the run is over. If so, [`Self::results`] includes any requests in flight.
+    pub fn is_finished(&self) -> bool {
+        self.snapshot.at >= self.snapshot.recording.setup.workload.duration
+    }
+
     /// Returns whether the run is over and every request has been answered.
     pub fn has_drained(&self) -> bool {
-        self.snapshot.at >= self.snapshot.recording.setup.workload.duration
-            && self.servers.iter().all(|server| server.instance.busy == 0)
+        self.is_finished() && self.in_flight() == 0
     }
 
     /// Returns the share of its requests that failed, if any did.
@@ -179,13 +203,13 @@ impl<'a> Pool<'a> {
         self.results.error_rate().filter(|&rate| rate > 0.0)
     }
 
-    /// Returns whether least connections is avoiding a troubled server because it's still busy.
+    /// Returns whether least connections is avoiding a slow server because it's still busy.
     pub fn is_skipping(&self, server: &Server) -> bool {
         let instance = &server.instance;
-        let sees_load = self.policy == Policy::LeastConnections && self.report_age.is_none();
+        let sees_load = self.policy == Policy::LeastConnections && self.has_exact_counts;
         let has_one_request = instance.busy == 1 && instance.queued == 0;
         sees_load
-            && server.trouble.is_some()
+            && server.is_slow()
             && has_one_request
             && self.latest_pick().is_some_and(|node| node != instance.node)
     }
@@ -194,7 +218,7 @@ impl<'a> Pool<'a> {
     /// by its queues.
     pub fn is_doing_badly(&self, pools: &[Self]) -> bool {
         let has_backlog = self.servers.iter().any(|server| self.is_backed_up(&server.instance));
-        self.results.failed() > MAX_ERRORS.into()
+        has_many_errors(&self.results)
             || pools.iter().any(|other| self.is_worse_than(other))
             || (pools.len() == 1 && has_backlog)
     }
@@ -211,48 +235,80 @@ impl<'a> Pool<'a> {
 }
 
 impl Server {
-    fn read(lab: &LoadBalancer, snapshot: &Snapshot<'_>, node: Node) -> Self {
-        let Snapshot { recording, at, .. } = *snapshot;
-        let report = &recording.report;
-        let completed = recording.completed(at);
-        let older = recording.completed(at.minus(RECENT));
-        let past = |scope| report.series(scope).take(completed);
-
-        let own = past(Scope::Instance(node.component, node.instance));
-        let recent = own.clone().skip(older);
-        let recent_total: u64 = past(Scope::Overall).skip(older).map(|stats| stats.started).sum();
-        let recent_own: u64 = recent.clone().map(|stats| stats.started).sum();
+    fn read(snapshot: &Snapshot<'_>, node: Node, balancers: usize) -> Self {
+        let so_far = Period::so_far(snapshot.recording, snapshot.at);
+        let recent = Period::recent(snapshot.recording, snapshot.at, RECENT);
+        let scope = Scope::Instance(node.component, node.instance);
+        let peaks = so_far.series(scope).map(|stats| stats.queued.peak);
 
         let instance = snapshot.instance(node);
+        let trouble = trouble(snapshot, &instance, balancers);
+        let is_broken = matches!(trouble, Some(Trouble::Crashed | Trouble::Failing));
         Self {
-            trouble: trouble(lab, snapshot, &instance),
             instance,
-            received: own.clone().map(|stats| stats.started).sum(),
-            recent_share: recent_own as f64 / recent_total.max(1) as f64,
-            longest_queue: cast(own.map(|stats| stats.queued.last).max().unwrap_or(0)),
-            is_failing: recent.clone().any(|stats| stats.failed() > 0),
+            trouble,
+            received: so_far.sum(scope, |stats| stats.started),
+            recent_share: share(&recent, node),
+            longest_queue: cast(peaks.max().unwrap_or(0)),
+            is_failing: is_broken && recent.sum(scope, Stats::failed) > 0,
         }
+    }
+
+    /// Returns its place in the pool, counting from 0.
+    pub const fn index(&self) -> usize {
+        self.instance.node.instance
+    }
+
+    /// Returns whether it works, but not at full speed.
+    pub const fn is_slow(&self) -> bool {
+        matches!(self.trouble, Some(Trouble::Slow | Trouble::Warming))
     }
 }
 
+/// Returns a server's share of the requests that were sent in a period, from 0 to 1.
+pub(super) fn share(period: &Period<'_>, node: Node) -> f64 {
+    let started = |scope| period.sum(scope, |stats| stats.started);
+    let own = started(Scope::Instance(node.component, node.instance));
+    own as f64 / started(Scope::Component(node.component)).max(1) as f64
+}
+
 /// Returns why a server is not like the others, if it isn't.
-fn trouble(lab: &LoadBalancer, snapshot: &Snapshot<'_>, instance: &Instance) -> Option<Trouble> {
+fn trouble(snapshot: &Snapshot<'_>, instance: &Instance, balancers: usize) -> Option<Trouble> {
     let Snapshot { recording, at, .. } = *snapshot;
-    let is_cold = lab.config.get(params::CONDITION) == Condition::Cold
-        && instance.node.instance == lab.last_server();
-    if is_cold && at < lab.cold_start() {
-        return Some(Trouble::Starting);
-    }
+    let faults = &instance.faults;
 
-    let mut events = recording.report.events.iter().filter(|event| event.node == instance.node);
-    let is_ejected = events.any(|event| match event.change {
-        Change::Ejected(length) => (event.at..event.at.plus(length)).contains(&at),
-        _ => false,
+    // Each load balancer ejects a server on its own.
+    let ejections = recording.events_until(at).iter().filter(|event| {
+        event.node == instance.node
+            && matches!(event.change, Change::Ejected(length) if at < event.at.plus(length))
     });
-    if is_ejected {
-        return Some(Trouble::Ejected);
-    }
 
-    let is_warming = is_cold && at < lab.cold_start().plus(WARMUP);
-    instance.condition().map(Trouble::Fault).or(is_warming.then_some(Trouble::Warming))
+    if faults.contains(&FaultKind::Drain) {
+        Some(Trouble::Starting)
+    } else if ejections.count() >= balancers {
+        Some(Trouble::Ejected)
+    } else if faults.contains(&FaultKind::Crash) {
+        Some(Trouble::Crashed)
+    } else if faults.iter().any(|fault| matches!(fault, FaultKind::ErrorRate(_))) {
+        Some(Trouble::Failing)
+    } else if faults.iter().any(|fault| matches!(fault, FaultKind::Slow(_))) {
+        Some(Trouble::Slow)
+    } else {
+        is_warming(snapshot, instance.node).then_some(Trouble::Warming)
+    }
+}
+
+/// Returns whether a server restarted too recently to be at full speed.
+fn is_warming(snapshot: &Snapshot<'_>, node: Node) -> bool {
+    let Snapshot { recording, at, .. } = *snapshot;
+    let warmup = recording.setup.design.services.iter().find_map(|service| service.warmup);
+    let Some(warmup) = warmup.filter(|warmup| warmup.factor > 1.0) else { return false };
+
+    // Only the first restart after a crash has any effect.
+    let events = recording.events_until(at);
+    let is_fault = |event: &Event, kind| event.node == node && event.change == Change::Fault(kind);
+    let crash = events.iter().rposition(|event| is_fault(event, FaultKind::Crash));
+    let restart = crash
+        .and_then(|index| events[index..].iter().find(|event| is_fault(event, FaultKind::Restart)));
+    restart.is_some_and(|restart| at < restart.at.plus(warmup.duration))
 }

@@ -1,0 +1,155 @@
+//! The words for each [`Outcome`].
+
+use std::collections::BTreeSet;
+
+use hb_service_views::format;
+use hb_sim::Explanation;
+use hb_sim::prose::{capitalize, format_thousands, join_names, machine_letter};
+
+use super::outcome::{Finding, Outcome, PoolResult};
+use super::params::Policy;
+use super::world::SERVER;
+
+/// Gives each pool's result, and then the finding.
+pub(super) fn explain(outcome: &Outcome) -> Explanation {
+    let result = result(outcome);
+    let policy = &outcome.results[outcome.pool].policy_name;
+
+    // The headline says which pool a finding is about, if there are two.
+    let in_pool = |clause: String| match outcome.results.len() {
+        1 => Explanation::new(format!("{result} {}.", capitalize(&clause))),
+        _ => Explanation::new(format!("{result} With {policy}, {clause}.")),
+    };
+    let quoted = |clause: String| {
+        let callout = format!("{}.", capitalize(&clause));
+        in_pool(clause).with_callout(callout)
+    };
+
+    match outcome.finding {
+        Finding::Ejected { server } => {
+            quoted(format!("{} kept failing, so it’s ejected", name(server)))
+        }
+        Finding::SentToCrashed { server, is_in_both_pools: true } => Explanation::new(format!(
+            "{result} Both policies kept sending requests to {} after it crashed.",
+            name(server)
+        ))
+        .with_callout(format!("{} crashed, but both pools kept using it.", name(server))),
+        Finding::SentToCrashed { server, is_in_both_pools: false } => {
+            quoted(format!("{} crashed, but kept getting requests", name(server)))
+        }
+        Finding::LostInCrash { server } => {
+            quoted(format!("{} crashed, and lost its unfinished work", name(server)))
+        }
+        Finding::AttractsErrors { server } => {
+            quoted(format!("{} fails instantly, so it looks least busy", name(server)))
+        }
+        Finding::ReturnsErrors { server } => {
+            quoted(format!("{} fails every request that it gets", name(server)))
+        }
+        Finding::SeveralFailed { ref crashed, ref erring } => {
+            let errors =
+                (!erring.is_empty()).then(|| format!(", and {} returned errors", names(erring)));
+            in_pool(format!("{} crashed{}", names(crashed), errors.unwrap_or_default()))
+                .with_callout(format!(
+                    "Requests failed at {} servers.",
+                    crashed.union(erring).count()
+                ))
+        }
+        Finding::Herd { server } => {
+            in_pool(format!("an old load report sent a herd to {}", name(server)))
+                .with_callout("Requests follow an old report into the same queue.")
+        }
+        Finding::SlowServerKeepsTurn { server } => {
+            quoted(format!("{} can’t keep up, but it still gets its turn", name(server)))
+        }
+        Finding::QueueIgnored { server } => {
+            in_pool(format!("{} backs up while another server has no queue", name(server)))
+                .with_callout(format!("{} ignores how long a queue is.", capitalize(policy)))
+        }
+        Finding::Backlog { server, queued } => {
+            let place = server.map_or_else(|| "the load balancer".to_owned(), name);
+            quoted(format!("{} requests are waiting at {place}", count(queued)))
+        }
+        Finding::Drained { server, longest } => quoted(format!(
+            "up to {} requests were stuck in {}’s queue",
+            count(longest),
+            name(server)
+        )),
+        Finding::Skipped { server } => Explanation::new(&result)
+            .with_callout(format!("{} is still busy, so requests go elsewhere.", name(server))),
+        Finding::Routine { policy, has_exact_counts } => {
+            Explanation::new(&result).with_callout(rule(policy, has_exact_counts))
+        }
+    }
+}
+
+/// Names the server with this index, as the event log does.
+pub(super) fn name(server: usize) -> String {
+    format::instance(SERVER, Some(server))
+}
+
+fn names(servers: &BTreeSet<usize>) -> String {
+    let letters = Vec::from_iter(servers.iter().copied().map(machine_letter));
+    let role = if letters.len() == 1 { "Server" } else { "Servers" };
+    format!("{role} {}", join_names(&letters))
+}
+
+fn count(requests: usize) -> String {
+    format_thousands(requests as u64)
+}
+
+/// Compares the pools' failures or, without any, their latency.
+fn result(outcome: &Outcome) -> String {
+    let pools = &outcome.results;
+    let list =
+        |phrase: fn(&PoolResult) -> String| join_names(&Vec::from_iter(pools.iter().map(phrase)));
+
+    if pools.iter().any(|pool| pool.error_rate.is_some()) {
+        let period = if outcome.is_finished { "Over the whole run" } else { "So far" };
+        let rates = list(|pool| {
+            let rate = pool.error_rate.map_or_else(|| "0%".to_owned(), error_rate);
+            format!("{rate} with {}", pool.policy_name)
+        });
+        return format!("{period}, the error rate is {rates}.");
+    }
+    if pools.iter().any(|pool| pool.p99.is_none()) {
+        let subject = if pools.len() == 1 {
+            "The pool uses"
+        } else {
+            "Two pools get the same traffic, and use"
+        };
+        return format!("{subject} {}.", list(|pool| pool.policy_name.clone()));
+    }
+
+    let latencies = list(|pool| {
+        format!("{} with {}", format::duration(pool.p99.unwrap_or_default()), pool.policy_name)
+    });
+    if !outcome.is_finished {
+        let in_flight = list(|pool| count(pool.in_flight));
+        format!("So far, p99 latency is {latencies} ({in_flight} still in flight).")
+    } else if pools.iter().any(|pool| pool.in_flight > 0) {
+        format!("Once the last requests finish, p99 latency is {latencies}.")
+    } else {
+        format!("The p99 latency is {latencies}.")
+    }
+}
+
+/// Formats a nonzero error rate, without rounding it to zero.
+pub(super) fn error_rate(rate: f64) -> String {
+    const SMALLEST_SHOWN: f64 = 0.001;
+    if rate < SMALLEST_SHOWN { "under 0.1%".to_owned() } else { format::percent(rate) }
+}
+
+/// Says how a policy works.
+const fn rule(policy: Policy, has_exact_counts: bool) -> &'static str {
+    match policy {
+        Policy::RoundRobin => "Round robin gives each server a request in turn.",
+        Policy::LeastConnections if has_exact_counts => {
+            "Least connections picks the least busy server."
+        }
+        Policy::LeastConnections => "Requests go to the server that looks least busy.",
+        Policy::PowerOfChoices => "Each request goes to the best of a random few.",
+        Policy::Random => "Each request goes to a random server.",
+        Policy::SharedQueue => "Requests wait in one queue for an idle server.",
+    }
+}

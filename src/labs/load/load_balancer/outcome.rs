@@ -1,0 +1,210 @@
+//! What the pools' clients have seen by one moment, and what the recordings show about why.
+
+use std::collections::BTreeSet;
+
+use hb_service_sim::{Failure, Scope, Stats};
+use hb_service_views::{FailureSource, Period, ServiceWorld};
+use hb_sim::{History, Micros, cast};
+
+use super::params::Policy;
+use super::pool::{Pool, Server, Trouble, share};
+use super::world::{LoadBalancer, SERVER};
+
+/// A failing server attracts requests if it gets more than this multiple of its fair share.
+const ATTRACTION_RATIO: f64 = 1.5;
+/// A herd gives one server at least this many times the average of the others.
+const HERD_RATIO: u64 = 3;
+/// Fewer requests than this are too few to tell a pattern from chance.
+const MIN_SAMPLE: u64 = 5;
+
+/// The run up to one moment.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Outcome {
+    /// One for each pool, or only one if they have the same policy.
+    pub results: Vec<PoolResult>,
+    /// Whether the run is over, so that the results include the requests in flight.
+    pub is_finished: bool,
+    /// What best accounts for the results.
+    pub finding: Finding,
+    /// The index of the pool that the finding is about.
+    pub pool: usize,
+}
+
+/// What one pool's clients have seen since the run began.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct PoolResult {
+    pub policy_name: String,
+    /// The share of requests that failed, if any did.
+    pub error_rate: Option<f64>,
+    /// The 99th percentile of latency, if any request succeeded.
+    pub p99: Option<Micros>,
+    pub in_flight: usize,
+}
+
+/// What stands out in a pool. Servers are indexes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Finding {
+    /// The only server that failed requests is now ejected.
+    Ejected { server: usize },
+    /// A server refused requests while it was down.
+    SentToCrashed { server: usize, is_in_both_pools: bool },
+    /// A server crashed with requests in flight, and hasn't refused any.
+    LostInCrash { server: usize },
+    /// A server returns errors, and a policy that goes by load gives it more than its share.
+    AttractsErrors { server: usize },
+    /// A server returns errors.
+    ReturnsErrors { server: usize },
+    /// More than one server failed requests.
+    SeveralFailed { crashed: BTreeSet<usize>, erring: BTreeSet<usize> },
+    /// A server's queue holds a burst of requests that all went by one load report.
+    Herd { server: usize },
+    /// Round robin has backed up a slow server, while another server has no queue.
+    SlowServerKeepsTurn { server: usize },
+    /// A policy that ignores load has backed up a server, while another server has no queue.
+    QueueIgnored { server: usize },
+    /// A queue is long, for no recorded reason. Without a server, it's the shared queue.
+    Backlog { server: Option<usize>, queued: usize },
+    /// The queues are empty now, and this was the longest.
+    Drained { server: usize, longest: usize },
+    /// Least connections is passing over a slow server.
+    Skipped { server: usize },
+    /// Nothing stands out.
+    Routine { policy: Policy, has_exact_counts: bool },
+}
+
+impl Outcome {
+    /// Reads the recordings up to `at`.
+    pub fn at(history: &History<ServiceWorld<LoadBalancer>>, at: Micros) -> Self {
+        let pools = Pool::read_all(history, at);
+        let last = pools.len() - 1;
+
+        // The worse pool's problem comes first, and then the other's.
+        let problems = pools.iter().enumerate().filter_map(|(index, pool)| {
+            Some((index, failure(pool, &pools).or_else(|| backlog(pool))?))
+        });
+        let is_worse = |index: usize| pools.iter().any(|other| pools[index].is_worse_than(other));
+        let problem = problems.max_by_key(|(index, _)| is_worse(*index));
+        let (pool, finding) = problem.unwrap_or_else(|| (last, routine(&pools[last])));
+
+        let results = pools.iter().map(PoolResult::new).collect();
+        Self { results, is_finished: pools[pool].is_finished(), finding, pool }
+    }
+}
+
+impl PoolResult {
+    fn new(pool: &Pool<'_>) -> Self {
+        Self {
+            policy_name: pool.name().to_lowercase(),
+            error_rate: pool.error_rate(),
+            p99: pool.results.latency.quantile(0.99),
+            in_flight: pool.in_flight(),
+        }
+    }
+}
+
+/// Finds where a pool's requests failed and why, if any did.
+fn failure(pool: &Pool<'_>, pools: &[Pool<'_>]) -> Option<Finding> {
+    pool.error_rate()?;
+    let sources = so_far(pool).failure_sources(SERVER);
+    let FailureSource { node, failure, count } = *sources.first()?;
+    if sources.iter().any(|source| source.node != node) {
+        return Some(several_failed(&sources));
+    }
+
+    let server = node.instance;
+    let has_refused = |pool: &Pool<'_>| {
+        let node = pool.servers[server].instance.node;
+        let refusals = |stats: &Stats| stats.failed_with(Failure::Unavailable);
+        so_far(pool).sum(Scope::Instance(node.component, server), refusals) > 0
+    };
+    let is_attractive = !matches!(pool.policy, Policy::RoundRobin | Policy::Random)
+        && count >= MIN_SAMPLE
+        && share(&so_far(pool), node) > ATTRACTION_RATIO / pool.size() as f64;
+
+    Some(if pool.servers[server].trouble == Some(Trouble::Ejected) {
+        Finding::Ejected { server }
+    } else if failure == Failure::Error && is_attractive {
+        Finding::AttractsErrors { server }
+    } else if failure == Failure::Error {
+        Finding::ReturnsErrors { server }
+    } else if has_refused(pool) {
+        let is_in_both_pools = pools.len() > 1 && pools.iter().all(has_refused);
+        Finding::SentToCrashed { server, is_in_both_pools }
+    } else {
+        Finding::LostInCrash { server }
+    })
+}
+
+fn several_failed(sources: &[FailureSource]) -> Finding {
+    let servers = |reasons: &[Failure]| {
+        let matching = sources.iter().filter(|source| reasons.contains(&source.failure));
+        matching.map(|source| source.node.instance).collect()
+    };
+    Finding::SeveralFailed {
+        crashed: servers(&[Failure::Unavailable, Failure::Reset]),
+        erring: servers(&[Failure::Error]),
+    }
+}
+
+/// Finds a pool's longest queue, if it's backed up now or was before the pool drained.
+fn backlog(pool: &Pool<'_>) -> Option<Finding> {
+    if let Some(queue) = pool.shared_queue.as_ref().filter(|queue| pool.is_backed_up(queue)) {
+        return Some(Finding::Backlog { server: None, queued: queue.queued });
+    }
+    if pool.has_drained() {
+        let worst = pool.servers.iter().max_by_key(|server| server.longest_queue)?;
+        let longest = worst.longest_queue;
+        return (longest > 1).then_some(Finding::Drained { server: worst.index(), longest });
+    }
+
+    let backed_up = pool.servers.iter().filter(|server| pool.is_backed_up(&server.instance));
+    let worst = backed_up.max_by_key(|server| server.instance.queued)?;
+    let server = worst.index();
+
+    // If every server has a queue, no policy could have avoided one.
+    let has_spare_server =
+        pool.servers.iter().any(|other| other.trouble.is_none() && other.instance.queued == 0);
+    Some(match pool.policy {
+        Policy::RoundRobin if has_spare_server && worst.is_slow() => {
+            Finding::SlowServerKeepsTurn { server }
+        }
+        Policy::RoundRobin | Policy::Random if has_spare_server => Finding::QueueIgnored { server },
+        _ if pool.report_age.is_some() && holds_herd(pool, worst) => Finding::Herd { server },
+        _ => Finding::Backlog { server: Some(server), queued: worst.instance.queued },
+    })
+}
+
+/// Returns whether, since its queue was last empty, a server got far more requests than the others
+/// between two load reports.
+fn holds_herd(pool: &Pool<'_>, server: &Server) -> bool {
+    let period = so_far(pool);
+    let own = period.series(Scope::Instance(server.instance.node.component, server.index()));
+    let intervals = Vec::from_iter(own.zip(period.series(Scope::Overall)));
+    let Some((_, first)) = intervals.first() else { return false };
+
+    let per_report: usize = cast(pool.report_interval.0.div_ceil(first.duration.0.max(1)));
+    let mut reports = intervals
+        .chunks(per_report.max(1))
+        .rev()
+        .take_while(|report| report.last().is_some_and(|(own, _)| own.queued.last > 0));
+
+    let other_servers = pool.size() as u64 - 1;
+    reports.any(|report| {
+        let received: u64 = report.iter().map(|(own, _)| own.started).sum();
+        let total: u64 = report.iter().map(|(_, all)| all.started).sum();
+        received >= MIN_SAMPLE
+            && received * other_servers >= HERD_RATIO * total.saturating_sub(received)
+    })
+}
+
+/// Finds what a pool without a problem is doing.
+fn routine(pool: &Pool<'_>) -> Finding {
+    match pool.servers.iter().find(|server| pool.is_skipping(server)) {
+        Some(server) => Finding::Skipped { server: server.index() },
+        None => Finding::Routine { policy: pool.policy, has_exact_counts: pool.has_exact_counts },
+    }
+}
+
+fn so_far<'a>(pool: &Pool<'a>) -> Period<'a> {
+    Period::so_far(pool.snapshot.recording, pool.snapshot.at)
+}
