@@ -99,7 +99,7 @@ fn has_valid_order(history: &History<Cluster<Saga>>, steps: usize) -> bool {
         if done == steps { forward.collect::<Vec<_>>() } else { forward.chain(back).collect() }
     };
 
-    match report::outcome(history.last(), 1) {
+    match report::status(history.last(), 1) {
         report::SagaStatus::Committed => executed == expected(steps),
         report::SagaStatus::Compensated => (0..steps).any(|done| executed == expected(done)),
         report::SagaStatus::Stuck => (0..steps).any(|done| expected(done).starts_with(&executed)),

@@ -95,7 +95,7 @@ pub fn saga_reports(world: &Cluster<Saga>) -> Vec<SagaReport> {
             steps: services(world)
                 .filter_map(|service| step_report(world, service, saga))
                 .collect(),
-            outcome: outcome(world, saga),
+            outcome: status(world, saga),
         })
         .collect()
 }
@@ -248,7 +248,7 @@ pub fn bill(world: &Cluster<Saga>) -> Bill {
 }
 
 /// Returns a saga's overall status.
-pub fn outcome(world: &Cluster<Saga>, saga: SagaId) -> SagaStatus {
+pub fn status(world: &Cluster<Saga>, saga: SagaId) -> SagaStatus {
     let params = world.protocol().params();
     let outcome = world.states().find_map(|node| match node {
         Node::Orchestrator(state) => match state.log.position(saga, params)? {
@@ -302,8 +302,8 @@ pub(super) fn metric(history: &History<Cluster<Saga>>, metric: Metric) -> Option
     let compensations = |service: &Service| u64::from(service.compensations());
 
     Some(match metric {
-        Metric::Outcome => f64::from(outcome(world, 1) as u8),
-        Metric::Outcome2 => f64::from(outcome(world, 2) as u8),
+        Metric::Outcome => f64::from(status(world, 1) as u8),
+        Metric::Outcome2 => f64::from(status(world, 2) as u8),
         Metric::Refunds => {
             let paid_services = services(world).filter(|service| service.price(params) > 0);
             paid_services.map(compensations).sum::<u64>() as f64

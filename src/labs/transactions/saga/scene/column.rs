@@ -4,7 +4,7 @@ use hb_diagram::scene::Tone;
 use hb_sim::capitalize;
 use hb_sim::protocol::Cluster;
 
-use super::story::{Exchange, FIRST_ORDER, Story};
+use super::moment::{Exchange, FIRST_ORDER, Moment};
 use super::{DONE, FAILED, TROUBLE, UNDONE};
 use crate::prose;
 use crate::saga::Saga;
@@ -192,7 +192,7 @@ impl Column<'_> {
 /// Returns the columns in step order. `other_order` is an order to show below the first one.
 pub(super) fn columns<'a>(
     world: &'a Cluster<Saga>,
-    story: &Story,
+    moment: &Moment,
     other_order: Option<SagaId>,
 ) -> Vec<Column<'a>> {
     let params = world.protocol().params();
@@ -201,19 +201,19 @@ pub(super) fn columns<'a>(
             params.step_behavior(service.step) == Some(StepBehavior::Hangs) && !service.repaired;
         let rows = match other_order {
             Some(other) => [FIRST_ORDER, other].map(|order| order_row(service, order, hangs)),
-            None => numbered_rows(service, story, hangs),
+            None => numbered_rows(service, moment, hangs),
         };
-        Column { service, step, exchange: story.exchange(service.step), rows }
+        Column { service, step, exchange: moment.exchange(service.step), rows }
     };
     services(world).zip(&params.steps).map(column).collect()
 }
 
-fn numbered_rows(service: &Service, story: &Story, hangs: bool) -> [Option<Row>; 2] {
+fn numbered_rows(service: &Service, moment: &Moment, hangs: bool) -> [Option<Row>; 2] {
     let Some(record) = service.records.get(&FIRST_ORDER) else {
         return [None, None];
     };
     let row = |op, effect: Option<Effect>| {
-        let number = story.number(service.step, op)?;
+        let number = moment.number(service.step, op)?;
         Some(Row { prefix: Some(format!("{number}.")), effect: effect? })
     };
     let repeat = |effect| Row { prefix: None, effect };
@@ -225,7 +225,7 @@ fn numbered_rows(service: &Service, story: &Story, hangs: bool) -> [Option<Row>;
     if record.done > 1 {
         return [row(Operation::Execute, Some(Effect::Done)), Some(repeat(Effect::DoneAgain))];
     }
-    [step, story.exchange(service.step).recognized_key.then(|| repeat(Effect::Ignored))]
+    [step, moment.exchange(service.step).recognized_key.then(|| repeat(Effect::Ignored))]
 }
 
 fn order_row(service: &Service, order: SagaId, hangs: bool) -> Option<Row> {

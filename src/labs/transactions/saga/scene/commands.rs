@@ -5,7 +5,7 @@ use hb_diagram::scene::{Align, Canvas, Label, Link, Pill, Point, Timer, Tone};
 use super::column::{Column, Effect};
 use super::layout::Bow;
 use super::links::request_tone;
-use super::story::{FIRST_ORDER, Failure, TimeoutCause};
+use super::moment::{FIRST_ORDER, Failure, TimeoutCause};
 use super::{FAILED, OPERATOR, Painter, REQUEST, TROUBLE, UNDONE, wording};
 use crate::prose::times;
 use crate::saga::message::Operation;

@@ -5,7 +5,7 @@ use hb_sim::Micros;
 use hb_sim::protocol::{NodeId, Protocol};
 
 use super::layout::Bow;
-use super::story::TimeoutCause;
+use super::moment::TimeoutCause;
 use super::{DONE, FAILED, Painter, REQUEST, TROUBLE, UNDONE};
 use crate::saga::message::{Message, Operation, Response, SagaEvent};
 use crate::saga::protocol::{CLIENT, COORDINATOR, service_node, step_of};
@@ -40,7 +40,7 @@ impl Painter<'_> {
 
     /// Draws the chain of services, and an arrow for each event that has been delivered.
     fn event_links(&mut self) {
-        let events = &self.story.events;
+        let events = &self.moment.events;
         let last = service_node(self.layout.services);
         let chain = (COORDINATOR..last).map(|node| (node, node + 1));
 
@@ -166,7 +166,7 @@ impl Painter<'_> {
     }
 
     fn is_replying_late(&self, step: u8) -> bool {
-        let exchange = self.story.exchange(step);
+        let exchange = self.moment.exchange(step);
         exchange.timeout_cause == Some(TimeoutCause::LateReply)
             && !exchange.owes_reply
             && !self.has_several_orders

@@ -10,7 +10,7 @@ mod icons;
 mod layout;
 mod links;
 mod results;
-mod story;
+mod moment;
 #[cfg(test)]
 mod tests;
 mod wording;
@@ -24,8 +24,8 @@ use hb_sim::{History, Micros, capitalize};
 
 use self::column::{Column, Effect, FOLLOW_UP_ROW, STEP_ROW};
 use self::layout::Layout;
-pub(super) use self::story::FIRST_ORDER;
-use self::story::{Failure, Story};
+pub(super) use self::moment::FIRST_ORDER;
+use self::moment::{Failure, Moment};
 use super::invariants::sagas;
 use super::params::STOCK_STEP;
 use super::protocol::{CLIENT, COORDINATOR, service_node};
@@ -50,10 +50,10 @@ const OPERATOR: Tone = Tone::Navy;
 pub fn draw(history: &History<Cluster<Saga>>, at: Micros, canvas: Canvas) -> Scene {
     let world = history.world_at(at);
     let params = world.protocol().params();
-    let story = Story::until(history, at);
+    let moment = Moment::until(history, at);
     // Looking at the whole run keeps the rows from changing their meaning during playback.
     let other_order = sagas(history.last()).pop().filter(|order| *order != FIRST_ORDER);
-    let columns = column::columns(&world, &story, other_order);
+    let columns = column::columns(&world, &moment, other_order);
 
     let mut painter = Painter {
         scene: Scene::new(canvas, outcome::outcome(&world)),
@@ -63,7 +63,7 @@ pub fn draw(history: &History<Cluster<Saga>>, at: Micros, canvas: Canvas) -> Sce
             is_choreography: params.choreography,
         },
         world: &world,
-        story: &story,
+        moment: &moment,
         columns: &columns,
         has_several_orders: other_order.is_some(),
     };
@@ -91,7 +91,7 @@ struct Painter<'a> {
     scene: Scene,
     layout: Layout,
     world: &'a Cluster<Saga>,
-    story: &'a Story,
+    moment: &'a Moment,
     columns: &'a [Column<'a>],
     has_several_orders: bool,
 }

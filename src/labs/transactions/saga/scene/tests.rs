@@ -168,8 +168,8 @@ fn a_reply_has_its_own_lane() {
 fn network_duplicates_are_not_retries() {
     let link = "scenario=rejected-step;rejected-step=0;retries=0;duplicates=100%;at=end";
     let history = simulate(link);
-    let story = Story::until(&history, history.end());
-    assert!((1..=3).all(|step| story.exchange(step).retries == 0));
+    let moment = Moment::until(&history, history.end());
+    assert!((1..=3).all(|step| moment.exchange(step).retries == 0));
     assert_eq!(texts(link, ["callout"]), ["The duplicate has the same ID, so it’s ignored."]);
 }
 

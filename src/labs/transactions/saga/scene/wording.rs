@@ -5,7 +5,7 @@ use hb_sim::protocol::{Cluster, Status};
 use hb_sim::{World, capitalize};
 
 use super::column::{Column, Effect, FOLLOW_UP_ROW, STEP_ROW};
-use super::story::{Exchange, FIRST_ORDER, Failure, TimeoutCause};
+use super::moment::{Exchange, FIRST_ORDER, Failure, TimeoutCause};
 use super::{DONE, FAILED, UNDONE};
 use crate::prose::times;
 use crate::saga::Saga;
@@ -47,7 +47,7 @@ pub(super) fn money(world: &Cluster<Saga>, canvas: Canvas) -> (String, Tone) {
         return (format!("✗ {paid}"), FAILED);
     }
 
-    match report::outcome(world, FIRST_ORDER) {
+    match report::status(world, FIRST_ORDER) {
         SagaStatus::Committed => (format!("✓ {paid}"), DONE),
         _ => (paid, Tone::Ink),
     }
@@ -134,7 +134,7 @@ fn dirty_read(world: &Cluster<Saga>, columns: &[Column<'_>]) -> Option<Remark> {
 /// Says what an operator has done about a compensation that failed.
 fn repair(world: &Cluster<Saga>, columns: &[Column<'_>]) -> Option<Remark> {
     let column = columns.iter().find(|column| column.service.repaired)?;
-    let is_stuck = report::outcome(world, FIRST_ORDER) == SagaStatus::Stuck;
+    let is_stuck = report::status(world, FIRST_ORDER) == SagaStatus::Stuck;
     let state = if is_stuck {
         "is repaired, but needs a manual retry"
     } else if column.exchange.was_retried_by_hand {
@@ -151,7 +151,7 @@ fn standstill(world: &Cluster<Saga>, columns: &[Column<'_>]) -> Option<Remark> {
     // In choreography, the services carry on without the order service.
     let is_orchestrated = !world.protocol().params().choreography;
 
-    match report::outcome(world, FIRST_ORDER) {
+    match report::status(world, FIRST_ORDER) {
         SagaStatus::Committed | SagaStatus::Compensated => None,
         SagaStatus::Stuck => Some(Remark {
             text: "Out of retries, so an operator has to step in.".to_owned(),
@@ -210,7 +210,7 @@ fn abandonment(world: &Cluster<Saga>, columns: &[Column<'_>]) -> Option<Remark> 
 }
 
 fn progress(world: &Cluster<Saga>, columns: &[Column<'_>]) -> Option<Remark> {
-    if report::outcome(world, FIRST_ORDER) == SagaStatus::Committed {
+    if report::status(world, FIRST_ORDER) == SagaStatus::Committed {
         return Some(Remark::general(if world.protocol().params().choreography {
             "Each service’s event starts the next step."
         } else {

@@ -33,7 +33,7 @@ fn order_status(world: &Cluster<Saga>, is_bill_correct: bool) -> Stat {
         return Stat::new(label, "Wrong bill", FAILED);
     }
 
-    let status = report::outcome(world, FIRST_ORDER);
+    let status = report::status(world, FIRST_ORDER);
     let tone = match status {
         SagaStatus::Running => Tone::Ink,
         SagaStatus::Committed => DONE,

@@ -58,7 +58,7 @@ impl Exchange {
 
 /// The first order's history, up to some moment.
 #[derive(Debug, Default)]
-pub(super) struct Story {
+pub(super) struct Moment {
     /// The steps and compensations, in the order that they began.
     sequence: Vec<(u8, Operation)>,
     exchanges: BTreeMap<u8, Exchange>,
@@ -66,16 +66,16 @@ pub(super) struct Story {
     pub events: BTreeMap<(NodeId, NodeId), SagaEvent>,
 }
 
-impl Story {
+impl Moment {
     pub fn until(history: &History<Cluster<Saga>>, at: Micros) -> Self {
-        let mut story = Self::default();
+        let mut moment = Self::default();
         for entry in &history.entries()[..history.count_until(at)] {
-            story.read_message(&entry.event);
+            moment.read_message(&entry.event);
             if let Some(note) = &entry.event.note {
-                story.read_note(note);
+                moment.read_note(note);
             }
         }
-        story
+        moment
     }
 
     /// Returns an operation's 1-based place in the sequence, or `None` if it hasn't begun.
