@@ -22,8 +22,8 @@ async fn open(session: &Session, scenario: &str) {
 /// Returns the result under each service on a phone, such as `Reserved`.
 async fn results(session: &Session) -> Vec<String> {
     let pills = format!("[...{}.querySelectorAll('.scene-pill')]", scene::CANVAS);
-    // The other pills are the customer's total, and messages, which start in lowercase.
-    let results = "map(pill => pill.textContent).filter(text => /^(?!Customer)[A-Z$✗]/.test(text))";
+    // The other pills are Ana's total, and messages, which start in lowercase.
+    let results = "map(pill => pill.textContent).filter(text => /^(?!Ana)[A-Z$✗]/.test(text))";
     session.eval_strings(&format!("{pills}.{results}")).await
 }
 

@@ -48,7 +48,7 @@ proptest! {
         }
 
         let violations = (saga::LAB.engine.violations)(&run);
-        let guaranteed = ["saga-order", "no-double-effect", "money-is-conserved"];
+        let guaranteed = ["saga-order", "no-double-effect", "money-is-conserved", "outcome-matches-effects"];
         let violations: Vec<_> =
             violations.iter().filter(|(id, _)| guaranteed.contains(id)).collect();
         prop_assert!(violations.is_empty(), "{}: {violations:?}", link::encode(&run));

@@ -1,7 +1,8 @@
 //! Short captions for message results in the timeline diagram.
 
 use super::message::{Message, Operation, Response};
-use super::note::{Note, outcome_label};
+use super::narration::outcome_label;
+use super::note::Note;
 use super::protocol::Saga;
 use super::service::RequestResult;
 
@@ -85,7 +86,7 @@ mod tests {
 
         assert_eq!(captions(run, "payment"), ["charge $80", "refund $80"]);
         assert_eq!(captions(run, "shipping"), ["✗ rejected"]);
-        assert_eq!(captions(run, "customer"), ["accepted", "compensated"]);
+        assert_eq!(captions(run, "Ana"), ["accepted", "compensated"]);
 
         let orchestrator = [
             "order 1",

@@ -10,8 +10,8 @@ use super::message::{Message, Operation, SagaEvent, SagaId, SagaOutcome, Timer};
 use super::note::Note;
 use super::protocol::{CLIENT, COORDINATOR, Saga, service_node};
 use super::service::{RequestResult, Service};
-use hb_sim::cast;
 use hb_sim::protocol::{Context, NodeId};
+use hb_sim::{Micros, cast};
 
 /// The node that accepts orders. It takes the orchestrator's ID.
 const ORDER_SERVICE: NodeId = COORDINATOR;
@@ -39,13 +39,15 @@ pub struct OrderService {
 
 impl Saga {
     /// Returns the node that receives an event.
-    fn subscriber(&self, event: SagaEvent) -> NodeId {
+    pub(super) fn subscriber(&self, event: SagaEvent) -> NodeId {
         match event {
             SagaEvent::Placed | SagaEvent::Complete => service_node(1),
             SagaEvent::Committed(step) if self.params().is_last(step) => ORDER_SERVICE,
             SagaEvent::Committed(step) => service_node(step.saturating_add(1)),
-            SagaEvent::Failed(1) | SagaEvent::Compensated(1) => ORDER_SERVICE,
-            SagaEvent::Failed(step) | SagaEvent::Compensated(step) => {
+            SagaEvent::Failed(1) | SagaEvent::GaveUp(1) | SagaEvent::Compensated(1) => {
+                ORDER_SERVICE
+            }
+            SagaEvent::Failed(step) | SagaEvent::GaveUp(step) | SagaEvent::Compensated(step) => {
                 service_node(step.saturating_sub(1))
             }
             SagaEvent::Canceled => service_node(self.params().step_count()),
@@ -190,9 +192,10 @@ impl Saga {
 
         let op = match event {
             SagaEvent::Placed | SagaEvent::Committed(_) => Operation::Execute,
-            SagaEvent::Failed(_) | SagaEvent::Compensated(_) | SagaEvent::Canceled => {
-                Operation::Compensate
-            }
+            SagaEvent::Failed(_)
+            | SagaEvent::GaveUp(_)
+            | SagaEvent::Compensated(_)
+            | SagaEvent::Canceled => Operation::Compensate,
             SagaEvent::Complete => Operation::Confirm,
         };
 
@@ -219,7 +222,12 @@ impl Saga {
             service.retrying.remove(&(saga, Operation::Execute));
             ctx.cancel_timer(Timer::Retry(saga, Operation::Execute));
         }
-        service.retrying.remove(&(saga, op));
+
+        // This attempt replaces any that was waiting for a timer or an operator.
+        if service.retrying.remove(&(saga, op)).is_some() {
+            ctx.cancel_timer(Timer::Retry(saga, op));
+        }
+        service.dead_letters.remove(&(saga, op));
 
         let result = service.execute(saga, op, self.params());
         let published = match (op, result) {
@@ -246,18 +254,14 @@ impl Saga {
             result,
             balance: service.balance,
             published: published.filter(|_| !is_late),
+            is_escalated: service.dead_letters.contains(&(saga, op)),
         });
 
-        let Some(event) = published else {
-            if service.dead_letters.contains(&(saga, op)) {
-                ctx.note(Note::DeadLettered(saga, step, op));
-            }
-            return;
-        };
+        let Some(event) = published else { return };
         if is_late {
             // The event is persisted now, so it survives a crash before the timer fires.
             service.outbox.unacked.entry((saga, event)).or_insert(0);
-            ctx.set_timer(Timer::Late(saga), self.params().late_response_delay());
+            self.respond_late(service, saga, ctx);
         } else {
             self.publish(&mut service.outbox, saga, event, ctx);
         }
@@ -281,7 +285,7 @@ impl Saga {
 
         if op == Operation::Execute {
             service.records.entry(saga).or_default().rejected = true;
-            return Some(SagaEvent::Failed(service.step));
+            return Some(SagaEvent::GaveUp(service.step));
         }
 
         service.dead_letters.insert((saga, op));
@@ -348,7 +352,9 @@ impl Saga {
         let dead_letters = std::mem::take(&mut service.dead_letters);
         for (saga, op) in dead_letters {
             count = count.saturating_add(1);
-            self.try_operation(service, saga, op, 1, ctx);
+            // Each attempt is an event of its own, so that the log has its result.
+            service.retrying.insert((saga, op), 0);
+            ctx.set_timer(Timer::Retry(saga, op), Micros::ZERO);
         }
 
         if count > 0 {

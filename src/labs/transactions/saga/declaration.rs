@@ -1,16 +1,17 @@
 //! Declaration of the `saga` lab: scenarios, metrics, and reference results.
 
-use super::params;
-use super::protocol::Saga;
+use super::params::{self, Params, SagaKind, StepBehavior};
+use super::protocol::{Saga, step_of};
 use hb_sim::protocol::faults;
 use hb_sim::{
-    ActionKind, Basis, Choices, Lab, ParameterOverride, Reference, Scenario, Symptom, TargetKind,
-    choices,
+    Action, ActionKind, Basis, Choices, Config, Lab, ParameterOverride, Reference, Scenario,
+    Symptom, TargetKind, choices,
 };
 
 /// The lab that runs an order as a saga, with either orchestration or choreography.
 pub static LAB: Lab = Lab {
     question: "An order spans several services, and one of them fails. What gets undone?",
+    version: 2,
     parameters: params::PARAMETERS,
     slowdown: 30,
     key_parameters: &[params::STYLE.id(), params::KEYS.id()],
@@ -20,6 +21,7 @@ pub static LAB: Lab = Lab {
     ],
     forced_value: params::forced_value,
     actions: ACTIONS,
+    action_label,
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
     // The last metric only grades questions, so it isn't listed.
@@ -83,7 +85,7 @@ const SCENARIOS: &[Scenario] = &[
          gets, the more compensations it has to run.",
     ),
     Scenario::new("checkout", "Successful checkout").run("saga=checkout;jitter=0%").prompt(
-        "Each of the three steps commits on its own. Check what the customer has paid for halfway \
+        "Each of the three steps commits on its own. Check what Ana has paid for halfway \
          through the saga.",
     ),
     Scenario::new("payment-declined", "Payment declined")
@@ -109,7 +111,7 @@ const SCENARIOS: &[Scenario] = &[
         .run("saga=checkout;jitter=0%;t3=rejects;keys=off;do=85ms:drop:m10")
         .prompt(
             "Shipping rejects the order and payment issues a refund, but the response is lost. \
-             Check what the customer has paid after the retry. Then turn on idempotency keys.",
+             Check what Ana has paid after the retry. Then turn on idempotency keys.",
         ),
     Scenario::new("stuck-refund", "Stuck refund")
         .run("saga=checkout;jitter=0%;t3=rejects;c2=fails")
@@ -161,7 +163,7 @@ pub(super) const REPAIR_ACTION: &str = "repair";
 pub(super) const REDRIVE_ACTION: &str = "redrive";
 
 const ORDER: ActionKind = ActionKind::new(ORDER_ACTION, "Place order", TargetKind::Node)
-    .help("The customer places another order.")
+    .help("Ana places another order.")
     .by_client();
 
 const REPAIR: ActionKind = ActionKind::new(REPAIR_ACTION, "Repair", TargetKind::Node)
@@ -170,5 +172,23 @@ const REPAIR: ActionKind = ActionKind::new(REPAIR_ACTION, "Repair", TargetKind::
 const REDRIVE: ActionKind = ActionKind::new(REDRIVE_ACTION, "Retry manually", TargetKind::Node)
     .help("Retries the node’s stuck operations.");
 
-/// The lab's own actions, plus all standard faults.
-const ACTIONS: &[ActionKind] = &faults::with::<23>(&[ORDER, REPAIR, REDRIVE]);
+/// The lab's own actions and the standard faults. No node reads its clock, and none uses what was in
+/// memory before a crash.
+const ACTIONS: &[ActionKind] =
+    &faults::except::<21>(&[ORDER, REPAIR, REDRIVE], &[faults::SKEW, faults::CRASH_KEEP]);
+
+/// Names an order for its workflow, and a repair for what is broken.
+fn action_label(config: &Config, action: &Action) -> Option<&'static str> {
+    let params = Params::new(config);
+    match action.kind {
+        ORDER_ACTION if params.kind == SagaKind::Booking => Some("Book another trip"),
+        REPAIR_ACTION => {
+            let step = step_of(action.on.node())?;
+            let has_price = params.step(step)?.price > 0;
+            let label = if has_price { "Repair the refund" } else { "Repair the compensation" };
+            // A repair is offered only for a fault, so that leaves the compensation.
+            (params.step_behavior(step)? == StepBehavior::Succeeds).then_some(label)
+        }
+        _ => None,
+    }
+}

@@ -1,50 +1,69 @@
 //! The lab's invariants, checked after every event.
 
 use super::message::{Operation, SagaId};
-use super::protocol::{Node, Saga};
-use super::report::dollars;
-use super::service::Service;
+use super::narration::dollars;
+use super::protocol::Saga;
+use super::report::{SagaStatus, dirty_reads, misreported_step, records, sagas, services, status};
+use super::service::RequestResult;
 use hb_sim::prose::join_names;
 use hb_sim::protocol::Cluster;
 use hb_sim::{Property, Violation, cast, violated};
 
+pub(super) const SAGA_ORDER: &str = "saga-order";
+pub(super) const NO_DOUBLE_EFFECT: &str = "no-double-effect";
+pub(super) const OUTCOME_MATCHES: &str = "outcome-matches-effects";
+pub(super) const ISOLATION: &str = "isolation";
+
 /// The invariants that the lab checks, in display order.
 pub(super) const ALL: &[Property<Cluster<Saga>>] = &[
-    Property::new("saga-order", "Steps in order, undone in reverse")
+    Property::new(SAGA_ORDER, "Steps in order, undone in reverse")
         .description(
             "The effects so far are a prefix of a valid sequence: all steps in order, or some \
              steps in order followed by their compensations in reverse.",
         )
-        .check(saga_order),
-    Property::new("no-double-effect", "No duplicate effects")
+        .check(saga_order)
+        .tested_when(has_effects, "No step has taken effect."),
+    Property::new(NO_DOUBLE_EFFECT, "No duplicate effects")
         .description("No step or compensation takes effect twice for the same order.")
-        .check(no_double_effect),
+        .check(no_double_effect)
+        .tested_when(has_effects, "No step has taken effect."),
     Property::new("money-is-conserved", "Balances are correct")
         .description("Each service’s balance equals the total of its uncompensated charges.")
-        .check(money_is_conserved),
-    Property::new("isolation", "No dirty reads")
+        .check(money_is_conserved)
+        .tested_when(has_charges, "Nothing has been charged."),
+    Property::new(OUTCOME_MATCHES, "Outcomes match their effects")
+        .description(
+            "Every step of a committed order is in effect, and no step of a compensated order is.",
+        )
+        .check(outcome_matches)
+        .tested_when(has_finished_order, "No order has finished."),
+    Property::new(ISOLATION, "No dirty reads")
         .description(
             "No order is rejected because of a change that another, unfinished order later \
              compensates.",
         )
-        .check(isolation),
+        .check(isolation)
+        .tested_when(has_contention, "No two orders have competed for the last item."),
 ];
 
-/// Returns the services in step order.
-pub(super) fn services(world: &Cluster<Saga>) -> impl Iterator<Item = &Service> {
-    world.states().filter_map(|node| match node {
-        Node::Service(service) => Some(service),
-        _ => None,
-    })
+fn has_effects(world: &Cluster<Saga>) -> bool {
+    records(world).any(|(_, _, record)| record.done > 0)
 }
 
-/// Returns the orders that at least one service has seen.
-pub(super) fn sagas(world: &Cluster<Saga>) -> Vec<SagaId> {
-    let mut sagas: Vec<SagaId> =
-        services(world).flat_map(|service| service.records.keys().copied()).collect();
-    sagas.sort_unstable();
-    sagas.dedup();
-    sagas
+fn has_charges(world: &Cluster<Saga>) -> bool {
+    services(world).any(|service| service.balance != 0)
+}
+
+fn has_finished_order(world: &Cluster<Saga>) -> bool {
+    let mut statuses = sagas(world).into_iter().map(|saga| status(world, saga));
+    statuses.any(|status| matches!(status, SagaStatus::Committed | SagaStatus::Compensated))
+}
+
+fn has_contention(world: &Cluster<Saga>) -> bool {
+    records(world).any(|(_, _, record)| {
+        !record.blocked_by.is_empty()
+            || matches!(record.last_failure, Some(RequestResult::Locked(_)))
+    })
 }
 
 /// Which of a step's operations have taken effect for one saga.
@@ -136,21 +155,16 @@ fn money_is_conserved(world: &Cluster<Saga>) -> Result<(), Violation> {
     Ok(())
 }
 
-/// Returns `(rejected, holder)` pairs in which an order was rejected because of stock that another
-/// order held and later released.
-pub(super) fn dirty_reads(world: &Cluster<Saga>) -> Vec<(SagaId, SagaId)> {
-    let mut found = Vec::new();
-    for service in services(world) {
-        let was_released = |holder: &SagaId| {
-            let record = service.records.get(holder);
-            record.is_some_and(|record| record.undone > 0)
-        };
-        for (saga, record) in &service.records {
-            let holders = record.blocked_by.iter().filter(|holder| was_released(holder));
-            found.extend(holders.map(|holder| (*saga, *holder)));
-        }
-    }
-    found
+/// Compares what was reported with what took effect. A report is final, so this doesn't have to
+/// wait for the end of the run.
+fn outcome_matches(world: &Cluster<Saga>) -> Result<(), Violation> {
+    let Some((service, saga, record)) = misreported_step(world) else { return Ok(()) };
+    violated(format!(
+        "order {saga} is reported as {}, but {} {} in effect",
+        status(world, saga).label(),
+        world.protocol().quoted_op(service.step, Operation::Execute),
+        if record.is_in_effect() { "is still" } else { "isn’t" },
+    ))
 }
 
 fn isolation(world: &Cluster<Saga>) -> Result<(), Violation> {

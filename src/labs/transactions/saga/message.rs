@@ -5,6 +5,9 @@ use serde::Serialize;
 /// The 1-based ID of an order and of the saga that executes it.
 pub type SagaId = u8;
 
+/// The order that every run starts with, and that the scene follows in detail.
+pub const FIRST_ORDER: SagaId = 1;
+
 /// An operation on a saga step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum Operation {
@@ -23,8 +26,8 @@ pub enum Response {
     Done,
     /// The operation was permanently rejected.
     Rejected,
-    /// The operation failed but may succeed on retry.
-    Error,
+    /// The attempt with this number failed, but another may succeed.
+    Error(u32),
     /// The step cannot be undone because it is the last one and has already committed.
     TooLate,
 }
@@ -47,6 +50,8 @@ pub enum SagaEvent {
     Committed(u8),
     /// Tⱼ was rejected. Sent to the previous service or the order service.
     Failed(u8),
+    /// Tⱼ ran out of retries. Sent to the previous service or the order service.
+    GaveUp(u8),
     /// Cⱼ committed, or there was nothing to undo. Sent to the previous service or the order
     /// service.
     Compensated(u8),

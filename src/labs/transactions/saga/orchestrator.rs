@@ -8,9 +8,8 @@ use std::collections::BTreeMap;
 
 use super::message::{Message, Operation, Response, SagaId, SagaOutcome, Timer};
 use super::note::Note;
-use super::params::STOCK_STEP;
 use super::protocol::{CLIENT, Saga, service_node};
-use super::saga_log::{Entry, Log, Position};
+use super::saga_log::{AbandonReason, Entry, Log, Position};
 use hb_sim::protocol::Context;
 
 /// The orchestrator's state.
@@ -52,7 +51,7 @@ impl Saga {
                 && let Position::Forward(step) = position
             {
                 // The command may already have been sent, so the step's outcome is unknown.
-                state.log.append(Entry::Abandoned(saga, step));
+                state.log.append(Entry::Abandoned(saga, step, AbandonReason::Restart));
                 position = Position::Backward(step);
             }
             self.send_command(state, saga, position, 1, ctx);
@@ -106,12 +105,10 @@ impl Saga {
         attempt: u32,
         ctx: &mut Context<'_, Self>,
     ) {
-        let (step, op) = match position {
-            Position::Ended(outcome) => return finish_saga(state, saga, outcome, ctx),
-            Position::Forward(step) => (step, Operation::Execute),
-            Position::Backward(step) => (step, Operation::Compensate),
-            Position::Confirming => (STOCK_STEP, Operation::Confirm),
-        };
+        if let Position::Ended(outcome) = position {
+            return finish_saga(state, saga, outcome, ctx);
+        }
+        let Some((step, op)) = position.command() else { return };
 
         let retry = RetryState { attempts: attempt, failed: false };
         state.retries.insert(saga, retry);
@@ -130,22 +127,19 @@ impl Saga {
         ctx: &mut Context<'_, Self>,
     ) {
         let position = state.log.position(saga, self.params());
-        let is_expected = match position {
-            Some(Position::Forward(current)) => op == Operation::Execute && current == step,
-            Some(Position::Backward(current)) => op == Operation::Compensate && current == step,
-            Some(Position::Confirming) => op == Operation::Confirm,
-            _ => false,
-        };
+        let is_expected = position.and_then(Position::command) == Some((step, op));
         if !is_expected || state.log.is_stuck(saga) {
             return ctx.note(Note::StaleReply(saga, step, op));
         }
 
         let entry = match (op, response) {
-            (_, Response::Error) => {
-                if let Some(retry) = state.retries.get_mut(&saga) {
-                    retry.failed = true;
-                }
-                return ctx.note(Note::RetryScheduled(saga, step, op));
+            (_, Response::Error(attempt)) => {
+                let retry = state.retries.get_mut(&saga);
+                let Some(retry) = retry.filter(|retry| retry.attempts == attempt) else {
+                    return ctx.note(Note::StaleError(saga, attempt));
+                };
+                retry.failed = true;
+                return ctx.note(Note::AttemptFailed(saga, step, op));
             }
             // If it's too late to cancel the last step, the saga commits after all.
             (Operation::Execute, Response::Done) | (Operation::Compensate, Response::TooLate) => {
@@ -172,12 +166,7 @@ impl Saga {
         let Some(RetryState { attempts, failed }) = state.retries.get(&saga).copied() else {
             return;
         };
-        let (step, op) = match position {
-            Position::Ended(_) => return,
-            Position::Forward(step) => (step, Operation::Execute),
-            Position::Backward(step) => (step, Operation::Compensate),
-            Position::Confirming => (STOCK_STEP, Operation::Confirm),
-        };
+        let Some((step, op)) = position.command() else { return };
 
         if attempts <= self.params().retries {
             self.send_command(state, saga, position, attempts + 1, ctx);
@@ -186,7 +175,8 @@ impl Saga {
 
         // A transaction can be abandoned, but any other operation has to succeed eventually.
         if op == Operation::Execute {
-            return self.log_and_advance(state, Entry::Abandoned(saga, step), ctx);
+            let reason = if failed { AbandonReason::Error } else { AbandonReason::Timeout };
+            return self.log_and_advance(state, Entry::Abandoned(saga, step, reason), ctx);
         }
         state.retries.remove(&saga);
         state.log.append(Entry::Stuck(saga));

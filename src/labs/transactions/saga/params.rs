@@ -102,12 +102,13 @@ const CHECKOUT: &[Step] = &[
 /// Builds a generic step that costs $100.
 const fn custom_step(
     service: &'static str,
+    subject: &'static str,
     action: &'static str,
     compensation: &'static str,
 ) -> Step {
     Step {
         service,
-        subject: service,
+        subject,
         action,
         done: "done",
         rejected: "rejected",
@@ -119,11 +120,11 @@ const fn custom_step(
 
 /// The steps that a custom saga takes a prefix of.
 const CUSTOM: &[Step] = &[
-    custom_step("alpha", "do step 1", "undo step 1"),
-    custom_step("beta", "do step 2", "undo step 2"),
-    custom_step("gamma", "do step 3", "undo step 3"),
-    custom_step("delta", "do step 4", "undo step 4"),
-    custom_step("epsilon", "do step 5", "undo step 5"),
+    custom_step("Service A", "step 1", "do step 1", "undo step 1"),
+    custom_step("Service B", "step 2", "do step 2", "undo step 2"),
+    custom_step("Service C", "step 3", "do step 3", "undo step 3"),
+    custom_step("Service D", "step 4", "do step 4", "undo step 4"),
+    custom_step("Service E", "step 5", "do step 5", "undo step 5"),
 ];
 
 /// The lab's typed parameters.
@@ -267,7 +268,7 @@ parameters! {
             .help("Whether an orchestrator or the services themselves drive the saga.");
     SECOND_ORDER: Micros = Parameter::time("second-order", "Second order delay", (0, 2_000), 0, 5)
         .zero_label("never")
-        .help("Time between the customer’s first and second orders.");
+        .help("Time between Ana’s first and second orders.");
     STOCK: i64 = Parameter::count("stock", "Stock", (1, 6), 5)
         .help("Number of seats or items the first service has available.");
 

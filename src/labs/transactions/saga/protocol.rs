@@ -1,16 +1,18 @@
 //! The saga's `Protocol` implementation: its nodes and event dispatch.
 
-use super::choreography::OrderService;
+use super::choreography::{OrderService, Outbox};
 use super::client::Client;
 use super::declaration::{LAB, ORDER_ACTION, REDRIVE_ACTION, REPAIR_ACTION};
 use super::message::{Message, Operation, Response, SagaId, Timer};
-use super::note::{Note, outcome_label};
+use super::narration::{self, outcome_label};
+use super::note::Note;
 use super::orchestrator::Orchestrator;
+use super::outcome::Outcome;
 use super::params::Params;
 use super::service::{RequestResult, Service};
-use super::{Metric, invariants, outcome, report};
+use super::{Metric, invariants, metrics};
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
-use hb_sim::{Action, Config, History, Lab, Micros, Property};
+use hb_sim::{Action, Config, Explanation, History, Lab, Micros, Property};
 
 /// The customer's node, which places orders.
 pub const CLIENT: NodeId = 1;
@@ -45,6 +47,23 @@ pub enum Node {
     Service(Service),
 }
 
+impl Node {
+    /// Returns the node's unacknowledged events, if it is a kind that publishes them.
+    pub(super) const fn outbox(&self) -> Option<&Outbox> {
+        match self {
+            Self::Orders(orders) => Some(&orders.outbox),
+            Self::Service(service) => Some(&service.outbox),
+            Self::Client(_) | Self::Orchestrator(_) => None,
+        }
+    }
+
+    /// Returns whether a node in a choreography has an event to resend or an operation to retry.
+    pub(super) fn has_unfinished_work(&self) -> bool {
+        self.outbox().is_some_and(|outbox| !outbox.unacked.is_empty())
+            || matches!(self, Self::Service(service) if !service.retrying.is_empty())
+    }
+}
+
 impl Saga {
     /// Returns the lab's parameters.
     pub fn params(&self) -> &Params {
@@ -58,6 +77,7 @@ impl Saga {
         saga: SagaId,
         step: u8,
         op: Operation,
+        attempt: u32,
         ctx: &mut Context<'_, Self>,
     ) {
         let result = service.execute(saga, op, self.params());
@@ -68,22 +88,33 @@ impl Saga {
             result,
             balance: service.balance,
             published: None,
+            is_escalated: false,
         });
 
-        // A request that takes effect again shares the first one's delayed response.
-        let effects = service.records.get(&saga).map_or(0, |record| record.done);
-        if result == RequestResult::AppliedSlowly && effects == 1 {
-            ctx.set_timer(Timer::Late(saga), self.params().late_response_delay());
+        if result == RequestResult::AppliedSlowly {
+            self.respond_late(service, saga, ctx);
         }
-
-        if let Some(response) = result.response() {
+        if let Some(response) = result.response(attempt) {
             ctx.send(COORDINATOR, Message::Reply(saga, step, op, response));
+        }
+    }
+
+    /// Schedules a slow service's response. A repeated request shares one that is still pending.
+    pub(super) fn respond_late(
+        &self,
+        service: &mut Service,
+        saga: SagaId,
+        ctx: &mut Context<'_, Self>,
+    ) {
+        if service.late_responses.insert(saga) {
+            ctx.set_timer(Timer::Late(saga), self.params().late_response_delay());
         }
     }
 
     /// Sends a slow service's delayed response.
     fn on_late(&self, service: &mut Service, saga: SagaId, ctx: &mut Context<'_, Self>) {
         let step = service.step;
+        service.late_responses.remove(&saga);
         ctx.note(Note::LateResponseSent(saga, step, Response::Done));
         if self.params().choreography {
             self.publish_late(service, saga, ctx);
@@ -152,8 +183,8 @@ impl Protocol for Saga {
             (Node::Orders(orders), Message::EventAck(saga, event)) => {
                 self.on_ack(&mut orders.outbox, saga, event, ctx);
             }
-            (Node::Service(service), Message::Command(saga, step, op, _)) => {
-                self.on_command(service, saga, step, op, ctx);
+            (Node::Service(service), Message::Command(saga, step, op, attempt)) => {
+                self.on_command(service, saga, step, op, attempt, ctx);
             }
             (Node::Service(service), Message::Event(saga, event, _)) => {
                 self.on_event(service, saga, event, from, ctx);
@@ -190,7 +221,7 @@ impl Protocol for Saga {
     fn on_action(&self, node: &mut Node, action: &Action, ctx: &mut Context<'_, Self>) {
         match (action.kind, node) {
             (ORDER_ACTION, Node::Client(client)) => self.place_next_order(client, ctx),
-            (REPAIR_ACTION, Node::Service(service)) => {
+            (REPAIR_ACTION, Node::Service(service)) if service.is_faulty(self.params()) => {
                 service.repaired = true;
                 ctx.note(Note::Repaired);
             }
@@ -208,8 +239,10 @@ impl Protocol for Saga {
 
     fn on_crash(&self, node: &mut Node) {
         // All other state is durable, which recovery relies on.
-        if let Node::Orchestrator(state) = node {
-            state.retries.clear();
+        match node {
+            Node::Orchestrator(state) => state.retries.clear(),
+            Node::Service(service) => service.late_responses.clear(),
+            Node::Client(_) | Node::Orders(_) => {}
         }
     }
 
@@ -270,7 +303,7 @@ impl Protocol for Saga {
     }
 
     fn state_label(&self, node: &Node) -> Option<String> {
-        Some(report::state(self, node))
+        Some(narration::state(self, node))
     }
 
     fn role(&self, node: &Node) -> Option<&'static str> {
@@ -282,27 +315,17 @@ impl Protocol for Saga {
         Layout::Rows(vec![vec![CLIENT, COORDINATOR], services])
     }
 
-    fn outcome(cluster: &Cluster<Self>) -> Option<String> {
-        Some(outcome::outcome(cluster))
-    }
-
-    fn uses_only_timers(&self) -> bool {
-        true
-    }
-
     fn properties() -> &'static [Property<Cluster<Self>>] {
         invariants::ALL
     }
 
-    fn explained_violations(
-        history: &History<Cluster<Self>>,
-        at: Micros,
-    ) -> &'static [&'static str] {
-        outcome::covered_invariants(&history.world_at(at))
+    fn explain(history: &History<Cluster<Self>>, at: Micros) -> Option<Explanation> {
+        let world = history.world_at(at);
+        Some(Outcome::new(&world, history.entries_until(at)).explain(world.protocol()))
     }
 
     fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {
-        report::metric(history, metric)
+        metrics::metric(history, metric)
     }
 }
 
@@ -310,9 +333,8 @@ impl Protocol for Saga {
 pub(super) fn node_name(params: &Params, node: NodeId) -> String {
     let step = step_of(node).and_then(|step| params.step(step));
     match (node, step) {
-        (CLIENT, _) => "customer".to_owned(),
-        (COORDINATOR, _) if params.choreography => "orders".to_owned(),
-        (COORDINATOR, _) => "orchestrator".to_owned(),
+        (CLIENT, _) => "Ana".to_owned(),
+        (COORDINATOR, _) => params.coordinator_name().to_owned(),
         (_, Some(step)) => step.service.to_owned(),
         (_, None) => format!("n{node}"),
     }

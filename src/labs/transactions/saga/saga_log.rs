@@ -2,8 +2,8 @@
 
 use serde::Serialize;
 
-use super::message::{SagaId, SagaOutcome};
-use super::params::Params;
+use super::message::{Operation, SagaId, SagaOutcome};
+use super::params::{Params, STOCK_STEP};
 
 /// A log entry. It is persisted before any message that depends on it is sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
@@ -15,7 +15,7 @@ pub enum Entry {
     /// Tⱼ was rejected and will never take effect, so compensation starts at the previous step.
     Rejected(SagaId, u8),
     /// The outcome of Tⱼ is unknown, so compensation starts with Cⱼ.
-    Abandoned(SagaId, u8),
+    Abandoned(SagaId, u8, AbandonReason),
     /// Cⱼ committed.
     Compensated(SagaId, u8),
     /// Cⱼ or the final confirmation ran out of retries and needs an operator.
@@ -26,6 +26,17 @@ pub enum Entry {
     End(SagaId, SagaOutcome),
 }
 
+/// Why the orchestrator gave up on a step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub enum AbandonReason {
+    /// The last attempt got no reply in time.
+    Timeout,
+    /// The last attempt returned an error.
+    Error,
+    /// The orchestrator restarted with backward recovery.
+    Restart,
+}
+
 impl Entry {
     /// Returns the saga this entry belongs to.
     pub fn saga(self) -> SagaId {
@@ -33,7 +44,7 @@ impl Entry {
             Self::Begin(saga)
             | Self::Done(saga, _)
             | Self::Rejected(saga, _)
-            | Self::Abandoned(saga, _)
+            | Self::Abandoned(saga, ..)
             | Self::Compensated(saga, _)
             | Self::Stuck(saga)
             | Self::Redriven(saga)
@@ -53,6 +64,18 @@ pub enum Position {
     Confirming,
     /// The saga has finished.
     Ended(SagaOutcome),
+}
+
+impl Position {
+    /// Returns the step and the operation to request next, or `None` if the saga has finished.
+    pub const fn command(self) -> Option<(u8, Operation)> {
+        match self {
+            Self::Forward(step) => Some((step, Operation::Execute)),
+            Self::Backward(step) => Some((step, Operation::Compensate)),
+            Self::Confirming => Some((STOCK_STEP, Operation::Confirm)),
+            Self::Ended(_) => None,
+        }
+    }
 }
 
 /// An append-only log of saga progress.
@@ -92,7 +115,7 @@ impl Log {
                 Entry::Rejected(_, step) | Entry::Compensated(_, step) => {
                     Some(position_after_undo(step))
                 }
-                Entry::Abandoned(_, step) => Some(Position::Backward(step)),
+                Entry::Abandoned(_, step, _) => Some(Position::Backward(step)),
                 Entry::Stuck(_) | Entry::Redriven(_) => position,
                 Entry::End(_, outcome) => Some(Position::Ended(outcome)),
             };

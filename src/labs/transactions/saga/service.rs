@@ -24,6 +24,8 @@ pub struct Service {
     pub pending: BTreeSet<SagaId>,
     /// Whether an operator has repaired the service, which ends its configured failures.
     pub repaired: bool,
+    /// The sagas whose delayed response hasn't been sent yet. Lost on a crash.
+    pub late_responses: BTreeSet<SagaId>,
     /// Unacknowledged events (choreography only).
     pub outbox: Outbox,
     /// Failed operations awaiting a retry, with their attempt counts (choreography only).
@@ -49,10 +51,19 @@ pub struct Record {
     pub undo_attempts: u32,
     /// The unfinished sagas that held the stock when this one was rejected.
     pub blocked_by: BTreeSet<SagaId>,
+    /// Why the latest unsuccessful attempt at the transaction had no effect.
+    pub last_failure: Option<RequestResult>,
+}
+
+impl Record {
+    /// Returns whether the transaction took effect more often than its compensation.
+    pub const fn is_in_effect(&self) -> bool {
+        self.done > self.undone
+    }
 }
 
 /// The result of a request to a service.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum RequestResult {
     /// The request took effect.
     Applied,
@@ -72,7 +83,7 @@ pub enum RequestResult {
     Failed,
     /// The service hangs and never responds.
     Hung,
-    /// There is nothing to compensate, and there never will be.
+    /// There is nothing to compensate.
     NothingToUndo,
     /// The last step already committed and cannot be undone.
     TooLate,
@@ -81,16 +92,21 @@ pub enum RequestResult {
 }
 
 impl RequestResult {
-    /// Returns the response to send immediately, if any.
-    pub fn response(self) -> Option<Response> {
+    /// Returns the immediate response to an attempt, if there is one.
+    pub fn response(self, attempt: u32) -> Option<Response> {
         match self {
             Self::Applied | Self::NothingToUndo | Self::Confirmed => Some(Response::Done),
             Self::Duplicate(response) => Some(response),
             Self::Rejected | Self::SoldOut | Self::Canceled => Some(Response::Rejected),
-            Self::Locked(_) | Self::Failed => Some(Response::Error),
+            Self::Locked(_) | Self::Failed => Some(Response::Error(attempt)),
             Self::TooLate => Some(Response::TooLate),
             Self::AppliedSlowly | Self::Hung => None,
         }
+    }
+
+    /// Returns whether the request ran a transaction or a compensation.
+    pub const fn took_effect(self) -> bool {
+        matches!(self, Self::Applied | Self::AppliedSlowly)
     }
 
     /// Returns whether the request was rejected, failed, or hung.
@@ -128,6 +144,21 @@ impl Service {
     /// Returns the number of times a compensation took effect, across all orders.
     pub fn compensations(&self) -> u32 {
         self.records.values().map(|record| record.undone).fold(0, u32::saturating_add)
+    }
+
+    /// Returns whether a repair would change how the service behaves.
+    pub fn is_faulty(&self, params: &Params) -> bool {
+        let has_faulty_step = params.step_behavior(self.step) != Some(StepBehavior::Succeeds);
+        let has_faulty_compensation = params
+            .compensation_behavior(self.step)
+            .is_some_and(|behavior| behavior != CompensationBehavior::Succeeds);
+        !self.repaired && (has_faulty_step || has_faulty_compensation)
+    }
+
+    /// Returns whether every compensation will fail until the service is repaired.
+    pub fn cannot_compensate(&self, params: &Params) -> bool {
+        !self.repaired
+            && params.compensation_behavior(self.step) == Some(CompensationBehavior::Fails)
     }
 
     /// Executes an operation and returns the result.
@@ -169,21 +200,20 @@ impl Service {
             (false, StepBehavior::RejectsFirst) => StepBehavior::Succeeds,
             (false, behavior) => behavior,
         };
-        match behavior {
-            StepBehavior::Hangs => return RequestResult::Hung,
-            StepBehavior::FailsOnce if record.attempts == 1 => return RequestResult::Failed,
-            StepBehavior::Rejects => {
-                record.rejected = true;
-                return RequestResult::Rejected;
-            }
-            _ => {}
-        }
-
-        if let Err(refusal) = self.reserve_stock(saga, params) {
-            return refusal;
-        }
+        let attempt = match behavior {
+            StepBehavior::Hangs => Err(RequestResult::Hung),
+            StepBehavior::FailsOnce if record.attempts == 1 => Err(RequestResult::Failed),
+            StepBehavior::Rejects => Err(RequestResult::Rejected),
+            _ => self.reserve_stock(saga, params),
+        };
 
         let record = self.records.entry(saga).or_default();
+        if let Err(failure) = attempt {
+            record.rejected |= matches!(failure, RequestResult::Rejected | RequestResult::SoldOut);
+            record.last_failure = Some(failure);
+            return failure;
+        }
+
         record.done = record.done.saturating_add(1);
         self.balance = self.balance.saturating_add(self.price(params));
         if self.step == STOCK_STEP {
@@ -214,10 +244,11 @@ impl Service {
             return Err(RequestResult::Locked(*holder));
         }
 
-        let holders = self.pending.clone();
+        // An order that already got an item isn't blocked by anyone.
         let record = self.records.entry(saga).or_default();
-        record.rejected = true;
-        record.blocked_by.extend(holders);
+        if record.done == 0 {
+            record.blocked_by.extend(&self.pending);
+        }
         Err(RequestResult::SoldOut)
     }
 

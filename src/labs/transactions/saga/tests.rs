@@ -1,22 +1,16 @@
 //! Simulation tests for the saga protocol.
+//!
+//! The default scenario rejects step 3, which `t3=succeeds` overrides.
 
 use std::collections::BTreeSet;
 
-use super::invariants::services;
 use super::message::{Message, Response};
-use super::report::{SagaStatus, StepStatus, ledger, saga_reports};
-use super::{LAB, Note, Operation, RequestResult, Saga};
+use super::report::{SagaStatus, bill, placed_orders, services};
+use super::{LAB, Metric, Note, Operation, RequestResult, Saga};
 use hb_sim::protocol::{Cluster, Event, EventKind};
-use hb_sim::{Entry, History, Run, link};
+use hb_sim::{Entry, History, InvariantStatus, Run};
 
-/// Parses a run. The default scenario rejects step 3, which `t3=succeeds` overrides.
-fn parse_run(run: &str) -> Run {
-    link::decode_strict(&LAB, run).unwrap()
-}
-
-fn simulate(run: &str) -> History<Cluster<Saga>> {
-    History::simulate(&parse_run(run))
-}
+hb_test_support::lab_helpers!(Cluster<Saga>);
 
 /// Returns the operations that took effect, in order, such as `T1 T2 C2 C1`.
 fn effects(history: &History<Cluster<Saga>>, order: u8) -> String {
@@ -46,20 +40,9 @@ fn check(run: &str, expected: &str) {
     assert_eq!(effects(&simulate(run), 1), expected, "{run}");
 }
 
-/// Returns the IDs of the invariants that a run violates.
-fn violations(run: &str) -> Vec<&'static str> {
-    let history = simulate(run);
-    let verdicts = history.verdicts().iter();
-    verdicts.filter(|verdict| verdict.violation.is_some()).map(|verdict| verdict.id).collect()
-}
-
-fn metric(run: &str, metric: &str) -> i64 {
-    LAB.engine.metric(&parse_run(run), metric).unwrap()
-}
-
 /// Asserts the status that an outcome metric reports.
-fn check_outcome(run: &str, metric_id: &str, expected: SagaStatus) {
-    assert_eq!(metric(run, metric_id), expected as i64, "{run}: expected {expected:?}");
+fn check_outcome(run: &str, order: Metric, expected: SagaStatus) {
+    assert_eq!(metric(run, order), expected as i64, "{run}: expected {expected:?}");
 }
 
 #[test]
@@ -101,14 +84,14 @@ fn compensates_step_with_unknown_outcome() {
 #[test]
 fn last_step_commits_despite_late_response() {
     check("t3=late;retries=0", "T1 T2 T3");
-    check_outcome("t3=late;retries=0", "outcome", SagaStatus::Committed);
+    check_outcome("t3=late;retries=0", Metric::Outcome, SagaStatus::Committed);
 }
 
 #[test]
 fn failing_compensation_blocks_saga() {
     check("t3=rejects;c1=fails", "T1 T2 C2");
     check("t3=rejects;c2=fails", "T1 T2");
-    check_outcome("t3=rejects;c2=fails", "outcome", SagaStatus::Stuck);
+    check_outcome("t3=rejects;c2=fails", Metric::Outcome, SagaStatus::Stuck);
 }
 
 #[test]
@@ -118,11 +101,11 @@ fn retries_failed_compensation() {
 
 #[test]
 fn lost_reply_duplicates_refund_without_keys() {
-    assert_eq!(metric("scenario=double-refund", "refunds"), 2);
-    assert_eq!(metric("scenario=double-refund", "net-charges"), -80);
+    assert_eq!(metric("scenario=double-refund", Metric::Refunds), 2);
+    assert_eq!(metric("scenario=double-refund", Metric::NetCharges), -80);
     assert_eq!(violations("scenario=double-refund"), ["no-double-effect", "money-is-conserved"]);
 
-    assert_eq!(metric("scenario=double-refund;keys=on", "refunds"), 1);
+    assert_eq!(metric("scenario=double-refund;keys=on", Metric::Refunds), 1);
     assert_eq!(violations("scenario=double-refund;keys=on"), [""; 0]);
 }
 
@@ -143,7 +126,7 @@ fn semantic_lock_prevents_dirty_read() {
 
     assert_eq!(violations("scenario=last-item;lock=on"), [""; 0]);
     assert_eq!(effects(&simulate("scenario=last-item;lock=on"), 2), "T1 T2 T3");
-    check_outcome("scenario=last-item;lock=on", "outcome-2", SagaStatus::Committed);
+    check_outcome("scenario=last-item;lock=on", Metric::Outcome2, SagaStatus::Committed);
 }
 
 #[test]
@@ -157,10 +140,10 @@ fn choreography_matches_orchestration() {
 #[test]
 fn choreography_stalls_without_deadline() {
     check("scenario=silent-stall", "T1");
-    check_outcome("scenario=silent-stall", "outcome", SagaStatus::Running);
+    check_outcome("scenario=silent-stall", Metric::Outcome, SagaStatus::Running);
 
     check("scenario=silent-stall;deadline=500ms", "T1 C1");
-    check_outcome("scenario=silent-stall;deadline=500ms", "outcome", SagaStatus::Compensated);
+    check_outcome("scenario=silent-stall;deadline=500ms", Metric::Outcome, SagaStatus::Compensated);
 }
 
 #[test]
@@ -192,29 +175,15 @@ fn ignores_stale_reply() {
 }
 
 #[test]
-fn report_shows_status_of_each_step() {
-    let history = simulate("scenario=stuck-refund");
-
-    let order = saga_reports(history.last()).remove(0);
-    let forward: Vec<StepStatus> = order.steps.iter().map(|step| step.forward.status).collect();
-    let backward: Vec<StepStatus> = order.steps.iter().map(|step| step.backward.status).collect();
-
-    assert_eq!(forward, [StepStatus::Done, StepStatus::Done, StepStatus::Failed]);
-    assert_eq!(backward, [StepStatus::Pending, StepStatus::Stuck, StepStatus::Pending]);
-    assert_eq!(order.outcome, SagaStatus::Stuck);
-}
-
-#[test]
-fn ledger_shows_expected_balance() {
-    let history = simulate("scenario=double-refund");
-    let payment = &ledger(history.last())[1];
-    assert_eq!((payment.balance, payment.expected_balance), (-80, 0));
+fn bill_shows_what_was_due() {
+    let bill = bill(simulate("scenario=double-refund").last());
+    assert_eq!((bill.paid, bill.due), (-80, 0));
 }
 
 #[test]
 fn user_can_place_more_orders() {
     let history = simulate("saga=checkout;do=20ms:order:n1,25ms:order:n1;t3=succeeds");
-    assert_eq!(saga_reports(history.last()).len(), 3);
+    assert_eq!(placed_orders(history.last()).len(), 3);
 }
 
 #[test]
@@ -246,7 +215,7 @@ fn rejects_step_arriving_after_compensation() {
 
     // The request was due at 40 ms, and is delayed by 500 ms.
     assert_eq!(entry.at.0 / 1_000, 540);
-    assert_eq!(metric(run, "net-charges"), 0);
+    assert_eq!(metric(run, Metric::NetCharges), 0);
 }
 
 fn request_result(entry: &Entry<Event<Saga>>) -> Option<RequestResult> {
@@ -266,6 +235,114 @@ fn message_counts_match_chapter() {
     ];
 
     for (run, messages) in runs {
-        assert_eq!(metric(run, "messages"), messages, "{run}");
+        assert_eq!(metric(run, Metric::Messages), messages, "{run}");
     }
+}
+
+fn headline(run: &str) -> String {
+    explanation_of(&format!("{run};at=end")).headline
+}
+
+#[test]
+fn a_compensated_order_that_keeps_money_is_a_violation() {
+    let run = "stock=1;keys=off;do=25ms:drop:m4";
+    assert_eq!(violations(run), ["outcome-matches-effects"]);
+    assert_eq!(
+        headline(run),
+        "Order 1 is reported as compensated, but the flight is still booked, and $400 hasn’t been \
+         refunded. One copy of the request ran, and another was refused."
+    );
+}
+
+#[test]
+fn undoing_a_step_that_never_ran_is_out_of_order() {
+    let run = "t2=hangs;keys=off";
+    assert!(violations(run).contains(&"saga-order"));
+    assert!(headline(run).starts_with("“cancel hotel” took effect although “book hotel” hadn’t"));
+}
+
+#[test]
+fn an_order_that_stalls_at_its_first_step_was_accepted() {
+    assert_eq!(
+        headline("style=choreography;t1=hangs"),
+        "The order was accepted, but the saga has silently stalled: flight hung."
+    );
+}
+
+#[test]
+fn lost_replies_are_not_failures() {
+    assert_eq!(
+        headline("t3=succeeds;do=0ms:cut:n5-n2"),
+        "The car is rented, but the orchestrator got no reply to “cancel car” in time (the reply \
+         was lost) and is out of retries."
+    );
+}
+
+#[test]
+fn repairing_another_service_changes_nothing() {
+    for inventory in ["succeeds", "fails"] {
+        let run = format!("scenario=stuck-refund;c1={inventory};do=600ms:repair:n3;at=end");
+        let explanation = explanation_of(&run);
+        assert_eq!(
+            explanation.headline,
+            "“refund $80” keeps failing: payment still has Ana’s $80."
+        );
+        assert_eq!(explanation.callout.unwrap(), "Out of retries, and payment needs a repair.");
+    }
+}
+
+#[test]
+fn a_deadline_is_the_cause_only_if_it_started_the_compensations() {
+    let run = "scenario=silent-stall;jitter=10pct;deadline=2ms";
+    assert_eq!(
+        headline(&format!("{run};do=22586us:partition:n4,32426us:heal")),
+        "The order missed its 2 ms deadline, so the saga compensated with “cancel flight”."
+    );
+    assert_eq!(
+        headline(&format!("{run};t2=rejects;do=0ms:crash:n5")),
+        "“book hotel” failed, so the saga compensated with “cancel flight”."
+    );
+}
+
+#[test]
+fn an_error_is_not_a_rejection() {
+    for style in ["orchestration", "choreography"] {
+        let run = format!("style={style};t2=fails-once;retries=0");
+        assert!(headline(&run).starts_with("“book hotel” failed with no retries left"), "{style}");
+        assert!(!simulate(&run).transcript().contains("sold out"), "{style}");
+    }
+}
+
+#[test]
+fn an_error_answers_only_its_own_attempt() {
+    let run = "t1=fails-once;timeout=15ms;retries=1";
+    assert!(headline(run).starts_with("“book flight” timed out"));
+}
+
+#[test]
+fn an_order_is_not_its_own_dirty_read() {
+    assert_eq!(metric("stock=1;keys=off;do=15ms:duplicate:m3", Metric::DirtyReads), 0);
+}
+
+#[test]
+fn a_slow_service_answers_a_retry_after_its_crash() {
+    let run = "t2=late;t3=succeeds;keys=off;do=50ms:crash:n4,60ms:restart:n4";
+    check_outcome(run, Metric::Outcome, SagaStatus::Committed);
+}
+
+#[test]
+fn a_manual_retry_in_a_choreography_logs_its_effect() {
+    check("style=choreography;c2=fails;do=600ms:repair:n4,610ms:redrive:n4", "T1 T2 C2 C1");
+}
+
+#[test]
+fn only_competing_orders_test_isolation() {
+    assert_eq!(invariant_status("scenario=no-car", "isolation"), InvariantStatus::NotTested);
+    assert_eq!(invariant_status("scenario=last-item;lock=on", "isolation"), InvariantStatus::Holds);
+}
+
+#[test]
+fn a_repair_is_named_for_what_is_broken() {
+    let run = parse_run("scenario=stuck-refund;do=600ms:repair:n4");
+    assert_eq!((LAB.action_label)(&run.config, &run.actions[0]).unwrap(), "Repair the refund");
 }

@@ -1,24 +1,28 @@
 //! On a phone, the customer's total, joined to the results that add up to it.
 
-use hb_diagram::scene::{Align, Canvas, Icon, Mark, Pill, Point, Route, Tone};
+use hb_diagram::scene::{Align, Canvas, Icon, Mark, Pill, Point, Rect, Route, Tone};
 
 use super::column::{Column, Effect, STEP_ROW};
-use super::{Painter, wording};
+use super::{Painter, REQUEST, wording};
 use crate::saga::protocol::CLIENT;
 use crate::saga::report;
 
 /// The space between the customer and the total.
 const GAP: f64 = 5.0;
+/// Where the customer goes when there is no bill.
+const CORNER: Rect = Rect { left: 6.0, top: 10.0, right: 32.0, bottom: 36.0 };
 
 impl Painter<'_> {
     pub(super) fn bill(&mut self) {
         // The second order's results take its place.
         if self.has_several_orders {
+            self.scene.add("customer", self.actor(CLIENT, Icon::Person, CORNER, REQUEST));
+            self.scene.add("customer/name", self.layout.heading("Ana", CORNER));
             return;
         }
 
         let customer = self.layout.customer();
-        self.scene.add("customer", self.actor(CLIENT, Icon::Person, customer, Tone::Gray));
+        self.scene.add("customer", self.actor(CLIENT, Icon::Person, customer, REQUEST));
 
         let (text, tone) = wording::money(self.world, Canvas::Narrow);
         let total =

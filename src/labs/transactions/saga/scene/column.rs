@@ -4,15 +4,15 @@ use hb_diagram::scene::Tone;
 use hb_sim::capitalize;
 use hb_sim::protocol::Cluster;
 
-use super::moment::{Exchange, FIRST_ORDER, Moment};
+use super::moment::{Exchange, Moment};
 use super::{DONE, FAILED, TROUBLE, UNDONE};
 use crate::prose;
 use crate::saga::Saga;
-use crate::saga::invariants::services;
-use crate::saga::message::{Operation, SagaId};
-use crate::saga::params::{Step, StepBehavior};
-use crate::saga::report::dollars;
-use crate::saga::service::{Record, Service};
+use crate::saga::message::{FIRST_ORDER, Operation, SagaId};
+use crate::saga::narration::dollars;
+use crate::saga::params::Step;
+use crate::saga::report::services;
+use crate::saga::service::{Record, RequestResult, Service};
 
 /// The row of a step's result, when there is one order.
 pub(super) const STEP_ROW: usize = 0;
@@ -32,6 +32,8 @@ pub(super) enum Effect {
     Rejected,
     SoldOut,
     Hung,
+    /// The step returned an error, and won't be retried.
+    Failed,
     RetryLater,
     /// The request arrived after its own compensation.
     Blocked,
@@ -54,6 +56,7 @@ impl Effect {
             | Self::Rejected
             | Self::SoldOut
             | Self::Hung
+            | Self::Failed
             | Self::UndoFailed => FAILED,
         }
     }
@@ -78,6 +81,7 @@ impl Effect {
             Self::Rejected => fixed(&format!("✗ {}", capitalize(step.rejected)), "✗"),
             Self::SoldOut => fixed("✗ Sold out", "✗"),
             Self::Hung => fixed("✗ Hangs", "✗"),
+            Self::Failed => fixed("✗ Failed", "✗"),
             Self::RetryLater => fixed("Retry later", "Wait"),
             Self::Blocked => fixed("Blocked", "✗"),
             Self::Undone => [undone, "Undo".to_owned()],
@@ -97,7 +101,7 @@ impl Effect {
             Self::DoneRepeatedly(count) => Some(format!("✗ {price} {}", prose::times(count))),
             Self::Ignored => Some(format!("✓ {price} once")),
             Self::Undone => self.payment(step),
-            Self::UndoFailed => Some(format!("✗ {price} stuck")),
+            Self::UndoFailed => Some(format!("{price} not back")),
             _ => None,
         };
         summary.into_iter().chain(self.descriptions(step)).collect()
@@ -197,18 +201,16 @@ pub(super) fn columns<'a>(
 ) -> Vec<Column<'a>> {
     let params = world.protocol().params();
     let column = |(service, step): (&'a Service, &'a Step)| {
-        let hangs =
-            params.step_behavior(service.step) == Some(StepBehavior::Hangs) && !service.repaired;
         let rows = match other_order {
-            Some(other) => [FIRST_ORDER, other].map(|order| order_row(service, order, hangs)),
-            None => numbered_rows(service, moment, hangs),
+            Some(other) => [FIRST_ORDER, other].map(|order| order_row(service, order)),
+            None => numbered_rows(service, moment),
         };
         Column { service, step, exchange: moment.exchange(service.step), rows }
     };
     services(world).zip(&params.steps).map(column).collect()
 }
 
-fn numbered_rows(service: &Service, moment: &Moment, hangs: bool) -> [Option<Row>; 2] {
+fn numbered_rows(service: &Service, moment: &Moment) -> [Option<Row>; 2] {
     let Some(record) = service.records.get(&FIRST_ORDER) else {
         return [None, None];
     };
@@ -218,7 +220,7 @@ fn numbered_rows(service: &Service, moment: &Moment, hangs: bool) -> [Option<Row
     };
     let repeat = |effect| Row { prefix: None, effect };
 
-    let step = row(Operation::Execute, step_effect(record, hangs).or(Some(Effect::Blocked)));
+    let step = row(Operation::Execute, step_effect(record).or(Some(Effect::Blocked)));
     if let Some(compensation) = row(Operation::Compensate, compensation_effect(record)) {
         return [step, Some(compensation)];
     }
@@ -228,21 +230,23 @@ fn numbered_rows(service: &Service, moment: &Moment, hangs: bool) -> [Option<Row
     [step, moment.exchange(service.step).recognized_key.then(|| repeat(Effect::Ignored))]
 }
 
-fn order_row(service: &Service, order: SagaId, hangs: bool) -> Option<Row> {
+fn order_row(service: &Service, order: SagaId) -> Option<Row> {
     let record = service.records.get(&order)?;
-    let effect = compensation_effect(record).or_else(|| step_effect(record, hangs))?;
+    let effect = compensation_effect(record).or_else(|| step_effect(record))?;
     Some(Row { prefix: Some(format!("#{order}")), effect })
 }
 
-fn step_effect(record: &Record, hangs: bool) -> Option<Effect> {
+fn step_effect(record: &Record) -> Option<Effect> {
     Some(match record {
         Record { done: 1, .. } => Effect::Done,
         Record { done: 2.., .. } => Effect::DoneRepeatedly(record.done),
-        Record { rejected: true, .. } if record.blocked_by.is_empty() => Effect::Rejected,
-        Record { rejected: true, .. } => Effect::SoldOut,
-        Record { attempts: 0, .. } => return None,
-        _ if hangs => Effect::Hung,
-        _ => Effect::RetryLater,
+        _ => match record.last_failure? {
+            RequestResult::Rejected => Effect::Rejected,
+            RequestResult::SoldOut => Effect::SoldOut,
+            RequestResult::Hung => Effect::Hung,
+            _ if record.rejected || record.canceled => Effect::Failed,
+            _ => Effect::RetryLater,
+        },
     })
 }
 

@@ -5,11 +5,13 @@ use hb_diagram::scene::{Align, Canvas, Label, Link, Pill, Point, Timer, Tone};
 use super::column::{Column, Effect};
 use super::layout::Bow;
 use super::links::request_tone;
-use super::moment::{FIRST_ORDER, Failure, TimeoutCause};
+use super::moment::{Failure, TimeoutCause};
 use super::{FAILED, OPERATOR, Painter, REQUEST, TROUBLE, UNDONE, wording};
 use crate::prose::times;
-use crate::saga::message::Operation;
+use crate::saga::message::{FIRST_ORDER, Operation};
 use crate::saga::protocol::{COORDINATOR, service_node};
+use crate::saga::report;
+use crate::saga::saga_log::Entry;
 
 /// The distance between two lines of text beside a link.
 const LINE_HEIGHT: f64 = 15.0;
@@ -40,6 +42,11 @@ impl Painter<'_> {
             && !column.has(Effect::UndoFailed)
     }
 
+    fn has_logged_rejection(&self, column: &Column<'_>) -> bool {
+        let rejection = Entry::Rejected(FIRST_ORDER, column.number());
+        report::log(self.world).is_some_and(|log| log.entries().contains(&rejection))
+    }
+
     fn is_replying(&self, column: &Column<'_>) -> bool {
         let node = service_node(column.number());
         self.world.in_flight().any(|(_, envelope)| envelope.from == node)
@@ -60,7 +67,7 @@ impl Painter<'_> {
         };
 
         // A rejection that has arrived replaces its request, and has the link to itself.
-        if column.has(Effect::Rejected) {
+        if self.has_logged_rejection(column) {
             self.link(COORDINATOR, node, |route| Link::dashed_arrow(route.reversed(), FAILED));
         } else {
             self.link(COORDINATOR, node, |route| Link::arrow(route, request_tone(op)));
@@ -84,7 +91,7 @@ impl Painter<'_> {
         let canvas = self.layout.canvas;
         let exchange = column.exchange;
 
-        if column.has(Effect::Rejected) {
+        if self.has_logged_rejection(column) {
             let cause = protocol.rejection_label(column.number());
             (canvas.pick(column.step.rejected, &cause).to_owned(), FAILED)
         } else if column.has(Effect::UndoFailed) {

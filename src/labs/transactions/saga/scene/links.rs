@@ -105,7 +105,8 @@ impl Painter<'_> {
     ) {
         // Without room for "hotel booked", the sender's icon stands in for the first word.
         let full = self.world.protocol().event_label(event);
-        let short = full.split_once(' ').map_or("", |(_, state)| state);
+        let subject = step_of(from).map_or("order", |step| self.world.protocol().subject(step));
+        let short = full.trim_start_matches(subject).trim_start();
         let is_cramped = self.layout.canvas == Canvas::Narrow && align == Align::Middle;
         let texts = [full.as_str(), short].into_iter().skip(usize::from(is_cramped));
         let labels = texts.map(|text| Label::new(text, anchor, event_tone(event)).align(align));
@@ -183,7 +184,7 @@ pub(super) const fn request_tone(op: Operation) -> Tone {
 const fn event_tone(event: SagaEvent) -> Tone {
     match event {
         SagaEvent::Placed | SagaEvent::Committed(_) | SagaEvent::Complete => DONE,
-        SagaEvent::Failed(_) => FAILED,
+        SagaEvent::Failed(_) | SagaEvent::GaveUp(_) => FAILED,
         SagaEvent::Compensated(_) | SagaEvent::Canceled => UNDONE,
     }
 }

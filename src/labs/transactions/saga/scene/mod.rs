@@ -9,8 +9,9 @@ mod commands;
 mod icons;
 mod layout;
 mod links;
-mod results;
 mod moment;
+mod results;
+mod stats;
 #[cfg(test)]
 mod tests;
 mod wording;
@@ -22,25 +23,26 @@ use hb_diagram::scene::{
 use hb_sim::protocol::{Cluster, NodeId};
 use hb_sim::{History, Micros, capitalize};
 
-use self::column::{Column, Effect, FOLLOW_UP_ROW, STEP_ROW};
+use self::column::{Column, FOLLOW_UP_ROW, STEP_ROW};
 use self::layout::Layout;
-pub(super) use self::moment::FIRST_ORDER;
-use self::moment::{Failure, Moment};
-use super::invariants::sagas;
+use self::moment::Moment;
+pub use self::stats::stats;
+use super::Saga;
+use super::message::FIRST_ORDER;
+use super::outcome::Outcome;
 use super::params::STOCK_STEP;
 use super::protocol::{CLIENT, COORDINATOR, service_node};
 use super::report;
 use super::saga_log::Entry;
-use super::{Saga, outcome};
 
-/// The color of the orchestrator, and of a request to run a step.
+/// The color of Ana, the orchestrator, and their requests.
 const REQUEST: Tone = Tone::Blue;
 /// The color of a step that took effect.
-pub(super) const DONE: Tone = Tone::Green;
+const DONE: Tone = Tone::Green;
 /// The color of compensations.
-pub(super) const UNDONE: Tone = Tone::Purple;
+const UNDONE: Tone = Tone::Purple;
 /// The color of failures, which include an operation that took effect twice.
-pub(super) const FAILED: Tone = Tone::Red;
+const FAILED: Tone = Tone::Red;
 /// The color of timeouts, late replies, and retries.
 const TROUBLE: Tone = Tone::Gold;
 /// The color of the person who repairs a service.
@@ -52,11 +54,15 @@ pub fn draw(history: &History<Cluster<Saga>>, at: Micros, canvas: Canvas) -> Sce
     let params = world.protocol().params();
     let moment = Moment::until(history, at);
     // Looking at the whole run keeps the rows from changing their meaning during playback.
-    let other_order = sagas(history.last()).pop().filter(|order| *order != FIRST_ORDER);
+    let other_order = report::sagas(history.last()).pop().filter(|order| *order != FIRST_ORDER);
     let columns = column::columns(&world, &moment, other_order);
 
+    let outcome = Outcome::new(&world, history.entries_until(at));
+    let explanation = outcome.explain(world.protocol());
+    let sentences = [vec![explanation.headline], world.describe_faults()].concat();
+
     let mut painter = Painter {
-        scene: Scene::new(canvas, outcome::outcome(&world)),
+        scene: Scene::new(canvas, sentences.join(" ")),
         layout: Layout {
             canvas,
             services: params.step_count(),
@@ -81,7 +87,9 @@ pub fn draw(history: &History<Cluster<Saga>>, at: Micros, canvas: Canvas) -> Sce
         }
     }
     painter.operator();
-    painter.callout();
+    if let Some(text) = &explanation.callout {
+        painter.callout(text, outcome.step());
+    }
     painter.links(at);
     painter.scene
 }
@@ -98,13 +106,13 @@ struct Painter<'a> {
 
 impl Painter<'_> {
     fn actor(&self, node: NodeId, icon: Icon, bounds: Rect, tone: Tone) -> Actor {
-        Actor::new(icon, bounds, tone).fault(self.world.status(node).fault())
+        Actor::new(icon, bounds, tone).fault(self.world.fault(node))
     }
 
     fn customer(&mut self) {
         let bounds = self.layout.customer();
-        self.scene.add("customer", self.actor(CLIENT, Icon::Person, bounds, Tone::Gray));
-        self.scene.add("customer/name", self.layout.heading("Customer", bounds));
+        self.scene.add("customer", self.actor(CLIENT, Icon::Person, bounds, REQUEST));
+        self.scene.add("customer/name", self.layout.heading("Ana", bounds));
 
         let (text, tone) = wording::money(self.world, Canvas::Wide);
         let pill = Pill::new(text, bounds.below(18.0), tone);
@@ -136,7 +144,7 @@ impl Painter<'_> {
         };
 
         let record = |entry: &Entry| {
-            let mut line = self.record_text(*entry);
+            let mut line = self.world.protocol().entry_label(*entry);
             if self.has_several_orders {
                 line = format!("#{} {line}", entry.saga());
             }
@@ -149,20 +157,6 @@ impl Painter<'_> {
 
         let tie = [owner, Point::new(bounds.left, owner.y)];
         self.scene.add("log/tie", Mark::lines([tie], Tone::Gray).width(1.0));
-    }
-
-    /// Writes a log record. A step that was given up on for lack of a reply says so.
-    fn record_text(&self, entry: Entry) -> String {
-        let timed_out = self.columns.iter().find(|column| {
-            entry == Entry::Abandoned(FIRST_ORDER, column.number())
-                && column.exchange.failure == Some(Failure::Timeout)
-        });
-        match timed_out {
-            Some(column) if !self.has_several_orders => {
-                format!("{} timed out", column.step.service)
-            }
-            _ => self.world.protocol().entry_label(entry),
-        }
     }
 
     fn service(&mut self, column: &Column<'_>) {
@@ -223,21 +217,16 @@ impl Painter<'_> {
         }
     }
 
-    fn callout(&mut self) {
-        let Some(remark) = wording::remark(self.world, self.columns) else { return };
-
+    fn callout(&mut self, text: &str, step: Option<u8>) {
         // On a phone, a pointer would have to cross the bill.
-        let column = self.columns.iter().find(|column| Some(column.number()) == remark.step);
+        let column = self.columns.iter().find(|column| Some(column.number()) == step);
         let column = column.filter(|_| self.layout.canvas == Canvas::Wide);
-
-        // A rejection already has an arrow leaving it.
-        let column = column.filter(|column| !column.has(Effect::Rejected));
 
         let row = column.and_then(|column| {
             self.row_bounds(column, FOLLOW_UP_ROW).or_else(|| self.row_bounds(column, STEP_ROW))
         });
         let subject = row.map(|bounds| bounds.below(2.5));
-        self.scene.add("callout", self.layout.callout(&remark.text, subject));
+        self.scene.add("callout", self.layout.callout(text, subject));
     }
 }
 

@@ -6,12 +6,9 @@ use std::collections::BTreeMap;
 use hb_sim::protocol::{Cluster, Event, EventKind, NodeId};
 use hb_sim::{History, Micros};
 
-use crate::saga::message::{Message, Operation, Response, SagaEvent, SagaId};
-use crate::saga::saga_log::{Entry, Position};
+use crate::saga::message::{FIRST_ORDER, Message, Operation, Response, SagaEvent};
+use crate::saga::saga_log::{AbandonReason, Entry, Position};
 use crate::saga::{Note, RequestResult, Saga};
-
-/// The order that the scene follows in detail.
-pub(in crate::saga) const FIRST_ORDER: SagaId = 1;
 
 /// Why a request wasn't answered in time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,7 +43,6 @@ pub(super) struct Exchange {
     /// Whether it ran out of retries, and an operator sent it again.
     pub was_retried_by_hand: bool,
     is_out_of_retries: bool,
-    has_taken_effect: bool,
 }
 
 impl Exchange {
@@ -69,7 +65,7 @@ pub(super) struct Moment {
 impl Moment {
     pub fn until(history: &History<Cluster<Saga>>, at: Micros) -> Self {
         let mut moment = Self::default();
-        for entry in &history.entries()[..history.count_until(at)] {
+        for entry in history.entries_until(at) {
             moment.read_message(&entry.event);
             if let Some(note) = &entry.event.note {
                 moment.read_note(note);
@@ -98,16 +94,22 @@ impl Moment {
                     self.events.insert((envelope.from, event.node), published);
                 }
             }
-            EventKind::Lost(envelope, _) => match envelope.message {
-                Message::Command(FIRST_ORDER, step, ..) => {
-                    self.exchange_mut(step).timeout_cause = Some(TimeoutCause::LostRequest);
-                }
-                Message::Reply(FIRST_ORDER, step, ..) => {
-                    self.exchange_mut(step).timeout_cause = Some(TimeoutCause::LostReply);
-                }
-                _ => {}
-            },
+            EventKind::Lost(envelope, _) if !envelope.is_duplicate => {
+                self.read_loss(envelope.message);
+            }
             _ => {}
+        }
+    }
+
+    /// Records the loss of a first request or of its reply. Retries share one arrow in the picture.
+    fn read_loss(&mut self, message: Message) {
+        let (step, op, cause) = match message {
+            Message::Command(FIRST_ORDER, step, op, _) => (step, op, TimeoutCause::LostRequest),
+            Message::Reply(FIRST_ORDER, step, op, _) => (step, op, TimeoutCause::LostReply),
+            _ => return,
+        };
+        if self.is_following(step, op) && self.exchange(step).retries == 0 {
+            self.exchange_mut(step).timeout_cause = Some(cause);
         }
     }
 
@@ -116,8 +118,10 @@ impl Moment {
             Note::Handled { saga: FIRST_ORDER, step, op, result, .. } => {
                 self.read_request(step, op, result);
             }
-            Note::Logged(Entry::Abandoned(FIRST_ORDER, step), _) => {
-                self.exchange_mut(step).failure.get_or_insert(Failure::Timeout);
+            Note::Logged(Entry::Abandoned(FIRST_ORDER, step, reason), _) => {
+                let got_error = reason == AbandonReason::Error;
+                let failure = if got_error { Failure::Error } else { Failure::Timeout };
+                self.exchange_mut(step).failure = Some(failure);
             }
             Note::Logged(entry, position) if entry.saga() == FIRST_ORDER => self.send(position),
             Note::Recovered(ref orders) => {
@@ -125,7 +129,7 @@ impl Moment {
                     self.send(*position);
                 }
             }
-            Note::RetryScheduled(FIRST_ORDER, step, op) if self.is_following(step, op) => {
+            Note::AttemptFailed(FIRST_ORDER, step, op) if self.is_following(step, op) => {
                 self.exchange_mut(step).failure = Some(Failure::Error);
             }
             Note::Retried(FIRST_ORDER, step, op, _, got_error) if self.is_following(step, op) => {
@@ -133,12 +137,8 @@ impl Moment {
                 exchange.retries += 1;
                 exchange.failure = Some(if got_error { Failure::Error } else { Failure::Timeout });
             }
-            Note::DeadLettered(FIRST_ORDER, step, op) => {
+            Note::DeadLettered(FIRST_ORDER, step, _) => {
                 self.exchange_mut(step).is_out_of_retries = true;
-                // A service that has no retries gives up in the same event as its first attempt.
-                if op == Operation::Compensate {
-                    self.begin(step, op);
-                }
             }
             Note::Redriven(_) => {
                 for exchange in self.exchanges.values_mut() {
@@ -184,11 +184,9 @@ impl Moment {
         let exchange = self.exchange_mut(step);
         exchange.last_request = Some(op);
         match result {
-            RequestResult::Applied => exchange.has_taken_effect = true,
             RequestResult::AppliedSlowly => {
-                exchange.owes_reply |= !exchange.has_taken_effect;
-                exchange.has_taken_effect = true;
-                exchange.timeout_cause = Some(TimeoutCause::LateReply);
+                exchange.owes_reply = true;
+                exchange.timeout_cause.get_or_insert(TimeoutCause::LateReply);
             }
             RequestResult::Duplicate(Response::Done) => exchange.recognized_key = true,
             _ => {}

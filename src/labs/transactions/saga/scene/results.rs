@@ -45,8 +45,8 @@ impl Painter<'_> {
     /// Confirms the reader's selection before the order gets this far.
     fn pending(&mut self, column: &Column<'_>) {
         let is_fatal = self.world.protocol().params().is_fatal(column.number());
-        let will_fail = is_fatal && !column.service.repaired;
-        let text = if will_fail { "will fail" } else { "not run" };
+        let is_set_to_fail = is_fatal && !column.service.repaired;
+        let text = if is_set_to_fail { "set to fail" } else { "not run" };
 
         let note = Label::note(text, self.layout.row(column.number(), STEP_ROW));
         self.scene.add(format!("{}/pending", column.step.service), note);

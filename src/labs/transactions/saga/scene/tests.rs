@@ -80,7 +80,7 @@ fn a_retry_charges_twice_only_without_keys() {
     let keys = ["hotel/next/label/0", "hotel/row/1", "car/row/0", "customer/money"];
     assert_eq!(
         texts(&format!("{LATE_HOTEL};keys=off;at=end"), keys),
-        ["then retry", "Booked again, $300 more", "3. Rented, $100", "✗ Paid $1,100"]
+        ["then retry", "Booked again, $300 more", "3. Rented, $100", "Paid $1,100, not $800"]
     );
     assert_eq!(
         texts(&format!("{LATE_HOTEL};at=end"), keys),
@@ -115,11 +115,11 @@ fn a_phone_adds_the_prices_up() {
     let keys = ["flight/result", "hotel/result", "car/result", "customer/money"];
     assert_eq!(
         texts_on(Canvas::Narrow, &format!("{LATE_HOTEL};keys=off;at=end"), keys),
-        ["Booked $400", "✗ $300 twice", "Rented $100", "✗ Customer paid $1,100"]
+        ["Booked $400", "✗ $300 twice", "Rented $100", "Ana paid $1,100, not $800"]
     );
     assert_eq!(
         texts_on(Canvas::Narrow, "scenario=no-car;at=end", keys),
-        ["$400 back", "$300 back", "✗ Sold out", "Customer got $700 back"]
+        ["$400 back", "$300 back", "✗ Sold out", "Ana got $700 back"]
     );
 }
 

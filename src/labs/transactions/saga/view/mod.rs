@@ -1,7 +1,5 @@
 //! Visualizations for the `saga` lab: its scene, and the standard protocol views.
 
-mod stats;
-
 use hb_components::controls::quick_actions::QuickActions;
 use hb_components::diagrams::cluster;
 use hb_components::diagrams::scene::SceneView;
@@ -52,7 +50,8 @@ fn scene_view(player: Player<Cluster<Saga>>) -> AnyView {
             playback.play_until(Micros::END);
         });
     });
-    view! { <SceneView draw on_select stats=stats::track(player) /> }.into_any()
+    let stats = Memo::new(move |_| scene::stats(&player.history.get(), playback.at()));
+    view! { <SceneView draw on_select stats /> }.into_any()
 }
 
 /// Returns a run in which a service rejects its step, or succeeds if it was set to fail.

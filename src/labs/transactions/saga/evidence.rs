@@ -1,0 +1,330 @@
+//! Reads an [`Outcome`] from the nodes' records and the events' notes.
+
+use super::message::{FIRST_ORDER, Message, Operation, Response, SagaEvent, SagaId};
+use super::note::Note;
+use super::outcome::{Blocker, Cause, Outcome, Progress, Repeat, Rescue, Silence};
+use super::protocol::{COORDINATOR, Node, Saga, step_of};
+use super::report::{self, SagaStatus, records, services};
+use super::saga_log::{AbandonReason, Entry};
+use super::service::{Record, RequestResult, Service};
+use hb_sim::protocol::{Cluster, DropReason, Event, EventKind, Status};
+
+/// An event and its time.
+type TimedEvent = hb_sim::Entry<Event<Saga>>;
+
+impl Outcome {
+    /// Reads the outcome from a world and the events that led to it.
+    pub fn new(world: &Cluster<Saga>, events: &[TimedEvent]) -> Self {
+        let evidence = Evidence { world, events };
+        let outcome = evidence.anomaly().or_else(|| evidence.several_orders());
+        outcome.unwrap_or_else(|| evidence.only_order())
+    }
+}
+
+/// Everything that has been recorded so far.
+#[derive(Clone, Copy)]
+struct Evidence<'a> {
+    world: &'a Cluster<Saga>,
+    events: &'a [TimedEvent],
+}
+
+impl<'a> Evidence<'a> {
+    /// Finds the worst violation of an invariant.
+    fn anomaly(self) -> Option<Outcome> {
+        let world = self.world;
+        if let Some((service, saga, record)) = report::misreported_step(world) {
+            let status = report::status(world, saga);
+            let record = record.clone();
+            return Some(Outcome::Misreported { saga, status, step: service.step, record });
+        }
+
+        let extra_effect = records(world)
+            .find_map(|(service, saga, record)| self.extra_effect(service, saga, record));
+        extra_effect.or_else(|| {
+            let (rejected, holder) = *report::dirty_reads(world).first()?;
+            Some(Outcome::DirtyRead { rejected, holder })
+        })
+    }
+
+    /// Finds an effect in a record that shouldn't be there.
+    fn extra_effect(self, service: &Service, saga: SagaId, record: &Record) -> Option<Outcome> {
+        let Service { step, balance, .. } = *service;
+        let due = report::amount_due(self.world, service);
+        let (op, count) = match (record.done, record.undone) {
+            (0, 1..) => return Some(Outcome::UndoneWithoutStep { step, balance, due }),
+            (done, undone @ 2..) if undone > done => (Operation::Compensate, undone),
+            (done @ 2.., _) => (Operation::Execute, done),
+            _ => return None,
+        };
+        Some(Outcome::Repeated { repeat: self.repeat(saga, step, op), count, balance, due })
+    }
+
+    fn several_orders(self) -> Option<Outcome> {
+        let orders = report::placed_orders(self.world);
+        let summarize = |saga| (saga, report::status(self.world, saga), self.cause(saga));
+        (orders.len() > 1)
+            .then(|| Outcome::SeveralOrders(orders.into_iter().map(summarize).collect()))
+    }
+
+    fn only_order(self) -> Outcome {
+        let is_acceptance =
+            |note: &Note| matches!(note, Note::OrderAccepted(_) | Note::Logged(Entry::Begin(_), _));
+        if !self.notes().any(is_acceptance) {
+            let has_given_up = self.notes().any(|note| matches!(note, Note::GaveUp(_)));
+            return Outcome::NotReceived { has_given_up };
+        }
+        if let Some(blocker) = self.stuck_command().or_else(|| self.dead_letter()) {
+            return Outcome::Stuck(blocker);
+        }
+
+        match report::status(self.world, FIRST_ORDER) {
+            SagaStatus::Committed => {
+                Outcome::Committed { paid: report::bill(self.world).paid, rescue: self.rescue() }
+            }
+            SagaStatus::Compensated => Outcome::Compensated {
+                cause: self.cause(FIRST_ORDER),
+                undone: self.notes().filter_map(undone_step).collect(),
+                rescue: self.rescue(),
+            },
+            SagaStatus::Running | SagaStatus::Stuck => Outcome::Running {
+                done: self.steps_where(Record::is_in_effect).collect(),
+                progress: self.standstill().or_else(|| self.activity()),
+            },
+        }
+    }
+
+    /// Returns why a saga turned back, if it has.
+    fn cause(self, saga: SagaId) -> Option<Cause> {
+        let Some(log) = report::log(self.world) else { return self.published_cause(saga) };
+
+        let mut entries = log.entries().iter().filter(|entry| entry.saga() == saga);
+        entries.find_map(|entry| match *entry {
+            Entry::Rejected(_, step) => Some(Cause::Rejected(step)),
+            Entry::Abandoned(_, step, AbandonReason::Error) => Some(Cause::OutOfRetries(step)),
+            Entry::Abandoned(_, _, AbandonReason::Restart) => Some(Cause::BackwardRecovery),
+            Entry::Abandoned(_, step, AbandonReason::Timeout) => {
+                let earlier =
+                    self.before(|note| matches!(note, Note::Logged(logged, _) if logged == entry))?;
+                Some(Cause::Timeout(step, earlier.silence(saga, step, Operation::Execute)))
+            }
+            _ => None,
+        })
+    }
+
+    /// Follows a choreography's compensations back to the event that started them.
+    fn published_cause(self, order: SagaId) -> Option<Cause> {
+        let first_sent_back = |service: &Service| {
+            self.notes().find_map(|note| match *note {
+                Note::Handled { saga, step, published, .. }
+                    if saga == order && step == service.step =>
+                {
+                    published.filter(|event| *event != SagaEvent::Committed(step))
+                }
+                _ => None,
+            })
+        };
+        let failure = services(self.world).find_map(|service| match first_sent_back(service)? {
+            SagaEvent::Failed(step) => Some(Cause::Rejected(step)),
+            SagaEvent::GaveUp(step) => Some(Cause::OutOfRetries(step)),
+            _ => None,
+        });
+
+        let is_canceled = self.notes().any(|note| *note == Note::OrderCanceled(order));
+        failure.or(is_canceled.then_some(Cause::Deadline))
+    }
+
+    /// Returns what last happened to a command, unless it was handled normally.
+    fn silence(self, saga: SagaId, step: u8, op: Operation) -> Option<Silence> {
+        let mut events = self.events.iter().map(|entry| &entry.event);
+        let latest = events.rfind(|event| command_of(event) == Some((saga, step, op)))?;
+
+        match (&latest.kind, &latest.note) {
+            (EventKind::Lost(..), _) if latest.node == COORDINATOR => Some(Silence::ReplyLost),
+            (EventKind::Lost(_, DropReason::Down), _) => Some(Silence::ServiceDown),
+            (EventKind::Lost(..), _) => Some(Silence::RequestLost),
+            (_, Some(Note::Handled { result: RequestResult::Hung, .. })) => Some(Silence::Hung),
+            (_, Some(Note::Handled { result: RequestResult::AppliedSlowly, .. })) => {
+                Some(Silence::Slow)
+            }
+            _ => None,
+        }
+    }
+
+    /// Compares the first two requests for an operation that succeeded.
+    fn repeat(self, saga: SagaId, step: u8, op: Operation) -> Repeat {
+        let events = self.events.iter().map(|entry| &entry.event);
+        let commands = events.filter(|event| command_of(event) == Some((saga, step, op)));
+        let mut send_times = commands.filter_map(|event| match (&event.kind, &event.note) {
+            (EventKind::Received(envelope), Some(Note::Handled { result, .. })) => {
+                let is_done = result.took_effect() || *result == ALREADY_DONE;
+                is_done.then_some(envelope.sent)
+            }
+            _ => None,
+        });
+
+        // The network's copy of a message has its original's send time.
+        let first = send_times.next();
+        let second = send_times.next();
+        Repeat { step, op, is_retry: first != second }
+    }
+
+    fn rescue(self) -> Option<Rescue> {
+        let ignored = self.notes().find_map(|note| match *note {
+            Note::Handled { saga, step, op, result: ALREADY_DONE, .. } => {
+                Some(self.repeat(saga, step, op))
+            }
+            _ => None,
+        });
+        self.repair_before_retry().map(Rescue::Operator).or(ignored.map(Rescue::Key))
+    }
+
+    /// Finds a step whose failed compensation was repaired before the last manual retry.
+    fn repair_before_retry(self) -> Option<u8> {
+        let earlier = self.before(|note| matches!(note, Note::Redriven(_)))?;
+        let repair =
+            earlier.events.iter().rfind(|entry| entry.event.note == Some(Note::Repaired))?;
+
+        let mut failed = self.steps_where(|record| record.undo_attempts > record.undone);
+        failed.find(|step| step_of(repair.event.node) == Some(*step))
+    }
+
+    /// Returns the command that the orchestrator has handed to an operator.
+    fn stuck_command(self) -> Option<Blocker> {
+        report::log(self.world).filter(|log| log.is_stuck(FIRST_ORDER))?;
+        let (step, op) = self.command()?;
+        let earlier = self.before(|note| matches!(note, Note::DeadLettered(..)))?;
+        let silence = earlier.silence(FIRST_ORDER, step, op);
+
+        let service = services(self.world).find(|service| service.step == step)?;
+        let record = service.records.get(&FIRST_ORDER);
+        if silence.is_none() && record.is_some_and(has_failed_compensation) {
+            return Some(self.failed_compensation(service));
+        }
+        let is_in_effect = record.is_some_and(Record::is_in_effect);
+        Some(Blocker::Unanswered { step, op, is_in_effect, silence })
+    }
+
+    /// Returns what a service in an unfinished choreography has handed to an operator.
+    fn dead_letter(self) -> Option<Blocker> {
+        if report::status(self.world, FIRST_ORDER) != SagaStatus::Stuck {
+            return None;
+        }
+        if let Some(service) = services(self.world).find(|service| !service.dead_letters.is_empty())
+        {
+            return Some(self.failed_compensation(service));
+        }
+
+        // Only the acknowledgment of an earlier event may be missing, so the latest one matters.
+        let is_dead = |letter| {
+            let mut outboxes = self.world.states().filter_map(Node::outbox);
+            outboxes.any(|outbox| outbox.dead_letters.contains(&letter))
+        };
+        self.notes().rev().find_map(|note| match *note {
+            Note::Undelivered(saga, event) if is_dead((saga, event)) => {
+                Some(Blocker::Unacknowledged(event))
+            }
+            _ => None,
+        })
+    }
+
+    fn failed_compensation(self, service: &Service) -> Blocker {
+        if service.cannot_compensate(self.world.protocol().params()) {
+            Blocker::NeedsRepair { step: service.step, balance: service.balance }
+        } else {
+            Blocker::NeedsRetry { step: service.step, is_repaired: service.repaired }
+        }
+    }
+
+    /// Returns why the order can't move, if it can't.
+    fn standstill(self) -> Option<Progress> {
+        let world = self.world;
+        if report::log(world).is_some() {
+            let status = world.status(COORDINATOR);
+            return (status != Status::Up).then_some(Progress::Halted(COORDINATOR, status));
+        }
+
+        let mut running = world.members().iter().filter(|member| member.status == Status::Up);
+        if world.in_flight().next().is_some() || running.any(|member| !member.timers.is_empty()) {
+            return None;
+        }
+
+        let hung = self.steps_where(is_hung).next();
+        hung.map(Progress::Stalled).or_else(|| {
+            let mut nodes = (1..).zip(world.members());
+            let (node, member) = nodes.find(|(_, member)| member.state.has_unfinished_work())?;
+            Some(Progress::Halted(node, member.status))
+        })
+    }
+
+    /// Returns what a moving order is doing.
+    fn activity(self) -> Option<Progress> {
+        if let Some(step) = self.steps_where(has_failed_compensation).next() {
+            return Some(Progress::CompensationFailed(step));
+        }
+
+        // A rejection may not have reached the orchestrator's log yet.
+        let rejected = self.steps_where(|record| record.rejected && record.done == 0).next();
+        if let Some(cause) = self.cause(FIRST_ORDER).or(rejected.map(Cause::Rejected)) {
+            return Some(Progress::TurnedBack(cause));
+        }
+
+        let (step, op) = self.command()?;
+        let is_slow = services(self.world)
+            .any(|service| service.step == step && service.late_responses.contains(&FIRST_ORDER));
+        Some(if is_slow { Progress::Unannounced(step) } else { Progress::AwaitingReply(step, op) })
+    }
+
+    /// Returns the orchestrator's outstanding command.
+    fn command(self) -> Option<(u8, Operation)> {
+        report::log(self.world)?.position(FIRST_ORDER, self.world.protocol().params())?.command()
+    }
+
+    fn steps_where(self, matches: fn(&Record) -> bool) -> impl Iterator<Item = u8> {
+        records(self.world)
+            .filter_map(move |(service, _, record)| matches(record).then_some(service.step))
+    }
+
+    fn notes(self) -> impl DoubleEndedIterator<Item = &'a Note> {
+        self.events.iter().filter_map(|entry| entry.event.note.as_ref())
+    }
+
+    /// Keeps only the events before the latest matching note, because a later one can't be its cause.
+    fn before(self, matches: impl Fn(&Note) -> bool) -> Option<Self> {
+        let mut notes = self.events.iter().map(|entry| entry.event.note.as_ref());
+        let index = notes.rposition(|note| note.is_some_and(&matches))?;
+        Some(Self { events: &self.events[..index], ..self })
+    }
+}
+
+/// The result of a request whose idempotency key belongs to one that took effect.
+const ALREADY_DONE: RequestResult = RequestResult::Duplicate(Response::Done);
+
+/// Returns the command whose request or reply arrived or was lost in an event.
+fn command_of(event: &Event<Saga>) -> Option<(SagaId, u8, Operation)> {
+    let (EventKind::Received(envelope) | EventKind::Lost(envelope, _)) = &event.kind else {
+        return None;
+    };
+    match envelope.message {
+        Message::Command(saga, step, op, _) | Message::Reply(saga, step, op, _) => {
+            Some((saga, step, op))
+        }
+        _ => None,
+    }
+}
+
+fn undone_step(note: &Note) -> Option<u8> {
+    match *note {
+        Note::Handled { step, op: Operation::Compensate, result, .. } => {
+            result.took_effect().then_some(step)
+        }
+        _ => None,
+    }
+}
+
+fn has_failed_compensation(record: &Record) -> bool {
+    record.undo_attempts > 0 && record.undone == 0
+}
+
+fn is_hung(record: &Record) -> bool {
+    record.last_failure == Some(RequestResult::Hung) && record.done == 0 && !record.canceled
+}

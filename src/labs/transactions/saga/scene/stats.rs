@@ -1,0 +1,47 @@
+//! The numbers under the scene: how the order stands, and where the money went.
+
+use hb_diagram::scene::{Stat, Tone};
+use hb_sim::protocol::Cluster;
+use hb_sim::{History, Micros, capitalize};
+
+use super::{DONE, FAILED, UNDONE};
+use crate::saga::Saga;
+use crate::saga::message::FIRST_ORDER;
+use crate::saga::narration::dollars;
+use crate::saga::outcome::{Outcome, Progress};
+use crate::saga::report::{self, SagaStatus};
+
+/// Returns the numbers as of `at`.
+pub fn stats(history: &History<Cluster<Saga>>, at: Micros) -> Vec<Stat> {
+    let world = history.world_at(at);
+    let bill = report::bill(&world);
+    vec![
+        order_status(&world, &Outcome::new(&world, history.entries_until(at))),
+        Stat::new("Charged", dollars(bill.paid + bill.refunded), Tone::Ink),
+        Stat::new("Refunded", dollars(bill.refunded), Tone::Ink),
+    ]
+}
+
+fn order_status(world: &Cluster<Saga>, outcome: &Outcome) -> Stat {
+    let has_several_orders = report::placed_orders(world).len() > 1;
+    let problem = match outcome {
+        _ if !report::bill(world).is_correct() => Some("Wrong bill"),
+        Outcome::Misreported { .. } => Some("Misreported"),
+        Outcome::NotReceived { has_given_up: true } => Some("Not received"),
+        Outcome::Running { progress: Some(Progress::Stalled(_)), .. } => Some("Stalled"),
+        _ => None,
+    };
+    if let Some(problem) = problem {
+        return Stat::new(if has_several_orders { "Orders" } else { "Order" }, problem, FAILED);
+    }
+
+    let label = if has_several_orders { "Order 1" } else { "Order" };
+    let status = report::status(world, FIRST_ORDER);
+    let tone = match status {
+        SagaStatus::Running => Tone::Ink,
+        SagaStatus::Committed => DONE,
+        SagaStatus::Compensated => UNDONE,
+        SagaStatus::Stuck => FAILED,
+    };
+    Stat::new(label, capitalize(status.label()), tone)
+}
