@@ -5,6 +5,7 @@ use std::ops::Range;
 use std::{env, thread};
 
 use hb_diagram::scene::{Canvas, Scene, Stat};
+use hb_sim::protocol::{Cluster, NodeId, Protocol};
 use hb_sim::{
     Action, ActionKind, ActionTarget, DynHistory, Explanation, History, Kind, Lab, Micros,
     Parameter, Random, Run, TargetKind, World, link,
@@ -170,6 +171,26 @@ pub struct Sample<'a, W: World> {
     pub scene: &'a Scene,
     /// The numbers under the picture.
     pub stats: &'a [Stat],
+}
+
+impl<P: Protocol> Sample<'_, Cluster<P>> {
+    /// Checks that the scene shows the faults in effect. `actor_key` returns the key of a node's
+    /// actor, or `None` for a node that the scene may leave out.
+    ///
+    /// # Panics
+    /// Panics if an actor has the wrong badge, or the text equivalent omits a fault.
+    pub fn assert_faults_are_shown(&self, actor_key: impl Fn(NodeId) -> Option<String>) {
+        for node in (1..).take(self.world.members().len()) {
+            if let Some(key) = actor_key(node) {
+                assert_eq!(self.scene.fault_of(&key), self.world.fault(node), "on `{key}`");
+            }
+        }
+
+        let description = self.scene.description();
+        for sentence in self.world.describe_faults() {
+            assert!(description.contains(&sentence), "“{description}” must say “{sentence}”");
+        }
+    }
 }
 
 /// A lab's picture, and the lab's own assertions about it.

@@ -27,13 +27,29 @@ pub enum Icon {
     Component(Kind),
 }
 
-/// Why an actor isn't running.
+/// What is wrong with an actor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
     /// It's down, which a cross marks.
     Crashed,
     /// It's frozen, which a pause symbol marks.
     Paused,
+    /// It's running, but some of its links are blocked, which a “no entry” sign marks.
+    CutOff,
+}
+
+impl Fault {
+    pub(super) const ALL: [Self; 3] = [Self::Crashed, Self::Paused, Self::CutOff];
+
+    /// Returns the drawing on its badge.
+    pub(super) fn symbol(self) -> Element {
+        let drawing = match self {
+            Self::Crashed => cross(Point::ORIGIN),
+            Self::Paused => "M-2 -3.5v7M2 -3.5v7".to_owned(),
+            Self::CutOff => "M-4.5 0h9".to_owned(),
+        };
+        path("scene-symbol", drawing)
+    }
 }
 
 /// A participant. Its name and its status are separate parts, because their places vary.
@@ -58,7 +74,7 @@ impl Actor {
         Self { value: value.into(), ..self }
     }
 
-    /// Fades it and adds a badge, if there is a fault.
+    /// Adds a badge if there is a fault, and fades an actor that isn't running.
     pub fn fault(self, fault: Option<Fault>) -> Self {
         Self { fault, ..self }
     }
@@ -103,21 +119,19 @@ impl Actor {
     }
 
     fn badge(&self, fault: Fault) -> Element {
-        let (tone, symbol) = match fault {
-            Fault::Crashed => (Tone::Red, cross(Point::ORIGIN)),
-            Fault::Paused => (Tone::Gold, "M-2 -3.5v7M2 -3.5v7".to_owned()),
-        };
+        let tone = if fault == Fault::Paused { Tone::Gold } else { Tone::Red };
         let shape = self.bounds.at_origin();
         let corner = Point::new(shape.right - BADGE_RADIUS / 2.0, shape.top + BADGE_RADIUS / 2.0);
 
         let disk = Element::new("circle").at("r", BADGE_RADIUS);
-        placed("scene-badge", tone, corner).containing([disk, path("scene-symbol", symbol)])
+        placed("scene-badge", tone, corner).containing([disk, fault.symbol()])
     }
 }
 
 impl From<Actor> for Part {
     fn from(actor: Actor) -> Self {
-        let class = if actor.fault.is_some() { "scene-actor is-down" } else { "scene-actor" };
+        let is_down = matches!(actor.fault, Some(Fault::Crashed | Fault::Paused));
+        let class = if is_down { "scene-actor is-down" } else { "scene-actor" };
         let element = placed(class, actor.tone, actor.bounds.center())
             .containing(actor.shape())
             .containing([actor.value_text()])

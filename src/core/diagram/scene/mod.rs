@@ -187,6 +187,13 @@ impl Scene {
         Some(part.text())
     }
 
+    /// Returns the badge on the actor with this key, if it has one.
+    pub fn fault_of(&self, key: &str) -> Option<Fault> {
+        let (_, part) = self.parts.iter().find(|(other, _)| other == key)?;
+        let badge = part.element.children.last()?;
+        Fault::ALL.into_iter().find(|fault| badge.children.contains(&fault.symbol()))
+    }
+
     /// Returns the text of the callout, if there is one.
     pub fn callout(&self) -> Option<String> {
         let (_, part) = self.parts.iter().find(|(_, part)| part.layer == Layer::Callout)?;

@@ -119,16 +119,71 @@ pub const ALL: [ActionKind; 20] = [
 ///
 /// `N` is the combined length: `faults::with::<22>(&[READ, WRITE])`.
 pub const fn with<const N: usize>(lab_actions: &[ActionKind]) -> [ActionKind; N] {
-    assert!(N == lab_actions.len() + ALL.len(), "N must be the combined length");
+    except(lab_actions, &[])
+}
 
-    let mut all = [HEAL; N];
-    let (custom, standard) = all.split_at_mut(lab_actions.len());
+/// Like [`with`], but leaves out the standard faults that mean nothing in the lab:
+/// `faults::except::<21>(&[READ, WRITE], &[SKEW])`. To reword a fault, leave it out, and list the
+/// lab's version among its own actions.
+///
+/// # Panics
+/// Fails to compile if `N` is wrong, or if the lab keeps [`HOLD`], which offers the model checker,
+/// but lacks a fault that a counterexample may use.
+pub const fn except<const N: usize>(
+    lab_actions: &[ActionKind],
+    omitted: &[ActionKind],
+) -> [ActionKind; N] {
+    const MODEL_CHECKER_STEPS: &[ActionKind] = &[CRASH, RESTART, DROP, DUPLICATE, DELIVER, FIRE];
+    assert!(N + omitted.len() == lab_actions.len() + ALL.len(), "N must be the combined length");
+
+    let mut actions = [HEAL; N];
+    let (custom, standard) = actions.split_at_mut(lab_actions.len());
     custom.copy_from_slice(lab_actions);
-    standard.copy_from_slice(&ALL);
-    all
+
+    let mut count = 0;
+    let mut remaining: &[ActionKind] = &ALL;
+    while let [fault, rest @ ..] = remaining {
+        if !contains(omitted, fault) {
+            standard[count] = *fault;
+            count += 1;
+        } else if contains(MODEL_CHECKER_STEPS, fault) && !contains(lab_actions, fault) {
+            assert!(contains(omitted, &HOLD), "the model checker needs this fault");
+        }
+        remaining = rest;
+    }
+    actions
+}
+
+const fn contains(kinds: &[ActionKind], wanted: &ActionKind) -> bool {
+    match kinds {
+        [] => false,
+        // `==` on strings isn't available in a constant.
+        [first, rest @ ..] => first.id.eq_ignore_ascii_case(wanted.id) || contains(rest, wanted),
+    }
 }
 
 /// Returns whether `id` is a standard fault rather than a lab-specific action.
 pub fn is_fault(id: &str) -> bool {
     ALL.iter().chain(&[SLOW, RESTORE]).any(|kind| kind.id == id)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_lab_can_omit_or_reword_a_fault() {
+        let actions = except::<19>(&[DROP.help("Loses the letter.")], &[SKEW, DROP]);
+        let ids = actions.map(|kind| kind.id);
+        assert_eq!(
+            ids[..7],
+            ["drop", "crash", "crash-keep", "restart", "pause", "resume", "delay"]
+        );
+    }
+
+    #[test]
+    #[should_panic(expected = "the model checker needs")]
+    fn a_counterexample_must_stay_playable() {
+        except::<19>(&[], &[DROP]);
+    }
 }

@@ -40,7 +40,8 @@ pub enum Status {
 }
 
 impl Status {
-    /// Returns how a scene marks a node with this status.
+    /// Returns how a scene marks a node with this status. Prefer
+    /// [`Cluster::fault`](super::Cluster::fault), which also covers the network.
     pub const fn fault(self) -> Option<Fault> {
         match self {
             Self::Up => None,
