@@ -1,7 +1,7 @@
 //! Property tests for the `quorum` lab under arbitrary actions.
 
-use hb_labs::quorum::report::operations;
-use hb_labs::quorum::summary::summarize;
+use hb_labs::quorum::metrics::operations;
+use hb_labs::quorum::outcome::summarize;
 use hb_labs::quorum::{LAB, Params, Quorum, params};
 use hb_sim::protocol::Cluster;
 use hb_sim::{Action, ActionTarget, History, Micros, Run, TargetKind};

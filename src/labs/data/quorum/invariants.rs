@@ -2,8 +2,8 @@
 
 use super::Quorum;
 use super::message::price;
+use super::metrics::{clients, replica_versions};
 use super::nodes::{Node, Operation, WRITER};
-use super::report::{clients, replica_versions};
 use hb_sim::protocol::{Cluster, NodeId};
 use hb_sim::{Property, Violation};
 

@@ -11,13 +11,13 @@ mod delays;
 mod experiment;
 mod invariants;
 mod message;
+pub mod metrics;
 mod nodes;
+pub mod outcome;
 pub mod params;
 mod protocol;
-pub mod report;
 pub mod scene;
 mod store;
-pub mod summary;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

@@ -2,11 +2,11 @@
 
 use super::client::Origin;
 use super::declaration::{READ_ACTION, WRITE_ACTION};
+use super::metrics::{self, Freshness};
 use super::nodes::replica_name;
-use super::report::{self, Freshness};
 use super::{
     LAB, Message, Metric, Node, Note, Params, READER, READER_2, Spare, Timer, WRITER, invariants,
-    price, summary,
+    outcome, price,
 };
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
 use hb_sim::{Action, Config, Format, History, Lab, Micros, Property, Random};
@@ -163,7 +163,7 @@ impl Protocol for Quorum {
 
     fn state_label(&self, node: &Node) -> Option<String> {
         let label = match node {
-            Node::Client(client) => report::describe_client(client, &self.params),
+            Node::Client(client) => metrics::describe_client(client, &self.params),
             Node::Replica(stored) => price(*stored),
             Node::Spare(spare) if spare.hints.is_empty() => "no hints".to_owned(),
             Node::Spare(spare) => {
@@ -215,7 +215,7 @@ impl Protocol for Quorum {
             return false;
         }
 
-        let mut clients = report::clients(cluster);
+        let mut clients = metrics::clients(cluster);
         clients.all(|(node, client)| {
             let is_scripted = node <= WRITER + NodeId::from(params.readers);
             client.pending.is_none() && (!is_scripted || client.op() >= params.writes)
@@ -223,7 +223,7 @@ impl Protocol for Quorum {
     }
 
     fn outcome(cluster: &Cluster<Self>) -> Option<String> {
-        Some(summary::summarize(cluster).explanation)
+        Some(outcome::summarize(cluster).explanation)
     }
 
     fn properties() -> &'static [Property<Cluster<Self>>] {
@@ -234,7 +234,7 @@ impl Protocol for Quorum {
         history: &History<Cluster<Self>>,
         at: Micros,
     ) -> &'static [&'static str] {
-        match summary::focus(&history.world_at(at)).freshness {
+        match outcome::focus(&history.world_at(at)).freshness {
             Some(Freshness::Stale) => &["read-your-latest"],
             Some(Freshness::NonMonotonic) => &["monotonic-reads"],
             Some(Freshness::Fresh) | None => &[],
@@ -242,13 +242,13 @@ impl Protocol for Quorum {
     }
 
     fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {
-        report::metric(history, metric)
+        metrics::metric(history, metric)
     }
 
     fn export(history: &History<Cluster<Self>>, format: Format) -> Option<String> {
         match format {
             Format::Operations => {
-                let operations = report::operations(history.last())?;
+                let operations = metrics::operations(history.last())?;
                 Some(histories::write::edn::<Register>(&operations))
             }
             _ => None,

@@ -1,7 +1,7 @@
 //! Tests of individual runs. Properties of all runs are tested in `tests/it/quorum.rs`.
 
-use super::report::{Freshness, operations};
-use super::summary::{QuorumSummary, WriteSummary, summarize};
+use super::metrics::{Freshness, operations};
+use super::outcome::{QuorumSummary, WriteSummary, summarize};
 use super::*;
 use hb_sim::protocol::{Cluster, Protocol};
 use hb_sim::{Format, Micros};

@@ -6,7 +6,7 @@ use hb_sim::protocol::NodeId;
 
 use super::{Painter, READ, WRITE, fitting};
 use crate::quorum::nodes::CLIENTS;
-use crate::quorum::summary::WriteSummary;
+use crate::quorum::outcome::WriteSummary;
 use crate::quorum::{Message, price};
 
 /// The radius of a message that is drawn without its label.

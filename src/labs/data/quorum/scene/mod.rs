@@ -15,9 +15,9 @@ use hb_sim::protocol::{Cluster, NodeId, Status, faults};
 use hb_sim::{Action, ActionTarget, History, Micros, Run};
 
 use self::layout::{BOX_OUTSET, Layout};
+use super::metrics::clients;
 use super::nodes::Client;
-use super::report::clients;
-use super::summary::{NodeSummary, QuorumSummary, focus, summarize};
+use super::outcome::{NodeSummary, QuorumSummary, focus, summarize};
 use super::{Quorum, READER_2, WRITER, price};
 
 /// The color of the writer, her quorum, and the value that she writes.

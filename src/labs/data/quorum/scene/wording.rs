@@ -4,9 +4,9 @@ use hb_diagram::scene::{Canvas, Tone};
 use hb_sim::protocol::{Cluster, NodeId, Status};
 
 use super::layout::Layout;
+use crate::quorum::metrics::{Freshness, freshness};
 use crate::quorum::nodes::{Client, replica_name};
-use crate::quorum::report::{Freshness, freshness};
-use crate::quorum::summary::{NodeSummary, QuorumSummary, WriteSummary, overlap_guarantee};
+use crate::quorum::outcome::{NodeSummary, QuorumSummary, WriteSummary, overlap_guarantee};
 use crate::quorum::{Params, Quorum, WRITER, price};
 
 /// Returns the scene's text equivalent.

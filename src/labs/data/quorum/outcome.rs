@@ -2,8 +2,8 @@
 //! stale.
 
 use super::invariants::{newest_acked_write, newest_read_before, stored_on_quorum};
+use super::metrics::{Freshness, clients, freshness};
 use super::nodes::{Client, Node, Operation, PendingOperation, Response};
-use super::report::{Freshness, clients, freshness};
 use super::{Params, Quorum, price};
 use hb_sim::join_names;
 use hb_sim::protocol::{Cluster, NodeId, Status};
