@@ -1,10 +1,8 @@
 //! Property tests for the `quorum` lab under arbitrary actions.
 
-use hb_labs::quorum::metrics::operations;
-use hb_labs::quorum::outcome::summarize;
-use hb_labs::quorum::{LAB, Params, Quorum, params};
+use hb_labs::quorum::{LAB, Params, Quorum, params, register_history};
 use hb_sim::protocol::Cluster;
-use hb_sim::{Action, ActionTarget, History, Micros, Run, TargetKind};
+use hb_sim::{Action, ActionTarget, DynHistory as _, History, Micros, Run, TargetKind};
 use hb_theory::histories::{self, Register};
 use proptest::prelude::*;
 
@@ -85,8 +83,8 @@ proptest! {
     fn runs_terminate_with_valid_history(run in any_run(&[])) {
         let history = simulate(&run);
         prop_assert!(!history.truncated());
-        prop_assert!(operations(history.last()).is_some());
-        let _sentence = summarize(history.last()).explanation;
+        prop_assert!(register_history(history.last()).is_some());
+        prop_assert!(history.headline(Micros::END).is_some());
     }
 
     #[test]
@@ -103,7 +101,7 @@ proptest! {
         for verdict in history.verdicts() {
             prop_assert_eq!(&verdict.violation, &None);
         }
-        let operations = operations(history.last()).unwrap();
+        let operations = register_history(history.last()).unwrap();
         let checked =
             histories::check(&Register::default(), &operations, histories::SearchLimits::default());
         prop_assert!(matches!(checked.verdict, histories::Verdict::Linearizable(_)), "{checked:?}");

@@ -1,27 +1,16 @@
 //! Client logic. Each client coordinates its own operations (Dynamo 2007, section 4.5).
 
-use std::collections::BTreeMap;
-
 use super::Quorum;
 use super::message::{Message, Note, Timer};
-use super::nodes::{
-    Client, Operation, PendingOperation, Phase, READER, READER_2, Response, WRITER,
-};
+use super::nodes::{Client, Origin, Phase, READER, READER_2, WRITER};
+use super::operations::{Operation, Progress};
+use super::tally::{Response, Tally};
+use hb_sim::Micros;
 use hb_sim::protocol::{Context, NodeId};
-use hb_sim::{Micros, cast};
 use hb_theory::clocks::Reading;
 
 /// The start time of the first scripted write.
 pub(super) const START: Micros = Micros::from_millis(1);
-
-/// What started a write.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Origin {
-    /// The run's script, which notifies the readers once the write completes.
-    Script,
-    /// A user action.
-    User,
-}
 
 impl Quorum {
     /// Schedules the next scripted write, which fires immediately if its start time has passed.
@@ -40,41 +29,35 @@ impl Quorum {
     pub(super) fn write(&self, client: &mut Client, origin: Origin, ctx: &mut Context<'_, Self>) {
         client.version = client.version.saturating_add(1);
         let version = client.version;
-        let abandoned = begin_operation(client, Some(version), ctx);
-        client.pending = Some(PendingOperation {
-            phase: Phase::Acks(version),
-            is_scripted: origin == Origin::Script,
-            responses: Vec::new(),
-        });
+        let abandoned = begin_operation(client, Phase::Acks(origin), ctx);
 
         let op = client.op();
         for (_, node) in self.replicas() {
             ctx.send(node, Message::Write { op, version });
         }
-        self.start_timers(ctx);
+        self.start_timers(client, ctx);
         ctx.note(Note::WriteStarted(version, abandoned));
     }
 
     /// Starts a read.
     pub(super) fn read(&self, client: &mut Client, ctx: &mut Context<'_, Self>) {
-        let abandoned = begin_operation(client, None, ctx);
-        client.pending = Some(PendingOperation {
-            phase: Phase::Responses,
-            is_scripted: false,
-            responses: Vec::new(),
-        });
+        let abandoned = begin_operation(client, Phase::Responses, ctx);
 
         let op = client.op();
         for (_, node) in self.replicas() {
             ctx.send(node, Message::Read { op });
         }
-        self.start_timers(ctx);
+        self.start_timers(client, ctx);
         ctx.note(Note::ReadStarted(abandoned));
     }
 
-    /// Starts the fallback and operation timers, if they are enabled.
-    fn start_timers(&self, ctx: &mut Context<'_, Self>) {
-        if self.params.sloppy {
+    /// Starts the timers of the pending operation, if there is one.
+    pub(super) fn start_timers(&self, client: &Client, ctx: &mut Context<'_, Self>) {
+        if client.pending().is_none() {
+            return;
+        }
+
+        if self.params.sloppy && !matches!(client.phase, Phase::WriteBack(..)) {
             ctx.set_timer(Timer::Fallback, self.params.fallback_timeout);
         }
         if let Some(timeout) = self.params.timeout {
@@ -90,17 +73,26 @@ impl Quorum {
         message: Message,
         ctx: &mut Context<'_, Self>,
     ) {
-        match message {
-            Message::WriteCompleted { .. } => self.read(client, ctx),
-            Message::Ack { op, replica } => self.on_ack(client, op, replica, from, ctx),
-            Message::ReadResponse { op, replica, version } => {
+        let is_current = client.pending().is_some() && message.op() == Some(client.op());
+        match (message, &client.phase) {
+            (Message::WriteCompleted { .. }, _) => self.read(client, ctx),
+            (Message::Ack { replica, .. }, &Phase::Acks(origin)) if is_current => {
+                let ack = Response { replica, version: client.version, from };
+                self.on_ack(client, ack, origin, ctx);
+            }
+            (Message::ReadResponse { op, replica, version }, phase) => {
                 let response = Response { replica, version, from };
-                self.on_read_response(client, op, response, ctx);
+                match phase {
+                    _ if !is_current => self.on_late_response(client, op, response, ctx),
+                    Phase::WriteBack(..) => self.on_write_back_response(client, response, ctx),
+                    _ => self.on_read_response(client, response, ctx),
+                }
             }
-            Message::WriteBackAck { op, replica } => {
-                self.on_write_back_ack(client, op, replica, ctx);
+            (Message::WriteBackAck { replica, .. }, &Phase::WriteBack(version, _))
+                if is_current =>
+            {
+                self.on_write_back_response(client, Response { replica, version, from }, ctx);
             }
-            // The other messages are sent only to replicas and spares.
             _ => ctx.note(Note::Late),
         }
     }
@@ -109,28 +101,19 @@ impl Quorum {
     fn on_ack(
         &self,
         client: &mut Client,
-        op: u32,
-        replica: u8,
-        from: NodeId,
+        ack: Response,
+        origin: Origin,
         ctx: &mut Context<'_, Self>,
     ) {
-        let current_op = client.op();
-        let Some(PendingOperation { phase: Phase::Acks(version), is_scripted, responses }) =
-            client.pending.as_mut().filter(|_| op == current_op)
-        else {
-            return ctx.note(Note::Late);
-        };
-        let version = *version;
-        let is_scripted = *is_scripted;
-
-        record_response(responses, Response { replica, version, from });
-        if responses.len() < usize::from(self.params.w) {
-            let count = cast::<u8>(responses.len());
-            return ctx.note(Note::AckCounted(count));
+        let Some(write) = client.log.last_mut() else { return };
+        write.quorum.add(ack);
+        if write.quorum.count() < self.params.w {
+            return ctx.note(Note::AckCounted(write.quorum.count()));
         }
 
+        let version = write.version;
         finish_operation(client, version, ctx);
-        if is_scripted {
+        if origin == Origin::Script {
             for reader in [READER, READER_2].into_iter().take(usize::from(self.params.readers)) {
                 ctx.send(reader, Message::WriteCompleted { version });
             }
@@ -138,65 +121,28 @@ impl Quorum {
         ctx.note(Note::Written(version));
     }
 
-    /// Counts a read response toward the read quorum, or toward the write-back that follows it.
+    /// Counts a read response. With R of them, returns the newest version or writes it back.
     fn on_read_response(
         &self,
         client: &mut Client,
-        op: u32,
         response: Response,
         ctx: &mut Context<'_, Self>,
     ) {
-        let current_op = client.op();
-        let params = &self.params;
-        match client.pending.as_mut().filter(|_| op == current_op) {
-            Some(PendingOperation { phase: Phase::Responses, responses, .. }) => {
-                record_response(responses, response);
-                if responses.len() < usize::from(params.r) {
-                    let count = cast::<u8>(responses.len());
-                    return ctx.note(Note::ResponseCounted(count));
-                }
-                self.complete_read(client, ctx);
-            }
-            Some(PendingOperation { phase: Phase::WriteBack(version, up_to_date), .. }) => {
-                // As in `record_response`, a spare counts for only one replica.
-                let is_counted = up_to_date.values().any(|node| *node == response.from);
-                if response.version >= *version && !is_counted {
-                    up_to_date.entry(response.replica).or_insert(response.from);
-                }
-                self.try_complete_write_back(client, ctx);
-            }
-            _ => self.on_late_response(client, op, response, ctx),
+        let Some(read) = client.log.last_mut() else { return };
+        read.quorum.add(response);
+        if read.quorum.count() < self.params.r {
+            return ctx.note(Note::ResponseCounted(read.quorum.count()));
         }
-    }
 
-    /// Handles a read that has R responses: returns the newest version, or starts writing it back.
-    fn complete_read(&self, client: &mut Client, ctx: &mut Context<'_, Self>) {
-        let op = client.op();
-        let Some(pending) = client.pending.as_mut() else {
-            return;
-        };
-
-        // Version 0 means that there is no value. R is at least 1, so there is always a response.
-        let newest = pending.responses.iter().map(|response| response.version).max().unwrap_or(0);
+        let responses = read.quorum.counted();
+        let newest = responses.iter().map(|response| response.version).max().unwrap_or(0);
         let (up_to_date, stale): (Vec<Response>, Vec<Response>) =
-            pending.responses.iter().copied().partition(|response| response.version >= newest);
+            responses.iter().partition(|response| response.version == newest);
 
         // With write-back, a read returns a version only once W replicas have it, so that no later
         // read quorum that overlaps them can miss it.
-        if self.params.write_back && newest > 0 {
-            let up_to_date: BTreeMap<u8, NodeId> =
-                up_to_date.into_iter().map(|response| (response.replica, response.from)).collect();
-            if up_to_date.len() < usize::from(self.params.w) {
-                for (replica, node) in self.replicas() {
-                    if !up_to_date.contains_key(&replica) {
-                        ctx.send(node, Message::WriteBack { op, version: newest });
-                    }
-                }
-
-                let count = cast::<u8>(up_to_date.len());
-                pending.phase = Phase::WriteBack(newest, up_to_date);
-                return ctx.note(Note::WriteBackStarted(newest, count));
-            }
+        if self.params.write_back && newest > 0 && up_to_date.len() < usize::from(self.params.w) {
+            return self.start_write_back(client, newest, up_to_date, ctx);
         }
 
         let mut repaired = 0;
@@ -211,37 +157,42 @@ impl Quorum {
         ctx.note(Note::ReadCompleted(newest, repaired));
     }
 
-    /// Records that a replica has the version being written back.
-    fn on_write_back_ack(
+    /// Sends a version to the replicas that aren't known to have it. It never uses the spares.
+    fn start_write_back(
         &self,
         client: &mut Client,
-        op: u32,
-        replica: u8,
+        version: u32,
+        up_to_date: Vec<Response>,
         ctx: &mut Context<'_, Self>,
     ) {
-        let current_op = client.op();
-        match client.pending.as_mut().filter(|_| op == current_op) {
-            Some(PendingOperation { phase: Phase::WriteBack(_, up_to_date), .. }) => {
-                up_to_date.entry(replica).or_insert_with(|| self.replica_node(replica));
-                self.try_complete_write_back(client, ctx);
-            }
-            _ => ctx.note(Note::Late),
+        let mut confirmed = Tally::default();
+        for response in up_to_date {
+            confirmed.add(response);
         }
+
+        for (_, node) in self.replicas().filter(|(replica, _)| !confirmed.covers(*replica)) {
+            ctx.send(node, Message::WriteBack { op: client.op(), version });
+        }
+        ctx.cancel_timer(Timer::Fallback);
+        ctx.note(Note::WriteBackStarted(version, confirmed.count()));
+        client.phase = Phase::WriteBack(version, confirmed);
     }
 
     /// Completes the read once W replicas have the version being written back.
-    fn try_complete_write_back(&self, client: &mut Client, ctx: &mut Context<'_, Self>) {
-        let Some(PendingOperation { phase: Phase::WriteBack(version, up_to_date), .. }) =
-            &client.pending
-        else {
-            return;
-        };
-        if up_to_date.len() < usize::from(self.params.w) {
-            let count = cast::<u8>(up_to_date.len());
-            return ctx.note(Note::AckCounted(count));
+    fn on_write_back_response(
+        &self,
+        client: &mut Client,
+        response: Response,
+        ctx: &mut Context<'_, Self>,
+    ) {
+        let Phase::WriteBack(version, ref mut confirmed) = client.phase else { return };
+        if response.version >= version {
+            confirmed.add(response);
+        }
+        if confirmed.count() < self.params.w {
+            return ctx.note(Note::AckCounted(confirmed.count()));
         }
 
-        let version = *version;
         finish_operation(client, version, ctx);
         ctx.note(Note::ReadCompleted(version, 0));
     }
@@ -257,7 +208,7 @@ impl Quorum {
         let index = usize::try_from(op).ok().and_then(|index| index.checked_sub(1));
         let returned = index
             .and_then(|index| client.log.get(index))
-            .filter(|operation| !operation.is_write && operation.returned_at.is_some())
+            .filter(|operation| !operation.is_write && operation.has_returned())
             .map(|operation| operation.version);
 
         let note = match returned {
@@ -276,84 +227,67 @@ impl Quorum {
         ctx.note(note);
     }
 
-    /// Sends the request to spares in place of the replicas that have not responded in time.
-    pub(super) fn on_fallback_timeout(&self, client: &Client, ctx: &mut Context<'_, Self>) {
-        let op = client.op();
-        let Some(pending) = &client.pending else {
-            return ctx.note(Note::AllResponded);
-        };
-
-        let has_responded =
-            |replica: u8| pending.responses.iter().any(|response| response.replica == replica);
-        let missing: Vec<u8> = self
-            .replicas()
-            .map(|(replica, _)| replica)
-            .filter(|replica| !has_responded(*replica))
-            .collect();
-
-        let spares: Vec<NodeId> = self.spares().collect();
-        let fallback_request = |replica: u8| match pending.phase {
-            Phase::Acks(version) => Some(Message::Hint { op, replica, version }),
-            Phase::Responses => Some(Message::FallbackRead { op, replica }),
-            Phase::WriteBack(..) => None,
-        };
-
-        // A spare may hold hints for several replicas, but it counts toward a quorum only once.
-        for (replica, spare) in missing.iter().zip(spares.iter().cycle()) {
-            if let Some(message) = fallback_request(*replica) {
-                ctx.send(*spare, message);
-            }
+    /// Sends the request to a spare in place of each replica that has not responded in time. That
+    /// spare may be down too, so the next timeout tries the other one.
+    pub(super) fn on_fallback_timeout(&self, client: &mut Client, ctx: &mut Context<'_, Self>) {
+        let Some(operation) = client.log.last() else { return };
+        let Operation { number: op, version, is_write, .. } = *operation;
+        if client.fallbacks.is_empty() {
+            ctx.set_timer(Timer::Fallback, self.params.fallback_timeout);
         }
 
-        ctx.note(if missing.is_empty() { Note::AllResponded } else { Note::FellBack(missing) });
+        let mut replaced = Vec::new();
+        let mut spares = Vec::from_iter(self.spares());
+        for (replica, _) in
+            self.replicas().filter(|(replica, _)| !operation.quorum.covers(*replica))
+        {
+            let is_untried = |spare: &NodeId| !client.fallbacks.contains(&(replica, *spare));
+            let Some(spare) = spares.iter().copied().find(is_untried) else { continue };
+            // A spare counts only once, so they take turns.
+            spares.rotate_left(1);
+
+            let request = if is_write {
+                Message::Hint { op, replica, version }
+            } else {
+                Message::FallbackRead { op, replica }
+            };
+            ctx.send(spare, request);
+            client.fallbacks.push((replica, spare));
+            replaced.push(replica);
+        }
+
+        if !replaced.is_empty() {
+            ctx.note(Note::FellBack(replaced));
+        }
     }
 
-    /// Gives up on the pending operation, and logs the responses that it had.
+    /// Gives up on the pending operation.
     pub(super) fn on_timeout(&self, client: &mut Client, ctx: &mut Context<'_, Self>) {
-        let Some(pending) = client.pending.take() else {
-            return;
-        };
-        ctx.cancel_timer(Timer::Fallback);
-
-        let is_write = matches!(pending.phase, Phase::Acks(_));
-        ctx.note(Note::TimedOut(is_write));
-        if let Some(operation) = client.log.last_mut() {
-            operation.timed_out = true;
-            operation.quorum = pending.responses;
+        if let Some(operation) = client.end_operation(Progress::TimedOut) {
+            ctx.cancel_timer(Timer::Fallback);
+            ctx.note(Note::TimedOut(operation.is_write));
         }
     }
 }
 
-/// Records a response, unless its replica or its sender is already counted. A quorum consists of
-/// distinct nodes, and one spare can respond for several replicas.
-fn record_response(responses: &mut Vec<Response>, response: Response) {
-    let is_counted = responses
-        .iter()
-        .any(|counted| counted.replica == response.replica || counted.from == response.from);
-    if !is_counted {
-        responses.push(response);
-    }
-}
-
-/// Appends an operation to the client's log: a write of the version `written`, or else a read.
-/// Returns `true` if this abandons a pending operation.
-fn begin_operation(
-    client: &mut Client,
-    written: Option<u32>,
-    ctx: &mut Context<'_, Quorum>,
-) -> bool {
-    let abandoned = client.pending.take().is_some();
+/// Appends an operation to the client's log. Returns `true` if this abandons a pending one.
+fn begin_operation(client: &mut Client, phase: Phase, ctx: &mut Context<'_, Quorum>) -> bool {
+    let abandoned = client.end_operation(Progress::Abandoned).is_some();
     ctx.cancel_timer(Timer::Fallback);
     ctx.cancel_timer(Timer::Timeout);
 
+    let is_write = matches!(phase, Phase::Acks(_));
+    client.phase = phase;
+    client.fallbacks.clear();
     client.log.push(Operation {
-        is_write: written.is_some(),
+        client: ctx.me(),
+        number: client.op() + 1,
+        is_write,
         // A read gets its version when it completes.
-        version: written.unwrap_or(0),
-        invoked_at: ctx.now(),
-        returned_at: None,
-        timed_out: false,
-        quorum: Vec::new(),
+        version: if is_write { client.version } else { 0 },
+        invoked_at: now(ctx),
+        progress: Progress::Pending,
+        quorum: Tally::default(),
     });
     abandoned
 }
@@ -363,10 +297,11 @@ fn finish_operation(client: &mut Client, version: u32, ctx: &mut Context<'_, Quo
     ctx.cancel_timer(Timer::Fallback);
     ctx.cancel_timer(Timer::Timeout);
 
-    let pending = client.pending.take();
-    if let (Some(pending), Some(operation)) = (pending, client.log.last_mut()) {
+    if let Some(operation) = client.end_operation(Progress::Returned(now(ctx))) {
         operation.version = version;
-        operation.returned_at = Some(ctx.now());
-        operation.quorum = pending.responses;
     }
+}
+
+fn now(ctx: &Context<'_, Quorum>) -> Micros {
+    Micros::from_signed(ctx.now().since(Reading::START))
 }

@@ -9,6 +9,7 @@ use hb_sim::{
 
 /// The `quorum` lab.
 pub static LAB: Lab = Lab {
+    version: 2,
     question: "The write was acknowledged. Can the next read still return the old value?",
     parameters: params::PARAMETERS,
     slowdown: 1_000,
@@ -172,7 +173,7 @@ const SCENARIOS: &[Scenario] = &[
             "The same race, with write-back enabled: watch what the first reader does before \
              returning and what the second one sees.",
         ),
-    // The writer, A, S1, and S2 are on the same side of the partition.
+    // The writer, A, X, and Y are on the same side of the partition.
     Scenario::new("sloppy", "Sloppy quorum")
         .run(
             "w=2;r=2;model=uniform;jitter=0%;reads=0;sloppy=on;fallback-timeout=30ms;\
@@ -205,32 +206,16 @@ const SYMPTOMS: &[Symptom] = &[
 pub(super) const WRITE_ACTION: &str = "write";
 pub(super) const READ_ACTION: &str = "read";
 
-/// The lab's own actions, plus every fault except clock skew. Quorums don't depend on clocks, and
-/// leaving them accurate lets the operation log use them as true time.
-const ACTIONS: &[ActionKind] = &[
-    ActionKind::new(WRITE_ACTION, "Write", TargetKind::Node)
-        .help("The writer writes the next value.")
-        .by_client(),
-    ActionKind::new(READ_ACTION, "Read", TargetKind::Node)
-        .help("The client reads the price.")
-        .by_client(),
-    faults::CRASH,
-    faults::CRASH_KEEP,
-    faults::RESTART,
-    faults::PAUSE,
-    faults::RESUME,
-    faults::DROP,
-    faults::DELAY,
-    faults::DUPLICATE,
-    faults::REORDER,
-    faults::PARTITION,
-    faults::PARTITION_OUT,
-    faults::CUT,
-    faults::RESTORE_LINK,
-    faults::REJOIN,
-    faults::HEAL,
-    faults::HOLD,
-    faults::RELEASE,
-    faults::DELIVER,
-    faults::FIRE,
-];
+const WRITE: ActionKind = ActionKind::new(WRITE_ACTION, "Write", TargetKind::Node)
+    .help("The writer writes the next value.")
+    .by_client();
+const READ: ActionKind = ActionKind::new(READ_ACTION, "Read", TargetKind::Node)
+    .help("The client reads the price.")
+    .by_client();
+const CRASH: ActionKind =
+    faults::CRASH.help("Crashes the node. Writes are kept only in memory, so it loses them.");
+
+/// There is no clock skew. Quorums don't depend on clocks, and leaving them accurate lets the
+/// operation log use them as true time.
+const ACTIONS: &[ActionKind] =
+    &faults::except::<21>(&[WRITE, READ, CRASH], &[faults::CRASH, faults::SKEW]);

@@ -86,6 +86,13 @@ impl Quorum {
         }
     }
 
+    /// Estimates how long a slow message takes, from the slowest of the first write's.
+    pub(super) fn slow_hop(&self) -> Micros {
+        let trial = self.trial(WRITER, 1);
+        let slowest = millis_to_micros(trial.write.into_iter().take(trial.n).fold(0.0, f64::max));
+        self.params.slow_replica.map_or(slowest, |_| slowest.plus(self.params.extra_latency))
+    }
+
     /// Returns the network delay of a message.
     pub(super) fn message_delay(
         &self,

@@ -1,130 +1,109 @@
 //! The lab's invariants, checked either when an operation completes or after every event.
 
-use super::Quorum;
-use super::message::price;
-use super::metrics::{clients, replica_versions};
-use super::nodes::{Node, Operation, WRITER};
-use hb_sim::protocol::{Cluster, NodeId};
+use super::nodes::replica_versions;
+use super::operations::{Operation, newest_read_before, newest_write_before, reads, writes};
+use super::{Node, Quorum, price};
+use hb_sim::protocol::Cluster;
 use hb_sim::{Property, Violation};
+
+pub(super) const FRESH_READS: &str = "read-your-latest";
+pub(super) const MONOTONIC_READS: &str = "monotonic-reads";
+pub(super) const STORED_ON_QUORUM: &str = "kept-by-quorum";
 
 /// The invariants that the lab checks.
 pub(super) const ALL: &[Property<Cluster<Quorum>>] = &[
-    Property::new("read-your-latest", "Reads are fresh")
+    Property::new(FRESH_READS, "Reads are fresh")
         .description(
             "A read that starts after a write is acknowledged returns that write or a newer one.",
         )
-        .check(read_your_latest),
-    Property::new("monotonic-reads", "Reads are monotonic")
+        .check(read_your_latest)
+        .tested_when(
+            |world| read_after_write(world).is_some(),
+            "No completed read has followed an acknowledged write.",
+        ),
+    Property::new(MONOTONIC_READS, "Reads are monotonic")
         .description(
             "No read returns an older version than any client’s read that completed before it \
              started.",
         )
-        .check(monotonic_reads),
-    Property::new("kept-by-quorum", "Acked writes are on W replicas")
+        .check(monotonic_reads)
+        .tested_when(
+            |world| read_after_read(world).is_some(),
+            "No completed read has followed a read of a new price.",
+        ),
+    Property::new(STORED_ON_QUORUM, "Acked writes are on W replicas")
         .description(
             "The latest acknowledged version, or a newer one, is stored on at least W of the N \
              replicas.",
         )
-        .check(stored_on_quorum),
+        .check(stored_on_quorum)
+        .tested_when(|world| newest_acknowledged(world).is_some(), "No write is acknowledged."),
 ];
 
-/// Returns the read completed by the last event, along with its client.
-fn just_completed_read(world: &Cluster<Quorum>) -> Option<(NodeId, &Operation)> {
-    let node = world.last_event()?.node;
-    let (_, client) = clients(world).find(|(id, _)| *id == node)?;
-    let last = client.log.last().filter(|last| !last.is_write)?;
-    (last.end_time() == Some(world.now())).then_some((node, last))
+/// Returns the read that has just completed.
+fn just_completed_read(world: &Cluster<Quorum>) -> Option<&Operation> {
+    let client = world.last_event()?.node;
+    reads(world).find(|read| read.client == client && read.returned_at() == Some(world.now()))
 }
 
-/// Checks that a read that just completed missed no write acknowledged before it started.
+/// Returns the read that has just completed, and the newest write that it had to see.
+fn read_after_write(world: &Cluster<Quorum>) -> Option<(&Operation, &Operation)> {
+    let read = just_completed_read(world)?;
+    Some((read, newest_write_before(world, read)?))
+}
+
+/// Returns the read that has just completed, and an earlier one that it could have fallen behind.
+fn read_after_read(world: &Cluster<Quorum>) -> Option<(&Operation, &Operation)> {
+    let read = just_completed_read(world)?;
+    Some((read, newest_read_before(world, read).filter(|earlier| earlier.version > 0)?))
+}
+
+fn newest_acknowledged(world: &Cluster<Quorum>) -> Option<u32> {
+    writes(world).filter(|write| write.has_returned()).map(|write| write.version).max()
+}
+
 fn read_your_latest(world: &Cluster<Quorum>) -> Result<(), Violation> {
-    let Some((reader, read)) = just_completed_read(world) else {
-        return Ok(());
-    };
-    let missed = newest_acked_write(world, read).filter(|write| write.version > read.version);
-    let Some((write, acked_at)) = missed.zip(missed.and_then(Operation::end_time)) else {
+    let Some((read, write)) = read_after_write(world) else { return Ok(()) };
+    let Some(acked_at) = write.returned_at().filter(|_| read.version < write.version) else {
         return Ok(());
     };
 
     Err(Violation {
         sentence: format!(
             "{} read {}, although {} was acknowledged at {acked_at}, {} before the read started",
-            world.protocol().node_name(reader),
+            world.protocol().node_name(read.client),
             price(read.version),
             price(write.version),
-            read.start_time().minus(acked_at)
+            read.invoked_at.minus(acked_at)
         ),
         entries: vec![write.version, read.version],
     })
 }
 
-/// Returns the newest write acknowledged before `read` started.
-pub(super) fn newest_acked_write<'a>(
-    world: &'a Cluster<Quorum>,
-    read: &Operation,
-) -> Option<&'a Operation> {
-    let writes = clients(world).filter(|(node, _)| *node == WRITER);
-    writes
-        .flat_map(|(_, client)| &client.log)
-        .filter(|write| {
-            write.is_write && write.end_time().is_some_and(|end| end < read.start_time())
-        })
-        .max_by_key(|write| write.version)
-}
-
-/// Checks that a read that just completed is no older than any read that preceded it.
 fn monotonic_reads(world: &Cluster<Quorum>) -> Result<(), Violation> {
-    let Some((reader, read)) = just_completed_read(world) else {
+    let Some((read, earlier)) = read_after_read(world) else { return Ok(()) };
+    if read.version >= earlier.version {
         return Ok(());
-    };
-    let Some((earlier_reader, earlier)) =
-        newest_read_before(world, read).filter(|(_, earlier)| earlier.version > read.version)
-    else {
-        return Ok(());
-    };
+    }
 
-    let name = |node| world.protocol().node_name(node);
     Err(Violation {
         sentence: format!(
             "{} read {}, although {} had already read {} before this read started",
-            name(reader),
+            world.protocol().node_name(read.client),
             price(read.version),
-            name(earlier_reader),
+            world.protocol().node_name(earlier.client),
             price(earlier.version)
         ),
         entries: vec![earlier.version, read.version],
     })
 }
 
-/// Returns the read with the newest version among those that completed before `read` started.
-pub(super) fn newest_read_before<'a>(
-    world: &'a Cluster<Quorum>,
-    read: &Operation,
-) -> Option<(NodeId, &'a Operation)> {
-    let reads = clients(world)
-        .flat_map(|(node, client)| client.log.iter().map(move |operation| (node, operation)));
-    reads
-        .filter(|(_, other)| {
-            !other.is_write && other.end_time().is_some_and(|end| end < read.start_time())
-        })
-        .max_by_key(|(_, other)| other.version)
-}
-
-/// Checks that W replicas store the latest acknowledged version, or a newer one.
-///
-/// # Errors
-///
-/// Returns a violation if fewer do. Hints on spares don't count.
-pub(super) fn stored_on_quorum(world: &Cluster<Quorum>) -> Result<(), Violation> {
-    let operations = clients(world).flat_map(|(_, client)| &client.log);
-    let acked_writes =
-        operations.filter(|operation| operation.is_write && operation.returned_at.is_some());
-    let Some(newest) = acked_writes.map(|write| write.version).max() else {
-        return Ok(());
-    };
+/// Compares what the writer was told with what the replicas store. Hints on spares don't count.
+fn stored_on_quorum(world: &Cluster<Quorum>) -> Result<(), Violation> {
+    let Some(newest) = newest_acknowledged(world) else { return Ok(()) };
 
     let params = world.protocol().params();
-    let copies = replica_versions(world).filter(|version| *version >= newest).count();
+    let copies = replica_versions(world).filter(|(_, version)| *version >= newest).count();
     if copies >= usize::from(params.w) {
         return Ok(());
     }

@@ -9,15 +9,21 @@ mod client;
 mod declaration;
 mod delays;
 mod experiment;
+mod explanation;
 mod invariants;
 mod message;
-pub mod metrics;
+mod metrics;
+mod narration;
 mod nodes;
-pub mod outcome;
+mod operations;
+mod outcome;
 pub mod params;
 mod protocol;
+#[cfg(test)]
+mod random_tests;
 pub mod scene;
 mod store;
+mod tally;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]
@@ -26,9 +32,10 @@ pub mod view;
 pub use declaration::LAB;
 use declaration::Metric;
 pub use experiment::experiment;
-use experiment::trial_source;
-use message::{Message, Note, Timer, price};
+use message::{Message, Note, Timer};
+use narration::price;
 pub use nodes::WRITER;
 use nodes::{Node, READER, READER_2, Spare};
+pub use operations::register_history;
 pub use params::Params;
 pub use protocol::Quorum;

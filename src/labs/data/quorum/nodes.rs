@@ -4,10 +4,12 @@
 use std::collections::BTreeMap;
 
 use super::Quorum;
+use super::operations::{Operation, Progress};
 use super::params::Params;
-use hb_sim::protocol::{Layout, NodeId};
-use hb_sim::{Micros, cast};
-use hb_theory::clocks::Reading;
+use super::tally::Tally;
+use hb_sim::cast;
+use hb_sim::prose::machine_letter;
+use hb_sim::protocol::{Cluster, Layout, NodeId};
 
 /// The writing client.
 pub const WRITER: NodeId = 1;
@@ -38,79 +40,34 @@ pub struct Client {
     pub scripted_writes: u32,
     /// The most recently written version.
     pub version: u32,
-    /// The operation in progress.
-    pub pending: Option<PendingOperation>,
-    /// All of the client's operations in order, used to check invariants. This is not protocol
-    /// state, so it survives a crash.
+    /// The phase that the latest operation is in, or ended in.
+    pub phase: Phase,
+    /// The spares that the latest operation has tried, each after the replica that it stood in for.
+    pub fallbacks: Vec<(u8, NodeId)>,
+    /// All of the client's operations in order. Only the last can be pending. The invariants need
+    /// the log, so it survives a crash.
     pub log: Vec<Operation>,
 }
 
-/// An operation as observed by its client.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Operation {
-    /// Whether the operation is a write rather than a read.
-    pub is_write: bool,
-    /// The version written or read, or 0 if there is none yet.
-    pub version: u32,
-    /// The invocation time. Clocks are perfect in this lab, so this is true time.
-    pub invoked_at: Reading,
-    /// The completion time, if the operation completed.
-    pub returned_at: Option<Reading>,
-    /// Whether the client gave up on it because of the timeout.
-    pub timed_out: bool,
-    /// The acks or read responses that the operation had when it completed or timed out, in
-    /// arrival order.
-    pub quorum: Vec<Response>,
-}
-
-/// An ack or read response that counts toward a quorum.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Response {
-    /// The replica it counts for, numbered from 1.
-    pub replica: u8,
-    /// The version stored or returned.
-    pub version: u32,
-    /// The sender: the replica itself or a spare.
-    pub from: NodeId,
-}
-
-impl Operation {
-    /// Returns the invocation time as simulated time.
-    pub fn start_time(&self) -> Micros {
-        to_sim_time(self.invoked_at)
-    }
-
-    /// Returns the completion time as simulated time.
-    pub fn end_time(&self) -> Option<Micros> {
-        self.returned_at.map(to_sim_time)
-    }
-}
-
-fn to_sim_time(reading: Reading) -> Micros {
-    Micros::from_signed(reading.since(Reading::START))
-}
-
-/// An operation in progress.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct PendingOperation {
-    /// What the operation is waiting for.
-    pub phase: Phase,
-    /// Whether the script started the operation.
-    pub is_scripted: bool,
-    /// The responses so far in arrival order, at most one per replica and one per sender.
-    pub responses: Vec<Response>,
-}
-
-/// The phase of a pending operation.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+/// What an operation waits for.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Phase {
-    /// Waiting for acks for a write of this version.
-    Acks(u32),
-    /// Waiting for read responses.
+    /// Acks for a write.
+    Acks(Origin),
+    /// Read responses.
+    #[default]
     Responses,
-    /// Writing this version back to W replicas before the read returns it. Holds the replicas known
-    /// to have it, each with the node that confirmed it: the replica itself or a spare.
-    WriteBack(u32, BTreeMap<u8, NodeId>),
+    /// Confirmations that W replicas have this version, before the read returns it.
+    WriteBack(u32, Tally),
+}
+
+/// What started a write.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Origin {
+    /// The run's script, which notifies the readers once the write completes.
+    Script,
+    /// A user action.
+    User,
 }
 
 /// The state of a fallback node.
@@ -126,6 +83,25 @@ impl Client {
     /// Returns the number of the client's latest operation, starting at 1, or 0 if there is none.
     pub fn op(&self) -> u32 {
         cast::<u32>(self.log.len())
+    }
+
+    /// Returns the operation in progress.
+    pub fn pending(&self) -> Option<&Operation> {
+        self.log.last().filter(|operation| operation.progress == Progress::Pending)
+    }
+
+    /// Ends the operation in progress, and returns it.
+    pub fn end_operation(&mut self, progress: Progress) -> Option<&mut Operation> {
+        let operation = self.log.last_mut().filter(|last| last.progress == Progress::Pending)?;
+        operation.progress = progress;
+        Some(operation)
+    }
+}
+
+impl Spare {
+    /// Returns the newest version among its hints, or the initial one if it has none.
+    pub fn version(&self) -> u32 {
+        self.hints.values().copied().max().unwrap_or(0)
     }
 }
 
@@ -165,17 +141,25 @@ impl Quorum {
         clients.chain(replicas).chain(spares).collect()
     }
 
-    /// Returns a node's display name, such as `Ana`, `A`, or `S1`.
+    /// Returns a node's display name, such as `Ana`, `Replica A`, or `Fallback X`.
     pub(super) fn node_name(&self, node: NodeId) -> String {
+        let name = self.short_name(node);
+        match node {
+            ..=CLIENTS => name,
+            _ if self.is_spare(node) => format!("Fallback {name}"),
+            _ => format!("Replica {name}"),
+        }
+    }
+
+    /// Returns a person's name, or a machine's letter.
+    pub(super) fn short_name(&self, node: NodeId) -> String {
         match (node, self.replica_number(node)) {
             (WRITER, _) => "Ana".to_owned(),
             (READER, _) => "Ben".to_owned(),
             (READER_2, _) => "Cleo".to_owned(),
             (_, Some(replica)) => replica_name(replica),
-            (node, None) => {
-                let last_replica = CLIENTS + NodeId::from(self.params.n);
-                format!("S{}", node.saturating_sub(last_replica))
-            }
+            _ if self.spares().next() == Some(node) => "X".to_owned(),
+            _ => "Y".to_owned(),
         }
     }
 
@@ -190,9 +174,25 @@ impl Quorum {
     }
 }
 
+/// Returns the clients and their node IDs.
+pub fn clients(world: &Cluster<Quorum>) -> impl Iterator<Item = (NodeId, &Client)> {
+    (1..).zip(world.states()).filter_map(|(node, state)| match state {
+        Node::Client(client) => Some((node, client)),
+        _ => None,
+    })
+}
+
+/// Returns each replica's node ID and version, starting with A.
+pub fn replica_versions(world: &Cluster<Quorum>) -> impl Iterator<Item = (NodeId, u32)> {
+    (1..).zip(world.states()).filter_map(|(node, state)| match state {
+        Node::Replica(version) => Some((node, *version)),
+        _ => None,
+    })
+}
+
 /// Returns the letter that names a replica, which is numbered from 1.
 pub(super) fn replica_name(replica: u8) -> String {
-    char::from(b'A' + replica - 1).to_string()
+    machine_letter(usize::from(replica) - 1)
 }
 
 fn spare_count(params: &Params) -> NodeId {

@@ -96,6 +96,11 @@ impl Params {
             timeout: unless_never(config.get(TIMEOUT)),
         }
     }
+
+    /// Returns whether no read can miss an acknowledged write, unless a replica loses its data.
+    pub fn promises_fresh_reads(&self) -> bool {
+        self.w + self.r > self.n && !self.sloppy && self.compare_versions
+    }
 }
 
 /// Converts a duration parameter whose zero setting is labeled “never.”

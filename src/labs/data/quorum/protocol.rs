@@ -1,19 +1,21 @@
 //! The [`Protocol`] implementation, which routes each event to its handler.
 
-use super::client::Origin;
 use super::declaration::{READ_ACTION, WRITE_ACTION};
-use super::metrics::{self, Freshness};
-use super::nodes::replica_name;
+use super::nodes::{Origin, clients, replica_name};
+use super::operations::Progress;
+use super::outcome::Outcome;
 use super::{
     LAB, Message, Metric, Node, Note, Params, READER, READER_2, Spare, Timer, WRITER, invariants,
-    outcome, price,
+    metrics, price, register_history,
 };
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
-use hb_sim::{Action, Config, Format, History, Lab, Micros, Property, Random};
+use hb_sim::{Action, Config, Explanation, Format, History, Lab, Micros, Property, Random};
 use hb_theory::histories::{self, Register};
 
-/// The number of anti-entropy intervals that a run lasts at least, so that replicas can converge.
+/// The number of anti-entropy rounds that follow the last write or action.
 const MIN_ANTI_ENTROPY_ROUNDS: u64 = 4;
+/// The most messages in one round: a digest each way, and the update.
+const ANTI_ENTROPY_HOPS: u64 = 3;
 
 /// The quorum protocol, configured for one run.
 #[derive(Clone, Debug, PartialEq)]
@@ -64,6 +66,8 @@ impl Protocol for Quorum {
                     _ => {}
                 }
                 self.schedule_next_write(client, ctx);
+                // A crash cancels the timers, even if the operation survives it.
+                self.start_timers(client, ctx);
             }
             Node::Replica(_) => self.schedule_anti_entropy(ctx),
             Node::Spare(spare) if spare.hints.is_empty() => {}
@@ -132,7 +136,9 @@ impl Protocol for Quorum {
 
     fn on_crash(&self, node: &mut Node) {
         match node {
-            Node::Client(client) => client.pending = None,
+            Node::Client(client) => {
+                client.end_operation(Progress::Crashed);
+            }
             Node::Replica(stored) => *stored = 0,
             Node::Spare(spare) => *spare = Spare::default(),
         }
@@ -163,7 +169,7 @@ impl Protocol for Quorum {
 
     fn state_label(&self, node: &Node) -> Option<String> {
         let label = match node {
-            Node::Client(client) => metrics::describe_client(client, &self.params),
+            Node::Client(client) => self.describe_client(client),
             Node::Replica(stored) => price(*stored),
             Node::Spare(spare) if spare.hints.is_empty() => "no hints".to_owned(),
             Node::Spare(spare) => {
@@ -178,7 +184,7 @@ impl Protocol for Quorum {
 
     fn role(&self, node: &Node) -> Option<&'static str> {
         match node {
-            Node::Client(client) => client.pending.as_ref().map(|_| "coordinator"),
+            Node::Client(client) => client.pending().map(|_| "coordinator"),
             _ => None,
         }
     }
@@ -201,10 +207,16 @@ impl Protocol for Quorum {
         Some(self.message_delay(from, to, message, random))
     }
 
-    /// With anti-entropy enabled, runs long enough for each replica to complete several rounds.
     fn min_duration(&self) -> Micros {
+        let Params { anti_entropy, writes, write_interval, .. } = self.params;
+        let last_write = Micros(write_interval.0 * u64::from(writes.saturating_sub(1)));
+        anti_entropy.map_or(Micros::ZERO, |_| last_write.plus(self.settle_time()))
+    }
+
+    /// Anti-entropy runs in the background, so the run has to wait for it.
+    fn settle_time(&self) -> Micros {
         let Some(interval) = self.params.anti_entropy else { return Micros::ZERO };
-        Micros(interval.0.saturating_mul(MIN_ANTI_ENTROPY_ROUNDS))
+        Micros(MIN_ANTI_ENTROPY_ROUNDS * interval.0 + ANTI_ENTROPY_HOPS * self.slow_hop().0)
     }
 
     /// An unlucky run stops when its reads return, to show the replicas as the readers found them.
@@ -215,30 +227,22 @@ impl Protocol for Quorum {
             return false;
         }
 
-        let mut clients = metrics::clients(cluster);
-        clients.all(|(node, client)| {
-            let is_scripted = node <= WRITER + NodeId::from(params.readers);
-            client.pending.is_none() && (!is_scripted || client.op() >= params.writes)
-        })
+        let is_read_due = cluster
+            .in_flight()
+            .any(|(_, envelope)| matches!(envelope.message, Message::WriteCompleted { .. }));
+        !is_read_due
+            && clients(cluster).all(|(node, client)| {
+                let is_scripted = node <= WRITER + NodeId::from(params.readers);
+                client.pending().is_none() && (!is_scripted || client.op() >= params.writes)
+            })
     }
 
-    fn outcome(cluster: &Cluster<Self>) -> Option<String> {
-        Some(outcome::summarize(cluster).explanation)
+    fn explain(history: &History<Cluster<Self>>, at: Micros) -> Option<Explanation> {
+        Some(history.start().protocol().explanation(&Outcome::at(history, at)))
     }
 
     fn properties() -> &'static [Property<Cluster<Self>>] {
         invariants::ALL
-    }
-
-    fn explained_violations(
-        history: &History<Cluster<Self>>,
-        at: Micros,
-    ) -> &'static [&'static str] {
-        match outcome::focus(&history.world_at(at)).freshness {
-            Some(Freshness::Stale) => &["read-your-latest"],
-            Some(Freshness::NonMonotonic) => &["monotonic-reads"],
-            Some(Freshness::Fresh) | None => &[],
-        }
     }
 
     fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {
@@ -248,7 +252,7 @@ impl Protocol for Quorum {
     fn export(history: &History<Cluster<Self>>, format: Format) -> Option<String> {
         match format {
             Format::Operations => {
-                let operations = metrics::operations(history.last())?;
+                let operations = register_history(history.last())?;
                 Some(histories::write::edn::<Register>(&operations))
             }
             _ => None,

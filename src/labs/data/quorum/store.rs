@@ -8,7 +8,7 @@ use super::nodes::Spare;
 use hb_sim::cast;
 use hb_sim::protocol::{Context, NodeId};
 
-/// The number of handoff attempts after which a spare leaves the rest to anti-entropy.
+/// The number of handoff attempts that a spare makes after its latest hint.
 const MAX_HANDOFF_ATTEMPTS: u8 = 20;
 
 impl Quorum {
@@ -106,10 +106,10 @@ impl Quorum {
     ) {
         match message {
             Message::Hint { op, replica, version } => {
-                if spare.hints.is_empty() {
-                    spare.attempts = 0;
+                if spare.hints.is_empty() || spare.attempts >= MAX_HANDOFF_ATTEMPTS {
                     ctx.set_timer(Timer::Handoff, self.params.handoff_interval);
                 }
+                spare.attempts = 0;
 
                 let hinted = spare.hints.entry(replica).or_insert(version);
                 *hinted = version.max(*hinted);
@@ -117,8 +117,7 @@ impl Quorum {
                 ctx.note(Note::HintStored(version, replica));
             }
             Message::FallbackRead { op, replica } => {
-                // A spare without hints responds with the initial version.
-                let version = spare.hints.values().copied().max().unwrap_or(0);
+                let version = spare.version();
                 ctx.send(from, Message::ReadResponse { op, replica, version });
                 ctx.note(Note::ReadServed(version));
             }
@@ -132,11 +131,13 @@ impl Quorum {
                     return ctx.note(Note::HintKept(replica));
                 }
 
-                spare.hints.remove(&replica);
+                if spare.hints.remove(&replica).is_none() {
+                    return ctx.note(Note::Late);
+                }
                 if spare.hints.is_empty() {
                     ctx.cancel_timer(Timer::Handoff);
                 }
-                ctx.note(Note::HintDeleted(replica));
+                ctx.note(Note::HintDeleted(replica, spare.version()));
             }
             _ => ctx.note(Note::Late),
         }

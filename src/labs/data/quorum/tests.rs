@@ -1,21 +1,20 @@
 //! Tests of individual runs. Properties of all runs are tested in `tests/it/quorum.rs`.
 
-use super::metrics::{Freshness, operations};
-use super::outcome::{QuorumSummary, WriteSummary, summarize};
+use super::invariants::{FRESH_READS, MONOTONIC_READS, STORED_ON_QUORUM};
+use super::operations::Focus;
 use super::*;
 use hb_sim::protocol::{Cluster, Protocol};
-use hb_sim::{Format, Micros};
+use hb_sim::{Format, InvariantStatus, Micros};
 use hb_theory::histories::{self, Register};
 use hb_theory::pbs::{Sampler, Trial};
 
 hb_test_support::lab_helpers!(Cluster<Quorum>);
 
-/// The write that never reaches its quorum in the `unfinished-write` scenario.
-const UNFINISHED_WRITE: WriteSummary = WriteSummary { version: 2, is_acknowledged: false };
+/// Settings with which every message takes 10 ms.
+const STEADY: &str = "model=uniform;jitter=0%;at=end";
 
-fn is_linearizable(link: &str) -> bool {
-    let history = simulate(link);
-    let operations = operations(history.last()).unwrap();
+pub(super) fn is_linearizable(world: &Cluster<Quorum>) -> bool {
+    let operations = register_history(world).unwrap();
 
     let limits = histories::SearchLimits::default();
     let checked = histories::check(&Register::default(), &operations, limits);
@@ -26,12 +25,8 @@ fn is_linearizable(link: &str) -> bool {
     }
 }
 
-fn summary_at_cursor(link: &str) -> QuorumSummary {
-    summarize(&simulate(link).world_at(parse_run(link).cursor))
-}
-
-fn explanation(link: &str) -> String {
-    summary_at_cursor(link).explanation
+fn headline(link: &str) -> String {
+    explanation_of(link).headline
 }
 
 #[test]
@@ -56,13 +51,13 @@ fn write_all_blocks_with_replica_down() {
 #[test]
 fn overlap_allows_non_monotonic_reads() {
     assert_eq!(violations("scenario=unfinished-write"), ["monotonic-reads"]);
-    assert!(!is_linearizable("scenario=unfinished-write"));
+    assert!(!is_linearizable(simulate("scenario=unfinished-write").last()));
 }
 
 #[test]
 fn write_back_reads_are_monotonic() {
     assert_eq!(violations("scenario=write-back"), Vec::<&str>::new());
-    assert!(is_linearizable("scenario=write-back"));
+    assert!(is_linearizable(simulate("scenario=write-back").last()));
 }
 
 #[test]
@@ -72,7 +67,7 @@ fn exported_operations_round_trip() {
     let text = (LAB.engine.export)(&parse_run(link), Format::Operations).unwrap();
     let parsed = histories::parse::edn::<Register>(text.as_bytes()).unwrap();
 
-    assert_eq!(Some(parsed), operations(simulate(link).last()));
+    assert_eq!(Some(parsed), register_history(simulate(link).last()));
 }
 
 #[test]
@@ -84,7 +79,7 @@ fn sloppy_quorum_reads_are_stale_until_handoff() {
     assert_eq!(metric("scenario=sloppy;sloppy=off;do=", Metric::Hints), 0);
 }
 
-/// Returns a sloppy run in which all three replicas are down, so S1 stands in for both A and C.
+/// Returns a sloppy run in which all three replicas are down, so X stands in for both A and C.
 fn with_only_spares(settings: &str) -> String {
     format!("scenario=sloppy;{settings};do=0ms:crash:n4,0ms:crash:n5,0ms:crash:n6,50ms:read:n2")
 }
@@ -115,7 +110,7 @@ fn spare_counts_once_toward_write_back() {
 
 #[test]
 fn hint_replaced_during_handoff_is_kept() {
-    // The second hint reaches S1 at 100 ms, between the first handoff (91 ms) and its ack (111 ms).
+    // The second hint reaches X at 100 ms, between the first handoff (91 ms) and its ack (111 ms).
     let link = "scenario=sloppy;w=3;do=0ms:cut:n1-n6,60ms:write:n1";
     let transcript = LAB.engine.transcript(&parse_run(link));
 
@@ -131,7 +126,7 @@ fn handoff_stops_at_retry_limit() {
 
     let attempts = transcript.matches("hands off its hints to C").count();
     assert_eq!(attempts, 20, "the limit stated in the handoff parameter’s help");
-    assert!(transcript.contains("leaves the rest to anti-entropy"));
+    assert!(transcript.contains("reaches its retry limit"));
 }
 
 #[test]
@@ -184,81 +179,125 @@ fn rejects_actions_on_wrong_nodes() {
 }
 
 #[test]
-fn summary_explains_freshness() {
-    assert!(explanation("scenario=partial").starts_with("Stale: $25 was"));
-    assert!(
-        explanation("scenario=partial;r=2").starts_with("Fresh this time: C is in both quorums")
-    );
-    assert!(explanation("scenario=unfinished-write").starts_with("Non-monotonic read: Cleo got"));
-    assert!(explanation("scenario=partial;at=0ms").starts_with("No writes yet"));
-    assert!(explanation("scenario=partial;at=1500us").contains("0 of W = 1"));
-    assert!(explanation("scenario=partial;at=2500us").contains("0 of R = 1"));
+fn headline_explains_freshness() {
+    assert!(headline("scenario=partial").starts_with("Stale: $25 was"));
+    assert!(headline("scenario=partial;r=2").starts_with("Fresh this time: C is in both quorums"));
+    assert!(headline("scenario=unfinished-write").starts_with("Non-monotonic read: Cleo got"));
+    assert!(headline("scenario=partial;at=0ms").starts_with("No writes yet"));
+    assert!(headline("scenario=partial;at=1500us").contains("0 of W = 1"));
+    assert!(headline("scenario=partial;at=2500us").contains("0 of R = 1"));
 }
 
 #[test]
-fn summary_allows_either_value_for_concurrent_read() {
+fn headline_allows_either_value_for_concurrent_read() {
     // The read starts while the acks for $30 are still in flight.
     let run = "scenario=majority;model=uniform;jitter=0%;do=100ms:write:n1,101ms:read:n2;at=end";
-    let text = explanation(run);
+    let text = headline(run);
 
-    let prefix = "Old or new, either is valid: the read started before the write of $30 completed.";
+    let prefix = "Old or new, either is valid: $30 wasn’t acknowledged when the read started.";
     assert!(text.starts_with(prefix), "{text}");
     assert_eq!(metric(run, Metric::StaleReads), 0);
 }
 
 #[test]
-fn summary_omits_guarantee_after_data_loss() {
+fn headline_omits_guarantee_after_data_loss() {
     let run =
         "scenario=majority;do=50ms:crash:n6,51ms:crash:n5,52ms:restart:n5,60ms:read:n2;at=end";
-    assert!(!explanation(run).contains("every read"), "{}", explanation(run));
+    assert!(!headline(run).contains("every read"), "{}", headline(run));
 }
 
 #[test]
-fn summary_shows_incomplete_write() {
-    let summary = summary_at_cursor("scenario=unfinished-write");
-
-    assert_eq!(summary.write, Some(UNFINISHED_WRITE));
-    assert_eq!(summary.freshness, Some(Freshness::NonMonotonic));
-
-    let quorums: Vec<(bool, Option<u32>)> =
-        summary.nodes.iter().map(|node| (node.in_write_quorum, node.read_version)).collect();
-    assert_eq!(quorums, [(true, None), (false, Some(1)), (false, Some(1))]);
-}
-
-#[test]
-fn summary_keeps_write_across_both_reads() {
+fn both_reads_are_compared_with_the_unfinished_write() {
     for write_back in ["off", "on"] {
         let history = simulate(&format!("scenario=unfinished-write;write-back={write_back}"));
         for at in 130..=205 {
-            let summary = summarize(&history.world_at(Micros::from_millis(at)));
-            assert_eq!(summary.write, Some(UNFINISHED_WRITE), "{write_back}, {at} ms");
+            let world = history.world_at(Micros::from_millis(at));
+            let write = Focus::new(&world).write.unwrap();
+            assert_eq!((write.version, write.quorum.count()), (2, 1), "{write_back}, {at} ms");
         }
     }
 }
 
 #[test]
 fn frequent_anti_entropy_keeps_unreachable_replica_fresh() {
-    let with_interval = |time: &str| {
-        let read = "scenario=anti-entropy;writes=2;write-interval=200ms;reads=1;read-delay=100ms";
-        summarize(simulate(&format!("{read};anti-entropy={time}")).last())
-    };
-
-    let infrequent = with_interval("1s");
-    let acked: Vec<bool> = infrequent.nodes.iter().map(|node| node.in_write_quorum).collect();
-    assert_eq!(acked, [true, true, false]);
-    assert_eq!(infrequent.freshness, Some(Freshness::Stale));
-
-    assert!(with_interval("10ms").explanation.starts_with("Fresh anyway"));
+    let link =
+        "scenario=anti-entropy;writes=2;write-interval=200ms;reads=1;read-delay=100ms;at=end";
+    assert!(headline(&format!("{link};anti-entropy=1s")).ends_with("link with C was blocked."));
+    assert!(headline(&format!("{link};anti-entropy=10ms")).starts_with("Fresh anyway"));
 }
 
 #[test]
-fn summary_shows_spare_in_write_quorum() {
-    let summary = summary_at_cursor("scenario=sloppy");
+fn anti_entropy_has_time_to_run_after_a_heal() {
+    for interval in ["5ms", "50ms"] {
+        let link =
+            format!("scenario=anti-entropy;anti-entropy={interval};do=0ms:partition:n6,300ms:heal");
+        assert_eq!(metric(&link, Metric::StaleReplicas), 0);
+    }
+}
 
-    let spare = &summary.nodes[3];
-    assert_eq!((spare.name.as_str(), spare.version), ("S1", 1));
-    assert_eq!(spare.hints_for, Some(vec![2]));
-    assert!(spare.in_write_quorum && !summary.nodes[4].in_write_quorum);
+#[test]
+fn a_spare_counts_for_whichever_replica_is_still_missing() {
+    // X acks for A and then for C, before A's own ack arrives.
+    let link = format!("{STEADY};w=3;sloppy=on;fallback-timeout=10ms;slow=1;do=0ms:crash-keep:n6");
+    assert_eq!(metric(&link, Metric::AcknowledgedWrites), 1);
+    assert_eq!(metric(&format!("{link},0ms:crash:n8"), Metric::AcknowledgedWrites), 1);
+}
+
+#[test]
+fn the_second_spare_stands_in_if_the_first_is_down() {
+    let link = "scenario=sloppy;w=3;do=0ms:crash:n6,0ms:crash:n7";
+    assert_eq!(metric(link, Metric::AcknowledgedWrites), 1);
+}
+
+#[test]
+fn a_new_hint_restarts_the_handoff() {
+    let link = "scenario=sloppy;handoff=5ms;do=0ms:partition:n1.n4.n7.n8,300ms:write:n1,360ms:heal";
+    assert_eq!(metric(link, Metric::StaleReplicas), 0);
+}
+
+#[test]
+fn an_operation_that_survives_a_crash_still_times_out() {
+    let link = format!("{STEADY};timeout=50ms;do=5ms:crash-keep:n1,30ms:restart:n1");
+    assert!(headline(&link).starts_with("Ana gave up with 0 of W = 1 acks"));
+}
+
+#[test]
+fn a_crashed_writer_keeps_her_count_of_acks() {
+    let link = format!("{STEADY};w=3;slow=3;do=30ms:crash:n1");
+    assert!(headline(&link).starts_with("Ana crashed with 2 of W = 3 acks"));
+}
+
+#[test]
+fn an_abandoned_write_does_not_excuse_a_later_read() {
+    let link = format!("{STEADY};w=2;r=2;writes=2;write-interval=10ms");
+    assert!(headline(&link).starts_with("Fresh, because 2 + 2 > 3"));
+}
+
+#[test]
+fn a_stale_read_names_what_happened_to_the_write() {
+    for (settings, cause) in [
+        ("w=3;do=30ms:crash:n4,40ms:restart:n4", "missed it. A lost it in a crash."),
+        ("do=5ms:crash:n4,40ms:restart:n4", "in time. A was down."),
+        ("do=5ms:drop:m1", "A message was dropped on the link with A."),
+        ("writes=2;compare=off;do=5ms:delay:m1:70ms", "A overwrote it with an older write."),
+        // This crash loses nothing, because the write is still on its way.
+        ("do=5ms:delay:m1:200ms,30ms:crash:n4,40ms:restart:n4", "didn’t reach A in time."),
+    ] {
+        let text = headline(&format!("{STEADY};reads=0;{settings},100ms:read:n2"));
+        assert!(text.ends_with(cause), "{text}");
+    }
+}
+
+#[test]
+fn an_invariant_holds_only_once_it_is_tested() {
+    for (id, untested, tested) in [
+        (FRESH_READS, "scenario=blocked", "scenario=majority"),
+        (MONOTONIC_READS, "scenario=majority", "scenario=write-back"),
+        (STORED_ON_QUORUM, "scenario=blocked", "scenario=majority"),
+    ] {
+        assert_eq!(invariant_status(untested, id), InvariantStatus::NotTested);
+        assert_eq!(invariant_status(tested, id), InvariantStatus::Holds);
+    }
 }
 
 #[test]

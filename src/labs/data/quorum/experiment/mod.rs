@@ -10,7 +10,7 @@ use hb_sim::Run;
 use hb_sim::batch::{Batch, BatchResults, SeedBatch};
 use hb_theory::pbs::{Quorums, Study, StudyConfig};
 
-use super::params::{LatencyModel, Params};
+use super::params::Params;
 
 /// The number of WARS trials.
 const TRIALS: u64 = 300_000;
@@ -27,29 +27,22 @@ pub fn experiment(run: &Run) -> Box<dyn Batch> {
 }
 
 /// Returns whether the run is a single write and read that fit the WARS model.
-pub(super) fn is_wars(run: &Run) -> bool {
-    Params::from_config(&run.config).writes == 1 && ends_with_wars_trial(run)
+fn is_wars(run: &Run) -> bool {
+    let params = Params::from_config(&run.config);
+    run.actions.is_empty() && params.writes == 1 && ends_with_wars_trial(&params)
 }
 
-/// Returns whether the run's last write and the read that follows it fit the WARS model.
-fn ends_with_wars_trial(run: &Run) -> bool {
-    let params = Params::from_config(&run.config);
-    run.actions.is_empty()
-        && params.writes > 0
+/// Returns whether the last scripted write and the read that follows it fit the WARS model. Earlier
+/// writes don't matter, unless they can overwrite the last one.
+pub(super) fn ends_with_wars_trial(params: &Params) -> bool {
+    params.writes > 0
+        && (params.writes == 1 || params.compare_versions)
         && params.readers == 1
         && params.slow_replica.is_none()
         && !params.sloppy
         && !params.write_back
         && params.anti_entropy.is_none()
         && params.timeout.is_none()
-}
-
-/// Returns the replica count and latency model from which to sample trials like this run, or `None`
-/// if its ending doesn't fit the WARS model. Only the last write matters: a read that misses it is
-/// stale regardless of earlier writes.
-pub fn trial_source(run: &Run) -> Option<(u8, LatencyModel)> {
-    let params = Params::from_config(&run.config);
-    ends_with_wars_trial(run).then_some((params.n, params.model))
 }
 
 /// A batch of WARS trials.

@@ -6,7 +6,6 @@ use hb_sim::protocol::NodeId;
 
 use super::{Painter, READ, WRITE, fitting};
 use crate::quorum::nodes::CLIENTS;
-use crate::quorum::outcome::WriteSummary;
 use crate::quorum::{Message, price};
 
 /// The radius of a message that is drawn without its label.
@@ -38,16 +37,16 @@ impl Painter<'_> {
     pub(super) fn label_late_writes(&mut self) -> Vec<NodeId> {
         const GAP: f64 = 8.0;
 
-        let Some(WriteSummary { version: saved, is_acknowledged: true }) = self.summary.write
-        else {
+        let Some(write) = self.focus.write.filter(|write| write.has_returned()) else {
             return Vec::new();
         };
+        let saved = write.version;
         let is_outside_quorum = |node| {
-            !self.summary.nodes.iter().any(|replica| replica.id == node && replica.in_write_quorum)
+            !self.replicas.iter().any(|replica| replica.id == node && replica.in_write_quorum)
         };
         let mut waiting: Vec<NodeId> = (self.world.in_flight())
             .filter(|(_, envelope)| {
-                matches!(envelope.message, Message::Write { version, .. } if version == saved)
+                envelope.lost.is_none() && matches!(envelope.message, Message::Write { version, .. } if version == saved)
             })
             .map(|(_, envelope)| envelope.to)
             .filter(|node| is_outside_quorum(*node))
@@ -91,6 +90,7 @@ impl Painter<'_> {
     /// Returns the messages to draw, oldest first.
     fn flights(&self, at: Micros, labeled: &[NodeId]) -> Vec<Flight> {
         let is_narrow = self.layout.canvas == Canvas::Narrow;
+        let finished_reader = self.focus.freshness.and(self.reader());
         let mut in_flight: Vec<_> = self.world.in_flight().collect();
         in_flight.sort_by_key(|(_, envelope)| envelope.id);
 
@@ -105,7 +105,7 @@ impl Painter<'_> {
             let label = self.world.protocol().message_label(&envelope.message);
             let (text, tone) = match envelope.message {
                 // The read has returned, and ignores the remaining responses.
-                Message::ReadResponse { .. } if self.summary.freshness.is_some() => continue,
+                Message::ReadResponse { .. } if finished_reader == Some(envelope.to) => continue,
                 Message::ReadResponse { version, .. } | Message::Write { version, .. } => {
                     (price(version), self.tone_of(version))
                 }

@@ -2,6 +2,8 @@
 
 mod layout;
 mod messages;
+mod moment;
+mod stats;
 #[cfg(test)]
 mod tests;
 mod wording;
@@ -15,14 +17,17 @@ use hb_sim::protocol::{Cluster, NodeId, Status, faults};
 use hb_sim::{Action, ActionTarget, History, Micros, Run};
 
 use self::layout::{BOX_OUTSET, Layout};
+use self::moment::{Replica, shows_reader};
+pub use self::stats::{TrialSource, stats, stats_with};
 use super::metrics::clients;
-use super::nodes::Client;
-use super::outcome::{NodeSummary, QuorumSummary, focus, summarize};
-use super::{Quorum, READER_2, WRITER, price};
+use super::nodes::{Client, clients};
+use super::operations::{Focus, writes};
+use super::outcome::{Outcome, ReadResult};
+use super::{Quorum, READER, READER_2, WRITER, price};
 
 /// The color of the writer, her quorum, and the value that she writes.
 const WRITE: Tone = Tone::Blue;
-/// The color of the readers and their quorum.
+/// The color of Ben, and of the read quorum.
 const READ: Tone = Tone::Purple;
 /// The color of the replicas that are in both quorums. `style/labs/quorum.css` makes it opaque.
 const SHARED: Tone = Tone::Gold;
@@ -30,32 +35,33 @@ const SHARED: Tone = Tone::Gold;
 /// Draws the latest read as of `at`, and the write that it should see.
 pub fn draw(history: &History<Cluster<Quorum>>, at: Micros, canvas: Canvas) -> Scene {
     let world = history.world_at(at);
-    let summary = summarize(&world);
-    let has_reader = world.protocol().params().readers > 0
-        || clients(history.last())
-            .any(|(_, client)| client.log.iter().any(|operation| !operation.is_write));
-    let has_second_reader =
-        clients(history.last()).any(|(node, client)| node == READER_2 && !client.log.is_empty());
+    let outcome = Outcome::at(history, at);
+    let explanation = world.protocol().explanation(&outcome);
+    let focus = Focus::new(&world);
+    let replicas = moment::replicas(&world, focus);
+    let has_second_reader = shows_reader(&world, history.last(), READER_2);
 
     let mut painter = Painter {
-        scene: Scene::new(canvas, wording::description(&summary)),
-        layout: Layout { canvas, columns: summary.nodes.len(), has_second_reader },
+        scene: Scene::new(canvas, wording::description(explanation.headline, &world, &replicas)),
+        layout: Layout { canvas, columns: replicas.len(), has_second_reader },
         world: &world,
-        summary: &summary,
+        focus,
+        replicas: &replicas,
     };
     for (node, client) in clients(&world) {
-        let takes_part = if node == READER_2 { has_second_reader } else { has_reader };
-        if node == WRITER || takes_part {
+        if node == WRITER || shows_reader(&world, history.last(), node) {
             painter.client(node, client);
         }
     }
-    for replica in &summary.nodes {
+    for replica in &replicas {
         painter.replica(replica);
         painter.links(replica);
     }
 
     let write_boxes = painter.quorums();
-    painter.callout(&write_boxes);
+    if let Some(text) = explanation.callout {
+        painter.callout(&text, &outcome, &write_boxes);
+    }
     painter.answers();
     let labeled = painter.label_late_writes();
     painter.messages(at, &labeled);
@@ -80,7 +86,8 @@ struct Painter<'a> {
     scene: Scene,
     layout: Layout,
     world: &'a Cluster<Quorum>,
-    summary: &'a QuorumSummary,
+    focus: Focus<'a>,
+    replicas: &'a [Replica],
 }
 
 impl Painter<'_> {
@@ -89,31 +96,34 @@ impl Painter<'_> {
         let canvas = self.layout.canvas;
         let bounds = self.layout.client(node);
         let name = self.world.protocol().node_name(node);
-        let tone = if node == WRITER { WRITE } else { READ };
-        let status = self.world.status(node);
-        self.scene.add(&name, Actor::new(Icon::Person, bounds, tone).fault(status.fault()));
+        let tone = match node {
+            WRITER => WRITE,
+            READER => READ,
+            _ => Tone::Gold,
+        };
+        self.scene.add(&name, Actor::new(Icon::Person, bounds, tone).fault(self.world.fault(node)));
 
         let reach = bounds.width() / 2.0 + canvas.pick(5.0, 10.0);
-        let activity = wording::activity(self.layout, self.summary, node, &name, client);
+        let activity = wording::activity(self.layout, self.focus, node, &name, client);
         let label = Label::new(activity, bounds.center().offset(-reach, 0.0), Tone::Ink);
         self.scene.add(format!("{name}/activity"), label.align(Align::End));
 
-        if let Some((text, tone)) = wording::result(self.layout, self.world, client, status) {
+        if let Some((text, tone)) = wording::result(self.layout, self.world, client) {
             let pill =
                 Pill::new(text, bounds.center().offset(reach, 0.0), tone).align(Align::Start);
-            let is_answer = node != WRITER && client.pending.is_none();
+            let is_answer = node != WRITER && client.pending().is_none();
             self.scene.add(format!("{name}/result"), if is_answer { pill.filled() } else { pill });
         }
     }
 
     /// Draws a replica or a spare, with its name and the target that crashes or restores it.
-    fn replica(&mut self, replica: &NodeSummary) {
+    fn replica(&mut self, replica: &Replica) {
         let name = &replica.name;
         let bounds = self.layout.cylinder(replica.id);
         let value = replica.value().unwrap_or_default();
         let tone = self.tone_of(replica.version);
         let actor = Actor::new(Icon::Component(Kind::Database), bounds, tone);
-        self.scene.add(name, actor.value(value).fault(replica.status.fault()));
+        self.scene.add(name, actor.value(value).fault(self.world.fault(replica.id)));
 
         let anchor = bounds.bottom_center().offset(0.0, self.layout.canvas.pick(11.0, 13.0));
         let column = self.layout.column(replica.id);
@@ -133,7 +143,7 @@ impl Painter<'_> {
     }
 
     /// Connects a replica to the writer and to any reader.
-    fn links(&mut self, replica: &NodeSummary) {
+    fn links(&mut self, replica: &Replica) {
         let write = self.layout.link(WRITER, replica.id);
         self.link(WRITER, replica, replica.in_write_quorum.then_some(write));
 
@@ -148,14 +158,14 @@ impl Painter<'_> {
     }
 
     /// Draws `solid` if the replica is in the client's quorum, and otherwise a faint line.
-    fn link(&mut self, client: NodeId, replica: &NodeSummary, solid: Option<Route>) {
+    fn link(&mut self, client: NodeId, replica: &Replica, solid: Option<Route>) {
         const SOLID_WIDTH: f64 = 1.8;
 
         let network = self.world.network();
         let is_connected =
             network.can_reach(client, replica.id) && network.can_reach(replica.id, client);
         let route = self.layout.link(client, replica.id);
-        let has_finished_read = client != WRITER && self.summary.freshness.is_some();
+        let has_finished_read = client != WRITER && self.focus.freshness.is_some();
         let tone = if client == WRITER { WRITE } else { READ };
         let key = |kind| format!("{}/{client}/{kind}", replica.name);
 
@@ -182,8 +192,8 @@ impl Painter<'_> {
     /// Draws both quorums and their overlap. Returns the write quorum's boxes.
     fn quorums(&mut self) -> Vec<Rect> {
         let params = self.world.protocol().params();
-        let members = |is_member: fn(&&NodeSummary) -> bool| -> Vec<NodeId> {
-            self.summary.nodes.iter().filter(is_member).map(|replica| replica.id).collect()
+        let members = |is_member: fn(&&Replica) -> bool| -> Vec<NodeId> {
+            self.replicas.iter().filter(is_member).map(|replica| replica.id).collect()
         };
         let acked = members(|replica| replica.in_write_quorum);
         let answered = members(|replica| replica.read_version.is_some());
@@ -194,7 +204,14 @@ impl Painter<'_> {
 
         let canvas = self.layout.canvas;
         let name = |node| self.world.protocol().node_name(node);
-        let titles = wording::titles(canvas, &name(WRITER), 'W', acked.len(), params.w);
+        let titles = match self.focus.write {
+            // Ana's own label is about her latest write.
+            Some(write) if writes(self.world).any(|other| other.version > write.version) => {
+                let value = price(write.version);
+                [format!("Acknowledged {value}"), format!("Acked {value}"), value]
+            }
+            _ => wording::titles(canvas, &name(WRITER), 'W', acked.len(), params.w),
+        };
         self.title(&write_boxes, Edge::Top, WRITE, &titles);
         if let Some(reader) = self.reader() {
             let titles = wording::titles(canvas, &name(reader), 'R', answered.len(), params.r);
@@ -264,33 +281,51 @@ impl Painter<'_> {
     }
 
     /// Adds the callout. Before a read, it points at the whole box that its replica is in, if any.
-    fn callout(&mut self, write_boxes: &[Rect]) {
-        let Some((text, subject)) = wording::callout(self.world, self.summary) else { return };
-        let column = self.layout.column(subject);
-        let area = write_boxes.iter().find(|bounds| bounds.contains(self.layout.cylinder(subject)));
-        let callout = match self.reader() {
-            None => self.layout.write_callout(&text, *area.unwrap_or(&column)),
-            Some(_) => self.layout.read_callout(&text, self.summary.freshness.map(|_| subject)),
+    fn callout(&mut self, text: &str, outcome: &Outcome, write_boxes: &[Rect]) {
+        let callout = match (self.reader(), self.subject(outcome)) {
+            (None, Some(subject)) => {
+                let cylinder = self.layout.cylinder(subject);
+                let area = write_boxes.iter().copied().find(|bounds| bounds.contains(cylinder));
+                self.layout.write_callout(text, area.unwrap_or(self.layout.column(subject)))
+            }
+            (_, subject) => self.layout.read_callout(text, subject),
         };
         self.scene.add("callout", callout);
+    }
+
+    /// Returns the replica that the callout points at.
+    fn subject(&self, outcome: &Outcome) -> Option<NodeId> {
+        match outcome {
+            Outcome::Saved { lagging, .. } => *lagging,
+            Outcome::Read { result: ReadResult::Overlap { shared, .. }, .. } => {
+                shared.first().copied()
+            }
+            Outcome::Read { result: ReadResult::NoOverlap { source, .. }, .. } => Some(*source),
+            Outcome::Read { result: ReadResult::Stale(miss), .. } => {
+                let loser = miss.first_loss().map(|(node, _)| node);
+                loser.or(miss.caught_up).or(miss.unreached.last().copied())
+            }
+            _ if self.reader().is_some() => None,
+            _ => Some(self.focus.write?.quorum.counted().first()?.from),
+        }
     }
 
     /// Returns whether to show the answers. A phone leaves them out if they all say the same as the
     /// replicas that gave them.
     fn shows_answers(&self) -> bool {
-        let mut answered =
-            self.summary.nodes.iter().filter(|replica| replica.read_version.is_some());
+        let mut answered = self.replicas.iter().filter(|replica| replica.read_version.is_some());
         let newest = answered.clone().map(|replica| replica.version).max();
         self.layout.canvas == Canvas::Wide || answered.any(|replica| replica.read_version != newest)
     }
 
-    /// Shows what the reader chose from, with version numbers if the answers disagree.
+    /// Shows what the reader chose from, with version numbers if the answers disagree. An answer
+    /// that its replica no longer stores is in the past tense.
     fn answers(&mut self) {
         if !self.shows_answers() {
             return;
         }
 
-        let replicas = &self.summary.nodes;
+        let replicas = self.replicas;
         for replica in replicas {
             let Some(version) = replica.read_version else { continue };
             let mut versions = replicas.iter().filter_map(|other| other.read_version);
@@ -298,21 +333,28 @@ impl Painter<'_> {
 
             let area = self.layout.answer(replica.id);
             let pill = |text| Pill::new(text, area.center(), self.tone_of(version));
-            let numbered = pill(format!("{} v{version}", price(version)));
-            let shows_version = is_disputed && numbered.bounds().width() < self.layout.pitch();
-            let answer = if shows_version { numbered } else { pill(price(version)) };
+            let value = price(version);
+            let detailed = if version != replica.version {
+                pill(format!("had {value}"))
+            } else if is_disputed {
+                pill(format!("{value} v{version}"))
+            } else {
+                pill(value.clone())
+            };
+            let fits = detailed.bounds().width() < self.layout.pitch();
+            let answer = if fits { detailed } else { pill(value) };
             self.scene.add_first_that_fits(format!("{}/answer", replica.name), [answer]);
         }
     }
 
     /// Returns the client whose read is shown.
     fn reader(&self) -> Option<NodeId> {
-        focus(self.world).read.map(|read| read.node)
+        self.focus.read.map(|read| read.client)
     }
 
     /// Returns the writer's color for her value, and gray for an older one.
     fn tone_of(&self, version: u32) -> Tone {
-        let is_current = self.summary.write.is_some_and(|write| version >= write.version);
+        let is_current = self.focus.write.is_some_and(|write| version >= write.version);
         if is_current { WRITE } else { Tone::Gray }
     }
 }

@@ -1,10 +1,11 @@
 //! Tests of the scene's layout and of what it claims.
 
+use hb_diagram::scene::{Fault, Stat};
 use hb_test_support::assert_scene_fits;
 
 use super::*;
-use crate::quorum::LAB;
 use crate::quorum::nodes::CLIENTS;
+use crate::quorum::{LAB, Metric};
 
 hb_test_support::lab_helpers!(Cluster<Quorum>);
 
@@ -58,11 +59,8 @@ fn a_failed_write_is_about_its_quorum_and_leaves_the_reader_waiting() {
     let crashes = "0ms:crash-keep:n6,0ms:crash-keep:n7,0ms:crash-keep:n8";
     let link = format!("scenario=unlucky;w=3;r=3;timeout=200ms;do={crashes}");
     assert_eq!(phone_scene(&link).text_of("Ben/activity").unwrap(), "Ben is waiting for Ana");
-
-    let history = simulate(&link);
-    let world = history.last();
-    let (_, subject) = wording::callout(world, &summarize(world)).unwrap();
-    assert_eq!(world.status(subject), Status::Up);
+    assert_eq!(final_text(&link, "callout"), "Too few replicas: Ana needed 3, and got 2.");
+    assert!(explanation_of(&link).headline.ends_with("C, D, and E were down."));
 }
 
 #[test]
@@ -74,7 +72,8 @@ fn a_lucky_read_is_not_shown_as_a_guarantee() {
 #[test]
 fn a_response_keeps_its_value_after_its_replica_catches_up() {
     assert_eq!(final_text("scenario=partial", "A"), "$25");
-    assert_eq!(final_text("scenario=partial", "A/answer"), "$20");
+    assert_eq!(final_text("scenario=partial", "A/answer"), "had $20");
+    assert_eq!(final_text("scenario=partial", "callout"), "A got $25 only after it had answered.");
 }
 
 #[test]
@@ -96,17 +95,41 @@ fn an_empty_spare_has_no_price_and_is_not_behind() {
     let history = simulate("sloppy=on;n=3;w=3;reads=0");
     let scene = draw(&history, history.end(), Canvas::Wide);
     assert_eq!(scene.text_of("callout"), None);
-    assert!(scene.description().contains("S2: empty"));
+    assert!(scene.description().contains("Fallback Y: empty"));
 }
 
 #[test]
-fn the_callout_points_at_a_replica_that_lacks_the_write() {
+fn the_callout_names_a_replica_that_lacks_the_write() {
     // B has the write, but is outside the write quorum.
-    let history = simulate("scenario=unlucky;w=1;reads=0;do=0ms:crash-keep:n6");
-    let world = history.world_at(Micros::from_millis(50));
-    let (text, subject) = wording::callout(&world, &summarize(&world)).unwrap();
-    assert_eq!(text, "Saved, although C doesn’t have $25 yet.");
-    assert_eq!(subject, world.protocol().replica_node(3));
+    let link = "scenario=unlucky;w=1;reads=0;do=0ms:crash-keep:n6;at=50ms";
+    assert_eq!(explanation_of(link).callout.unwrap(), "Saved, although C doesn’t have $25 yet.");
+}
+
+#[test]
+fn a_read_that_began_first_is_not_drawn_as_following_the_write() {
+    let link = "w=2;r=2;model=uniform;jitter=0%;reads=0;do=500us:read:n2";
+    assert_eq!(final_text(link, "Ben/activity"), "Ben reads");
+    assert_eq!(final_text(link, "Ben/result"), "✓ $20, valid");
+    assert_eq!(final_text(link, "callout"), "Valid: $25 wasn’t saved when the read began.");
+}
+
+#[test]
+fn an_idle_reader_appears_with_her_fault() {
+    assert_eq!(phone_scene("do=1ms:partition:n3").fault_of("Cleo"), Some(Fault::CutOff));
+}
+
+#[test]
+fn the_trials_are_left_out_if_an_old_write_can_win() {
+    assert!(TrialSource::of(&simulate("writes=2")).is_some());
+    assert!(TrialSource::of(&simulate("writes=2;compare=off")).is_none());
+}
+
+#[test]
+fn the_write_latency_is_the_one_that_the_lesson_checks() {
+    let link = "scenario=unlucky;w=2;r=4";
+    let shown = stats(&simulate(link), Micros::END);
+    assert!(shown.contains(&Stat::new("Ana’s write", "56 ms", Tone::Ink)), "{shown:?}");
+    assert_eq!(metric(link, Metric::WriteLatencyUs), 56_000);
 }
 
 #[test]

@@ -1,33 +1,42 @@
-//! What the scene says.
+//! The scene's labels, and its text equivalent.
 
 use hb_diagram::scene::{Canvas, Tone};
 use hb_sim::protocol::{Cluster, NodeId, Status};
 
 use super::layout::Layout;
-use crate::quorum::metrics::{Freshness, freshness};
+use super::moment::Replica;
 use crate::quorum::nodes::{Client, replica_name};
-use crate::quorum::outcome::{NodeSummary, QuorumSummary, WriteSummary, overlap_guarantee};
-use crate::quorum::{Params, Quorum, WRITER, price};
+use crate::quorum::operations::{Focus, Freshness, Operation, Progress};
+use crate::quorum::{Quorum, WRITER, price};
 
 /// Returns the scene's text equivalent.
-pub(super) fn description(summary: &QuorumSummary) -> String {
-    let mut text = summary.explanation.clone();
-    for replica in &summary.nodes {
-        let value = replica.value().unwrap_or_else(|| "empty".to_owned());
-        text += &format!(" {}: {value}", long_name(replica));
+pub(super) fn description(
+    headline: String,
+    world: &Cluster<Quorum>,
+    replicas: &[Replica],
+) -> String {
+    let mut sentences = vec![headline];
+    sentences.extend(world.describe_faults());
+
+    for replica in replicas {
+        let mut facts = vec![replica.value().unwrap_or_else(|| "empty".to_owned())];
         if replica.in_write_quorum {
-            text += ", in the write quorum";
+            facts.push("in the write quorum".to_owned());
         }
         if let Some(version) = replica.read_version {
-            text += &format!(", answered the read with {}", price(version));
+            facts.push(format!("answered the read with {}", price(version)));
         }
-        text += ".";
+        sentences.push(format!(
+            "{}: {}.",
+            world.protocol().node_name(replica.id),
+            facts.join(", ")
+        ));
     }
-    text
+    sentences.join(" ")
 }
 
 /// Returns a node's name with its role, or with its status if it isn't up.
-pub(super) fn long_name(replica: &NodeSummary) -> String {
+pub(super) fn long_name(replica: &Replica) -> String {
     let name = &replica.name;
     match (replica.status, replica.hints_for.as_deref()) {
         (Status::Crashed, _) => format!("{name} down"),
@@ -41,7 +50,7 @@ pub(super) fn long_name(replica: &NodeSummary) -> String {
 /// Says what a client is doing, or last did.
 pub(super) fn activity(
     layout: Layout,
-    summary: &QuorumSummary,
+    focus: Focus<'_>,
     node: NodeId,
     name: &str,
     client: &Client,
@@ -49,7 +58,7 @@ pub(super) fn activity(
     let is_wide = layout.canvas == Canvas::Wide;
     match client.log.last() {
         None if node == WRITER || layout.has_second_reader => name.to_owned(),
-        None if summary.write.is_some_and(|write| !write.is_acknowledged) => {
+        None if focus.write.is_some_and(|write| !write.has_returned()) => {
             format!("{name} is waiting for Ana")
         }
         None => format!("{name} hasn’t read yet"),
@@ -57,9 +66,18 @@ pub(super) fn activity(
             let verb = if is_wide { "raises the price to" } else { "writes" };
             format!("{name} {verb} {}", price(write.version))
         }
-        Some(_) if node == WRITER || !layout.has_second_reader => format!("Then {name} reads"),
-        Some(_) if is_wide => format!("{name} reads"),
-        Some(_) => name.to_owned(),
+        Some(_) if node != WRITER && layout.has_second_reader => {
+            if is_wide {
+                format!("{name} reads")
+            } else {
+                name.to_owned()
+            }
+        }
+        Some(read) => match focus.write {
+            Some(write) if write.precedes(read) => format!("Then {name} reads"),
+            Some(write) if read.precedes(write) => format!("Earlier, {name} read"),
+            _ => format!("{name} reads"),
+        },
     }
 }
 
@@ -68,29 +86,40 @@ pub(super) fn result(
     layout: Layout,
     world: &Cluster<Quorum>,
     client: &Client,
-    status: Status,
 ) -> Option<(String, Tone)> {
     let operation = client.log.last()?;
-    if client.pending.is_some() && status != Status::Crashed {
-        return Some(("Waiting…".to_owned(), Tone::Gray));
-    }
-    if operation.returned_at.is_none() {
-        let cause = if operation.timed_out { "✗ Timed out" } else { "✗ Crashed" };
-        return Some((cause.to_owned(), Tone::Red));
-    }
-    if operation.is_write {
-        return Some(("✓ Saved".to_owned(), Tone::Green));
-    }
-
-    let value = price(operation.version);
-    let (mark, verdict, tone) = match freshness(world, operation) {
-        Freshness::Fresh => ("✓ ", "fresh", Tone::Green),
-        Freshness::Stale => ("✗ ", "stale", Tone::Red),
-        Freshness::NonMonotonic => ("✗ ", "older", Tone::Red),
+    let is_down = world.status(operation.client) == Status::Crashed;
+    let (text, tone) = match operation.progress {
+        Progress::Pending if !is_down => ("Waiting…", Tone::Gray),
+        Progress::Pending | Progress::Crashed => ("✗ Crashed", Tone::Red),
+        Progress::TimedOut => ("✗ Timed out", Tone::Red),
+        Progress::Abandoned => return None,
+        Progress::Returned(_) if operation.is_write => ("✓ Saved", Tone::Green),
+        Progress::Returned(_) => return read_result(layout, world, operation),
     };
-    // Two readers share one row, which on a phone leaves no room for the marks.
-    let mark = if layout.has_second_reader { layout.canvas.pick("", mark) } else { mark };
-    Some((format!("{mark}{value}, {verdict}"), tone))
+    Some((fit_result(layout, operation, text), tone))
+}
+
+fn read_result(
+    layout: Layout,
+    world: &Cluster<Quorum>,
+    read: &Operation,
+) -> Option<(String, Tone)> {
+    let (mark, verdict, tone) = match Freshness::of(world, read)? {
+        Freshness::Stale(_) => ('✗', "stale", Tone::Red),
+        Freshness::NonMonotonic(..) => ('✗', "older", Tone::Red),
+        Freshness::Concurrent(version) if version > read.version => ('✓', "valid", Tone::Green),
+        _ => ('✓', "fresh", Tone::Green),
+    };
+    let text = format!("{mark} {}, {verdict}", price(read.version));
+    Some((fit_result(layout, read, &text), tone))
+}
+
+/// Two readers share one row, which on a phone leaves no room for their marks.
+fn fit_result(layout: Layout, operation: &Operation, text: &str) -> String {
+    let is_crowded =
+        layout.has_second_reader && layout.canvas == Canvas::Narrow && operation.client != WRITER;
+    if is_crowded { text.trim_start_matches(['✓', '✗', ' ']) } else { text }.to_owned()
 }
 
 /// Returns titles for a client's quorum of `count` replicas so far, longest first. `symbol` is the
@@ -109,71 +138,4 @@ pub(super) fn titles(
         (format!("{name} waits for {needed}"), size.clone())
     };
     [canvas.pick(plain.clone(), format!("{plain} ({size})")), plain, shortest]
-}
-
-/// Explains the latest result, in a sentence that fits one line on a phone. Also returns the
-/// replica to point at.
-pub(super) fn callout(
-    world: &Cluster<Quorum>,
-    summary: &QuorumSummary,
-) -> Option<(String, NodeId)> {
-    match summary.freshness {
-        None => callout_before_read(world.protocol().params(), summary),
-        Some(freshness) => callout_after_read(world, summary, freshness),
-    }
-}
-
-/// Explains why the next quorum can't form, or points out a replica that lacks a saved write.
-fn callout_before_read(params: &Params, summary: &QuorumSummary) -> Option<(String, NodeId)> {
-    let WriteSummary { version, is_acknowledged } = summary.write?;
-
-    let up = summary.nodes.iter().filter(|replica| replica.status == Status::Up).count();
-    let (operation, needed) =
-        if is_acknowledged { ("read", params.r) } else { ("write", params.w) };
-    if up < needed.into() {
-        let survivor = summary.nodes.iter().min_by_key(|replica| replica.status != Status::Up)?;
-        let text = format!("Too few replicas: {up} up, but a {operation} needs {needed}.");
-        return Some((text, survivor.id));
-    }
-
-    let mut replicas = summary.nodes.iter().filter(|node| node.hints_for.is_none());
-    let lagging = replicas.find(|replica| replica.version < version)?;
-    let value = price(version);
-    let text = format!("Saved, although {} doesn’t have {value} yet.", lagging.name);
-    is_acknowledged.then_some((text, lagging.id))
-}
-
-/// Explains the freshness of a completed read, and points at its newest answer.
-fn callout_after_read(
-    world: &Cluster<Quorum>,
-    summary: &QuorumSummary,
-    freshness: Freshness,
-) -> Option<(String, NodeId)> {
-    let params = world.protocol().params();
-    let WriteSummary { version, is_acknowledged } = summary.write?;
-    let value = price(version);
-
-    let newest_answer = summary.nodes.iter().max_by_key(|replica| replica.read_version)?;
-    let mut replicas = summary.nodes.iter();
-    let shared = replicas.find(|replica| replica.in_write_quorum && replica.read_version.is_some());
-
-    let text = match (freshness, shared) {
-        (Freshness::Stale, None) if params.unlucky => {
-            "Unlucky: no replica is in both groups.".to_owned()
-        }
-        (Freshness::Stale, _) => format!("No replica that answered had {value} at the time."),
-        (Freshness::NonMonotonic, _) => format!("An earlier read had already returned {value}."),
-        (Freshness::Fresh, _) if !is_acknowledged => {
-            format!("The write of {value} isn’t acknowledged yet.")
-        }
-        (Freshness::Fresh, Some(replica)) if overlap_guarantee(world).is_some() => {
-            if params.n > 1 && params.w == params.n {
-                "Every replica has it, because Ana waited for all.".to_owned()
-            } else {
-                format!("{} is in both groups. The newest version wins.", replica.name)
-            }
-        }
-        (Freshness::Fresh, _) => "Fresh this time, but that isn’t guaranteed.".to_owned(),
-    };
-    Some((text, newest_answer.id))
 }

@@ -1,10 +1,9 @@
 //! Visualizations for the `quorum` lab: its scene, and the standard protocol views.
 
-mod stats;
-
 use hb_components::diagrams::cluster;
 use hb_components::diagrams::scene::SceneView;
 use hb_components::player::playback::Player;
+use hb_components::reactive::shared::Shared;
 use hb_components::widgets::visualizations::Visualization;
 use hb_sim::protocol::{Cluster, NodeId};
 use leptos::prelude::*;
@@ -26,7 +25,13 @@ fn scene_view(player: Player<Cluster<Quorum>>) -> AnyView {
     let draw =
         Callback::new(move |canvas| scene::draw(&player.history.get(), playback.at(), canvas));
     let on_select = Callback::new(move |node| untrack(|| select(player, node)));
-    view! { <SceneView draw on_select stats=stats::track(player) /> }.into_any()
+
+    let source = Memo::new(move |_| scene::TrialSource::of(&player.history.get()));
+    let trials = Memo::new(move |_| source.get().map(|source| Shared::new(source.run())));
+    let stats = Memo::new(move |_| {
+        scene::stats_with(&player.history.get(), playback.at(), trials.get().as_deref())
+    });
+    view! { <SceneView draw on_select stats /> }.into_any()
 }
 
 /// Crashes or restores the selected replica, and shows the result.
