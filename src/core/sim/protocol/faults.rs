@@ -133,7 +133,7 @@ pub const fn except<const N: usize>(
     lab_actions: &[ActionKind],
     omitted: &[ActionKind],
 ) -> [ActionKind; N] {
-    const MODEL_CHECKER_STEPS: &[ActionKind] = &[CRASH, RESTART, DROP, DUPLICATE, DELIVER, FIRE];
+    const MODEL_CHECKER_STEPS: &[ActionKind] = &[RESTART, DELIVER, FIRE];
     assert!(N + omitted.len() == lab_actions.len() + ALL.len(), "N must be the combined length");
 
     let mut actions = [HEAL; N];
@@ -184,6 +184,6 @@ mod tests {
     #[test]
     #[should_panic(expected = "the model checker needs")]
     fn a_counterexample_must_stay_playable() {
-        except::<19>(&[], &[DROP]);
+        except::<19>(&[], &[DELIVER]);
     }
 }
