@@ -36,10 +36,13 @@ impl Recording {
         let describe = |(node, faults): (Node, Vec<FaultKind>)| {
             let name = self.name(node);
             if faults.contains(&FaultKind::Crash) {
-                return Some(format!("{name} has crashed."));
+                let is_registered = !faults.contains(&FaultKind::Drain);
+                let state = if is_registered { "has crashed" } else { "is offline" };
+                return Some(format!("{name} {state}."));
             }
 
             let mut words = Vec::from_iter(faults.into_iter().filter_map(impairment));
+            words.sort_unstable();
             words.dedup();
             (!words.is_empty()).then(|| format!("{name} is {}.", join_names(&words)))
         };

@@ -21,6 +21,17 @@ pub fn percent(fraction: f64) -> String {
     format!("{:.*}%", usize::from(is_near_limit), fraction * 100.0)
 }
 
+/// Like [`percent`], but never rounds a few failures to none, or a few successes to none.
+pub fn error_rate(fraction: f64) -> String {
+    if 0.0 < fraction && fraction < NEAR_LIMIT.start {
+        "under 0.1%".to_owned()
+    } else if 1.0 - NEAR_LIMIT.start < fraction && fraction < 1.0 {
+        "over 99.9%".to_owned()
+    } else {
+        percent(fraction)
+    }
+}
+
 /// Formats a duration with two or three significant digits: `8.5 ms`, `140 ms`, or `1.2 s`.
 pub fn duration(duration: Micros) -> String {
     let millis = crate::to_millis(duration);

@@ -6,12 +6,20 @@ use hb_service_views::format;
 use hb_sim::Explanation;
 use hb_sim::prose::{capitalize, format_thousands, join_names, machine_letter};
 
+use super::invariants::FEW_ERRORS;
 use super::outcome::{Finding, Outcome, PoolResult};
 use super::params::Policy;
 use super::world::SERVER;
 
-/// Gives each pool's result, and then the finding.
-pub(super) fn explain(outcome: &Outcome) -> Explanation {
+impl Outcome {
+    /// Gives each pool's result, and then the finding.
+    pub(super) fn explain(&self) -> Explanation {
+        let explanation = describe(self);
+        if self.has_too_many_errors { explanation.violating(&[FEW_ERRORS]) } else { explanation }
+    }
+}
+
+fn describe(outcome: &Outcome) -> Explanation {
     let result = result(outcome);
     let policy = &outcome.results[outcome.pool].policy_name;
 
@@ -47,13 +55,14 @@ pub(super) fn explain(outcome: &Outcome) -> Explanation {
             quoted(format!("{} fails every request that it gets", name(server)))
         }
         Finding::SeveralFailed { ref crashed, ref erring } => {
-            let errors =
-                (!erring.is_empty()).then(|| format!(", and {} returned errors", names(erring)));
-            in_pool(format!("{} crashed{}", names(crashed), errors.unwrap_or_default()))
-                .with_callout(format!(
-                    "Requests failed at {} servers.",
-                    crashed.union(erring).count()
-                ))
+            let clauses = [(crashed, "crashed"), (erring, "returned errors")]
+                .into_iter()
+                .filter(|(servers, _)| !servers.is_empty())
+                .map(|(servers, predicate)| format!("{} {predicate}", names(servers)));
+            let total = crashed.union(erring).count();
+
+            in_pool(Vec::from_iter(clauses).join(", and "))
+                .with_callout(format!("Requests failed at {total} servers."))
         }
         Finding::Herd { server } => {
             in_pool(format!("an old load report sent a herd to {}", name(server)))
@@ -107,7 +116,7 @@ fn result(outcome: &Outcome) -> String {
     if pools.iter().any(|pool| pool.error_rate.is_some()) {
         let period = if outcome.is_finished { "Over the whole run" } else { "So far" };
         let rates = list(|pool| {
-            let rate = pool.error_rate.map_or_else(|| "0%".to_owned(), error_rate);
+            let rate = format::error_rate(pool.error_rate.unwrap_or_default());
             format!("{rate} with {}", pool.policy_name)
         });
         return format!("{period}, the error rate is {rates}.");
@@ -132,12 +141,6 @@ fn result(outcome: &Outcome) -> String {
     } else {
         format!("The p99 latency is {latencies}.")
     }
-}
-
-/// Formats a nonzero error rate, without rounding it to zero.
-pub(super) fn error_rate(rate: f64) -> String {
-    const SMALLEST_SHOWN: f64 = 0.001;
-    if rate < SMALLEST_SHOWN { "under 0.1%".to_owned() } else { format::percent(rate) }
 }
 
 /// Says how a policy works.

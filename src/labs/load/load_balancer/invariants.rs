@@ -9,11 +9,13 @@ use super::world::{LoadBalancer, results};
 
 type World = ServiceWorld<LoadBalancer>;
 
+/// The ID of the invariant that limits failures.
+pub(super) const FEW_ERRORS: &str = "few-errors";
 /// The largest share of failed requests that counts as contained.
 const MAX_ERROR_RATE: f64 = 0.01;
 
 // Outlier ejection needs a few failures before it acts, so only the whole run's share is checked.
-pub(super) const ALL: &[Property<World>] = &[Property::new("few-errors", "Errors are contained")
+pub(super) const ALL: &[Property<World>] = &[Property::new(FEW_ERRORS, "Errors are contained")
     .description("Over the whole run, at most 1% of each pool’s requests fail.")
     .check_at_end(errors_are_contained)
     .tested_when(has_failures, "It takes a finished run in which a request failed.")];

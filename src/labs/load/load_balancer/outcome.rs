@@ -6,11 +6,12 @@ use hb_service_sim::{Failure, Scope, Stats};
 use hb_service_views::{FailureSource, Period, ServiceWorld};
 use hb_sim::{History, Micros, cast};
 
+use super::invariants::FEW_ERRORS;
 use super::params::Policy;
-use super::pool::{Pool, Server, Trouble, share};
+use super::pool::{Pool, Server, Trouble};
 use super::world::{LoadBalancer, SERVER};
 
-/// A failing server attracts requests if it gets more than this multiple of its fair share.
+/// A failing server attracts requests if it gets more than this multiple of any other's.
 const ATTRACTION_RATIO: f64 = 1.5;
 /// A herd gives one server at least this many times the average of the others.
 const HERD_RATIO: u64 = 3;
@@ -24,6 +25,8 @@ pub(super) struct Outcome {
     pub results: Vec<PoolResult>,
     /// Whether the run is over, so that the results include the requests in flight.
     pub is_finished: bool,
+    /// Whether [`FEW_ERRORS`] has been violated.
+    pub has_too_many_errors: bool,
     /// What best accounts for the results.
     pub finding: Finding,
     /// The index of the pool that the finding is about.
@@ -87,7 +90,13 @@ impl Outcome {
         let (pool, finding) = problem.unwrap_or_else(|| (last, routine(&pools[last])));
 
         let results = pools.iter().map(PoolResult::new).collect();
-        Self { results, is_finished: pools[pool].is_finished(), finding, pool }
+        Self {
+            results,
+            is_finished: pools[pool].is_finished(),
+            has_too_many_errors: history.is_violated(FEW_ERRORS, at),
+            finding,
+            pool,
+        }
     }
 }
 
@@ -106,7 +115,7 @@ impl PoolResult {
 fn failure(pool: &Pool<'_>, pools: &[Pool<'_>]) -> Option<Finding> {
     pool.error_rate()?;
     let sources = so_far(pool).failure_sources(SERVER);
-    let FailureSource { node, failure, count } = *sources.first()?;
+    let FailureSource { node, failure, .. } = *sources.first()?;
     if sources.iter().any(|source| source.node != node) {
         return Some(several_failed(&sources));
     }
@@ -117,22 +126,36 @@ fn failure(pool: &Pool<'_>, pools: &[Pool<'_>]) -> Option<Finding> {
         let refusals = |stats: &Stats| stats.failed_with(Failure::Unavailable);
         so_far(pool).sum(Scope::Instance(node.component, server), refusals) > 0
     };
-    let is_attractive = !matches!(pool.policy, Policy::RoundRobin | Policy::Random)
-        && count >= MIN_SAMPLE
-        && share(&so_far(pool), node) > ATTRACTION_RATIO / pool.size() as f64;
 
-    Some(if pool.servers[server].trouble == Some(Trouble::Ejected) {
-        Finding::Ejected { server }
-    } else if failure == Failure::Error && is_attractive {
-        Finding::AttractsErrors { server }
-    } else if failure == Failure::Error {
-        Finding::ReturnsErrors { server }
-    } else if has_refused(pool) {
-        let is_in_both_pools = pools.len() > 1 && pools.iter().all(has_refused);
-        Finding::SentToCrashed { server, is_in_both_pools }
-    } else {
-        Finding::LostInCrash { server }
-    })
+    match failure {
+        _ if pool.servers[server].trouble == Some(Trouble::Ejected) => {
+            Some(Finding::Ejected { server })
+        }
+        Failure::Error if attracts_requests(pool, &pool.servers[server]) => {
+            Some(Finding::AttractsErrors { server })
+        }
+        Failure::Error => Some(Finding::ReturnsErrors { server }),
+        Failure::Unavailable | Failure::Reset if has_refused(pool) => {
+            let is_in_both_pools = pools.len() > 1 && pools.iter().all(has_refused);
+            Some(Finding::SentToCrashed { server, is_in_both_pools })
+        }
+        Failure::Reset => Some(Finding::LostInCrash { server }),
+        _ => None,
+    }
+}
+
+/// Returns whether a policy that compares load has sent a server far more than any other.
+fn attracts_requests(pool: &Pool<'_>, server: &Server) -> bool {
+    // A shared queue finds an idle server by least connections.
+    let compares_load = matches!(
+        pool.policy,
+        Policy::LeastConnections | Policy::PowerOfChoices | Policy::SharedQueue
+    );
+    let mut others = pool.servers.iter().filter(|other| other.index() != server.index());
+
+    compares_load
+        && server.received >= MIN_SAMPLE
+        && others.all(|other| server.received as f64 > ATTRACTION_RATIO * other.received as f64)
 }
 
 fn several_failed(sources: &[FailureSource]) -> Finding {

@@ -266,7 +266,7 @@ impl Server {
 }
 
 /// Returns a server's share of the requests that were sent in a period, from 0 to 1.
-pub(super) fn share(period: &Period<'_>, node: Node) -> f64 {
+fn share(period: &Period<'_>, node: Node) -> f64 {
     let started = |scope| period.sum(scope, |stats| stats.started);
     let own = started(Scope::Instance(node.component, node.instance));
     own as f64 / started(Scope::Component(node.component)).max(1) as f64

@@ -1,44 +1,84 @@
 //! Checks the picture and the outcome of random runs against the recordings.
 
-use hb_service_sim::{Change, FaultKind, Scope};
-use hb_service_views::ServiceWorld;
-use hb_sim::Micros;
+use hb_diagram::scene::Scene;
+use hb_service_sim::{Change, FaultKind, Scope, Stats};
+use hb_service_views::{Period, ServiceWorld};
+use hb_sim::prose::machine_letter;
 use hb_test_support::Sample;
 
 use super::outcome::{Finding, Outcome};
 use super::world::SERVER;
-use super::{LoadBalancer, params, scene};
+use super::{LoadBalancer, scene};
 
-type Moment<'a> = Sample<'a, ServiceWorld<LoadBalancer>>;
+type World = ServiceWorld<LoadBalancer>;
 
 hb_test_support::random_run_tests!(scene, check);
 
-fn check(sample: &Moment<'_>) {
+fn check(sample: &Sample<'_, World>) {
     let outcome = Outcome::at(sample.history, sample.at);
 
-    every_fault_is_drawn(sample);
-    the_cause_is_in_the_trace(sample, &outcome);
+    check_picture(sample, &outcome);
+    check_causes(sample, &outcome);
     if outcome.is_finished {
-        every_request_is_accounted_for(sample, &outcome);
+        check_progress(sample, &outcome);
     }
 }
 
-fn every_fault_is_drawn(sample: &Moment<'_>) {
-    let Sample { scene, world, at, .. } = sample;
-    let words = ["crashed", "slow", "failing", "offline", "ejected", "unhealthy"];
+/// Each server is labeled with a fault if, and only if, it has one.
+fn check_picture(sample: &Sample<'_, World>, outcome: &Outcome) {
+    let Sample { scene, world, at, .. } = *sample;
+    for sentence in world.recording().describe_faults(at) {
+        assert!(scene.description().contains(&sentence), "{sentence}");
+    }
 
-    for node in world.recording().faults_at(*at).into_keys() {
-        let server = format!("server/{}", node.instance);
-        assert!(scene.text_of(&server).or(scene.text_of(&format!("left/{server}"))).is_some());
+    let is_close_up = scene.text_of("balancer").is_some();
+    let prefixes = [if is_close_up { "" } else { "left/" }, "right/"];
+    for (recording, prefix) in world.recordings().iter().zip(prefixes).take(outcome.results.len()) {
+        for node in recording.nodes(SERVER) {
+            let key = format!("{prefix}server/{}", node.instance);
+            let faults = recording.active_faults(node, at);
+            assert!(faults.is_empty() || scene.text_of(&key).is_some(), "{key} isn't drawn");
 
-        let keys =
-            [format!("{server}/name"), format!("left/{server}/name"), "left/troubles".into()];
-        let labels = String::from_iter(keys.iter().filter_map(|key| scene.text_of(key)));
-        assert!(words.iter().any(|word| labels.contains(word)), "{server} has only “{labels}”");
+            let has = |is_kind: fn(&FaultKind) -> bool| faults.iter().any(is_kind);
+            let is_true = match word_for(scene, prefix, node.instance).as_deref() {
+                Some("offline") => faults.contains(&FaultKind::Drain),
+                Some("ejected") => recording
+                    .events_until(at)
+                    .iter()
+                    .any(|event| event.node == node && matches!(event.change, Change::Ejected(_))),
+                // The pool has room for only a count.
+                Some("unhealthy") => {
+                    recording.faults_at(at).len() <= unhealthy_count(scene, prefix)
+                }
+                Some("crashed") => faults.contains(&FaultKind::Crash),
+                _ if faults.contains(&FaultKind::Crash) => false,
+                Some("failing") => has(|fault| matches!(fault, FaultKind::ErrorRate(_))),
+                Some("slow") => has(|fault| matches!(fault, FaultKind::Slow(_))),
+                _ => faults.is_empty(),
+            };
+            assert!(is_true, "{key} has {faults:?} on {:?}", sample.canvas);
+        }
     }
 }
 
-fn the_cause_is_in_the_trace(sample: &Moment<'_>, outcome: &Outcome) {
+/// Returns the last word of a server's label, or of its part of the pool's list of troubles.
+fn word_for(scene: &Scene, prefix: &str, server: usize) -> Option<String> {
+    let label = scene.text_of(&format!("{prefix}server/{server}/name")).or_else(|| {
+        let troubles = scene.text_of(&format!("{prefix}troubles"))?;
+        let start = format!("{}:", machine_letter(server));
+        let mut parts = troubles.split(", ");
+        parts.find(|part| part.starts_with(&start) || !part.contains(':')).map(str::to_owned)
+    })?;
+    label.rsplit(' ').next().map(str::to_owned)
+}
+
+fn unhealthy_count(scene: &Scene, prefix: &str) -> usize {
+    let label = scene.text_of(&format!("{prefix}troubles")).unwrap();
+    label.split(' ').next().unwrap().parse().unwrap()
+}
+
+/// The finding's cause and numbers were recorded by the time that it's shown.
+fn check_causes(sample: &Sample<'_, World>, outcome: &Outcome) {
     let recording = &sample.world.recordings()[outcome.pool];
     let has_had = |server: usize, is_cause: fn(Change) -> bool| {
         let mut events = recording.events_until(sample.at).iter();
@@ -47,6 +87,15 @@ fn the_cause_is_in_the_trace(sample: &Moment<'_>, outcome: &Outcome) {
     let has_crashed = |server| has_had(server, |change| change == Change::Fault(FaultKind::Crash));
     let has_erred =
         |server| has_had(server, |change| matches!(change, Change::Fault(FaultKind::ErrorRate(_))));
+
+    let so_far = Period::so_far(recording, sample.at);
+    let servers = recording.report.topology.component(SERVER).unwrap();
+    let scope = |server| Scope::Instance(servers, server);
+    // A traced queue can be ahead of the statistics, by up to an interval.
+    let peak_queue = |scope| {
+        let series = recording.report.series(scope).take(recording.completed(sample.at) + 1);
+        series.map(|stats| stats.queued.peak).max().unwrap()
+    };
 
     let is_confirmed = match outcome.finding {
         Finding::Ejected { server } => {
@@ -64,17 +113,25 @@ fn the_cause_is_in_the_trace(sample: &Moment<'_>, outcome: &Outcome) {
                 matches!(change, Change::Fault(FaultKind::Slow(_) | FaultKind::Restart))
             })
         }
-        Finding::Herd { .. } => sample.run.config.get(params::REPORTS) > Micros::ZERO,
-        // These name no fault, so they must not stand in for one that has failed requests.
-        Finding::QueueIgnored { .. }
-        | Finding::Backlog { .. }
-        | Finding::Drained { .. }
-        | Finding::Routine { .. } => recording.until(Scope::Overall, sample.at).failed() == 0,
+        // The rest name no fault, so they must not stand in for one that has failed requests.
+        _ if so_far.sum(Scope::Overall, Stats::failed) > 0 => false,
+        Finding::Herd { server } => {
+            let size = recording.nodes(SERVER).count() as u64;
+            let mut arrivals = so_far.series(scope(server)).zip(so_far.series(Scope::Overall));
+            arrivals.any(|(own, all)| own.queued.last > 0 && own.started * size > all.started)
+        }
+        Finding::QueueIgnored { server } => peak_queue(scope(server)) > 1,
+        Finding::Backlog { server, queued } => {
+            queued as u64 <= peak_queue(server.map_or(Scope::Overall, scope))
+        }
+        Finding::Drained { server, longest } => longest as u64 == peak_queue(scope(server)),
+        Finding::Routine { policy, .. } => policy == sample.world.params.policies()[outcome.pool],
     };
     assert!(is_confirmed, "{outcome:?}");
 }
 
-fn every_request_is_accounted_for(sample: &Moment<'_>, outcome: &Outcome) {
+/// Every request is counted, and eventually gets an answer.
+fn check_progress(sample: &Sample<'_, World>, outcome: &Outcome) {
     for (recording, result) in sample.world.recordings().iter().zip(&outcome.results) {
         let clients = recording.report.total(Scope::Overall);
         let servers = recording.report.total(recording.component(SERVER).unwrap());

@@ -3,6 +3,7 @@
 use hb_service_views::ServiceWorld;
 use hb_sim::InvariantStatus;
 
+use super::invariants::FEW_ERRORS;
 use super::outcome::{Finding, Outcome};
 use super::{LoadBalancer, Metric};
 
@@ -78,7 +79,7 @@ fn separate_balancers_see_less_of_the_load() {
 fn failing_server_attracts_requests_until_it_is_ejected() {
     let run = "scenario=fast-errors";
     assert!(metric(run, Metric::RightErrors) > 2 * metric(run, Metric::LeftErrors));
-    assert_eq!(violations(run), ["few-errors"]);
+    assert_eq!(violations(run), [FEW_ERRORS]);
 
     // Five errors at the start, and five after 30 s.
     assert_eq!(metric("scenario=fast-errors;eject=on", Metric::LeftErrors), 10);
@@ -102,12 +103,12 @@ fn a_crash_in_a_short_run_is_blamed_and_is_not_contained() {
         "Over the whole run, the error rate is 25% with round robin and 31% with least \
          connections. Both policies kept sending requests to Server C after it crashed."
     );
-    assert_eq!(invariant_status(link, "few-errors"), InvariantStatus::Violated);
+    assert_eq!(invariant_status(link, FEW_ERRORS), InvariantStatus::Violated);
 }
 
 #[test]
 fn errors_are_contained_only_if_there_were_some() {
-    let status = |link| invariant_status(link, "few-errors");
+    let status = |link| invariant_status(link, FEW_ERRORS);
     assert_eq!(status("scenario=slow-disk"), InvariantStatus::NotTested);
     assert_eq!(status("scenario=fast-errors;eject=on"), InvariantStatus::Holds);
 }

@@ -10,7 +10,7 @@ use hb_sim::{Config, Explanation, History, Lab, Micros, Property, cast};
 
 use super::outcome::Outcome;
 use super::params::{self, Condition, Pattern, Policy};
-use super::{LAB, Metric, explanation, invariants};
+use super::{LAB, Metric, invariants};
 
 const CLIENTS: &str = "clients";
 pub(super) const QUEUE: &str = "load balancer";
@@ -174,7 +174,7 @@ impl ServiceLab for LoadBalancer {
     }
 
     fn explain(history: &History<ServiceWorld<Self>>, at: Micros) -> Explanation {
-        explanation::explain(&Outcome::at(history, at))
+        Outcome::at(history, at).explain()
     }
 
     fn metric(world: &ServiceWorld<Self>, metric: Metric) -> Option<f64> {

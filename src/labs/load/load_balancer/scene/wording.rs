@@ -5,7 +5,7 @@ use hb_service_views::format;
 use hb_sim::prose::machine_letter;
 use hb_sim::{Explanation, Micros};
 
-use crate::load_balancer::explanation::{error_rate, name};
+use crate::load_balancer::explanation::name;
 use crate::load_balancer::pool::{Pool, Trouble};
 
 /// Returns a word for what is wrong with a server.
@@ -36,7 +36,7 @@ pub(super) fn latency(latency: Option<Micros>) -> String {
 /// Sums up what a pool's clients have seen, once they have seen anything.
 pub(super) fn result(pool: &Pool<'_>, canvas: Canvas) -> Option<String> {
     if let Some(rate) = pool.error_rate() {
-        return Some(format!("{} fail", error_rate(rate)));
+        return Some(format!("{} fail", format::error_rate(rate)));
     }
     let mean = format::duration(pool.results.latency.mean()?);
     let label = if pool.is_finished() && !pool.has_drained() {
@@ -50,6 +50,12 @@ pub(super) fn result(pool: &Pool<'_>, canvas: Canvas) -> Option<String> {
 /// Returns the scene's text equivalent.
 pub(super) fn description(explanation: &Explanation, pools: &[Pool<'_>]) -> String {
     let mut sentences = vec![explanation.headline.clone()];
+
+    // Both pools have the same faults.
+    if let Some(Pool { snapshot, .. }) = pools.first() {
+        sentences.extend(snapshot.recording.describe_faults(snapshot.at));
+    }
+
     for pool in pools {
         let policy = pool.name().to_lowercase();
         sentences.push(format!("A load balancer uses {policy} for {} servers.", pool.size()));
@@ -58,8 +64,8 @@ pub(super) fn description(explanation: &Explanation, pools: &[Pool<'_>]) -> Stri
         }
 
         for server in &pool.servers {
-            if let Some(word) = server.trouble.map(trouble) {
-                sentences.push(format!("{} is {word}.", name(server.index())));
+            if let Some(state @ (Trouble::Ejected | Trouble::Warming)) = server.trouble {
+                sentences.push(format!("{} is {}.", name(server.index()), trouble(state)));
             }
             if server.instance.queued > 0 {
                 sentences.push(format!(
