@@ -178,10 +178,11 @@ impl<P: Protocol> Sample<'_, Cluster<P>> {
     /// actor, or `None` for a node that the scene may leave out.
     ///
     /// # Panics
-    /// Panics if an actor has the wrong badge, or the text equivalent omits a fault.
+    /// Panics if an actor is missing or has the wrong badge, or the text equivalent omits a fault.
     pub fn assert_faults_are_shown(&self, actor_key: impl Fn(NodeId) -> Option<String>) {
-        for node in (1..).take(self.world.members().len()) {
+        for node in self.world.node_ids() {
             if let Some(key) = actor_key(node) {
+                assert!(self.scene.text_of(&key).is_some(), "`{key}` isn't drawn");
                 assert_eq!(self.scene.fault_of(&key), self.world.fault(node), "on `{key}`");
             }
         }

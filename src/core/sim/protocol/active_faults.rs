@@ -1,6 +1,7 @@
 //! The faults in effect in a cluster, as a scene shows them.
 
 use hb_diagram::scene::Fault;
+use hb_theory::time::format_signed_duration;
 
 use super::{Cluster, NodeId, Protocol, Status};
 use crate::prose::{as_sentence, join_names};
@@ -13,8 +14,16 @@ impl<P: Protocol> Cluster<P> {
         self.status(node).fault().or_else(cut_off)
     }
 
+    /// Returns whether any crash, pause, blocked link, clock jump, or hold is in effect.
+    pub fn has_faults(&self) -> bool {
+        self.node_ids().any(|node| self.status(node) != Status::Up)
+            || !self.blocked_links().is_empty()
+            || self.clock_jumps().next().is_some()
+            || self.scheduler.held.is_some()
+    }
+
     /// Returns sentences for a scene's text equivalent, which cover every crash, pause, blocked
-    /// link, and hold that is in effect.
+    /// link, clock jump, and hold that is in effect.
     pub fn describe_faults(&self) -> Vec<String> {
         let mut clauses = Vec::new();
         for (status, state) in [(Status::Crashed, "down"), (Status::Paused, "paused")] {
@@ -36,6 +45,10 @@ impl<P: Protocol> Cluster<P> {
             }
         }
 
+        for (node, jump) in self.clock_jumps() {
+            let name = self.protocol().name(node);
+            clauses.push(format!("{name}’s clock has jumped by {}", format_signed_duration(jump)));
+        }
         if self.scheduler.held.is_some() {
             clauses.push("events are on hold".to_owned());
         }
@@ -86,8 +99,13 @@ impl<P: Protocol> Cluster<P> {
         groups
     }
 
-    fn node_ids(&self) -> impl Iterator<Item = NodeId> {
-        (1..).take(self.members().len())
+    /// Returns each node whose clock was moved, and by how many microseconds in all.
+    fn clock_jumps(&self) -> impl Iterator<Item = (NodeId, i64)> {
+        let now = self.now();
+        self.node_ids().zip(self.members()).filter_map(move |(node, member)| {
+            let jump = member.clock.error(now) - self.protocol().clock(node).error(now);
+            (jump != 0).then_some((node, jump))
+        })
     }
 
     fn names(&self, nodes: &[NodeId]) -> String {
@@ -114,6 +132,12 @@ mod tests {
 
         assert_eq!([1, 2, 3].map(|node| history.last().fault(node)), badges);
         assert_eq!(history.last().describe_faults().join(" "), description);
+        assert_eq!(history.last().has_faults(), !description.is_empty());
+    }
+
+    #[test]
+    fn a_clock_jump_has_a_sentence_but_no_badge() {
+        check("1ms:skew:n2:50ms", [None; 3], "Node 2’s clock has jumped by +50 ms.");
     }
 
     #[test]

@@ -117,6 +117,11 @@ impl<P: Protocol> Cluster<P> {
         &self.members
     }
 
+    /// Iterates over the nodes' IDs.
+    pub fn node_ids(&self) -> impl Iterator<Item = NodeId> + use<P> {
+        1..=self.node_count()
+    }
+
     /// Iterates over the nodes' protocol states, starting with n1.
     pub fn states(&self) -> impl ExactSizeIterator<Item = &P::Node> {
         self.members.iter().map(|member| &member.state)

@@ -47,18 +47,20 @@ pub(super) enum ReadResult {
     Monotonic(NodeId),
     /// It overlapped the write of this version.
     Concurrent(u32),
-    /// It got the latest write from members of the write quorum.
-    Overlap { shared: Vec<NodeId>, is_guaranteed: bool },
+    /// It got the latest write from members of the write quorum, which has `acks` in all.
+    Overlap { shared: Vec<NodeId>, acks: u8, is_guaranteed: bool },
     /// It got the latest write only from outside the write quorum, first from `source`.
     NoOverlap { source: NodeId, was_repaired: bool },
 }
 
 /// A version that no member of a read quorum had when it answered.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Miss {
     pub version: u32,
     /// The members that it hadn't reached. The others had stored it, and no longer did.
     pub unreached: Vec<NodeId>,
+    /// Whether none of the members is in the write's quorum.
+    pub is_disjoint: bool,
     /// A member that has received it since.
     pub caught_up: Option<NodeId>,
     pub causes: Causes,
@@ -75,7 +77,7 @@ impl Miss {
 /// The recorded cause for each node that has one.
 pub(super) type Causes = BTreeMap<NodeId, Cause>;
 
-/// Why a node lacks a version, or wasn't heard from.
+/// Why a node lacks a version, or wasn't heard from. The most serious causes come first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Cause {
     /// It stored the version, and lost it in a crash.
@@ -119,7 +121,9 @@ impl Outcome {
             Focus { read: Some(read), freshness: Some(freshness), write } => Self::Read {
                 reader: read.client,
                 version: read.version,
-                result: records.read_result(read, freshness, write),
+                result: write.map_or(ReadResult::Unwritten, |write| {
+                    records.read_result(read, write, freshness)
+                }),
             },
             Focus { read: Some(read), .. } => records.unfinished(read),
             Focus { write: Some(write), .. } if write.has_returned() => records.saved(write),
@@ -171,7 +175,9 @@ impl Records<'_> {
     fn lost_messages(&self, operation: &Operation) -> Causes {
         let client = operation.client;
         let mut causes = Causes::new();
-        for event in self.events(self.at).skip(self.history.count_until(operation.invoked_at)) {
+        for event in
+            self.history.events_until(self.at).skip(self.history.count_until(operation.invoked_at))
+        {
             if event.node == client && matches!(event.note, Some(Note::TimedOut(_))) {
                 break;
             }
@@ -192,7 +198,7 @@ impl Records<'_> {
         let behind = replica_versions(self.world).find(|(_, stored)| *stored < version);
 
         // This includes a reader who was never told about the write.
-        let nodes = (1..).take(self.world.members().len());
+        let nodes = self.world.node_ids();
         let causes = nodes.filter_map(|node| match self.fate(version, node, self.at) {
             Fate::Missing(cause) if cause != Cause::HandedOff => Some((node, cause)),
             _ => None,
@@ -200,22 +206,15 @@ impl Records<'_> {
         Outcome::Saved { version, lagging: behind.map(|(node, _)| node), causes: causes.collect() }
     }
 
-    fn read_result(
-        &self,
-        read: &Operation,
-        freshness: Freshness,
-        write: Option<&Operation>,
-    ) -> ReadResult {
+    fn read_result(&self, read: &Operation, write: &Operation, freshness: Freshness) -> ReadResult {
         match freshness {
-            Freshness::Stale(version) => ReadResult::Stale(self.miss(read, version)),
-            Freshness::NonMonotonic(version, earlier) => {
-                ReadResult::NonMonotonic(self.miss(read, version), earlier)
+            Freshness::Stale(_) => ReadResult::Stale(self.miss(read, write)),
+            Freshness::NonMonotonic(_, earlier) => {
+                ReadResult::NonMonotonic(self.miss(read, write), earlier)
             }
             Freshness::Monotonic(_, earlier) => ReadResult::Monotonic(earlier),
             Freshness::Concurrent(version) => ReadResult::Concurrent(version),
-            Freshness::Fresh(_) => {
-                write.map_or(ReadResult::Unwritten, |write| self.fresh(read, write))
-            }
+            Freshness::Fresh(_) => self.fresh(read, write),
         }
     }
 
@@ -232,17 +231,17 @@ impl Records<'_> {
             return ReadResult::NoOverlap { source, was_repaired };
         }
 
-        let mut verdicts = self.history.verdicts().iter();
-        let has_lost_data = verdicts.any(|verdict| {
-            verdict.id == STORED_ON_QUORUM && verdict.violation_by(self.at).is_some()
-        });
+        let has_lost_data = self.history.is_violated(STORED_ON_QUORUM, self.at);
         let is_guaranteed = self.world.protocol().params().promises_fresh_reads() && !has_lost_data;
-        ReadResult::Overlap { shared, is_guaranteed }
+        ReadResult::Overlap { shared, acks: write.quorum.count(), is_guaranteed }
     }
 
-    fn miss(&self, read: &Operation, version: u32) -> Miss {
-        let mut miss =
-            Miss { version, unreached: Vec::new(), caught_up: None, causes: Causes::new() };
+    fn miss(&self, read: &Operation, write: &Operation) -> Miss {
+        let version = write.version;
+        let mut answers = read.quorum.counted().iter();
+        let is_disjoint = answers.all(|answer| write.quorum.version_from(answer.from).is_none());
+
+        let mut miss = Miss { version, is_disjoint, ..Miss::default() };
         for (node, answered_at) in self.answer_times(read) {
             if let Fate::Missing(cause) = self.fate(version, node, answered_at) {
                 miss.causes.insert(node, cause);
@@ -262,7 +261,7 @@ impl Records<'_> {
     /// Returns when each member of a read's quorum sent the response that counts.
     fn answer_times(&self, read: &Operation) -> BTreeMap<NodeId, Micros> {
         let mut times = BTreeMap::new();
-        for event in self.events(self.at).filter(|event| event.node == read.client) {
+        for event in self.history.events_until(self.at).filter(|event| event.node == read.client) {
             if let EventKind::Received(envelope) = &event.kind
                 && let Message::ReadResponse { op, version, .. } = envelope.message
                 && op == read.number
@@ -276,7 +275,7 @@ impl Records<'_> {
 
     /// Follows a version through a node's events. Storing a newer one counts as having it.
     fn fate(&self, version: u32, node: NodeId, until: Micros) -> Fate {
-        let events = self.events(until).filter(|event| event.node == node);
+        let events = self.history.events_until(until).filter(|event| event.node == node);
         events.fold(Fate::NotArrived, |fate, event| match fate {
             Fate::Written | Fate::Repaired => removal(event, version).map_or(fate, Fate::Missing),
             _ => match (&event.kind, &event.note) {
@@ -296,10 +295,6 @@ impl Records<'_> {
                 _ => fate,
             },
         })
-    }
-
-    fn events(&self, until: Micros) -> impl Iterator<Item = &Event<Quorum>> {
-        self.history.entries_until(until).iter().map(|entry| &entry.event)
     }
 }
 

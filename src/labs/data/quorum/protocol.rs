@@ -238,7 +238,7 @@ impl Protocol for Quorum {
     }
 
     fn explain(history: &History<Cluster<Self>>, at: Micros) -> Option<Explanation> {
-        Some(history.start().protocol().explanation(&Outcome::at(history, at)))
+        Some(Outcome::at(history, at).explain(history.start().protocol()))
     }
 
     fn properties() -> &'static [Property<Cluster<Self>>] {

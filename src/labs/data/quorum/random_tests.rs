@@ -1,14 +1,14 @@
 //! Tests of random runs.
 
-use hb_sim::protocol::{Cluster, DropReason, EventKind};
+use hb_sim::protocol::{Cluster, Envelope, Event, EventKind, NodeId, Status};
 use hb_test_support::Sample;
 
 use super::invariants::{FRESH_READS, MONOTONIC_READS, STORED_ON_QUORUM};
-use super::nodes::replica_versions;
+use super::nodes::{CLIENTS, replica_versions};
 use super::operations::{Focus, Operation, Progress, reads, writes};
-use super::outcome::{Cause, Outcome, ReadResult};
+use super::outcome::{Cause, Causes, Outcome, ReadResult};
 use super::tests::is_linearizable;
-use super::{Note, Quorum, price, scene};
+use super::{Message, Note, Quorum, READER, READER_2, price, scene};
 
 type QuorumSample<'a> = Sample<'a, Cluster<Quorum>>;
 
@@ -17,7 +17,7 @@ hb_test_support::random_run_tests!(scene, check);
 fn check(sample: &QuorumSample<'_>) {
     check_picture(sample);
     check_causes(sample);
-    if sample.at == sample.history.end() {
+    if sample.is_at_end() {
         check_safety(sample);
         check_progress(sample);
     }
@@ -36,46 +36,96 @@ fn check_picture(sample: &QuorumSample<'_>) {
         assert_eq!(shown.ends_with("stale"), matches!(result, ReadResult::Stale(_)));
     }
 
-    // A reader who never reads may be left out.
-    sample.assert_faults_are_shown(|node| scene.text_of(&name(node)).map(|_| name(node)));
+    let is_unused = |node| {
+        [READER, READER_2].contains(&node)
+            && world.status(node) == Status::Up
+            && reads(world).all(|read| read.client != node)
+    };
+    sample.assert_faults_are_shown(|node| (!is_unused(node)).then(|| name(node)));
 }
 
-/// Each named cause is an event that involves that node, before the read returned.
+/// Each named cause is in the trace, before the read returned.
 fn check_causes(sample: &QuorumSample<'_>) {
-    let causes = match Outcome::at(sample.history, sample.at) {
-        Outcome::Unfinished { causes, .. } | Outcome::Saved { causes, .. } => causes,
-        Outcome::Read {
-            result: ReadResult::Stale(miss) | ReadResult::NonMonotonic(miss, _),
-            ..
-        } => miss.causes,
-        _ => return,
+    let Focus { read, write, .. } = Focus::new(sample.world);
+    let until = read.and_then(Operation::returned_at).unwrap_or(sample.at);
+    let events = || sample.history.events_until(until);
+    let assert_recorded = |causes: Causes, operation: Option<&Operation>| {
+        for (node, cause) in causes {
+            let is_recorded = events().any(|event| shows(event, cause, node, operation.unwrap()));
+            assert!(is_recorded, "{cause:?} at n{node}");
+        }
     };
-    let returned_at = Focus::new(sample.world).read.and_then(Operation::returned_at);
-    let entries = sample.history.entries_until(returned_at.unwrap_or(sample.at));
+    let arrivals = || {
+        events().filter_map(|event| match &event.kind {
+            EventKind::Received(envelope) => Some((envelope, &event.note)),
+            _ => None,
+        })
+    };
 
-    for (node, cause) in causes {
-        let mut events = entries.iter().map(|entry| &entry.event);
-        let is_recorded = events.any(|event| match (cause, &event.kind, &event.note) {
-            (Cause::Wiped, EventKind::Crashed { kept_memory: false }, _)
-            | (Cause::Overwritten, _, Some(Note::OverwroteNewer(..)))
-            | (Cause::HandedOff, _, Some(Note::HintDeleted(..)))
-            | (Cause::Down, EventKind::Lost(_, DropReason::Down), _) => event.node == node,
-            (Cause::Blocked, EventKind::Lost(envelope, DropReason::Partition), _)
-            | (Cause::Dropped, EventKind::Lost(envelope, DropReason::Injected), _) => {
-                [envelope.from, envelope.to].contains(&node)
+    match Outcome::at(sample.history, sample.at) {
+        Outcome::Idle => assert_eq!(writes(sample.world).count(), 0),
+        Outcome::Unfinished { causes, .. } => assert_recorded(causes, read.or(write)),
+        Outcome::Saved { causes, .. } => assert_recorded(causes, write),
+        Outcome::Read { version, result, .. } => match result {
+            ReadResult::Stale(miss) | ReadResult::NonMonotonic(miss, _) => {
+                assert_recorded(miss.causes, write)
             }
-            _ => false,
-        });
-        assert!(is_recorded, "{cause:?} at n{node}");
+            ReadResult::Overlap { shared, .. } => {
+                assert!(!shared.is_empty());
+                for operation in [read.unwrap(), write.unwrap()] {
+                    let replies =
+                        arrivals().filter(|(envelope, _)| belongs_to(envelope, operation));
+                    let senders = Vec::from_iter(replies.map(|(envelope, _)| envelope.from));
+                    assert!(shared.iter().all(|node| senders.contains(node)));
+                }
+            }
+            ReadResult::NoOverlap { source, was_repaired } => {
+                let mut stores = arrivals().filter(|(envelope, note)| {
+                    envelope.to == source
+                        && matches!(note, Some(Note::Stored(..) | Note::HintStored(..)))
+                });
+                assert!(
+                    stores
+                        .any(|(envelope, _)| belongs_to(envelope, write.unwrap()) != was_repaired)
+                );
+            }
+            ReadResult::Monotonic(_) | ReadResult::Concurrent(_) => {
+                assert!(!write.unwrap().precedes(read.unwrap()))
+            }
+            ReadResult::Unwritten => assert_eq!(version, 0),
+        },
     }
+}
+
+/// Returns whether an event is this cause, for this node and operation.
+fn shows(event: &Event<Quorum>, cause: Cause, node: NodeId, operation: &Operation) -> bool {
+    match (cause, &event.kind, &event.note) {
+        (Cause::Wiped, EventKind::Crashed { kept_memory: false }, _)
+        | (Cause::Overwritten, _, Some(Note::OverwroteNewer(..)))
+        | (Cause::HandedOff, _, Some(Note::HintDeleted(..))) => event.node == node,
+        (_, EventKind::Lost(envelope, reason), _) => {
+            cause == Cause::from(*reason)
+                && [envelope.from, envelope.to].contains(&node)
+                && belongs_to(envelope, operation)
+        }
+        _ => false,
+    }
+}
+
+fn belongs_to(envelope: &Envelope<Quorum>, operation: &Operation) -> bool {
+    let announcement = Message::WriteCompleted { version: operation.version };
+    [envelope.from, envelope.to].contains(&operation.client)
+        && (envelope.message.op() == Some(operation.number) || envelope.message == announcement)
 }
 
 fn check_safety(sample: &QuorumSample<'_>) {
     let params = sample.world.protocol().params();
-    let verdicts = sample.history.verdicts();
-    let holds = |id| verdicts.iter().any(|verdict| verdict.id == id && verdict.violation.is_none());
+    let holds = |id| !sample.history.is_violated(id, sample.at);
+    let was_wiped = sample.history.events_until(sample.at).any(|event| {
+        event.node > CLIENTS && event.kind == EventKind::Crashed { kept_memory: false }
+    });
 
-    if params.promises_fresh_reads() && !has_action(sample, "crash") {
+    if params.promises_fresh_reads() && !was_wiped {
         assert!(holds(FRESH_READS) && holds(STORED_ON_QUORUM));
         assert!(holds(MONOTONIC_READS) || !params.write_back);
     }
@@ -93,7 +143,7 @@ fn check_safety(sample: &QuorumSample<'_>) {
 /// Clients never retry, so an operation is sure to end only if none of its messages is lost.
 fn check_progress(sample: &QuorumSample<'_>) {
     let Sample { world, history, .. } = sample;
-    if !world.describe_faults().is_empty() {
+    if world.has_faults() {
         return;
     }
 
@@ -103,8 +153,4 @@ fn check_progress(sample: &QuorumSample<'_>) {
         assert!(since.iter().any(|entry| matches!(entry.event.kind, EventKind::Lost(..))));
         assert_eq!(world.protocol().params().timeout, None);
     }
-}
-
-fn has_action(sample: &QuorumSample<'_>, kind: &str) -> bool {
-    sample.run.actions.iter().any(|action| action.kind == kind)
 }

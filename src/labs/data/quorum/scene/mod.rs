@@ -36,7 +36,7 @@ const SHARED: Tone = Tone::Gold;
 pub fn draw(history: &History<Cluster<Quorum>>, at: Micros, canvas: Canvas) -> Scene {
     let world = history.world_at(at);
     let outcome = Outcome::at(history, at);
-    let explanation = world.protocol().explanation(&outcome);
+    let explanation = outcome.explain(world.protocol());
     let focus = Focus::new(&world);
     let replicas = moment::replicas(&world, focus);
     let has_second_reader = shows_reader(&world, history.last(), READER_2);

@@ -59,7 +59,7 @@ fn a_failed_write_is_about_its_quorum_and_leaves_the_reader_waiting() {
     let crashes = "0ms:crash-keep:n6,0ms:crash-keep:n7,0ms:crash-keep:n8";
     let link = format!("scenario=unlucky;w=3;r=3;timeout=200ms;do={crashes}");
     assert_eq!(phone_scene(&link).text_of("Ben/activity").unwrap(), "Ben is waiting for Ana");
-    assert_eq!(final_text(&link, "callout"), "Too few replicas: Ana needed 3, and got 2.");
+    assert_eq!(final_text(&link, "callout"), "Too few replies in time: Ana got 2 of 3.");
     assert!(explanation_of(&link).headline.ends_with("C, D, and E were down."));
 }
 
