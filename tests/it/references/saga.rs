@@ -1,6 +1,6 @@
 //! Validates the order in which `saga` executes steps and compensations.
 
-use hb_labs::saga::{LAB, Note, Operation, RequestResult, Saga, report};
+use hb_labs::saga::{LAB, Note, Operation, RequestResult, Saga, orders};
 use hb_sim::protocol::Cluster;
 use hb_sim::{Action, Config, History, Micros, Run, link};
 
@@ -99,12 +99,12 @@ fn has_valid_order(history: &History<Cluster<Saga>>, steps: usize) -> bool {
         if done == steps { forward.collect::<Vec<_>>() } else { forward.chain(back).collect() }
     };
 
-    match report::status(history.last(), 1) {
-        report::SagaStatus::Committed => executed == expected(steps),
-        report::SagaStatus::Compensated => (0..steps).any(|done| executed == expected(done)),
-        report::SagaStatus::Stuck => (0..steps).any(|done| expected(done).starts_with(&executed)),
+    match orders::status(history.last(), 1) {
+        orders::SagaStatus::Committed => executed == expected(steps),
+        orders::SagaStatus::Compensated => (0..steps).any(|done| executed == expected(done)),
+        orders::SagaStatus::Stuck => (0..steps).any(|done| expected(done).starts_with(&executed)),
         // The saga never started, or no node has a record of it.
-        report::SagaStatus::Running => executed.is_empty(),
+        orders::SagaStatus::Running => executed.is_empty(),
     }
 }
 

@@ -4,7 +4,7 @@ use super::message::{FIRST_ORDER, Message, Operation, Response, SagaEvent, SagaI
 use super::note::Note;
 use super::outcome::{Blocker, Cause, Outcome, Progress, Repeat, Rescue, Silence};
 use super::protocol::{COORDINATOR, Node, Saga, step_of};
-use super::report::{self, SagaStatus, records, services};
+use super::orders::{self, SagaStatus, records, services};
 use super::saga_log::{AbandonReason, Entry};
 use super::service::{Record, RequestResult, Service};
 use hb_sim::protocol::{Cluster, DropReason, Event, EventKind, Status};
@@ -32,8 +32,8 @@ impl<'a> Evidence<'a> {
     /// Finds the worst violation of an invariant.
     fn anomaly(self) -> Option<Outcome> {
         let world = self.world;
-        if let Some((service, saga, record)) = report::misreported_step(world) {
-            let status = report::status(world, saga);
+        if let Some((service, saga, record)) = orders::misreported_step(world) {
+            let status = orders::status(world, saga);
             let record = record.clone();
             return Some(Outcome::Misreported { saga, status, step: service.step, record });
         }
@@ -41,7 +41,7 @@ impl<'a> Evidence<'a> {
         let extra_effect = records(world)
             .find_map(|(service, saga, record)| self.extra_effect(service, saga, record));
         extra_effect.or_else(|| {
-            let (rejected, holder) = *report::dirty_reads(world).first()?;
+            let (rejected, holder) = *orders::dirty_reads(world).first()?;
             Some(Outcome::DirtyRead { rejected, holder })
         })
     }
@@ -49,7 +49,7 @@ impl<'a> Evidence<'a> {
     /// Finds an effect in a record that shouldn't be there.
     fn extra_effect(self, service: &Service, saga: SagaId, record: &Record) -> Option<Outcome> {
         let Service { step, balance, .. } = *service;
-        let due = report::amount_due(self.world, service);
+        let due = orders::amount_due(self.world, service);
         let (op, count) = match (record.done, record.undone) {
             (0, 1..) => return Some(Outcome::UndoneWithoutStep { step, balance, due }),
             (done, undone @ 2..) if undone > done => (Operation::Compensate, undone),
@@ -60,8 +60,8 @@ impl<'a> Evidence<'a> {
     }
 
     fn several_orders(self) -> Option<Outcome> {
-        let orders = report::placed_orders(self.world);
-        let summarize = |saga| (saga, report::status(self.world, saga), self.cause(saga));
+        let orders = orders::placed_orders(self.world);
+        let summarize = |saga| (saga, orders::status(self.world, saga), self.cause(saga));
         (orders.len() > 1)
             .then(|| Outcome::SeveralOrders(orders.into_iter().map(summarize).collect()))
     }
@@ -77,9 +77,9 @@ impl<'a> Evidence<'a> {
             return Outcome::Stuck(blocker);
         }
 
-        match report::status(self.world, FIRST_ORDER) {
+        match orders::status(self.world, FIRST_ORDER) {
             SagaStatus::Committed => {
-                Outcome::Committed { paid: report::bill(self.world).paid, rescue: self.rescue() }
+                Outcome::Committed { paid: orders::bill(self.world).paid, rescue: self.rescue() }
             }
             SagaStatus::Compensated => Outcome::Compensated {
                 cause: self.cause(FIRST_ORDER),
@@ -95,7 +95,7 @@ impl<'a> Evidence<'a> {
 
     /// Returns why a saga turned back, if it has.
     fn cause(self, saga: SagaId) -> Option<Cause> {
-        let Some(log) = report::log(self.world) else { return self.published_cause(saga) };
+        let Some(log) = orders::log(self.world) else { return self.published_cause(saga) };
 
         let mut entries = log.entries().iter().filter(|entry| entry.saga() == saga);
         entries.find_map(|entry| match *entry {
@@ -190,7 +190,7 @@ impl<'a> Evidence<'a> {
 
     /// Returns the command that the orchestrator has handed to an operator.
     fn stuck_command(self) -> Option<Blocker> {
-        report::log(self.world).filter(|log| log.is_stuck(FIRST_ORDER))?;
+        orders::log(self.world).filter(|log| log.is_stuck(FIRST_ORDER))?;
         let (step, op) = self.command()?;
         let earlier = self.before(|note| matches!(note, Note::DeadLettered(..)))?;
         let silence = earlier.silence(FIRST_ORDER, step, op);
@@ -206,7 +206,7 @@ impl<'a> Evidence<'a> {
 
     /// Returns what a service in an unfinished choreography has handed to an operator.
     fn dead_letter(self) -> Option<Blocker> {
-        if report::status(self.world, FIRST_ORDER) != SagaStatus::Stuck {
+        if orders::status(self.world, FIRST_ORDER) != SagaStatus::Stuck {
             return None;
         }
         if let Some(service) = services(self.world).find(|service| !service.dead_letters.is_empty())
@@ -238,7 +238,7 @@ impl<'a> Evidence<'a> {
     /// Returns why the order can't move, if it can't.
     fn standstill(self) -> Option<Progress> {
         let world = self.world;
-        if report::log(world).is_some() {
+        if orders::log(world).is_some() {
             let status = world.status(COORDINATOR);
             return (status != Status::Up).then_some(Progress::Halted(COORDINATOR, status));
         }
@@ -276,7 +276,7 @@ impl<'a> Evidence<'a> {
 
     /// Returns the orchestrator's outstanding command.
     fn command(self) -> Option<(u8, Operation)> {
-        report::log(self.world)?.position(FIRST_ORDER, self.world.protocol().params())?.command()
+        orders::log(self.world)?.position(FIRST_ORDER, self.world.protocol().params())?.command()
     }
 
     fn steps_where(self, matches: fn(&Record) -> bool) -> impl Iterator<Item = u8> {

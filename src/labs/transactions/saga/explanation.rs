@@ -10,7 +10,7 @@ use super::narration::dollars;
 use super::outcome::{Blocker, Cause, Outcome, Progress, Repeat, Rescue, Silence};
 use super::params::SagaKind;
 use super::protocol::{COORDINATOR, Saga, service_node};
-use super::report::SagaStatus;
+use super::orders::SagaStatus;
 use super::service::Record;
 use crate::prose::times;
 use hb_sim::prose::join_names;

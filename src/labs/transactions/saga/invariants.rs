@@ -3,7 +3,7 @@
 use super::message::{Operation, SagaId};
 use super::narration::dollars;
 use super::protocol::Saga;
-use super::report::{SagaStatus, dirty_reads, misreported_step, records, sagas, services, status};
+use super::orders::{SagaStatus, dirty_reads, misreported_step, records, sagas, services, status};
 use super::service::RequestResult;
 use hb_sim::prose::join_names;
 use hb_sim::protocol::Cluster;

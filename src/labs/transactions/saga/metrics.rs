@@ -2,7 +2,7 @@
 
 use super::Metric;
 use super::protocol::{COORDINATOR, Saga};
-use super::report::{dirty_reads, log, services, status, stuck_operations};
+use super::orders::{dirty_reads, log, services, status, stuck_operations};
 use super::saga_log::{Entry, Log};
 use super::service::Service;
 use hb_sim::History;

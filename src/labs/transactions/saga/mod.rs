@@ -23,7 +23,7 @@ mod params;
 mod protocol;
 #[cfg(test)]
 mod random_tests;
-pub mod report;
+pub mod orders;
 mod saga_log;
 pub mod scene;
 mod service;

@@ -2,7 +2,7 @@
 
 use super::message::{Operation, SagaEvent, SagaId};
 use super::params::STOCK_STEP;
-use super::report::SagaStatus;
+use super::orders::SagaStatus;
 use super::service::Record;
 use hb_sim::protocol::{NodeId, Status};
 

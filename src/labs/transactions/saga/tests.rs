@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 
 use super::message::{Message, Response};
-use super::report::{SagaStatus, bill, placed_orders, services};
+use super::orders::{SagaStatus, bill, placed_orders, services};
 use super::{LAB, Metric, Note, Operation, RequestResult, Saga};
 use hb_sim::protocol::{Cluster, Event, EventKind};
 use hb_sim::{Entry, History, InvariantStatus, Run};

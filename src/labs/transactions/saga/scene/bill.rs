@@ -5,7 +5,7 @@ use hb_diagram::scene::{Align, Canvas, Icon, Mark, Pill, Point, Rect, Route, Ton
 use super::column::{Column, Effect, STEP_ROW};
 use super::{Painter, REQUEST, wording};
 use crate::saga::protocol::CLIENT;
-use crate::saga::report;
+use crate::saga::orders;
 
 /// The space between the customer and the total.
 const GAP: f64 = 5.0;
@@ -30,7 +30,7 @@ impl Painter<'_> {
         let tip = Point::new(self.layout.canvas.bounds().center().x, total.bounds().top);
         self.scene.add("customer/money", total);
 
-        let is_refunded = report::bill(self.world).is_refunded();
+        let is_refunded = orders::bill(self.world).is_refunded();
         for column in self.columns {
             let counts = if is_refunded {
                 column.step.price > 0 && column.has(Effect::Undone)

@@ -11,7 +11,7 @@ use crate::saga::Saga;
 use crate::saga::message::{FIRST_ORDER, Operation, SagaId};
 use crate::saga::narration::dollars;
 use crate::saga::params::Step;
-use crate::saga::report::services;
+use crate::saga::orders::services;
 use crate::saga::service::{Record, RequestResult, Service};
 
 /// The row of a step's result, when there is one order.

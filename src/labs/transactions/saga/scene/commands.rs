@@ -10,7 +10,7 @@ use super::{FAILED, OPERATOR, Painter, REQUEST, TROUBLE, UNDONE, wording};
 use crate::prose::times;
 use crate::saga::message::{FIRST_ORDER, Operation};
 use crate::saga::protocol::{COORDINATOR, service_node};
-use crate::saga::report;
+use crate::saga::orders;
 use crate::saga::saga_log::Entry;
 
 /// The distance between two lines of text beside a link.
@@ -44,7 +44,7 @@ impl Painter<'_> {
 
     fn has_logged_rejection(&self, column: &Column<'_>) -> bool {
         let rejection = Entry::Rejected(FIRST_ORDER, column.number());
-        report::log(self.world).is_some_and(|log| log.entries().contains(&rejection))
+        orders::log(self.world).is_some_and(|log| log.entries().contains(&rejection))
     }
 
     fn is_replying(&self, column: &Column<'_>) -> bool {

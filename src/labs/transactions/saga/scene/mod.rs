@@ -32,7 +32,7 @@ use super::message::FIRST_ORDER;
 use super::outcome::Outcome;
 use super::params::STOCK_STEP;
 use super::protocol::{CLIENT, COORDINATOR, service_node};
-use super::report;
+use super::orders;
 use super::saga_log::Entry;
 
 /// The color of Ana, the orchestrator, and their requests.
@@ -54,7 +54,7 @@ pub fn draw(history: &History<Cluster<Saga>>, at: Micros, canvas: Canvas) -> Sce
     let params = world.protocol().params();
     let moment = Moment::until(history, at);
     // Looking at the whole run keeps the rows from changing their meaning during playback.
-    let other_order = report::sagas(history.last()).pop().filter(|order| *order != FIRST_ORDER);
+    let other_order = orders::sagas(history.last()).pop().filter(|order| *order != FIRST_ORDER);
     let columns = column::columns(&world, &moment, other_order);
 
     let outcome = Outcome::new(&world, history.entries_until(at));
@@ -135,7 +135,7 @@ impl Painter<'_> {
     fn log(&mut self) {
         let bounds = layout::LOG;
         let owner = self.layout.coordinator().right_center();
-        let Some(log) = report::log(self.world) else {
+        let Some(log) = orders::log(self.world) else {
             for (rise, text) in [(-8.0, "Not an orchestrator,"), (8.0, "and has no saga log")] {
                 let note = Label::note(text, owner.offset(8.0, rise)).align(Align::Start);
                 self.scene.add(format!("no-log/{rise}"), note);

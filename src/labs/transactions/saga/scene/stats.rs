@@ -9,12 +9,12 @@ use crate::saga::Saga;
 use crate::saga::message::FIRST_ORDER;
 use crate::saga::narration::dollars;
 use crate::saga::outcome::{Outcome, Progress};
-use crate::saga::report::{self, SagaStatus};
+use crate::saga::orders::{self, SagaStatus};
 
 /// Returns the numbers as of `at`.
 pub fn stats(history: &History<Cluster<Saga>>, at: Micros) -> Vec<Stat> {
     let world = history.world_at(at);
-    let bill = report::bill(&world);
+    let bill = orders::bill(&world);
     vec![
         order_status(&world, &Outcome::new(&world, history.entries_until(at))),
         Stat::new("Charged", dollars(bill.paid + bill.refunded), Tone::Ink),
@@ -23,9 +23,9 @@ pub fn stats(history: &History<Cluster<Saga>>, at: Micros) -> Vec<Stat> {
 }
 
 fn order_status(world: &Cluster<Saga>, outcome: &Outcome) -> Stat {
-    let has_several_orders = report::placed_orders(world).len() > 1;
+    let has_several_orders = orders::placed_orders(world).len() > 1;
     let problem = match outcome {
-        _ if !report::bill(world).is_correct() => Some("Wrong bill"),
+        _ if !orders::bill(world).is_correct() => Some("Wrong bill"),
         Outcome::Misreported { .. } => Some("Misreported"),
         Outcome::NotReceived { has_given_up: true } => Some("Not received"),
         Outcome::Running { progress: Some(Progress::Stalled(_)), .. } => Some("Stalled"),
@@ -36,7 +36,7 @@ fn order_status(world: &Cluster<Saga>, outcome: &Outcome) -> Stat {
     }
 
     let label = if has_several_orders { "Order 1" } else { "Order" };
-    let status = report::status(world, FIRST_ORDER);
+    let status = orders::status(world, FIRST_ORDER);
     let tone = match status {
         SagaStatus::Running => Tone::Ink,
         SagaStatus::Committed => DONE,

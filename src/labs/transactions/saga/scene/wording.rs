@@ -8,11 +8,11 @@ use super::{DONE, FAILED, UNDONE};
 use crate::saga::Saga;
 use crate::saga::message::FIRST_ORDER;
 use crate::saga::narration::dollars;
-use crate::saga::report::{self, SagaStatus};
+use crate::saga::orders::{self, SagaStatus};
 
 /// Returns the state of the customer's money, and its color. On a phone, it names the customer too.
 pub(super) fn money(world: &Cluster<Saga>, canvas: Canvas) -> (String, Tone) {
-    let bill = report::bill(world);
+    let bill = orders::bill(world);
     if bill.is_refunded() {
         let subject = canvas.pick("Ana got ", "");
         return (format!("{subject}{} back", dollars(bill.refunded)), UNDONE);
@@ -24,7 +24,7 @@ pub(super) fn money(world: &Cluster<Saga>, canvas: Canvas) -> (String, Tone) {
         return (format!("{paid}, not {}", dollars(bill.due)), FAILED);
     }
 
-    match report::status(world, FIRST_ORDER) {
+    match orders::status(world, FIRST_ORDER) {
         SagaStatus::Committed => (format!("✓ {paid}"), DONE),
         _ => (paid, Tone::Ink),
     }
