@@ -2,33 +2,30 @@
 
 use super::message::{FIRST_ORDER, Message, Operation, Response, SagaEvent, SagaId};
 use super::note::Note;
-use super::outcome::{Blocker, Cause, Outcome, Progress, Repeat, Rescue, Silence};
+use super::outcome::{Blocker, Cause, Outcome, Progress, Repeat, RepeatCause, Rescue, Silence};
 use super::protocol::{COORDINATOR, Node, Saga, step_of};
 use super::orders::{self, SagaStatus, records, services};
 use super::saga_log::{AbandonReason, Entry};
 use super::service::{Record, RequestResult, Service};
+use hb_sim::Micros;
 use hb_sim::protocol::{Cluster, DropReason, Event, EventKind, Status};
 
 /// An event and its time.
 type TimedEvent = hb_sim::Entry<Event<Saga>>;
 
-impl Outcome {
-    /// Reads the outcome from a world and the events that led to it.
-    pub fn new(world: &Cluster<Saga>, events: &[TimedEvent]) -> Self {
-        let evidence = Evidence { world, events };
-        let outcome = evidence.anomaly().or_else(|| evidence.several_orders());
-        outcome.unwrap_or_else(|| evidence.only_order())
-    }
-}
-
 /// Everything that has been recorded so far.
 #[derive(Clone, Copy)]
-struct Evidence<'a> {
-    world: &'a Cluster<Saga>,
-    events: &'a [TimedEvent],
+pub(super) struct Evidence<'a> {
+    pub world: &'a Cluster<Saga>,
+    pub events: &'a [TimedEvent],
 }
 
 impl<'a> Evidence<'a> {
+    /// Returns the most important outcome that the records support.
+    pub fn outcome(self) -> Outcome {
+        self.anomaly().or_else(|| self.several_orders()).unwrap_or_else(|| self.only_order())
+    }
+
     /// Finds the worst violation of an invariant.
     fn anomaly(self) -> Option<Outcome> {
         let world = self.world;
@@ -133,10 +130,13 @@ impl<'a> Evidence<'a> {
         failure.or(is_canceled.then_some(Cause::Deadline))
     }
 
-    /// Returns what last happened to a command, unless it was handled normally.
+    /// Returns what last happened to a command's latest attempt, unless it was handled normally.
     fn silence(self, saga: SagaId, step: u8, op: Operation) -> Option<Silence> {
+        let attempt = self.events.iter().rfind(|entry| sends_command(&entry.event, saga))?;
         let mut events = self.events.iter().map(|entry| &entry.event);
-        let latest = events.rfind(|event| command_of(event) == Some((saga, step, op)))?;
+        let latest = events.rfind(|event| {
+            send_time(event, (saga, step, op)).is_some_and(|sent| sent >= attempt.at)
+        })?;
 
         match (&latest.kind, &latest.note) {
             (EventKind::Lost(..), _) if latest.node == COORDINATOR => Some(Silence::ReplyLost),
@@ -150,22 +150,21 @@ impl<'a> Evidence<'a> {
         }
     }
 
-    /// Compares the first two requests for an operation that succeeded.
+    /// Compares the first two commands for an operation that succeeded. A choreography's events
+    /// give no cause, because a copy that reaches one service can make it publish again.
     fn repeat(self, saga: SagaId, step: u8, op: Operation) -> Repeat {
-        let events = self.events.iter().map(|entry| &entry.event);
-        let commands = events.filter(|event| command_of(event) == Some((saga, step, op)));
-        let mut send_times = commands.filter_map(|event| match (&event.kind, &event.note) {
-            (EventKind::Received(envelope), Some(Note::Handled { result, .. })) => {
-                let is_done = result.took_effect() || *result == ALREADY_DONE;
-                is_done.then_some(envelope.sent)
+        let mut send_times = self.events.iter().filter_map(|entry| match entry.event.note {
+            Some(Note::Handled { result, .. }) if result.took_effect() || result == ALREADY_DONE => {
+                send_time(&entry.event, (saga, step, op))
             }
             _ => None,
         });
 
         // The network's copy of a message has its original's send time.
-        let first = send_times.next();
-        let second = send_times.next();
-        Repeat { step, op, is_retry: first != second }
+        let cause = send_times.next().zip(send_times.next()).map(|(first, second)| {
+            if first == second { RepeatCause::NetworkCopy } else { RepeatCause::Retry }
+        });
+        Repeat { step, op, cause }
     }
 
     fn rescue(self) -> Option<Rescue> {
@@ -250,8 +249,8 @@ impl<'a> Evidence<'a> {
 
         let hung = self.steps_where(is_hung).next();
         hung.map(Progress::Stalled).or_else(|| {
-            let mut nodes = (1..).zip(world.members());
-            let (node, member) = nodes.find(|(_, member)| member.state.has_unfinished_work())?;
+            let mut stopped = (1..).zip(world.members()).filter(|(_, member)| member.status != Status::Up);
+            let (node, member) = stopped.find(|(_, member)| member.state.has_unfinished_work())?;
             Some(Progress::Halted(node, member.status))
         })
     }
@@ -263,7 +262,7 @@ impl<'a> Evidence<'a> {
         }
 
         // A rejection may not have reached the orchestrator's log yet.
-        let rejected = self.steps_where(|record| record.rejected && record.done == 0).next();
+        let rejected = self.steps_where(is_rejected).next();
         if let Some(cause) = self.cause(FIRST_ORDER).or(rejected.map(Cause::Rejected)) {
             return Some(Progress::TurnedBack(cause));
         }
@@ -299,14 +298,24 @@ impl<'a> Evidence<'a> {
 /// The result of a request whose idempotency key belongs to one that took effect.
 const ALREADY_DONE: RequestResult = RequestResult::Duplicate(Response::Done);
 
-/// Returns the command whose request or reply arrived or was lost in an event.
-fn command_of(event: &Event<Saga>) -> Option<(SagaId, u8, Operation)> {
+/// Returns whether the orchestrator may have sent one of a saga's commands in an event.
+fn sends_command(event: &Event<Saga>, saga: SagaId) -> bool {
+    match event.note {
+        Some(Note::Logged(entry, _)) => entry.saga() == saga,
+        Some(Note::Retried(retried, ..)) => retried == saga,
+        Some(Note::Recovered(_) | Note::Redriven(_)) => true,
+        _ => false,
+    }
+}
+
+/// If `command` or its reply arrived or was lost in an event, returns when that message was sent.
+fn send_time(event: &Event<Saga>, command: (SagaId, u8, Operation)) -> Option<Micros> {
     let (EventKind::Received(envelope) | EventKind::Lost(envelope, _)) = &event.kind else {
         return None;
     };
     match envelope.message {
         Message::Command(saga, step, op, _) | Message::Reply(saga, step, op, _) => {
-            Some((saga, step, op))
+            ((saga, step, op) == command).then_some(envelope.sent)
         }
         _ => None,
     }
@@ -323,6 +332,10 @@ fn undone_step(note: &Note) -> Option<u8> {
 
 fn has_failed_compensation(record: &Record) -> bool {
     record.undo_attempts > 0 && record.undone == 0
+}
+
+fn is_rejected(record: &Record) -> bool {
+    record.last_failure == Some(RequestResult::Rejected) && record.done == 0
 }
 
 fn is_hung(record: &Record) -> bool {

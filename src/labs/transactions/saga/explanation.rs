@@ -3,11 +3,11 @@
 //! A callout has to fit on one line of a phone. Nothing here says what will happen next, because a
 //! reader may be predicting that.
 
-use super::invariants::{ISOLATION, NO_DOUBLE_EFFECT, OUTCOME_MATCHES, SAGA_ORDER};
+use super::invariants::{ISOLATION, MONEY_IS_CONSERVED, NO_DOUBLE_EFFECT, OUTCOME_MATCHES, SAGA_ORDER};
 use super::message::Operation::{Compensate, Execute};
 use super::message::SagaId;
 use super::narration::dollars;
-use super::outcome::{Blocker, Cause, Outcome, Progress, Repeat, Rescue, Silence};
+use super::outcome::{Blocker, Cause, Outcome, Progress, Repeat, RepeatCause, Rescue, Silence};
 use super::params::SagaKind;
 use super::protocol::{COORDINATOR, Saga, service_node};
 use super::orders::SagaStatus;
@@ -27,10 +27,10 @@ impl Outcome {
                 words.misreported(saga, status, step, record).violating(&[OUTCOME_MATCHES])
             }
             Self::Repeated { repeat, count, balance, due } => {
-                words.repeated(repeat, count, balance, due).violating(&[NO_DOUBLE_EFFECT])
+                words.repeated(repeat, count, balance, due).violating(&[NO_DOUBLE_EFFECT, MONEY_IS_CONSERVED])
             }
             Self::UndoneWithoutStep { step, balance, due } => {
-                words.undone_without_step(step, balance, due).violating(&[SAGA_ORDER])
+                words.undone_without_step(step, balance, due).violating(&[SAGA_ORDER, MONEY_IS_CONSERVED])
             }
             Self::DirtyRead { rejected, holder } => {
                 dirty_read(rejected, holder).violating(&[ISOLATION])
@@ -94,10 +94,10 @@ impl Words<'_> {
             _ => "Double refund",
         };
 
-        let callout = if repeat.is_retry {
-            format!("{harm}: the retry ran as a new request.")
-        } else {
-            format!("{harm}: one request ran {count}.")
+        let callout = match repeat.cause {
+            Some(RepeatCause::Retry) => format!("{harm}: the retry ran as a new request."),
+            Some(RepeatCause::NetworkCopy) => format!("{harm}: the network copied a request."),
+            None => format!("{harm}: one request ran {count}."),
         };
         Explanation::new(format!("{operation} took effect {count}{money}.")).with_callout(callout)
     }
@@ -298,7 +298,7 @@ impl Words<'_> {
                 format!("{} was repaired, then retried by hand.", capitalize(&self.service(step)))
             }
             Rescue::Key(repeat) => {
-                let request = if repeat.is_retry { "retry" } else { "duplicate" };
+                let request = match repeat.cause { Some(RepeatCause::Retry) => "retry", Some(RepeatCause::NetworkCopy) => "duplicate", None => "repeat" };
                 format!("The {request} has the same ID, so it’s ignored.")
             }
         }

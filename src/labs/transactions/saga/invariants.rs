@@ -11,6 +11,7 @@ use hb_sim::{Property, Violation, cast, violated};
 
 pub(super) const SAGA_ORDER: &str = "saga-order";
 pub(super) const NO_DOUBLE_EFFECT: &str = "no-double-effect";
+pub(super) const MONEY_IS_CONSERVED: &str = "money-is-conserved";
 pub(super) const OUTCOME_MATCHES: &str = "outcome-matches-effects";
 pub(super) const ISOLATION: &str = "isolation";
 
@@ -27,7 +28,7 @@ pub(super) const ALL: &[Property<Cluster<Saga>>] = &[
         .description("No step or compensation takes effect twice for the same order.")
         .check(no_double_effect)
         .tested_when(has_effects, "No step has taken effect."),
-    Property::new("money-is-conserved", "Balances are correct")
+    Property::new(MONEY_IS_CONSERVED, "Balances are correct")
         .description("Each service’s balance equals the total of its uncompensated charges.")
         .check(money_is_conserved)
         .tested_when(has_charges, "Nothing has been charged."),

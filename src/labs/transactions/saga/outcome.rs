@@ -4,7 +4,10 @@ use super::message::{Operation, SagaEvent, SagaId};
 use super::params::STOCK_STEP;
 use super::orders::SagaStatus;
 use super::service::Record;
-use hb_sim::protocol::{NodeId, Status};
+use super::evidence::Evidence;
+use super::protocol::Saga;
+use hb_sim::{History, Micros};
+use hb_sim::protocol::{Cluster, NodeId, Status};
 
 /// The most important fact about a run so far. Amounts are in dollars, and a variant that names no
 /// order is about the only one.
@@ -37,8 +40,14 @@ pub(super) enum Outcome {
 pub(super) struct Repeat {
     pub step: u8,
     pub op: Operation,
-    /// Whether the orchestrator sent the two requests separately.
-    pub is_retry: bool,
+    pub cause: Option<RepeatCause>,
+}
+
+/// Why a service got the same command twice.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum RepeatCause {
+    Retry,
+    NetworkCopy,
 }
 
 /// Why a saga turned back. Each number is a step.
@@ -99,6 +108,11 @@ pub(super) enum Rescue {
 }
 
 impl Outcome {
+    /// Reads the outcome as of `at`.
+    pub fn at(history: &History<Cluster<Saga>>, at: Micros) -> Self {
+        Evidence { world: &history.world_at(at), events: history.entries_until(at) }.outcome()
+    }
+
     /// Returns the step where something unusual happened, for the callout to point at.
     pub const fn step(&self) -> Option<u8> {
         match *self {

@@ -320,8 +320,7 @@ impl Protocol for Saga {
     }
 
     fn explain(history: &History<Cluster<Self>>, at: Micros) -> Option<Explanation> {
-        let world = history.world_at(at);
-        Some(Outcome::new(&world, history.entries_until(at)).explain(world.protocol()))
+        Some(Outcome::at(history, at).explain(history.start().protocol()))
     }
 
     fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {

@@ -346,3 +346,15 @@ fn a_repair_is_named_for_what_is_broken() {
     let run = parse_run("scenario=stuck-refund;do=600ms:repair:n4");
     assert_eq!((LAB.action_label)(&run.config, &run.actions[0]).unwrap(), "Repair the refund");
 }
+
+#[test]
+fn a_timeout_is_not_blamed_on_an_earlier_attempt() {
+    let run = "retries=1;do=35ms:drop:m5,50ms:pause:n4,250ms:resume:n4";
+    assert!(headline(run).starts_with("“book hotel” timed out, so"));
+}
+
+#[test]
+fn a_resent_event_is_not_blamed_on_the_network() {
+    let run = "style=choreography;t3=succeeds;do=25ms:drop:m4;at=end";
+    assert_eq!(explanation_of(run).callout.unwrap(), "The repeat has the same ID, so it’s ignored.");
+}

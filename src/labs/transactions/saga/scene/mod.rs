@@ -57,7 +57,7 @@ pub fn draw(history: &History<Cluster<Saga>>, at: Micros, canvas: Canvas) -> Sce
     let other_order = orders::sagas(history.last()).pop().filter(|order| *order != FIRST_ORDER);
     let columns = column::columns(&world, &moment, other_order);
 
-    let outcome = Outcome::new(&world, history.entries_until(at));
+    let outcome = Outcome::at(history, at);
     let explanation = outcome.explain(world.protocol());
     let sentences = [vec![explanation.headline], world.describe_faults()].concat();
 

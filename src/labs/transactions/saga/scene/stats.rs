@@ -16,7 +16,7 @@ pub fn stats(history: &History<Cluster<Saga>>, at: Micros) -> Vec<Stat> {
     let world = history.world_at(at);
     let bill = orders::bill(&world);
     vec![
-        order_status(&world, &Outcome::new(&world, history.entries_until(at))),
+        order_status(&world, &Outcome::at(history, at)),
         Stat::new("Charged", dollars(bill.paid + bill.refunded), Tone::Ink),
         Stat::new("Refunded", dollars(bill.refunded), Tone::Ink),
     ]
