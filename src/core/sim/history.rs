@@ -177,6 +177,16 @@ impl<W: World> History<W> {
         &self.entries[..self.count_until(at)]
     }
 
+    /// Like [`Self::entries_until`], without the times.
+    pub fn events_until(&self, at: Micros) -> impl DoubleEndedIterator<Item = &W::Event> + Clone {
+        self.entries_until(at).iter().map(|entry| &entry.event)
+    }
+
+    /// Returns whether the invariant with this ID was violated at or before `at`.
+    pub fn is_violated(&self, id: &str, at: Micros) -> bool {
+        self.verdicts.iter().any(|verdict| verdict.id == id && verdict.violation_by(at).is_some())
+    }
+
     /// Returns the verdict for each invariant.
     pub fn verdicts(&self) -> &[Verdict] {
         &self.verdicts

@@ -18,6 +18,7 @@ pub struct Property<W> {
     pub timing: CheckTiming,
     /// Given the initial world, returns whether the invariant means anything with its settings.
     pub applies: fn(&W) -> bool,
+    /// The older form of [`Self::applies`].
     pub skip_reason: fn(&W) -> Option<&'static str>,
     /// Returns whether something has happened that puts the invariant to the test. It's called
     /// with each check, until it first returns `true`.
@@ -77,6 +78,7 @@ impl<W> Property<W> {
         Self { applies, ..self }
     }
 
+    /// The older form of [`Self::applies_when`].
     #[must_use]
     pub const fn skip_reason(self, skip_reason: fn(&W) -> Option<&'static str>) -> Self {
         Self { skip_reason, ..self }

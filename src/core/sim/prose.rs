@@ -57,6 +57,12 @@ pub fn format_thousands(number: u64) -> String {
     text
 }
 
+/// Formats an amount in dollars: `$1,200`, or `−$5`.
+pub fn dollars(amount: i64) -> String {
+    let sign = if amount < 0 { "−" } else { "" };
+    format!("{sign}${}", format_thousands(amount.unsigned_abs()))
+}
+
 /// Concatenates single digits into a number, so 2, 3, and 1 become 231. Returns `None` if an input
 /// exceeds 9 or the result overflows.
 pub fn concat_digits(digits: impl IntoIterator<Item = u32>) -> Option<i64> {

@@ -35,7 +35,8 @@ impl RunSummary {
             return Self { violation: None, status };
         };
 
-        // An outcome that explains a violation replaces the violation's own description.
+        // An outcome that explains a violation replaces the violation's own description. The line
+        // has room for one violation, and the list of invariants shows the others.
         if violated.iter().any(|verdict| explained.contains(&verdict.id)) {
             return Self { violation: outcome, status: None };
         }

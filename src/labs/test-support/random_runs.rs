@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 use std::ops::Range;
-use std::{env, thread};
+use std::sync::Arc;
+use std::{env, iter, thread};
 
 use hb_diagram::scene::{Canvas, Scene, Stat};
-use hb_sim::protocol::{Cluster, NodeId, Protocol};
+use hb_sim::protocol::{Cluster, NodeId, Protocol, faults};
 use hb_sim::{
     Action, ActionKind, ActionTarget, DynHistory, Explanation, History, Kind, Lab, Micros,
     Parameter, Random, Run, TargetKind, World, link,
@@ -23,6 +24,13 @@ const MAX_ACTIONS: usize = 4;
 const MOMENTS: usize = 4;
 /// The most nodes that actions are tried on. The number of links grows with its square.
 const MAX_NODES: u16 = 10;
+/// The most nodes that one partition cuts off.
+const MAX_SIDE: u32 = 2;
+/// How many times as likely each of a lab's own actions is as each standard fault.
+const LAB_ACTION_WEIGHT: usize = 4;
+/// The actions that end a standard fault.
+const RECOVERIES: [ActionKind; 5] =
+    [faults::RELEASE, faults::HEAL, faults::RESTART, faults::RESUME, faults::RESTORE];
 
 /// Returns the seeds that follow [`QUICK_SEEDS`], or those in `RANDOM_RUNS`, such as `3..100`.
 ///
@@ -40,7 +48,7 @@ pub fn remaining_seeds() -> Range<u64> {
 /// Returns one of a lab's scenarios, with a few settings changed and a few actions added.
 ///
 /// Each action is one that the lab offers at that moment, so a message fault hits a message in
-/// flight. A third of the runs stop midway.
+/// flight. A third of the runs then end their faults, and a third stop midway.
 pub fn random_run(lab: &'static Lab, seed: u64) -> Run {
     let mut random = Random::stream(seed, 0);
     let scenario = choose(lab.scenarios, &mut random);
@@ -51,20 +59,39 @@ pub fn random_run(lab: &'static Lab, seed: u64) -> Run {
         change_setting(&mut run, &mut random);
     }
 
-    let mut history = (lab.engine.history)(&run);
+    let mut history = simulate(&run);
     let mut at = Micros::ZERO;
     for _ in 0..index_below(MAX_ACTIONS + 1, &mut random) {
         at = moment_after(history.as_ref(), at, &mut random);
         if let Some(action) = random_action(&run, history.as_ref(), at, &mut random) {
             run.add_action(action);
-            history = (lab.engine.history)(&run);
+            history = simulate(&run);
         }
     }
 
-    let stops_midway = lab.has_timeline && index_below(3, &mut random) == 0;
-    run.cursor =
-        if stops_midway { moment_after(history.as_ref(), at, &mut random) } else { Micros::END };
+    run.cursor = Micros::END;
+    let later = moment_after(history.as_ref(), at, &mut random);
+    match index_below(3, &mut random) {
+        0 => end_faults(&mut run, history.as_ref(), later.max(at).next()),
+        1 if lab.has_timeline => run.cursor = later,
+        _ => {}
+    }
     run
+}
+
+fn simulate(run: &Run) -> Arc<dyn DynHistory> {
+    let _link = LinkOnPanic(run.clone());
+    (run.lab.engine.history)(run)
+}
+
+fn end_faults(run: &mut Run, history: &dyn DynHistory, at: Micros) {
+    let lab = run.lab;
+    for kind in RECOVERIES.iter().filter_map(|recovery| lab.action(recovery.id)) {
+        let amount = kind.amount.map_or(0, |amount| amount.default_value());
+        for action in offered_actions(kind, amount, run, history, at) {
+            run.add_action(action);
+        }
+    }
 }
 
 fn change_setting(run: &mut Run, random: &mut Random) {
@@ -107,21 +134,36 @@ fn random_action(
     at: Micros,
     random: &mut Random,
 ) -> Option<Action> {
-    let mut kinds = Vec::from_iter(run.lab.actions);
-    while !kinds.is_empty() {
-        let kind = kinds.swap_remove(index_below(kinds.len(), random));
+    let mut kinds = Vec::new();
+    for kind in run.lab.actions {
+        let weight = if faults::is_fault(kind.id) { 1 } else { LAB_ACTION_WEIGHT };
+        kinds.extend(iter::repeat_n(kind, weight));
+    }
+
+    while let Some(&kind) = choose(&kinds, random) {
         let amount =
             kind.amount.map_or(0, |amount| nearby_value(&amount, amount.default_value(), random));
-        let action = |on| Action { at, kind: kind.id, on, amount };
-        let candidates = Vec::from_iter(targets(kind, run, history, at).into_iter().map(action));
-
-        let checked = candidates.iter().zip(history.can_apply(at, &candidates));
-        let offered = Vec::from_iter(checked.filter(|(_, has_effect)| *has_effect));
-        if let Some((action, _)) = choose(&offered, random) {
-            return Some(**action);
+        if let Some(action) = choose(&offered_actions(kind, amount, run, history, at), random) {
+            return Some(*action);
         }
+        kinds.retain(|other| other.id != kind.id);
     }
     None
+}
+
+/// Returns an action of this kind for each target on which it has an effect at time `at`.
+fn offered_actions(
+    kind: &ActionKind,
+    amount: i64,
+    run: &Run,
+    history: &dyn DynHistory,
+    at: Micros,
+) -> Vec<Action> {
+    let action = |on| Action { at, kind: kind.id, on, amount };
+    let candidates = Vec::from_iter(targets(kind, run, history, at).into_iter().map(action));
+
+    let checked = candidates.iter().zip(history.can_apply(at, &candidates));
+    checked.filter(|(_, has_effect)| *has_effect).map(|(action, _)| *action).collect()
 }
 
 fn targets(
@@ -135,7 +177,12 @@ fn targets(
     match kind.target {
         TargetKind::None => vec![ActionTarget::World],
         TargetKind::Node => nodes.map(ActionTarget::Node).collect(),
-        TargetKind::Nodes => nodes.map(|node| ActionTarget::Nodes(1 << (node - 1))).collect(),
+        TargetKind::Nodes => (1..1_u64 << node_count)
+            .filter(|side| {
+                side.count_ones() <= MAX_SIDE && side.count_ones() < u32::from(node_count)
+            })
+            .map(ActionTarget::Nodes)
+            .collect(),
         TargetKind::Link => nodes
             .flat_map(|from| (1..=node_count).map(move |to| ActionTarget::Link(from, to)))
             .filter(|link| link.is_within(node_count))
@@ -171,6 +218,23 @@ pub struct Sample<'a, W: World> {
     pub scene: &'a Scene,
     /// The numbers under the picture.
     pub stats: &'a [Stat],
+}
+
+impl<W: World> Sample<'_, W> {
+    /// Returns the value of the number with this label, if it is shown.
+    pub fn stat(&self, label: &str) -> Option<&str> {
+        self.stats.iter().find(|stat| stat.label == label).map(|stat| stat.value.as_str())
+    }
+
+    /// Returns whether the run has an action of this kind at or before this moment.
+    pub fn has_action(&self, kind: &str) -> bool {
+        self.run.actions.iter().any(|action| action.kind == kind && action.at <= self.at)
+    }
+
+    /// Returns whether this is the end of a run that the event limit didn't cut short.
+    pub fn is_at_end(&self) -> bool {
+        self.at == self.history.end() && !self.history.truncated()
+    }
 }
 
 impl<P: Protocol> Sample<'_, Cluster<P>> {
@@ -212,48 +276,91 @@ impl<W: World> SceneTest<W> {
     /// Panics if a check fails, and prints a link to that moment.
     pub fn check_random_runs(&self, seeds: Range<u64>) {
         for seed in seeds {
-            let run = random_run(W::lab(), seed);
-            let history = History::<W>::simulate(&run);
-
-            let mut random = Random::stream(seed, 1);
-            let moments = (0..MOMENTS).map(|_| moment_after(&history, Micros::ZERO, &mut random));
-            let times = moments.chain([Micros::ZERO, run.cursor, Micros::END]);
-            for at in BTreeSet::from_iter(times.map(|at| at.min(history.end()))) {
-                self.check_moment(&run, &history, at);
-            }
+            self.check_run(&random_run(W::lab(), seed));
         }
     }
 
-    fn check_moment(&self, run: &Run, history: &History<W>, at: Micros) {
-        let _link = LinkOnPanic(Run { cursor: at, ..run.clone() });
+    /// Checks several moments of each of the lab's scenarios, as written.
+    ///
+    /// # Panics
+    /// Panics if a check fails, or if the explanations have callouts and no scene draws one.
+    pub fn check_scenarios(&self) {
+        let lab = W::lab();
+        let runs = lab.scenarios.iter().filter_map(|scenario| Run::scenario(lab, scenario.id));
+        let best = runs.map(|run| self.check_run(&run)).max();
+        assert_ne!(best, Some(CalloutUse::Omitted), "no scenario draws its callout");
+    }
+
+    /// Checks several moments of a link's run, including its cursor. The link has no lab ID.
+    ///
+    /// # Panics
+    /// Panics if a check fails, or if the lab doesn't accept the link as written.
+    pub fn check_link(&self, text: &str) {
+        let decoded = link::decode(W::lab(), text);
+        assert_eq!(decoded.notices, []);
+        self.check_run(&decoded.run);
+    }
+
+    fn check_run(&self, run: &Run) -> CalloutUse {
+        let mut link = LinkOnPanic(run.clone());
+        let history = History::<W>::simulate(run);
+
+        let mut random = Random::stream(run.seed, history.event_count() as u64);
+        let moments = (0..MOMENTS).map(|_| moment_after(&history, Micros::ZERO, &mut random));
+        let times = moments.chain([Micros::ZERO, run.cursor, Micros::END]);
+
+        let mut callout = CalloutUse::Unneeded;
+        for at in BTreeSet::from_iter(times.map(|at| at.min(history.end()))) {
+            link.0.cursor = at;
+            callout = callout.max(self.check_moment(&link.0, &history, at));
+        }
+        callout
+    }
+
+    fn check_moment(&self, run: &Run, history: &History<W>, at: Micros) -> CalloutUse {
         let world = &history.world_at(at);
         let stats = &(self.stats)(history, at);
-        let explanation = W::explain(history, at);
+        let explanation = W::explain(history, at).unwrap_or_else(|| Explanation::new(""));
+        assert_ne!(explanation.headline, "", "every moment needs a headline");
 
+        let claimed = explanation.violations;
+        let is_confirmed = claimed.iter().any(|id| history.is_violated(id, at));
+        assert!(claimed.is_empty() || is_confirmed, "none of {claimed:?} is violated");
+
+        let mut is_drawn = false;
         for canvas in Canvas::ALL {
             let scene = &(self.draw)(history, at, canvas);
             assert_eq!(scene.layout_problems(), [""; 0], "on {canvas:?}");
-            assert_scene_quotes(scene, explanation.as_ref());
+            assert_scene_quotes(scene, &explanation);
             (self.check)(&Sample { run, history, at, world, canvas, scene, stats });
+            is_drawn |= scene.callout().is_some();
         }
 
-        let claimed = explanation.map(|explanation| explanation.violations).unwrap_or_default();
-        let mut verdicts = history.verdicts().iter();
-        let is_confirmed = verdicts
-            .any(|verdict| claimed.contains(&verdict.id) && verdict.violation_by(at).is_some());
-        assert!(claimed.is_empty() || is_confirmed, "none of {claimed:?} is violated");
+        match explanation.callout {
+            None => CalloutUse::Unneeded,
+            Some(_) if is_drawn => CalloutUse::Drawn,
+            Some(_) => CalloutUse::Omitted,
+        }
     }
 }
 
+/// What a scene did with the explanation's callout. Over several moments, the greatest counts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum CalloutUse {
+    Unneeded,
+    Omitted,
+    Drawn,
+}
+
 /// Asserts that a scene gives the run's explanation, and no other.
-fn assert_scene_quotes(scene: &Scene, explanation: Option<&Explanation>) {
-    let headline = explanation.map_or("", |explanation| &explanation.headline);
+fn assert_scene_quotes(scene: &Scene, explanation: &Explanation) {
+    let headline = &explanation.headline;
     let description = scene.description();
     assert!(description.starts_with(headline), "“{description}” must start with “{headline}”");
 
     // A crowded scene may have no room for the callout.
     if let Some(drawn) = scene.callout() {
-        let expected = explanation.and_then(|explanation| explanation.callout.as_deref());
+        let expected = explanation.callout.as_deref();
         let is_same = drawn.split_whitespace().eq(expected.unwrap_or_default().split_whitespace());
         assert!(is_same, "the callout is “{drawn}”, but the explanation's is {expected:?}");
     }
@@ -271,25 +378,29 @@ impl Drop for LinkOnPanic {
 }
 
 /// Defines a lab's random-run tests, from the name of its scene module and a function that takes
-/// a [`Sample`].
+/// a [`Sample`]. It also defines `check_link`, which makes the same checks on one chosen run.
 #[macro_export]
 macro_rules! random_run_tests {
     ($scene:ident, $check:expr) => {
-        fn check_random_runs(seeds: std::ops::Range<u64>) {
-            let test =
-                $crate::SceneTest { draw: $scene::draw, stats: $scene::stats, check: $check };
-            test.check_random_runs(seeds);
+        fn scene_test() -> $crate::SceneTest<impl hb_sim::World> {
+            $crate::SceneTest { draw: $scene::draw, stats: $scene::stats, check: $check }
+        }
+
+        #[allow(dead_code, reason = "not every lab has a chosen run")]
+        fn check_link(link: &str) {
+            scene_test().check_link(link);
         }
 
         #[test]
         fn random_runs_are_shown_truthfully() {
-            check_random_runs($crate::QUICK_SEEDS);
+            scene_test().check_random_runs($crate::QUICK_SEEDS);
         }
 
         #[test]
         #[ignore = "slow: make ci"]
-        fn more_random_runs_are_shown_truthfully() {
-            check_random_runs($crate::remaining_seeds());
+        fn more_random_runs_and_the_scenarios_are_shown_truthfully() {
+            scene_test().check_scenarios();
+            scene_test().check_random_runs($crate::remaining_seeds());
         }
     };
 }
@@ -306,7 +417,7 @@ mod tests {
         scene.add("callout", Callout::new(callout, bounds.center(), bounds.width()));
 
         let explanation = Explanation::new("The read is stale.").with_callout("A lost $25.");
-        assert_scene_quotes(&scene, Some(&explanation));
+        assert_scene_quotes(&scene, &explanation);
     }
 
     #[test]

@@ -11,6 +11,7 @@ mod geometry;
 mod label;
 mod link;
 mod mark;
+mod person;
 #[cfg(test)]
 mod tests;
 
@@ -25,6 +26,7 @@ pub use self::geometry::{Canvas, Point, Rect, Route};
 pub use self::label::{Align, Callout, Label, Pill};
 pub use self::link::{Link, Message, Partition};
 pub use self::mark::{Dot, Mark};
+pub use self::person::Person;
 use crate::Element;
 pub use crate::text::{width as text_width, wrap as wrap_text};
 

@@ -495,6 +495,16 @@ impl<P: Protocol> Cluster<P> {
     }
 }
 
+impl<P: Protocol> History<Cluster<P>> {
+    /// Returns the notes at or before `at`, in order, each with the node that wrote it.
+    pub fn notes_until(
+        &self,
+        at: Micros,
+    ) -> impl DoubleEndedIterator<Item = (NodeId, &P::Note)> + Clone {
+        self.events_until(at).filter_map(|event| Some((event.node, event.note.as_ref()?)))
+    }
+}
+
 impl<P: Protocol> World for Cluster<P> {
     type Scheduled = Scheduled<P>;
     type Event = Event<P>;
