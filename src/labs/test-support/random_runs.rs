@@ -134,7 +134,7 @@ fn random_action(
     at: Micros,
     random: &mut Random,
 ) -> Option<Action> {
-    let mut kinds = Vec::new();
+    let mut kinds: Vec<&ActionKind> = Vec::new();
     for kind in run.lab.actions {
         let weight = if faults::is_fault(kind.id) { 1 } else { LAB_ACTION_WEIGHT };
         kinds.extend(iter::repeat_n(kind, weight));
