@@ -2,9 +2,9 @@
 
 use super::message::{FIRST_ORDER, Message, Operation, Response, SagaEvent, SagaId};
 use super::note::Note;
+use super::orders::{self, SagaStatus, records, services};
 use super::outcome::{Blocker, Cause, Outcome, Progress, Repeat, RepeatCause, Rescue, Silence};
 use super::protocol::{COORDINATOR, Node, Saga, step_of};
-use super::orders::{self, SagaStatus, records, services};
 use super::saga_log::{AbandonReason, Entry};
 use super::service::{Record, RequestResult, Service};
 use hb_sim::Micros;
@@ -154,7 +154,9 @@ impl<'a> Evidence<'a> {
     /// give no cause, because a copy that reaches one service can make it publish again.
     fn repeat(self, saga: SagaId, step: u8, op: Operation) -> Repeat {
         let mut send_times = self.events.iter().filter_map(|entry| match entry.event.note {
-            Some(Note::Handled { result, .. }) if result.took_effect() || result == ALREADY_DONE => {
+            Some(Note::Handled { result, .. })
+                if result.took_effect() || result == ALREADY_DONE =>
+            {
                 send_time(&entry.event, (saga, step, op))
             }
             _ => None,
@@ -249,7 +251,8 @@ impl<'a> Evidence<'a> {
 
         let hung = self.steps_where(is_hung).next();
         hung.map(Progress::Stalled).or_else(|| {
-            let mut stopped = (1..).zip(world.members()).filter(|(_, member)| member.status != Status::Up);
+            let mut stopped =
+                (1..).zip(world.members()).filter(|(_, member)| member.status != Status::Up);
             let (node, member) = stopped.find(|(_, member)| member.state.has_unfinished_work())?;
             Some(Progress::Halted(node, member.status))
         })

@@ -3,17 +3,18 @@
 //! A callout has to fit on one line of a phone. Nothing here says what will happen next, because a
 //! reader may be predicting that.
 
-use super::invariants::{ISOLATION, MONEY_IS_CONSERVED, NO_DOUBLE_EFFECT, OUTCOME_MATCHES, SAGA_ORDER};
+use super::invariants::{
+    ISOLATION, MONEY_IS_CONSERVED, NO_DOUBLE_EFFECT, OUTCOME_MATCHES, SAGA_ORDER,
+};
 use super::message::Operation::{Compensate, Execute};
 use super::message::SagaId;
-use super::narration::dollars;
+use super::orders::SagaStatus;
 use super::outcome::{Blocker, Cause, Outcome, Progress, Repeat, RepeatCause, Rescue, Silence};
 use super::params::SagaKind;
 use super::protocol::{COORDINATOR, Saga, service_node};
-use super::orders::SagaStatus;
 use super::service::Record;
 use crate::prose::times;
-use hb_sim::prose::join_names;
+use hb_sim::prose::{dollars, join_names};
 use hb_sim::protocol::{Protocol, Status};
 use hb_sim::{Explanation, capitalize};
 use hb_theory::time::span;
@@ -26,12 +27,12 @@ impl Outcome {
             Self::Misreported { saga, status, step, ref record } => {
                 words.misreported(saga, status, step, record).violating(&[OUTCOME_MATCHES])
             }
-            Self::Repeated { repeat, count, balance, due } => {
-                words.repeated(repeat, count, balance, due).violating(&[NO_DOUBLE_EFFECT, MONEY_IS_CONSERVED])
-            }
-            Self::UndoneWithoutStep { step, balance, due } => {
-                words.undone_without_step(step, balance, due).violating(&[SAGA_ORDER, MONEY_IS_CONSERVED])
-            }
+            Self::Repeated { repeat, count, balance, due } => words
+                .repeated(repeat, count, balance, due)
+                .violating(&[NO_DOUBLE_EFFECT, MONEY_IS_CONSERVED]),
+            Self::UndoneWithoutStep { step, balance, due } => words
+                .undone_without_step(step, balance, due)
+                .violating(&[SAGA_ORDER, MONEY_IS_CONSERVED]),
             Self::DirtyRead { rejected, holder } => {
                 dirty_read(rejected, holder).violating(&[ISOLATION])
             }
@@ -298,7 +299,11 @@ impl Words<'_> {
                 format!("{} was repaired, then retried by hand.", capitalize(&self.service(step)))
             }
             Rescue::Key(repeat) => {
-                let request = match repeat.cause { Some(RepeatCause::Retry) => "retry", Some(RepeatCause::NetworkCopy) => "duplicate", None => "repeat" };
+                let request = match repeat.cause {
+                    Some(RepeatCause::Retry) => "retry",
+                    Some(RepeatCause::NetworkCopy) => "duplicate",
+                    None => "repeat",
+                };
                 format!("The {request} has the same ID, so it’s ignored.")
             }
         }

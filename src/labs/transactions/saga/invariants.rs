@@ -1,11 +1,10 @@
 //! The lab's invariants, checked after every event.
 
 use super::message::{Operation, SagaId};
-use super::narration::dollars;
-use super::protocol::Saga;
 use super::orders::{SagaStatus, dirty_reads, misreported_step, records, sagas, services, status};
+use super::protocol::Saga;
 use super::service::RequestResult;
-use hb_sim::prose::join_names;
+use hb_sim::prose::{dollars, join_names};
 use hb_sim::protocol::Cluster;
 use hb_sim::{Property, Violation, cast, violated};
 

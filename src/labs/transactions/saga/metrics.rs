@@ -1,8 +1,8 @@
 //! The numbers measured from a whole run.
 
 use super::Metric;
-use super::protocol::{COORDINATOR, Saga};
 use super::orders::{dirty_reads, log, services, status, stuck_operations};
+use super::protocol::{COORDINATOR, Saga};
 use super::saga_log::{Entry, Log};
 use super::service::Service;
 use hb_sim::History;

@@ -18,12 +18,12 @@ mod metrics;
 mod narration;
 mod note;
 mod orchestrator;
+pub mod orders;
 mod outcome;
 mod params;
 mod protocol;
 #[cfg(test)]
 mod random_tests;
-pub mod orders;
 mod saga_log;
 pub mod scene;
 mod service;

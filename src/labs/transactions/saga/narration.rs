@@ -7,7 +7,7 @@ use super::params::{Params, STOCK_STEP};
 use super::protocol::{Node, Saga};
 use super::saga_log::{AbandonReason, Entry, Log, Position};
 use super::service::{RequestResult, Service};
-use hb_sim::prose::format_thousands;
+use hb_sim::prose::dollars;
 
 impl Saga {
     /// Formats a note for the narration. See
@@ -285,12 +285,6 @@ pub(super) fn outcome_label(outcome: SagaOutcome) -> &'static str {
         SagaOutcome::Committed => "committed",
         SagaOutcome::Compensated => "compensated",
     }
-}
-
-/// Formats an amount in dollars, with a Unicode minus sign if it is negative.
-pub fn dollars(amount: i64) -> String {
-    let sign = if amount < 0 { "−" } else { "" };
-    format!("{sign}${}", format_thousands(amount.unsigned_abs()))
 }
 
 /// Returns a one-line summary of a node's state.

@@ -1,13 +1,13 @@
 //! What has happened by one moment, and why. `evidence` reads it, and `explanation` words it.
 
-use super::message::{Operation, SagaEvent, SagaId};
-use super::params::STOCK_STEP;
-use super::orders::SagaStatus;
-use super::service::Record;
 use super::evidence::Evidence;
+use super::message::{Operation, SagaEvent, SagaId};
+use super::orders::SagaStatus;
+use super::params::STOCK_STEP;
 use super::protocol::Saga;
-use hb_sim::{History, Micros};
+use super::service::Record;
 use hb_sim::protocol::{Cluster, NodeId, Status};
+use hb_sim::{History, Micros};
 
 /// The most important fact about a run so far. Amounts are in dollars, and a variant that names no
 /// order is about the only one.
@@ -121,13 +121,10 @@ impl Outcome {
             | Self::Compensated { rescue: Some(rescue), .. } => match rescue {
                 Rescue::Operator(step) | Rescue::Key(Repeat { step, .. }) => Some(step),
             },
-            Self::Running { progress: Some(progress), .. } => match progress {
-                Progress::Stalled(step)
-                | Progress::CompensationFailed(step)
-                | Progress::Unannounced(step) => Some(step),
-                _ => None,
-            },
-            Self::Misreported { step, .. }
+            Self::Running { progress: Some(Progress::Stalled(step)), .. }
+            | Self::Running { progress: Some(Progress::CompensationFailed(step)), .. }
+            | Self::Running { progress: Some(Progress::Unannounced(step)), .. }
+            | Self::Misreported { step, .. }
             | Self::Repeated { repeat: Repeat { step, .. }, .. }
             | Self::UndoneWithoutStep { step, .. }
             | Self::Stuck(Blocker::NeedsRepair { step, .. } | Blocker::NeedsRetry { step, .. })

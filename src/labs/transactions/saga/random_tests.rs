@@ -1,13 +1,13 @@
 //! Checks the scene and the outcome of random runs against their traces.
 
 use hb_diagram::scene::Canvas;
+use hb_sim::prose::dollars;
 use hb_sim::protocol::{Cluster, DropReason, Event, EventKind, NodeId, Protocol, Status};
 use hb_test_support::{Sample, random_run_tests};
 
 use super::Operation::{Compensate, Execute};
 use super::invariants::ISOLATION;
 use super::message::{FIRST_ORDER, Message, Response, SagaId};
-use super::narration::dollars;
 use super::orders::{SagaStatus, placed_orders};
 use super::outcome::{Blocker, Cause, Outcome, Progress, Repeat, RepeatCause, Rescue, Silence};
 use super::params::STOCK_STEP;
@@ -18,6 +18,13 @@ use super::{Note, Operation, RequestResult, Saga, scene};
 type SagaSample<'a> = Sample<'a, Cluster<Saga>>;
 
 random_run_tests!(scene, check);
+
+#[test]
+fn rare_outcomes_are_shown_truthfully() {
+    check_link("stock=1;keys=off;do=25ms:drop:m4");
+    check_link("saga=checkout;t3=late;retries=0;do=0ms:cut:n5-n2");
+    check_link("scenario=silent-stall;deadline=2ms");
+}
 
 fn check(sample: &SagaSample<'_>) {
     let outcome = Outcome::at(sample.history, sample.at);
@@ -44,8 +51,8 @@ fn check_picture(sample: &SagaSample<'_>) {
             refunded += step.price * trace.effects(number, Compensate);
         }
     }
-    assert_eq!(sample.stat("Charged"), dollars(charged));
-    assert_eq!(sample.stat("Refunded"), dollars(refunded));
+    assert_eq!(sample.stat("Charged").unwrap(), dollars(charged));
+    assert_eq!(sample.stat("Refunded").unwrap(), dollars(refunded));
 
     // On a phone, a second order takes the bill's place.
     if sample.canvas == Canvas::Wide || placed_orders(sample.history.last()).len() == 1 {
@@ -150,14 +157,20 @@ impl<'a> Trace<'a> {
 
         let results = |step| self.results(step, Execute).into_iter();
         match cause {
-            Cause::Rejected(step) => results(step).any(|result| matches!(result, Rejected | SoldOut)),
-            Cause::OutOfRetries(step) => results(step).any(|result| matches!(result, Failed | Locked(_))),
+            Cause::Rejected(step) => {
+                results(step).any(|result| matches!(result, Rejected | SoldOut))
+            }
+            Cause::OutOfRetries(step) => {
+                results(step).any(|result| matches!(result, Failed | Locked(_)))
+            }
             Cause::Timeout(step, silence) => {
                 let entry = Entry::Abandoned(self.order, step, AbandonReason::Timeout);
                 self.has_note(&Note::Logged(entry, Position::Backward(step)))
                     && self.shows_silence(step, Execute, silence)
             }
-            Cause::BackwardRecovery => self.events_at(COORDINATOR).any(|event| event.kind == EventKind::Restarted),
+            Cause::BackwardRecovery => {
+                self.events_at(COORDINATOR).any(|event| event.kind == EventKind::Restarted)
+            }
             Cause::Deadline => self.has_note(&Note::OrderCanceled(self.order)),
         }
     }
@@ -168,14 +181,18 @@ impl<'a> Trace<'a> {
             Progress::Stalled(step) => self.has_result(step, Execute, RequestResult::Hung),
             Progress::CompensationFailed(step) => self.is_failing_to_undo(step),
             Progress::TurnedBack(cause) => self.shows_cause(cause),
-            Progress::Unannounced(step) => self.has_result(step, Execute, RequestResult::AppliedSlowly),
+            Progress::Unannounced(step) => {
+                self.has_result(step, Execute, RequestResult::AppliedSlowly)
+            }
             Progress::AwaitingReply(step, _) => (1..step).all(|earlier| self.is_in_effect(earlier)),
         }
     }
 
     fn shows_blocker(&self, blocker: Blocker) -> bool {
         match blocker {
-            Blocker::NeedsRepair { step, .. } => self.is_failing_to_undo(step) && !self.is_repaired(step),
+            Blocker::NeedsRepair { step, .. } => {
+                self.is_failing_to_undo(step) && !self.is_repaired(step)
+            }
             Blocker::NeedsRetry { step, is_repaired } => {
                 self.is_failing_to_undo(step) && self.is_repaired(step) == is_repaired
             }
@@ -191,12 +208,16 @@ impl<'a> Trace<'a> {
     fn shows_silence(&self, step: u8, op: Operation, silence: Option<Silence>) -> bool {
         let losses_to = |node| {
             self.events_at(node).filter_map(|event| match &event.kind {
-                EventKind::Lost(envelope, reason) if self.is_about(envelope.message, step, op) => Some(*reason),
+                EventKind::Lost(envelope, reason) if self.is_about(envelope.message, step, op) => {
+                    Some(*reason)
+                }
                 _ => None,
             })
         };
         silence.is_none_or(|silence| match silence {
-            Silence::ServiceDown => losses_to(service_node(step)).any(|reason| reason == DropReason::Down),
+            Silence::ServiceDown => {
+                losses_to(service_node(step)).any(|reason| reason == DropReason::Down)
+            }
             Silence::RequestLost => losses_to(service_node(step)).next().is_some(),
             Silence::ReplyLost => losses_to(COORDINATOR).next().is_some(),
             Silence::Hung => self.has_result(step, op, RequestResult::Hung),
@@ -232,7 +253,8 @@ impl<'a> Trace<'a> {
 
     /// Returns whether a message is the command for an operation, or its reply.
     fn is_about(&self, message: Message, number: u8, operation: Operation) -> bool {
-        let (Message::Command(saga, step, op, _) | Message::Reply(saga, step, op, _)) = message else {
+        let (Message::Command(saga, step, op, _) | Message::Reply(saga, step, op, _)) = message
+        else {
             return false;
         };
         (saga, step, op) == (self.order, number, operation)
@@ -266,7 +288,11 @@ impl<'a> Trace<'a> {
     /// Returns the result of each request for an operation.
     fn results(&self, step: u8, operation: Operation) -> Vec<RequestResult> {
         let results = self.events_at(service_node(step)).filter_map(|event| match event.note {
-            Some(Note::Handled { saga, op, result, .. }) if saga == self.order && op == operation => Some(result),
+            Some(Note::Handled { saga, op, result, .. })
+                if saga == self.order && op == operation =>
+            {
+                Some(result)
+            }
             _ => None,
         });
         results.collect()

@@ -1,11 +1,11 @@
 //! On a phone, the customer's total, joined to the results that add up to it.
 
-use hb_diagram::scene::{Align, Canvas, Icon, Mark, Pill, Point, Rect, Route, Tone};
+use hb_diagram::scene::{Align, Canvas, Icon, Mark, Person, Pill, Point, Rect, Route, Tone};
 
 use super::column::{Column, Effect, STEP_ROW};
-use super::{Painter, REQUEST, wording};
-use crate::saga::protocol::CLIENT;
+use super::{Painter, wording};
 use crate::saga::orders;
+use crate::saga::protocol::CLIENT;
 
 /// The space between the customer and the total.
 const GAP: f64 = 5.0;
@@ -16,13 +16,13 @@ impl Painter<'_> {
     pub(super) fn bill(&mut self) {
         // The second order's results take its place.
         if self.has_several_orders {
-            self.scene.add("customer", self.actor(CLIENT, Icon::Person, CORNER, REQUEST));
-            self.scene.add("customer/name", self.layout.heading("Ana", CORNER));
+            self.scene.add("customer", self.actor(CLIENT, Icon::Person, CORNER, Person::ANA.tone));
+            self.scene.add("customer/name", self.layout.heading(Person::ANA.name, CORNER));
             return;
         }
 
         let customer = self.layout.customer();
-        self.scene.add("customer", self.actor(CLIENT, Icon::Person, customer, REQUEST));
+        self.scene.add("customer", self.actor(CLIENT, Icon::Person, customer, Person::ANA.tone));
 
         let (text, tone) = wording::money(self.world, Canvas::Narrow);
         let total =

@@ -2,6 +2,7 @@
 
 use hb_diagram::scene::Tone;
 use hb_sim::capitalize;
+use hb_sim::prose::dollars;
 use hb_sim::protocol::Cluster;
 
 use super::moment::{Exchange, Moment};
@@ -9,9 +10,8 @@ use super::{DONE, FAILED, TROUBLE, UNDONE};
 use crate::prose;
 use crate::saga::Saga;
 use crate::saga::message::{FIRST_ORDER, Operation, SagaId};
-use crate::saga::narration::dollars;
-use crate::saga::params::Step;
 use crate::saga::orders::services;
+use crate::saga::params::Step;
 use crate::saga::service::{Record, RequestResult, Service};
 
 /// The row of a step's result, when there is one order.

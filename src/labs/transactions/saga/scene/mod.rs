@@ -17,8 +17,8 @@ mod tests;
 mod wording;
 
 use hb_diagram::scene::{
-    Actor, Align, Canvas, Icon, Label, Link, Log, Mark, Pill, Point, Rect, Route, Scene, Target,
-    Tone,
+    Actor, Align, Canvas, Icon, Label, Link, Log, Mark, Person, Pill, Point, Rect, Route, Scene,
+    Target, Tone,
 };
 use hb_sim::protocol::{Cluster, NodeId};
 use hb_sim::{History, Micros, capitalize};
@@ -29,13 +29,13 @@ use self::moment::Moment;
 pub use self::stats::stats;
 use super::Saga;
 use super::message::FIRST_ORDER;
+use super::orders;
 use super::outcome::Outcome;
 use super::params::STOCK_STEP;
 use super::protocol::{CLIENT, COORDINATOR, service_node};
-use super::orders;
 use super::saga_log::Entry;
 
-/// The color of Ana, the orchestrator, and their requests.
+/// The color of the orchestrator, and of a request to run a step.
 const REQUEST: Tone = Tone::Blue;
 /// The color of a step that took effect.
 const DONE: Tone = Tone::Green;
@@ -111,8 +111,8 @@ impl Painter<'_> {
 
     fn customer(&mut self) {
         let bounds = self.layout.customer();
-        self.scene.add("customer", self.actor(CLIENT, Icon::Person, bounds, REQUEST));
-        self.scene.add("customer/name", self.layout.heading("Ana", bounds));
+        self.scene.add("customer", self.actor(CLIENT, Icon::Person, bounds, Person::ANA.tone));
+        self.scene.add("customer/name", self.layout.heading(Person::ANA.name, bounds));
 
         let (text, tone) = wording::money(self.world, Canvas::Wide);
         let pill = Pill::new(text, bounds.below(18.0), tone);

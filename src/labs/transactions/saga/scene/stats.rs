@@ -1,15 +1,15 @@
 //! The numbers under the scene: how the order stands, and where the money went.
 
 use hb_diagram::scene::{Stat, Tone};
+use hb_sim::prose::dollars;
 use hb_sim::protocol::Cluster;
 use hb_sim::{History, Micros, capitalize};
 
 use super::{DONE, FAILED, UNDONE};
 use crate::saga::Saga;
 use crate::saga::message::FIRST_ORDER;
-use crate::saga::narration::dollars;
-use crate::saga::outcome::{Outcome, Progress};
 use crate::saga::orders::{self, SagaStatus};
+use crate::saga::outcome::{Outcome, Progress};
 
 /// Returns the numbers as of `at`.
 pub fn stats(history: &History<Cluster<Saga>>, at: Micros) -> Vec<Stat> {
