@@ -21,8 +21,6 @@ pub static LAB: Lab = Lab {
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
     references: REFERENCES,
-    // The outcome compares two policies, so a violation in one pool isn't the headline.
-    headline_invariants: Some(&[]),
     ..service::declare::<LoadBalancer>(
         "load-balancer",
         "Load balancers",

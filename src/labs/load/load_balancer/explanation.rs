@@ -61,7 +61,7 @@ fn describe(outcome: &Outcome) -> Explanation {
                 .map(|(servers, predicate)| format!("{} {predicate}", names(servers)));
             let total = crashed.union(erring).count();
 
-            in_pool(Vec::from_iter(clauses).join(", and "))
+            Explanation::new(format!("{result} {}.", Vec::from_iter(clauses).join(", and ")))
                 .with_callout(format!("Requests failed at {total} servers."))
         }
         Finding::Herd { server } => {
@@ -133,13 +133,20 @@ fn result(outcome: &Outcome) -> String {
     let latencies = list(|pool| {
         format!("{} with {}", format::duration(pool.p99.unwrap_or_default()), pool.policy_name)
     });
-    if !outcome.is_finished {
+    let sentence = if !outcome.is_finished {
         let in_flight = list(|pool| count(pool.in_flight));
         format!("So far, p99 latency is {latencies} ({in_flight} still in flight).")
     } else if pools.iter().any(|pool| pool.in_flight > 0) {
         format!("Once the last requests finish, p99 latency is {latencies}.")
     } else {
         format!("The p99 latency is {latencies}.")
+    };
+
+    // The picture no longer shows a slowdown that has ended, but the latency still includes it.
+    if outcome.recovered.is_empty() {
+        sentence
+    } else {
+        format!("{sentence} {} ran slowly earlier.", names(&outcome.recovered))
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use hb_service_sim::{Failure, Scope, Stats};
+use hb_service_sim::{Change, Failure, FaultKind, Scope, Stats};
 use hb_service_views::{FailureSource, Period, ServiceWorld};
 use hb_sim::{History, Micros, cast};
 
@@ -27,6 +27,8 @@ pub(super) struct Outcome {
     pub is_finished: bool,
     /// Whether [`FEW_ERRORS`] has been violated.
     pub has_too_many_errors: bool,
+    /// The servers that were slowed down, and are back to normal speed.
+    pub recovered: BTreeSet<usize>,
     /// What best accounts for the results.
     pub finding: Finding,
     /// The index of the pool that the finding is about.
@@ -94,6 +96,7 @@ impl Outcome {
             results,
             is_finished: pools[pool].is_finished(),
             has_too_many_errors: history.is_violated(FEW_ERRORS, at),
+            recovered: recovered(&pools[pool]),
             finding,
             pool,
         }
@@ -226,6 +229,17 @@ fn routine(pool: &Pool<'_>) -> Finding {
         Some(server) => Finding::Skipped { server: server.index() },
         None => Finding::Routine { policy: pool.policy, has_exact_counts: pool.has_exact_counts },
     }
+}
+
+fn recovered(pool: &Pool<'_>) -> BTreeSet<usize> {
+    let events = pool.snapshot.recording.events_until(pool.snapshot.at).iter();
+    events
+        .filter(
+            |event| matches!(event.change, Change::Fault(FaultKind::Slow(factor)) if factor > 1.0),
+        )
+        .map(|event| event.node.instance)
+        .filter(|&server| pool.servers[server].trouble.is_none())
+        .collect()
 }
 
 fn so_far<'a>(pool: &Pool<'a>) -> Period<'a> {

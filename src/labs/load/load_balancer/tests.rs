@@ -125,3 +125,9 @@ fn overload_is_not_blamed_on_the_policy_or_the_load_report() {
         assert!(matches!(finding, Finding::Backlog { .. }), "{policies}: {finding:?}");
     }
 }
+
+#[test]
+fn a_slowdown_is_mentioned_after_it_has_left_the_picture() {
+    let headline = explanation_of("do=200ms:restore:n4;at=end").headline;
+    assert!(headline.contains("Server D ran slowly earlier."), "{headline}");
+}

@@ -198,7 +198,11 @@ impl Painter<'_> {
             return;
         }
 
-        let max_width = if has_several { self.layout.column_width() } else { area.width() / 2.0 };
+        let max_width = if self.layout.has_room_for_names() {
+            self.layout.column_width()
+        } else {
+            area.width() / 2.0
+        };
         for (server, station) in servers {
             let Some(word) = server.trouble.map(wording::trouble) else { continue };
             let anchor = self.layout.caption(station.server.center().x);

@@ -64,7 +64,7 @@ pub fn stats(history: &History<ServiceWorld<LoadBalancer>>, at: Micros) -> Vec<S
     let mean = wording::latency(first.results.latency.mean());
     let tone = if first.is_doing_badly(&pools) { Tone::Red } else { Tone::Ink };
     let is_ahead = first.is_finished() && !first.has_drained();
-    let label = if is_ahead { "Average once all finish" } else { "Average response time" };
+    let label = if is_ahead { "Final average latency" } else { "Average response time" };
     share.into_iter().chain([Stat::new(label, mean, tone)]).collect()
 }
 

@@ -78,7 +78,7 @@ fn a_smaller_herd_is_not_a_success() {
     };
     assert!(result(2).starts_with('✓'));
     for choices in 3..=5 {
-        assert!(result(choices).starts_with("average"), "{choices} choices");
+        assert!(result(choices).starts_with("final average"), "{choices} choices");
     }
 }
 

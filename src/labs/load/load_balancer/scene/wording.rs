@@ -40,7 +40,7 @@ pub(super) fn result(pool: &Pool<'_>, canvas: Canvas) -> Option<String> {
     }
     let mean = format::duration(pool.results.latency.mean()?);
     let label = if pool.is_finished() && !pool.has_drained() {
-        canvas.pick("final avg.", "average once all finish:")
+        canvas.pick("final avg.", "final average")
     } else {
         canvas.pick("average", "average latency")
     };
