@@ -200,10 +200,13 @@ impl Words<'_> {
                     .with_callout(CALL_OPERATOR)
             }
             Blocker::Unanswered { step, op, is_in_effect, silence } => {
-                let state = self.state(step, if is_in_effect { "is" } else { "isn’t" });
+                let opening = if is_in_effect {
+                    format!("{}, but the orchestrator", capitalize(&self.state(step, "is")))
+                } else {
+                    "The orchestrator".to_owned()
+                };
                 Explanation::new(format!(
-                    "{}, but the orchestrator got no reply to {} in time{} and is out of retries.",
-                    capitalize(&state),
+                    "{opening} got no reply to {} in time{} and is out of retries.",
                     self.protocol.quoted_op(step, op),
                     self.aside(step, silence),
                 ))
@@ -249,7 +252,7 @@ impl Words<'_> {
 
         let consequence = match cause {
             _ if undone.is_empty() => ", and there is nothing to undo",
-            Cause::Timeout(..) => ", so it’s undone to be safe",
+            Cause::Timeout(step, _) if undone.contains(&step) => ", so it’s undone to be safe",
             _ if self.protocol.params().choreography => ": each service tells the one before",
             Cause::Rejected(_) => ", so earlier steps are undone",
             _ => ", so the order is undone",

@@ -28,7 +28,7 @@ use self::layout::Layout;
 use self::moment::Moment;
 pub use self::stats::stats;
 use super::Saga;
-use super::message::FIRST_ORDER;
+use super::message::{FIRST_ORDER, SagaId};
 use super::orders;
 use super::outcome::Outcome;
 use super::params::STOCK_STEP;
@@ -53,11 +53,10 @@ pub fn draw(history: &History<Cluster<Saga>>, at: Micros, canvas: Canvas) -> Sce
     let world = history.world_at(at);
     let params = world.protocol().params();
     let moment = Moment::until(history, at);
-    // Looking at the whole run keeps the rows from changing their meaning during playback.
-    let other_order = orders::sagas(history.last()).pop().filter(|order| *order != FIRST_ORDER);
+    let outcome = Outcome::at(history, at);
+    let other_order = other_order(history, &world, &outcome);
     let columns = column::columns(&world, &moment, other_order);
 
-    let outcome = Outcome::at(history, at);
     let explanation = outcome.explain(world.protocol());
     let sentences = [vec![explanation.headline], world.describe_faults()].concat();
 
@@ -92,6 +91,22 @@ pub fn draw(history: &History<Cluster<Saga>>, at: Micros, canvas: Canvas) -> Sce
     }
     painter.links(at);
     painter.scene
+}
+
+/// Chooses the order to draw below the first: one that the outcome names, or else the latest.
+fn other_order(
+    history: &History<Cluster<Saga>>,
+    world: &Cluster<Saga>,
+    outcome: &Outcome,
+) -> Option<SagaId> {
+    let named = match *outcome {
+        Outcome::DirtyRead { rejected: saga, .. } | Outcome::Misreported { saga, .. } => Some(saga),
+        _ => None,
+    };
+    let latest = orders::sagas(world).pop();
+    // Leaving room for a later order keeps the rows from changing their meaning during playback.
+    let last = orders::sagas(history.last()).pop();
+    [named, latest, last].into_iter().flatten().find(|order| *order != FIRST_ORDER)
 }
 
 /// Adds the parts of one moment to a scene.

@@ -221,3 +221,9 @@ fn competing_orders_each_get_a_row() {
         ["Inventory, 1 left", "#1 Released", "#2 ✗ Sold out"]
     );
 }
+
+#[test]
+fn the_order_in_the_headline_keeps_its_row() {
+    let link = "scenario=last-item;do=200ms:order:n1;at=end";
+    assert_eq!(texts(link, ["inventory/row/1"]), ["#2 ✗ Sold out"]);
+}
