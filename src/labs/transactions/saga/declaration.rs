@@ -172,8 +172,8 @@ const REPAIR: ActionKind = ActionKind::new(REPAIR_ACTION, "Repair", TargetKind::
 const REDRIVE: ActionKind = ActionKind::new(REDRIVE_ACTION, "Retry manually", TargetKind::Node)
     .help("Retries the node’s stuck operations.");
 
-/// The lab's own actions and the standard faults. No node reads its clock, and none uses what was in
-/// memory before a crash.
+/// The lab's own actions and the standard faults. No node reads its clock, and none uses what was
+/// in memory before a crash.
 const ACTIONS: &[ActionKind] =
     &faults::except::<21>(&[ORDER, REPAIR, REDRIVE], &[faults::SKEW, faults::CRASH_KEEP]);
 

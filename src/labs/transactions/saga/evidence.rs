@@ -290,7 +290,7 @@ impl<'a> Evidence<'a> {
         self.events.iter().filter_map(|entry| entry.event.note.as_ref())
     }
 
-    /// Keeps only the events before the latest matching note, because a later one can't be its cause.
+    /// Keeps the events before the latest matching note, because a later one can't be its cause.
     fn before(self, matches: impl Fn(&Note) -> bool) -> Option<Self> {
         let mut notes = self.events.iter().map(|entry| entry.event.note.as_ref());
         let index = notes.rposition(|note| note.is_some_and(&matches))?;
