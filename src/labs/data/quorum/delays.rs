@@ -86,6 +86,11 @@ impl Quorum {
         }
     }
 
+    /// Returns whether a node is the replica that gets extra latency.
+    pub(super) fn is_slow(&self, node: NodeId) -> bool {
+        self.replica_number(node).is_some_and(|replica| Some(replica) == self.params.slow_replica)
+    }
+
     /// Estimates how long a slow message takes, from the slowest of the first write's.
     pub(super) fn slow_hop(&self) -> Micros {
         let trial = self.trial(WRITER, 1);
@@ -108,10 +113,7 @@ impl Quorum {
         let delay_ms = self.modeled_delay_ms(from, to, message, random);
         let delay = millis_to_micros(delay_ms);
 
-        let is_slow = [from, to]
-            .into_iter()
-            .filter_map(|node| self.replica_number(node))
-            .any(|replica| Some(replica) == self.params.slow_replica);
+        let is_slow = self.is_slow(from) || self.is_slow(to);
         if is_slow { delay.plus(self.params.extra_latency) } else { delay }
     }
 

@@ -1,6 +1,6 @@
 //! The text of messages, of the event log, and of a client's state.
 
-use hb_sim::join_names;
+use hb_sim::prose::{dollars, join_names};
 use hb_sim::protocol::Label;
 
 use super::nodes::{Client, Phase, replica_name};
@@ -157,9 +157,9 @@ impl Quorum {
 /// Returns the value of a version, such as `$25`. Every replica starts with version 0, and each
 /// write raises the price.
 pub fn price(version: u32) -> String {
-    const INITIAL_DOLLARS: u64 = 20;
-    const RAISE_DOLLARS: u64 = 5;
-    format!("${}", INITIAL_DOLLARS + RAISE_DOLLARS * u64::from(version))
+    const INITIAL_DOLLARS: i64 = 20;
+    const RAISE_DOLLARS: i64 = 5;
+    dollars(INITIAL_DOLLARS + RAISE_DOLLARS * i64::from(version))
 }
 
 fn abandoned_prefix(abandoned: bool) -> &'static str {

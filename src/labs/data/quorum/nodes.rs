@@ -7,6 +7,7 @@ use super::Quorum;
 use super::operations::{Operation, Progress};
 use super::params::Params;
 use super::tally::Tally;
+use hb_diagram::scene::Person;
 use hb_sim::cast;
 use hb_sim::prose::machine_letter;
 use hb_sim::protocol::{Cluster, Layout, NodeId};
@@ -154,9 +155,9 @@ impl Quorum {
     /// Returns a person's name, or a machine's letter.
     pub(super) fn short_name(&self, node: NodeId) -> String {
         match (node, self.replica_number(node)) {
-            (WRITER, _) => "Ana".to_owned(),
-            (READER, _) => "Ben".to_owned(),
-            (READER_2, _) => "Cleo".to_owned(),
+            (WRITER, _) => Person::ANA.name.to_owned(),
+            (READER, _) => Person::BEN.name.to_owned(),
+            (READER_2, _) => Person::CLEO.name.to_owned(),
             (_, Some(replica)) => replica_name(replica),
             _ if self.spares().next() == Some(node) => "X".to_owned(),
             _ => "Y".to_owned(),

@@ -68,7 +68,7 @@ fn check_causes(sample: &QuorumSample<'_>) {
         Outcome::Saved { causes, .. } => assert_recorded(causes, write),
         Outcome::Read { version, result, .. } => match result {
             ReadResult::Stale(miss) | ReadResult::NonMonotonic(miss, _) => {
-                assert_recorded(miss.causes, write)
+                assert_recorded(miss.causes, write);
             }
             ReadResult::Overlap { shared, .. } => {
                 assert!(!shared.is_empty());
@@ -90,7 +90,7 @@ fn check_causes(sample: &QuorumSample<'_>) {
                 );
             }
             ReadResult::Monotonic(_) | ReadResult::Concurrent(_) => {
-                assert!(!write.unwrap().precedes(read.unwrap()))
+                assert!(!write.unwrap().precedes(read.unwrap()));
             }
             ReadResult::Unwritten => assert_eq!(version, 0),
         },

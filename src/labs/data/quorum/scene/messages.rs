@@ -6,6 +6,7 @@ use hb_sim::protocol::NodeId;
 
 use super::{Painter, READ, WRITE, fitting};
 use crate::quorum::nodes::CLIENTS;
+use crate::quorum::operations::{Progress, reads};
 use crate::quorum::{Message, price};
 
 /// The radius of a message that is drawn without its label.
@@ -45,8 +46,9 @@ impl Painter<'_> {
             !self.replicas.iter().any(|replica| replica.id == node && replica.in_write_quorum)
         };
         let mut waiting: Vec<NodeId> = (self.world.in_flight())
+            .filter(|(_, envelope)| envelope.lost.is_none())
             .filter(|(_, envelope)| {
-                envelope.lost.is_none() && matches!(envelope.message, Message::Write { version, .. } if version == saved)
+                matches!(envelope.message, Message::Write { version, .. } if version == saved)
             })
             .map(|(_, envelope)| envelope.to)
             .filter(|node| is_outside_quorum(*node))
@@ -90,7 +92,11 @@ impl Painter<'_> {
     /// Returns the messages to draw, oldest first.
     fn flights(&self, at: Micros, labeled: &[NodeId]) -> Vec<Flight> {
         let is_narrow = self.layout.canvas == Canvas::Narrow;
-        let finished_reader = self.focus.freshness.and(self.reader());
+        let is_awaited = |reader, op| {
+            reads(self.world).any(|read| {
+                read.client == reader && read.number == op && read.progress == Progress::Pending
+            })
+        };
         let mut in_flight: Vec<_> = self.world.in_flight().collect();
         in_flight.sort_by_key(|(_, envelope)| envelope.id);
 
@@ -105,7 +111,7 @@ impl Painter<'_> {
             let label = self.world.protocol().message_label(&envelope.message);
             let (text, tone) = match envelope.message {
                 // The read has returned, and ignores the remaining responses.
-                Message::ReadResponse { .. } if finished_reader == Some(envelope.to) => continue,
+                Message::ReadResponse { op, .. } if !is_awaited(envelope.to, op) => continue,
                 Message::ReadResponse { version, .. } | Message::Write { version, .. } => {
                     (price(version), self.tone_of(version))
                 }

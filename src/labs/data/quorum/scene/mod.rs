@@ -10,8 +10,8 @@ mod wording;
 
 use hb_diagram::Kind;
 use hb_diagram::scene::{
-    Actor, Align, Canvas, Edge, Group, Icon, Label, Link, Mark, Pill, Rect, Route, Scene, Target,
-    Tone,
+    Actor, Align, Canvas, Edge, Group, Icon, Label, Link, Mark, Person, Pill, Rect, Route, Scene,
+    Target, Tone,
 };
 use hb_sim::protocol::{Cluster, NodeId, Status, faults};
 use hb_sim::{Action, ActionTarget, History, Micros, Run};
@@ -19,16 +19,15 @@ use hb_sim::{Action, ActionTarget, History, Micros, Run};
 use self::layout::{BOX_OUTSET, Layout};
 use self::moment::{Replica, shows_reader};
 pub use self::stats::{TrialSource, stats, stats_with};
-use super::metrics::clients;
 use super::nodes::{Client, clients};
 use super::operations::{Focus, writes};
 use super::outcome::{Outcome, ReadResult};
 use super::{Quorum, READER, READER_2, WRITER, price};
 
 /// The color of the writer, her quorum, and the value that she writes.
-const WRITE: Tone = Tone::Blue;
+const WRITE: Tone = Person::ANA.tone;
 /// The color of Ben, and of the read quorum.
-const READ: Tone = Tone::Purple;
+const READ: Tone = Person::BEN.tone;
 /// The color of the replicas that are in both quorums. `style/labs/quorum.css` makes it opaque.
 const SHARED: Tone = Tone::Gold;
 
@@ -99,7 +98,7 @@ impl Painter<'_> {
         let tone = match node {
             WRITER => WRITE,
             READER => READ,
-            _ => Tone::Gold,
+            _ => Person::CLEO.tone,
         };
         self.scene.add(&name, Actor::new(Icon::Person, bounds, tone).fault(self.world.fault(node)));
 

@@ -16,6 +16,7 @@ pub(super) struct Replica {
     /// The newest version stored, or 0 if there is none.
     pub version: u32,
     pub status: Status,
+    pub is_slow: bool,
     /// Whether its ack counts toward the write quorum.
     pub in_write_quorum: bool,
     /// The version it responded with, if its response counts toward the read quorum.
@@ -46,6 +47,7 @@ pub(super) fn replicas(world: &Cluster<Quorum>, focus: Focus<'_>) -> Vec<Replica
             hints_for,
             version,
             status: member.status,
+            is_slow: world.protocol().is_slow(id),
             in_write_quorum: focus.write.and_then(response).is_some(),
             read_version: focus.read.and_then(response),
         })

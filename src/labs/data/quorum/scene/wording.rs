@@ -6,7 +6,7 @@ use hb_sim::protocol::{Cluster, NodeId, Status};
 use super::layout::Layout;
 use super::moment::Replica;
 use crate::quorum::nodes::{Client, replica_name};
-use crate::quorum::operations::{Focus, Freshness, Operation, Progress};
+use crate::quorum::operations::{Focus, Freshness, Operation, Progress, writes};
 use crate::quorum::{Quorum, WRITER, price};
 
 /// Returns the scene's text equivalent.
@@ -35,12 +35,13 @@ pub(super) fn description(
     sentences.join(" ")
 }
 
-/// Returns a node's name with its role, or with its status if it isn't up.
+/// Returns a node's name with its role, or with its status if it isn't healthy.
 pub(super) fn long_name(replica: &Replica) -> String {
     let name = &replica.name;
     match (replica.status, replica.hints_for.as_deref()) {
         (Status::Crashed, _) => format!("{name} down"),
         (Status::Paused, _) => format!("{name} paused"),
+        (Status::Up, None) if replica.is_slow => format!("{name} slow"),
         (Status::Up, None) => format!("Replica {name}"),
         (Status::Up, Some(&[owner])) => format!("{name}, for {}", replica_name(owner)),
         (Status::Up, Some(_)) => format!("Fallback {name}"),
@@ -108,6 +109,10 @@ fn read_result(
     let (mark, verdict, tone) = match Freshness::of(world, read)? {
         Freshness::Stale(_) => ('✗', "stale", Tone::Red),
         Freshness::NonMonotonic(..) => ('✗', "older", Tone::Red),
+        // “Fresh” would be wrong beside a newer price.
+        _ if writes(world).any(|write| read.precedes(write)) => {
+            return Some((format!("got {}", price(read.version)), Tone::Gray));
+        }
         Freshness::Concurrent(version) if version > read.version => ('✓', "valid", Tone::Green),
         _ => ('✓', "fresh", Tone::Green),
     };
