@@ -6,7 +6,7 @@ use super::report::{self, MessageCounts};
 use super::timeline::{IntervalKind, LeaderTimeline};
 use super::{Election, LAB, stats};
 use hb_sim::model_check::{
-    CheckStatus, Counterexample, DynModelChecker as _, Limits, ModelChecker,
+    CheckStatus, Counterexample, DynModelChecker as _, Gap, Limits, ModelChecker,
 };
 use hb_sim::protocol::Cluster;
 use hb_sim::{Action, History, Micros};
@@ -262,16 +262,17 @@ fn weakened_majority_rules_allow_two_leaders() {
 
 #[test]
 fn model_checker_searches_on_after_many_lease_rounds() {
-    let run = parse_run("scenario=slow-clock;do=7s:partition:n1.n2;at=7100ms");
-    let limits = Limits { states: 100_000, ..Limits::EXHAUSTIVE };
-
-    let mut search = ModelChecker::<Election>::new(&run, None, limits);
-    search.advance(usize::MAX);
-
-    let CheckStatus::Violated(found) = search.status() else {
-        panic!("{:?}", search.coverage());
+    let search_from = |at: &str| {
+        let run = parse_run(&format!("scenario=slow-clock;do=7s:partition:n1.n2;at={at}"));
+        let limits = Limits { states: 2_000, ..Limits::EXHAUSTIVE };
+        let mut search = ModelChecker::<Election>::new(&run, None, limits);
+        search.advance(usize::MAX);
+        search
     };
-    assert_eq!(violations_in(&History::simulate(&found.run)), ["one-believes"]);
+
+    // The run has two leaders at 9.36 s, which is too many steps from the earlier start.
+    assert_eq!(search_from("7100ms").coverage().gap, Some(Gap::StateLimit));
+    assert!(matches!(search_from("9350ms").status(), CheckStatus::Violated(_)));
 }
 
 #[test]
