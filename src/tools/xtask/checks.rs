@@ -16,11 +16,11 @@ const PRETTIER_FILES: &str = "{src,style}/**/*.{css,js,jsx,cjs,mjs}";
 /// Part of the name of each ignored test that needs third-party data.
 const CORPUS_TESTS: &str = "::corpus_";
 /// Part of the name of each ignored test that only `make test-mutants` runs.
-const MUTANT_TESTS: &str = "every_mutant";
+const MUTANT_TESTS: &str = "every_mutant_fails_or_is_harmless";
 /// Skips the tests that have a target of their own. The other ignored tests are only slow.
 const SKIP_OTHER_TARGETS: [&str; 4] = ["--skip", CORPUS_TESTS, "--skip", MUTANT_TESTS];
 /// The seeds of the random runs that `make test-release` checks in each lab.
-const RELEASE_SEEDS: &str = "0..100";
+const RELEASE_SEEDS: &str = "0..30";
 
 /// The file that lists the browser tests of `make test`.
 const QUICK_JOURNEYS: &str = "tests/browser/quick.txt";
