@@ -100,8 +100,10 @@ fn chapters_meet_content_requirements() {
             chapter.segments.iter().filter(|s| predicate(s)).count()
         };
         let quizzes = count(|s| matches!(s, Segment::Quiz(_) | Segment::Predict(_)));
+        // A main text works through its examples without labeling them.
+        let labeled_examples = if has_main_text(&chapter) { 0 } else { 4 };
         let has = [
-            ("worked examples", text.matches("<strong>Worked example").count(), 4),
+            ("worked examples", text.matches("<strong>Worked example").count(), labeled_examples),
             (
                 "figures",
                 text.matches("<figure").count() + count(|s| matches!(s, Segment::Live(_))),
@@ -126,9 +128,32 @@ fn chapters_meet_content_requirements() {
     assert!(problems.is_empty(), "{problems:#?}");
 }
 
+/// The ID of the heading that follows a chapter's main text.
+const GOING_DEEPER: &str = "going-deeper";
+
+fn has_main_text(chapter: &Chapter) -> bool {
+    chapter.outline.iter().any(|heading| heading.id == GOING_DEEPER)
+}
+
 #[test]
-fn about_a_third_of_each_chapter_is_essential() {
-    for chapter in book().chapters {
+fn a_main_text_is_the_essential_part_and_ends_with_its_summary() {
+    for chapter in book().chapters.into_iter().filter(has_main_text) {
+        let slug = &chapter.card.slug;
+        let words = chapter.essential_words;
+        assert!((3_000..=4_500).contains(&words), "the main text of {slug} has {words} words");
+
+        let end = chapter.outline.iter().position(|heading| heading.id == GOING_DEEPER).unwrap();
+        assert_eq!(chapter.outline[end - 1].id, Chapter::SUMMARY_ID, "{slug}");
+        for (index, heading) in chapter.outline.iter().enumerate() {
+            let is_essential = heading.priority == Priority::Essential;
+            assert_eq!(is_essential, index < end, "{slug}#{}", heading.id);
+        }
+    }
+}
+
+#[test]
+fn about_a_third_of_a_chapter_without_a_main_text_is_essential() {
+    for chapter in book().chapters.into_iter().filter(|chapter| !has_main_text(chapter)) {
         let slug = &chapter.card.slug;
         let percent = 100 * chapter.essential_words / chapter.words;
         assert!((25..=45).contains(&percent), "{percent}% of {slug} is essential");
