@@ -23,6 +23,7 @@ mod invariants;
 mod log;
 mod membership;
 mod message;
+mod moment;
 mod narration;
 mod note;
 mod overwrite;

@@ -8,7 +8,7 @@ use hb_diagram::scene::{
 use hb_sim::capitalize;
 
 use super::layout::{Layout, MARGIN};
-use super::moment::{Moment, Replica, Request};
+use crate::raft::moment::{Moment, Replica, Request};
 use super::{links, wording};
 use crate::raft::roster::node_name;
 

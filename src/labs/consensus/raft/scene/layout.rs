@@ -3,7 +3,7 @@
 
 use hb_diagram::scene::{Callout, Canvas, Pill, Point, Rect, Route, text_width};
 
-use super::moment::Contents;
+use crate::raft::moment::Contents;
 
 /// The space at the edges of the canvas.
 pub const MARGIN: f64 = 8.0;

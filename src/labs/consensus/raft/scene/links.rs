@@ -8,7 +8,7 @@ use hb_diagram::scene::{
 use hb_sim::protocol::Envelope;
 
 use super::layout::Layout;
-use super::moment::{Moment, Replica};
+use crate::raft::moment::{Moment, Replica};
 use super::{CANDIDATE, FOLLOWER, LEADER, wording};
 use crate::raft::log::{Command, Entry};
 use crate::raft::roster::describe_command;

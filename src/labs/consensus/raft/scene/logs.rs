@@ -3,7 +3,7 @@
 use hb_diagram::scene::{Cell, Label, Mark, Rect, Scene, Tone, text_width};
 
 use super::layout::Layout;
-use super::moment::{Moment, Replica};
+use crate::raft::moment::{Moment, Replica};
 use super::{LEADER, wording};
 use crate::raft::log::{Command, EntryId, Index};
 

@@ -5,7 +5,6 @@ mod clients;
 mod layout;
 mod links;
 mod logs;
-mod moment;
 mod servers;
 mod takeover;
 #[cfg(test)]
@@ -17,7 +16,7 @@ use hb_sim::protocol::Cluster;
 use hb_sim::{History, Micros, join_names};
 
 use self::layout::Layout;
-use self::moment::{Contents, Moment};
+use super::moment::{Contents, Moment};
 use self::takeover::Takeover;
 use super::downtime::{Downtime, format_rounded};
 use super::message::ClientOp;

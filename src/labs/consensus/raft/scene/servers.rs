@@ -4,7 +4,7 @@ use hb_diagram::scene::{Actor, Cell, Icon, Label, Rect, Scene, Sign, Symbol, Tar
 use hb_sim::Micros;
 
 use super::layout::Layout;
-use super::moment::{Moment, Replica};
+use crate::raft::moment::{Moment, Replica};
 use super::{CANDIDATE, FOLLOWER, LEADER, wording};
 use crate::raft::inspector::election_timer;
 

@@ -6,7 +6,7 @@ use hb_sim::protocol::{Cluster, EventKind};
 use hb_sim::{History, Micros};
 
 use super::layout::{LINE_HEIGHT, Layout};
-use super::moment::{Moment, Replica};
+use crate::raft::moment::{Moment, Replica};
 use super::{FOLLOWER, LEADER};
 use crate::raft::Raft;
 use crate::raft::report::find_server;

@@ -3,7 +3,7 @@
 use hb_diagram::scene::Tone;
 use hb_sim::capitalize;
 
-use super::moment::{Moment, Replica, Request};
+use crate::raft::moment::{Moment, Replica, Request};
 use crate::raft::Role;
 use crate::raft::inspector::{effective_members, membership_label};
 use crate::raft::log::{Command, Entry};
