@@ -91,9 +91,9 @@ fn falls_back_to_a_capable_node() {
         name(actor)
     };
     assert_eq!(actor_for("write", "S3"), "S3");
-    assert_eq!(actor_for("timeout", "client 1"), "S1");
+    assert_eq!(actor_for("timeout", "Ana"), "S1");
     assert_eq!(actor_for("timeout", "S4"), "S4");
-    assert_eq!(actor_for("crash", "client 1"), "client 1");
+    assert_eq!(actor_for("crash", "Ana"), "Ana");
 }
 
 #[test]

@@ -16,7 +16,7 @@ use hb_theory::clocks::Reading;
 pub struct Client {
     /// The serial number of the latest operation.
     pub serial: u32,
-    /// The last value written. Client 2 starts at 100.
+    /// The last value written. Ben starts at 100.
     pub last_value: u32,
     /// The server that the client believes is the leader.
     pub leader_hint: NodeId,
@@ -36,6 +36,22 @@ pub struct Operation {
     pub invoked_at: Reading,
     /// The result, if the client has received one.
     pub outcome: Option<Outcome>,
+}
+
+impl Operation {
+    /// Returns the key that it reads or writes.
+    pub(super) const fn key(&self) -> u8 {
+        let (ClientOp::Read(key) | ClientOp::Write(key, _)) = self.op;
+        key
+    }
+
+    /// Returns the value that it writes, or that it has read.
+    pub(super) fn value(&self) -> Option<u32> {
+        match self.op {
+            ClientOp::Write(_, value) => Some(value),
+            ClientOp::Read(_) => self.outcome?.value,
+        }
+    }
 }
 
 /// The result of a completed operation.

@@ -11,6 +11,7 @@ use hb_sim::{
 
 /// The Raft lab.
 pub static LAB: Lab = Lab {
+    version: 2,
     question: "The leader fails in the middle of a write. What happens to the write?",
     parameters: params::PARAMETERS,
     key_parameters: &[params::TIMEOUT_JITTER.id()],
@@ -257,7 +258,7 @@ const SCENARIOS: &[Scenario] = &[
         .pause_at(241)
         .run("scenario=figure-8;own-term=off")
         .prompt(
-            "The same run with “Current-term commits” off. Client 2 is about to read x = 2. Watch \
+            "The same run with “Current-term commits” off. Ben is about to read x = 2. Watch \
              what happens to that entry when S5 becomes leader.",
         ),
     Scenario::new("before-commit", "Crash before commit")
@@ -290,7 +291,7 @@ const SCENARIOS: &[Scenario] = &[
     Scenario::new("prevote", "Rejoin with PreVote").run("scenario=rejoin;prevote=on").prompt(
         "The same run with PreVote on. Watch S5’s term during the partition and after it rejoins.",
     ),
-    // S1 is partitioned with client 2. The others elect S2, where client 1 writes x = 2.
+    // S1 is partitioned with Ben. The others elect S2, where Ana writes x = 2.
     Scenario::new("stale-leader", "Stale leader")
         .pause_at(371)
         .run(
@@ -298,15 +299,13 @@ const SCENARIOS: &[Scenario] = &[
              100ms:write:n1,160ms:partition:n2.n3,170ms:timeout:n4,200ms:write:n1,350ms:read:n2,\
              450ms:heal;at=355ms",
         )
-        .prompt(
-            "S2 is now leader and x is 2, but client 2 can reach only S1. Watch what it reads.",
-        ),
+        .prompt("S2 is now leader and x is 2, but Ben can reach only S1. Watch what he reads."),
     Scenario::new("read-index", "Stale leader with ReadIndex")
         .pause_at(591)
         .run("scenario=stale-leader;read=index")
         .prompt(
             "The same run, but a leader confirms its leadership before it serves a read. Watch \
-             when client 2 gets its response.",
+             when Ben gets his response.",
         ),
     Scenario::new("fourth-server", "Adding a server")
         .pause_at(311)

@@ -63,7 +63,7 @@ pub fn steps(world: &Cluster<Raft>) -> Vec<QuickAction> {
     ]
 }
 
-/// Returns the nodes to isolate or rejoin along with `node`. Client 2 stays with a leader, so that
+/// Returns the nodes to isolate or rejoin along with `node`. Ben stays with a leader, so that
 /// both sides of the partition can receive writes.
 pub fn partition_side(world: &Cluster<Raft>, node: NodeId) -> ActionTarget {
     let reachable = || servers(world).filter(|(server, _)| are_connected(world, READER, *server));
@@ -138,7 +138,7 @@ mod tests {
 
             let history = History::<Cluster<Raft>>::simulate(&run);
             assert_eq!(
-                Cluster::outcome_at(&history, history.end()).unwrap(),
+                Cluster::explain(&history, history.end()).unwrap().headline,
                 "The new leader overwrote x = 101 on S1 because it was never committed. The \
                  client’s retry is entry 4."
             );

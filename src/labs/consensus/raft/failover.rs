@@ -5,7 +5,7 @@ use super::client::Operation;
 use super::downtime::Downtime;
 use super::log::{Command, Log, Term};
 use super::message::ClientOp;
-use super::report::{clients, leader, to_micros};
+use super::report::{clients, find_client, leader, to_micros};
 use super::roster::{format_key_value, node_name};
 use hb_sim::Micros;
 use hb_sim::protocol::{Cluster, NodeId};
@@ -25,14 +25,20 @@ pub(super) fn describe_in_flight_write(
 
     let assignment = format_key_value(key, value);
     if write.outcome.is_none() {
-        return Some(format!("{assignment} is still pending for {}.", node_name(client)));
+        let is_waiting = find_client(world, client)
+            .is_some_and(|state| state.attempt.is_some() && state.operations.last() == Some(write));
+        return is_waiting
+            .then(|| format!("{assignment} is still pending for {}.", node_name(client)));
     }
 
-    if term_of_first_copy(&leader.log, client, key, value) == Some(leader.current_term) {
-        Some(format!("{assignment} was lost with the old leader and then retried."))
-    } else {
-        Some(format!("{assignment} survived the failover and is committed."))
-    }
+    Some(match term_of_first_copy(&leader.log, client, key, value) {
+        Some(term) if term == leader.current_term => {
+            format!("{assignment} was lost with the old leader and then retried.")
+        }
+        Some(_) => format!("{assignment} survived the failover and is committed."),
+        // A snapshot doesn't say which leader appended it.
+        None => format!("{assignment} is committed."),
+    })
 }
 
 /// Returns the latest write that was invoked before `when` and still pending at that time.

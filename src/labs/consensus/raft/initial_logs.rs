@@ -10,7 +10,7 @@ use super::roster::WRITER;
 /// preset log.
 const SERIALS_PER_TERM: u32 = 100;
 
-/// A set of initial logs. Each entry is an earlier write by client 1 that sets x to the entry's
+/// A set of initial logs. Each entry is an earlier write by Ana that sets x to the entry's
 /// term.
 #[derive(Debug, PartialEq)]
 pub struct InitialLogs {
@@ -69,7 +69,7 @@ impl InitialLogs {
         self.logs.iter().flat_map(|log| log.iter().copied()).collect()
     }
 
-    /// Returns the last serial number and the last value that client 1 has used.
+    /// Returns the last serial number and the last value that Ana has used.
     pub(super) fn last_serial_and_value(&self) -> (u32, u32) {
         if self.logs.is_empty() {
             return (0, 0);

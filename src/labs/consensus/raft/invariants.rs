@@ -14,37 +14,82 @@ use super::{Node, Raft};
 use hb_sim::protocol::{Cluster, EventKind, NodeId};
 use hb_sim::{Property, Violation};
 
+pub(super) const ELECTION_SAFETY: &str = "election-safety";
+pub(super) const LEADER_COMPLETENESS: &str = "leader-completeness";
+pub(super) const STATE_MACHINE_SAFETY: &str = "state-machine-safety";
+pub(super) const FRESH_READS: &str = "fresh-reads";
+pub(super) const ONCE: &str = "once";
+
 /// All invariants.
 pub(super) const ALL: &[Property<Cluster<Raft>>] = &[
-    Property::new("election-safety", "Election safety")
+    Property::new(ELECTION_SAFETY, "Election safety")
         .description("Each term has at most one leader.")
-        .check(election_safety),
+        .check(election_safety)
+        .tested_when(has_had_leader, "No leader has been elected."),
     Property::new("append-only", "Leader append-only")
         .description("A leader never overwrites or deletes entries in its own log.")
-        .check(append_only),
+        .check(append_only)
+        .tested_when(has_had_leader, "No leader has been elected."),
     Property::new("log-matching", "Log matching")
         .description(
             "If two logs have an entry with the same index and term, they are identical up to that \
              index.",
         )
-        .check(log_matching),
-    Property::new("leader-completeness", "Leader completeness")
+        .check(log_matching)
+        .tested_when(
+            |world| servers(world).filter(|(_, server)| server.log.last().index > 0).count() > 1,
+            "Fewer than two logs have entries.",
+        ),
+    Property::new(LEADER_COMPLETENESS, "Leader completeness")
         .description(
             "An entry committed in one term is in the log of every leader of a later term.",
         )
-        .check(leader_completeness),
-    Property::new("state-machine-safety", "State machine safety")
+        .check(leader_completeness)
+        .tested_when(has_leader_after_commit, "No new leader has followed a commit."),
+    Property::new(STATE_MACHINE_SAFETY, "State machine safety")
         .description("No two servers apply different entries at the same index.")
-        .check(state_machine_safety),
-    Property::new("fresh-reads", "No stale reads")
+        .check(state_machine_safety)
+        .tested_when(
+            |world| servers(world).filter(|(_, server)| server.ghost.max_applied > 0).count() > 1,
+            "Fewer than two servers have applied an entry.",
+        ),
+    Property::new(FRESH_READS, "No stale reads")
         .description(
             "A read reflects every write acknowledged, and every value read, before it began.",
         )
-        .check(no_stale_reads),
-    Property::new("once", "At-most-once execution")
+        .check(no_stale_reads)
+        .tested_when(has_checked_read, "No read has finished with the clients’ clocks in sync."),
+    Property::new(ONCE, "At-most-once execution")
         .description("A retried command takes effect only once.")
-        .check(at_most_once),
+        .check(at_most_once)
+        .tested_when(has_repeated_write, "No write has been sent twice."),
 ];
+
+fn has_had_leader(world: &Cluster<Raft>) -> bool {
+    servers(world).any(|(_, server)| server.ghost.last_led_term > 0)
+}
+
+fn has_leader_after_commit(world: &Cluster<Raft>) -> bool {
+    let mut commits = servers(world).filter_map(|(_, server)| server.ghost.last_committed);
+    commits.any(|(_, term)| servers(world).any(|(_, server)| server.ghost.last_led_term > term))
+}
+
+fn has_checked_read(world: &Cluster<Raft>) -> bool {
+    just_completed(world).is_some_and(|(_, operation)| matches!(operation.op, ClientOp::Read(_)))
+        && client_clocks_in_sync(world)
+}
+
+fn has_repeated_write(world: &Cluster<Raft>) -> bool {
+    let note = world.last_event().and_then(|event| event.note);
+    matches!(
+        note.map(|note| note.decision),
+        Some(
+            Decision::RequestRetried(ClientOp::Write(..), _)
+                | Decision::AlreadyAppended
+                | Decision::AlreadyApplied(_)
+        )
+    )
+}
 
 /// An event that a server handled.
 struct ServerStep<'a> {
@@ -295,9 +340,13 @@ pub(super) fn missed_operation<'a>(
 ) -> Option<MissedOperation<'a>> {
     let read_index = read.outcome?.index;
     clients(world).find_map(|(node, client)| {
-        let operation = last_completed_before(client.operations.iter(), read)?;
+        let on_key = client.operations.iter().filter(|other| other.key() == read.key());
+        let operation = last_completed_before(on_key, read)?;
         let index = operation.outcome?.index;
-        (index > read_index).then_some(MissedOperation { client: node, operation, index })
+
+        // The entries in between may be no-ops, or writes to other keys.
+        let is_newer = index > read_index && operation.value() != read.value();
+        is_newer.then_some(MissedOperation { client: node, operation, index })
     })
 }
 

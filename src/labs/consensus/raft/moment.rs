@@ -1,18 +1,18 @@
 //! What is true of the cluster at one moment, apart from how it's drawn.
 
-use hb_sim::Micros;
-use hb_sim::protocol::{Cluster, NodeId, Status};
+use hb_sim::protocol::{Cluster, Event, NodeId, Status};
+use hb_sim::{History, Micros};
 
-use crate::raft::client::Operation;
-use crate::raft::invariants::{client_clocks_in_sync, missed_operation};
-use crate::raft::log::{Command, Entry, EntryId, Index, Term};
-use crate::raft::message::ClientOp;
-use crate::raft::overwrite::Overwrite;
-use crate::raft::quorum::Voters;
-use crate::raft::report::{clients, servers};
-use crate::raft::roster::node_name;
-use crate::raft::server::Votes;
-use crate::raft::{Raft, Role, Server};
+use super::client::Operation;
+use super::invariants::{client_clocks_in_sync, missed_operation};
+use super::log::{Command, Entry, EntryId, Index, Term};
+use super::message::ClientOp;
+use super::overwrite::{self, Overwrite};
+use super::quorum::Voters;
+use super::report::{clients, find_server, servers};
+use super::roster::node_name;
+use super::server::Votes;
+use super::{Raft, Role, Server};
 
 /// What a whole run needs room for, so that nothing moves while it plays.
 #[derive(Clone, Copy, Debug)]
@@ -103,6 +103,8 @@ pub struct Request<'a> {
     pub server: NodeId,
     /// What it asked for, and any result.
     pub operation: &'a Operation,
+    /// Whether the client is still waiting for it. A crash makes it give up.
+    pub is_pending: bool,
     /// If it's a stale read, the earlier operation whose value it missed.
     pub missed: Option<&'a Operation>,
 }
@@ -112,7 +114,7 @@ pub struct Request<'a> {
 pub struct Spread {
     /// The entry being followed.
     pub entry: Entry,
-    /// The members that have it.
+    /// The members that have it in their logs.
     pub holders: Voters,
     /// Whether any server has committed it.
     pub is_committed: bool,
@@ -121,6 +123,7 @@ pub struct Spread {
 /// The cluster at one time.
 #[derive(Debug)]
 pub struct Moment<'a> {
+    history: &'a History<Cluster<Raft>>,
     /// The simulator's state.
     pub world: &'a Cluster<Raft>,
     /// The simulated time.
@@ -135,12 +138,7 @@ pub struct Moment<'a> {
 
 impl<'a> Moment<'a> {
     /// Reads `world`, which is the state at time `at`.
-    pub fn new(
-        world: &'a Cluster<Raft>,
-        at: Micros,
-        contents: Contents,
-        overwrites: Vec<Overwrite>,
-    ) -> Self {
+    pub fn new(history: &'a History<Cluster<Raft>>, world: &'a Cluster<Raft>, at: Micros) -> Self {
         let mut replicas: Vec<Replica<'a>> = Vec::new();
         for side in sides(world) {
             for (node, server) in servers(world).filter(|(node, _)| side.contains(*node)) {
@@ -148,7 +146,28 @@ impl<'a> Moment<'a> {
                 replicas.push(Replica { node, server, status: world.status(node), side, column });
             }
         }
-        Self { world, at, contents, replicas, overwrites }
+
+        let contents = Contents::of(history.last());
+        Self { history, world, at, contents, replicas, overwrites: overwrite::recent(history, at) }
+    }
+
+    /// Returns the events so far, newest first.
+    pub fn recent_events(&self) -> impl Iterator<Item = &Event<Raft>> {
+        self.history.events_until(self.at).rev()
+    }
+
+    /// Returns the term of the first entry that was committed at an index. This replays part of the
+    /// run, so it's only for an entry that has been compacted or overwritten.
+    pub fn first_committed_term(&self, index: Index) -> Option<Term> {
+        let commit = self.history.entries_until(self.at).iter().find(|entry| {
+            let committed = entry.event.note.and_then(|note| note.effects.committed);
+            committed.is_some_and(|(_, last)| last >= index)
+        })?;
+
+        let before = self.history.world_at(commit.at.minus(Micros(1)));
+        let leader = find_server(&before, commit.event.node)?;
+        // A lone server appends an entry and commits it in one step.
+        Some(leader.log.term_at(index).unwrap_or(leader.current_term))
     }
 
     /// Returns the server with this ID.
@@ -229,7 +248,8 @@ impl<'a> Moment<'a> {
 
     /// Returns whether a leader's heartbeats get to a server.
     pub fn hears_leader(&self, replica: &Replica<'_>) -> bool {
-        self.leaders().any(|leader| self.can_reach(leader.node, replica.node))
+        self.leaders()
+            .any(|leader| leader.status == Status::Up && self.can_reach(leader.node, replica.node))
     }
 
     /// Returns whether a follower has all of a leader's log that is in the picture.
@@ -239,9 +259,19 @@ impl<'a> Moment<'a> {
 
     /// Returns whether any server has committed an entry, whether or not the others know yet.
     pub fn is_committed(&self, id: EntryId) -> bool {
-        self.replicas.iter().any(|replica| {
-            id.index <= replica.committed_through() && replica.server.log.contains(id)
-        })
+        let witnesses =
+            self.replicas.iter().filter(|replica| id.index <= replica.committed_through());
+        let mut is_compacted = false;
+
+        for witness in witnesses {
+            let log = &witness.server.log;
+            // A snapshot that ends in the entry's term includes that leader's earlier entries.
+            if log.term_at(id.index.max(log.last_included().index)) == Some(id.term) {
+                return true;
+            }
+            is_compacted |= id.index < log.last_included().index;
+        }
+        is_compacted && self.first_committed_term(id.index) == Some(id.term)
     }
 
     /// Follows the newest entry on a server that isn't a no-op, if there is one.
@@ -250,7 +280,7 @@ impl<'a> Moment<'a> {
         let id = EntryId { term: entry.term, index };
 
         let holders: Voters = (self.replicas.iter())
-            .filter(|other| other.server.log.contains(id))
+            .filter(|other| other.server.log.term_at(index) == Some(id.term))
             .map(|holder| holder.node)
             .collect();
         let holders = holders.intersection(replica.server.members.all());
@@ -269,6 +299,7 @@ impl<'a> Moment<'a> {
                 client: node,
                 server: client.leader_hint,
                 operation,
+                is_pending: client.attempt.is_some(),
                 missed: missed.map(|missed| missed.operation),
             })
         })

@@ -2,8 +2,7 @@
 //! Servers keep no record of them, so they are recovered from the run's history.
 
 use super::log::{Command, Entry, Index};
-use super::report::{find_server, leader};
-use super::roster::{describe_command, server_names};
+use super::report::find_server;
 use super::{Decision, Raft};
 use hb_sim::protocol::{Cluster, Event, NodeId};
 use hb_sim::{History, Micros};
@@ -65,28 +64,4 @@ pub(super) fn recent(history: &History<Cluster<Raft>>, at: Micros) -> Vec<Overwr
         .flatten()
         .filter(|overwrite| matches!(overwrite.entry.command, Command::Write(_)))
         .collect()
-}
-
-/// Describes the newest of the [`recent`] overwrites. `world` is the state at time `at`.
-pub(super) fn describe_recent(
-    history: &History<Cluster<Raft>>,
-    world: &Cluster<Raft>,
-    at: Micros,
-) -> Option<String> {
-    let recent = recent(history, at);
-    let Overwrite { index, entry, .. } = *recent.first()?;
-    let replicas = recent.iter().filter(|other| other.entry == entry);
-
-    let (_, new_leader) = leader(world)?;
-    let log = &new_leader.log;
-    let retry = (index..=log.last().index)
-        .find(|index| log.get(*index).is_some_and(|other| other.command == entry.command))
-        .map(|index| format!(" The client’s retry is entry {index}."));
-
-    Some(format!(
-        "The new leader overwrote {} on {} because it was never committed.{}",
-        describe_command(&entry.command),
-        server_names(replicas.map(|overwrite| overwrite.node).collect()),
-        retry.unwrap_or_default()
-    ))
 }

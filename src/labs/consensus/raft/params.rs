@@ -175,8 +175,8 @@ parameters! {
         .zero_label("never");
 
     WRITES: Micros = client_interval("writes", "Write interval")
-        .help("How often client 1 writes. It skips a write if it is still waiting for a response.");
-    READS: Micros = client_interval("reads", "Read interval").help("How often client 2 reads.");
+        .help("How often Ana writes. She skips a write if she is still waiting for a response.");
+    READS: Micros = client_interval("reads", "Read interval").help("How often Ben reads.");
     READ: ReadMode = Parameter::choice("read", "Read mode", ReadMode::ReadIndex.as_default())
         .help("What the leader does before it serves a read.")
         .group("Clients");

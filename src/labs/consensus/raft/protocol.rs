@@ -4,7 +4,9 @@ use super::client::OperationKind;
 use super::declaration::{
     MEMBERS_ACTION, READ_ACTION, TIMEOUT_ACTION, TRANSFER_ACTION, WRITE_ACTION,
 };
+use super::downtime::Downtime;
 use super::election::{VoteRequest, VoteResponse};
+use super::outcome::Outcome;
 use super::quorum::{Membership, Voters};
 use super::replication::Header;
 use super::roster::{self, S1};
@@ -13,6 +15,7 @@ use super::{
     Client, Decision, LAB, Message, Metric, Note, Params, Server, SideEffects, Timer, dispatch,
     inspector, invariants, message, narration, report, routine, symmetry,
 };
+use hb_sim::Explanation;
 use hb_sim::action::{Action, ActionTarget};
 use hb_sim::config::Config;
 use hb_sim::export::Format;
@@ -27,7 +30,7 @@ use hb_sim::protocol::{
 use hb_theory::histories::{self, Register};
 use hb_theory::time::Micros;
 
-/// The value that client 2 counts up from, so that its writes are distinct from client 1's.
+/// The value that Ben counts up from, so that his writes are distinct from Ana's.
 const SECOND_CLIENT_BASE_VALUE: u32 = 100;
 
 /// The Raft protocol and its parameters.
@@ -297,13 +300,6 @@ impl Protocol for Raft {
         matches!(node, Node::Server(server) if server.is_leader()).then_some("leader")
     }
 
-    fn explained_violations(
-        history: &History<Cluster<Self>>,
-        at: Micros,
-    ) -> &'static [&'static str] {
-        report::reported_invariants(&history.world_at(at))
-    }
-
     fn decorations(cluster: &Cluster<Self>, node: NodeId) -> NodeDecorations {
         inspector::node_indicators(cluster, node)
     }
@@ -353,8 +349,9 @@ impl Protocol for Raft {
         invariants::ALL
     }
 
-    fn outcome_at(history: &History<Cluster<Self>>, at: Micros) -> Option<String> {
-        report::outcome(history, at)
+    fn explain(history: &History<Cluster<Self>>, at: Micros) -> Option<Explanation> {
+        let downtime = Downtime::latest(history, at);
+        Some(Outcome::at(history, at).explain(&history.world_at(at), &downtime))
     }
 
     fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {

@@ -66,14 +66,14 @@ mod tests {
     fn outcome(actions: &str, millis: u64) -> String {
         let run = format!("scenario=election;do=10ms:timeout:n3,{actions}");
         let history = History::<Cluster<Raft>>::simulate(&link::decode(&LAB, &run).run);
-        Cluster::outcome_at(&history, Micros::from_millis(millis)).unwrap()
+        Cluster::explain(&history, Micros::from_millis(millis)).unwrap().headline
     }
 
     #[test]
     fn names_isolated_leader_when_its_client_tries_another_server() {
         // The client gives up on S1 after 200 ms.
         let text = outcome("100ms:partition:n1.n3,102ms:write:n3", 305);
-        assert!(text.ends_with("client 1 and S1 are cut off from the majority."), "{text}");
+        assert!(text.ends_with("Ana and S1 are cut off from the majority."), "{text}");
     }
 
     #[test]

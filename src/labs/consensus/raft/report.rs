@@ -1,17 +1,15 @@
 //! Queries and metrics for a run: the current leader, client results, and stale reads.
 
 use super::client::{Client, Operation};
-use super::downtime::Downtime;
-use super::invariants::{client_clocks_in_sync, missed_operation};
+use super::invariants::missed_operation;
 use super::log::{Command, EntryId, Index, Term};
 use super::message::{ClientOp, Message};
 use super::note::Note;
 use super::roster::{S1, format_key_value, key_name, node_name};
 use super::server::{Role, Server};
-use super::status::describe_status;
-use super::{Metric, Node, Raft, overwrite};
+use super::{Metric, Node, Raft};
 use hb_sim::protocol::{Cluster, EventKind, NodeId, Status};
-use hb_sim::{History, Micros, capitalize};
+use hb_sim::{History, Micros};
 use hb_theory::clocks::Reading;
 use hb_theory::histories::{self, OperationResult, register};
 
@@ -93,61 +91,16 @@ fn describe_result(op: ClientOp, read: Option<u32>) -> String {
     }
 }
 
-/// Describes the run at time `at`: a lost entry, a stale read, an overwrite, or else the leader and
-/// commit status. Returns `None` if a command was applied twice, which the invariant reports
-/// instead.
-pub(super) fn outcome(history: &History<Cluster<Raft>>, at: Micros) -> Option<String> {
-    let world = &history.world_at(at);
-    let status = || {
-        let downtime = Downtime::latest(history, at);
-        // After a period without a leader, the status already covers the write that was in flight.
-        overwrite::describe_recent(history, world, at)
-            .filter(|_| downtime.duration == Micros::ZERO)
-            .unwrap_or_else(|| describe_status(world, &downtime))
-    };
-
-    let has_duplicates = |(_, server): (NodeId, &Server)| server.state_machine.duplicates > 0;
-    describe_lost_entry(world)
-        .or_else(|| describe_stale_read(world))
-        .or_else(|| (!servers(world).any(has_duplicates)).then(status))
-}
-
-/// Returns a committed entry that the current leader is missing, by name, and the term in which it
+/// Returns a committed entry that the current leader is missing, and the term in which it
 /// was committed.
-pub(super) fn lost_entry(world: &Cluster<Raft>) -> Option<(String, Term)> {
+pub(super) fn lost_entry(world: &Cluster<Raft>) -> Option<(EntryId, Term)> {
     let (_, leader) = leader(world)?;
     let mut committed = servers(world).filter_map(|(_, server)| server.ghost.last_committed);
-    let (id, term) =
-        committed.find(|(id, term)| *term < leader.current_term && !leader.log.contains(*id))?;
-
-    let name = describe_write(world, id).unwrap_or_else(|| format!("Entry {}", id.index));
-    Some((name, term))
-}
-
-/// Describes a committed entry that a later leader is missing.
-fn describe_lost_entry(world: &Cluster<Raft>) -> Option<String> {
-    let (node, leader) = leader(world)?;
-    let (subject, term) = lost_entry(world)?;
-    Some(format!(
-        "{subject} was committed in term {term} but is lost: {} won term {} without it.",
-        node_name(node),
-        leader.current_term
-    ))
-}
-
-/// Returns the violated invariants that the outcome text already covers.
-pub(super) fn reported_invariants(world: &Cluster<Raft>) -> &'static [&'static str] {
-    if describe_lost_entry(world).is_some() {
-        &["leader-completeness", "state-machine-safety"]
-    } else if describe_stale_read(world).is_some() {
-        &["fresh-reads"]
-    } else {
-        &[]
-    }
+    committed.find(|(id, term)| *term < leader.current_term && !leader.log.contains(*id))
 }
 
 /// Describes the write in an entry, if a log or its client still has a record of it.
-fn describe_write(world: &Cluster<Raft>, id: EntryId) -> Option<String> {
+pub(super) fn describe_write(world: &Cluster<Raft>, id: EntryId) -> Option<String> {
     let mut logs = servers(world).map(|(_, server)| &server.log);
     let entry = logs.find_map(|log| log.get(id.index).filter(|entry| entry.term == id.term));
     if let Some(Command::Write(write)) = entry.map(|entry| entry.command) {
@@ -160,28 +113,6 @@ fn describe_write(world: &Cluster<Raft>, id: EntryId) -> Option<String> {
             Some(format_key_value(key, value))
         }
         _ => None,
-    })
-}
-
-/// Describes a client's last read if it missed a previously acknowledged write.
-fn describe_stale_read(world: &Cluster<Raft>) -> Option<String> {
-    if !client_clocks_in_sync(world) {
-        return None;
-    }
-
-    clients(world).find_map(|(node, client)| {
-        let mut operations = client.operations.iter().rev();
-        let read = operations
-            .find(|operation| operation.outcome.is_some())
-            .filter(|operation| matches!(operation.op, ClientOp::Read(_)))?;
-        let missed = missed_operation(world, read)?;
-
-        Some(format!(
-            "{} {} even though “{}” had completed first.",
-            capitalize(&node_name(node)),
-            describe_result(read.op, read.outcome?.value),
-            missed.operation.op.describe()
-        ))
     })
 }
 

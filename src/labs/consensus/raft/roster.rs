@@ -28,11 +28,12 @@ const fn server_node(number: u16) -> NodeId {
     S1 + number - 1
 }
 
-/// Returns a node's display name, such as `client 1` or `S1`.
+/// Returns a node's display name, such as `Ana` or `S1`.
 pub fn node_name(node: NodeId) -> String {
     match server_number(node) {
         Some(number) => format!("S{number}"),
-        None => format!("client {node}"),
+        None if node == WRITER => "Ana".to_owned(),
+        None => "Ben".to_owned(),
     }
 }
 

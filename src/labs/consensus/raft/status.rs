@@ -18,7 +18,7 @@ use super::server::{Role, Server};
 use super::vote_summary;
 use hb_sim::Micros;
 use hb_sim::prose::join_names;
-use hb_sim::protocol::{Cluster, NodeId};
+use hb_sim::protocol::{Cluster, NodeId, Status};
 
 /// Describes the leader plus one more fact, since only three lines fit on a phone. In order of
 /// priority, that is a blocked client, the fate of an in-flight write, or the commit status.
@@ -48,6 +48,11 @@ fn describe_leader(world: &Cluster<Raft>, downtime: &Downtime, detail: Detail) -
             "No leader for {}{}.",
             format_rounded(downtime.duration),
             describe_election(world, downtime)
+        ),
+        [(node, server)] if world.status(*node) == Status::Paused => format!(
+            "{} is still leader in term {} but is paused.",
+            node_name(*node),
+            server.current_term
         ),
         [(node, server)] if is_isolated(world, (*node, server)) => format!(
             "{} is still leader in term {} but can’t reach a majority.",

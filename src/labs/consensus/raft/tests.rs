@@ -85,17 +85,14 @@ fn does_not_commit_earlier_term_by_counting() {
     assert_eq!(metric("scenario=figure-8", Metric::LastRead), 3);
     assert_transcript(
         "scenario=figure-8-unsafe",
-        &["entry 2 is committed", "client 2 receives x = 2 from S1"],
+        &["entry 2 is committed", "Ben receives x = 2 from S1"],
     );
 }
 
 #[test]
 fn uncommitted_write_is_discarded_and_retried() {
     let text = "scenario=before-commit";
-    assert_transcript(
-        text,
-        &["discards 1 of its entries, which conflict", "client 1 receives ack"],
-    );
+    assert_transcript(text, &["discards 1 of its entries, which conflict", "Ana receives ack"]);
     assert_eq!((metric(text, Metric::Copies), metric(text, Metric::Writes)), (1, 1));
 }
 
@@ -149,7 +146,7 @@ fn distinguishes_stale_term_from_log_mismatch() {
 #[test]
 fn links_appear_on_first_message() {
     let links = Trace::from_history(&simulate("scenario=writes")).links();
-    // S1 requests votes at 10 ms and client 1 writes at 100 ms. S2 and S3 never communicate.
+    // S1 requests votes at 10 ms and Ana writes at 100 ms. S2 and S3 never communicate.
     assert_eq!(links.get(&(3, 4)), Some(&Micros::from_millis(10)));
     assert_eq!(links.get(&(1, 3)), Some(&Micros::from_millis(100)));
     assert_eq!(links.get(&(4, 5)), None);

@@ -5,12 +5,11 @@ use std::cmp::Reverse;
 use hb_diagram::scene::{
     Actor, Align, Canvas, Dot, Icon, Label, Link, Pill, Point, Rect, Route, Scene, Target, Tone,
 };
-use hb_sim::capitalize;
 
 use super::layout::{Layout, MARGIN};
-use crate::raft::moment::{Moment, Replica, Request};
 use super::{links, wording};
-use crate::raft::roster::node_name;
+use crate::raft::moment::{Moment, Replica, Request};
+use crate::raft::roster::{WRITER, node_name};
 
 /// The width that a client's name and result need.
 const WIDTH: f64 = 114.0;
@@ -79,10 +78,11 @@ fn person(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>, visitor: &Vis
     let size = layout.canvas.pick(26.0, 38.0);
     let width = layout.canvas.pick(size + NAME_WIDTH, size);
     let bounds = Rect::new(visitor.x - width / 2.0, layout.canvas.pick(MARGIN, 26.0), size, size);
-    let actor = Actor::new(Icon::Person, bounds, Tone::Ink);
-    scene.add(&name, actor.fault(moment.world.status(node).fault()));
+    let actor =
+        Actor::new(Icon::Person, bounds, if node == WRITER { Tone::Blue } else { Tone::Purple });
+    scene.add(&name, actor.fault(moment.world.fault(node)));
 
-    let label = |anchor| Label::new(capitalize(&name), anchor, Tone::Ink);
+    let label = |anchor| Label::new(&name, anchor, Tone::Ink);
     let beside = label(bounds.right_center().offset(5.0, 0.0)).align(Align::Start);
     scene.add(format!("{name}/name"), layout.canvas.pick(beside, label(bounds.above(10.0))));
 

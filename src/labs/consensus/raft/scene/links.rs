@@ -5,12 +5,12 @@ use std::cmp::Reverse;
 use hb_diagram::scene::{
     self, Canvas, Dot, Label, Link, Mark, Partition, Pill, Point, Route, Scene, Tone,
 };
-use hb_sim::protocol::Envelope;
+use hb_sim::protocol::{Envelope, Status};
 
 use super::layout::Layout;
-use crate::raft::moment::{Moment, Replica};
 use super::{CANDIDATE, FOLLOWER, LEADER, wording};
 use crate::raft::log::{Command, Entry};
+use crate::raft::moment::{Moment, Replica};
 use crate::raft::roster::describe_command;
 use crate::raft::server::Votes;
 use crate::raft::{Message, Raft, message};
@@ -130,7 +130,9 @@ fn arch(
     let key = format!("{}/arch/{}", contender.name(), peer.name());
     scene.add(&key, link);
 
-    let is_heard = contender.is_leader() && moment.can_reach(contender.node, peer.node);
+    let is_heard = contender.is_leader()
+        && contender.status == Status::Up
+        && moment.can_reach(contender.node, peer.node);
     if is_heard && !moment.contents.has_logs {
         let heart = Mark::hearts([route.point_at(0.5)], layout.canvas.pick(7.0, 10.0), LEADER);
         scene.add(format!("{key}/heart"), heart.filled());

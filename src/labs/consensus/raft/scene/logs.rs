@@ -1,11 +1,12 @@
-//! The newest commands in each server's log. No-ops change no data, so they are left out.
+//! The newest commands in each server's log. No-ops change no data, so they are only counted.
 
 use hb_diagram::scene::{Cell, Label, Mark, Rect, Scene, Tone, text_width};
+use hb_sim::prose::count_of;
 
 use super::layout::Layout;
-use crate::raft::moment::{Moment, Replica};
 use super::{LEADER, wording};
 use crate::raft::log::{Command, EntryId, Index};
+use crate::raft::moment::{Moment, Replica};
 
 /// One row of a log.
 #[derive(Clone, Copy)]
@@ -79,20 +80,30 @@ fn rows(moment: &Moment<'_>, replica: &Replica<'_>, limit: usize) -> Vec<(Index,
     rows
 }
 
-/// Returns a log's possible titles, best first. They count the commands that have scrolled out of
-/// view, which would otherwise look lost.
+/// Returns a log's possible titles, best first. They count the entries that aren't drawn, which
+/// would otherwise look lost.
 fn titles(layout: &Layout, replica: &Replica<'_>, rows: &[(Index, Row)]) -> Vec<Label> {
     let shown =
         rows.iter().filter(|(_, row)| matches!(row, Row::Uncommitted(_) | Row::Committed(_)));
-    let hidden = replica.commands().count().saturating_sub(shown.count());
+    let shown = Vec::from_iter(shown.map(|(index, _)| *index));
+    let log = &replica.server.log;
+    let indexes = log.last_included().index + 1..=log.last().index;
+    let hidden = Vec::from_iter(indexes.filter(|index| !shown.contains(index)));
+    let count = hidden.len() as u64;
+
+    let texts = if count == 0 {
+        vec!["log".to_owned()]
+    } else if replica.commands().count() == shown.len() {
+        let noops = count_of(count, "no-op");
+        vec![format!("log · {noops}"), noops, format!("+{count}")]
+    } else {
+        let place = if hidden.last() < shown.first() { "earlier" } else { "more" };
+        vec![format!("log · {count} {place}"), format!("{count} {place}"), format!("+{count}")]
+    };
 
     let panel = layout.log(replica.column);
     let anchor = layout.log_title(replica.column);
-    if hidden == 0 {
-        return vec![Label::note("log", anchor)];
-    }
-
-    [format!("log · {hidden} earlier"), format!("{hidden} earlier"), format!("+{hidden}")]
+    texts
         .into_iter()
         .filter(|text| text_width(text) <= panel.width())
         .map(|text| Label::note(text, anchor))

@@ -5,6 +5,7 @@ mod clients;
 mod layout;
 mod links;
 mod logs;
+mod notices;
 mod servers;
 mod takeover;
 #[cfg(test)]
@@ -16,12 +17,13 @@ use hb_sim::protocol::Cluster;
 use hb_sim::{History, Micros, join_names};
 
 use self::layout::Layout;
-use super::moment::{Contents, Moment};
 use self::takeover::Takeover;
 use super::downtime::{Downtime, format_rounded};
 use super::message::ClientOp;
+use super::moment::{Contents, Moment};
+use super::outcome::{Election, Outcome, Progress};
 use super::roster::node_name;
-use super::{Raft, overwrite, report};
+use super::{Raft, report};
 
 /// The color of a leader, of what it sends, and of the entries that it hasn't committed.
 const LEADER: Tone = Tone::Gold;
@@ -34,19 +36,29 @@ const CANDIDATE: Tone = Tone::Purple;
 pub fn draw(history: &History<Cluster<Raft>>, at: Micros, canvas: Canvas) -> Scene {
     let at = at.min(history.end());
     let world = history.world_at(at);
-    let contents = Contents::of(history.last());
-    let moment = Moment::new(&world, at, contents, overwrite::recent(history, at));
+    let moment = Moment::new(history, &world, at);
+    let contents = moment.contents;
     let layout = Layout::new(canvas, contents, moment.replicas.len());
 
-    let (headline, tone) = wording::headline(&moment);
-    let mut scene = Scene::new(canvas, wording::description(&moment, &headline));
-    scene.add("callout", layout.callout(&headline).tone(tone));
+    let outcome = Outcome::of(&moment);
+    let explanation = outcome.explain(&world, &Downtime::latest(history, at));
+    let tone = match outcome {
+        Outcome::Leading(_, Progress::TookOver | Progress::Inherited(_)) => Tone::Green,
+        Outcome::Leaderless(Election::SplitVote) => Tone::Red,
+        _ if explanation.violations.is_empty() => Tone::Ink,
+        _ => Tone::Red,
+    };
+    let mut scene = Scene::new(canvas, wording::description(&moment, &explanation.headline));
+    if let Some(callout) = &explanation.callout {
+        scene.add("callout", layout.callout(callout).tone(tone));
+    }
 
     // Parts that come later give way to the earlier ones.
     servers::draw(&mut scene, &layout, &moment);
     if let Some(takeover) = Takeover::find(history, &moment) {
         logs::draw(&mut scene, &layout, &moment);
         takeover.draw(&mut scene, &layout);
+        notices::draw(&mut scene, &layout, &moment);
         return scene;
     }
 
@@ -54,6 +66,7 @@ pub fn draw(history: &History<Cluster<Raft>>, at: Micros, canvas: Canvas) -> Sce
     if contents.has_logs {
         logs::draw(&mut scene, &layout, &moment);
     }
+    notices::draw(&mut scene, &layout, &moment);
     links::draw(&mut scene, &layout, &moment);
     scene
 }
@@ -87,7 +100,7 @@ fn saved_writes(world: &Cluster<Raft>) -> Stat {
             .filter(|operation| matches!(operation.op, ClientOp::Write(..)))
     };
     let saved = writes().filter(|write| write.outcome.is_some()).count();
-    Stat::new("Writes saved", format!("{saved} of {}", writes().count()), Tone::Ink)
+    Stat::new("Writes acknowledged", format!("{saved} of {}", writes().count()), Tone::Ink)
 }
 
 /// Measures the latest time without a leader. The wait for the first one isn't an outage.

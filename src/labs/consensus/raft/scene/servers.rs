@@ -4,9 +4,9 @@ use hb_diagram::scene::{Actor, Cell, Icon, Label, Rect, Scene, Sign, Symbol, Tar
 use hb_sim::Micros;
 
 use super::layout::Layout;
-use crate::raft::moment::{Moment, Replica};
 use super::{CANDIDATE, FOLLOWER, LEADER, wording};
 use crate::raft::inspector::election_timer;
+use crate::raft::moment::{Moment, Replica};
 
 /// Adds every server to the scene.
 pub fn draw(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) {
@@ -40,7 +40,7 @@ fn tone_of(replica: &Replica<'_>) -> Tone {
 fn machine(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>, replica: &Replica<'_>) {
     let name = replica.name();
     let actor = Actor::new(Icon::Server, layout.server(replica.column), tone_of(replica));
-    scene.add(&name, actor.fault(replica.status.fault()));
+    scene.add(&name, actor.fault(moment.world.fault(replica.node)));
 
     if replica.is_leader() {
         let place = layout.crown(replica.column);

@@ -6,9 +6,9 @@ use hb_sim::protocol::{Cluster, EventKind};
 use hb_sim::{History, Micros};
 
 use super::layout::{LINE_HEIGHT, Layout};
-use crate::raft::moment::{Moment, Replica};
 use super::{FOLLOWER, LEADER};
 use crate::raft::Raft;
+use crate::raft::moment::{Moment, Replica};
 use crate::raft::report::find_server;
 use crate::raft::roster::describe_command;
 

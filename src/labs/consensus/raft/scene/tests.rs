@@ -40,7 +40,7 @@ fn an_entry_counts_its_copies_until_it_commits() {
     );
     assert_eq!(text("scenario=writes;at=115ms", "S1/log/2").unwrap(), "x = 1");
     assert_eq!(text("scenario=writes;at=141ms", "S1/log/2").unwrap(), "✓ x = 1");
-    assert_eq!(text("scenario=writes;at=141ms", "client 1/result").unwrap(), "✓ x = 1 saved");
+    assert_eq!(text("scenario=writes;at=141ms", "Ana/result").unwrap(), "✓ x = 1 saved");
 }
 
 #[test]
@@ -75,7 +75,7 @@ fn an_entry_that_scrolls_out_of_view_is_counted() {
         let scene = draw(&history, run.cursor, canvas);
         for server in ["S1", "S2", "S3"] {
             let title = scene.text_of(&format!("{server}/log/title")).unwrap();
-            assert!(title.ends_with("1 earlier"), "{title}");
+            assert!(title.ends_with("3 earlier") || title.ends_with("3 more"), "{title}");
         }
     }
 }
@@ -92,7 +92,7 @@ fn only_the_election_restriction_gets_credit_for_a_surviving_write() {
 
 #[test]
 fn a_stale_read_is_flagged() {
-    let result = |link| text(link, "client 2/result").unwrap();
+    let result = |link| text(link, "Ben/result").unwrap();
     assert_eq!(result("scenario=stale-leader;at=400ms"), "✗ x = 1, stale");
     assert_eq!(result("scenario=read-index;at=end"), "✓ read x = 2");
 }
@@ -106,8 +106,8 @@ fn a_vote_is_split_only_once_nobody_can_win() {
 
 #[test]
 fn idle_clients_are_left_out() {
-    assert_eq!(text("scenario=writes;at=end", "client 2/name"), None);
-    assert_eq!(text("scenario=election;at=end", "client 1/name"), None);
+    assert_eq!(text("scenario=writes;at=end", "Ben/name"), None);
+    assert_eq!(text("scenario=election;at=end", "Ana/name"), None);
 }
 
 #[test]
@@ -115,4 +115,33 @@ fn one_broken_link_is_not_a_partition() {
     let label = |link| text(link, "partition/2/label");
     assert!(label("scenario=partition").is_some());
     assert!(label("scenario=forgotten-vote").is_none());
+}
+
+#[test]
+fn missing_only_a_no_op_does_not_make_a_read_stale() {
+    let link = "servers=3;writes=0ms;read=local;jitter=0pct;do=10ms:timeout:n3,\
+        150ms:partition:n1.n3,170ms:timeout:n4,300ms:read:n4,400ms:read:n3;at=500ms";
+    assert_eq!(violations(link), [""; 0]);
+    assert_eq!(text(link, "Ana/result").unwrap(), "✓ read x = null");
+}
+
+#[test]
+fn another_leaders_snapshot_does_not_commit_an_entry() {
+    let link = "servers=3;writes=0ms;snapshot=1;jitter=0pct;client-timeout=10s;do=10ms:timeout:n3,\
+        150ms:partition:n1.n3,160ms:write:n3,170ms:timeout:n4,300ms:write:n4;at=600ms";
+    assert_eq!(text(link, "S1/log/2").unwrap(), "x = 1");
+}
+
+#[test]
+fn a_transfer_is_not_a_timeout() {
+    let link = "writes=0ms;jitter=0pct;do=10ms:timeout:n3,200ms:transfer:n3:2;at=225ms";
+    assert_eq!(text(link, "callout").unwrap(), "S1 is transferring leadership to S2.");
+}
+
+#[test]
+fn a_log_adds_up_to_the_entries_in_the_headline() {
+    let link = "scenario=fourth-server;timeout-jitter=300ms;do=10ms:timeout:n3,\
+        250ms:members:n3:1234,190001us:partition:n5,980004us:heal;at=end";
+    assert!(explanation_of(link).headline.contains("entries 1 to 41"));
+    assert_eq!(text(link, "S1/log/title").unwrap(), "log · 39 earlier");
 }

@@ -40,7 +40,7 @@ fn transfer_catches_up_target_and_rejects_writes() {
             "appends x = 1 at index 2",
             "S1 starts a leadership transfer to S2: it stops accepting requests and brings that \
              server up to date",
-            "S1 receives write x = 101 from client 2: rejects requests while it transfers \
+            "S1 receives write x = 101 from Ben: rejects requests while it transfers \
              leadership to S2",
             "S2 has caught up, so the leader sends it TimeoutNow",
             "S2 receives TimeoutNow (term 1) from S1: starts an election for term 2",
@@ -72,7 +72,7 @@ fn aborts_transfer_to_unreachable_target() {
             "S1 rejects the membership change: a leadership transfer is in progress",
             "S1: its transfer timer expires: remains leader because S2 didn’t take over after \
              TimeoutNow",
-            "S1 receives write x = 1 from client 1: appends x = 1 at index",
+            "S1 receives write x = 1 from Ana: appends x = 1 at index",
         ],
     );
     assert_eq!(metric(&text, Metric::Writes), 1);
@@ -80,14 +80,14 @@ fn aborts_transfer_to_unreachable_target() {
 
 #[test]
 fn client_sends_to_selected_server() {
-    // S1 is a stale leader, partitioned with client 2 and unaware of its successor.
+    // S1 is a stale leader, partitioned with Ben and unaware of its successor.
     let stale_leader = "scenario=stale-leader;do=10ms:timeout:n3,100ms:write:n1,\
                         160ms:partition:n2.n3,170ms:timeout:n4,320ms:write:n3,900ms:heal;length=1s";
     assert_transcript(
         stale_leader,
         &[
-            "client 2 asks S1 to write x = 101",
-            "S1 receives write x = 101 from client 2: appends x = 101 at index 3",
+            "Ben asks S1 to write x = 101",
+            "S1 receives write x = 101 from Ben: appends x = 101 at index 3",
         ],
     );
     assert_eq!(metric(&format!("{stale_leader};at=end"), Metric::Writes), 2);
@@ -95,9 +95,9 @@ fn client_sends_to_selected_server() {
     assert_transcript(
         "scenario=writes;do=10ms:timeout:n3,100ms:write:n6,101ms:read:n5",
         &[
-            "client 1 asks S4 to write x = 1",
-            "client 2 asks S3 to read x",
-            "S4 receives write x = 1 from client 1: is not the leader; redirects to S1",
+            "Ana asks S4 to write x = 1",
+            "Ben asks S3 to read x",
+            "S4 receives write x = 1 from Ana: is not the leader; redirects to S1",
         ],
     );
 }
@@ -189,7 +189,7 @@ fn timeout_now_revokes_lease() {
         text,
         &[
             "remains leader because S2 didn’t take over after TimeoutNow",
-            "S1 receives read x from client 2: records read index",
+            "S1 receives read x from Ben: records read index",
         ],
     );
 }

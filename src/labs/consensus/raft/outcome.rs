@@ -1,0 +1,345 @@
+//! The most important thing that has happened by one moment, with the cause that was recorded.
+
+use hb_sim::protocol::{Cluster, Event, EventKind, NodeId, Status};
+use hb_sim::{History, Micros};
+
+use super::invariants::{client_clocks_in_sync, missed_operation};
+use super::log::{Command, EntryId, Index, Term};
+use super::message::ClientOp;
+use super::moment::{Moment, Replica};
+use super::quorum::Voters;
+use super::reachability::is_isolated;
+use super::report::{clients, lost_entry};
+use super::{Decision, Message, Raft, Role};
+
+/// What matters most at one moment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    /// A leader lacks an entry that was committed in an earlier term.
+    LostEntry { id: EntryId, committed_in: Term, leader: NodeId, term: Term },
+    /// A client's last result was out of date.
+    StaleRead(StaleRead),
+    /// Several servers lead the same term.
+    SharedTerm { leaders: Voters, term: Term },
+    /// This server applied a command twice.
+    AppliedTwice(NodeId),
+    /// A leader has just replaced a write in other logs.
+    Overwrote { command: Command, on: Voters, standing: Standing, retry: Option<Index> },
+    /// This leader can't reach a majority.
+    Isolated(NodeId, Blocked),
+    /// This server leads.
+    Leading(NodeId, Progress),
+    /// No server leads.
+    Leaderless(Election),
+}
+
+/// A read that missed an earlier operation on its key.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct StaleRead {
+    pub client: NodeId,
+    pub key: u8,
+    pub value: u32,
+    pub missed: ClientOp,
+    pub missed_value: u32,
+    /// The server that answered from its own state, if one did.
+    pub unconfirmed_by: Option<NodeId>,
+}
+
+/// How far a write had come when it was overwritten.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Standing {
+    Committed,
+    /// No server but its leader had stored it.
+    OnlyCopy,
+    Uncommitted,
+}
+
+/// What an isolated leader is missing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Blocked {
+    Read,
+    Commit(Command),
+    /// The news that this server leads.
+    News(NodeId),
+    Nothing,
+}
+
+/// What a leader has done most recently.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Progress {
+    Paused,
+    /// It was the only server to time out after the old leader crashed.
+    TookOver,
+    /// It has a command that the crashed leader had committed.
+    Inherited(Command),
+    ConfirmedRead,
+    /// It has no commands, in a run with logs.
+    Elected,
+    /// The run is only about elections.
+    Heartbeats,
+    Committed(Command),
+    NeedsBothMajorities,
+    NeedsCopies {
+        command: Command,
+        copies: u32,
+        needed: u32,
+    },
+    FromEarlierTerm(Command),
+    AwaitsAcks(Command),
+}
+
+/// How the search for a leader is going.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Election {
+    NotStarted,
+    LeaderCrashed(NodeId),
+    Transfer { from: NodeId, to: NodeId },
+    LogBehind(NodeId),
+    Deposed { leader: NodeId, by: NodeId },
+    TimedOut(NodeId),
+    Rivals(usize),
+    SplitVote,
+}
+
+impl Outcome {
+    /// Reads a run up to `at`.
+    pub fn at(history: &History<Cluster<Raft>>, at: Micros) -> Self {
+        Self::of(&Moment::new(history, &history.world_at(at), at))
+    }
+
+    /// Picks the outcome from facts that have already been gathered.
+    pub fn of(moment: &Moment<'_>) -> Self {
+        violation(moment)
+            .or_else(|| overwrite(moment))
+            .or_else(|| isolation(moment))
+            .unwrap_or_else(|| match moment.leader() {
+                Some(leader) => Self::Leading(leader.node, progress(moment, leader)),
+                None => Self::Leaderless(election(moment)),
+            })
+    }
+}
+
+/// Returns the decision that an event recorded.
+pub(super) fn decision(event: &Event<Raft>) -> Option<Decision> {
+    event.note.map(|note| note.decision)
+}
+
+/// Returns the sender of the message that an event delivered.
+fn sender(event: &Event<Raft>) -> Option<NodeId> {
+    match &event.kind {
+        EventKind::Received(envelope) => Some(envelope.from),
+        _ => None,
+    }
+}
+
+fn starts_campaign(event: &Event<Raft>) -> bool {
+    matches!(
+        decision(event),
+        Some(Decision::BecameCandidate(..) | Decision::BecamePreCandidate(..))
+    )
+}
+
+/// Returns the leader whose TimeoutNow started a server's latest campaign, if one did.
+fn transferred_by(moment: &Moment<'_>, node: NodeId) -> Option<NodeId> {
+    let start =
+        moment.recent_events().find(|event| event.node == node && starts_campaign(event))?;
+    let EventKind::Received(envelope) = &start.kind else { return None };
+    matches!(envelope.message, Message::TimeoutNow { .. }).then_some(envelope.from)
+}
+
+fn violation(moment: &Moment<'_>) -> Option<Outcome> {
+    if let Some(leader) = moment.leader() {
+        let term = leader.server.current_term;
+        if let Some((id, committed_in)) = lost_entry(moment.world) {
+            return Some(Outcome::LostEntry { id, committed_in, leader: leader.node, term });
+        }
+
+        let winners = moment.leaders().filter(|other| other.server.current_term == term);
+        let leaders: Voters = winners.map(|winner| winner.node).collect();
+        if leaders.count() > 1 {
+            return Some(Outcome::SharedTerm { leaders, term });
+        }
+    }
+
+    let repeater =
+        moment.replicas.iter().find(|replica| replica.server.state_machine.duplicates > 0);
+    let repeat = repeater.map(|replica| Outcome::AppliedTwice(replica.node));
+    stale_read(moment).map(Outcome::StaleRead).or(repeat)
+}
+
+fn stale_read(moment: &Moment<'_>) -> Option<StaleRead> {
+    if !client_clocks_in_sync(moment.world) {
+        return None;
+    }
+
+    clients(moment.world).find_map(|(client, state)| {
+        let read = state.operations.iter().rfind(|operation| operation.outcome.is_some())?;
+        let ClientOp::Read(key) = read.op else { return None };
+        let missed = missed_operation(moment.world, read)?.operation;
+        let value = read.value()?;
+
+        let answer = moment.recent_events().find(|event| match decision(event) {
+            Some(Decision::LocalRead(asked, given) | Decision::LeaseRead(asked, given, _)) => {
+                (sender(event), asked, given) == (Some(client), key, value)
+            }
+            _ => false,
+        });
+        Some(StaleRead {
+            client,
+            key,
+            value,
+            missed: missed.op,
+            missed_value: missed.value()?,
+            unconfirmed_by: answer.map(|event| event.node),
+        })
+    })
+}
+
+fn overwrite(moment: &Moment<'_>) -> Option<Outcome> {
+    let old = moment.overwrites.first()?;
+    let loser = moment.replica(old.node)?;
+    let log = &moment.leader()?.server.log;
+    let command = old.entry.command;
+
+    let stores_copy = |event: &Event<Raft>| match (&event.kind, decision(event)) {
+        (EventKind::Received(envelope), Some(Decision::EntriesAppended(..))) => {
+            matches!(&envelope.message, Message::AppendEntries { entries, .. } if entries.contains(&old.entry))
+        }
+        _ => false,
+    };
+    let standing = if moment.first_committed_term(old.index) == Some(old.entry.term) {
+        Standing::Committed
+    } else if loser.led(old.entry.term) && !moment.recent_events().any(stores_copy) {
+        Standing::OnlyCopy
+    } else {
+        Standing::Uncommitted
+    };
+
+    let copies = moment.overwrites.iter().filter(|other| other.entry == old.entry);
+    let retry = (old.index..=log.last().index)
+        .find(|index| log.get(*index).is_some_and(|entry| entry.command == command));
+    Some(Outcome::Overwrote {
+        command,
+        on: copies.map(|copy| copy.node).collect(),
+        standing,
+        retry,
+    })
+}
+
+fn isolation(moment: &Moment<'_>) -> Option<Outcome> {
+    let isolated =
+        moment.leaders().find(|leader| is_isolated(moment.world, (leader.node, leader.server)))?;
+
+    let has_reads =
+        matches!(&isolated.server.role, Role::Leader(state) if !state.pending_reads.is_empty());
+    let stuck = moment.newest_command(isolated).filter(|spread| !spread.is_committed);
+    let successor = moment.leader().filter(|leader| leader.node != isolated.node);
+
+    let blocked = match (stuck, successor) {
+        _ if has_reads => Blocked::Read,
+        (Some(spread), _) => Blocked::Commit(spread.entry.command),
+        (None, Some(successor)) => Blocked::News(successor.node),
+        (None, None) => Blocked::Nothing,
+    };
+    Some(Outcome::Isolated(isolated.node, blocked))
+}
+
+fn progress(moment: &Moment<'_>, leader: &Replica<'_>) -> Progress {
+    if leader.status == Status::Paused {
+        return Progress::Paused;
+    }
+    if let Some(recovery) = recovery(moment, leader) {
+        return recovery;
+    }
+
+    let has_confirmed_read = moment
+        .recent_events()
+        .take_while(|event| !matches!(decision(event), Some(Decision::RequestSent(..))))
+        .filter(|event| event.node == leader.node)
+        .any(|event| event.note.is_some_and(|note| note.effects.reads_served > 0));
+    if has_confirmed_read {
+        return Progress::ConfirmedRead;
+    }
+
+    let Some(spread) = moment.newest_command(leader) else {
+        return if moment.contents.has_logs { Progress::Elected } else { Progress::Heartbeats };
+    };
+    let command = spread.entry.command;
+    let members = leader.server.members;
+    let is_held_back = spread.entry.term < leader.server.current_term
+        && moment.world.protocol().params().rules.commit_current_term_only;
+
+    match members.is_quorum(spread.holders) {
+        _ if spread.is_committed => Progress::Committed(command),
+        false if members.is_joint() => Progress::NeedsBothMajorities,
+        false => Progress::NeedsCopies {
+            command,
+            copies: spread.holders.count(),
+            needed: members.new.majority(),
+        },
+        true if is_held_back => Progress::FromEarlierTerm(command),
+        true => Progress::AwaitsAcks(command),
+    }
+}
+
+/// Returns how the cluster got over its last leader's crash.
+fn recovery(moment: &Moment<'_>, leader: &Replica<'_>) -> Option<Progress> {
+    let crashed = moment.predecessor(leader).filter(|old| !old.is_up())?;
+
+    if !moment.contents.has_logs {
+        let is_crash = |event: &Event<Raft>| {
+            event.node == crashed.node && matches!(event.kind, EventKind::Crashed { .. })
+        };
+        let since_crash = moment.recent_events().take_while(|event| !is_crash(event));
+        let candidates: Voters =
+            since_crash.filter(|event| starts_campaign(event)).map(|event| event.node).collect();
+        let was_first =
+            candidates.iter().eq([leader.node]) && transferred_by(moment, leader.node).is_none();
+        return was_first.then_some(Progress::TookOver);
+    }
+
+    // Without the election restriction, the write survived only by luck.
+    let (index, entry) = leader.commands().next()?;
+    let is_guaranteed = moment.world.protocol().params().rules.election_restriction
+        && crashed.server.ghost.max_applied >= index
+        && crashed.server.log.get(index) == Some(&entry);
+    is_guaranteed.then_some(Progress::Inherited(entry.command))
+}
+
+fn election(moment: &Moment<'_>) -> Election {
+    let candidates = Vec::from_iter(moment.candidates().iter().map(|(replica, _)| replica.node));
+    for &to in &candidates {
+        if let Some(from) = transferred_by(moment, to) {
+            return Election::Transfer { from, to };
+        }
+    }
+
+    match candidates[..] {
+        [] => moment
+            .missing_leader()
+            .map_or(Election::NotStarted, |leader| Election::LeaderCrashed(leader.node)),
+        [candidate] => campaign(moment, candidate),
+        _ if moment.is_split_vote() => Election::SplitVote,
+        _ => Election::Rivals(candidates.len()),
+    }
+}
+
+/// Returns what the only candidate's requests have led to.
+fn campaign(moment: &Moment<'_>, candidate: NodeId) -> Election {
+    let reactions = moment
+        .recent_events()
+        .take_while(|event| event.node != candidate || !starts_campaign(event))
+        .filter(|event| sender(event) == Some(candidate));
+
+    let mut election = Election::TimedOut(candidate);
+    for event in reactions {
+        let Some(note) = event.note else { continue };
+        if matches!(note.decision, Decision::VoteDeniedStaleLog(..)) {
+            return Election::LogBehind(candidate);
+        }
+        if matches!(note.effects.previous_term, Some((_, true))) {
+            election = Election::Deposed { leader: event.node, by: candidate };
+        }
+    }
+    election
+}

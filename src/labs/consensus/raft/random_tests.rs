@@ -1,0 +1,97 @@
+//! Tests of random runs.
+
+use hb_sim::protocol::{Cluster, Status};
+use hb_test_support::Sample;
+use hb_theory::histories::{self, Register, SearchLimits, Verdict};
+
+use super::invariants::FRESH_READS;
+use super::outcome::{Election, Outcome, Progress, decision};
+use super::params::ReadMode;
+use super::roster::{READER, S1, WRITER, node_name};
+use super::{Decision, Raft, report, scene};
+
+type RaftSample<'a> = Sample<'a, Cluster<Raft>>;
+
+hb_test_support::random_run_tests!(scene, check);
+
+fn check(sample: &RaftSample<'_>) {
+    check_picture(sample);
+    check_causes(sample);
+    if sample.is_at_end() && sample.world.protocol().params().rules.disabled_count() == 0 {
+        check_safety(sample);
+    }
+}
+
+fn check_picture(sample: &RaftSample<'_>) {
+    let Sample { world, scene, .. } = sample;
+    let has_part = |node, part| scene.text_of(&format!("{}/{part}", node_name(node))).is_some();
+
+    sample.assert_faults_are_shown(|node| (node >= S1).then(|| node_name(node)));
+    for client in [WRITER, READER] {
+        assert!(
+            scene.fault_of(&node_name(client)) == world.fault(client) || has_part(client, "fault")
+        );
+    }
+    for (node, member) in (1..).zip(world.members()) {
+        assert_eq!(has_part(node, "clock"), member.clock.error(sample.at) != 0);
+    }
+    for (node, server) in report::servers(world) {
+        assert_eq!(has_part(node, "crown"), server.is_leader() && report::is_up(world, node));
+    }
+}
+
+fn check_causes(sample: &RaftSample<'_>) {
+    let Sample { world, history, at, .. } = *sample;
+    let events_of = |node| history.events_until(at).filter(move |event| event.node == node);
+    let decided =
+        |node, is_wanted: fn(Decision) -> bool| events_of(node).filter_map(decision).any(is_wanted);
+    let won = |node| decided(node, |made| matches!(made, Decision::BecameLeader(..)));
+    let ran = |node| {
+        decided(node, |made| {
+            matches!(made, Decision::BecameCandidate(..) | Decision::BecamePreCandidate(..))
+        })
+    };
+
+    let outcome = Outcome::at(history, at);
+    let is_recorded = match outcome {
+        Outcome::Leading(leader, Progress::Paused) => world.status(leader) == Status::Paused,
+        Outcome::LostEntry { leader, .. }
+        | Outcome::Isolated(leader, _)
+        | Outcome::Leading(leader, _) => won(leader),
+        Outcome::SharedTerm { leaders, .. } => leaders.iter().all(won),
+        Outcome::StaleRead(read) => read.value != read.missed_value,
+        Outcome::AppliedTwice(_) => !world.protocol().params().rules.deduplicate,
+        Outcome::Overwrote { on, .. } => on.iter().all(|node| {
+            decided(node, |made| matches!(made, Decision::EntriesAppended(_, _, 1.., _)))
+        }),
+        Outcome::Leaderless(election) => match election {
+            Election::LeaderCrashed(leader) => won(leader) && !report::is_up(world, leader),
+            Election::Transfer { from: leader, to: by } | Election::Deposed { leader, by } => {
+                won(leader) && ran(by)
+            }
+            Election::LogBehind(candidate) | Election::TimedOut(candidate) => ran(candidate),
+            Election::NotStarted | Election::Rivals(_) | Election::SplitVote => {
+                report::leader(world).is_none()
+            }
+        },
+    };
+    assert!(is_recorded, "{outcome:?}");
+}
+
+fn check_safety(sample: &RaftSample<'_>) {
+    let Sample { world, history, at, .. } = *sample;
+    for verdict in history.verdicts().iter().filter(|verdict| verdict.id != FRESH_READS) {
+        assert_eq!(verdict.violation, None);
+    }
+
+    // Clients time their operations with their own clocks.
+    if sample.has_action("skew") {
+        return;
+    }
+    let is_stale = history.is_violated(FRESH_READS, at);
+    assert!(!is_stale || world.protocol().params().read_mode != ReadMode::ReadIndex);
+
+    let operations = report::operations(world).unwrap();
+    let checked = histories::check(&Register::default(), &operations, SearchLimits::default());
+    assert_eq!(matches!(checked.verdict, Verdict::NotLinearizable(_)), is_stale);
+}
