@@ -10,6 +10,7 @@ mod declaration;
 mod invariants;
 mod lease;
 mod majority;
+mod moment;
 mod narration;
 pub mod params;
 mod protocol;

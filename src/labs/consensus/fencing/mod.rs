@@ -10,6 +10,7 @@ mod client;
 mod declaration;
 mod invariants;
 mod lock;
+mod moment;
 mod narration;
 mod params;
 mod protocol;

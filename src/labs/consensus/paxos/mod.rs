@@ -15,6 +15,7 @@ pub mod proposer;
 mod protocol;
 mod report;
 mod scene;
+mod story;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

@@ -7,8 +7,8 @@ use std::collections::BTreeMap;
 use hb_diagram::scene::{Align, Canvas, Point, Rect, Route};
 use hb_sim::protocol::NodeId;
 
-use super::moment::Moment;
 use crate::election::Algorithm;
+use crate::election::moment::Moment;
 
 /// The distance between two lines of a node's text.
 const LINE_PITCH: f64 = 19.0;

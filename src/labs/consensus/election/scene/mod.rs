@@ -2,7 +2,6 @@
 
 mod layout;
 mod links;
-mod moment;
 #[cfg(test)]
 mod tests;
 mod wording;
@@ -15,8 +14,8 @@ use hb_sim::protocol::{Cluster, Member, NodeId, Protocol as _, Status};
 use hb_sim::{History, Micros};
 
 use self::layout::{Corner, Layout, Place, Tier};
-use self::moment::Moment;
 use super::Election;
+use super::moment::Moment;
 use super::protocol::{Role, Timer};
 use super::timeline::AcceptedWrite;
 

@@ -4,8 +4,8 @@ use hb_diagram::scene::{Canvas, Tone};
 use hb_sim::Micros;
 use hb_sim::protocol::{Member, NodeId, Protocol as _, Status};
 
-use super::moment::Moment;
 use crate::election::invariants::{follower_count, leader_eventually_elected};
+use crate::election::moment::Moment;
 use crate::election::protocol::{Role, Timer};
 use crate::election::timeline::AcceptedWrite;
 use crate::election::{Algorithm, Election};

@@ -1,7 +1,6 @@
 //! The lab's scene: two clients take a lock, and deposit money in one of the three accounts.
 
 mod layout;
-mod moment;
 mod rows;
 #[cfg(test)]
 mod tests;
@@ -15,10 +14,10 @@ use hb_sim::protocol::{Cluster, NodeId, Status};
 use hb_sim::{History, Micros};
 
 use self::layout::{Layout, MAX_ROWS, outward};
-use self::moment::{Activity, Depositor, Fate, LeaseState, Moment};
 use self::rows::Placed;
 use super::account::{OPENING_BALANCE, WritePolicy};
 use super::client::deposit_amount;
+use super::moment::{Activity, Depositor, Fate, LeaseState, Moment};
 use super::protocol::{ACCOUNTS, INSTANCES, LOCK};
 use super::{C1, Fencing};
 

@@ -1,7 +1,7 @@
 //! Picks the steps that have room, and gives each a row.
 
 use super::layout::MAX_ROWS;
-use super::moment::{Activity, Step};
+use crate::fencing::moment::{Activity, Step};
 
 /// How many of the latest steps are considered. Several steps can share a row or be left out.
 const MAX_STEPS: usize = 3 * MAX_ROWS;

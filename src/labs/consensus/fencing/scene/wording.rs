@@ -4,9 +4,9 @@ use hb_diagram::scene::Canvas;
 use hb_sim::protocol::Status;
 use hb_sim::{Micros, join_names};
 
-use super::moment::{Activity, Depositor, Fate, LeaseState, Moment, Step, Write};
 use crate::fencing::account::{WritePolicy, WriteResult};
 use crate::fencing::client::{deposit_amount, instances};
+use crate::fencing::moment::{Activity, Depositor, Fate, LeaseState, Moment, Step, Write};
 use crate::fencing::report;
 
 /// Formats a duration to a tenth of a second.

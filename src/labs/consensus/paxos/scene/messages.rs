@@ -4,10 +4,10 @@ use hb_diagram::scene::{Label, Link, Pill, Route, Tone};
 use hb_sim::protocol::NodeId;
 
 use super::layout::extending;
-use super::story::{Exchange, Outcome, Transit};
 use super::{Painter, value_tone, wording};
 use crate::paxos::Ballot;
 use crate::paxos::protocol::Message;
+use crate::paxos::story::{Exchange, Outcome, Transit};
 
 /// The label of a link.
 struct Caption {

@@ -2,7 +2,6 @@
 
 mod layout;
 mod messages;
-mod story;
 #[cfg(test)]
 mod tests;
 mod votes;
@@ -14,12 +13,12 @@ use hb_sim::protocol::{Cluster, NodeId};
 use hb_sim::{History, Micros};
 
 use self::layout::{LINE, Layout};
-use self::story::Story;
 use super::acceptor::Acceptor;
 use super::learner::Learner;
 use super::proposer::Proposer;
 use super::protocol::Node;
 use super::report::{chosen_values, node_name};
+use super::story::Story;
 use super::{NO_BALLOT, Note, Paxos, Value};
 
 /// Draws the proposers, the acceptors, and what is chosen as of `at`.

@@ -3,11 +3,11 @@
 use hb_diagram::scene::{Align, Cell, Group, Label, Rect, Tone, text_width};
 use hb_sim::protocol::NodeId;
 
-use super::story::Outcome;
 use super::{Painter, value_tone};
 use crate::paxos::Value;
 use crate::paxos::protocol::Node;
 use crate::paxos::report::chosen_values;
+use crate::paxos::story::Outcome;
 
 /// How many ballots have room.
 const MAX_BALLOTS: usize = 2;

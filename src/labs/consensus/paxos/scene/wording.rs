@@ -6,12 +6,12 @@ use hb_diagram::scene::Tone;
 use hb_sim::protocol::{Cluster, NodeId, Status};
 use hb_sim::{Micros, capitalize};
 
-use super::story::{Attempt, Breach, Duel, Exchange, Outcome, Story, Transit};
 use super::{proposer_tone, value_tone};
 use crate::paxos::acceptor::Acceptor;
 use crate::paxos::proposer::{Phase, Proposer};
 use crate::paxos::protocol::{Message, Node};
 use crate::paxos::report::node_name;
+use crate::paxos::story::{Attempt, Breach, Duel, Exchange, Outcome, Story, Transit};
 use crate::paxos::{FIRST_SLOT, NO_BALLOT, Params, Paxos, Proposal, Slot, Value};
 
 /// Returns what a proposer is doing, and the color to say it in.

@@ -3,12 +3,12 @@
 use hb_sim::protocol::{Cluster, Member, NodeId, Status};
 use hb_sim::{History, Micros};
 
-use crate::election::Election;
-use crate::election::invariants::{active_leaders, missing_write, self_declared_leaders};
-use crate::election::lease::LeaseNote;
-use crate::election::narration::Note;
-use crate::election::protocol::{Role, Timer};
-use crate::election::timeline::{AcceptedWrite, accepted_writes};
+use super::Election;
+use super::invariants::{active_leaders, missing_write, self_declared_leaders};
+use super::lease::LeaseNote;
+use super::narration::Note;
+use super::protocol::{Role, Timer};
+use super::timeline::{AcceptedWrite, accepted_writes};
 
 /// The state of a run at one time.
 #[derive(Debug)]

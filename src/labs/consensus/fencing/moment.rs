@@ -6,10 +6,10 @@
 use hb_sim::protocol::{Cluster, Envelope, Event, EventKind, NodeId, Protocol as _};
 use hb_sim::{History, Micros};
 
-use crate::fencing::account::{Account, OPENING_BALANCE, PerAccount, Snapshot, WriteResult};
-use crate::fencing::client::C1_STEP_TIME;
-use crate::fencing::protocol::{Message, Node};
-use crate::fencing::{C1, C2, Fencing, Note, Params, report};
+use super::account::{Account, OPENING_BALANCE, PerAccount, Snapshot, WriteResult};
+use super::client::C1_STEP_TIME;
+use super::protocol::{Message, Node};
+use super::{C1, C2, Fencing, Note, Params, report};
 
 /// The shortest trip that counts as a delay, and not as ordinary latency.
 const NOTABLE_DELAY: Micros = Micros::from_secs(1);

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use hb_sim::protocol::{Cluster, Envelope, Event, EventKind, NodeId};
 use hb_sim::{Entry, Micros};
 
-use crate::paxos::protocol::{Message, Node};
-use crate::paxos::{Ballot, FIRST_SLOT, Note, Params, Paxos, Proposal, Value};
+use super::protocol::{Message, Node};
+use super::{Ballot, FIRST_SLOT, Note, Params, Paxos, Proposal, Value};
 
 /// The ballots and messages up to one moment. Values are those of the first slot.
 #[derive(Debug, Default)]
