@@ -30,5 +30,5 @@ fn lists_servers_and_spares_but_not_clients() {
     assert_eq!(html.matches("type=\"checkbox\"").count(), 9, "{html}");
     assert!(html.contains("Change members: New members: S1 and S2"), "{html}");
     assert!(html.contains("2 of 9") && html.contains("S9"), "{html}");
-    assert!(!html.contains("client"), "{html}");
+    assert!(!html.contains("Ana"), "{html}");
 }

@@ -33,7 +33,7 @@ pub(super) fn describe_in_flight_write(
 
     Some(match term_of_first_copy(&leader.log, client, key, value) {
         Some(term) if term == leader.current_term => {
-            format!("{assignment} was lost with the old leader and then retried.")
+            format!("{assignment} reached the new leader only as a retry.")
         }
         Some(_) => format!("{assignment} survived the failover and is committed."),
         // A snapshot doesn't say which leader appended it.

@@ -203,7 +203,8 @@ fn overwrite(moment: &Moment<'_>) -> Option<Outcome> {
 
     let stores_copy = |event: &Event<Raft>| match (&event.kind, decision(event)) {
         (EventKind::Received(envelope), Some(Decision::EntriesAppended(..))) => {
-            matches!(&envelope.message, Message::AppendEntries { entries, .. } if entries.contains(&old.entry))
+            let Message::AppendEntries { entries, .. } = &envelope.message else { return false };
+            entries.contains(&old.entry)
         }
         _ => false,
     };

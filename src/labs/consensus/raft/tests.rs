@@ -357,3 +357,16 @@ fn model_checker_explores_duplicates_and_names_its_bounds() {
         ["repeated messages in flight ≤ 1", "each link delivers in order", "steps ≤ 5"]
     );
 }
+
+#[test]
+fn two_leaders_in_one_term_break_log_matching() {
+    let link = "scenario=forgotten-vote;do=1ms:cut:n3-n5,10ms:timeout:n3,35ms:crash:n4,\
+        45ms:restart:n4,50ms:timeout:n5,100ms:write:n3,101ms:write:n5";
+    assert!(violations(link).contains(&"log-matching"));
+}
+
+#[test]
+fn two_leaders_in_one_term_overwrite_each_other() {
+    let link = "scenario=writes;logs=figure-8;vote-once=off;do=10ms:timeout:n3,11ms:timeout:n7";
+    assert!(violations(link).contains(&"append-only"));
+}

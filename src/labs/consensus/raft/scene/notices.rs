@@ -34,7 +34,7 @@ pub fn draw(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) {
         let error = member.clock.error(moment.at);
         if error != 0 {
             let direction = if error > 0 { "ahead" } else { "behind" };
-            let text = format!("{name}: {} {direction}", span(error.abs()));
+            let text = format!("{name}’s clock: {} {direction}", span(error.abs()));
             scene.add_first_that_fits(format!("{name}/clock"), places(layout, &text, x));
         }
     }
@@ -43,8 +43,8 @@ pub fn draw(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) {
 fn places(layout: &Layout, text: &str, preferred_x: f64) -> Vec<Label> {
     let bounds = layout.canvas.bounds();
     let mut labels = Vec::new();
-    for x in [preferred_x, bounds.left, bounds.right, bounds.center().x] {
-        for line in 0..MAX_LINES {
+    for line in 0..MAX_LINES {
+        for x in [preferred_x, bounds.left, bounds.right, bounds.center().x] {
             let anchor = Point::new(x, MARGIN + (f64::from(line) + 0.5) * LINE_HEIGHT);
             labels.push(Label::new(text, layout.on_canvas(anchor, text_width(text)), Tone::Red));
         }
