@@ -184,7 +184,8 @@ impl Election {
         }
     }
 
-    /// Formats an inclusive range of nodes, such as `p5`, `p4 and p5`, or `p1 through p4`.
+    /// Formats an inclusive range of nodes, such as `Node 5`, `Node 4 and Node 5`, or `Node 1
+    /// through Node 4`.
     fn format_node_range(&self, first: NodeId, last: NodeId) -> String {
         let from = self.name(first);
         let to = self.name(last);

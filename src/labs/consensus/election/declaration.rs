@@ -9,6 +9,7 @@ use hb_sim::{
 
 /// The leader election lab.
 pub static LAB: Lab = Lab {
+    version: 2,
     question: "Can two nodes both be sure they’re the leader?",
     parameters: params::PARAMETERS,
     key_parameters: &[params::ALGORITHM.id(), params::LEASE.id()],
@@ -90,36 +91,36 @@ const SCENARIOS: &[Scenario] = &[
              6s:write:n1:20,6010ms:write:n2:20,6020ms:write:n3:20,10s:heal;at=8s",
         )
         .prompt(
-            "A partition isolates p4 and the leader, p5, so there are two leaders. Switch to \
-             majority vote (p5 becomes n5), then turn on the leader lease.",
+            "A partition isolates Node 4 and the leader, Node 5, so there are two leaders. Switch \
+             to majority vote, then turn on the leader lease.",
         ),
     Scenario::new("two-leaders", "Partitioned bully election")
         .run("jitter=0%;do=0ms:partition:n1.n2,5ms:miss:n2")
         .prompt(
-            "p1 and p2 are partitioned from p5, so p2 runs the bully algorithm. Watch which leader \
-             each node follows, then switch to majority vote.",
+            "Nodes 1 and 2 are partitioned from Node 5, so Node 2 runs the bully algorithm. Watch \
+             which leader each node follows, then switch to majority vote.",
         ),
     Scenario::new("bully", "Leader crash")
         .run("first-detector=3;jitter=0%;do=0ms:crash:n5")
         .prompt(
-            "p5 crashes, and p3 detects it. Count the seven messages it takes to elect p4. Then \
-             have p1 detect the crash instead.",
+            "Node 5 crashes, and Node 3 detects it. Count the seven messages it takes to elect \
+             Node 4. Then have Node 1 detect the crash instead.",
         ),
-    // Messages 18 and 20 are the winner's announcements to p2 and p4.
+    // Messages 18 and 20 are the winner's announcements to Nodes 2 and 4.
     Scenario::new("winner-crashes", "Winner crashes too")
         .run(
             "nodes=6;jitter=0%;do=0ms:crash:n6,0ms:miss:n2,41ms:crash:n5,41ms:drop:m18,\
              41ms:drop:m20",
         )
         .prompt(
-            "p6 is down, and p5 crashes after announcing its win to only p1 and p3. Watch what the \
-             others wait for and which node ends up as leader.",
+            "Node 6 is down, and Node 5 crashes after announcing its win to only Nodes 1 and 3. \
+             Watch what the others wait for and which node ends up as leader.",
         ),
     Scenario::new("old-leader-returns", "Old leader returns")
         .run("jitter=0%;do=0ms:crash:n5,0ms:miss:n4,100ms:restart:n5")
         .prompt(
-            "p4 is a healthy leader when p5 restarts at 100 ms. Watch p5 take over, and count the \
-             leaders during the next 10 ms.",
+            "Node 4 is a healthy leader when Node 5 restarts at 100 ms. Watch Node 5 take over, \
+             and count the leaders during the next 10 ms.",
         ),
     Scenario::new("ring", "Ring election")
         .run("seed=4;algorithm=ring;leader=none;jitter=0%")
@@ -130,15 +131,15 @@ const SCENARIOS: &[Scenario] = &[
     Scenario::new("ring-broken", "Broken ring")
         .run("algorithm=ring;jitter=0%;do=0ms:crash:n5,0ms:miss:n1")
         .prompt(
-            "p5 is down, leaving a gap in the ring. Watch how far the IDs get and whether any node \
-             notices. Then turn on ring repair.",
+            "Node 5 is down, leaving a gap in the ring. Watch how far the IDs get and whether any \
+             node notices. Then turn on ring repair.",
         ),
     Scenario::new("orphaned-id", "Orphaned ID")
         .run(
             "seed=219;algorithm=ring;nodes=6;ring-repair=on;jitter=0%;do=0ms:miss:n1,55ms:crash:n6",
         )
         .prompt(
-            "p6 crashes after sending its ID, and the ring routes around it. Can any node stop \
+            "Node 6 crashes after sending its ID, and the ring routes around it. Can any node stop \
              that ID? Watch, then set the leader timeout to 300 ms.",
         ),
     Scenario::new("split-brain", "Leader in the minority")
@@ -147,9 +148,9 @@ const SCENARIOS: &[Scenario] = &[
              5s:write:n1:10,6s:write:n3:20,10s:heal",
         )
         .prompt(
-            "n1, the leader in epoch 7, is isolated with n2, and both sides get a write. Watch \
-             which write is acknowledged and what n1 learns at 10 s. Then turn on the leader lease \
-             and see when n1 steps down.",
+            "Node 1, the leader in epoch 7, is isolated with Node 2, and both sides get a write. \
+             Watch which write is acknowledged and what Node 1 learns at 10 s. Then turn on the \
+             leader lease and see when Node 1 steps down.",
         ),
     Scenario::new("lost-write", "Acknowledged write lost")
         .run(
@@ -157,9 +158,9 @@ const SCENARIOS: &[Scenario] = &[
              901ms:cut:n1-n5,1s:write:n1:10,1100ms:crash:n1,1200ms:miss:n4",
         )
         .prompt(
-            "Three of five nodes store x = 10, and n1 acknowledges the write and crashes. Watch \
-             which node wins and what data it has. Raft’s voters would reject it because they \
-             compare logs.",
+            "Three of five nodes store x = 10, and Node 1 acknowledges the write and crashes. \
+             Watch which node wins and what data it has. Raft’s voters would reject it because \
+             they compare logs.",
         ),
     Scenario::new("slow-clock", "Lease with a slow clock")
         .run(
@@ -167,8 +168,9 @@ const SCENARIOS: &[Scenario] = &[
              jitter=0%;do=0ms:partition:n1.n2",
         )
         .prompt(
-            "n1 is isolated with n2, and its clock runs at half speed. Compare when its lease \
-             expires with when n3 through n5 elect a leader. Then set the clock slowdown to none.",
+            "Node 1 is isolated with Node 2, and its clock runs at half speed. Compare when its \
+             lease expires with when Nodes 3 through 5 elect a leader. Then set the clock slowdown \
+             to none.",
         ),
     Scenario::new("split-vote", "Split vote")
         .run("algorithm=majority;leader=none;jitter=0%")
@@ -196,5 +198,5 @@ const WRITE: ActionKind = ActionKind::new(WRITE_ACTION, "Write x", TargetKind::N
         Parameter::count("value", "Value", (1, 99), 10).help("The new value of x, such as 20."),
     );
 
-/// The lab's own actions plus all standard faults.
-const ACTIONS: &[ActionKind] = &faults::with::<22>(&[SUSPECT, WRITE]);
+/// The lab's own actions plus the standard faults. Nodes use only timers, which ignore clock jumps.
+const ACTIONS: &[ActionKind] = &faults::except::<21>(&[SUSPECT, WRITE], &[faults::SKEW]);

@@ -5,37 +5,63 @@ use super::protocol::{Node, Role};
 use hb_sim::protocol::{Cluster, NodeId, Protocol as _, Status};
 use hb_sim::{Property, Violation, violated};
 
+pub(super) const ONE_ACTIVE_LEADER: &str = "one-is-obeyed";
+pub(super) const EVENTUAL_LEADER: &str = "somebody-leads";
+pub(super) const NO_LOST_WRITES: &str = "done-stays";
+
 /// The lab's invariants.
 pub(super) const ALL: &[Property<Cluster<Election>>] = &[
-    Property::new("one-is-obeyed", "At most one active leader")
+    Property::new(ONE_ACTIVE_LEADER, "At most one active leader")
         .description(
             "No two nodes are active leaders at the same time. A leader is active if it has as \
              many followers as the algorithm requires.",
         )
-        .check(single_active_leader),
+        .check(single_active_leader)
+        .tested_when(has_had_election, "No election has started."),
     Property::new("one-believes", "At most one self-declared leader")
         .description(
             "No two live nodes think they are leader at the same time, with or without enough \
              followers.",
         )
-        .check(single_self_declared_leader),
-    Property::new("somebody-leads", "A leader is eventually elected")
+        .check(single_self_declared_leader)
+        .tested_when(has_had_election, "No election has started."),
+    Property::new(EVENTUAL_LEADER, "A leader is eventually elected")
         .description(
             "Elections never stall: while a node is waiting for a leader, a message is in flight \
              or a timer is running.",
         )
-        .check(leader_eventually_elected),
-    Property::new("done-stays", "No lost writes")
+        .check(leader_eventually_elected)
+        .tested_when(has_elected_leader, "No election has finished."),
+    Property::new(NO_LOST_WRITES, "No lost writes")
         .description("An active leader has seen every write that was acknowledged to a client.")
         .check(no_lost_writes)
-        .skip_reason(|world| {
-            (world.protocol().algorithm != Algorithm::Majority).then_some(NO_QUORUM_WRITES)
-        }),
+        .tested_when(has_inherited_write, "No new leader has followed an acknowledged write.")
+        // Bully and ring leaders acknowledge a write without waiting for replication.
+        .applies_when(|world| world.protocol().algorithm == Algorithm::Majority),
 ];
 
-/// Why lost writes aren't checked with the bully and ring algorithms.
-const NO_QUORUM_WRITES: &str = "With this algorithm, the leader acknowledges writes without \
-    waiting for replication, so it doesn’t guarantee durability.";
+/// Returns whether any node has left the role that it would have under the initial leader.
+fn has_had_election(world: &Cluster<Election>) -> bool {
+    let initial = world.protocol().initial_leader;
+    let mut running = (1..).zip(world.members()).filter(|(_, member)| member.status == Status::Up);
+    running.any(|(node, member)| match member.state.role {
+        Role::Leader => initial != Some(node),
+        Role::Follower(leader) => initial != Some(leader),
+        Role::Candidate | Role::Waiting => true,
+    })
+}
+
+fn has_elected_leader(world: &Cluster<Election>) -> bool {
+    let note = world.last_event().and_then(|event| event.note);
+    note.is_some_and(|note| note.is_leadership_change())
+        && self_declared_leaders(world).next().is_some()
+}
+
+/// Returns whether a node leads after another one acknowledged a write.
+fn has_inherited_write(world: &Cluster<Election>) -> bool {
+    let mut writers = (1..).zip(world.states()).filter(|(_, node)| node.last_acked_write.is_some());
+    writers.any(|(writer, _)| active_leaders(world).iter().any(|leader| *leader != writer))
+}
 
 /// Returns the live nodes that consider themselves leader.
 pub(super) fn self_declared_leaders(
@@ -90,19 +116,6 @@ pub(super) fn missing_write(world: &Cluster<Election>, leader: NodeId) -> Option
     })
 }
 
-/// Returns the ID of the violated invariant, if any, that the current outcome describes.
-pub(super) fn current_violations(world: &Cluster<Election>) -> &'static [&'static str] {
-    if single_active_leader(world).is_err() {
-        &["one-is-obeyed"]
-    } else if leader_eventually_elected(world).is_err() {
-        &["somebody-leads"]
-    } else if no_lost_writes(world).is_err() {
-        &["done-stays"]
-    } else {
-        &[]
-    }
-}
-
 fn single_active_leader(world: &Cluster<Election>) -> Result<(), Violation> {
     match &active_leaders(world)[..] {
         [] | [_] => Ok(()),
@@ -116,10 +129,6 @@ fn single_active_leader(world: &Cluster<Election>) -> Result<(), Violation> {
 
 fn no_lost_writes(world: &Cluster<Election>) -> Result<(), Violation> {
     let protocol = world.protocol();
-    if protocol.algorithm != Algorithm::Majority {
-        return Ok(());
-    }
-
     for leader in active_leaders(world) {
         if let Some((writer, value)) = missing_write(world, leader) {
             return violated(format!(

@@ -7,16 +7,20 @@
 
 mod bully;
 mod declaration;
+mod explanation;
 mod invariants;
 mod lease;
 mod majority;
 mod moment;
 mod narration;
+mod outcome;
 pub mod params;
 mod protocol;
+#[cfg(test)]
+mod random_tests;
 pub mod report;
 mod ring;
-mod scene;
+pub mod scene;
 mod stats;
 #[cfg(test)]
 mod tests;

@@ -23,7 +23,7 @@ pub(super) struct Moment {
     pub writes: Vec<AcceptedWrite>,
     /// Whether any node has become leader or stepped down.
     pub has_changed_leader: bool,
-    /// The last leader that stepped down because its lease expired.
+    /// The leader whose lease expired in the latest handover.
     pub expired_leader: Option<NodeId>,
 }
 
@@ -31,19 +31,22 @@ impl Moment {
     pub fn read(history: &History<Cluster<Election>>, at: Micros) -> Self {
         let at = at.min(history.end());
         let world = history.world_at(at);
-        let past = history.entries().get(..history.count_until(at)).unwrap_or_default();
-        let last_change = |is_wanted: fn(Note) -> bool| {
-            past.iter().rfind(|entry| entry.event.note.is_some_and(is_wanted))
-        };
+        let past = history.entries_until(at);
+        let mut changes = history
+            .events_until(at)
+            .filter(|event| event.note.is_some_and(|note| note.is_leadership_change()));
+
+        // A handover is two changes, in either order: one node steps down, and another wins.
+        let mut handover = changes.clone().rev().take(2);
+        let expiry = handover.find(|event| event.note == Some(Note::Lease(LeaseNote::Expired)));
 
         Self {
             at,
             leaders: self_declared_leaders(&world).map(|(node, _)| node).collect(),
             active: active_leaders(&world),
             writes: accepted_writes(past),
-            has_changed_leader: last_change(|note| note.is_leadership_change()).is_some(),
-            expired_leader: last_change(|note| note == Note::Lease(LeaseNote::Expired))
-                .map(|entry| entry.event.node),
+            has_changed_leader: changes.next().is_some(),
+            expired_leader: expiry.map(|event| event.node),
             world,
         }
     }
@@ -54,6 +57,11 @@ impl Moment {
 
     pub fn members(&self) -> impl Iterator<Item = (NodeId, &Member<Election>)> {
         (1..).zip(self.world.members().iter().map(AsRef::as_ref))
+    }
+
+    /// Iterates over the nodes that think they lead, but have no quorum.
+    pub fn inactive(&self) -> impl Iterator<Item = NodeId> {
+        self.leaders.iter().copied().filter(|leader| !self.active.contains(leader))
     }
 
     /// Iterates over the running followers, each with its leader.

@@ -157,7 +157,7 @@ impl Election {
                 format!("has only {votes} of {} required votes", self.quorum)
             }
             ElectionReason::Challenged(from) => {
-                format!("responds to the lower-ID node {}", self.name(from))
+                format!("responds to {}, which has a lower ID,", self.name(from))
             }
         }
     }

@@ -16,7 +16,7 @@ const SHUFFLE_STREAM: u64 = 1;
 pub struct Election {
     /// The election algorithm.
     pub algorithm: Algorithm,
-    /// The nodes in ring order, starting with p1.
+    /// The nodes in ring order, starting with Node 1.
     pub ring: Vec<NodeId>,
     /// The leader at the start of the run. If `None`, every node starts an election.
     pub initial_leader: Option<NodeId>,

@@ -7,13 +7,14 @@ use super::declaration::{LAB, SUSPECT_ACTION, WRITE_ACTION};
 use super::lease::{LeaseHolder, LeaseNote};
 use super::majority::VoteNote;
 use super::narration::{ElectionReason, Note};
+use super::outcome::Outcome;
 use super::params::{Algorithm, Election, INITIAL_EPOCH};
 use super::ring::{RingNote, Token, TokenKind};
 use super::writes::VersionVector;
 use super::{Metric, invariants, report};
 use hb_sim::model_check::{Limits, StateBound};
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
-use hb_sim::{Action, Config, History, Lab, Micros, Property, cast};
+use hb_sim::{Action, Config, Explanation, History, Lab, Micros, Property, cast};
 use hb_theory::clocks::Clock;
 
 /// Delay before the first detector suspects its leader, so that crashes at time zero happen first.
@@ -35,7 +36,7 @@ pub struct Node {
     /// Majority: the candidate this node voted for in the current epoch.
     pub voted_for: Option<NodeId>,
     /// Majority: bitset of the nodes that voted for this one or, once it is leader, stored its
-    /// latest write. Bit 0 is n1.
+    /// latest write. Bit 0 is Node 1.
     pub acks: u64,
     /// Ring: the current successor.
     pub next: NodeId,
@@ -45,14 +46,14 @@ pub struct Node {
     pub is_write_acked: bool,
     /// The writes that preceded the local value of `x`.
     pub seen_writes: VersionVector,
-    /// The per-node sequence number and value of this node's latest acknowledged write. Like
-    /// `seen_writes`, it only serves to detect lost writes and doesn't affect the protocol.
+    /// The per-node sequence number and value of this node's latest acknowledged write. It
+    /// only serves to detect lost writes and doesn't affect the protocol.
     pub last_acked_write: Option<(u8, i64)>,
     /// Majority: whether this node was denied a vote in the current epoch.
     pub was_rejected: bool,
     /// Leases: the number of the latest lease request.
     pub lease_round: u32,
-    /// Leases: bitset of the nodes that granted the latest request. Bit 0 is n1.
+    /// Leases: bitset of the nodes that granted the latest request. Bit 0 is Node 1.
     pub lease_grants: u64,
     /// Leases: the holder of the unexpired lease that this node granted, if any.
     pub lease_holder: Option<LeaseHolder>,
@@ -101,8 +102,8 @@ pub enum Message {
     /// Replicates a write. Holds the leader's epoch, the value of `x`, and the writes that preceded
     /// it.
     Write(u32, i64, VersionVector),
-    /// Majority: acknowledges a write. Holds the epoch and the value.
-    WriteAck(u32, i64),
+    /// Majority: acknowledges a write. Holds the epoch, the value, and the write's sequence number.
+    WriteAck(u32, i64, u8),
 }
 
 /// A node's timers.
@@ -292,7 +293,9 @@ impl Protocol for Election {
             Message::Write(epoch, value, seen_writes) => {
                 self.on_write(node, from, epoch, value, seen_writes, ctx);
             }
-            Message::WriteAck(epoch, value) => self.on_write_ack(node, from, epoch, value, ctx),
+            Message::WriteAck(epoch, value, sequence) => {
+                self.on_write_ack(node, from, epoch, value, sequence, ctx);
+            }
         }
     }
 
@@ -363,7 +366,7 @@ impl Protocol for Election {
             Message::Heartbeat(..) => Label::request("ALIVE"),
             Message::Grant(..) => Label::reply("LEASE"),
             Message::Write(_, value, _) => Label::request(format!("x = {value}")),
-            Message::WriteAck(_, value) => Label::reply(format!("STORED {value}")),
+            Message::WriteAck(_, value, _) => Label::reply(format!("STORED {value}")),
         }
     }
 
@@ -375,12 +378,9 @@ impl Protocol for Election {
         note.is_leadership_change()
     }
 
-    /// Follows the chapter: nodes whose IDs are ranks are p1, p2, …, and others are n1, n2, …
+    /// Nodes have numbers because the bully and ring algorithms compare them.
     fn name(&self, node: NodeId) -> String {
-        match self.algorithm {
-            Algorithm::Majority => format!("n{node}"),
-            Algorithm::Bully | Algorithm::Ring => format!("p{node}"),
-        }
+        format!("Node {node}")
     }
 
     fn timer_label(&self, timer: Timer) -> Option<String> {
@@ -414,10 +414,6 @@ impl Protocol for Election {
     /// Heartbeats continue forever, and so can a candidate that never reaches a quorum.
     fn is_background_timer(&self, timer: Timer) -> bool {
         matches!(timer, Timer::Heartbeat | Timer::LeaderTimeout | Timer::Election | Timer::Lease(_))
-    }
-
-    fn uses_only_timers(&self) -> bool {
-        true
     }
 
     /// Only node 1's clock can run slow.
@@ -470,15 +466,8 @@ impl Protocol for Election {
         invariants::ALL
     }
 
-    fn explained_violations(
-        history: &History<Cluster<Self>>,
-        at: Micros,
-    ) -> &'static [&'static str] {
-        invariants::current_violations(&history.world_at(at))
-    }
-
-    fn outcome(cluster: &Cluster<Self>) -> Option<String> {
-        Some(report::outcome(cluster))
+    fn explain(history: &History<Cluster<Self>>, at: Micros) -> Option<Explanation> {
+        Some(Outcome::at(history, at).explain(history.start().protocol()))
     }
 
     fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {

@@ -2,13 +2,13 @@
 //! theory.
 
 use super::Metric;
-use super::invariants::{active_leaders, missing_write, self_declared_leaders};
+use super::invariants::{active_leaders, self_declared_leaders};
 use super::narration::{Note, pluralize};
 use super::params::{Algorithm, Election};
 use super::protocol::{Node, Role};
 use super::stats::{self, MessageKind};
 use super::writes::WriteNote;
-use hb_sim::protocol::{Cluster, Event, NodeId, Protocol as _, Status};
+use hb_sim::protocol::{Cluster, Event, Protocol as _};
 use hb_sim::{Entry, History, Micros};
 
 /// Counts of election messages at send time, including those sent to crashed nodes. Excludes
@@ -98,124 +98,6 @@ pub(super) fn state(protocol: &Election, node: &Node) -> String {
 
     let parts: Vec<String> = [epoch, role, value].into_iter().flatten().collect();
     parts.join(", ")
-}
-
-/// Summarizes the outcome in one or two sentences.
-pub fn outcome(world: &Cluster<Election>) -> String {
-    let result = describe_leaders(world);
-    match describe_pending(world) {
-        Some(pending) => format!("{result} {pending}"),
-        None => result,
-    }
-}
-
-/// Describes what is still unresolved: an election in progress, or followers that haven't noticed
-/// their leader is down.
-fn describe_pending(world: &Cluster<Election>) -> Option<String> {
-    let protocol = world.protocol();
-    let members = || (1..).zip(world.members());
-    let live_with_role = |role: Role| -> Vec<NodeId> {
-        members()
-            .filter(|(_, member)| member.status == Status::Up && member.state.role == role)
-            .map(|(node, _)| node)
-            .collect()
-    };
-
-    let has_leader = self_declared_leaders(world).next().is_some();
-    if !has_leader && !live_with_role(Role::Candidate).is_empty() {
-        return Some("An election is in progress.".to_owned());
-    }
-
-    let mut crashed = members().filter(|(_, member)| member.status == Status::Crashed);
-    crashed.find_map(|(leader, _)| {
-        let subject = match live_with_role(Role::Follower(leader))[..] {
-            [] => return None,
-            [follower] => format!("{} still follows", protocol.name(follower)),
-            ref several => format!("{} nodes still follow", several.len()),
-        };
-        Some(format!("{subject} {}, which is down.", protocol.name(leader)))
-    })
-}
-
-/// Describes the current leaders and the messages it took to elect them.
-fn describe_leaders(world: &Cluster<Election>) -> String {
-    let protocol = world.protocol();
-    let names = |nodes: &[NodeId]| {
-        let names: Vec<String> = nodes.iter().map(|node| protocol.name(*node)).collect();
-        names.join(" and ")
-    };
-
-    let active = active_leaders(world);
-    let result = match &active[..] {
-        [] => "There is no leader".to_owned(),
-        [leader] => {
-            format!("{} is leader{}", names(&[*leader]), describe_missing_write(world, *leader))
-        }
-        leaders => format!(
-            "{} are leaders at the same time{}",
-            names(leaders),
-            describe_conflict(world, leaders)
-        ),
-    };
-
-    let quorum = protocol.quorum;
-    let total = protocol.node_count();
-    let inactive: Vec<NodeId> = self_declared_leaders(world)
-        .map(|(node, _)| node)
-        .filter(|node| !active.contains(node))
-        .collect();
-    if !inactive.is_empty() {
-        let inactive = names(&inactive);
-        return format!(
-            "{result}. No quorum for {inactive}: a leader needs {quorum} of {total} nodes."
-        );
-    }
-
-    let uses_majority = protocol.algorithm == Algorithm::Majority;
-    let has_all_writes = matches!(active[..], [only] if missing_write(world, only).is_none());
-    match describe_cost(world) {
-        Some(cost) => format!("{result} after {cost}."),
-        None if uses_majority && has_all_writes => {
-            format!("{result} with a quorum ({quorum} of {total} nodes).")
-        }
-        None => format!("{result}."),
-    }
-}
-
-/// Describes an acknowledged write that `leader` never received, if any.
-fn describe_missing_write(world: &Cluster<Election>, leader: NodeId) -> String {
-    missing_write(world, leader).map_or(String::new(), |(writer, value)| {
-        let writer = world.protocol().name(writer);
-        format!(" but never received x = {value}, which {writer} acknowledged")
-    })
-}
-
-/// Describes the values of `x` if there are exactly two leaders and they hold different ones.
-fn describe_conflict(world: &Cluster<Election>, leaders: &[NodeId]) -> String {
-    let values: Vec<Option<i64>> = self_declared_leaders(world)
-        .filter(|(node, _)| leaders.contains(node))
-        .map(|(_, state)| state.value)
-        .collect();
-
-    match values[..] {
-        [Some(first), Some(second)] if first != second => {
-            format!(", and they disagree: x = {first} vs. x = {second}")
-        }
-        _ => String::new(),
-    }
-}
-
-/// Describes the message count, provided only election messages were sent.
-fn describe_cost(world: &Cluster<Election>) -> Option<String> {
-    let protocol = world.protocol();
-    let has_other_traffic = protocol.repairs_ring || protocol.leader_timeout.is_some();
-    let has_written = world.states().any(|node| node.value.is_some());
-    if has_other_traffic || has_written {
-        return None;
-    }
-
-    let sent = world.messages_sent();
-    (sent > 0).then(|| pluralize(sent, "message"))
 }
 
 /// Describes the election messages sent so far and compares them with theory.

@@ -252,7 +252,7 @@ impl Election {
                 pluralize(hops.into(), "message")
             ),
             RingNote::OrphanDropped(id, hops) => format!(
-                "{} is down, and only {0} can remove its ID from the ring; the lab stops it after \
+                "only {} can remove its ID, and the ring skips that node; the lab stops it after \
                  {}, or it would circulate forever",
                 self.name(id),
                 pluralize(hops.into(), "message")

@@ -15,10 +15,14 @@ type ElectionHistory = History<Cluster<Election>>;
 
 hb_test_support::lab_helpers!(Cluster<Election>);
 
-/// Returns each node's role at the given time, starting with n1.
+/// Returns each node's role at the given time, starting with Node 1.
 fn roles_at(history: &ElectionHistory, millis: u64) -> Vec<Role> {
     let world = history.world_at(Micros::from_millis(millis));
     world.states().map(|node| node.role).collect()
+}
+
+fn headline(history: &ElectionHistory, at: Micros) -> String {
+    hb_sim::DynHistory::explain(history, at).unwrap().headline
 }
 
 /// Returns the IDs of the invariants that the run violated.
@@ -143,7 +147,7 @@ fn lease_expires_before_next_election() {
             let history = simulate(&format!("scenario={scenario};lease=on;jitter=20%;seed={seed}"));
             assert_eq!(violations_in(&history), [""; 0], "{scenario}, seed {seed}");
 
-            let outcome = report::outcome(history.last());
+            let outcome = headline(&history, Micros::END);
             assert!(
                 outcome.contains(" is leader with a quorum ("),
                 "{scenario}, seed {seed}: {outcome}"
@@ -158,7 +162,7 @@ fn lease_grantor_refuses_to_vote() {
     let history = simulate(text);
 
     assert_eq!(roles_at(&history, 2_000)[1], Role::Follower(5));
-    assert!(history.transcript().contains("n2 won’t vote: it granted n5 a lease"));
+    assert!(history.transcript().contains("Node 2 won’t vote: it granted Node 5 a lease"));
 }
 
 #[test]
@@ -172,7 +176,7 @@ fn timeline_shows_split_brain_and_acked_writes() {
     assert!((3_000..3_500).contains(&(split_brain.from.0 / 1_000)), "{split_brain:?}");
     assert!((10_000..11_100).contains(&(split_brain.to.0 / 1_000)), "{split_brain:?}");
     assert!(timeline.writes.iter().all(|write| write.is_acked));
-    assert!(timeline.alt_text().contains("p5: leader from 0 ms"));
+    assert!(timeline.alt_text().contains("Node 5: leader from 0 ms"));
 
     let safe = LeaderTimeline::from_history(&simulate("scenario=partition;algorithm=majority"));
     assert!(safe.intervals.iter().all(|interval| interval.kind != IntervalKind::SplitBrain));
@@ -197,7 +201,7 @@ fn descending_ring_message_rows_form_triangle() {
 
 #[test]
 fn outcome_reports_election_in_progress() {
-    let outcome = report::outcome(&simulate("scenario=bully").world_at(Micros::from_millis(35)));
+    let outcome = explanation_of("scenario=bully;at=35ms").headline;
     assert!(outcome.ends_with(". An election is in progress."), "{outcome}");
 }
 
@@ -206,7 +210,7 @@ fn random_timeouts_resolve_split_vote() {
     for seed in 1..=50 {
         let history = simulate(&format!("scenario=split-vote;seed={seed}"));
         assert_eq!(violations_in(&history), [""; 0]);
-        let outcome = report::outcome(history.last());
+        let outcome = headline(&history, Micros::END);
         assert!(outcome.contains(" is leader after "), "seed {seed}: {outcome}");
     }
 }
@@ -214,12 +218,12 @@ fn random_timeouts_resolve_split_vote() {
 #[test]
 fn replaces_leader_that_crashes_at_end_of_run() {
     for (algorithm, expected) in [
-        ("bully", "p4 is leader."),
+        ("bully", "Node 4 is leader."),
         ("majority", " is leader with a quorum (3 of 5 nodes)."),
-        ("ring;ring-repair=on", "p4 is leader."),
+        ("ring;ring-repair=on", "Node 4 is leader."),
     ] {
         let text = format!("algorithm={algorithm};leader-timeout=200ms;do=9s:crash:n5;at=end");
-        let outcome = report::outcome(simulate(&text).last());
+        let outcome = explanation_of(&text).headline;
         assert!(outcome.ends_with(expected), "{algorithm}: {outcome}");
     }
 }
@@ -332,13 +336,17 @@ fn slow_clock_breaks_lease() {
 }
 
 #[test]
-fn transcript_notes_clock_jump_has_no_effect() {
-    let text = "scenario=slow-clock;clock-slowdown=0%;do=0ms:partition:n1.n2,1s:skew:n1:-10s";
-    let history = simulate(text);
+fn an_ack_counts_only_for_the_write_that_it_answers() {
+    let link = "scenario=lost-write;do=1100ms:write:n1:10,1102ms:write:n1:20,\
+        1113ms:partition-out:n1,1115ms:write:n1:10";
+    assert_eq!(metric(link, super::Metric::AcknowledgedWrites), 0);
+}
 
-    let expected = "n1’s clock jumps by −10 s; this has no effect because n1 uses monotonic timers";
-    assert!(history.transcript().contains(expected), "{}", history.transcript());
-    assert_eq!(violations_in(&history), [""; 0]);
+#[test]
+fn a_delayed_write_does_not_replace_a_later_one() {
+    let link = "scenario=lost-write;do=100ms:write:n1:10,101ms:delay:m1:100ms,130ms:write:n1:20,\
+        300ms:crash:n1,310ms:miss:n2";
+    assert!(simulate(link).last().states().all(|node| node.value == Some(20)));
 }
 
 #[test]
@@ -353,9 +361,9 @@ fn every_node_has_message_row() {
 fn response_timeout_determines_failover_time() {
     let outcome_for = |timeout: &str| {
         let history = simulate(&format!("scenario=bully;response-timeout={timeout}"));
-        report::outcome(&history.world_at(Micros::from_millis(45)))
+        headline(&history, Micros::from_millis(45))
     };
 
-    assert!(outcome_for("30ms").starts_with("p4 is leader"));
+    assert!(outcome_for("30ms").starts_with("Node 4 is leader"));
     assert!(outcome_for("60ms").starts_with("There is no leader"));
 }

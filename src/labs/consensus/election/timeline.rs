@@ -60,6 +60,8 @@ pub struct Interval {
 pub struct AcceptedWrite {
     /// The leader that accepted it.
     pub node: NodeId,
+    /// Its position among that leader's writes, counting from 1.
+    pub sequence: usize,
     /// When the leader accepted it.
     pub at: Micros,
     /// The new value of `x`.
@@ -101,7 +103,7 @@ impl LeaderTimeline {
         format!("Leader timeline. {}.", descriptions.join("; "))
     }
 
-    /// Describes an interval, such as `p5: leader from 0 ms to 3 s`.
+    /// Describes an interval, such as `Node 5: leader from 0 ms to 3 s`.
     fn describe(&self, interval: &Interval) -> String {
         let label = interval.kind.label();
         let from = format_duration(interval.from);
@@ -172,7 +174,9 @@ pub(super) fn accepted_writes(entries: &[Entry<Event<Election>>]) -> Vec<Accepte
     for entry in entries {
         let Some(Note::Write(note)) = entry.event.note else { continue };
         let node = entry.event.node;
-        let accepted = |value, is_acked| AcceptedWrite { node, at: entry.at, value, is_acked };
+        let sequence = writes.iter().filter(|write| write.node == node).count() + 1;
+        let accepted =
+            |value, is_acked| AcceptedWrite { node, sequence, at: entry.at, value, is_acked };
 
         match note {
             WriteNote::AckedLocally(value) => writes.push(accepted(value, true)),

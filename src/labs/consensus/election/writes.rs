@@ -14,8 +14,8 @@ use hb_sim::protocol::{Context, NodeId, Protocol as _};
 /// The largest cluster that the lab's parameters allow.
 const MAX_NODES: usize = 16;
 
-/// The number of writes from each node, starting with n1, that preceded a value of `x`. It doesn't
-/// affect the protocol and only serves to detect a leader that is missing an acknowledged write.
+/// The number of writes from each node that led up to a value of `x`. A leader's own count is the
+/// sequence number of its write. The others reveal a leader that lacks an acknowledged write.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct VersionVector([u8; MAX_NODES]);
 
@@ -63,6 +63,8 @@ pub enum WriteNote {
     Committed(i64, u32),
     /// Ignored a late ack for the given value.
     LateAck(i64),
+    /// Ignored this value, having stored a later write from the same leader.
+    Outdated(i64),
 }
 
 impl Election {
@@ -102,23 +104,28 @@ impl Election {
         seen_writes: VersionVector,
         ctx: &mut Context<'_, Self>,
     ) {
-        if self.algorithm != Algorithm::Majority {
-            if node.role == Role::Follower(from) {
-                node.value = Some(value);
-                node.seen_writes.merge(seen_writes);
-                return ctx.note(WriteNote::Stored(value).into());
+        let has_epochs = self.algorithm == Algorithm::Majority;
+        if has_epochs {
+            // A write is also a leadership claim, which the node may accept or reject.
+            self.on_leader(node, from, epoch, ctx);
+            if node.epoch != epoch || node.role != Role::Follower(from) {
+                return;
             }
+        } else if node.role != Role::Follower(from) {
             return ctx.note(WriteNote::WrongLeader(from, node.role).into());
         }
 
-        // With epochs, a write is also a leadership claim, which the node may accept or reject.
-        self.on_leader(node, from, epoch, ctx);
-        if node.epoch == epoch && node.role == Role::Follower(from) {
-            node.value = Some(value);
-            node.seen_writes.merge(seen_writes);
-            ctx.send(from, Message::WriteAck(epoch, value));
-            ctx.note(WriteNote::Stored(value).into());
+        let sequence = seen_writes.get(from);
+        if sequence < node.seen_writes.get(from) {
+            return ctx.note(WriteNote::Outdated(value).into());
         }
+
+        node.value = Some(value);
+        node.seen_writes.merge(seen_writes);
+        if has_epochs {
+            ctx.send(from, Message::WriteAck(epoch, value, sequence));
+        }
+        ctx.note(WriteNote::Stored(value).into());
     }
 
     /// Handles a follower's ack of a write.
@@ -128,9 +135,10 @@ impl Election {
         from: NodeId,
         epoch: u32,
         value: i64,
+        sequence: u8,
         ctx: &mut Context<'_, Self>,
     ) {
-        let is_current = epoch == node.epoch && node.value == Some(value);
+        let is_current = epoch == node.epoch && sequence == node.seen_writes.get(ctx.me());
         if node.role != Role::Leader || !is_current {
             return ctx.note(WriteNote::LateAck(value).into());
         }
@@ -142,7 +150,7 @@ impl Election {
         }
 
         node.is_write_acked = true;
-        node.last_acked_write = Some((node.seen_writes.get(ctx.me()), value));
+        node.last_acked_write = Some((sequence, value));
         ctx.note(WriteNote::Committed(value, copies).into());
     }
 
@@ -175,7 +183,12 @@ impl Election {
             WriteNote::Committed(value, copies) => {
                 format!("{copies} nodes have stored x = {value}, so it acknowledges the write")
             }
-            WriteNote::LateAck(value) => format!("is no longer waiting on x = {value}"),
+            WriteNote::Outdated(value) => {
+                format!("ignores x = {value}, since it has a later write")
+            }
+            WriteNote::LateAck(value) => {
+                format!("is no longer waiting on that write of x = {value}")
+            }
         }
     }
 }

@@ -16,7 +16,8 @@ use hb_sim::{History, Micros};
 use self::layout::{Corner, Layout, Place, Tier};
 use super::Election;
 use super::moment::Moment;
-use super::protocol::{Role, Timer};
+use super::outcome::Outcome;
+use super::protocol::{Node, Role, Timer};
 use super::timeline::AcceptedWrite;
 
 /// Draws the nodes, their leaders, and the clients' latest writes as of `at`.
@@ -24,12 +25,14 @@ pub fn draw(history: &History<Cluster<Election>>, at: Micros, canvas: Canvas) ->
     let moment = Moment::read(history, at);
     let has_clients = history.last().states().any(|node| node.value.is_some());
     let layout = Layout::new(canvas, &moment, has_clients);
-    let headline = wording::callout(&moment);
-    let has_failed = moment.active.len() > 1 || moment.lost_write().is_some();
-    let callout = Callout::new(&headline, layout.callout(), canvas.bounds().width());
+    let explanation = Outcome::of(history, &moment).explain(moment.protocol());
 
-    let mut scene = Scene::new(canvas, wording::description(&moment, &headline));
-    scene.add("callout", callout.tone(if has_failed { Tone::Red } else { Tone::Ink }));
+    let mut scene = Scene::new(canvas, wording::description(&moment, &explanation.headline));
+    if let Some(text) = &explanation.callout {
+        let has_failed = moment.active.len() > 1 || moment.lost_write().is_some();
+        let callout = Callout::new(text, layout.callout(), canvas.bounds().width());
+        scene.add("callout", callout.tone(if has_failed { Tone::Red } else { Tone::Ink }));
+    }
     let mut painter = Painter { scene, layout: &layout, moment: &moment };
 
     // Text is added after all the icons, because a large cluster has room for only some of it.
@@ -96,7 +99,7 @@ impl Painter<'_> {
 
         let name = self.moment.protocol().name(node);
         let actor = Actor::new(Icon::Server, place.icon, self.tone(node, member));
-        self.scene.add(&name, actor.fault(member.status.fault()));
+        self.scene.add(&name, actor.fault(self.moment.world.fault(node)));
 
         if member.state.role == Role::Leader {
             let size = 0.5 * place.icon.width();
@@ -138,7 +141,8 @@ impl Painter<'_> {
         }
 
         let live_value = member.state.value.filter(|_| member.status == Status::Up);
-        let shows_value = live_value.is_some_and(|value| self.value(&name, value, place));
+        let shows_value =
+            live_value.is_some_and(|value| self.value(&name, &member.state, value, place));
         let hears_leader =
             matches!(member.state.role, Role::Follower(leader) if self.moment.hears(node, leader));
         let has_arrow = place.tier == Tier::Bottom && member.status == Status::Up && hears_leader;
@@ -150,18 +154,21 @@ impl Painter<'_> {
         }
 
         let (text, tone) = wording::state(self.moment, node, member);
-        let label = match tone {
+        let labels = [text.clone(), text.replace("Node ", "")].map(|text| match tone {
             Tone::Gray => Label::note(text, place.line(1)),
             _ => Label::new(text, place.line(1), tone),
-        };
-        self.label(format!("{name}/state"), place, [label]);
+        });
+        self.label(format!("{name}/state"), place, labels);
     }
 
     /// Shows a copy of x in the color of the leader that saved it. Returns whether it had room.
-    fn value(&mut self, name: &str, value: i64, place: Place) -> bool {
+    fn value(&mut self, name: &str, state: &Node, value: i64, place: Place) -> bool {
         const GAP: f64 = 5.0;
 
-        let write = self.moment.writes.iter().rfind(|write| write.value == value);
+        // A later write of the same value may not have reached this node.
+        let write = self.moment.writes.iter().rfind(|write| {
+            write.value == value && write.sequence == usize::from(state.seen_writes.get(write.node))
+        });
         let (text, tone) = match write {
             Some(write) if write.is_acked => (format!("x = {value}"), self.leader_tone(write.node)),
             _ => (format!("x = {value}?"), Tone::Gray),

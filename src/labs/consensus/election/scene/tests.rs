@@ -36,14 +36,14 @@ fn extreme_settings_fit() {
 #[test]
 fn two_active_leaders_are_both_marked() {
     let link = "scenario=partition";
-    assert_eq!(text(link, "p3/state").unwrap(), "✗ one of 2 leaders");
-    assert_eq!(text(link, "p5/state").unwrap(), "✗ one of 2 leaders");
+    assert_eq!(text(link, "Node 3/state").unwrap(), "✗ one of 2 leaders");
+    assert_eq!(text(link, "Node 5/state").unwrap(), "✗ one of 2 leaders");
 }
 
 #[test]
 fn a_leader_in_the_minority_saves_nothing() {
     let link = "scenario=split-brain;at=8s";
-    assert_eq!(text(link, "n1/state").unwrap(), "only 2 of 5 nodes");
+    assert_eq!(text(link, "Node 1/state").unwrap(), "only 2 of 5 nodes");
     assert_eq!(text(link, "client/1/result").unwrap(), "x = 10 not saved");
     assert_eq!(text(link, "client/3/result").unwrap(), "✓ x = 20 saved");
 }
@@ -58,6 +58,22 @@ fn a_write_is_lost_only_once_its_leader_steps_down() {
 #[test]
 fn only_followers_that_miss_heartbeats_count_down() {
     let link = "scenario=split-brain;at=2s";
-    assert_eq!(text(link, "n2/countdown"), None);
-    assert!(text(link, "n3/countdown").is_some());
+    assert_eq!(text(link, "Node 2/countdown"), None);
+    assert!(text(link, "Node 3/countdown").is_some());
+}
+
+#[test]
+fn a_lost_write_names_the_partition_that_blocked_it() {
+    let callout = text("scenario=split-brain;quorum=own;at=end", "callout").unwrap();
+    assert!(callout.starts_with("A partition kept Node 1’s write"), "{callout}");
+}
+
+#[test]
+fn callouts_fit_with_two_digit_names() {
+    for settings in [
+        "leader-timeout=3s;do=1s:crash:n16",
+        "algorithm=majority;lease=on;do=1s:partition:n16,2s:write:n16:99",
+    ] {
+        assert_scene_fits_at_samples(&parse_run(&format!("nodes=16;{settings}")), draw);
+    }
 }

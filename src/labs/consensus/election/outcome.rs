@@ -1,0 +1,194 @@
+//! Who leads at one moment, and the recorded reason.
+
+use hb_sim::protocol::{Cluster, DropReason, EventKind, NodeId, Status};
+use hb_sim::{History, Micros};
+
+use super::bully::{BullyNote, BullyStep};
+use super::invariants::leader_eventually_elected;
+use super::majority::VoteNote;
+use super::moment::Moment;
+use super::narration::{ElectionReason, Note};
+use super::protocol::{Message, Role};
+use super::report::count_messages;
+use super::ring::{RingNote, TokenKind};
+use super::{Algorithm, Election};
+
+/// The state of leadership at one moment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Outcome {
+    /// The leaders that can complete writes.
+    pub active: Vec<NodeId>,
+    /// The nodes that think they lead, but have no quorum.
+    pub inactive: Vec<NodeId>,
+    /// The messages sent so far, if all of them were part of an election.
+    pub messages: Option<u32>,
+    /// A crashed or paused leader, with the nodes that still follow it.
+    pub absent: Option<(NodeId, Status, Vec<NodeId>)>,
+    pub situation: Situation,
+}
+
+/// What matters most about the leaders.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Situation {
+    /// Two active leaders hold these values of x.
+    Disagreement(i64, i64),
+    /// Several leaders are active.
+    SplitBrain { are_separated: bool },
+    /// The active leader lacks an acknowledged write, whose message a partition may have blocked.
+    LostWrite { leader: NodeId, writer: NodeId, value: i64, was_blocked: bool },
+    /// A leader lacks a quorum.
+    Powerless { leader: NodeId, has_unsaved_write: bool },
+    /// No side of the network has enough running nodes.
+    Unwinnable,
+    /// Followers are counting down, because this leader's heartbeats don't reach them.
+    Silence(NodeId),
+    /// This node is the only leader.
+    Leads(NodeId, Mandate),
+    /// A node waits for a leader, and nothing more will happen.
+    Stalled,
+    /// IDs are going around the ring.
+    Circulating,
+    /// A candidate is waiting for responses.
+    Campaigning,
+    /// Nobody leads, or is trying to.
+    Vacant,
+}
+
+/// How the only leader came to lead.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mandate {
+    /// It has led from the start.
+    Initial {
+        is_heard_by_all: bool,
+    },
+    /// This other leader's lease ran out.
+    LeaseExpired(NodeId),
+    HighestId,
+    NoAnswer,
+    FullLap,
+    OwnVote,
+    Votes(u32),
+}
+
+impl Outcome {
+    /// Reads a run up to `at`.
+    pub fn at(history: &History<Cluster<Election>>, at: Micros) -> Self {
+        Self::of(history, &Moment::read(history, at))
+    }
+
+    /// Builds the outcome from facts that have already been gathered.
+    pub(super) fn of(history: &History<Cluster<Election>>, moment: &Moment) -> Self {
+        let protocol = moment.protocol();
+        let has_other_traffic =
+            protocol.repairs_ring || protocol.leader_timeout.is_some() || !moment.writes.is_empty();
+        let messages = (!has_other_traffic).then(|| count_messages(history, moment.at).total());
+
+        let absent = moment.followers().find_map(|(_, leader)| {
+            let status = moment.world.status(leader);
+            let followers = moment.followers().filter(|(_, other)| *other == leader);
+            (status != Status::Up)
+                .then(|| (leader, status, followers.map(|(node, _)| node).collect()))
+        });
+
+        Self {
+            active: moment.active.clone(),
+            inactive: moment.inactive().collect(),
+            messages: messages.filter(|count| *count > 0),
+            absent,
+            situation: trouble(history, moment).unwrap_or_else(|| situation(history, moment)),
+        }
+    }
+}
+
+/// Returns what is wrong with the current leaders, if anything.
+fn trouble(history: &History<Cluster<Election>>, moment: &Moment) -> Option<Situation> {
+    if moment.active.len() > 1 {
+        let leaders = moment.members().filter(|(node, _)| moment.active.contains(node));
+        let values = Vec::from_iter(leaders.map(|(_, member)| member.state.value));
+        let are_separated = match moment.active[..] {
+            [one, other] => !moment.hears(one, other) && !moment.hears(other, one),
+            _ => false,
+        };
+
+        return Some(match values[..] {
+            [Some(one), Some(other)] if one != other => Situation::Disagreement(one, other),
+            _ => Situation::SplitBrain { are_separated },
+        });
+    }
+    if let Some(((writer, value), &leader)) = moment.lost_write().zip(moment.active.first()) {
+        let write = moment.writes.iter().rfind(|write| write.node == writer && write.is_acked)?;
+        let was_blocked = history.events_until(moment.at).any(|event| match &event.kind {
+            EventKind::Lost(envelope, DropReason::Partition) => {
+                (envelope.from, envelope.to, envelope.sent) == (writer, leader, write.at)
+            }
+            _ => false,
+        });
+        return Some(Situation::LostWrite { leader, writer, value, was_blocked });
+    }
+
+    let leader = moment.inactive().next()?;
+    let last_write = moment.writes.iter().rfind(|write| write.node == leader);
+    Some(Situation::Powerless {
+        leader,
+        has_unsaved_write: last_write.is_some_and(|write| !write.is_acked),
+    })
+}
+
+fn situation(history: &History<Cluster<Election>>, moment: &Moment) -> Situation {
+    let world = &moment.world;
+    let silent = moment
+        .followers()
+        .find(|(node, leader)| !moment.hears(*node, *leader))
+        .filter(|_| moment.protocol().leader_timeout.is_some());
+    let has_candidate = moment
+        .members()
+        .any(|(_, member)| member.status == Status::Up && member.state.role == Role::Candidate);
+    let has_token = world.in_flight().any(|(_, envelope)| match envelope.message {
+        Message::Ring(token) => token.kind == TokenKind::Election,
+        _ => false,
+    });
+
+    match (moment.active.first(), silent) {
+        (Some(_), Some((_, leader))) if !moment.has_changed_leader => Situation::Silence(leader),
+        (Some(&leader), _) => Situation::Leads(leader, mandate(history, moment, leader)),
+        _ if lacks_quorum(moment) => Situation::Unwinnable,
+        _ if leader_eventually_elected(world).is_err() => Situation::Stalled,
+        _ if has_token => Situation::Circulating,
+        _ if has_candidate => Situation::Campaigning,
+        (None, Some((_, leader))) => Situation::Silence(leader),
+        (None, None) => Situation::Vacant,
+    }
+}
+
+fn mandate(history: &History<Cluster<Election>>, moment: &Moment, leader: NodeId) -> Mandate {
+    if let Some(old) = moment.expired_leader.filter(|old| *old != leader) {
+        return Mandate::LeaseExpired(old);
+    }
+
+    let mut own_events = history.events_until(moment.at).rev().filter(|event| event.node == leader);
+    let victory = own_events.find_map(|event| match event.note? {
+        Note::Bully(BullyNote::Election(ElectionReason::NoAnswer, _)) => Some(Mandate::NoAnswer),
+        Note::Bully(BullyNote::Election(_, BullyStep::BecameLeader(_))) => Some(Mandate::HighestId),
+        Note::Ring(RingNote::Elected(_)) => Some(Mandate::FullLap),
+        Note::Vote(VoteNote::SelfElected(..)) => Some(Mandate::OwnVote),
+        Note::Vote(VoteNote::Elected(votes, _)) => Some(Mandate::Votes(votes)),
+        _ => None,
+    });
+
+    let protocol = moment.protocol();
+    let listeners = moment.followers().filter(|(node, other)| moment.hears(*node, *other)).count();
+    let is_heard_by_all = protocol.leader_timeout.is_some()
+        && listeners > 0
+        && listeners + 1 == usize::from(protocol.node_count());
+    victory.unwrap_or(Mandate::Initial { is_heard_by_all })
+}
+
+/// Returns whether a vote can't be won, because no side has enough running nodes.
+fn lacks_quorum(moment: &Moment) -> bool {
+    let protocol = moment.protocol();
+    let is_too_small = |side: &Vec<NodeId>| {
+        let running = side.iter().filter(|node| moment.world.status(**node) == Status::Up);
+        running.count() < protocol.quorum
+    };
+    protocol.algorithm == Algorithm::Majority && moment.sides().iter().all(is_too_small)
+}

@@ -1,0 +1,78 @@
+//! Tests of random runs.
+
+use hb_sim::protocol::{Cluster, Protocol as _};
+use hb_test_support::Sample;
+
+use super::invariants::ONE_ACTIVE_LEADER;
+use super::lease::LeaseNote;
+use super::narration::Note;
+use super::outcome::{Mandate, Outcome, Situation};
+use super::protocol::Role;
+use super::writes::WriteNote;
+use super::{Algorithm, Election, scene};
+
+type ElectionSample<'a> = Sample<'a, Cluster<Election>>;
+
+hb_test_support::random_run_tests!(scene, check);
+
+fn check(sample: &ElectionSample<'_>) {
+    check_picture(sample);
+    check_causes(sample);
+    check_safety(sample);
+}
+
+fn check_picture(sample: &ElectionSample<'_>) {
+    let name = |node| sample.world.protocol().name(node);
+    sample.assert_faults_are_shown(|node| Some(name(node)));
+
+    for (node, state) in (1..).zip(sample.world.states()) {
+        let crown = sample.scene.text_of(&format!("{}/crown", name(node)));
+        assert_eq!(crown.is_some(), state.role == Role::Leader);
+    }
+}
+
+fn check_causes(sample: &ElectionSample<'_>) {
+    let Sample { world, history, at, .. } = *sample;
+    let notes_of = |node| {
+        history
+            .events_until(at)
+            .filter(move |event| event.node == node)
+            .filter_map(|event| event.note)
+    };
+    let started_as_leader = |node| world.protocol().initial_leader == Some(node);
+    let has_won = |node| notes_of(node).any(|note| note.is_leadership_change());
+    let has_led = |node| started_as_leader(node) || has_won(node);
+
+    let outcome = Outcome::at(history, at);
+    let is_recorded = match outcome.situation {
+        Situation::Disagreement(..) | Situation::SplitBrain { .. } => {
+            outcome.active.iter().copied().all(has_led)
+        }
+        Situation::LostWrite { writer, value, .. } => notes_of(writer).any(|note| match note {
+            Note::Write(WriteNote::Committed(saved, _) | WriteNote::AckedLocally(saved)) => {
+                saved == value
+            }
+            _ => false,
+        }),
+        Situation::Powerless { leader, .. } | Situation::Silence(leader) => has_led(leader),
+        Situation::Leads(leader, Mandate::Initial { .. }) => started_as_leader(leader),
+        Situation::Leads(_, Mandate::LeaseExpired(old)) => {
+            notes_of(old).any(|note| note == Note::Lease(LeaseNote::Expired))
+        }
+        Situation::Leads(leader, _) => has_won(leader),
+        Situation::Stalled => world.in_flight().next().is_none(),
+        Situation::Unwinnable
+        | Situation::Circulating
+        | Situation::Campaigning
+        | Situation::Vacant => outcome.active.is_empty(),
+    };
+    assert!(is_recorded, "{outcome:?}");
+}
+
+fn check_safety(sample: &ElectionSample<'_>) {
+    let protocol = sample.world.protocol();
+    let quorums_overlap = 2 * protocol.quorum > usize::from(protocol.node_count());
+    if protocol.algorithm == Algorithm::Majority && protocol.durable_votes && quorums_overlap {
+        assert!(!sample.history.is_violated(ONE_ACTIVE_LEADER, sample.at));
+    }
+}
