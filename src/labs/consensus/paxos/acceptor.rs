@@ -1,9 +1,9 @@
 //! The acceptor role (Lamport 2001, section 2.2).
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use super::protocol::{Message, Paxos};
-use super::{Ballot, NO_BALLOT, Note, Proposal, Proposals, Slot, Value};
+use super::{Ballot, NO_BALLOT, Note, Proposal, Proposals, Slot};
 use hb_sim::protocol::{Context, NodeId};
 
 /// The state of an acceptor.
@@ -73,21 +73,4 @@ impl Paxos {
         }
         ctx.note(Note::Accepted(slot, proposal, promised));
     }
-}
-
-/// Returns every value that a majority has ever accepted in a single ballot for the given slot.
-pub fn chosen_values<'a>(
-    acceptors: impl Iterator<Item = &'a Acceptor>,
-    slot: Slot,
-    majority: usize,
-) -> BTreeSet<Value> {
-    let mut counts = BTreeMap::<Proposal, usize>::new();
-    for (accepted_slot, proposal) in acceptors.flat_map(|acceptor| &acceptor.accept_history) {
-        if *accepted_slot == slot {
-            *counts.entry(*proposal).or_default() += 1;
-        }
-    }
-
-    let chosen = counts.into_iter().filter(|(_, count)| *count >= majority);
-    chosen.map(|(proposal, _)| proposal.value).collect()
 }

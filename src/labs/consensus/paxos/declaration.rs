@@ -3,13 +3,17 @@
 use super::params;
 use super::protocol::Paxos;
 use hb_sim::model_check::Limits;
+use hb_sim::protocol::faults;
 use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The Paxos lab.
 pub static LAB: Lab = Lab {
+    version: 2,
     question: "You control the network. Can you get two values chosen?",
     parameters: params::PARAMETERS,
     key_parameters: &[params::VALUE_RULE.id(), params::BACKOFF.id()],
+    // No node reads its clock.
+    actions: &faults::except::<19>(&[], &[faults::SKEW]),
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
     references: REFERENCES,
@@ -73,14 +77,14 @@ const REFERENCES: &[Reference] = &[
 
 /// All scenarios. The first is the default.
 const SCENARIOS: &[Scenario] = &[
-    // The worked example from the consensus chapter. p1 reaches a1 and a2, and p2 reaches a2 and
-    // a3. p1 stops when only a1 has its accept request (message 7 is the one to a2) and returns
-    // after p2 finishes.
+    // The worked example from the consensus chapter. Proposer 1 reaches Acceptors A and B, and
+    // Proposer 2 reaches Acceptor B and Acceptor C. Proposer 1 stops when only Acceptor A has its
+    // accept request (message 7 is the one to Acceptor B) and returns after Proposer 2 finishes.
     Scenario::new("competing-values", "Competing values")
         .run("jitter=0%;do=0ms:cut:n1-n5,0ms:cut:n2-n3,25ms:drop:m7,25ms:crash:n1,110ms:restart:n1")
         .prompt(
-            "p1 wants gold, but it learns about blue and proposes that instead. Set “Value to \
-             propose” to “always its own value” and see what is chosen.",
+            "Proposer 1 wants gold, but it learns about blue and proposes that instead. Set “Value \
+             to propose” to “always its own value” and see what is chosen.",
         ),
     Scenario::new("forgotten-promise", "Acceptor loses its state")
         .run(
@@ -88,8 +92,8 @@ const SCENARIOS: &[Scenario] = &[
              25ms:crash:n1,95ms:crash:n4,100ms:restart:n4,110ms:restart:n1",
         )
         .prompt(
-            "The same run, but a2 crashes at 95 ms with nothing on disk. p1 follows the protocol. \
-             Watch which value it proposes.",
+            "The same run, but Acceptor B crashes at 95 ms with nothing on disk. Proposer 1 \
+             follows the protocol. Watch which value it proposes.",
         ),
     // The duel ends only when one proposer gives up.
     Scenario::new("duel", "Dueling proposers")
@@ -119,8 +123,8 @@ const SCENARIOS: &[Scenario] = &[
             "jitter=0%;slots=6;window=4;do=25ms:drop:m13,25ms:drop:m14,25ms:drop:m15,25ms:crash:n1",
         )
         .prompt(
-            "p1 proposed slots 1 to 4 concurrently and crashed. All of its messages for slot 3 \
-             were lost. Watch how p2 handles each slot.",
+            "Proposer 1 proposed slots 1 to 4 concurrently and crashed. All of its messages for \
+             slot 3 were lost. Watch how Proposer 2 handles each slot.",
         ),
     Scenario::new("moved-command", "Command changes slots")
         .run(
@@ -128,8 +132,8 @@ const SCENARIOS: &[Scenario] = &[
              25ms:crash:n1,75ms:restart:n1",
         )
         .prompt(
-            "The same message loss, but commands are numbered and p1 restarts at 75 ms. Watch \
-             which slot gold-3 ends up in and what happens to p2’s commands.",
+            "The same message loss, but commands are numbered and Proposer 1 restarts at 75 ms. \
+             Watch which slot gold-3 ends up in and what happens to Proposer 2’s commands.",
         ),
 ];
 

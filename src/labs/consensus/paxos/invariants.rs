@@ -3,22 +3,31 @@
 use std::collections::BTreeMap;
 
 use super::protocol::{Node, Paxos};
-use super::report;
+use super::{Note, report};
 use hb_sim::protocol::Cluster;
 use hb_sim::{Property, Violation, violated};
 
+pub(super) const ONE_VALUE: &str = "one-value";
+pub(super) const LEARNED_IS_CHOSEN: &str = "learned-is-chosen";
+
 /// The lab's invariants.
 pub(super) const ALL: &[Property<Cluster<Paxos>>] = &[
-    Property::new("one-value", "Only one value is chosen")
+    Property::new(ONE_VALUE, "Only one value is chosen")
         .description(
             "Once a majority accepts a value in a single ballot, no other ballot gets a majority \
              for a different value in that slot.",
         )
-        .check(single_value_chosen),
-    Property::new("learned-is-chosen", "Only chosen values are learned")
+        .check(single_value_chosen)
+        .tested_when(|world| report::decided_slots(world) > 0, "No value has been chosen."),
+    Property::new(LEARNED_IS_CHOSEN, "Only chosen values are learned")
         .description("A node learns a value only if a majority accepted it in a single ballot.")
-        .check(learned_is_chosen),
+        .check(learned_is_chosen)
+        .tested_when(has_just_learned, "No node has learned a value."),
 ];
+
+fn has_just_learned(world: &Cluster<Paxos>) -> bool {
+    world.last_event().is_some_and(|event| matches!(event.note, Some(Note::Learned(..))))
+}
 
 fn single_value_chosen(world: &Cluster<Paxos>) -> Result<(), Violation> {
     let params = world.protocol().params();

@@ -7,14 +7,18 @@
 
 mod acceptor;
 mod declaration;
+mod explanation;
 mod invariants;
 mod learner;
 mod note;
+mod outcome;
 mod params;
 pub mod proposer;
 mod protocol;
+#[cfg(test)]
+mod random_tests;
 mod report;
-mod scene;
+pub mod scene;
 mod story;
 #[cfg(test)]
 mod tests;

@@ -142,8 +142,9 @@ parameters! {
         .help("Off: an acceptor accepts proposals from ballots lower than the one it promised.");
     DURABLE: bool = Parameter::switch("durable", "Durable acceptor state", true)
         .help("Off: an acceptor loses its promises and accepted values when it crashes.");
-    P2_START: Micros = Parameter::time("p2-start", "p2 start delay", (0, 1_000), 50, 5)
-        .help("p1 starts immediately. If there is a p3, it starts after twice this delay.")
+    P2_START: Micros = Parameter::time("p2-start", "Proposer 2 start delay", (0, 1_000), 50, 5)
+        .help("Proposer 1 starts immediately. If there is a Proposer 3, it starts after twice this \
+            delay.")
         .group("Proposers");
     BACKOFF: Micros = Parameter::time("backoff", "Random backoff", (0, 500), 50, 5)
         .zero_label("none")

@@ -341,7 +341,7 @@ mod tests {
         proposals.iter().map(proposal).collect()
     }
 
-    /// Asserts which value p1 proposes for a single slot.
+    /// Asserts which value Proposer 1 proposes for a single slot.
     fn check(reports: &[&[(Slot, Ballot, NodeId)]], rule: ValueRule, expected: NodeId) {
         let reports: Vec<Proposals> = reports.iter().map(|report| proposals(report)).collect();
         let reports: Vec<&Proposals> = reports.iter().collect();

@@ -6,11 +6,12 @@ use super::acceptor::Acceptor;
 use super::declaration::LAB;
 use super::learner::Learner;
 use super::note::Note;
+use super::outcome::Outcome;
 use super::params::Params;
 use super::proposer::{Phase, Proposer};
-use super::{Ballot, FIRST_SLOT, Metric, Proposal, Proposals, Slot, invariants, report};
+use super::{Ballot, Metric, Proposal, Proposals, Slot, invariants, report};
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
-use hb_sim::{Config, History, Lab, Micros, Property, Random};
+use hb_sim::{Config, Explanation, History, Lab, Micros, Property, Random};
 
 /// The Paxos protocol and its parameters.
 #[derive(Clone, Debug, PartialEq)]
@@ -216,18 +217,8 @@ impl Protocol for Paxos {
         invariants::ALL
     }
 
-    fn explained_violations(
-        history: &History<Cluster<Self>>,
-        at: Micros,
-    ) -> &'static [&'static str] {
-        let world = history.world_at(at);
-        let is_single_decree = world.protocol().params().slots == 1;
-        let has_conflict = is_single_decree && report::chosen_values(&world, FIRST_SLOT).len() > 1;
-        if has_conflict { &["one-value"] } else { &[] }
-    }
-
-    fn outcome_at(history: &History<Cluster<Self>>, at: Micros) -> Option<String> {
-        Some(report::outcome(history, at))
+    fn explain(history: &History<Cluster<Self>>, at: Micros) -> Option<Explanation> {
+        Some(Outcome::at(history, at).explain(history.start().protocol().params()))
     }
 
     fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {

@@ -3,13 +3,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::acceptor::{self, Acceptor};
+use super::acceptor::Acceptor;
 use super::note::Note;
 use super::params::Params;
 use super::proposer::Phase;
 use super::protocol::{Node, Paxos};
 use super::{Ballot, FIRST_SLOT, Metric, NO_BALLOT, Proposal, Proposals, Slot, Value};
-use hb_sim::protocol::{Cluster, Event, NodeId};
+use hb_sim::prose::machine_letter;
+use hb_sim::protocol::{Cluster, Event, NodeId, Status};
 use hb_sim::{Entry, History, Micros, choices};
 
 /// Iterates over the acceptors in order.
@@ -22,8 +23,30 @@ pub fn acceptors(world: &Cluster<Paxos>) -> impl Iterator<Item = &Acceptor> + Cl
 
 /// Returns the values chosen in a slot. There is at most one unless a rule is broken.
 pub fn chosen_values(world: &Cluster<Paxos>, slot: Slot) -> BTreeSet<Value> {
-    let majority = world.protocol().params().majority();
-    acceptor::chosen_values(acceptors(world), slot, majority)
+    let chosen = votes(world, slot).into_iter().filter(|(_, votes)| votes.is_majority);
+    chosen.map(|(proposal, _)| proposal.value).collect()
+}
+
+/// The acceptors that have ever accepted one proposal.
+#[derive(Debug, Default)]
+pub(super) struct Votes {
+    pub voters: Vec<NodeId>,
+    pub is_majority: bool,
+}
+
+/// Counts every vote that has been cast in a slot.
+pub(super) fn votes(world: &Cluster<Paxos>, slot: Slot) -> BTreeMap<Proposal, Votes> {
+    let params = world.protocol().params();
+    let mut all: BTreeMap<Proposal, Votes> = BTreeMap::new();
+
+    for (node, acceptor) in params.acceptor_ids().zip(acceptors(world)) {
+        for (_, proposal) in acceptor.accept_history.iter().filter(|(other, _)| *other == slot) {
+            let votes = all.entry(*proposal).or_default();
+            votes.voters.push(node);
+            votes.is_majority = votes.voters.len() >= params.majority();
+        }
+    }
+    all
 }
 
 /// A ballot and its result in the first slot.
@@ -147,11 +170,11 @@ choices! {
     pub enum Chosen {
         /// No proposer's value.
         Nothing = ("nothing", "nothing"),
-        /// p1's value.
+        /// Proposer 1's value.
         Gold = ("gold", "gold"),
-        /// p2's value.
+        /// Proposer 2's value.
         Blue = ("blue", "blue"),
-        /// p3's value.
+        /// Proposer 3's value.
         Purple = ("purple", "purple"),
         /// More than one value, which violates agreement.
         Several = ("several", "several values"),
@@ -178,7 +201,7 @@ pub(super) fn metric(history: &History<Cluster<Paxos>>, metric: Metric) -> Optio
     let params = world.protocol().params();
     Some(match metric {
         Metric::Chosen => f64::from(chosen(world) as u8),
-        Metric::DecisionTime => (decision_time(history)?.0 / 1_000) as f64,
+        Metric::DecisionTime => (decision_time(params, history.entries())?.0 / 1_000) as f64,
         Metric::Ballots => ballot_summaries(params, history.entries()).len() as f64,
         Metric::DecidedSlots => decided_slots(world) as f64,
         Metric::Informed => informed_count(world) as f64,
@@ -187,11 +210,11 @@ pub(super) fn metric(history: &History<Cluster<Paxos>>, metric: Metric) -> Optio
 }
 
 /// Returns the time at which a value was chosen in the first slot.
-pub fn decision_time(history: &History<Cluster<Paxos>>) -> Option<Micros> {
-    let majority = history.start().protocol().params().majority();
+pub fn decision_time(params: &Params, entries: &[Entry<Event<Paxos>>]) -> Option<Micros> {
+    let majority = params.majority();
     let mut acceptances: BTreeMap<Proposal, BTreeSet<NodeId>> = BTreeMap::new();
 
-    for entry in history.entries() {
+    for entry in entries {
         let Some(Note::Accepted(FIRST_SLOT, proposal, _)) = entry.event.note else { continue };
         let acceptor_ids = acceptances.entry(proposal).or_default();
         acceptor_ids.insert(entry.event.node);
@@ -203,13 +226,13 @@ pub fn decision_time(history: &History<Cluster<Paxos>>) -> Option<Micros> {
 }
 
 /// Counts the log slots that have a chosen value.
-fn decided_slots(world: &Cluster<Paxos>) -> usize {
+pub(super) fn decided_slots(world: &Cluster<Paxos>) -> usize {
     let slots = 1..=world.protocol().params().slots;
     slots.filter(|slot| !chosen_values(world, *slot).is_empty()).count()
 }
 
 /// Counts the nodes that have learned the value of the first slot.
-fn informed_count(world: &Cluster<Paxos>) -> usize {
+pub(super) fn informed_count(world: &Cluster<Paxos>) -> usize {
     let has_learned = |node: &&Node| match node {
         Node::Proposer(proposer) => proposer.chosen.contains_key(&FIRST_SLOT),
         Node::Learner(learner) => learner.learned.contains_key(&FIRST_SLOT),
@@ -218,54 +241,27 @@ fn informed_count(world: &Cluster<Paxos>) -> usize {
     world.states().filter(has_learned).count()
 }
 
-/// Returns the first proposer that gave up before a value was chosen in the first slot.
-fn gave_up_before_decision(history: &History<Cluster<Paxos>>) -> Option<NodeId> {
-    let decided_at = decision_time(history)?;
-    history
-        .entries()
-        .iter()
-        .take_while(|entry| entry.at < decided_at)
-        .find(|entry| matches!(entry.event.note, Some(Note::GaveUp(..))))
-        .map(|entry| entry.event.node)
-}
-
-/// Describes what is chosen as of `at`.
-pub(super) fn outcome(history: &History<Cluster<Paxos>>, at: Micros) -> String {
-    let world = &history.world_at(at);
-    let params = world.protocol().params();
-    let majority = params.majority();
-    if params.slots > 1 {
-        return format!("{} of {} log slots are decided.", decided_slots(world), params.slots);
-    }
-
-    let chosen = chosen_values(world, FIRST_SLOT);
-    let names: Vec<&str> = chosen.iter().map(|value| params.value_name(*value)).collect();
-    match names[..] {
-        [] => format!("No value is chosen: none has {majority} votes in a single ballot."),
-        [value_name] if informed_count(world) == 0 => {
-            format!(
-                "A majority accepted {value_name}, so it is chosen, but no node knows that yet."
-            )
-        }
-        [value_name] => match gave_up_before_decision(history) {
-            Some(proposer) => format!(
-                "A majority accepted {value_name}, so it is chosen, but only after {} gave up.",
-                node_name(params, proposer)
-            ),
-            None => format!("A majority accepted {value_name}, so it is chosen."),
-        },
-        _ => format!("Two values are chosen: {}.", names.join(" and ")),
-    }
+/// Returns whether a proposer is running, and hasn't given up.
+pub(super) fn is_trying(world: &Cluster<Paxos>, node: NodeId) -> bool {
+    let state = world.states().nth(usize::from(node).saturating_sub(1));
+    world.status(node) == Status::Up
+        && matches!(state, Some(Node::Proposer(proposer)) if proposer.phase != Phase::GaveUp)
 }
 
 /// Returns a node's display name.
 pub(super) fn node_name(params: &Params, node: NodeId) -> String {
+    let (role, tag) = role_and_tag(params, node);
+    format!("{role} {tag}")
+}
+
+/// Returns the two parts of a node's name. A proposer's number is also its first ballot.
+pub(super) fn role_and_tag(params: &Params, node: NodeId) -> (&'static str, String) {
     let acceptor = node.saturating_sub(params.proposers);
     let learner = acceptor.saturating_sub(params.acceptors);
     match (acceptor, learner) {
-        (0, _) => format!("p{node}"),
-        (_, 0) => format!("a{acceptor}"),
-        _ => format!("l{learner}"),
+        (0, _) => ("Proposer", node.to_string()),
+        (_, 0) => ("Acceptor", machine_letter(usize::from(acceptor - 1))),
+        _ => ("Learner", machine_letter(usize::from(learner - 1))),
     }
 }
 

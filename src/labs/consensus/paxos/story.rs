@@ -1,11 +1,12 @@
-//! What has happened so far in a run, as far as the scene shows it.
+//! What has happened so far in a run, as its nodes recorded it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use hb_sim::protocol::{Cluster, Envelope, Event, EventKind, NodeId};
 use hb_sim::{Entry, Micros};
 
-use super::protocol::{Message, Node};
+use super::protocol::Message;
+use super::report::{Votes, decision_time, votes};
 use super::{Ballot, FIRST_SLOT, Note, Params, Paxos, Proposal, Value};
 
 /// The ballots and messages up to one moment. Values are those of the first slot.
@@ -21,10 +22,23 @@ pub(super) struct Story {
     pub tallies: BTreeMap<Ballot, Tally>,
     /// The competition between proposers before any value was chosen.
     pub duel: Option<Duel>,
-    /// The last time that a node broke a rule.
-    pub breach: Option<Breach>,
+    /// The first proposer to leave that duel, and how many ballots had started by then.
+    pub quitter: Option<(NodeId, usize)>,
+    /// The proposers that backed off before a value was chosen, each with the ballot it yielded to.
+    pub backoffs: BTreeSet<(NodeId, Ballot)>,
+    /// Each broken rule, with the ballot that it helped.
+    breaches: Vec<(Ballot, Breach)>,
+    /// What each acceptor would remember if it had never lost its state.
+    commitments: BTreeMap<NodeId, Commitment>,
     /// The first acceptor whose promise for a ballot reported a vote.
     reporters: BTreeMap<(Ballot, Proposal), NodeId>,
+}
+
+/// The highest promise and the last vote that an acceptor has sent.
+#[derive(Debug, Default)]
+struct Commitment {
+    promised: Ballot,
+    vote: Option<Proposal>,
 }
 
 /// The last message between a proposer and an acceptor. An acceptance that has arrived leaves the
@@ -73,12 +87,12 @@ pub(super) struct Report {
 pub(super) struct Tally {
     pub value: Value,
     pub voters: Vec<NodeId>,
-    pub outcome: Outcome,
+    pub standing: Standing,
 }
 
 /// What the votes in a ballot or a slot amount to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Outcome {
+pub(super) enum Standing {
     /// It has this many votes, and has chosen nothing.
     Open(usize),
     /// It chose the first value.
@@ -89,7 +103,7 @@ pub(super) enum Outcome {
     Conflict,
 }
 
-impl Outcome {
+impl Standing {
     /// Returns whether it chose the first value, or contradicted it.
     pub const fn is_new_choice(self) -> bool {
         matches!(self, Self::Chosen | Self::Conflict)
@@ -103,18 +117,16 @@ pub(super) struct Duel {
     pub rejected: Ballot,
     /// The higher ballot that had been promised.
     pub promised: Ballot,
-    /// The proposer that gave up, if one did.
-    pub quitter: Option<NodeId>,
 }
 
 /// A broken rule, which can get a second value chosen.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Breach {
     /// The proposer didn't adopt the value that was reported with the highest ballot.
     IgnoredReport(NodeId),
     /// The acceptor accepted a ballot below its promise.
     BrokenPromise(NodeId),
-    /// The acceptor lost its state in a crash.
+    /// The acceptor answered without the promise or the vote that it lost in a crash.
     LostState(NodeId),
 }
 
@@ -123,16 +135,16 @@ impl Story {
     pub fn read(world: &Cluster<Paxos>, past: &[Entry<Event<Paxos>>], at: Micros) -> Self {
         let params = world.protocol().params();
         let mut story = Self::default();
-        let mut is_decided = false;
+        let decided_at = decision_time(params, past);
 
-        for Entry { event, .. } in past {
-            story.record_event(params, event);
+        for Entry { event, at: time, .. } in past {
+            story.record_event(event);
 
             let Some(note) = &event.note else { continue };
             story.record_ballot(event.node, note);
-            is_decided |= matches!(note, Note::Learned(..));
-            if !is_decided {
-                story.record_duel(event.node, note);
+            story.record_acceptor(event.node, note);
+            if decided_at.is_none_or(|decided_at| *time < decided_at) {
+                story.record_duel(params, event.node, note);
             }
         }
 
@@ -149,15 +161,52 @@ impl Story {
         story
     }
 
-    /// Returns the first ballot with this outcome, and its value.
-    pub fn first(&self, outcome: Outcome) -> Option<Proposal> {
-        let (ballot, tally) = self.tallies.iter().find(|(_, tally)| tally.outcome == outcome)?;
+    /// Returns the first ballot with this standing, and its value.
+    pub fn first(&self, standing: Standing) -> Option<Proposal> {
+        let (ballot, tally) = self.tallies.iter().find(|(_, tally)| tally.standing == standing)?;
         Some(Proposal { ballot: *ballot, value: tally.value })
     }
 
     /// Returns whether two different values have been chosen.
     pub fn has_conflict(&self) -> bool {
-        self.first(Outcome::Conflict).is_some()
+        self.first(Standing::Conflict).is_some()
+    }
+
+    /// Returns the first broken rule from the ballot that chose a value to the one that chose
+    /// another.
+    pub fn cause_of_conflict(&self) -> Option<Breach> {
+        let first = self.first(Standing::Chosen)?.ballot;
+        let second = self.first(Standing::Conflict)?.ballot;
+
+        let relevant = self.breaches.iter().find(|(ballot, breach)| match breach {
+            // The first winner may ignore a report without harm.
+            Breach::IgnoredReport(_) => (first + 1..=second).contains(ballot),
+            Breach::BrokenPromise(_) | Breach::LostState(_) => (first..=second).contains(ballot),
+        });
+        relevant.map(|(_, breach)| *breach)
+    }
+
+    /// Compares an acceptor's answer with its earlier ones.
+    fn record_acceptor(&mut self, node: NodeId, note: &Note) {
+        let earlier = self.commitments.entry(node).or_default();
+        match note {
+            Note::Promised(ballot, reported) => {
+                if reported.get(&FIRST_SLOT) != earlier.vote.as_ref() {
+                    self.breaches.push((*ballot, Breach::LostState(node)));
+                }
+                earlier.promised = earlier.promised.max(*ballot);
+            }
+            Note::Accepted(FIRST_SLOT, proposal, promised) => {
+                if proposal.ballot < *promised {
+                    self.breaches.push((proposal.ballot, Breach::BrokenPromise(node)));
+                } else if proposal.ballot < earlier.promised {
+                    self.breaches.push((proposal.ballot, Breach::LostState(node)));
+                }
+                earlier.promised = earlier.promised.max(proposal.ballot);
+                earlier.vote = Some(*proposal);
+            }
+            _ => {}
+        }
     }
 
     fn record_message(&mut self, envelope: &Envelope<Paxos>, transit: Transit) {
@@ -172,17 +221,12 @@ impl Story {
         }
     }
 
-    fn record_event(&mut self, params: &Params, event: &Event<Paxos>) {
+    fn record_event(&mut self, event: &Event<Paxos>) {
         match &event.kind {
             EventKind::Received(envelope) | EventKind::Lost(envelope, _)
                 if matches!(envelope.message, Message::Accepted(..)) => {}
             EventKind::Received(envelope) => self.record_message(envelope, Transit::Arrived),
             EventKind::Lost(envelope, _) => self.record_message(envelope, Transit::Lost),
-            EventKind::Crashed { kept_memory: false }
-                if !params.durable && params.acceptor_ids().any(|node| node == event.node) =>
-            {
-                self.breach = Some(Breach::LostState(event.node));
-            }
             _ => {}
         }
     }
@@ -202,12 +246,9 @@ impl Story {
                 let attempt = Attempt { ballot: *ballot, report, value };
                 self.record_attempt(attempt);
 
-                if attempt.ignored_report().is_some() {
-                    self.breach = Some(Breach::IgnoredReport(node));
+                if value.is_some() && attempt.ignored_report().is_some() {
+                    self.breaches.push((*ballot, Breach::IgnoredReport(node)));
                 }
-            }
-            Note::Accepted(_, proposal, promised) if proposal.ballot < *promised => {
-                self.breach = Some(Breach::BrokenPromise(node));
             }
             _ => {}
         }
@@ -219,15 +260,19 @@ impl Story {
         }
     }
 
-    fn record_duel(&mut self, node: NodeId, note: &Note) {
+    fn record_duel(&mut self, params: &Params, node: NodeId, note: &Note) {
         match *note {
             Note::PrepareRejected(rejected, promised)
-            | Note::AcceptRejected(_, Proposal { ballot: rejected, .. }, promised) => {
-                let quitter = self.duel.and_then(|duel| duel.quitter);
-                self.duel = Some(Duel { rejected, promised, quitter });
+            | Note::AcceptRejected(_, Proposal { ballot: rejected, .. }, promised)
+                if params.owner(rejected) != params.owner(promised) =>
+            {
+                self.duel = Some(Duel { rejected, promised });
             }
-            Note::GaveUp(..) => {
-                self.duel = self.duel.map(|duel| Duel { quitter: Some(node), ..duel });
+            Note::GaveUp(..) if self.duel.is_some() => {
+                self.quitter.get_or_insert((node, self.ballot_count));
+            }
+            Note::Preempted(ballot, _) => {
+                self.backoffs.insert((node, ballot));
             }
             _ => {}
         }
@@ -236,29 +281,19 @@ impl Story {
 
 /// Counts every vote that has ever been cast for the first slot.
 fn tallies(world: &Cluster<Paxos>) -> BTreeMap<Ballot, Tally> {
-    let mut voters: BTreeMap<Proposal, Vec<NodeId>> = BTreeMap::new();
-    for (node, state) in (1..).zip(world.states()) {
-        let Node::Acceptor(acceptor) = state else { continue };
-        for (_, proposal) in acceptor.accept_history.iter().filter(|(slot, _)| *slot == FIRST_SLOT)
-        {
-            voters.entry(*proposal).or_default().push(node);
-        }
-    }
-
-    let majority = world.protocol().params().majority();
     let mut first_choice = None;
     let mut tallies = BTreeMap::new();
-    for (Proposal { ballot, value }, voters) in voters {
-        let outcome = match first_choice {
-            _ if voters.len() < majority => Outcome::Open(voters.len()),
-            Some(first) if first == value => Outcome::Repeated,
-            Some(_) => Outcome::Conflict,
+    for (Proposal { ballot, value }, Votes { voters, is_majority }) in votes(world, FIRST_SLOT) {
+        let standing = match first_choice {
+            _ if !is_majority => Standing::Open(voters.len()),
+            Some(first) if first == value => Standing::Repeated,
+            Some(_) => Standing::Conflict,
             None => {
                 first_choice = Some(value);
-                Outcome::Chosen
+                Standing::Chosen
             }
         };
-        tallies.insert(ballot, Tally { value, voters, outcome });
+        tallies.insert(ballot, Tally { value, voters, standing });
     }
     tallies
 }

@@ -1,6 +1,6 @@
 //! Tests of the lab's scenarios.
 
-use super::report::{self, Chosen, chosen_values};
+use super::report::{Chosen, chosen_values};
 use super::{Metric, Note, Paxos};
 use hb_sim::Micros;
 use hb_sim::protocol::{Cluster, NodeId};
@@ -63,13 +63,13 @@ fn stable_leader_decides_one_slot_per_round_trip() {
 
 #[test]
 fn rejected_ballot_can_still_be_chosen() {
-    // p2's prepare reaches only a1.
+    // Proposer 2's prepare reaches only Acceptor A.
     let history = simulate("jitter=0%;p2-start=15ms;do=0ms:cut:n2-n4,0ms:cut:n2-n5;at=end");
     let transcript = history.transcript();
     assert!(transcript.contains("its own may be preempted"), "{transcript}");
 
     let votes = transcript.lines().filter(|line| {
-        line.contains("p1 receives accepted 1 gold") && line.contains("ignores its votes")
+        line.contains("Proposer 1 receives accepted 1 gold") && line.contains("ignores its votes")
     });
     assert_eq!(votes.count(), 2, "{transcript}");
 
@@ -80,7 +80,7 @@ fn rejected_ballot_can_still_be_chosen() {
 
 #[test]
 fn outcome_mentions_giving_up_only_once_it_happens() {
-    let outcome = |run: &str| report::outcome(&simulate(run), parse_run(run).cursor);
+    let outcome = |run: &str| explanation_of(run).headline;
     assert!(outcome("scenario=duel").starts_with("No value is chosen"));
     assert!(!outcome("scenario=backoff").contains("gave up"));
 }
@@ -99,4 +99,16 @@ fn displaced_command_moves_to_free_slot() {
         "{}",
         history.transcript()
     );
+}
+
+#[test]
+fn the_headline_counts_the_chosen_values() {
+    let headline = explanation_of("proposers=3;value-rule=own;do=;at=end").headline;
+    assert_eq!(headline, "Three values are chosen: gold, blue, and purple.");
+}
+
+#[test]
+fn the_headline_reports_a_conflict_in_a_log() {
+    let headline = explanation_of("slots=2;value-rule=own;do=;at=end").headline;
+    assert_eq!(headline, "Two values are chosen in slot 1: gold and blue.");
 }

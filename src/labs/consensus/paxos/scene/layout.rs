@@ -95,13 +95,15 @@ impl Layout<'_> {
         Rect::new(column.center().x - width / 2.0, strip.top, width, strip.height())
     }
 
-    /// Returns the icon of a learner, counting from 0. Only the wide canvas has room for them.
+    /// Returns the icon of a learner, counting from 0.
     pub fn learner(self, index: usize) -> Rect {
-        const SIZE: f64 = 36.0;
-
-        let strip = self.acceptors();
-        let area = Rect::new(strip.right - 140.0, strip.bottom - 54.0, 156.0, SIZE);
-        Rect::around(area.column(index, self.params.learners.into()).center(), SIZE, SIZE)
+        let size = self.canvas.pick(26.0, 36.0);
+        let Rect { right, bottom, .. } = self.acceptors();
+        let area = self.canvas.pick(
+            Rect::new(right - 68.0, bottom - 42.0, 68.0, size),
+            Rect::new(right - 140.0, bottom - 54.0, 156.0, size),
+        );
+        Rect::around(area.column(index, self.params.learners.into()).center(), size, size)
     }
 
     /// Returns the path from a proposer to an acceptor.

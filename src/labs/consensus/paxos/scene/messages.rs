@@ -7,7 +7,7 @@ use super::layout::extending;
 use super::{Painter, value_tone, wording};
 use crate::paxos::Ballot;
 use crate::paxos::protocol::Message;
-use crate::paxos::story::{Exchange, Outcome, Transit};
+use crate::paxos::story::{Exchange, Standing, Transit};
 
 /// The label of a link.
 struct Caption {
@@ -65,7 +65,7 @@ impl Painter<'_> {
     /// Returns the ballot that chose a value, and a rival's later ballot that heard of that value.
     fn reported_sequence(&self) -> Option<[Ballot; 2]> {
         let params = self.layout.params;
-        let earlier = self.story.first(Outcome::Chosen)?;
+        let earlier = self.story.first(Standing::Chosen)?;
         let later = self.story.attempt?;
 
         let is_rival = params.owner(earlier.ballot) != params.owner(later.ballot);

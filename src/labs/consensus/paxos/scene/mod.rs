@@ -9,15 +9,16 @@ mod wording;
 
 use hb_diagram::Kind;
 use hb_diagram::scene::{Actor, Align, Canvas, Icon, Label, Rect, Scene, Stat, Target, Tone};
-use hb_sim::protocol::{Cluster, NodeId};
+use hb_sim::protocol::{Cluster, NodeId, Status};
 use hb_sim::{History, Micros};
 
 use self::layout::{LINE, Layout};
 use super::acceptor::Acceptor;
 use super::learner::Learner;
+use super::outcome::Outcome;
 use super::proposer::Proposer;
 use super::protocol::Node;
-use super::report::{chosen_values, node_name};
+use super::report::{chosen_values, node_name, role_and_tag};
 use super::story::Story;
 use super::{NO_BALLOT, Note, Paxos, Value};
 
@@ -29,8 +30,8 @@ pub fn draw(history: &History<Cluster<Paxos>>, at: Micros, canvas: Canvas) -> Sc
     let story = Story::read(&world, past, at);
 
     let layout = Layout { canvas, params: world.protocol().params() };
-    let callout = wording::callout(&world, &story).filter(|_| !layout.has_logs());
-    let scene = Scene::new(canvas, wording::description(&world, callout.as_deref()));
+    let explanation = Outcome::of(&world, &story).explain(layout.params);
+    let scene = Scene::new(canvas, wording::description(&world, &explanation.headline));
     let mut painter = Painter { scene, layout, world: &world, story: &story };
 
     for (node, state) in (1..).zip(world.states()) {
@@ -42,7 +43,7 @@ pub fn draw(history: &History<Cluster<Paxos>>, at: Micros, canvas: Canvas) -> Sc
     }
     painter.acceptors_title();
 
-    if let Some(text) = callout {
+    if let Some(text) = explanation.callout {
         let tone = if story.has_conflict() { Tone::Red } else { Tone::Ink };
         painter.scene.add("callout", layout.callout(&text).tone(tone));
     }
@@ -111,7 +112,7 @@ impl Painter<'_> {
         const TARGET_MARGIN: f64 = 6.0;
 
         let name = node_name(self.layout.params, node);
-        self.scene.add(&name, actor.fault(self.world.status(node).fault()));
+        self.scene.add(&name, actor.fault(self.world.fault(node)));
 
         let action = format!("Select {name}");
         let target = Target { node, action, bounds: bounds.expanded(TARGET_MARGIN) };
@@ -125,7 +126,7 @@ impl Painter<'_> {
 
         let size = self.layout.text_size();
         let (anchor, align) = self.layout.caption(node);
-        let title = Label::new(format!("Proposer {name}"), anchor, Tone::Ink);
+        let title = Label::new(&name, anchor, Tone::Ink);
         self.scene.add(format!("{name}/name"), title.size(size).align(align));
 
         let (state, tone) = wording::proposer_state(self.world, self.story, node, proposer);
@@ -139,7 +140,8 @@ impl Painter<'_> {
         let vote = acceptor.accepted.values().max();
         let tone = vote.map_or(Tone::Gray, |vote| value_tone(vote.value));
         let actor = Actor::new(Icon::Component(Kind::Database), bounds, tone);
-        let name = self.node(node, actor.value(node_name(self.layout.params, node)), bounds);
+        let (_, letter) = role_and_tag(self.layout.params, node);
+        let name = self.node(node, actor.value(letter), bounds);
 
         let is_newer = acceptor.promised > vote.map_or(NO_BALLOT, |vote| vote.ballot);
         let note =
@@ -158,7 +160,9 @@ impl Painter<'_> {
 
     /// Draws a learner beside the acceptors, with what it has learned from their votes.
     fn learner(&mut self, node: NodeId, learner: &Learner) {
-        if self.layout.canvas == Canvas::Narrow {
+        // A phone gives up the room only to show a fault.
+        let is_narrow = self.layout.canvas == Canvas::Narrow;
+        if is_narrow && self.world.fault(node).is_none() {
             return;
         }
 
@@ -167,7 +171,12 @@ impl Painter<'_> {
         let bounds = self.layout.learner(index);
         let (state, tone) = wording::knowledge(params, &learner.learned);
         let name = self.node(node, Actor::new(Icon::Server, bounds, tone), bounds);
-        self.scene.add(format!("{name}/name"), Label::name(format!("Learner {name}"), bounds));
+        let (_, letter) = role_and_tag(params, node);
+        let label = if is_narrow && params.learners > 1 { &letter } else { &name };
+        self.scene.add(format!("{name}/name"), Label::name(label, bounds));
+        if is_narrow || self.world.status(node) == Status::Crashed {
+            return;
+        }
 
         let state = Label::new(state, bounds.below(11.0 + LINE), tone);
         self.scene.add_first_that_fits(format!("{name}/state"), [state]);

@@ -42,17 +42,17 @@ fn a_proposer_adopts_the_chosen_value() {
     assert_eq!(text(link, "ballot/2").unwrap(), "✓ majority wins");
     assert_eq!(text(link, "ballot/3").unwrap(), "✓ agrees");
     assert_eq!(text(link, "report").unwrap(), "2. “I voted blue”");
-    assert_eq!(text(link, "p1/state").unwrap(), "saw blue win");
+    assert_eq!(text(link, "Proposer 1/state").unwrap(), "saw blue win");
 }
 
 #[test]
 fn two_chosen_values_are_blamed_on_the_broken_rule() {
     let ignored = "scenario=competing-values;value-rule=own;at=end";
     assert_eq!(text(ignored, "ballot/3").unwrap(), "✗ also wins");
-    assert!(text(ignored, "callout").unwrap().contains("p1 ignored an earlier vote"));
+    assert!(text(ignored, "callout").unwrap().contains("Proposer 1 ignored an earlier vote"));
 
     let forgotten = "scenario=forgotten-promise;at=end";
-    assert!(text(forgotten, "callout").unwrap().contains("a2 crashed and forgot"));
+    assert!(text(forgotten, "callout").unwrap().contains("Acceptor B crashed and forgot"));
 }
 
 #[test]

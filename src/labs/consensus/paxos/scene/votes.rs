@@ -6,8 +6,8 @@ use hb_sim::protocol::NodeId;
 use super::{Painter, value_tone};
 use crate::paxos::Value;
 use crate::paxos::protocol::Node;
-use crate::paxos::report::chosen_values;
-use crate::paxos::story::Outcome;
+use crate::paxos::report::{self, chosen_values};
+use crate::paxos::story::Standing;
 
 /// How many ballots have room.
 const MAX_BALLOTS: usize = 2;
@@ -18,7 +18,9 @@ impl Painter<'_> {
     /// Draws the ballots that chose a value, and then the latest ones.
     pub(super) fn ballots(&mut self) {
         let mut shown: Vec<_> = self.story.tallies.iter().collect();
-        shown.sort_by_key(|(ballot, tally)| (tally.outcome.is_new_choice(), **ballot));
+        shown.sort_by_key(|(ballot, tally)| {
+            (tally.standing == Standing::Chosen, tally.standing.is_new_choice(), **ballot)
+        });
         shown.drain(..shown.len().saturating_sub(MAX_BALLOTS));
         shown.sort_by_key(|(ballot, _)| **ballot);
 
@@ -27,7 +29,7 @@ impl Painter<'_> {
             let ballot = self.story.attempt.map_or(1, |attempt| attempt.ballot);
             let row = self.layout.row(0);
             self.scene.add("ballot/none/band", Group { bounds: row, tone: Tone::Gray });
-            self.row_labels("ballot/none", row, format!("Ballot {ballot}"), Outcome::Open(0));
+            self.row_labels("ballot/none", row, format!("Ballot {ballot}"), Standing::Open(0));
             for node in self.layout.params.acceptor_ids() {
                 let cell = self.vote(node, row, None).dashed();
                 self.scene.add(format!("ballot/none/{node}"), cell);
@@ -37,7 +39,7 @@ impl Painter<'_> {
         for (index, (ballot, tally)) in shown.into_iter().enumerate() {
             let key = format!("ballot/{ballot}");
             let row = self.layout.row(index);
-            let (_, tone) = self.verdict(tally.outcome);
+            let (_, tone) = self.verdict(tally.standing);
             self.scene.add(format!("row/{index}"), Group { bounds: row, tone });
 
             // In a conflict, the order of the two ballots matters more than their numbers.
@@ -46,7 +48,7 @@ impl Painter<'_> {
                 0 => "Earlier".to_owned(),
                 _ => "Later".to_owned(),
             };
-            self.row_labels(&key, row, title, tally.outcome);
+            self.row_labels(&key, row, title, tally.standing);
             for &node in &tally.voters {
                 let cell = self.vote(node, row, Some(tally.value));
                 self.scene.add(format!("{key}/{node}"), cell.filled());
@@ -61,11 +63,9 @@ impl Painter<'_> {
             let row = self.layout.row(index);
             let chosen = chosen_values(self.world, slot);
 
-            let mut votes = 0;
             for (node, state) in (1..).zip(self.world.states()) {
                 let Node::Acceptor(acceptor) = state else { continue };
                 let value = acceptor.accepted.get(&slot).map(|vote| vote.value);
-                votes += usize::from(value.is_some());
 
                 let cell = self.vote(node, row, value);
                 let is_chosen = value.is_some_and(|value| chosen.contains(&value));
@@ -73,22 +73,25 @@ impl Painter<'_> {
                     .add(format!("{key}/{node}"), if is_chosen { cell } else { cell.dashed() });
             }
 
-            let outcome = match chosen.len() {
-                0 => Outcome::Open(votes),
-                1 => Outcome::Chosen,
-                _ => Outcome::Conflict,
+            // Votes in different ballots don't add up.
+            let latest = report::votes(self.world, slot).pop_last();
+            let votes = latest.map_or(0, |(_, votes)| votes.voters.len());
+            let standing = match chosen.len() {
+                0 => Standing::Open(votes),
+                1 => Standing::Chosen,
+                _ => Standing::Conflict,
             };
-            self.row_labels(&key, row, format!("Slot {slot}"), outcome);
+            self.row_labels(&key, row, format!("Slot {slot}"), standing);
         }
     }
 
-    /// Labels a row with its title on the left and its outcome on the right.
-    fn row_labels(&mut self, key: &str, row: Rect, title: String, outcome: Outcome) {
+    /// Labels a row with its title on the left and its standing on the right.
+    fn row_labels(&mut self, key: &str, row: Rect, title: String, standing: Standing) {
         let size = self.layout.text_size();
         let title = Label::new(title, row.left_center().offset(PADDING, 0.0), Tone::Ink);
         self.scene.add(format!("{key}/title"), title.size(size).align(Align::Start));
 
-        let (text, tone) = self.verdict(outcome);
+        let (text, tone) = self.verdict(standing);
         let label = Label::new(text, row.right_center().offset(-PADDING, 0.0), tone);
         self.scene.add(key, label.size(size).align(Align::End));
     }
@@ -102,14 +105,16 @@ impl Painter<'_> {
     }
 
     /// Returns what a row's votes amount to. The wide canvas has room to say more.
-    fn verdict(&self, outcome: Outcome) -> (String, Tone) {
+    fn verdict(&self, standing: Standing) -> (String, Tone) {
         let canvas = self.layout.canvas;
-        match outcome {
-            Outcome::Open(1) => ("1 vote".to_owned(), Tone::Gray),
-            Outcome::Open(votes) => (format!("{votes} votes"), Tone::Gray),
-            Outcome::Chosen => (canvas.pick("✓ chosen", "✓ majority wins").to_owned(), Tone::Green),
-            Outcome::Repeated => ("✓ agrees".to_owned(), Tone::Green),
-            Outcome::Conflict => (canvas.pick("✗ conflict", "✗ also wins").to_owned(), Tone::Red),
+        match standing {
+            Standing::Open(1) => ("1 vote".to_owned(), Tone::Gray),
+            Standing::Open(votes) => (format!("{votes} votes"), Tone::Gray),
+            Standing::Chosen => {
+                (canvas.pick("✓ chosen", "✓ majority wins").to_owned(), Tone::Green)
+            }
+            Standing::Repeated => ("✓ agrees".to_owned(), Tone::Green),
+            Standing::Conflict => (canvas.pick("✗ conflict", "✗ also wins").to_owned(), Tone::Red),
         }
     }
 }

@@ -34,7 +34,7 @@ pub fn BallotTable(player: PaxosPlayer) -> impl IntoView {
 /// Renders one column per acceptor, and the rows of the latest ballots.
 fn render_table(params: &Params, summaries: &[BallotSummary]) -> impl IntoView + use<> {
     let headers = (1..=params.acceptors).map(|acceptor| {
-        html! { <th scope="col">{format!("a{acceptor}")}</th> }
+        html! { <th scope="col">{hb_sim::prose::machine_letter(usize::from(acceptor - 1))}</th> }
     });
 
     let skipped = summaries.len().saturating_sub(MAX_VISIBLE_BALLOTS);
@@ -79,15 +79,18 @@ fn render_ballot(params: &Params, summary: &BallotSummary) -> impl IntoView + us
     }
 }
 
-/// Formats a ballot's heading, such as `Ballot 3: p1 proposes blue, chosen`.
+/// Formats a ballot's heading, such as `Ballot 3: Proposer 1 proposes blue, chosen`.
 fn title(params: &Params, summary: &BallotSummary) -> String {
     let BallotSummary { ballot, proposer, .. } = summary;
     let chosen = if summary.is_chosen { ", chosen" } else { "" };
     match summary.value {
         Some(value) => {
-            format!("Ballot {ballot}: p{proposer} proposes {}{chosen}", params.value_name(value))
+            format!(
+                "Ballot {ballot}: Proposer {proposer} proposes {}{chosen}",
+                params.value_name(value)
+            )
         }
-        None => format!("Ballot {ballot}: p{proposer} sends prepare"),
+        None => format!("Ballot {ballot}: Proposer {proposer} sends prepare"),
     }
 }
 
@@ -158,9 +161,9 @@ mod tests {
         assert_eq!(
             titles,
             [
-                "Ballot 1: p1 proposes gold",
-                "Ballot 2: p2 proposes blue, chosen",
-                "Ballot 3: p1 proposes blue, chosen",
+                "Ballot 1: Proposer 1 proposes gold",
+                "Ballot 2: Proposer 2 proposes blue, chosen",
+                "Ballot 3: Proposer 1 proposes blue, chosen",
             ]
         );
 

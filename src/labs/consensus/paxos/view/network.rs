@@ -117,7 +117,7 @@ fn group_by_acceptor(params: &Params, messages: Vec<MessageView>) -> Vec<Vec<Pen
         let Some(column) = index.and_then(|index| columns.get_mut(index)) else { continue };
 
         let direction = if is_request { "from" } else { "to" };
-        let label = format!("{direction} p{proposer}:\n{}", message.label.text);
+        let label = format!("{direction} Proposer {proposer}:\n{}", message.label.text);
         column.push(PendingMessage { id: message.id, label });
     }
     columns
@@ -140,7 +140,7 @@ mod tests {
 
         for column in columns {
             let labels: Vec<&str> = column.iter().map(|message| message.label.as_str()).collect();
-            assert_eq!(labels, ["from p1:\nprepare 1", "from p2:\nprepare 2"]);
+            assert_eq!(labels, ["from Proposer 1:\nprepare 1", "from Proposer 2:\nprepare 2"]);
         }
     }
 }
