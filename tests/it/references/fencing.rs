@@ -33,7 +33,7 @@ fn paused_client() -> String {
     };
     let lost_with_tokens = unfenced + lost - fenced;
     expect_eq!(lost_with_tokens, 0);
-    format!("€{lost} is lost without tokens, and €{lost_with_tokens} with them")
+    format!("${lost} is lost without tokens, and ${lost_with_tokens} with them")
 }
 
 fn redlock_clock_jump() -> String {
@@ -65,10 +65,9 @@ fn redlock_pause() -> String {
     let unchecked = holders(&unchecked);
     expect_eq!(checked[0], (C2, 10));
     expect_eq!(unchecked, [(C2, 10), (C1, 11)]);
-    format!(
-        "c{} holds the lock; without the recheck, c{} and c{} do",
-        checked[0].0, unchecked[0].0, unchecked[1].0
-    )
+    let [only, first, second] = [checked[0], unchecked[0], unchecked[1]]
+        .map(|(client, _)| (LAB.node_name)(&Config::defaults(LAB.parameters), client));
+    format!("{only} holds the lock; without the recheck, {first} and {second} do")
 }
 
 /// `redlock-rb` subtracts the elapsed time and a drift allowance of 1% + 2 ms from the TTL.

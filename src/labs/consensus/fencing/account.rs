@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use super::params::Params;
 
-/// Each account's initial balance, in euros.
+/// Each account's initial balance, in dollars.
 pub const OPENING_BALANCE: i64 = 100;
 /// The last token the lock service issued before the run.
 pub const INITIAL_TOKEN: u32 = 32;
@@ -33,7 +33,7 @@ choices! {
 /// The result of reading an account.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Snapshot {
-    /// The balance in euros.
+    /// The balance in dollars.
     pub balance: i64,
     /// The version, which every write increments.
     pub version: u32,
@@ -42,9 +42,9 @@ pub struct Snapshot {
 /// An account's response to a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum WriteResult {
-    /// Accepted. Holds the new balance in euros.
+    /// Accepted. Holds the new balance in dollars.
     Accepted(i64),
-    /// Ignored as a duplicate of an applied write. Holds the current balance in euros.
+    /// Ignored as a duplicate of an applied write. Holds the current balance in dollars.
     Duplicate(i64),
     /// Rejected because the account has seen the given newer token.
     StaleToken(u32),
@@ -66,7 +66,7 @@ impl WriteResult {
 pub struct Account {
     /// How the account validates writes.
     pub policy: WritePolicy,
-    /// The balance in euros.
+    /// The balance in dollars.
     pub balance: i64,
     /// The version, which every write increments.
     pub version: u32,
@@ -201,8 +201,8 @@ mod tests {
     use crate::fencing::LAB;
     use hb_sim::Config;
 
-    /// Returns the results of c1's write (token 33) when c1 and then c2 (token 34) read €100 and c2
-    /// writes first.
+    /// Returns the results of Ana's write (token 33) when Ana and then Ben (token 34) read $100 and
+    /// Ben writes first.
     fn late_write_results(unordered_tokens: bool) -> PerAccount<Option<WriteResult>> {
         let params = Params { unordered_tokens, ..Params::new(&Config::defaults(LAB.parameters)) };
         let mut accounts = Accounts::default();

@@ -8,7 +8,7 @@ use hb_sim::Micros;
 use hb_sim::protocol::{Context, NodeId};
 use hb_theory::clocks::Reading;
 
-/// How long each of c1's steps takes.
+/// How long each of Ana's steps takes.
 pub(super) const C1_STEP_TIME: Micros = Micros::from_millis(100);
 /// Timeout for responses from the lock service and the accounts.
 pub(super) const RESPONSE_TIMEOUT: Micros = Micros::from_secs(20);
@@ -18,6 +18,8 @@ const REDIS_TIMEOUT: Micros = Micros::from_millis(50);
 const START_OVER_DELAY: Micros = Micros::from_millis(100);
 /// Delay before requesting the lock again after it was busy or a response timed out.
 pub(super) const RETRY_DELAY: Micros = Micros::from_secs(5);
+/// How many times a client requests the lock before giving up, so that every run ends.
+const MAX_LOCK_REQUESTS: u32 = 50;
 
 /// The state of a client.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -107,6 +109,7 @@ impl Fencing {
             }
             Phase::Idle => ctx.note(Note::StateLost),
             Phase::Writing(_) => self.on_response_timeout(client, ctx),
+            Phase::Releasing(token) => self.release(client, token, ctx),
             _ => self.request_lock(client, ctx),
         }
     }
@@ -181,6 +184,11 @@ impl Fencing {
     /// Requests the lock from the lock service, or from every Redis instance (Redlock steps 1
     /// and 2).
     fn request_lock(&self, client: &mut Client, ctx: &mut Context<'_, Self>) {
+        if client.attempts >= MAX_LOCK_REQUESTS {
+            client.phase = Phase::Idle;
+            return ctx.note(Note::GaveUp(client.attempts));
+        }
+
         let params = self.params();
         let valid_until = ctx.now().plus(params.lock_validity().signed());
         client.valid_until = (params.redlock || params.checks_expiry).then_some(valid_until);
@@ -214,7 +222,7 @@ impl Fencing {
         self.schedule_step(client, self.params().pause_before_read, ctx)
     }
 
-    /// Schedules the next step. If `is_pause_point` is set, c1 also pauses, but only once. Returns
+    /// Schedules the next step. If `is_pause_point` is set, Ana also pauses, but only once. Returns
     /// the length of that pause.
     fn schedule_step(
         &self,
@@ -401,7 +409,12 @@ pub(super) fn instances(bits: u8) -> impl Iterator<Item = NodeId> {
     INSTANCES.into_iter().filter(move |instance| bits & instance_bit(*instance) != 0)
 }
 
-/// Returns the amount that `client` deposits, in euros.
+/// Returns the name of a client.
+pub(super) const fn client_name(client: NodeId) -> &'static str {
+    if client == C1 { "Ana" } else { "Ben" }
+}
+
+/// Returns the amount that `client` deposits, in dollars.
 pub(super) const fn deposit_amount(client: NodeId) -> i64 {
     if client == C1 { 20 } else { 30 }
 }

@@ -7,6 +7,7 @@ use hb_sim::{Basis, Lab, ParameterOverride, Reference, Scenario, Symptom, choice
 
 /// The fencing tokens lab.
 pub static LAB: Lab = Lab {
+    version: 2,
     question: "You acquire the lock, then you write. What can go wrong in between?",
     parameters: params::PARAMETERS,
     forced_value: params::forced_value,
@@ -14,12 +15,12 @@ pub static LAB: Lab = Lab {
     key_parameters: &[params::PAUSE.id(), params::TTL.id(), params::ACCOUNT.id()],
     inline_overrides: &[
         // A longer pause changes nothing with the default TTL.
-        ParameterOverride::new(params::PAUSE, "c1 pause", (0, 18_000_000)),
+        ParameterOverride::new(params::PAUSE, "Ana’s pause", (0, 18_000_000)),
     ],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
     references: REFERENCES,
-    headline_invariants: Some(&["trusting-lost", "fenced-lost", "comparing-lost"]),
+    headline_invariants: Some(&["trusting-lost", "fenced-lost", "comparing-lost", "one-holder"]),
     // Timers that can fire at any time cause enough failures on their own.
     limits: Limits { drops: 0, crashes: 0, requests: 0, ..Limits::DEFAULT },
     ..Lab::for_protocol::<Fencing>(
@@ -34,14 +35,14 @@ pub static LAB: Lab = Lab {
 choices! {
     /// The numbers measured from a completed run.
     pub enum Metric {
-        /// Final balance of the account that checks nothing, in euros.
-        Unfenced = ("unfenced", "Unfenced account (€)"),
-        /// Final balance of the account that checks fencing tokens, in euros.
-        Fenced = ("fenced", "Fenced account (€)"),
-        /// Final balance of the account that checks versions, in euros.
-        Versioned = ("versioned", "Versioned account (€)"),
-        /// Deposits that the unfenced account accepted but then lost, in euros.
-        Lost = ("lost", "Money lost (€)"),
+        /// Final balance of the account that checks nothing, in dollars.
+        Unfenced = ("unfenced", "Unfenced account ($)"),
+        /// Final balance of the account that checks fencing tokens, in dollars.
+        Fenced = ("fenced", "Fenced account ($)"),
+        /// Final balance of the account that checks versions, in dollars.
+        Versioned = ("versioned", "Versioned account ($)"),
+        /// Deposits that the unfenced account accepted but then lost, in dollars.
+        Lost = ("lost", "Money lost ($)"),
         /// Writes that any account accepted after the writer’s lock had expired.
         WritesAfterExpiry = ("writes-after-expiry", "Writes after expiry"),
     }
@@ -54,10 +55,10 @@ const REFERENCES: &[Reference] = &[
     )
     .source("Kleppmann 2016, “Making the lock safe with fencing”")
     .expected("the write is accepted; with tokens, 33 is rejected after 34")
-    .measured("€30 is lost without tokens, and €0 with them"),
+    .measured("$30 is lost without tokens, and $0 with them"),
     Reference::new(
         Basis::Published,
-        "Redlock on nodes A to E: c1 holds A, B, and C, and C’s clock jumps",
+        "Redlock on nodes A to E: Ana holds A, B, and C, and C’s clock jumps",
     )
     .source("Kleppmann 2016, “Breaking Redlock with bad timings”")
     .expected("both clients believe they hold the lock")
@@ -65,7 +66,7 @@ const REFERENCES: &[Reference] = &[
     Reference::new(Basis::Published, "Redlock: a client pauses while the responses are in flight")
         .source("Sanfilippo 2016, “Is Redlock safe?”")
         .expected("the client rechecks its clock and discards the lock")
-        .measured("c2 holds the lock; without the recheck, c2 and c1 do"),
+        .measured("Ben holds the lock; without the recheck, Ben and Ana do"),
     Reference::new(
         Basis::Analytic,
         "Remaining validity of a 10 s Redlock that took 65 ms to acquire",
@@ -86,15 +87,15 @@ const REFERENCES: &[Reference] = &[
 /// The lab's scenarios. The first is the default.
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("paused-holder", "Paused lock holder").run("delay=1ms;jitter=0%").prompt(
-        "The lock’s TTL is 10 s, and c1 pauses for 14 s. Its late write erases c2’s deposit. Try a \
-         shorter pause, then show the fenced account.",
+        "The lock’s TTL is 10 s, and Ana pauses for 14 s. Her late write erases Ben’s deposit. Try \
+         a shorter pause, then show the fenced account.",
     ),
-    // In an undisturbed run, c1's write is the fifth message.
+    // In an undisturbed run, Ana's write is the fifth message.
     Scenario::new("delayed-write", "Delayed write")
         .run("delay=1ms;jitter=0%;pause=0ms;check-expiry=on;do=204500us:delay:m5:14s")
         .prompt(
-            "c1 checks its clock, sees 9.8 s left, and writes, but the network delays the write by \
-             14 s. Show each account to see which ones catch it.",
+            "Ana checks her clock, sees 9.8 s left, and writes, but the network delays the write \
+             by 14 s. Show each account to see which ones catch it.",
         ),
     Scenario::new("write-only-fencing", "Fencing only on writes")
         .run(
@@ -102,7 +103,7 @@ const SCENARIOS: &[Scenario] = &[
              do=204500us:delay:m5:10800ms",
         )
         .prompt(
-            "The fenced account checks the token on every write but still loses c1’s €20. Turn on \
+            "The fenced account checks the token on every write but still loses Ana’s $20. Turn on \
              “Raise fence on read” to fix it.",
         ),
     Scenario::new("unordered-tokens", "Unordered tokens")
@@ -121,7 +122,7 @@ const SCENARIOS: &[Scenario] = &[
              0ms:cut:n1-n8,1s:heal,2s:skew:n6:10s",
         )
         .prompt(
-            "c1 has set its key on A, B, and C. At 2 s, C’s clock jumps ahead by 10 s. See who \
+            "Ana has set her key on A, B, and C. At 2 s, C’s clock jumps ahead by 10 s. See who \
              holds the lock at 3 s.",
         ),
     Scenario::new("redlock-pause", "Redlock with a pause")
@@ -130,8 +131,9 @@ const SCENARIOS: &[Scenario] = &[
              11s:resume:n1",
         )
         .prompt(
-            "All five instances grant the lock while c1 is paused. It reads the responses 11 s \
-             later, when c2 holds the lock. See what the clock recheck prevents, then turn it off.",
+            "All five instances grant the lock while Ana is paused. She reads the responses 11 s \
+             later, when Ben holds the lock. See what the clock recheck prevents, then turn it \
+             off.",
         ),
 ];
 

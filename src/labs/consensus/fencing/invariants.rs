@@ -1,19 +1,23 @@
 //! Invariants of the lock and the accounts, checked after every event.
 
+use super::Note;
 use super::account::WritePolicy;
 use super::protocol::Fencing;
 use super::report::{account, clients};
-use hb_sim::protocol::Cluster;
-use hb_sim::{Property, Violation, violated};
+use hb_sim::protocol::{Cluster, NodeId};
+use hb_sim::{Micros, Property, Violation, violated};
 
-/// Builds an invariant that is checked in every run.
+/// Builds an invariant about the writes that an account accepts.
 const fn invariant(
     id: &'static str,
     name: &'static str,
     description: &'static str,
     check: fn(&Cluster<Fencing>) -> Result<(), Violation>,
 ) -> Property<Cluster<Fencing>> {
-    Property::new(id, name).description(description).check(check)
+    Property::new(id, name)
+        .description(description)
+        .check(check)
+        .tested_when(has_competing_write, "No write has arrived since both asked for the lock.")
 }
 
 /// Builds a late-write invariant. It isn't checked with Redlock, whose tokens are unordered.
@@ -22,17 +26,17 @@ const fn late_write_invariant(
     name: &'static str,
     check: fn(&Cluster<Fencing>) -> Result<(), Violation>,
 ) -> Property<Cluster<Fencing>> {
-    invariant(id, name, NO_LATE_WRITES, check).skip_reason(|world| {
-        let params = world.protocol().params();
-        params.redlock.then_some(UNORDERED_TOKENS)
-    })
+    invariant(id, name, NO_LATE_WRITES, check)
+        .applies_when(|world| !world.protocol().params().redlock)
 }
+
+pub(super) const UNFENCED_LOST: &str = "trusting-lost";
+pub(super) const FENCED_LOST: &str = "fenced-lost";
+pub(super) const VERSIONED_LOST: &str = "comparing-lost";
+pub(super) const ONE_HOLDER: &str = "one-holder";
 
 const NO_LATE_WRITES: &str =
     "Once a later lock holder has accessed the account, it accepts no writes from an earlier one.";
-const UNORDERED_TOKENS: &str = "Redlock gives each holder a unique value, but the values are \
-    unordered, so an account can’t use them to tell which write is late. Check for lost money \
-    instead.";
 const NO_LOST_MONEY: &str = "The balance includes every deposit the account accepted.";
 
 /// The lab's invariants.
@@ -46,22 +50,41 @@ pub(super) const ALL: &[Property<Cluster<Fencing>>] = &[
     late_write_invariant("comparing-late", "Versioned: no late writes", |world| {
         no_late_writes(world, WritePolicy::Versioned)
     }),
-    invariant("trusting-lost", "Unfenced: no lost money", NO_LOST_MONEY, |world| {
+    invariant(UNFENCED_LOST, "Unfenced: no lost money", NO_LOST_MONEY, |world| {
         no_lost_money(world, WritePolicy::Unfenced)
     }),
-    invariant("fenced-lost", "Fenced: no lost money", NO_LOST_MONEY, |world| {
+    invariant(FENCED_LOST, "Fenced: no lost money", NO_LOST_MONEY, |world| {
         no_lost_money(world, WritePolicy::Fenced)
     }),
-    invariant("comparing-lost", "Versioned: no lost money", NO_LOST_MONEY, |world| {
+    invariant(VERSIONED_LOST, "Versioned: no lost money", NO_LOST_MONEY, |world| {
         no_lost_money(world, WritePolicy::Versioned)
     }),
-    invariant(
-        "one-holder",
-        "Mutual exclusion",
-        "No two clients hold a valid lock at the same time, as judged by their own clocks.",
-        mutual_exclusion,
-    ),
+    Property::new(ONE_HOLDER, "Mutual exclusion")
+        .description(
+            "No two clients hold a valid lock at the same time, as judged by their own clocks.",
+        )
+        .check(mutual_exclusion)
+        .applies_when(|world| {
+            let params = world.protocol().params();
+            params.redlock || params.checks_expiry
+        })
+        .tested_when(is_contended, "No client has held the lock since both asked for it."),
 ];
+
+fn has_competing_write(world: &Cluster<Fencing>) -> bool {
+    let is_write = world
+        .last_event()
+        .is_some_and(|event| matches!(event.note, Some(Note::WriteProcessed(..))));
+    is_write && have_both_asked(world)
+}
+
+fn is_contended(world: &Cluster<Fencing>) -> bool {
+    have_both_asked(world) && clients(world).any(|(_, client)| client.token().is_some())
+}
+
+fn have_both_asked(world: &Cluster<Fencing>) -> bool {
+    clients(world).all(|(_, client)| client.attempts > 0)
+}
 
 fn no_late_writes(world: &Cluster<Fencing>, policy: WritePolicy) -> Result<(), Violation> {
     let Some(account) = account(world, policy) else { return missing_account(policy) };
@@ -83,7 +106,7 @@ fn no_lost_money(world: &Cluster<Fencing>, policy: WritePolicy) -> Result<(), Vi
     }
 
     violated(format!(
-        "the {} account holds €{}, but with every accepted deposit it should hold €{}",
+        "the {} account holds ${}, but with every accepted deposit it should hold ${}",
         policy.label(),
         account.balance,
         account.expected_balance()
@@ -98,23 +121,17 @@ fn missing_account(policy: WritePolicy) -> Result<(), Violation> {
 /// The lock service has one holder by construction. With Redlock, each client decides for itself
 /// whether it holds the lock.
 fn mutual_exclusion(world: &Cluster<Fencing>) -> Result<(), Violation> {
-    let now = world.now();
-
-    let mut holders = Vec::new();
-    for (node, client) in clients(world) {
-        // Node IDs start at 1.
-        let Some(member) = world.members().get(usize::from(node) - 1) else {
-            return violated(format!("client c{node} is missing"));
-        };
-
-        let is_valid = client.valid_until.is_some_and(|until| member.clock.reading(now) < until);
-        if client.token().is_some() && is_valid {
-            holders.push(format!("c{node}"));
-        }
+    if valid_holders(world, world.now()).count() > 1 {
+        return violated("Ana and Ben both hold a valid lock");
     }
+    Ok(())
+}
 
-    match &holders[..] {
-        [first, second, ..] => violated(format!("{first} and {second} both hold a valid lock")),
-        _ => Ok(()),
-    }
+/// Returns the clients that hold a lock that is valid at `at`, by their own clocks.
+pub(super) fn valid_holders(world: &Cluster<Fencing>, at: Micros) -> impl Iterator<Item = NodeId> {
+    // The clients are the first members.
+    clients(world).zip(world.members()).filter_map(move |((node, client), member)| {
+        let is_valid = member.clock.reading(at) < client.valid_until?;
+        (is_valid && client.token().is_some()).then_some(node)
+    })
 }

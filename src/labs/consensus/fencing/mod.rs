@@ -8,14 +8,18 @@
 mod account;
 mod client;
 mod declaration;
+mod explanation;
 mod invariants;
 mod lock;
 mod moment;
 mod narration;
+mod outcome;
 mod params;
 mod protocol;
+#[cfg(test)]
+mod random_tests;
 mod report;
-mod scene;
+pub mod scene;
 mod summary;
 #[cfg(test)]
 mod tests;

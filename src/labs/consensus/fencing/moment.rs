@@ -8,7 +8,7 @@ use hb_sim::{History, Micros};
 
 use super::account::{Account, OPENING_BALANCE, PerAccount, Snapshot, WriteResult};
 use super::client::C1_STEP_TIME;
-use super::protocol::{Message, Node};
+use super::protocol::{Message, Node, Timer};
 use super::{C1, C2, Fencing, Note, Params, report};
 
 /// The shortest trip that counts as a delay, and not as ordinary latency.
@@ -18,7 +18,9 @@ const NOTABLE_DELAY: Micros = Micros::from_secs(1);
 #[derive(Clone, Copy, Debug)]
 pub struct Lease {
     pub token: u32,
-    pub expires_at: Micros,
+    /// When the lock service expired it or, with Redlock, when its holder's clock says that it
+    /// ends.
+    expires_at: Micros,
     is_released: bool,
 }
 
@@ -73,7 +75,7 @@ pub struct Write {
     pub token: u32,
     /// The read that it's based on.
     pub read: Snapshot,
-    /// The deposit, in euros.
+    /// The deposit, in dollars.
     pub amount: i64,
     /// Whether its lock had expired when it arrived.
     pub is_late: bool,
@@ -126,13 +128,11 @@ pub struct Depositor {
 }
 
 impl Depositor {
-    fn acquire(&mut self, token: u32, at: Micros, validity: Micros) {
+    fn acquire(&mut self, token: u32, expires_at: Micros) {
         if self.has_deposited {
             return;
         }
         self.is_waiting = false;
-
-        let expires_at = at.plus(validity);
         self.lease = Some(Lease { token, expires_at, is_released: false });
     }
 
@@ -215,7 +215,7 @@ impl Moment {
         report::account(&self.world, self.params().shown_account)
     }
 
-    /// Returns the deposits that the account accepted and then lost, in euros.
+    /// Returns the deposits that the account accepted and then lost, in dollars.
     pub fn lost(&self) -> i64 {
         self.account().map_or(0, |account| account.expected_balance() - account.balance)
     }
@@ -223,6 +223,13 @@ impl Moment {
     /// Returns the state of a client's latest grant.
     pub fn lease_state(&self, client: &Depositor) -> Option<LeaseState> {
         client.lease.map(|lease| lease.state(self.at))
+    }
+
+    /// Returns the time left on the lock service's timer, if that is running.
+    pub fn ttl_left(&self) -> Option<Micros> {
+        let mut timers = self.world.members().iter().flat_map(|member| &member.timers);
+        let (_, deadline) = timers.find(|(timer, _)| *timer == Timer::Expiry)?;
+        Some(deadline.minus(self.at))
     }
 
     /// Returns whether a node is a client that is frozen.
@@ -253,13 +260,12 @@ impl Moment {
 
     /// Records what an event means for a client's lock or pause.
     fn record_lock(&mut self, event: &Event<Fencing>, at: Micros) {
-        let ttl = self.params().ttl;
         let is_redlock = self.params().redlock;
         let node = match event.note {
             Some(
                 Note::LockGranted(holder, _)
                 | Note::LockReleased(holder, _)
-                | Note::HolderRecovered(holder, _),
+                | Note::LockExpired(holder, _),
             ) => holder,
             _ => event.node,
         };
@@ -273,24 +279,34 @@ impl Moment {
             _ => {}
         }
 
+        match (&event.kind, &mut client.lease) {
+            (EventKind::Crashed { .. }, _) => client.is_waiting = false,
+            (EventKind::Skewed(jump), Some(lease)) if is_redlock => {
+                lease.expires_at =
+                    Micros::from_signed(lease.expires_at.signed().saturating_sub(*jump));
+            }
+            _ => {}
+        }
+
         match event.note {
             Some(Note::LockRequested | Note::RedlockRequested(_)) => {
                 client.is_waiting = !client.has_deposited;
             }
-            Some(Note::LockGranted(_, token)) => client.acquire(token, at, ttl),
-            Some(Note::HolderRecovered(_, token)) => {
+            Some(Note::LockGranted(_, token)) => client.acquire(token, Micros::END),
+            Some(Note::LockExpired(_, token)) => {
                 if let Some(lease) = client.lease.as_mut().filter(|lease| lease.token == token) {
-                    lease.expires_at = at.plus(ttl);
+                    lease.expires_at = at;
                 }
             }
             Some(Note::RedlockAcquired { value, grants, validity, pause }) => {
                 client.instances = grants;
-                client.acquire(value, at, Micros::from_signed(validity));
+                client.acquire(value, at.plus(Micros::from_signed(validity)));
                 client.plan_pause(pause, at);
             }
             Some(Note::LockAcquired(_, pause) | Note::ReadCompleted(_, pause)) => {
                 client.plan_pause(pause, at);
             }
+            Some(Note::GaveUp(_)) => client.is_waiting = false,
             Some(Note::WriteSent { validity, .. }) => client.checked_lock = validity.is_some(),
             Some(Note::LockReleased(_, token)) => client.release(token, at),
             Some(Note::UnlockSent(token, _)) if is_redlock => client.release(token, at),
@@ -303,6 +319,13 @@ impl Moment {
         let (EventKind::Received(envelope) | EventKind::Lost(envelope, _)) = &event.kind else {
             return;
         };
+
+        // A client whose response is lost has read nothing.
+        if matches!((&event.kind, &envelope.message), (EventKind::Lost(..), Message::Balances(..)))
+            && !envelope.is_duplicate
+        {
+            self.steps.pop_if(|step| step.client == envelope.to && step.activity == Activity::Read);
+        }
 
         match &event.note {
             Some(Note::ReadServed(token, snapshots, _)) => {

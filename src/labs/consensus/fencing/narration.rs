@@ -55,7 +55,7 @@ pub enum Note {
     WriteSent {
         /// The client's token.
         token: u32,
-        /// The deposit in euros.
+        /// The deposit in dollars.
         amount: i64,
         /// The snapshots it read.
         seen: PerAccount<Option<Snapshot>>,
@@ -66,10 +66,12 @@ pub enum Note {
     WriteCompleted(PerAccount<bool>),
     /// A client released the lock. Holds the token and whether it must retry.
     UnlockSent(u32, bool),
-    /// A client got no response to its deposit of this many euros.
+    /// A client got no response to its deposit of this many dollars.
     WriteTimedOut(i64),
     /// A client got no response and will start over later.
     TimedOut,
+    /// A client gave up after requesting the lock this many times.
+    GaveUp(u32),
     /// A client lost its state in a crash.
     StateLost,
     /// The lock service granted the lock to this client with this token.
@@ -142,11 +144,11 @@ impl Fencing {
                 format_token(token)
             ),
             Note::ExpiryDetected(ago) => format!(
-                "checks its clock: the lock expired {} ago; skips the write and starts over",
+                "checks the clock: the lock expired {} ago; skips the write and starts over",
                 span(*ago)
             ),
             Note::WriteSent { token, amount, seen: snapshots, validity } => format!(
-                "{}adds €{amount} to the balance it read and writes {} with token {}",
+                "{}adds ${amount} to the balance that was read and writes {} with token {}",
                 clock_check_prefix(*validity),
                 report::format_new_balances(snapshots, *amount),
                 format_token(token)
@@ -157,10 +159,11 @@ impl Fencing {
                 "releases the lock and will retry the rejected write".to_owned()
             }
             Note::WriteTimedOut(amount) => format!(
-                "got no response and can’t tell whether its €{amount} deposit was written; gives up"
+                "got no response and can’t tell whether the ${amount} deposit was written; gives up"
             ),
             Note::TimedOut => format!("got no response; starts over in {RETRY_DELAY}"),
-            Note::StateLost => "has lost track of its operation".to_owned(),
+            Note::GaveUp(attempts) => format!("gives up after {attempts} attempts"),
+            Note::StateLost => "has lost track of the operation".to_owned(),
 
             // The lock service.
             Note::LockGranted(client, token) => format!(
@@ -263,7 +266,7 @@ impl Fencing {
             && first == second
             && second == third
         {
-            return format!("all three accept the write and hold €{first}");
+            return format!("all three accept the write and hold ${first}");
         }
 
         let clauses = WritePolicy::ALL.into_iter().zip(results).filter_map(|(policy, result)| {
@@ -277,9 +280,9 @@ impl Fencing {
     pub fn describe_result(&self, token: u32, result: WriteResult) -> String {
         let format_token = |token| self.params().token(token);
         match result {
-            WriteResult::Accepted(balance) => format!("accepts it and holds €{balance}"),
+            WriteResult::Accepted(balance) => format!("accepts it and holds ${balance}"),
             WriteResult::Duplicate(balance) => {
-                format!("ignores the duplicate and still holds €{balance}")
+                format!("ignores the duplicate and still holds ${balance}")
             }
             WriteResult::StaleToken(fence) => {
                 format!(
@@ -310,7 +313,7 @@ fn pause_suffix(pause: Option<Micros>) -> String {
 /// Returns a clause about the time left on the lock, or nothing if the client didn't check.
 fn clock_check_prefix(validity: Option<i64>) -> String {
     validity.map_or(String::new(), |validity| {
-        format!("checks its clock and sees {} left on the lock; ", span(validity))
+        format!("checks the clock and sees {} left on the lock; ", span(validity))
     })
 }
 
@@ -321,11 +324,11 @@ fn describe_redlock_failure(grants: u8, validity: i64) -> String {
         0 => "no instance granted the lock".to_owned(),
         1 | 2 => format!("only {count} of 5 granted the lock ({})", format_instances(grants)),
         _ => format!(
-            "{count} of 5 granted the lock, but by its clock it expired {} ago",
+            "{count} of 5 granted the lock, but by the local clock it expired {} ago",
             span(validity.saturating_neg())
         ),
     };
-    format!("{reason}; deletes its key on every instance and retries later")
+    format!("{reason}; deletes the key on every instance and retries later")
 }
 
 /// Describes the write results from the client's point of view.
@@ -337,7 +340,7 @@ fn describe_pending(pending: &PerAccount<bool>) -> String {
         .map(|(policy, _)| policy.label())
         .collect();
     match rejected[..] {
-        [] => "reports success to its user".to_owned(),
+        [] => "reports success".to_owned(),
         [name] => format!("the {name} account rejected the write"),
         _ => format!("the {} accounts rejected the write", rejected.join(" and ")),
     }

@@ -1,8 +1,9 @@
 //! The lab's typed parameters.
 
 use super::account::WritePolicy;
+use super::client::client_name;
 use hb_sim::protocol::{NodeId, network};
-use hb_sim::{Config, ForcedValue, Micros, ParamValue, Parameter, choices, parameters};
+use hb_sim::{Config, ForcedValue, Micros, ParamValue, Parameter, cast, choices, parameters};
 
 /// Redlock's allowance for clock drift is the TTL divided by this, plus [`MIN_DRIFT`].
 const DRIFT_DIVISOR: u64 = 100;
@@ -14,9 +15,9 @@ const VALUES_PER_ATTEMPT: u32 = 10;
 /// The parameters of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Params {
-    /// How long c1 pauses during its first attempt.
+    /// How long Ana pauses during her first attempt.
     pub pause: Micros,
-    /// Whether c1 pauses before its read, as opposed to between its read and its write.
+    /// Whether Ana pauses before her read, as opposed to between her read and her write.
     pub pause_before_read: bool,
     /// How long a lock lasts unless it is released.
     pub ttl: Micros,
@@ -24,9 +25,9 @@ pub struct Params {
     pub redlock: bool,
     /// Whether a Redlock client rechecks its clock after receiving the responses (step 3).
     pub recheck: bool,
-    /// When c2 first requests the lock.
+    /// When Ben first requests the lock.
     pub c2_start: Micros,
-    /// How long each of c2's steps takes.
+    /// How long each of Ben's steps takes.
     pub c2_step_time: Micros,
     /// Whether a client checks its clock before writing.
     pub checks_expiry: bool,
@@ -81,9 +82,9 @@ impl Params {
             return token.to_string();
         }
 
-        let client = token % VALUES_PER_ATTEMPT;
+        let client = client_name(cast(token % VALUES_PER_ATTEMPT));
         let attempt = token / VALUES_PER_ATTEMPT;
-        format!("c{client}-{attempt}")
+        format!("{client}-{attempt}")
     }
 }
 
@@ -93,17 +94,17 @@ pub(super) fn redlock_value(client: NodeId, attempt: u32) -> u32 {
 }
 
 parameters! {
-    PAUSE: Micros = Parameter::time("pause", "c1 pause", (0, 30_000), 14_000, 100)
+    PAUSE: Micros = Parameter::time("pause", "Ana’s pause", (0, 30_000), 14_000, 100)
         .zero_label("none")
-        .help("How long c1 pauses while it holds the lock, or believes it does.")
+        .help("How long Ana pauses while she holds the lock, or believes she does.")
         .group("Clients");
     PAUSE_POINT: PausePoint =
         Parameter::choice("pause-point", "Pause point", PausePoint::Write.as_default())
-            .help("Where c1 is in its work when it pauses.");
-    C2_START: Micros = Parameter::time("c2-start", "c2 start time", (0, 20_000), 500, 100)
-        .help("When c2 first requests the lock. If the lock is held, c2 retries every 5 s.");
-    C2_STEP: Micros = Parameter::time("c2-step", "c2 step time", (10, 5_000), 500, 10)
-        .help("How long c2 takes before each of its read, write, and unlock steps. c1 takes 100 \
+            .help("Where Ana is in her work when she pauses.");
+    C2_START: Micros = Parameter::time("c2-start", "Ben’s start time", (0, 20_000), 500, 100)
+        .help("When Ben first requests the lock. If the lock is held, Ben retries every 5 s.");
+    C2_STEP: Micros = Parameter::time("c2-step", "Ben’s step time", (10, 5_000), 500, 10)
+        .help("How long Ben takes before each of his read, write, and unlock steps. Ana takes 100 \
             ms.");
     CHECK_EXPIRY: bool = Parameter::switch("check-expiry", "Check expiry first", false)
         .help("When on, a client checks its own clock right before writing to see whether its lock \
@@ -133,9 +134,9 @@ parameters! {
 choices! {
     /// The options for “Pause point”.
     pub enum PausePoint {
-        /// c1 has read the balance and is about to write.
+        /// Ana has read the balance and is about to write.
         Write = ("write", "before the write"),
-        /// c1 has acquired the lock but hasn’t used it yet.
+        /// Ana has acquired the lock but hasn’t used it yet.
         Read = ("read", "before the read"),
     }
 

@@ -3,15 +3,16 @@
 use serde::Serialize;
 
 use super::account::{Accounts, PerAccount, Snapshot, WriteResult};
-use super::client::Client;
+use super::client::{Client, client_name};
 use super::declaration::LAB;
 use super::lock::{LockService, RedisInstance};
 use super::narration::Note;
+use super::outcome::Outcome;
 use super::params::Params;
 use super::{Metric, invariants, report};
 use hb_sim::model_check::{Limits, StateBound};
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
-use hb_sim::{Config, History, Lab, Micros, Property};
+use hb_sim::{Config, Explanation, History, Lab, Micros, Property};
 
 /// The client that pauses.
 pub const C1: NodeId = 1;
@@ -34,7 +35,7 @@ pub struct Fencing(Params);
 /// The state of one node.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Node {
-    /// Client c1 or c2.
+    /// Ana or Ben.
     Client(Client),
     /// All three accounts.
     Accounts(Accounts),
@@ -65,7 +66,7 @@ pub enum Message {
     Read(u32),
     /// Returns the balances, with `None` for an account that rejects the token.
     Balances(u32, PerAccount<Option<Snapshot>>),
-    /// Sets each balance to the one read plus this many euros.
+    /// Sets each balance to the one read plus this many dollars.
     Write(u32, i64, PerAccount<Option<Snapshot>>),
     /// Returns each account's response to a write.
     WriteResults(u32, PerAccount<Option<WriteResult>>),
@@ -214,19 +215,19 @@ impl Protocol for Fencing {
 
     fn name(&self, node: NodeId) -> String {
         match node {
-            C1 | C2 => format!("c{node}"),
-            ACCOUNTS => "accounts".to_owned(),
-            LOCK if !self.params().redlock => "lock".to_owned(),
-            _ => report::instance_name(node),
+            C1 | C2 => client_name(node).to_owned(),
+            ACCOUNTS => "Storage".to_owned(),
+            LOCK if !self.params().redlock => "Lock service".to_owned(),
+            _ => format!("Redis {}", report::instance_name(node)),
         }
     }
 
     fn timer_label(&self, timer: Timer) -> Option<String> {
         let label = match timer {
-            Timer::Wait => "its wait timer",
-            Timer::Step => "its step timer",
-            Timer::Pause => "its pause",
-            Timer::Timeout => "its response timer",
+            Timer::Wait => "the wait timer",
+            Timer::Step => "the step timer",
+            Timer::Pause => "the pause",
+            Timer::Timeout => "the response timer",
             Timer::Expiry => "the lock’s TTL",
         };
         Some(label.to_owned())
@@ -261,18 +262,8 @@ impl Protocol for Fencing {
         invariants::ALL
     }
 
-    fn explained_violations(
-        history: &History<Cluster<Self>>,
-        at: Micros,
-    ) -> &'static [&'static str] {
-        let world = history.world_at(at);
-        let mut accounts = report::accounts(&world).into_iter().flatten();
-        let has_lost_money = accounts.any(|account| account.expected_balance() != account.balance);
-        if has_lost_money { &["trusting-lost", "fenced-lost", "comparing-lost"] } else { &[] }
-    }
-
-    fn outcome(cluster: &Cluster<Self>) -> Option<String> {
-        report::outcome(cluster)
+    fn explain(history: &History<Cluster<Self>>, at: Micros) -> Option<Explanation> {
+        Some(Outcome::at(history, at).explain(history.start().protocol().params()))
     }
 
     fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {

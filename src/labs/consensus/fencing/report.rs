@@ -1,10 +1,10 @@
-//! Run results as metrics and text: node states, balances, and the outcome of the writes.
+//! Run results as metrics and text: node states and balances.
 
 use super::Metric;
 use super::account::{Account, Accounts, PerAccount, Snapshot, WritePolicy, WriteResult};
-use super::client::{C1_STEP_TIME, Phase};
+use super::client::{Phase, client_name};
 use super::params::Params;
-use super::protocol::{Fencing, LOCK, Message, Node};
+use super::protocol::{Fencing, LOCK, Node};
 use super::summary::{WriteRecord, lock_intervals, write_records};
 use hb_sim::protocol::{Cluster, NodeId};
 use hb_sim::{History, join_names};
@@ -67,7 +67,7 @@ pub(super) fn instance_name(node: NodeId) -> String {
     letter.map_or_else(|| format!("n{node}"), |letter| (*letter).to_owned())
 }
 
-/// Formats the balances that were read: a single amount such as `€100` if they are equal, and a
+/// Formats the balances that were read: a single amount such as `$100` if they are equal, and a
 /// list otherwise.
 pub(super) fn format_balances(snapshots: &PerAccount<Option<Snapshot>>) -> String {
     amounts(snapshots.map(|seen| seen.map(|seen| seen.balance)))
@@ -78,14 +78,14 @@ pub(super) fn format_new_balances(snapshots: &PerAccount<Option<Snapshot>>, amou
     amounts(snapshots.map(|seen| seen.map(|seen| seen.balance.saturating_add(amount))))
 }
 
-/// Formats amounts in euros, skipping accounts that have none.
+/// Formats amounts in dollars, skipping accounts that have none.
 fn amounts(amounts: PerAccount<Option<i64>>) -> String {
     let mut known: Vec<i64> = amounts.into_iter().flatten().collect();
     if known.iter().all(|amount| Some(amount) == known.first()) {
         known.truncate(1);
     }
 
-    let formatted: Vec<String> = known.iter().map(|amount| format!("€{amount}")).collect();
+    let formatted: Vec<String> = known.iter().map(|amount| format!("${amount}")).collect();
     if formatted.is_empty() { "nothing".to_owned() } else { join_names(&formatted) }
 }
 
@@ -119,59 +119,12 @@ pub(super) fn state(params: &Params, node: &Node) -> String {
             amounts(balances)
         }
         Node::Lock(lock) => match lock.holder {
-            Some((client, token)) => format!("c{client}, {}", params.token(token)),
+            Some((client, token)) => format!("{}, {}", client_name(client), params.token(token)),
             None => "free".to_owned(),
         },
         Node::Instance(instance) => match instance.key {
             Some((value, _)) => params.token(value),
             None => "no key".to_owned(),
         },
-    }
-}
-
-/// Summarizes how much money has been lost so far.
-pub(super) fn outcome(world: &Cluster<Fencing>) -> Option<String> {
-    let all = accounts(world)?;
-    let lost: Vec<String> = all
-        .iter()
-        .filter(|account| account.expected_balance() != account.balance)
-        .map(|account| {
-            let lost = account.expected_balance().saturating_sub(account.balance);
-            format!("€{lost} from the {} account", account.policy.label())
-        })
-        .collect();
-    let in_flight_write = world.in_flight().find_map(|(_, envelope)| match envelope.message {
-        Message::Write(token, _, _) => Some((envelope.from, token)),
-        _ => None,
-    });
-
-    match (&lost[..], in_flight_write) {
-        ([], Some((client, token))) => {
-            let token = world.protocol().params().token(token);
-            Some(format!("c{client}’s write with token {token} is in flight."))
-        }
-        ([], None) if all.iter().all(|account| account.applied.is_empty()) => {
-            Some(describe_no_writes(world.protocol().params()))
-        }
-        ([], None) => Some("No account has lost money.".to_owned()),
-        ([loss], _) => Some(format!("Lost: {loss}. The other two lost nothing.")),
-        (lost, _) => Some(format!("Lost: {}.", lost.join(" and "))),
-    }
-}
-
-/// Explains why nothing was written. A client takes two steps between acquiring the lock and
-/// writing, so one that checks its clock may always find the lock expired.
-fn describe_no_writes(params: &Params) -> String {
-    let step = C1_STEP_TIME.min(params.c2_step_time);
-    let always_expires = params.lock_validity() <= step.plus(step);
-
-    if params.checks_expiry && always_expires {
-        format!(
-            "No writes: a TTL of {} expires before the work is done. The holder notices and \
-             requests a new lock.",
-            params.ttl
-        )
-    } else {
-        "No client has written to an account yet.".to_owned()
     }
 }

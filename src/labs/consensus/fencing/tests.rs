@@ -53,7 +53,7 @@ fn unseen_token_does_not_fence() {
     assert_eq!(balances("scenario=write-only-fencing;fence-on-read=on"), [130, 150, 150]);
 }
 
-/// A duplicate of c1's write arrives after c2 has written.
+/// A duplicate of Ana's write arrives after Ben has written.
 #[test]
 fn late_duplicate_harms_only_unfenced_account() {
     let run = "scenario=paused-holder;pause=0ms;do=204500us:duplicate:m5,204600us:delay:m6:2s";
@@ -76,7 +76,7 @@ fn redlock_skips_late_write_invariants() {
     let expected = ["trusting-lost", "fenced-lost", "comparing-lost", "one-holder"];
     assert_eq!(checked, expected);
 
-    let history = simulate("scenario=paused-holder");
+    let history = simulate("scenario=delayed-write");
     assert!(history.verdicts().iter().all(|verdict| verdict.applies));
 }
 
@@ -85,6 +85,26 @@ fn outcome_explains_ttl_too_short_to_write() {
     let history = simulate("scenario=delayed-write;ttl=200ms");
     assert!(write_records(history.entries()).is_empty());
 
-    let outcome = report::outcome(history.last()).unwrap();
-    assert!(outcome.starts_with("No writes: a TTL of 200 ms expires"));
+    let explanation = hb_sim::DynHistory::explain(&history, Micros::from_secs(1)).unwrap();
+    assert!(explanation.headline.contains("found that the lock had expired"));
+}
+
+#[test]
+fn a_client_that_restarts_after_its_write_only_releases_the_lock() {
+    let history = simulate("pause=0ms;do=250ms:crash-keep:n1,260ms:restart:n1");
+    assert!(report::clients(history.last()).all(|(_, client)| client.attempts == 1));
+}
+
+#[test]
+fn weaker_checks_violate_their_invariants() {
+    let violated = violations("scenario=write-only-fencing");
+    for id in ["fenced-late", "comparing-late", "fenced-lost"] {
+        assert!(violated.contains(&id), "{id}");
+    }
+    assert!(violations("scenario=redlock-clock").contains(&"one-holder"));
+}
+
+#[test]
+fn clients_give_up_on_a_lock_service_that_stays_down() {
+    assert!(!simulate("do=0ms:crash:n4").truncated());
 }

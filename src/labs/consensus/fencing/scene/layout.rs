@@ -1,5 +1,5 @@
 //! Where things go: the lock service between the two clients, and the account under it. Requests
-//! go down the page in order, with c1's on the left and c2's on the right.
+//! go down the page in order, with Ana's on the left and Ben's on the right.
 
 use hb_diagram::scene::{Callout, Canvas, Point, Rect, Route, text_width};
 use hb_sim::protocol::NodeId;
@@ -92,6 +92,18 @@ impl Layout {
 
         let start = self.stop(client, row).offset(-outward(client) * INDENT, 0.0);
         Route::straight(start, self.row(row).expanded(GAP).edge_toward(start))
+    }
+
+    /// Returns the places for a note on either side of the account, from the top down.
+    pub fn margin_notes(self) -> impl Iterator<Item = Point> {
+        const LINES: u8 = 20;
+        const PITCH: f64 = 8.0;
+
+        let top = self.lock_service().below(self.canvas.pick(30.0, 38.0));
+        let shift = self.canvas.pick(92.0, 156.0);
+        (0..LINES).flat_map(move |line| {
+            [shift, -shift].map(|side| top.offset(side, f64::from(line) * PITCH))
+        })
     }
 
     /// Places the callout, on one line if it fits and otherwise on two of similar length.

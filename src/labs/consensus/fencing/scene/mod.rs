@@ -12,14 +12,16 @@ use hb_diagram::scene::{
 };
 use hb_sim::protocol::{Cluster, NodeId, Status};
 use hb_sim::{History, Micros};
+use hb_theory::time::span;
 
 use self::layout::{Layout, MAX_ROWS, outward};
 use self::rows::Placed;
-use super::account::{OPENING_BALANCE, WritePolicy};
+use super::account::{INITIAL_TOKEN, OPENING_BALANCE, WritePolicy};
 use super::client::deposit_amount;
 use super::moment::{Activity, Depositor, Fate, LeaseState, Moment};
+use super::outcome::Outcome;
 use super::protocol::{ACCOUNTS, INSTANCES, LOCK};
-use super::{C1, Fencing};
+use super::{C1, Fencing, report};
 
 /// The color of a pause or a delay.
 const STALL: Tone = Tone::Gold;
@@ -36,8 +38,9 @@ pub fn draw(history: &History<Cluster<Fencing>>, at: Micros, canvas: Canvas) -> 
     let moment = Moment::new(history, at);
     let steps = rows::arrange(&moment.steps, canvas.pick(MAX_ROWS - 1, MAX_ROWS));
     let rows = steps.last().map_or(1, |last| last.row + 1);
+    let explanation = Outcome::of(history, &moment).explain(moment.params());
     let mut painter = Painter {
-        scene: Scene::new(canvas, wording::description(&moment)),
+        scene: Scene::new(canvas, wording::description(&moment, &explanation.headline)),
         layout: Layout { canvas, rows, is_redlock: moment.params().redlock },
         moment: &moment,
         steps: &steps,
@@ -57,7 +60,10 @@ pub fn draw(history: &History<Cluster<Fencing>>, at: Micros, canvas: Canvas) -> 
         painter.stall(stall);
     }
 
-    painter.scene.add("callout", painter.layout.callout(&wording::callout(&moment)));
+    if let Some(callout) = &explanation.callout {
+        painter.scene.add("callout", painter.layout.callout(callout));
+    }
+    painter.clocks();
     painter.scene
 }
 
@@ -67,14 +73,22 @@ pub fn stats(history: &History<Cluster<Fencing>>, at: Micros) -> Vec<Stat> {
     let Some(account) = moment.account() else { return Vec::new() };
     let tone = if moment.lost() > 0 { Tone::Red } else { Tone::Ink };
     let mut stats = vec![
-        Stat::new("Balance", format!("€{}", account.balance), tone),
-        Stat::new("Correct balance", format!("€{}", account.expected_balance()), Tone::Ink),
+        Stat::new("Balance", format!("${}", account.balance), tone),
+        Stat::new("Correct balance", format!("${}", account.expected_balance()), Tone::Ink),
     ];
 
-    let fence = moment.params().token(account.fence);
+    // A Redlock value names a client's attempt, so there is none before the first read.
+    let is_unset = moment.params().redlock
+        && account.fence == INITIAL_TOKEN
+        && moment.steps.iter().all(|step| step.is_stall());
+    let fence = if is_unset {
+        "none".to_owned()
+    } else {
+        format!("token {}", moment.params().token(account.fence))
+    };
     stats.extend(match account.policy {
         WritePolicy::Unfenced => None,
-        WritePolicy::Fenced => Some(Stat::new("Fence", format!("token {fence}"), Tone::Ink)),
+        WritePolicy::Fenced => Some(Stat::new("Fence", fence, Tone::Ink)),
         WritePolicy::Versioned => {
             Some(Stat::new("Version", account.version.to_string(), Tone::Ink))
         }
@@ -95,7 +109,8 @@ impl Painter<'_> {
     fn node(&mut self, node: NodeId, icon: Icon, bounds: Rect, tone: Tone) {
         // The configured pause is a slow step, so the cluster doesn't know that it's a pause.
         let pause = self.moment.is_paused(node).then_some(Fault::Paused);
-        let fault = self.moment.world.status(node).fault().or(pause);
+        let fault =
+            self.moment.world.status(node).fault().or(pause).or(self.moment.world.fault(node));
         self.scene.add(self.moment.name(node), Actor::new(icon, bounds, tone).fault(fault));
         self.target(node, bounds);
     }
@@ -122,7 +137,26 @@ impl Painter<'_> {
             let bounds = self.layout.instance(node);
             let tone = self.moment.key_owner(node).map_or(Tone::Gray, tone_of);
             self.node(node, Icon::Server, bounds, tone);
-            self.scene.add(format!("{name}/name"), Label::name(name, bounds));
+            self.scene
+                .add(format!("{name}/name"), Label::name(report::instance_name(node), bounds));
+        }
+    }
+
+    /// Labels each clock that has jumped, in the first free place beside the account.
+    fn clocks(&mut self) {
+        for (node, member) in (1..).zip(self.moment.world.members()) {
+            let error = member.clock.error(self.moment.at);
+            if error == 0 {
+                continue;
+            }
+
+            let name = self.moment.name(node);
+            let jump = format!("{}{}", if error > 0 { "+" } else { "" }, span(error));
+            let texts = [format!("{name}’s clock {jump}"), format!("{name} {jump}")];
+            let labels = texts.iter().flat_map(|text| {
+                self.layout.margin_notes().map(move |anchor| Label::new(text, anchor, Tone::Red))
+            });
+            self.scene.add_first_that_fits(format!("clock/{node}"), labels);
         }
     }
 
@@ -133,10 +167,11 @@ impl Painter<'_> {
         self.node(client.id, Icon::Person, bounds, tone_of(client.id));
 
         let label = if self.moment.world.status(client.id) == Status::Crashed {
-            Label::new(format!("{name} crashed"), bounds.below(11.0), Tone::Red)
+            let text = self.layout.canvas.pick(name.clone(), format!("{name} crashed"));
+            Label::new(text, bounds.below(11.0), Tone::Red)
         } else {
-            let task = format!("Client {name} adds €{}", deposit_amount(client.id));
-            Label::name(self.layout.canvas.pick(format!("Client {name}"), task), bounds)
+            let task = format!("{name} adds ${}", deposit_amount(client.id));
+            Label::name(self.layout.canvas.pick(&name, &task), bounds)
         };
         self.scene.add(format!("{name}/name"), label);
 
@@ -199,10 +234,11 @@ impl Painter<'_> {
         self.scene.add("account", Mark::path(outline, Tone::Gray));
         self.target(ACCOUNTS, bounds);
 
-        let name = match self.moment.world.status(ACCOUNTS) {
-            Status::Up => Label::new("Account", lid.center(), Tone::Ink),
-            Status::Paused => Label::new("paused", lid.center(), STALL),
-            Status::Crashed => Label::new("crashed", lid.center(), Tone::Red),
+        let name = match self.moment.world.fault(ACCOUNTS) {
+            Some(Fault::CutOff) => Label::new("cut off", lid.center(), Tone::Red),
+            None => Label::new("Account", lid.center(), Tone::Ink),
+            Some(Fault::Paused) => Label::new("paused", lid.center(), STALL),
+            Some(Fault::Crashed) => Label::new("crashed", lid.center(), Tone::Red),
         };
         self.scene.add("account/name", name.size(self.layout.text_size()));
     }
@@ -219,7 +255,7 @@ impl Painter<'_> {
         let current = entries.pop();
         for Placed { step, row, .. } in entries {
             let center = self.layout.row(*row).center();
-            let label = Label::note(format!("€{}", step.balance), center).size(size);
+            let label = Label::note(format!("${}", step.balance), center).size(size);
             if lost > 0 && step.deposit().is_some() {
                 let ends = [label.bounds().left_center(), label.bounds().right_center()];
                 self.scene.add(format!("balance/{row}/erased"), Mark::lines([ends], Tone::Red));
@@ -238,7 +274,7 @@ impl Painter<'_> {
             0 => Tone::Green,
             _ => Tone::Red,
         };
-        let label = Label::new(format!("€{balance}"), self.layout.row(row).center(), tone);
+        let label = Label::new(format!("${balance}"), self.layout.row(row).center(), tone);
         self.scene.add("balance", label.size(1.3 * size));
 
         // The result goes across from the last write.

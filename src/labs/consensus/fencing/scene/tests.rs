@@ -44,10 +44,10 @@ fn extreme_settings_fit() {
 #[test]
 fn a_late_write_erases_a_deposit_in_the_unfenced_account() {
     let text = |key| text("scenario=paused-holder;at=end", key);
-    assert_eq!(text("c1/lock").unwrap(), "lock expired");
-    assert_eq!(text("request/3").unwrap(), "writes €120");
+    assert_eq!(text("Ana/lock").unwrap(), "lock expired");
+    assert_eq!(text("request/3").unwrap(), "writes $120");
     assert!(text("balance/1/erased").is_some());
-    assert_eq!(text("account/result").unwrap(), "✗ €30 lost");
+    assert_eq!(text("account/result").unwrap(), "✗ $30 lost");
 }
 
 #[test]
@@ -61,12 +61,12 @@ fn the_fenced_account_shows_the_rejected_write_and_its_retry() {
 
 #[test]
 fn a_pause_is_measured_only_up_to_the_cursor() {
-    assert_eq!(text("scenario=paused-holder;at=5204ms", "c1/stall/1").unwrap(), "paused 5 s");
+    assert_eq!(text("scenario=paused-holder;at=5204ms", "Ana/stall/1").unwrap(), "paused 5 s");
 }
 
 #[test]
 fn both_clients_hold_the_redlock_after_a_clock_jump() {
-    for padlock in ["c1/padlock", "c2/padlock"] {
+    for padlock in ["Ana/padlock", "Ben/padlock"] {
         assert!(text("scenario=redlock-clock;at=3s", padlock).is_some());
     }
     assert!(text("scenario=redlock-clock;at=3s", "callout").unwrap().starts_with("C granted"));
@@ -76,4 +76,12 @@ fn both_clients_hold_the_redlock_after_a_clock_jump() {
 fn the_shown_account_does_not_change_the_run() {
     let transcript = |link| simulate(link).transcript();
     assert_eq!(transcript("account=fenced"), transcript("account=unfenced"));
+}
+
+#[test]
+fn a_lock_does_not_expire_while_its_service_is_down() {
+    assert!(
+        text("scenario=paused-holder;do=1s:crash:n4,13s:restart:n4;at=12s", "Ana/padlock")
+            .is_some()
+    );
 }
