@@ -63,10 +63,10 @@ fn ignores_unknown_fields_with_notice() {
 
 #[test]
 fn link_for_another_version_opens_with_a_notice() {
-    for version in ["v=0", "v=2", "v=x"] {
+    for version in ["v=0", "v=1", "v=x"] {
         assert!(notices(version).concat().contains("another version of this lab"), "{version}");
     }
-    assert!(notices("v=1").is_empty());
+    assert!(notices("v=2").is_empty());
 }
 
 #[test]

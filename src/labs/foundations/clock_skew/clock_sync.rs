@@ -5,10 +5,11 @@ use super::machine::NtpRequest;
 use super::params::{Direction, NTP_PROCESSING_TIME};
 use super::scheduled::Scheduled;
 use super::world::ClockSkew;
+use hb_sim::EventClass;
 
 impl ClockSkew {
-    /// Sends an NTP request from machine `number`.
-    pub(super) fn send_ntp_request(&mut self, number: u8) -> Option<Event> {
+    /// Sends an NTP request from machine `number`. The run waits only for a foreground response.
+    pub(super) fn send_ntp_request(&mut self, number: u8, class: EventClass) -> Option<Event> {
         let now = self.now();
         let params = self.params;
         let machine = self.machine(number)?;
@@ -26,7 +27,7 @@ impl ClockSkew {
         let reading = machine.clock.reading(now);
         machine.ntp_request =
             Some(NtpRequest { sent_at: now, t0: reading, server_receives_at, server_replies_at });
-        self.queue.schedule(received_at, Scheduled::NtpResponse { machine: number });
+        self.queue.schedule_as(received_at, Scheduled::NtpResponse { machine: number }, class);
         Some(Event::NtpRequested { machine: number, reading })
     }
 

@@ -4,7 +4,7 @@ use std::fmt;
 
 use serde::Serialize;
 
-use super::names::{clock_time, price, server};
+use super::names::{clock_time, exact_clock_time, price, server};
 use hb_sim::{Micros, choices};
 use hb_theory::clocks::{Hybrid, Interval, Lamport, Reading, VectorClock};
 
@@ -80,12 +80,14 @@ impl Timestamp {
 }
 
 impl fmt::Display for Timestamp {
+    /// The alternate form, `{:#}`, isn't rounded.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let time = if f.alternate() { exact_clock_time } else { clock_time };
         match self {
-            Self::Wall(reading) | Self::TrueTime(reading) => f.write_str(&clock_time(*reading)),
+            Self::Wall(reading) | Self::TrueTime(reading) => f.write_str(&time(*reading)),
             Self::Lamport(count) => write!(f, "{}", count.0),
-            Self::Hybrid(Hybrid { l, c: 0 }) => f.write_str(&clock_time(*l)),
-            Self::Hybrid(Hybrid { l, c }) => write!(f, "{} + {c}", clock_time(*l)),
+            Self::Hybrid(Hybrid { l, c: 0 }) => f.write_str(&time(*l)),
+            Self::Hybrid(Hybrid { l, c }) => write!(f, "{} + {c}", time(*l)),
         }
     }
 }
@@ -182,6 +184,11 @@ impl LogEntry {
         self.precedes(other) && self.vector.before(&other.vector)
     }
 
+    /// Returns how far ahead the machine's clock was when the entry started, in microseconds.
+    pub fn clock_error(&self) -> i64 {
+        self.timestamps.wall.since(Reading::perfect(self.started_at))
+    }
+
     /// Returns the time spent in commit wait.
     pub fn commit_wait(&self) -> Micros {
         self.committed_at.minus(self.started_at)
@@ -189,15 +196,10 @@ impl LogEntry {
 }
 
 impl fmt::Display for LogEntry {
-    /// Formats the entry as `Server A's write of $20 at 140 ms`.
+    /// Formats the entry as `Server A's write of $20 at 140 ms`. `{:#}` isn't rounded.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let kind = if self.operation.is_write() { "write" } else { "receipt" };
-        write!(
-            f,
-            "{}'s {kind} of {} at {}",
-            server(self.machine),
-            price(self.operation.value()),
-            self.timestamp
-        )
+        write!(f, "{}'s {kind} of {} at ", server(self.machine), price(self.operation.value()),)?;
+        fmt::Display::fmt(&self.timestamp, f)
     }
 }

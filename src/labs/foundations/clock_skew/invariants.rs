@@ -1,31 +1,45 @@
 //! The lab's invariants, checked after each event.
 
-use super::entry::LogEntry;
+use super::entry::{ClockKind, LogEntry};
 use super::event::{Correction, Event};
 use super::machine::Machine;
 use super::names::server;
+use super::outcome::NEGLIGIBLE_ERROR;
 use super::world::ClockSkew;
 use hb_sim::{Property, Violation, violated};
 use hb_theory::clocks::{ErrorBound, Reading};
 use hb_theory::time::span;
 
+/// The ID of the invariant that the log lists causes first.
+pub(super) const CAUSE_BEFORE_EFFECT: &str = "cause-before-effect";
+/// The ID of the invariant that no write loses to an earlier one.
+pub(super) const NO_LOST_UPDATE: &str = "no-lost-update";
+/// The ID of the invariant that NTP's error is bounded.
+pub(super) const NTP_WITHIN_BOUND: &str = "ntp-within-bound";
+/// The ID of the invariant that TrueTime contains true time.
+pub(super) const INTERVAL_HOLDS_TRUTH: &str = "interval-holds-truth";
+
 /// The invariants, in the order in which the lab lists them.
 pub(super) const ALL: &[Property<ClockSkew>] = &[
-    Property::new("cause-before-effect", "Causes precede effects")
+    Property::<ClockSkew>::new(CAUSE_BEFORE_EFFECT, "Causes precede effects")
         .description("The log lists every cause before its effect.")
-        .check(cause_before_effect),
-    Property::new("no-lost-update", "No lost updates")
+        .check(cause_before_effect)
+        .tested_when(has_committed_effect, "No log entry has led to another."),
+    Property::<ClockSkew>::new(NO_LOST_UPDATE, "No lost updates")
         .description("A write is never discarded in favor of one that finished before it started.")
-        .check(no_lost_update),
-    Property::new("ntp-within-bound", "NTP error is bounded")
+        .check(no_lost_update)
+        .tested_when(has_committed_later_write, "No write has followed a finished one."),
+    Property::<ClockSkew>::new(NTP_WITHIN_BOUND, "NTP error is bounded")
         .description(
             "When the response arrives, the estimated offset is within half the round-trip delay \
              of the true offset.",
         )
-        .check(ntp_within_bound),
-    Property::new("interval-holds-truth", "TrueTime contains true time")
+        .check(ntp_within_bound)
+        .tested_when(has_used_response, "No server has used a response from the time server."),
+    Property::<ClockSkew>::new(INTERVAL_HOLDS_TRUTH, "TrueTime contains true time")
         .description("Every server’s interval contains true time.")
-        .check(interval_contains_true_time),
+        .check(interval_contains_true_time)
+        .applies_when(|world| world.order() == ClockKind::TrueTime),
 ];
 
 /// Returns the newest log entry and all earlier ones, or `None` unless the last event was a commit.
@@ -37,6 +51,22 @@ fn just_committed(world: &ClockSkew) -> Option<(&LogEntry, impl Iterator<Item = 
     Some((last, earlier.iter().map(AsRef::as_ref)))
 }
 
+fn has_committed_effect(world: &ClockSkew) -> bool {
+    just_committed(world).is_some_and(|(last, mut earlier)| earlier.any(|entry| entry.causes(last)))
+}
+
+fn has_committed_later_write(world: &ClockSkew) -> bool {
+    just_committed(world).is_some_and(|(last, mut earlier)| {
+        last.operation.is_write()
+            && earlier.any(|entry| entry.operation.is_write() && entry.precedes(last))
+    })
+}
+
+fn has_used_response(world: &ClockSkew) -> bool {
+    let Some(Event::NtpResponded(response)) = world.last_event() else { return false };
+    response.correction != Correction::Discarded
+}
+
 fn cause_before_effect(world: &ClockSkew) -> Result<(), Violation> {
     let Some((effect, mut earlier)) = just_committed(world) else {
         return Ok(());
@@ -46,7 +76,8 @@ fn cause_before_effect(world: &ClockSkew) -> Result<(), Violation> {
         return Ok(());
     };
 
-    let sentence = format!("the log puts {effect} before its cause, {cause}");
+    let [first, second] = describe_pair(effect, cause);
+    let sentence = format!("the log puts {first} before its cause, {second}");
     Err(Violation { sentence, entries: vec![cause.id, effect.id] })
 }
 
@@ -64,8 +95,16 @@ fn no_lost_update(world: &ClockSkew) -> Result<(), Violation> {
     let Some(winner) = winner else { return Ok(()) };
 
     let gap = span(lost.started_at.minus(winner.committed_at).signed());
-    let sentence = format!("{lost} loses to {winner}, which finished {gap} before it started");
+    let [loser, rival] = describe_pair(lost, winner);
+    let sentence = format!("{loser} loses to {rival}, which finished {gap} before it started");
     Err(Violation { sentence, entries: vec![winner.id, lost.id] })
+}
+
+/// Describes two entries, with enough digits to tell their timestamps apart.
+fn describe_pair(first: &LogEntry, second: &LogEntry) -> [String; 2] {
+    let gap = first.timestamp.offset_from(&second.timestamp).abs();
+    let are_close = (1..NEGLIGIBLE_ERROR).contains(&gap);
+    [first, second].map(|entry| if are_close { format!("{entry:#}") } else { entry.to_string() })
 }
 
 fn ntp_within_bound(world: &ClockSkew) -> Result<(), Violation> {
@@ -115,4 +154,26 @@ fn interval_contains_true_time(world: &ClockSkew) -> Result<(), Violation> {
         server(machine.number)
     );
     violated(sentence)
+}
+
+#[cfg(test)]
+mod tests {
+    use hb_sim::InvariantStatus::{NotApplicable, NotTested, Violated};
+
+    use super::*;
+
+    hb_test_support::lab_helpers!(ClockSkew);
+
+    #[test]
+    fn each_can_be_violated_and_none_holds_in_an_idle_run() {
+        for (id, link, when_idle) in [
+            (CAUSE_BEFORE_EFFECT, "scenario=fast-clock", NotTested),
+            (NO_LOST_UPDATE, "scenario=fast-clock", NotTested),
+            (NTP_WITHIN_BOUND, "do=0ms:sync:n2,1ms:jump:n2:-9ms", NotTested),
+            (INTERVAL_HOLDS_TRUTH, "order=truetime;do=1ms:jump:n1:9ms", NotApplicable),
+        ] {
+            assert_eq!(invariant_status(link, id), Violated, "{id}");
+            assert_eq!(invariant_status("do=1ms:jump:n1:9ms", id), when_idle, "{id}");
+        }
+    }
 }

@@ -10,11 +10,14 @@ mod clock_sync;
 mod declaration;
 mod entry;
 mod event;
+mod explanation;
 mod invariants;
 mod machine;
 mod names;
+mod outcome;
 pub mod params;
-mod ranking;
+#[cfg(test)]
+mod random_tests;
 pub mod scene;
 mod scheduled;
 #[cfg(test)]

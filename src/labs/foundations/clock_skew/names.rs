@@ -30,7 +30,7 @@ pub(super) const fn person(machine: u8) -> &'static str {
     match machine {
         SERVER_A => "Ana",
         SERVER_B => "Ben",
-        3 => "Cara",
+        3 => "Cleo",
         4 => "Dev",
         _ => "Eva",
     }
@@ -44,6 +44,14 @@ pub(super) fn price(value: u32) -> String {
 /// Formats a reading as the time since the run started, such as `140 ms`.
 pub(super) fn clock_time(reading: Reading) -> String {
     format!("{} ms", milliseconds(reading.since(Reading::START)))
+}
+
+/// Formats a reading to the microsecond, such as `130.003 ms`.
+pub(super) fn exact_clock_time(reading: Reading) -> String {
+    let micros = reading.since(Reading::START);
+    let sign = if micros < 0 { "−" } else { "" };
+    let magnitude = micros.unsigned_abs();
+    format!("{sign}{}.{:03} ms", format_thousands(magnitude / 1_000), magnitude % 1_000)
 }
 
 /// Formats microseconds as milliseconds, with at most one decimal place and no unit.

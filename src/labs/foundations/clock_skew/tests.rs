@@ -208,3 +208,9 @@ fn action_runs_after_simultaneous_event() {
     let times: Vec<u64> = history.entries().iter().map(|entry| entry.at.0).collect();
     assert_eq!(times, [90_000, 95_000, 95_001, 100_001, 130_000, 135_000]);
 }
+
+#[test]
+fn overlapping_polls_do_not_keep_a_run_going() {
+    let run = hb_sim::link::decode_strict(&LAB, "sync=100ms;delay=100ms;do=0ms:sync:n2").unwrap();
+    assert_eq!(History::<ClockSkew>::simulate(&run).end(), Micros::from_millis(300));
+}

@@ -6,11 +6,13 @@ use super::declaration::{JUMP_ACTION, LAB, SYNC_ACTION, WRITE_ACTION, machine_co
 use super::entry::{ClockKind, LogEntry, Operation};
 use super::event::Event;
 use super::machine::{Machine, PendingEntry};
+use super::outcome::Outcome;
 use super::params::{self, Direction, FOLLOW_UP_DELAY, MIN_DURATION, Params, machine_bit};
 use super::scheduled::Scheduled;
-use super::{Metric, analysis, invariants, ranking};
+use super::{Metric, analysis, invariants};
 use hb_sim::{
-    Action, Config, EventClass, History, Lab, Micros, Property, Queue, Random, World, cast,
+    Action, Config, EventClass, Explanation, History, Lab, Micros, Property, Queue, Random, World,
+    cast,
 };
 
 /// The random stream that generates the independent writes.
@@ -85,7 +87,7 @@ impl ClockSkew {
             Scheduled::Poll { machine } => {
                 let next_poll = self.now().plus(self.params.poll_interval);
                 self.queue.schedule_background(next_poll, scheduled.clone());
-                self.send_ntp_request(*machine)
+                self.send_ntp_request(*machine, EventClass::Background)
             }
             Scheduled::NtpResponse { machine } => self.handle_ntp_response(*machine),
         }
@@ -270,7 +272,7 @@ impl World for ClockSkew {
         let node = cast::<u8>(action.on.node());
         let event = match action.kind {
             JUMP_ACTION => self.jump_clock(node, action.amount),
-            SYNC_ACTION => self.send_ntp_request(node),
+            SYNC_ACTION => self.send_ntp_request(node, EventClass::Foreground),
             WRITE_ACTION => {
                 let follow_up_mask = self.params.sample_follow_ups(&mut self.action_rng);
                 self.write(node, None, follow_up_mask)
@@ -290,18 +292,12 @@ impl World for ClockSkew {
         event.describe()
     }
 
-    fn outcome(&self) -> Option<String> {
-        ranking::outcome(&self.log, self.params.order)
+    fn explain(history: &History<Self>, at: Micros) -> Option<Explanation> {
+        Some(Outcome::at(history, at).explain())
     }
 
     fn properties() -> &'static [Property<Self>] {
         invariants::ALL
-    }
-
-    fn explained_violations(history: &History<Self>, at: Micros) -> &'static [&'static str] {
-        let world = history.world_at(at);
-        let is_lost = ranking::is_last_lost(&world.log, world.params.order);
-        if is_lost { &["no-lost-update"] } else { &[] }
     }
 
     fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {

@@ -1,16 +1,15 @@
-//! Picks the two writes that the scene shows, and tells how their comparison came out.
+//! Picks the two writes that the scene shows, and reads their clocks.
 
-use hb_sim::{History, Micros};
+use hb_sim::{Explanation, History, Micros};
 use hb_theory::clocks::{Clock, Reading};
 
 use crate::clock_skew::chart::{ClockSegment, segments};
 use crate::clock_skew::names::{SERVER_A, SERVER_B};
+use crate::clock_skew::outcome::{NEGLIGIBLE_ERROR, Outcome, Verdict};
 use crate::clock_skew::{ClockKind, ClockSkew, LogEntry, Operation};
 
 /// The time between the writes that the timelines leave room for, in a run with fewer than two.
 const DEFAULT_GAP: Micros = Micros::from_millis(40);
-/// The clock error, in microseconds, below which the scene calls a clock on time.
-pub(super) const NEGLIGIBLE_ERROR: i64 = 100;
 
 /// One timeline: a server's clock, and a write that it timestamps.
 #[derive(Debug)]
@@ -22,6 +21,8 @@ pub(super) struct Lane {
     pub write: Option<LogEntry>,
     /// The clock where the timeline starts, and after each adjustment so far.
     pub segments: Vec<ClockSegment>,
+    /// How far ahead the clock is at the playback cursor, in microseconds.
+    pub current_error: i64,
 }
 
 impl Lane {
@@ -37,9 +38,15 @@ impl Lane {
         self.clock(at).reading(at)
     }
 
-    /// Returns how far ahead the clock is at the write, in microseconds.
+    /// Returns how far ahead the clock was at the write, or is now if there is no write yet. The
+    /// result is in microseconds.
     pub fn error(&self) -> i64 {
-        self.clock(self.time).error(self.time)
+        self.write.map_or(self.current_error, |write| write.clock_error())
+    }
+
+    /// Returns whether the clock has been set, or has drifted, since the write.
+    pub fn has_changed(&self) -> bool {
+        (self.current_error - self.error()).abs() >= NEGLIGIBLE_ERROR
     }
 }
 
@@ -51,16 +58,6 @@ pub(super) struct Jump {
     pub to: Reading,
 }
 
-/// What happened to the later of the two writes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Verdict {
-    Wins,
-    /// It lost to a write that had already finished.
-    Lost,
-    /// It lost to a write that was still in commit wait, which is a legal order.
-    Overlapped,
-}
-
 /// The latest write, and the earlier one that it has to beat.
 #[derive(Debug)]
 pub struct Contest {
@@ -70,7 +67,9 @@ pub struct Contest {
     pub(super) stored: Option<LogEntry>,
     /// The later server's receipt of the earlier write, if its clock takes note of that.
     pub(super) receipt: Option<LogEntry>,
-    pub(super) order: ClockKind,
+    /// `None` until both writes have reached the database.
+    pub(super) verdict: Option<Verdict>,
+    pub(super) explanation: Explanation,
     /// The true time at the playback cursor.
     pub(super) now: Micros,
 }
@@ -97,14 +96,17 @@ impl Contest {
         let gap = later_time.minus(earlier_time);
         let window = [earlier_time.minus(gap), later_time.plus(gap).min(now)];
 
+        let world = history.world_at(now);
         let lane = |write: Option<&LogEntry>, idle_machine: u8, time: Micros| {
             let machine = write.map_or(idle_machine, |write| write.machine);
             let initial = history.start().machines().iter().find(|other| other.number == machine);
+            let current = world.machines().iter().find(|other| other.number == machine);
             Lane {
                 machine,
                 time,
                 write: write.filter(|write| write.started_at <= now).copied(),
                 segments: initial.map_or_else(Vec::new, |start| segments(start, history, window)),
+                current_error: current.map_or(0, |current| current.clock.error(now)),
             }
         };
         let earlier = lane(earlier, SERVER_A, earlier_time);
@@ -116,14 +118,23 @@ impl Contest {
         let sent = earlier.write.filter(|_| is_logical);
         let receipt = sent.and_then(|sent| find_receipt(history, &sent, later.machine));
 
-        Self { earlier, later, stored, receipt, order, now }
+        let outcome = Outcome::at(history, now);
+        Self {
+            earlier,
+            later,
+            stored,
+            receipt,
+            verdict: outcome.verdict(),
+            explanation: outcome.explain(),
+            now,
+        }
     }
 
-    /// Returns how far a lane's clock was adjusted between its write and the later one, if at all.
+    /// Returns how far a lane's clock was adjusted between the two writes, if at all.
     /// The result is in microseconds, and negative if the clock was set back.
     pub(super) fn adjustment(&self, lane: &Lane) -> Option<i64> {
         let time = self.later.time;
-        let change = lane.reading(time).since(lane.clock(lane.time).reading(time));
+        let change = lane.reading(time).since(lane.clock(self.earlier.time).reading(time));
         (change.abs() >= NEGLIGIBLE_ERROR).then_some(change)
     }
 
@@ -133,10 +144,14 @@ impl Contest {
         let lane = &self.earlier;
         self.adjustment(lane)?;
 
-        let at = lane.segments.iter().rfind(|segment| segment.at <= self.later.time)?.at;
-        let from = lane.clock(at.minus(Micros(1))).reading(at);
-        let to = lane.reading(at);
-        (to.since(from).abs() >= NEGLIGIBLE_ERROR).then_some(Jump { at, from, to })
+        let times = lane.segments.iter().map(|segment| segment.at);
+        let between = times.filter(|at| (lane.time.next()..=self.later.time).contains(at));
+        let mut jumps = between.map(|at| Jump {
+            at,
+            from: lane.clock(at.minus(Micros(1))).reading(at),
+            to: lane.reading(at),
+        });
+        jumps.rfind(|jump| jump.to.since(jump.from).abs() >= NEGLIGIBLE_ERROR)
     }
 
     /// Returns the true time between the starts of the two writes.
@@ -153,20 +168,6 @@ impl Contest {
     /// Returns a lane's write if it has reached the database.
     pub(super) fn committed(&self, lane: &Lane) -> Option<LogEntry> {
         lane.write.filter(|write| write.committed_at <= self.now)
-    }
-
-    /// Returns `None` until both writes have reached the database.
-    pub(super) fn verdict(&self) -> Option<Verdict> {
-        let earlier = self.committed(&self.earlier)?;
-        let later = self.committed(&self.later)?;
-
-        Some(if later.key() > earlier.key() {
-            Verdict::Wins
-        } else if earlier.precedes(&later) {
-            Verdict::Lost
-        } else {
-            Verdict::Overlapped
-        })
     }
 }
 

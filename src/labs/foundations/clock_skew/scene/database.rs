@@ -5,10 +5,10 @@ use std::cmp::Ordering;
 use hb_diagram::Kind;
 use hb_diagram::scene::{Actor, Callout, Canvas, Icon, Label, Mark, Pill, Point, Tone};
 
-use super::contest::Verdict;
 use super::layout::Side;
 use super::{Painter, tone_of, wording};
 use crate::clock_skew::names::price;
+use crate::clock_skew::outcome::Verdict;
 
 impl Painter<'_> {
     /// Draws the database with its price and its rule.
@@ -32,7 +32,7 @@ impl Painter<'_> {
     pub(super) fn timestamp(&mut self, side: Side) {
         let layout = self.layout;
         let Some(write) = self.contest.lane(side).write else { return };
-        let text = wording::timestamp(write.timestamp);
+        let text = wording::timestamp(self.contest, write.timestamp);
         let sign = layout.panel_row(1);
         let label_at = |x| Label::new(&text, Point::new(x, sign.y), tone_of(write.machine));
 
@@ -54,7 +54,7 @@ impl Painter<'_> {
         let result = |text, tone| Pill::new(text, anchor, tone).filled();
         let note = |verb| Label::note(format!("{price} {verb}"), anchor);
 
-        match (side, self.contest.verdict()) {
+        match (side, self.contest.verdict) {
             (Side::Later, Some(Verdict::Wins)) => {
                 self.scene.add(key, result(format!("✓ {price} kept"), Tone::Green));
             }
@@ -78,8 +78,8 @@ impl Painter<'_> {
         let contest = self.contest;
         let layout = self.layout;
         let Some((earlier, later)) = contest.earlier.write.zip(contest.later.write) else { return };
-        let Some(text) = wording::callout(contest, layout.canvas) else { return };
-        let tone = if contest.verdict() == Some(Verdict::Lost) { Tone::Red } else { Tone::Ink };
+        let Some(text) = &contest.explanation.callout else { return };
+        let tone = if contest.verdict == Some(Verdict::Lost) { Tone::Red } else { Tone::Ink };
 
         let sign = match earlier.timestamp.cmp(&later.timestamp) {
             Ordering::Less => "<",
@@ -91,6 +91,6 @@ impl Painter<'_> {
 
         let panel = layout.panel();
         let center = Point::new(layout.canvas.pick(168.0, 346.0), panel.bottom + 23.0);
-        self.scene.add("callout", Callout::new(&text, center, panel.width()).tone(tone));
+        self.scene.add("callout", Callout::new(text, center, panel.width()).tone(tone));
     }
 }

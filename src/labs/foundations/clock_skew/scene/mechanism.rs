@@ -4,12 +4,13 @@ use hb_diagram::scene::{Align, Canvas, Dot, Label, Link, Mark, Pill, Point, Rect
 use hb_sim::{MS, Micros};
 use hb_theory::clocks::Reading;
 
-use super::contest::{Jump, NEGLIGIBLE_ERROR};
+use super::contest::Jump;
 use super::layout::Side;
 use super::wording::{self, duration};
 use super::{Painter, tone_of};
 use crate::clock_skew::LogEntry;
 use crate::clock_skew::names::{letter, milliseconds, person, price};
+use crate::clock_skew::outcome::NEGLIGIBLE_ERROR;
 
 /// The space between the earlier write's line and the mechanism's name.
 const CAPTION_INDENT: f64 = 9.0;
@@ -26,7 +27,14 @@ impl Painter<'_> {
         } else if let Some(jump) = contest.jump() {
             self.jump(jump);
         } else if let Some(change) = contest.adjustment(&contest.earlier) {
-            self.caption(&format!("clock corrected by {}", duration(change.abs())), Tone::Green);
+            self.caption(&format!("clock adjusted by {}", duration(change.abs())), Tone::Green);
+        } else if let Some(change) = contest.adjustment(&contest.later) {
+            let direction = if change < 0 { "back" } else { "ahead" };
+            let name = letter(contest.later.machine);
+            self.caption(
+                &format!("{name}’s clock moves {direction} {}", duration(change.abs())),
+                Tone::Ink,
+            );
         } else if contest.skew().abs() >= NEGLIGIBLE_ERROR {
             self.skew(&earlier);
         }
@@ -77,7 +85,7 @@ impl Painter<'_> {
         const LEAD: f64 = 20.0;
 
         let start = route.point_at(0.0);
-        let text = format!("stamped {}", wording::timestamp(sent.timestamp));
+        let text = format!("stamped {}", wording::timestamp(self.contest, sent.timestamp));
         let tag = Pill::new(text, start.offset(LEAD, 0.0), tone_of(sent.machine));
         let tag = tag.align(Align::Start);
         if self.layout.canvas == Canvas::Wide && tag.bounds().right + LEAD < route.point_at(1.0).x {

@@ -12,25 +12,56 @@ mod tests;
 mod timeline;
 mod wording;
 
-use hb_diagram::scene::{Canvas, Rect, Scene, Tone};
+use hb_diagram::scene::{Canvas, Rect, Scene, Stat, Tone};
 use hb_sim::{History, Micros};
+use hb_theory::time::format_signed_duration;
 
 pub use self::contest::Contest;
 use self::contest::Lane;
 use self::layout::{Layout, Side};
 use super::ClockSkew;
+use super::analysis::lost_updates;
 use super::chart::spread;
-use super::names::{SERVER_A, SERVER_B};
+use super::names::{SERVER_A, SERVER_B, letter};
 
 /// Draws the latest write as of `at`, and the earlier write that it has to beat.
 pub fn draw(history: &History<ClockSkew>, at: Micros, canvas: Canvas) -> Scene {
     Contest::at(history, at).draw(canvas)
 }
 
-/// Formats the largest difference between two clocks at `at`.
-pub fn skew(history: &History<ClockSkew>, at: Micros) -> String {
+/// Returns the numbers under the picture, and any clock jumps that NTP hasn't corrected.
+pub fn stats(history: &History<ClockSkew>, at: Micros) -> Vec<Stat> {
+    let contest = Contest::at(history, at);
     let world = history.world_at(at);
-    wording::duration(spread(world.machines().iter().map(|machine| machine.clock.error(at))))
+    let gap = contest.time_between_writes().unwrap_or_else(|| "–".to_owned());
+    let lost = lost_updates(world.log(), world.order()).len();
+    let mut stats = vec![
+        Stat::new("Time between writes", gap, Tone::Ink),
+        skew(&contest, &world),
+        Stat::new("Lost writes", lost.to_string(), if lost > 0 { Tone::Red } else { Tone::Ink }),
+    ];
+
+    let jumped = world.machines().iter().filter(|machine| machine.jump_since_sync != 0);
+    let jumps = Vec::from_iter(jumped.map(|machine| {
+        format!("{} {}", letter(machine.number), format_signed_duration(machine.jump_since_sync))
+    }));
+    if !jumps.is_empty() {
+        stats.push(Stat::new("Clock jumps", jumps.join(", "), Tone::Red));
+    }
+    stats
+}
+
+/// Returns the skew between the two pictured clocks, or among all if only one is pictured.
+fn skew(contest: &Contest, world: &ClockSkew) -> Stat {
+    let Contest { earlier, later, now, .. } = contest;
+    if earlier.machine == later.machine {
+        let errors = world.machines().iter().map(|machine| machine.clock.error(*now));
+        return Stat::new("Skew, all servers", wording::duration(spread(errors)), Tone::Ink);
+    }
+
+    let current = wording::duration((earlier.current_error - later.current_error).abs());
+    let is_as_drawn = earlier.write.is_none() || current == wording::duration(contest.skew().abs());
+    Stat::new(if is_as_drawn { "Clock skew" } else { "Clock skew now" }, current, Tone::Ink)
 }
 
 /// Where the reader can drag a server's clock.
@@ -82,7 +113,7 @@ impl Contest {
     }
 
     /// Formats the time between the two writes, once both have started.
-    pub fn time_between_writes(&self) -> Option<String> {
+    fn time_between_writes(&self) -> Option<String> {
         self.later.write.map(|_| wording::duration(self.gap().signed()))
     }
 
@@ -105,8 +136,8 @@ struct Painter<'a> {
 /// Returns the color of a server, its user, and their writes.
 const fn tone_of(machine: u8) -> Tone {
     match machine {
-        SERVER_A => Tone::Purple,
-        SERVER_B => Tone::Blue,
+        SERVER_A => Tone::Blue,
+        SERVER_B => Tone::Purple,
         3 => Tone::Gold,
         4 => Tone::Olive,
         _ => Tone::Navy,

@@ -124,8 +124,8 @@ fn a_commit_wait_is_measured_as_it_happens() {
 #[test]
 fn the_skew_follows_a_correction() {
     let history = simulate("scenario=fast-clock;do=90ms:write:n2,100ms:sync:n2,130ms:write:n1");
-    assert_eq!(skew(&history, Micros::from_millis(99)), "50 ms");
-    assert_eq!(skew(&history, history.end()), wording::duration(0));
+    assert_eq!(stats(&history, Micros::from_millis(99))[1].value, "50 ms");
+    assert_eq!(stats(&history, history.end())[1].value, wording::duration(0));
 }
 
 #[test]
@@ -143,8 +143,8 @@ fn the_picture_and_its_description_agree_after_a_sync() {
     let history = simulate("scenario=fast-clock;do=90ms:write:n2,100ms:sync:n2,130ms:write:n1");
     let scene = draw(&history, history.end(), Canvas::Narrow);
     assert_eq!(scene.text_of("earlier/accuracy").unwrap(), "was 50 ms fast");
-    assert!(scene.description().starts_with("Server A’s clock was 50 ms fast."));
-    assert!(scene.description().ends_with("is from before the correction."));
+    assert!(scene.description().contains("Server A’s clock was 50 ms fast."));
+    assert!(scene.description().ends_with("before the clock was set back."));
 
     let hands = |scene: Scene| scene.into_elements().find(|(key, _)| key == "earlier/hands");
     let accurate = simulate("scenario=fast-clock;offset=0ms");
@@ -180,4 +180,44 @@ fn only_the_adjustments_near_the_writes_are_read() {
     let world = history.world_at(lane.time);
     let machine = world.machines().iter().find(|machine| machine.number == SERVER_A).unwrap();
     assert_eq!(lane.reading(lane.time), machine.clock.reading(lane.time));
+}
+
+#[test]
+fn commit_wait_gets_no_credit_once_the_bound_is_broken() {
+    let link = "order=truetime;offset=1ms;do=10ms:jump:n2:30ms,90ms:write:n2,130ms:write:n1";
+    assert!(final_text(link, "callout").starts_with("A broke its error bound"));
+    assert_scene_fits(&parse_run(link), draw);
+}
+
+#[test]
+fn a_jump_is_not_called_a_correction() {
+    let link = "offset=0ms;do=90ms:write:n2,100ms:jump:n2:-100ms,130ms:write:n2";
+    assert_eq!(final_text(link, "callout"), "$20 was stamped before the clock was set back.");
+}
+
+#[test]
+fn close_timestamps_get_more_digits() {
+    let parts = ["earlier/timestamp", "later/timestamp"];
+    let texts = parts.map(|key| final_text("offset=40ms;drift=40ppm", key));
+    assert_eq!(texts, ["130.003 ms", "130.000 ms"]);
+}
+
+#[test]
+fn the_skew_and_the_callout_are_about_the_pictured_writes() {
+    let link = "scenario=hybrid;commit-wait=off;jitter=10pct";
+    let history = simulate(link);
+    assert_eq!(stats(&history, history.end())[1].value, "50 ms");
+    assert!(final_text(link, "callout").ends_with("wins this time."));
+}
+
+#[test]
+fn a_jump_after_the_writes_is_shown() {
+    let link = "do=90ms:write:n2,130ms:write:n1,190ms:jump:n1:30ms";
+    assert_eq!(final_text(link, "later/accuracy"), "was on time");
+}
+
+#[test]
+fn a_jump_of_the_later_clock_is_shown() {
+    let link = "offset=5ms;do=90ms:write:n2,100ms:jump:n1:-60ms,130ms:write:n1";
+    assert_eq!(final_text(link, "mechanism"), "B’s clock moves back 60 ms");
 }

@@ -5,12 +5,12 @@ use hb_diagram::scene::{
 };
 use hb_theory::clocks::Reading;
 
-use super::contest::NEGLIGIBLE_ERROR;
 use super::layout::{Layout, Side};
 use super::{Painter, tone_of, wording};
 use crate::clock_skew::LogEntry;
 use crate::clock_skew::entry::Timestamp;
 use crate::clock_skew::names::{clock_time, milliseconds, person, price, server};
+use crate::clock_skew::outcome::NEGLIGIBLE_ERROR;
 
 /// The width of the break in a ruler where its clock jumps.
 const BREAK_WIDTH: f64 = 10.0;
@@ -41,19 +41,19 @@ impl Painter<'_> {
         self.scene.add(side.key("name"), Label::new(name, area.below(0.9 * size), tone).size(size));
 
         // A long status moves right, to stay on the canvas. A phone mentions only a wrong clock.
-        let text = wording::clock_status(self.contest, lane);
+        let text = wording::clock_status(lane);
         let is_on_time = lane.error().abs() < NEGLIGIBLE_ERROR;
         let status_tone = if is_on_time { Tone::Gray } else { Tone::Red };
         let status_at = |anchor| Label::new(&text, anchor, status_tone).size(size - 1.0);
         let anchor = area.below(2.1 * size);
         let overhang = (-status_at(anchor).bounds().left).max(0.0);
-        if !is_on_time || self.layout.canvas == Canvas::Wide {
+        if !is_on_time || lane.has_changed() || self.layout.canvas == Canvas::Wide {
             self.scene.add(side.key("accuracy"), status_at(anchor.offset(overhang.ceil(), 0.0)));
         }
 
-        let error = lane.error() + self.contest.adjustment(lane).unwrap_or(0);
+        let error = lane.current_error;
         self.clock_face(side, face, error, tone);
-        if error != lane.error() {
+        if lane.has_changed() {
             self.winding(side, face, [lane.error(), error].map(hand_turn));
         }
     }
@@ -155,7 +155,7 @@ impl Painter<'_> {
         let layout = self.layout;
         let ruler = layout.ruler(Side::Earlier);
         let x = layout.x(self.contest.now);
-        if self.contest.verdict().is_none() && (ruler.left..ruler.right).contains(&x) {
+        if self.contest.verdict.is_none() && (ruler.left..ruler.right).contains(&x) {
             self.scene.add("now", Dot::new(Point::new(x, ruler.top), 3.5, Tone::Ink).moving());
         }
 
@@ -187,8 +187,9 @@ impl Painter<'_> {
         }
         self.scene.add(side.key("ruler"), Mark::area(band, 6.0, tone));
 
-        // After a jump, the same numbers would appear twice.
-        let has_numbers = layout.canvas == Canvas::Wide && jump.is_none();
+        // After a jump, the same numbers would appear twice. Beside a message, they are clutter.
+        let has_numbers =
+            layout.canvas == Canvas::Wide && jump.is_none() && self.contest.receipt.is_none();
         self.ticks(side, has_numbers);
     }
 

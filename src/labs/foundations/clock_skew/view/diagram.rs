@@ -57,7 +57,7 @@ fn lanes(history: &History<ClockSkew>) -> Vec<Lane> {
             points.map(|point| (point.at, point.at.signed() + point.error)).collect();
         Lane {
             name: letter(curve.machine).to_string(),
-            color: curve.machine,
+            color: super::lane_color(curve.machine),
             ticks: ticks(&readings, step),
             ..Lane::default()
         }

@@ -138,7 +138,7 @@ fn lines(positions: &WritePositions, bounds: Bounds) -> impl IntoView + use<> {
             let value = write.operation.value().to_string();
 
             svg! {
-                <g class={format!("lane-{}", write.machine)}>
+                <g class={format!("lane-{}", super::lane_color(write.machine))}>
                     <line
                         class=class
                         x1={format!("{:.1}", x(index))}

@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 
-use crate::clock_skew::names::{letter, server};
+use crate::clock_skew::names::{SERVER_A, SERVER_B, letter, server};
 use crate::clock_skew::{ClockKind, ClockSkew, LogEntry, analysis};
 use hb_components::diagrams::line_chart::LineChart;
 use hb_components::diagrams::space_time::SpaceTime;
@@ -31,7 +31,7 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
     let log = Log::from_player(player);
 
     let visualizations = vec![
-        Visualization::new("scene", "Last write wins", move || scene::view(player, log))
+        Visualization::new("scene", "Last write wins", move || scene::view(player))
             .with_hint("Drag either clock to change the skew.")
             .unmount_when_hidden(),
         Visualization::new("true-time", "All writes", move || {
@@ -72,6 +72,15 @@ impl Log {
             }),
             order: Memo::new(move |_| player.history.with(|history| history.last().order())),
         }
+    }
+}
+
+/// Returns the number of a machine's color, which matches the scene's.
+const fn lane_color(machine: u8) -> u8 {
+    match machine {
+        SERVER_A => 1,
+        SERVER_B => 2,
+        _ => machine,
     }
 }
 
@@ -167,7 +176,7 @@ fn error_series(history: &History<ClockSkew>) -> Vec<Series<Micros, i64>> {
         .into_iter()
         .map(|curve| Series {
             name: letter(curve.machine).to_string(),
-            color: curve.machine,
+            color: lane_color(curve.machine),
             points: curve.points.iter().map(|point| (point.at, point.error)).collect(),
             band: curve
                 .points

@@ -4,15 +4,15 @@ use hb_components::controls::drag_handle::{DragRange, DragSlider};
 use hb_components::diagrams::scene::SceneView;
 use hb_components::player::figure_config::Figure;
 use hb_components::reactive::shared::Shared;
-use hb_diagram::scene::{Canvas, Stat, Tone};
+use hb_diagram::scene::Canvas;
 use hb_sim::{Micros, cast};
 use leptos::prelude::*;
 
-use super::{LabPlayer, Log};
+use super::LabPlayer;
+use crate::clock_skew::OFFSET_RANGE;
 use crate::clock_skew::names::{SERVER_A, SERVER_B, server};
 use crate::clock_skew::params::{FINE_OFFSET_STEP, OFFSET, OFFSET_STOPS};
 use crate::clock_skew::scene::{self, Contest};
-use crate::clock_skew::{OFFSET_RANGE, analysis};
 
 /// The least distance per step of a drag, for a ruler that spans seconds.
 const MIN_STRIDE: f64 = 4.0;
@@ -20,7 +20,7 @@ const MIN_STRIDE: f64 = 4.0;
 const TAB_HEIGHT: f64 = 20.0;
 
 /// Renders the scene at the cursor.
-pub(super) fn view(player: LabPlayer, log: Log) -> AnyView {
+pub(super) fn view(player: LabPlayer) -> AnyView {
     let playback = player.playback;
     let contest =
         Memo::new(move |_| Shared::new(Contest::at(&player.history.get(), playback.at())));
@@ -31,20 +31,7 @@ pub(super) fn view(player: LabPlayer, log: Log) -> AnyView {
             .into_any()
     });
 
-    let lost =
-        Memo::new(move |_| analysis::lost_updates(&log.entries.read(), log.order.get()).len());
-    let stats = Memo::new(move |_| {
-        let gap = contest.get().time_between_writes();
-        let skew = scene::skew(&player.history.get(), playback.at());
-        let lost = lost.get();
-        let lost_tone = if lost > 0 { Tone::Red } else { Tone::Ink };
-
-        vec![
-            Stat::new("Time between writes", gap.unwrap_or_else(|| "–".to_owned()), Tone::Ink),
-            Stat::new("Clock skew", skew, Tone::Ink),
-            Stat::new("Lost writes", lost.to_string(), lost_tone),
-        ]
-    });
+    let stats = Memo::new(move |_| scene::stats(&player.history.get(), playback.at()));
     view! { <SceneView draw stats handles /> }.into_any()
 }
 

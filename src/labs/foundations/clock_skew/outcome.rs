@@ -1,0 +1,190 @@
+//! What has become of the latest write, and why, from the timestamps that the log recorded.
+
+use hb_sim::{History, Micros};
+use hb_theory::clocks::Reading;
+
+use super::analysis::lost_updates;
+use super::entry::{LogEntry, Timestamp};
+use super::event::{Correction, Event};
+use super::world::ClockSkew;
+
+/// The clock error, in microseconds, below which a clock counts as on time.
+pub(super) const NEGLIGIBLE_ERROR: i64 = 100;
+
+/// The state of the latest write.
+#[derive(Debug)]
+pub(super) enum Outcome {
+    NoWrites,
+    /// The write of this value is in commit wait. It's the latest write, or the one to beat.
+    Waiting(u32),
+    /// Only this value has been written.
+    OnlyWrite(u32),
+    Compared(Box<Comparison>),
+}
+
+/// The latest write, and the one before it that has the highest timestamp.
+#[derive(Debug)]
+pub(super) struct Comparison {
+    pub earlier: LogEntry,
+    pub later: LogEntry,
+    pub verdict: Verdict,
+    pub cause: Option<Cause>,
+    /// How many writes have been lost so far.
+    pub lost_writes: usize,
+}
+
+/// What happened to the later of two writes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Verdict {
+    Wins,
+    /// It lost to a write that had already finished.
+    Lost,
+    /// It lost to a write that was still in commit wait, which is a legal order.
+    Overlapped,
+}
+
+/// What is behind a verdict.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Cause {
+    /// The timestamps are equal, and the later write lost the tie.
+    Tie,
+    /// The later write's logical clock hadn't seen the earlier write.
+    Unseen,
+    /// The earlier write's clock was set back between the writes.
+    SetBack,
+    /// This machine's TrueTime interval missed true time when it stamped its write.
+    BoundBroken(u8),
+    /// A logical clock raised the later timestamp past the earlier one.
+    Raised,
+    /// The earlier write waited until its timestamp had really passed.
+    WaitedOut,
+    /// The earlier write's clock was ahead, but by less than the time between the writes.
+    SmallSkew,
+}
+
+impl Outcome {
+    /// Reads the run as of `at`.
+    pub fn at(history: &History<ClockSkew>, at: Micros) -> Self {
+        let world = history.world_at(at);
+        let pending = world.machines().iter().flat_map(|machine| &machine.pending);
+        let committed = world.log().iter().map(|entry| &**entry);
+        let entries = committed.chain(pending.map(|pending| &pending.entry));
+        let writes = entries.filter(|entry| entry.operation.is_write());
+
+        let Some(later) = writes.clone().max_by_key(|write| write.id) else {
+            return Self::NoWrites;
+        };
+        let earlier = writes.filter(|write| write.id < later.id).max_by_key(|write| write.key());
+        if let Some(write) =
+            earlier.into_iter().chain([later]).find(|write| write.committed_at > at)
+        {
+            return Self::Waiting(write.operation.value());
+        }
+        let Some(earlier) = earlier else { return Self::OnlyWrite(later.operation.value()) };
+
+        let (verdict, cause) = if later.key() > earlier.key() {
+            (Verdict::Wins, cause_of_win(earlier, later))
+        } else if earlier.precedes(later) {
+            (Verdict::Lost, cause_of_loss(history, earlier, later))
+        } else {
+            (Verdict::Overlapped, None)
+        };
+        let lost_writes = lost_updates(world.log(), world.order()).len();
+        Self::Compared(Box::new(Comparison {
+            earlier: *earlier,
+            later: *later,
+            verdict,
+            cause,
+            lost_writes,
+        }))
+    }
+
+    /// Returns `None` until there are two committed writes to compare.
+    pub fn verdict(&self) -> Option<Verdict> {
+        let Self::Compared(comparison) = self else { return None };
+        Some(comparison.verdict)
+    }
+}
+
+fn cause_of_win(earlier: &LogEntry, later: &LogEntry) -> Option<Cause> {
+    match earlier.timestamp {
+        Timestamp::Lamport(_) => earlier.causes(later).then_some(Cause::Raised),
+        Timestamp::Hybrid(seen) if earlier.causes(later) => {
+            (later.timestamps.wall <= seen.l).then_some(Cause::Raised)
+        }
+        Timestamp::Wall(_) | Timestamp::Hybrid(_) => {
+            let is_ahead = earlier.clock_error() - later.clock_error() >= NEGLIGIBLE_ERROR;
+            (is_ahead && earlier.machine != later.machine).then_some(Cause::SmallSkew)
+        }
+        Timestamp::TrueTime(timestamp) => {
+            let has_waited_out = earlier.commit_wait() > Micros::ZERO
+                && timestamp <= Reading::perfect(earlier.committed_at)
+                && earlier.precedes(later);
+            broken_bound([earlier, later]).or(has_waited_out.then_some(Cause::WaitedOut))
+        }
+    }
+}
+
+fn cause_of_loss(
+    history: &History<ClockSkew>,
+    earlier: &LogEntry,
+    later: &LogEntry,
+) -> Option<Cause> {
+    if earlier.timestamp == later.timestamp {
+        return Some(Cause::Tie);
+    }
+
+    match earlier.timestamp {
+        Timestamp::Lamport(_) | Timestamp::Hybrid(_) => {
+            (!earlier.causes(later)).then_some(Cause::Unseen)
+        }
+        Timestamp::TrueTime(_) => broken_bound([earlier, later]),
+        Timestamp::Wall(_) => {
+            // A step explains the loss only if it's as large as the earlier timestamp's lead.
+            let lead = earlier.timestamp.offset_from(&later.timestamp);
+            (net_step(history, earlier, later.started_at) <= -lead).then_some(Cause::SetBack)
+        }
+    }
+}
+
+fn broken_bound(writes: [&LogEntry; 2]) -> Option<Cause> {
+    let is_broken =
+        |write: &&LogEntry| !write.timestamps.truetime.contains(Reading::perfect(write.started_at));
+    writes.into_iter().find(is_broken).map(|write| Cause::BoundBroken(write.machine))
+}
+
+/// Adds up the jumps and NTP steps of a write's clock from the write to `until`, in microseconds.
+fn net_step(history: &History<ClockSkew>, write: &LogEntry, until: Micros) -> i64 {
+    let entries = history.entries_until(until).iter().skip(history.count_until(write.started_at));
+    let steps = entries.filter_map(|entry| match &entry.event {
+        Event::Jumped { machine, by, .. } => Some((*machine, *by)),
+        Event::NtpResponded(response) if response.correction == Correction::Step => {
+            Some((response.machine, response.exchange.offset()))
+        }
+        _ => None,
+    });
+    steps.filter(|(machine, _)| *machine == write.machine).map(|(_, step)| step).sum()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    hb_test_support::lab_helpers!(ClockSkew);
+
+    #[test]
+    fn the_later_write_is_lost_once_the_skew_reaches_the_gap() {
+        for offset in -100..=100 {
+            let link = format!("scenario=two-writes;offset={offset}ms");
+            let expected = if offset >= 40 { Verdict::Lost } else { Verdict::Wins };
+            assert_eq!(Outcome::at(&simulate(&link), Micros::END).verdict(), Some(expected));
+            assert_eq!(violations(&link).is_empty(), expected == Verdict::Wins);
+        }
+    }
+
+    #[test]
+    fn counter_gaps_have_no_time_unit() {
+        let headline = explanation_of("scenario=two-writes;order=lamport;at=end").headline;
+        assert!(!headline.contains("ms"), "{headline}");
+    }
+}
