@@ -170,7 +170,7 @@ fn mouse_edits_can_be_undone() {
             .wait_until(
                 "e precedes the send of m2",
                 "lab.querySelectorAll('.clock-event')[3].ariaLabel\
-                 .includes('n3 runs a local event')",
+                 .includes('Server 3 runs a local event')",
             )
             .await;
 
@@ -192,7 +192,8 @@ fn mouse_edits_can_be_undone() {
         diagram
             .wait_until(
                 "b sends a message",
-                "lab.querySelectorAll('.clock-event')[1].ariaLabel.includes('sends m2 to n2')",
+                "lab.querySelectorAll('.clock-event')[1].ariaLabel\
+                 .includes('sends m2 to Server 2')",
             )
             .await;
 
@@ -234,21 +235,25 @@ fn diagram_is_editable_by_keyboard() {
         diagram.set("add-process", "1").await;
         diagram.set("add-at", "30").await;
         diagram.session.press_key(Key::Enter).await;
-        diagram.wait_for_events(&["a: n2 runs a local event at 30 ms; timestamp 1"]).await;
+        diagram.wait_for_events(&["a: Server 2 runs a local event at 30 ms; timestamp 1"]).await;
 
         diagram.set("add-kind", "message").await;
         diagram.set("add-to", "0").await;
         diagram.set("add-takes", "25").await;
         diagram.session.press_key(Key::Enter).await;
-        let sent = "a: n2 runs a local event and sends m1 to n1 at 30 ms; timestamp 1";
-        diagram.wait_for_events(&[sent, "b: n1 receives m1 from n2 at 55 ms; timestamp 2"]).await;
+        let sent = "a: Server 2 runs a local event and sends m1 to Server 1 at 30 ms; timestamp 1";
+        diagram
+            .wait_for_events(&[sent, "b: Server 1 receives m1 from Server 2 at 55 ms; timestamp 2"])
+            .await;
 
         let focus = "lab.querySelectorAll('.clock-event')[1].focus() ?? true";
         diagram.session.eval(&Diagram::with_lab(focus)).await;
         diagram.session.press_key(Key::Right).await;
-        diagram.wait_for_events(&[sent, "b: n1 receives m1 from n2 at 60 ms; timestamp 2"]).await;
-        let focused =
-            "document.activeElement.ariaLabel?.startsWith('b: n1 receives m1 from n2 at 60 ms')";
+        diagram
+            .wait_for_events(&[sent, "b: Server 1 receives m1 from Server 2 at 60 ms; timestamp 2"])
+            .await;
+        let focused = "document.activeElement.ariaLabel\
+             ?.startsWith('b: Server 1 receives m1 from Server 2 at 60 ms')";
         diagram.wait_until("the event keeps focus", focused).await;
 
         diagram.session.press_key(Key::Enter).await;
@@ -260,7 +265,7 @@ fn diagram_is_editable_by_keyboard() {
             .await;
 
         diagram.session.press_key(Key::Delete).await;
-        diagram.wait_for_events(&["a: n2 runs a local event at 30 ms; timestamp 1"]).await;
+        diagram.wait_for_events(&["a: Server 2 runs a local event at 30 ms; timestamp 1"]).await;
         let at_end = "lab.querySelector('.scrubber').value === lab.querySelector('.scrubber').max";
         diagram.wait_until("the editing keys leave the playhead unchanged", at_end).await;
     });

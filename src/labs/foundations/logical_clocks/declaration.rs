@@ -19,6 +19,7 @@ pub static LAB: Lab = Lab {
     references: REFERENCES,
     // The outcome text describes happens-before, which doesn't depend on the timestamps.
     headline_invariants: Some(&[]),
+    node_name: |_, node| format!("Server {node}"),
     nodes: |config| cast::<u16>(process_count(config)),
     ..Lab::new::<LogicalClocks>(
         "logical-clocks",
@@ -98,8 +99,8 @@ const SCENARIOS: &[Scenario] = &[
              55ms:message:n2-n3:20ms",
         )
         .prompt(
-            "n1 sends a message to n3, and then one to n2, which also sends one to n3. Check n3’s \
-             vector at e, while the first is still in flight.",
+            "Server 1 sends a message to Server 3, and then one to Server 2, which also sends one \
+             to Server 3. Check Server 3’s vector at e, while the first is still in flight.",
         ),
     Scenario::new("fast-clock", "HLC with a fast clock")
         .run(
@@ -107,8 +108,8 @@ const SCENARIOS: &[Scenario] = &[
              50ms:event:n1,61ms:event:n1,80ms:event:n2",
         )
         .prompt(
-            "n1 receives a message from n2, whose clock is 50 ms fast. Watch how long n1’s \
-             timestamps stay at 60 and what the counter does meanwhile.",
+            "Server 1 receives a message from Server 2, whose clock is 50 ms fast. Watch how long \
+             Server 1’s timestamps stay at 60 and what the counter does meanwhile.",
         ),
     Scenario::new("exercise", "Timestamp exercise")
         .run(

@@ -49,7 +49,7 @@ pub enum EventKind {
 }
 
 impl EventKind {
-    /// Returns a verb phrase such as `sends m3 to n2`.
+    /// Returns a verb phrase such as `sends m3 to Server 2`.
     pub fn describe(self, names: &[String]) -> String {
         match self {
             Self::Local => "runs a local event".to_owned(),
@@ -78,6 +78,11 @@ impl Event {
             explain(clock_kind, &self.timestamps, names, self.previous.as_ref(), &self.received);
         format!("{name}: {process} {also}{action}: {explanation}")
     }
+}
+
+/// Abbreviates the name of a 0-based process, for a label with no room for “Server 1”.
+pub fn short_name(process: usize) -> String {
+    format!("S{}", process + 1)
 }
 
 /// Returns an event's name: a to z in time order, then aa, ab, and so on.

@@ -8,23 +8,43 @@ use super::timestamps::{ClockKind, format_reading};
 use super::world::{LogicalClocks, ProcessEvent};
 use hb_sim::{MS, Property, Violation, cast};
 
+/// The ID of the invariant that causes have lower timestamps.
+pub(super) const CAUSE_IS_LOWER: &str = "cause-has-smaller-stamp";
+/// The ID of the invariant that a lower timestamp implies happens-before.
+pub(super) const LOWER_MEANS_BEFORE: &str = "smaller-stamp-means-before";
+/// The ID of the invariant that a hybrid clock stays close to physical time.
+pub(super) const HYBRID_NEAR_CLOCK: &str = "hybrid-near-clock";
+
 /// The invariants that are checked after every step.
 pub(super) const ALL: &[Property<LogicalClocks>] = &[
-    Property::new("cause-has-smaller-stamp", "Causes have lower timestamps")
+    Property::<LogicalClocks>::new(CAUSE_IS_LOWER, "Causes have lower timestamps")
         .description("If one event happened before another, it has the lower timestamp.")
-        .check(cause_has_lower_timestamp),
-    Property::new("smaller-stamp-means-before", "Lower timestamp implies happens-before")
+        .check(cause_has_lower_timestamp)
+        .tested_when(
+            |world| pairs_with_latest(world).any(|[other, latest]| other.happened_before(latest)),
+            "No event has happened before another.",
+        ),
+    Property::<LogicalClocks>::new(LOWER_MEANS_BEFORE, "Lower timestamp implies happens-before")
         .description(
             "If one event has a lower timestamp than another, it happened before the other. Only \
              vector clocks guarantee this.",
         )
-        .check(lower_timestamp_implies_before),
-    Property::new("hybrid-near-clock", "HLC stays close to physical time")
+        .check(lower_timestamp_implies_before)
+        .tested_when(
+            |world| pairs_with_latest(world).any(|[other, latest]| !other.happened_before(latest)),
+            "No two events are concurrent.",
+        ),
+    Property::<LogicalClocks>::new(HYBRID_NEAR_CLOCK, "HLC stays close to physical time")
         .description(
             "l is never behind the process’s physical clock, and never ahead of it by more than \
              the clock skew.",
         )
-        .check(hybrid_near_clock),
+        .check(hybrid_near_clock)
+        .applies_when(|world| world.clock_kind() == ClockKind::Hybrid)
+        .tested_when(
+            |world| world.last_changed().is_some_and(|(_, event)| !event.receives.is_empty()),
+            "No message has arrived.",
+        ),
 ];
 
 /// An event, with its 0-based index in time order.
@@ -110,13 +130,13 @@ fn hybrid_near_clock(world: &LogicalClocks) -> Result<(), Violation> {
         return Ok(());
     };
 
-    // n1's offset is 0, so starting both searches there changes neither result.
+    // Server 1's offset is 0, so starting both searches there changes neither result.
     let fastest = world.skews().iter().copied().fold(0, i64::max);
     let slowest = world.skews().iter().copied().fold(0, i64::min);
     let max_skew = fastest - slowest;
 
     // Clocks count whole milliseconds, so two readings can differ by the skew plus 1 ms. Hybrid
-    // clocks start at 0, which is the initial reading of n1's accurate clock.
+    // clocks start at 0, which is the initial reading of Server 1's accurate clock.
     let allowed = max_skew.saturating_add(MS);
 
     let ahead = last.timestamps.hybrid.l.since(last.timestamps.reading);
@@ -133,4 +153,22 @@ fn hybrid_near_clock(world: &LogicalClocks) -> Result<(), Violation> {
         ),
         entries: vec![cast::<u32>(index)],
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use hb_theory::clocks::Reading;
+
+    use super::*;
+
+    hb_test_support::lab_helpers!(LogicalClocks);
+
+    #[test]
+    fn a_hybrid_clock_that_falls_behind_is_caught() {
+        let mut world = simulate("clock=hlc").last().clone();
+        world.events.last_mut().unwrap().timestamps.hybrid.l = Reading(0);
+
+        assert!(cause_has_lower_timestamp(&world).is_err());
+        assert!(hybrid_near_clock(&world).is_err());
+    }
 }

@@ -7,14 +7,17 @@
 
 pub mod analysis;
 mod answers;
-mod cones;
 mod declaration;
 pub mod edit;
 mod event;
+mod explanation;
 mod generator;
 mod invariants;
+mod outcome;
 pub mod params;
-mod scene;
+#[cfg(test)]
+mod random_tests;
+pub mod scene;
 #[cfg(test)]
 mod tests;
 mod timestamps;

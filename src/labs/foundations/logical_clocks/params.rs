@@ -12,8 +12,8 @@ parameters! {
         .group("Processes");
     SKEW: i64 = Parameter::time("skew", "Clock skew", (-100, 100), 20, 1)
         .help(
-            "How far ahead n2’s physical clock is. n3’s is the same amount behind; n4’s and n5’s \
-             are off by half as much. Affects only hybrid timestamps.",
+            "How far ahead Server 2’s physical clock is. Server 3’s is the same amount behind; \
+             Server 4’s and Server 5’s are off by half as much. Affects only hybrid timestamps.",
         )
         .zero_label("none");
     CLOCK: ClockKind = Parameter::choice("clock", "Timestamps", ClockKind::Lamport.as_default())

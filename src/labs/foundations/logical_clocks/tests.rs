@@ -106,9 +106,12 @@ fn narration_explains_timestamp() {
 
     assert_eq!(
         sentences[5],
-        "f: n3 receives m2 from n1: its Lamport clock becomes max(2, 3) + 1 = 4"
+        "f: Server 3 receives m2 from Server 1: its Lamport clock becomes max(2, 3) + 1 = 4"
     );
-    assert_eq!(sentences[0], "a: n2 sends m1 to n1: its Lamport clock becomes 0 + 1 = 1");
+    assert_eq!(
+        sentences[0],
+        "a: Server 2 sends m1 to Server 1: its Lamport clock becomes 0 + 1 = 1"
+    );
 }
 
 #[test]

@@ -79,7 +79,7 @@ impl Timestamps {
         (self.lamport, self.process)
     }
 
-    /// Formats the timestamp, such as `3`, `(3, n2)`, `[2,1,0]`, or `(40, 2)`.
+    /// Formats the timestamp, such as `3`, `(3, Server 2)`, `[2,1,0]`, or `(40, 2)`.
     pub fn display(&self, clock_kind: ClockKind, names: &[String]) -> String {
         match clock_kind {
             ClockKind::Lamport => self.lamport.0.to_string(),

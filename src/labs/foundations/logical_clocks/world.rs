@@ -1,15 +1,15 @@
 //! The simulation: processes that execute the diagram's actions and timestamp their events.
 
-use super::cones::Cones;
 use super::declaration::{EVENT_ACTION, LAB, MESSAGE_ACTION, process_count};
 use super::event::{Event, EventKind};
 use super::generator::{RandomEvent, random_events};
+use super::outcome::Outcome;
 use super::timestamps::{ClockKind, Timestamps};
 use super::{Metric, analysis, invariants, params};
 use hb_sim::export::shiviz_event;
 use hb_sim::{
-    Action, ActionTarget, Config, EventClass, Format, History, Lab, MS, Micros, Property, Queue,
-    World,
+    Action, ActionTarget, Config, EventClass, Explanation, Format, History, Lab, MS, Micros,
+    Property, Queue, World,
 };
 use hb_theory::causality::MessageId;
 use hb_theory::clocks::Reading;
@@ -27,7 +27,7 @@ pub struct LogicalClocks {
     /// The offset of each process's physical clock from true time, in microseconds.
     skews: Vec<i64>,
     queue: Queue<Scheduled>,
-    events: Vec<ProcessEvent>,
+    pub(super) events: Vec<ProcessEvent>,
     /// The index of each process's latest event.
     latest_by_process: Vec<Option<usize>>,
     /// The index of each message's send event, starting with m1.
@@ -114,7 +114,7 @@ pub struct ProcessEvent {
 }
 
 impl LogicalClocks {
-    /// Returns the process names: n1, n2, and so on.
+    /// Returns the process names: Server 1, Server 2, and so on.
     pub fn names(&self) -> &[String] {
         &self.names
     }
@@ -159,10 +159,12 @@ impl LogicalClocks {
 
     /// Formats the events as a ShiViz log.
     fn shiviz_log(&self) -> String {
+        // ShiViz doesn't allow a space in a host's name.
+        let hosts = Vec::from_iter((1..=self.names.len()).map(|number| format!("n{number}")));
         let events = self.events.iter().enumerate().filter_map(|(index, event)| {
             let description = analysis::describe_event(&self.names, index, event);
-            let host = self.names.get(event.process)?;
-            Some(shiviz_event(&description, host, &self.names, &event.timestamps.vector.0))
+            let host = hosts.get(event.process)?;
+            Some(shiviz_event(&description, host, &hosts, &event.timestamps.vector.0))
         });
         events.collect()
     }
@@ -303,13 +305,13 @@ impl World for LogicalClocks {
             queue.schedule(at, Scheduled::Generated { index, process, message });
         }
 
-        // n1 and n6 have accurate clocks. The others are fast and slow in turn.
+        // Server 1 and Server 6 have accurate clocks. The others are fast and slow in turn.
         let skew = config.get(params::SKEW);
         let skews = [0, skew, -skew, skew / 2, -skew / 2, 0];
 
         let count = process_count(config);
         Self {
-            names: (1..=count).map(|number| format!("n{number}")).collect(),
+            names: (1..=count).map(|number| format!("Server {number}")).collect(),
             clock_kind: config.get(params::CLOCK),
             skews: skews.into_iter().take(count).collect(),
             queue,
@@ -367,8 +369,8 @@ impl World for LogicalClocks {
         event.describe(&self.names, self.clock_kind)
     }
 
-    fn outcome(&self) -> Option<String> {
-        Cones::for_selected(self).map(|cones| cones.describe())
+    fn explain(history: &History<Self>, at: Micros) -> Option<Explanation> {
+        Some(Outcome::at(history, at).explain(&history.world_at(at)))
     }
 
     fn properties() -> &'static [Property<Self>] {

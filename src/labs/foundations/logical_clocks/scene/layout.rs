@@ -6,7 +6,7 @@ use std::ops::Range;
 
 use hb_diagram::scene::{Canvas, Point, Rect, Route, text_width};
 
-use super::focus::Hop;
+use super::hops::Hop;
 use super::rivals::Rivals;
 use super::wording;
 use crate::logical_clocks::{ClockKind, LogicalClocks, ProcessEvent};
@@ -25,6 +25,8 @@ const NAME_HEIGHT: f64 = 28.0;
 const MIN_ICON_SIZE: f64 = 14.0;
 /// How far to pull a line sideways to get around an event, in event widths, best first.
 const BENDS: [f64; 8] = [-0.6, 0.6, -1.2, 1.2, -2.0, 2.0, -2.8, 2.8];
+/// The share of its height that a line covers before it turns to run between two timelines.
+const ELBOW_DEPTH: f64 = 0.8;
 
 /// The positions of a run's events on one canvas.
 pub(super) struct Layout<'a> {
@@ -45,7 +47,13 @@ pub(super) struct Layout<'a> {
 
 impl<'a> Layout<'a> {
     /// Lays out a finished run. If it's too long, shows `anchor` and the events that lead up to it.
-    pub(super) fn new(canvas: Canvas, run: &'a LogicalClocks, anchor: usize) -> Self {
+    /// The event that it's compared with, `counterpart`, gets room first.
+    pub(super) fn new(
+        canvas: Canvas,
+        run: &'a LogicalClocks,
+        anchor: usize,
+        counterpart: Option<usize>,
+    ) -> Self {
         let events = run.events();
         let mut layout = Self {
             canvas,
@@ -59,7 +67,9 @@ impl<'a> Layout<'a> {
         };
 
         // Extend the range from the anchor into the past, and then into the future.
-        let mut shown = anchor..events.len().min(anchor + 1);
+        let pair = counterpart.map(|other| anchor.min(other)..anchor.max(other) + 1);
+        let pair = pair.filter(|pair| layout.has_room_for(pair.clone()));
+        let mut shown = pair.unwrap_or(anchor..events.len().min(anchor + 1));
         while shown.start > 0 && layout.has_room_for(shown.start - 1..shown.end) {
             shown.start -= 1;
         }
@@ -195,11 +205,20 @@ impl<'a> Layout<'a> {
             Route([start, first.offset(shift, 0.0), second.offset(shift, 0.0), end])
         });
 
+        // A long line can instead cross the timelines near one end, and run between two of them.
+        let corners = [
+            Point::new(start.x, start.toward(end, ELBOW_DEPTH).y),
+            Point::new(end.x, end.toward(start, ELBOW_DEPTH).y),
+        ];
+        let elbows = corners.map(|corner| Route([start, corner, corner, end]));
+
         let others = self.shown.clone().filter(|index| ![hop.from, hop.to].contains(index));
-        let obstacles: Vec<Rect> = others.map(|index| self.event(index).expanded(1.0)).collect();
+        let icons = Rect { right: self.process(0).right, ..self.canvas.bounds() };
+        let obstacles: Vec<Rect> =
+            others.map(|index| self.event(index).expanded(1.0)).chain([icons]).collect();
         let is_clear =
             |route: &Route| route.point_at(0.5).x < self.right() && !crosses(*route, &obstacles);
-        [straight].into_iter().chain(curves).find(is_clear).unwrap_or(straight)
+        [straight].into_iter().chain(curves).chain(elbows).find(is_clear).unwrap_or(straight)
     }
 }
 

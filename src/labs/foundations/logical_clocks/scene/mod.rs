@@ -1,7 +1,7 @@
 //! The lab's scene: a timeline for each process, with its events, their timestamps, and the
 //! messages between them.
 
-mod focus;
+mod hops;
 mod layout;
 mod rivals;
 #[cfg(test)]
@@ -12,14 +12,15 @@ use std::ops::Range;
 
 use hb_diagram::scene::{
     Actor, Align, Callout, Canvas, Cell, Icon, Label, Link, Mark, Message, Pill, Point, Rect,
-    Route, Scene, Target, Tone,
+    Route, Scene, Stat, Target, Tone,
 };
 use hb_sim::{History, Micros, cast};
 
-use self::focus::{Focus, Hop, are_concurrent};
+use self::hops::Hop;
 use self::layout::{Layout, crosses};
 use self::rivals::Rivals;
 use super::event::event_name;
+use super::outcome::{Focus, Outcome, are_concurrent};
 use super::{ClockKind, LogicalClocks, params};
 
 /// The color of each process, and of its counter in every vector.
@@ -34,24 +35,29 @@ pub fn draw(history: &History<LogicalClocks>, at: Micros, canvas: Canvas) -> Sce
     let world = history.world_at(at);
     // With nothing selected, the scene starts at the first event.
     let anchor = world.selected_event().unwrap_or(0);
-    let layout = Layout::new(canvas, history.last(), anchor);
-    let focus = Focus::of(&world, layout.shown.clone());
+    let outcome = Outcome::at(history, at);
+    let explanation = outcome.explain(&world);
+    let focus = outcome.focus;
+    let layout = Layout::new(canvas, history.last(), anchor, focus.counterpart(anchor));
 
     let is_shown = |hop: &Hop| {
         let has_end_shown = layout.shown.contains(&hop.from) || layout.shown.contains(&hop.to);
         has_end_shown && hop.from < world.events().len()
     };
-    let messages: Vec<Hop> = focus::messages(history.last()).into_iter().filter(is_shown).collect();
+    let messages: Vec<Hop> = hops::messages(history.last()).into_iter().filter(is_shown).collect();
 
     let mut painter = Painter {
-        scene: Scene::new(canvas, wording::description(&world, focus)),
+        scene: Scene::new(canvas, wording::description(&world, &explanation)),
         lines: messages.iter().map(|hop| layout.route(*hop)).collect(),
         world: &world,
         focus,
         rivals: Rivals::of(&world),
         layout,
     };
-    painter.captions();
+    painter.heading();
+    if let Some(text) = &explanation.callout {
+        painter.callout(text);
+    }
     painter.processes();
 
     for event in painter.events() {
@@ -71,6 +77,11 @@ pub fn draw(history: &History<LogicalClocks>, at: Micros, canvas: Canvas) -> Sce
         painter.message(hop, at.progress(events[hop.from].at, events[hop.to].at));
     }
     painter.scene
+}
+
+/// Returns no numbers, because the timestamps are all in the picture.
+pub const fn stats(_history: &History<LogicalClocks>, _at: Micros) -> Vec<Stat> {
+    Vec::new()
 }
 
 /// Adds the parts of one moment to a scene.
@@ -95,19 +106,28 @@ impl Painter<'_> {
         self.layout.canvas == Canvas::Narrow && self.layout.has_table && self.rivals.is_some()
     }
 
-    /// Draws the heading and the callout.
-    fn captions(&mut self) {
+    /// Draws the heading and says how many events are left out.
+    fn heading(&mut self) {
         let canvas = self.layout.canvas;
         let start = canvas.pick(Point::new(10.0, 15.0), Point::new(24.0, 24.0));
-        let heading = Label::new(wording::heading(self.world), start, Tone::Ink);
-        self.scene.add("heading", heading.align(Align::Start).size(canvas.pick(13.0, 16.0)));
-
+        let later = self.world.events().len().saturating_sub(self.layout.shown.end);
+        let hidden = wording::hidden_events(self.layout.shown.start, later);
         let end = Point::new(self.layout.right(), start.y);
-        self.scene.add("time", Label::note("time →", end).align(Align::End));
+        self.scene
+            .add("time", Label::note(hidden.as_deref().unwrap_or("time →"), end).align(Align::End));
 
+        let heading = wording::heading(self.world);
+        let texts = [heading].into_iter().chain(heading.split(':').next());
+        let label = |text| {
+            Label::new(text, start, Tone::Ink).align(Align::Start).size(canvas.pick(13.0, 16.0))
+        };
+        self.scene.add_first_that_fits("heading", texts.map(label));
+    }
+
+    fn callout(&mut self, text: &str) {
+        let canvas = self.layout.canvas;
         let area = canvas.bounds();
-        let text = wording::callout(self.world, self.focus);
-        let callout = Callout::new(&text, area.center(), area.width());
+        let callout = Callout::new(text, area.center(), area.width());
         let margin = canvas.pick(8.0, 12.0);
         let center = area.below(-margin - callout.bounds().height() / 2.0);
         self.scene.add("callout", callout.centered_on(center));
@@ -117,7 +137,7 @@ impl Painter<'_> {
         for (process, (name, tone)) in self.world.names().iter().zip(TONES).enumerate() {
             let bounds = self.layout.process(process);
             self.scene.add(name, Actor::new(Icon::Server, bounds, tone));
-            self.scene.add(format!("{name}/name"), Label::name(format!("Server {name}"), bounds));
+            self.scene.add(format!("{name}/name"), Label::name(name, bounds));
             self.scene.add(format!("{name}/line"), Link::wire(self.layout.timeline(process)));
         }
     }
@@ -135,7 +155,7 @@ impl Painter<'_> {
                 || are_concurrent(self.world.events(), selected, index))
     }
 
-    /// Returns whether an event goes without its letter, to leave room for the two being compared.
+    /// Returns whether an event gets only a faint name, to leave room for the two being compared.
     fn is_background(&self, index: usize) -> bool {
         self.world.names().len() == 2 && self.layout.is_sparse() && self.is_dimmed(index)
     }
@@ -197,6 +217,10 @@ impl Painter<'_> {
             return rivals.draw_table(&mut self.scene, canvas, self.world);
         }
 
+        if !self.layout.shown.contains(&earlier) || !self.layout.shown.contains(&later) {
+            return;
+        }
+
         let (text, tone) = wording::verdict(self.world, canvas, earlier, later);
         let [start, first, second, end] = self.layout.bracket(earlier, later);
         let pieces = [[start, first], [first, second], [second, end]];
@@ -226,11 +250,13 @@ impl Painter<'_> {
             anchors.reverse();
         }
 
-        if self.is_background(index) && self.is_crowded() {
-            return;
-        }
         if self.is_background(index) {
-            let notes = anchors.map(|anchor| Label::note(wording::action(event), anchor));
+            let text = if self.is_crowded() {
+                event_name(index)
+            } else {
+                wording::described_name(index, event)
+            };
+            let notes = anchors.map(|anchor| Label::note(&text, anchor));
             self.scene.add_first_that_fits(format!("event/{}/name", event_name(index)), notes);
             return;
         }
@@ -244,8 +270,10 @@ impl Painter<'_> {
             .chain([event_name(index)])
             .flat_map(|text| anchors.map(|anchor| Label::new(&text, anchor, Tone::Ink)))
             .collect();
-        let corners = anchors.map(|anchor| Point::new(bounds.left + 4.0, anchor.y));
-        labels.extend(corners.map(|anchor| Label::new(event_name(index), anchor, Tone::Ink)));
+        for x in [bounds.left + 4.0, bounds.right - 4.0] {
+            let corners = anchors.map(|anchor| Point::new(x, anchor.y));
+            labels.extend(corners.map(|anchor| Label::new(event_name(index), anchor, Tone::Ink)));
+        }
         labels.sort_by_cached_key(|label| self.is_crossed(label.bounds()));
         self.scene.add_first_that_fits(format!("event/{}/name", event_name(index)), labels);
     }

@@ -3,11 +3,10 @@
 use hb_diagram::scene::{Align, Canvas, Cell, Group, Label, Pill, Point, Rect, Scene, Tone};
 
 use super::TONES;
-use super::focus::Focus;
+use crate::logical_clocks::event::event_name;
+use crate::logical_clocks::outcome::{Focus, are_rivals};
 use crate::logical_clocks::{ClockKind, LogicalClocks};
 
-/// The most events that leave room for the prices.
-const MAX_EVENTS: usize = 4;
 /// The price that the earlier write sets.
 const OLD_PRICE: &str = "$10";
 /// The price that the later write sets.
@@ -30,27 +29,23 @@ impl Rivals {
     /// Returns the events being compared, if both are writes in a short run on two processes.
     pub(super) fn of(world: &LogicalClocks) -> Option<Self> {
         let events = world.events();
-        if world.names().len() != 2 || events.len() > MAX_EVENTS {
-            return None;
-        }
-        let Focus::Concurrent { earlier, later } = Focus::of(world, 0..events.len()) else {
+        let Focus::Concurrent { earlier, later } = Focus::of(world) else {
             return None;
         };
 
         let first = &events[earlier];
         let second = &events[later];
-        let are_writes =
-            [first, second].iter().all(|event| event.sends.is_none() && event.receives.is_empty());
         let are_inverted = world.clock_kind() == ClockKind::Lamport
             && first.at < second.at
             && second.timestamps.lamport.0 < first.timestamps.lamport.0;
-        are_writes.then_some(Self { earlier, later, are_inverted })
+        are_rivals(world, earlier, later).then_some(Self { earlier, later, are_inverted })
     }
 
     /// Says which price an event sets, if it's one of the two.
     pub(super) fn name(self, event: usize) -> Option<String> {
-        let first = (event == self.earlier).then(|| format!("Sets price {OLD_PRICE}"));
-        first.or_else(|| (event == self.later).then(|| format!("Later: {NEW_PRICE}")))
+        let name = event_name(event);
+        let first = (event == self.earlier).then(|| format!("{name}: price {OLD_PRICE}"));
+        first.or_else(|| (event == self.later).then(|| format!("{name}: {NEW_PRICE}")))
     }
 
     /// Returns whether the timestamps are compared in a table. A phone has room for only one row.
@@ -125,7 +120,7 @@ impl Rivals {
         }
 
         let row = |(process, name)| Row {
-            title: format!("Events seen from {name}"),
+            title: format!("Events on {name}"),
             counts: writes.map(|write| u64::from(write.timestamps.vector.0[process])),
             tones: [TONES[process]; 2],
         };

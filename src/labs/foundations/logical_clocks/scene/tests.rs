@@ -40,7 +40,7 @@ fn a_receive_shows_its_message_and_its_rule() {
     assert_eq!(text(link, "message/a/c/label").unwrap(), "message: 1");
     assert_eq!(
         text(link, "callout").unwrap(),
-        "The message carries 1, so n1’s counter jumps past it, from 0 to 2."
+        "The message carries 1, so Server 1’s counter jumps past it, from 0 to 2."
     );
     assert_eq!(text(link, "event/d"), None);
 }
@@ -51,7 +51,7 @@ fn only_vectors_show_that_d_and_e_are_concurrent() {
     assert_eq!(text(lamport, "verdict").unwrap(), "✗ Later, yet a lower number");
     assert_eq!(
         text(lamport, "callout").unwrap(),
-        "Server n3 hadn’t heard about d, so sorting by number puts the later event, e, first."
+        "Server 3 hadn’t heard about d, so sorting by number puts the later event, e, first."
     );
 
     let vector = "scenario=three-processes;clock=vector;at=end";
@@ -69,4 +69,19 @@ fn a_long_run_keeps_the_selected_event_in_view() {
     let scene = scene("scenario=random;random=40;event=z;at=end", Canvas::Narrow);
     assert!(scene.text_of("event/z").is_some());
     assert_eq!(scene.text_of("event/a"), None);
+}
+
+#[test]
+fn a_long_run_counts_the_events_that_are_left_out() {
+    let link = "scenario=slow-message;random=2;at=end";
+    assert_eq!(text(link, "time").unwrap(), "3 earlier not shown");
+}
+
+#[test]
+fn a_message_from_a_hidden_event_avoids_the_icons_and_the_other_events() {
+    let history = simulate("scenario=slow-message;random=2");
+    let layout = Layout::new(Canvas::Wide, history.last(), 9, None);
+    let icons = (0..3).map(|process| layout.process(process));
+    let obstacles = Vec::from_iter(icons.chain((3..9).map(|event| layout.event(event))));
+    assert!(!crosses(layout.route(Hop { from: 0, to: 9 }), &obstacles));
 }

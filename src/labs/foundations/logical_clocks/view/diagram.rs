@@ -3,6 +3,7 @@
 
 use leptos::prelude::*;
 
+use super::curve::Curve;
 use super::geometry::{LANE_HEIGHT, Plot};
 use super::state::EditorState;
 use crate::logical_clocks::analysis::{self, relate};
@@ -204,9 +205,8 @@ pub fn messages(state: EditorState, plot: &Plot, world: &LogicalClocks) -> impl 
         let Some(from) = world.events().get(arrow.from) else { continue };
         let Some(to) = world.events().get(arrow.to) else { continue };
 
-        let start = point(plot, from);
-        let end = point(plot, to);
-        let (x, y) = label_position(start, end, &labels);
+        let curve = Curve::between(plot, world, from, to);
+        let (x, y) = label_position(curve, &labels);
         labels.push((x, y));
 
         let sent_at = from.at;
@@ -215,8 +215,8 @@ pub fn messages(state: EditorState, plot: &Plot, world: &LogicalClocks) -> impl 
         };
         views.push(view! {
             <g class=class>
-                <path class="message" d=shaft(start, end) />
-                <path class="message-tip" d=arrowhead(start, end) />
+                <path class="message" d=curve.path() />
+                <path class="message-tip" d=arrowhead(curve.control, curve.end) />
                 <text
                     class="message-name"
                     x=format!("{x:.1}")
@@ -233,14 +233,13 @@ pub fn messages(state: EditorState, plot: &Plot, world: &LogicalClocks) -> impl 
 
 /// Returns a point on an arrow for its label. It prefers the middle of a gap between lanes, where
 /// there are no events, and avoids the other `labels` if possible.
-fn label_position((x1, y1): Point, (x2, y2): Point, labels: &[Point]) -> Point {
-    let dx = x2 - x1;
-    let dy = y2 - y1;
+fn label_position(curve: Curve, labels: &[Point]) -> Point {
+    let dy = curve.end.1 - curve.start.1;
 
     // The share of the arrow that crosses one gap between lanes.
     let gap = (LANE_HEIGHT / dy.abs()).min(1.0);
-    let candidates = [0.5 * gap, 1.0 - 0.5 * gap, 0.67 * gap, 0.33 * gap]
-        .map(|share| (x1 + dx * share, y1 + dy * share));
+    let candidates =
+        [0.5 * gap, 1.0 - 0.5 * gap, 0.67 * gap, 0.33 * gap].map(|share| curve.point_at(share));
 
     let is_free = |&(x, y): &Point| {
         labels.iter().all(|&(other_x, other_y)| {
@@ -257,9 +256,8 @@ pub fn path(plot: &Plot, world: &LogicalClocks, highlight: &Highlight) -> impl I
         .path
         .iter()
         .filter_map(|(from, to)| {
-            let start = point(plot, find(*from)?);
-            let end = point(plot, find(*to)?);
-            Some(svg! { <path class="causal-path" d={shaft(start, end)} /> })
+            let curve = Curve::between(plot, world, find(*from)?, find(*to)?);
+            Some(svg! { <path class="causal-path" d={curve.path()} /> })
         })
         .collect_view()
 }
@@ -276,15 +274,14 @@ pub fn in_flight(plot: &Plot, world: &LogicalClocks, now: Micros) -> impl IntoVi
                 return None;
             }
 
-            let (x1, y1) = point(plot, from);
-            let (x2, y2) = point(plot, to);
-            let fraction = (plot.x(now) - x1) / (x2 - x1).max(1.0);
+            let (x, y) =
+                Curve::between(plot, world, from, to).point_at(now.progress(from.at, to.at));
             Some(svg! {
                 <circle
                     class="message-head"
                     r="5"
-                    cx={format!("{:.1}", plot.x(now))}
-                    cy={format!("{:.1}", y1 + (y2 - y1) * fraction)}
+                    cx={format!("{x:.1}")}
+                    cy={format!("{y:.1}")}
                 />
             })
         })
@@ -292,13 +289,8 @@ pub fn in_flight(plot: &Plot, world: &LogicalClocks, now: Micros) -> impl IntoVi
 }
 
 /// Returns the center of an event's mark.
-fn point(plot: &Plot, event: &ProcessEvent) -> Point {
+pub fn point(plot: &Plot, event: &ProcessEvent) -> Point {
     (plot.x(event.at), plot.y(event.process))
-}
-
-/// Returns SVG path data for a line between two points.
-fn shaft((x1, y1): Point, (x2, y2): Point) -> String {
-    format!("M{x1:.1} {y1:.1}L{x2:.1} {y2:.1}")
 }
 
 /// Returns SVG path data for an arrowhead that touches the edge of an event's mark.

@@ -7,6 +7,7 @@ use wasm_bindgen::JsCast;
 use super::diagram::{self, Highlight, describe};
 use super::geometry::{DragTarget, Gesture, LANE_HEIGHT, Plot, SNAP, gesture};
 use super::state::{EditorState, parse_mark_id, restore_focus};
+use crate::logical_clocks::event::short_name;
 use crate::logical_clocks::{Position, edit};
 use hb_components::dom::measure::DEFAULT_WIDTH;
 use hb_components::draw::axis::{WIDE_SPACING, time_axis};
@@ -85,7 +86,7 @@ pub fn Editor(
     };
 
     let names = move || {
-        let lanes = state.process_names().into_iter().enumerate();
+        let lanes = (0..state.process_names().len()).map(short_name).enumerate();
         lanes
             .map(|(lane, name)| {
                 let class = format!("node-name lane-{}", lane + 1);

@@ -2,6 +2,7 @@
 //! accuracy, and practice mode.
 
 mod compare;
+mod curve;
 mod diagram;
 mod editor;
 mod form;
@@ -70,7 +71,7 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
 fn scene_view(player: Player<LogicalClocks>) -> AnyView {
     let Player { playback, history } = player;
     let draw = Callback::new(move |canvas| scene::draw(&history.get(), playback.at(), canvas));
-    let stats = Signal::stored(Vec::new());
+    let stats = Memo::new(move |_| scene::stats(&history.get(), playback.at()));
 
     // A figure or a lesson's step is about one event, unless it has the control that changes it.
     let can_select = use_context::<Figure>()
