@@ -6,9 +6,14 @@
 
 pub mod calls;
 mod declaration;
+mod explanation;
+mod invariants;
 mod latency;
+mod outcome;
 mod params;
-mod scene;
+#[cfg(test)]
+mod random_tests;
+pub mod scene;
 mod slow_call;
 mod stats;
 #[cfg(test)]

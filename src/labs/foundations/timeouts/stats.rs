@@ -84,6 +84,11 @@ impl Stats {
         self.false_timeouts * PAGES_PER_FALSE_TIMEOUT <= self.pages
     }
 
+    /// Returns whether the timeout alone, without retries or hedging, cuts off that few calls.
+    pub const fn late_responses_are_rare(&self) -> bool {
+        self.late_responses * PAGES_PER_FALSE_TIMEOUT <= self.calls
+    }
+
     /// Records a call that sent `requests` requests, of which the first took `first`.
     pub(super) fn record_call(&mut self, first: Micros, timeout: Micros, requests: u64) {
         self.calls += 1;

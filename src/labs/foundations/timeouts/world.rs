@@ -4,21 +4,15 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
-use super::Metric;
 use super::calls::{self, INTERVALS};
 use super::declaration::LAB;
+use super::outcome::Outcome;
 use super::params::Params;
-use super::stats::{Stats, TAIL_THRESHOLD, format_percent};
+use super::stats::{Stats, TAIL_THRESHOLD};
+use super::{Metric, invariants};
 use hb_sim::prose::format_thousands;
-use hb_sim::{
-    Config, EventClass, History, Lab, Micros, Property, Queue, Violation, World, violated,
-};
+use hb_sim::{Config, EventClass, Explanation, History, Lab, Micros, Property, Queue, World};
 use hb_theory::stats::percent;
-
-/// The ID of the invariant that false timeouts are rare.
-const RARE_FALSE_TIMEOUTS: &str = "few-needless";
-/// The ID of the invariant that the pool survives a hung server.
-const POOL_SURVIVES: &str = "pool-lasts";
 
 /// The simulation state of the `timeouts` lab.
 #[derive(Clone, Debug)]
@@ -130,18 +124,12 @@ impl World for Timeouts {
         )
     }
 
-    fn outcome(&self) -> Option<String> {
-        Some(describe_outcome(&self.params, &self.stats()))
+    fn explain(history: &History<Self>, at: Micros) -> Option<Explanation> {
+        Some(Outcome::at(history, at).explain(history.start().params()))
     }
 
     fn properties() -> &'static [Property<Self>] {
-        INVARIANTS
-    }
-
-    fn explained_violations(history: &History<Self>, at: Micros) -> &'static [&'static str] {
-        let is_violated =
-            history.verdicts().iter().any(|verdict| verdict.violation_by(at).is_some());
-        if is_violated { &[RARE_FALSE_TIMEOUTS, POOL_SURVIVES] } else { &[] }
+        invariants::ALL
     }
 
     fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
@@ -160,71 +148,4 @@ impl World for Timeouts {
             Metric::SlowCallSucceeds => f64::from(stats.slow_call?.succeeds()),
         })
     }
-}
-
-/// The lab's invariants. With a pool of 100, no timeout value alone satisfies both.
-const INVARIANTS: &[Property<Timeouts>] = &[
-    Property::new(RARE_FALSE_TIMEOUTS, "False timeouts are rare")
-        .description(
-            "Over the whole run, at most 1 in 1,000 calls (or pages, with fan-out) times out when \
-             the server would have responded.",
-        )
-        .check(false_timeouts_are_rare),
-    Property::new(POOL_SURVIVES, "The pool survives a hung server")
-        .description(
-            "If the server stopped responding, the pending calls would still fit in the \
-             connection pool.",
-        )
-        .check(pool_survives_hang),
-];
-
-fn false_timeouts_are_rare(world: &Timeouts) -> Result<(), Violation> {
-    let stats = world.stats();
-    // Only check at the end, since a few consecutive slow calls could skew the rate earlier.
-    if world.completed_intervals < world.snapshots.len() || stats.false_timeouts_are_rare() {
-        return Ok(());
-    }
-    violated(describe_false_timeouts(&world.params, &stats))
-}
-
-fn pool_survives_hang(world: &Timeouts) -> Result<(), Violation> {
-    if world.params.hang_exhausts_pool() {
-        return violated(describe_hang(&world.params));
-    }
-    Ok(())
-}
-
-fn describe_false_timeouts(params: &Params, stats: &Stats) -> String {
-    format!(
-        "{} of {} fail with a false timeout (a late response)",
-        format_percent(stats.false_timeouts, stats.pages),
-        params.unit_name()
-    )
-}
-
-fn describe_hang(params: &Params) -> String {
-    let held = format_thousands(params.connections_held());
-    let pool = params.pool_size;
-
-    if params.hang_exhausts_pool() {
-        format!("A hung server would tie up {held} connections; the pool has {pool}")
-    } else {
-        format!("A hung server would tie up {held} of {pool} connections")
-    }
-}
-
-/// Summarizes the outcome in one or two sentences.
-fn describe_outcome(params: &Params, stats: &Stats) -> String {
-    if stats.pages == 0 {
-        return "Waiting for the first responses.".to_owned();
-    }
-
-    let false_timeouts = describe_false_timeouts(params, stats);
-    let Some(mitigation) = params.mitigation() else {
-        return format!("{false_timeouts}. {}.", describe_hang(params));
-    };
-
-    let extra = format_percent(stats.extra_requests, stats.calls);
-    let pool = if params.hang_exhausts_pool() { " A hang would exhaust the pool." } else { "" };
-    format!("With {mitigation} ({extra} more requests), {false_timeouts}.{pool}")
 }

@@ -6,8 +6,8 @@ use hb_diagram::scene::{
 use hb_sim::Micros;
 
 use super::layout::Layout;
-use super::wording;
 use crate::timeouts::Params;
+use crate::timeouts::explanation::milliseconds;
 use crate::timeouts::slow_call::{Purpose, Request, SlowCall};
 
 /// The space between a label and the line or bar that it names.
@@ -50,7 +50,7 @@ fn wait(scene: &mut Scene, layout: Layout, call: &SlowCall, first: Request, now:
     let last_deadline = call.requests.last().unwrap_or(&first).deadline;
     let end = call.latency.min(last_deadline);
     let bounds = bar(layout, Micros::ZERO, end.min(now), layout.client().center().y);
-    let duration = wording::milliseconds(end.min(now));
+    let duration = milliseconds(end.min(now));
 
     let waiting =
         labeled_bar([format!("waits {duration}"), "waits".to_owned()], bounds, Tone::Blue);
@@ -118,7 +118,7 @@ fn work(scene: &mut Scene, layout: Layout, request: Request, key: &str, now: Mic
     let rise = if is_first { 0.0 } else { layout.bar_height() + GAP };
     let end = request.answered().min(now);
     let bounds = bar(layout, request.sent, end, layout.server().center().y - rise);
-    let duration = wording::milliseconds(end.minus(request.sent));
+    let duration = milliseconds(end.minus(request.sent));
     let texts = [format!("this call takes {duration}"), format!("takes {duration}"), duration];
     scene.add(format!("{key}/work"), labeled_bar(texts, bounds, tone));
     bounds

@@ -13,38 +13,36 @@ use hb_sim::{History, Micros};
 
 use self::layout::Layout;
 use super::Timeouts;
+use super::outcome::{Outcome, replay_end};
 use super::slow_call::SlowCall;
 use super::stats::format_percent;
-
-/// The slow call is over in a fraction of a second, so it's replayed during this share of the run.
-const REPLAY_PERCENT: u64 = 30;
 
 /// Draws the slow call in slow motion, and the latencies of all calls as of `at`.
 pub fn draw(history: &History<Timeouts>, at: Micros, canvas: Canvas) -> Scene {
     let at = at.min(history.end());
     let world = history.world_at(at);
     let params = world.params();
-    let stats = world.stats();
+    let outcome = Outcome::at(history, at);
+    let explanation = outcome.explain(params);
 
     let slow_call = history.last().stats().slow_call;
-    let replay_end = Micros((history.end().0 * REPLAY_PERCENT / 100).max(1));
+    let replay_end = replay_end(history);
     let call_duration = slow_call.as_ref().map_or(Micros::ZERO, SlowCall::duration);
     let call_time = Micros(call_duration.0 * at.min(replay_end).0 / replay_end.0);
     let finished_call = slow_call.as_ref().filter(|_| at >= replay_end);
 
-    let mut scene = Scene::new(canvas, wording::description(&world, finished_call));
+    let mut scene =
+        Scene::new(canvas, wording::description(explanation.headline, &world, finished_call));
     let layout = Layout::new(canvas, params.timeout);
     call::actors(&mut scene, layout, params);
-    chart::draw(&mut scene, layout, params, &stats);
+    chart::draw(&mut scene, layout, params, &outcome.stats);
     if let Some(call) = &slow_call {
         call::draw(&mut scene, layout, call, call_time);
     }
 
-    let text = finished_call.map_or_else(
-        || "The client waits for a reply, up to its timeout.".to_owned(),
-        |call| wording::callout(params, &stats, call),
-    );
-    scene.add("callout", Callout::new(&text, layout.callout(), canvas.bounds().width()));
+    if let Some(text) = explanation.callout {
+        scene.add("callout", Callout::new(&text, layout.callout(), canvas.bounds().width()));
+    }
     scene
 }
 
@@ -70,6 +68,7 @@ pub fn stats(history: &History<Timeouts>, at: Micros) -> Vec<Stat> {
             connections,
             tone(!params.hang_exhausts_pool()),
         ));
+        shown.push(Stat::new("Pool size", params.pool_size.to_string(), Tone::Ink));
     }
     shown
 }

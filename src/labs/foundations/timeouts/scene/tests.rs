@@ -66,3 +66,9 @@ fn the_requests_account_for_how_the_call_ended() {
         assert_eq!(first_reply, call.succeeds().then_some(call.latency), "{link}");
     }
 }
+
+#[test]
+fn the_callout_is_about_the_pictured_call_and_not_a_hang() {
+    let callout = final_scene("timeout=150ms;retries=1").callout().unwrap();
+    assert_eq!(callout, "This reply beats the timeout. The slowest don’t.");
+}

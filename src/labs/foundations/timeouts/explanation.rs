@@ -1,0 +1,84 @@
+//! The words for an [`Outcome`].
+
+use hb_sim::prose::format_thousands;
+use hb_sim::{Explanation, Micros};
+
+use super::invariants::{POOL_SURVIVES, RARE_FALSE_TIMEOUTS};
+use super::outcome::{Finding, Outcome};
+use super::stats::format_percent;
+use super::{Params, Stats};
+
+impl Outcome {
+    /// Words the outcome of a run with `params`.
+    pub fn explain(&self, params: &Params) -> Explanation {
+        Explanation::new(describe_outcome(params, &self.stats))
+            .with_callout(self.callout())
+            .violating(if self.has_violation { &[RARE_FALSE_TIMEOUTS, POOL_SURVIVES] } else { &[] })
+    }
+
+    fn callout(&self) -> String {
+        let Some(finding) = self.finding else {
+            return "The client waits for a reply, up to its timeout.".to_owned();
+        };
+        let stats = &self.stats;
+        let failing = format_percent(stats.false_timeouts, stats.pages);
+        let extra = format_percent(stats.extra_requests, stats.calls);
+
+        match finding {
+            Finding::HeavyLoad => format!("Asking again adds {extra} to the server’s load."),
+            Finding::PagesFail => format!("One late call fails its page: {failing} of all pages."),
+            Finding::GaveUp => "The server replied. The client gave up too soon.".to_owned(),
+            Finding::HedgeWon => format!("The hedge wins, for {extra} more requests."),
+            Finding::RetryWon(latency) => {
+                format!("The first try times out. A retry takes {}.", milliseconds(latency))
+            }
+            Finding::HedgeLost => "The hedge didn’t help this call.".to_owned(),
+            Finding::InTime if stats.late_responses_are_rare() => {
+                "The client waits long enough for the tail.".to_owned()
+            }
+            Finding::InTime => "This reply beats the timeout. The slowest don’t.".to_owned(),
+        }
+    }
+}
+
+/// Rounds a latency up to whole milliseconds, so that a late reply never seems to meet its timeout.
+pub(super) fn milliseconds(latency: Micros) -> String {
+    format!("{} ms", latency.0.div_ceil(1_000))
+}
+
+/// Gives the share of calls or pages that fail needlessly.
+pub(super) fn describe_false_timeouts(params: &Params, stats: &Stats) -> String {
+    format!(
+        "{} of {} fail with a false timeout (a late response)",
+        format_percent(stats.false_timeouts, stats.pages),
+        params.unit_name()
+    )
+}
+
+/// Compares the connections that a hang would need with the pool.
+pub(super) fn describe_hang(params: &Params) -> String {
+    let held = format_thousands(params.connections_held());
+    let pool = params.pool_size;
+
+    if params.hang_exhausts_pool() {
+        format!("A hung server would tie up {held} connections; the pool has {pool}")
+    } else {
+        format!("A hung server would tie up {held} of {pool} connections")
+    }
+}
+
+/// Summarizes the outcome in one or two sentences.
+fn describe_outcome(params: &Params, stats: &Stats) -> String {
+    if stats.pages == 0 {
+        return "Waiting for the first responses.".to_owned();
+    }
+
+    let false_timeouts = describe_false_timeouts(params, stats);
+    let Some(mitigation) = params.mitigation() else {
+        return format!("{false_timeouts}. {}.", describe_hang(params));
+    };
+
+    let extra = format_percent(stats.extra_requests, stats.calls);
+    let pool = if params.hang_exhausts_pool() { " A hang would exhaust the pool." } else { "" };
+    format!("With {mitigation} ({extra} more requests), {false_timeouts}.{pool}")
+}
