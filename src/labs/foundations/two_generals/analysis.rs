@@ -2,20 +2,8 @@
 
 use super::Metric;
 use super::protocol::{A, Generals};
-use hb_sim::protocol::{Cluster, NodeId, Protocol as _};
-use hb_sim::{Property, Violation, choices, violated};
-
-/// The ID of the invariant that neither general attacks alone.
-pub(super) const NO_SOLO_ATTACK: &str = "nobody-alone";
-
-/// The invariants that are checked after every event.
-pub(super) const INVARIANTS: &[Property<Cluster<Generals>>] =
-    &[Property::new(NO_SOLO_ATTACK, "Neither general attacks alone")
-        .description(
-            "Once the last messenger has arrived or been captured, either both generals attack or \
-             neither does.",
-        )
-        .check(no_solo_attack)];
+use hb_sim::choices;
+use hb_sim::protocol::{Cluster, NodeId};
 
 choices! {
     /// Who attacks. Metrics report it as the variant's position.
@@ -41,44 +29,10 @@ pub(super) fn attackers(world: &Cluster<Generals>) -> Vec<NodeId> {
 /// Returns `true` if no messages or timers are pending.
 pub(super) fn is_finished(world: &Cluster<Generals>) -> bool {
     let mut members = world.members().iter();
-    world.in_flight().next().is_none() && members.all(|member| member.timers.is_empty())
-}
-
-/// Checks that a finished run doesn't leave exactly one general attacking.
-pub(super) fn no_solo_attack(world: &Cluster<Generals>) -> Result<(), Violation> {
-    match &attackers(world)[..] {
-        [attacker] if is_finished(world) => {
-            violated(format!("{} attacks alone", world.protocol().name(*attacker)))
-        }
-        _ => Ok(()),
-    }
-}
-
-/// Describes the outcome in a sentence or two.
-pub fn outcome(world: &Cluster<Generals>) -> String {
-    if !is_finished(world) {
-        return "Messages are in flight.".to_owned();
-    }
-
-    match attackers(world)[..] {
-        [] => "Neither general attacks.".to_owned(),
-        [attacker] => describe_solo_attack(world.protocol(), attacker),
-        _ => "Both attack.".to_owned(),
-    }
-}
-
-/// Explains why a general attacks alone.
-fn describe_solo_attack(protocol: &Generals, attacker: NodeId) -> String {
-    let name = protocol.name(attacker);
-    match protocol.threshold {
-        None => format!(
-            "{name} attacks alone: {name} can’t tell this run from one where the last message \
-             arrives."
-        ),
-        Some(threshold) => format!(
-            "{name} attacks alone: only {name}’s level reaches the threshold of {threshold}."
-        ),
-    }
+    // Before the first event, the order is yet to be sent.
+    world.messages_sent() > 0
+        && world.in_flight().next().is_none()
+        && members.all(|member| member.timers.is_empty())
 }
 
 /// Returns the probability that one general attacks alone in a chain of `length` messages, each

@@ -2,11 +2,14 @@
 
 use super::params;
 use super::protocol::Generals;
-use hb_sim::{Basis, Choices, Lab, Reference, Scenario, Symptom, choices};
+use hb_sim::protocol::faults;
+use hb_sim::{ActionKind, Basis, Choices, Lab, Reference, Scenario, Symptom, choices};
 
 /// The declaration of the Two Generals lab.
 pub static LAB: Lab = Lab {
     question: "How many acknowledgments does it take before both sides are sure?",
+    version: 2,
+    actions: ACTIONS,
     parameters: params::PARAMETERS,
     key_parameters: &[params::LENGTH.id(), params::LOST.id(), params::MESSENGERS.id()],
     scenarios: SCENARIOS,
@@ -22,6 +25,12 @@ pub static LAB: Lab = Lab {
          messengers, or pick a secret threshold, and see who is left uncertain.",
     )
 };
+
+/// Only messengers fail in this problem. The generals never stop, and never read a clock.
+const ACTIONS: &[ActionKind] = &faults::except::<15>(
+    &[],
+    &[faults::CRASH, faults::CRASH_KEEP, faults::PAUSE, faults::RESUME, faults::SKEW],
+);
 
 /// Symptoms that the scenarios demonstrate, for the search index.
 const SYMPTOMS: &[Symptom] =

@@ -7,10 +7,15 @@
 
 pub mod analysis;
 mod declaration;
+mod explanation;
+mod invariants;
 mod narration;
+mod outcome;
 mod params;
 mod protocol;
-mod scene;
+#[cfg(test)]
+mod random_tests;
+pub mod scene;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

@@ -22,6 +22,8 @@ pub enum Note {
     LevelUpdated(u8, Option<u8>),
     /// All rounds ended. Holds the level, the threshold, and whether the general attacks.
     Decided(u8, Option<u8>, bool),
+    /// A message arrived after the decision.
+    TooLate,
 }
 
 impl Generals {
@@ -48,6 +50,7 @@ impl Generals {
                 }
             }
             Note::Duplicate(number) => format!("ignores a duplicate of message {number}"),
+            Note::TooLate => "ignores it, because the last round is over".to_owned(),
             Note::LevelSent(round, level) => {
                 format!("reports level {level} in round {round} of {}", self.length)
             }

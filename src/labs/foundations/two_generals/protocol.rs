@@ -4,10 +4,11 @@ use serde::Serialize;
 
 use super::declaration::LAB;
 use super::narration::Note;
+use super::outcome::Outcome;
 use super::params::Variant;
-use super::{Metric, analysis, params};
+use super::{Metric, analysis, invariants, params};
 use hb_sim::protocol::{Cluster, Context, Label, NodeId, Protocol};
-use hb_sim::{Config, History, Lab, Micros, Property, Random, cast};
+use hb_sim::{Config, Explanation, History, Lab, Micros, Property, Random, cast};
 
 /// The general who gives the order.
 pub const A: NodeId = 1;
@@ -49,6 +50,8 @@ pub struct General {
     pub threshold: Option<u8>,
     /// The number of rounds started in the threshold protocol.
     pub rounds: u8,
+    /// Whether the last round has ended, which makes the level final.
+    pub has_decided: bool,
     /// Whether the general has decided to attack at dawn.
     pub attacks: bool,
 }
@@ -117,6 +120,10 @@ impl Generals {
         threshold: Option<u8>,
         ctx: &mut Context<'_, Self>,
     ) {
+        if general.has_decided {
+            return ctx.note(Note::TooLate);
+        }
+
         general.level = general.level.max(level.saturating_add(1));
         general.threshold = general.threshold.or(threshold);
         ctx.note(Note::LevelUpdated(general.level, general.threshold));
@@ -125,6 +132,7 @@ impl Generals {
     /// Starts the next round, or decides if all rounds are over.
     fn advance_round(&self, general: &mut General, ctx: &mut Context<'_, Self>) {
         if general.rounds == self.length {
+            general.has_decided = true;
             general.attacks = general.threshold.is_some_and(|threshold| general.level >= threshold);
             return ctx.note(Note::Decided(general.level, general.threshold, general.attacks));
         }
@@ -251,21 +259,11 @@ impl Protocol for Generals {
     }
 
     fn properties() -> &'static [Property<Cluster<Self>>] {
-        analysis::INVARIANTS
+        invariants::ALL
     }
 
-    fn explained_violations(
-        history: &History<Cluster<Self>>,
-        at: Micros,
-    ) -> &'static [&'static str] {
-        match analysis::no_solo_attack(&history.world_at(at)) {
-            Ok(()) => &[],
-            Err(_) => &[analysis::NO_SOLO_ATTACK],
-        }
-    }
-
-    fn outcome(cluster: &Cluster<Self>) -> Option<String> {
-        Some(analysis::outcome(cluster))
+    fn explain(history: &History<Cluster<Self>>, at: Micros) -> Option<Explanation> {
+        Some(Outcome::at(history, at).explain(history.start().protocol()))
     }
 
     fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {

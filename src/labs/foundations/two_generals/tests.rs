@@ -44,3 +44,10 @@ fn sender_cannot_detect_loss() {
     assert_eq!(final_state(lost, A), final_state(arrived, A));
     assert_ne!(final_state(lost, B), final_state(arrived, B));
 }
+
+#[test]
+fn a_level_that_arrives_after_the_decision_does_not_count() {
+    let link = "protocol=secret;length=1;lost=0;do=1ms:delay:m1:50ms";
+    assert_eq!(violations(link), [super::invariants::NO_SOLO_ATTACK]);
+    assert_eq!(simulate(link).last().states().last().unwrap().level, 0);
+}

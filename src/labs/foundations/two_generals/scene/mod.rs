@@ -9,11 +9,12 @@ mod tests;
 mod wording;
 
 use hb_diagram::scene::{Callout, Canvas, Label, Link, Pill, Scene, Stat, Target, Tone};
-use hb_sim::protocol::{Cluster, NodeId, Protocol as _, Status};
+use hb_sim::protocol::{Cluster, NodeId, Protocol as _};
 use hb_sim::{History, Micros};
 
 use self::layout::Layout;
 use self::moment::{Moment, Stance};
+use super::outcome::Outcome;
 use super::protocol::{A, General, Generals};
 
 /// The distance between the lines that say what a general knows.
@@ -23,7 +24,8 @@ const LINE_HEIGHT: f64 = 17.0;
 pub fn draw(history: &History<Cluster<Generals>>, at: Micros, canvas: Canvas) -> Scene {
     let moment = Moment::at(history, at);
     let layout = Layout { canvas };
-    let mut scene = Scene::new(canvas, wording::description(&moment));
+    let explanation = Outcome::at(history, at).explain(moment.world.protocol());
+    let mut scene = Scene::new(canvas, wording::description(explanation.headline, &moment));
 
     scenery::valley(&mut scene, layout);
     for (node, general) in moment.generals() {
@@ -33,8 +35,9 @@ pub fn draw(history: &History<Cluster<Generals>>, at: Micros, canvas: Canvas) ->
     }
     messages::draw(&mut scene, layout, &moment);
 
-    let text = wording::callout(&moment);
-    scene.add("callout", Callout::new(&text, layout.callout(), layout.ground().width()));
+    if let Some(text) = explanation.callout {
+        scene.add("callout", Callout::new(&text, layout.callout(), layout.ground().width()));
+    }
     scene
 }
 
@@ -58,12 +61,12 @@ fn identity(scene: &mut Scene, layout: Layout, moment: &Moment, node: NodeId, ge
     let name = protocol.name(node);
     let bounds = layout.camp(node);
 
-    let title = match moment.world.status(node) {
-        Status::Up => format!("General {name}"),
-        Status::Paused => format!("{name} is paused"),
-        Status::Crashed => format!("{name} is down"),
+    // A blocked link is the only fault that a general can have.
+    let (title, tone) = match moment.world.fault(node) {
+        None => (format!("General {name}"), Tone::Ink),
+        Some(_) => (format!("{name} is cut off"), Tone::Red),
     };
-    scene.add(format!("{name}/name"), Label::new(title, bounds.below(14.0), Tone::Ink));
+    scene.add(format!("{name}/name"), Label::new(title, bounds.below(14.0), tone));
     scene.add(format!("{name}/target"), Target { node, action: format!("Select {name}"), bounds });
 
     let knowledge = wording::knowledge(layout.canvas, protocol, node, general);

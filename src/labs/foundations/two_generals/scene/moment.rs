@@ -78,7 +78,7 @@ impl Moment {
 
         // Envelopes are numbered in the order that they were sent.
         let mut messengers: BTreeMap<u32, (&Envelope<Generals>, Fate)> = BTreeMap::new();
-        for entry in history.entries().iter().take(history.count_until(at)) {
+        for entry in history.entries_until(at) {
             let (envelope, fate) = match &entry.event.kind {
                 EventKind::Received(envelope) => (envelope, Fate::Arrived),
                 EventKind::Lost(envelope, _) => (envelope, Fate::Captured),

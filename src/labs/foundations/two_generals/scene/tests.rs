@@ -34,9 +34,7 @@ fn extreme_settings_fit() {
 
 #[test]
 fn faults_fit() {
-    for fault in
-        ["5ms:crash:n2", "12ms:crash:n1,30ms:restart:n1", "5ms:pause:n2", "2ms:duplicate:m1"]
-    {
+    for fault in ["5ms:partition:n2", "12ms:cut:n1-n2", "2ms:duplicate:m1"] {
         assert_scene_fits(&parse_run(&format!("length=5;do={fault}")), draw);
     }
 }
